@@ -3,6 +3,26 @@
 //! Functions that read take a [`Db`]; functions that write take a [`Tx`]. Every change of a thread or of its conversations
 //! locks the thread's row first, which orders messages and decides races with a change of owner. This crate makes no calls
 //! to the cluster: [`delivery::outbox`] holds the calls to make, and [`conversations::routing_events`] takes the cluster's decisions.
+//!
+//! | folder | what it holds |
+//! | --- | --- |
+//! | [`base`] | ids, limits, the schema, signals, text folding and the job queue |
+//! | [`accounts`] | accounts and domains: settings, daily limits and the audit log |
+//! | [`staff`] | users, sessions, signatures and reply templates |
+//! | [`customers`] | contacts, their addresses, verification, blocks and opt-outs |
+//! | [`touchpoints`] | the settings, credentials and health of numbers, mailboxes, chats and apps |
+//! | [`conversations`] | threads and conversations, from their start to their rating |
+//! | [`content`] | messages and their files, and redaction |
+//! | [`delivery`] | how messages come in from customers and go out to them |
+//! | [`lists`] | lists of conversations, and their search indexes |
+//! | [`voice`] | the stored state of phone calls |
+//! | [`self_service`] | flows, their runs, and bots |
+//! | [`automations`] | rules, their runs, and connections to other systems |
+//! | [`reporting`] | the data that reports and the live view read |
+//! | [`maintenance`] | erasure, retention, backups and restores |
+//!
+//! The folders share one transaction, so they import each other. The modules within them form no import cycle, which
+//! `tests/store/imports.rs` checks.
 
 pub mod accounts;
 pub mod automations;

@@ -1,4 +1,4 @@
-//! The time of a store. Tests move it by hand, and wait for no time-out.
+//! The store's clock. Tests advance it manually instead of waiting for timeouts.
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, AtomicI64, Ordering};
@@ -50,7 +50,7 @@ impl Clock {
         self.ahead_ms.load(Ordering::Relaxed) + if self.is_running { self.real_ms() } else { 0 }
     }
 
-    /// The same without [`Self::advance`], for times that another program checks by its own clock.
+    /// The time without [`Self::advance`], for values that another program checks by its own clock.
     #[must_use]
     pub fn real_ms(&self) -> i64 {
         self.without_jump(system_ms())

@@ -55,7 +55,7 @@ async fn fetch_objects(source: &dyn Connection, bucket: Option<&Bucket>, copy: &
                         "the bucket lacks the object {id}/{number}: check --store-files, or restore the object"
                     )));
                 }
-                // It was erased since the copy began.
+                // It was erased since the copy started.
                 copy.query("DELETE FROM chunk WHERE blob = $1", args![id]).await?;
                 copy.query("DELETE FROM blob WHERE id = $1", args![id]).await?;
                 break;

@@ -8,9 +8,9 @@ use std::sync::atomic::{AtomicBool, Ordering};
 
 /// Reads: of a store, or within a transaction.
 #[derive(Clone)]
+#[allow(missing_docs)]
 pub struct Db {
     connection: Arc<dyn Connection>,
-    /// The kind of the database.
     pub dialect: Dialect,
     /// The master keys.
     pub keys: Keys,
@@ -37,7 +37,7 @@ impl Db {
         }
     }
 
-    /// The same through another connection.
+    /// A copy that reads through another connection.
     pub(crate) fn through(&self, connection: Arc<dyn Connection>) -> Self {
         Self { connection, ..self.clone() }
     }
@@ -102,7 +102,7 @@ impl Db {
         self.restored_at
     }
 
-    /// Set while the present work is a replay.
+    /// Set while the current work is a replay.
     #[must_use]
     pub fn replay(&self) -> Option<Replay> {
         self.replay

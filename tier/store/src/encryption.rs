@@ -1,6 +1,7 @@
 //! Encryption at rest: AES-256-GCM under a key for each contact, which the master key wraps.
 //!
-//! A sealed value is a random nonce, the ciphertext and the tag. It is bound to its place, so it cannot be moved to another row.
+//! An encrypted value is a random nonce, the ciphertext and the tag. Its *place*, a text that names its row, is the
+//! associated data, so the value cannot be moved to another row.
 
 use crate::{Error, Result};
 use base64::prelude::{BASE64_URL_SAFE_NO_PAD, Engine};
@@ -25,7 +26,7 @@ impl Key {
         Some(Self { cipher, bytes: bytes.try_into().ok()? })
     }
 
-    /// A key for one purpose. Values that strangers can have sealed at will must not use up the master key's nonces.
+    /// A key for one purpose. Values that strangers can have encrypted at will must not use up the master key's nonces.
     #[must_use]
     pub fn derive(&self, purpose: &str) -> Self {
         Self::of(hmac::sign(&hmac::Key::new(hmac::HMAC_SHA256, &self.bytes), purpose.as_bytes()).as_ref())

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 /// The result of any function of the store.
 pub type Result<T = ()> = std::result::Result<T, Error>;
 
-/// The words of a refusal. With a code, pages can say it in their language.
+/// The message of a refusal. If it has a code, pages can translate it.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Wording {
     /// The name of the sentence; empty for one that only operators and programmers meet.
@@ -49,7 +49,7 @@ pub enum Error {
     /// A record of this kind is missing.
     #[error("this {0} does not exist, or was erased")]
     Unknown(&'static str),
-    /// The present state forbids the change.
+    /// The current state forbids the change.
     #[error("{0}")]
     Conflict(Wording),
     /// A rule refuses the change, for a reason that callers tell apart.

@@ -1,4 +1,4 @@
-//! The change of the master key while instances run: add, rewrap, retire.
+//! Rotates the master key while instances run, in three steps: add, rewrap, retire.
 
 use crate::encryption::Key;
 use crate::keys::{Keys, file};
@@ -23,7 +23,7 @@ pub fn add(path: &Path) -> Result {
     file::replace(path, &keys)
 }
 
-/// Makes the newest key the one that seals, and wraps all values with it. Returns their number. Safe to repeat.
+/// Makes the newest key the one that encrypts, and wraps all values with it. Returns their number. Safe to repeat.
 pub async fn rewrap(store: &Store) -> Result<usize> {
     let (newest, tx) = (store.keys.newest(), store.begin().await?);
     let anew = |place: &str, encrypted: &[u8]| {
@@ -76,7 +76,7 @@ pub async fn retire(store: &Store, path: &Path, archive: &Path) -> Result {
     file::replace(path, &[newest])
 }
 
-/// The values of the next page that a key does not open. `None` after the last page.
+/// The values of the next page that a key cannot decrypt. `None` after the last page.
 async fn stale(
     store: &Store,
     Wrapped { table, id, column }: &Wrapped,

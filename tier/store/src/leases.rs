@@ -47,8 +47,8 @@ pub async fn take<Cursor: DeserializeOwned + Default>(
 }
 
 impl Lease {
-    /// Moves the cursor and renews the lease. A former holder is refused, so work is done once even with wrong clocks.
-    /// `lag_ms` is the age of the work.
+    /// Moves the cursor and renews the lease. A previous holder is refused, so work is done once even with wrong
+    /// clocks. `lag_ms` is the age of the work.
     pub async fn advance(&self, tx: &Tx, cursor: &(impl Serialize + Sync), lag_ms: i64) -> Result {
         let changes = values![leased_until = tx.now() + LEASE_MS, position = Json(cursor), lag_ms];
         let key = values![kind = self.kind, subject = self.subject, holder = self.holder];

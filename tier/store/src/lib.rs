@@ -1,6 +1,17 @@
 //! The tier's database, SQLite or PostgreSQL: transactions, migrations, keys, files, jobs, leases and signals. It knows no message.
 //!
 //! Functions that read take a [`Db`]; functions that write take a [`Tx`]. The caller brings the [`schema::Schema`].
+//!
+//! Inserts and updates bind their values by column name, through [`Write`].
+//!
+//! | folder | what it holds |
+//! | --- | --- |
+//! | [`sql`] | values, records, and the drivers for SQLite and PostgreSQL |
+//! | [`schema`] | migrations and backfills |
+//! | [`jobs`] | the job queue, with its retries and rate limits |
+//! | [`blobs`] | the encrypted contents of files |
+//! | `bucket` | the client of an S3-compatible server, where blobs may be stored |
+//! | `keys` | the master keys and their file |
 
 #[macro_use]
 pub mod sql;

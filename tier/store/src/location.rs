@@ -1,4 +1,4 @@
-//! The place of a store, and the choice of its driver.
+//! The location of a store, and the choice of its driver.
 
 use crate::signals::Signals;
 use crate::sql::postgres::{Address, Postgres};
@@ -9,7 +9,7 @@ use std::fmt;
 use std::path::PathBuf;
 use std::sync::Arc;
 
-/// The place of a store. It is shown without its password.
+/// The location of a store. It is displayed without its password.
 #[derive(Clone, PartialEq, Eq)]
 pub enum Location {
     /// A SQLite file.

@@ -1,4 +1,5 @@
-//! The master key that seals. The store names it, not the key file, so instances agree even while their files differ.
+//! The master key that encrypts new values. The database decides which one that is, so instances agree even while their
+//! key files differ.
 
 use crate::encryption::Key;
 use crate::sql::Dialect;
@@ -16,7 +17,7 @@ pub async fn checked_key(db: &Db) -> Result<Option<Key>> {
     Ok(db.keys.unwrap_key(CHECK, &check(db).await?).ok())
 }
 
-/// The key that seals. It stays so until the transaction ends.
+/// The key that encrypts new values. It cannot change until the transaction ends.
 pub async fn sealing(tx: &Tx) -> Result<Key> {
     if tx.dialect == Dialect::Postgres {
         tx.any("SELECT pg_advisory_xact_lock_shared(hashtextextended($1, 0))", args![CHECK]).await?;

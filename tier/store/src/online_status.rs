@@ -1,4 +1,4 @@
-//! The parties that have a socket at some instance. This passes between instances as signals, and is never stored.
+//! Tracks who has an open socket at any instance. Instances share this through signals, and never store it.
 
 use crate::Clock;
 use std::collections::HashMap;
@@ -65,7 +65,7 @@ struct Parties {
     swept: Instant,
 }
 
-/// The last sign of each party, as this instance has heard it. Cheap to clone.
+/// The last signal that this instance has received about each party. Cheap to clone.
 #[derive(Clone)]
 pub struct Register {
     parties: Arc<Mutex<Parties>>,
@@ -88,7 +88,7 @@ impl Register {
         self.parties.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    /// Takes in a signal, if it is a sighting.
+    /// Applies a signal, if it is about a party's online status.
     pub(crate) fn hear(&self, topic: &str) {
         let (is_here, party) = match topic.split_once(':') {
             Some(("here", party)) => (true, party),
@@ -112,7 +112,7 @@ impl Register {
         self.parties().gap = Instant::now();
     }
 
-    /// A party's state. After a start or lost signals, silence proves nothing for a while: then it is `None`.
+    /// A party's state. It is `None` for a while after a start or lost signals, when silence means nothing.
     #[must_use]
     pub fn of(&self, party: &str) -> Option<OnlineStatus> {
         let parties = self.parties();

@@ -1,4 +1,5 @@
-//! Signals carry no data: a subscriber reads the store from its last position, so a lost signal only delays it.
+//! Signals that notify subscribers of changes. They carry no data: a subscriber reads the store from its last position,
+//! so a lost signal only delays it.
 
 use crate::online_status::{Register, Sighting};
 use std::collections::HashMap;

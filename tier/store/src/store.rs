@@ -1,4 +1,4 @@
-//! The open store.
+//! Opens a store, and starts its transactions and subscriptions.
 
 use crate::encryption::{self, Key};
 use crate::keys::Keys;
@@ -13,7 +13,7 @@ use std::path::Path;
 use std::sync::Arc;
 use tokio::sync::Semaphore;
 
-/// The size of the write that proves room after a failure. A full disk can still take small ones.
+/// The size of the write that checks for free space after a failure. A full disk can still take small writes.
 const ROOM_BYTES: usize = 256 << 10;
 
 /// An open store. Cheap to clone.
@@ -65,7 +65,7 @@ impl Store {
         Ok(Self { db, database, signals, chunk_turns, schema, tickets: Arc::new(tickets), fingerprints })
     }
 
-    /// The same with a bucket for new files.
+    /// Sets the bucket for new files.
     #[must_use]
     pub fn with_bucket(mut self, mut bucket: Option<Bucket>) -> Self {
         if let Some(bucket) = &mut bucket {
@@ -75,7 +75,7 @@ impl Store {
         self
     }
 
-    /// Begins a transaction. It must wait for nothing but the database: with SQLite all writers wait for it.
+    /// Starts a transaction. It must wait for nothing but the database: with SQLite all writers wait for it.
     pub async fn begin(&self) -> Result<Tx> {
         Tx::begin(&self.db, Arc::clone(&self.database), self.signals.clone(), Arc::clone(&self.fingerprints))
             .await
@@ -151,7 +151,7 @@ impl Store {
         self.signals.subscribe(topic.name())
     }
 
-    /// The same store, aware of its last restore.
+    /// Sets the time of the last restore.
     #[must_use]
     pub fn with_restore(mut self, restored_at: Option<i64>) -> Self {
         self.db.restored_at = restored_at;

@@ -1,4 +1,4 @@
-//! Transactions.
+//! Transactions, with the writes and signals that wait for their commit.
 
 use crate::encryption::Key;
 use crate::signals::{Signals, Topic};
@@ -72,7 +72,7 @@ impl Tx {
         self.fingerprints.derive("\0keys").derive(purpose)
     }
 
-    /// Takes turns with other transactions that name the same, where no row exists to lock.
+    /// Takes a lock by name until the transaction ends, for cases where no row exists to lock.
     pub async fn exclusively(&self, name: &str) -> Result {
         match self.dialect {
             Dialect::Sqlite => Ok(()),
@@ -87,8 +87,8 @@ impl Tx {
         self.topics.insert(topic.name());
     }
 
-    /// Puts off the write of a row that many transactions share. Such writes come right before the commit, in the order of
-    /// the rows' names, so their locks are short and cannot deadlock. A write cannot put off another.
+    /// Defers the write of a row that many transactions share. Such writes come right before the commit, in the order
+    /// of the rows' names, so their locks are short and cannot deadlock. A write cannot defer another.
     pub fn write_last(
         &mut self,
         row: String,

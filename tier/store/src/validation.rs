@@ -1,13 +1,13 @@
-//! Checks of the texts that people give.
+//! Validates the texts that people enter.
 
 use crate::{Error, Result, wording};
 use std::collections::BTreeMap;
 
-/// Characters of a name, subject, address or id.
+/// The most characters of a name, subject, address or id.
 pub const NAME_MAX: usize = 256;
-/// Characters of a link or of a field's value.
+/// The most characters of a link or of a field's value.
 pub const VALUE_MAX: usize = 2_000;
-/// Entries of a form, of a site's data, or of a list in settings.
+/// The most entries of a form, of a site's data, or of a list in settings.
 pub const FIELDS_MAX: usize = 32;
 
 /// Named values.

@@ -1,5 +1,5 @@
-//! The audit log. An act is stored before it is made, so a crash leaves an entry without an outcome, never an act
-//! without an entry.
+//! The audit log. An action is logged before it is performed, so a crash can leave an entry without an outcome, but
+//! never an action without an entry.
 
 use crate::base::limits::PAGE;
 use crate::sql::{Parameter, Statement, marks};
@@ -8,7 +8,7 @@ use crate::staff::users::User;
 use crate::{DAY_MS, Db, Result, Store, Tx, Write, new_id};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Parts of subjects that one statement looks up.
+/// The most ids whose names one statement looks up.
 const LOOKED_UP_MAX: usize = 500;
 const KEPT_MS: i64 = 400 * DAY_MS;
 /// A user's failed sign-ins that are stored in one period: strangers can cause any number.
@@ -16,7 +16,7 @@ const FAILED_SIGN_INS_MAX: i64 = 10;
 const FAILED_SIGN_INS_PERIOD_MS: i64 = DAY_MS / 24;
 
 record! {
-    /// An administrative act or a sign-in.
+    /// An administrative action or a sign-in.
     #[derive(ts_rs::TS)]
     #[ts(rename = "AuditEntry")]
     pub struct Entry {
@@ -29,7 +29,7 @@ record! {
     }
 }
 
-/// Stores an act that is about to be made, and returns the entry's id.
+/// Logs an action that is about to be performed, and returns the entry's id.
 pub async fn begin(store: &Store, user: &User, action: &str, subject: &str) -> Result<String> {
     let id = new_id();
     let row = values![id, account = user.account, made_at = store.now(), actor = user.email, action, subject];
@@ -42,7 +42,7 @@ pub async fn finish(store: &Store, id: &str, outcome: &str) -> Result {
     store.write("UPDATE audit SET outcome = $2 WHERE id = $1", args![id, outcome]).await
 }
 
-/// Stores an act in the transaction that makes it.
+/// Logs an action in the transaction that performs it.
 pub async fn add(tx: &Tx, user: &User, action: &str, subject: &str, outcome: &str) -> Result {
     let row = values![
         id = new_id(),
@@ -69,16 +69,16 @@ pub async fn add_failed_sign_in(tx: &Tx, user: &User, action: &str, client: &str
     add(tx, user, action, &subject, reason).await
 }
 
-/// The entries to list. An empty field admits all.
+/// The entries to list. An empty field matches everything.
 #[derive(Debug, Default, serde::Deserialize, ts_rs::TS)]
 #[serde(default)]
 #[ts(rename = "AuditRequest")]
 pub struct Filter {
-    /// `next` of the former page.
+    /// `next` of the previous page.
     pub before: String,
     /// The e-mail address of the user who acted.
     pub actor: String,
-    /// Sign-ins alone, or all but them.
+    /// Selects only sign-ins, or everything except sign-ins.
     pub sign_ins: Option<bool>,
 }
 
@@ -95,7 +95,8 @@ pub async fn page(db: &Db, account: &str, filter: &Filter) -> Result<Vec<Entry>>
     db.all(&format!("{} ORDER BY id DESC LIMIT {PAGE}", select.sql), select.parameters).await
 }
 
-/// The present names of an account's things, by id; of its users also by e-mail address. Customers have none here.
+/// The current names of an account's objects by id, and of its users also by e-mail address. Customers are not
+/// included.
 pub async fn names(db: &Db, account: &str, keys: BTreeSet<&str>) -> Result<BTreeMap<String, String>> {
     const OF_ACCOUNT: &str = "account = ?";
     const OF_DOMAINS: &str = "domain IN (SELECT id FROM domain WHERE account = ?)";

@@ -38,7 +38,7 @@ record! {
         pub target_ms: Option<i64>,
         #[serde(skip)]
         pub short_abandon_ms: Option<i64>,
-        /// An agent's points.
+        /// An agent's capacity, in points.
         #[serde(skip)]
         pub capacity: Option<i64>,
     }
@@ -112,7 +112,7 @@ pub async fn incomplete(db: &Db, domain: &str) -> Result<Vec<String>> {
     db.all(sql, args![domain]).await
 }
 
-/// Marks a resource as deleted. Its entrance goes, and its user has no desk any more.
+/// Marks a resource as deleted. A touchpoint loses its configuration, and an agent's user loses the desk.
 pub async fn delete(tx: &mut Tx, domain: &str, id: &str) -> Result {
     tx.wake(Topic::Directory(domain));
     tx.run("DELETE FROM daily_limit WHERE subject = $1", args![id]).await?;
@@ -134,12 +134,12 @@ pub async fn delete(tx: &mut Tx, domain: &str, id: &str) -> Result {
     tx.run("UPDATE resource SET deleted = 1, online = 0 WHERE id = $1", args![id]).await
 }
 
-/// Notes whether an agent has a session, or a queue is within its hours.
+/// Records whether an agent has a session, or a queue is within its hours.
 pub async fn set_online(tx: &Tx, id: &str, online: bool) -> Result {
     tx.run("UPDATE resource SET online = $2 WHERE id = $1", args![id, online]).await
 }
 
-/// Notes an agent's presence.
+/// Records an agent's status.
 pub async fn set_presence(tx: &Tx, id: &str, presence: &str) -> Result {
     tx.run("UPDATE resource SET presence = $2 WHERE id = $1", args![id, presence]).await
 }

@@ -10,10 +10,10 @@ use channels::Channel;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
-/// The kind of the lease on a domain's events.
+/// The kind of lease that an instance takes to follow a domain's events.
 pub const EVENTS: &str = "events";
 
-/// The cursor of that lease. Its numbers are stored with a sign.
+/// The cursor of that lease. Its numbers are stored as signed integers.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Position {
     incarnation: i64,
@@ -67,11 +67,11 @@ pub struct Settings {
     pub tags: Vec<String>,
     /// The minutes within which a customer should have a reply, by channel.
     pub reply_target_minutes: BTreeMap<Channel, u16>,
-    /// The minutes of a customer's silence after which a conversation ends, by channel.
+    /// The minutes of customer inactivity after which a conversation ends, by channel.
     pub silence_minutes: BTreeMap<Channel, u16>,
     /// The warning before that end. Without one, the widget has its own, and other channels get none.
     pub silence_warning: String,
-    /// The seconds after an end in which a mere "thanks, bye" begins no conversation.
+    /// The seconds after an end in which a mere "thanks, bye" starts no conversation.
     pub farewell_seconds: u16,
     /// The address of a contact in the company's own system, with `{id}`, `{email}` or `{phone}`.
     pub contact_link: String,
@@ -81,7 +81,7 @@ pub struct Settings {
     pub reject_reasons: Vec<String>,
     /// Days that ended conversations are kept; 0 keeps them for ever.
     pub retention_days: u16,
-    /// The same for the facts of reports, which stay at least as long as conversations.
+    /// Days that reporting data is kept. It stays at least as long as conversations.
     pub facts_retention_days: u16,
     /// Days that a contact without a stored conversation is kept; 0 keeps it for ever.
     pub contact_retention_days: u16,
@@ -116,12 +116,12 @@ pub async fn accounts(db: &Db) -> Result<Vec<(String, String)>> {
     db.all("SELECT id, name FROM account ORDER BY id", args![]).await
 }
 
-/// Begins to serve an account.
+/// Starts to serve an account.
 pub async fn add_account(tx: &Tx, id: &str, name: &str) -> Result {
     Write::insert("account", values![id, name]).on_conflict_ignore().run(tx).await
 }
 
-/// Begins to serve a domain, or renames it.
+/// Starts to serve a domain, or renames it.
 pub async fn add(tx: &Tx, id: &str, account: &str, name: &str) -> Result {
     Write::insert("domain", values![id, account, name]).on_conflict_update("id", &["name"]).run(tx).await?;
     leases::add(tx, EVENTS, id).await
@@ -143,7 +143,7 @@ pub async fn list(db: &Db, account: &str) -> Result<Vec<Domain>> {
     .await
 }
 
-/// The domains in which a silence ends conversations.
+/// The domains that end conversations after a period of inactivity.
 pub(crate) async fn with_time_outs(db: &Db) -> Result<Vec<Domain>> {
     let sql = "SELECT id, account, name, settings FROM domain WHERE settings LIKE $1";
     db.all(sql, args![r#"%"silence_minutes":{"%"#]).await
@@ -177,7 +177,7 @@ pub async fn configure(tx: &mut Tx, id: &str, mut settings: Settings) -> Result 
     tx.run("UPDATE domain SET settings = $2 WHERE id = $1", args![id, Json(settings)]).await
 }
 
-/// The list without repeats, in whatever letter case.
+/// The tags without duplicates, ignoring case.
 fn tags(typed: &[String]) -> Result<Vec<String>> {
     limits::count("tags", typed.len(), limits::LISTED_TAGS_MAX)?;
     let mut tags: Vec<String> = Vec::new();

@@ -1,15 +1,15 @@
-//! A follower's word to all instances that it does not keep up with its domain's events.
+//! A marker that shows all instances that the follower of a domain's events is lagging behind.
 
 use crate::{Db, Result, Tx, Write};
 
-/// The word lapses unless it is repeated, as when its follower dies.
+/// The marker expires after this time unless it is renewed, in case its follower has died.
 const HOLDS_MS: i64 = 2_000;
 
 fn name(domain: &str) -> String {
     format!("backlog {domain}")
 }
 
-/// Notes that a domain's follower is behind.
+/// Records that a domain's follower is behind.
 pub async fn note(tx: &Tx, domain: &str) -> Result {
     let row = values![name = name(domain), made_at = tx.now()];
     Write::insert("mark", row).on_conflict_update("name", &["made_at"]).run(tx).await

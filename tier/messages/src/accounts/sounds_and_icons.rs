@@ -39,7 +39,7 @@ impl Default for Sounds {
 }
 
 words! {
-    /// The picture of a priority.
+    /// The icon of a priority.
     #[derive(ts_rs::TS)]
     pub enum PriorityIcon {
         Flag = "flag",
@@ -53,11 +53,11 @@ words! {
     }
 }
 
-/// The icon of the priorities from a level up to the next sign's.
+/// The icon for all priorities from this level up to that of the next entry.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ts_rs::TS)]
+#[allow(missing_docs)]
 pub struct PrioritySign {
     /// The lowest level.
     pub level: u32,
-    /// The icon.
     pub icon: PriorityIcon,
 }

@@ -1,4 +1,4 @@
-//! The causes for which a rule fails without a service.
+//! The reasons for which a rule can fail before it reaches an outside service.
 
 words! {
     /// A cause within the product. Pages have its texts as `cause.WORD` and `remedy.WORD`.
@@ -7,12 +7,12 @@ words! {
         Condition = "condition",
         TooOften = "too_often",
         DailyLimit = "daily_limit",
-        /// The rule was disabled or deleted while the deed waited.
+        /// The rule was disabled or deleted while the action run waited.
         RuleOff = "rule_off",
         ConnectionGone = "connection_gone",
         UnknownTag = "unknown_tag",
         TooManyTags = "too_many_tags",
-        /// A priority came after the end.
+        /// A priority was set after the conversation had ended.
         ConversationOver = "conversation_over",
     }
 }

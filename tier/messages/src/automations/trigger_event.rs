@@ -1,4 +1,4 @@
-//! The moment for which rules are tested.
+//! The events for which rules are evaluated.
 
 pub use flows::rule::Event;
 
@@ -9,25 +9,24 @@ use serde::{Deserialize, Serialize};
 /// The cluster's clock may be behind the store's by so much.
 const SKEW_MS: i64 = 5_000;
 
-/// An event, with the state that it found: a late job sees that, and not the present. It has ids and numbers alone.
+/// An event with a snapshot of the state at its time, so a late job does not see later changes. It holds only ids and
+/// numbers.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
+#[allow(missing_docs)]
 pub struct TriggerEvent {
-    /// Its kind.
     pub event: Event,
-    /// Its time.
     pub at: i64,
     /// The domain whose rules it concerns.
     pub domain: String,
-    /// Empty for a queue's.
+    /// Empty for an event of a queue.
     pub thread: ThreadId,
-    /// Empty for a queue's.
+    /// Empty for an event of a queue.
     pub conversation: ConversationId,
     /// The conversation's queue, or the one that has passed a threshold.
     pub queue: String,
-    /// The conversation's present or last owner.
+    /// The conversation's current or last owner.
     pub agent: String,
-    /// Its priority.
     pub priority: i64,
     /// The number of its thread's last message.
     pub last_number: i64,
@@ -44,10 +43,10 @@ pub struct TriggerEvent {
 
 /// A message that has not arrived.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[allow(missing_docs)]
 pub struct Undelivered {
-    /// Its number.
     pub number: i64,
-    /// The word of the cause.
+    /// The code of the cause.
     pub cause: String,
 }
 

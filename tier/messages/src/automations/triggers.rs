@@ -1,6 +1,7 @@
-//! Facts set rules off: a job for the decision is queued in the fact's own transaction, so there is exactly one.
+//! Triggers rules. The job that evaluates them is queued in the transaction of the event itself, so there is exactly
+//! one.
 //!
-//! Without a rule for its event, a fact costs one look into an index. All threads here are locked.
+//! An event for which no rule exists costs one index look-up. All threads here are locked.
 
 use crate::automations::trigger_event::{Event, TriggerEvent, Undelivered};
 use crate::base::jobs;
@@ -8,7 +9,7 @@ use crate::conversations::conversation::{self, Conversation};
 use crate::delivery::outbox::Task;
 use crate::{ConversationId, Result, ThreadId, Tx};
 
-/// Notes an event of a conversation, which is in the state that the event has left.
+/// Records an event of a conversation, which is in the state that the event has left.
 pub(crate) async fn fire(tx: &mut Tx, conversation: &Conversation, event: Event, at: i64) -> Result {
     if conversation.is_enquiry {
         return Ok(());
@@ -16,7 +17,7 @@ pub(crate) async fn fire(tx: &mut Tx, conversation: &Conversation, event: Event,
     raise(tx, TriggerEvent::of(conversation, event, at)).await
 }
 
-/// Notes that a message has not arrived. A notice that an app has missed is no such message.
+/// Records that a message has not arrived. A notice that an app has missed is no such message.
 pub(crate) async fn fire_undelivered(tx: &mut Tx, thread: &ThreadId, number: i64, cause: &str) -> Result {
     let sql = "SELECT conversation FROM message WHERE thread = $1 AND number = $2 AND kind = 'text'";
     let Some(id) = tx.one::<ConversationId>(sql, args![thread, number]).await? else { return Ok(()) };
@@ -25,7 +26,7 @@ pub(crate) async fn fire_undelivered(tx: &mut Tx, thread: &ThreadId, number: i64
     raise(tx, TriggerEvent { undelivered, ..trigger_event }).await
 }
 
-/// Queues the decision about an occasion, if a rule waits for its event.
+/// Queues the evaluation of an event, if a rule waits for it.
 pub(crate) async fn raise(tx: &mut Tx, trigger_event: TriggerEvent) -> Result {
     let sql =
         "SELECT id FROM rule WHERE domain = $1 AND event = $2 AND is_enabled = 1 AND armed_at <= $3 LIMIT 1";

@@ -13,7 +13,7 @@ use store::schema::Backfill;
 const PREFIX: &str = "encrypted:";
 const PLACE: &str = "error text";
 
-/// Earlier releases stored these texts in clear.
+/// Earlier releases stored these texts in plain text.
 pub(crate) const BACKFILLS: &[Backfill] = &[
     Backfill {
         name: "encrypt errors of deliveries",
@@ -41,7 +41,7 @@ pub(crate) fn encrypt(key: &Key, owner: &str, text: &str) -> String {
     format!("{PREFIX}{owner}:{}", BASE64_STANDARD.encode(key.encrypt(PLACE, text.as_bytes())))
 }
 
-/// A text in clear is returned as it is. A damaged one reads as empty, so that it does not hide its message.
+/// A text in plain text is returned as it is. A damaged one reads as empty, so that it does not hide its message.
 pub(crate) fn decrypt(key: &Key, stored: &str) -> String {
     let Some((_, encoded)) = parts(stored) else { return stored.to_owned() };
     let bytes = BASE64_STANDARD.decode(encoded).ok().and_then(|bytes| key.decrypt(PLACE, bytes).ok());

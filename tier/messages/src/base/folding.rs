@@ -1,4 +1,10 @@
-//! The form in which every search compares texts. `fold` in the pages' `lib/text.js` gives the same.
+//! Text folding: the form in which every search compares texts.
+//!
+//! The pages' `lib/folding.js` gives the same results, and `tests/store/folded.json` checks both. The search indexes
+//! store folded text, so a change here needs a backfill.
+//!
+//! Two foldings stay apart, since they serve no search. Published flows and rules depend on the exact results of CEL's
+//! `plain()`, and the scores of bots depend on their own folding, which keeps the vowel signs of Indic scripts.
 
 use unicode_normalization::UnicodeNormalization;
 use unicode_normalization::char::is_combining_mark;
@@ -15,7 +21,7 @@ pub(crate) fn fold(text: &str) -> String {
     }
     let straight = text.chars().map(|c| if APOSTROPHES.contains(c) { '\'' } else { c });
     let bare = straight.nfkd().filter(|c| !is_combining_mark(*c) && !SILENT.contains(*c));
-    // The way through capitals joins ı with i, ς with σ, and ß with ss.
+    // Converting to upper case and back unifies ı with i, ς with σ, and ß with ss.
     let lower = bare.flat_map(char::to_lowercase).flat_map(char::to_uppercase).flat_map(char::to_lowercase);
     let mut folded = String::new();
     for letter in lower {
@@ -24,7 +30,7 @@ pub(crate) fn fold(text: &str) -> String {
             None => folded.push(hiragana(letter)),
         }
     }
-    // Korean syllables are whole again.
+    // Recomposes Korean syllables.
     folded.nfc().collect()
 }
 

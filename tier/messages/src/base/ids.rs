@@ -2,7 +2,8 @@
 
 use crate::sql::{Column, Parameter, Value};
 
-/// The id of one kind of row. It reads as a text, and no other id passes for it. The default, empty, is none.
+/// Declares the id type of one kind of row. It dereferences to text, but cannot be mixed up with another id. The empty
+/// default means none.
 macro_rules! id_type {
     ($(#[$meta:meta])* pub struct $name:ident;) => {
         $(#[$meta])*

@@ -1,4 +1,4 @@
-//! The refusals that pages put into their own words.
+//! The refusals that pages recognise by their reason and translate.
 
 use crate::{ContactId, Error};
 use channels::Cause;
@@ -16,7 +16,7 @@ pub fn ended() -> Error {
     Error::Refused { reason: "ENDED", about: String::new(), message }
 }
 
-/// The act is one of written conversations.
+/// The action is only possible in written conversations.
 #[must_use]
 pub fn spoken() -> Error {
     Error::conflict(wording!(
@@ -25,7 +25,7 @@ pub fn spoken() -> Error {
     ))
 }
 
-/// A channel's rule forbids an answer.
+/// A channel's rule forbids a reply.
 #[must_use]
 pub fn barred(cause: Cause) -> Error {
     let (reason, message) = match cause {

@@ -1,4 +1,4 @@
-//! The topics of signals.
+//! The topics on which instances signal changes to each other.
 
 pub use store::signals::{Signs, Subscription};
 
@@ -23,7 +23,7 @@ pub enum Topic<'a> {
     Mentions(&'a str),
     /// A thread's customer types.
     CustomerTypes(&'a str),
-    /// An agent types an answer in a thread.
+    /// An agent types a reply in a thread.
     AgentTypes(&'a str),
 }
 

@@ -20,7 +20,7 @@ impl Part {
     pub(crate) const ORIGINAL: i64 = -2;
 }
 
-/// The place that an attachment's key is sealed for.
+/// The context that an attachment's encrypted key is bound to.
 pub(crate) fn place(thread: &ThreadId, number: i64, position: i64) -> String {
     format!("{thread}/{number}/attachment/{position}")
 }
@@ -45,8 +45,8 @@ pub(crate) async fn delete(tx: &Tx, condition: &str, parameters: Vec<Value>) -> 
 }
 
 /// A file that is about to be read.
+#[allow(missing_docs)]
 pub struct Content {
-    /// Its facts.
     pub file: File,
     source: Source,
 }

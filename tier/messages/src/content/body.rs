@@ -1,4 +1,4 @@
-//! The sealed part of a message.
+//! The encrypted part of a message.
 
 use crate::content::uploads::File;
 use crate::encryption::Key;
@@ -7,13 +7,13 @@ use channels::incoming::{Amendment, Card, Envelope, Mark};
 use channels::templates::Filled;
 use serde::{Deserialize, Serialize};
 
-/// The place that a message's body is sealed for.
+/// The context that a message's encrypted body is bound to.
 #[must_use]
 pub fn place(thread: &ThreadId, number: i64) -> String {
     format!("{thread}/{number}")
 }
 
-/// The sealed part of a message.
+/// The encrypted part of a message.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ts_rs::TS)]
 #[serde(default)]
 pub struct Body {
@@ -55,11 +55,11 @@ pub struct Body {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub html: Option<File>,
-    /// The message as it came, such as a mail with its headers. It is stored like a file.
+    /// The message as it came, such as an e-mail with its headers. It is stored like a file.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub original: Option<File>,
-    /// Whether a letter passes on the message that it quotes, with its files.
+    /// Whether an e-mail passes on the message that it quotes, with its files.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     #[ts(as = "Option<bool>", optional)]
     pub is_forward: bool,
@@ -87,7 +87,7 @@ pub struct Body {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub amendment: Option<Amendment>,
-    /// The beginning of that message, which may be in a former conversation.
+    /// The start of that message, which may be in a previous conversation.
     #[serde(skip_serializing_if = "String::is_empty")]
     #[ts(as = "Option<String>", optional)]
     pub excerpt: String,
@@ -114,7 +114,7 @@ pub struct Body {
 }
 
 impl Body {
-    /// The sender's time, where the provider gives it. That of a mail is the sender's own word.
+    /// The sender's time, where the provider gives it. That of an e-mail is only the sender's claim.
     #[must_use]
     pub fn written_time(&self) -> Option<i64> {
         self.written_at.filter(|_| self.envelope.is_none())
@@ -137,7 +137,7 @@ impl Body {
             .map_or("", String::as_str)
     }
 
-    /// Unseals a stored body, which has either `file` or `files`.
+    /// Decrypts a stored body, which has either `file` or `files`.
     pub(crate) fn open(key: &Key, thread: &ThreadId, number: i64, encrypted: Vec<u8>) -> Result<Self> {
         let mut body: Self = key.decrypt_json(&place(thread, number), encrypted)?;
         body.files.extend(body.file.take());

@@ -35,7 +35,7 @@ words! {
         Notice = "notice",
         /// A text for staff alone.
         Note = "note",
-        /// A message that awaits no answer, for staff alone: an absence note, a bounce, a reaction, a keyword.
+        /// A message that awaits no reply, for staff alone: an absence note, a bounce, a reaction, a keyword.
         Aside = "aside",
         /// An event for staff alone.
         Event = "event",
@@ -43,7 +43,7 @@ words! {
 }
 
 record! {
-    /// The clear part of a message.
+    /// The unencrypted part of a message.
     #[derive(ts_rs::TS)]
     pub struct Head {
         pub number: i64,
@@ -58,10 +58,10 @@ record! {
 /// A stored message.
 #[derive(Debug, Clone, PartialEq, Serialize, ts_rs::TS)]
 pub struct Message {
-    /// The clear part.
+    /// The unencrypted part.
     #[serde(flatten)]
     pub head: Head,
-    /// The sealed part.
+    /// The encrypted part.
     #[serde(flatten)]
     pub body: Body,
     /// Its state, where a provider carries it.
@@ -78,7 +78,7 @@ pub struct Draft {
     pub(crate) sender_id: String,
     pub(crate) body: Body,
     pub(crate) parts: Vec<Part>,
-    /// The number of the message that a mail replies to.
+    /// The number of the message that an e-mail replies to.
     pub(crate) replies_to: Option<i64>,
 }
 
@@ -102,22 +102,22 @@ impl Draft {
         Ok(Self { sender_id: id.to_owned(), body, parts, ..Self::default() })
     }
 
-    /// The same with an author.
+    /// Sets the author.
     #[must_use]
     pub fn by(mut self, author: Author, name: &str) -> Self {
         (self.author, self.body.name) = (author, name.to_owned());
         self
     }
 
-    /// The same as a provider's template.
+    /// Marks the draft as a provider's template.
     #[must_use]
     pub fn of_template(mut self, template: Filled) -> Self {
         self.body.template = Some(template);
         self
     }
 
-    /// The messages that a provider takes in its place: the parts of its text, then each file. A template, or a
-    /// text with buttons, is one.
+    /// Splits the draft into the messages that a provider accepts: the parts of its text, then each file. A template,
+    /// or a text with buttons, stays whole.
     pub(crate) fn into_parts(self, capabilities: &Capabilities) -> Vec<Self> {
         if !capabilities.sends_files_apart || self.body.template.is_some() || !self.body.buttons.is_empty() {
             return vec![self];
@@ -157,7 +157,7 @@ fn count(author: Author, messages: u64) {
     STORED.add(messages, &[KeyValue::new("author", author.word())]);
 }
 
-/// A rate misses the first increase of a series that did not exist.
+/// Creates each series at zero, because a rate misses the first increase of a new series.
 pub(crate) fn start_counting() {
     for author in [Author::System, Author::Customer, Author::Agent, Author::Bot] {
         count(author, 0);
@@ -209,7 +209,7 @@ pub(crate) async fn append(
     Write::insert("message", row).run(tx).await?;
     let has_file = !draft.body.files.is_empty();
     if matches!(draft.kind, Kind::Text | Kind::Earlier) {
-        // No agent owes an answer to a message that a flow takes.
+        // No agent owes a reply to a message that a flow takes.
         let is_earlier = draft.kind == Kind::Earlier || conversation.stage == Stage::Flow;
         traffic::add(tx, conversation, traffic::Message { number, sent_at, author, is_earlier, has_file })
             .await?;
@@ -302,7 +302,7 @@ pub fn in_written_order(messages: Vec<Message>) -> Vec<Message> {
 pub struct Changed {
     /// A page of them, as they are now.
     pub messages: Vec<Message>,
-    /// The change that the reader goes on from. Below the thread's last, there are more.
+    /// The change that the reader continues from. Below the thread's last, there are more.
     pub change: i64,
 }
 
@@ -318,7 +318,7 @@ pub async fn changed(
     if thread.last_change == after || last_number == 0 {
         return Ok(changed);
     }
-    // A reader that is ahead of a restored store begins again.
+    // A reader that is ahead of a restored store starts again.
     let after = if after > thread.last_change { 0 } else { after };
     let changes = delivery_status::changes(db, thread, after, last_number).await?;
     if let Some(last) = changes.get(PAGE - 1) {

@@ -1,10 +1,10 @@
 //! The passages that a redaction looks for in the rest of a conversation.
 
-/// In the place of what was removed.
+/// Replaces the removed text.
 pub(crate) const BAR: &str = "████";
 /// A shorter passage may occur by chance.
 const DISTINCT_CHARS_MIN: usize = 6;
-/// Lines of a removed message that are looked for one by one.
+/// The most lines of a removed message that are looked for one by one.
 const LINES_MAX: usize = 100;
 
 /// A removed text, and the forms in which rules and flows copy it.

@@ -1,4 +1,4 @@
-//! The removal of a message's content, or of a passage in it, for good.
+//! Permanently removes a message's content, or a passage in it.
 
 use crate::automations::rule_runs;
 use crate::content::attachments::{self, Part};
@@ -38,7 +38,7 @@ pub async fn redact(tx: &mut Tx, id: &ConversationId, number: i64, passage: &str
         let Some(last) = page.last() else { break };
         after = last.head.number;
         for Message { head, mut body, .. } in page {
-            // Later messages show the beginning of one that they quote.
+            // Later messages show the start of one that they quote.
             let has_excerpt =
                 !body.excerpt.is_empty() && body.about.is_some_and(|about| redacted.contains(&about));
             if has_excerpt {
@@ -70,7 +70,7 @@ pub async fn redact(tx: &mut Tx, id: &ConversationId, number: i64, passage: &str
     Ok(())
 }
 
-/// Stores a message's new body, and deletes the parts that still have the former one.
+/// Stores a message's new body, and deletes the parts that still have the previous one.
 async fn store_redacted(tx: &mut Tx, thread: &Thread, number: i64, mut body: Body, by: &str) -> Result {
     by.clone_into(&mut body.redacted_by);
     // These repeat the text.

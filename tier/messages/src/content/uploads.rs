@@ -8,12 +8,12 @@ use channels::FileKind;
 use serde::{Deserialize, Serialize};
 
 const UNKNOWN_TYPE: &str = "application/octet-stream";
-/// Characters of each half of a media type.
+/// The most characters of each half of a media type.
 const TYPE_NAME_MAX: usize = 127;
 /// The first bytes of a file, which show its type.
 const HEAD_BYTES: usize = 12;
 
-/// The facts of a file.
+/// The metadata of a file.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ts_rs::TS)]
 #[ts(rename = "MessageFile")]
 pub struct File {
@@ -123,7 +123,7 @@ pub(crate) fn endings(typed: &[String]) -> Result<Vec<String>> {
     limits::count("file types", endings.len(), 2 * limits::FIELDS_MAX).map(|()| endings)
 }
 
-/// The same with the other endings of the same types.
+/// Adds the other extensions of the same file types.
 pub(crate) fn with_synonyms(endings: &[String]) -> Vec<String> {
     let mut all = endings.to_vec();
     for pair in [["jpg", "jpeg"], ["tif", "tiff"], ["htm", "html"]] {
@@ -157,7 +157,7 @@ impl Upload {
         Ok(Self { file, blob: crate::blobs::write_whole(store, bytes).await? })
     }
 
-    /// The same with the media type that its sender gives it. A malformed one is left out.
+    /// Sets the media type that its sender declares. A malformed one is ignored.
     #[must_use]
     pub fn declaring(mut self, media_type: &str) -> Self {
         if self.file.media_type == UNKNOWN_TYPE {
@@ -197,7 +197,7 @@ impl Receiver {
         Ok(Self { writer: Writer::new(store), rules, name, head: Vec::new(), size: 0 })
     }
 
-    /// The memory that it takes: a chunk, and its sealed copy.
+    /// The memory that it takes: a chunk, and its encrypted copy.
     #[must_use]
     pub fn memory_bytes(&self) -> usize {
         2 * self.writer.chunk_bytes()

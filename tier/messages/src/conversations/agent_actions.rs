@@ -1,4 +1,4 @@
-//! An agent's acts: answer, note, read.
+//! What an agent does in a conversation: reply, write a note, block, mark as read.
 
 use crate::accounts::cluster_config;
 use crate::base::limits::{self, PAGE};
@@ -16,10 +16,11 @@ use crate::touchpoints::touchpoint_configs;
 use crate::{ConversationId, Db, Error, Result, Store, Tx, Write};
 use channels::registry;
 
-/// Silence after an answer until the conversation awaits its customer: two log entries a pause, not two a message.
+/// The time after a reply until the conversation counts as idle. The cluster then logs two entries per pause instead of
+/// two per message.
 pub const IDLE_AFTER_MS: i64 = 60_000;
 
-/// Stores an answer of the conversation's owner once, and returns its number.
+/// Stores a reply of the conversation's owner once, and returns its number.
 pub async fn answer(tx: &mut Tx, id: &ConversationId, agent: &str, draft: Draft) -> Result<i64> {
     let draft = draft.by(Author::Agent, &cluster_config::name(tx, agent).await?);
     let (thread, conversation) = conversation::lock(tx, id).await?;
@@ -69,7 +70,7 @@ pub(crate) async fn check_serves(
     Ok(())
 }
 
-/// Keeps the owner's disposition for the end. One of the wrap-up replaces it.
+/// Stores the owner's disposition until the end. One chosen during wrap-up replaces it.
 pub async fn dispose(tx: &mut Tx, id: &ConversationId, agent: &str, disposition: &str) -> Result {
     let (thread, mut conversation) = conversation::lock(tx, id).await?;
     check_serves(tx, &thread, &conversation, agent).await?;
@@ -85,7 +86,7 @@ pub async fn dispose(tx: &mut Tx, id: &ConversationId, agent: &str, disposition:
     conversation.save(tx).await
 }
 
-/// The messages that an answer leaves as. It refuses one that its channel cannot carry, or must not.
+/// Splits a reply into the messages that are sent. Refuses a reply that its channel cannot or must not carry.
 async fn fit_channel(tx: &mut Tx, thread: &Thread, draft: Draft) -> Result<Vec<Draft>> {
     let connector =
         touchpoint_configs::connector(tx, &thread.touchpoint).await?.ok_or(Error::Unknown("touchpoint"))?;
@@ -143,7 +144,7 @@ pub async fn has_handled(db: &Db, id: &ConversationId, agent: &str) -> Result<bo
     db.any(sql, args![id, agent]).await
 }
 
-/// Notes that the owner has seen the messages up to a number.
+/// Records that the owner has seen the messages up to a number.
 pub async fn see(tx: &mut Tx, id: &ConversationId, agent: &str, number: i64) -> Result {
     tx.wake(Topic::Work(agent));
     queue_receipt(tx, id, agent, number).await?;
@@ -171,7 +172,7 @@ async fn queue_receipt(tx: &mut Tx, id: &ConversationId, agent: &str, number: i6
     }
 }
 
-/// Lets a page of conversations await their customers, whose silence has lasted until `at`. True if there may be more.
+/// Marks as idle a page of conversations whose customers have been inactive until `at`. True if there may be more.
 pub async fn mark_idle(store: &Store, at: i64) -> Result<bool> {
     let due: Vec<ConversationId> = store
         .all(&format!("SELECT id FROM conversation WHERE idle_due <= $1 LIMIT {PAGE}"), args![at])

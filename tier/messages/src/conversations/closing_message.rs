@@ -37,7 +37,7 @@ pub(crate) async fn send(
     message::append(tx, thread, conversation, Draft { body, ..Draft::default() }).await.map(|_| true)
 }
 
-/// The heading of a reply to the customer's last letter. A mailing list, or an address that takes no replies, gets none.
+/// The header of a reply to the customer's last e-mail. A mailing list, or an address that takes no replies, gets none.
 async fn reply_envelope(db: &Db, thread: &Thread) -> Result<Option<Envelope>> {
     let details = thread.details(db)?;
     let recent = message::after(db, thread, View::All, thread.last_number - PAGE as i64).await?;

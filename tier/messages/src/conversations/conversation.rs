@@ -30,7 +30,7 @@ words! {
 }
 
 words! {
-    /// The side that began a conversation.
+    /// The side that started a conversation.
     #[derive(ts_rs::TS)]
     pub enum Origin {
         Inbound = "inbound",
@@ -50,7 +50,7 @@ words! {
     /// The way in which a conversation has ended. All but the first and the last three are the cluster's.
     #[derive(ts_rs::TS)]
     pub enum Ending {
-        /// It has not.
+        /// It has not ended.
         Live = "",
         Completed = "completed",
         Abandoned = "abandoned",
@@ -117,7 +117,7 @@ impl Conversation {
         self.origin != Origin::External && !self.is_call
     }
 
-    /// Its thread's context, as that was during it.
+    /// Its thread's context, as it was during this conversation.
     pub(crate) fn details(&self, db: &Db, thread: &Thread) -> Result<Details> {
         thread.key(db)?.decrypt_json(&thread.id, self.details.clone())
     }
@@ -156,7 +156,7 @@ impl Conversation {
     }
 }
 
-/// Starts the customer's wait for an answer, unless it runs.
+/// Starts the customer's wait for a reply, unless it runs.
 pub(crate) async fn await_answer(tx: &Tx, id: &ConversationId, since: i64) -> Result {
     tx.run("UPDATE conversation SET waits_since = COALESCE(waits_since, $2) WHERE id = $1", args![id, since])
         .await

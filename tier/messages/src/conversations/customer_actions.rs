@@ -1,4 +1,4 @@
-//! A customer's acts: begin, sign in, leave. All threads here are locked.
+//! What a customer does in a conversation: start, sign in, leave. All threads here are locked.
 
 use crate::base::limits::{self, EARLIER_MAX};
 use crate::content::message::{self, Draft, Kind};
@@ -30,7 +30,7 @@ pub async fn describe(
     contacts::note_unverified(tx, &thread.contact, &details.unverified_name(), addresses).await
 }
 
-/// Begins a conversation, with the messages that came before it.
+/// Starts a conversation, with the messages that came before it.
 pub async fn begin(
     tx: &mut Tx,
     touchpoint_config: &TouchpointConfig,
@@ -87,7 +87,7 @@ pub async fn sign_in(
     let handle = if is_superseded { &*thread.id } else { known };
     tx.run("UPDATE thread SET handle = $2 WHERE id = $1", args![thread.id, handle]).await?;
     thread.wake(tx);
-    // The proof overrules an agent's earlier merge.
+    // The verified identity overrules an agent's earlier merge.
     contacts::split(tx, &thread.contact).await?;
     let contact = contacts::resolve(tx, account, identity).await?;
     contacts::note_address(tx, &thread.id, account, identity).await?;

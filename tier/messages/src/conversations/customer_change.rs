@@ -1,4 +1,4 @@
-//! Giving an e-mail thread to another customer, such as the writer of a mail that a colleague has forwarded.
+//! Giving an e-mail thread to another customer, such as the writer of an e-mail that a colleague has forwarded.
 
 use crate::base::{limits, refusals};
 use crate::content::message::{self, Draft, Kind};

@@ -8,7 +8,7 @@ use crate::conversations::threads::Thread;
 use crate::voice::call_record;
 use crate::{Result, Tx};
 
-/// Ends the contact with the customer: the next message begins a new conversation.
+/// Ends the contact with the customer: the next message starts a new conversation.
 pub(crate) async fn end_contact(
     tx: &mut Tx,
     thread: &mut Thread,
@@ -48,7 +48,7 @@ pub(crate) async fn end_unrouted(tx: &mut Tx, conversation: &mut Conversation, e
     triggers::fire(tx, conversation, Event::Ended, tx.now()).await
 }
 
-/// The same for one that only holds a message, and that no rule has seen start.
+/// Ends a conversation that only holds a message, and whose start triggered no rule.
 pub(crate) async fn end_unseen(tx: &mut Tx, conversation: &mut Conversation, ending: Ending) -> Result {
     (conversation.stage, conversation.ended_at, conversation.ending) = (Stage::Ended, Some(tx.now()), ending);
     conversation.save(tx).await

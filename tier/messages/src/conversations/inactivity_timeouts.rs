@@ -1,4 +1,4 @@
-//! The end of a conversation whose customer stays silent after an answer, or has left while it waited in a queue.
+//! The end of a conversation whose customer stays silent after a reply, or has left while it waited in a queue.
 
 use crate::accounts::domains::{self, Domain};
 use crate::base::limits::PAGE;
@@ -72,7 +72,7 @@ async fn end_silent(store: &Store, rule: &Rule<'_>) -> Result {
     Ok(())
 }
 
-/// A conversation in an inbox stays: its customer expects the answer later.
+/// A conversation in an inbox stays: its customer expects the reply later.
 async fn end_deserted(store: &Store, rule: &Rule<'_>) -> Result {
     let waiting =
         "domain = $1 AND ended_at IS NULL AND channel = $2 AND stage = 'queued' AND waits_since <= $3";
@@ -115,7 +115,7 @@ async fn warn(tx: &mut Tx, thread: &Thread, conversation: &Conversation, text: &
         let notice = Draft::event(Kind::Notice, "silence", "", text);
         return message::append(tx, thread, conversation, notice).await.map(drop);
     }
-    // A provider carries no notices. A letter needs no warning, since a late reply finds its thread.
+    // A provider carries no notices. An e-mail needs no warning, since a late reply finds its thread.
     let body = Body { text: text.to_owned(), marks: vec![Mark::Automatic], ..Body::default() };
     let is_carried = !text.is_empty() && !connector.capabilities.has_letters;
     let address = thread.details(tx)?.reply_to;
@@ -137,7 +137,7 @@ async fn end(tx: &mut Tx, thread: &mut Thread, conversation: Conversation) -> Re
     if has_widget(tx, thread).await? {
         return lifecycle::abandon(tx, thread, conversation, "timed_out").await;
     }
-    // An app knows an end by the released notice.
+    // Apps recognise an end by this notice, which is part of the released API.
     message::append(tx, thread, &conversation, Draft::event(Kind::Event, "timed_out", "", "")).await?;
     lifecycle::abandon(tx, thread, conversation, "ended").await
 }

@@ -1,4 +1,4 @@
-//! The beginning of a conversation, and its end from the customer's side.
+//! The start of a conversation, and its end from the customer's side.
 
 use crate::automations::trigger_event::{Event, TriggerEvent};
 use crate::automations::triggers;
@@ -13,7 +13,7 @@ use crate::touchpoints::touchpoint_configs::TouchpointConfig;
 use crate::voice::call_record::{self, Direction};
 use crate::{Db, Result, Tx};
 
-/// Begins a customer's conversation: in its touchpoint's flow, or else with a start at the cluster.
+/// Starts a customer's conversation: in its touchpoint's flow, or else with a start at the cluster.
 pub(crate) async fn begin(
     tx: &mut Tx,
     touchpoint_config: &TouchpointConfig,
@@ -32,7 +32,8 @@ pub(crate) async fn begin(
     Ok(conversation)
 }
 
-/// The same without a flow, for a customer who has been through it. The route that it chose then holds again.
+/// Starts a conversation without the flow, for a customer who has been through it. The route that the flow chose
+/// applies again.
 pub(crate) async fn begin_again(
     tx: &mut Tx,
     touchpoint_config: &TouchpointConfig,
@@ -50,7 +51,7 @@ pub(crate) async fn begin_again(
     Ok(conversation)
 }
 
-/// Begins a conversation for an agent and its epoch. It continues the given conversation, or else the thread's last.
+/// Starts a conversation for an agent and its epoch. It continues the given conversation, or else the thread's last.
 pub(crate) async fn begin_outbound(
     tx: &mut Tx,
     touchpoint_config: &TouchpointConfig,
@@ -81,7 +82,7 @@ async fn insert(
         .await
 }
 
-/// Rules see the queue and the priority that its route has chosen, and the agent who begins it.
+/// Rules see the queue and the priority that its route has chosen, and the agent who starts it.
 async fn fire_started(tx: &mut Tx, conversation: &Conversation, start: &Start) -> Result {
     let trigger_event = TriggerEvent {
         queue: start.route.queue.clone(),

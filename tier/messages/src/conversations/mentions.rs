@@ -1,4 +1,4 @@
-//! Notes that name a colleague. A mention lets that user read the conversation, and add notes.
+//! Records that name a colleague. A mention lets that user read the conversation, and add notes.
 
 use crate::base::folding::fold;
 use crate::base::signals::Topic;
@@ -8,15 +8,15 @@ use crate::conversations::threads;
 use crate::staff::users::User;
 use crate::{ConversationId, Db, Result, ThreadId, Tx, Write};
 
-/// Users that one note names.
+/// The most users that one note names.
 pub const USERS_MAX: usize = 10;
 const LISTED_MAX: usize = 50;
 const EXCERPT_MAX: usize = 200;
 
 /// A mention, as its user's list shows it.
 #[derive(Debug, Clone, serde::Serialize, ts_rs::TS)]
+#[allow(missing_docs)]
 pub struct Mention {
-    /// Its conversation.
     pub conversation: ConversationId,
     /// The number of its note.
     pub number: i64,
@@ -26,7 +26,7 @@ pub struct Mention {
     pub at: i64,
     /// Whether the user has opened it.
     pub is_seen: bool,
-    /// The beginning of the note.
+    /// The start of the note.
     pub excerpt: String,
 }
 
@@ -34,7 +34,7 @@ record! {
     pub struct Stored { thread: ThreadId, number: i64, is_seen: bool }
 }
 
-/// Whether each word of a query begins a word of a user's name.
+/// Whether each word of a query starts a word of a user's name.
 #[must_use]
 pub fn is_named(user: &User, query: &str) -> bool {
     let name = fold(&user.name);
@@ -60,7 +60,7 @@ pub async fn names(db: &Db, conversation: &Conversation, user: &str) -> Result<b
     db.any(sql, args![conversation.thread, conversation.id, user]).await
 }
 
-/// Notes that a user has opened a conversation's mentions.
+/// Records that a user has opened a conversation's mentions.
 pub async fn see(tx: &mut Tx, id: &ConversationId, user: &str) -> Result {
     tx.wake(Topic::Mentions(user));
     tx.run("UPDATE mention SET is_seen = 1 WHERE staff = $1 AND conversation = $2", args![user, id]).await

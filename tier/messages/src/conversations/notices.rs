@@ -1,4 +1,4 @@
-//! The words to a customer whose conversation is closed, or moves to an inbox.
+//! The notices to a customer whose conversation is closed or moves to an inbox.
 
 use crate::content::message::{self, Draft, Kind};
 use crate::conversations::conversation::{Conversation, Stage};
@@ -10,7 +10,7 @@ use crate::{Result, Tx};
 use channels::Connector;
 use flows::format::Accept;
 
-/// In the reason of a Close, it begins the text for the customer.
+/// In the reason of a Close, the text for the customer follows this marker.
 const MARK: &str = "[to customer]";
 
 /// The two parts of a Close's reason.
@@ -51,7 +51,8 @@ pub(crate) async fn close(
     Ok(())
 }
 
-/// Tells a customer who expects a live answer that it will take longer. The conversation is still at its former place.
+/// Notifies a customer who expects a live reply that it will take longer. The conversation is still at its previous
+/// place.
 pub(crate) async fn enter_inbox(tx: &mut Tx, thread: &Thread, conversation: &Conversation) -> Result {
     let is_first_place = conversation.queue.is_empty() && conversation.agent.is_empty();
     if is_first_place
@@ -62,7 +63,7 @@ pub(crate) async fn enter_inbox(tx: &mut Tx, thread: &Thread, conversation: &Con
     {
         return Ok(());
     }
-    // A flow has its own words for the inbox that it chooses.
+    // A flow sends its own message when it chooses an inbox.
     if conversation.has_run && conversation.agent.is_empty() {
         let chosen = runs::former_start(tx, &conversation.id).await?.and_then(|start| start.assignment);
         if chosen.is_some_and(|assign| assign.accept == Accept::Inbox) {

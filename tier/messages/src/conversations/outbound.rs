@@ -1,4 +1,4 @@
-//! Conversations that an agent begins.
+//! Conversations that an agent starts.
 
 use crate::accounts::cluster_config;
 use crate::base::{limits, refusals};
@@ -53,7 +53,7 @@ pub async fn contact_of(
     contacts::attach(tx, &contact, &address, by).await.map(|()| contact)
 }
 
-/// Begins it. A letter has a thread of its own; otherwise a customer has one conversation at a time at a touchpoint.
+/// Starts it. An e-mail has a thread of its own; otherwise a customer has one conversation at a time at a touchpoint.
 pub async fn begin(
     tx: &mut Tx,
     touchpoint_config: &TouchpointConfig,
@@ -74,7 +74,7 @@ pub async fn begin(
     lifecycle::begin_outbound(tx, touchpoint_config, &mut thread, opening.desk, opening.continues).await
 }
 
-/// Notes in a conversation that it goes on at another touchpoint.
+/// Records in a conversation that it continues at another touchpoint.
 pub async fn note_continued(tx: &mut Tx, id: &ConversationId, touchpoint: &str) -> Result {
     let (thread, conversation) = conversation::lock(tx, id).await?;
     let event =

@@ -1,4 +1,4 @@
-//! The cluster's decisions, applied to conversations, legs and threads.
+//! Applies the cluster's routing events to conversations, segments and threads.
 
 use crate::accounts::cluster_config;
 use crate::accounts::domains::Domain;
@@ -31,18 +31,16 @@ const OUTAGE_MS: i64 = 5_000;
 
 /// A conversation that the cluster has taken in.
 #[derive(Debug, Clone, Default)]
+#[allow(missing_docs)]
 pub struct Arrival {
     /// The cluster's id.
     pub routing: String,
-    /// The store's id, if the conversation began here.
+    /// The store's id, if the conversation started here.
     pub reference: ConversationId,
     /// The `customer` of its `Start`.
     pub customer: String,
-    /// The touchpoint.
     pub touchpoint: String,
-    /// The channel.
     pub channel: Channel,
-    /// The priority.
     pub priority: i64,
     /// Its transfers so far.
     pub hop: i64,
@@ -59,7 +57,7 @@ pub struct End {
     pub disposition: String,
     /// The reason for closing or refusing it.
     pub reason: String,
-    /// Notes from a desk of another make.
+    /// Notes from a third-party desk.
     pub notes: String,
 }
 
@@ -91,7 +89,7 @@ pub enum Change {
     Moved,
     /// An event for staff, with the id of the queue, agent or touchpoint that it names.
     Event(&'static str, String),
-    /// A transfer to the queue, agent or touchpoint with this id begins. Staff see it as this event.
+    /// A transfer to the queue, agent or touchpoint with this id starts. Staff see it as this event.
     Transfer(&'static str, String),
     /// It has this priority.
     Priority(i64),
@@ -164,7 +162,7 @@ pub async fn arrive(
         outbox::withdraw(tx, &conversation, &Task::Leave).await?;
         message::append(tx, &thread, &conversation, Draft::event(Kind::Event, "delayed", "", "")).await?;
     }
-    // A flow has handed it over, or it was begun again.
+    // A flow has handed it over, or it was started again.
     let is_unanswered = conversation.origin == Origin::Inbound && conversation.agent.is_empty();
     if is_unanswered && conversation.is_written() && thread.is_open_for(&conversation.id) {
         conversation::await_answer(tx, &conversation.id, at).await?;
@@ -363,7 +361,7 @@ impl Locked<'_> {
         runs::note(self.tx, &mut self.thread, &mut self.conversation, moment).await
     }
 
-    /// Whether the cluster has closed it for its flow, which goes on.
+    /// Whether the cluster has closed it for its flow, which continues.
     fn is_taken_back(&self, end: &End) -> bool {
         self.conversation.has_run
             && end.reason == runs::TAKE_BACK_REASON
@@ -394,7 +392,7 @@ impl Locked<'_> {
             legs::explain(self.tx, &self.conversation.id, cause).await?;
         }
         let Conversation { id, domain, queues, touchpoint, has_run, agent, .. } = &self.conversation;
-        // A flow has its own words for the first wait.
+        // A flow sends its own message for the first wait.
         let is_told = *has_run
             && agent.is_empty()
             && runs::former_start(self.tx, id).await?.is_some_and(|start| start.assignment.is_some());
@@ -409,7 +407,7 @@ impl Locked<'_> {
         Ok(())
     }
 
-    /// True if a leg begins.
+    /// True if a segment starts.
     async fn enter(&mut self, stage: Stage, queues: Vec<String>) -> Result<bool> {
         let moved = !self.conversation.queue.is_empty() && !queues.contains(&self.conversation.queue);
         if moved || !self.conversation.owner.is_empty() {
@@ -455,7 +453,7 @@ impl Locked<'_> {
         self.fire(Event::Assigned).await
     }
 
-    /// Tells a call of its new owner, or that it has none.
+    /// Notifies a call of its new owner, or that it has none.
     async fn tell_call(&mut self) -> Result {
         if self.conversation.is_call { calls::note_owner(self.tx, &self.conversation).await } else { Ok(()) }
     }
@@ -477,8 +475,9 @@ impl Locked<'_> {
         legs::end(self.tx, &self.conversation.id, Cause::Transferred.word(), "", self.at).await
     }
 
-    /// The customer's messages from this time on were stored after the cluster had ended the conversation. They move to a
-    /// new one. The time is by the leader's clock, which may be behind: so the first message stays, and all that have an answer.
+    /// The customer's messages from this time on were stored after the cluster had ended the conversation. They move to
+    /// a new one. The time is by the leader's clock, which may be behind: so the first message stays, and all that have
+    /// a reply.
     async fn end_contact(&mut self, parting: Parting<'_>) -> Result {
         let late = if matches!(parting, Parting::Refused) { i64::MAX } else { self.at };
         let Self { tx, thread, conversation, .. } = self;
@@ -528,7 +527,7 @@ impl Locked<'_> {
         Ok(())
     }
 
-    /// The outcome of the last leg.
+    /// The outcome of the last segment.
     async fn outcome(&mut self, ending: Ending) -> Result<&'static str> {
         if !self.conversation.is_call {
             return Ok(ending.word());
@@ -559,7 +558,7 @@ impl Locked<'_> {
         if !reason.for_staff.is_empty() {
             self.add_event(Kind::Event, "closed", "", reason.for_staff).await?;
         }
-        // One that was refused, or ended during a transfer, has no open leg to hold its ending.
+        // One that was refused, or ended during a transfer, has no open segment to hold its ending.
         if end.ending != Ending::Moved {
             legs::begin(self.tx, &self.conversation, "", self.at).await?;
         }
@@ -578,7 +577,7 @@ impl Locked<'_> {
     }
 }
 
-/// Ends a conversation that the cluster no longer knows. If its customer awaits an answer, a new one continues it.
+/// Ends a conversation that the cluster no longer knows. If its customer awaits a reply, a new one continues it.
 pub async fn lose(tx: &mut Tx, id: &ConversationId, at: i64) -> Result {
     let (thread, conversation) = conversation::lock(tx, id).await?;
     let sql = "SELECT number FROM message WHERE thread = $1 AND number = $2 AND author = 'agent'";
@@ -606,7 +605,7 @@ pub async fn carried_at(db: &Db, domain: &str, touchpoint: &str) -> Result<Vec<C
     db.all(sql, args![domain, touchpoint]).await
 }
 
-/// Takes in the deletion of a queue, agent or touchpoint. A touchpoint's conversations end: no answer would arrive.
+/// Takes in the deletion of a queue, agent or touchpoint. A touchpoint's conversations end: no reply would arrive.
 pub async fn delete_resource(tx: &mut Tx, domain: &str, id: &str, at: i64) -> Result {
     presence::end(tx, domain, id, at).await?;
     closed_hours::set_open(tx, domain, id, true, at).await?;

@@ -1,4 +1,4 @@
-//! Conversations that their owner has put off. Meanwhile they weigh as if they awaited their customer.
+//! Conversations that their owner has snoozed. Meanwhile they use as much capacity as idle ones.
 
 use crate::accounts::cluster_config;
 use crate::base::limits::PAGE;
@@ -10,7 +10,7 @@ use crate::{ConversationId, DAY_MS, Error, Result, Store, Tx};
 
 const DAYS_MAX: i64 = 30;
 
-/// Puts a conversation off until a time; without one, ends that at once.
+/// Snoozes a conversation until a time. Without a time, it ends the snooze.
 pub async fn set(tx: &mut Tx, id: &ConversationId, agent: &str, until: Option<i64>) -> Result {
     let (thread, conversation) = conversation::lock(tx, id).await?;
     agent_actions::check_serves(tx, &thread, &conversation, agent).await?;

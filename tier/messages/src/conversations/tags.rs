@@ -1,4 +1,5 @@
-//! The tags of conversations. They are stored in clear, so they come from a domain's list and are never typed freely.
+//! The tags of conversations. They are stored in plain text, so they come from a domain's list and are never typed
+//! freely.
 
 use crate::accounts::domains;
 use crate::base::limits;
@@ -6,7 +7,7 @@ use crate::conversations::conversation;
 use crate::reporting::facts::taggings;
 use crate::{ConversationId, Error, Result, Tx, Write};
 
-/// Gives and takes tags. One that has left the domain's list can still be taken.
+/// Adds and removes tags. A tag that is no longer in the domain's list can still be removed.
 pub async fn change(tx: &mut Tx, id: &ConversationId, add: &[String], remove: &[String]) -> Result {
     limits::count("tags", add.len().max(remove.len()), limits::TAGS_MAX)?;
     let (thread, conversation) = conversation::lock(tx, id).await?;

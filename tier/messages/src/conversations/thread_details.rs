@@ -1,4 +1,4 @@
-//! The context of a thread.
+//! The details of a thread that agents see: subject, form answers, page and browser.
 
 use crate::Result;
 use crate::base::limits::{self, Fields, NAME_MAX, VALUE_MAX};
@@ -21,11 +21,11 @@ words! {
     }
 }
 
-/// The context that an agent sees. A visitor's is unproven.
+/// The context that an agent sees. A visitor's is unverified.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ts_rs::TS)]
 #[serde(default)]
+#[allow(missing_docs)]
 pub struct Details {
-    /// The subject.
     pub subject: String,
     /// The name of the app.
     pub source_app: String,
@@ -33,7 +33,7 @@ pub struct Details {
     pub interaction_id: String,
     /// The app's id of the customer.
     pub customer_id: String,
-    /// The address that a provider sends answers to.
+    /// The address that a provider sends replies to.
     pub reply_to: String,
     /// The address of the visitor's page.
     pub page: String,

@@ -121,7 +121,7 @@ pub async fn create(
     get(tx, &id).await
 }
 
-/// Notes that the customer's side has received, or also read, the messages up to a number.
+/// Records that the customer's side has received, or also read, the messages up to a number.
 pub async fn acknowledge(tx: &mut Tx, thread: &Thread, number: i64, read: bool) -> Result {
     let number = number.min(thread.last_number);
     let read = if read { thread.read_number.max(number) } else { thread.read_number };

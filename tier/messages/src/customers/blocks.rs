@@ -1,9 +1,9 @@
-//! Contacts that can begin no conversation. A block holds for all contacts that are merged with its own.
+//! Contacts that can start no conversation. A block holds for all contacts that are merged with its own.
 
 use crate::customers::contacts;
 use crate::{ContactId, DAY_MS, Db, Error, Result, Tx, Write};
 
-/// Blocks that a list shows.
+/// The most blocks that a list shows.
 const LISTED_MAX: usize = 1_000;
 
 record! {

@@ -1,16 +1,16 @@
-//! The part of a contact that is open to an agent.
+//! Decides which parts of a contact an agent may see and change.
 //!
-//! A conversation that the customer began opens the past of that *person*: the contacts that the company's word joins. An
-//! agent's own acts (starting, merging, attaching an address) prove nothing, and open only the agent's own queues. Nor does a
-//! caller's number, which anybody can show: a call opens only a contact that it has made. An unverified e-mail
-//! opens the other unverified e-mails from its address.
+//! A conversation that the customer started gives access to the history of that *person*: the contacts that the company
+//! itself has merged. An agent's own actions (starting, merging, attaching an address) verify nothing, and give access
+//! only within the agent's queues. A caller's number can be forged, so a call gives access only to a contact that it
+//! has created. An unverified e-mail gives access to the other unverified e-mails from its address.
 
 use crate::conversations::conversation::Conversation;
 use crate::customers::contacts::{self, Contact, proved_contact};
 use crate::{ContactId, Db, Result, ThreadId, encryption};
 use std::collections::HashMap;
 
-/// A customer, as far as the company's word proves it.
+/// A customer, as far as the company has verified their identity.
 #[derive(Debug, Clone, PartialEq, Eq)]
 struct Person {
     /// The last contact of a chain of the company's merges.
@@ -60,7 +60,7 @@ impl Reach {
         let proofs = held.iter().filter(|held| !held.is_unverified);
         reach.proved = proofs.map(|held| reach.person(&held.contact, &held.thread)).collect();
         for person in reach.proved.iter().filter(|person| person.contact == *root) {
-            // Through an agent's address, only a contact that no other customer has used, such as one made by hand.
+            // Through an agent's address, only a contact that no other customer has used, such as one made manually.
             let sql = "SELECT id FROM thread WHERE contact = $1 AND agent_address <> $2 LIMIT 1";
             reach.may_change |= person.agent_address.is_empty()
                 || !db.any(sql, args![root, person.agent_address]).await?
@@ -80,7 +80,7 @@ impl Reach {
         self.holds
     }
 
-    /// Whether a conversation is of a customer who began one that the agent owns.
+    /// Whether a conversation is of a customer who started one that the agent owns.
     #[must_use]
     pub fn proves(&self, conversation: &Conversation) -> bool {
         self.proved.contains(&self.person(&conversation.contact, &conversation.thread))

@@ -10,7 +10,7 @@ pub(crate) fn key(tx: &Tx, touchpoint_config: &TouchpointConfig, address: &str) 
     tx.fingerprint(&format!("{} {} {address}", touchpoint_config.account, touchpoint_config.channel.word()))
 }
 
-/// Stores a wish, unless a newer one is known.
+/// Stores an opt-in or opt-out, unless a newer one is known.
 pub(crate) async fn set(tx: &mut Tx, key: &str, is_allowed: bool, given_at: i64) -> Result {
     Write::insert("consent", values![address = key, is_allowed, given_at])
         .on_conflict_update("address", &["is_allowed", "given_at"])

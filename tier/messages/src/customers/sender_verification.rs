@@ -1,4 +1,4 @@
-//! An unproven sender, and an agent's confirmation of it.
+//! An unverified sender, and an agent's confirmation of it.
 
 use crate::conversations::thread_details::SenderCheck;
 use crate::conversations::threads::{self, Details, Thread};
@@ -6,10 +6,10 @@ use crate::customers::address::Address;
 use crate::customers::contacts::{self, Authority, Contact, Identity};
 use crate::{Db, Result, Tx};
 
-/// The address that an unproven sender gives.
+/// The address that an unverified sender gives.
 #[derive(Debug, Clone, serde::Serialize, ts_rs::TS)]
+#[allow(missing_docs)]
 pub struct Claim {
-    /// The address.
     pub address: String,
     /// The contact that has it.
     pub holder: Option<Contact>,

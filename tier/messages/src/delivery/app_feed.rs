@@ -7,7 +7,7 @@ use crate::sql::Json;
 use crate::touchpoints::touchpoint_configs::Settings;
 use crate::{Result, Tx, Write};
 
-/// Adds a message at the commit. The entrance's row stays locked until then, so positions appear in order.
+/// Adds a message at the commit. The touchpoint's row stays locked until then, so positions appear in order.
 pub(crate) fn add(tx: &mut Tx, conversation: &Conversation, number: i64) {
     let conversation = conversation.clone();
     let row = format!("entrance {}", conversation.touchpoint);

@@ -9,6 +9,7 @@ use channels::Fault;
 
 /// An entry of a feed.
 #[derive(Debug, Clone)]
+#[allow(missing_docs)]
 pub struct Entry {
     /// Its position, from 1.
     pub position: i64,
@@ -16,7 +17,6 @@ pub struct Entry {
     pub thread: ThreadId,
     /// The conversation's context.
     pub details: Details,
-    /// The message.
     pub message: Message,
 }
 
@@ -36,10 +36,10 @@ pub async fn after(db: &Db, touchpoint: &str, position: i64, count: usize) -> Re
     Ok(entries)
 }
 
-/// News for staff about a message's way to the app.
+/// A report to staff about a message's delivery to the app.
 #[derive(Debug, Clone, Copy)]
 pub enum Report<'a> {
-    /// Attempts fail for this reason, and go on.
+    /// Attempts fail for this reason, and continue.
     Late(&'a str),
     /// It was given up for this reason.
     Failed(&'a Fault),

@@ -7,13 +7,13 @@ use crate::{DAY_MS, Result, Tx, Write, new_id};
 
 /// The replies of one kind that an address may get.
 pub(crate) struct Limit {
-    /// The beginning of the kind's keys.
+    /// The prefix of the keys of this kind.
     pub(crate) of: &'static str,
     pub(crate) hour_max: i64,
     pub(crate) day_max: i64,
 }
 
-/// Counts a reply, unless its recipient has had enough.
+/// Counts a reply, unless its recipient has reached the limit.
 pub(crate) async fn admit(
     tx: &Tx,
     touchpoint_config: &TouchpointConfig,

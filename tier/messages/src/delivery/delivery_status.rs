@@ -1,4 +1,5 @@
-//! The states of the messages that a provider carries. Readers go by a message's number, so each change has a number too.
+//! The delivery status of messages that go through a provider. Changes are numbered, so readers can ask for those that
+//! they have missed.
 
 use crate::automations::triggers;
 use crate::base::error_texts;
@@ -16,7 +17,7 @@ words! {
     #[ts(rename = "DeliveryState")]
     pub enum State {
         Queued = "queued",
-        /// The provider's answer was lost. It is not sent again.
+        /// The provider's response was lost. The message is not sent again.
         PerhapsSent = "perhaps_sent",
         Sent = "sent",
         Failed = "failed",
@@ -28,19 +29,19 @@ words! {
 }
 
 record! {
-    /// A message's state, with the cause of its last setback.
+    /// A message's state, with the cause of its last error.
     #[derive(ts_rs::TS)]
     pub struct Delivery { pub state: State, pub cause: String, pub detail: String }
 }
 
 impl Delivery {
-    /// A state without a setback.
+    /// A state without an error.
     #[must_use]
     pub fn of(state: State) -> Self {
         Self { state, ..Self::default() }
     }
 
-    /// A state with a setback.
+    /// A state with an error.
     #[must_use]
     pub fn after(state: State, fault: &Fault) -> Self {
         Self { state, cause: fault.cause.word().to_owned(), detail: fault.detail.clone() }
@@ -151,7 +152,7 @@ pub(crate) async fn changes(db: &Db, thread: &Thread, after: i64, last_number: i
     db.all(&sql, args![thread.id, after, last_number]).await
 }
 
-/// Notes that an attempt begins, in a locked thread. That of a failed message takes the failure back.
+/// Records that an attempt starts, in a locked thread. That of a failed message takes the failure back.
 pub(crate) async fn note_attempt(tx: &mut Tx, thread: &Thread, number: i64) -> Result {
     let sql = "UPDATE delivery SET left_at = $3 WHERE thread = $1 AND number = $2 RETURNING state";
     if tx.one(sql, args![thread.id, number, tx.now()]).await? == Some(State::Failed) {

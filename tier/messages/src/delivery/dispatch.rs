@@ -1,4 +1,4 @@
-//! The one way out: a stored message goes to its customer as its touchpoint's connector carries it.
+//! Dispatches a stored message to its customer through its touchpoint's connector. Every outgoing message passes here.
 
 use crate::conversations::conversation::Conversation;
 use crate::conversations::threads::Thread;
@@ -13,7 +13,7 @@ use channels::chat::Settings;
 
 const MINUTE_MS: i64 = 60_000;
 
-/// An answer or a notice that is stored.
+/// A reply or a notice that is stored.
 pub(crate) struct Passed {
     pub(crate) number: i64,
     pub(crate) is_notice: bool,
@@ -21,7 +21,7 @@ pub(crate) struct Passed {
     pub(crate) id: String,
 }
 
-/// Passes it on.
+/// Hands the message to its connector.
 pub(crate) async fn pass(
     tx: &mut Tx,
     thread: &Thread,
@@ -51,7 +51,7 @@ pub(crate) async fn pass(
     Ok(())
 }
 
-/// Queues a look at an agent's answer, for the time when its touchpoint would mail it if it is unread.
+/// Queues the check whether an agent's reply is still unread, for the time when its touchpoint would send it by e-mail.
 async fn watch_unread(tx: &mut Tx, conversation: &Conversation, number: i64) -> Result {
     let Some(touchpoint_config) = touchpoint_configs::get(tx, &conversation.touchpoint).await? else {
         return Ok(());

@@ -1,4 +1,4 @@
-//! Answers with recipients, a subject and formatting.
+//! E-mail replies: their recipients, subject and formatting.
 
 use crate::base::limits::{self, PAGE, TEXT_MAX};
 use crate::content::attachments::Part;
@@ -11,22 +11,22 @@ use crate::{ConversationId, Error, Result, Store, encryption};
 use channels::html;
 use channels::incoming::Envelope;
 
-/// Recipients of a letter, in all.
+/// The most recipients of an e-mail, in all.
 const RECIPIENTS_MAX: usize = 50;
-/// Characters of its HTML.
+/// The most characters of its HTML.
 const HTML_MAX: usize = 5 * TEXT_MAX;
 /// The ids that it names: the first of its thread, and the latest.
 const REFERENCES_MAX: usize = 20;
 
-/// A letter's heading and formatting.
+/// An e-mail's header and formatting.
 #[derive(Debug, Clone, Default, serde::Deserialize, ts_rs::TS)]
 #[serde(default)]
+#[allow(missing_docs)]
 pub struct EmailReply {
     /// The number of the message that it quotes; 0: none.
     pub about: i64,
     /// Whether it passes that message on, with its files.
     pub is_forward: bool,
-    /// Its subject.
     pub subject: String,
     /// Its recipients, as typed.
     pub to: Vec<String>,
@@ -57,7 +57,7 @@ pub(crate) fn reply_subject(subject: &str) -> String {
     if has_prefix { subject.to_owned() } else { format!("Re: {subject:.250}") }
 }
 
-/// The references of an answer to a message.
+/// The references of a reply to a message.
 pub(crate) fn references_to(parent: &Envelope) -> Vec<String> {
     shortened(parent.references.iter().chain([&parent.id]).filter(|id| !id.is_empty()).cloned().collect())
 }
@@ -69,7 +69,7 @@ pub(crate) fn shortened(mut references: Vec<String>) -> Vec<String> {
     references
 }
 
-/// Whether a message belongs to an exchange with others than the customer.
+/// Whether a message belongs to correspondence with third parties.
 pub(crate) fn is_with_others(message: &Message) -> bool {
     message.body.marks.iter().any(|mark| matches!(mark, Mark::Forward | Mark::ThirdParty))
 }
@@ -89,7 +89,8 @@ async fn last_with_customer(store: &Store, thread: &Thread) -> Result<Option<Mes
     Ok(recent.into_iter().rfind(|one| one.head.kind == message::Kind::Text && !is_with_others(one)))
 }
 
-/// Makes a draft a letter; without its parts, a reply to the customer. It stores the HTML, so call it outside any transaction.
+/// Makes a draft an e-mail; without its parts, a reply to the customer. It stores the HTML, so call it outside any
+/// transaction.
 pub async fn address(
     store: &Store,
     touchpoint_config: &TouchpointConfig,

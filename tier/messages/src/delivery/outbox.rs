@@ -25,19 +25,19 @@ pub struct Fetch {
     pub(crate) encrypted_reference: Vec<u8>,
 }
 
-/// The answers that a chat's visitor may not have read.
+/// The replies that a chat's visitor may not have read.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Serialize, Deserialize)]
 pub struct Unread {
     /// The number of the first.
     pub first: i64,
-    /// The last number that the mail covers, once the limits have admitted it.
+    /// The last number that the e-mail covers, once the limits have admitted it.
     pub last: Option<i64>,
 }
 
 /// The parameters of a start, fixed so that a retry is the same request.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct Start {
-    /// The cluster's id of the former conversation.
+    /// The cluster's id of the previous conversation.
     pub continues: String,
     /// The route that the customer's fields chose.
     pub route: Route,
@@ -51,7 +51,7 @@ pub struct Start {
 /// A call to make.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub enum Task {
-    /// The conversation begins.
+    /// The conversation starts.
     Start(Start),
     /// It awaits its customer.
     Idle,
@@ -62,22 +62,22 @@ pub enum Task {
     Leave,
     /// The app gets the feed's entry at this position.
     Deliver(i64),
-    /// The same, after a report to staff of its delay or failure.
+    /// Like `Deliver`, after staff were notified of a delay or failure.
     Redeliver(i64),
     /// The message with this number, which was held after a restore, enters its app's feed.
     Publish(i64),
-    /// The provider gets the answer with this number.
+    /// The provider gets the reply with this number.
     Send(i64),
     /// A customer's file is downloaded.
     Fetch(Fetch),
-    /// Administrators get a mail about a failing touchpoint. It has no conversation.
+    /// Administrators get an e-mail about a failing touchpoint. It has no conversation.
     Warn,
-    /// A visitor gets unread answers by mail.
+    /// A visitor gets unread replies by e-mail.
     Mail(Unread),
     /// The stored webhook with this id is worked on. It has no conversation.
     #[serde(rename = "Read")]
     ProcessWebhook(String),
-    /// The customer is told that the message with this number was read.
+    /// The customer is notified that the message with this number was read.
     Receipt(i64),
     /// The provider is asked for the customer's name.
     #[serde(rename = "Name")]
@@ -97,13 +97,13 @@ pub enum Task {
     MoveToInbox(Box<Assign>),
     /// It gets this priority.
     Prioritise(i64),
-    /// The rules are tested for an occasion.
+    /// The rules are tested for a trigger event.
     #[serde(rename = "Decide")]
     EvaluateRules(Box<TriggerEvent>),
-    /// The deed with this id, a flow's tag, priority or note, is done.
+    /// Executes the action run with this id: a flow's tag, priority or note.
     #[serde(rename = "Act")]
     RunLocalAction(String),
-    /// The request of the deed with this id is made.
+    /// The request of the action run with this id is made.
     #[serde(rename = "Perform")]
     RunRemoteAction(String),
 }
@@ -187,7 +187,7 @@ impl jobs::Task for Task {
         }
     }
 
-    /// A deed may wait for days, and its connection's health tells why.
+    /// An action run may wait for days, and its connection's health shows why.
     fn is_quiet(&self) -> bool {
         matches!(self, Self::RunRemoteAction(_))
     }
@@ -205,7 +205,7 @@ pub(crate) async fn push(tx: &mut Tx, conversation: &Conversation, task: Task) -
     jobs::push(tx, &place, &task, None).await
 }
 
-/// The same for a later time.
+/// Queues such a task for a later time.
 pub(crate) async fn push_for(tx: &mut Tx, conversation: &Conversation, task: Task, due_at: i64) -> Result {
     let place = place(tx, conversation, &task).await?;
     jobs::push(tx, &place, &task, Some(due_at)).await

@@ -21,7 +21,7 @@ impl ProviderId {
         Self(tx.fingerprint(&format!("{touchpoint} {id}")))
     }
 
-    /// The same, while no other transaction deals with this id. Take it before a thread's lock.
+    /// Locks the id against other transactions. Call it before locking a thread.
     pub(crate) async fn lock(tx: &Tx, touchpoint: &str, id: &str) -> Result<Self> {
         let id = Self::new(tx, touchpoint, id);
         tx.exclusively(&id.0).await.map(|()| id)

@@ -1,4 +1,4 @@
-//! The thread of a proven sender. A sender may have several addresses, and a message need not name them all.
+//! The thread of a verified sender. A sender may have several addresses, and a message need not name them all.
 
 use crate::conversations::threads::{self, Thread};
 use crate::delivery::provider_ids::ProviderId;

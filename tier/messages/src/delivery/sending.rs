@@ -1,4 +1,4 @@
-//! Answers on their way to a provider: the rules that stop one, its content, and its outcome.
+//! Sends replies through a provider: the rules that forbid a reply, its content, and its outcome.
 
 use crate::base::jobs::JobError;
 use crate::content::message::{self, Author, Body, Mark, Message, View};
@@ -17,7 +17,7 @@ use channels::{Cause, Fault, Outgoing, OutgoingFile, Quoted, Refusals};
 /// A status for an id that no send returns, such as one of another program's message, goes after this time.
 const EARLY_STATUS_KEPT_MS: i64 = 3_600_000;
 
-/// The rule that forbids an answer now.
+/// The rule that forbids a reply now.
 pub async fn barrier(
     db: &Db,
     touchpoint_config: &TouchpointConfig,
@@ -45,7 +45,7 @@ async fn barrier_for(
     Ok(messages.or(is_closed.then_some(Cause::WindowClosed)).or(files.filter(|_| !answer.files.is_empty())))
 }
 
-/// The times after a customer's message in which answers may be sent.
+/// The times after a customer's message in which replies may be sent.
 struct ReplyWindows {
     standard_ms: Option<i64>,
     /// Longer than the standard one where Messenger's Human Agent rule applies.
@@ -65,7 +65,7 @@ fn is_automatic(message: &Message) -> bool {
     message.head.author == Author::Bot || message.body.marks.contains(&Mark::Automatic)
 }
 
-/// An answer, with the message that it quotes. Its files are not read yet.
+/// A reply, with the message that it quotes. Its files are not read yet.
 pub struct Answer {
     message: Message,
     quoted: Option<Message>,
@@ -188,13 +188,13 @@ async fn files(db: &Db, thread: &Thread, message: &Message) -> Result<Vec<Outgoi
     Ok(files)
 }
 
-/// Notes that an attempt begins.
+/// Records that an attempt starts.
 pub async fn depart(tx: &mut Tx, thread: &Thread, number: i64) -> Result {
     let thread = threads::lock(tx, &thread.id).await?;
     delivery_status::note_attempt(tx, &thread, number).await
 }
 
-/// Notes that the provider has taken an answer under these ids. A status may have come before.
+/// Records that the provider has taken a reply under these ids. A status may have come before.
 pub async fn accept(tx: &mut Tx, thread: &Thread, number: i64, ids: &[String]) -> Result {
     let mut locked = Vec::new();
     for id in ids {
@@ -219,7 +219,7 @@ pub async fn accept(tx: &mut Tx, thread: &Thread, number: i64, ids: &[String]) -
     Ok(())
 }
 
-/// Notes the provider's refusal of an attempt, and what it says of the customer.
+/// Records the provider's refusal of an attempt, and what it says of the customer.
 pub async fn refuse(tx: &mut Tx, thread: &Thread, number: i64, state: State, fault: &Fault) -> Result {
     settle(tx, thread, number, &Delivery::after(state, fault)).await?;
     let refused = message::get(tx, thread, View::All, number).await?;
@@ -251,8 +251,8 @@ async fn close_window(tx: &Tx, thread: &Thread, refused: &Message) -> Result {
     tx.run(sql, args![thread.id, written_at, customer_at]).await
 }
 
-/// Notes a provider's word on an answer in a locked thread, and returns whether it is news. A failure that no agent will
-/// see goes to the administrators.
+/// Records a provider's status for a reply in a locked thread, and returns whether it is new. A failure that no agent
+/// will see goes to the administrators.
 pub(crate) async fn report(tx: &mut Tx, thread: &Thread, number: i64, status: &Delivery) -> Result<bool> {
     let is_news = delivery_status::record(tx, thread, number, status, Source::Provider).await?;
     if !is_news || status.state != State::Failed {
@@ -271,7 +271,7 @@ pub(crate) async fn report(tx: &mut Tx, thread: &Thread, number: i64, status: &D
     Ok(true)
 }
 
-/// Notes the outcome of an attempt.
+/// Records the outcome of an attempt.
 pub async fn settle(tx: &mut Tx, thread: &Thread, number: i64, outcome: &Delivery) -> Result {
     let thread = threads::lock(tx, &thread.id).await?;
     // Retention may have deleted it meanwhile.

@@ -1,4 +1,4 @@
-//! Webhooks between their answer and the work on them.
+//! Incoming webhooks that were acknowledged and wait to be processed.
 
 use crate::base::jobs;
 use crate::customers::opt_outs;

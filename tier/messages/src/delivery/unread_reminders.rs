@@ -1,6 +1,6 @@
-//! The mail about answers that a chat's visitor has not read.
+//! The e-mail about answers that a chat's visitor has not read.
 //!
-//! Nobody has proven the visitor's address. So a mail carries only what agents wrote, and few go to one address.
+//! Nobody has verified the visitor's address. So an e-mail carries only what agents wrote, and few go to one address.
 
 use crate::content::message::{self, Draft, Message, View};
 use crate::conversations::conversation::{self, Author};
@@ -11,7 +11,7 @@ use crate::delivery::auto_reply_limits::{self, Limit};
 use crate::touchpoints::touchpoint_configs::TouchpointConfig;
 use crate::{ConversationId, Db, Result, ThreadId, Tx};
 
-/// Answers in one mail.
+/// The most replies in one e-mail.
 const ANSWERS_MAX: usize = 20;
 const PER_THREAD: Limit = Limit { of: "unread in thread ", hour_max: 2, day_max: 5 };
 const PER_ADDRESS: Limit = Limit { of: "unread ", hour_max: 3, day_max: 10 };
@@ -27,7 +27,7 @@ pub async fn address(db: &Db, thread: &Thread) -> Result<Option<String>> {
     Ok(known.map(|address| address.normal))
 }
 
-/// Takes the answers from `first` on for one mail, and returns the last number. `None` if no mail may leave.
+/// Takes the replies from `first` on for one e-mail, and returns the last number. `None` if no e-mail may leave.
 pub async fn claim(
     tx: &Tx,
     touchpoint_config: &TouchpointConfig,
@@ -49,13 +49,13 @@ pub async fn claim(
     Ok(Some(thread.last_number))
 }
 
-/// The same for the spellings that many providers deliver to one person: with dots, or with a tag after `+`.
+/// One key for the spellings that many providers deliver to one person: with dots, or with a tag after `+`.
 pub(crate) fn mailbox(address: &str) -> String {
     let (name, domain) = address.rsplit_once('@').unwrap_or_default();
     format!("{}@{domain}", name.split('+').next().unwrap_or_default().replace('.', ""))
 }
 
-/// The agents' answers between two numbers that are still unread.
+/// The agents' replies between two numbers that are still unread.
 pub async fn answers(db: &Db, thread: &Thread, first: i64, last: i64) -> Result<Vec<Message>> {
     let page = message::after(db, thread, View::Customer, thread.read_number.max(first - 1)).await?;
     let is_answer = |one: &Message| {
@@ -64,7 +64,7 @@ pub async fn answers(db: &Db, thread: &Thread, first: i64, last: i64) -> Result<
     Ok(page.into_iter().filter(is_answer).take(ANSWERS_MAX).collect())
 }
 
-/// Tells staff that the mail has left.
+/// Notifies staff that the e-mail has left.
 pub async fn note_mailed(tx: &mut Tx, conversation: &ConversationId, address: &str) -> Result {
     let (thread, conversation) = conversation::lock(tx, conversation).await?;
     let event = Draft::event(message::Kind::Event, "mailed", "", address);

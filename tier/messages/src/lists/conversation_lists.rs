@@ -44,7 +44,7 @@ record! {
     }
 }
 
-/// Unread are the customer's texts that the owner has not seen; in an inbox, those that no former owner has.
+/// Unread are the customer's texts that the owner has not seen; in an inbox, those that no previous owner has.
 const LABELS: &str = "root.id,
     CASE WHEN root.name <> '' THEN root.name
       ELSE (SELECT name FROM contact WHERE contact.root = root.id AND name <> '' ORDER BY id LIMIT 1) END,
@@ -66,8 +66,8 @@ const FROM: &str =
 
 /// A conversation as a list shows it.
 #[derive(Debug, Clone, PartialEq, Serialize, ts_rs::TS)]
+#[allow(missing_docs)]
 pub struct Summary {
-    /// The conversation.
     #[serde(flatten)]
     pub conversation: Conversation,
     /// Names and counts.
@@ -78,11 +78,9 @@ pub struct Summary {
     pub details: Details,
     /// The name in the visitor's form.
     pub unverified_name: String,
-    /// Its subject.
     pub subject: String,
-    /// The beginning of the last text.
+    /// The start of the last text.
     pub preview: String,
-    /// Its tags.
     pub tags: Vec<String>,
     /// Whether its customer is here, while it is live and a widget shows that.
     #[serde(rename = "attendance")]
@@ -123,7 +121,7 @@ pub struct Filter {
     pub subjects_only: bool,
     /// A tag.
     pub tag: String,
-    /// Whether only those count whose customer waits for an answer.
+    /// Whether only those count whose customer waits for a reply.
     pub waiting: bool,
     /// A root contact.
     pub contact: ContactId,
@@ -131,22 +129,22 @@ pub struct Filter {
     pub channel: String,
     /// A touchpoint.
     pub touchpoint: String,
-    /// The present queue; of ended conversations, that of any leg.
+    /// The current queue; of ended conversations, that of any segment.
     pub queue: String,
-    /// The queues that the reader is bound to, of which one must be the present or last; empty: all.
+    /// The queues that the reader is bound to, of which one must be the current or last; empty: all.
     #[serde(skip)]
     pub within: Vec<String>,
-    /// The owner; of ended conversations, that of any leg.
+    /// The owner; of ended conversations, that of any segment.
     pub agent: String,
     /// A disposition.
     pub disposition: String,
     /// The earliest time: of the end for ended conversations, else of the start.
     pub from: Option<i64>,
-    /// The first time that is too late.
+    /// The end of the period, exclusive.
     pub until: Option<i64>,
     /// Reverses the order.
     pub newest_first: bool,
-    /// `next` of the former page.
+    /// `next` of the previous page.
     pub after: Option<(i64, String)>,
 }
 
@@ -209,7 +207,7 @@ async fn search(store: &Store, scope: Scope<'_>, filter: &Filter) -> Result<Opti
     }
 }
 
-/// The agents in whose name each word of a search begins a word.
+/// The agents in whose name each word of a search starts a word.
 async fn agents_named(store: &Store, domain: &str, search: &str) -> Result<Vec<String>> {
     let search = fold(search);
     let is_found = |name: String| {
@@ -332,8 +330,8 @@ pub async fn routed(store: &Store, routing: &str) -> Result<Option<Summary>> {
     Ok(summaries(store, &live_ids(store, "routing", routing).await?).await?.pop())
 }
 
-/// Most rows share one value in these columns, so PostgreSQL plans anew for each value. That is quick for ids alone, while a
-/// page's plan takes longer than its reading.
+/// Most rows share one value in these columns, so PostgreSQL plans again for each value. That is quick for ids alone,
+/// while a page's plan takes longer than its reading.
 async fn live_ids(store: &Store, column: &str, value: &str) -> Result<Vec<ConversationId>> {
     if value.is_empty() {
         return Ok(Vec::new());

@@ -5,8 +5,8 @@ use crate::lists::word_index::{self, Query};
 use crate::sql::Statement;
 use crate::{Result, Store};
 
-/// With fewer contacts and conversations than this, a search of the past begins at them. With more, walking the past
-/// by its time finds a page sooner.
+/// With fewer contacts and conversations than this, a search of the past starts at them. With more, walking the past by
+/// its time finds a page sooner.
 const FEW: i64 = 3_000;
 
 pub(crate) struct Search {

@@ -17,7 +17,7 @@ record! {
     pub struct EncryptedContact { id: String, wrapped_key: Vec<u8>, properties: Vec<u8> }
 }
 
-/// The contents of a sound backup.
+/// The contents of a valid backup.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Contents {
     /// The version of its schema.

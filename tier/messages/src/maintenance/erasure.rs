@@ -7,7 +7,7 @@ use crate::customers::contacts;
 use crate::delivery::provider_ids;
 use crate::{ContactId, ConversationId, Error, Result, Store, ThreadId, Tx};
 
-/// The way from a table's rows to a customer.
+/// How a table's rows are linked to a customer.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Link {
     /// The column `thread`.
@@ -162,7 +162,7 @@ async fn delete(tx: &mut Tx, id: &ConversationId) -> Result {
 }
 
 /// For a contact that has just lost a conversation. It is deleted if it has no thread left and is anonymous, or known
-/// only from unverified e-mails. Otherwise its retention period begins again.
+/// only from unverified e-mails. Otherwise its retention period starts again.
 pub(crate) async fn delete_if_anonymous(tx: &mut Tx, contact: &ContactId) -> Result {
     let root = contacts::lock_root(tx, contact).await?;
     tx.run("UPDATE contact SET retained_since = 0 WHERE id = $1 AND retained_since <> 0", args![root.id])

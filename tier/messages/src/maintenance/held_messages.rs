@@ -9,7 +9,7 @@ use crate::delivery::sending::{self, Answer};
 use crate::{Result, Store};
 use channels::Cause;
 
-/// Moves the job of a message, or of a mail about unread answers, to the failures without an attempt.
+/// Moves the job of a message, or of an e-mail about unread replies, to the failures without an attempt.
 pub async fn hold(store: &Store, job: &Job) -> Result {
     let fault = Cause::Restored.with("");
     let mut tx = store.begin().await?;

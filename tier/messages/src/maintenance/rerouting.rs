@@ -29,8 +29,8 @@ pub(crate) async fn of_event(db: &Db, trigger_event: &TriggerEvent) -> Result<Op
     }
 }
 
-/// Makes the following writes a replay if a conversation may have ended before. Returns the former value, for the caller
-/// to set again.
+/// Makes the following writes a replay if a conversation may have ended before. Returns the previous value, for the
+/// caller to set again.
 pub(crate) async fn enter_ending(tx: &mut Tx, id: &ConversationId) -> Result<Option<Replay>> {
     let former = tx.replay();
     let replay = of_conversation(tx, id).await?;

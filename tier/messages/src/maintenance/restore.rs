@@ -1,4 +1,4 @@
-//! A store that was set back to a backup, while customers, apps and the cluster went on.
+//! Prepares a store that was restored from a backup, while customers, apps and the cluster kept running.
 
 use crate::content::message::{self, Draft, Kind};
 use crate::conversations::conversation;
@@ -10,9 +10,10 @@ use crate::touchpoints::touchpoint_configs;
 use crate::{Clock, ConversationId, Db, Location, Result, SCHEMA, Tx};
 
 const MARK: &str = "restore";
-/// Cursors go on from the clock, so they pass all that any copy of the store has given. They stay exact in JavaScript.
+/// Cursors continue from the clock, so they pass all that any copy of the store has given. They stay exact in
+/// JavaScript.
 const CURSORS_PER_MS: i64 = 100;
-/// The same for the 32 bits of a message's number: one a second since 2026.
+/// Message numbers continue from the clock too. They have 32 bits, so they count seconds since 2026.
 const NUMBERS_BEGIN_S: i64 = 1_767_225_600;
 /// For a clock that is behind, and for a second restore of a backup that was made after the first.
 const STEP_MIN: i64 = 1_000_000;
@@ -34,10 +35,10 @@ pub async fn mark(location: &Location) -> Result {
         );
         tx.query(&sql, args![floor, STEP_MIN]).await?;
     }
-    // An answer or a request that was queued then has probably left since.
+    // A reply or a request that was queued then has probably left since.
     let sql = "UPDATE job SET may_be_sent = 1 WHERE lane IN ($1, $2)";
     tx.query(sql, args![Lane::Provider, Lane::Automation]).await?;
-    // Only the mails about unread answers are queued for a later time. The first of a thread covers the others.
+    // Only the e-mails about unread replies are queued for a later time. The first of a thread covers the others.
     let sql = "UPDATE job SET original_at = COALESCE(original_at, created_at)
         WHERE kind <> 'mail' OR thread IN (SELECT thread FROM job WHERE kind = 'mail' AND created_at < $1)";
     tx.query(sql, args![at]).await?;
@@ -68,13 +69,13 @@ pub async fn mark_gap(tx: &mut Tx, id: &ConversationId) -> Result {
     message::append(tx, &thread, &conversation, Draft::event(Kind::Event, "restored", "", "")).await.map(drop)
 }
 
-/// Notes that a domain's conversations have their gap marks.
+/// Records that a domain's conversations have their gap marks.
 pub async fn finish(tx: &Tx, domain: &str) -> Result {
     tx.run("DELETE FROM mark WHERE name = $1", args![format!("{MARK} {domain}")]).await
 }
 
-/// Notes that the cluster cannot tell what became of a domain's conversations after the backup, as when it was restored
-/// too. Each of them may have been assigned and ended already.
+/// Records that the cluster cannot tell what became of a domain's conversations after the backup, as when it was
+/// restored too. Each of them may have been assigned and ended already.
 pub async fn note_lost_events(tx: &Tx, domain: &str) -> Result {
     let Some(restored_at) = tx.restored_at() else { return Ok(()) };
     let sql = "SELECT id FROM conversation WHERE domain = $1 AND ended_at IS NULL AND started_at < $2 AND stage <> 'flow'";
@@ -85,7 +86,7 @@ pub async fn note_lost_events(tx: &Tx, domain: &str) -> Result {
     Ok(())
 }
 
-/// Whether a conversation that the store does not know began here, between the backup and its restore.
+/// Whether a conversation that the store does not know started here, between the backup and its restore.
 pub(crate) async fn has_lost(
     db: &Db,
     touchpoint: &str,
@@ -99,7 +100,7 @@ pub(crate) async fn has_lost(
         && touchpoint_configs::get(db, touchpoint).await?.is_some())
 }
 
-/// Ends such a conversation at the cluster. Its customer's next message begins a new one.
+/// Ends such a conversation at the cluster. Its customer's next message starts a new one.
 pub(crate) async fn end_lost(tx: &mut Tx, id: &ConversationId) -> Result {
     let (thread, conversation) = conversation::lock(tx, id).await?;
     message::append(tx, &thread, &conversation, Draft::event(Kind::Event, "lost", "", "")).await?;

@@ -3,7 +3,7 @@
 use crate::{Db, Result};
 
 record! {
-    /// A queue's legs that began within a period. Means are in milliseconds.
+    /// A queue's segments that started within a period. Means are in milliseconds.
     #[derive(ts_rs::TS)]
     pub struct Figures {
         pub queue: String,
@@ -29,7 +29,7 @@ record! {
     pub struct Load { pub queue: String, pub waiting: i64, pub working: i64, pub oldest_at: Option<i64> }
 }
 
-/// The present load of each queue.
+/// The current load of each queue.
 pub async fn load(db: &Db, domain: &str) -> Result<Vec<Load>> {
     let sql = "SELECT queue, COUNT(*) FILTER (WHERE owner = ''), COUNT(*) FILTER (WHERE owner <> ''),
         MIN(started_at) FILTER (WHERE owner = '') FROM conversation

@@ -1,4 +1,4 @@
-//! One agent, one desk: the window that holds it, across instances.
+//! Ensures that an agent's desk is open in only one window, across all instances.
 
 use crate::base::signals::Topic;
 use crate::staff::users::User;
@@ -40,7 +40,7 @@ pub enum Holder {
     Other,
 }
 
-/// The present holder of an agent's desk.
+/// The current holder of an agent's desk.
 pub async fn holder(db: &Db, agent: &str, window: &str, socket: &str) -> Result<Holder> {
     let sql = "SELECT window_id, socket FROM desk WHERE agent = $1";
     Ok(match db.one::<(String, String)>(sql, args![agent]).await? {

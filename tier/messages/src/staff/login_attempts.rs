@@ -29,7 +29,7 @@ pub async fn count(tx: &Tx, id: &str, is_right: bool) -> Result {
         .await
 }
 
-/// Counts a failure, and returns its number within a period that begins with the first.
+/// Counts a failure, and returns its number within a period that starts with the first.
 pub(crate) async fn count_within(tx: &Tx, id: &str, period_ms: i64) -> Result<i64> {
     tx.run("DELETE FROM guess WHERE id = $1 AND failed_at < $2", args![id, tx.now() - period_ms]).await?;
     let row = values![id, failures = 1, failed_at = tx.now()];

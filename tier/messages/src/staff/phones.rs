@@ -8,11 +8,11 @@ use std::collections::HashMap;
 
 /// Fewer digits than a whole number has.
 const EXTENSION_DIGITS_MAX: usize = 6;
-/// Characters of a name at the exchange.
+/// The most characters of a name at the PBX.
 const USER_MAX: usize = 64;
 
 record! {
-    /// An extension, a name at the exchange, or a whole number. An empty one is none.
+    /// An extension, a name at the PBX, or a whole number. An empty one is none.
     pub struct Phone {
         /// As it is dialled; a whole number has its plus.
         pub normal: String,

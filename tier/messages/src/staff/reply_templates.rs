@@ -1,4 +1,4 @@
-//! Prepared answers. The desk fills their `{{blanks}}`.
+//! Reply templates. The desk fills in their placeholders.
 
 use crate::base::limits::{self, FIELDS_MAX, TEXT_MAX};
 use crate::base::signals::Topic;
@@ -6,7 +6,7 @@ use crate::sql::Json;
 use crate::{Db, Error, Result, Tx, Write, new_id};
 use serde::{Deserialize, Serialize};
 
-/// Templates of a domain.
+/// The most templates of a domain.
 pub const TEMPLATES_MAX: usize = 1_000;
 
 record! {
@@ -20,14 +20,14 @@ record! {
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ts_rs::TS)]
 #[serde(default)]
 #[ts(rename = "TemplateText")]
+#[allow(missing_docs)]
 pub struct Text {
     /// The channel's short name; empty for all.
     pub channel: String,
     /// An optional language.
     pub language: String,
-    /// The text.
     pub text: String,
-    /// The same with formatting, for letters; optional.
+    /// The formatted text, for e-mails; optional.
     #[serde(skip_serializing_if = "String::is_empty")]
     #[ts(as = "Option<String>", optional)]
     pub html: String,

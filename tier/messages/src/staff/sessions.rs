@@ -1,4 +1,4 @@
-//! Sessions of users, and the links that begin them. The store has only hashes of their secrets.
+//! Sessions of users, and the links that start them. The store has only hashes of their secrets.
 
 use crate::base::limits::NAME_MAX;
 use crate::base::signals::Topic;
@@ -7,7 +7,7 @@ use crate::{DAY_MS, Db, Error, Result, Store, Tx, Write, encryption};
 
 /// The life of a session.
 pub const SESSION_MS: i64 = 7 * DAY_MS;
-/// A user's further sessions end the oldest.
+/// The most sessions of a user. A further one ends the oldest.
 const SESSIONS_MAX: i64 = 20;
 
 record! {
@@ -16,7 +16,7 @@ record! {
     pub struct Session { pub id: String, pub browser: String, pub created_at: i64 }
 }
 
-/// Begins a session, and returns its secret.
+/// Starts a session, and returns its secret.
 pub async fn begin(tx: &Tx, user: &str, browser: &str) -> Result<String> {
     let (secret, browser) = (encryption::token(), browser.chars().take(NAME_MAX).collect::<String>());
     let sql = "DELETE FROM session WHERE staff = $1 AND id NOT IN (SELECT id FROM session WHERE staff = $1

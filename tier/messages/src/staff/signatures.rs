@@ -1,4 +1,4 @@
-//! Users' signatures for letters.
+//! Users' signatures for e-mails.
 
 use crate::{Db, Result, Tx, Write};
 
@@ -7,7 +7,7 @@ pub async fn get(db: &Db, user: &str) -> Result<String> {
     Ok(db.one("SELECT html FROM signature WHERE staff = $1", args![user]).await?.unwrap_or_default())
 }
 
-/// Replaces it.
+/// Replaces a user's signature.
 pub async fn save(tx: &Tx, user: &str, html: &str) -> Result {
     let row = values![staff = user, html = channels::form::formatted("signature", html)?];
     Write::insert("signature", row).on_conflict_update("staff", &["html"]).run(tx).await

@@ -12,7 +12,7 @@ use argon2::password_hash::{PasswordHasher, PasswordVerifier, phc::PasswordHash}
 use tokio::sync::Semaphore;
 use unicode_normalization::UnicodeNormalization;
 
-/// Begins the ids of the links for choosing a password, so that none is found as a link that signs in by itself.
+/// The prefix of the ids of password links, so that none can be used as a sign-in link.
 pub(crate) const PASSWORD_LINK: &str = "password:";
 const PASSWORD_MIN: usize = 10;
 /// Hashes at once: each takes a core and 19 MiB.

@@ -1,4 +1,4 @@
-//! A touchpoint's health, and the short log of its exchanges with the outside. Neither holds a customer's data.
+//! A touchpoint's health and its request log. Neither holds customer data.
 
 use crate::base::jobs::{self, JobError, Place};
 use crate::base::signals::Topic;
@@ -15,27 +15,27 @@ use std::sync::LazyLock;
 /// Successes, and failures, that the log keeps in each direction.
 pub(crate) const SUCCESS_SLOTS: i64 = 10;
 pub(crate) const FAILURE_SLOTS: i64 = 100;
-/// A failure that may pass by itself is lasting after so many attempts and so much time without a success.
+/// A failure that may pass by itself is lasting after this many attempts and so much time without a success.
 const LASTING_FAILURES: i64 = 3;
 const LASTING_MS: i64 = 300_000;
-/// A provider that accepts each message and then reports its failure must not cause a mail for each.
+/// A provider that accepts each message and then reports its failure must not cause an e-mail for each.
 const WARNED_EVERY_MS: i64 = 3_600_000;
 const MENDED: &str = "failing_since = NULL, failures_in_a_row = 0, is_lasting = 0, cause = '', detail = '',
     traffic_cause = '', awaited_since = NULL, warned_at = NULL";
 
 words! {
-    /// The side that begins an exchange.
+    /// The side that starts a request.
     #[derive(ts_rs::TS)]
     pub enum Direction {
         In = "in",
         Out = "out",
-        /// Neither: the account's standing at its provider, which only an administrator sets right again.
+        /// Neither direction: the account's status at its provider, which only an administrator can mark as resolved.
         Standing = "standing",
     }
 }
 
 words! {
-    /// The purpose of an exchange.
+    /// The purpose of a request.
     #[derive(ts_rs::TS)]
     #[ts(rename = "ExchangeKind")]
     pub enum Kind {
@@ -47,11 +47,11 @@ words! {
         Fetch = "fetch",
         /// The *Test* button.
         Test = "test",
-        /// The same trial, made every hour.
+        /// The automatic test that runs every hour.
         Check = "check",
         /// A provider's report of trouble.
         Alert = "alert",
-        /// A registration at a telephone exchange, or the question whether it is there.
+        /// A registration at a PBX, or a check that it is reachable.
         Register = "register",
         /// The ringing of an agent's phone.
         Ring = "ring",
@@ -103,7 +103,7 @@ record! {
         pub failing_since: Option<i64>,
         #[serde(skip)]
         failures_in_a_row: i64,
-        /// Administrators have a notice.
+        /// Whether the failure has lasted long enough to be shown to administrators.
         pub is_lasting: bool,
         pub cause: String,
         pub detail: String,
@@ -203,28 +203,28 @@ static EXCHANGES: LazyLock<Counter<u64>> = LazyLock::new(|| {
     meter.u64_counter("centralita.touchpoint.exchanges").with_description(about).build()
 });
 
-/// Records an exchange at the commit. Its fault must be without credentials.
+/// Records a request at the commit. Its error must not contain credentials.
 pub fn record(tx: &mut Tx, touchpoint_config: &TouchpointConfig, kind: Kind, fault: Option<&Fault>) {
     record_measured(tx, touchpoint_config, kind, fault, Measurement::default());
 }
 
-/// What diagnostics keep of an exchange besides its fault.
+/// What diagnostics keep of a request besides its error.
 #[derive(Debug, Clone, Default)]
 pub struct Measurement {
-    /// Its identifiers. A fault's own replace them.
+    /// Its identifiers. An error's own replace them.
     pub trace: Trace,
     /// The time that it took.
     pub duration_ms: Option<i64>,
 }
 
 impl Measurement {
-    /// That of an exchange which ends now.
+    /// The measurement of a request that ends now.
     #[must_use]
     pub fn since(db: &Db, began_at: i64) -> Self {
         Self { duration_ms: Some(db.now() - began_at), ..Self::default() }
     }
 
-    /// The same with a fault's identifiers. Without any, the status with which its detail begins is kept.
+    /// Takes the identifiers of an error. If it has none, the status at the start of its detail is kept.
     pub(crate) fn with_trace_of(mut self, fault: Option<&Fault>) -> Self {
         let Some(fault) = fault else { return self };
         if fault.trace != Trace::default() {
@@ -258,7 +258,7 @@ pub fn record_measured(
     });
 }
 
-/// `place` is that of the mail to administrators.
+/// `place` is that of the e-mail to administrators.
 async fn write(
     tx: &mut Tx,
     place: &Place,
@@ -274,7 +274,7 @@ async fn write(
         Kind::Receive | Kind::Register => Direction::In,
         _ => Direction::Out,
     };
-    // Nothing else would mend a test that failed before the exchange was set right.
+    // Nothing else would clear a test that failed before the PBX was fixed.
     if kind == Kind::Register && fault.is_none() {
         let sql = format!(
             "UPDATE health SET {MENDED} WHERE touchpoint = $1 AND direction = 'out' AND cause <> ''
@@ -338,13 +338,14 @@ async fn write(
         .await
 }
 
-/// Forgets a touchpoint's present failures: new settings may have mended them.
+/// Forgets a touchpoint's current failures: new settings may have fixed them.
 pub async fn reset(tx: &Tx, touchpoint: &str) -> Result {
     let sql = format!("UPDATE health SET {MENDED} WHERE touchpoint = $1 AND direction <> 'standing'");
     tx.run(&sql, args![touchpoint]).await
 }
 
-/// Takes an administrator's word that a touchpoint's standing is good again, and that its messages or calls can succeed.
+/// Marks a touchpoint's failures as resolved, when an administrator confirms that its messages or calls can succeed
+/// again.
 pub async fn settle(tx: &mut Tx, touchpoint_config: &TouchpointConfig) -> Result {
     tx.wake(Topic::Directory(&touchpoint_config.domain));
     let sql = format!(

@@ -2,7 +2,7 @@
 
 use channels::Cause;
 
-/// What a successful exchange has shown, from the least to the most.
+/// What a successful request has shown, from the least to the most.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Evidence {
     /// Nothing about real traffic. A trunk that answers a ping may still refuse every call.

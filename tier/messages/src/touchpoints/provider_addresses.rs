@@ -1,4 +1,5 @@
-//! Numbers and Pages. Each belongs to one account, and within a channel to one touchpoint.
+//! The phone numbers and Facebook Pages of touchpoints. Each belongs to one account, and within a channel to one
+//! touchpoint.
 
 use crate::{Db, Error, Result, Tx, Write};
 use channels::Channel;

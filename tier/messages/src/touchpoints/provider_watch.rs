@@ -1,4 +1,4 @@
-//! The faults of numbers and Pages that no failed request shows: a token that has ended, and webhooks that do not come.
+//! Detects provider failures that no failed request shows: an expired token, and webhooks that stop arriving.
 
 use crate::base::jobs;
 use crate::delivery::outbox::Task;
@@ -11,7 +11,7 @@ const HOUR_MS: i64 = 3_600_000;
 /// A provider reports on each message well within this time.
 const REPORT_MAX_MS: i64 = 900_000;
 
-/// Notes at the commit that a provider has taken a message, and so owes a webhook.
+/// Records at the commit that a provider has taken a message, and so owes a webhook.
 pub(crate) fn expect_webhook(tx: &mut Tx, touchpoint: &str, left_at: i64) {
     let row = values![touchpoint, direction = "in", awaited_since = left_at];
     let upsert = Write::insert("health", row)
@@ -56,7 +56,7 @@ pub async fn report(store: &Store) -> Result {
     Ok(())
 }
 
-/// Queues a trial of each touchpoint's credentials, once an hour.
+/// Queues a test of each touchpoint's credentials, once an hour.
 pub async fn queue_checks(store: &Store) -> Result {
     let due = "touchpoint IN (SELECT touchpoint FROM line) AND COALESCE(checked_at, 0) <= $1";
     let before = store.now() - HOUR_MS;

@@ -11,7 +11,7 @@ use automations::Service;
 use channels::form::Values;
 use store::schema::Backfill;
 
-/// Rows of one transaction of a backfill.
+/// The most rows of one transaction of a backfill.
 const BATCH: usize = 200;
 
 /// A release that changes a default limit must run these again, under new names.

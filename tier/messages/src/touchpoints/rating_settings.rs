@@ -5,7 +5,7 @@ use crate::base::limits;
 use serde::{Deserialize, Serialize};
 
 const PAUSE_DAYS_MAX: u16 = 365;
-/// Characters of the question and of the thanks. With buttons, WhatsApp takes no more than 1,024 units.
+/// The most characters of the question and of the thanks. With buttons, WhatsApp takes no more than 1,024 units.
 const TEXT_MAX: usize = 500;
 
 /// The settings of a touchpoint that asks for ratings.

@@ -1,4 +1,4 @@
-//! Entrances: a touchpoint's connector, with its settings and secrets.
+//! The configuration of touchpoints (the table `entrance`): each one's connector, settings and secrets.
 
 use crate::accounts::domains::Domain;
 use crate::base::job_lanes::Lane;
@@ -25,7 +25,7 @@ pub const LISTENERS: &str = "listener";
 pub const SWITCHBOARDS: &str = "switchboard";
 
 record! {
-    /// A touchpoint's way in.
+    /// A touchpoint's connector, with its settings and secrets.
     pub struct TouchpointConfig {
         pub touchpoint: String,
         pub account: String,
@@ -82,7 +82,7 @@ impl TouchpointConfig {
         db.keys.with_any(|key| key.decrypt_json(&self.touchpoint, self.secret.clone()))
     }
 
-    /// The secret, and the former one while it still signs webhooks.
+    /// The secret, and the previous one while it still signs webhooks.
     pub async fn webhook_secrets(&self, db: &Db) -> Result<Vec<String>> {
         let mut secrets = vec![self.secret(db)?];
         let sql = "SELECT secret FROM former_secret WHERE touchpoint = $1 AND expires_at > $2";
@@ -93,7 +93,7 @@ impl TouchpointConfig {
     }
 }
 
-/// The settings of an entrance.
+/// The settings of a touchpoint.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize, ts_rs::TS)]
 #[serde(default)]
 #[ts(rename = "EntranceSettings")]
@@ -112,7 +112,7 @@ pub struct Settings {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub rating: Option<Survey>,
-    /// Those of its connector.
+    /// The settings that are specific to its connector.
     #[serde(flatten)]
     #[ts(skip)]
     pub own: Values,
@@ -135,7 +135,7 @@ pub struct Route {
 }
 
 impl Settings {
-    /// Those of its connector, in the connector's structure.
+    /// The connector's settings, parsed into its own type.
     pub fn own<T: DeserializeOwned>(&self) -> Result<T> {
         form::read(&self.own)
     }
@@ -189,22 +189,22 @@ async fn by(db: &Db, column: &str, value: &str) -> Result<Vec<TouchpointConfig>>
     .await
 }
 
-/// A touchpoint's entrance.
+/// A touchpoint's configuration.
 pub async fn get(db: &Db, touchpoint: &str) -> Result<Option<TouchpointConfig>> {
     Ok(by(db, "touchpoint", touchpoint).await?.pop())
 }
 
-/// A domain's entrances.
+/// The configurations of a domain's touchpoints.
 pub async fn list(db: &Db, domain: &str) -> Result<Vec<TouchpointConfig>> {
     by(db, "domain", domain).await
 }
 
-/// The entrance with a public key.
+/// The touchpoint with a public key.
 pub async fn by_public_key(db: &Db, key: &str) -> Result<Option<TouchpointConfig>> {
     Ok(by(db, "public_key", key).await?.pop())
 }
 
-/// The entrance with an API key.
+/// The touchpoint with an API key.
 pub async fn by_api_key(db: &Db, key: &str) -> Result<Option<TouchpointConfig>> {
     Ok(by(db, "api_key_hash", &encryption::hash(key)).await?.pop())
 }
@@ -220,12 +220,12 @@ pub async fn connector(db: &Db, touchpoint: &str) -> Result<Option<&'static Conn
 #[derive(Default, Deserialize, ts_rs::TS)]
 #[serde(default)]
 #[ts(rename = "SaveEntrance")]
+#[allow(missing_docs)]
 pub struct Change {
-    /// The touchpoint.
     pub touchpoint: String,
-    /// Its channel; for a new entrance.
+    /// Its channel; for a new touchpoint.
     pub channel: Option<Channel>,
-    /// Its connector; for a new entrance, and optional.
+    /// Its connector; for a new touchpoint, and optional.
     pub connector: String,
     /// All its settings.
     pub settings: Settings,
@@ -233,7 +233,7 @@ pub struct Change {
     pub credentials: Credentials,
 }
 
-/// Creates an entrance, or replaces its settings.
+/// Creates a touchpoint's configuration, or replaces its settings.
 pub async fn save(tx: &mut Tx, domain: &Domain, mut change: Change) -> Result<TouchpointConfig> {
     let touchpoint = &change.touchpoint;
     tx.exclusively(touchpoint).await?;
@@ -304,7 +304,7 @@ pub(crate) async fn apply_rate_limits(tx: &Tx, touchpoint_config: &TouchpointCon
     throttle::set(tx, Lane::Provider.word(), &touchpoint_config.touchpoint, limits).await
 }
 
-/// Notes the name of the user who has given a touchpoint credentials.
+/// Records the name of the user who has given a touchpoint credentials.
 pub async fn note_connected(tx: &Tx, touchpoint: &str, user: &str) -> Result {
     let sql = "UPDATE entrance SET connected_by = $2, connected_at = $3 WHERE touchpoint = $1";
     tx.run(sql, args![touchpoint, user, tx.now()]).await
@@ -314,8 +314,8 @@ pub(crate) fn new_secret() -> String {
     format!("whsec_{}", BASE64_STANDARD.encode(encryption::random::<24>()))
 }
 
-/// Replaces the API key and the signing secret, and returns both. With `overlap` the former secret signs webhooks too,
-/// for a day.
+/// Replaces the API key and the signing secret, and returns both. With `overlap` the previous secret signs webhooks
+/// too, for a day.
 pub async fn renew_secrets(tx: &mut Tx, touchpoint: &str, overlap: bool) -> Result<(String, String)> {
     let former = get(tx, touchpoint).await?.ok_or(Error::Unknown("touchpoint"))?.secret(tx)?;
     tx.run("DELETE FROM former_secret WHERE touchpoint = $1", args![touchpoint]).await?;

@@ -1,4 +1,4 @@
-//! A call as it is stored: a voice conversation that the tier carries. [`crate::voice::calls`] has its life.
+//! A call as it is stored: a voice conversation that the tier carries. [`crate::voice::calls`] has its lifecycle.
 
 use crate::base::signals::Topic;
 use crate::content::message::{Draft, Kind};
@@ -39,7 +39,7 @@ words! {
     #[derive(ts_rs::TS)]
     #[ts(rename = "CallOutcome")]
     pub enum Outcome {
-        /// It has not.
+        /// It has not ended.
         Live = "",
         /// Customer and agent have talked.
         Completed = "completed",
@@ -51,7 +51,7 @@ words! {
         NoAnswer = "no_answer",
         WrongNumber = "wrong_number",
         Failed = "failed",
-        /// The phone of the agent who began it did not answer.
+        /// The phone of the agent who started it did not answer.
         AgentUnreached = "agent_unreached",
         /// The cluster refused its start, or the dialer its number.
         Refused = "refused",
@@ -72,7 +72,7 @@ words! {
 }
 
 impl Outcome {
-    /// Whether it says more than the ending of its conversation, and so is the outcome of the last leg.
+    /// Whether it says more than the ending of its conversation, and so is the outcome of the last segment.
     pub(crate) fn is_reported(self) -> bool {
         !matches!(
             self,
@@ -83,12 +83,12 @@ impl Outcome {
 
 /// The end of a call.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[allow(missing_docs)]
 pub struct End {
-    /// Its way.
     pub outcome: Outcome,
     /// The side that has ended it.
     pub by: Side,
-    /// Its time on the wire.
+    /// The time at which the phone call ended.
     pub at: i64,
 }
 
@@ -148,7 +148,7 @@ impl Call {
         Ok(())
     }
 
-    /// Gives the conversation's open leg the talk or the hold up to a time.
+    /// Gives the conversation's open segment the talk or the hold up to a time.
     pub(crate) async fn count_time(&mut self, tx: &Tx, at: i64) -> Result {
         let passed_ms = (at - self.counted_until.replace(at).unwrap_or(at)).max(0);
         match self.state {
@@ -187,7 +187,7 @@ impl Call {
         Draft::event(Kind::Event, "call_ended", "", self.outcome.word())
     }
 
-    /// The outcome of a call that ends without a word of its switchboard.
+    /// The outcome of a call that ends without a report from its switchboard.
     fn plain_outcome(&self, conversation: &Conversation) -> Outcome {
         match self.direction {
             _ if self.answered_at.is_some() => Outcome::Completed,
@@ -241,7 +241,7 @@ pub(crate) async fn insert(
     Write::insert("call", row).run(tx).await
 }
 
-/// Names the outcome of a call whose contact is about to end. The first word stands.
+/// Sets the outcome of a call that is about to end. The first outcome that is set stays.
 pub(crate) async fn conclude(tx: &Tx, id: &ConversationId, End { outcome, by, at }: End) -> Result {
     let changes = values![outcome, ended_by = by, ended_at = at];
     Write::update("call", values![conversation = id], changes).only_if("outcome = ''").run(tx).await

@@ -1,3 +1,5 @@
+//! The list of questions that a bot could not answer.
+
 use crate::harness::{DOMAIN, NOW, Shop, draft, shops};
 use messages::conversations::routing_events::{Change, End};
 use messages::maintenance::erasure;

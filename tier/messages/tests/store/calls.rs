@@ -1,3 +1,5 @@
+//! The stored state of calls, from their start to their retention.
+
 use crate::harness::{NOW, Shop, draft, shops, touchpoint_config};
 use channels::Channel;
 use messages::accounts::daily_limits::{self, Kind, Limit};
@@ -63,7 +65,7 @@ async fn complete(shop: &Shop, call: &Conversation) {
     .await;
 }
 
-/// Reports a state at so many seconds after the test's beginning.
+/// Reports a state at this many seconds after the test's start.
 async fn report_at(shop: &Shop, seconds: i64, call: &Conversation, progress: Progress) {
     shop.clock.advance(NOW + seconds * 1_000 - shop.store.now());
     change!(shop, calls::report(&call.id, progress)).unwrap();

@@ -1,3 +1,5 @@
+//! The health and credentials of connections, and the addresses that they may search by.
+
 use crate::harness::{ACCOUNT, DOMAIN, Shop, identity, shops};
 use automations::Service;
 use channels::{Cause, Fault};
@@ -25,7 +27,7 @@ async fn save(shop: &Shop, id: &str, address: &str, secret: &str) -> messages::R
     change!(shop, connections::save(DOMAIN, change)).map(|saved| saved.id)
 }
 
-/// Notes the outcomes with a time between them, and gives the places of those that changed the row.
+/// Records the outcomes with a time between them, and gives the places of those that changed the row.
 async fn writes(shop: &Shop, id: &str, outcomes: &[Option<&Fault>], apart_ms: i64) -> Vec<usize> {
     let mut writes = Vec::new();
     for (place, fault) in outcomes.iter().enumerate() {

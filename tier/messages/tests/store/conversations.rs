@@ -1,3 +1,5 @@
+//! Threads and conversations under races, retries and routing events.
+
 use crate::harness::{ACCOUNT, DOMAIN, NOW, draft, identity, shops};
 use futures::future::join_all;
 use messages::accounts::domains;

@@ -1,3 +1,5 @@
+//! Daily limits under concurrent use.
+
 use crate::harness::{DOMAIN, Shop, shops, touchpoint_config};
 use channels::Channel;
 use messages::accounts::daily_limits::{self, Change, Kind, Limit};

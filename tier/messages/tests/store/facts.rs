@@ -1,3 +1,5 @@
+//! The reporting data that conversations and agents leave.
+
 use crate::harness::{DOMAIN, NOW, Shop, draft, shops};
 use messages::DAY_MS;
 use messages::accounts::cluster_config::{self, Resource};
@@ -27,13 +29,13 @@ fn end(ending: Ending) -> Change {
 }
 
 impl Shop {
-    /// Moves the clock to so many minutes after its start, and returns that time.
+    /// Moves the clock to this many minutes after its start, and returns that time.
     fn at(&self, minutes: i64) -> i64 {
         self.clock.advance(NOW + minutes * MINUTE - self.clock.now());
         self.clock.now()
     }
 
-    /// Two legs: Ana's desk is lost, and Ben completes it in another queue.
+    /// Two segments: Ana's desk is lost, and Ben completes it in another queue.
     async fn two_legs(&self) -> Thread {
         for (id, target_ms) in [("a", 20_000), ("b", 30_000)] {
             let queue = Resource { id: id.into(), target_ms: Some(target_ms), ..Resource::default() };

@@ -103,7 +103,7 @@ pub fn identity(name: &str, addresses: &[&str]) -> Identity {
     }
 }
 
-/// An entrance with the default settings.
+/// A touchpoint with the default settings.
 pub fn touchpoint_config(touchpoint: &str, channel: Channel) -> touchpoint_configs::Change {
     touchpoint_configs::Change { touchpoint: touchpoint.into(), channel: Some(channel), ..Default::default() }
 }
@@ -195,7 +195,7 @@ impl Shop {
         messages.into_iter().map(|message| message.body.text).filter(|text| !text.is_empty()).collect()
     }
 
-    /// Each row as its values with blanks between them. NULL is a dash, and an empty text is left out.
+    /// Each row as its values with spaces between them. NULL is a dash, and an empty text is left out.
     pub async fn lines(&self, sql: &str) -> Vec<String> {
         self.store.all::<Line>(sql, Vec::new()).await.unwrap().into_iter().map(|line| line.0).collect()
     }

@@ -1,3 +1,5 @@
+//! The pages and counts of inboxes.
+
 use crate::harness::{DOMAIN, NOW, Shop, draft, shops};
 use channels::Channel;
 use messages::Store;
@@ -45,7 +47,7 @@ fn change() -> impl Strategy<Value = Change> {
 }
 
 impl Shop {
-    /// Conversations that go through random changes; many begin in the same millisecond.
+    /// Conversations that go through random changes; many start in the same millisecond.
     async fn random_backlog(&self) {
         let lives = prop::collection::vec(prop::collection::vec(change(), 1..4), 2 * PAGE);
         let lives = lives.new_tree(&mut TestRunner::deterministic()).unwrap().current();

@@ -1,3 +1,5 @@
+//! Backups, erasure and retention.
+
 use crate::harness::{DOMAIN, NOW, Shop, draft, shops};
 use messages::base::limits::Fields;
 use messages::content::message::{self, View};

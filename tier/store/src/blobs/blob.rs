@@ -1,13 +1,13 @@
-//! A blob's row, and its life.
+//! A blob's row, and how a blob is kept and released.
 
 use crate::encryption::{KEY_BYTES, Key};
 use crate::{Db, Error, Result, Tx, wording};
 use serde::{Deserialize, Serialize};
 
-/// A whole blob, with its key: seal it wherever it is kept.
+/// A whole blob, with its key: encrypt it wherever it is kept.
 #[derive(Clone, Serialize, Deserialize)]
+#[allow(missing_docs)]
 pub struct Blob {
-    /// Its id.
     pub id: String,
     pub(super) key: [u8; KEY_BYTES],
 }
@@ -23,7 +23,7 @@ impl Blob {
         Key::of(&self.key).expect("32 bytes")
     }
 
-    /// The place that a chunk is sealed for.
+    /// The context that an encrypted chunk is bound to.
     pub(super) fn place(&self, chunk: i64) -> String {
         format!("{}/{chunk}", self.id)
     }

@@ -23,7 +23,7 @@ async fn sweep_page(store: &Store, condition: &str) -> Result<bool> {
     let sql = format!("SELECT id FROM blob WHERE expires_at <= $1 {condition} LIMIT {PAGE}");
     let expired: Vec<String> = store.all(&sql, args![store.now()]).await?;
     for id in &expired {
-        // From here on no instance can keep it, whatever its clock says.
+        // From here on no instance can keep it, regardless of what its clock says.
         let tx = store.begin().await?;
         let is_due = tx
             .any(

@@ -1,4 +1,4 @@
-//! Blobs: the bytes of files, sealed in chunks under a key of their own, in rows or in a bucket.
+//! Blobs: the bytes of files, encrypted in chunks under a key of their own, in rows or in a bucket.
 //!
 //! A blob is written before the record that refers to it, so no transaction holds more than a chunk. It expires unless
 //! that record's transaction [keeps](keep) it.

@@ -1,4 +1,4 @@
-//! The reading of a blob, a chunk at a time.
+//! Reads a blob, one chunk at a time.
 
 use super::blob::{self, Blob, Layout};
 use crate::{Db, Error, Result};

@@ -1,4 +1,4 @@
-//! The writing of a blob, a chunk at a time.
+//! Writes a blob, one chunk at a time.
 
 use super::blob::Blob;
 use crate::{Bucket, Error, Result, Store, Write, encryption, new_id};
@@ -27,7 +27,8 @@ pub struct Writer {
 }
 
 impl Writer {
-    /// Begins a blob, in the store's bucket if it has one. If the bucket does not take the first chunk, the blob becomes rows.
+    /// Starts a blob, in the store's bucket if it has one. If the bucket does not take the first chunk, the blob
+    /// becomes rows.
     #[must_use]
     pub fn new(store: &Store) -> Self {
         let skips_bucket = store.bucket().is_some_and(Bucket::is_skipped);
@@ -82,7 +83,7 @@ impl Writer {
         Ok(())
     }
 
-    /// Begins again as a new blob. The abandoned one expires.
+    /// Starts again as a new blob. The abandoned one expires.
     async fn restart_in_rows(&mut self, bytes: &[u8]) -> Result {
         *self = Self::new(&self.store.clone().with_bucket(None));
         if bytes.is_empty() {

@@ -104,7 +104,7 @@ impl Bucket {
         self.credentials.source.name()
     }
 
-    /// Whether new files go to the database for now.
+    /// Whether new files temporarily go to the database.
     pub(crate) fn is_skipped(&self) -> bool {
         self.clock.now() < self.skipped_until.load(Ordering::Relaxed)
     }
@@ -135,7 +135,7 @@ impl Bucket {
         self.send(Action::Delete, &self.object(blob, chunk)).await.map(drop)
     }
 
-    /// Returns the answer's body; `None` for a missing object.
+    /// Returns the response's body; `None` for a missing object.
     async fn send(&self, action: Action, object: &str) -> Result<Option<Bytes>> {
         let mut attempts = 0;
         loop {

@@ -1,4 +1,4 @@
-//! The value of `store_files`.
+//! Parses the bucket's address in the setting `store_files`.
 
 /// A place for files: `s3://BUCKET/PREFIX`.
 #[derive(Debug, Clone, PartialEq, Eq)]

@@ -1,4 +1,4 @@
-//! The ways in which a cloud gives credentials.
+//! Fetches bucket credentials from the sources that clouds offer.
 
 use super::errors::{self, Cause, Failure};
 use super::xml;

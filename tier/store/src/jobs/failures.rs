@@ -7,7 +7,7 @@ use crate::{DAY_MS, Db, Result, Store, Tx, Write};
 
 /// Age from which a job counts as late.
 pub const LATE_MS: i64 = 10_000;
-/// Rows of a page, and of a transaction.
+/// The most rows of a page, and of a transaction.
 pub const PAGE: usize = 100;
 const KEPT_MS: i64 = 30 * DAY_MS;
 
@@ -107,10 +107,9 @@ pub async fn page(db: &Db, selection: Selection<'_>, before: &str) -> Result<Vec
 
 /// The trouble of one destination in one lane.
 #[derive(Debug, Clone, Default, PartialEq, serde::Serialize, ts_rs::TS)]
+#[allow(missing_docs)]
 pub struct Trouble {
-    /// The lane.
     pub lane: String,
-    /// The destination.
     pub destination: String,
     /// Its jobs that are late, and still tried.
     pub late: i64,
@@ -118,7 +117,7 @@ pub struct Trouble {
     pub given_up: i64,
     /// The time of the oldest late job, or of the first failure.
     pub since: i64,
-    /// The setback of its newest late job that has had one, or else of its newest failure.
+    /// The error of its newest late job that has had one, or else of its newest failure.
     #[serde(flatten)]
     pub job_error: JobError,
 }
@@ -156,7 +155,7 @@ pub async fn late(db: &Db, domain: &str) -> Result<i64> {
     Ok(db.one(sql, args![domain, db.now() - LATE_MS]).await?.unwrap_or(0))
 }
 
-/// Ends the pauses of late jobs, and queues the present failures again, in their order. Returns the number of both.
+/// Ends the pauses of late jobs, and queues the current failures again, in their order. Returns the number of both.
 pub async fn retry(store: &Store, selection: Selection<'_>) -> Result<usize> {
     let mut count = hasten(store, selection).await?;
     let mut after = String::new();
@@ -176,7 +175,7 @@ pub async fn retry(store: &Store, selection: Selection<'_>) -> Result<usize> {
     }
 }
 
-/// Ends the pauses of the jobs that have had a setback, and of their destinations. Returns the number of jobs.
+/// Ends the pauses of the jobs that have had an error, and of their destinations. Returns the number of jobs.
 pub async fn hasten(store: &Store, selection: Selection<'_>) -> Result<usize> {
     let mut tx = store.begin().await?;
     let now = tx.now();

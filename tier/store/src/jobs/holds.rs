@@ -1,4 +1,4 @@
-//! Jobs that wait for something other than their own pause. No worker looks at them meanwhile.
+//! Held jobs, which wait for something other than their own retry delay. Workers skip them meanwhile.
 
 use super::job::{JobError, Place, Task};
 use super::queue::{self, Queued, Stored, Timing};
@@ -30,7 +30,7 @@ pub async fn release(tx: &mut Tx, id: &str) -> Result {
     Ok(())
 }
 
-/// Lets all waiting jobs with the lane and destination of a place rest until a time, for a setback that they would share.
+/// Delays all waiting jobs of a lane and destination until a time, after an error that they would all meet.
 pub async fn put_off(tx: &Tx, place: &Place, job_error: &JobError, until: i64) -> Result {
     let locking = tx.dialect.locking("FOR UPDATE SKIP LOCKED");
     let is_waiting = format!(

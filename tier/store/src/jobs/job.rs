@@ -17,7 +17,7 @@ pub trait Task: Serialize + DeserializeOwned + Default + Send + Sync {
 }
 
 record! {
-    /// The place of a job among the others.
+    /// Where a job is queued, which decides its workers, limits and order.
     pub struct Place {
         /// A part of the queue with its own workers.
         pub lane: String,
@@ -34,12 +34,10 @@ record! {
 
 /// A job that an instance has taken.
 #[derive(Debug, Clone, PartialEq)]
+#[allow(missing_docs)]
 pub struct Job<T> {
-    /// Its id.
     pub id: String,
-    /// Its place.
     pub place: Place,
-    /// Its work.
     pub task: T,
     /// The id by which the outside party recognises a repetition; at first the job's.
     pub request_id: String,
@@ -86,7 +84,7 @@ record! {
     pub struct JobError {
         /// A code, which pages translate.
         pub cause: String,
-        /// The outside party's status, or the system's words.
+        /// The outside party's status, or the system's error text.
         pub detail: String,
     }
 }

@@ -1,4 +1,5 @@
-//! Jobs: work that needs the outside. A job is stored with its cause, and done at least once, by one instance at a time.
+//! The job queue, for work that calls other systems. A job is stored in the transaction that causes it, and is done at
+//! least once, by one instance at a time.
 
 pub mod failures;
 mod holds;

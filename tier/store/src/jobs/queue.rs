@@ -93,7 +93,7 @@ pub async fn is_own<T: Task>(tx: &Tx, job: &Job<T>) -> Result<bool> {
     tx.any(&sql, args![job.id, job.attempts]).await
 }
 
-/// Notes that a send which must not be repeated is about to begin. It fails if another instance has taken the job.
+/// Records that a send which must not be repeated is about to start. It fails if another instance has taken the job.
 pub async fn mark_sending<T: Task>(tx: &Tx, job: &Job<T>) -> Result {
     let sql = "UPDATE job SET may_be_sent = 1 WHERE id = $1 AND attempts = $2 RETURNING id";
     if tx.any(sql, args![job.id, job.attempts]).await? {
@@ -103,7 +103,7 @@ pub async fn mark_sending<T: Task>(tx: &Tx, job: &Job<T>) -> Result {
     }
 }
 
-/// Puts a job back, without a setback and without counting its attempt.
+/// Puts a job back, without an error and without counting its attempt.
 pub async fn postpone<T: Task>(store: &Store, job: &Job<T>, after_ms: i64) -> Result {
     let sql =
         "UPDATE job SET due_at = $3, attempts = attempts - 1, is_running = 0 WHERE id = $1 AND attempts = $2";

@@ -1,4 +1,4 @@
-//! The taking of due jobs, with a share of an instance's places for each account and destination.
+//! Takes due jobs. Each account and destination gets a limited share of an instance's worker slots.
 
 use super::job::{Job, Place, Task};
 use super::throttle::{self, Allowance};
@@ -24,7 +24,7 @@ pub struct Limits {
     pub is_throttled: bool,
 }
 
-/// The places in use.
+/// The worker slots in use.
 #[derive(Default, Clone)]
 struct Usage {
     all: usize,

@@ -109,7 +109,7 @@ pub(super) fn exclude_busy(select: &mut Statement, lane: &str, now: i64) {
 }
 
 record! {
-    /// A destination's limits, and their present use.
+    /// A destination's limits, and their current use.
     pub struct Allowance {
         pub destination: String,
         version: i64,

@@ -1,4 +1,4 @@
-//! The master keys. Any key of the file opens values.
+//! The master keys. Any key in the key file can decrypt.
 
 pub(crate) mod file;
 

@@ -36,20 +36,19 @@ pub enum Script {
     Only(Dialect, &'static str),
 }
 
-/// A column whose values are sealed by a master key.
+/// A column whose values are encrypted by a master key.
+#[allow(missing_docs)]
 pub struct Wrapped {
-    /// The table.
     pub table: &'static str,
-    /// Its key, whose value is the seal's place.
+    /// Its primary key, whose value the encrypted value is bound to.
     pub id: &'static str,
-    /// The column.
     pub column: &'static str,
 }
 
 /// A table of a version.
 #[derive(Debug, Clone, PartialEq, Eq)]
+#[allow(missing_docs)]
 pub struct Table {
-    /// Its name.
     pub name: String,
     /// The columns of its primary key.
     pub key: Vec<String>,
@@ -82,7 +81,7 @@ async fn number(connection: &dyn Connection, sql: &str) -> Result<usize> {
     Ok(rows.into_iter().flatten().next().and_then(i64::read).unwrap_or(0) as usize)
 }
 
-/// Takes turns with other instances that migrate or move the store.
+/// Locks out other instances that migrate or move the store.
 pub(crate) async fn lock(tx: &dyn Connection, dialect: Dialect) -> Result {
     if dialect == Dialect::Postgres {
         tx.query("SELECT pg_advisory_xact_lock(hashtext('centralita'))", args![]).await?;

@@ -1,4 +1,4 @@
-//! The little that the store needs of a database. Statements number their parameters `$1`, `$2`, and so on.
+//! The interface to a database driver. Statements number their parameters `$1`, `$2`, and so on.
 
 #[macro_use]
 mod value;
@@ -56,7 +56,7 @@ pub enum Purpose {
 pub trait Database: Connection {
     /// Its dialect.
     fn dialect(&self) -> Dialect;
-    /// Begins a transaction.
+    /// Starts a transaction.
     async fn begin(&self) -> Result<std::sync::Arc<dyn Transaction>>;
     /// Reads as of one moment, and holds up no writer.
     async fn snapshot(&self) -> Result<std::sync::Arc<dyn Connection>>;
@@ -83,10 +83,9 @@ impl Dialect {
 
 /// A statement whose conditions depend on the request. Values are always parameters.
 #[derive(Default)]
+#[allow(missing_docs)]
 pub struct Statement {
-    /// Its text.
     pub sql: String,
-    /// Its values.
     pub parameters: Vec<Value>,
 }
 

@@ -1,4 +1,4 @@
-//! The counters, which all instances share.
+//! Counts usage against the daily limits. All instances share the counters.
 
 use super::{Kind, Limit};
 use crate::accounts::domains;
@@ -27,7 +27,7 @@ fn count_refusals(kind: Kind, scope: &'static str, count: u64) {
     REFUSALS.add(count, &[KeyValue::new("kind", kind.word()), KeyValue::new("scope", scope)]);
 }
 
-/// Dashboards show 0 instead of no data.
+/// Creates each series at zero, so that dashboards show 0 instead of no data.
 pub(crate) fn start_counting() {
     count_refusals(Kind::default(), TOTAL, 0);
 }
@@ -75,6 +75,7 @@ pub(super) fn today(db: &Db) -> i64 {
 
 /// Something that is about to be sent, stored or asked for.
 #[derive(Debug, Clone, Copy)]
+#[allow(missing_docs)]
 pub struct Spending<'a> {
     /// The id of the touchpoint, bot, connection or domain.
     pub subject: &'a str,
@@ -84,7 +85,6 @@ pub struct Spending<'a> {
     pub kind: Kind,
     /// The addresses or ids of the customers for whom it also counts, sorted. An empty one is left out.
     pub customers: &'a [&'a str],
-    /// How much it is.
     pub amount: i64,
 }
 
@@ -121,7 +121,7 @@ impl<'a> Spending<'a> {
     }
 }
 
-/// Counts a spending, or returns false if a limit is reached. The spending that reaches a limit is admitted whole.
+/// Counts a use, or returns false if a limit is reached. The use that reaches a limit is allowed in full.
 pub async fn spend(tx: &mut Tx, spending: Spending<'_>) -> Result<bool> {
     let Spending { subject, kind, customers, amount, .. } = spending;
     let day = today(tx);
@@ -154,7 +154,7 @@ pub async fn spend(tx: &mut Tx, spending: Spending<'_>) -> Result<bool> {
     Ok(true)
 }
 
-/// Counts a spending towards its total, even beyond the limit.
+/// Counts a use towards its total, even beyond the limit.
 pub(super) fn add_to_total(tx: &mut Tx, spending: Spending<'_>) {
     let Spending { subject, domain, kind, amount, .. } = spending;
     let day = today(tx);
@@ -163,7 +163,7 @@ pub(super) fn add_to_total(tx: &mut Tx, spending: Spending<'_>) {
     tx.write_last(spending.counter_name(), move |tx| Box::pin(increase.write(tx)));
 }
 
-/// Whether something whose amount is known only afterwards may begin.
+/// Whether something whose amount is known only afterwards may start.
 pub(super) async fn has_room(db: &Db, subject: &str, kind: Kind) -> Result<bool> {
     let has_room = Row::get(db, subject, kind).await?.left_on(today(db)) > 0;
     if !has_room {

@@ -1,4 +1,4 @@
-//! The things that are counted, and their defaults.
+//! The kinds of daily limit, and their defaults.
 
 use crate::touchpoints::touchpoint_configs::TouchpointConfig;
 use channels::Transport;
@@ -11,7 +11,7 @@ words! {
     pub enum Kind {
         /// Messages that no agent wrote, on a channel that is billed by segments.
         AutomaticSms = "automatic_sms",
-        /// The same through any other provider.
+        /// Automatic messages through any other provider.
         AutomaticMessages = "automatic_messages",
         AgentMessages = "agent_messages",
         /// Calls that agents dial, and callbacks.
@@ -20,7 +20,7 @@ words! {
         CallMinutes = "call_minutes",
         /// The files of a chat's visitors. The limit is in MiB, and the use in bytes.
         Uploads = "uploads",
-        /// The turns of a bot that has a server, with its trials.
+        /// The turns of a bot that has a server, including test turns.
         BotTurns = "bot_turns",
         /// The examples that a built-in bot sends to its server for their embeddings.
         Embeddings = "embeddings",

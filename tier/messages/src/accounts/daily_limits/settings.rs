@@ -15,10 +15,10 @@ const LIMIT_MAX: i64 = 1_000_000_000;
 /// One limit of a touchpoint, bot, connection or domain.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, ts_rs::TS)]
 #[ts(rename = "DailyLimitEntry")]
+#[allow(missing_docs)]
 pub struct Entry {
     /// The id of the touchpoint, bot, connection or domain.
     pub id: String,
-    /// Its name.
     pub name: String,
     /// What is counted.
     pub kind: Kind,

@@ -88,7 +88,7 @@ pub(crate) async fn admit_call(
         && spend(tx, Spending::at(touchpoint_config, Kind::Calls, &[number], 1)).await?)
 }
 
-/// Counts the minutes of an outgoing call or a callback that has ended. As on a bill, a minute that has begun counts.
+/// Counts the minutes of an outgoing call or a callback that has ended. As on a bill, a minute that has started counts.
 pub(crate) async fn count_call_minutes(tx: &mut Tx, call: &Call) -> Result {
     let Some((answered_at, ended_at)) = call.answered_at.zip(call.ended_at) else { return Ok(()) };
     if call.direction != Direction::Inbound

@@ -1,4 +1,4 @@
-//! Changes of connections. A credential never follows a changed server.
+//! Creates, changes and deletes connections. Stored credentials are dropped when the server changes.
 
 use super::connection::{Connection, get, list, lock, resume};
 use super::{health, uses};
@@ -10,17 +10,17 @@ use crate::{Error, Result, Tx, Write, master_key, new_id};
 use automations::{SIGNING_SECRET, Service, new_signing_secret};
 use channels::form::{self, Credentials, Values};
 
-/// Connections of a domain.
+/// The most connections of a domain.
 const CONNECTIONS_MAX: usize = 100;
 
 /// The settings that an administrator gives a connection.
 #[derive(Default, serde::Deserialize, ts_rs::TS)]
 #[serde(default)]
 #[ts(rename = "SaveConnection")]
+#[allow(missing_docs)]
 pub struct Change {
     /// Empty for a new one.
     pub id: String,
-    /// Its name.
     pub name: String,
     /// Its kind, which never changes.
     pub service: Service,
@@ -36,10 +36,10 @@ pub struct Change {
 /// A connection that was saved.
 #[derive(serde::Serialize, ts_rs::TS)]
 #[ts(rename = "SavedConnection")]
+#[allow(missing_docs)]
 pub struct Saved {
-    /// Its id.
     pub id: String,
-    /// Of a new connection that signs its requests. It is never shown again.
+    /// Set for a new connection that signs its requests. It is never shown again.
     pub signing_secret: Option<String>,
 }
 

@@ -6,7 +6,7 @@ use automations::Service;
 use channels::form::{Credentials, Values};
 
 record! {
-    /// A connection, with its credentials sealed.
+    /// A connection, with its credentials encrypted.
     pub struct Connection {
         pub id: String,
         pub domain: String,
@@ -21,12 +21,12 @@ record! {
 }
 
 impl Connection {
-    /// Its credentials in clear.
+    /// Its credentials in plain text.
     pub fn credentials(&self, db: &Db) -> Result<Credentials> {
         db.keys.with_any(|key| key.decrypt_json(&self.id, self.credentials.clone()))
     }
 
-    /// The same connection as its service takes it.
+    /// The connection in the form that its service's client needs.
     pub fn open(&self, db: &Db) -> Result<automations::Connection> {
         Ok(automations::Connection {
             id: self.id.clone(),
@@ -56,17 +56,17 @@ pub async fn get(db: &Db, id: &str) -> Result<Connection> {
     db.one(&sql, args![id]).await?.ok_or(Error::Unknown("connection"))
 }
 
-/// The same with its credentials in clear.
+/// A connection by its id, with its credentials decrypted.
 pub async fn open(db: &Db, id: &str) -> Result<automations::Connection> {
     get(db, id).await?.open(db)
 }
 
-/// Takes turns with other changes of a domain's connections, and of the rules that use them.
+/// Locks out other changes of a domain's connections, and of the rules that use them.
 pub async fn lock(tx: &Tx, domain: &str) -> Result {
     tx.exclusively(&format!("connections {domain}")).await
 }
 
-/// Lets a connection rest until a time, unless it rests longer already.
+/// Pauses a connection until a time, unless it is already paused for longer.
 pub async fn pause(tx: &Tx, id: &str, until: i64) -> Result {
     let sql = "UPDATE connection SET paused_until = $2 WHERE id = $1 AND COALESCE(paused_until, 0) < $2";
     tx.run(sql, args![id, until]).await

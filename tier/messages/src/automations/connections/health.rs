@@ -1,6 +1,6 @@
 //! The health of connections, and of the actions of rules. It holds no customer's data.
 //!
-//! Thousands of deeds share one row, so they only read it, unless it changes.
+//! Thousands of action runs share one row, so they only read it, unless it changes.
 
 pub use super::health_change::Health;
 
@@ -20,7 +20,7 @@ use std::collections::BTreeMap;
 pub(crate) const CONDITION: i64 = -1;
 
 words! {
-    /// The kind of thing that has a health. Its word is its table.
+    /// What a health record is about. The stored word is the name of that table.
     #[derive(ts_rs::TS)]
     #[ts(rename = "AutomationKind")]
     pub enum Kind { Connection = "connection", Rule = "rule" }
@@ -64,7 +64,7 @@ impl Subject {
         Ok(health.after(sign, db.now()) != health)
     }
 
-    /// The place of the mail to its administrators; `None` if it was deleted.
+    /// The queue position for the e-mail to its administrators, or `None` if it was deleted.
     async fn place(&self, db: &Db) -> Result<Option<Place>> {
         let table = self.kind.word();
         let sql =
@@ -148,7 +148,7 @@ pub fn record(
     Subject::connection(connection).record(tx, Sign::of_work(fault), Some(entry));
 }
 
-/// The same for a look-up, which has no transaction. It begins one only for a change or a failure.
+/// Records a look-up, which has no transaction. It starts one only for a change or a failure.
 pub async fn note(store: &Store, connection: &str, fault: Option<&Fault>) -> Result {
     let subject = Subject::connection(connection);
     let sign = if fault.is_none() { Some(Sign::Read) } else { Sign::of_work(fault) };
@@ -161,7 +161,7 @@ pub async fn note(store: &Store, connection: &str, fault: Option<&Fault>) -> Res
     tx.commit().await
 }
 
-/// Records an administrator's test or sign-in, at the commit. Its fault must be without credentials.
+/// Records an administrator's test or sign-in, at the commit. Its error must not contain credentials.
 pub fn record_test(
     tx: &mut Tx,
     connection: &str,
@@ -172,19 +172,19 @@ pub fn record_test(
     Subject::connection(connection).record(tx, Some(Sign::of_test(outcome)), Some(entry));
 }
 
-/// Records the end of a deed of a rule's action, at the commit.
+/// Records the end of an action run, at the commit.
 pub fn record_action(tx: &mut Tx, rule: &str, position: i64, fault: Option<&Fault>) {
     Subject { kind: Kind::Rule, id: rule.to_owned(), position }.record(tx, Sign::of_action(fault), None);
 }
 
-/// The same for a rule's condition, or for an action that needs no connection.
+/// Records the failure of a rule's condition, or of an action that needs no connection.
 pub(crate) fn record_rule_failure(tx: &mut Tx, rule: &str, position: i64, obstacle: Option<RuleFailure>) {
     let sign = obstacle.map_or(Sign::Success, Sign::RuleFailure);
     Subject { kind: Kind::Rule, id: rule.to_owned(), position }.record(tx, Some(sign), None);
 }
 
 /// Clears the health of a changed connection. The time of the last warning stays: a request that is still under way
-/// with the former credentials must not cause a second one.
+/// with the previous credentials must not cause a second one.
 pub async fn clear(tx: &mut Tx, domain: &str, id: &str) -> Result {
     tx.wake(Topic::Directory(domain));
     let sql = "UPDATE automation_health SET succeeded_at = NULL, failing_since = NULL, failures_in_a_row = 0,

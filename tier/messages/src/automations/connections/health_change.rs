@@ -7,12 +7,12 @@ use channels::{Cause, Fault, Retry, Scope};
 
 /// A success is noted no more often than this.
 const SUCCESS_EVERY_MS: i64 = 60_000;
-/// A failure that may pass by itself is lasting after so many attempts and so much time without a success.
+/// A failure that may pass by itself is lasting after this many attempts and so much time without a success.
 const LASTING_FAILURES: i64 = 3;
 const LASTING_MS: i64 = 300_000;
-/// An action fails for good after so many refusals in a row.
+/// An action counts as permanently failing after this many refusals in a row.
 const LASTING_REFUSALS: i64 = 5;
-/// A failure that comes and goes brings no more mails than one in this time.
+/// A failure that comes and goes brings no more e-mails than one in this time.
 const WARNED_EVERY_MS: i64 = DAY_MS;
 
 record! {
@@ -24,7 +24,7 @@ record! {
         pub failing_since: Option<i64>,
         #[serde(skip)]
         pub(super) failures_in_a_row: i64,
-        /// Administrators have a notice.
+        /// Whether the failure has lasted long enough to be shown to administrators.
         pub is_lasting: bool,
         pub cause: String,
         pub detail: String,
@@ -43,7 +43,7 @@ pub(super) enum Sign {
     PassedTest(Evidence),
     /// The connection has failed at its work.
     Failure(Fault),
-    /// It has failed before the eyes of an administrator, who needs no mail.
+    /// A test has failed. The administrator sees the result, and needs no e-mail.
     FailedTest(Fault),
     /// An action was refused, and its connection works.
     Refusal(Fault),
@@ -63,12 +63,12 @@ impl Sign {
         }
     }
 
-    /// A test carries no customer's data, so the service's words are kept.
+    /// A test carries no customer data, so the service's error text is kept.
     pub(super) fn of_test(outcome: Result<Evidence, &Fault>) -> Self {
         outcome.map_or_else(|fault| Self::FailedTest(fault.anonymous()), Self::PassedTest)
     }
 
-    /// Any other fault is the connection's.
+    /// Any other error is the connection's.
     pub(super) fn of_action(fault: Option<&Fault>) -> Option<Self> {
         match fault {
             None => Some(Self::Success),
@@ -77,7 +77,8 @@ impl Sign {
     }
 }
 
-/// A service may quote the request, and erasure does not reach health. The deed has the whole answer.
+/// Keeps only the status, because a service may quote the request and erasure does not cover health. The action run has
+/// the whole response.
 fn status_alone(fault: &Fault) -> Fault {
     let first_word = fault.detail.split([' ', ':']).next().unwrap_or_default();
     let is_status = first_word.len() == 3 && first_word.bytes().all(|byte| byte.is_ascii_digit());
@@ -85,7 +86,7 @@ fn status_alone(fault: &Fault) -> Fault {
 }
 
 impl Health {
-    /// The health after a sign. A new `warned_at` asks for a mail.
+    /// The health after an observation. A new `warned_at` means that an e-mail is due.
     pub(super) fn after(&self, sign: &Sign, now: i64) -> Self {
         let (cause, detail) = match sign {
             Sign::Read if self.lacks_right_to_write() => return self.clone(),

@@ -1,11 +1,11 @@
-//! The short log of a connection's exchanges: its last failures and tests, and one successful request a minute.
+//! A connection's request log: its last failures and tests, and one successful request per minute.
 
 use crate::sql::Json;
 use crate::touchpoints::health::{FAILURE_SLOTS, Kind, LoggedRequest, Measurement, SUCCESS_SLOTS};
 use crate::{Db, Result, Tx, Write, new_id};
 use channels::{Cause, Fault};
 
-/// An exchange without the service's words, which may quote a customer.
+/// A logged request, without the service's error text, which may quote a customer.
 pub(super) struct Entry {
     kind: Kind,
     cause: Option<Cause>,
@@ -17,7 +17,7 @@ impl Entry {
         Self { kind, cause: fault.map(|fault| fault.cause), measurement: measurement.with_trace_of(fault) }
     }
 
-    /// Such an exchange is logged only when health is written anyway.
+    /// Such a request is logged only when health is written anyway.
     pub(super) fn is_routine(&self) -> bool {
         self.cause.is_none() && !self.kind.is_manual()
     }

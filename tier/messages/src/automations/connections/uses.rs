@@ -8,10 +8,9 @@ use flows::rule::Rule;
 /// A rule or a flow.
 #[derive(Debug, Clone, PartialEq, Eq, serde::Serialize, ts_rs::TS)]
 #[ts(rename = "ConnectionUser")]
+#[allow(missing_docs)]
 pub struct User {
-    /// Its id.
     pub id: String,
-    /// Its name.
     pub name: String,
 }
 

@@ -7,8 +7,8 @@ use crate::customers::contacts;
 use crate::{Db, Result};
 use automations::Verified;
 
-/// [`contacts::verified_addresses`], by kind. An agent can write to anybody, so an outbound conversation has none until its
-/// customer answers. A call has none, since anybody can show any number.
+/// [`contacts::verified_addresses`], by kind. An agent can write to anyone, so an outbound conversation has none until
+/// its customer answers. A call has none, since anyone can show any number.
 pub async fn verified(db: &Db, conversation: &Conversation) -> Result<Verified> {
     let mut verified = Verified::default();
     let answers =

@@ -1,4 +1,4 @@
-//! Deeds.
+//! Action runs: the stored state of each action of a rule run.
 
 use super::encryption::LogCipher;
 use super::rule_run::RuleRun;
@@ -10,13 +10,13 @@ use crate::{ConversationId, Db, Result, Tx, Write, new_id};
 use automations::{LoggedRequest, Request};
 use flows::action::Action;
 
-/// The last exchanges that a deed keeps.
+/// The last requests that an action run keeps.
 const EXCHANGES_MAX: usize = 12;
-/// A post or mail that waits for another service holds up later ones no longer than this: they may be alerts.
+/// A post or e-mail that waits for another service holds up later ones no longer than this: they may be alerts.
 const HOLDS_UP_MS_MAX: i64 = 60_000;
 
 record! {
-    /// One action of a firing.
+    /// One action of a rule run.
     pub struct ActionRun in "deed" {
         pub id: String,
         pub rule_run as "firing": String,
@@ -43,7 +43,7 @@ record! {
 }
 
 impl ActionRun {
-    /// One that is not stored yet.
+    /// Creates an action run without storing it.
     pub(crate) fn new(rule_run: &RuleRun, position: i64) -> Self {
         Self {
             id: new_id(),
@@ -56,12 +56,12 @@ impl ActionRun {
         }
     }
 
-    /// A deed by its id, unless it has expired or was erased.
+    /// An action run by its id, unless it has expired or was erased.
     pub async fn find(db: &Db, id: &str) -> Result<Option<Self>> {
         db.one(&format!("SELECT {} FROM deed WHERE id = $1", Self::columns("deed")), args![id]).await
     }
 
-    /// The deeds that wait for this one.
+    /// The action runs that wait for this one.
     pub(crate) async fn followers(&self, db: &Db) -> Result<Vec<Self>> {
         let columns = Self::columns("deed");
         let sql =
@@ -69,17 +69,17 @@ impl ActionRun {
         db.all(&sql, args![self.rule_run, self.id]).await
     }
 
-    /// The service's words on its last setback.
+    /// The service's error text from the last failed attempt.
     pub fn detail(&self, cipher: &LogCipher) -> Result<String> {
         Ok(cipher.decrypt(&self.id, "detail", &self.detail)?.unwrap_or_default())
     }
 
-    /// Its request, from its first try on.
+    /// Its request, from its first attempt on.
     pub fn request(&self, cipher: &LogCipher) -> Result<Option<Request>> {
         cipher.decrypt(&self.id, "request", &self.request)
     }
 
-    /// Its last exchanges, oldest first.
+    /// Its last requests, oldest first.
     pub fn exchanges(&self, cipher: &LogCipher) -> Result<Vec<LoggedRequest>> {
         Ok(cipher.decrypt(&self.id, "exchanges", &self.exchanges)?.unwrap_or_default())
     }
@@ -89,12 +89,12 @@ impl ActionRun {
         self.action.connection().is_none()
     }
 
-    /// Whether it is a post or a mail. Its service cannot recognise a repeat.
+    /// Whether it is a post or an e-mail. Its service cannot recognise a repeat.
     pub(crate) fn is_announcement(&self) -> bool {
         matches!(*self.action, Action::Slack(_) | Action::Mail(_))
     }
 
-    /// The id by which a service knows a repeat. A changed action is no repeat.
+    /// The idempotency key, by which a service recognises a repeat. It changes when the action is edited.
     pub(crate) fn request_id(&self) -> String {
         let key = if self.request_key.is_empty() { &self.id } else { &self.request_key };
         match self.edition {
@@ -125,9 +125,10 @@ impl ActionRun {
         Ok(())
     }
 
-    /// Stores it as waiting to do an action, after another deed if `waits_for` has an id.
+    /// Stores it as waiting to do an action, after another action run if `waits_for` has an id.
     ///
-    /// A request gets its job at once, but held: so a connection gets a thread's requests in the order of their occasions.
+    /// A request gets its job at once, but held: so a connection gets a thread's requests in the order of their trigger
+    /// events.
     pub(crate) async fn queue(
         &mut self,
         tx: &mut Tx,

@@ -1,4 +1,4 @@
-//! The protection of the log's texts, any of which may quote a customer.
+//! Encrypts the texts in the automation log, any of which may quote a customer.
 
 use crate::conversations::conversation;
 use crate::conversations::threads::{self, Thread};
@@ -7,12 +7,12 @@ use crate::{ConversationId, Db, Error, Result, Tx};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 
-/// The key of a conversation's contact. The firing of a queue has no customer, and is stored in clear.
+/// The key of a conversation's contact. The rule run of a queue has no customer, and is stored in plain text.
 #[derive(Clone, Default)]
 pub struct LogCipher(Option<Key>);
 
 impl LogCipher {
-    /// That of a firing's conversation, whose id may be empty.
+    /// The cipher for a rule run's conversation, whose id may be empty.
     pub async fn of(db: &Db, conversation: &ConversationId) -> Result<Self> {
         if conversation.is_empty() {
             return Ok(Self::default());
@@ -25,7 +25,7 @@ impl LogCipher {
         Ok(Self(Some(thread.key(db)?)))
     }
 
-    /// Seals a value for a column of the row with an id.
+    /// Encrypts a value for a column of the row with an id.
     pub(super) fn encrypt(&self, id: &str, column: &str, value: &impl Serialize) -> Vec<u8> {
         match &self.0 {
             Some(key) => key.encrypt_json(&format!("{id}/{column}"), value),
@@ -50,7 +50,8 @@ impl LogCipher {
     }
 }
 
-/// Empties the log's texts about a conversation, after a redaction. A deed that still waits builds its request anew.
+/// Empties the log's texts about a conversation, after a redaction. An action run that still waits builds its request
+/// again.
 pub(crate) async fn forget_texts(tx: &Tx, conversation: &ConversationId) -> Result {
     let row = args![conversation, Vec::<u8>::new()];
     tx.run("UPDATE firing SET detail = $2, variables = $2 WHERE conversation = $1", row.clone()).await?;

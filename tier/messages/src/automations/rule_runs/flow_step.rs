@@ -1,4 +1,4 @@
-//! The firing of a flow's step.
+//! Queues the action of a flow step as a rule run.
 
 use super::action_run::ActionRun;
 use super::encryption::LogCipher;
@@ -18,11 +18,11 @@ use flows::facts::Variables;
 pub struct Step<'a> {
     /// The flow's id.
     pub flow: &'a str,
-    /// With its connection's id.
+    /// The action, with its connection named by id.
     pub action: Action,
-    /// The run's, at this step.
+    /// The flow run's variables at this step.
     pub variables: &'a Variables,
-    /// The run's turn, if it waits for the deed.
+    /// The run's turn, if it waits for the action run.
     pub turn: Option<i64>,
 }
 

@@ -36,7 +36,7 @@ impl RequestKeys {
 
     async fn of(tx: &Tx, rule_run: &RuleRun, moment: &str) -> Result<Self> {
         let RuleRun { conversation, rule, flow, event, .. } = rule_run;
-        // A mail that is read again begins a conversation with a new id, but keeps its own id.
+        // An e-mail that is read again starts a conversation with a new id, but keeps its own id.
         let sql = "SELECT
             (SELECT COUNT(*) FROM firing WHERE conversation = $2 AND rule || '' = $3 AND event = $4), id
             FROM (SELECT id FROM provider_id WHERE thread = $1 AND number =

@@ -1,6 +1,8 @@
-//! The log of automations. A firing is one run of a rule, or of a flow's step; a deed is one of its actions.
+//! The stored runs of automations. A rule run is one execution of a rule or of a flow step, and has an action run for
+//! each of its actions.
 //!
-//! This module has the rows, and [`crate::automations::rules`] works them off. A firing changes under its thread's lock.
+//! This module has the rows, and [`crate::automations::rules`] executes them. A rule run changes under its thread's
+//! lock.
 
 mod action_run;
 mod encryption;

@@ -1,4 +1,4 @@
-//! Firings.
+//! Rule runs: one row each time that a rule or a flow step is triggered.
 
 use super::encryption::LogCipher;
 use super::state::State;
@@ -24,7 +24,7 @@ fn count(event: Event, state: State, rule_runs: u64) {
     RULE_RUNS.add(rule_runs, &[KeyValue::new("event", event.word()), KeyValue::new("outcome", outcome)]);
 }
 
-/// A rate misses the first increase of a series that did not exist.
+/// Creates each series at zero, because a rate misses the first increase of a new series.
 pub(crate) fn start_counting() {
     use Event::{Assigned, DeliveryFailed, Ended, Flow, Manual, Overdue, Queue, Rated, Started, Transferred};
     for event in [Started, Assigned, Transferred, Ended, Rated, Overdue, DeliveryFailed, Queue, Manual, Flow]
@@ -56,7 +56,7 @@ record! {
 }
 
 impl RuleRun {
-    /// One that is not stored yet.
+    /// Creates a rule run without storing it.
     pub(crate) fn new(trigger_event: &TriggerEvent, name: &str, at: i64) -> Self {
         Self {
             id: new_id(),
@@ -70,7 +70,7 @@ impl RuleRun {
         }
     }
 
-    /// A firing by its id, unless it has expired or was erased.
+    /// A rule run by its id, unless it has expired or was erased.
     pub async fn find(db: &Db, id: &str) -> Result<Option<Self>> {
         db.one(&format!("SELECT {} FROM firing WHERE id = $1", Self::columns("firing")), args![id]).await
     }
@@ -89,13 +89,13 @@ impl RuleRun {
         self.variables = cipher.encrypt(&self.id, "variables", variables);
     }
 
-    /// Ends one that gets no deeds, since its condition has this error.
+    /// Ends the run without any action, because its condition has this error.
     pub(crate) fn fail(&mut self, cipher: &LogCipher, error: &str) {
         (self.state, self.cause) = (State::Failed, RuleFailure::Condition.word().to_owned());
         self.detail = cipher.encrypt(&self.id, "detail", &error);
     }
 
-    /// Ends one that gets no deeds, since its rule has fired too often.
+    /// Ends the run without any action, because its rule has fired too often.
     pub(crate) fn stop(&mut self) {
         (self.state, self.cause) = (State::Stopped, RuleFailure::TooOften.word().to_owned());
     }
@@ -114,7 +114,7 @@ impl RuleRun {
         Ok(())
     }
 
-    /// Gives it the state that its deeds have together.
+    /// Derives its state from the states of its action runs, and stores it.
     pub(crate) async fn sum_up(&self, tx: &Tx) -> Result {
         let states: Vec<State> = tx.all("SELECT state FROM deed WHERE firing = $1", args![self.id]).await?;
         let sql = "UPDATE firing SET state = $2 WHERE id = $1 AND state <> $2";

@@ -1,7 +1,9 @@
-//! The store's part in a try of a request: [`begin`], [`pass`] right before anything is written outside, and [`settle`].
+//! The store's part in each attempt of an action's request: [`begin`], [`pass`] right before anything is written
+//! outside, and [`settle`].
 //!
-//! Each locks the job and checks that it is still this instance's. So one that wakes from a freeze, or whose contact was
-//! erased meanwhile, neither sends nor stores anything. A job's setback has a cause and no words: those may quote a customer.
+//! Each locks the job and checks that this instance still owns it. So nothing is sent or stored by an instance that
+//! wakes from a freeze, or for a contact that was erased meanwhile. A job's error has a cause but no text, since that
+//! may quote a customer.
 
 use super::progress::{End, Progress};
 use super::{metrics, requests, ticket_links};
@@ -15,18 +17,17 @@ use crate::{DAY_MS, Error, Result, Store};
 use automations::{Link, LoggedRequest, Outcome, Performed, Request};
 use channels::{Cause, Fault, Retry};
 
-/// Age at which a deed is given up while its service fails.
+/// Age at which an action run is given up while its service fails.
 const PATIENCE_MS: i64 = 3 * DAY_MS;
-/// The same while its connection is paused, or awaits an administrator.
+/// The age at which it is given up while its connection is paused or needs an administrator.
 const LONG_PATIENCE_MS: i64 = 14 * DAY_MS;
-/// From this pause on, a connection that awaits an administrator is spared the tries of its other deeds too.
+/// From this pause on, a connection that needs an administrator gets no attempts of its other action runs either.
 const SHARED_PAUSE_MS_MIN: i64 = 60_000;
 
-/// A try that may leave.
+/// An attempt that is ready to be sent.
+#[allow(missing_docs)]
 pub struct Departure {
-    /// Its connection.
     pub connection: Connection,
-    /// Its request.
     pub request: Request,
     /// The conversation's links there.
     pub links: Vec<Link>,
@@ -34,11 +35,11 @@ pub struct Departure {
     pub is_repeat: bool,
     /// Whether a second request could do it twice.
     pub is_unrepeatable: bool,
-    /// Its deed's tries since it was queued, with this one.
+    /// Its action run's attempts since it was queued, with this one.
     pub tries: i64,
 }
 
-/// Begins a try of the deed with an id. `None` if the job has ended or was put back instead.
+/// Starts an attempt of the action run with an id. `None` if the job has ended or was put back instead.
 pub async fn begin(store: &Store, job: &Job, action_run: &str, base_url: &str) -> Result<Option<Departure>> {
     let mut tx = store.begin().await?;
     let departure = match Progress::of_action_run(&mut tx, action_run, base_url).await? {
@@ -56,7 +57,7 @@ pub async fn begin(store: &Store, job: &Job, action_run: &str, base_url: &str) -
     tx.commit().await.map(|()| departure)
 }
 
-/// Fails unless the job is still this instance's. A request that cannot be repeated is marked as leaving.
+/// Fails unless this instance still owns the job. A request that cannot be repeated is marked as possibly sent.
 pub async fn pass(store: &Store, job: &Job, is_unrepeatable: bool) -> Result {
     if is_unrepeatable {
         let tx = store.begin().await?;
@@ -68,7 +69,7 @@ pub async fn pass(store: &Store, job: &Job, is_unrepeatable: bool) -> Result {
     is_own.then_some(()).ok_or_else(|| Error::conflict("another instance has the job now"))
 }
 
-/// Stores the end of a try. A next one comes after `pause_ms`, unless the service has asked for more.
+/// Stores the end of an attempt. A next one comes after `pause_ms`, unless the service has asked for more.
 pub async fn settle(
     store: &Store,
     job: &Job,
@@ -99,7 +100,7 @@ fn wordless(cause: Cause) -> Fault {
     cause.with("")
 }
 
-/// A locked job of this instance, with its firing.
+/// A locked job of this instance, with its rule run.
 struct Try<'a> {
     progress: Progress<'a>,
     job: &'a Job,
@@ -166,7 +167,7 @@ impl Try<'_> {
         self.end(action_run, end).await
     }
 
-    /// The stored request, or else a new one. It is built under the thread's lock, so no redaction passes it.
+    /// The stored request, or else a new one. It is built under the thread's lock, so it cannot miss a redaction.
     async fn request(
         &self,
         action_run: &mut ActionRun,
@@ -193,7 +194,7 @@ impl Try<'_> {
             outcome.fault(),
             measurement(&exchanges),
         );
-        // A redaction has taken the request meanwhile.
+        // A redaction has removed the request meanwhile.
         if action_run.has_request() {
             action_run.add_exchanges(&self.progress.cipher, exchanges)?;
         } else if let Outcome::Again(fault)
@@ -212,7 +213,7 @@ impl Try<'_> {
                 self.refuse(action_run, &fault).await
             }
             Outcome::Unclear(fault) => self.end(action_run, End::Unclear(fault.job_error())).await,
-            // An old deed may only just have got its turn, or its mended connection.
+            // An old action run may only just have got its turn, or its connection may only just have been fixed.
             Outcome::Again(fault) if age_ms < PATIENCE_MS || action_run.cause != fault.cause.word() => {
                 metrics::count(self.progress.tx, &action_run, metrics::AGAIN);
                 self.put_back(action_run, &fault, pause_ms.max(fault.wait_ms)).await
@@ -238,7 +239,7 @@ impl Try<'_> {
         self.end(action_run, End::Done(link.map(|link| link.id).unwrap_or_default())).await
     }
 
-    /// Ends a deed that no further try can help.
+    /// Ends an action run that no further attempt can help.
     async fn refuse(&mut self, action_run: ActionRun, fault: &Fault) -> Result {
         self.judge_action(&action_run, Some(fault));
         self.end(action_run, End::Failed(fault.job_error())).await
@@ -250,7 +251,7 @@ impl Try<'_> {
         }
     }
 
-    /// Lets the whole connection rest. That costs no try.
+    /// Pauses the whole connection. This does not count as an attempt.
     async fn pause(&mut self, mut action_run: ActionRun, fault: &Fault) -> Result {
         let (connection, until) = (action_run.connection.clone(), self.progress.tx.now() + fault.wait_ms);
         action_run.tries -= 1;
@@ -260,7 +261,7 @@ impl Try<'_> {
         connections::pause(self.progress.tx, &connection, until).await
     }
 
-    /// Keeps a deed until its connection is mended. Saving or testing that ends the pause.
+    /// Keeps an action run until its connection is fixed. Saving or testing that ends the pause.
     async fn hold(&mut self, action_run: ActionRun, fault: &Fault, pause_ms: i64) -> Result {
         metrics::count(self.progress.tx, &action_run, metrics::AGAIN);
         self.put_back(action_run, fault, pause_ms).await?;

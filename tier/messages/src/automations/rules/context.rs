@@ -1,4 +1,4 @@
-//! The data that a rule reads, as it was at an occasion. Names, tags and links are the present ones.
+//! The data that a rule reads, as it was at a trigger event. Names, tags and links are the current ones.
 
 use super::ticket_links::links;
 use super::transcript::Texts;
@@ -11,7 +11,7 @@ use crate::{Db, Result};
 use flows::facts::Facts;
 use flows::rule::{self, Agent, Context, Needs, Queue, Record};
 
-/// Reads the context of an occasion. `base_url` is the address of the staff's pages.
+/// Reads the context of a trigger event. `base_url` is the address of the staff's pages.
 pub async fn read(db: &Db, trigger_event: &TriggerEvent, needs: Needs, base_url: &str) -> Result<Context> {
     if trigger_event.conversation.is_empty() {
         return of_queue(db, trigger_event, base_url).await;

@@ -1,4 +1,4 @@
-//! A domain's rules, as administrators keep them.
+//! Lists, validates and stores a domain's rules.
 
 use super::manual_control::hasten;
 use crate::accounts::cluster_config::{self, Kind};
@@ -10,7 +10,7 @@ use crate::sql::Json;
 use crate::{Db, Error, Result, Tx, Write, new_id};
 use flows::rule::{self, Known, Rule, RuleProblem, Trigger};
 
-/// Rules of a domain.
+/// The most rules of a domain.
 const RULES_MAX: usize = 100;
 
 record! {
@@ -33,12 +33,12 @@ record! {
 #[derive(Default, serde::Deserialize, ts_rs::TS)]
 #[serde(default)]
 #[ts(rename = "SaveRule")]
+#[allow(missing_docs)]
 pub struct Change {
     /// Empty for a new one.
     pub id: String,
-    /// That of the rule which it replaces.
+    /// The revision of the rule that it replaces.
     pub revision: i64,
-    /// Its content.
     pub rule: Rule,
     /// Whether it runs.
     pub is_enabled: bool,
@@ -49,12 +49,12 @@ pub struct Change {
 /// The result of a change.
 #[derive(Debug, serde::Serialize, ts_rs::TS)]
 #[ts(rename = "SavedRule")]
+#[allow(missing_docs)]
 pub struct Saved {
     /// The rule.
     pub id: String,
-    /// Its revision.
     pub revision: i64,
-    /// With any, nothing has changed.
+    /// If there are any, nothing was saved.
     pub problems: Vec<RuleProblem>,
 }
 
@@ -92,7 +92,7 @@ pub async fn usage(db: &Db, domain: &str) -> Result<Usage> {
     Ok(db.one(sql, args![domain]).await?.unwrap_or_default())
 }
 
-/// A rule's faults, given the connections, tags and queues that a domain has now.
+/// A rule's problems, given the connections, tags and queues that a domain has now.
 pub async fn review(db: &Db, domain: &str, rule: &Rule) -> Result<Vec<RuleProblem>> {
     let connections = connections::list(db, domain).await?;
     let without_channel =
@@ -107,13 +107,13 @@ pub async fn review(db: &Db, domain: &str, rule: &Rule) -> Result<Vec<RuleProble
     Ok(rule::check(rule, &known))
 }
 
-/// Takes turns with other changes of a domain's rules, and with the deletion of a connection that they may name.
+/// Locks out other changes of a domain's rules, and with the deletion of a connection that they may name.
 pub(super) async fn lock(tx: &mut Tx, domain: &str) -> Result {
     tx.wake(Topic::Directory(domain));
     connections::lock(tx, domain).await
 }
 
-/// Stores a faultless rule in place of the one with its revision. Without an id it makes a new rule, which comes last.
+/// Stores a valid rule in place of the one with its revision. Without an id it makes a new rule, which comes last.
 pub async fn save(tx: &mut Tx, domain: &str, user: &str, change: Change) -> Result<Saved> {
     let Change { id, revision, mut rule, is_enabled, is_manual } = change;
     lock(tx, domain).await?;
@@ -148,7 +148,7 @@ pub async fn save(tx: &mut Tx, domain: &str, user: &str, change: Change) -> Resu
     write(tx, domain, stored, former.as_ref()).await
 }
 
-/// Refuses one rule too many, and the name of another.
+/// Refuses a rule beyond the limit, or one whose name is taken.
 async fn check_room(tx: &Tx, domain: &str, id: &str, name: &str) -> Result {
     let others: Vec<String> =
         tx.all("SELECT name FROM rule WHERE domain = $1 AND id <> $2", args![domain, id]).await?;
@@ -159,7 +159,7 @@ async fn check_room(tx: &Tx, domain: &str, id: &str, name: &str) -> Result {
     Ok(())
 }
 
-/// Switches a rule on or off. One that has become faulty stays off.
+/// Switches a rule on or off. One that has become invalid stays off.
 pub async fn enable(tx: &mut Tx, domain: &str, user: &str, id: &str, is_enabled: bool) -> Result<Saved> {
     lock(tx, domain).await?;
     let former = get(tx, domain, id).await?;
@@ -210,7 +210,7 @@ async fn write(tx: &mut Tx, domain: &str, rule: StoredRule, former: Option<&Stor
     Ok(Saved { id, revision, problems: Vec::new() })
 }
 
-/// Deletes a rule. Its runs stay in the log, and their waiting deeds fail.
+/// Deletes a rule. Its runs stay in the log, and their waiting action runs fail.
 pub async fn delete(tx: &mut Tx, domain: &str, id: &str) -> Result {
     lock(tx, domain).await?;
     get(tx, domain, id).await?;

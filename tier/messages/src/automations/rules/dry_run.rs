@@ -1,4 +1,4 @@
-//! A rule tried on a real conversation or queue, by the code of real attempts. Nothing is sent or stored.
+//! Tests a rule on a real conversation or queue, with the code of real runs. Nothing is sent or stored.
 
 use super::{context, links, requests};
 use crate::automations::connections;
@@ -14,13 +14,13 @@ use serde::Serialize;
 #[derive(Debug, Default, Serialize, ts_rs::TS)]
 #[ts(rename = "RuleTrial")]
 pub struct Trial {
-    /// With any, the rule was not tried.
+    /// If there are any, the rule was not tested.
     pub problems: Vec<RuleProblem>,
     /// Whether its condition holds.
     pub holds: bool,
-    /// The cause for which that is neither true nor false; optional.
+    /// Why the condition could not be evaluated; optional.
     pub condition_error: String,
-    /// All of them, whether or not the condition holds.
+    /// All actions, whether or not the condition holds.
     pub actions: Vec<Tried>,
 }
 
@@ -30,16 +30,16 @@ pub struct Trial {
 pub struct Tried {
     kind: &'static str,
     connection_name: String,
-    /// None for an action within the product, and with a cause.
+    /// Absent for an action within the product, and if `cause` is set.
     request: Option<Shown>,
-    /// A note's, with its blanks filled.
+    /// A note's text, with its placeholders filled.
     text: String,
     /// The cause for which there is no request; optional.
     cause: String,
     detail: String,
 }
 
-/// Tries a faultless rule for an occasion.
+/// Tries a valid rule for a trigger event.
 pub async fn run(db: &Db, rule: &Rule, trigger_event: &TriggerEvent, base_url: &str) -> Result<Trial> {
     let context = context::read(db, trigger_event, rule.needs(), base_url).await?;
     let mut actions = Vec::new();

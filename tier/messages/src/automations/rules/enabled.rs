@@ -1,4 +1,4 @@
-//! The enabled rules.
+//! Finds the enabled rules that an event triggers.
 
 use crate::automations::trigger_event::{Event, TriggerEvent};
 use crate::sql::Json;
@@ -28,7 +28,7 @@ impl EnabledRule {
         db.all(&sql, args![event.word()]).await
     }
 
-    /// Those that an occasion sets off, in their order. The store has noted it at `noted_at`.
+    /// The rules that an event triggers, in their order. The store recorded the event at `noted_at`.
     pub(super) async fn set_off_by(
         db: &Db,
         trigger_event: &TriggerEvent,

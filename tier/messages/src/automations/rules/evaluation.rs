@@ -1,4 +1,5 @@
-//! The jobs of rules that need the store alone. Each is one transaction with its own removal, and so happens once.
+//! Evaluates rules and runs their local actions. Each job is removed in its own transaction, so it happens exactly
+//! once.
 
 use super::context;
 use super::enabled::EnabledRule;
@@ -14,8 +15,8 @@ use crate::maintenance::rerouting;
 use crate::{Result, Store, Tx};
 use flows::rule::Needs;
 
-/// Tests the rules that an occasion sets off, in their order, and fires those whose condition holds. All conditions see
-/// the state before the first action.
+/// Evaluates the rules that an event triggers, in their order, and fires those whose condition holds. All conditions
+/// see the state before the first action.
 pub async fn decide(store: &Store, job: &Job, trigger_event: &TriggerEvent, base_url: &str) -> Result {
     let mut tx = store.begin().await?;
     let customer = lock_customer(&tx, trigger_event).await?;
@@ -52,7 +53,7 @@ pub async fn decide(store: &Store, job: &Job, trigger_event: &TriggerEvent, base
     tx.commit().await
 }
 
-/// Locks an occasion's thread, and returns the key of its customer; none for a queue's.
+/// Locks a trigger event's thread, and returns the key of its customer; none for a queue's.
 async fn lock_customer(tx: &Tx, trigger_event: &TriggerEvent) -> Result<Option<String>> {
     if trigger_event.thread.is_empty() {
         return Ok(None);
@@ -86,7 +87,7 @@ pub(super) async fn test(
     Ok(rules.iter().map(|rule| context.holds(&rule.content.condition)).collect())
 }
 
-/// Does the deed with an id, which is a flow's tag, priority or note.
+/// Executes the action run with an id, which is a flow's tag, priority or note.
 pub async fn act(store: &Store, job: &Job, action_run: &str, base_url: &str) -> Result {
     let mut tx = store.begin().await?;
     tx.set_replay(job.replay);

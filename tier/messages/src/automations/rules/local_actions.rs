@@ -1,4 +1,4 @@
-//! The actions that need no connection. Each is a part of its deed's transaction, and so happens once.
+//! The actions that need no connection. Each is a part of its action run's transaction, and so happens once.
 
 use crate::accounts::domains;
 use crate::automations::rule_runs::RuleFailure;
@@ -15,7 +15,7 @@ use flows::limits::NAME_MAX;
 use flows::rule::Context;
 use std::collections::BTreeSet;
 
-/// The setback of an action that has changed nothing.
+/// The error of an action that has changed nothing.
 pub(super) type Refusal = Option<JobError>;
 
 pub(super) fn job_error(obstacle: RuleFailure, detail: &str) -> JobError {

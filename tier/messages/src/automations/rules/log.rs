@@ -1,4 +1,4 @@
-//! The log of firings. Its lists hold nothing that a customer has said; [`open`] does.
+//! Reads the automation log. Its lists hold nothing that a customer has said; [`open`] does.
 
 pub use super::log_filter::Filter;
 
@@ -26,16 +26,15 @@ pub struct Page {
     pub next: Option<String>,
 }
 
-/// A firing, with names.
+/// A rule run, with names.
 #[derive(Debug, Serialize, ts_rs::TS)]
 #[ts(rename = "RuleRun")]
+#[allow(missing_docs)]
 pub struct Entry {
-    /// The firing.
     #[serde(flatten)]
     pub head: Head,
     /// Its conversation's contact.
     pub contact: Option<Named>,
-    /// The name of its queue.
     pub queue_name: String,
     /// In their order.
     #[serde(rename = "deeds")]
@@ -43,7 +42,7 @@ pub struct Entry {
 }
 
 record! {
-    /// The columns of a firing that lists show.
+    /// The columns of a rule run that lists show.
     #[derive(ts_rs::TS)]
     pub struct Head {
         pub id: String,
@@ -51,13 +50,13 @@ record! {
         pub fired_at: i64,
         /// Empty for a flow's step.
         pub rule: String,
-        /// That of its rule or flow, as it was.
+        /// The name that its rule or flow had at the time.
         pub name: String,
         pub event: String,
         pub state: State,
-        /// The reason that it has no deeds.
+        /// The reason that it has no action runs.
         pub cause: String,
-        /// The user who ran it by hand.
+        /// The user who ran it manually.
         #[serde(rename = "by_name")]
         pub fired_by: String,
         /// Empty for a queue's trigger.
@@ -83,11 +82,11 @@ impl From<&Summary> for Named {
 }
 
 record! {
-    /// A deed's progress.
+    /// An action run's progress.
     #[derive(ts_rs::TS)]
     pub struct Progress {
         pub id: String,
-        /// That of its action.
+        /// The kind of its action.
         pub kind: String,
         pub connection: String,
         pub connection_name: String,
@@ -108,43 +107,43 @@ record! {
     pub struct Made { pub id: String, pub url: String }
 }
 
-/// A deed as lists show it.
+/// An action run as lists show it.
 #[derive(Debug, Serialize, ts_rs::TS)]
 #[ts(rename = "RuleDeed")]
+#[allow(missing_docs)]
 pub struct ListedActionRun {
-    /// The deed.
     #[serde(flatten)]
     pub progress: Progress,
     /// The ticket or case that it has written.
     pub link: Option<Made>,
 }
 
-/// A firing with all that was sent and answered.
+/// A rule run with all of its requests and responses.
 #[derive(Debug, Serialize, ts_rs::TS)]
 #[ts(rename = "OpenedRun")]
+#[allow(missing_docs)]
 pub struct Opened {
-    /// The firing.
     #[serde(flatten)]
     pub entry: Entry,
     /// The error of its condition.
     pub detail: String,
-    /// By deed.
+    /// By action run.
     pub traffic: BTreeMap<String, Traffic>,
 }
 
-/// A deed's requests and answers, without secrets.
+/// An action run's requests and responses, without secrets.
 #[derive(Debug, Serialize, ts_rs::TS)]
 #[ts(rename = "DeedTraffic")]
 pub struct Traffic {
-    /// Its request, while no exchange shows that.
+    /// Its request, until a logged request shows it.
     pub request: Option<Shown>,
-    /// Its last exchanges.
+    /// Its last requests.
     pub exchanges: Vec<LoggedRequest>,
-    /// The words of its last setback.
+    /// The text of its last error.
     pub detail: String,
 }
 
-/// A page of a domain's log, of at most `length` firings.
+/// A page of a domain's log, of at most `length` rule runs.
 pub async fn page(store: &Store, domain: &str, filter: &Filter, length: usize) -> Result<Page> {
     let length = length.clamp(1, PAGE);
     let mut select = Statement::default();
@@ -178,7 +177,7 @@ async fn entries(store: &Store, domain: &str, heads: Vec<Head>) -> Result<Vec<En
     Ok(heads.into_iter().map(entry).collect())
 }
 
-/// By firing.
+/// By rule run.
 async fn action_runs_of(db: &Db, heads: &[Head]) -> Result<BTreeMap<String, Vec<ListedActionRun>>> {
     let mut select = Statement::default();
     select.push(
@@ -199,7 +198,7 @@ async fn action_runs_of(db: &Db, heads: &[Head]) -> Result<BTreeMap<String, Vec<
     Ok(action_runs)
 }
 
-/// One of a domain's firings, with its requests and answers.
+/// One of a domain's rule runs, with its requests and responses.
 pub async fn open(store: &Store, domain: &str, id: &str) -> Result<Opened> {
     let columns = format!("{}, {}", Head::columns("f"), RuleRun::columns("f"));
     let sql = format!("SELECT {columns} FROM firing f WHERE id = $1 AND domain = $2");

@@ -1,4 +1,4 @@
-//! Counts of the log, at a cost that does not grow with it.
+//! Counts the runs in the automation log, at a cost that does not grow with the log.
 
 use crate::automations::connections;
 use crate::automations::rule_runs::State;
@@ -12,23 +12,23 @@ const COUNTED_MAX: usize = 1_000;
 const HOUR_MS: i64 = DAY_MS / 24;
 
 record! {
-    /// A rule's newest firing.
+    /// A rule's newest rule run.
     #[derive(ts_rs::TS)]
     pub struct LastRun { pub id: String, pub at: i64, pub state: State }
 }
 
 record! {
-    /// The numbers of a rule's firings.
+    /// The numbers of a rule's rule runs.
     #[derive(ts_rs::TS)]
     #[ts(rename = "RuleCounts")]
     pub struct Counts {
         /// In this hour and the 23 before.
         pub runs_day: i64,
-        /// The same for seven days.
+        /// In the last seven days.
         pub runs_week: i64,
-        /// Those in the log that are so now, up to 1,000.
+        /// The runs in the log that are now failed, up to 1,000.
         pub failed: i64,
-        /// The same.
+        /// The runs in the log that are now unconfirmed, up to 1,000.
         pub unclear: i64,
     }
 }
@@ -36,15 +36,15 @@ record! {
 /// A rule's recent work.
 #[derive(Debug, Default, Serialize, ts_rs::TS)]
 #[ts(rename = "RuleTally")]
+#[allow(missing_docs)]
 pub struct Tally {
-    /// Unless the log has none.
+    /// Absent if the log has no run of the rule.
     pub last_run: Option<LastRun>,
-    /// Its numbers.
     #[serde(flatten)]
     pub counts: Counts,
 }
 
-/// The tallies of a domain's rules, by rule.
+/// The totals of a domain's rules, by rule.
 pub async fn of_rules(db: &Db, domain: &str) -> Result<BTreeMap<String, Tally>> {
     let since = |hour| {
         format!("(SELECT CAST(SUM(firings) AS BIGINT) FROM rule_hour WHERE rule = r.id AND hour > {hour})")
@@ -70,17 +70,17 @@ pub async fn of_rules(db: &Db, domain: &str) -> Result<BTreeMap<String, Tally>> 
     Ok(rows.into_iter().map(|(rule, (last, counts))| (rule, tally(last, counts))).collect())
 }
 
-/// A connection whose deeds are late, or have failed within a day. Each count stops at 1,000.
+/// A connection whose action runs are late, or have failed within a day. Each count stops at 1,000.
 #[derive(Debug, Serialize, ts_rs::TS)]
 #[ts(rename = "ConnectionTrouble")]
+#[allow(missing_docs)]
 pub struct Trouble {
     /// The connection.
     pub id: String,
-    /// Its name.
     pub name: String,
-    /// Its deeds that are late, and still tried.
+    /// Its action runs that are late, and still tried.
     pub late: usize,
-    /// Those that have failed for good.
+    /// Those that have failed permanently.
     pub failed: usize,
     /// Those that may have been done.
     pub unclear: usize,

@@ -1,25 +1,26 @@
-//! The log's filter, and the index that gives its firings in order. A page so costs the same in a log of any length.
+//! Filters the automation log through an index that has its runs in order, so a page costs the same in a log of any
+//! length.
 
 use crate::ConversationId;
 use crate::automations::rule_runs::State;
 use crate::sql::Statement;
 
-/// The firings to list. An empty field admits all.
+/// The rule runs to list. An empty field matches everything.
 #[derive(Debug, Default, serde::Deserialize, ts_rs::TS)]
 #[serde(default)]
 #[ts(rename = "RuleLogRequest")]
 pub struct Filter {
-    /// One firing.
+    /// One rule run.
     pub id: String,
     /// A rule.
     pub rule: String,
     /// A conversation.
     pub conversation: ConversationId,
-    /// The connection of one of its deeds.
+    /// The connection of one of its action runs.
     pub connection: String,
-    /// Its state; with a connection, that of its deed there.
+    /// Its state; with a connection, that of its action run there.
     pub state: Option<State>,
-    /// `next` of the former page.
+    /// `next` of the previous page.
     pub before: String,
 }
 
@@ -82,7 +83,7 @@ impl Filter {
     fn push_action_runs(&self, select: &mut Statement) {
         let connection = Term { column: "connection", value: &self.connection };
         let state = Term { column: "state", value: self.state_word() };
-        // Nearly all deeds are done, so that state narrows less than a rule does.
+        // Nearly all action runs are done, so that state narrows less than a rule does.
         let is_by_state = self.state.is_some_and(|state| state != State::Done || self.rule.is_empty());
         let (other, key) = if is_by_state { (connection, state) } else { (state, connection) };
         select.push("SELECT firing FROM deed WHERE TRUE", args![]);

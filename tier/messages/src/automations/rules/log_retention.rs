@@ -1,4 +1,5 @@
-//! The end of the log. A link stays as long as its conversation, and a firing as long as a deed of it waits.
+//! Deletes old entries of the automation log. A link stays as long as its conversation, and a rule run as long as one
+//! of its actions waits.
 
 use crate::automations::rule_runs::State;
 use crate::base::limits::PAGE;
@@ -6,10 +7,10 @@ use crate::sql::{Parameter, Statement, marks};
 use crate::{DAY_MS, Result, Store};
 
 const KEPT_MS: i64 = 30 * DAY_MS;
-/// The list of rules counts the firings of a week.
+/// The list of rules counts the rule runs of a week.
 const COUNTED_HOURS: i64 = 8 * 24;
 
-/// Deletes old firings and counts, and the alarms of rules that are gone.
+/// Deletes old rule runs and counts, and the alarms of rules that are gone.
 pub async fn expire(store: &Store) -> Result {
     for domain in store.all::<String>("SELECT id FROM domain", args![]).await? {
         for state in [State::Done, State::Failed, State::Unclear, State::Stopped] {

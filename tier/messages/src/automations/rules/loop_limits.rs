@@ -1,4 +1,4 @@
-//! The bounds against loops. No action sets a rule off by itself, but a service may answer it with a new message.
+//! Limits that stop loops of rules. No action triggers a rule by itself, but a service may respond with a new message.
 
 use crate::automations::trigger_event::TriggerEvent;
 use crate::conversations::threads::Thread;
@@ -6,18 +6,18 @@ use crate::customers::contacts;
 use crate::sql::Json;
 use crate::{DAY_MS, Db, Result};
 
-/// Firings of one rule for one conversation.
+/// The most rule runs of one rule for one conversation.
 pub(super) const PER_CONVERSATION_MAX: i64 = 25;
-/// Firings of one rule for one customer in an hour.
+/// The most rule runs of one rule for one customer in an hour.
 pub(super) const PER_CUSTOMER_MAX: i64 = 60;
 
-/// What the bounds say of a further firing.
+/// Whether the limits allow another rule run.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Verdict {
     Admitted,
     /// It is the first one too many, which the log shows.
     Stopped,
-    /// The log says so already.
+    /// The log already shows that the rule was stopped.
     Dropped,
 }
 
@@ -35,7 +35,8 @@ impl Count {
     }
 }
 
-/// The key under which a thread's firings count. An unproven sender is a new contact in each thread, but keeps its address.
+/// The key under which a thread's rule runs count. An unverified sender is a new contact in each thread, but keeps its
+/// address.
 pub(super) async fn customer(db: &Db, thread: &Thread) -> Result<String> {
     if thread.address.is_empty() {
         return Ok(contacts::get(db, &thread.contact).await?.root.to_string());
@@ -43,7 +44,7 @@ pub(super) async fn customer(db: &Db, thread: &Thread) -> Result<String> {
     Ok(thread.address.clone())
 }
 
-/// Judges a firing of a rule for a conversation's occasion.
+/// Checks a rule run for a conversation's event against the limits.
 pub(super) async fn judge(
     db: &Db,
     rule: &str,
@@ -54,7 +55,7 @@ pub(super) async fn judge(
         return Ok(Verdict::Dropped);
     }
     let select = "SELECT COUNT(*), COUNT(*) FILTER (WHERE state = 'stopped') FROM firing";
-    // Without the `||`, a planner may walk all firings of the rule.
+    // Without the `||`, a planner may walk all rule runs of the rule.
     let sql = format!("{select} WHERE conversation = $1 AND rule || '' = $2");
     let of_conversation: Count =
         db.one(&sql, args![trigger_event.conversation, rule]).await?.unwrap_or_default();
@@ -64,7 +65,7 @@ pub(super) async fn judge(
     Ok(of_conversation.verdict(PER_CONVERSATION_MAX).max(of_customer.verdict(PER_CUSTOMER_MAX)))
 }
 
-/// Whether a rule has fired for this message before: one that is sent again by hand may fail again.
+/// Whether a rule has fired for this message before: one that is sent again manually may fail again.
 async fn has_reported(db: &Db, rule: &str, trigger_event: &TriggerEvent) -> Result<bool> {
     let Some(undelivered) = &trigger_event.undelivered else { return Ok(false) };
     let sql = "SELECT occasion FROM firing WHERE conversation = $1 AND rule || '' = $2";

@@ -1,4 +1,4 @@
-//! What people do to firings: begin one, repeat a deed, or end a rule.
+//! Manual operations on rule runs: start one, retry an action, or stop the runs of a rule.
 
 use super::enabled::EnabledRule;
 use super::evaluation;
@@ -18,7 +18,7 @@ async fn enabled(tx: &Tx, rule: &str) -> Result<EnabledRule> {
     EnabledRule::find(tx, rule).await?.ok_or_else(|| Error::conflict(is_off()))
 }
 
-/// Runs a rule for a conversation as it is now, in the name of a user, and returns the firing's id.
+/// Runs a rule for a conversation as it is now, in the name of a user, and returns the rule run's id.
 pub async fn fire_by_hand(
     tx: &mut Tx,
     rule: &str,
@@ -52,9 +52,9 @@ pub async fn fire_by_hand(
     Ok(progress.rule_run.id)
 }
 
-/// Queues a domain's failed or unclear deed again; false for any other.
+/// Queues a domain's failed or unclear action run again; false for any other.
 ///
-/// It takes the action as its rule has it now, and builds its request anew, so that a mended rule helps. It goes behind
+/// It takes the action as its rule has it now, and builds its request again, so that a fixed rule helps. It goes behind
 /// the requests that its conversation has waiting.
 pub async fn retry(tx: &mut Tx, domain: &str, action_run: &str, base_url: &str) -> Result<bool> {
     let Some((mut progress, mut action_run)) = Progress::of_action_run(tx, action_run, base_url).await?
@@ -84,8 +84,8 @@ pub async fn retry(tx: &mut Tx, domain: &str, action_run: &str, base_url: &str) 
     progress.start(Vec::from_iter(before.is_empty().then_some(action_run))).await.map(|()| true)
 }
 
-/// The action that a deed's has become: itself, the one of its kind at its place, or the only one of its kind.
-/// One that another deed of its firing has is that deed's.
+/// Finds an action run's action in the edited rule: the same action, the one of its kind at its position, or the only
+/// one of its kind. Actions that belong to another action run of the same rule run are skipped.
 fn successor<'a>(
     action_run: &ActionRun,
     actions: &'a [Action],
@@ -105,7 +105,7 @@ fn successor<'a>(
     })
 }
 
-/// Ends the pauses of a rule's deeds. If it was disabled or deleted, they then fail without a request.
+/// Ends the pauses of a rule's action runs. If it was disabled or deleted, they then fail without a request.
 pub async fn hasten(tx: &mut Tx, rule: &str) -> Result {
     tx.wake(Queued(Lane::Automation.word()));
     let sql = format!(

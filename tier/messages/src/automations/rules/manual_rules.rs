@@ -1,4 +1,4 @@
-//! The rules that agents run by hand.
+//! The rules that agents run manually.
 
 use super::definitions::{self, StoredRule};
 use super::manual_control::fire_by_hand;
@@ -19,7 +19,8 @@ pub async fn offered(db: &Db, domain: &str) -> Result<Vec<StoredRule>> {
     Ok(definitions::list(db, domain).await?.into_iter().filter(is_offered).collect())
 }
 
-/// Runs such a rule for a conversation, and returns the firing. One by hand that is new or still waits stands for it.
+/// Runs such a rule for a conversation, and returns the rule run. A manual run that is recent or still waiting is
+/// returned instead.
 pub async fn run(tx: &mut Tx, rule: &str, id: &ConversationId, user: &str, base_url: &str) -> Result<String> {
     let (_, conversation) = conversation::lock(tx, id).await?;
     if !is_offered(&definitions::get(tx, &conversation.domain, rule).await?) {

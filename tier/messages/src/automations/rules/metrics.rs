@@ -1,4 +1,4 @@
-//! The count of the tries of deeds.
+//! The metric that counts the attempts of action runs.
 
 use crate::Tx;
 use crate::automations::rule_runs::ActionRun;
@@ -21,13 +21,13 @@ fn add(service: &'static str, outcome: &'static str, tries: u64) {
     ACTION_RUNS.add(tries, &[KeyValue::new("service", service), KeyValue::new("outcome", outcome)]);
 }
 
-/// Counts a try at the commit.
+/// Counts an attempt at the commit.
 pub(super) fn count(tx: &mut Tx, action_run: &ActionRun, outcome: &'static str) {
     let service = action_run.action.service().unwrap_or(LOCAL);
     tx.after_commit(move || add(service, outcome, 1));
 }
 
-/// A rate misses the first increase of a series that did not exist.
+/// Creates each series at zero, because a rate misses the first increase of a new series.
 pub(crate) fn start_counting() {
     for service in Service::ALL.map(Service::word).into_iter().chain([LOCAL]) {
         ["done", "failed", "unclear", AGAIN, PAUSED].into_iter().for_each(|outcome| add(service, outcome, 0));

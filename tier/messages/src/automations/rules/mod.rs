@@ -1,7 +1,8 @@
-//! Rules at work.
+//! Defines, evaluates and executes rules.
 //!
-//! A fact queues an occasion (`triggers`). Its decision makes firings and deeds ([`crate::automations::rule_runs`]). A tag, priority or
-//! note is done in the transaction that ends the deed before it; a request is a job, whose tries are [`attempts`].
+//! A change queues a trigger event (`triggers`). Evaluating it creates rule runs and action runs
+//! ([`crate::automations::rule_runs`]). A tag, priority or note is applied in the transaction that ends the previous
+//! action. A request is a job: see [`attempts`].
 
 pub mod attempts;
 pub mod context;

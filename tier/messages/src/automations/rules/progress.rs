@@ -1,4 +1,4 @@
-//! A firing's way from one deed to the next.
+//! Advances a rule run from one action to the next.
 
 use super::enabled::EnabledRule;
 use super::local_actions::{self, Refusal};
@@ -14,7 +14,7 @@ use flows::action::Action;
 use flows::rule::Context;
 use std::collections::VecDeque;
 
-/// The end of a deed.
+/// The end of an action run.
 pub(super) enum End {
     /// With the id of its ticket or case, if it has one.
     Done(String),
@@ -28,7 +28,7 @@ impl From<RuleFailure> for End {
     }
 }
 
-/// A firing under its lock.
+/// A rule run under its lock.
 pub(super) struct Progress<'a> {
     pub(super) tx: &'a mut Tx,
     pub(super) rule_run: RuleRun,
@@ -38,7 +38,7 @@ pub(super) struct Progress<'a> {
 }
 
 impl<'a> Progress<'a> {
-    /// Locks a firing: by its thread, or else by its id.
+    /// Locks a rule run: by its thread, or else by its id.
     pub(super) async fn lock(tx: &'a mut Tx, rule_run: RuleRun, base_url: &'a str) -> Result<Self> {
         if rule_run.conversation.is_empty() {
             tx.exclusively(&rule_run.id).await?;
@@ -49,7 +49,7 @@ impl<'a> Progress<'a> {
         Ok(Self { tx, rule_run, cipher, thread: Some(thread), base_url })
     }
 
-    /// Locks the firing of a deed, then reads both. `None` if they have expired or were erased.
+    /// Locks the rule run of an action run, then reads both. `None` if they have expired or were erased.
     pub(super) async fn of_action_run(
         tx: &'a mut Tx,
         id: &str,
@@ -66,7 +66,7 @@ impl<'a> Progress<'a> {
         Ok(Some((progress, action_run)))
     }
 
-    /// Stores a new firing with a deed for each action, and starts the first.
+    /// Stores a new rule run with an action run for each action, and starts the first.
     pub(super) async fn begin(&mut self, actions: &[Action]) -> Result {
         self.rule_run.insert(self.tx).await?;
         let keys = RequestKeys::of_rule(self.tx, &self.rule_run, actions).await?;
@@ -82,7 +82,7 @@ impl<'a> Progress<'a> {
         self.start(action_runs).await
     }
 
-    /// Starts deeds that wait for no other. One that needs no connection ends here, and starts those after it.
+    /// Starts action runs that wait for no other. One that needs no connection ends here, and starts those after it.
     pub(super) async fn start(&mut self, action_runs: Vec<ActionRun>) -> Result {
         let mut ready = VecDeque::from(action_runs);
         while let Some(mut action_run) = ready.pop_front() {
@@ -98,13 +98,13 @@ impl<'a> Progress<'a> {
         self.show().await
     }
 
-    /// Ends a deed, and starts those after it: one that has failed stops no other.
+    /// Ends an action run, and starts those after it: one that has failed stops no other.
     pub(super) async fn end(&mut self, action_run: ActionRun, end: End) -> Result {
         let followers = self.close(action_run, end).await?;
         self.start(followers).await
     }
 
-    /// Brings the firing's state up to date, and tells the desk.
+    /// Brings the rule run's state up to date, and notifies the desk.
     pub(super) async fn show(&mut self) -> Result {
         if self.rule_run.cause.is_empty() {
             self.rule_run.sum_up(self.tx).await?;
@@ -153,7 +153,7 @@ impl<'a> Progress<'a> {
         Ok(refusal.map_or(End::Done(String::new()), End::Failed))
     }
 
-    /// Stores a deed's end, and returns the deeds that have waited for it.
+    /// Stores an action run's end, and returns the action runs that have waited for it.
     async fn close(&mut self, mut action_run: ActionRun, end: End) -> Result<Vec<ActionRun>> {
         let (state, job_error, result) = match end {
             End::Done(id) => (State::Done, JobError::default(), Ok(id)),

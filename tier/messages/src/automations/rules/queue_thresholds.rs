@@ -1,4 +1,5 @@
-//! Queues that pass a threshold. The next alarm needs a fall below it, and a rest.
+//! Triggers rules for queues that pass a threshold. Before the next alarm, the queue must fall below it and some time
+//! must pass.
 
 use super::enabled::EnabledRule;
 use crate::accounts::cluster_config::{self, Kind};
@@ -23,7 +24,7 @@ impl<'a> Reading<'a> {
         Ok(Self { domain, at: db.now(), loads: current::load(db, domain).await? })
     }
 
-    /// Still without the available agents.
+    /// A queue's figures, without the number of available agents.
     fn figures(&self, queue: &str) -> Alarm {
         let own = || self.loads.iter().filter(|load| load.queues.iter().any(|id| id == queue));
         let oldest_at = own().flat_map(|load| [load.queued_since, load.in_inbox_since]).flatten().min();
@@ -49,7 +50,7 @@ impl<'a> Reading<'a> {
     }
 }
 
-/// The occasion of a queue as it is now.
+/// The trigger event of a queue as it is now.
 pub async fn queue_event(db: &Db, domain: &str, queue: &str) -> Result<TriggerEvent> {
     Reading::take(db, domain).await?.trigger_event(db, queue, "").await
 }

@@ -1,4 +1,4 @@
-//! Conditions name queues and touchpoints, and so follow a change of their names.
+//! Updates the conditions of rules when a queue or touchpoint that they name is renamed.
 
 use super::definitions::{self, StoredRule};
 use crate::accounts::cluster_config::{self, Kind, Resource};

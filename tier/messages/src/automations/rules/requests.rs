@@ -1,4 +1,4 @@
-//! The request of an action. A real try and the editor's *Try* build it alike.
+//! Builds the request of an action, for real attempts and for the editor's test alike.
 
 use crate::automations::connections;
 use crate::conversations::conversation::{self, Conversation};
@@ -10,7 +10,7 @@ use channels::Fault;
 use flows::action::Action;
 use flows::rule::Context;
 
-/// Builds the request of the deed with an id. The conversation's id is empty for a queue's trigger.
+/// Builds the request of the action run with an id. The conversation's id is empty for a queue's trigger.
 pub async fn build(
     db: &Db,
     connection: &Connection,
@@ -27,7 +27,7 @@ pub async fn build(
     Ok(automations::prepare(connection, action, context, subject))
 }
 
-/// The sender of a mail, or the address in a visitor's form; optional.
+/// The sender of an e-mail, or the address in a visitor's form; optional.
 async fn claimed_email(db: &Db, conversation: &Conversation) -> Result<String> {
     let thread = threads::get(db, &conversation.thread).await?;
     let sender = conversation.details(db, &thread)?.reply_to;

@@ -1,21 +1,21 @@
-//! An administrator's retries of deeds.
+//! An administrator's retries of action runs.
 
 use super::manual_control::retry;
 use crate::automations::rule_runs::State;
 use crate::sql::Statement;
 use crate::{Error, Result, Store};
 
-/// Deeds that one call queues again. Each takes a transaction.
+/// The most action runs that one call queues again. Each takes a transaction.
 const RETRIED_MAX: usize = 500;
-/// Deeds that it looks at, since some may be refused.
+/// The most action runs that it looks at, since some may be refused.
 const CANDIDATES_MAX: usize = 4 * RETRIED_MAX;
 
-/// One deed that has failed or is unclear; or else all failed ones. An empty field admits all.
+/// One action run that has failed or is unclear; or else all failed ones. An empty field matches everything.
 #[derive(Debug, Default, serde::Deserialize, ts_rs::TS)]
 #[serde(default)]
 #[ts(rename = "RetryDeeds")]
 pub struct Selection {
-    /// One deed.
+    /// One action run.
     #[serde(rename = "deed")]
     pub action_run: String,
     /// A rule.
@@ -28,13 +28,14 @@ pub struct Selection {
 #[derive(Debug, Default, serde::Serialize, ts_rs::TS)]
 #[ts(rename = "RetriedDeeds")]
 pub struct Retried {
-    /// The deeds that wait again.
+    /// The action runs that wait again.
     pub count: usize,
     /// Whether another call would find further ones.
     pub has_more: bool,
 }
 
-/// Queues a domain's deeds again, oldest first. A refused one is passed over; if all are, the first refusal is returned.
+/// Queues a domain's action runs again, oldest first. A refused one is passed over; if all are, the first refusal is
+/// returned.
 pub async fn queue(store: &Store, domain: &str, selection: &Selection, base_url: &str) -> Result<Retried> {
     let action_runs = if selection.action_run.is_empty() {
         failed(store, domain, selection).await?

@@ -16,7 +16,7 @@ record! {
 }
 
 impl StoredLink {
-    /// The same as its service takes it.
+    /// The link in the form that its service's client needs.
     #[must_use]
     pub fn link(&self) -> Link {
         Link { place: self.place.clone(), id: self.id.clone(), url: self.url.clone() }
@@ -31,13 +31,13 @@ pub async fn links(db: &Db, conversation: &ConversationId) -> Result<Vec<StoredL
     db.all(&sql, args![conversation]).await
 }
 
-/// Those at a deed's connection.
+/// Those at an action run's connection.
 pub(super) async fn of_action_run(db: &Db, action_run: &ActionRun) -> Result<Vec<Link>> {
     let all = links(db, &action_run.conversation).await?;
     Ok(all.iter().filter(|one| one.connection == action_run.connection).map(StoredLink::link).collect())
 }
 
-/// Keeps the link that a deed has made or changed. A queue's deed has no conversation to keep it for.
+/// Keeps the link that an action run has made or changed. A queue's action run has no conversation to keep it for.
 pub(super) async fn save(tx: &Tx, action_run: &ActionRun, Link { place, id, url }: &Link) -> Result {
     if action_run.conversation.is_empty() {
         return Ok(());

@@ -1,4 +1,4 @@
-//! The triggers that no fact sets off, but the passing of time. Every instance looks, and a row decides which one fires.
+//! The triggers that depend on the passing of time. Every instance checks them, and a row decides which instance fires.
 
 pub use super::queue_thresholds::queue_event;
 

@@ -1,4 +1,4 @@
-//! A conversation's messages up to an occasion, as plain text.
+//! A conversation's messages up to a trigger event, as plain text.
 
 use crate::automations::trigger_event::TriggerEvent;
 use crate::content::message::{self, Author, Body, Head, Message};
@@ -8,14 +8,14 @@ use flows::rule::Rating;
 
 /// The last messages of a transcript, and the last notes.
 const MESSAGES_MAX: usize = 500;
-/// Characters of either text. Salesforce takes 32,000 in a field.
+/// The most characters of either text. Salesforce takes 32,000 in a field.
 const CHARS_MAX: usize = 30_000;
-/// In the place of the beginning that a long text has lost.
+/// Replaces the part that is cut from the start of a long text.
 const CUT: &str = "[…]";
 /// The last events that a rating is sought in.
 const EVENTS_MAX: usize = 20;
 
-/// The messages of an occasion's conversation.
+/// The messages of a trigger event's conversation.
 pub(super) struct Texts<'a> {
     pub(super) db: &'a Db,
     pub(super) thread: &'a Thread,
@@ -86,7 +86,7 @@ fn content(body: &Body) -> String {
     parts.join(" ")
 }
 
-/// The end of a text that is too long: the last words are those that an occasion is about.
+/// Keeps the end of a text that is too long, because a trigger event is about the last messages.
 fn joined(parts: Vec<String>, separator: &str) -> String {
     let whole = parts[parts.len().saturating_sub(MESSAGES_MAX)..].join(separator);
     match whole.char_indices().nth_back(CHARS_MAX) {

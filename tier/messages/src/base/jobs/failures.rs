@@ -1,4 +1,4 @@
-//! The store's failures, with encrypted error texts.
+//! The failed jobs of the crate `store`, with their error texts encrypted.
 
 pub use store::jobs::failures::*;
 

@@ -52,12 +52,12 @@ fn words(text: &str) -> Vec<String> {
     spaced.split_whitespace().map(str::to_owned).collect()
 }
 
-/// Whether a message has files other than pictures in an HTML mail, which may be the logos of a signature.
+/// Whether a message has files other than images in an HTML e-mail, which may be the logos of a signature.
 pub(crate) fn has_own_files(body: &Body) -> bool {
     body.files.iter().any(|file| body.html.is_none() || !file.media_type.starts_with("image/"))
 }
 
-/// A first test that needs no names, and so no query: the text begins with courtesies and a name at most.
+/// A first test that needs no names, and so no query: the text starts with courtesies and a name at most.
 pub(crate) fn may_be_thanks(text: &str) -> bool {
     const NAME_WORDS_MAX: usize = 3;
     if text.len() > BYTES_MAX {

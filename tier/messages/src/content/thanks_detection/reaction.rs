@@ -30,7 +30,7 @@ const FRIENDLY_EMOJI: [&str; 8] = ["👍", "❤", "🙏", "😊", "🙂", "😂"
 const AROUND_EMOJI: [&str; 7] =
     ["to", "reacted to", "a", "zu", "reacciono con a", "ha reaccionado con a", "a reagi avec a"];
 
-/// The beginning of the message that a text approves of, if the text is such a reaction and nothing else.
+/// The start of the message that a text approves of, if the text is such a reaction and nothing else.
 pub(crate) fn approved_text(text: &str) -> Option<&str> {
     let (before, rest) = text.split_once(QUOTES)?;
     let (quoted, after) = rest.rsplit_once(QUOTES)?;

@@ -6,7 +6,7 @@ use super::{Names, words};
 const LINES_MAX: usize = 8;
 const LINE_WORDS_MAX: usize = 8;
 
-/// The text without its signature. That begins below the first line with a closing or a name, and every further line
+/// The text without its signature. That starts below the first line with a closing or a name, and every further line
 /// must look like a title or like contact details.
 pub(super) fn remove(text: &str, names: &Names) -> String {
     let mut lines: Vec<&str> = text.lines().take(1).collect();

@@ -34,7 +34,7 @@ pub(super) const CLOSINGS: &str = "regards best wishes sincerely br saludo salud
 pub(super) const AROUND_CLOSINGS: &str = "kind kindest warm with all the yours un cordial cordiales bien \
     meilleures mit freundlichen freundliche viele liebe beste cordiali distinti com os melhores um";
 
-/// A line such as "Sent from my iPhone" begins with one of these, and goes on with [`DEVICES`].
+/// A line such as "Sent from my iPhone" starts with one of these, and continues with [`DEVICES`].
 pub(super) const SENT: &str = "sent get enviado obtener envoye von gesendet inviato";
 pub(super) const DEVICES: &str = "from my for desde mi para de mon depuis meinem gesendet von da dal mio do meu \
     iphone ipad phone mobile movil android ios samsung galaxy smartphone outlook yahoo mail windows";

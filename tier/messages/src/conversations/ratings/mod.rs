@@ -54,12 +54,12 @@ fn count(score: u8, ratings: u64) {
     RATINGS.add(ratings, &[KeyValue::new("score", i64::from(score))]);
 }
 
-/// A rate misses the first increase of a series that did not exist.
+/// Creates each series at zero, because a rate misses the first increase of a new series.
 pub(crate) fn start_counting() {
     SCORES.for_each(|score| count(score, 0));
 }
 
-/// Asks about a conversation whose contact has just ended, if its touchpoint does and an agent has answered.
+/// Asks for a rating of a conversation that has just ended, if its touchpoint is set to ask and an agent has replied.
 pub(crate) async fn ask(tx: &mut Tx, thread: &Thread, conversation: &Conversation) -> Result {
     if thread.open || !conversation.is_written() {
         return Ok(());
@@ -92,7 +92,7 @@ pub(crate) async fn ask(tx: &mut Tx, thread: &Thread, conversation: &Conversatio
     Write::insert("rating_request", row).on_conflict_ignore().run(tx).await
 }
 
-/// Whether an agent has written, to a customer who has.
+/// Whether both the customer and an agent have written.
 async fn has_dialogue(db: &Db, conversation: &Conversation) -> Result<bool> {
     let sql = "SELECT number FROM message
         WHERE thread = $1 AND conversation = $2 AND author = $3 AND kind = 'text' LIMIT 1";
@@ -127,7 +127,7 @@ async fn last_request(db: &Db, thread: &Thread) -> Result<Option<Request>> {
     db.one(sql, args![thread.id, db.now() - OPEN_MS]).await
 }
 
-/// That question, unless a conversation has begun since.
+/// That question, unless a conversation has started since.
 async fn present_request(db: &Db, thread: &Thread) -> Result<Option<Request>> {
     if thread.open {
         return Ok(None);
@@ -140,7 +140,7 @@ pub async fn is_awaited(db: &Db, thread: &Thread) -> Result<bool> {
     Ok(present_request(db, thread).await?.is_some_and(|request| !request.is_answered))
 }
 
-/// Stores the answer to a thread's last question. The first answer stands: false for a later one.
+/// Stores the answer to a thread's last question. Only the first answer counts: a later one returns false.
 pub async fn give(tx: &mut Tx, thread: &Thread, Rating { score, comment }: Rating) -> Result<bool> {
     let request = last_request(tx, thread).await?;
     let request = request.ok_or_else(|| {

@@ -1,4 +1,5 @@
-//! A rating as people write it. In doubt a message is none: a request that is taken for a rating reaches no agent.
+//! Parses a rating from a customer's message. In doubt it is not a rating, because a request that is mistaken for one
+//! reaches no agent.
 
 use super::{Rating, SCORES};
 use crate::base::limits::VALUE_MAX;
@@ -7,7 +8,7 @@ use crate::content::thanks_detection::{self, Names};
 const STARS: [char; 2] = ['★', '⭐'];
 /// Follows a character that is shown as an emoji.
 const AS_EMOJI: char = '\u{fe0f}';
-/// Makes a digit a key.
+/// Turns a digit into a keycap emoji.
 const KEYCAP: char = '\u{20e3}';
 const SEPARATORS: [char; 9] = [',', '.', ';', ':', '!', '-', '–', '—', '\n'];
 /// The words that belong to the number. The longer of two comes first.
@@ -38,7 +39,7 @@ const ZEROS: [char; 5] = ['0', '０', '\u{660}', '\u{6f0}', '\u{966}'];
 /// A message that answers the question for a rating.
 pub(crate) struct Reply {
     pub(super) rating: Rating,
-    /// Whether its comment may hold a request. The message then also begins a conversation.
+    /// Whether its comment may hold a request. The message then also starts a conversation.
     pub(crate) needs_agent: bool,
 }
 

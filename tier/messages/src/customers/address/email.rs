@@ -25,8 +25,8 @@ pub(crate) fn normal(typed: &str) -> Option<String> {
     is_alone.then_some(normal)
 }
 
-/// Whether an address that a provider vouches for is a stored one, with its host in either form. Unlike typed text, it
-/// gets no benefit of the doubt: a look-alike is another person's mailbox.
+/// Whether an address that a provider has verified equals a stored one, with its host in either form. Unlike typed text
+/// it must match exactly, because a look-alike is another person's mailbox.
 #[must_use]
 pub fn is_same(stored: &str, trusted: &str) -> bool {
     let ascii = || {

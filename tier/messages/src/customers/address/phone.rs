@@ -33,7 +33,7 @@ pub(crate) fn read(typed: &str, region: Option<Region>) -> Option<PhoneNumber> {
 /// The number of a text that may be something else: it has only digits and their punctuation.
 pub(crate) fn guess(typed: &str, region: Option<Region>) -> Option<PhoneNumber> {
     let dialled = dialled(typed)?;
-    // Switchboards write `00` for the plus, also where no country is set.
+    // PBXs write `00` for the plus, even where no country is set.
     let abroad = || read(&format!("+{}", dialled.strip_prefix("00")?), None).filter(PhoneNumber::is_valid);
     read(typed, region).or_else(abroad)
 }
@@ -51,8 +51,8 @@ fn has_stray_zero(number: &PhoneNumber) -> bool {
         && !number.is_valid()
 }
 
-/// The other normal form of the same phone. Brazil put a 9 before its mobile numbers, and WhatsApp still names
-/// older accounts without it. Fixed lines begin with 2 to 5.
+/// The other normal form of the same phone. Brazil put a 9 before its mobile numbers, and WhatsApp still names older
+/// accounts without it. Fixed lines start with 2 to 5.
 pub(crate) fn other_form(normal: &str) -> Option<String> {
     let (area, local) = normal.strip_prefix("+55")?.split_at_checked(2)?;
     match (local.len(), local.as_bytes()) {

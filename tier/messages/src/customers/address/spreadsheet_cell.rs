@@ -1,4 +1,4 @@
-//! Addresses in a cell of a spreadsheet, which takes a phone number or an id for a quantity.
+//! Reads addresses from spreadsheet cells, in which a phone number or an id may have been reformatted as a number.
 
 use super::{Address, Kind, phone};
 use crate::{Error, Result};
@@ -11,8 +11,8 @@ const GOOGLE_SEPARATOR: &str = " ::: ";
 
 /// An address of a cell.
 #[derive(Debug)]
+#[allow(missing_docs)]
 pub struct Reading {
-    /// The address.
     pub address: Address,
     /// Whether it is a phone number whose plus was put back.
     pub has_lost_plus: bool,

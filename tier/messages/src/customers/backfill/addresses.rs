@@ -1,4 +1,4 @@
-//! The addresses of contacts, read again from their typed text.
+//! Normalises the stored addresses of contacts again, from their typed text.
 
 use super::{Batch, phone};
 use crate::conversations::conversation::Origin;

@@ -11,10 +11,11 @@ use crate::{Result, Tx};
 use std::collections::BTreeSet;
 use store::schema::Backfill;
 
-/// Users or contacts of one transaction.
+/// The most users or contacts of one transaction.
 pub const BATCH: usize = 200;
 
-/// All wrong addresses are taken off before any is attached anew: the right form of one may be the wrong form of another.
+/// All wrong addresses are taken off before any is attached again: the right form of one may be the wrong form of
+/// another.
 pub(crate) const BACKFILLS: &[Backfill] = &[
     Backfill { name: "repair users", batch: |tx, after| Box::pin(users::repair(tx, after)) },
     Backfill { name: "repair wrong addresses", batch: |tx, after| Box::pin(detach(tx, after)) },

@@ -31,7 +31,7 @@ fn is_read_as_stored(stored: &Address, region: Option<Region>) -> bool {
     read(&stored.typed, region).is_some_and(|number| number.to_string() == stored.normal)
 }
 
-/// Two zeros were taken for a plus, though they may begin a longer prefix such as Australia's `0011`.
+/// Two zeros were taken for a plus, though they may start a longer prefix such as Australia's `0011`.
 fn after_two_zeros(stored: &Address, rest: &str, countries: &[Region]) -> Option<String> {
     let as_plus = read(&format!("+{rest}"), None);
     let readings =
@@ -49,7 +49,7 @@ fn national(stored: &Address, digits: &str, countries: &[Region]) -> Option<Stri
     if follows_exit && read(&stored.normal, None).is_some_and(|number| number.is_valid()) {
         return Some(stored.normal.clone());
     }
-    // No calling code is the beginning of another.
+    // No calling code is the start of another.
     let code = PHONE_NUMBER_UTIL
         .get_supported_calling_codes()
         .find(|code| stored_digits.starts_with(&code.to_string()))?;

@@ -1,4 +1,4 @@
-//! The search terms of stored contacts.
+//! Rebuilds the search terms of stored contacts.
 
 use super::Batch;
 use crate::customers::address::Address;

@@ -1,4 +1,4 @@
-//! The e-mail addresses of users.
+//! Normalises the stored e-mail addresses of users.
 
 use super::BATCH;
 use crate::base::limits;

@@ -8,11 +8,12 @@ use crate::customers::address::{Address, Kind};
 use crate::{ContactId, Db, Error, Result, Tx, Write, master_key, new_id, wording};
 use std::collections::{BTreeSet, HashMap};
 
-/// Contacts that an export reads at once.
+/// The most contacts that an export reads at once.
 const PAGE: usize = 500;
 
 /// The data of a contact and of all that were merged into it; or what is to be added to them.
 #[derive(Debug, Clone, Default)]
+#[allow(missing_docs)]
 pub struct Values {
     /// An optional name.
     pub name: String,
@@ -20,7 +21,6 @@ pub struct Values {
     pub link: String,
     /// The company's own fields.
     pub properties: Fields,
-    /// The addresses.
     pub addresses: Vec<Address>,
 }
 
@@ -130,10 +130,9 @@ pub async fn amend(tx: &mut Tx, id: &ContactId, news: &Values) -> Result {
 
 /// A root contact.
 #[derive(Debug)]
+#[allow(missing_docs)]
 pub struct Listed {
-    /// Its id.
     pub id: ContactId,
-    /// Its values.
     pub values: Values,
 }
 
@@ -142,7 +141,7 @@ pub struct Listed {
 pub struct Page {
     /// Those that are more than an anonymous visitor.
     pub contacts: Vec<Listed>,
-    /// The id after which the next page begins.
+    /// The id after which the next page starts.
     pub next: Option<String>,
 }
 
@@ -157,7 +156,7 @@ async fn families(db: &Db, account: &str, after: &str) -> Result<Vec<Contact>> {
     db.all(&sql, args![account, after]).await
 }
 
-/// Adds the names of one page's fields, and returns the id after which the next page begins.
+/// Adds the names of one page's fields, and returns the id after which the next page starts.
 pub async fn gather_fields(
     db: &Db,
     account: &str,

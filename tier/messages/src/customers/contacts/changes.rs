@@ -1,4 +1,4 @@
-//! Changes of contacts.
+//! Creates, updates, merges and splits contacts.
 
 use super::record::{
     Authority, Contact, Identity, addresses, family, get, holder, insert_address, lock_root, owners,
@@ -28,7 +28,8 @@ pub async fn resolve(tx: &mut Tx, account: &str, identity: &Identity) -> Result<
     Ok(id)
 }
 
-/// A known contact that an identity has no news for. It needs no lock of the account: that of its row holds erasure off.
+/// A known contact that the identity would not change. It needs no lock of the account, because the row's lock prevents
+/// erasure.
 async fn unchanged(tx: &Tx, account: &str, identity: &Identity) -> Result<Option<ContactId>> {
     let Some(id) = find(tx, account, identity).await? else { return Ok(None) };
     let columns = Contact::columns("contact");
@@ -59,7 +60,7 @@ pub(crate) async fn refresh(tx: &mut Tx, id: &ContactId, identity: &Identity) ->
     changed(tx, &root.id).await
 }
 
-/// Notes in a thread whether an agent's address led its customer to the contact.
+/// Records in a thread whether an agent's address led its customer to the contact.
 pub(crate) async fn note_address(tx: &Tx, thread: &ThreadId, account: &str, identity: &Identity) -> Result {
     let Some(address) = identity.addresses.first() else { return Ok(()) };
     let hash = encryption::hash(&address.normal);
@@ -192,7 +193,8 @@ pub async fn merge(tx: &mut Tx, id: &ContactId, target: &ContactId, by: Authorit
         family(tx, &from.id).await?.len() + family(tx, &into.id).await?.len(),
         MERGED_MAX,
     )?;
-    // Into the contact that was named: the company vouches for that one, and an agent may have chosen its root.
+    // Merges into the contact that was named: the company has verified that one, while an agent may have chosen its
+    // root.
     let parent = if by == Authority::Company { target } else { &into.id };
     let sql = "UPDATE contact SET merged_into = $2, merged_by = $3 WHERE id = $1";
     tx.run(sql, args![from.id, parent, by]).await?;

@@ -62,7 +62,7 @@ impl Contact {
         self.key(db)?.decrypt_json("properties", self.properties.clone())
     }
 
-    /// The same with its empty texts taken from the first of other contacts that has them.
+    /// Fills each empty text from the first of the other contacts that has it.
     #[must_use]
     pub fn filled_from(mut self, others: &[Self]) -> Self {
         for other in others {
@@ -89,7 +89,7 @@ pub fn properties(db: &Db, contacts: &[Contact]) -> Result<Fields> {
     Ok(all)
 }
 
-/// A customer as a channel or a signed token proves it. Without addresses: an anonymous visitor.
+/// A customer as a channel or a signed token verifies it. Without addresses: an anonymous visitor.
 #[derive(Debug, Clone, Default)]
 pub struct Identity {
     /// An optional name.

@@ -7,9 +7,9 @@ use crate::customers::address::{Address, Kind};
 use crate::{ContactId, ConversationId, Db, Result};
 use std::collections::BTreeMap;
 
-/// Related contacts that are listed, erased or exported at once.
+/// The most related contacts that are listed, erased or exported at once.
 pub const RELATED_MAX: usize = 100;
-/// Contacts that are examined for one address.
+/// The most contacts that are examined for one address.
 const CANDIDATES_MAX: usize = 2 * RELATED_MAX;
 
 /// A contact that shares an e-mail address or a phone number with another.

@@ -11,7 +11,7 @@ use crate::touchpoints::touchpoint_configs::TouchpointConfig;
 use crate::{Db, Result, Tx, Write, encryption};
 use serde::Serialize;
 
-/// A customer in the company's words.
+/// A customer as the company describes them.
 #[derive(Debug, Clone, Copy)]
 pub struct Customer<'a> {
     /// The company's id.
@@ -25,7 +25,7 @@ pub struct Customer<'a> {
 }
 
 impl Customer<'_> {
-    /// A malformed e-mail address or number is kept without a normal form: the customer could not mend it.
+    /// A malformed e-mail address or number is kept without a normal form: the customer could not fix it.
     pub async fn identity(&self, db: &Db, touchpoint_config: &TouchpointConfig) -> Result<Identity> {
         limits::required("customer's id", self.id)?;
         let country = country(db, touchpoint_config).await?;

@@ -1,7 +1,7 @@
-//! The addresses that are a customer's by the word of a channel or of the company.
+//! The addresses that a channel or the company has verified as a customer's.
 //!
-//! A visitor's form and an unauthenticated sender prove nothing. Nor do an agent's merge, address or confirmation: they
-//! would open anybody's record in a CRM.
+//! A visitor's form and an unauthenticated sender verify nothing. Nor do an agent's merge, address or confirmation,
+//! which would otherwise give access to any record in a CRM.
 
 use super::record::{self, Authority, Contact};
 use super::trusted_identity;
@@ -20,7 +20,7 @@ pub(crate) fn proved_contact<'a>(family: &'a [Contact], mut id: &'a ContactId) -
     id
 }
 
-/// The proven addresses of a thread's customer. Those that were last given for its own contact come first.
+/// The verified addresses of a thread's customer. Those that were last given for its own contact come first.
 pub async fn verified_addresses(
     db: &Db,
     contact: &ContactId,
@@ -34,7 +34,7 @@ pub async fn verified_addresses(
     let sql = "SELECT agent_address FROM thread WHERE id = $1";
     let agent_address: String = db.one(sql, args![thread]).await?.unwrap_or_default();
     if !agent_address.is_empty() {
-        // The customer has proven this one, but only an agent says that it is the contact's.
+        // The customer has verified this one, but only an agent says that it is the contact's.
         let mut addresses = record::addresses(db, &own.root).await?;
         addresses.retain(|address| encryption::hash(&address.normal) == agent_address);
         return Ok(addresses);

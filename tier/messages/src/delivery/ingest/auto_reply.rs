@@ -11,7 +11,7 @@ use channels::incoming::{AutoReply, Envelope};
 
 const LIMIT: Limit = Limit { of: "", hour_max: 3, day_max: 10 };
 
-/// Queues it, unless its recipient has had enough.
+/// Queues the reply, unless its recipient has reached the limit.
 pub(super) async fn send(
     tx: &mut Tx,
     touchpoint_config: &TouchpointConfig,

@@ -1,4 +1,4 @@
-//! Many events at once. Those that bear on each other keep their order; the others share commits.
+//! Stores a batch of provider events. Related events keep their order; the others share commits.
 
 use super::events::take;
 use crate::delivery::provider_ids::ProviderId;
@@ -8,7 +8,7 @@ use channels::incoming::{Event, ThreadKey};
 use futures::{StreamExt, TryStreamExt, stream};
 use std::collections::BTreeMap;
 
-/// Groups that are stored at once. PostgreSQL's pool must keep room for other work.
+/// The most groups that are stored at once. PostgreSQL's pool must keep room for other work.
 const AT_ONCE: usize = 8;
 
 /// Stores events. After a failure some may be stored, and the whole can be repeated.
@@ -53,8 +53,8 @@ pub async fn take_all_in_order(
     Ok(is_complete)
 }
 
-/// The customer whose acts some events are, if it is one. Statuses need no order, and an amendment must not hold up the
-/// message that it waits for.
+/// The customer who caused all of these events, if there is just one. Statuses need no order, and an amendment must not
+/// hold up the message that it waits for.
 #[must_use]
 pub fn only_customer(events: &[Event]) -> Option<&str> {
     let mut customers = events.iter().filter_map(|event| match event {

@@ -36,7 +36,7 @@ pub async fn take(store: &Store, touchpoint_config: &TouchpointConfig, event: Ev
         Event::Consent { id, from, at, is_allowed } => {
             let customer = Customer::of(store, touchpoint_config, &from).await?;
             let mut tx = store.begin().await?;
-            // A stranger's word may stop messages, and cannot start them.
+            // An unverified sender can opt out, but cannot opt in.
             if (customer.is_verified || !is_allowed) && ProviderId::is_first(&tx, touchpoint, &id).await? {
                 let key = opt_outs::key(&tx, touchpoint_config, &customer.address);
                 opt_outs::set(&mut tx, &key, is_allowed, at.min(store.now())).await?;
@@ -62,7 +62,7 @@ pub async fn take(store: &Store, touchpoint_config: &TouchpointConfig, event: Ev
     }
 }
 
-/// The thread goes on under the new address. The contact keeps the former one too.
+/// The thread continues under the new address. The contact keeps the previous one too.
 async fn change_address(
     tx: &mut Tx,
     touchpoint_config: &TouchpointConfig,

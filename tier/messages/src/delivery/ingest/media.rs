@@ -24,8 +24,8 @@ pub(super) async fn queue(tx: &mut Tx, thread: &Thread, number: i64, references:
 }
 
 /// A file to fetch.
+#[allow(missing_docs)]
 pub struct Wanted {
-    /// Its name.
     pub name: String,
     /// The provider's reference.
     pub reference: String,

@@ -1,4 +1,5 @@
-//! The one way in. A widget, an app and a provider all find their thread by a [`Slot`], and store by [`write`].
+//! Stores incoming messages. The widget, apps and providers all find their thread by a [`Slot`], and store by
+//! [`write`].
 
 mod auto_reply;
 mod batch;

@@ -22,7 +22,7 @@ pub(super) struct Effect {
     reply: String,
 }
 
-/// Stores an address's wish. The wish always holds, even if a limit stops its answer.
+/// Stores an opt-in or opt-out. It always takes effect, even if a limit stops its confirmation.
 pub(super) async fn apply(
     tx: &mut Tx,
     touchpoint_config: &TouchpointConfig,
@@ -82,7 +82,7 @@ async fn store_wish(
 }
 
 impl Effect {
-    /// Queues its answer, if it has one.
+    /// Queues its reply, if it has one.
     pub(super) async fn answer(self, tx: &mut Tx, thread: &Thread) -> Result {
         if self.reply.is_empty() {
             return Ok(());

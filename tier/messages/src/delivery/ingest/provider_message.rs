@@ -1,4 +1,4 @@
-//! A message that a provider brings.
+//! Stores a message that arrives from a provider.
 
 use super::opt_out_keywords::{self, Effect};
 use super::sender::Customer;
@@ -20,9 +20,9 @@ use crate::{ConversationId, Error, Result, Store, ThreadId, Tx, new_id};
 use channels::incoming::{AutoReply, CardKind, Keyword, Message, Sender, ThreadKey};
 use std::mem;
 
-/// References of a message that are looked up.
+/// The most references of a message that are looked up.
 const REFERENCES_MAX: usize = 100;
-/// Characters of a quoted message that are shown.
+/// The most characters of a quoted message that are shown.
 const EXCERPT_MAX: usize = 200;
 
 /// What the provider says about the treatment of a message.
@@ -233,14 +233,14 @@ async fn finish(tx: &mut Tx, message: &Prepared, thread: &Thread, number: i64) -
     media::queue(tx, thread, number, message.references.clone()).await
 }
 
-/// The rules of another company may write to us like anybody else.
+/// The rules of another company may write to us like anyone else.
 async fn is_own_connection(store: &Store, touchpoint_config: &TouchpointConfig, id: &str) -> Result<bool> {
     let sql =
         "SELECT c.id FROM connection c JOIN domain d ON d.id = c.domain WHERE c.id = $1 AND d.account = $2";
     Ok(!id.is_empty() && store.any(sql, args![id, touchpoint_config.account]).await?)
 }
 
-/// Whether the reply window runs anew from a message. Opening a chat by a link counts too.
+/// Whether the reply window runs again from a message. Opening a chat by a link counts too.
 fn opens_window(body: &Body, is_aside: bool) -> bool {
     let is_referral = body.cards.iter().any(|card| card.kind == CardKind::Referral);
     (!is_aside || is_referral) && body.amendment.is_none() && !body.marks.contains(&Mark::Group)
@@ -256,7 +256,7 @@ async fn referenced(tx: &Tx, touchpoint: &str, ids: &[String]) -> Result<Option<
     Ok(None)
 }
 
-/// The handle of the thread that a message refers to. Another's answer to a forward is marked as that.
+/// The handle of the thread that a message refers to. A third party's reply to a forward is marked as such.
 async fn join(
     tx: &Tx,
     touchpoint_config: &TouchpointConfig,

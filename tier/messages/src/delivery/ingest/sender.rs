@@ -1,4 +1,4 @@
-//! A sender, as far as its channel proves it.
+//! Identifies the sender of an incoming message, as far as its channel verifies them.
 
 use super::size_limits;
 use super::thread::Slot;
@@ -23,7 +23,7 @@ pub(super) struct Customer {
     identity: Identity,
     /// The address of an unverified e-mail, which chooses the contact without changing it.
     unverified_address: Option<Address>,
-    /// Of an unproven sender: its claims, which become suggestions for the contact as a visitor's form does.
+    /// Of an unverified sender: its claims, which become suggestions for the contact as a visitor's form does.
     details: Details,
 }
 
@@ -99,7 +99,7 @@ impl Customer {
         Ok(threads::handle(&touchpoint_config.touchpoint, "unproven", &self.address))
     }
 
-    /// A thread keeps the customer who began it, and takes the subject of each conversation's first message.
+    /// A thread keeps the customer who started it, and takes the subject of each conversation's first message.
     pub(super) async fn enter(
         &self,
         tx: &mut Tx,
@@ -141,7 +141,7 @@ impl Customer {
         Ok(())
     }
 
-    /// Takes over the thread and the contact of its former self.
+    /// Takes over the thread and the contact of the sender's previous address.
     pub(super) async fn take_over(&self, tx: &mut Tx, thread: &mut Thread, former: &Self) -> Result {
         let known = former.identity.addresses.iter().take(1);
         let addresses = known.chain(&self.identity.addresses).cloned().collect();
@@ -174,7 +174,7 @@ async fn identity(db: &Db, account: &str, name: String, mut addresses: Vec<Addre
     Ok(Identity { name: readable.map_or(name, |address| address.normal.clone()), addresses })
 }
 
-/// Gives a thread's contact the name that its provider has told.
+/// Gives a thread's contact the name that its provider has returned.
 pub async fn name_sender(
     tx: &mut Tx,
     touchpoint_config: &TouchpointConfig,

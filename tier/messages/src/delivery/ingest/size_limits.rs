@@ -10,9 +10,9 @@ use crate::touchpoints::touchpoint_configs::TouchpointConfig;
 use crate::{Result, Store};
 use channels::incoming::{Card, Envelope, Media, Message, Original, Source};
 
-/// Files, cards, and recipients of each kind, that are kept of a message.
+/// The most files, cards, and recipients of each kind, that are kept of a message.
 const ENTRIES_MAX: usize = 100;
-/// Characters of a quote that lists and sockets carry.
+/// The most characters of a quote that lists and sockets carry.
 const QUOTE_MAX: usize = 2 * TEXT_MAX;
 
 pub(super) struct Fitted {
@@ -21,7 +21,7 @@ pub(super) struct Fitted {
     pub(super) references: Vec<Reference>,
 }
 
-/// The beginning of a text, on one line.
+/// The start of a text, on one line.
 pub(super) fn line(text: &str) -> String {
     limits::name("name", &format!("{text:.NAME_MAX$}")).unwrap_or_default()
 }

@@ -1,4 +1,4 @@
-//! A provider's word on our answers.
+//! Applies the delivery statuses that a provider reports for our messages.
 
 use crate::conversations::threads;
 use crate::delivery::delivery_status::{self, Delivery};

@@ -10,7 +10,7 @@ use crate::{Db, Result};
 /// A reaction must quote one of this many last messages.
 const RECENT_MESSAGES: i64 = 30;
 
-/// The conversation that a message only takes leave of, if an agent's has ended within the domain's grace.
+/// The conversation to which a message only says goodbye, if an agent ended it within the domain's grace period.
 pub(super) async fn answered(db: &Db, thread: &Thread, body: &Body) -> Result<Option<Conversation>> {
     let approved = reaction::approved_text(&body.text);
     let is_candidate = approved.is_some() || thanks_detection::may_be_thanks(&body.text);

@@ -1,4 +1,4 @@
-//! A customer's thread, and a message's place in it.
+//! Finds or creates a customer's thread, and stores an incoming message in it.
 
 use super::thanks_after_close;
 use crate::content::message::{self, Author, Draft, Mark};
@@ -54,7 +54,8 @@ impl Slot {
     }
 }
 
-/// Stores a customer's message in a locked thread once, and returns its number. After an end it begins a new conversation.
+/// Stores a customer's message in a locked thread once, and returns its number. After an end it starts a new
+/// conversation.
 pub async fn write(
     tx: &mut Tx,
     touchpoint_config: &TouchpointConfig,
@@ -66,7 +67,7 @@ pub async fn write(
         return Ok(number);
     }
     if !thread.open {
-        // A provider cannot be told of a refusal.
+        // A provider cannot be notified of a refusal.
         if touchpoint_config.connector()?.has_provider() && blocks::of(tx, &thread.contact).await?.is_some() {
             return put_aside(tx, touchpoint_config, thread, draft).await;
         }
@@ -85,7 +86,7 @@ pub async fn write(
     let heard =
         (is_own && conversation.has_run && conversation.agent.is_empty()).then(|| runs::Heard::of(&draft));
     let number = message::append(tx, thread, &conversation, draft).await?;
-    // No agent owes an answer to a message that a flow takes.
+    // No agent owes a reply to a message that a flow takes.
     let waits_since =
         (conversation.stage != Stage::Flow).then(|| conversation.waits_since.unwrap_or(tx.now()));
     let sql = format!(
@@ -104,7 +105,7 @@ pub async fn write(
     Ok(number)
 }
 
-/// Adds a message to a thread's last conversation, which it neither wakes nor begins again.
+/// Adds a message to a thread's last conversation, which it neither wakes nor starts again.
 pub(super) async fn put_aside(
     tx: &mut Tx,
     touchpoint_config: &TouchpointConfig,

@@ -1,4 +1,4 @@
-//! Adds messages to the list.
+//! Adds messages to the set-aside list.
 
 use super::Reason;
 use super::entry::{address_key, source_key};
@@ -105,7 +105,7 @@ async fn insert(
     Ok(())
 }
 
-/// The people besides its sender whose data a mail holds. A bounce or our own mail is about those that it names.
+/// The people besides its sender whose data an e-mail holds. A bounce or our own e-mail is about those that it names.
 fn other_addresses(reason: Reason, body: &Body) -> Vec<String> {
     let Some(envelope) = &body.envelope else { return Vec::new() };
     let mut words: Vec<&str> = envelope.reply_to.iter().map(String::as_str).collect();

@@ -1,4 +1,4 @@
-//! A stored entry, and the message behind it.
+//! A stored entry of the set-aside list, and its message.
 
 use super::Reason;
 use crate::content::attachments::{self, Part};
@@ -70,7 +70,7 @@ pub(super) fn source_key(touchpoint: &str, id: &str) -> String {
 }
 
 /// A contact's account, and the addresses of all contacts that are merged with it. Those that were only typed into a
-/// form do not count: a visitor can type anybody's address.
+/// form do not count: a visitor can type anyone's address.
 pub(super) async fn addresses_of(db: &Db, contact: &ContactId) -> Result<(String, BTreeSet<String>)> {
     let root = contacts::whole(db, contact).await?;
     let addresses = contacts::addresses(db, &root.id).await?;

@@ -1,4 +1,4 @@
-//! Reads the list, its messages and their files.
+//! Reads the set-aside list, its messages and their files.
 
 use super::Reason;
 use super::entry::{Entry, address_key, addresses_of};
@@ -31,8 +31,8 @@ pub struct Filter {
 /// A row of the list.
 #[derive(Debug, Serialize, ts_rs::TS)]
 #[ts(rename = "SetAsideRow")]
+#[allow(missing_docs)]
 pub struct Listed {
-    /// The entry's id.
     pub id: String,
     /// The touchpoint that received the message.
     pub touchpoint: String,
@@ -46,7 +46,7 @@ pub struct Listed {
     pub name: String,
     /// The subject of an e-mail.
     pub subject: String,
-    /// The beginning of its text.
+    /// The start of its text.
     pub preview: String,
     /// The ended conversation that also shows it.
     pub conversation: Option<ConversationId>,
@@ -55,13 +55,13 @@ pub struct Listed {
 /// An entry with its whole message.
 #[derive(Debug, Serialize, ts_rs::TS)]
 #[ts(rename = "SetAsideMessage")]
+#[allow(missing_docs)]
 pub struct Opened {
     /// The domain whose list has it.
     #[serde(skip)]
     pub domain: String,
     /// Its row in the list.
     pub row: Listed,
-    /// Its content.
     pub body: Body,
 }
 

@@ -1,4 +1,4 @@
-//! Counts the messages that enter and leave the list.
+//! Counts the messages that enter and leave the set-aside list.
 
 use super::Reason;
 use crate::Tx;
@@ -11,7 +11,7 @@ words! {
     pub enum Action {
         Added = "added",
         Released = "released",
-        /// It was deleted by staff or by an erasure, or its mail arrived after all.
+        /// It was deleted by staff or by an erasure, or its e-mail arrived after all.
         Deleted = "deleted",
         Expired = "expired",
         /// It was deleted early, because its account was over the limit.
@@ -33,7 +33,7 @@ pub(super) fn count(tx: &mut Tx, reason: Reason, action: Action) {
     tx.after_commit(move || add(reason, action, 1));
 }
 
-/// A rate misses the first increase of a series that did not exist.
+/// Creates each series at zero, because a rate misses the first increase of a new series.
 pub(crate) fn start_counting() {
     for reason in Reason::ALL {
         for action in [Action::Added, Action::Released, Action::Deleted, Action::Expired, Action::Evicted] {

@@ -1,4 +1,4 @@
-//! The list of incoming messages that were offered to no agent, such as absence notes and blocked senders' mail.
+//! The list of incoming messages that were offered to no agent, such as absence notes and blocked senders' e-mail.
 //!
 //! An entry either holds the only copy of its message, or points to the message in an ended conversation. In the second
 //! case the content is always read from the conversation, so a redaction there applies here too.

@@ -1,4 +1,4 @@
-//! Removes entries: by hand, by erasure, by age, and above an account's limits.
+//! Removes entries: manually, by erasure, by age, and above an account's limits.
 
 use super::Reason;
 use super::entry::{address_key, addresses_of, gone, source_key};
@@ -41,7 +41,7 @@ pub async fn delete(tx: &mut Tx, domain: &str, id: &str) -> Result {
     remove_one(tx, domain, id, Action::Deleted).await
 }
 
-/// Deletes the entry of a withheld mail that has arrived after all.
+/// Deletes the entry of a withheld e-mail that has arrived after all.
 pub(crate) async fn remove_recovered(
     store: &Store,
     touchpoint_config: &TouchpointConfig,

@@ -1,4 +1,4 @@
-//! The writing of the index.
+//! Adds the words of changed conversations to the search index.
 
 use super::spellings;
 use super::words::{self, Part};
@@ -12,11 +12,11 @@ use crate::{ConversationId, Error, Result, Store, Tx};
 use futures::{StreamExt, TryStreamExt, stream};
 use std::collections::BTreeSet;
 
-/// Conversations that share a commit.
+/// The most conversations that share a commit.
 const AT_ONCE: usize = 4;
-/// Characters of a message that are indexed.
+/// The most characters of a message that are indexed.
 const TEXT_MAX: usize = 20_000;
-/// A transaction takes no further message once it has so many words.
+/// A transaction takes no further message once it has this many words.
 const WORDS_PER_TRANSACTION: usize = 5_000;
 /// Statements have few lengths, since each is prepared and kept.
 const ROWS_PER_INSERT: usize = 32;
@@ -113,7 +113,7 @@ fn texts(Message { head, body, .. }: &Message) -> impl Iterator<Item = &String> 
 
 async fn insert(tx: &Tx, account: &str, id: &ConversationId, part: Part, found: BTreeSet<String>) -> Result {
     let hash = |word: &String| words::hash(&tx.fingerprint(&words::name(account, part, word)));
-    // In the order of hashes: the order of writing must not show the alphabet's.
+    // Sorted by hash, so that the order of the rows does not reveal the alphabetical order of the words.
     let hashes = Vec::from_iter(found.iter().map(hash).collect::<BTreeSet<i64>>());
     for hashes in hashes.chunks(ROWS_PER_INSERT) {
         let rows = hashes.iter().map(|hash| values![hash]).collect();

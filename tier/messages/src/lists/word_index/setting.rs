@@ -35,7 +35,8 @@ pub async fn enable(tx: &mut Tx, account: &str, is_enabled: bool) -> Result {
     tx.run(sql, args![account, is_enabled, ABOVE_ALL]).await
 }
 
-/// Lets the next conversations of an account with a changed setting be indexed anew. True if there was such an account.
+/// Lets the next conversations of an account with a changed setting be indexed again. True if there was such an
+/// account.
 pub async fn carry_out_change(store: &Store) -> Result<bool> {
     let sql =
         "SELECT id, reindex_below FROM account WHERE reindex_below <> '' ORDER BY reindex_below DESC LIMIT 1";

@@ -11,7 +11,7 @@ use std::ops::RangeInclusive;
 /// The signs between the groups of one number, and how many may stand in a row, as in `030 / 123`.
 const SEPARATORS: &str = " -./()\u{2010}\u{2012}\u{2013}\u{2212}";
 const SEPARATORS_MAX: usize = 3;
-/// An IBAN has up to so many groups and digits.
+/// An IBAN has up to this many groups and digits.
 const GROUPS_MAX: usize = 9;
 const NUMBER_DIGITS: RangeInclusive<usize> = 4..=32;
 const INTERNATIONAL_DIGITS: RangeInclusive<usize> = 10..=15;

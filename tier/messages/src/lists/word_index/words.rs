@@ -4,7 +4,7 @@ use crate::base::folding::fold;
 use crate::customers::contacts::search::spellings::is_unspaced;
 use std::collections::BTreeSet;
 
-/// Characters of a word that count.
+/// The most characters of a word that count.
 const WORD_MAX: usize = 64;
 
 /// The part of a conversation that has a word.

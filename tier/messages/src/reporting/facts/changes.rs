@@ -1,4 +1,5 @@
-//! Notes of the times whose facts have changed. Each is committed with its change, so sums miss none that commits late.
+//! Records the periods whose reporting data has changed. Each record commits with its change, so the aggregates miss no
+//! late commit.
 
 use crate::{ConversationId, Result, Tx, Write, new_id};
 use std::ops::RangeInclusive;
@@ -8,12 +9,12 @@ pub const ONWARDS: i64 = 7_258_118_400_000;
 const HOUR_MS: i64 = 3_600_000;
 
 words! {
-    /// A kind of fact that has sums. Its word is its table.
+    /// A kind of fact that has aggregates. The stored word is the name of its table.
     #[derive(Hash)]
     pub enum Fact {
         Leg = "leg",
         Offer = "offer",
-        /// With the legs that agents had meanwhile.
+        /// With the segments that agents had meanwhile.
         Presence = "presence",
         Traffic = "traffic",
         Rating = "rating",
@@ -52,13 +53,13 @@ impl Fact {
 
 const INSERT: &str = "INSERT INTO fact_change (domain, id, fact, first_at, last_at)";
 
-/// Notes a change of the facts of some time.
+/// Records a change of the facts of some time.
 pub(super) async fn note(tx: &Tx, domain: &str, fact: Fact, time: RangeInclusive<i64>) -> Result {
     let row = values![domain, id = new_id(), fact, first_at = time.start(), last_at = time.end()];
     Write::insert("fact_change", row).run(tx).await
 }
 
-/// Notes a change of the facts that meet a condition, in which `$1` is the subject.
+/// Records a change of the facts that meet a condition, in which `$1` is the subject.
 pub(super) async fn note_where(tx: &Tx, facts: &[Fact], condition: &str, subject: &str) -> Result {
     let select = |fact: &Fact| {
         let (table, time) = (fact.word(), fact.time_column());
@@ -71,13 +72,12 @@ pub(super) async fn note_where(tx: &Tx, facts: &[Fact], condition: &str, subject
     tx.run(&format!("{INSERT} {}", selects.join(" UNION ALL ")), args![subject, new_id()]).await
 }
 
-/// Notes a change of a conversation's facts of some kinds.
+/// Records a change of a conversation's facts of some kinds.
 pub(super) async fn note_all_of(tx: &Tx, facts: &[Fact], conversation: &ConversationId) -> Result {
     note_where(tx, facts, "conversation = $1", conversation).await
 }
 
-/// Notes that many facts of some time were written without a note each. Answers about that time are incomplete until its sums
-/// are made.
+/// Records a bulk change of a period's facts. Reports on that period are incomplete until its aggregates are rebuilt.
 pub async fn note_bulk(tx: &Tx, domain: &str, time: RangeInclusive<i64>) -> Result {
     for fact in Fact::ALL {
         let row = values![

@@ -2,7 +2,7 @@
 
 use crate::{Db, Result, Tx};
 
-/// Notes that a queue is within its opening hours from a time on, or outside them.
+/// Records that a queue is within its opening hours from a time on, or outside them.
 pub async fn set_open(tx: &Tx, domain: &str, queue: &str, is_open: bool, at: i64) -> Result {
     if is_open {
         let sql = "UPDATE closure SET ended_at = $2 WHERE queue = $1 AND ended_at IS NULL";

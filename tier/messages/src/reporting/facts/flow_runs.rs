@@ -1,4 +1,4 @@
-//! A row for each run of a flow, and for each of its talks with a bot.
+//! Reporting data: a row for each run of a flow, and for each of its bot sessions.
 
 use super::changes::{self, Fact};
 use crate::conversations::conversation::Conversation;
@@ -6,7 +6,7 @@ use crate::{ConversationId, Result, Tx, Write};
 use flows::run::Ending;
 
 words! {
-    /// The end of a talk with a bot.
+    /// How a bot session ended.
     pub enum BotOutcome {
         Solved = "solved",
         HandedOver = "handed_over",
@@ -16,9 +16,9 @@ words! {
     }
 }
 
-/// A run's stay at a bot's step.
+/// A bot session: the time that a run spends at a bot step.
 pub(crate) struct BotTalk<'a> {
-    /// That of its passage.
+    /// The position of the step in the run's path.
     pub(crate) position: i64,
     pub(crate) flow: &'a str,
     pub(crate) bot: &'a str,
@@ -39,7 +39,7 @@ pub(crate) async fn end(tx: &Tx, conversation: &ConversationId, ending: Ending) 
     changes::note_all_of(tx, &[Fact::Journey], conversation).await
 }
 
-/// Adds a talk that ends now.
+/// Adds a bot session that ends now.
 pub(crate) async fn add_bot_talk(tx: &Tx, conversation: &Conversation, talk: BotTalk<'_>) -> Result {
     let Conversation { id, domain, touchpoint, channel, .. } = conversation;
     let BotTalk { position, flow, bot, began_at, outcome } = talk;

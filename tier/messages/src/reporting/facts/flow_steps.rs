@@ -4,9 +4,9 @@ use crate::conversations::conversation::Conversation;
 use crate::sql::Statement;
 use crate::{DAY_MS, Db, Result, Tx};
 
-/// The counts in the editor are of this time,
+/// The period that the editor's counts cover.
 const COUNTED_MS: i64 = 7 * DAY_MS;
-/// and of so many of its latest passages.
+/// The most step visits that are counted, newest first.
 const COUNTED_MAX: usize = 200_000;
 const ROWS_AT_ONCE: usize = 100;
 

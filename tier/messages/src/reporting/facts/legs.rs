@@ -1,4 +1,4 @@
-//! Legs: one wait and the work of one agent. A transfer begins the next.
+//! Segments (the table `leg`): one wait and the work of one agent. A transfer starts the next segment.
 
 use super::changes::{self, Fact, ONWARDS};
 use super::closed_hours;
@@ -6,7 +6,8 @@ use crate::conversations::conversation::Conversation;
 use crate::{ConversationId, Result, Tx, Write};
 
 words! {
-    /// The cause of a leg's end while its conversation goes on. The last leg has the conversation's ending instead.
+    /// The cause of a segment's end while its conversation continues. The last segment has the conversation's ending
+    /// instead.
     pub enum Cause {
         Transferred = "transferred",
         /// A queue's rule moved it.
@@ -18,16 +19,16 @@ words! {
     }
 }
 
-/// The leg that a conversation `$1` is in, or about to begin.
+/// SQL for the number of the segment that a conversation is in, or is about to start. `conversation` is its parameter.
 pub(super) fn current_part(conversation: &'static str) -> String {
     format!("(SELECT COUNT(*) + 1 FROM leg WHERE conversation = {conversation} AND ended_at IS NOT NULL)")
 }
 
 const IS_OPEN: &str = "conversation = $1 AND ended_at IS NULL";
-/// Legs, and the facts that take a leg's queue or agent.
+/// Segments, and the facts that take a segment's queue or agent.
 const WITH_KEYS_OF_LEG: [Fact; 5] = [Fact::Leg, Fact::Offer, Fact::Traffic, Fact::Journey, Fact::BotTalk];
 
-/// Begins a leg unless one is open. True if it began one.
+/// Starts a segment unless one is open. True if it started one.
 pub(crate) async fn begin(tx: &Tx, conversation: &Conversation, queue: &str, at: i64) -> Result<bool> {
     let Conversation { id, domain, channel, touchpoint, origin, priority, .. } = conversation;
     let row =
@@ -51,12 +52,12 @@ pub(crate) async fn begin(tx: &Tx, conversation: &Conversation, queue: &str, at:
     Ok(begins)
 }
 
-/// Notes that the open leg has a new queue or agent.
+/// Records that the open segment has a new queue or agent.
 async fn note_keys(tx: &Tx, conversation: &ConversationId) -> Result {
     changes::note_all_of(tx, &WITH_KEYS_OF_LEG, conversation).await
 }
 
-/// A leg that waited in several queues counts in the one that offers it, with that queue's target.
+/// A segment that waited in several queues counts in the one that offers it, with that queue's target.
 pub(crate) async fn offer(tx: &Tx, conversation: &Conversation, at: i64) -> Result {
     let Conversation { id, queue, .. } = conversation;
     let sql = format!("UPDATE leg SET offered_at = COALESCE(offered_at, $2) WHERE {IS_OPEN} RETURNING queue");
@@ -89,7 +90,7 @@ pub(crate) async fn answer(tx: &Tx, conversation: &Conversation, agent: &str, at
     note_keys(tx, id).await
 }
 
-/// Divides the time since the last change of an agent's legs among them. It comes before each such change.
+/// Divides the time since the last change of an agent's segments among them. It comes before each such change.
 async fn share_time(tx: &Tx, domain: &str, agent: &str, at: i64) -> Result {
     let held = "domain = $1 AND agent = $2 AND ended_at IS NULL AND answered_at IS NOT NULL";
     let sql = format!(
@@ -100,7 +101,7 @@ async fn share_time(tx: &Tx, domain: &str, agent: &str, at: i64) -> Result {
     changes::note(tx, domain, Fact::Presence, at..=ONWARDS).await
 }
 
-/// Notes the points that a conversation takes, by the cluster's id. It comes right after its assignment.
+/// Records the points that a conversation takes, by the cluster's id. It comes right after its assignment.
 pub async fn weigh(tx: &Tx, routing: &str, points: i64) -> Result {
     let sql = "UPDATE leg SET points = $2 WHERE ended_at IS NULL
         AND conversation IN (SELECT id FROM conversation WHERE routing = $1 AND ended_at IS NULL)";
@@ -115,7 +116,7 @@ pub(crate) async fn add_talk(tx: &Tx, conversation: &ConversationId, talk_ms: i6
     tx.run(&sql, args![conversation, talk_ms, hold_ms]).await
 }
 
-/// Notes the end of the contact with the customer. The rest of the leg is wrap-up.
+/// Records the end of the contact with the customer. The rest of the segment is wrap-up.
 pub(crate) async fn end_contact(tx: &Tx, conversation: &ConversationId, at: i64) -> Result {
     let sql = format!("UPDATE leg SET contact_ended_at = COALESCE(contact_ended_at, $2) WHERE {IS_OPEN}");
     tx.run(&sql, args![conversation, at]).await
@@ -131,7 +132,7 @@ record! {
     }
 }
 
-/// Ends the open leg, if there is one, and sums up its messages and its business time.
+/// Ends the open segment, if there is one, and totals its messages and its business time.
 pub(crate) async fn end(
     tx: &Tx,
     conversation: &ConversationId,
@@ -169,7 +170,7 @@ pub(crate) async fn end(
     changes::note(tx, &domain, Fact::Leg, leg.waiting_at..=leg.waiting_at).await
 }
 
-/// Gives the last leg, which has just ended, the time that its whole conversation took.
+/// Gives the last segment, which has just ended, the time that its whole conversation took.
 pub(crate) async fn resolve(tx: &Tx, conversation: &Conversation, at: i64) -> Result {
     let Conversation { id, started_at, .. } = conversation;
     let last = format!("conversation = $1 AND part = {} - 1", current_part("$1"));
@@ -179,7 +180,7 @@ pub(crate) async fn resolve(tx: &Tx, conversation: &Conversation, at: i64) -> Re
     tx.run(&sql, args![id, (at - started_at).max(0), hours.open_ms(at)]).await
 }
 
-/// Gives the leg that has just ended its true cause, which the cluster names with the next wait.
+/// Gives the segment that has just ended its true cause, which the cluster names with the next wait.
 pub(crate) async fn explain(tx: &Tx, conversation: &ConversationId, cause: Cause) -> Result {
     let sql =
         format!("UPDATE leg SET outcome = $2 WHERE conversation = $1 AND part = {} - 1", current_part("$1"));
@@ -192,7 +193,7 @@ pub(crate) async fn mark_gap(tx: &Tx, conversation: &ConversationId) -> Result {
     changes::note_where(tx, &[Fact::Leg], IS_OPEN, conversation).await
 }
 
-/// Notes that events of a domain's open legs may be missing.
+/// Records that events of a domain's open segments may be missing.
 pub async fn mark_all_gaps(tx: &Tx, domain: &str) -> Result {
     let is_open = "ended_at IS NULL
         AND conversation IN (SELECT id FROM conversation WHERE domain = $1 AND ended_at IS NULL)";

@@ -16,7 +16,7 @@ pub use changes::Fact;
 
 use crate::{Result, Store, Tx};
 
-/// Rows of one table that a transaction deletes.
+/// The most rows of one table that a transaction deletes.
 const EXPIRED_MAX: usize = 1_000;
 
 /// A table of facts.
@@ -27,11 +27,11 @@ struct Table {
     is_old: &'static str,
     /// The first and the last time that a row is about.
     time: &'static str,
-    /// The facts whose sums a row is part of.
+    /// The facts whose aggregates a row is part of.
     summed_in: &'static [Fact],
 }
 
-/// The facts of a stored conversation stay: its next leg is numbered by them.
+/// The facts of a stored conversation stay: its next segment is numbered by them.
 const TABLES: [Table; 11] = [
     Table {
         name: "leg",
@@ -113,14 +113,15 @@ const TABLES: [Table; 11] = [
     },
 ];
 
-/// Notes that events of a domain were lost: its open legs and spans are uncertain, and so is the end of its offers.
+/// Records that events of a domain were lost: its open segments and spans are uncertain, and so is the end of its
+/// offers.
 pub async fn mark_gap(tx: &Tx, domain: &str, at: i64) -> Result {
     legs::mark_all_gaps(tx, domain).await?;
     presence::mark_gaps(tx, domain).await?;
     offers::lose_all(tx, domain, at).await
 }
 
-/// Deletes some of a domain's facts from before a time; their sums follow. True if there may be more.
+/// Deletes some of a domain's facts from before a time; their aggregates follow. True if there may be more.
 pub async fn expire(store: &Store, domain: &str, before: i64) -> Result<bool> {
     let mut has_more = false;
     for Table { name, key, is_old, time, summed_in } in TABLES {

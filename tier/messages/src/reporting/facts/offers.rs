@@ -8,10 +8,10 @@ use crate::{Result, Tx, Write};
 
 /// An offer that rings.
 #[derive(Debug, Clone, Default)]
+#[allow(missing_docs)]
 pub struct Offer {
     /// The cluster's id.
     pub id: String,
-    /// The agent.
     pub agent: String,
     /// The queue; none for dedicated work and for a colleague's offer.
     pub queue: Option<String>,

@@ -1,4 +1,4 @@
-//! The spans of each agent's session and presence.
+//! The spans of each agent's session and status.
 
 use super::changes::{self, Fact, ONWARDS};
 use crate::accounts::cluster_config;
@@ -9,7 +9,7 @@ use crate::{Result, Tx, Write};
 pub struct Change<'a> {
     /// Whether it has a session.
     pub online: Option<bool>,
-    /// Its presence, as in [`cluster_config::Resource::presence`].
+    /// Its status, as in [`cluster_config::Resource::presence`].
     pub presence: Option<&'a str>,
 }
 
@@ -29,7 +29,7 @@ impl State {
     }
 }
 
-/// Ends an agent's span and begins the next, unless nothing changes. Its capacity is that of its resource.
+/// Ends an agent's span and starts the next, unless nothing changes. Its capacity is that of its resource.
 pub async fn record(tx: &Tx, domain: &str, agent: &str, change: Change<'_>, at: i64) -> Result {
     let sql = "SELECT online, intent, reason, capacity FROM presence
         WHERE agent = $1 AND number = (SELECT MAX(number) FROM presence WHERE agent = $1) AND ended_at IS NULL";

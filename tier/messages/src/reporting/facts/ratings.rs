@@ -4,7 +4,7 @@ use super::changes::{self, Fact};
 use crate::conversations::conversation::Conversation;
 use crate::{Result, Tx, Write};
 
-/// Notes that a conversation's customer is asked for a rating.
+/// Records that a conversation's customer is asked for a rating.
 pub async fn ask(tx: &Tx, conversation: &Conversation) -> Result {
     let Conversation { id, domain, agent, queue, touchpoint, channel, .. } = conversation;
     let row = values![conversation = id, domain, agent, queue, touchpoint, channel, asked_at = tx.now()];

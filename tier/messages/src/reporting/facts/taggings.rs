@@ -4,7 +4,7 @@ use super::changes::{self, Fact};
 use crate::conversations::conversation::Conversation;
 use crate::{Result, Tx};
 
-/// Makes them equal to the tags that a conversation has now.
+/// Updates the facts to match the tags that a conversation has now.
 pub(crate) async fn follow(tx: &Tx, conversation: &Conversation) -> Result {
     let Conversation { id, domain, .. } = conversation;
     let sql = "DELETE FROM tagging WHERE conversation = $1 AND name NOT IN (SELECT name FROM tag WHERE conversation = $1)";

@@ -15,7 +15,7 @@ pub(crate) struct Message {
     pub(crate) has_file: bool,
 }
 
-/// The time of the oldest message of conversation `$1` that awaits an answer.
+/// The time of the oldest message of `$conversation` that awaits a reply.
 const UNANSWERED_SINCE: &str = "(SELECT sent_at FROM traffic
     WHERE conversation = $conversation AND author = 'customer' AND is_earlier = 0 AND number > COALESCE(
         (SELECT number FROM traffic WHERE conversation = $conversation AND author = 'agent'
@@ -25,7 +25,7 @@ const UNANSWERED_SINCE: &str = "(SELECT sent_at FROM traffic
 pub(crate) async fn add(tx: &Tx, conversation: &Conversation, message: Message) -> Result {
     let Conversation { id, domain, touchpoint, channel, .. } = conversation;
     let Message { number, sent_at, author, is_earlier, has_file } = message;
-    // Not by a CASE: PostgreSQL would plan that anew for each message.
+    // Not by a CASE: PostgreSQL would plan that again for each message.
     let reply_ms = if author == Author::Agent { &format!("$sent_at - {UNANSWERED_SINCE}") } else { "NULL" };
     let row = values![
         conversation = id,
@@ -47,7 +47,7 @@ pub(crate) async fn add(tx: &Tx, conversation: &Conversation, message: Message) 
     changes::note(tx, domain, Fact::Traffic, sent_at..=sent_at).await
 }
 
-/// Lets an open leg's first reply count before the leg ends.
+/// Lets an open segment's first reply count before the segment ends.
 async fn note_if_first_reply(tx: &Tx, conversation: &Conversation, number: i64, sent_at: i64) -> Result {
     let Conversation { id, domain, .. } = conversation;
     let sql = "SELECT queue, waiting_at FROM leg WHERE conversation = $1 AND ended_at IS NULL AND $2 = (SELECT MIN(number)
@@ -61,7 +61,7 @@ async fn note_if_first_reply(tx: &Tx, conversation: &Conversation, number: i64, 
     changes::note(tx, domain, Fact::Leg, waiting_at..=waiting_at).await
 }
 
-/// Notes that a provider carries a message, with the cause of its failure or without one.
+/// Records that a provider carries a message, with the cause of its failure or without one.
 pub(crate) async fn deliver(tx: &Tx, thread: &ThreadId, number: i64, failure: &str) -> Result {
     let sql = "UPDATE traffic SET has_provider = 1, failure = $3 WHERE number = $2
         AND conversation = (SELECT conversation FROM message WHERE thread = $1 AND number = $2) RETURNING domain, sent_at";

@@ -1,4 +1,4 @@
-//! A domain at this moment.
+//! The current load of a domain's queues and agents.
 
 use crate::sql::Json;
 use crate::{Db, Result};
@@ -45,13 +45,13 @@ pub async fn load(db: &Db, domain: &str) -> Result<Vec<Load>> {
     db.all(sql, args![domain]).await
 }
 
-/// The time since which each agent has had its session and presence.
+/// The time since which each agent has had its session and status.
 pub async fn presences(db: &Db, domain: &str) -> Result<HashMap<String, i64>> {
     let sql = "SELECT agent, began_at FROM presence WHERE domain = $1 AND ended_at IS NULL";
     Ok(db.all::<(String, i64)>(sql, args![domain]).await?.into_iter().collect())
 }
 
-/// The channel of each touchpoint that has a way in.
+/// The channel of each configured touchpoint.
 pub async fn channels(db: &Db, domain: &str) -> Result<HashMap<String, Channel>> {
     let sql = "SELECT touchpoint, channel FROM entrance WHERE domain = $1";
     Ok(db.all::<(String, Channel)>(sql, args![domain]).await?.into_iter().collect())

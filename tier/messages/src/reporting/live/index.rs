@@ -1,4 +1,4 @@
-//! Many lists of a domain's live conversations from one reading, however their filters differ.
+//! Serves many differently filtered lists of a domain's live conversations from one query.
 
 use crate::base::limits::PAGE;
 use crate::lists::conversation_lists::{self, Filter, Page, Scope, Summary};
@@ -55,8 +55,8 @@ fn is_plain(filter: &Filter) -> bool {
 
 /// A page, and the length of its list.
 #[derive(Debug, Clone)]
+#[allow(missing_docs)]
 pub struct Listing {
-    /// The page.
     pub page: Page,
     /// The length.
     pub count: i64,

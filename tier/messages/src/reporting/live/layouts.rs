@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 use ts_rs::TS;
 
-/// Queues with thresholds of their own.
+/// The most queues with thresholds of their own.
 const OWN_THRESHOLDS_MAX: usize = 200;
 const MINUTE_MS: u32 = 60_000;
 const HOUR_MS: u32 = 60 * MINUTE_MS;
@@ -124,7 +124,7 @@ pub struct Layout {
     /// In their order; each kind once.
     widgets: Vec<Widget>,
     thresholds: Thresholds,
-    /// Those that replace them, by queue.
+    /// Thresholds that override the common ones, by queue.
     own_thresholds: BTreeMap<String, Thresholds>,
     /// The time that a signed-on agent has been unavailable.
     away_ms: Threshold,

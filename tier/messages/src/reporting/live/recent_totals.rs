@@ -1,4 +1,4 @@
-//! Sums over the legs of a recent period. A leg counts by its beginning.
+//! Totals over the segments of a recent period. A segment counts at its start.
 
 use crate::{Db, Result};
 use channels::Channel;
@@ -7,7 +7,7 @@ use channels::Channel;
 pub const QUARTER_HOUR_MS: i64 = 900_000;
 
 record! {
-    /// The legs of a queue and channel.
+    /// The segments of a queue and channel.
     #[derive(ts_rs::TS)]
     #[ts(rename = "LiveQueueTally")]
     pub struct QueueTally {
@@ -24,7 +24,7 @@ record! {
     }
 }
 
-/// The tallies of a domain's queues since a time.
+/// The totals of a domain's queues since a time.
 pub async fn of_queues(db: &Db, domain: &str, since: i64) -> Result<Vec<QueueTally>> {
     let sql = "SELECT queue, channel, COUNT(*), COUNT(answered_at), COUNT(*) FILTER (WHERE outcome = 'abandoned'),
             CAST(SUM(answered_at - waiting_at) AS BIGINT),
@@ -34,7 +34,7 @@ pub async fn of_queues(db: &Db, domain: &str, since: i64) -> Result<Vec<QueueTal
 }
 
 record! {
-    /// An agent's legs of a queue and channel. Direct transfers and outbound conversations have no queue.
+    /// An agent's segments of a queue and channel. Direct transfers and outbound conversations have no queue.
     #[derive(ts_rs::TS)]
     #[ts(rename = "LiveAgentTally")]
     pub struct AgentTally {
@@ -50,7 +50,7 @@ record! {
     }
 }
 
-/// The tallies of a domain's agents since a time.
+/// The totals of a domain's agents since a time.
 pub async fn of_agents(db: &Db, domain: &str, since: i64) -> Result<Vec<AgentTally>> {
     let sql = "SELECT agent, queue, channel, COUNT(*), CAST(SUM(ended_at - answered_at) AS BIGINT),
             COUNT(first_reply_at),
@@ -62,7 +62,7 @@ pub async fn of_agents(db: &Db, domain: &str, since: i64) -> Result<Vec<AgentTal
 }
 
 record! {
-    /// The legs of a queue and channel that began in a quarter-hour.
+    /// The segments of a queue and channel that started in a quarter-hour.
     pub struct Arrivals {
         pub queue: String,
         pub channel: Channel,

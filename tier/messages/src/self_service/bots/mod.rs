@@ -1,4 +1,4 @@
-//! Virtual agents: their settings, answers and last failure.
+//! Stores bots: their settings, answers and last failure.
 
 mod checks;
 pub mod rate_limit;
@@ -18,14 +18,13 @@ const BOTS_MAX: usize = 100;
 /// A bot. A new one has no id and no revision.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize, ts_rs::TS)]
 #[serde(default)]
+#[allow(missing_docs)]
 pub struct Bot {
-    /// Its id.
     pub id: String,
     /// The name by which flows call it.
     pub name: String,
     /// The revision that was read, and that a change replaces.
     pub revision: String,
-    /// Its settings.
     pub settings: Settings,
     /// Its answers and examples.
     #[serde(flatten)]
@@ -52,7 +51,7 @@ record! {
 }
 
 record! {
-    /// The part of a bot that each turn reads anew.
+    /// The part of a bot that each turn reads again.
     pub struct State {
         pub account: String,
         pub domain: String,
@@ -65,8 +64,8 @@ record! {
 /// A bot that was stored.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, ts_rs::TS)]
 #[ts(rename = "SavedBot")]
+#[allow(missing_docs)]
 pub struct Saved {
-    /// Its id.
     pub id: String,
     /// Its new revision.
     pub revision: String,
@@ -191,14 +190,14 @@ pub async fn delete(tx: &mut Tx, domain: &str, id: &str) -> Result {
     tx.run("DELETE FROM bot WHERE id = $1", args![id]).await
 }
 
-/// Notes a turn's failure for the bot's administrators.
+/// Records a turn's failure for the bot's administrators.
 pub async fn note_failure(tx: &Tx, id: &str, failure: &Failure) -> Result {
     let changes =
         values![failure = Json(failure), failed_at = tx.now(), is_failing = failure.cause.affects_health()];
     Write::update("bot", values![id], changes).run(tx).await
 }
 
-/// Notes that a bot answers again. Its last failure stays visible.
+/// Records that a bot answers again. Its last failure stays visible.
 pub async fn note_recovery(tx: &Tx, id: &str) -> Result {
     tx.run("UPDATE bot SET is_failing = 0 WHERE id = $1", args![id]).await
 }

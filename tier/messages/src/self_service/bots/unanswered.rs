@@ -1,4 +1,4 @@
-//! The questions that a bot could not answer. Each is a reference to its sealed message.
+//! The questions that a bot could not answer. Each is a reference to its encrypted message.
 
 use crate::base::limits::PAGE;
 use crate::content::message::{self, View};
@@ -6,7 +6,7 @@ use crate::conversations::threads;
 use crate::{Db, Error, Result, ThreadId, Tx};
 use serde::Serialize;
 
-/// Questions of a bot. The oldest make room.
+/// The most questions that are kept for a bot. The oldest are deleted first.
 const KEPT_MAX: usize = 1_000;
 
 record! {
@@ -19,15 +19,15 @@ record! {
 /// A question with its text.
 #[derive(Debug, Clone, PartialEq, Serialize, ts_rs::TS)]
 #[ts(rename = "UnansweredQuestion")]
+#[allow(missing_docs)]
 pub struct Question {
-    /// Its place.
     #[serde(flatten)]
     pub place: Place,
     /// The customer's words.
     pub text: String,
 }
 
-/// Notes a customer's message as unanswered, unless the bot or the message is gone. A repeat changes nothing.
+/// Records a customer's message as unanswered, unless the bot or the message is gone. A repeat changes nothing.
 pub async fn note(tx: &mut Tx, bot_id: &str, thread: &ThreadId, number: i64) -> Result {
     let sql = "INSERT INTO unanswered (thread, number, bot, asked_at)
         SELECT message.thread, message.number, bot.id, message.sent_at FROM message, bot

@@ -39,6 +39,7 @@ words! {
 /// A row of the list.
 #[derive(Debug, Clone, Default, Serialize, TS)]
 #[ts(rename = "ListedPerson")]
+#[allow(missing_docs)]
 pub struct Person {
     /// The user's id; without a user, the agent's.
     pub id: String,
@@ -54,13 +55,11 @@ pub struct Person {
     pub phone: String,
     /// The desk's queues.
     pub queues: Vec<String>,
-    /// The state of the sign-in.
     pub state: State,
-    /// The time of the last sign-in.
     pub signed_in_at: Option<i64>,
 }
 
-/// The people to list, and their order. An empty field admits all.
+/// The people to list, and their order. An empty field matches everything.
 #[derive(Debug, Clone, Default, Deserialize, TS)]
 #[serde(default)]
 #[ts(rename = "PeopleFilter")]

@@ -1,4 +1,4 @@
-//! A domain's way from empty to its first conversation.
+//! The getting-started checklist of a new domain.
 
 use crate::{Db, Result};
 
@@ -21,7 +21,7 @@ pub async fn of(db: &Db, domain: &str) -> Result<FirstSteps> {
         queue: has(format!("{live} AND kind = 'queue'")).await?,
         people: has(format!("{live} AND kind = 'agent' AND queues <> '[]'")).await?,
         touchpoint: has(format!("{live} AND kind = 'touchpoint'")).await?,
-        // Legs outlast the retention of conversations.
+        // Segments outlast the retention of conversations.
         conversation: db.any("SELECT domain FROM leg WHERE domain = $1 LIMIT 1", args![domain]).await?,
     })
 }

@@ -7,7 +7,7 @@ use crate::{DAY_MS, Db, Error, Result, Tx, Write, encryption};
 /// The life of an invitation.
 pub const INVITATION_MS: i64 = 7 * DAY_MS;
 const HOUR_MS: i64 = DAY_MS / 24;
-/// Resets of one user that strangers can ask for in an hour.
+/// The most resets of one user that strangers can ask for in an hour.
 const REQUESTS_MAX: i64 = 3;
 
 /// The reason for a link.
@@ -31,7 +31,7 @@ async fn add(tx: &Tx, user: &str, life_ms: i64) -> Result<String> {
     Ok(secret)
 }
 
-/// The secret of a link that an administrator gives. It replaces the user's former ones.
+/// The secret of a link that an administrator gives. It replaces the user's previous ones.
 pub async fn give(tx: &Tx, user: &str, trigger_event: TriggerEvent) -> Result<String> {
     users::end_password_links(tx, user).await?;
     match trigger_event {
@@ -43,8 +43,8 @@ pub async fn give(tx: &Tx, user: &str, trigger_event: TriggerEvent) -> Result<St
     }
 }
 
-/// The secret of a reset that anybody may have asked for, so former links stay. `None` after too many requests, and for
-/// a user who has single sign-on alone: a mailbox must not be a way around the provider.
+/// The secret of a reset that anyone may have asked for, so previous links stay. `None` after too many requests, and
+/// for a user who has single sign-on alone: a mailbox must not be a way around the provider.
 pub async fn request(tx: &Tx, user: &str) -> Result<Option<String>> {
     let sql = "SELECT u.id FROM staff u JOIN provider_subject p ON p.staff = u.id
         WHERE u.id = $1 AND u.password_hash = ''";

@@ -12,10 +12,10 @@ use crate::{Result, Store, Tx};
 use channels::Cause;
 use channels::incoming::{Message, Report, Sender, Status, ThreadKey};
 
-/// Records a message that has a round trip's code, or that replies to its mail.
+/// Records a message that has a round trip's code, or that replies to its e-mail.
 ///
-/// Returns true only if the message is nothing but the code. Any other must also reach the agents: the administrator may
-/// have typed a customer's address.
+/// Returns true only if the message is nothing but the code. Any other must also reach the agents: the administrator
+/// may have typed a customer's address.
 pub(crate) async fn take_reply(
     store: &Store,
     touchpoint_config: &TouchpointConfig,

@@ -2,7 +2,7 @@
 
 use crate::encryption;
 
-/// With 16 random digits it has the form of a mail's id, which replies and bounces return.
+/// With 16 random digits it has the form of an e-mail's id, which replies and bounces return.
 const ID_PREFIX: &str = "7e577e57";
 const CODE_PREFIX: &str = "TEST-";
 const CODE_DIGITS: usize = 8;

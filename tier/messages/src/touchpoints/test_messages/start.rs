@@ -10,7 +10,7 @@ use crate::{Error, Result, Tx};
 use automations::Service;
 
 const HOUR_MS: i64 = 3_600_000;
-/// Greylisting can delay a first mail by a quarter of an hour.
+/// Greylisting can delay a first e-mail by a quarter of an hour.
 const DURATION_MS: i64 = HOUR_MS / 2;
 /// Test messages do not wait behind a backlog, so this is their rate limit.
 const PER_HOUR_MAX: i64 = 10;

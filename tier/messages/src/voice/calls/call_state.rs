@@ -17,6 +17,7 @@ pub struct Customer {
 
 /// A call and its conversation at one moment.
 #[derive(Debug, Clone, Default, PartialEq)]
+#[allow(missing_docs)]
 pub struct CallState {
     /// The call. `is_booked` marks a callback whose customer has not been reached yet.
     pub call: Call,
@@ -26,9 +27,8 @@ pub struct CallState {
     pub stage: Stage,
     /// The agent who owns it; empty: nobody.
     pub owner: String,
-    /// Whether the contact with the customer goes on.
+    /// Whether the contact with the customer continues.
     pub is_open: bool,
-    /// Its customer.
     pub customer: Customer,
     /// The cluster's id; empty before its arrival there.
     pub routing: String,
@@ -36,7 +36,7 @@ pub struct CallState {
     pub domain: String,
 }
 
-/// Reads a call's standing. Call and conversation are of one moment.
+/// Reads a call's state. Call and conversation are of one moment.
 pub async fn call_state(db: &Db, id: &ConversationId) -> Result<CallState> {
     let sql = format!(
         "SELECT {}, {} FROM call k JOIN conversation c ON c.id = k.conversation WHERE k.conversation = $1",

@@ -1,4 +1,5 @@
-//! The switchboard that has a call's parties. These live in its memory alone, so a call ends with its holder.
+//! Tracks which instance's switchboard owns a call. The parties exist only in its memory, so a call ends with that
+//! instance.
 
 use super::progress;
 use crate::base::limits::PAGE;
@@ -27,7 +28,7 @@ pub async fn claim(tx: &mut Tx, id: &ConversationId, holder: &str) -> Result<boo
     tx.any(sql, args![id, holder]).await
 }
 
-/// Lets go of a booked callback without parties, which then outlives the instance. False if it is none any more.
+/// Releases a booked callback without parties, which then outlives the instance. False if it is no longer booked.
 pub async fn release(tx: &mut Tx, id: &ConversationId) -> Result<bool> {
     let (_, conversation) = conversation::lock(tx, id).await?;
     let mut call = call_record::get(tx, id).await?;
@@ -40,7 +41,7 @@ pub async fn release(tx: &mut Tx, id: &ConversationId) -> Result<bool> {
     call.save(tx, &conversation).await.map(|()| true)
 }
 
-/// Ends the calls that former switchboards have held at a touchpoint, and returns their count.
+/// Ends the calls that previous switchboards have held at a touchpoint, and returns their count.
 pub async fn interrupt_orphans(store: &Store, touchpoint: &str, holder: &str) -> Result<usize> {
     let sql = format!(
         "SELECT {} FROM call k WHERE touchpoint = $1 AND ended_at IS NULL AND holder <> '' AND holder <> $2",

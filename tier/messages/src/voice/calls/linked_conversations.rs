@@ -1,21 +1,19 @@
-//! The conversations that go on from another, such as a call from a chat.
+//! The conversations that continue from another, such as a call from a chat.
 
 use crate::conversations::conversation::Conversation;
 use crate::voice::call_record::{self, Call};
 use crate::{ConversationId, Db, Result};
 use channels::Channel;
 
-/// The most sequels that a conversation lists.
+/// The most follow-up conversations that a conversation lists.
 const SEQUELS_MAX: usize = 20;
 
 /// A conversation that continues another.
 #[derive(Debug, Clone, PartialEq, serde::Serialize, ts_rs::TS)]
+#[allow(missing_docs)]
 pub struct Sequel {
-    /// Its id.
     pub id: ConversationId,
-    /// Its channel.
     pub channel: Channel,
-    /// Its beginning.
     pub started_at: i64,
     /// Its call, if it is one.
     pub call: Option<Call>,

@@ -1,6 +1,7 @@
-//! The life of calls. A switchboard reads a call's [`CallState`], moves its phones, and reports what they do.
+//! The lifecycle of calls. A switchboard, the task that controls a voice touchpoint's phones, reads a call's
+//! [`CallState`] and reports what the phones do.
 //!
-//! Each call has a thread of its own. The call ends when that thread closes, whoever closes it.
+//! Each call has a thread of its own. The call ends when that thread closes, for any reason.
 
 mod call_state;
 pub mod dialogs;

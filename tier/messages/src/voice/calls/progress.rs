@@ -35,7 +35,7 @@ impl Progress {
         }
     }
 
-    /// Its event for staff, after a former state.
+    /// Its event for staff, after a previous state.
     fn event(&self, former: State) -> Option<&'static str> {
         match self {
             Self::Waiting => None,
@@ -74,10 +74,10 @@ pub async fn report(tx: &mut Tx, id: &ConversationId, progress: Progress) -> Res
     message::append(tx, &thread, &conversation, event).await.map(drop)
 }
 
-/// Ends a call and its contact. A job tells the cluster, which begins the owner's wrap-up.
+/// Ends a call and its contact. A job notifies the cluster, which starts the owner's wrap-up.
 ///
-/// After the end it changes nothing, but for an outbound call that was taken as cancelled for want of a better word. A
-/// caller who hangs up leaves a booked callback in its line.
+/// After the end it changes nothing, except for an outbound call that was provisionally recorded as cancelled. A booked
+/// callback stays in its queue when the caller hangs up.
 pub async fn end(tx: &mut Tx, id: &ConversationId, end: End) -> Result {
     let (mut thread, conversation) = conversation::lock(tx, id).await?;
     let mut call = call_record::get(tx, id).await?;
@@ -104,14 +104,14 @@ pub async fn note_attempt(tx: &mut Tx, id: &ConversationId, outcome: Outcome) ->
     message::append(tx, &thread, &conversation, event).await.map(drop)
 }
 
-/// Shows staff the exchange's response to a call that it did not put through.
+/// Shows staff the PBX's response to a call that it did not put through.
 pub async fn note_refusal(tx: &mut Tx, id: &ConversationId, response: &str) -> Result {
     let (thread, conversation) = conversation::lock(tx, id).await?;
     let event = Draft::event(Kind::Event, "call_refused", "", response);
     message::append(tx, &thread, &conversation, event).await.map(drop)
 }
 
-/// Notes that the owner wants the customer on hold, or back. The switchboard follows.
+/// Records that the owner wants the customer on hold, or back. The switchboard follows.
 pub async fn hold(tx: &mut Tx, id: &ConversationId, agent: &str, is_held: bool) -> Result {
     let (thread, conversation) = conversation::lock(tx, id).await?;
     agent_actions::check_serves(tx, &thread, &conversation, agent).await?;

@@ -121,7 +121,8 @@ pub(crate) async fn note_offer(tx: &mut Tx, conversation: &Conversation, id: &st
     call.save(tx, conversation).await
 }
 
-/// Notes that a call has a new owner, or none. The former owner's hold ends; with an owner, so do offers and a callback.
+/// Records that a call has a new owner, or none. The previous owner's hold ends; with an owner, so do offers and a
+/// callback.
 pub(crate) async fn note_owner(tx: &mut Tx, conversation: &Conversation) -> Result {
     let mut call = call_record::get(tx, &conversation.id).await?;
     call.count_time(tx, tx.now()).await?;

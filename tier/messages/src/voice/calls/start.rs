@@ -1,4 +1,4 @@
-//! The beginning of a call, by a customer or by an agent.
+//! The start of a call, by a customer or by an agent.
 
 use crate::accounts::cluster_config;
 use crate::base::limits::{self, FIELDS_MAX, Fields, NAME_MAX};
@@ -18,7 +18,7 @@ use channels::Channel;
 /// The field of the data that has the number which the caller has dialled.
 const DIALLED: &str = "dialled";
 
-/// A call from the exchange. All of it is the network's word.
+/// A call from the PBX. None of its data is verified.
 #[derive(Debug, Clone, Default)]
 pub struct Incoming {
     /// A name that no other call of the touchpoint has ever had. An arrival that is repeated with it adds nothing.
@@ -29,7 +29,7 @@ pub struct Incoming {
     pub name: String,
     /// The number that the caller has dialled.
     pub dialled: String,
-    /// The exchange's headers, by name and value. `X-Menu-Choice` becomes the field `menu_choice`.
+    /// The PBX's headers, by name and value. `X-Menu-Choice` becomes the field `menu_choice`.
     pub headers: Vec<(String, String)>,
 }
 
@@ -40,7 +40,7 @@ impl Incoming {
         let mut data: Fields = headers.map(|(name, value)| (field_name(name), line(value))).collect();
         data.insert(DIALLED.to_owned(), line(&self.dialled));
         let mut form = Fields::new();
-        // Exchanges repeat the number where they have no name.
+        // PBXs repeat the number where they have no name.
         if self.name.contains(char::is_alphabetic) {
             form.insert("name".to_owned(), line(&self.name));
         } else if address.is_none() && !reply_to.is_empty() {
@@ -68,7 +68,8 @@ fn address_of(number: &str, country: &str) -> Option<Address> {
     Some(Address { kind: Kind::Phone, typed: normal.clone(), normal })
 }
 
-/// Begins an incoming call, in its touchpoint's flow or at the cluster. A blocked caller is refused as `CONTACT_BLOCKED`.
+/// Starts an incoming call, in its touchpoint's flow or at the cluster. A blocked caller is refused as
+/// `CONTACT_BLOCKED`.
 pub async fn arrive(
     tx: &mut Tx,
     touchpoint_config: &TouchpointConfig,
@@ -113,10 +114,10 @@ pub struct Outgoing {
     pub continues: Option<Conversation>,
 }
 
-/// An agent's call that has begun.
+/// An agent's call that has started.
 #[derive(Debug, Clone)]
+#[allow(missing_docs)]
 pub struct Begun {
-    /// Its conversation.
     pub conversation: Conversation,
     /// False for a repeated request.
     pub is_new: bool,
@@ -128,7 +129,7 @@ pub async fn is_calling(db: &Db, contact: &str, channel: Channel) -> Result<bool
     db.any(sql, args![contact, channel]).await
 }
 
-/// The call that an agent has begun or owns, while it is live.
+/// The call that an agent has started or owns, while it is live.
 pub async fn live_of(db: &Db, agent: &str) -> Result<Option<Call>> {
     let sql = format!(
         "SELECT {} FROM call k WHERE ended_at IS NULL AND conversation IN (
@@ -140,7 +141,7 @@ pub async fn live_of(db: &Db, agent: &str) -> Result<Option<Call>> {
     db.one(&sql, args![agent]).await
 }
 
-/// Begins an agent's call. While that one is still being set up, the same request gives it again.
+/// Starts an agent's call. While that one is still being set up, the same request gives it again.
 pub async fn begin_outbound(
     tx: &mut Tx,
     touchpoint_config: &TouchpointConfig,
@@ -173,7 +174,7 @@ pub async fn begin_outbound(
     Ok(Begun { conversation, is_new: true })
 }
 
-/// Notes in a conversation that this call has begun from it.
+/// Records in a conversation that this call has started from it.
 pub async fn note_called(tx: &mut Tx, id: &ConversationId, call: &ConversationId) -> Result {
     let agent = cluster_config::name(tx, &call_record::get(tx, call).await?.begun_by).await?;
     let (thread, conversation) = conversation::lock(tx, id).await?;

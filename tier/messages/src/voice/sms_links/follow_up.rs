@@ -1,4 +1,5 @@
-//! The conversation that follows a link. Its clues are kept like the ids of messages, and go with the call's thread.
+//! Links a written conversation to the call whose SMS led to it. The keys are stored like message ids, and are deleted
+//! with the call's thread.
 
 use crate::content::message::{self, Draft, Kind};
 use crate::conversations::conversation;
@@ -11,7 +12,7 @@ use channels::incoming::{Card, CardKind};
 const GOOD_FOR_MS: i64 = DAY_MS;
 const NO_MESSAGE: i64 = 0;
 
-/// The thing by which a touchpoint knows a former caller.
+/// What a touchpoint recognises a previous caller by.
 #[derive(Debug, Clone, Copy)]
 pub enum Clue<'a> {
     /// The number, or the id at a provider, from which the customer writes.
@@ -28,14 +29,14 @@ impl Clue<'_> {
         }
     }
 
-    /// Lets it lead to a call's thread, in place of any former one.
+    /// Points the key to a call's thread, replacing any previous one.
     pub(super) async fn lay(self, tx: &Tx, touchpoint: &str, call: &ThreadId) -> Result {
         let id = self.id(tx, touchpoint);
         id.forget(tx).await?;
         id.bind(tx, call, NO_MESSAGE).await
     }
 
-    /// The call's thread. A clue serves once.
+    /// The call's thread. A key can be used once.
     async fn take(self, tx: &Tx, touchpoint: &str) -> Result<Option<ThreadId>> {
         let id = self.id(tx, touchpoint);
         let Some(place) = id.find(tx).await? else { return Ok(None) };
@@ -43,7 +44,7 @@ impl Clue<'_> {
     }
 }
 
-/// Messenger tells of an opened link apart from the first message. From then on the sender is the clue.
+/// Messenger reports an opened link separately from the first message. From then on the sender is the key.
 pub(crate) async fn note_referral(tx: &Tx, touchpoint: &str, sender: &str, cards: &[Card]) -> Result {
     let referrals = cards.iter().filter(|card| card.kind == CardKind::Referral);
     for token in referrals.filter_map(|card| card.lines.last()) {
@@ -54,7 +55,7 @@ pub(crate) async fn note_referral(tx: &Tx, touchpoint: &str, sender: &str, cards
     Ok(())
 }
 
-/// Lets a locked thread's present conversation continue the call that a clue leads to, if there is one.
+/// Makes a locked thread's current conversation continue the call that a key points to, if there is one.
 pub async fn follow(tx: &mut Tx, thread: &Thread, clue: Clue<'_>) -> Result {
     let Some(call) = clue.take(tx, &thread.touchpoint).await? else { return Ok(()) };
     let call = conversation::get(tx, &threads::get(tx, &call).await?.conversation).await?;

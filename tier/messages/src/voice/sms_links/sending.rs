@@ -1,4 +1,4 @@
-//! The SMS with a link. It leaves like any answer, from the thread that its recipient's replies go to.
+//! The SMS with a link. It leaves like any reply, from the thread that its recipient's replies go to.
 
 use super::Clue;
 use crate::accounts::cluster_config;
@@ -39,7 +39,7 @@ pub(crate) struct Link<'a> {
     pub(crate) text: &'a str,
 }
 
-/// Queues the SMS to the customer of a call whose thread is locked, or gives the cause against it.
+/// Queues the SMS to the customer of a call whose thread is locked, or returns why it cannot be sent.
 pub(crate) async fn send(
     tx: &mut Tx,
     call_thread: &Thread,
@@ -64,7 +64,7 @@ pub(crate) async fn send(
     Ok(Ok(()))
 }
 
-/// Without one, the text is counted.
+/// Why the SMS must not be sent. If nothing forbids it, it is counted against the limits.
 async fn obstacle(tx: &mut Tx, Link { sender, number, .. }: &Link<'_>) -> Result<Option<&'static str>> {
     let is_mobile = phone::read(number, None)
         .is_some_and(|number| matches!(number.get_type(), Mobile | FixedLineOrMobile));

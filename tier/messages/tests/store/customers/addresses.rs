@@ -1,3 +1,5 @@
+//! The normal forms of phone numbers and e-mail addresses.
+
 use messages::base::limits::NAME_MAX;
 use messages::customers::address::{self, Address, Kind, email};
 use proptest::prelude::*;

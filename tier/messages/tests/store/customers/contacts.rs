@@ -1,3 +1,5 @@
+//! Finding, merging and splitting contacts.
+
 use crate::harness::{ACCOUNT, Shop, identity, shops};
 use messages::ContactId;
 use messages::customers::address::Address;

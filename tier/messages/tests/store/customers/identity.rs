@@ -28,7 +28,7 @@ async fn mailbox(shop: &Shop, trust: &str) -> TouchpointConfig {
     mailbox
 }
 
-/// Delivers a mail with these headers, and returns the newest thread.
+/// Delivers an e-mail with these headers, and returns the newest thread.
 async fn receive(shop: &Shop, mailbox: &TouchpointConfig, headers: &str) -> Thread {
     let raw = format!("{headers}\nSubject: {}\n\nMy lamp is broken.\n", messages::new_id());
     for event in simulated::receive(&mailbox.settings.own, raw.into_bytes(), shop.store.now()).unwrap() {

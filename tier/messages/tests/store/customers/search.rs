@@ -1,3 +1,5 @@
+//! The search for contacts by name and address.
+
 use crate::customers::addresses::{COUNTRIES, MAILBOXES, NUMBERS, seeded};
 use crate::harness::{ACCOUNT, Shop, identity, shops};
 use messages::ContactId;

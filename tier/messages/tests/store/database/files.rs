@@ -1,3 +1,5 @@
+//! Uploading, reading and deleting files.
+
 use crate::harness::{DOMAIN, NOW, Shop, shops, touchpoint_config};
 use channels::Channel;
 use messages::content::message::{self, Draft, View};

@@ -1,3 +1,5 @@
+//! The order, limits and failures of the job queue.
+
 use crate::harness::{DOMAIN, NOW, Shop, draft, shops};
 use messages::base::jobs::failures::{self, LATE_MS, PAGE, Selection};
 use messages::base::jobs::{self, Limits, Place};
@@ -10,7 +12,7 @@ use messages::{DAY_MS, key_rotation};
 const LIMITS: Limits =
     Limits { places: 7, per_account: 3, per_destination: 2, lease_ms: 20_000, is_throttled: false };
 
-/// The first letter of a destination is its account.
+/// The first e-mail of a destination is its account.
 fn place(destination: &str, thread: &str) -> Place {
     Place {
         lane: "test".into(),

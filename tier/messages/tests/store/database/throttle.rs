@@ -1,3 +1,5 @@
+//! The rate limits that instances share.
+
 use crate::harness::{DOMAIN, NOW, Shop, shops};
 use automations::{LoggedRequest, Outcome, Performed, Service, Shown};
 use messages::base::jobs::failures::{self, Selection};

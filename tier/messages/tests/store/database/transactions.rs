@@ -1,3 +1,5 @@
+//! What a transaction sees, and when it may commit.
+
 use crate::harness::{DOMAIN, Shop, shops};
 use futures::FutureExt;
 use messages::accounts::follower_lag;

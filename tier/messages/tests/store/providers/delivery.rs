@@ -1,4 +1,5 @@
-//! What needs a stopped clock or the tables themselves. `tier/tests/channels/connectors.test.js` has the rest.
+//! Provider tests that need a stopped clock or the tables themselves. `tier/tests/channels/connectors.test.js` has the
+//! rest.
 
 use crate::harness::{ACCOUNT, DOMAIN, NOW, Shop, draft, identity, shops, touchpoint_config};
 use channels::incoming::{Event, Media, Message, Sender, Source, Status};

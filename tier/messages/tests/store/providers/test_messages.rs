@@ -14,7 +14,7 @@ use serde_json::json;
 
 const HOUR_MS: i64 = 3_600_000;
 
-/// Records exchanges in order, and compares the cause that health shows after each.
+/// Records requests in order, and compares the cause that health shows after each.
 async fn assert_causes(
     shop: &Shop,
     touchpoint_config: &TouchpointConfig,

@@ -1,5 +1,5 @@
-//! The connection that exchanges signals with the other instances. It is never idle for long, so it notices a lost
-//! server; and it is the one that looks for the next.
+//! The connection that sends and receives signals between instances. It is never idle for long, so it notices a lost
+//! server, and then looks for the next one.
 
 use super::connect::{Listener, Session};
 use super::pool::Pool;
@@ -11,7 +11,7 @@ use std::time::Duration;
 use tokio::sync::mpsc;
 use tokio::time::sleep;
 
-/// Topics of one notification, whose limit is 8,000 bytes.
+/// The most topics of one notification, whose limit is 8,000 bytes.
 const TOPICS_PER_NOTIFICATION: usize = 100;
 const TOPICS_WAITING_MAX: usize = 100_000;
 /// Between notifications, so that a busy instance sends full ones.
@@ -28,7 +28,7 @@ struct SignalListener {
     outgoing: mpsc::Receiver<String>,
 }
 
-/// Returns the way in for topics. The exchange ends when that is dropped.
+/// Returns the sender for topics. The listener stops when that is dropped.
 pub(super) fn start(pool: Pool, signals: Signals) -> mpsc::Sender<String> {
     let (topics, outgoing) = mpsc::channel(TOPICS_WAITING_MAX);
     tokio::spawn(SignalListener { own: crate::new_id(), signals, outgoing }.keep_connected(pool));

@@ -17,9 +17,9 @@ use tokio_postgres::types::Type;
 const CONNECTIONS: usize = 16;
 /// For a free connection.
 const WAIT_MAX: Duration = Duration::from_secs(10);
-/// Bounds the time in which an address that has moved goes unnoticed while its former server works on.
+/// Bounds the time in which an address that has moved goes unnoticed while its previous server works on.
 const AGE_MAX: Duration = Duration::from_secs(300);
-/// Makes the server drop a frozen instance that does not read its answer, and so release its locks.
+/// Makes the server drop a frozen instance that does not read its response, and so release its locks.
 const LIMIT_UNREAD_ANSWERS: &str = "SET tcp_user_timeout = '10s'";
 
 pub(super) type Answer<T> = std::result::Result<T, tokio_postgres::Error>;
@@ -72,7 +72,7 @@ impl Pool {
         Ok(Self { sessions, link })
     }
 
-    /// Closes the idle connections of past eras, which take up the server's places.
+    /// Closes the idle connections of past generations, which take up the server's places.
     pub(super) fn close_outdated(&self) {
         let _ = self.sessions.retain(|pooled, _| self.link.is_in(pooled.era));
     }

@@ -1,5 +1,5 @@
-//! The state that all connections share. One connection that is lost, read-only or at another server ends the *era*:
-//! every statement under way fails at once, and no connection of that era is used again.
+//! The state that all connections share. One connection that is lost, read-only or at another server ends the current
+//! *generation*: every running statement fails at once, and no connection of that generation is used again.
 
 use super::connect::{Dialer, ServerRun, Session};
 use super::watchdog::Watchdog;
@@ -11,10 +11,10 @@ use std::time::Duration;
 use tokio::sync::watch;
 use tokio_postgres::error::SqlState;
 
-/// Seconds without an answer and without a sign of work, after which a statement is lost.
+/// Seconds without a response and without a sign of work, after which a statement is lost.
 const SERVING_SILENCE_MAX_S: u32 = 5;
 const MAINTAINING_SILENCE_MAX_S: u32 = 60;
-/// A call's wait for the next era.
+/// A call's wait for the next generation.
 const RETURN_MAX: Duration = Duration::from_millis(500);
 
 pub(super) const SESSION_MODE: &str = "the store's address leads to a pooler in transaction mode: use session mode (PgBouncer: pool_mode = session), \
@@ -31,7 +31,7 @@ pub(super) struct Link {
     pub(super) dialer: Arc<Dialer>,
     watchdog: Watchdog,
     silence_max_s: u32,
-    /// The present era, or the reason why there is none.
+    /// The current generation, or the reason why there is none.
     state: watch::Sender<Result<Era>>,
     last_number: AtomicU64,
 }
@@ -49,7 +49,7 @@ impl Link {
         }
     }
 
-    /// The present era. Between eras it fails soon, so that calls do not pile up.
+    /// The current generation. Between generations it fails soon, so that calls do not pile up.
     pub(super) async fn era(&self) -> Result<Era> {
         if self.state.borrow().is_err() {
             let _ = tokio::time::timeout(RETURN_MAX, self.state.subscribe().wait_for(Result::is_ok)).await;
@@ -61,7 +61,7 @@ impl Link {
         self.state.borrow().as_ref() == Ok(&era)
     }
 
-    /// Takes note of a server that accepts writes. The era goes on if it is the same one.
+    /// Takes note of a server that accepts writes. The generation continues if it is the same one.
     pub(super) fn reached(&self, server: ServerRun) -> Era {
         if let Ok(era) = *self.state.borrow()
             && era.server == Some(server)
@@ -95,14 +95,14 @@ impl Link {
         error
     }
 
-    /// Returns when an era is over, with the reason.
+    /// Returns when a generation is over, with the reason.
     pub(super) async fn ended(&self, era: Era) -> Error {
         let mut states = self.state.subscribe();
         let next = states.wait_for(|state| state.as_ref() != Ok(&era)).await;
         next.ok().and_then(|state| state.clone().err()).unwrap_or_else(another_server)
     }
 
-    /// A new connection of an era.
+    /// A new connection of a generation.
     pub(super) async fn dial(&self, era: Era) -> Result<Session> {
         let session = self.dialer.dial(None).await?;
         if era.server.is_some_and(|server| server != session.backend.server) {

@@ -1,5 +1,5 @@
-//! A transaction in few round trips. Statements whose rows are not needed wait, and leave together with the next query or
-//! the commit: a *flight*. The server runs them in their order, and refuses all after one that fails.
+//! A transaction in few round trips. Statements whose rows are not needed wait, and leave together with the next query
+//! or the commit: a *batch*. The server runs them in their order, and refuses all after one that fails.
 
 use super::pool::{Answer, Loan};
 use super::value::{bound, values};
@@ -21,7 +21,7 @@ const LATE: &str = "a commit is late: check the database's disk and its standby"
 
 type Call<'a> = BoxFuture<'a, Answer<Vec<Row>>>;
 
-/// The end of a flight. Its time counts from the answer before it.
+/// The end of a batch. Its time counts from the response before it.
 #[derive(Clone, Copy)]
 struct Script<'a> {
     sql: &'a str,
@@ -48,7 +48,7 @@ impl Step {
 struct Unsent {
     begin: Option<&'static str>,
     steps: Vec<Step>,
-    /// Whether a flight has failed or was dropped. The server would answer a commit with success, and roll back.
+    /// Whether a batch has failed or was dropped. The server would answer a commit with success, and roll back.
     is_broken: bool,
 }
 

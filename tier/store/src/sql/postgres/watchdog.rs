@@ -1,4 +1,4 @@
-//! Tells a slow statement from a lost one: a new connection asks the server which of its processes are at work.
+//! Distinguishes a slow statement from a lost one: a new connection asks the server which of its processes are working.
 
 use super::connect::{Backend, Dialer, backend_columns};
 use crate::Result;
@@ -36,8 +36,8 @@ impl Watchdog {
         Self { questions, latest }
     }
 
-    /// Returns when a backend has not been seen at work for so many seconds in a row.
-    /// They are counted and not read from the clock, so that a pause of this process is not blamed on the server.
+    /// Returns when a backend has not been seen at work for this many seconds in a row. They are counted and not read
+    /// from the clock, so that a pause of this process is not blamed on the server.
     pub(super) async fn silence(&self, backend: Backend, seconds: u32) {
         let mut unseen = 0;
         while unseen < seconds {

@@ -11,7 +11,7 @@ use std::thread::JoinHandle;
 use std::time::{Duration, Instant};
 use tokio::sync::{mpsc, oneshot};
 
-/// Transactions that share a flush.
+/// The most transactions that share a flush.
 const GROUP_MAX: usize = 64;
 /// For readers to leave the write-ahead log. Writers wait meanwhile.
 const PURGE_WAIT_MAX: Duration = Duration::from_millis(100);
@@ -207,7 +207,7 @@ impl Writing {
         let rows = shared.session.query_quickly(sql, parameters)?;
         if rows.is_err() {
             shared.turn = None;
-            // With a step in the way, the thread learns of it by that one.
+            // If the channel is full, the thread learns of the failure from the step that is in it.
             let _ = self.steps.try_send(Step::Fail);
         }
         Some(rows)

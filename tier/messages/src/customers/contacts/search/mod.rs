@@ -1,4 +1,4 @@
-//! Search for contacts by the beginning of any part of a name or of an address, or by either end of a phone number.
+//! Search for contacts by the start of any part of a name or of an address, or by either end of a phone number.
 
 mod query;
 pub(crate) mod spellings;
@@ -13,11 +13,11 @@ use crate::customers::address::Address;
 use crate::sql::Statement;
 use crate::{ContactId, Db, Result, Tx};
 
-/// Contacts that a search returns.
+/// The most contacts that a search returns.
 pub const FOUND_MAX: usize = 20;
 /// Rows of the index that are read at once: enough unless a contact matches twice.
 const ROWS_PER_READ: usize = FOUND_MAX + 1;
-/// Terms of one statement. Each count is another statement to prepare.
+/// The most terms of one statement. Each count is another statement to prepare.
 const TERMS_PER_WRITE: usize = 16;
 
 /// The result of a search.
@@ -31,10 +31,10 @@ pub struct Found {
 
 /// A contact that a search has found.
 #[derive(Debug, serde::Serialize, ts_rs::TS)]
+#[allow(missing_docs)]
 pub struct Match {
     /// A root contact.
     pub contact: Contact,
-    /// Its addresses.
     pub addresses: Vec<Address>,
 }
 
@@ -49,7 +49,7 @@ pub(crate) fn indexed_name(family: &[Contact]) -> String {
     names.join(" ")
 }
 
-/// Writes a root contact's terms anew.
+/// Writes a root contact's terms again.
 pub(crate) async fn index(tx: &Tx, root: &ContactId) -> Result {
     let family = record::family(tx, root).await?;
     let Some(contact) = family.first() else { return Ok(()) };

@@ -1,4 +1,4 @@
-//! The meanings that a query may have.
+//! The interpretations of a search query: as a name, an address or a phone number.
 
 use super::spellings::{is_unspaced, spellings};
 use super::terms::{cut, from_the_end, significant, verbatim};
@@ -14,12 +14,12 @@ const NUMBER_DIGITS_MIN: usize = 7;
 /// Digits that dial out of a country: `00`, `011`, `810`, `0011`, or `00` and a carrier.
 const EXIT_DIGITS: RangeInclusive<usize> = 2..=5;
 
-/// One reading of a query.
+/// One interpretation of a query.
 #[derive(PartialEq, Eq)]
 pub(crate) struct Reading {
-    /// The beginning of a term.
+    /// The start of a term.
     start: String,
-    /// The beginnings of further words of the name.
+    /// The starts of further words of the name.
     words: Vec<String>,
 }
 
@@ -72,7 +72,7 @@ fn as_name(query: &str) -> impl Iterator<Item = Reading> {
     spellings.filter_map(|folded| Reading::of_words(&folded))
 }
 
-/// The beginnings of terms for a number or a part of one. They need no country: the index has the national form.
+/// The starts of terms for a number or a part of one. They need no country: the index has the national form.
 fn as_number(query: &str) -> Vec<String> {
     let digits = phone::digits(query);
     if phone::dialled(query).is_none() && digits.len() < NUMBER_DIGITS_MIN {

@@ -5,11 +5,11 @@ use crate::base::folding::fold;
 use crate::customers::address::{Address, Kind, phone};
 use std::collections::BTreeSet;
 
-/// Characters of a term.
+/// The most characters of a term.
 pub const TERM_MAX: usize = 200;
-/// Terms of a name.
+/// The most terms of a name.
 pub const NAME_TERMS_MAX: usize = 128;
-/// Bytes of the words that are stored with each term.
+/// The most bytes of the words that are stored with each term.
 pub const WORDS_BYTES_MAX: usize = 1_200;
 /// Bytes of an index entry of PostgreSQL, less room for two ids.
 const ENTRY_BYTES_MAX: usize = 2_500;
@@ -49,7 +49,7 @@ pub fn terms(name: &str, addresses: &[Address]) -> (BTreeSet<String>, String) {
 #[derive(Default)]
 struct Word {
     letters: String,
-    /// The positions in `letters` at which further parts begin.
+    /// The positions in `letters` at which further parts start.
     parts: Vec<usize>,
 }
 
