@@ -2,7 +2,7 @@
 
 use crate::encryption::Key;
 use crate::keys::{Keys, file};
-use crate::master_key::{CHECK, check, sealing};
+use crate::master_key::{CHECK, check, current};
 use crate::schema::Wrapped;
 use crate::{Error, Result, Store};
 use std::path::Path;
@@ -61,7 +61,7 @@ pub async fn rewrap(store: &Store) -> Result<usize> {
 pub async fn retire(store: &Store, path: &Path, archive: &Path) -> Result {
     let in_use = || Error::conflict("an older key is still in use: run `centralita store key rewrap` first");
     let newest = store.keys.newest();
-    if sealing(&store.begin().await?).await?.bytes != newest.bytes {
+    if current(&store.begin().await?).await?.bytes != newest.bytes {
         return Err(in_use());
     }
     for wrapped in store.schema.wrapped {

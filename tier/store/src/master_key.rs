@@ -18,7 +18,7 @@ pub async fn checked_key(db: &Db) -> Result<Option<Key>> {
 }
 
 /// The key that encrypts new values. It cannot change until the transaction ends.
-pub async fn sealing(tx: &Tx) -> Result<Key> {
+pub async fn current(tx: &Tx) -> Result<Key> {
     if tx.dialect == Dialect::Postgres {
         tx.any("SELECT pg_advisory_xact_lock_shared(hashtextextended($1, 0))", args![CHECK]).await?;
     }

@@ -46,20 +46,20 @@ pub enum OnlineStatus {
     },
 }
 
-struct LastSign {
+struct LastSignal {
     is_here: bool,
     at: i64,
-    heard: Instant,
+    received: Instant,
 }
 
-impl LastSign {
+impl LastSignal {
     fn holds(&self) -> bool {
-        self.is_here && self.heard.elapsed() < SILENCE_MAX
+        self.is_here && self.received.elapsed() < SILENCE_MAX
     }
 }
 
 struct Parties {
-    last_signs: HashMap<String, LastSign>,
+    last_signals: HashMap<String, LastSignal>,
     /// The last time at which signals may have been lost.
     gap: Instant,
     swept: Instant,
@@ -67,20 +67,20 @@ struct Parties {
 
 /// The last signal that this instance has received about each party. Cheap to clone.
 #[derive(Clone)]
-pub struct Register {
+pub struct OnlineRegistry {
     parties: Arc<Mutex<Parties>>,
     clock: Clock,
 }
 
-impl Default for Register {
+impl Default for OnlineRegistry {
     fn default() -> Self {
         Self::new(Clock::system())
     }
 }
 
-impl Register {
+impl OnlineRegistry {
     pub(crate) fn new(clock: Clock) -> Self {
-        let parties = Parties { last_signs: HashMap::new(), gap: Instant::now(), swept: Instant::now() };
+        let parties = Parties { last_signals: HashMap::new(), gap: Instant::now(), swept: Instant::now() };
         Self { parties: Arc::new(Mutex::new(parties)), clock }
     }
 
@@ -89,23 +89,23 @@ impl Register {
     }
 
     /// Applies a signal, if it is about a party's online status.
-    pub(crate) fn hear(&self, topic: &str) {
+    pub(crate) fn receive(&self, topic: &str) {
         let (is_here, party) = match topic.split_once(':') {
             Some(("here", party)) => (true, party),
             Some(("gone", party)) => (false, party),
             _ => return,
         };
         let mut parties = self.parties();
-        if parties.last_signs.len() >= PARTIES_MAX && parties.swept.elapsed() >= SWEEP_PAUSE {
-            parties.last_signs.retain(|_, sign| sign.holds());
+        if parties.last_signals.len() >= PARTIES_MAX && parties.swept.elapsed() >= SWEEP_PAUSE {
+            parties.last_signals.retain(|_, signal| signal.holds());
             parties.swept = Instant::now();
         }
-        if parties.last_signs.len() >= PARTIES_MAX && !parties.last_signs.contains_key(party) {
+        if parties.last_signals.len() >= PARTIES_MAX && !parties.last_signals.contains_key(party) {
             parties.gap = Instant::now();
             return;
         }
-        let sign = LastSign { is_here, at: self.clock.now(), heard: Instant::now() };
-        parties.last_signs.insert(party.to_owned(), sign);
+        let signal = LastSignal { is_here, at: self.clock.now(), received: Instant::now() };
+        parties.last_signals.insert(party.to_owned(), signal);
     }
 
     pub(crate) fn note_gap(&self) {
@@ -116,11 +116,11 @@ impl Register {
     #[must_use]
     pub fn of(&self, party: &str) -> Option<OnlineStatus> {
         let parties = self.parties();
-        match parties.last_signs.get(party) {
-            Some(sign) if sign.holds() => Some(OnlineStatus::Here),
-            Some(sign) if !sign.is_here => Some(OnlineStatus::Left { at: Some(sign.at) }),
+        match parties.last_signals.get(party) {
+            Some(signal) if signal.holds() => Some(OnlineStatus::Here),
+            Some(signal) if !signal.is_here => Some(OnlineStatus::Left { at: Some(signal.at) }),
             _ if parties.gap.elapsed() < SILENCE_MAX => None,
-            silent => Some(OnlineStatus::Left { at: silent.map(|sign| sign.at) }),
+            silent => Some(OnlineStatus::Left { at: silent.map(|signal| signal.at) }),
         }
     }
 }
@@ -131,16 +131,16 @@ mod tests {
 
     #[test]
     fn silence_counts_as_leaving_only_without_a_recent_gap() {
-        let register = Register::new(Clock::stopped_at(7));
+        let registry = OnlineRegistry::new(Clock::stopped_at(7));
         let long_ago = Instant::now().checked_sub(SILENCE_MAX).unwrap();
         for sighting in [Sighting::Here("present"), Sighting::Here("silent"), Sighting::Gone("gone")] {
-            register.hear(&sighting.topic());
+            registry.receive(&sighting.topic());
         }
-        register.parties().last_signs.get_mut("silent").unwrap().heard = long_ago;
-        let all = || ["present", "gone", "silent", "unheard"].map(|party| register.of(party));
+        registry.parties().last_signals.get_mut("silent").unwrap().received = long_ago;
+        let all = || ["present", "gone", "silent", "unheard"].map(|party| registry.of(party));
         let (here, left) = (Some(OnlineStatus::Here), |at| Some(OnlineStatus::Left { at }));
         assert_eq!(all(), [here, left(Some(7)), None, None]);
-        register.parties().gap = long_ago;
+        registry.parties().gap = long_ago;
         assert_eq!(all(), [here, left(Some(7)), left(Some(7)), left(None)]);
     }
 }

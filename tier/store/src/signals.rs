@@ -1,7 +1,7 @@
 //! Signals that notify subscribers of changes. They carry no data: a subscriber reads the store from its last position,
 //! so a lost signal only delays it.
 
-use crate::online_status::{Register, Sighting};
+use crate::online_status::{OnlineRegistry, Sighting};
 use std::collections::HashMap;
 use std::hash::BuildHasher;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
@@ -28,11 +28,11 @@ impl Topic for Sighting<'_> {
 pub(crate) struct Signals {
     /// Each with the count of its own signals.
     topics: Arc<Mutex<HashMap<String, watch::Sender<u64>>>>,
-    pub(crate) online_status: Register,
+    pub(crate) online_status: OnlineRegistry,
 }
 
 impl Signals {
-    pub(crate) fn new(online_status: Register) -> Self {
+    pub(crate) fn new(online_status: OnlineRegistry) -> Self {
         Self { topics: Arc::default(), online_status }
     }
 
@@ -41,7 +41,7 @@ impl Signals {
     }
 
     pub(crate) fn wake(&self, topic: &str) {
-        self.online_status.hear(topic);
+        self.online_status.receive(topic);
         if let Some(subscribers) = self.topics().get(topic) {
             subscribers.send_modify(|count| *count += 1);
         }

@@ -3,7 +3,7 @@
 use crate::encryption::{self, Key};
 use crate::keys::Keys;
 use crate::master_key::{self, CHECK};
-use crate::online_status::Register;
+use crate::online_status::OnlineRegistry;
 use crate::schema::Schema;
 use crate::signals::{Signals, Signs, Subscription, Topic};
 use crate::sql::{Database, Dialect, Purpose, Value};
@@ -38,7 +38,7 @@ impl Store {
         key_file: &Path,
         clock: Clock,
     ) -> Result<Self> {
-        let signals = Signals::new(Register::new(clock.clone()));
+        let signals = Signals::new(OnlineRegistry::new(clock.clone()));
         let database = location.connect_with(Purpose::Serve, signals.clone()).await?;
         let maintained = location.connect(Purpose::Maintain).await?;
         schema.migrate_for_serving(maintained.as_ref()).await?;
@@ -128,7 +128,7 @@ impl Store {
 
     /// The parties that have a socket at any instance.
     #[must_use]
-    pub fn online_status(&self) -> &Register {
+    pub fn online_status(&self) -> &OnlineRegistry {
         &self.signals.online_status
     }
 

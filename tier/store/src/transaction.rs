@@ -9,12 +9,12 @@ use std::collections::BTreeSet;
 use std::ops::Deref;
 use std::sync::Arc;
 
-type Write = Box<dyn for<'a> FnOnce(&'a mut Tx) -> BoxFuture<'a, Result> + Send + Sync>;
+type DeferredWrite = Box<dyn for<'a> FnOnce(&'a mut Tx) -> BoxFuture<'a, Result> + Send + Sync>;
 
 /// A write that waits for the commit.
 struct LastWrite {
     row: String,
-    write: Write,
+    write: DeferredWrite,
     replay: Option<Replay>,
 }
 

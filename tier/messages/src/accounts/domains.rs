@@ -144,7 +144,7 @@ pub async fn list(db: &Db, account: &str) -> Result<Vec<Domain>> {
 }
 
 /// The domains that end conversations after a period of inactivity.
-pub(crate) async fn with_time_outs(db: &Db) -> Result<Vec<Domain>> {
+pub(crate) async fn with_inactivity_timeouts(db: &Db) -> Result<Vec<Domain>> {
     let sql = "SELECT id, account, name, settings FROM domain WHERE settings LIKE $1";
     db.all(sql, args![r#"%"silence_minutes":{"%"#]).await
 }

@@ -101,7 +101,7 @@ impl TriggerEvent {
     }
 
     /// The time by which a rule must have been enabled, if the store noted the event at `noted_at`.
-    pub(crate) fn armed_by(&self, noted_at: i64) -> i64 {
+    pub(crate) fn enabled_before(&self, noted_at: i64) -> i64 {
         if self.event == Event::Overdue { self.at } else { noted_at.min(self.at + SKEW_MS) }
     }
 }

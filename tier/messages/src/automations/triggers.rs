@@ -31,7 +31,10 @@ pub(crate) async fn raise(tx: &mut Tx, trigger_event: TriggerEvent) -> Result {
     let sql =
         "SELECT id FROM rule WHERE domain = $1 AND event = $2 AND is_enabled = 1 AND armed_at <= $3 LIMIT 1";
     if tx
-        .any(sql, args![trigger_event.domain, trigger_event.event.word(), trigger_event.armed_by(tx.now())])
+        .any(
+            sql,
+            args![trigger_event.domain, trigger_event.event.word(), trigger_event.enabled_before(tx.now())],
+        )
         .await?
     {
         // A conversation's first message is stored after its start.

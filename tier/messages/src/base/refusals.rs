@@ -18,7 +18,7 @@ pub fn ended() -> Error {
 
 /// The action is only possible in written conversations.
 #[must_use]
-pub fn spoken() -> Error {
+pub fn not_for_calls() -> Error {
     Error::conflict(wording!(
         "is_a_call",
         "this conversation is a call: speak to the customer, or write a note"
@@ -27,7 +27,7 @@ pub fn spoken() -> Error {
 
 /// A channel's rule forbids a reply.
 #[must_use]
-pub fn barred(cause: Cause) -> Error {
+pub fn reply_forbidden(cause: Cause) -> Error {
     let (reason, message) = match cause {
         Cause::OptedOut => ("OPTED_OUT", "this customer has asked for no more messages on this channel"),
         Cause::BlockedCountry => {

@@ -11,7 +11,7 @@ use crate::content::uploads::Upload;
 use crate::conversations::conversation::{Conversation, Stage};
 use crate::conversations::threads::Thread;
 use crate::delivery::delivery_status::{self, Delivery, State};
-use crate::delivery::dispatch::{self, Passed};
+use crate::delivery::dispatch::{self, OutgoingMessage};
 use crate::reporting::facts::traffic;
 use crate::sql::Statement;
 use crate::{ConversationId, Db, Error, Result, Tx, Write};
@@ -221,7 +221,7 @@ pub(crate) async fn append(
             tx,
             thread,
             conversation,
-            Passed { number, is_notice: draft.kind == Kind::Notice, id },
+            OutgoingMessage { number, is_notice: draft.kind == Kind::Notice, id },
         )
         .await?;
     }

@@ -35,7 +35,7 @@ pub async fn answer(tx: &mut Tx, id: &ConversationId, agent: &str, draft: Draft)
         )));
     }
     if conversation.is_call {
-        return Err(refusals::spoken());
+        return Err(refusals::not_for_calls());
     }
     let number = thread.last_number + 1;
     for part in fit_channel(tx, &thread, draft).await? {
@@ -97,19 +97,13 @@ async fn fit_channel(tx: &mut Tx, thread: &Thread, draft: Draft) -> Result<Vec<D
         return Ok(vec![draft]);
     }
     draft.body.files.iter().try_for_each(|file| uploads::check_kind(capabilities.file_kinds, file))?;
-    let touchpoint_config =
+    let config =
         touchpoint_configs::get(tx, &thread.touchpoint).await?.ok_or(Error::Unknown("touchpoint"))?;
-    match sending::barrier(tx, &touchpoint_config, thread, &draft.body).await? {
-        Some(cause) => Err(refusals::barred(cause)),
+    match sending::barrier(tx, &config, thread, &draft.body).await? {
+        Some(cause) => Err(refusals::reply_forbidden(cause)),
         None => {
             let parts = draft.into_parts(capabilities);
-            crate::accounts::daily_limits::require_agent_messages(
-                tx,
-                &touchpoint_config,
-                thread,
-                parts.len(),
-            )
-            .await?;
+            crate::accounts::daily_limits::require_agent_messages(tx, &config, thread, parts.len()).await?;
             Ok(parts)
         }
     }

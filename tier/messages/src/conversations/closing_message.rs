@@ -12,13 +12,13 @@ use channels::incoming::Envelope;
 /// Queues it at a provider, with its buttons if the channel has them. False if the customer must not get it.
 pub(crate) async fn send(
     tx: &mut Tx,
-    touchpoint_config: &TouchpointConfig,
+    config: &TouchpointConfig,
     thread: &Thread,
     conversation: &Conversation,
     text: &str,
     buttons: Vec<String>,
 ) -> Result<bool> {
-    let capabilities = touchpoint_config.capabilities()?;
+    let capabilities = config.capabilities()?;
     let mut body = Body { text: text.to_owned(), marks: vec![Mark::Automatic], ..Body::default() };
     if buttons.len() <= capabilities.buttons.count_max {
         body.buttons = buttons;
@@ -27,11 +27,11 @@ pub(crate) async fn send(
         let Some(envelope) = reply_envelope(tx, thread).await? else { return Ok(false) };
         body.envelope = Some(envelope);
     }
-    if sending::barrier(tx, touchpoint_config, thread, &body).await?.is_some() {
+    if sending::barrier(tx, config, thread, &body).await?.is_some() {
         return Ok(false);
     }
     let address = thread.details(tx)?.reply_to;
-    if !crate::accounts::daily_limits::admit_automatic(tx, touchpoint_config, &address, 1).await? {
+    if !crate::accounts::daily_limits::admit_automatic(tx, config, &address, 1).await? {
         return Ok(false);
     }
     message::append(tx, thread, conversation, Draft { body, ..Draft::default() }).await.map(|_| true)

@@ -14,7 +14,7 @@ use crate::{Result, Tx};
 /// Replaces the context of a visitor's thread. Name and addresses in its form make the contact findable.
 pub async fn describe(
     tx: &mut Tx,
-    touchpoint_config: &TouchpointConfig,
+    config: &TouchpointConfig,
     thread: &mut Thread,
     details: &Details,
 ) -> Result {
@@ -23,7 +23,7 @@ pub async fn describe(
     if !has_new_form {
         return Ok(());
     }
-    let country = trusted_identity::country(tx, touchpoint_config).await?;
+    let country = trusted_identity::country(tx, config).await?;
     let read = |kind: address::Kind| Address::read(kind, details.form.get(kind.word())?, &country).ok();
     let addresses = [address::Kind::Email, address::Kind::Phone].into_iter().filter_map(read);
     let addresses = addresses.map(|address| address.normal).collect();
@@ -33,13 +33,13 @@ pub async fn describe(
 /// Starts a conversation, with the messages that came before it.
 pub async fn begin(
     tx: &mut Tx,
-    touchpoint_config: &TouchpointConfig,
+    config: &TouchpointConfig,
     thread: &mut Thread,
     earlier: Vec<Draft>,
 ) -> Result<Conversation> {
     limits::count("earlier messages", earlier.len(), EARLIER_MAX)?;
     blocks::refuse(tx, &thread.contact).await?;
-    let conversation = lifecycle::begin(tx, touchpoint_config, thread).await?;
+    let conversation = lifecycle::begin(tx, config, thread).await?;
     for draft in earlier {
         message::append(
             tx,

@@ -16,7 +16,7 @@ use crate::{ContactId, ConversationId, Db, Error, Result, Tx};
 pub async fn apply(tx: &mut Tx, id: &ConversationId, address: &Address, name: &str, by: &str) -> Result {
     let name = limits::name("name", if name.trim().is_empty() { &address.normal } else { name })?;
     let (former, conversation) = conversation::lock(tx, id).await?;
-    let touchpoint_config = mailbox(tx, &former).await?;
+    let config = mailbox(tx, &former).await?;
     if !former.is_open_for(id) {
         return Err(refusals::ended());
     }
@@ -24,7 +24,7 @@ pub async fn apply(tx: &mut Tx, id: &ConversationId, address: &Address, name: &s
     if details.reply_to == address.normal {
         return Ok(());
     }
-    let customer = unverified::contact(tx, &touchpoint_config.account, address, &name).await?;
+    let customer = unverified::contact(tx, &config.account, address, &name).await?;
     let mut thread = move_thread(tx, &former, &customer, &name).await?;
     let details = Details {
         reply_to: address.normal.clone(),
@@ -33,8 +33,8 @@ pub async fn apply(tx: &mut Tx, id: &ConversationId, address: &Address, name: &s
         ..details
     };
     thread.set_details(tx, &details).await?;
-    unverified::limit_reach(tx, &thread.id, address).await?;
-    opt_outs::bind(tx, &touchpoint_config, &mut thread, &address.normal).await?;
+    unverified::limit_access(tx, &thread.id, address).await?;
+    opt_outs::bind(tx, &config, &mut thread, &address.normal).await?;
     let event = Draft::event(Kind::Event, "customer_changed", by, &address.normal);
     message::append(tx, &thread, &conversation, event).await?;
     conversation.wake(tx);
@@ -43,7 +43,7 @@ pub async fn apply(tx: &mut Tx, id: &ConversationId, address: &Address, name: &s
 
 async fn mailbox(db: &Db, thread: &Thread) -> Result<TouchpointConfig> {
     match touchpoint_configs::get(db, &thread.touchpoint).await? {
-        Some(touchpoint_config) if touchpoint_config.capabilities()?.has_letters => Ok(touchpoint_config),
+        Some(config) if config.capabilities()?.has_letters => Ok(config),
         _ => Err(Error::invalid("only the customer of an e-mail can be changed: merge the contacts instead")),
     }
 }

@@ -32,13 +32,13 @@ impl Rule<'_> {
 /// Warns and ends a page of conversations for each limit.
 pub async fn enforce(store: &Store) -> Result {
     let mut outcome = Ok(());
-    for domain in domains::with_time_outs(store).await? {
+    for domain in domains::with_inactivity_timeouts(store).await? {
         for (channel, minutes) in &domain.settings.silence_minutes {
             let rule =
                 Rule { domain: &domain, channel: *channel, silence_ms: i64::from(*minutes) * MINUTE_MS };
             // A failure in one domain must not stop the others.
             outcome = outcome.and(end_silent(store, &rule).await);
-            outcome = outcome.and(end_deserted(store, &rule).await);
+            outcome = outcome.and(end_abandoned(store, &rule).await);
         }
     }
     outcome
@@ -73,7 +73,7 @@ async fn end_silent(store: &Store, rule: &Rule<'_>) -> Result {
 }
 
 /// A conversation in an inbox stays: its customer expects the reply later.
-async fn end_deserted(store: &Store, rule: &Rule<'_>) -> Result {
+async fn end_abandoned(store: &Store, rule: &Rule<'_>) -> Result {
     let waiting =
         "domain = $1 AND ended_at IS NULL AND channel = $2 AND stage = 'queued' AND waits_since <= $3";
     let before = store.now() - rule.silence_ms;
@@ -107,10 +107,10 @@ async fn has_widget(tx: &Tx, thread: &Thread) -> Result<bool> {
 
 async fn warn(tx: &mut Tx, thread: &Thread, conversation: &Conversation, text: &str) -> Result {
     tx.run("UPDATE conversation SET warned_at = $2 WHERE id = $1", args![conversation.id, tx.now()]).await?;
-    let Some(touchpoint_config) = touchpoint_configs::get(tx, &thread.touchpoint).await? else {
+    let Some(config) = touchpoint_configs::get(tx, &thread.touchpoint).await? else {
         return Ok(());
     };
-    let connector = touchpoint_config.connector()?;
+    let connector = config.connector()?;
     if !connector.has_provider() {
         let notice = Draft::event(Kind::Notice, "silence", "", text);
         return message::append(tx, thread, conversation, notice).await.map(drop);
@@ -120,8 +120,8 @@ async fn warn(tx: &mut Tx, thread: &Thread, conversation: &Conversation, text: &
     let is_carried = !text.is_empty() && !connector.capabilities.has_letters;
     let address = thread.details(tx)?.reply_to;
     if is_carried
-        && sending::barrier(tx, &touchpoint_config, thread, &body).await?.is_none()
-        && crate::accounts::daily_limits::admit_automatic(tx, &touchpoint_config, &address, 1).await?
+        && sending::barrier(tx, &config, thread, &body).await?.is_none()
+        && crate::accounts::daily_limits::admit_automatic(tx, &config, &address, 1).await?
     {
         for part in (Draft { body, ..Draft::default() }).into_parts(&connector.capabilities) {
             message::append(tx, thread, conversation, part).await?;

@@ -16,17 +16,17 @@ use crate::{Db, Result, Tx};
 /// Starts a customer's conversation: in its touchpoint's flow, or else with a start at the cluster.
 pub(crate) async fn begin(
     tx: &mut Tx,
-    touchpoint_config: &TouchpointConfig,
+    config: &TouchpointConfig,
     thread: &mut Thread,
 ) -> Result<Conversation> {
     let former = conversation::find(tx, &thread.conversation).await?;
-    let mut conversation = insert(tx, touchpoint_config, thread, Origin::Inbound).await?;
-    if touchpoint_config.capabilities()?.has_calls {
+    let mut conversation = insert(tx, config, thread, Origin::Inbound).await?;
+    if config.capabilities()?.has_calls {
         call_record::insert(tx, &mut conversation, Direction::Inbound, "").await?;
     }
-    let start = plain_start(tx, touchpoint_config, thread, former)?;
+    let start = plain_start(tx, config, thread, former)?;
     fire_started(tx, &conversation, &start).await?;
-    if !runs::begin(tx, touchpoint_config, thread, &mut conversation).await? {
+    if !runs::begin(tx, config, thread, &mut conversation).await? {
         outbox::push_start(tx, &conversation, start).await?;
     }
     Ok(conversation)
@@ -36,16 +36,16 @@ pub(crate) async fn begin(
 /// applies again.
 pub(crate) async fn begin_again(
     tx: &mut Tx,
-    touchpoint_config: &TouchpointConfig,
+    config: &TouchpointConfig,
     thread: &mut Thread,
 ) -> Result<Conversation> {
     let chosen = runs::former_start(tx, &thread.conversation).await?;
     let former = conversation::find(tx, &thread.conversation).await?;
-    let mut start = plain_start(tx, touchpoint_config, thread, former)?;
+    let mut start = plain_start(tx, config, thread, former)?;
     if let Some(Start { route, assignment, .. }) = chosen {
         (start.route, start.assignment) = (route, assignment);
     }
-    let conversation = insert(tx, touchpoint_config, thread, Origin::Inbound).await?;
+    let conversation = insert(tx, config, thread, Origin::Inbound).await?;
     fire_started(tx, &conversation, &start).await?;
     outbox::push_start(tx, &conversation, start).await?;
     Ok(conversation)
@@ -54,18 +54,18 @@ pub(crate) async fn begin_again(
 /// Starts a conversation for an agent and its epoch. It continues the given conversation, or else the thread's last.
 pub(crate) async fn begin_outbound(
     tx: &mut Tx,
-    touchpoint_config: &TouchpointConfig,
+    config: &TouchpointConfig,
     thread: &mut Thread,
     desk: (String, u64),
     continues: Option<Conversation>,
 ) -> Result<Conversation> {
     let former = continues.or(conversation::find(tx, &thread.conversation).await?);
     let continues = former.as_ref().map(|former| former.id.clone()).unwrap_or_default();
-    let mut conversation = insert(tx, touchpoint_config, thread, Origin::Outbound).await?;
-    if touchpoint_config.capabilities()?.has_calls {
+    let mut conversation = insert(tx, config, thread, Origin::Outbound).await?;
+    if config.capabilities()?.has_calls {
         call_record::insert(tx, &mut conversation, Direction::Outbound, &desk.0).await?;
     }
-    let start = Start { desk: Some(desk), ..plain_start(tx, touchpoint_config, thread, former)? };
+    let start = Start { desk: Some(desk), ..plain_start(tx, config, thread, former)? };
     fire_started(tx, &conversation, &start).await?;
     outbox::push_start(tx, &conversation, start).await?;
     tx.run("UPDATE conversation SET continues = $2 WHERE id = $1", args![conversation.id, continues]).await?;
@@ -74,12 +74,11 @@ pub(crate) async fn begin_outbound(
 
 async fn insert(
     tx: &Tx,
-    touchpoint_config: &TouchpointConfig,
+    config: &TouchpointConfig,
     thread: &mut Thread,
     origin: Origin,
 ) -> Result<Conversation> {
-    conversation::insert(tx, thread, &touchpoint_config.domain, touchpoint_config.channel, origin, tx.now())
-        .await
+    conversation::insert(tx, thread, &config.domain, config.channel, origin, tx.now()).await
 }
 
 /// Rules see the queue and the priority that its route has chosen, and the agent who starts it.
@@ -96,12 +95,12 @@ async fn fire_started(tx: &mut Tx, conversation: &Conversation, start: &Start) -
 /// A start by the touchpoint's routes.
 fn plain_start(
     db: &Db,
-    touchpoint_config: &TouchpointConfig,
+    config: &TouchpointConfig,
     thread: &Thread,
     former: Option<Conversation>,
 ) -> Result<Start> {
-    let former = former.filter(|former| former.domain == touchpoint_config.domain);
-    let route = touchpoint_config.settings.route(&thread.details(db)?).cloned().unwrap_or_default();
+    let former = former.filter(|former| former.domain == config.domain);
+    let route = config.settings.route(&thread.details(db)?).cloned().unwrap_or_default();
     Ok(Start {
         continues: former.map(|former| former.routing).unwrap_or_default(),
         route,
@@ -110,12 +109,8 @@ fn plain_start(
 }
 
 /// Gives a new thread a conversation that has ended already, and that the cluster never sees.
-pub(crate) async fn begin_ended(
-    tx: &mut Tx,
-    touchpoint_config: &TouchpointConfig,
-    thread: &mut Thread,
-) -> Result {
-    let mut conversation = insert(tx, touchpoint_config, thread, Origin::Inbound).await?;
+pub(crate) async fn begin_ended(tx: &mut Tx, config: &TouchpointConfig, thread: &mut Thread) -> Result {
+    let mut conversation = insert(tx, config, thread, Origin::Inbound).await?;
     end_unseen(tx, &mut conversation, Ending::Automatic).await?;
     thread.open = false;
     tx.run("UPDATE thread SET open = 0 WHERE id = $1", args![thread.id]).await

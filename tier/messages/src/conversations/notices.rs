@@ -33,19 +33,18 @@ pub(crate) async fn close(
     conversation: &Conversation,
     Reason { for_customer, .. }: &Reason<'_>,
 ) -> Result {
-    let touchpoint_config = touchpoint_configs::get(tx, &thread.touchpoint).await?;
-    let at_provider = touchpoint_config
-        .filter(|touchpoint_config| touchpoint_config.connector().is_ok_and(Connector::has_provider));
+    let config = touchpoint_configs::get(tx, &thread.touchpoint).await?;
+    let at_provider = config.filter(|config| config.connector().is_ok_and(Connector::has_provider));
     let text = if at_provider.is_some() { "" } else { for_customer };
     let mut notice = Draft::event(Kind::Notice, "ended", "", text);
     notice.body.is_closed = true;
     endings::end_contact_with(tx, thread, conversation, notice).await?;
-    if let Some(touchpoint_config) = at_provider
+    if let Some(config) = at_provider
         && !for_customer.is_empty()
         && conversation.is_written()
     {
         let former = crate::maintenance::rerouting::enter_ending(tx, &conversation.id).await?;
-        closing_message::send(tx, &touchpoint_config, thread, conversation, for_customer, Vec::new()).await?;
+        closing_message::send(tx, &config, thread, conversation, for_customer, Vec::new()).await?;
         tx.set_replay(former);
     }
     Ok(())

@@ -33,45 +33,41 @@ pub struct Opening {
 /// The root contact that has a typed number or e-mail address. It is made if there is none.
 pub async fn contact_of(
     tx: &mut Tx,
-    touchpoint_config: &TouchpointConfig,
+    config: &TouchpointConfig,
     typed: &str,
     by: Authority,
 ) -> Result<ContactId> {
-    let kind = touchpoint_config.capabilities()?.address_kind;
+    let kind = config.capabilities()?.address_kind;
     if !matches!(kind, Kind::Phone | Kind::Email) {
         return Err(Error::invalid(wording!(
             "needs_contact",
             "this touchpoint writes to contacts alone: choose one"
         )));
     }
-    let address = Address::read(kind, typed, &trusted_identity::country(tx, touchpoint_config).await?)?;
-    if let Some(holder) = contacts::holder(tx, &touchpoint_config.account, &address).await? {
+    let address = Address::read(kind, typed, &trusted_identity::country(tx, config).await?)?;
+    if let Some(holder) = contacts::holder(tx, &config.account, &address).await? {
         return Ok(contacts::get(tx, &holder).await?.root);
     }
     let identity = Identity { name: address.normal.clone(), addresses: Vec::new() };
-    let contact = contacts::resolve(tx, &touchpoint_config.account, &identity).await?;
+    let contact = contacts::resolve(tx, &config.account, &identity).await?;
     contacts::attach(tx, &contact, &address, by).await.map(|()| contact)
 }
 
 /// Starts it. An e-mail has a thread of its own; otherwise a customer has one conversation at a time at a touchpoint.
-pub async fn begin(
-    tx: &mut Tx,
-    touchpoint_config: &TouchpointConfig,
-    opening: Opening,
-) -> Result<Conversation> {
+pub async fn begin(tx: &mut Tx, config: &TouchpointConfig, opening: Opening) -> Result<Conversation> {
     let subject = limits::name("subject", &opening.subject)?;
-    let (mut thread, details) = match touchpoint_config.capabilities()?.address_kind {
-        Kind::Id => in_app(tx, touchpoint_config, &opening.contact).await?,
-        Kind::Email => by_letter(tx, touchpoint_config, &opening).await?,
-        Kind::Phone | Kind::User => by_message(tx, touchpoint_config, &opening).await?,
+    let (mut thread, details) = match config.capabilities()?.address_kind {
+        Kind::Id => in_app(tx, config, &opening.contact).await?,
+        Kind::Email => by_email(tx, config, &opening).await?,
+        Kind::Phone | Kind::User => by_message(tx, config, &opening).await?,
     };
     thread.set_details(tx, &Details { subject, ..details }).await?;
-    match sending::barrier(tx, touchpoint_config, &thread, &Body::default()).await? {
-        Some(Cause::WindowClosed) if touchpoint_config.capabilities()?.has_templates => {}
-        Some(cause) => return Err(refusals::barred(cause)),
+    match sending::barrier(tx, config, &thread, &Body::default()).await? {
+        Some(Cause::WindowClosed) if config.capabilities()?.has_templates => {}
+        Some(cause) => return Err(refusals::reply_forbidden(cause)),
         None => {}
     }
-    lifecycle::begin_outbound(tx, touchpoint_config, &mut thread, opening.desk, opening.continues).await
+    lifecycle::begin_outbound(tx, config, &mut thread, opening.desk, opening.continues).await
 }
 
 /// Records in a conversation that it continues at another touchpoint.
@@ -82,12 +78,7 @@ pub async fn note_continued(tx: &mut Tx, id: &ConversationId, touchpoint: &str) 
     message::append(tx, &thread, &conversation, event).await.map(drop)
 }
 
-async fn enter(
-    tx: &mut Tx,
-    touchpoint_config: &TouchpointConfig,
-    handle: &str,
-    address: Address,
-) -> Result<Thread> {
+async fn enter(tx: &mut Tx, config: &TouchpointConfig, handle: &str, address: Address) -> Result<Thread> {
     let slot = Slot::lock(tx, handle).await?;
     if slot.is_open() {
         return Err(Error::conflict(wording!(
@@ -96,18 +87,14 @@ async fn enter(
         )));
     }
     let identity = Identity { addresses: vec![address], ..Identity::default() };
-    slot.enter(tx, touchpoint_config, &identity, &Details::default()).await
+    slot.enter(tx, config, &identity, &Details::default()).await
 }
 
-async fn in_app(
-    tx: &mut Tx,
-    touchpoint_config: &TouchpointConfig,
-    root: &ContactId,
-) -> Result<(Thread, Details)> {
-    let address = customer_id(tx, root, &touchpoint_config.touchpoint).await?;
-    let handle = threads::handle(&touchpoint_config.touchpoint, "outbound", &address.normal);
+async fn in_app(tx: &mut Tx, config: &TouchpointConfig, root: &ContactId) -> Result<(Thread, Details)> {
+    let address = customer_id(tx, root, &config.touchpoint).await?;
+    let handle = threads::handle(&config.touchpoint, "outbound", &address.normal);
     let details = Details { customer_id: address.normal.clone(), ..Details::default() };
-    Ok((enter(tx, touchpoint_config, &handle, address).await?, details))
+    Ok((enter(tx, config, &handle, address).await?, details))
 }
 
 /// A contact's only id, or the only one that has used this app. A guess could reach another customer.
@@ -131,11 +118,11 @@ async fn customer_id(tx: &Tx, root: &ContactId, touchpoint: &str) -> Result<Addr
 /// The contact's addresses of a kind; of these, the typed one alone.
 async fn candidates(
     tx: &Tx,
-    touchpoint_config: &TouchpointConfig,
+    config: &TouchpointConfig,
     opening: &Opening,
     kind: Kind,
 ) -> Result<Vec<Address>> {
-    let country = trusted_identity::country(tx, touchpoint_config).await?;
+    let country = trusted_identity::country(tx, config).await?;
     let wanted =
         Address::read(kind, &opening.address, &country).map(|address| address.normal).unwrap_or_default();
     let mut addresses = contacts::addresses(tx, &opening.contact).await?;
@@ -143,46 +130,36 @@ async fn candidates(
     Ok(addresses)
 }
 
-async fn by_letter(
-    tx: &mut Tx,
-    touchpoint_config: &TouchpointConfig,
-    opening: &Opening,
-) -> Result<(Thread, Details)> {
-    let Ok([address]) =
-        <[Address; 1]>::try_from(candidates(tx, touchpoint_config, opening, Kind::Email).await?)
-    else {
+async fn by_email(tx: &mut Tx, config: &TouchpointConfig, opening: &Opening) -> Result<(Thread, Details)> {
+    let Ok([address]) = <[Address; 1]>::try_from(candidates(tx, config, opening, Kind::Email).await?) else {
         return Err(Error::conflict(wording!(
             "no_one_email",
             "choose one of this contact's e-mail addresses, or add one first"
         )));
     };
     let details = Details { reply_to: address.normal.clone(), ..Details::default() };
-    Ok((enter(tx, touchpoint_config, &new_id(), address).await?, details))
+    Ok((enter(tx, config, &new_id(), address).await?, details))
 }
 
 /// In the thread that the customer's own messages go to.
-async fn by_message(
-    tx: &mut Tx,
-    touchpoint_config: &TouchpointConfig,
-    opening: &Opening,
-) -> Result<(Thread, Details)> {
-    let address = recipient(tx, touchpoint_config, opening).await?;
+async fn by_message(tx: &mut Tx, config: &TouchpointConfig, opening: &Opening) -> Result<(Thread, Details)> {
+    let address = recipient(tx, config, opening).await?;
     let reply_to = address.normal.clone();
-    let handle = sender_threads::handle(tx, &touchpoint_config.touchpoint, &[&reply_to]).await?;
-    let mut thread = enter(tx, touchpoint_config, &handle, address).await?;
+    let handle = sender_threads::handle(tx, &config.touchpoint, &[&reply_to]).await?;
+    let mut thread = enter(tx, config, &handle, address).await?;
     sender_threads::bind(tx, &thread, &[&reply_to]).await?;
-    opt_outs::bind(tx, touchpoint_config, &mut thread, &reply_to).await?;
+    opt_outs::bind(tx, config, &mut thread, &reply_to).await?;
     Ok((thread, Details { reply_to, ..Details::default() }))
 }
 
 /// A number; or else the id under which the contact has written to this touchpoint.
-async fn recipient(tx: &Tx, touchpoint_config: &TouchpointConfig, opening: &Opening) -> Result<Address> {
-    let takes_numbers = touchpoint_config.capabilities()?.address_kind == Kind::Phone;
-    if takes_numbers && let [number] = &candidates(tx, touchpoint_config, opening, Kind::Phone).await?[..] {
+async fn recipient(tx: &Tx, config: &TouchpointConfig, opening: &Opening) -> Result<Address> {
+    let takes_numbers = config.capabilities()?.address_kind == Kind::Phone;
+    if takes_numbers && let [number] = &candidates(tx, config, opening, Kind::Phone).await?[..] {
         return Ok(number.clone());
     }
-    for user in candidates(tx, touchpoint_config, opening, Kind::User).await? {
-        if sender_threads::find(tx, &touchpoint_config.touchpoint, &[&user.normal]).await?.is_some() {
+    for user in candidates(tx, config, opening, Kind::User).await? {
+        if sender_threads::find(tx, &config.touchpoint, &[&user.normal]).await?.is_some() {
             return Ok(user);
         }
     }

@@ -117,7 +117,7 @@ pub async fn follow(tx: &mut Tx, routing: &str, change: Change, at: i64) -> Resu
     if conversation.routing != routing {
         return Ok(());
     }
-    carry_out(Locked { tx, thread, conversation, at }, change).await
+    apply_change(Locked { tx, thread, conversation, at }, change).await
 }
 
 /// The conversations that the cluster should have in a domain.
@@ -259,16 +259,16 @@ async fn mark_enquiry(tx: &Tx, id: &ConversationId, arrival: &Arrival) -> Result
 /// Applies a decision of the time `at` to the conversation with the store's `id`.
 pub async fn apply(tx: &mut Tx, id: &ConversationId, change: Change, at: i64) -> Result {
     let (thread, conversation) = conversation::lock(tx, id).await?;
-    carry_out(Locked { tx, thread, conversation, at }, change).await
+    apply_change(Locked { tx, thread, conversation, at }, change).await
 }
 
-async fn carry_out(mut locked: Locked<'_>, change: Change) -> Result {
+async fn apply_change(mut locked: Locked<'_>, change: Change) -> Result {
     let group = Group::of(&locked.conversation);
     locked.conversation.wake(locked.tx);
     locked.thread.wake(locked.tx);
     match &change {
-        Change::Assigned(_) | Change::Moved => locked.tell_run(Moment::Taken).await?,
-        Change::Ended(end) if !locked.is_taken_back(end) => locked.tell_run(Moment::Left).await?,
+        Change::Assigned(_) | Change::Moved => locked.notify_run(Moment::Taken).await?,
+        Change::Ended(end) if !locked.is_taken_back(end) => locked.notify_run(Moment::Left).await?,
         _ => {}
     }
     match change {
@@ -293,7 +293,7 @@ async fn carry_out(mut locked: Locked<'_>, change: Change) -> Result {
         }
         Change::ContactEnded => {
             legs::end_contact(locked.tx, &locked.conversation.id, locked.at).await?;
-            locked.end_contact(Parting::Served).await?;
+            locked.end_contact(EndReason::Served).await?;
         }
         Change::Wrapping(until) => {
             locked.conversation.stage = Stage::Wrapping;
@@ -307,7 +307,7 @@ async fn carry_out(mut locked: Locked<'_>, change: Change) -> Result {
 }
 
 /// The way in which the contact with a customer ends.
-enum Parting<'a> {
+enum EndReason<'a> {
     /// In the ordinary way, which may be rated.
     Served,
     Closed(&'a Reason<'a>),
@@ -315,7 +315,7 @@ enum Parting<'a> {
     Lost,
 }
 
-impl Parting<'_> {
+impl EndReason<'_> {
     /// The outcome that it gives a call, however far that has come.
     fn call_outcome(&self) -> Option<Outcome> {
         match self {
@@ -357,7 +357,7 @@ impl Locked<'_> {
         Ok(())
     }
 
-    async fn tell_run(&mut self, moment: Moment) -> Result {
+    async fn notify_run(&mut self, moment: Moment) -> Result {
         runs::note(self.tx, &mut self.thread, &mut self.conversation, moment).await
     }
 
@@ -448,19 +448,19 @@ impl Locked<'_> {
         self.conversation.stage = Stage::Assigned;
         self.conversation.owner.clone_from(&agent);
         self.conversation.agent = agent;
-        self.tell_call().await?;
+        self.notify_call().await?;
         self.end_transfer().await?;
         self.fire(Event::Assigned).await
     }
 
     /// Notifies a call of its new owner, or that it has none.
-    async fn tell_call(&mut self) -> Result {
+    async fn notify_call(&mut self) -> Result {
         if self.conversation.is_call { calls::note_owner(self.tx, &self.conversation).await } else { Ok(()) }
     }
 
     async fn release(&mut self) -> Result {
         self.conversation.owner.clear();
-        self.tell_call().await?;
+        self.notify_call().await?;
         self.conversation.stage = Stage::Transferring;
         // The cluster takes a transferred conversation's wrap-up from its first queue.
         if let Some(first) = self.conversation.queues.first() {
@@ -478,20 +478,20 @@ impl Locked<'_> {
     /// The customer's messages from this time on were stored after the cluster had ended the conversation. They move to
     /// a new one. The time is by the leader's clock, which may be behind: so the first message stays, and all that have
     /// a reply.
-    async fn end_contact(&mut self, parting: Parting<'_>) -> Result {
-        let late = if matches!(parting, Parting::Refused) { i64::MAX } else { self.at };
+    async fn end_contact(&mut self, end_reason: EndReason<'_>) -> Result {
+        let late = if matches!(end_reason, EndReason::Refused) { i64::MAX } else { self.at };
         let Self { tx, thread, conversation, .. } = self;
         if !thread.is_open_for(&conversation.id) {
             return Ok(());
         }
-        if let Some(outcome) = parting.call_outcome().filter(|_| conversation.is_call) {
+        if let Some(outcome) = end_reason.call_outcome().filter(|_| conversation.is_call) {
             call_record::conclude(tx, &conversation.id, call_record::End::by_system(outcome, self.at))
                 .await?;
         }
-        match parting {
-            Parting::Closed(reason) => notices::close(tx, thread, conversation, reason).await?,
-            Parting::Refused => endings::end_contact(tx, thread, conversation, "refused").await?,
-            Parting::Served | Parting::Lost => {
+        match end_reason {
+            EndReason::Closed(reason) => notices::close(tx, thread, conversation, reason).await?,
+            EndReason::Refused => endings::end_contact(tx, thread, conversation, "refused").await?,
+            EndReason::Served | EndReason::Lost => {
                 endings::end_contact(tx, thread, conversation, "ended").await?
             }
         }
@@ -508,9 +508,9 @@ impl Locked<'_> {
             )
             .await?;
         if let Some(last) = last.flatten()
-            && let Some(touchpoint_config) = touchpoint_configs::get(tx, &thread.touchpoint).await?
+            && let Some(config) = touchpoint_configs::get(tx, &thread.touchpoint).await?
         {
-            let next = lifecycle::begin_again(tx, &touchpoint_config, thread).await?;
+            let next = lifecycle::begin_again(tx, &config, thread).await?;
             tx.run(
                 &format!("UPDATE message SET conversation = $4 WHERE {missed}"),
                 args![thread.id, conversation.id, late, next.id],
@@ -519,7 +519,7 @@ impl Locked<'_> {
             word_index::renew(tx, &conversation.id).await?;
             traffic::follow_move(tx, conversation, &next).await?;
             tx.run("UPDATE conversation SET last_text = $2 WHERE id = $1", args![next.id, last]).await?;
-        } else if matches!(parting, Parting::Served) {
+        } else if matches!(end_reason, EndReason::Served) {
             let former = crate::maintenance::rerouting::enter_ending(tx, &conversation.id).await?;
             ratings::ask(tx, thread, conversation).await?;
             tx.set_replay(former);
@@ -542,14 +542,14 @@ impl Locked<'_> {
             end.disposition.clone_from(&self.conversation.disposition);
         }
         let reason = Reason::of(&end.reason);
-        let parting = match end.ending {
-            Ending::Completed | Ending::Abandoned => Parting::Served,
-            Ending::Closed => Parting::Closed(&reason),
-            Ending::Refused => Parting::Refused,
-            Ending::Expired if self.conversation.is_call => Parting::Closed(&reason),
-            _ => Parting::Lost,
+        let end_reason = match end.ending {
+            Ending::Completed | Ending::Abandoned => EndReason::Served,
+            Ending::Closed => EndReason::Closed(&reason),
+            Ending::Refused => EndReason::Refused,
+            Ending::Expired if self.conversation.is_call => EndReason::Closed(&reason),
+            _ => EndReason::Lost,
         };
-        self.end_contact(parting).await?;
+        self.end_contact(end_reason).await?;
         if !end.notes.is_empty() {
             let name = cluster_config::name(self.tx, &self.conversation.agent).await?;
             let note = Draft::event(Kind::Note, "", "", &end.notes).by(Author::Agent, &name);
@@ -588,11 +588,11 @@ pub async fn lose(tx: &mut Tx, id: &ConversationId, at: i64) -> Result {
     let mut thread = threads::lock(tx, &thread.id).await?;
     if awaits
         && !thread.open
-        && let Some(touchpoint_config) = touchpoint_configs::get(tx, &thread.touchpoint).await?
+        && let Some(config) = touchpoint_configs::get(tx, &thread.touchpoint).await?
     {
         // The rules have seen this request start before.
         tx.set_cause_time(conversation.started_at);
-        lifecycle::begin_again(tx, &touchpoint_config, &mut thread).await?;
+        lifecycle::begin_again(tx, &config, &mut thread).await?;
         tx.set_replay(None);
     }
     Ok(())

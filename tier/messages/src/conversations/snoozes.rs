@@ -15,7 +15,7 @@ pub async fn set(tx: &mut Tx, id: &ConversationId, agent: &str, until: Option<i6
     let (thread, conversation) = conversation::lock(tx, id).await?;
     agent_actions::check_serves(tx, &thread, &conversation, agent).await?;
     if conversation.is_call {
-        return Err(refusals::spoken());
+        return Err(refusals::not_for_calls());
     }
     thread.wake(tx);
     conversation.wake(tx);

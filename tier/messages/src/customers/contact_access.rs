@@ -6,7 +6,7 @@
 //! has created. An unverified e-mail gives access to the other unverified e-mails from its address.
 
 use crate::conversations::conversation::Conversation;
-use crate::customers::contacts::{self, Contact, proved_contact};
+use crate::customers::contacts::{self, Contact, verified_contact};
 use crate::{ContactId, Db, Result, ThreadId, encryption};
 use std::collections::HashMap;
 
@@ -32,7 +32,7 @@ pub struct Reach {
     /// By thread, where there is one.
     agent_addresses: HashMap<ThreadId, String>,
     holds: bool,
-    proved: Vec<Person>,
+    verified: Vec<Person>,
     may_change: bool,
 }
 
@@ -49,29 +49,29 @@ impl Reach {
         let sql = format!(
             "SELECT id, agent_address FROM thread WHERE contact IN ({family}) AND agent_address <> ''"
         );
-        let mut reach = Self {
+        let mut rights = Self {
             root: root.to_owned(),
             family: contacts::family(db, root).await?,
             agent_addresses: db.all::<(ThreadId, String)>(&sql, args![root]).await?.into_iter().collect(),
             holds: !held.is_empty(),
-            proved: Vec::new(),
+            verified: Vec::new(),
             may_change: false,
         };
         let proofs = held.iter().filter(|held| !held.is_unverified);
-        reach.proved = proofs.map(|held| reach.person(&held.contact, &held.thread)).collect();
-        for person in reach.proved.iter().filter(|person| person.contact == *root) {
+        rights.verified = proofs.map(|held| rights.person(&held.contact, &held.thread)).collect();
+        for person in rights.verified.iter().filter(|person| person.contact == *root) {
             // Through an agent's address, only a contact that no other customer has used, such as one made manually.
             let sql = "SELECT id FROM thread WHERE contact = $1 AND agent_address <> $2 LIMIT 1";
-            reach.may_change |= person.agent_address.is_empty()
+            rights.may_change |= person.agent_address.is_empty()
                 || !db.any(sql, args![root, person.agent_address]).await?
                     && !is_company_address(db, root, &person.agent_address).await?;
         }
-        Ok(reach)
+        Ok(rights)
     }
 
     fn person(&self, contact: &ContactId, thread: &ThreadId) -> Person {
         let agent_address = self.agent_addresses.get(thread).cloned().unwrap_or_default();
-        Person { contact: proved_contact(&self.family, contact).to_owned(), agent_address }
+        Person { contact: verified_contact(&self.family, contact).to_owned(), agent_address }
     }
 
     /// Whether the agent owns a live conversation of the contact.
@@ -83,7 +83,7 @@ impl Reach {
     /// Whether a conversation is of a customer who started one that the agent owns.
     #[must_use]
     pub fn proves(&self, conversation: &Conversation) -> bool {
-        self.proved.contains(&self.person(&conversation.contact, &conversation.thread))
+        self.verified.contains(&self.person(&conversation.contact, &conversation.thread))
     }
 
     /// Whether the agent may change the root contact.
@@ -95,20 +95,20 @@ impl Reach {
     /// Whether the agent may split a contact off. It may undo a merge of its own customer too.
     #[must_use]
     pub fn may_split(&self, id: &ContactId) -> bool {
-        self.may_change || *id != self.root && self.proved.iter().any(|person| person.contact == *id)
+        self.may_change || *id != self.root && self.verified.iter().any(|person| person.contact == *id)
     }
 
     /// The contacts whose properties the agent may read, the root first.
     #[must_use]
     pub fn open_contacts(&self) -> Vec<Contact> {
-        let is_proved = |contact: &Contact| {
+        let is_verified = |contact: &Contact| {
             let own = Person {
-                contact: proved_contact(&self.family, &contact.id).to_owned(),
+                contact: verified_contact(&self.family, &contact.id).to_owned(),
                 agent_address: String::new(),
             };
-            self.proved.contains(&own)
+            self.verified.contains(&own)
         };
-        self.family.iter().filter(|contact| self.may_change || is_proved(contact)).cloned().collect()
+        self.family.iter().filter(|contact| self.may_change || is_verified(contact)).cloned().collect()
     }
 }
 

@@ -6,8 +6,8 @@ use crate::touchpoints::touchpoint_configs::TouchpointConfig;
 use crate::{Db, Result, ThreadId, Tx, Write};
 
 /// The key of an address's consent.
-pub(crate) fn key(tx: &Tx, touchpoint_config: &TouchpointConfig, address: &str) -> String {
-    tx.fingerprint(&format!("{} {} {address}", touchpoint_config.account, touchpoint_config.channel.word()))
+pub(crate) fn key(tx: &Tx, config: &TouchpointConfig, address: &str) -> String {
+    tx.fingerprint(&format!("{} {} {address}", config.account, config.channel.word()))
 }
 
 /// Stores an opt-in or opt-out, unless a newer one is known.
@@ -36,12 +36,7 @@ pub async fn is_withheld(db: &Db, thread: &Thread) -> Result<bool> {
 }
 
 /// Puts a new thread under the consent of its address.
-pub(crate) async fn bind(
-    tx: &Tx,
-    touchpoint_config: &TouchpointConfig,
-    thread: &mut Thread,
-    address: &str,
-) -> Result {
-    thread.address = key(tx, touchpoint_config, address);
+pub(crate) async fn bind(tx: &Tx, config: &TouchpointConfig, thread: &mut Thread, address: &str) -> Result {
+    thread.address = key(tx, config, address);
     tx.run("UPDATE thread SET address = $2 WHERE id = $1", args![thread.id, thread.address]).await
 }

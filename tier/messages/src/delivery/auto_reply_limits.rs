@@ -14,13 +14,8 @@ pub(crate) struct Limit {
 }
 
 /// Counts a reply, unless its recipient has reached the limit.
-pub(crate) async fn admit(
-    tx: &Tx,
-    touchpoint_config: &TouchpointConfig,
-    address: &str,
-    limit: &Limit,
-) -> Result<bool> {
-    let key = opt_outs::key(tx, touchpoint_config, &format!("{}{}", limit.of, address.to_lowercase()));
+pub(crate) async fn admit(tx: &Tx, config: &TouchpointConfig, address: &str, limit: &Limit) -> Result<bool> {
+    let key = opt_outs::key(tx, config, &format!("{}{}", limit.of, address.to_lowercase()));
     tx.exclusively(&key).await?;
     let sql = "SELECT COUNT(*) FILTER (WHERE sent_at > $2), COUNT(*) FROM auto_reply WHERE address = $1 AND sent_at > $3";
     let counts = tx.one::<(i64, i64)>(sql, args![key, tx.now() - DAY_MS / 24, tx.now() - DAY_MS]).await?;

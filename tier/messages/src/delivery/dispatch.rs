@@ -14,7 +14,7 @@ use channels::chat::Settings;
 const MINUTE_MS: i64 = 60_000;
 
 /// A reply or a notice that is stored.
-pub(crate) struct Passed {
+pub(crate) struct OutgoingMessage {
     pub(crate) number: i64,
     pub(crate) is_notice: bool,
     /// Our id, by which a reply or a status may name it.
@@ -26,7 +26,7 @@ pub(crate) async fn pass(
     tx: &mut Tx,
     thread: &Thread,
     conversation: &Conversation,
-    Passed { number, is_notice, id }: Passed,
+    OutgoingMessage { number, is_notice, id }: OutgoingMessage,
 ) -> Result {
     if !conversation.is_written() {
         return Ok(());
@@ -53,10 +53,10 @@ pub(crate) async fn pass(
 
 /// Queues the check whether an agent's reply is still unread, for the time when its touchpoint would send it by e-mail.
 async fn watch_unread(tx: &mut Tx, conversation: &Conversation, number: i64) -> Result {
-    let Some(touchpoint_config) = touchpoint_configs::get(tx, &conversation.touchpoint).await? else {
+    let Some(config) = touchpoint_configs::get(tx, &conversation.touchpoint).await? else {
         return Ok(());
     };
-    let Some(minutes) = touchpoint_config.settings.own::<Settings>()?.mail_minutes else { return Ok(()) };
+    let Some(minutes) = config.settings.own::<Settings>()?.mail_minutes else { return Ok(()) };
     let due_at = tx.now() + i64::from(minutes) * MINUTE_MS;
     outbox::push_for(tx, conversation, Task::Mail(Unread { first: number, last: None }), due_at).await
 }

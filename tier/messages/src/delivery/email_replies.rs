@@ -93,26 +93,26 @@ async fn last_with_customer(store: &Store, thread: &Thread) -> Result<Option<Mes
 /// transaction.
 pub async fn address(
     store: &Store,
-    touchpoint_config: &TouchpointConfig,
+    config: &TouchpointConfig,
     thread: &Thread,
     conversation: &ConversationId,
-    letter: Option<EmailReply>,
+    email: Option<EmailReply>,
     mut draft: Draft,
 ) -> Result<Draft> {
     let details = thread.details(store)?;
     let last = last_with_customer(store, thread).await?;
-    let letter = letter.unwrap_or_else(|| EmailReply {
+    let email = email.unwrap_or_else(|| EmailReply {
         to: vec![details.reply_to.clone()],
         subject: if last.is_some() { reply_subject(&details.subject) } else { details.subject.clone() },
         ..EmailReply::default()
     });
-    limits::count("recipients", letter.to.len() + letter.cc.len() + letter.bcc.len(), RECIPIENTS_MAX)?;
+    limits::count("recipients", email.to.len() + email.cc.len() + email.bcc.len(), RECIPIENTS_MAX)?;
     let mut envelope = Envelope {
         id: new_id(),
-        subject: limits::name("subject", &letter.subject)?,
-        to: read_all(&letter.to)?,
-        cc: read_all(&letter.cc)?,
-        bcc: read_all(&letter.bcc)?,
+        subject: limits::name("subject", &email.subject)?,
+        to: read_all(&email.to)?,
+        cc: read_all(&email.cc)?,
+        bcc: read_all(&email.bcc)?,
         ..Envelope::default()
     };
     if envelope.to.is_empty() {
@@ -122,7 +122,7 @@ pub async fn address(
         )));
     }
 
-    let quoted = match letter.about {
+    let quoted = match email.about {
         0 => None,
         number => Some(message::get(store, thread, View::Staff(conversation), number).await?),
     };
@@ -132,10 +132,10 @@ pub async fn address(
     {
         return Err(Error::invalid("a note or an event cannot be quoted"));
     }
-    let is_forward = letter.is_forward && quoted.is_some();
+    let is_forward = email.is_forward && quoted.is_some();
     let forwarded = quoted.iter().filter(|_| is_forward).flat_map(|quoted| &quoted.body.files);
     let bytes = draft.body.files.iter().chain(forwarded).map(|file| file.size).sum();
-    limits::count("bytes in the files", bytes, touchpoint_config.settings.file_rules().bytes_max)?;
+    limits::count("bytes in the files", bytes, config.settings.file_rules().bytes_max)?;
 
     let goes_to_customer = envelope.to.iter().chain(&envelope.cc).any(|address| *address == details.reply_to);
     if !goes_to_customer && (is_forward || quoted.as_ref().is_none_or(is_with_others)) {
@@ -148,7 +148,7 @@ pub async fn address(
     draft.body.about = quoted.map(|quoted| quoted.head.number);
     draft.body.is_forward = is_forward;
 
-    let cleaned = html::clean_answer(&letter.html);
+    let cleaned = html::clean_answer(&email.html);
     if !cleaned.is_empty() {
         let Upload { file, blob } = Upload::of_part(store, "message.html", cleaned.as_bytes()).await?;
         draft.body.html = Some(file);

@@ -129,12 +129,12 @@ impl Task {
     }
 
     /// The place of a task that has no conversation.
-    pub(crate) fn place_at(&self, touchpoint_config: &TouchpointConfig) -> Place {
+    pub(crate) fn place_at(&self, config: &TouchpointConfig) -> Place {
         Place {
             lane: self.lane().word().to_owned(),
-            account: touchpoint_config.account.clone(),
-            domain: touchpoint_config.domain.clone(),
-            destination: touchpoint_config.touchpoint.clone(),
+            account: config.account.clone(),
+            domain: config.domain.clone(),
+            destination: config.touchpoint.clone(),
             ..Place::default()
         }
     }

@@ -20,16 +20,16 @@ const EARLY_STATUS_KEPT_MS: i64 = 3_600_000;
 /// The rule that forbids a reply now.
 pub async fn barrier(
     db: &Db,
-    touchpoint_config: &TouchpointConfig,
+    config: &TouchpointConfig,
     thread: &Thread,
     answer: &Body,
 ) -> Result<Option<Cause>> {
-    barrier_for(db, touchpoint_config, thread, answer, answer.marks.contains(&Mark::Automatic)).await
+    barrier_for(db, config, thread, answer, answer.marks.contains(&Mark::Automatic)).await
 }
 
 async fn barrier_for(
     db: &Db,
-    touchpoint_config: &TouchpointConfig,
+    config: &TouchpointConfig,
     thread: &Thread,
     answer: &Body,
     is_automatic: bool,
@@ -37,9 +37,9 @@ async fn barrier_for(
     if !answer.marks.contains(&Mark::Keyword) && opt_outs::is_withheld(db, thread).await? {
         return Ok(Some(Cause::OptedOut));
     }
-    let Refusals { messages, files } = touchpoint_config.refusals(&thread.details(db)?.reply_to);
+    let Refusals { messages, files } = config.refusals(&thread.details(db)?.reply_to);
     let is_over = |window_ms| thread.customer_at.is_none_or(|at| at + window_ms <= db.now());
-    let windows = ReplyWindows::of(touchpoint_config)?;
+    let windows = ReplyWindows::of(config)?;
     let window_ms = if is_automatic { windows.standard_ms } else { windows.agents_ms };
     let is_closed = answer.template.is_none() && window_ms.is_some_and(is_over);
     Ok(messages.or(is_closed.then_some(Cause::WindowClosed)).or(files.filter(|_| !answer.files.is_empty())))
@@ -53,10 +53,10 @@ struct ReplyWindows {
 }
 
 impl ReplyWindows {
-    fn of(touchpoint_config: &TouchpointConfig) -> Result<Self> {
+    fn of(config: &TouchpointConfig) -> Result<Self> {
         Ok(Self {
-            standard_ms: touchpoint_config.connector()?.capabilities.reply_window_ms,
-            agents_ms: touchpoint_config.capabilities()?.reply_window_ms,
+            standard_ms: config.connector()?.capabilities.reply_window_ms,
+            agents_ms: config.capabilities()?.reply_window_ms,
         })
     }
 }
@@ -95,10 +95,10 @@ impl Answer {
     pub async fn barrier(
         &self,
         db: &Db,
-        touchpoint_config: &TouchpointConfig,
+        config: &TouchpointConfig,
         thread: &Thread,
     ) -> Result<Option<Cause>> {
-        barrier_for(db, touchpoint_config, thread, self.body(), is_automatic(&self.message)).await
+        barrier_for(db, config, thread, self.body(), is_automatic(&self.message)).await
     }
 
     /// Whether a status has shown that an earlier attempt arrived.
@@ -235,10 +235,10 @@ pub async fn refuse(tx: &mut Tx, thread: &Thread, number: i64, state: State, fau
 /// A message that was sent under the standard window says nothing about the agents' longer one. Its refusal only shows
 /// that the customer's last message is at least as old as the standard window.
 async fn close_window(tx: &Tx, thread: &Thread, refused: &Message) -> Result {
-    let Some(touchpoint_config) = touchpoint_configs::get(tx, &thread.touchpoint).await? else {
+    let Some(config) = touchpoint_configs::get(tx, &thread.touchpoint).await? else {
         return Ok(());
     };
-    let ReplyWindows { standard_ms, agents_ms } = ReplyWindows::of(&touchpoint_config)?;
+    let ReplyWindows { standard_ms, agents_ms } = ReplyWindows::of(&config)?;
     let written_at = refused.head.sent_at;
     let customer_at = match (thread.customer_at, standard_ms) {
         (Some(at), Some(window_ms)) if agents_ms > standard_ms => {

@@ -16,27 +16,17 @@ fn key(store: &Store) -> Key {
 }
 
 /// Stores a webhook with its job. The jobs of one `customer`, who is optional, run in their order.
-pub async fn keep(
-    store: &Store,
-    touchpoint_config: &TouchpointConfig,
-    arrival: &Arrival,
-    customer: &str,
-) -> Result {
+pub async fn keep(store: &Store, config: &TouchpointConfig, arrival: &Arrival, customer: &str) -> Result {
     let id = new_id();
     let body = key(store).encrypt(&id, &arrival.body);
     let mut tx = store.begin().await?;
-    let row = values![
-        id,
-        touchpoint = touchpoint_config.touchpoint,
-        query = arrival.query,
-        came_at = arrival.came_at,
-        body
-    ];
+    let row =
+        values![id, touchpoint = config.touchpoint, query = arrival.query, came_at = arrival.came_at, body];
     Write::insert("arrival", row).run(&tx).await?;
     let task = Task::ProcessWebhook(id);
-    let mut place = task.place_at(touchpoint_config);
+    let mut place = task.place_at(config);
     if !customer.is_empty() {
-        place.thread = opt_outs::key(&tx, touchpoint_config, customer);
+        place.thread = opt_outs::key(&tx, config, customer);
     }
     jobs::push(&mut tx, &place, &task, None).await?;
     tx.commit().await

@@ -28,20 +28,15 @@ pub async fn address(db: &Db, thread: &Thread) -> Result<Option<String>> {
 }
 
 /// Takes the replies from `first` on for one e-mail, and returns the last number. `None` if no e-mail may leave.
-pub async fn claim(
-    tx: &Tx,
-    touchpoint_config: &TouchpointConfig,
-    thread: &ThreadId,
-    first: i64,
-) -> Result<Option<i64>> {
+pub async fn claim(tx: &Tx, config: &TouchpointConfig, thread: &ThreadId, first: i64) -> Result<Option<i64>> {
     let thread = threads::lock(tx, thread).await?;
     let is_mailed = "SELECT id FROM thread WHERE id = $1 AND mailed_number >= $2";
     if first <= thread.read_number || tx.any(is_mailed, args![thread.id, first]).await? {
         return Ok(None);
     }
     let Some(address) = address(tx, &thread).await? else { return Ok(None) };
-    if !auto_reply_limits::admit(tx, touchpoint_config, &thread.id, &PER_THREAD).await?
-        || !auto_reply_limits::admit(tx, touchpoint_config, &mailbox(&address), &PER_ADDRESS).await?
+    if !auto_reply_limits::admit(tx, config, &thread.id, &PER_THREAD).await?
+        || !auto_reply_limits::admit(tx, config, &mailbox(&address), &PER_ADDRESS).await?
     {
         return Ok(None);
     }

@@ -57,7 +57,7 @@ async fn read(backup: &Location, keys: Option<Keys>) -> Result<Contents> {
     }
     let newest_message_at = single(snapshot.as_ref(), "SELECT MAX(sent_at) FROM message").await?;
     if let Some(keys) = keys {
-        open_seals(
+        check_decryption(
             &Db::new(snapshot, Dialect::Sqlite, keys, Clock::system()),
             backup,
             rows.contains_key("attachment"),
@@ -76,7 +76,7 @@ fn broken(place: &str) -> Error {
     Error::Database(format!("the seal of {place} is broken"))
 }
 
-async fn open_seals(db: &Db, backup: &Location, has_blobs: bool) -> Result {
+async fn check_decryption(db: &Db, backup: &Location, has_blobs: bool) -> Result {
     if master_key::checked_key(db).await?.is_none() {
         return Err(Error::Unusable(format!("{backup} is sealed with another key: give its own key file")));
     }

@@ -15,7 +15,7 @@ pub(crate) async fn save(tx: &Tx, touchpoint: &str, credentials: &Credentials) -
     if credentials.is_empty() {
         return tx.run("DELETE FROM credential WHERE touchpoint = $1", args![touchpoint]).await;
     }
-    let encrypted = master_key::sealing(tx).await?.encrypt_json(touchpoint, credentials);
+    let encrypted = master_key::current(tx).await?.encrypt_json(touchpoint, credentials);
     Write::insert("credential", values![touchpoint, sealed = encrypted])
         .on_conflict_update("touchpoint", &["sealed"])
         .run(tx)

@@ -20,7 +20,8 @@ const LASTING_FAILURES: i64 = 3;
 const LASTING_MS: i64 = 300_000;
 /// A provider that accepts each message and then reports its failure must not cause an e-mail for each.
 const WARNED_EVERY_MS: i64 = 3_600_000;
-const MENDED: &str = "failing_since = NULL, failures_in_a_row = 0, is_lasting = 0, cause = '', detail = '',
+const CLEAR_FAILURE: &str =
+    "failing_since = NULL, failures_in_a_row = 0, is_lasting = 0, cause = '', detail = '',
     traffic_cause = '', awaited_since = NULL, warned_at = NULL";
 
 words! {
@@ -30,7 +31,7 @@ words! {
         In = "in",
         Out = "out",
         /// Neither direction: the account's status at its provider, which only an administrator can mark as resolved.
-        Standing = "standing",
+        AccountStatus = "standing",
     }
 }
 
@@ -78,8 +79,8 @@ impl Kind {
     }
 
     /// What its success shows.
-    fn evidence(self, touchpoint_config: &TouchpointConfig) -> Evidence {
-        match touchpoint_config.connector().map(|connector| connector.transport) {
+    fn evidence(self, config: &TouchpointConfig) -> Evidence {
+        match config.connector().map(|connector| connector.transport) {
             Ok(Transport::Provider(_)) if self.is_test() => Evidence::SignedIn,
             Ok(Transport::Calls(_)) if self.is_test() => Evidence::Nothing,
             _ if self == Self::RoundTrip => Evidence::TestMessage,
@@ -197,15 +198,15 @@ impl Health {
     }
 }
 
-static EXCHANGES: LazyLock<Counter<u64>> = LazyLock::new(|| {
+static REQUESTS: LazyLock<Counter<u64>> = LazyLock::new(|| {
     let meter = opentelemetry::global::meter("centralita");
     let about = "Exchanges with providers and apps, by channel, kind and outcome.";
     meter.u64_counter("centralita.touchpoint.exchanges").with_description(about).build()
 });
 
 /// Records a request at the commit. Its error must not contain credentials.
-pub fn record(tx: &mut Tx, touchpoint_config: &TouchpointConfig, kind: Kind, fault: Option<&Fault>) {
-    record_measured(tx, touchpoint_config, kind, fault, Measurement::default());
+pub fn record(tx: &mut Tx, config: &TouchpointConfig, kind: Kind, fault: Option<&Fault>) {
+    record_measured(tx, config, kind, fault, Measurement::default());
 }
 
 /// What diagnostics keep of a request besides its error.
@@ -240,20 +241,20 @@ impl Measurement {
 /// As [`record`], with a measurement.
 pub fn record_measured(
     tx: &mut Tx,
-    touchpoint_config: &TouchpointConfig,
+    config: &TouchpointConfig,
     kind: Kind,
     fault: Option<&Fault>,
     measurement: Measurement,
 ) {
     let measurement = measurement.with_trace_of(fault);
-    let evidence = kind.evidence(touchpoint_config);
+    let evidence = kind.evidence(config);
     let is_about_message = matches!(kind, Kind::Send | Kind::Fetch | Kind::RoundTrip);
     let fault = fault.map(if is_about_message { Fault::codes_only } else { Fault::anonymous });
     let outcome = fault.as_ref().map_or("ok", |fault| fault.cause.word());
-    let labels = [("channel", touchpoint_config.channel.word()), ("kind", kind.word()), ("outcome", outcome)];
-    tx.after_commit(move || EXCHANGES.add(1, &labels.map(|(name, value)| KeyValue::new(name, value))));
-    let place = Task::Warn.place_at(touchpoint_config);
-    tx.write_last(format!("health {}", touchpoint_config.touchpoint), move |tx| {
+    let labels = [("channel", config.channel.word()), ("kind", kind.word()), ("outcome", outcome)];
+    tx.after_commit(move || REQUESTS.add(1, &labels.map(|(name, value)| KeyValue::new(name, value))));
+    let place = Task::Warn.place_at(config);
+    tx.write_last(format!("health {}", config.touchpoint), move |tx| {
         Box::pin(async move { write(tx, &place, kind, evidence, fault.as_ref(), measurement).await })
     });
 }
@@ -269,7 +270,7 @@ async fn write(
 ) -> Result {
     let touchpoint = &place.destination;
     let direction = match kind {
-        _ if fault.is_some_and(|fault| fault.cause.needs_confirmation()) => Direction::Standing,
+        _ if fault.is_some_and(|fault| fault.cause.needs_confirmation()) => Direction::AccountStatus,
         // A test does not show that calls arrive, so the two are kept apart.
         Kind::Receive | Kind::Register => Direction::In,
         _ => Direction::Out,
@@ -277,7 +278,7 @@ async fn write(
     // Nothing else would clear a test that failed before the PBX was fixed.
     if kind == Kind::Register && fault.is_none() {
         let sql = format!(
-            "UPDATE health SET {MENDED} WHERE touchpoint = $1 AND direction = 'out' AND cause <> ''
+            "UPDATE health SET {CLEAR_FAILURE} WHERE touchpoint = $1 AND direction = 'out' AND cause <> ''
             AND traffic_cause = '' RETURNING touchpoint"
         );
         if tx.any(&sql, args![touchpoint]).await? {
@@ -340,18 +341,18 @@ async fn write(
 
 /// Forgets a touchpoint's current failures: new settings may have fixed them.
 pub async fn reset(tx: &Tx, touchpoint: &str) -> Result {
-    let sql = format!("UPDATE health SET {MENDED} WHERE touchpoint = $1 AND direction <> 'standing'");
+    let sql = format!("UPDATE health SET {CLEAR_FAILURE} WHERE touchpoint = $1 AND direction <> 'standing'");
     tx.run(&sql, args![touchpoint]).await
 }
 
 /// Marks a touchpoint's failures as resolved, when an administrator confirms that its messages or calls can succeed
 /// again.
-pub async fn settle(tx: &mut Tx, touchpoint_config: &TouchpointConfig) -> Result {
-    tx.wake(Topic::Directory(&touchpoint_config.domain));
+pub async fn settle(tx: &mut Tx, config: &TouchpointConfig) -> Result {
+    tx.wake(Topic::Directory(&config.domain));
     let sql = format!(
-        "UPDATE health SET {MENDED} WHERE touchpoint = $1 AND (direction = 'standing' OR traffic_cause <> '')"
+        "UPDATE health SET {CLEAR_FAILURE} WHERE touchpoint = $1 AND (direction = 'standing' OR traffic_cause <> '')"
     );
-    tx.run(&sql, args![touchpoint_config.touchpoint]).await
+    tx.run(&sql, args![config.touchpoint]).await
 }
 
 async fn select(db: &Db, condition: &str, value: &str) -> Result<Vec<Health>> {

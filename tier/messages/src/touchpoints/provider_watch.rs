@@ -21,18 +21,18 @@ pub(crate) fn expect_webhook(tx: &mut Tx, touchpoint: &str, left_at: i64) {
 }
 
 record! {
-    pub struct Heard { succeeded_at: Option<i64>, awaited_since: Option<i64> }
+    pub struct WebhookTimes { succeeded_at: Option<i64>, awaited_since: Option<i64> }
 }
 
 fn judge(
-    touchpoint_config: &TouchpointConfig,
-    Heard { succeeded_at, awaited_since }: &Heard,
+    config: &TouchpointConfig,
+    WebhookTimes { succeeded_at, awaited_since }: &WebhookTimes,
     now: i64,
 ) -> Option<Fault> {
     if awaited_since > succeeded_at && awaited_since.is_some_and(|since| since + REPORT_MAX_MS <= now) {
         return Some(Cause::Silent.with("the provider takes messages, and reports on none"));
     }
-    let (silent_ms, silence_ms) = (now - (*succeeded_at)?, touchpoint_config.line().silence_ms?);
+    let (silent_ms, silence_ms) = (now - (*succeeded_at)?, config.line().silence_ms?);
     (silent_ms >= silence_ms)
         .then(|| Cause::Silent.with(format!("no webhook for {} hours", silent_ms / HOUR_MS)))
 }
@@ -45,12 +45,12 @@ pub async fn report(store: &Store) -> Result {
         WHERE e.touchpoint IN (SELECT touchpoint FROM line) AND COALESCE(h.succeeded_at, 0) <= $1",
         TouchpointConfig::columns("e")
     );
-    for (touchpoint_config, heard) in
-        store.all::<(TouchpointConfig, Heard)>(&sql, args![store.now() - REPORT_MAX_MS]).await?
+    for (config, times) in
+        store.all::<(TouchpointConfig, WebhookTimes)>(&sql, args![store.now() - REPORT_MAX_MS]).await?
     {
-        let Some(fault) = judge(&touchpoint_config, &heard, store.now()) else { continue };
+        let Some(fault) = judge(&config, &times, store.now()) else { continue };
         let mut tx = store.begin().await?;
-        health::record(&mut tx, &touchpoint_config, Kind::Receive, Some(&fault));
+        health::record(&mut tx, &config, Kind::Receive, Some(&fault));
         tx.commit().await?;
     }
     Ok(())
@@ -68,9 +68,9 @@ pub async fn queue_checks(store: &Store) -> Result {
             "UPDATE entrance SET checked_at = $2 WHERE {due} AND touchpoint = $3 RETURNING touchpoint"
         );
         if tx.any(&sql, args![before, tx.now(), touchpoint]).await?
-            && let Some(touchpoint_config) = touchpoint_configs::get(&tx, &touchpoint).await?
+            && let Some(config) = touchpoint_configs::get(&tx, &touchpoint).await?
         {
-            jobs::push(&mut tx, &Task::Check.place_at(&touchpoint_config), &Task::Check, None).await?;
+            jobs::push(&mut tx, &Task::Check.place_at(&config), &Task::Check, None).await?;
         }
         tx.commit().await?;
     }

@@ -30,8 +30,8 @@ async fn limit_stored_touchpoints(tx: &Tx, after: String) -> Result<Option<Strin
     let sql =
         format!("SELECT {columns} FROM entrance e WHERE touchpoint > $1 ORDER BY touchpoint LIMIT {BATCH}");
     let mut touchpoint_configs: Vec<TouchpointConfig> = tx.all(&sql, args![after]).await?;
-    for touchpoint_config in &touchpoint_configs {
-        touchpoint_configs::apply_rate_limits(tx, touchpoint_config).await?;
+    for config in &touchpoint_configs {
+        touchpoint_configs::apply_rate_limits(tx, config).await?;
     }
     Ok(touchpoint_configs.pop().map(|last| last.touchpoint))
 }

@@ -273,7 +273,7 @@ pub async fn save(tx: &mut Tx, domain: &Domain, mut change: Change) -> Result<To
     )
     .await?;
 
-    let secret = crate::master_key::sealing(tx).await?.encrypt_json(touchpoint, &new_secret());
+    let secret = crate::master_key::current(tx).await?.encrypt_json(touchpoint, &new_secret());
     let row = values![
         touchpoint,
         account = domain.account,
@@ -293,15 +293,15 @@ pub async fn save(tx: &mut Tx, domain: &Domain, mut change: Change) -> Result<To
         leases::add(tx, LISTENERS, touchpoint).await?;
     }
     tx.wake(Topic::Directory(&domain.id));
-    let touchpoint_config = get(tx, touchpoint).await?.ok_or(Error::Unknown("touchpoint"))?;
-    apply_rate_limits(tx, &touchpoint_config).await?;
-    Ok(touchpoint_config)
+    let config = get(tx, touchpoint).await?.ok_or(Error::Unknown("touchpoint"))?;
+    apply_rate_limits(tx, &config).await?;
+    Ok(config)
 }
 
 /// Gives the job queue the limits in a touchpoint's settings.
-pub(crate) async fn apply_rate_limits(tx: &Tx, touchpoint_config: &TouchpointConfig) -> Result {
-    let Some(limits) = touchpoint_config.line().throttle else { return Ok(()) };
-    throttle::set(tx, Lane::Provider.word(), &touchpoint_config.touchpoint, limits).await
+pub(crate) async fn apply_rate_limits(tx: &Tx, config: &TouchpointConfig) -> Result {
+    let Some(limits) = config.line().throttle else { return Ok(()) };
+    throttle::set(tx, Lane::Provider.word(), &config.touchpoint, limits).await
 }
 
 /// Records the name of the user who has given a touchpoint credentials.
@@ -320,7 +320,7 @@ pub async fn renew_secrets(tx: &mut Tx, touchpoint: &str, overlap: bool) -> Resu
     let former = get(tx, touchpoint).await?.ok_or(Error::Unknown("touchpoint"))?.secret(tx)?;
     tx.run("DELETE FROM former_secret WHERE touchpoint = $1", args![touchpoint]).await?;
     if overlap {
-        let encrypted = crate::master_key::sealing(tx).await?.encrypt_json(touchpoint, &former);
+        let encrypted = crate::master_key::current(tx).await?.encrypt_json(touchpoint, &former);
         let row = values![touchpoint, secret = encrypted, expires_at = tx.now() + DAY_MS];
         Write::insert("former_secret", row).on_conflict_ignore().run(tx).await?;
     }
@@ -332,7 +332,7 @@ pub async fn renew_secrets(tx: &mut Tx, touchpoint: &str, overlap: bool) -> Resu
             args![
                 touchpoint,
                 encryption::hash(&api_key),
-                crate::master_key::sealing(tx).await?.encrypt_json(touchpoint, &secret)
+                crate::master_key::current(tx).await?.encrypt_json(touchpoint, &secret)
             ],
         )
         .await?;

@@ -129,7 +129,7 @@ impl Shop {
 }
 
 #[tokio::test]
-async fn an_outage_holds_up_its_own_connection_and_firing_alone_and_is_no_late_job() {
+async fn an_outage_delays_only_its_own_connection_and_rule_run_and_is_no_late_job() {
     for shop in shops().await {
         let (down, up) = (shop.slack("down").await, shop.slack("up").await);
         shop.on("started", &[post(&down, "first"), note("after it")]).await;
@@ -163,7 +163,7 @@ async fn an_outage_holds_up_its_own_connection_and_firing_alone_and_is_no_late_j
 }
 
 #[tokio::test]
-async fn a_pause_and_bad_credentials_hold_deeds_and_a_retry_takes_the_mended_rule() {
+async fn a_pause_and_bad_credentials_hold_action_runs_and_a_retry_uses_the_fixed_rule() {
     for shop in shops().await {
         let slack = shop.slack("slack").await;
         let rule = shop.on("started", &[post(&slack, "wrong")]).await;
@@ -279,7 +279,7 @@ async fn each_limit_fires_once_for_a_wait_and_not_for_the_past() {
 }
 
 #[tokio::test]
-async fn a_queue_fires_again_only_after_a_fall_and_a_rest() {
+async fn a_queue_fires_again_only_after_it_recovers_and_cools_down() {
     for shop in shops().await {
         let queue = Resource { id: "queue_1_1".into(), domain: DOMAIN.into(), ..Resource::default() };
         change!(shop, cluster_config::save(&queue)).unwrap();

@@ -72,7 +72,7 @@ async fn report_at(shop: &Shop, seconds: i64, call: &Conversation, progress: Pro
 }
 
 #[tokio::test]
-async fn a_number_finds_its_contact_and_proves_nothing() {
+async fn a_number_finds_its_contact_but_does_not_verify_it() {
     for shop in shops().await {
         let line = line(&shop).await;
         let headers = vec![("X-Menu-Choice".into(), "2\r\nX-Other: 1".into())];
@@ -113,7 +113,7 @@ async fn a_number_finds_its_contact_and_proves_nothing() {
 }
 
 #[tokio::test]
-async fn each_leg_has_its_own_talk_and_hold() {
+async fn each_segment_has_its_own_talk_and_hold_time() {
     for shop in shops().await {
         let call = waiting(&shop, &line(&shop).await, "a").await;
         decide(&shop, &call, Change::Assigned("ana".into())).await;
@@ -161,7 +161,7 @@ async fn retention_takes_an_ended_call_and_leaves_a_live_one() {
 }
 
 #[tokio::test]
-async fn a_double_click_makes_one_call_and_its_leg_has_the_outcome() {
+async fn a_double_click_makes_one_call_and_its_segment_has_the_outcome() {
     for shop in shops().await {
         let line = line(&shop).await;
         let chat = shop.assigned("rosa", "Call me").await;

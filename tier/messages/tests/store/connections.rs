@@ -103,7 +103,7 @@ async fn verified(shop: &Shop, thread: &Thread) -> String {
 }
 
 #[tokio::test]
-async fn only_the_word_of_a_channel_or_the_company_proves_an_address() {
+async fn only_a_channel_or_the_company_verifies_an_address() {
     for shop in shops().await {
         let ana = thread_of(&shop, &["c-1", "ana@a.test"]).await;
         change!(shop, contacts::resolve(ACCOUNT, &identity("", &["c-1", "new@a.test"]))).unwrap();

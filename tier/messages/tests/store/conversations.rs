@@ -154,7 +154,7 @@ async fn a_former_follower_is_fenced_off() {
 }
 
 #[tokio::test]
-async fn each_leg_counts_in_its_queue() {
+async fn each_segment_counts_in_its_queue() {
     for shop in shops().await {
         let thread = shop.write("one", draft("hello")).await;
         let wait = |queue: &str| {
@@ -204,7 +204,7 @@ async fn calls_of_another_service_are_listed_page_by_page_under_one_contact() {
 }
 
 #[tokio::test]
-async fn the_last_domain_counts_in_whatever_order_arrivals_are_followed() {
+async fn the_last_domain_counts_regardless_of_the_order_of_arrivals() {
     for shop in shops().await {
         for order in [[0, 1, 2], [0, 2, 1], [1, 0, 2], [2, 1, 0]] {
             let thread = shop.write(&format!("{order:?}"), draft("hello")).await;

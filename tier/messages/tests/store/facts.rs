@@ -36,7 +36,7 @@ impl Shop {
     }
 
     /// Two segments: Ana's desk is lost, and Ben completes it in another queue.
-    async fn two_legs(&self) -> Thread {
+    async fn two_segments(&self) -> Thread {
         for (id, target_ms) in [("a", 20_000), ("b", 30_000)] {
             let queue = Resource { id: id.into(), target_ms: Some(target_ms), ..Resource::default() };
             change!(self, cluster_config::save(&queue)).unwrap();
@@ -71,9 +71,9 @@ impl Shop {
 }
 
 #[tokio::test]
-async fn a_conversation_leaves_its_legs_offers_and_traffic() {
+async fn a_conversation_records_its_segments_offers_and_traffic() {
     for shop in shops().await {
-        shop.two_legs().await;
+        shop.two_segments().await;
         let minute = |time| format!("({time} - {NOW}) / {MINUTE}");
         let (reply, contact, end) =
             (minute("first_reply_at"), minute("contact_ended_at"), minute("ended_at"));
@@ -184,7 +184,7 @@ async fn presence_is_a_chain_of_spans_and_a_gap_marks_all_that_is_open() {
 async fn facts_outlast_erasure_and_have_their_own_retention() {
     for shop in shops().await {
         let counts = async || futures::future::join_all(TABLES.map(|table| shop.rows(table))).await;
-        let thread = shop.two_legs().await;
+        let thread = shop.two_segments().await;
         let live = shop.assigned("two", "hello").await;
         assert_eq!(counts().await, [3, 3, 7]);
         change!(shop, erasure::erase(&thread.contact)).unwrap();

@@ -96,7 +96,7 @@ fn assume_role_form(role: &str, session_name: &str, token: &str) -> String {
 async fn assume_role(client: &Client, address: &str, form: String) -> Result<Issued, Failure> {
     let request = Request::post(address).header(CONTENT_TYPE, "application/x-www-form-urlencoded");
     let (status, body) =
-        exchange(client, request, form).await.map_err(|detail| Cause::NoTokenService.with(detail))?;
+        send_request(client, request, form).await.map_err(|detail| Cause::NoTokenService.with(detail))?;
     if !status.is_success() {
         let cause = match xml::text(&body, "Code") {
             Some("AccessDenied" | "ValidationError") => Cause::RoleDenied,
@@ -159,11 +159,15 @@ async fn fetch_json(client: &Client, request: Builder) -> Result<Issued, String>
 }
 
 async fn fetch_text(client: &Client, request: Builder) -> Result<String, String> {
-    let (status, body) = exchange(client, request, String::new()).await?;
+    let (status, body) = send_request(client, request, String::new()).await?;
     if status.is_success() { Ok(body) } else { Err(status.to_string()) }
 }
 
-async fn exchange(client: &Client, request: Builder, body: String) -> Result<(StatusCode, String), String> {
+async fn send_request(
+    client: &Client,
+    request: Builder,
+    body: String,
+) -> Result<(StatusCode, String), String> {
     let request = request.body(body).map_err(|error| error.to_string())?;
     let answer = client.send(request).await.map_err(|error| error.to_string())?;
     let status = answer.status;

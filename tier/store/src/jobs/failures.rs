@@ -123,7 +123,7 @@ pub struct Trouble {
 }
 
 record! {
-    pub struct Sums { lane: String, destination: String, late: i64, given_up: i64, since: i64, newest: String }
+    pub struct Totals { lane: String, destination: String, late: i64, given_up: i64, since: i64, newest: String }
 }
 
 /// The destinations in trouble.
@@ -141,7 +141,8 @@ pub async fn troubles(db: &Db, selection: Selection<'_>) -> Result<Vec<Trouble>>
     select.filter("destination = ?", selection.destination);
     let sql = format!("{} GROUP BY lane, destination ORDER BY destination, lane", select.sql);
     let mut troubles = Vec::new();
-    for Sums { lane, destination, late, given_up, since, newest } in db.all(&sql, select.parameters).await? {
+    for Totals { lane, destination, late, given_up, since, newest } in db.all(&sql, select.parameters).await?
+    {
         let sql = "SELECT cause, detail FROM job WHERE id = $1 UNION ALL SELECT cause, detail FROM failed_job WHERE id = $1";
         let job_error = db.one(sql, args![newest]).await?.unwrap_or_default();
         troubles.push(Trouble { lane, destination, late, given_up, since, job_error });

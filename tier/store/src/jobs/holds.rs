@@ -31,7 +31,7 @@ pub async fn release(tx: &mut Tx, id: &str) -> Result {
 }
 
 /// Delays all waiting jobs of a lane and destination until a time, after an error that they would all meet.
-pub async fn put_off(tx: &Tx, place: &Place, job_error: &JobError, until: i64) -> Result {
+pub async fn postpone_all(tx: &Tx, place: &Place, job_error: &JobError, until: i64) -> Result {
     let locking = tx.dialect.locking("FOR UPDATE SKIP LOCKED");
     let is_waiting = format!(
         "id IN (SELECT id FROM job

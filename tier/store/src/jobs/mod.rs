@@ -8,7 +8,7 @@ mod queue;
 mod take;
 pub mod throttle;
 
-pub use holds::{HELD_UNTIL, push_held, put_off, release};
+pub use holds::{HELD_UNTIL, postpone_all, push_held, release};
 pub use job::{Job, JobError, Place, Task};
 pub use queue::{
     Backlog, Queued, backlog, exists, finish, is_own, mark_sending, postpone, push, retry, withdraw,

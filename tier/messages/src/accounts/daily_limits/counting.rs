@@ -102,18 +102,12 @@ impl<'a> Spending<'a> {
     }
 
     pub(crate) fn at(
-        touchpoint_config: &'a TouchpointConfig,
+        config: &'a TouchpointConfig,
         kind: Kind,
         customers: &'a [&'a str],
         amount: usize,
     ) -> Self {
-        Self {
-            subject: &touchpoint_config.touchpoint,
-            domain: &touchpoint_config.domain,
-            kind,
-            customers,
-            amount: amount as i64,
-        }
+        Self { subject: &config.touchpoint, domain: &config.domain, kind, customers, amount: amount as i64 }
     }
 
     fn counter_name(&self) -> String {
@@ -205,12 +199,12 @@ impl Increase {
         let row: Row = upsert.one(tx).await?.unwrap_or_default();
         let left = row.left_on(self.day);
         if left <= 0 && left + self.amount > 0 {
-            self.tell_administrators(tx).await?;
+            self.notify_administrators(tx).await?;
         }
         Ok(())
     }
 
-    async fn tell_administrators(self, tx: &mut Tx) -> Result {
+    async fn notify_administrators(self, tx: &mut Tx) -> Result {
         tx.wake(Topic::Directory(&self.domain));
         let place = Place {
             lane: Lane::Notice.word().to_owned(),

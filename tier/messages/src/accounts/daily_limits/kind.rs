@@ -90,15 +90,14 @@ impl Kind {
     }
 
     /// The kind under which a touchpoint's automatic messages count.
-    pub(crate) fn automatic(touchpoint_config: &TouchpointConfig) -> Self {
-        let has_segments =
-            touchpoint_config.connector().is_ok_and(|connector| connector.capabilities.has_segments);
+    pub(crate) fn automatic(config: &TouchpointConfig) -> Self {
+        let has_segments = config.connector().is_ok_and(|connector| connector.capabilities.has_segments);
         if has_segments { Self::AutomaticSms } else { Self::AutomaticMessages }
     }
 
-    pub(super) fn of_touchpoint(touchpoint_config: &TouchpointConfig) -> Vec<Self> {
-        match touchpoint_config.connector().map(|connector| connector.transport) {
-            Ok(Transport::Provider(_)) => vec![Self::automatic(touchpoint_config), Self::AgentMessages],
+    pub(super) fn of_touchpoint(config: &TouchpointConfig) -> Vec<Self> {
+        match config.connector().map(|connector| connector.transport) {
+            Ok(Transport::Provider(_)) => vec![Self::automatic(config), Self::AgentMessages],
             Ok(Transport::Calls(_)) => vec![Self::Calls, Self::CallMinutes],
             Ok(Transport::Widget) => vec![Self::Uploads],
             Ok(Transport::Feed) | Err(_) => Vec::new(),

@@ -56,11 +56,11 @@ async fn defaults(db: &Db, domain: &str) -> Result<Vec<Entry>> {
     };
     let mut entries = vec![entry(domain, &domains::get(db, domain).await?.name, Kind::LookUps)];
     let touchpoints = cluster_config::list(db, domain, cluster_config::Kind::Touchpoint).await?;
-    for touchpoint_config in touchpoint_configs::list(db, domain).await? {
-        let id = &touchpoint_config.touchpoint;
+    for config in touchpoint_configs::list(db, domain).await? {
+        let id = &config.touchpoint;
         // The name of a new touchpoint may not have come from the cluster yet.
         let name = touchpoints.iter().find(|one| one.id == *id).map_or(id, |one| &one.name);
-        entries.extend(Kind::of_touchpoint(&touchpoint_config).into_iter().map(|kind| entry(id, name, kind)));
+        entries.extend(Kind::of_touchpoint(&config).into_iter().map(|kind| entry(id, name, kind)));
     }
     for bot in crate::self_service::bots::list(db, domain).await? {
         if !bot.settings.address.is_empty() {

@@ -28,21 +28,17 @@ fn recipient(address: &str) -> String {
 /// Counts automatic messages to an address. Those that need no provider are free.
 pub(crate) async fn admit_automatic(
     tx: &mut Tx,
-    touchpoint_config: &TouchpointConfig,
+    config: &TouchpointConfig,
     address: &str,
     count: usize,
 ) -> Result<bool> {
-    if !touchpoint_config.connector()?.has_provider() {
+    if !config.connector()?.has_provider() {
         return Ok(true);
     }
-    if touchpoint_config.refusals(address).messages.is_some() {
+    if config.refusals(address).messages.is_some() {
         return Ok(false);
     }
-    spend(
-        tx,
-        Spending::at(touchpoint_config, Kind::automatic(touchpoint_config), &[&recipient(address)], count),
-    )
-    .await
+    spend(tx, Spending::at(config, Kind::automatic(config), &[&recipient(address)], count)).await
 }
 
 /// Counts the messages of one step of a flow.
@@ -55,54 +51,50 @@ pub(crate) async fn admit_flow_messages(
     if count == 0 || !registry::of_channel(channel, "").is_some_and(Connector::has_provider) {
         return Ok(true);
     }
-    let Some(touchpoint_config) = touchpoint_configs::get(tx, &thread.touchpoint).await? else {
+    let Some(config) = touchpoint_configs::get(tx, &thread.touchpoint).await? else {
         return Ok(true);
     };
     // By e-mail, they leave as one.
-    let count = if touchpoint_config.connector()?.capabilities.has_letters { 1 } else { count };
+    let count = if config.connector()?.capabilities.has_letters { 1 } else { count };
     let address = thread.details(tx)?.reply_to;
-    admit_automatic(tx, &touchpoint_config, &address, count).await
+    admit_automatic(tx, &config, &address, count).await
 }
 
 /// Counts an agent's messages, if the touchpoint has a limit for them.
 pub(crate) async fn require_agent_messages(
     tx: &mut Tx,
-    touchpoint_config: &TouchpointConfig,
+    config: &TouchpointConfig,
     thread: &Thread,
     count: usize,
 ) -> Result {
-    if !touchpoint_config.limits_agents {
+    if !config.limits_agents {
         return Ok(());
     }
     let customer = recipient(&thread.details(tx)?.reply_to);
-    require(spend(tx, Spending::at(touchpoint_config, Kind::AgentMessages, &[&customer], count)).await?)
+    require(spend(tx, Spending::at(config, Kind::AgentMessages, &[&customer], count)).await?)
 }
 
 /// Counts an outgoing call or a callback, unless the day's calls or their minutes are used up.
-pub(crate) async fn admit_call(
-    tx: &mut Tx,
-    touchpoint_config: &TouchpointConfig,
-    number: &str,
-) -> Result<bool> {
-    Ok(has_room(tx, &touchpoint_config.touchpoint, Kind::CallMinutes).await?
-        && spend(tx, Spending::at(touchpoint_config, Kind::Calls, &[number], 1)).await?)
+pub(crate) async fn admit_call(tx: &mut Tx, config: &TouchpointConfig, number: &str) -> Result<bool> {
+    Ok(has_room(tx, &config.touchpoint, Kind::CallMinutes).await?
+        && spend(tx, Spending::at(config, Kind::Calls, &[number], 1)).await?)
 }
 
 /// Counts the minutes of an outgoing call or a callback that has ended. As on a bill, a minute that has started counts.
 pub(crate) async fn count_call_minutes(tx: &mut Tx, call: &Call) -> Result {
     let Some((answered_at, ended_at)) = call.answered_at.zip(call.ended_at) else { return Ok(()) };
     if call.direction != Direction::Inbound
-        && let Some(touchpoint_config) = touchpoint_configs::get(tx, &call.touchpoint).await?
+        && let Some(config) = touchpoint_configs::get(tx, &call.touchpoint).await?
     {
         let minutes = ((ended_at - answered_at).max(1) as usize).div_ceil(MINUTE_MS);
-        add_to_total(tx, Spending::at(&touchpoint_config, Kind::CallMinutes, &[], minutes));
+        add_to_total(tx, Spending::at(&config, Kind::CallMinutes, &[], minutes));
     }
     Ok(())
 }
 
 /// Counts an agent's call.
-pub(crate) async fn require_call(tx: &mut Tx, touchpoint_config: &TouchpointConfig, number: &str) -> Result {
-    require(admit_call(tx, touchpoint_config, number).await?)
+pub(crate) async fn require_call(tx: &mut Tx, config: &TouchpointConfig, number: &str) -> Result {
+    require(admit_call(tx, config, number).await?)
 }
 
 fn require(is_admitted: bool) -> Result {
@@ -118,11 +110,11 @@ fn require(is_admitted: bool) -> Result {
 /// Counts a visitor's file before it is stored. Anyone can become a new visitor, so the network address counts.
 pub async fn require_upload(
     store: &Store,
-    touchpoint_config: &TouchpointConfig,
+    config: &TouchpointConfig,
     network_address: &str,
     bytes: usize,
 ) -> Result {
-    if spend_now(store, Spending::at(touchpoint_config, Kind::Uploads, &[network_address], bytes)).await? {
+    if spend_now(store, Spending::at(config, Kind::Uploads, &[network_address], bytes)).await? {
         return Ok(());
     }
     let message = "no more files can be taken today: send the message without its files";

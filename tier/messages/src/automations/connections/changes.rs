@@ -64,7 +64,7 @@ pub async fn save(tx: &mut Tx, domain: &str, change: Change) -> Result<Saved> {
     }
 
     let id = former.map_or_else(new_id, |former| former.id.clone());
-    let encrypted = master_key::sealing(tx).await?.encrypt_json(&id, &credentials);
+    let encrypted = master_key::current(tx).await?.encrypt_json(&id, &credentials);
     let shows_records = change.shows_records && service.has_records();
     let row = values![
         id,
@@ -149,7 +149,7 @@ pub async fn replace_credential(
         return Ok(());
     }
     credentials.insert(name.to_owned(), new.to_owned());
-    let encrypted = master_key::sealing(tx).await?.encrypt_json(&present.id, &credentials);
+    let encrypted = master_key::current(tx).await?.encrypt_json(&present.id, &credentials);
     tx.run("UPDATE connection SET credentials = $2 WHERE id = $1", args![present.id, encrypted]).await
 }
 

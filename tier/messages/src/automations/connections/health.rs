@@ -4,7 +4,7 @@
 
 pub use super::health_change::Health;
 
-use super::health_change::Sign;
+use super::health_change::Observation;
 use super::request_log::Entry;
 use crate::automations::rule_failure::RuleFailure;
 use crate::base::jobs::{self, Place};
@@ -55,13 +55,18 @@ impl Subject {
         Ok(db.one(&sql, args![self.id, self.position]).await?.unwrap_or_default())
     }
 
-    async fn needs_write(&self, db: &Db, sign: Option<&Sign>, entry: Option<&Entry>) -> Result<bool> {
+    async fn needs_write(
+        &self,
+        db: &Db,
+        observation: Option<&Observation>,
+        entry: Option<&Entry>,
+    ) -> Result<bool> {
         if entry.is_some_and(|entry| !entry.is_routine()) {
             return Ok(true);
         }
-        let Some(sign) = sign else { return Ok(false) };
+        let Some(observation) = observation else { return Ok(false) };
         let health = self.health(db).await?;
-        Ok(health.after(sign, db.now()) != health)
+        Ok(health.after(observation, db.now()) != health)
     }
 
     /// The queue position for the e-mail to its administrators, or `None` if it was deleted.
@@ -78,26 +83,26 @@ impl Subject {
         }))
     }
 
-    fn record(self, tx: &mut Tx, sign: Option<Sign>, entry: Option<Entry>) {
+    fn record(self, tx: &mut Tx, observation: Option<Observation>, entry: Option<Entry>) {
         tx.write_last(self.lock_name(), move |tx| {
             Box::pin(async move {
-                if self.needs_write(tx, sign.as_ref(), entry.as_ref()).await? {
-                    self.write(tx, sign.as_ref(), entry.as_ref()).await?;
+                if self.needs_write(tx, observation.as_ref(), entry.as_ref()).await? {
+                    self.write(tx, observation.as_ref(), entry.as_ref()).await?;
                 }
                 Ok(())
             })
         });
     }
 
-    async fn write(&self, tx: &mut Tx, sign: Option<&Sign>, entry: Option<&Entry>) -> Result {
+    async fn write(&self, tx: &mut Tx, observation: Option<&Observation>, entry: Option<&Entry>) -> Result {
         tx.exclusively(&self.lock_name()).await?;
         let Some(place) = self.place(tx).await? else { return Ok(()) };
         if let Some(entry) = entry {
             entry.add(tx, &self.id).await?;
         }
-        let Some(sign) = sign else { return Ok(()) };
+        let Some(observation) = observation else { return Ok(()) };
         let former = self.health(tx).await?;
-        let health = former.after(sign, tx.now());
+        let health = former.after(observation, tx.now());
         if health == former {
             return Ok(());
         }
@@ -145,19 +150,19 @@ pub fn record(
     measurement: Measurement,
 ) {
     let entry = Entry::new(kind, fault, measurement);
-    Subject::connection(connection).record(tx, Sign::of_work(fault), Some(entry));
+    Subject::connection(connection).record(tx, Observation::of_work(fault), Some(entry));
 }
 
 /// Records a look-up, which has no transaction. It starts one only for a change or a failure.
 pub async fn note(store: &Store, connection: &str, fault: Option<&Fault>) -> Result {
     let subject = Subject::connection(connection);
-    let sign = if fault.is_none() { Some(Sign::Read) } else { Sign::of_work(fault) };
+    let observation = if fault.is_none() { Some(Observation::Read) } else { Observation::of_work(fault) };
     let entry = Entry::new(RequestKind::LookUp, fault, Measurement::default());
-    if !subject.needs_write(store, sign.as_ref(), Some(&entry)).await? {
+    if !subject.needs_write(store, observation.as_ref(), Some(&entry)).await? {
         return Ok(());
     }
     let mut tx = store.begin().await?;
-    subject.write(&mut tx, sign.as_ref(), Some(&entry)).await?;
+    subject.write(&mut tx, observation.as_ref(), Some(&entry)).await?;
     tx.commit().await
 }
 
@@ -169,18 +174,22 @@ pub fn record_test(
     measurement: Measurement,
 ) {
     let entry = Entry::new(RequestKind::Test, outcome.err(), measurement);
-    Subject::connection(connection).record(tx, Some(Sign::of_test(outcome)), Some(entry));
+    Subject::connection(connection).record(tx, Some(Observation::of_test(outcome)), Some(entry));
 }
 
 /// Records the end of an action run, at the commit.
 pub fn record_action(tx: &mut Tx, rule: &str, position: i64, fault: Option<&Fault>) {
-    Subject { kind: Kind::Rule, id: rule.to_owned(), position }.record(tx, Sign::of_action(fault), None);
+    Subject { kind: Kind::Rule, id: rule.to_owned(), position }.record(
+        tx,
+        Observation::of_action(fault),
+        None,
+    );
 }
 
 /// Records the failure of a rule's condition, or of an action that needs no connection.
-pub(crate) fn record_rule_failure(tx: &mut Tx, rule: &str, position: i64, obstacle: Option<RuleFailure>) {
-    let sign = obstacle.map_or(Sign::Success, Sign::RuleFailure);
-    Subject { kind: Kind::Rule, id: rule.to_owned(), position }.record(tx, Some(sign), None);
+pub(crate) fn record_rule_failure(tx: &mut Tx, rule: &str, position: i64, rule_failure: Option<RuleFailure>) {
+    let observation = rule_failure.map_or(Observation::Success, Observation::RuleFailure);
+    Subject { kind: Kind::Rule, id: rule.to_owned(), position }.record(tx, Some(observation), None);
 }
 
 /// Clears the health of a changed connection. The time of the last warning stays: a request that is still under way

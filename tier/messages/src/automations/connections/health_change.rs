@@ -37,7 +37,7 @@ record! {
 
 /// An outcome that says something about health.
 #[derive(Debug, Clone)]
-pub(super) enum Sign {
+pub(super) enum Observation {
     Success,
     /// A test has passed, and has shown this much.
     PassedTest(Evidence),
@@ -53,13 +53,13 @@ pub(super) enum Sign {
     Read,
 }
 
-impl Sign {
+impl Observation {
     /// The refusal of one request says nothing of its connection, and neither does a failure of our own.
     pub(super) fn of_work(fault: Option<&Fault>) -> Option<Self> {
         match fault {
             None => Some(Self::Success),
             Some(fault) if fault.cause.scope() != Scope::Account || fault.cause == Cause::Store => None,
-            Some(fault) => Some(Self::Failure(status_alone(fault))),
+            Some(fault) => Some(Self::Failure(status_only(fault))),
         }
     }
 
@@ -72,14 +72,14 @@ impl Sign {
     pub(super) fn of_action(fault: Option<&Fault>) -> Option<Self> {
         match fault {
             None => Some(Self::Success),
-            Some(fault) => (fault.cause.retry() == Retry::Never).then(|| Self::Refusal(status_alone(fault))),
+            Some(fault) => (fault.cause.retry() == Retry::Never).then(|| Self::Refusal(status_only(fault))),
         }
     }
 }
 
 /// Keeps only the status, because a service may quote the request and erasure does not cover health. The action run has
 /// the whole response.
-fn status_alone(fault: &Fault) -> Fault {
+fn status_only(fault: &Fault) -> Fault {
     let first_word = fault.detail.split([' ', ':']).next().unwrap_or_default();
     let is_status = first_word.len() == 3 && first_word.bytes().all(|byte| byte.is_ascii_digit());
     fault.cause.with(if is_status { first_word } else { "" })
@@ -87,32 +87,34 @@ fn status_alone(fault: &Fault) -> Fault {
 
 impl Health {
     /// The health after an observation. A new `warned_at` means that an e-mail is due.
-    pub(super) fn after(&self, sign: &Sign, now: i64) -> Self {
-        let (cause, detail) = match sign {
-            Sign::Read if self.lacks_right_to_write() => return self.clone(),
-            Sign::Success | Sign::Read => return self.after_success(now),
-            Sign::PassedTest(evidence) => return self.after_test(*evidence, now),
-            Sign::RuleFailure(obstacle) => (obstacle.word(), ""),
-            Sign::Failure(fault) | Sign::FailedTest(fault) | Sign::Refusal(fault) => {
+    pub(super) fn after(&self, observation: &Observation, now: i64) -> Self {
+        let (cause, detail) = match observation {
+            Observation::Read if self.lacks_right_to_write() => return self.clone(),
+            Observation::Success | Observation::Read => return self.after_success(now),
+            Observation::PassedTest(evidence) => return self.after_test(*evidence, now),
+            Observation::RuleFailure(rule_failure) => (rule_failure.word(), ""),
+            Observation::Failure(fault) | Observation::FailedTest(fault) | Observation::Refusal(fault) => {
                 (fault.cause.word(), fault.detail.as_str())
             }
         };
         let mut next = self.clone();
-        if let Sign::Failure(fault) = sign {
+        if let Observation::Failure(fault) = observation {
             health_evidence::add_failure(&mut next.traffic_cause, fault.cause);
         }
         let since = *next.failing_since.get_or_insert(now);
         next.failures_in_a_row = (self.failures_in_a_row + 1).min(LASTING_REFUSALS.max(LASTING_FAILURES));
-        next.is_lasting |= match sign {
-            Sign::Refusal(_) | Sign::RuleFailure(_) => next.failures_in_a_row >= LASTING_REFUSALS,
-            Sign::Failure(fault) | Sign::FailedTest(fault)
+        next.is_lasting |= match observation {
+            Observation::Refusal(_) | Observation::RuleFailure(_) => {
+                next.failures_in_a_row >= LASTING_REFUSALS
+            }
+            Observation::Failure(fault) | Observation::FailedTest(fault)
                 if fault.cause.retry() == Retry::Automatic && !fault.cause.alerts_at_once() =>
             {
                 next.failures_in_a_row >= LASTING_FAILURES && now - since >= LASTING_MS
             }
             _ => true,
         };
-        let is_test = matches!(sign, Sign::FailedTest(_));
+        let is_test = matches!(observation, Observation::FailedTest(_));
         if is_test || self.cause != cause {
             cause.clone_into(&mut next.cause);
             detail.clone_into(&mut next.detail);

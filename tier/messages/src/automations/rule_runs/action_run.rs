@@ -11,7 +11,7 @@ use automations::{LoggedRequest, Request};
 use flows::action::Action;
 
 /// The last requests that an action run keeps.
-const EXCHANGES_MAX: usize = 12;
+const LOGGED_REQUESTS_MAX: usize = 12;
 /// A post or e-mail that waits for another service holds up later ones no longer than this: they may be alerts.
 const HOLDS_UP_MS_MAX: i64 = 60_000;
 
@@ -117,11 +117,11 @@ impl ActionRun {
             if detail.is_empty() { Vec::new() } else { cipher.encrypt(&self.id, "detail", &detail) };
     }
 
-    pub(crate) fn add_exchanges(&mut self, cipher: &LogCipher, new: Vec<LoggedRequest>) -> Result {
+    pub(crate) fn log_requests(&mut self, cipher: &LogCipher, new: Vec<LoggedRequest>) -> Result {
         let mut all = self.exchanges(cipher)?;
         all.extend(new);
         self.exchanges =
-            cipher.encrypt(&self.id, "exchanges", &&all[all.len().saturating_sub(EXCHANGES_MAX)..]);
+            cipher.encrypt(&self.id, "exchanges", &&all[all.len().saturating_sub(LOGGED_REQUESTS_MAX)..]);
         Ok(())
     }
 

@@ -115,7 +115,7 @@ impl RuleRun {
     }
 
     /// Derives its state from the states of its action runs, and stores it.
-    pub(crate) async fn sum_up(&self, tx: &Tx) -> Result {
+    pub(crate) async fn update_state(&self, tx: &Tx) -> Result {
         let states: Vec<State> = tx.all("SELECT state FROM deed WHERE firing = $1", args![self.id]).await?;
         let sql = "UPDATE firing SET state = $2 WHERE id = $1 AND state <> $2";
         tx.run(sql, args![self.id, State::of_all(&states)]).await

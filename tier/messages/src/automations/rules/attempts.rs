@@ -18,9 +18,9 @@ use automations::{Link, LoggedRequest, Outcome, Performed, Request};
 use channels::{Cause, Fault, Retry};
 
 /// Age at which an action run is given up while its service fails.
-const PATIENCE_MS: i64 = 3 * DAY_MS;
+const RETRY_MS_MAX: i64 = 3 * DAY_MS;
 /// The age at which it is given up while its connection is paused or needs an administrator.
-const LONG_PATIENCE_MS: i64 = 14 * DAY_MS;
+const PAUSED_RETRY_MS_MAX: i64 = 14 * DAY_MS;
 /// From this pause on, a connection that needs an administrator gets no attempts of its other action runs either.
 const SHARED_PAUSE_MS_MIN: i64 = 60_000;
 
@@ -47,7 +47,7 @@ pub async fn begin(store: &Store, job: &Job, action_run: &str, base_url: &str) -
             if !jobs::is_own(progress.tx, job).await? {
                 return Ok(None);
             }
-            Try { progress, job }.begin(action_run).await?
+            LockedAttempt { progress, job }.begin(action_run).await?
         }
         _ => jobs::finish(&tx, job).await.map(|()| None)?,
     };
@@ -83,7 +83,7 @@ pub async fn settle(
         && jobs::is_own(progress.tx, job).await?
     {
         let turns = performed.turns();
-        Try { progress, job }.settle(action_run, performed, pause_ms).await?;
+        LockedAttempt { progress, job }.settle(action_run, performed, pause_ms).await?;
         throttle::correct(&tx, &job.place, turns).await?;
     }
     tx.commit().await
@@ -96,17 +96,17 @@ fn measurement(exchanges: &[LoggedRequest]) -> Measurement {
     Measurement { trace: last.trace.clone(), duration_ms: Some(duration_ms) }
 }
 
-fn wordless(cause: Cause) -> Fault {
+fn without_detail(cause: Cause) -> Fault {
     cause.with("")
 }
 
 /// A locked job of this instance, with its rule run.
-struct Try<'a> {
+struct LockedAttempt<'a> {
     progress: Progress<'a>,
     job: &'a Job,
 }
 
-impl Try<'_> {
+impl LockedAttempt<'_> {
     async fn begin(mut self, mut action_run: ActionRun) -> Result<Option<Departure>> {
         if self.job.replay.is_some() {
             return self.hold_after_restore(action_run).await.map(|()| None);
@@ -115,7 +115,7 @@ impl Try<'_> {
             let fault = Cause::NoAnswer.with("the try was cut short");
             return self.end(action_run, End::Unclear(fault.job_error())).await.map(|()| None);
         }
-        if self.progress.is_called_off().await? {
+        if self.progress.is_cancelled().await? {
             return self.end(action_run, RuleFailure::RuleOff.into()).await.map(|()| None);
         }
         let connection = match connections::get(self.progress.tx, &action_run.connection).await {
@@ -125,7 +125,10 @@ impl Try<'_> {
             other => other?,
         };
         if let Some(pause_ms) = connection.pause_ms(self.progress.tx.now()) {
-            return self.put_back(action_run, &wordless(Cause::ProviderBusy), pause_ms).await.map(|()| None);
+            return self
+                .put_back(action_run, &without_detail(Cause::ProviderBusy), pause_ms)
+                .await
+                .map(|()| None);
         }
         if !action_run.has_request() && !self.is_within_daily_limit(&action_run, &connection).await? {
             return self.end(action_run, RuleFailure::DailyLimit.into()).await.map(|()| None);
@@ -162,7 +165,7 @@ impl Try<'_> {
         self.progress.tx.set_replay(self.job.replay);
         // A retry must look for the work of the attempt that the store has lost.
         action_run.tries = action_run.tries.max(1);
-        let job_error = wordless(Cause::Restored).job_error();
+        let job_error = without_detail(Cause::Restored).job_error();
         let end = if action_run.is_announcement() { End::Unclear(job_error) } else { End::Failed(job_error) };
         self.end(action_run, end).await
     }
@@ -196,7 +199,7 @@ impl Try<'_> {
         );
         // A redaction has removed the request meanwhile.
         if action_run.has_request() {
-            action_run.add_exchanges(&self.progress.cipher, exchanges)?;
+            action_run.log_requests(&self.progress.cipher, exchanges)?;
         } else if let Outcome::Again(fault)
         | Outcome::Partial { fault, .. }
         | Outcome::Paused(fault)
@@ -214,15 +217,15 @@ impl Try<'_> {
             }
             Outcome::Unclear(fault) => self.end(action_run, End::Unclear(fault.job_error())).await,
             // An old action run may only just have got its turn, or its connection may only just have been fixed.
-            Outcome::Again(fault) if age_ms < PATIENCE_MS || action_run.cause != fault.cause.word() => {
+            Outcome::Again(fault) if age_ms < RETRY_MS_MAX || action_run.cause != fault.cause.word() => {
                 metrics::count(self.progress.tx, &action_run, metrics::AGAIN);
                 self.put_back(action_run, &fault, pause_ms.max(fault.wait_ms)).await
             }
-            Outcome::Paused(fault) if age_ms < LONG_PATIENCE_MS => self.pause(action_run, &fault).await,
+            Outcome::Paused(fault) if age_ms < PAUSED_RETRY_MS_MAX => self.pause(action_run, &fault).await,
             Outcome::Refused(fault) if fault.cause.retry() != Retry::AfterFix => {
                 self.refuse(action_run, &fault).await
             }
-            Outcome::Refused(fault) if age_ms < LONG_PATIENCE_MS => {
+            Outcome::Refused(fault) if age_ms < PAUSED_RETRY_MS_MAX => {
                 self.hold(action_run, &fault, pause_ms).await
             }
             Outcome::Again(fault) | Outcome::Paused(fault) | Outcome::Refused(fault) => {
@@ -257,7 +260,13 @@ impl Try<'_> {
         action_run.tries -= 1;
         metrics::count(self.progress.tx, &action_run, metrics::PAUSED);
         self.put_back(action_run, fault, fault.wait_ms).await?;
-        jobs::put_off(self.progress.tx, &self.job.place, &wordless(fault.cause).job_error(), until).await?;
+        jobs::postpone_all(
+            self.progress.tx,
+            &self.job.place,
+            &without_detail(fault.cause).job_error(),
+            until,
+        )
+        .await?;
         connections::pause(self.progress.tx, &connection, until).await
     }
 
@@ -267,14 +276,19 @@ impl Try<'_> {
         self.put_back(action_run, fault, pause_ms).await?;
         if pause_ms >= SHARED_PAUSE_MS_MIN {
             let tx = &self.progress.tx;
-            jobs::put_off(tx, &self.job.place, &wordless(fault.cause).job_error(), tx.now() + pause_ms)
-                .await?;
+            jobs::postpone_all(
+                tx,
+                &self.job.place,
+                &without_detail(fault.cause).job_error(),
+                tx.now() + pause_ms,
+            )
+            .await?;
         }
         Ok(())
     }
 
     async fn put_back(&mut self, mut action_run: ActionRun, fault: &Fault, pause_ms: i64) -> Result {
-        let job_error: JobError = wordless(fault.cause).job_error();
+        let job_error: JobError = without_detail(fault.cause).job_error();
         jobs::retry(self.progress.tx, self.job, &job_error, pause_ms).await?;
         let is_news = action_run.cause != job_error.cause;
         action_run.set_job_error(&self.progress.cipher, fault.job_error());

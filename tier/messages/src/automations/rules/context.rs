@@ -1,7 +1,7 @@
 //! The data that a rule reads, as it was at a trigger event. Names, tags and links are the current ones.
 
 use super::ticket_links::links;
-use super::transcript::Texts;
+use super::transcript::Transcript;
 use crate::accounts::{cluster_config, domains};
 use crate::automations::trigger_event::{Event, TriggerEvent};
 use crate::conversations::conversation::{self, Conversation};
@@ -18,7 +18,7 @@ pub async fn read(db: &Db, trigger_event: &TriggerEvent, needs: Needs, base_url:
     }
     let conversation = conversation::get(db, &trigger_event.conversation).await?;
     let thread = threads::get(db, &conversation.thread).await?;
-    let texts = Texts { db, thread: &thread, trigger_event };
+    let texts = Transcript { db, thread: &thread, trigger_event };
     let links = links(db, &conversation.id).await?;
     let record = |kind: &str| {
         let link = links.iter().rfind(|link| link.kind == kind);

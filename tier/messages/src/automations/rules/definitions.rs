@@ -1,6 +1,6 @@
 //! Lists, validates and stores a domain's rules.
 
-use super::manual_control::hasten;
+use super::manual_control::wake_action_runs;
 use crate::accounts::cluster_config::{self, Kind};
 use crate::accounts::domains;
 use crate::automations::connections::{self, health};
@@ -203,7 +203,7 @@ async fn write(tx: &mut Tx, domain: &str, rule: StoredRule, former: Option<&Stor
             tx.run("DELETE FROM queue_alarm WHERE rule = $1", args![id]).await?;
         }
         if former.is_enabled && !is_enabled {
-            hasten(tx, &id).await?;
+            wake_action_runs(tx, &id).await?;
         }
         health::forget(tx, domain, &id).await?;
     }
@@ -217,7 +217,7 @@ pub async fn delete(tx: &mut Tx, domain: &str, id: &str) -> Result {
     tx.run("DELETE FROM rule WHERE id = $1", args![id]).await?;
     tx.run("DELETE FROM rule_hour WHERE rule = $1", args![id]).await?;
     tx.run("DELETE FROM queue_alarm WHERE rule = $1", args![id]).await?;
-    hasten(tx, id).await?;
+    wake_action_runs(tx, id).await?;
     health::forget(tx, domain, id).await
 }
 

@@ -29,7 +29,7 @@ impl EnabledRule {
     }
 
     /// The rules that an event triggers, in their order. The store recorded the event at `noted_at`.
-    pub(super) async fn set_off_by(
+    pub(super) async fn triggered_by(
         db: &Db,
         trigger_event: &TriggerEvent,
         noted_at: i64,
@@ -39,7 +39,8 @@ impl EnabledRule {
             ORDER BY position, id",
             Self::columns("rule")
         );
-        let row = args![trigger_event.domain, trigger_event.event.word(), trigger_event.armed_by(noted_at)];
+        let row =
+            args![trigger_event.domain, trigger_event.event.word(), trigger_event.enabled_before(noted_at)];
         let mut rules: Vec<Self> = db.all(&sql, row).await?;
         rules.retain(|rule| match rule.content.trigger {
             Trigger::Overdue { after_s } => trigger_event.overdue_s == Some(after_s),

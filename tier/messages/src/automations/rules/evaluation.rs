@@ -25,11 +25,11 @@ pub async fn decide(store: &Store, job: &Job, trigger_event: &TriggerEvent, base
     }
     let replay = rerouting::of_event(&tx, trigger_event).await?;
     tx.set_replay(job.replay.or(replay));
-    let rules = EnabledRule::set_off_by(&tx, trigger_event, job.created_at).await?;
+    let rules = EnabledRule::triggered_by(&tx, trigger_event, job.created_at).await?;
     let holdings = test(&tx, trigger_event, &rules, base_url).await?;
     for (rule, holds) in rules.iter().zip(&holdings).filter(|(rule, _)| !rule.content.condition.is_empty()) {
-        let obstacle = holds.is_err().then_some(RuleFailure::Condition);
-        health::record_rule_failure(&mut tx, &rule.id, health::CONDITION, obstacle);
+        let rule_failure = holds.is_err().then_some(RuleFailure::Condition);
+        health::record_rule_failure(&mut tx, &rule.id, health::CONDITION, rule_failure);
     }
     for (rule, holds) in rules.iter().zip(holdings).filter(|(_, holds)| *holds != Ok(false)) {
         let verdict = match &customer {

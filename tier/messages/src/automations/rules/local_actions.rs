@@ -18,8 +18,8 @@ use std::collections::BTreeSet;
 /// The error of an action that has changed nothing.
 pub(super) type Refusal = Option<JobError>;
 
-pub(super) fn job_error(obstacle: RuleFailure, detail: &str) -> JobError {
-    JobError { cause: obstacle.word().to_owned(), detail: detail.to_owned() }
+pub(super) fn job_error(rule_failure: RuleFailure, detail: &str) -> JobError {
+    JobError { cause: rule_failure.word().to_owned(), detail: detail.to_owned() }
 }
 
 pub(super) async fn tag(tx: &mut Tx, id: &ConversationId, tag: &Tag, context: &Context) -> Result<Refusal> {

@@ -19,7 +19,7 @@ async fn enabled(tx: &Tx, rule: &str) -> Result<EnabledRule> {
 }
 
 /// Runs a rule for a conversation as it is now, in the name of a user, and returns the rule run's id.
-pub async fn fire_by_hand(
+pub async fn run_manually(
     tx: &mut Tx,
     rule: &str,
     conversation: &ConversationId,
@@ -106,7 +106,7 @@ fn successor<'a>(
 }
 
 /// Ends the pauses of a rule's action runs. If it was disabled or deleted, they then fail without a request.
-pub async fn hasten(tx: &mut Tx, rule: &str) -> Result {
+pub async fn wake_action_runs(tx: &mut Tx, rule: &str) -> Result {
     tx.wake(Queued(Lane::Automation.word()));
     let sql = format!(
         "UPDATE job SET due_at = $2 WHERE id IN (SELECT id FROM job

@@ -1,7 +1,7 @@
 //! The rules that agents run manually.
 
 use super::definitions::{self, StoredRule};
-use super::manual_control::fire_by_hand;
+use super::manual_control::run_manually;
 use crate::automations::rule_runs::State;
 use crate::conversations::conversation;
 use crate::{ConversationId, Db, Error, Result, Tx};
@@ -34,6 +34,6 @@ pub async fn run(tx: &mut Tx, rule: &str, id: &ConversationId, user: &str, base_
     let recent = args![id, rule, Event::Manual.word(), tx.now() - DOUBLE_CLICK_MS, State::Waiting];
     match tx.one(sql, recent).await? {
         Some(rule_run) => Ok(rule_run),
-        None => fire_by_hand(tx, rule, id, user, base_url).await,
+        None => run_manually(tx, rule, id, user, base_url).await,
     }
 }

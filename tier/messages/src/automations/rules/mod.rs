@@ -31,7 +31,7 @@ mod transcript;
 
 pub use evaluation::{act, decide};
 pub use log_retention::expire;
-pub use manual_control::{fire_by_hand, hasten, retry};
+pub use manual_control::{retry, run_manually, wake_action_runs};
 pub(crate) use metrics::start_counting;
 pub use renames::follow_rename;
 pub use ticket_links::{StoredLink, links};

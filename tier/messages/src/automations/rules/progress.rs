@@ -23,8 +23,8 @@ pub(super) enum End {
 }
 
 impl From<RuleFailure> for End {
-    fn from(obstacle: RuleFailure) -> Self {
-        Self::Failed(local_actions::job_error(obstacle, ""))
+    fn from(rule_failure: RuleFailure) -> Self {
+        Self::Failed(local_actions::job_error(rule_failure, ""))
     }
 }
 
@@ -88,7 +88,7 @@ impl<'a> Progress<'a> {
         while let Some(mut action_run) = ready.pop_front() {
             action_run.waits_for.clear();
             if action_run.is_local() {
-                let end = self.do_here(&mut action_run).await?;
+                let end = self.run_local_action(&mut action_run).await?;
                 ready.extend(self.close(action_run, end).await?);
             } else {
                 jobs::release(self.tx, &action_run.job).await?;
@@ -107,7 +107,7 @@ impl<'a> Progress<'a> {
     /// Brings the rule run's state up to date, and notifies the desk.
     pub(super) async fn show(&mut self) -> Result {
         if self.rule_run.cause.is_empty() {
-            self.rule_run.sum_up(self.tx).await?;
+            self.rule_run.update_state(self.tx).await?;
         }
         match &self.thread {
             Some(thread) => delivery_status::next_change(self.tx, thread).await.map(drop),
@@ -116,7 +116,7 @@ impl<'a> Progress<'a> {
     }
 
     /// Whether its rule was disabled or deleted.
-    pub(super) async fn is_called_off(&self) -> Result<bool> {
+    pub(super) async fn is_cancelled(&self) -> Result<bool> {
         Ok(!self.rule_run.rule.is_empty() && EnabledRule::find(self.tx, &self.rule_run.rule).await?.is_none())
     }
 
@@ -130,8 +130,8 @@ impl<'a> Progress<'a> {
         Ok(context)
     }
 
-    async fn do_here(&mut self, action_run: &mut ActionRun) -> Result<End> {
-        if self.is_called_off().await? {
+    async fn run_local_action(&mut self, action_run: &mut ActionRun) -> Result<End> {
+        if self.is_cancelled().await? {
             return Ok(RuleFailure::RuleOff.into());
         }
         action_run.tries += 1;
@@ -147,8 +147,8 @@ impl<'a> Progress<'a> {
             _ => unreachable!("any other action has a connection"),
         };
         if !action_run.rule.is_empty() && matches!(*action_run.action, Action::Tag(_)) {
-            let obstacle = refusal.as_ref().and_then(|refusal| RuleFailure::from_word(&refusal.cause));
-            health::record_rule_failure(self.tx, &action_run.rule, action_run.position, obstacle);
+            let rule_failure = refusal.as_ref().and_then(|refusal| RuleFailure::from_word(&refusal.cause));
+            health::record_rule_failure(self.tx, &action_run.rule, action_run.position, rule_failure);
         }
         Ok(refusal.map_or(End::Done(String::new()), End::Failed))
     }

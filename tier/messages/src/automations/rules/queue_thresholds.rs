@@ -10,7 +10,7 @@ use crate::{Db, Result, Store, Write};
 use flows::rule::{Measure, Trigger};
 
 /// Between two alarms of one rule for one queue, which may hover at its threshold.
-const REST_MS: i64 = 300_000;
+const COOLDOWN_MS: i64 = 300_000;
 
 /// A domain's waiting conversations at a moment, as the live view counts them.
 struct Reading<'a> {
@@ -77,7 +77,9 @@ pub(super) async fn watch(store: &Store, domain: &str, rules: &[EnabledRule]) ->
             };
             let is_above = value > i64::from(*above);
             let last = alarms.iter().find(|alarm| alarm.queue == *queue);
-            if is_above && last.is_none_or(|last| last.has_fallen && last.raised_at <= reading.at - REST_MS) {
+            if is_above
+                && last.is_none_or(|last| last.has_fallen && last.raised_at <= reading.at - COOLDOWN_MS)
+            {
                 raise(store, &reading, rule, queue).await?;
             } else if !is_above && last.is_some_and(|last| !last.has_fallen) {
                 // Another instance may have raised it since this reading.
@@ -98,10 +100,10 @@ async fn raise(store: &Store, reading: &Reading<'_>, rule: &EnabledRule, queue: 
     let upsert = Write::insert("queue_alarm", row)
         .on_conflict_update("rule, queue", &["raised_at", "has_fallen"])
         .only_if(
-            "queue_alarm.has_fallen = 1 AND queue_alarm.raised_at <= $rested_since
+            "queue_alarm.has_fallen = 1 AND queue_alarm.raised_at <= $cooled_down_at
             OR queue_alarm.raised_at < $enabled_at",
         )
-        .bind(values![rested_since = reading.at - REST_MS, enabled_at = rule.armed_at])
+        .bind(values![cooled_down_at = reading.at - COOLDOWN_MS, enabled_at = rule.armed_at])
         .returning("rule");
     if upsert.any(&tx).await? {
         triggers::raise(&mut tx, trigger_event).await?;

@@ -16,13 +16,13 @@ const CUT: &str = "[…]";
 const EVENTS_MAX: usize = 20;
 
 /// The messages of a trigger event's conversation.
-pub(super) struct Texts<'a> {
+pub(super) struct Transcript<'a> {
     pub(super) db: &'a Db,
     pub(super) thread: &'a Thread,
     pub(super) trigger_event: &'a TriggerEvent,
 }
 
-impl Texts<'_> {
+impl Transcript<'_> {
     /// The last messages that meet a condition, oldest first.
     async fn last(&self, condition: &str, count: usize) -> Result<Vec<Message>> {
         let Self { db, thread, trigger_event } = self;

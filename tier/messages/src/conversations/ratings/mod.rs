@@ -64,17 +64,17 @@ pub(crate) async fn ask(tx: &mut Tx, thread: &Thread, conversation: &Conversatio
     if thread.open || !conversation.is_written() {
         return Ok(());
     }
-    let Some(touchpoint_config) = touchpoint_configs::get(tx, &thread.touchpoint).await? else {
+    let Some(config) = touchpoint_configs::get(tx, &thread.touchpoint).await? else {
         return Ok(());
     };
-    let Some(survey) = &touchpoint_config.settings.rating else { return Ok(()) };
+    let Some(survey) = &config.settings.rating else { return Ok(()) };
     if !has_dialogue(tx, conversation).await? || was_asked_lately(tx, thread, survey).await? {
         return Ok(());
     }
-    if touchpoint_config.connector()?.has_provider() {
+    if config.connector()?.has_provider() {
         let question = if survey.question.is_empty() { QUESTION } else { &survey.question };
         let buttons = SCORES.rev().map(reply::label).collect();
-        if !closing_message::send(tx, &touchpoint_config, thread, conversation, question, buttons).await? {
+        if !closing_message::send(tx, &config, thread, conversation, question, buttons).await? {
             return Ok(());
         }
     } else {
@@ -178,15 +178,15 @@ pub(crate) async fn in_reply(db: &Db, thread: Option<&Thread>, draft: &Draft) ->
 /// Stores such a rating. The first one gets the touchpoint's thanks, unless an agent is going to answer it.
 pub(crate) async fn take_reply(
     tx: &mut Tx,
-    touchpoint_config: &TouchpointConfig,
+    config: &TouchpointConfig,
     thread: &Thread,
     reply: Reply,
 ) -> Result {
     let is_first = give(tx, thread, reply.rating).await?;
-    let thanks = touchpoint_config.settings.rating.as_ref().map_or("", |survey| &survey.thanks);
+    let thanks = config.settings.rating.as_ref().map_or("", |survey| &survey.thanks);
     if is_first && !reply.needs_agent && !thanks.is_empty() {
         let conversation = conversation::get(tx, &thread.conversation).await?;
-        closing_message::send(tx, touchpoint_config, thread, &conversation, thanks, Vec::new()).await?;
+        closing_message::send(tx, config, thread, &conversation, thanks, Vec::new()).await?;
     }
     Ok(())
 }

@@ -72,7 +72,7 @@ pub async fn add(tx: &Tx, account: &str, contacts: &[&Values]) -> Result {
     let count = contacts.len() as i64;
     let sql = "UPDATE account SET last_visitor = last_visitor + $2 WHERE id = $1 RETURNING last_visitor";
     let last_visitor: i64 = tx.one(sql, args![account, count]).await?.ok_or(Error::Unknown("account"))?;
-    let master = master_key::sealing(tx).await?;
+    let master = master_key::current(tx).await?;
     for (values, visitor) in contacts.iter().zip(last_visitor - count + 1..) {
         let id = ContactId::from(new_id());
         let wrapped = master.wrap_new(&id);

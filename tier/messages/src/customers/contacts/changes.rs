@@ -92,7 +92,7 @@ pub(crate) async fn create(tx: &Tx, account: &str, key_of: Option<&Contact>) -> 
     let sql = "UPDATE account SET last_visitor = last_visitor + 1 WHERE id = $1 RETURNING last_visitor";
     let visitor: i64 = tx.one(sql, args![account]).await?.ok_or(Error::Unknown("account"))?;
     let id = ContactId::from(new_id());
-    let master = crate::master_key::sealing(tx).await?;
+    let master = crate::master_key::current(tx).await?;
     let wrapped = match key_of {
         Some(other) => {
             master.encrypt(&id, &tx.keys.with_any(|key| key.decrypt(&other.id, other.wrapped_key.clone()))?)

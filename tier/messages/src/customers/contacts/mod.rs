@@ -11,5 +11,5 @@ mod verified;
 
 pub use changes::*;
 pub use record::*;
-pub(crate) use verified::proved_contact;
 pub use verified::verified_addresses;
+pub(crate) use verified::verified_contact;

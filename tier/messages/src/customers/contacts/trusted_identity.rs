@@ -26,9 +26,9 @@ pub struct Customer<'a> {
 
 impl Customer<'_> {
     /// A malformed e-mail address or number is kept without a normal form: the customer could not fix it.
-    pub async fn identity(&self, db: &Db, touchpoint_config: &TouchpointConfig) -> Result<Identity> {
+    pub async fn identity(&self, db: &Db, config: &TouchpointConfig) -> Result<Identity> {
         limits::required("customer's id", self.id)?;
-        let country = country(db, touchpoint_config).await?;
+        let country = country(db, config).await?;
         let mut addresses = vec![Address::read(Kind::Id, self.id, "")?];
         for (kind, text) in [(Kind::Email, self.email), (Kind::Phone, self.phone)] {
             let typed = limits::name("address", &format!("{text:.NAME_MAX$}"))?;
@@ -42,11 +42,11 @@ impl Customer<'_> {
 }
 
 /// The country of national numbers at a touchpoint: its own, or its domain's.
-pub async fn country(db: &Db, touchpoint_config: &TouchpointConfig) -> Result<String> {
-    if touchpoint_config.settings.country.is_empty() {
-        return Ok(domains::get(db, &touchpoint_config.domain).await?.settings.0.country);
+pub async fn country(db: &Db, config: &TouchpointConfig) -> Result<String> {
+    if config.settings.country.is_empty() {
+        return Ok(domains::get(db, &config.domain).await?.settings.0.country);
     }
-    Ok(touchpoint_config.settings.country.clone())
+    Ok(config.settings.country.clone())
 }
 
 /// Applies an identity to the contact that it names. The account's contacts are locked.

@@ -33,7 +33,7 @@ async fn set_provisional_name(tx: &Tx, id: &ContactId, name: &str) -> Result {
 }
 
 /// Limits what a thread opens to its agent: see [`crate::customers::contact_access`].
-pub(crate) async fn limit_reach(tx: &Tx, thread: &ThreadId, address: &Address) -> Result {
+pub(crate) async fn limit_access(tx: &Tx, thread: &ThreadId, address: &Address) -> Result {
     tx.run(
         "UPDATE thread SET agent_address = $2 WHERE id = $1",
         args![thread, encryption::hash(&address.normal)],

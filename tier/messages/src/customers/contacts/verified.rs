@@ -10,7 +10,7 @@ use crate::customers::address::Address;
 use crate::{ContactId, Db, Result, ThreadId, encryption};
 
 /// The last contact of a chain of the company's merges within a family.
-pub(crate) fn proved_contact<'a>(family: &'a [Contact], mut id: &'a ContactId) -> &'a ContactId {
+pub(crate) fn verified_contact<'a>(family: &'a [Contact], mut id: &'a ContactId) -> &'a ContactId {
     while let Some(contact) = family.iter().find(|contact| contact.id == *id)
         && contact.merged_by == Authority::Company
         && !contact.merged_into.is_empty()
@@ -48,8 +48,8 @@ pub async fn verified_addresses(
         ORDER BY kind, normal";
     let given: Vec<(ContactId, Address)> = db.all(sql, args![own.root]).await?;
     let family = record::family(db, &own.root).await?;
-    let person = proved_contact(&family, &own.id);
-    let of_person = given.into_iter().filter(|(holder, _)| proved_contact(&family, holder) == person);
+    let person = verified_contact(&family, &own.id);
+    let of_person = given.into_iter().filter(|(holder, _)| verified_contact(&family, holder) == person);
     let mut addresses: Vec<Address> = of_person.map(|(_, address)| address).collect();
     addresses.dedup_by(|one, other| one.kind == other.kind && one.normal == other.normal);
     addresses.sort_by_cached_key(|address| trusted_identity::recency(&own, address).unwrap_or(usize::MAX));

@@ -14,13 +14,13 @@ const LIMIT: Limit = Limit { of: "", hour_max: 3, day_max: 10 };
 /// Queues the reply, unless its recipient has reached the limit.
 pub(super) async fn send(
     tx: &mut Tx,
-    touchpoint_config: &TouchpointConfig,
+    config: &TouchpointConfig,
     thread: &Thread,
     parent: &Envelope,
     reply: AutoReply,
 ) -> Result {
-    if !auto_reply_limits::admit(tx, touchpoint_config, &reply.to, &LIMIT).await?
-        || !crate::accounts::daily_limits::admit_automatic(tx, touchpoint_config, &reply.to, 1).await?
+    if !auto_reply_limits::admit(tx, config, &reply.to, &LIMIT).await?
+        || !crate::accounts::daily_limits::admit_automatic(tx, config, &reply.to, 1).await?
     {
         return Ok(());
     }

@@ -12,10 +12,10 @@ use std::collections::BTreeMap;
 const AT_ONCE: usize = 8;
 
 /// Stores events. After a failure some may be stored, and the whole can be repeated.
-pub async fn take_all(store: &Store, touchpoint_config: &TouchpointConfig, events: Vec<Event>) -> Result {
+pub async fn take_all(store: &Store, config: &TouchpointConfig, events: Vec<Event>) -> Result {
     let take_group = |group: Vec<Event>| async move {
         for event in group {
-            take(store, touchpoint_config, event).await?;
+            take(store, config, event).await?;
         }
         Ok(())
     };
@@ -31,22 +31,18 @@ fn amended(event: &Event) -> Option<&str> {
 }
 
 /// As [`take_all`], but it leaves out the amendments whose message has not come yet. True if there were none.
-pub async fn take_all_in_order(
-    store: &Store,
-    touchpoint_config: &TouchpointConfig,
-    events: Vec<Event>,
-) -> Result<bool> {
+pub async fn take_all_in_order(store: &Store, config: &TouchpointConfig, events: Vec<Event>) -> Result<bool> {
     let (amendments, others): (Vec<_>, _) = events.into_iter().partition(|event| amended(event).is_some());
-    take_all(store, touchpoint_config, others).await?;
+    take_all(store, config, others).await?;
     let mut is_complete = true;
     for event in amendments {
         let tx = store.begin().await?;
-        let is_due = ProviderId::new(&tx, &touchpoint_config.touchpoint, amended(&event).unwrap_or_default())
+        let is_due = ProviderId::new(&tx, &config.touchpoint, amended(&event).unwrap_or_default())
             .is_known(&tx)
             .await?;
         drop(tx);
         if is_due {
-            take(store, touchpoint_config, event).await?;
+            take(store, config, event).await?;
         }
         is_complete &= is_due;
     }

@@ -25,19 +25,19 @@ pub(super) async fn queue(tx: &mut Tx, thread: &Thread, number: i64, references:
 
 /// A file to fetch.
 #[allow(missing_docs)]
-pub struct Wanted {
+pub struct PendingFile {
     pub name: String,
     /// The provider's reference.
     pub reference: String,
 }
 
 /// The file of a job.
-pub async fn wanted(db: &Db, thread: &Thread, fetch: &Fetch) -> Result<Wanted> {
+pub async fn wanted(db: &Db, thread: &Thread, fetch: &Fetch) -> Result<PendingFile> {
     let files = message::get(db, thread, View::All, fetch.number).await?.body.files;
     let File { name, .. } = files.into_iter().nth(fetch.position).ok_or(Error::Unknown("file"))?;
     let reference =
         thread.key(db)?.decrypt_json(&place(thread, fetch.number), fetch.encrypted_reference.clone())?;
-    Ok(Wanted { name, reference })
+    Ok(PendingFile { name, reference })
 }
 
 /// Gives a message its file, or the reason why it stays missing.

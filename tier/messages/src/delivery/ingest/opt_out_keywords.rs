@@ -25,7 +25,7 @@ pub(super) struct Effect {
 /// Stores an opt-in or opt-out. It always takes effect, even if a limit stops its confirmation.
 pub(super) async fn apply(
     tx: &mut Tx,
-    touchpoint_config: &TouchpointConfig,
+    config: &TouchpointConfig,
     address: &str,
     keyword: Keyword,
     at: i64,
@@ -35,39 +35,30 @@ pub(super) async fn apply(
         Wish::Start => &START_ANSWERS,
         Wish::Stop => &STOP_ANSWERS,
     };
-    let mut effect = store_wish(tx, touchpoint_config, address, keyword, at).await?;
-    if !effect.reply.is_empty() && !admit_answer(tx, touchpoint_config, address, limit).await? {
+    let mut effect = store_wish(tx, config, address, keyword, at).await?;
+    if !effect.reply.is_empty() && !admit_answer(tx, config, address, limit).await? {
         effect.reply.clear();
     }
     Ok(effect)
 }
 
 /// Carriers require these answers, so the customer's other automatic messages do not count against them.
-async fn admit_answer(
-    tx: &mut Tx,
-    touchpoint_config: &TouchpointConfig,
-    address: &str,
-    limit: &Limit,
-) -> Result<bool> {
-    Ok(touchpoint_config.refusals(address).messages.is_none()
-        && auto_reply_limits::admit(tx, touchpoint_config, address, limit).await?
-        && daily_limits::spend(
-            tx,
-            Spending::at(touchpoint_config, Kind::automatic(touchpoint_config), &[], 1),
-        )
-        .await?)
+async fn admit_answer(tx: &mut Tx, config: &TouchpointConfig, address: &str, limit: &Limit) -> Result<bool> {
+    Ok(config.refusals(address).messages.is_none()
+        && auto_reply_limits::admit(tx, config, address, limit).await?
+        && daily_limits::spend(tx, Spending::at(config, Kind::automatic(config), &[], 1)).await?)
 }
 
 /// A second STOP gets no second confirmation.
 async fn store_wish(
     tx: &mut Tx,
-    touchpoint_config: &TouchpointConfig,
+    config: &TouchpointConfig,
     address: &str,
     keyword: Keyword,
     at: i64,
 ) -> Result<Effect> {
     let Keyword { wish, reply, .. } = keyword;
-    let key = opt_outs::key(tx, touchpoint_config, address);
+    let key = opt_outs::key(tx, config, address);
     tx.exclusively(&key).await?;
     let was_stopped = opt_outs::forbids(tx, &key).await?;
     let mark = match wish {

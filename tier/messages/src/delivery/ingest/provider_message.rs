@@ -33,40 +33,32 @@ struct Handling {
 }
 
 /// Stores a message in a conversation, or in the list of messages that were set aside.
-pub(super) async fn take(
-    store: &Store,
-    touchpoint_config: &TouchpointConfig,
-    mut message: Message,
-) -> Result {
-    let is_loop = is_own_connection(store, touchpoint_config, &message.echo_of).await?;
+pub(super) async fn take(store: &Store, config: &TouchpointConfig, mut message: Message) -> Result {
+    let is_loop = is_own_connection(store, config, &message.echo_of).await?;
     let reason = message.set_aside.or(is_loop.then_some(Reason::Loop));
     let handling = Handling {
         reply: message.auto_reply.take(),
         keyword: message.keyword.take(),
         is_aside: message.is_aside,
     };
-    let message = prepare(store, touchpoint_config, message).await?;
+    let message = prepare(store, config, message).await?;
     let reason = match reason {
         Some(reason) => reason,
-        None => match deliver(store, touchpoint_config, &message, handling).await {
+        None => match deliver(store, config, &message, handling).await {
             // Another attempt would be refused too, and the messages behind this one would wait for ever.
             Err(Error::Invalid(_) | Error::Conflict(_) | Error::Refused { .. }) => Reason::Unreadable,
             outcome => return outcome,
         },
     };
     let mut tx = store.begin().await?;
-    if !ProviderId::lock(&tx, &touchpoint_config.touchpoint, &message.id).await?.is_known(&tx).await? {
-        set_aside::add(&mut tx, touchpoint_config, reason, &message).await?;
+    if !ProviderId::lock(&tx, &config.touchpoint, &message.id).await?.is_known(&tx).await? {
+        set_aside::add(&mut tx, config, reason, &message).await?;
     }
     tx.commit().await
 }
 
 /// Stores the files that came along, so call it outside any transaction.
-async fn prepare(
-    store: &Store,
-    touchpoint_config: &TouchpointConfig,
-    mut message: Message,
-) -> Result<Prepared> {
+async fn prepare(store: &Store, config: &TouchpointConfig, mut message: Message) -> Result<Prepared> {
     let id = if message.id.is_empty() { new_id() } else { message.id.clone() };
     let (alias, about) = (mem::take(&mut message.alias), mem::take(&mut message.about));
     let mut key = mem::take(&mut message.thread);
@@ -74,39 +66,33 @@ async fn prepare(
         ids.truncate(REFERENCES_MAX);
     }
     let from = Sender { name: size_limits::line(&message.from.name), ..message.from.clone() };
-    let Fitted { draft, references } = size_limits::message(store, touchpoint_config, message).await?;
+    let Fitted { draft, references } = size_limits::message(store, config, message).await?;
     Ok(Prepared { id, alias, about, from, key, body: draft.body, parts: draft.parts, references })
 }
 
-async fn deliver(
-    store: &Store,
-    touchpoint_config: &TouchpointConfig,
-    message: &Prepared,
-    handling: Handling,
-) -> Result {
+async fn deliver(store: &Store, config: &TouchpointConfig, message: &Prepared, handling: Handling) -> Result {
     let Handling { reply, keyword, is_aside } = handling;
-    let customer = Customer::of(store, touchpoint_config, &message.from).await?;
-    let customer = customer.writing_to(touchpoint_config, message.body.envelope.as_ref())?;
+    let customer = Customer::of(store, config, &message.from).await?;
+    let customer = customer.writing_to(config, message.body.envelope.as_ref())?;
     let (key, mut draft) = (message.key.clone(), message.draft());
     let envelope = draft.body.envelope.clone().unwrap_or_default();
     let written_at = draft.body.written_at.unwrap_or(store.now());
     let window_from = opens_window(&draft.body, is_aside).then_some(written_at);
 
     let mut tx = store.begin().await?;
-    let id = ProviderId::lock(&tx, &touchpoint_config.touchpoint, &message.id).await?;
+    let id = ProviderId::lock(&tx, &config.touchpoint, &message.id).await?;
     if id.is_known(&tx).await? {
         return Ok(());
     }
-    sms_links::note_referral(&tx, &touchpoint_config.touchpoint, &customer.address, &draft.body.cards)
-        .await?;
+    sms_links::note_referral(&tx, &config.touchpoint, &customer.address, &draft.body.cards).await?;
     let handle = match &key {
-        ThreadKey::Sender => Some(customer.handle(&tx, touchpoint_config).await?),
-        ThreadKey::References(ids) => join(&tx, touchpoint_config, &customer, ids, &mut draft).await?,
+        ThreadKey::Sender => Some(customer.handle(&tx, config).await?),
+        ThreadKey::References(ids) => join(&tx, config, &customer, ids, &mut draft).await?,
     };
     let slot = Slot::lock(&tx, &handle.unwrap_or_else(new_id)).await?;
     if is_aside && slot.known.is_none() {
         if let Some(reason) = message.reason_without_thread() {
-            set_aside::add(&mut tx, touchpoint_config, reason, message).await?;
+            set_aside::add(&mut tx, config, reason, message).await?;
         }
         return tx.commit().await;
     }
@@ -115,8 +101,7 @@ async fn deliver(
             .await?;
     let effect = match keyword {
         Some(keyword) => {
-            opt_out_keywords::apply(&mut tx, touchpoint_config, &customer.address, keyword, written_at)
-                .await?
+            opt_out_keywords::apply(&mut tx, config, &customer.address, keyword, written_at).await?
         }
         None => Effect::default(),
     };
@@ -129,7 +114,7 @@ async fn deliver(
     let begins = !is_aside && !slot.is_open() && !draft.body.marks.contains(&Mark::ThirdParty);
     let mut thread = match slot.known {
         Some(thread) if is_aside => thread,
-        _ => customer.enter(&mut tx, touchpoint_config, slot, envelope.subject.clone()).await?,
+        _ => customer.enter(&mut tx, config, slot, envelope.subject.clone()).await?,
     };
     if key == ThreadKey::Sender {
         customer.bind(&mut tx, &mut thread).await?;
@@ -137,26 +122,25 @@ async fn deliver(
     quote(&tx, &thread, &message.about, &mut draft.body).await?;
     let former = thread.conversation.clone();
     let number = if is_aside {
-        put_aside(&mut tx, touchpoint_config, &mut thread, draft).await?
+        put_aside(&mut tx, config, &mut thread, draft).await?
     } else {
-        write(&mut tx, touchpoint_config, &mut thread, draft).await?
+        write(&mut tx, config, &mut thread, draft).await?
     };
     extend_window(&tx, &thread, window_from).await?;
     if begins {
-        ask_name(&mut tx, touchpoint_config, &thread).await?;
+        ask_name(&mut tx, config, &thread).await?;
     }
     if begins && key == ThreadKey::Sender && customer.is_verified {
         sms_links::follow(&mut tx, &thread, Clue::Sender(&customer.address)).await?;
     }
-    if let Some(reply) = reply.filter(|_| begins && thread.open && touchpoint_config.settings.flow.is_empty())
-    {
-        auto_reply::send(&mut tx, touchpoint_config, &thread, &envelope, reply).await?;
+    if let Some(reply) = reply.filter(|_| begins && thread.open && config.settings.flow.is_empty()) {
+        auto_reply::send(&mut tx, config, &thread, &envelope, reply).await?;
     }
     effect.answer(&mut tx, &thread).await?;
     if let Some(rating) = rating {
         // With the reply window that this message has opened.
         let thread = threads::get(&tx, &thread.id).await?;
-        ratings::take_reply(&mut tx, touchpoint_config, &thread, rating).await?;
+        ratings::take_reply(&mut tx, config, &thread, rating).await?;
     }
     if !thread.open {
         let reason = match message.automatic_reason() {
@@ -167,7 +151,7 @@ async fn deliver(
         };
         if let Some(reason) = reason {
             let place = Place { thread: thread.id.clone(), number };
-            set_aside::add_link(&mut tx, touchpoint_config, reason, message, place).await?;
+            set_aside::add_link(&mut tx, config, reason, message, place).await?;
         }
     }
     finish(&mut tx, message, &thread, number).await?;
@@ -178,39 +162,37 @@ async fn deliver(
 /// block or flow, and gets no automatic reply. `thread` is given if an ended conversation has the message already.
 pub(super) async fn deliver_released(
     store: &Store,
-    touchpoint_config: &TouchpointConfig,
+    config: &TouchpointConfig,
     message: Prepared,
     thread: Option<&ThreadId>,
 ) -> Result<(Tx, ConversationId)> {
-    let customer = Customer::of(store, touchpoint_config, &message.from).await?;
-    let customer = customer.writing_to(touchpoint_config, message.body.envelope.as_ref())?;
+    let customer = Customer::of(store, config, &message.from).await?;
+    let customer = customer.writing_to(config, message.body.envelope.as_ref())?;
     let mut draft = message.draft();
     let subject = draft.body.envelope.as_ref().map(|envelope| envelope.subject.clone()).unwrap_or_default();
 
     let mut tx = store.begin().await?;
-    ProviderId::lock(&tx, &touchpoint_config.touchpoint, &message.id).await?;
+    ProviderId::lock(&tx, &config.touchpoint, &message.id).await?;
     let handle = match (thread, &message.key) {
         (Some(thread), _) => Some(threads::get(&tx, thread).await?.handle),
-        (None, ThreadKey::Sender) => Some(customer.handle(&tx, touchpoint_config).await?),
-        (None, ThreadKey::References(ids)) => {
-            join(&tx, touchpoint_config, &customer, ids, &mut draft).await?
-        }
+        (None, ThreadKey::Sender) => Some(customer.handle(&tx, config).await?),
+        (None, ThreadKey::References(ids)) => join(&tx, config, &customer, ids, &mut draft).await?,
     };
     let is_senders_thread = thread.is_none() && message.key == ThreadKey::Sender;
     let slot = Slot::lock(&tx, &handle.unwrap_or_else(new_id)).await?;
     let mut thread = match slot.known {
         // The sender may be a mail server, whose address the thread's contact must not get.
         Some(thread) => thread,
-        None => customer.enter(&mut tx, touchpoint_config, slot, subject).await?,
+        None => customer.enter(&mut tx, config, slot, subject).await?,
     };
     if is_senders_thread {
         customer.bind(&mut tx, &mut thread).await?;
     }
     if !thread.open {
-        lifecycle::begin_again(&mut tx, touchpoint_config, &mut thread).await?;
+        lifecycle::begin_again(&mut tx, config, &mut thread).await?;
     }
     quote(&tx, &thread, &message.about, &mut draft.body).await?;
-    let number = write(&mut tx, touchpoint_config, &mut thread, draft).await?;
+    let number = write(&mut tx, config, &mut thread, draft).await?;
     extend_window(&tx, &thread, message.body.written_at.filter(|_| opens_window(&message.body, false)))
         .await?;
     finish(&mut tx, &message, &thread, number).await?;
@@ -234,10 +216,10 @@ async fn finish(tx: &mut Tx, message: &Prepared, thread: &Thread, number: i64) -
 }
 
 /// The rules of another company may write to us like anyone else.
-async fn is_own_connection(store: &Store, touchpoint_config: &TouchpointConfig, id: &str) -> Result<bool> {
+async fn is_own_connection(store: &Store, config: &TouchpointConfig, id: &str) -> Result<bool> {
     let sql =
         "SELECT c.id FROM connection c JOIN domain d ON d.id = c.domain WHERE c.id = $1 AND d.account = $2";
-    Ok(!id.is_empty() && store.any(sql, args![id, touchpoint_config.account]).await?)
+    Ok(!id.is_empty() && store.any(sql, args![id, config.account]).await?)
 }
 
 /// Whether the reply window runs again from a message. Opening a chat by a link counts too.
@@ -259,12 +241,12 @@ async fn referenced(tx: &Tx, touchpoint: &str, ids: &[String]) -> Result<Option<
 /// The handle of the thread that a message refers to. A third party's reply to a forward is marked as such.
 async fn join(
     tx: &Tx,
-    touchpoint_config: &TouchpointConfig,
+    config: &TouchpointConfig,
     from: &Customer,
     ids: &[String],
     draft: &mut Draft,
 ) -> Result<Option<String>> {
-    let Some(place) = referenced(tx, &touchpoint_config.touchpoint, ids).await? else { return Ok(None) };
+    let Some(place) = referenced(tx, &config.touchpoint, ids).await? else { return Ok(None) };
     let thread = threads::get(tx, &place.thread).await?;
     let parent = message::get(tx, &thread, View::All, place.number).await?;
     if email_replies::is_with_others(&parent) && thread.details(tx)?.reply_to != from.address {
@@ -288,8 +270,8 @@ async fn quote(tx: &Tx, thread: &Thread, id: &str, body: &mut Body) -> Result {
     Ok(())
 }
 
-async fn ask_name(tx: &mut Tx, touchpoint_config: &TouchpointConfig, thread: &Thread) -> Result {
-    if touchpoint_config.connector()?.capabilities.asks_names
+async fn ask_name(tx: &mut Tx, config: &TouchpointConfig, thread: &Thread) -> Result {
+    if config.connector()?.capabilities.asks_names
         && contacts::get(tx, &thread.contact).await?.name.is_empty()
     {
         outbox::push(tx, &conversation::get(tx, &thread.conversation).await?, Task::FetchName).await?;

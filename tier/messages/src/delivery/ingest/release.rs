@@ -11,7 +11,7 @@ use crate::{ConversationId, Error, Result, Store};
 /// Moves a message into its thread's open conversation, or into a new one, and returns that conversation.
 pub async fn release(store: &Store, domain: &str, id: &str) -> Result<ConversationId> {
     let entry = Entry::get(store, domain, id).await?;
-    let touchpoint_config =
+    let config =
         touchpoint_configs::get(store, &entry.touchpoint).await?.ok_or(Error::Unknown("touchpoint"))?;
     let (mut message, _) = entry.read(store).await?;
     // A blob has one owner, and these belong to the entry or to the message in the ended conversation.
@@ -26,7 +26,7 @@ pub async fn release(store: &Store, domain: &str, id: &str) -> Result<Conversati
     body.amendment = None;
 
     let thread = Some(&entry.thread).filter(|thread| !thread.is_empty());
-    let (mut tx, conversation) = deliver_released(store, &touchpoint_config, message, thread).await?;
+    let (mut tx, conversation) = deliver_released(store, &config, message, thread).await?;
     // If a colleague released it at the same time, this fails and the whole transaction is rolled back.
     remove_one(&mut tx, domain, id, Action::Released).await?;
     tx.commit().await?;

@@ -28,18 +28,11 @@ pub(super) struct Customer {
 }
 
 impl Customer {
-    pub(super) async fn of(
-        store: &Store,
-        touchpoint_config: &TouchpointConfig,
-        sender: &Sender,
-    ) -> Result<Self> {
+    pub(super) async fn of(store: &Store, config: &TouchpointConfig, sender: &Sender) -> Result<Self> {
         let name = size_limits::line(&sender.name);
-        let read = Address::read(
-            sender.kind,
-            &sender.address,
-            &trusted_identity::country(store, touchpoint_config).await?,
-        )
-        .ok();
+        let read =
+            Address::read(sender.kind, &sender.address, &trusted_identity::country(store, config).await?)
+                .ok();
         let address = read
             .as_ref()
             .map_or_else(|| size_limits::line(&sender.address), |address| address.normal.clone());
@@ -54,15 +47,15 @@ impl Customer {
         };
         let addresses: Vec<Address> = user.into_iter().chain(read.clone()).collect();
         if sender.is_verified && !addresses.is_empty() {
-            customer.identity = identity(store, &touchpoint_config.account, name, addresses).await?;
+            customer.identity = identity(store, &config.account, name, addresses).await?;
         } else {
             let name = if name.is_empty() { customer.address.clone() } else { name };
             let field = if sender.kind == Kind::Id { "address" } else { sender.kind.word() };
             let claims = [("name".to_owned(), name), (field.to_owned(), customer.address.clone())];
             customer.details.form.extend(claims.into_iter().filter(|(_, claim)| !claim.is_empty()));
             // A web form may send all its customers' requests from the mailbox's own address.
-            if touchpoint_config.connector()?.capabilities.has_letters
-                && !own_addresses(touchpoint_config)?.contains(&customer.address)
+            if config.connector()?.capabilities.has_letters
+                && !own_addresses(config)?.contains(&customer.address)
             {
                 customer.details.sender_check = read.is_some().then_some(SenderCheck::Unverified);
                 customer.unverified_address = read;
@@ -74,11 +67,11 @@ impl Customer {
     /// Records which address the customer wrote to, if the mailbox has aliases.
     pub(super) fn writing_to(
         mut self,
-        touchpoint_config: &TouchpointConfig,
+        config: &TouchpointConfig,
         envelope: Option<&Envelope>,
     ) -> Result<Self> {
         let Some(envelope) = envelope else { return Ok(self) };
-        let own = own_addresses(touchpoint_config)?;
+        let own = own_addresses(config)?;
         if let [main, _, ..] = &own[..] {
             let mut recipients = envelope.to.iter().chain(&envelope.cc);
             let used = recipients.find_map(|to| own.iter().find(|own| own.eq_ignore_ascii_case(to)));
@@ -92,18 +85,18 @@ impl Customer {
         [&*self.user, &self.address].into_iter().filter(|key| !key.is_empty()).collect()
     }
 
-    pub(super) async fn handle(&self, tx: &Tx, touchpoint_config: &TouchpointConfig) -> Result<String> {
+    pub(super) async fn handle(&self, tx: &Tx, config: &TouchpointConfig) -> Result<String> {
         if self.is_verified {
-            return sender_threads::handle(tx, &touchpoint_config.touchpoint, &self.keys()).await;
+            return sender_threads::handle(tx, &config.touchpoint, &self.keys()).await;
         }
-        Ok(threads::handle(&touchpoint_config.touchpoint, "unproven", &self.address))
+        Ok(threads::handle(&config.touchpoint, "unproven", &self.address))
     }
 
     /// A thread keeps the customer who started it, and takes the subject of each conversation's first message.
     pub(super) async fn enter(
         &self,
         tx: &mut Tx,
-        touchpoint_config: &TouchpointConfig,
+        config: &TouchpointConfig,
         slot: Slot,
         subject: String,
     ) -> Result<Thread> {
@@ -111,22 +104,20 @@ impl Customer {
         if is_new && let Some(address) = &self.unverified_address {
             let details = Details { subject, ..self.details.clone() };
             let contact =
-                unverified::contact(tx, &touchpoint_config.account, address, &details.unverified_name())
-                    .await?;
+                unverified::contact(tx, &config.account, address, &details.unverified_name()).await?;
             let mut thread =
-                threads::create(tx, &slot.handle, &touchpoint_config.touchpoint, &contact, &details).await?;
-            unverified::limit_reach(tx, &thread.id, address).await?;
-            opt_outs::bind(tx, touchpoint_config, &mut thread, &self.address).await?;
+                threads::create(tx, &slot.handle, &config.touchpoint, &contact, &details).await?;
+            unverified::limit_access(tx, &thread.id, address).await?;
+            opt_outs::bind(tx, config, &mut thread, &self.address).await?;
             return Ok(thread);
         }
-        let mut thread = slot.enter(tx, touchpoint_config, &self.identity, &Details::default()).await?;
+        let mut thread = slot.enter(tx, config, &self.identity, &Details::default()).await?;
         if is_new {
-            opt_outs::bind(tx, touchpoint_config, &mut thread, &self.address).await?;
+            opt_outs::bind(tx, config, &mut thread, &self.address).await?;
         }
         if !thread.open {
             let former = if is_new { self.details.clone() } else { thread.details(tx)? };
-            customer_actions::describe(tx, touchpoint_config, &mut thread, &Details { subject, ..former })
-                .await?;
+            customer_actions::describe(tx, config, &mut thread, &Details { subject, ..former }).await?;
         }
         Ok(thread)
     }
@@ -152,9 +143,8 @@ impl Customer {
 }
 
 /// A mailbox's address, followed by its aliases.
-fn own_addresses(touchpoint_config: &TouchpointConfig) -> Result<Vec<String>> {
-    let SenderIdentity { address, aliases, .. } =
-        (touchpoint_config.connector()?.sender_identity)(&touchpoint_config.settings.own);
+fn own_addresses(config: &TouchpointConfig) -> Result<Vec<String>> {
+    let SenderIdentity { address, aliases, .. } = (config.connector()?.sender_identity)(&config.settings.own);
     Ok([address].into_iter().chain(aliases).collect())
 }
 
@@ -175,14 +165,9 @@ async fn identity(db: &Db, account: &str, name: String, mut addresses: Vec<Addre
 }
 
 /// Gives a thread's contact the name that its provider has returned.
-pub async fn name_sender(
-    tx: &mut Tx,
-    touchpoint_config: &TouchpointConfig,
-    thread: &Thread,
-    name: &str,
-) -> Result {
+pub async fn name_sender(tx: &mut Tx, config: &TouchpointConfig, thread: &Thread, name: &str) -> Result {
     let user = Address::read(Kind::User, &thread.details(tx)?.reply_to, "")?;
-    let identity = identity(tx, &touchpoint_config.account, size_limits::line(name), vec![user]).await?;
+    let identity = identity(tx, &config.account, size_limits::line(name), vec![user]).await?;
     threads::lock(tx, &thread.id).await?.wake(tx);
     conversation::get(tx, &thread.conversation).await?.wake(tx);
     contacts::refresh(tx, &thread.contact, &identity).await

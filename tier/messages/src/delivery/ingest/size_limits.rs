@@ -27,11 +27,7 @@ pub(super) fn line(text: &str) -> String {
 }
 
 /// Stores the files that came along, so call it outside any transaction.
-pub(super) async fn message(
-    store: &Store,
-    touchpoint_config: &TouchpointConfig,
-    message: Message,
-) -> Result<Fitted> {
+pub(super) async fn message(store: &Store, config: &TouchpointConfig, message: Message) -> Result<Fitted> {
     let mut fitted = Fitted { draft: Draft::default(), references: Vec::new() };
     if !message.from.is_verified {
         fitted.mark(Mark::Unverified);
@@ -41,13 +37,13 @@ pub(super) async fn message(
     fitted.draft.body.amendment = message.amendment;
     fitted.draft.body.takes_no_replies = message.takes_no_replies;
     fitted.add_cards(message.cards);
-    if touchpoint_config.connector()?.capabilities.sends_receipts {
+    if config.connector()?.capabilities.sends_receipts {
         fitted.draft.body.receipt_id = line(&message.id);
     }
     fitted.add_envelope(message.envelope);
     message.marks.into_iter().for_each(|mark| fitted.mark(mark));
     // First, so that they keep the positions by which the HTML names them.
-    let rules = touchpoint_config.settings.file_rules();
+    let rules = config.settings.file_rules();
     for media in fitted.first(message.media) {
         fitted.add_media(store, &rules, media).await?;
     }

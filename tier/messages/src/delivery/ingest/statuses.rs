@@ -12,15 +12,13 @@ use channels::incoming::{Report, Sender, Status};
 
 pub(super) async fn take(
     store: &Store,
-    touchpoint_config: &TouchpointConfig,
+    config: &TouchpointConfig,
     Report { id, own_id, to, status }: Report,
 ) -> Result {
     let mut tx = store.begin().await?;
-    let id = ProviderId::lock(&tx, &touchpoint_config.touchpoint, &id).await?;
+    let id = ProviderId::lock(&tx, &config.touchpoint, &id).await?;
     let place = match id.find(&tx).await? {
-        None if !own_id.is_empty() => {
-            ProviderId::new(&tx, &touchpoint_config.touchpoint, &own_id).find(&tx).await?
-        }
+        None if !own_id.is_empty() => ProviderId::new(&tx, &config.touchpoint, &own_id).find(&tx).await?,
         place => place,
     };
     let Some(place) = place else {
@@ -35,7 +33,7 @@ pub(super) async fn take(
     match (&status, &to) {
         // The log gets every failure with its code. Health counts only those of the account.
         (Status::Failed(fault), _) => {
-            health::record(&mut tx, touchpoint_config, Kind::Send, Some(fault));
+            health::record(&mut tx, config, Kind::Send, Some(fault));
         }
         // A first reply may come under another form of the typed number, or without any.
         (_, Some(to)) if thread.customer_at.is_none() => {
@@ -48,14 +46,14 @@ pub(super) async fn take(
 
 pub(super) async fn take_all_until(
     store: &Store,
-    touchpoint_config: &TouchpointConfig,
+    config: &TouchpointConfig,
     to: &Sender,
     until: i64,
     status: &Status,
 ) -> Result {
     let mut tx = store.begin().await?;
     let mut numbers = Vec::new();
-    if let Some(thread) = sender_threads::find(&tx, &touchpoint_config.touchpoint, &[to.key()]).await? {
+    if let Some(thread) = sender_threads::find(&tx, &config.touchpoint, &[to.key()]).await? {
         let thread = threads::lock(&tx, &thread.id).await?;
         numbers = delivery_status::left_until(&tx, &thread, until).await?;
         for number in &numbers {
@@ -63,7 +61,7 @@ pub(super) async fn take_all_until(
         }
     }
     if numbers.is_empty() {
-        test_messages::take_watermark(&mut tx, touchpoint_config, to, until, status).await?;
+        test_messages::take_watermark(&mut tx, config, to, until, status).await?;
     }
     tx.commit().await
 }

@@ -35,7 +35,7 @@ impl Slot {
     pub async fn enter(
         self,
         tx: &mut Tx,
-        touchpoint_config: &TouchpointConfig,
+        config: &TouchpointConfig,
         identity: &Identity,
         details: &Details,
     ) -> Result<Thread> {
@@ -43,11 +43,9 @@ impl Slot {
             Some(thread) if thread.open => Ok(thread),
             Some(ended) => contacts::refresh(tx, &ended.contact, identity).await.map(|()| ended),
             None => {
-                let contact = contacts::resolve(tx, &touchpoint_config.account, identity).await?;
-                let thread =
-                    threads::create(tx, &self.handle, &touchpoint_config.touchpoint, &contact, details)
-                        .await?;
-                contacts::note_address(tx, &thread.id, &touchpoint_config.account, identity).await?;
+                let contact = contacts::resolve(tx, &config.account, identity).await?;
+                let thread = threads::create(tx, &self.handle, &config.touchpoint, &contact, details).await?;
+                contacts::note_address(tx, &thread.id, &config.account, identity).await?;
                 Ok(thread)
             }
         }
@@ -56,20 +54,15 @@ impl Slot {
 
 /// Stores a customer's message in a locked thread once, and returns its number. After an end it starts a new
 /// conversation.
-pub async fn write(
-    tx: &mut Tx,
-    touchpoint_config: &TouchpointConfig,
-    thread: &mut Thread,
-    draft: Draft,
-) -> Result<i64> {
+pub async fn write(tx: &mut Tx, config: &TouchpointConfig, thread: &mut Thread, draft: Draft) -> Result<i64> {
     let draft = draft.by(Author::Customer, "");
     if let Some(number) = message::repeated(tx, thread, &draft).await? {
         return Ok(number);
     }
     if !thread.open {
         // A provider cannot be notified of a refusal.
-        if touchpoint_config.connector()?.has_provider() && blocks::of(tx, &thread.contact).await?.is_some() {
-            return put_aside(tx, touchpoint_config, thread, draft).await;
+        if config.connector()?.has_provider() && blocks::of(tx, &thread.contact).await?.is_some() {
+            return put_aside(tx, config, thread, draft).await;
         }
         blocks::refuse(tx, &thread.contact).await?;
         if let Some(ended) = thanks_after_close::answered(tx, thread, &draft.body).await? {
@@ -80,8 +73,8 @@ pub async fn write(
     let is_own = !draft.body.marks.contains(&Mark::ThirdParty);
     let mut conversation = match (thread.open, is_own) {
         (true, _) => conversation::get(tx, &thread.conversation).await?,
-        (false, true) => lifecycle::begin(tx, touchpoint_config, thread).await?,
-        (false, false) => lifecycle::begin_again(tx, touchpoint_config, thread).await?,
+        (false, true) => lifecycle::begin(tx, config, thread).await?,
+        (false, false) => lifecycle::begin_again(tx, config, thread).await?,
     };
     let heard =
         (is_own && conversation.has_run && conversation.agent.is_empty()).then(|| runs::Heard::of(&draft));
@@ -108,12 +101,12 @@ pub async fn write(
 /// Adds a message to a thread's last conversation, which it neither wakes nor starts again.
 pub(super) async fn put_aside(
     tx: &mut Tx,
-    touchpoint_config: &TouchpointConfig,
+    config: &TouchpointConfig,
     thread: &mut Thread,
     draft: Draft,
 ) -> Result<i64> {
     if conversation::find(tx, &thread.conversation).await?.is_none() {
-        lifecycle::begin_ended(tx, touchpoint_config, thread).await?;
+        lifecycle::begin_ended(tx, config, thread).await?;
     }
     let conversation = conversation::get(tx, &thread.conversation).await?;
     let author = if draft.body.marks.contains(&Mark::Elsewhere) { Author::Agent } else { Author::Customer };

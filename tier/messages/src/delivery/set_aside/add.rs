@@ -20,30 +20,30 @@ const ADDRESSES_MAX: usize = 30;
 /// Keeps a message that is in no conversation. A repeat changes nothing, even after the entry was deleted.
 pub(crate) async fn add(
     tx: &mut Tx,
-    touchpoint_config: &TouchpointConfig,
+    config: &TouchpointConfig,
     reason: Reason,
     message: &Prepared,
 ) -> Result {
-    if !ProviderId::is_first(tx, &touchpoint_config.touchpoint, &format!("set aside {}", message.id)).await? {
+    if !ProviderId::is_first(tx, &config.touchpoint, &format!("set aside {}", message.id)).await? {
         return Ok(());
     }
     for part in &message.parts {
         blobs::keep(tx, &part.blob).await?;
     }
-    health::record(tx, touchpoint_config, health::Kind::Receive, Some(&log_entry(reason)));
-    insert(tx, touchpoint_config, reason, message, Place::default()).await
+    health::record(tx, config, health::Kind::Receive, Some(&log_entry(reason)));
+    insert(tx, config, reason, message, Place::default()).await
 }
 
 /// Lists a message that was stored in an ended conversation, where no agent would notice it.
 pub(crate) async fn add_link(
     tx: &mut Tx,
-    touchpoint_config: &TouchpointConfig,
+    config: &TouchpointConfig,
     reason: Reason,
     message: &Prepared,
     place: Place,
 ) -> Result {
     let without_content = Prepared { body: Body::default(), parts: Vec::new(), ..message.clone() };
-    insert(tx, touchpoint_config, reason, &without_content, place).await
+    insert(tx, config, reason, &without_content, place).await
 }
 
 fn log_entry(reason: Reason) -> Fault {
@@ -62,20 +62,20 @@ fn log_entry(reason: Reason) -> Fault {
 
 async fn insert(
     tx: &mut Tx,
-    touchpoint_config: &TouchpointConfig,
+    config: &TouchpointConfig,
     reason: Reason,
     message: &Prepared,
     place: Place,
 ) -> Result {
     let Prepared { from, body, parts, .. } = message;
     let id = new_id();
-    let content = master_key::sealing(tx).await?.encrypt_json(&id, message);
-    let country = trusted_identity::country(tx, touchpoint_config).await?;
+    let content = master_key::current(tx).await?.encrypt_json(&id, message);
+    let country = trusted_identity::country(tx, config).await?;
     let sender = Address::read(from.kind, &from.address, &country);
     let sender = sender.map_or_else(|_| from.address.clone(), |address| address.normal);
 
-    let hash = |address: &String| tx.fingerprint(&address_key(&touchpoint_config.account, address));
-    let mailbox = (touchpoint_config.connector()?.sender_identity)(&touchpoint_config.settings.own).address;
+    let hash = |address: &String| tx.fingerprint(&address_key(&config.account, address));
+    let mailbox = (config.connector()?.sender_identity)(&config.settings.own).address;
     let mut addresses = [vec![sender.clone(), from.user.clone()], other_addresses(reason, body)].concat();
     addresses.retain(|address| !address.is_empty() && !address.eq_ignore_ascii_case(&mailbox));
     let addresses: Vec<String> = addresses.iter().take(ADDRESSES_MAX).map(hash).collect();
@@ -83,12 +83,12 @@ async fn insert(
     let blobs: Vec<&String> = parts.iter().map(|part| &part.blob.id).collect();
     let files = body.files.iter().chain(&body.html).chain(&body.original);
     let bytes = (content.len() + files.map(|file| file.size).sum::<usize>()) as i64;
-    let source = tx.fingerprint(&source_key(&touchpoint_config.touchpoint, &message.id));
+    let source = tx.fingerprint(&source_key(&config.touchpoint, &message.id));
     let row = values![
         id,
-        account = touchpoint_config.account,
-        domain = touchpoint_config.domain,
-        touchpoint = touchpoint_config.touchpoint,
+        account = config.account,
+        domain = config.domain,
+        touchpoint = config.touchpoint,
         reason,
         received_at = tx.now(),
         source,

@@ -42,15 +42,10 @@ pub async fn delete(tx: &mut Tx, domain: &str, id: &str) -> Result {
 }
 
 /// Deletes the entry of a withheld e-mail that has arrived after all.
-pub(crate) async fn remove_recovered(
-    store: &Store,
-    touchpoint_config: &TouchpointConfig,
-    id: &str,
-) -> Result {
+pub(crate) async fn remove_recovered(store: &Store, config: &TouchpointConfig, id: &str) -> Result {
     let mut tx = store.begin().await?;
-    let source = tx.fingerprint(&source_key(&touchpoint_config.touchpoint, id));
-    remove(&mut tx, "domain = $1 AND source = $2", args![touchpoint_config.domain, source], Action::Deleted)
-        .await?;
+    let source = tx.fingerprint(&source_key(&config.touchpoint, id));
+    remove(&mut tx, "domain = $1 AND source = $2", args![config.domain, source], Action::Deleted).await?;
     tx.commit().await
 }
 

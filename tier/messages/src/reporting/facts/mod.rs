@@ -118,7 +118,7 @@ const TABLES: [Table; 11] = [
 pub async fn mark_gap(tx: &Tx, domain: &str, at: i64) -> Result {
     legs::mark_all_gaps(tx, domain).await?;
     presence::mark_gaps(tx, domain).await?;
-    offers::lose_all(tx, domain, at).await
+    offers::mark_all_unknown(tx, domain, at).await
 }
 
 /// Deletes some of a domain's facts from before a time; their aggregates follow. True if there may be more.

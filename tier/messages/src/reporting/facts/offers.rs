@@ -62,7 +62,7 @@ pub async fn end(tx: &Tx, domain: &str, id: &str, outcome: Outcome, reason: &str
     Ok(())
 }
 
-pub(super) async fn lose_all(tx: &Tx, domain: &str, at: i64) -> Result {
+pub(super) async fn mark_all_unknown(tx: &Tx, domain: &str, at: i64) -> Result {
     let sql = "UPDATE offer SET outcome = $2, ended_at = $3 WHERE domain = $1 AND ended_at IS NULL";
     tx.run(sql, args![domain, Outcome::Unknown, at]).await
 }

@@ -27,7 +27,7 @@ pub async fn set(tx: &Tx, bot: &str, key: &str) -> Result {
             "the key has a blank or a foreign character: copy it again"
         )));
     }
-    let encrypted = master_key::sealing(tx).await?.encrypt_json(bot, &key);
+    let encrypted = master_key::current(tx).await?.encrypt_json(bot, &key);
     Write::insert("bot_secret", values![bot, sealed = encrypted])
         .on_conflict_update("bot", &["sealed"])
         .run(tx)

@@ -32,9 +32,9 @@ async fn add(tx: &Tx, user: &str, life_ms: i64) -> Result<String> {
 }
 
 /// The secret of a link that an administrator gives. It replaces the user's previous ones.
-pub async fn give(tx: &Tx, user: &str, trigger_event: TriggerEvent) -> Result<String> {
+pub async fn give(tx: &Tx, user: &str, purpose: TriggerEvent) -> Result<String> {
     users::end_password_links(tx, user).await?;
-    match trigger_event {
+    match purpose {
         TriggerEvent::Reset => add(tx, user, HOUR_MS).await,
         TriggerEvent::Invitation => {
             tx.run("UPDATE staff SET invited_at = $2 WHERE id = $1", args![user, tx.now()]).await?;

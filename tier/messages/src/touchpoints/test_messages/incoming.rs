@@ -16,11 +16,7 @@ use channels::incoming::{Message, Report, Sender, Status, ThreadKey};
 ///
 /// Returns true only if the message is nothing but the code. Any other must also reach the agents: the administrator
 /// may have typed a customer's address.
-pub(crate) async fn take_reply(
-    store: &Store,
-    touchpoint_config: &TouchpointConfig,
-    message: &Message,
-) -> Result<bool> {
+pub(crate) async fn take_reply(store: &Store, config: &TouchpointConfig, message: &Message) -> Result<bool> {
     if message.is_aside || message.set_aside.is_some() || message.amendment.is_some() {
         return Ok(false);
     }
@@ -33,10 +29,9 @@ pub(crate) async fn take_reply(
 
     let mut tx = store.begin().await?;
     let sql = "SELECT id FROM round_trip WHERE destination = $1 AND code = $2";
-    let with_code: Option<String> =
-        tx.one(sql, args![touchpoint_config.touchpoint, code.unwrap_or_default()]).await?;
+    let with_code: Option<String> = tx.one(sql, args![config.touchpoint, code.unwrap_or_default()]).await?;
     let Some(id) = with_code.or(referred) else { return Ok(false) };
-    let Some(mut trip) = RoundTrip::lock(&tx, &touchpoint_config.touchpoint, &id).await? else {
+    let Some(mut trip) = RoundTrip::lock(&tx, &config.touchpoint, &id).await? else {
         return Ok(false);
     };
     if trip.progress.received_at.is_none() && !trip.progress.has_expired {
@@ -45,7 +40,7 @@ pub(crate) async fn take_reply(
             let from = &message.from;
             let read = Address::read(from.kind, &from.address, "");
             trip.recipient = Some(read.map_or_else(|_| from.address.clone(), |address| address.normal));
-            trip.queue_send(&mut tx, &touchpoint_config.domain, &touchpoint_config.touchpoint).await?;
+            trip.queue_send(&mut tx, &config.domain, &config.touchpoint).await?;
         }
         trip.save(&tx).await?;
     }
@@ -59,38 +54,34 @@ fn is_only_code(message: &Message, code: &str) -> bool {
 }
 
 /// Records a status that has a round trip's id. Returns false for any other.
-pub(crate) async fn take_status(
-    store: &Store,
-    touchpoint_config: &TouchpointConfig,
-    report: &Report,
-) -> Result<bool> {
+pub(crate) async fn take_status(store: &Store, config: &TouchpointConfig, report: &Report) -> Result<bool> {
     let Some(id) = [&report.own_id, &report.id].into_iter().find(|id| markers::is_id(id)) else {
         return Ok(false);
     };
     let mut tx = store.begin().await?;
-    let Some(mut trip) = RoundTrip::lock(&tx, &touchpoint_config.touchpoint, id).await? else {
+    let Some(mut trip) = RoundTrip::lock(&tx, &config.touchpoint, id).await? else {
         return Ok(false);
     };
-    trip.apply(&mut tx, touchpoint_config, &report.status).await?;
+    trip.apply(&mut tx, config, &report.status).await?;
     tx.commit().await.map(|()| true)
 }
 
 /// Records that all messages to a recipient until a time have a status, if that has matched no other message.
 pub(crate) async fn take_watermark(
     tx: &mut Tx,
-    touchpoint_config: &TouchpointConfig,
+    config: &TouchpointConfig,
     to: &Sender,
     until: i64,
     status: &Status,
 ) -> Result {
-    let Some(mut trip) = RoundTrip::lock_latest(tx, &touchpoint_config.touchpoint).await? else {
+    let Some(mut trip) = RoundTrip::lock_latest(tx, &config.touchpoint).await? else {
         return Ok(());
     };
     if trip.sent_to == tx.fingerprint(&to.address)
         && trip.progress.started_at <= until
         && trip.progress.failure.is_none()
     {
-        trip.apply(tx, touchpoint_config, status).await?;
+        trip.apply(tx, config, status).await?;
     }
     Ok(())
 }
@@ -98,17 +89,17 @@ pub(crate) async fn take_watermark(
 /// The newest round trip of a touchpoint or connection.
 pub async fn latest(tx: &mut Tx, origin: &Origin) -> Result<Option<Progress>> {
     let Some(mut trip) = RoundTrip::lock_latest(tx, origin.id()).await? else { return Ok(None) };
-    if let Origin::Touchpoint(touchpoint_config) = origin {
-        trip.collect_statuses(tx, touchpoint_config).await?;
+    if let Origin::Touchpoint(config) = origin {
+        trip.collect_statuses(tx, config).await?;
     }
     Ok(Some(trip.progress))
 }
 
 impl RoundTrip {
     /// A status that has only the provider's id is stored among those that have found no message.
-    async fn collect_statuses(&mut self, tx: &mut Tx, touchpoint_config: &TouchpointConfig) -> Result {
+    async fn collect_statuses(&mut self, tx: &mut Tx, config: &TouchpointConfig) -> Result {
         for id in self.provider_ids.clone() {
-            for early in ProviderId::new(tx, &touchpoint_config.touchpoint, &id).take_early(tx).await? {
+            for early in ProviderId::new(tx, &config.touchpoint, &id).take_early(tx).await? {
                 let status = match early.state {
                     State::Delivered | State::Read => Status::Delivered,
                     State::Failed => Status::Failed(
@@ -116,13 +107,13 @@ impl RoundTrip {
                     ),
                     _ => Status::Sent,
                 };
-                self.apply(tx, touchpoint_config, &status).await?;
+                self.apply(tx, config, &status).await?;
             }
         }
         Ok(())
     }
 
-    async fn apply(&mut self, tx: &mut Tx, touchpoint_config: &TouchpointConfig, status: &Status) -> Result {
+    async fn apply(&mut self, tx: &mut Tx, config: &TouchpointConfig, status: &Status) -> Result {
         let progress = &mut self.progress;
         progress.accepted_at.get_or_insert(tx.now());
         match status {
@@ -132,7 +123,7 @@ impl RoundTrip {
             }
             Status::Failed(fault) if progress.failure.is_none() && progress.delivered_at.is_none() => {
                 progress.failure = Some(Failure::of(fault));
-                health::record(tx, touchpoint_config, Kind::RoundTrip, Some(fault));
+                health::record(tx, config, Kind::RoundTrip, Some(fault));
             }
             Status::Sent | Status::Failed(_) => {}
         }

@@ -36,11 +36,11 @@ pub async fn start(tx: &mut Tx, origin: &Origin, typed: &str, language: Language
 
 async fn plan(tx: &Tx, origin: &Origin, typed: &str) -> Result<(Mode, Option<String>)> {
     match origin {
-        Origin::Touchpoint(touchpoint_config) if touchpoint_config.connector()?.has_provider() => {
-            if touchpoint_config.capabilities()?.reply_window_ms.is_some() {
+        Origin::Touchpoint(config) if config.connector()?.has_provider() => {
+            if config.capabilities()?.reply_window_ms.is_some() {
                 return Ok((Mode::ReceiveFirst, None));
             }
-            Ok((Mode::SendFirst, Some(recipient(tx, touchpoint_config, typed).await?)))
+            Ok((Mode::SendFirst, Some(recipient(tx, config, typed).await?)))
         }
         Origin::Connection(connection) if connection.service == Service::Mail => {
             Ok((Mode::SendOnly, Some(Address::read(Kind::Email, typed, "")?.normal)))
@@ -49,12 +49,11 @@ async fn plan(tx: &Tx, origin: &Origin, typed: &str) -> Result<(Mode, Option<Str
     }
 }
 
-async fn recipient(tx: &Tx, touchpoint_config: &TouchpointConfig, typed: &str) -> Result<String> {
-    let country = trusted_identity::country(tx, touchpoint_config).await?;
-    let address = Address::read(touchpoint_config.capabilities()?.address_kind, typed, &country)?.normal;
-    let sender_identity = (touchpoint_config.connector()?.sender_identity)(&touchpoint_config.settings.own);
-    let own =
-        [touchpoint_config.line().addresses, sender_identity.aliases, vec![sender_identity.address]].concat();
+async fn recipient(tx: &Tx, config: &TouchpointConfig, typed: &str) -> Result<String> {
+    let country = trusted_identity::country(tx, config).await?;
+    let address = Address::read(config.capabilities()?.address_kind, typed, &country)?.normal;
+    let sender_identity = (config.connector()?.sender_identity)(&config.settings.own);
+    let own = [config.line().addresses, sender_identity.aliases, vec![sender_identity.address]].concat();
     if own.iter().any(|own| own.eq_ignore_ascii_case(&address)) {
         return Err(Error::invalid(wording!(
             "round_trip_to_itself",

@@ -9,7 +9,7 @@ use crate::voice::call_record::{self, Call, End, Outcome, State};
 use crate::{ConversationId, Db, Result, Store, Tx};
 
 /// A touchpoint without a switchboard for this long gets no successor soon.
-const DESERTED_MS: i64 = 15_000;
+const UNOWNED_MS_MAX: i64 = 15_000;
 
 /// A page of a touchpoint's calls that need a switchboard and have none: outbound ones, and callbacks at an agent.
 pub async fn unheld(db: &Db, touchpoint: &str) -> Result<Vec<ConversationId>> {
@@ -62,11 +62,7 @@ async fn fail_undiallable(store: &Store) -> Result<usize> {
     );
     let mut ended = 0;
     for (id, touchpoint) in store.all::<(ConversationId, String)>(&sql, args![]).await? {
-        if touchpoint_configs::get(store, &touchpoint)
-            .await?
-            .and_then(|touchpoint_config| touchpoint_config.calls())
-            .is_none()
-        {
+        if touchpoint_configs::get(store, &touchpoint).await?.and_then(|config| config.calls()).is_none() {
             let mut tx = store.begin().await?;
             progress::end(&mut tx, &id, End::by_system(Outcome::Failed, store.now())).await?;
             tx.commit().await?;
@@ -84,7 +80,7 @@ async fn interrupt_unleased(store: &Store) -> Result<usize> {
             (SELECT 1 FROM lease WHERE kind = $1 AND subject = k.touchpoint AND leased_until >= $2) LIMIT {PAGE}",
         Call::columns("k")
     );
-    interrupt(store, store.all(&sql, args![SWITCHBOARDS, store.now() - DESERTED_MS]).await?).await
+    interrupt(store, store.all(&sql, args![SWITCHBOARDS, store.now() - UNOWNED_MS_MAX]).await?).await
 }
 
 /// A booked callback waits for its next switchboard instead.

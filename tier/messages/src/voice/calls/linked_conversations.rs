@@ -6,7 +6,7 @@ use crate::{ConversationId, Db, Result};
 use channels::Channel;
 
 /// The most follow-up conversations that a conversation lists.
-const SEQUELS_MAX: usize = 20;
+const FOLLOW_UPS_MAX: usize = 20;
 
 /// A conversation that continues another.
 #[derive(Debug, Clone, PartialEq, serde::Serialize, ts_rs::TS)]
@@ -26,17 +26,17 @@ pub struct Sequel {
 pub async fn sequels(db: &Db, former: &Conversation) -> Result<Vec<Sequel>> {
     let sql = format!(
         "SELECT {} FROM conversation c WHERE continues = $1 AND continues <> '' AND domain = $2
-        ORDER BY id DESC LIMIT {SEQUELS_MAX}",
+        ORDER BY id DESC LIMIT {FOLLOW_UPS_MAX}",
         Conversation::columns("c")
     );
     let conversations: Vec<Conversation> = db.all(&sql, args![former.id, former.domain]).await?;
     let mut calls = call_record::of_all(db, conversations.iter().collect()).await?;
-    let sequel = |Conversation { id, channel, started_at, owner, .. }| Sequel {
+    let follow_up = |Conversation { id, channel, started_at, owner, .. }| Sequel {
         call: calls.remove(&id),
         id,
         channel,
         started_at,
         owner,
     };
-    Ok(conversations.into_iter().rev().map(sequel).collect())
+    Ok(conversations.into_iter().rev().map(follow_up).collect())
 }

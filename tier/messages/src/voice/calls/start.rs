@@ -72,30 +72,30 @@ fn address_of(number: &str, country: &str) -> Option<Address> {
 /// `CONTACT_BLOCKED`.
 pub async fn arrive(
     tx: &mut Tx,
-    touchpoint_config: &TouchpointConfig,
+    config: &TouchpointConfig,
     incoming: Incoming,
     holder: &str,
 ) -> Result<Conversation> {
-    let handle = threads::handle(&touchpoint_config.touchpoint, "call", &incoming.key);
+    let handle = threads::handle(&config.touchpoint, "call", &incoming.key);
     if let Some(thread) = threads::find(tx, &handle).await? {
         return conversation::get(tx, &thread.conversation).await;
     }
-    let address = address_of(&incoming.number, &trusted_identity::country(tx, touchpoint_config).await?);
+    let address = address_of(&incoming.number, &trusted_identity::country(tx, config).await?);
     let details = incoming.details(address.as_ref());
     let is_known = match &address {
-        Some(address) => contacts::holder(tx, &touchpoint_config.account, address).await?.is_some(),
+        Some(address) => contacts::holder(tx, &config.account, address).await?.is_some(),
         None => false,
     };
     // A whole number is the name of a new contact alone. Without one the contact is anonymous, and goes with its call.
     let name = address.iter().filter(|_| !is_known).map(|address| address.normal.clone()).collect();
     let identity = Identity { name, addresses: address.into_iter().collect() };
-    let contact = contacts::resolve(tx, &touchpoint_config.account, &identity).await?;
+    let contact = contacts::resolve(tx, &config.account, &identity).await?;
     if is_known {
         blocks::refuse(tx, &contact).await?;
     }
-    let mut thread = threads::create(tx, &handle, &touchpoint_config.touchpoint, &contact, &details).await?;
-    contacts::note_address(tx, &thread.id, &touchpoint_config.account, &identity).await?;
-    let conversation = lifecycle::begin(tx, touchpoint_config, &mut thread).await?;
+    let mut thread = threads::create(tx, &handle, &config.touchpoint, &contact, &details).await?;
+    contacts::note_address(tx, &thread.id, &config.account, &identity).await?;
+    let conversation = lifecycle::begin(tx, config, &mut thread).await?;
     let sql = "UPDATE call SET holder = $2, has_new_contact = $3 WHERE conversation = $1";
     tx.run(sql, args![conversation.id, holder, !is_known]).await?;
     Ok(conversation)
@@ -142,11 +142,7 @@ pub async fn live_of(db: &Db, agent: &str) -> Result<Option<Call>> {
 }
 
 /// Starts an agent's call. While that one is still being set up, the same request gives it again.
-pub async fn begin_outbound(
-    tx: &mut Tx,
-    touchpoint_config: &TouchpointConfig,
-    outgoing: Outgoing,
-) -> Result<Begun> {
+pub async fn begin_outbound(tx: &mut Tx, config: &TouchpointConfig, outgoing: Outgoing) -> Result<Begun> {
     let Outgoing { contact, number, desk, continues } = outgoing;
     tx.exclusively(&format!("calls {}", desk.0)).await?;
     if let Some(live) = live_of(tx, &desk.0).await? {
@@ -160,17 +156,16 @@ pub async fn begin_outbound(
             "you are on a call: hang up before you make another"
         )));
     }
-    crate::accounts::daily_limits::require_call(tx, touchpoint_config, &number).await?;
+    crate::accounts::daily_limits::require_call(tx, config, &number).await?;
     let mut details = Details { reply_to: number, ..Details::default() };
     // A visitor stays listed under the name of the form.
     if let Some(former) = &continues {
         let mut form = former.details(tx, &threads::get(tx, &former.thread).await?)?.form;
         details.form.extend(form.remove_entry("name"));
     }
-    let mut thread =
-        threads::create(tx, &new_id(), &touchpoint_config.touchpoint, &contact, &details).await?;
-    let conversation = lifecycle::begin_outbound(tx, touchpoint_config, &mut thread, desk, continues).await?;
-    tx.wake(Topic::Calls(&touchpoint_config.touchpoint));
+    let mut thread = threads::create(tx, &new_id(), &config.touchpoint, &contact, &details).await?;
+    let conversation = lifecycle::begin_outbound(tx, config, &mut thread, desk, continues).await?;
+    tx.wake(Topic::Calls(&config.touchpoint));
     Ok(Begun { conversation, is_new: true })
 }
 
@@ -183,6 +178,6 @@ pub async fn note_called(tx: &mut Tx, id: &ConversationId, call: &ConversationId
 }
 
 /// Counts an administrator's test call, or refuses it if a daily limit is reached.
-pub async fn count_test_call(tx: &mut Tx, touchpoint_config: &TouchpointConfig, number: &str) -> Result {
-    crate::accounts::daily_limits::require_call(tx, touchpoint_config, number).await
+pub async fn count_test_call(tx: &mut Tx, config: &TouchpointConfig, number: &str) -> Result {
+    crate::accounts::daily_limits::require_call(tx, config, number).await
 }

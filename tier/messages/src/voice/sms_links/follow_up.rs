@@ -9,7 +9,7 @@ use crate::{DAY_MS, Result, ThreadId, Tx};
 use channels::incoming::{Card, CardKind};
 
 /// The time after a call in which its link joins a conversation to it.
-const GOOD_FOR_MS: i64 = DAY_MS;
+const VALID_FOR_MS: i64 = DAY_MS;
 const NO_MESSAGE: i64 = 0;
 
 /// What a touchpoint recognises a previous caller by.
@@ -30,7 +30,7 @@ impl Clue<'_> {
     }
 
     /// Points the key to a call's thread, replacing any previous one.
-    pub(super) async fn lay(self, tx: &Tx, touchpoint: &str, call: &ThreadId) -> Result {
+    pub(super) async fn register(self, tx: &Tx, touchpoint: &str, call: &ThreadId) -> Result {
         let id = self.id(tx, touchpoint);
         id.forget(tx).await?;
         id.bind(tx, call, NO_MESSAGE).await
@@ -49,17 +49,17 @@ pub(crate) async fn note_referral(tx: &Tx, touchpoint: &str, sender: &str, cards
     let referrals = cards.iter().filter(|card| card.kind == CardKind::Referral);
     for token in referrals.filter_map(|card| card.lines.last()) {
         if let Some(call) = Clue::Token(token).take(tx, touchpoint).await? {
-            Clue::Sender(sender).lay(tx, touchpoint, &call).await?;
+            Clue::Sender(sender).register(tx, touchpoint, &call).await?;
         }
     }
     Ok(())
 }
 
 /// Makes a locked thread's current conversation continue the call that a key points to, if there is one.
-pub async fn follow(tx: &mut Tx, thread: &Thread, clue: Clue<'_>) -> Result {
-    let Some(call) = clue.take(tx, &thread.touchpoint).await? else { return Ok(()) };
+pub async fn follow(tx: &mut Tx, thread: &Thread, caller_key: Clue<'_>) -> Result {
+    let Some(call) = caller_key.take(tx, &thread.touchpoint).await? else { return Ok(()) };
     let call = conversation::get(tx, &threads::get(tx, &call).await?.conversation).await?;
-    if call.ended_at.is_none_or(|at| at + GOOD_FOR_MS <= tx.now()) {
+    if call.ended_at.is_none_or(|at| at + VALID_FOR_MS <= tx.now()) {
         return Ok(());
     }
     let conversation = conversation::get(tx, &thread.conversation).await?;

@@ -46,7 +46,7 @@ pub(crate) async fn send(
     call: &Conversation,
     link: Link<'_>,
 ) -> Result<std::result::Result<(), &'static str>> {
-    if let Some(cause) = obstacle(tx, &link).await? {
+    if let Some(cause) = refusal_reason(tx, &link).await? {
         return Ok(Err(cause));
     }
     let mut thread = thread_of(tx, link.sender, link.number).await?;
@@ -54,7 +54,7 @@ pub(crate) async fn send(
         true => conversation::get(tx, &thread.conversation).await?,
         false => begin_ended(tx, link.sender, &mut thread, call).await?,
     };
-    let text = format!("{} {}", link.text, lay_clues(tx, call, &link).await?);
+    let text = format!("{} {}", link.text, register_keys(tx, call, &link).await?);
     let body = Body { text, ..Body::default() };
     message::append(tx, &thread, &conversation, Draft { author: Author::Bot, body, ..Draft::default() })
         .await?;
@@ -65,7 +65,7 @@ pub(crate) async fn send(
 }
 
 /// Why the SMS must not be sent. If nothing forbids it, it is counted against the limits.
-async fn obstacle(tx: &mut Tx, Link { sender, number, .. }: &Link<'_>) -> Result<Option<&'static str>> {
+async fn refusal_reason(tx: &mut Tx, Link { sender, number, .. }: &Link<'_>) -> Result<Option<&'static str>> {
     let is_mobile = phone::read(number, None)
         .is_some_and(|number| matches!(number.get_type(), Mobile | FixedLineOrMobile));
     Ok(if !is_mobile {
@@ -84,17 +84,17 @@ async fn obstacle(tx: &mut Tx, Link { sender, number, .. }: &Link<'_>) -> Result
 }
 
 /// Returns the link's address. A reply to the SMS follows the call too.
-async fn lay_clues(tx: &Tx, call: &Conversation, link: &Link<'_>) -> Result<String> {
+async fn register_keys(tx: &Tx, call: &Conversation, link: &Link<'_>) -> Result<String> {
     let Link { sender, target, page, number, .. } = *link;
-    Clue::Sender(number).lay(tx, &sender.touchpoint, &call.thread).await?;
+    Clue::Sender(number).register(tx, &sender.touchpoint, &call.thread).await?;
     if target.capabilities()?.address_kind == AddressKind::Phone {
-        Clue::Sender(number).lay(tx, &target.touchpoint, &call.thread).await?;
+        Clue::Sender(number).register(tx, &target.touchpoint, &call.thread).await?;
         return Ok(target.line().link);
     }
     let token = BASE64_URL_SAFE_NO_PAD.encode(encryption::random::<TOKEN_BYTES>());
     // Phones leave a last `-` or `_` out of a link.
     let token = token.replace('-', "A").replace('_', "B");
-    Clue::Token(&token).lay(tx, &target.touchpoint, &call.thread).await?;
+    Clue::Token(&token).register(tx, &target.touchpoint, &call.thread).await?;
     Ok(match page {
         "" => format!("{}?ref={token}", target.line().link),
         page => format!("{page}#call={token}"),

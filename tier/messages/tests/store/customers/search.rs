@@ -97,7 +97,7 @@ async fn an_address_is_found_as_it_was_typed_and_as_it_is_dialled() {
 }
 
 #[tokio::test]
-async fn a_search_is_full_and_tells_of_more() {
+async fn a_search_fills_its_page_and_reports_further_matches() {
     for shop in shops().await {
         for count in 1..=FOUND_MAX + 2 {
             // Each matches with three terms, which are neighbours in the index.

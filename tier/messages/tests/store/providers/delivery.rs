@@ -43,7 +43,7 @@ impl Shop {
         thread
     }
 
-    async fn exchange(&self, kind: Kind, cause: Option<Cause>) -> bool {
+    async fn record_request(&self, kind: Kind, cause: Option<Cause>) -> bool {
         let mut tx = self.store.begin().await.unwrap();
         health::record(&mut tx, &self.app, kind, cause.map(|cause| cause.with("")).as_ref());
         tx.commit().await.unwrap();
@@ -64,7 +64,7 @@ async fn the_window_runs_from_the_senders_time() {
         shop.clock.advance(1);
         let answer =
             async |text| change!(shop, agent_actions::answer(&thread.conversation, "ana", draft(text)));
-        assert_eq!(answer("late").await, Err(refusals::barred(Cause::WindowClosed)));
+        assert_eq!(answer("late").await, Err(refusals::reply_forbidden(Cause::WindowClosed)));
         assert_eq!(answer("last").await, Ok(number), "a retry learns that it was stored");
     }
 }
@@ -107,10 +107,10 @@ async fn a_failure_is_lasting_after_five_minutes_or_at_once_if_it_needs_an_admin
             (0, Kind::Send, Some(Cause::Credentials), true),
         ] {
             shop.clock.advance(minutes * 60_000);
-            assert_eq!(shop.exchange(kind, cause).await, is_lasting, "{minutes} {kind:?} {cause:?}");
+            assert_eq!(shop.record_request(kind, cause).await, is_lasting, "{minutes} {kind:?} {cause:?}");
         }
         for _ in 0..30 {
-            shop.exchange(Kind::Send, None).await;
+            shop.record_request(Kind::Send, None).await;
         }
         let log = health::log(&shop.store, &shop.app.touchpoint).await.unwrap();
         let failures = log.iter().filter(|entry| !entry.cause.is_empty()).count();
@@ -137,7 +137,7 @@ async fn the_new_tables_are_copied_erased_and_deleted_with_their_touchpoint() {
         for event in [status, consent] {
             ingest::take(&shop.store, &touchpoint_config, event).await.unwrap();
         }
-        shop.exchange(Kind::Send, None).await;
+        shop.record_request(Kind::Send, None).await;
         let limits = Throttle { rate: Rate::per_second(1), connections: 1 };
         change!(shop, throttle::set("provider", &touchpoint_config.touchpoint, limits)).unwrap();
 

@@ -3,7 +3,7 @@
 
 use super::connect::{Listener, Session};
 use super::pool::Pool;
-use super::shared_state::{Era, Link};
+use super::shared_state::{Generation, SharedState};
 use crate::Result;
 use crate::signals::Signals;
 use std::sync::Arc;
@@ -39,14 +39,14 @@ impl SignalListener {
     async fn keep_connected(mut self, pool: Pool) {
         let listener = self.listener();
         while !self.outgoing.is_closed() {
-            match pool.link.dialer.dial(Some(&listener)).await {
+            match pool.shared.dialer.dial(Some(&listener)).await {
                 Ok(session) => {
-                    let era = pool.link.reached(session.backend.server);
-                    if let Err(error) = self.run(&pool.link, era, &session).await {
+                    let generation = pool.shared.reached(session.backend.server);
+                    if let Err(error) = self.run(&pool.shared, generation, &session).await {
                         tracing::debug!(%error, "the connection for signals broke");
                     }
                 }
-                Err(error) => pool.link.unreachable(error),
+                Err(error) => pool.shared.unreachable(error),
             }
             pool.close_outdated();
             if !self.outgoing.is_closed() {
@@ -66,18 +66,19 @@ impl SignalListener {
     }
 
     /// Signals follow their commit: a `NOTIFY` within a transaction makes all commits of the server take turns.
-    async fn run(&mut self, link: &Link, era: Era, session: &Session) -> Result {
+    async fn run(&mut self, shared: &SharedState, generation: Generation, session: &Session) -> Result {
         let client = &session.client;
-        link.run(era, session, client.batch_execute("LISTEN centralita")).await?;
+        shared.run(generation, session, client.batch_execute("LISTEN centralita")).await?;
         self.signals.wake_all();
-        let notify = link.run(era, session, client.prepare("SELECT pg_notify('centralita', $1)")).await?;
+        let notify =
+            shared.run(generation, session, client.prepare("SELECT pg_notify('centralita', $1)")).await?;
         let mut topics = vec![ALL.to_owned()];
         loop {
             if topics.is_empty() {
-                link.run(era, session, client.batch_execute("SELECT 1")).await?;
+                shared.run(generation, session, client.batch_execute("SELECT 1")).await?;
             } else {
                 let payload = format!("{} {}", self.own, topics.join(" "));
-                link.run(era, session, client.execute(&notify, &[&payload])).await?;
+                shared.run(generation, session, client.execute(&notify, &[&payload])).await?;
                 topics.clear();
                 sleep(GATHER).await;
             }
@@ -85,7 +86,7 @@ impl SignalListener {
                 count = self.outgoing.recv_many(&mut topics, TOPICS_PER_NOTIFICATION) => if count == 0 {
                     return Ok(());
                 },
-                error = link.ended(era) => return Err(error),
+                error = shared.ended(generation) => return Err(error),
                 () = sleep(HEARTBEAT) => {}
             }
         }

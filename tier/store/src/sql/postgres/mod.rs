@@ -18,7 +18,7 @@ use crate::{Error, Result};
 use async_trait::async_trait;
 use connect::{Backend, Dialer, ServerRun};
 use pool::Pool;
-use shared_state::Link;
+use shared_state::SharedState;
 use std::sync::Arc;
 use std::time::Duration;
 use tokio::sync::mpsc;
@@ -57,17 +57,17 @@ impl Postgres {
     pub(crate) async fn open(url: &str, purpose: Purpose, signals: Signals) -> Result<Self> {
         let dialer = Dialer::new(&Address::parse(url)?, purpose)?;
         if purpose != Purpose::Serve {
-            let pool = Pool::new(Link::new(dialer, purpose, None), false)?;
+            let pool = Pool::new(SharedState::new(dialer, purpose, None), false)?;
             return Ok(Self { pool, limits: MAINTAINING, topics: None });
         }
         let server = first_contact(&dialer).await?;
-        let pool = Pool::new(Link::new(dialer, purpose, Some(server)), true)?;
+        let pool = Pool::new(SharedState::new(dialer, purpose, Some(server)), true)?;
         let topics = listener::start(pool.clone(), signals);
         Ok(Self { pool, limits: SERVING, topics: Some(topics) })
     }
 
     async fn transaction(&self, begin: &'static str) -> Result<Pipeline> {
-        Ok(Pipeline::new(self.pool.lend("ROLLBACK").await?, begin, self.limits.commit_max))
+        Ok(Pipeline::new(self.pool.acquire("ROLLBACK").await?, begin, self.limits.commit_max))
     }
 }
 

@@ -1,7 +1,7 @@
 //! The pool, and a connection that is on loan from it.
 
 use super::connect::Session;
-use super::shared_state::{Era, Link};
+use super::shared_state::{Generation, SharedState};
 use super::value::{bound, type_of, values};
 use crate::sql::Value;
 use crate::{Error, Result};
@@ -26,11 +26,11 @@ pub(super) type Answer<T> = std::result::Result<T, tokio_postgres::Error>;
 
 pub(super) struct Pooled {
     session: Session,
-    era: Era,
+    generation: Generation,
 }
 
 pub(super) struct Sessions {
-    link: Arc<Link>,
+    shared: Arc<SharedState>,
     limits_unread_answers: bool,
 }
 
@@ -39,17 +39,18 @@ impl managed::Manager for Sessions {
     type Error = Error;
 
     async fn create(&self) -> Result<Pooled> {
-        let era = self.link.era().await?;
-        let session = self.link.dial(era).await?;
+        let generation = self.shared.generation().await?;
+        let session = self.shared.dial(generation).await?;
         if self.limits_unread_answers {
-            self.link.run(era, &session, session.client.batch_execute(LIMIT_UNREAD_ANSWERS)).await?;
+            self.shared.run(generation, &session, session.client.batch_execute(LIMIT_UNREAD_ANSWERS)).await?;
         }
-        Ok(Pooled { session, era })
+        Ok(Pooled { session, generation })
     }
 
     async fn recycle(&self, pooled: &mut Pooled, metrics: &Metrics) -> RecycleResult<Error> {
-        let is_good =
-            self.link.is_in(pooled.era) && !pooled.session.client.is_closed() && metrics.age() < AGE_MAX;
+        let is_good = self.shared.is_in(pooled.generation)
+            && !pooled.session.client.is_closed()
+            && metrics.age() < AGE_MAX;
         is_good.then_some(()).ok_or_else(|| RecycleError::message("the connection is closed or outdated"))
     }
 }
@@ -57,61 +58,62 @@ impl managed::Manager for Sessions {
 #[derive(Clone)]
 pub(super) struct Pool {
     sessions: managed::Pool<Sessions>,
-    pub(super) link: Arc<Link>,
+    pub(super) shared: Arc<SharedState>,
 }
 
 impl Pool {
-    pub(super) fn new(link: Link, limits_unread_answers: bool) -> Result<Self> {
-        let link = Arc::new(link);
-        let sessions = managed::Pool::builder(Sessions { link: Arc::clone(&link), limits_unread_answers })
-            .max_size(CONNECTIONS)
-            .runtime(Runtime::Tokio1)
-            .wait_timeout(Some(WAIT_MAX))
-            .build()
-            .map_err(Error::database)?;
-        Ok(Self { sessions, link })
+    pub(super) fn new(shared: SharedState, limits_unread_answers: bool) -> Result<Self> {
+        let shared = Arc::new(shared);
+        let sessions =
+            managed::Pool::builder(Sessions { shared: Arc::clone(&shared), limits_unread_answers })
+                .max_size(CONNECTIONS)
+                .runtime(Runtime::Tokio1)
+                .wait_timeout(Some(WAIT_MAX))
+                .build()
+                .map_err(Error::database)?;
+        Ok(Self { sessions, shared })
     }
 
     /// Closes the idle connections of past generations, which take up the server's places.
     pub(super) fn close_outdated(&self) {
-        let _ = self.sessions.retain(|pooled, _| self.link.is_in(pooled.era));
+        let _ = self.sessions.retain(|pooled, _| self.shared.is_in(pooled.generation));
     }
 
     /// A connection. Unless it is [finished](Loan::finish), it must answer `ending` before it is lent again.
-    pub(super) async fn lend(&self, ending: &'static str) -> Result<Loan> {
-        let era = self.link.era().await?;
+    pub(super) async fn acquire(&self, ending: &'static str) -> Result<PooledConnection> {
+        let generation = self.shared.generation().await?;
         let pooled = tokio::select! {
             biased;
             pooled = self.sessions.get() => pooled.map_err(|error| match error {
                 PoolError::Backend(error) => error,
                 _ => Error::Database(format!("all {CONNECTIONS} connections stayed busy for {} s", WAIT_MAX.as_secs())),
             })?,
-            error = self.link.ended(era) => return Err(error),
+            error = self.shared.ended(generation) => return Err(error),
         };
-        let link = Arc::clone(&self.link);
-        Ok(Loan { pooled: Some(pooled), link, ending, is_finished: AtomicBool::new(false) })
+        let shared = Arc::clone(&self.shared);
+        Ok(PooledConnection { pooled: Some(pooled), shared, ending, is_finished: AtomicBool::new(false) })
     }
 
     pub(super) async fn query(&self, sql: &str, parameters: Vec<Value>) -> Result<Vec<Vec<Value>>> {
-        let loan = self.lend("").await?;
+        let connection = self.acquire("").await?;
         let statement = async {
-            let prepared = loan.prepare(sql, &parameters).await?;
-            loan.client().query(&prepared, &bound(&parameters)).await
+            let prepared = connection.prepare(sql, &parameters).await?;
+            connection.client().query(&prepared, &bound(&parameters)).await
         };
-        let rows = loan.run(statement).await?;
-        loan.finish();
+        let rows = connection.run(statement).await?;
+        connection.finish();
         values(&rows)
     }
 }
 
-pub(super) struct Loan {
+pub(super) struct PooledConnection {
     pooled: Option<Object<Sessions>>,
-    link: Arc<Link>,
+    shared: Arc<SharedState>,
     ending: &'static str,
     is_finished: AtomicBool,
 }
 
-impl Loan {
+impl PooledConnection {
     fn pooled(&self) -> &Pooled {
         self.pooled.as_ref().expect("the connection stays until the drop")
     }
@@ -127,8 +129,8 @@ impl Loan {
 
     /// Awaits a call of its client, for as long as the server works at it.
     pub(super) async fn run<T>(&self, call: impl Future<Output = Answer<T>>) -> Result<T> {
-        let Pooled { session, era } = self.pooled();
-        self.link.run(*era, session, call).await
+        let Pooled { session, generation } = self.pooled();
+        self.shared.run(*generation, session, call).await
     }
 
     pub(super) fn finish(&self) {
@@ -136,16 +138,16 @@ impl Loan {
     }
 }
 
-impl Drop for Loan {
+impl Drop for PooledConnection {
     /// An unfinished connection keeps its place in the pool while the server works at it. Replacing it would pile up
     /// processes at a server whose commits wait.
     fn drop(&mut self) {
         let Some(pooled) = self.pooled.take().filter(|_| !*self.is_finished.get_mut()) else { return };
         let Ok(runtime) = tokio::runtime::Handle::try_current() else { return drop(Object::take(pooled)) };
-        let (link, ending) = (Arc::clone(&self.link), self.ending);
+        let (shared, ending) = (Arc::clone(&self.shared), self.ending);
         runtime.spawn(async move {
-            let Pooled { session, era } = &*pooled;
-            if link.run(*era, session, session.client.batch_execute(ending)).await.is_err() {
+            let Pooled { session, generation } = &*pooled;
+            if shared.run(*generation, session, session.client.batch_execute(ending)).await.is_err() {
                 drop(Object::take(pooled));
             }
         });

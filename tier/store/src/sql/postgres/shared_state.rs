@@ -21,22 +21,22 @@ pub(super) const SESSION_MODE: &str = "the store's address leads to a pooler in 
      or the database's own port";
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) struct Era {
+pub(super) struct Generation {
     number: u64,
     /// `None` if any server will do.
     server: Option<ServerRun>,
 }
 
-pub(super) struct Link {
+pub(super) struct SharedState {
     pub(super) dialer: Arc<Dialer>,
     watchdog: Watchdog,
     silence_max_s: u32,
     /// The current generation, or the reason why there is none.
-    state: watch::Sender<Result<Era>>,
+    state: watch::Sender<Result<Generation>>,
     last_number: AtomicU64,
 }
 
-impl Link {
+impl SharedState {
     pub(super) fn new(dialer: Dialer, purpose: Purpose, server: Option<ServerRun>) -> Self {
         let dialer = Arc::new(dialer);
         let serves = purpose == Purpose::Serve;
@@ -44,34 +44,35 @@ impl Link {
             watchdog: Watchdog::start(Arc::clone(&dialer)),
             dialer,
             silence_max_s: if serves { SERVING_SILENCE_MAX_S } else { MAINTAINING_SILENCE_MAX_S },
-            state: watch::Sender::new(Ok(Era { number: 0, server })),
+            state: watch::Sender::new(Ok(Generation { number: 0, server })),
             last_number: AtomicU64::new(0),
         }
     }
 
     /// The current generation. Between generations it fails soon, so that calls do not pile up.
-    pub(super) async fn era(&self) -> Result<Era> {
+    pub(super) async fn generation(&self) -> Result<Generation> {
         if self.state.borrow().is_err() {
             let _ = tokio::time::timeout(RETURN_MAX, self.state.subscribe().wait_for(Result::is_ok)).await;
         }
         self.state.borrow().clone()
     }
 
-    pub(super) fn is_in(&self, era: Era) -> bool {
-        self.state.borrow().as_ref() == Ok(&era)
+    pub(super) fn is_in(&self, generation: Generation) -> bool {
+        self.state.borrow().as_ref() == Ok(&generation)
     }
 
     /// Takes note of a server that accepts writes. The generation continues if it is the same one.
-    pub(super) fn reached(&self, server: ServerRun) -> Era {
-        if let Ok(era) = *self.state.borrow()
-            && era.server == Some(server)
+    pub(super) fn reached(&self, server: ServerRun) -> Generation {
+        if let Ok(generation) = *self.state.borrow()
+            && generation.server == Some(server)
         {
-            return era;
+            return generation;
         }
-        let era = Era { number: self.last_number.fetch_add(1, Ordering::Relaxed) + 1, server: Some(server) };
+        let generation =
+            Generation { number: self.last_number.fetch_add(1, Ordering::Relaxed) + 1, server: Some(server) };
         tracing::info!("connected to the store's database again");
-        let _ = self.state.send_replace(Ok(era));
-        era
+        let _ = self.state.send_replace(Ok(generation));
+        generation
     }
 
     /// Takes note that no server accepts writes.
@@ -81,9 +82,9 @@ impl Link {
         }
     }
 
-    fn end(&self, era: Era, error: Error) -> Error {
+    fn end(&self, generation: Generation, error: Error) -> Error {
         let ended = self.state.send_if_modified(|state| {
-            let is_present = state.as_ref() == Ok(&era);
+            let is_present = state.as_ref() == Ok(&generation);
             if is_present {
                 *state = Err(error.clone());
             }
@@ -96,17 +97,17 @@ impl Link {
     }
 
     /// Returns when a generation is over, with the reason.
-    pub(super) async fn ended(&self, era: Era) -> Error {
+    pub(super) async fn ended(&self, generation: Generation) -> Error {
         let mut states = self.state.subscribe();
-        let next = states.wait_for(|state| state.as_ref() != Ok(&era)).await;
+        let next = states.wait_for(|state| state.as_ref() != Ok(&generation)).await;
         next.ok().and_then(|state| state.clone().err()).unwrap_or_else(another_server)
     }
 
     /// A new connection of a generation.
-    pub(super) async fn dial(&self, era: Era) -> Result<Session> {
+    pub(super) async fn dial(&self, generation: Generation) -> Result<Session> {
         let session = self.dialer.dial(None).await?;
-        if era.server.is_some_and(|server| server != session.backend.server) {
-            return Err(self.end(era, another_server()));
+        if generation.server.is_some_and(|server| server != session.backend.server) {
+            return Err(self.end(generation, another_server()));
         }
         Ok(session)
     }
@@ -115,24 +116,24 @@ impl Link {
     /// commit's wait for its standby, and show rows that a failover can lose.
     pub(super) async fn run<T>(
         &self,
-        era: Era,
+        generation: Generation,
         session: &Session,
         statement: impl Future<Output = std::result::Result<T, tokio_postgres::Error>>,
     ) -> Result<T> {
         tokio::select! {
             biased;
-            error = self.ended(era) => Err(error),
-            done = statement => done.map_err(|error| self.failed(era, error)),
+            error = self.ended(generation) => Err(error),
+            done = statement => done.map_err(|error| self.failed(generation, error)),
             () = self.watchdog.silence(session.backend, self.silence_max_s) => {
                 let silent = format!("the database has been silent for {} s", self.silence_max_s);
-                Err(self.end(era, Error::Database(silent)))
+                Err(self.end(generation, Error::Database(silent)))
             }
         }
     }
 
-    fn failed(&self, era: Era, error: tokio_postgres::Error) -> Error {
+    fn failed(&self, generation: Generation, error: tokio_postgres::Error) -> Error {
         match error.code() {
-            Some(&SqlState::READ_ONLY_SQL_TRANSACTION) => self.end(era, Error::database(error)),
+            Some(&SqlState::READ_ONLY_SQL_TRANSACTION) => self.end(generation, Error::database(error)),
             Some(&SqlState::INVALID_SQL_STATEMENT_NAME | &SqlState::DUPLICATE_PSTATEMENT) => {
                 Error::Database(format!("{}: {SESSION_MODE}", crate::error::with_cause(&error)))
             }

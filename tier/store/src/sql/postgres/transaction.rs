@@ -1,7 +1,7 @@
 //! A transaction in few round trips. Statements whose rows are not needed wait, and leave together with the next query
 //! or the commit: a *batch*. The server runs them in their order, and refuses all after one that fails.
 
-use super::pool::{Answer, Loan};
+use super::pool::{Answer, PooledConnection};
 use super::value::{bound, values};
 use crate::sql::{Connection, Transaction, Value};
 use crate::{Error, Result};
@@ -53,19 +53,19 @@ struct Unsent {
 }
 
 pub(super) struct Pipeline {
-    loan: Loan,
+    connection: PooledConnection,
     commit_max: Duration,
     unsent: Mutex<Unsent>,
 }
 
 impl Pipeline {
-    pub(super) fn new(loan: Loan, begin: &'static str, commit_max: Duration) -> Self {
+    pub(super) fn new(connection: PooledConnection, begin: &'static str, commit_max: Duration) -> Self {
         let unsent = Unsent { begin: Some(begin), steps: Vec::new(), is_broken: false };
-        Self { loan, commit_max, unsent: Mutex::new(unsent) }
+        Self { connection, commit_max, unsent: Mutex::new(unsent) }
     }
 
     /// Sends the waiting statements and then a script, and returns the rows of the last statement.
-    async fn fly(&self, unsent: &mut Unsent, script: Option<Script<'_>>) -> Result<Vec<Row>> {
+    async fn flush(&self, unsent: &mut Unsent, script: Option<Script<'_>>) -> Result<Vec<Row>> {
         if std::mem::replace(&mut unsent.is_broken, true) {
             return Err(Error::Database("the transaction was rolled back".to_owned()));
         }
@@ -74,16 +74,18 @@ impl Pipeline {
         let only_reads = script.is_none() && steps.iter().all(|step| step.sql.starts_with("SELECT"));
         // Behind a `BEGIN` that fails, each write would be committed by itself.
         if let Some(begin) = begin.take_if(|_| !only_reads) {
-            self.loan.run(self.loan.client().batch_execute(begin)).await?;
+            self.connection.run(self.connection.client().batch_execute(begin)).await?;
         }
-        let mut calls = self.loan.run(self.send(begin, &steps, script)).await?;
+        let mut calls = self.connection.run(self.send(begin, &steps, script)).await?;
         let last = script.and_then(|script| Some((calls.pop()?, script.time_max)));
         let mut rows = Vec::new();
         for call in calls {
-            rows = self.loan.run(call).await?;
+            rows = self.connection.run(call).await?;
         }
         if let Some((call, time_max)) = last {
-            timeout(time_max, self.loan.run(call)).await.map_err(|_| Error::Database(LATE.to_owned()))??;
+            timeout(time_max, self.connection.run(call))
+                .await
+                .map_err(|_| Error::Database(LATE.to_owned()))??;
         }
         unsent.is_broken = false;
         Ok(rows)
@@ -96,11 +98,11 @@ impl Pipeline {
         steps: &'a [Step],
         script: Option<Script<'a>>,
     ) -> Answer<Vec<Call<'a>>> {
-        let client = self.loan.client();
+        let client = self.connection.client();
         let as_call = |sql| client.batch_execute(sql).map_ok(|()| Vec::new()).boxed();
         let mut calls = Vec::from_iter(begin.map(as_call));
         for Step { sql, parameters } in steps {
-            let prepared = self.loan.prepare(sql, parameters).await?;
+            let prepared = self.connection.prepare(sql, parameters).await?;
             calls.push(async move { client.query(&prepared, &bound(parameters)).await }.boxed());
         }
         calls.extend(script.map(|script| as_call(script.sql)));
@@ -117,7 +119,7 @@ impl Pipeline {
 impl Drop for Pipeline {
     fn drop(&mut self) {
         if self.unsent.get_mut().begin.is_some() {
-            self.loan.finish();
+            self.connection.finish();
         }
     }
 }
@@ -127,7 +129,7 @@ impl Connection for Pipeline {
     async fn query(&self, sql: &str, parameters: Vec<Value>) -> Result<Vec<Vec<Value>>> {
         let mut unsent = self.unsent.lock().await;
         unsent.steps.push(Step { sql: sql.to_owned(), parameters });
-        values(&self.fly(&mut unsent, None).await?)
+        values(&self.flush(&mut unsent, None).await?)
     }
 }
 
@@ -138,20 +140,20 @@ impl Transaction for Pipeline {
         unsent.steps.push(Step { sql: sql.to_owned(), parameters });
         let bytes: usize = unsent.steps.iter().map(Step::bytes).sum();
         if unsent.steps.len() >= WAITING_MAX || bytes >= WAITING_BYTES_MAX {
-            self.fly(&mut unsent, None).await?;
+            self.flush(&mut unsent, None).await?;
         }
         Ok(())
     }
 
     async fn script(&self, sql: &str) -> Result {
         let script = Script { sql, time_max: Duration::MAX };
-        self.fly(&mut *self.unsent.lock().await, Some(script)).await.map(drop)
+        self.flush(&mut *self.unsent.lock().await, Some(script)).await.map(drop)
     }
 
     async fn commit(&self) -> Result {
         let commit = Script { sql: "COMMIT", time_max: self.commit_max };
-        self.fly(&mut *self.unsent.lock().await, Some(commit)).await?;
-        self.loan.finish();
+        self.flush(&mut *self.unsent.lock().await, Some(commit)).await?;
+        self.connection.finish();
         Ok(())
     }
 }

@@ -11,24 +11,24 @@ const ROUND: Duration = Duration::from_secs(1);
 /// Between looks, however many statements are late.
 const PAUSE: Duration = Duration::from_millis(500);
 
-struct Sighting {
+struct ActiveBackends {
     at: Instant,
     working: Vec<Backend>,
 }
 
 pub(super) struct Watchdog {
     questions: mpsc::Sender<()>,
-    latest: watch::Receiver<Sighting>,
+    latest: watch::Receiver<ActiveBackends>,
 }
 
 impl Watchdog {
     pub(super) fn start(dialer: Arc<Dialer>) -> Self {
         let (questions, mut asked) = mpsc::channel(1);
-        let (report, latest) = watch::channel(Sighting { at: Instant::now(), working: Vec::new() });
+        let (report, latest) = watch::channel(ActiveBackends { at: Instant::now(), working: Vec::new() });
         tokio::spawn(async move {
             while asked.recv().await.is_some() {
                 if let Ok(Ok(working)) = timeout(dialer.connect_max * 2, look(&dialer)).await {
-                    report.send_replace(Sighting { at: Instant::now(), working });
+                    report.send_replace(ActiveBackends { at: Instant::now(), working });
                 }
                 sleep(PAUSE).await;
             }

@@ -1,6 +1,6 @@
 //! The connections that only read.
 
-use super::session::{Rows, Session, give_way};
+use super::session::{Rows, Session, yield_if_slow};
 use crate::sql::{Connection, Value};
 use crate::{Error, Result};
 use async_trait::async_trait;
@@ -36,7 +36,7 @@ impl Connection for Readers {
         };
         if let Some(rows) = quick {
             give_back(session);
-            give_way(began).await;
+            yield_if_slow(began).await;
             return rows;
         }
         let sql = sql.to_owned();

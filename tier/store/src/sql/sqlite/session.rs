@@ -103,7 +103,7 @@ impl Session {
 }
 
 /// Leaves other tasks their turn after a statement that has run in this one, so that a loop of them holds nobody up.
-pub(super) async fn give_way(began: Instant) {
+pub(super) async fn yield_if_slow(began: Instant) {
     if began.elapsed() > UNNOTICED_MAX {
         tokio::task::yield_now().await;
     } else {

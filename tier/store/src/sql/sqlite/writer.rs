@@ -1,6 +1,6 @@
 //! The one connection that writes. Its thread gives transactions their turns, runs their slow statements, and commits.
 
-use super::session::{LOCK_WAIT_MAX, Rows, Session, give_way};
+use super::session::{LOCK_WAIT_MAX, Rows, Session, yield_if_slow};
 use crate::sql::{Connection, Transaction, Value};
 use crate::{Error, Result};
 use async_trait::async_trait;
@@ -227,7 +227,7 @@ impl Connection for Writing {
         let Some(rows) = self.query_here(sql, &parameters) else {
             return self.ask(|answer| Step::Query(sql.to_owned(), parameters, answer)).await;
         };
-        give_way(began).await;
+        yield_if_slow(began).await;
         rows
     }
 }
