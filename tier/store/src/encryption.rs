@@ -55,7 +55,7 @@ impl Key {
 
     /// Decrypts the bytes of a place.
     pub fn decrypt(&self, place: &str, mut encrypted: Vec<u8>) -> Result<Vec<u8>> {
-        let broken = || Error::damaged(format_args!("the seal of {place} is broken"));
+        let broken = || Error::damaged(format_args!("{place} cannot be decrypted"));
         let nonce = Nonce::assume_unique_for_key(*encrypted.first_chunk().ok_or_else(broken)?);
         let length = self
             .cipher

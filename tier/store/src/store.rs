@@ -54,7 +54,7 @@ impl Store {
         let Some(tickets) = master_key::checked_key(&db).await? else {
             let file = key_file.display();
             return Err(Error::Unusable(format!(
-                "{location} is sealed with another key than {file}: give its own key file"
+                "{location} is encrypted with another key than {file}: give its own key file"
             )));
         };
         let fingerprints = Arc::new(tickets.derive("fingerprints"));

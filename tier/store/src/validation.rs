@@ -81,7 +81,7 @@ pub fn link(what: &str, text: &str) -> Result<String> {
     if host.is_empty() || host.contains(char::is_whitespace) {
         return Err(Error::invalid(wording!(
             "no_host",
-            "the {what} needs a host without blanks, as in https://example.com/",
+            "the {what} needs a host without spaces, as in https://example.com/",
             what
         )));
     }

@@ -1,4 +1,4 @@
-//! The e-mail about answers that a chat's visitor has not read.
+//! The e-mail about replies that a chat's visitor has not read.
 //!
 //! Nobody has verified the visitor's address. So an e-mail carries only what agents wrote, and few go to one address.
 

@@ -73,12 +73,14 @@ async fn single<T: Column>(connection: &dyn Connection, sql: &str) -> Result<T> 
 }
 
 fn broken(place: &str) -> Error {
-    Error::Database(format!("the seal of {place} is broken"))
+    Error::Database(format!("{place} cannot be decrypted"))
 }
 
 async fn check_decryption(db: &Db, backup: &Location, has_blobs: bool) -> Result {
     if master_key::checked_key(db).await?.is_none() {
-        return Err(Error::Unusable(format!("{backup} is sealed with another key: give its own key file")));
+        return Err(Error::Unusable(format!(
+            "{backup} is encrypted with another key: give its own key file"
+        )));
     }
     let sql = format!(
         "SELECT id, wrapped_key, properties FROM contact WHERE id > $1 ORDER BY id LIMIT {ROWS_PER_PAGE}"

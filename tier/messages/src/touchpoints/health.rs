@@ -200,7 +200,7 @@ impl Health {
 
 static REQUESTS: LazyLock<Counter<u64>> = LazyLock::new(|| {
     let meter = opentelemetry::global::meter("centralita");
-    let about = "Exchanges with providers and apps, by channel, kind and outcome.";
+    let about = "Requests to and from providers and apps, by channel, kind and outcome.";
     meter.u64_counter("centralita.touchpoint.exchanges").with_description(about).build()
 });
 

@@ -107,7 +107,7 @@ pub async fn review(db: &Db, domain: &str, rule: &Rule) -> Result<Vec<RuleProble
     Ok(rule::check(rule, &known))
 }
 
-/// Locks out other changes of a domain's rules, and with the deletion of a connection that they may name.
+/// Locks out other changes of a domain's rules, and the deletion of a connection that they may name.
 pub(super) async fn lock(tx: &mut Tx, domain: &str) -> Result {
     tx.wake(Topic::Directory(domain));
     connections::lock(tx, domain).await

@@ -49,9 +49,7 @@ pub(crate) async fn add_link(
 fn log_entry(reason: Reason) -> Fault {
     match reason {
         Reason::Blocked => Cause::Blocked.with(""),
-        Reason::Loop => {
-            Cause::Ignored.with("it is our own mail, or a program's answer to the mail of a rule")
-        }
+        Reason::Loop => Cause::Ignored.with("it is our own e-mail, or an automatic reply to a rule's e-mail"),
         Reason::Withheld => Cause::Ignored.with("the mail server does not hand over its content"),
         Reason::Unreadable => Cause::Ignored.with("it could not be read or stored"),
         Reason::Automatic | Reason::Bounce | Reason::Reaction | Reason::Thanks => {

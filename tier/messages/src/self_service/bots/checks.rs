@@ -39,7 +39,7 @@ fn server(settings: &mut Settings) -> Result {
     if access::http::target(&settings.address).is_err() {
         return Err(Error::invalid(wording!(
             "bot_address",
-            "the address looks like https://bot.example.com/v1, without blanks, user or password"
+            "the address looks like https://bot.example.com/v1, without spaces, user or password"
         )));
     }
     if matches!(settings.kind, Kind::BuiltIn | Kind::Openai) {

@@ -24,7 +24,7 @@ pub async fn set(tx: &Tx, bot: &str, key: &str) -> Result {
     if !key.bytes().all(|byte| byte.is_ascii_graphic()) {
         return Err(Error::invalid(wording!(
             "bot_key",
-            "the key has a blank or a foreign character: copy it again"
+            "the key has a space or a non-ASCII character: copy it again"
         )));
     }
     let encrypted = master_key::current(tx).await?.encrypt_json(bot, &key);

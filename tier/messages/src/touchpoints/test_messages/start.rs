@@ -45,7 +45,7 @@ async fn plan(tx: &Tx, origin: &Origin, typed: &str) -> Result<(Mode, Option<Str
         Origin::Connection(connection) if connection.service == Service::Mail => {
             Ok((Mode::SendOnly, Some(Address::read(Kind::Email, typed, "")?.normal)))
         }
-        _ => Err(Error::invalid("only mail, SMS, WhatsApp and Messenger can send a test message")),
+        _ => Err(Error::invalid("only e-mail, SMS, WhatsApp and Messenger can send a test message")),
     }
 }
 
