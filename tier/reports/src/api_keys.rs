@@ -3,7 +3,7 @@
 use messages::accounts::cluster_config::{self, Kind};
 use messages::base::limits;
 use messages::sql::Json;
-use messages::{Db, Error, Result, Store, Tx, encryption, new_id};
+use messages::{Db, Error, Result, Store, Tx, Write, encryption, new_id};
 
 /// Keys of a domain, without the revoked ones.
 pub const KEYS_MAX: usize = 100;
@@ -99,10 +99,17 @@ pub async fn create(tx: &Tx, domain: &str, settings: Settings) -> Result<Made> {
     check_name(&name, others.iter())?;
     let (id, secret) = (new_id(), format!("{PREFIX}{}", encryption::token()));
     let ending = secret[secret.len() - ENDING_CHARS..].to_owned();
-    let sql = "INSERT INTO report_key (id, domain, name, hash, ending, access, queues, made_at)
-        VALUES ($1, $2, $3, $4, $5, $6, $7, $8)";
-    tx.run(sql, args![id, domain, name, encryption::hash(&secret), ending, access, Json(queues), tx.now()])
-        .await?;
+    let row = values![
+        id,
+        domain,
+        name,
+        hash = encryption::hash(&secret),
+        ending,
+        access,
+        queues = Json(queues),
+        made_at = tx.now()
+    ];
+    Write::insert("report_key", row).run(tx).await?;
     Ok(Made { id, secret })
 }
 
@@ -111,9 +118,11 @@ pub async fn change(tx: &Tx, domain: &str, id: &str, settings: Settings) -> Resu
     let Settings { name, access, queues } = settings.checked(tx, domain).await?;
     tx.exclusively(&format!("report keys {domain}")).await?;
     check_name(&name, list(tx, domain).await?.iter().filter(|other| other.id != id))?;
-    let sql = "UPDATE report_key SET name = $3, access = $4, queues = $5
-        WHERE id = $1 AND domain = $2 AND revoked_at IS NULL RETURNING id";
-    let is_found = tx.any(sql, args![id, domain, name, access, Json(queues)]).await?;
+    let update =
+        Write::update("report_key", values![id, domain], values![name, access, queues = Json(queues)])
+            .only_if("revoked_at IS NULL")
+            .returning("id");
+    let is_found = update.any(tx).await?;
     is_found.then_some(()).ok_or(Error::Unknown("key"))
 }
 

@@ -195,7 +195,7 @@ describe("failures", () => {
     succeed("store", "restore", "--data", data, ...store, join(backups, "store"));
     await assert.rejects(serve({ address: server.address, data, store }), /give the file that the store was made with/);
     writeFileSync(join(data, "messages.key"), btoa("x".repeat(32)));
-    await assert.rejects(serve({ address: server.address, data, store }), /sealed with another key/);
+    await assert.rejects(serve({ address: server.address, data, store }), /encrypted with another key/);
     const { web } = await serve({
       address: server.address,
       data,

@@ -198,7 +198,7 @@ describe("the store", () => {
     const flipped = Buffer.from(bytes);
     flipped[bytes.length - 100 * 4096 + 2000] ^= 1;
     for (const [damaged, words] of [
-      [flipped, /the seal of .*file is broken/],
+      [flipped, /file cannot be decrypted/],
       [bytes.subarray(0, bytes.length / 2), /malformed/],
       [Buffer.alloc(0), /no backup/],
       [Buffer.from("A text file. ".repeat(100)), /not a database/],

@@ -11,7 +11,7 @@ fn typed_settings_are_cleaned_or_refused_with_their_cause() {
         (Zendesk, "address", "http://acme.zendesk.com/agent/tickets/1?x=1", Ok("https://acme.zendesk.com")),
         (Zendesk, "address", "http://127.0.0.1:1/help-desk/", Ok("http://127.0.0.1:1/help-desk")),
         (Zendesk, "address", "", Err("the address is missing")),
-        (Zendesk, "address", "acme inc", Err("without blanks")),
+        (Zendesk, "address", "acme inc", Err("without spaces")),
         (Salesforce, "address", "acme", Ok("https://acme.my.salesforce.com")),
         (
             Salesforce,

@@ -8,7 +8,7 @@ use crate::facts::{AgentTime, Line, Source, Values};
 use crate::period::{HOUR_MS, floor};
 use crate::throttle;
 use messages::reporting::facts::Fact;
-use messages::sql::{FromRow, Statement, Value, marks};
+use messages::sql::{FromRow, Statement};
 use messages::{DAY_MS, Db, Result, Tx};
 use std::collections::BTreeSet;
 use std::ops::{Range, RangeInclusive};
@@ -115,18 +115,13 @@ impl Renewal {
         }
         let mut rows = self.rows.into_iter().peekable();
         while rows.peek().is_some() {
-            let mut insert = Statement::default();
-            insert.push(
-                "INSERT INTO fact_sum (domain, fact, cut, began_at, format, cells, spreads) VALUES",
-                args![],
-            );
-            for (index, (cut, Sum { began_at, cells, spreads })) in
-                rows.by_ref().take(ROWS_AT_ONCE).enumerate()
-            {
-                let mut row = args![domain, cut.fact, cut.number, began_at, FORMAT];
-                row.extend([Value::Blob(cells), Value::Blob(spreads)]);
-                insert.push(&format!("{}({})", if index == 0 { "" } else { "," }, marks(row.len())), row);
-            }
+            let batch = rows.by_ref().take(ROWS_AT_ONCE).map(|(cut, Sum { began_at, cells, spreads })| {
+                values![fact = cut.fact, cut = cut.number, began_at]
+                    .with_blob("cells", cells)
+                    .with_blob("spreads", spreads)
+            });
+            let insert =
+                Statement::insert_rows("fact_sum", values![domain, format = FORMAT], batch.collect());
             tx.run(&insert.sql, insert.parameters).await?;
         }
         Ok(())

@@ -2,7 +2,7 @@
 
 use super::layout::FORMAT;
 use messages::reporting::facts::changes::{self, ONWARDS};
-use messages::{Db, Result, Store, Tx};
+use messages::{Db, Result, Store, Tx, Write};
 use std::ops::Range;
 
 record! {
@@ -21,10 +21,13 @@ impl State {
             return Ok((state.format == FORMAT).then_some(state));
         }
         let tx = store.begin().await?;
-        let sql = "INSERT INTO sum_state (domain, format, as_of, turn) VALUES ($1, $2, $3, 0)
-            ON CONFLICT (domain) DO UPDATE SET format = $2, as_of = $3, turn = sum_state.turn + 1
-            WHERE sum_state.format < $2 RETURNING turn";
-        if tx.any(sql, args![domain, FORMAT, tx.now()]).await? {
+        let row = values![domain, format = FORMAT, as_of = tx.now(), turn = 0];
+        let upsert = Write::insert("sum_state", row)
+            .on_conflict_update("domain", &["format", "as_of"])
+            .set("turn = sum_state.turn + 1")
+            .only_if("sum_state.format < $format")
+            .returning("turn");
+        if upsert.any(&tx).await? {
             changes::note_bulk(&tx, domain, 0..=ONWARDS).await?;
         }
         tx.commit().await?;

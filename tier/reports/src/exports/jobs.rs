@@ -10,7 +10,7 @@ use crate::{Period, time_zone};
 use jiff::Timestamp;
 use messages::accounts::domains;
 use messages::sql::{FromRow, Json, Row};
-use messages::{DAY_MS, Db, Error, Result, Tx, leases, new_id};
+use messages::{DAY_MS, Db, Error, Result, Tx, Write, leases, new_id};
 use serde::{Deserialize, Serialize};
 use std::ops::Range;
 
@@ -77,8 +77,8 @@ impl Job {
 pub async fn create(tx: &Tx, key: &Key, order: Order) -> Result<Job> {
     order.query()?;
     let job = Job { id: new_id(), order, made_at: tx.now() };
-    let sql = "INSERT INTO report_job (id, report_key, request, made_at) VALUES ($1, $2, $3, $4)";
-    tx.run(sql, args![job.id, key.id, Json(&job.order), job.made_at]).await?;
+    let row = values![id = job.id, report_key = key.id, request = Json(&job.order), made_at = job.made_at];
+    Write::insert("report_job", row).run(tx).await?;
     let sql = format!(
         "DELETE FROM report_job WHERE report_key = $1 AND (made_at < $2 OR id NOT IN
             (SELECT id FROM report_job WHERE report_key = $1 ORDER BY made_at DESC, id DESC LIMIT {JOBS_MAX}))"

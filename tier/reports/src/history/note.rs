@@ -2,7 +2,7 @@
 
 use jiff::civil::Date;
 use messages::sql::Json;
-use messages::{Db, Result, Store, Tx, args};
+use messages::{Db, Result, Store, Tx, Write, args, values};
 use serde::{Deserialize, Serialize};
 
 /// The origin of a history.
@@ -63,9 +63,8 @@ impl Progress {
     }
 
     pub(super) async fn save(&self, tx: &Tx, domain: &str) -> Result {
-        let sql = "INSERT INTO mark (name, made_at, detail) VALUES ($1, $2, $3)
-            ON CONFLICT (name) DO UPDATE SET made_at = $2, detail = $3";
-        tx.run(sql, args![mark(domain), tx.now(), Json(self)]).await
+        let row = values![name = mark(domain), made_at = tx.now(), detail = Json(self)];
+        Write::insert("mark", row).on_conflict_update("name", &["made_at", "detail"]).run(tx).await
     }
 }
 

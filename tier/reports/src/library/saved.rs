@@ -8,7 +8,7 @@ use messages::base::limits;
 use messages::sql::{FromRow, Json, Row};
 use messages::staff::people::fold;
 use messages::staff::users::{Role, User};
-use messages::{Db, Error, Result, Tx, args, new_id, wording};
+use messages::{Db, Error, Result, Tx, Write, args, new_id, values, wording};
 use serde::{Deserialize, Serialize};
 
 /// Saved reports of one user in a domain.
@@ -171,11 +171,20 @@ pub async fn save(tx: &Tx, domain: &str, user: &User, draft: Draft) -> Result<Sa
         schedules::delete_of_report(tx, domain, &draft.id, Some(&owner)).await?;
     }
     let Draft { id, revision, name, is_shared, definition } = &draft;
-    let sql =
-        "INSERT INTO saved_report (id, domain, owner, name, is_shared, revision, definition, changed_at)
-        VALUES ($1, $2, $3, $4, $5, $6, $7, $8) ON CONFLICT (id) DO UPDATE
-        SET owner = $3, name = $4, is_shared = $5, revision = $6, definition = $7, changed_at = $8";
-    tx.run(sql, args![id, domain, owner, name, is_shared, revision + 1, Json(definition), tx.now()]).await?;
+    let row = values![
+        id,
+        domain,
+        owner,
+        name,
+        is_shared,
+        revision = revision + 1,
+        definition = Json(definition),
+        changed_at = tx.now()
+    ];
+    Write::insert("saved_report", row)
+        .on_conflict_update("id", &["owner", "name", "is_shared", "revision", "definition", "changed_at"])
+        .run(tx)
+        .await?;
     let saved = tx.one(&format!("{SELECT} AND r.id = $2"), args![domain, id]).await?;
     saved.ok_or(Error::Unknown("saved report"))
 }

@@ -4,7 +4,7 @@ use super::mailing::{self, COLUMNS, MailCopy, MailState, Mailing, MailingFailure
 use super::schedule::{self, Schedule};
 use messages::maintenance::restore;
 use messages::sql::Json;
-use messages::{Error, Result, Store, args};
+use messages::{Error, Result, Store, Write, args, values};
 use std::fmt::Display;
 
 /// Time without a note after which another instance goes on with the mailing.
@@ -82,11 +82,16 @@ impl Attempt {
             return Ok(None);
         };
         let tx = store.begin().await?;
-        let sql = format!(
-            "UPDATE report_mailing SET attempts = attempts + 1, due_at = $4
-            WHERE schedule = $1 AND occasion = $2 AND due_at <= $3 RETURNING attempts, {COLUMNS}"
-        );
-        let taken = tx.one(&sql, args![schedule, trigger_event, tx.now(), tx.now() + LEASE_MS]).await?;
+        let update = Write::update(
+            "report_mailing",
+            values![schedule, occasion = trigger_event],
+            values![due_at = tx.now() + LEASE_MS],
+        )
+        .set("attempts = attempts + 1")
+        .only_if("due_at <= $now")
+        .bind(values![now = tx.now()])
+        .returning(&format!("attempts, {COLUMNS}"));
+        let taken = update.one(&tx).await?;
         let schedule = schedule::find(&tx, &schedule).await?;
         let restored_at = restore::last_at(&tx).await?;
         tx.commit().await?;
@@ -153,11 +158,16 @@ impl Attempt {
     }
 
     async fn store(&self, store: &Store, due_at: Option<i64>) -> Result {
-        let sql = "UPDATE report_mailing SET copies = $4, due_at = $5
-            WHERE schedule = $1 AND occasion = $2 AND attempts = $3 RETURNING attempts";
         let Self { schedule, mailing, number } = self;
         let tx = store.begin().await?;
-        if !tx.any(sql, args![schedule.id, mailing.id, number, Json(&mailing.copies), due_at]).await? {
+        let changes = values![copies = Json(&mailing.copies), due_at];
+        let update = Write::update(
+            "report_mailing",
+            values![schedule = schedule.id, occasion = mailing.id, attempts = number],
+            changes,
+        )
+        .returning("attempts");
+        if !update.any(&tx).await? {
             return Err(Error::conflict("another instance has this mail now, or its schedule is deleted"));
         }
         tx.commit().await

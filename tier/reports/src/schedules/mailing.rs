@@ -7,7 +7,7 @@ use messages::accounts::domains;
 use messages::maintenance::restore;
 use messages::sql::{FromRow, Json, Parameter, Row, Statement, marks};
 use messages::staff::users::{self, User};
-use messages::{Db, Error, Result, Store, Tx, args, new_id, wording};
+use messages::{Db, Error, Result, Store, Tx, Write, args, new_id, values, wording};
 use opentelemetry::KeyValue;
 use opentelemetry::metrics::Counter;
 use serde::{Deserialize, Serialize};
@@ -217,13 +217,19 @@ async fn addresses(db: &Db, schedule: &Schedule) -> Result<BTreeSet<String>> {
 /// Stores a mailing unless its period has one, as after a pause. The oldest of its kind go.
 async fn insert(tx: &Tx, schedule: &Schedule, mailing: Mailing) -> Result {
     let Mailing { id, is_trial, period, made_at, copies, retry_at, .. } = mailing;
-    let sql = format!(
-        "INSERT INTO report_mailing (schedule, {COLUMNS}) VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9)
-        ON CONFLICT DO NOTHING"
-    );
     let (from, to) = (period.from.to_string(), period.to.to_string());
-    tx.run(&sql, args![schedule.id, id, is_trial, from, to, period.zone, made_at, Json(copies), retry_at])
-        .await?;
+    let row = values![
+        schedule = schedule.id,
+        occasion = id,
+        is_trial,
+        first_day = from,
+        last_day = to,
+        zone = period.zone,
+        planned_at = made_at,
+        copies = Json(copies),
+        due_at = retry_at
+    ];
+    Write::insert("report_mailing", row).on_conflict_ignore().run(tx).await?;
     let sql = "DELETE FROM report_mailing WHERE schedule = $1 AND is_trial = $2 AND occasion NOT IN (
         SELECT occasion FROM report_mailing WHERE schedule = $1 AND is_trial = $2 ORDER BY planned_at DESC LIMIT $3)";
     tx.run(sql, args![schedule.id, is_trial, if is_trial { KEPT_TRIALS_MAX } else { KEPT_MAX }]).await

@@ -4,7 +4,7 @@ use super::Plan;
 use super::settings::read_day;
 use messages::base::limits;
 use messages::sql::{Json, Statement};
-use messages::{Db, Error, Result, Tx, args, new_id, wording};
+use messages::{Db, Error, Result, Tx, Write, args, new_id, values, wording};
 use serde::Deserialize;
 
 /// Schedules of one user in a domain.
@@ -109,10 +109,19 @@ pub async fn save(tx: &Tx, domain: &str, owner: &str, draft: Draft) -> Result<Sc
         (former.id, former.revision + 1)
     };
     let due_at = (!plan.is_paused).then_some(turn.at);
-    let sql = "INSERT INTO report_schedule (id, domain, owner, report, revision, plan, due_on, due_at)
-        VALUES ($1, $2, $3, $4, $5, $6, $7, $8)
-        ON CONFLICT (id) DO UPDATE SET owner = $3, revision = $5, plan = $6, due_on = $7, due_at = $8";
-    tx.run(sql, args![id, domain, owner, draft.report, revision, Json(plan), turn.day.to_string(), due_at])
+    let row = values![
+        id,
+        domain,
+        owner,
+        report = draft.report,
+        revision,
+        plan = Json(plan),
+        due_on = turn.day.to_string(),
+        due_at
+    ];
+    Write::insert("report_schedule", row)
+        .on_conflict_update("id", &["owner", "revision", "plan", "due_on", "due_at"])
+        .run(tx)
         .await?;
     get(tx, domain, &id).await
 }

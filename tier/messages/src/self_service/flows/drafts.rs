@@ -4,7 +4,7 @@ use super::uses::{check_unused, lock};
 use crate::base::limits;
 use crate::sql::Json;
 use crate::touchpoints::touchpoint_configs;
-use crate::{Db, Error, Result, Tx, new_id};
+use crate::{Db, Error, Result, Tx, Write, new_id};
 use flows::Flow;
 use flows::limits::{FLOW_BYTES_MAX, NAME_MAX};
 
@@ -78,10 +78,11 @@ pub async fn save(
         _ if get(tx, domain, &id).await?.revision == revision => (id, revision + 1),
         _ => return Err(changed_meanwhile()),
     };
-    let sql = "INSERT INTO flow (id, domain, name, draft, revision, changed_at, changed_by)
-        VALUES ($1, $2, $3, $4, $5, $6, $7)
-        ON CONFLICT (id) DO UPDATE SET name = $3, draft = $4, revision = $5, changed_at = $6, changed_by = $7";
-    tx.run(sql, args![id, domain, name, draft, revision, tx.now(), user]).await?;
+    let row = values![id, domain, name, draft, revision, changed_at = tx.now(), changed_by = user];
+    Write::insert("flow", row)
+        .on_conflict_update("id", &["name", "draft", "revision", "changed_at", "changed_by"])
+        .run(tx)
+        .await?;
     Ok(Draft { id, revision, draft })
 }
 

@@ -6,7 +6,7 @@ use super::programs::compile;
 use super::uses;
 use crate::sql::Json;
 use crate::touchpoints::touchpoint_configs;
-use crate::{Db, Error, Result, Store, new_id};
+use crate::{Db, Error, Result, Store, Write, new_id};
 use flows::check::{self, Note, OptOutLabel, Reference};
 use flows::test_cases::Report;
 use flows::{Flow, Problem};
@@ -148,9 +148,11 @@ pub async fn publish(
         return Ok(Publication { review, number: Some(number) });
     }
     let id = new_id();
-    let sql = "INSERT INTO flow_version (id, flow, number, content, bindings, published_at, published_by)
-        SELECT $1, $2, COALESCE(MAX(number), 0) + 1, $3, $4, $5, $6 FROM flow_version WHERE flow = $2 RETURNING number";
-    let number: Option<i64> = tx.one(sql, args![id, flow, draft, bindings, tx.now(), user]).await?;
+    let row = values![id, flow, content = draft, bindings, published_at = tx.now(), published_by = user]
+        .computed("number", "COALESCE(MAX(number), 0) + 1");
+    let insert =
+        Write::insert_select("flow_version", row, "FROM flow_version WHERE flow = $flow").returning("number");
+    let number: Option<i64> = insert.one(&tx).await?;
     tx.run("UPDATE flow SET published = $2 WHERE id = $1", args![flow, id]).await?;
     let sql = "DELETE FROM flow_version WHERE flow = $1 AND number <= $2
         AND NOT EXISTS (SELECT 1 FROM run WHERE version = flow_version.id AND ended_at IS NULL)";

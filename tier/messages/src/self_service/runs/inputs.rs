@@ -12,7 +12,7 @@ use crate::reporting::facts::flow_runs;
 use crate::self_service::flows::VersionSet;
 use crate::sql::Json;
 use crate::touchpoints::touchpoint_configs::TouchpointConfig;
-use crate::{ConversationId, Db, Error, Result, Store, Tx};
+use crate::{ConversationId, Db, Error, Result, Store, Tx, Write};
 use flows::check::Kind;
 use flows::run::{Awaited, Ending, Input, Request, Run};
 use futures::{StreamExt, stream};
@@ -42,11 +42,18 @@ pub(crate) async fn begin(
     let run = Run::new(variables::first(tx, touchpoint_config, thread).await?, tx.now());
     let place = Row { conversation: conversation.id.clone(), ..Row::default() }.place();
     let state = thread.key(tx)?.encrypt_json(&place, &run);
-    let sql =
-        "INSERT INTO run (conversation, flow, version, sub_versions, turn, start, started_at, due_at, state)
-        VALUES ($1, $2, $3, $4, 0, $5, $6, $7, $8)";
-    let versions = args![conversation.id, flow, version, Json(sub_versions)];
-    tx.run(sql, [versions, args![Json(Start::default()), tx.now(), run.due_at, state]].concat()).await?;
+    let row = values![
+        conversation = conversation.id,
+        flow,
+        version,
+        sub_versions = Json(sub_versions),
+        turn = 0,
+        start = Json(Start::default()),
+        started_at = tx.now(),
+        due_at = run.due_at,
+        state
+    ];
+    Write::insert("run", row).run(tx).await?;
     flow_runs::begin(tx, conversation, flow).await?;
 
     if let Some(input) = run.opening_input() {

@@ -7,7 +7,7 @@ use crate::encryption::Key;
 use crate::reporting::facts::flow_steps::{self, Passage};
 use crate::self_service::flows::{self as stored, Compiled, VersionSet};
 use crate::sql::Json;
-use crate::{ConversationId, Db, Result, Tx};
+use crate::{ConversationId, Db, Result, Tx, Write};
 use flows::check::Kind;
 use flows::exits::ERROR;
 use flows::facts::Facts;
@@ -191,9 +191,12 @@ impl<'a> LockedRun<'a> {
         let Self { tx, thread, row, run, .. } = self;
         thread.wake(tx);
         let state = thread.key(tx)?.encrypt_json(&row.place(), run);
-        let sql = "UPDATE run SET turn = $2, start = $3, due_at = $4, ended_at = $5, state = $6,
-            replay_lag_ms = CASE WHEN due_at = $4 THEN replay_lag_ms ELSE $7 END WHERE conversation = $1";
         let ended_at = run.outcome().map(|_| tx.now());
-        tx.run(sql, args![row.conversation, run.turn, row.start, run.due_at, ended_at, state, lag_ms]).await
+        let changes = values![turn = run.turn, start = row.start, due_at = run.due_at, ended_at, state];
+        Write::update("run", values![conversation = row.conversation], changes)
+            .set("replay_lag_ms = CASE WHEN due_at = $due_at THEN replay_lag_ms ELSE $lag_ms END")
+            .bind(values![lag_ms])
+            .run(tx)
+            .await
     }
 }

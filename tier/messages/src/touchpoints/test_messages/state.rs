@@ -1,6 +1,6 @@
 //! A round trip as it is stored, and as administrators see it.
 
-use crate::{DAY_MS, Result, Store, Tx};
+use crate::{DAY_MS, Result, Store, Tx, Write};
 use channels::{Fault, Trace};
 use serde::{Deserialize, Serialize};
 
@@ -94,9 +94,8 @@ impl RoundTrip {
 
     pub(super) async fn insert(&self, tx: &Tx, destination: &str) -> Result {
         let Progress { code, started_at, .. } = &self.progress;
-        let sql =
-            "INSERT INTO round_trip (id, destination, code, started_at, state) VALUES ($1, $2, $3, $4, $5)";
-        tx.run(sql, args![self.id, destination, code, *started_at, self.encrypted(tx)]).await
+        let row = values![id = self.id, destination, code, started_at, state = self.encrypted(tx)];
+        Write::insert("round_trip", row).run(tx).await
     }
 
     pub(super) async fn save(&self, tx: &Tx) -> Result {
