@@ -40,6 +40,7 @@ class LongTests:
 NODE_TESTS = Target("centralita-node", "all")
 TIER = [
     "centralita-store",
+    "centralita-outside",
     "centralita-channels",
     "centralita-flows",
     "centralita-csv-reader",

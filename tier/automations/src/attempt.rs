@@ -1,7 +1,7 @@
 //! One attempt at a request: what it is given, and how it ends.
 
 use async_trait::async_trait;
-use channels::{Cause, Fault, Retry, Trace};
+use outside::{Cause, Fault, Retry, Trace};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 

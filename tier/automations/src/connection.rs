@@ -1,7 +1,7 @@
 //! A connection, and the means to reach it.
 
-use channels::Vault;
-use channels::form::{self, Credentials, Values};
+use outside::Vault;
+use outside::form::{self, Credentials, Values};
 use serde::de::DeserializeOwned;
 
 words! {

@@ -33,5 +33,5 @@ pub use slack::lacks_channel;
 pub use zendesk::{ZendeskList, ZendeskName};
 
 /// The error tables of the services. Mail and token servers have theirs in `channels`.
-pub static ERROR_TABLES: [&channels::ErrorTable; 4] =
+pub static ERROR_TABLES: [&outside::ErrorTable; 4] =
     [&zendesk::ERRORS, &salesforce::ERRORS, &slack::ERRORS, &http::ERRORS];

@@ -5,10 +5,11 @@ pub(crate) use channels::email::smtp::sender::{FORM, check};
 use crate::attempt::{Gate, LoggedRequest, Outcome, Performed, Shown, Subject};
 use crate::connection::{Connection, Outside, Service, Tested};
 use crate::text;
+use channels::TEXT_MAX;
 use channels::email::smtp::sender::{self, AUTOMATIC_HEADERS, Notice, Sender};
-use channels::{Cause, Checklist, Fault, TEXT_MAX, oauth};
 use flows::action;
 use flows::rule::Context;
+use outside::{Cause, Checklist, Fault, oauth};
 use serde::{Deserialize, Serialize};
 use std::time::Instant;
 
@@ -101,7 +102,7 @@ pub(crate) async fn perform(
         request: mail.shown(connection),
         status: outcome.fault().map_or(TAKEN, |fault| fault.trace.status.unwrap_or(0)),
         answer: outcome.fault().map(|fault| fault.detail.clone()).unwrap_or_default(),
-        trace: outcome.fault().map_or_else(|| channels::Trace::of_status(TAKEN), |fault| fault.trace.clone()),
+        trace: outcome.fault().map_or_else(|| outside::Trace::of_status(TAKEN), |fault| fault.trace.clone()),
         duration_ms: i64::try_from(began_at.elapsed().as_millis()).unwrap_or(i64::MAX),
     };
     Performed { outcome, exchanges: vec![exchange] }

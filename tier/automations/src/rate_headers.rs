@@ -1,7 +1,7 @@
 //! The pause that an answer asks for, in `Retry-After` or in the headers of a rate limit.
 
-use channels::http::retry_after_ms;
 use hyper::{HeaderMap, StatusCode};
+use outside::http::retry_after_ms;
 
 const RESET_HEADERS: [&str; 3] = ["ratelimit-reset", "x-ratelimit-reset", "x-rate-limit-reset"];
 /// A larger number is a Unix time, and not a number of seconds to wait.

@@ -2,8 +2,9 @@
 
 use crate::attempt::Performed;
 use crate::connection::Service;
-use channels::form::{Field, Values};
-use channels::{email, rate_limits};
+use channels::email;
+use outside::form::{Field, Values};
+use outside::rate_limits;
 use store::jobs::throttle::{Rate, Throttle};
 
 /// The requests that count as one action.

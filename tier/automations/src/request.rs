@@ -4,9 +4,9 @@ use crate::attempt::{Attempt, Gate, Link, Outcome, Performed, Shown, Subject};
 use crate::connection::{Connection, Outside, Service};
 use crate::http_client::HttpClient;
 use crate::{http, mail, salesforce, slack, zendesk};
-use channels::{Cause, Fault};
 use flows::action::Action;
 use flows::rule::Context;
+use outside::{Cause, Fault};
 use serde::{Deserialize, Serialize};
 
 /// An action with its blanks filled. It has no secret, and is stored and repeated as it is.

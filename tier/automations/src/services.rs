@@ -6,9 +6,9 @@ use crate::crm_record::Found;
 use crate::http_client::HttpClient;
 use crate::zendesk::{ZendeskList, ZendeskName};
 use crate::{http, mail, salesforce, slack, zendesk};
-use channels::form::{Credentials, Field, Values};
-use channels::{Checklist, Fault, rate_limits};
 use flows::action::Action;
+use outside::form::{Credentials, Field, Values};
+use outside::{Checklist, Fault, rate_limits};
 
 impl Service {
     /// In the order of the administration.

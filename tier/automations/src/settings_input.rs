@@ -1,7 +1,7 @@
 //! Settings as people type and paste them.
 
 use crate::crm_record::SHOWN_FIELDS_MAX;
-use channels::form;
+use outside::form;
 use store::{Error, Result, validation as limits};
 
 /// A server's address, with `https://` if it has no scheme.

@@ -7,28 +7,17 @@
 extern crate store;
 
 pub mod app;
-mod capabilities;
 mod channel;
 pub mod chat;
-mod checklist;
 mod connector;
 pub mod email;
-mod fault;
-pub mod form;
 pub mod html;
-pub mod http;
 pub mod incoming;
-mod incoming_webhook;
 pub mod media_types;
 pub mod memory_budget;
 pub mod messenger;
 mod meta;
-pub mod oauth;
-mod phone;
 pub mod profile;
-mod provider;
-mod provider_address;
-pub mod rate_limits;
 pub mod registry;
 pub mod send_response;
 pub mod sms;
@@ -36,21 +25,19 @@ mod split;
 pub mod templates;
 #[cfg(debug_assertions)]
 mod test_channel;
-mod tls;
-pub mod update;
 pub mod voice;
 pub mod whatsapp;
 
-pub use capabilities::{
+pub use channel::{AddressKind, Channel, channel_called};
+pub use connector::capabilities::{
     Buttons, Capabilities, FILE_BYTES_MAX, FILES_MAX, FileKind, STREAMED_BYTES_MAX, TEXT_MAX,
 };
-pub use channel::{AddressKind, Channel, channel_called};
-pub use checklist::{Check, CheckResult, Checklist};
+pub use connector::line::{Line, Refusals};
+pub use connector::provider::{Departure, FollowUp, Outgoing, OutgoingFile, Provider, Quoted, Setup, Sink};
 pub use connector::{Connector, SenderIdentity, Transport};
-pub use fault::{Cause, ErrorRow, ErrorTable, Fault, Retry, Scope, Trace};
-pub use incoming_webhook::{Arrival, Handshake, Hook, SharedHook, Webhook};
-pub use provider::{
-    Departure, Download, FollowUp, Outgoing, OutgoingFile, Provider, Quoted, Setup, Sink, Vault,
+pub use incoming::webhook::{Arrival, Handshake, Hook, SharedHook, Webhook};
+pub use outside::{
+    Cause, Check, CheckResult, Checklist, Download, ErrorRow, ErrorTable, Fault, Retry, Scope, Trace, Vault,
+    form, http, oauth, rate_limits, signed_webhook,
 };
-pub use provider_address::{Line, Refusals};
 pub use split::split;

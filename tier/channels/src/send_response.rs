@@ -2,7 +2,7 @@
 
 pub use hyper::StatusCode;
 
-use crate::{Cause, Fault, Retry};
+use outside::{Cause, Fault, Retry};
 use serde::Serialize;
 
 words! {

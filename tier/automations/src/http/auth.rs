@@ -3,8 +3,8 @@
 use super::settings::{Auth, Settings};
 use crate::connection::{Connection, Outside, Service};
 use base64::prelude::{BASE64_STANDARD, Engine};
-use channels::oauth::TokenEndpoint;
-use channels::{Cause, Fault};
+use outside::oauth::TokenEndpoint;
+use outside::{Cause, Fault};
 
 const AUTHORIZATION: &str = "Authorization";
 

@@ -1,7 +1,7 @@
 //! The meaning of HTTP statuses. The other services use it for an answer without a code of their own.
 
-use channels::{Cause, ErrorRow, ErrorTable};
 use hyper::StatusCode;
+use outside::{Cause, ErrorRow, ErrorTable};
 
 /// Any other status fails its action alone.
 pub static ERRORS: ErrorTable = ErrorTable {

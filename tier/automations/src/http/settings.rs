@@ -2,9 +2,9 @@
 
 use crate::settings_input;
 use base64::prelude::{BASE64_STANDARD, Engine};
-use channels::form::{self, Choice, Control, Credentials, Field, Values};
-use channels::oauth::ClientAuth;
 use hyper::header::HeaderName;
+use outside::form::{self, Choice, Control, Credentials, Field, Values};
+use outside::oauth::ClientAuth;
 use percent_encoding::{AsciiSet, CONTROLS, utf8_percent_encode};
 use serde::{Deserialize, Serialize};
 use store::{Error, Result, validation as limits};

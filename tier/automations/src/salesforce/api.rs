@@ -4,10 +4,10 @@ use super::errors::{explained, refusal};
 use super::settings::Settings;
 use crate::connection::Connection;
 use crate::http_client::{HttpClient, Outgoing};
-use channels::http::{encoded, target};
-use channels::oauth::{Access, ClientAuth, TokenEndpoint};
-use channels::{Cause, Fault};
 use hyper::Method;
+use outside::http::{encoded, target};
+use outside::oauth::{Access, ClientAuth, TokenEndpoint};
+use outside::{Cause, Fault};
 use serde::Deserialize;
 use serde::de::DeserializeOwned;
 

@@ -2,7 +2,7 @@
 
 use super::settings::Settings;
 use crate::http_client::Reply;
-use channels::{Cause, ErrorRow, ErrorTable, Fault};
+use outside::{Cause, ErrorRow, ErrorTable, Fault};
 use serde::Deserialize;
 
 /// The quota counts the last 24 hours, so it comes back by degrees.

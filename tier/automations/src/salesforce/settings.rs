@@ -1,7 +1,7 @@
 //! The settings of a Salesforce org.
 
 use crate::settings_input;
-use channels::form::{self, Control, Field, Values};
+use outside::form::{self, Control, Field, Values};
 use serde::{Deserialize, Serialize};
 use store::{Error, Result, validation as limits};
 

@@ -5,8 +5,8 @@ use super::contacts::shown_columns;
 use crate::connection::{Connection, Tested};
 use crate::http_client::HttpClient;
 use crate::settings_input;
-use channels::{Cause, Checklist, Fault};
 use hyper::Method;
+use outside::{Cause, Checklist, Fault};
 use serde::Deserialize;
 use serde::de::IgnoredAny;
 

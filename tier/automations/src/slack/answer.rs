@@ -2,7 +2,7 @@
 
 use super::errors::refusal;
 use crate::http_client::Reply;
-use channels::{Cause, Fault};
+use outside::{Cause, Fault};
 use serde::Deserialize;
 
 /// An answer of the Web API, whose failures have the status 200 too.

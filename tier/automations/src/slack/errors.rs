@@ -1,7 +1,7 @@
 //! The meaning of Slack's refusals.
 
 use crate::http_client::Reply;
-use channels::{Cause, ErrorRow, ErrorTable, Fault};
+use outside::{Cause, ErrorRow, ErrorTable, Fault};
 
 /// The errors of the Web API and of incoming webhooks.
 pub static ERRORS: ErrorTable = ErrorTable {

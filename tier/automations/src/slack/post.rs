@@ -6,10 +6,10 @@ use crate::attempt::{Link, Shown, Subject};
 use crate::connection::Connection;
 use crate::http_client::{HttpClient, Outgoing};
 use crate::text::{self, ELLIPSIS};
-use channels::{Cause, Fault};
 use flows::action::Slack;
 use flows::rule::Context;
 use hyper::Method;
+use outside::{Cause, Fault};
 use serde::{Deserialize, Serialize};
 
 /// Slack's limit, with the `#`.

@@ -2,7 +2,7 @@
 
 use crate::connection::Service;
 use crate::{settings_input, text};
-use channels::form::{self, Choice, Control, Credentials, Field, Values};
+use outside::form::{self, Choice, Control, Credentials, Field, Values};
 use serde::{Deserialize, Serialize};
 use store::{Error, Result, validation as limits};
 

@@ -6,7 +6,7 @@ use super::settings::{Settings, Way};
 use crate::connection::{Connection, Tested};
 use crate::http_client::HttpClient;
 use crate::text;
-use channels::{Cause, Checklist, Fault};
+use outside::{Cause, Checklist, Fault};
 use serde_json::json;
 
 const WORKSPACE_NAME_MAX: usize = 80;

@@ -4,10 +4,10 @@ use super::errors;
 use super::settings::Settings;
 use crate::connection::Connection;
 use crate::http_client::{HttpClient, Outgoing, Reply};
-use channels::Fault;
-use channels::http::encoded;
-use channels::oauth::{ClientAuth, TokenEndpoint};
 use hyper::Method;
+use outside::Fault;
+use outside::http::encoded;
+use outside::oauth::{ClientAuth, TokenEndpoint};
 use serde::Deserialize;
 use serde::de::DeserializeOwned;
 

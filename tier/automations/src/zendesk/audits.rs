@@ -2,7 +2,7 @@
 
 use super::api::{Api, Paging};
 use super::change::Change;
-use channels::Fault;
+use outside::Fault;
 use serde::{Deserialize, Serialize};
 use store::encryption;
 

@@ -3,9 +3,9 @@
 use super::html::COMMENT_BYTES_MAX;
 use crate::attempt::{Subject, Verified};
 use crate::text;
-use channels::{Cause, Fault};
 use flows::action::Ticket;
 use flows::rule::Context;
+use outside::{Cause, Fault};
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 

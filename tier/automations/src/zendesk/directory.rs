@@ -5,7 +5,7 @@ use super::cache::{Cache, LIFETIME_MS};
 use crate::connection::Connection;
 use crate::http_client::HttpClient;
 use crate::text;
-use channels::{Cause, Fault};
+use outside::{Cause, Fault};
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
 

@@ -1,7 +1,7 @@
 //! The meaning of Zendesk's refusals.
 
 use crate::http_client::Reply;
-use channels::{Cause, ErrorRow, ErrorTable, Fault};
+use outside::{Cause, ErrorRow, ErrorTable, Fault};
 use serde_json::Value;
 
 /// Zendesk tells these two apart from other errors only by their text.

@@ -4,7 +4,7 @@ use super::api::Api;
 use super::change::Change;
 use super::directory::{self, ZendeskList};
 use crate::text::ELLIPSIS;
-use channels::Fault;
+use outside::Fault;
 use serde::Serialize;
 
 /// The value of a field such as `group_id`.

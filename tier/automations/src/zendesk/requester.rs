@@ -4,8 +4,8 @@ use super::api::{Api, judge};
 use super::change::{Change, line};
 use super::errors;
 use super::users::{self, User, digits};
-use channels::Fault;
 use hyper::Method;
+use outside::Fault;
 use serde::{Deserialize, Serialize};
 
 /// Begins the external id of a user who is known only by a number. The search finds a new user only after some minutes,

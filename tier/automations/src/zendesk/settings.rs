@@ -1,7 +1,7 @@
 //! The settings of a Zendesk account.
 
 use crate::settings_input;
-use channels::form::{self, Control, Field, Values};
+use outside::form::{self, Control, Field, Values};
 use serde::{Deserialize, Serialize};
 use store::{Result, validation as limits};
 

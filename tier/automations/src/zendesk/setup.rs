@@ -5,7 +5,7 @@ use super::cache::{Cache, LIFETIME_MS};
 use crate::connection::{Connection, Tested};
 use crate::http_client::HttpClient;
 use crate::text;
-use channels::{Cause, Checklist, Fault};
+use outside::{Cause, Checklist, Fault};
 use serde::Deserialize;
 use serde::de::IgnoredAny;
 

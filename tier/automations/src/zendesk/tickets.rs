@@ -14,9 +14,9 @@ use crate::attempt::{Attempt, Link, Shown};
 use crate::connection::Connection;
 use crate::http_client::HttpClient;
 use crate::text::ELLIPSIS;
-use channels::{Cause, Fault};
 use flows::action::TICKET_STATUSES;
 use hyper::{Method, StatusCode};
+use outside::{Cause, Fault};
 use serde::Deserialize;
 
 /// Times that an attempt reads the ticket anew, because somebody else has just changed it.

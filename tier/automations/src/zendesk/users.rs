@@ -7,8 +7,8 @@ use crate::connection::Connection;
 use crate::crm_record::{self, ADDRESSES_MAX, Found, OPEN_MAX, OpenItem, Record, RecordField};
 use crate::http_client::HttpClient;
 use crate::text;
-use channels::Fault;
-use channels::form::Values;
+use outside::Fault;
+use outside::form::Values;
 use serde::Deserialize;
 use serde_json::Value;
 

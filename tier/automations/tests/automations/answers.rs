@@ -170,7 +170,7 @@ async fn a_test_names_what_is_missing() {
         let result = match automations::test(
             &outside(),
             &connection(service, &server.address, more),
-            &mut channels::Checklist::default(),
+            &mut outside::Checklist::default(),
         )
         .await
         {
@@ -215,7 +215,7 @@ async fn an_unknown_code_fails_its_action_and_is_traced() {
     let connection = connection(Service::Slack, &server.address, json!({}));
     let performed = perform(&connection, &usual(&connection), false, &[]).await;
     let fault = performed.outcome.fault().unwrap();
-    let expected = channels::Trace::of_status(200).with_code("a_new_error").with_request_id("4f2a");
-    assert_eq!((fault.cause.scope(), &*fault.detail), (channels::Scope::Message, "200 a_new_error"));
+    let expected = outside::Trace::of_status(200).with_code("a_new_error").with_request_id("4f2a");
+    assert_eq!((fault.cause.scope(), &*fault.detail), (outside::Scope::Message, "200 a_new_error"));
     assert_eq!([&fault.trace, &performed.exchanges[0].trace], [&expected; 2]);
 }

@@ -1,6 +1,6 @@
 //! The providers' tables of errors, and the page of the manual that is generated from them.
 
-use channels::{ErrorRow, ErrorTable, Retry, Scope};
+use outside::{ErrorRow, ErrorTable, Retry, Scope};
 use std::collections::BTreeSet;
 
 const PAGE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs/reference/provider-errors.md");
@@ -14,7 +14,7 @@ fn tables() -> impl Iterator<Item = &'static ErrorTable> {
         &channels::email::smtp::errors::ERRORS,
         &channels::email::imap::errors::ERRORS,
         &channels::voice::ERRORS,
-        &channels::oauth::ERRORS,
+        &outside::oauth::ERRORS,
     ];
     of_channels.into_iter().chain(automations::ERROR_TABLES)
 }

@@ -3,8 +3,8 @@
 use crate::{Caller, OPEN, outside, prepared, verdict};
 use automations::{Attempt, Connection, Request, Service, Verified};
 use channels::email::read;
-use channels::{Cause, Fault};
 use flows::rule::Context;
+use outside::{Cause, Fault};
 use rand::{RngExt, SeedableRng};
 use serde_json::json;
 use tokio::io::{AsyncBufReadExt, AsyncWriteExt, BufReader};

@@ -15,8 +15,8 @@ mod tokens;
 use automations::{
     Attempt, Connection, Gate, Link, Outcome, Outside, Performed, Request, Service, Subject, Verified,
 };
-use channels::{Cause, Fault, Vault};
 use flows::rule::Context;
+use outside::{Cause, Fault, Vault};
 use serde_json::{Value, json};
 use std::sync::LazyLock;
 use std::time::Duration;

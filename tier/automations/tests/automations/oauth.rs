@@ -2,8 +2,8 @@
 
 use crate::HTTP;
 use crate::server::{Server, ok};
-use channels::oauth::Client;
-use channels::{Cause, Fault, Vault};
+use outside::oauth::Client;
+use outside::{Cause, Fault, Vault};
 use serde_json::json;
 
 struct Mailbox(&'static str);

@@ -77,7 +77,7 @@ async fn salesforce_tells_why_it_gives_no_token() {
         let tested = automations::test(
             &outside(),
             &connection(Service::Salesforce, &server.address, json!({})),
-            &mut channels::Checklist::default(),
+            &mut outside::Checklist::default(),
         )
         .await;
         assert_eq!((tested.unwrap_err().cause.word(), server.take().len()), (expected, 0));
@@ -91,7 +91,7 @@ async fn an_instance_is_used_only_within_the_allowed_networks() {
     let server = Server::start(move |_| grant.clone()).await;
     let connection = connection(Service::Salesforce, &server.address, json!({}));
     assert_eq!(
-        automations::test(&outside(), &connection, &mut channels::Checklist::default())
+        automations::test(&outside(), &connection, &mut outside::Checklist::default())
             .await
             .unwrap_err()
             .cause

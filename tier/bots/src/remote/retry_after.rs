@@ -10,8 +10,7 @@ const PAUSE_MAX: Duration = Duration::from_secs(3_600);
 pub(super) fn read(headers: &HeaderMap, message: &str, now: i64) -> Option<Duration> {
     let header = |name: &str| headers.get(name)?.to_str().ok();
     let in_milliseconds = header("retry-after-ms").and_then(|number| duration(&format!("{number}ms")));
-    let standard =
-        u64::try_from(channels::http::retry_after_ms(headers, now)).ok().map(Duration::from_millis);
+    let standard = u64::try_from(outside::http::retry_after_ms(headers, now)).ok().map(Duration::from_millis);
     let in_message = message.split_once("try again in ").and_then(|(_, rest)| rest.split(' ').next());
     let in_message = in_message.and_then(|word| duration(word.trim_end_matches('.')));
     let until_reset = ["requests", "tokens"]

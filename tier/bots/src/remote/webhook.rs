@@ -2,9 +2,9 @@
 
 use super::server::{self, BODY_MAX, Server};
 use crate::{Cause, Failure, Turn};
-use channels::app::webhook::Post;
 use flows::reply::Reply;
 use hyper::StatusCode;
+use outside::signed_webhook::Post;
 
 /// Posts the turn. `None` if the bot will answer later.
 pub async fn ask(server: Server<'_>, turn: &Turn) -> Result<Option<Reply>, Failure> {

@@ -1,9 +1,7 @@
 //! A company's own app. Its API is in `tier/web/src/apps/`.
 
-pub mod webhook;
-
-use crate::form::{self, Control, Field, Values};
 use crate::{Capabilities, Channel, Connector, FILE_BYTES_MAX, Transport};
+use outside::form::{self, Control, Field, Values};
 use serde::{Deserialize, Serialize};
 use store::Result;
 

@@ -4,8 +4,8 @@ mod site;
 
 pub use site::site;
 
-use crate::form::{self, Choice, Control, Field, Values};
 use crate::{Buttons, Capabilities, Channel, Connector, TEXT_MAX, Transport};
+use outside::form::{self, Choice, Control, Field, Values};
 use serde::{Deserialize, Serialize};
 use store::validation::{self as limits, FIELDS_MAX, Fields};
 use store::{Error, Result};

@@ -3,7 +3,7 @@
 use super::imap::sent_copy;
 use super::login::Account;
 use super::settings::Settings;
-use crate::{Cause, Checklist, Fault};
+use outside::{Cause, Checklist, Fault};
 
 /// Tests reading and sending.
 pub(super) async fn mailbox(account: Account<'_>, checklist: &mut Checklist) -> Result<(), Fault> {

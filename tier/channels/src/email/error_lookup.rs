@@ -1,7 +1,7 @@
 //! The search for a mail server's reply in a table. Mail servers give one number many meanings, so a table's code may
 //! also be a phrase.
 
-use crate::fault::{ErrorRow, ErrorTable};
+use outside::{ErrorRow, ErrorTable};
 
 pub(super) const MINUTE_MS: i64 = 60_000;
 

@@ -7,7 +7,8 @@ use crate::incoming::{
     AutoReply, Envelope, Event, Mark, Media, Message, Original, Report, Sender, SetAsideReason, Source,
     Status, ThreadKey,
 };
-use crate::{AddressKind, Cause, html};
+use crate::{AddressKind, html};
+use outside::Cause;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use store::encryption;
 

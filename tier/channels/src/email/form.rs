@@ -1,7 +1,7 @@
 //! The forms of a mailbox and of an account that only sends, and the values of known providers.
 
-use crate::form::{Choice, Control, Field};
-use crate::rate_limits;
+use outside::form::{Choice, Control, Field};
+use outside::rate_limits;
 
 /// A field's name and value.
 type Fill = (&'static str, &'static str);

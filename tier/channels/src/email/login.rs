@@ -5,9 +5,9 @@ use super::imap::inbox::Inbox;
 use super::server::{Login, Secret};
 use super::settings::{Settings, SmtpSignIn};
 use super::smtp::session;
-use crate::form::Credentials;
-use crate::{Cause, Fault, Vault};
 use access::http::Client;
+use outside::form::Credentials;
+use outside::{Cause, Fault, Vault};
 
 #[derive(Clone, Copy)]
 pub(super) struct Account<'a> {

@@ -22,15 +22,16 @@ mod thread_token;
 pub use rate_limits::throttle;
 pub use smtp::system_mailer::{Announced, Enclosure, RichMail, SystemMailer};
 
-use crate::form::Credentials;
 use crate::{
-    AddressKind, Capabilities, Cause, Channel, Checklist, Connector, Departure, Fault, FollowUp, Line,
-    Outgoing, Provider, STREAMED_BYTES_MAX, Setup, Sink, Transport, Vault, oauth,
+    AddressKind, Capabilities, Channel, Connector, Departure, FollowUp, Line, Outgoing, Provider,
+    STREAMED_BYTES_MAX, Setup, Sink, Transport,
 };
 use access::http::Client;
 use async_trait::async_trait;
 use imap::sent_copy::SentMail;
 use login::Account;
+use outside::form::Credentials;
+use outside::{Cause, Checklist, Fault, Vault, oauth};
 use settings::Settings;
 use std::sync::{Arc, Mutex, PoisonError};
 
@@ -70,7 +71,7 @@ struct Mailbox {
 
 fn open(Setup { settings, credentials, vault, http, .. }: Setup) -> store::Result<Box<dyn Provider>> {
     Ok(Box::new(Mailbox {
-        settings: crate::form::read(&settings)?,
+        settings: outside::form::read(&settings)?,
         credentials,
         vault,
         client: http,

@@ -1,7 +1,7 @@
 //! The default rate limits of sending servers. `docs/reference/provider-limits.md` has the limits that they stay below.
 
-use crate::form::{self, Values};
-use crate::rate_limits;
+use outside::form::{self, Values};
+use outside::rate_limits;
 use serde::Deserialize;
 use store::jobs::throttle::{Rate, Throttle};
 

@@ -1,7 +1,7 @@
 //! A mail server: the way to it, its TLS, and faults that name the step.
 
-use crate::{Cause, Fault};
 use access::http::{Client, Failure};
+use outside::{Cause, Fault};
 use std::fmt::Display;
 use std::net::SocketAddr;
 use std::time::Duration;

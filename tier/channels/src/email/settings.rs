@@ -2,8 +2,9 @@
 
 use super::form::{FORM, SENDER_FORM};
 use super::server::{Security, Server};
-use crate::form::{self, Credentials, Values};
-use crate::{SenderIdentity, oauth};
+use crate::SenderIdentity;
+use outside::form::{self, Credentials, Values};
+use outside::oauth;
 use serde::{Deserialize, Serialize};
 use store::validation::{self as limits, VALUE_MAX};
 use store::{Error, Result};
@@ -179,8 +180,8 @@ impl Settings {
         limits::count("addresses", self.aliases.len(), ALIASES_MAX)?;
         self.name = limits::name("name", &self.name)?;
         self.checker = limits::name("name", &self.checker)?.to_lowercase();
-        self.signature = form::formatted("signature", &self.signature)?;
-        self.auto_reply = form::formatted("automatic reply", &self.auto_reply)?;
+        self.signature = crate::html::rich_text("signature", &self.signature)?;
+        self.auto_reply = crate::html::rich_text("automatic reply", &self.auto_reply)?;
         self.blocked = entries(&self.blocked).map(blocked).collect::<Result<_>>()?;
         limits::count("blocked senders", self.blocked.len(), BLOCKED_MAX)?;
         Ok(self)
@@ -229,7 +230,7 @@ fn checked_account(mut settings: Settings) -> Result<Settings> {
         limits::required("client id", &settings.client_id)?;
         limits::required("token address", &settings.token_url)?;
     }
-    settings.authority = crate::tls::authority(&settings.authority)?;
+    settings.authority = outside::tls::authority(&settings.authority)?;
     Ok(settings)
 }
 

@@ -1,15 +1,15 @@
 //! A mailbox without servers, for the example company. Its mails are real MIME, written and read as any others.
 
 use super::events::{self, Arrival};
-use super::header_text;
 use super::read::{self, Mail};
 use super::settings::{self, Settings};
-use super::{CAPABILITIES, compose, file_types};
-use crate::form::{self, Control, Field, Values};
+use super::{CAPABILITIES, compose, file_types, header_text};
 use crate::incoming::Event;
-use crate::{Cause, Channel, Connector, Fault, Outgoing, Provider, Setup, Transport};
+use crate::{Channel, Connector, Outgoing, Provider, Setup, Transport};
 use async_trait::async_trait;
 use mail_builder::MessageBuilder;
+use outside::form::{self, Control, Field, Values};
+use outside::{Cause, Fault};
 use std::collections::VecDeque;
 use std::sync::{Mutex, MutexGuard, PoisonError};
 
@@ -62,7 +62,7 @@ impl Provider for Simulated {
         Ok(Vec::new())
     }
 
-    async fn check(&self, checklist: &mut crate::Checklist) -> Result<(), Fault> {
+    async fn check(&self, checklist: &mut outside::Checklist) -> Result<(), Fault> {
         checklist.not_verified("mail.simulated");
         Ok(())
     }

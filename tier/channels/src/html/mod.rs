@@ -3,6 +3,7 @@
 mod limits;
 mod parse_cost;
 mod quotes;
+mod rich_text;
 mod sanitise;
 mod style_sheet;
 mod text;
@@ -10,5 +11,6 @@ pub(crate) mod tokens;
 
 pub use limits::{BYTES_MAX, fits};
 pub use quotes::clean_folded;
+pub use rich_text::rich_text;
 pub use sanitise::{clean, clean_answer};
 pub use text::to_text;

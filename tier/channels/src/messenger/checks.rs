@@ -2,7 +2,7 @@
 
 use super::Page;
 use crate::meta::{App, Lenient};
-use crate::{Cause, Checklist, Fault};
+use outside::{Cause, Checklist, Fault};
 use serde_json::json;
 
 const PERMISSIONS: &[&str] = &["pages_messaging", "pages_manage_metadata"];

@@ -8,17 +8,16 @@ mod sign_in;
 pub use crate::meta::{ERRORS, read_reply};
 pub use read::read;
 
-use crate::http::{self, Multipart};
-use crate::incoming::Event;
+use crate::incoming::{Event, update};
 use crate::meta::{self, Graph, Lenient};
 use crate::{
-    AddressKind, Arrival, Capabilities, Cause, Channel, Checklist, Connector, Download, Fault, Hook,
-    Outgoing, Retry,
+    AddressKind, Arrival, Capabilities, Channel, Connector, FileKind, Hook, Outgoing, OutgoingFile, Provider,
+    STREAMED_BYTES_MAX, Setup, SharedHook, Transport, Webhook,
 };
-use crate::{FileKind, OutgoingFile};
-use crate::{Provider, STREAMED_BYTES_MAX, Setup, SharedHook, Transport, Webhook, form, oauth, update};
 use async_trait::async_trait;
 use hyper::HeaderMap;
+use outside::http::{self, Multipart};
+use outside::{Cause, Checklist, Download, Fault, Retry, form, oauth};
 use serde_json::{Value, json};
 use settings::Settings;
 use store::DAY_MS;
@@ -112,7 +111,7 @@ fn with_file(mut request: Value, file: &OutgoingFile) -> Multipart {
             object => parts.text(field, &object.to_string()),
         }
     }
-    parts.file("filedata", file);
+    parts.file("filedata", &file.name, file.declared_type(), &file.bytes);
     parts
 }
 

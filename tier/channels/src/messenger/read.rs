@@ -1,10 +1,10 @@
 //! Messenger's webhooks.
 
+use crate::incoming::update::{self, File, Kind, Update};
 use crate::incoming::{Card, CardKind, Sender};
 use crate::meta::Step::{EachItem, Field};
 use crate::meta::{self, Lenient};
-use crate::update::{self, File, Kind, Update};
-use crate::{Cause, Fault};
+use outside::{Cause, Fault};
 use serde_json::Value;
 use std::collections::BTreeSet;
 

@@ -1,8 +1,9 @@
 //! The settings of a Page.
 
-use crate::form::{self, Control, Field, Values};
+use crate::Line;
+use crate::connector::line;
 use crate::meta::{self, Api};
-use crate::{Line, provider_address};
+use outside::form::{self, Control, Field, Values};
 use serde::{Deserialize, Serialize};
 use store::{DAY_MS, Result};
 
@@ -14,11 +15,11 @@ pub(super) const FORM: &[Field] = &[
     meta::APP_SECRET_FIELD,
     Field::new(meta::TOKEN, "messenger.token", Control::Secret).hint("messenger.token_hint"),
     Field::new("human_agent", "messenger.human_agent", Control::Checkbox).hint("messenger.human_agent_hint"),
-    provider_address::RATE_FIELD,
-    crate::rate_limits::CONNECTIONS_FIELD,
-    provider_address::SILENCE_FIELD,
-    provider_address::SERVER_FIELD,
-    provider_address::VERSION_FIELD,
+    line::RATE_FIELD,
+    outside::rate_limits::CONNECTIONS_FIELD,
+    line::SILENCE_FIELD,
+    line::SERVER_FIELD,
+    line::VERSION_FIELD,
     Field::new("sign_in_server", "messenger.sign_in_server", Control::Text).advanced(),
 ];
 
@@ -67,8 +68,8 @@ pub(super) fn line(values: &Values) -> Line {
         link: format!("https://m.me/{page_id}"),
         addresses: vec![page_id],
         reply_window_ms: human_agent.then_some(HUMAN_AGENT_WINDOW_MS),
-        throttle: Some(provider_address::throttle(values, per_second)),
-        silence_ms: provider_address::silence_ms(silence_hours),
+        throttle: Some(line::throttle(values, per_second)),
+        silence_ms: line::silence_ms(silence_hours),
         ..Line::default()
     }
 }

@@ -2,9 +2,9 @@
 
 use super::Page;
 use crate::meta::{self, Graph, Lenient};
-use crate::oauth::{Attempt, SignIn};
-use crate::{Cause, Fault, http};
 use async_trait::async_trait;
+use outside::oauth::{Attempt, SignIn};
+use outside::{Cause, Fault, http};
 
 const SCOPE: &str = "pages_show_list,pages_messaging,pages_manage_metadata,business_management";
 const TOKEN_PATH: &str = "oauth/access_token";

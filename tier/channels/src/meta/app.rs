@@ -1,7 +1,8 @@
 //! The checks of a Meta app and its token, which the tests of WhatsApp and Messenger share. They only read.
 
 use super::{Graph, Lenient};
-use crate::{Cause, Checklist, Fault, incoming_webhook};
+use crate::incoming::webhook;
+use outside::{Cause, Checklist, Fault};
 use serde_json::Value;
 
 /// An app whose id and secret Meta has accepted.
@@ -78,9 +79,9 @@ impl App {
         let webhook = webhook.filter(|webhook| webhook["active"] != false);
         let webhook = webhook.ok_or_else(|| Cause::WrongWebhook.with("the app has no active webhook"))?;
         match alternate {
-            Some(address) => incoming_webhook::check_address(address, ours)
+            Some(address) => webhook::check_address(address, ours)
                 .map_err(|fault| fault.cause.with(format!("{} by override_callback_uri", fault.detail)))?,
-            None => incoming_webhook::check_address(&webhook["callback_url"].text(), ours)?,
+            None => webhook::check_address(&webhook["callback_url"].text(), ours)?,
         }
         if !webhook["fields"].list().iter().any(|field| field.get("name").unwrap_or(field) == "messages") {
             return Err(Cause::WrongWebhook.with("the app's webhook lacks the field 'messages'"));

@@ -1,7 +1,7 @@
 //! The meanings of Meta's error codes. Its HTTP statuses and texts say less.
 
 use super::Lenient;
-use crate::{Cause, ErrorRow, ErrorTable, Fault, Trace};
+use outside::{Cause, ErrorRow, ErrorTable, Fault, Trace};
 use serde_json::Value;
 
 /// The first pause that Meta asks for after a limit.

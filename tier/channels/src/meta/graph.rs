@@ -1,11 +1,12 @@
 //! Requests to the Graph API.
 
 use super::{APP_SECRET, Lenient, TOKEN, errors, usage};
-use crate::http::{self, Multipart};
-use crate::{Cause, Fault, Setup, form, send_response};
+use crate::{Setup, send_response};
 use access::http::Client;
 use hyper::header::CONTENT_TYPE;
 use hyper::{HeaderMap, Method, Request, StatusCode};
+use outside::http::{self, Multipart};
+use outside::{Cause, Fault, form};
 use ring::hmac;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;

@@ -1,6 +1,6 @@
 //! Meta's JSON. Its fields come and go and change their types, and one odd entry must not lose a batch.
 
-use crate::{Cause, Fault};
+use outside::{Cause, Fault};
 use serde::de::DeserializeOwned;
 use serde_json::Value;
 use store::validation::NAME_MAX;

@@ -14,11 +14,12 @@ pub(crate) use graph::{Api, Graph, message_id};
 pub(crate) use json::{Lenient, parse};
 pub(crate) use scan::{Step, ids_at};
 
-use crate::form::{Control, Field};
+use crate::incoming::webhook::parameter;
 use crate::incoming::{Card, CardKind};
-use crate::incoming_webhook::parameter;
 use crate::send_response::Reply;
-use crate::{Cause, Fault, Handshake, Webhook};
+use crate::{Handshake, Webhook};
+use outside::form::{Control, Field};
+use outside::{Cause, Fault};
 use ring::hmac;
 
 /// The name of the credential that signs webhooks.

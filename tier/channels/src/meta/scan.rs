@@ -3,7 +3,7 @@
 //! The recipients have to be found before the signature can be verified, so anyone can make us run this code.
 
 use super::json::unreadable;
-use crate::{Cause, Fault};
+use outside::{Cause, Fault};
 use serde::de::{DeserializeSeed, Deserializer, Error, IgnoredAny, MapAccess, SeqAccess, Visitor};
 use std::collections::BTreeSet;
 

@@ -1,8 +1,8 @@
 //! The headers in which Meta says how long a rate limit lasts. It uses them instead of `Retry-After`.
 
 use super::{Lenient, errors};
-use crate::{Cause, Fault};
 use hyper::HeaderMap;
+use outside::{Cause, Fault};
 use serde_json::Value;
 
 const MINUTE_MS: i64 = 60_000;

@@ -1,8 +1,8 @@
 //! STOP, START and HELP.
 
-use crate::form::{Control, Field};
+use crate::incoming::update::Update;
 use crate::incoming::{Keyword, Wish};
-use crate::update::Update;
+use outside::form::{Control, Field};
 use serde::{Deserialize, Serialize};
 use store::{Result, validation as limits};
 

@@ -6,12 +6,10 @@ mod settings;
 pub mod twilio;
 
 use crate::incoming::Event;
-use crate::update::Update;
-use crate::{
-    AddressKind, Arrival, Capabilities, Channel, Connector, Download, Fault, FileKind, Outgoing, Provider,
-};
-use crate::{Checklist, Webhook, form};
+use crate::incoming::update::Update;
+use crate::{AddressKind, Arrival, Capabilities, Channel, Connector, FileKind, Outgoing, Provider, Webhook};
 use async_trait::async_trait;
+use outside::{Checklist, Download, Fault, form};
 use settings::Settings;
 
 /// The values that a provider's connector begins with.

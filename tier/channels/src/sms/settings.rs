@@ -1,8 +1,10 @@
 //! The settings of a number that no provider has a part in.
 
 use super::keywords::{self, Language};
-use crate::form::{self, Control, Field, Values};
-use crate::{Cause, Line, Refusals, phone, provider_address};
+use crate::connector::{line, phone_numbers};
+use crate::{Line, Refusals};
+use outside::Cause;
+use outside::form::{self, Control, Field, Values};
 use serde::{Deserialize, Serialize};
 use store::{Error, Result, validation as limits};
 
@@ -60,7 +62,11 @@ impl Settings {
         limits::count("languages", given.languages.len(), limits::FIELDS_MAX)?;
         let typed = given.number.trim();
         Ok(Self {
-            number: if phone::is_short_code(typed) { typed.to_owned() } else { phone::international(typed)? },
+            number: if phone_numbers::is_short_code(typed) {
+                typed.to_owned()
+            } else {
+                phone_numbers::international(typed)?
+            },
             languages: given.languages.iter().map(Language::checked).collect::<Result<_>>()?,
             allowed_countries: countries(&given.allowed_countries)?,
             mms_countries: countries(&given.mms_countries)?,
@@ -71,7 +77,7 @@ impl Settings {
 
 fn countries(lines: &[String]) -> Result<Vec<String>> {
     let mut countries: Vec<String> =
-        phone::entries(lines).flat_map(str::split_whitespace).map(country).collect::<Result<_>>()?;
+        phone_numbers::entries(lines).flat_map(str::split_whitespace).map(country).collect::<Result<_>>()?;
     countries.sort();
     countries.dedup();
     Ok(countries)
@@ -79,7 +85,7 @@ fn countries(lines: &[String]) -> Result<Vec<String>> {
 
 fn country(typed: &str) -> Result<String> {
     let code = limits::name("country", typed)?.to_uppercase();
-    if phone::calling_code(&code).is_some() {
+    if phone_numbers::calling_code(&code).is_some() {
         return Ok(code);
     }
     Err(Error::invalid(wording!(
@@ -93,18 +99,18 @@ pub(super) fn line(values: &Values) -> Line {
     let Settings { number, per_second, silence_hours, .. } = form::stored(values);
     Line {
         addresses: vec![number],
-        throttle: Some(provider_address::throttle(values, per_second)),
-        silence_ms: provider_address::silence_ms(silence_hours),
+        throttle: Some(line::throttle(values, per_second)),
+        silence_ms: line::silence_ms(silence_hours),
         ..Line::default()
     }
 }
 
 pub(super) fn refusals(values: &Values, address: &str) -> Refusals {
     let Settings { number, allowed_countries, mms_countries, .. } = form::stored(values);
-    let has_mms = |number: &str| mms_countries.iter().any(|country| phone::is_in(number, country));
-    let both_have_mms = (has_mms(&number) || phone::is_short_code(&number)) && has_mms(address);
+    let has_mms = |number: &str| mms_countries.iter().any(|country| phone_numbers::is_in(number, country));
+    let both_have_mms = (has_mms(&number) || phone_numbers::is_short_code(&number)) && has_mms(address);
     let is_allowed = allowed_countries.is_empty()
-        || allowed_countries.iter().any(|country| phone::is_in(address, country));
+        || allowed_countries.iter().any(|country| phone_numbers::is_in(address, country));
     Refusals {
         messages: (!is_allowed).then_some(Cause::BlockedCountry),
         files: (!both_have_mms).then_some(Cause::NoMms),

@@ -3,15 +3,15 @@
 
 mod receive;
 
-use crate::form::{self, Control, Field, Values};
-use crate::http::{self, Multipart};
 use crate::incoming::Event;
-use crate::{Arrival, Checklist, Setup, Transport, Webhook};
-use crate::{Capabilities, Cause, Channel, Connector, Download, Fault, Outgoing, Provider};
+use crate::{Arrival, Capabilities, Channel, Connector, Outgoing, Provider, Setup, Transport, Webhook};
 use access::http::Client;
 use async_trait::async_trait;
 use hyper::header::CONTENT_TYPE;
 use hyper::{HeaderMap, Request, Uri};
+use outside::form::{self, Control, Field, Values};
+use outside::http::{self, Multipart};
+use outside::{Cause, Checklist, Download, Fault};
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
 use store::DAY_MS;
@@ -97,7 +97,9 @@ impl Provider for Service {
         body.text("to", &message.envelope.to.join(", "));
         body.text("subject", &message.envelope.subject);
         body.text("text", &message.text);
-        message.files.into_iter().for_each(|file| body.file("file", &file));
+        for file in message.files {
+            body.file("file", &file.name, file.declared_type(), &file.bytes);
+        }
         let request = Request::post(self.address("messages")?).header(CONTENT_TYPE, body.content_type());
         let mut request = request.body(body.finish()).expect("a boundary fits a header");
         request.headers_mut().extend(self.headers()?);

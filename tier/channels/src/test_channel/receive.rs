@@ -1,8 +1,9 @@
 //! The service's webhook: a JSON list of events, with the token's HMAC-SHA256 of its bytes in `x-signature`.
 
 use crate::incoming::{Envelope, Event, Media, Message, Sender, Source, Status, ThreadKey};
-use crate::{AddressKind, Cause, Fault, Webhook};
+use crate::{AddressKind, Webhook};
 use base64::prelude::{BASE64_STANDARD, Engine};
+use outside::{Cause, Fault};
 use ring::hmac;
 use serde::Deserialize;
 

@@ -1,6 +1,6 @@
 //! Numbers as an exchange writes them, and the prefixes that may be dialled.
 
-use crate::phone;
+use crate::connector::phone_numbers;
 use rlibphonenumber::{PhoneNumber, PhoneNumberFormat};
 use store::{Error, Result, validation as limits};
 
@@ -63,7 +63,7 @@ fn from_home(number: &str, own: &str) -> Option<String> {
 /// Prefixes as people type them: in lines, with commas, or one after the other.
 pub(super) fn prefixes(lines: &[String]) -> Result<Vec<String>> {
     let apart: Vec<String> = lines.iter().map(|line| with_commas(line)).collect();
-    let mut prefixes: Vec<String> = phone::entries(&apart).map(prefix).collect::<Result<_>>()?;
+    let mut prefixes: Vec<String> = phone_numbers::entries(&apart).map(prefix).collect::<Result<_>>()?;
     prefixes.sort();
     prefixes.dedup();
     limits::count("prefixes", prefixes.len(), PREFIXES_MAX)?;

@@ -1,8 +1,7 @@
 //! The refusals of an outgoing call: SIP's statuses (RFC 3261, section 21), and the codes that Twilio adds in
 //! `X-Twilio-Error` (<https://www.twilio.com/docs/api/errors>).
 
-use crate::Cause;
-use crate::fault::{ErrorRow, ErrorTable};
+use outside::{Cause, ErrorRow, ErrorTable};
 
 /// Exchanges ban an address that keeps trying a wrong password.
 const PASSWORD_PAUSE_MS: i64 = 30_000;

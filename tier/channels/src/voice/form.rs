@@ -2,7 +2,7 @@
 
 use super::PASSWORD;
 use super::settings::{PORT_MIN, RING_S, RING_S_DEFAULT};
-use crate::form::{Choice, Control, Field};
+use outside::form::{Choice, Control, Field};
 
 const TRANSPORTS: &[Choice] =
     &[Choice::new("udp", "sip.udp"), Choice::new("tcp", "sip.tcp"), Choice::new("tls", "sip.tls")];

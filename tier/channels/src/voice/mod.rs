@@ -29,7 +29,7 @@ pub static SIP: Connector = Connector {
     form: form::SIP,
     transport: Transport::Calls(Carrier::Sip),
     hook: None,
-    presets: || crate::form::write(&Settings::default()),
+    presets: || outside::form::write(&Settings::default()),
     check: settings::check,
     ..Connector::PLAIN
 };

@@ -1,7 +1,7 @@
 //! An exchange's address: as people type it, and as it is reached.
 
-use crate::{Cause, Fault};
 use access::http::{Client, Failure};
+use outside::{Cause, Fault};
 use std::fmt;
 use std::net::{Ipv6Addr, SocketAddr};
 use std::time::Duration;

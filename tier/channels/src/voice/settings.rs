@@ -3,9 +3,10 @@
 use super::dialling::{self, DialFormat};
 use super::form;
 use super::server::{Address, Server, SipTransport, without_scheme};
-use crate::form::{Values, filled, read, write};
-use crate::{phone, tls};
+use crate::connector::phone_numbers;
 use access::Network;
+use outside::form::{Values, filled, read, write};
+use outside::tls;
 use serde::{Deserialize, Serialize};
 use std::net::SocketAddr;
 use std::ops::RangeInclusive;
@@ -244,7 +245,11 @@ pub(super) fn check_simulated(values: &Values) -> Result<Values> {
 
 fn own_number(typed: &str) -> Result<String> {
     let typed = limits::name("number", typed)?;
-    if typed.is_empty() || phone::is_short_code(&typed) { Ok(typed) } else { phone::international(&typed) }
+    if typed.is_empty() || phone_numbers::is_short_code(&typed) {
+        Ok(typed)
+    } else {
+        phone_numbers::international(&typed)
+    }
 }
 
 /// An optional extension, also from a whole address.
@@ -268,7 +273,7 @@ fn sip_name(name: &str, others: &str) -> Result<String> {
 }
 
 fn peers(lines: &[String]) -> Result<Vec<String>> {
-    let peers: Vec<&str> = phone::entries(lines).flat_map(str::split_whitespace).collect();
+    let peers: Vec<&str> = phone_numbers::entries(lines).flat_map(str::split_whitespace).collect();
     limits::count("addresses", peers.len(), limits::FIELDS_MAX)?;
     peers.into_iter().map(peer).collect()
 }

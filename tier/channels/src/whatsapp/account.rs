@@ -3,10 +3,10 @@
 use super::Number;
 use crate::meta::Lenient;
 use crate::profile::{self, Account, PICTURE_BYTES_MAX, Profile};
-use crate::{Fault, http};
 use base64::prelude::{BASE64_STANDARD, Engine};
 use futures::future::try_join_all;
 use hyper::{HeaderMap, Request};
+use outside::{Fault, http};
 use serde_json::{Value, json};
 
 const PROFILE: &str = "whatsapp_business_profile";

@@ -2,7 +2,7 @@
 
 use super::{Number, account};
 use crate::meta::{App, Lenient};
-use crate::{Cause, Checklist, Fault, Trace};
+use outside::{Cause, Checklist, Fault, Trace};
 use serde_json::{Value, json};
 
 const PERMISSIONS: &[&str] = &["whatsapp_business_messaging", "whatsapp_business_management"];

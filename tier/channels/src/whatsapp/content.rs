@@ -1,8 +1,8 @@
 //! The content of a WhatsApp message, by its type.
 
+use crate::incoming::update::{File, Kind, Update};
 use crate::incoming::{Card, CardKind};
 use crate::meta::{self, Lenient};
-use crate::update::{File, Kind, Update};
 use serde_json::Value;
 
 /// A message's kind and content. One that lacks its content is unsupported.

@@ -1,8 +1,8 @@
 //! The download of a customer's file.
 
 use crate::meta::{Graph, Lenient};
-use crate::{Cause, Download, Fault, http};
 use hyper::header::{CONTENT_TYPE, HeaderValue, USER_AGENT};
+use outside::{Cause, Download, Fault, http};
 use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 
 /// Meta documents the download with curl, and its file server is reported to refuse some other user agents.

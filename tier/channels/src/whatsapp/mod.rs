@@ -13,15 +13,16 @@ mod templates;
 pub use crate::meta::{ERRORS, read_reply};
 pub use read::read;
 
-use crate::incoming::Event;
+use crate::incoming::{Event, update};
 use crate::meta::{self, Graph};
 use crate::profile::{Account, Profile};
 use crate::templates::Template;
 use crate::{
-    AddressKind, Arrival, Capabilities, Channel, Checklist, Connector, Departure, Download, Fault, Hook,
+    AddressKind, Arrival, Capabilities, Channel, Connector, Departure, Hook, Outgoing, Provider,
+    STREAMED_BYTES_MAX, Setup, SharedHook, Transport, Webhook,
 };
-use crate::{Outgoing, Provider, STREAMED_BYTES_MAX, Setup, SharedHook, Transport, Webhook, form, update};
 use async_trait::async_trait;
+use outside::{Checklist, Download, Fault, form};
 use serde_json::json;
 use settings::Settings;
 use store::DAY_MS;

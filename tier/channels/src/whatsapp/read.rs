@@ -2,10 +2,10 @@
 
 use super::content;
 use super::customer::Customer;
+use crate::incoming::update::{self, Kind, Update};
 use crate::meta::Step::{EachItem, Field};
 use crate::meta::{self, Lenient};
-use crate::update::{self, Kind, Update};
-use crate::{Cause, Fault};
+use outside::{Cause, Fault};
 use serde_json::Value;
 use std::collections::BTreeMap;
 

@@ -1,9 +1,10 @@
 //! The request that sends a message: a text with optional buttons, one file, or a template.
 
 use super::{Number, customer, templates};
-use crate::http::Multipart;
 use crate::meta::Lenient;
-use crate::{Cause, Fault, FileKind, Outgoing, OutgoingFile};
+use crate::{FileKind, Outgoing, OutgoingFile};
+use outside::http::Multipart;
+use outside::{Cause, Fault};
 use serde_json::{Value, json};
 
 pub(super) const IMAGE: FileKind = FileKind { endings: &["jpg", "jpeg", "png"], bytes_max: 5_000_000 };
@@ -63,7 +64,7 @@ async fn upload(number: &Number, file: &OutgoingFile) -> Result<Value, Fault> {
     let mut parts = Multipart::default();
     parts.text("messaging_product", "whatsapp");
     parts.text("type", file.declared_type());
-    parts.file("file", file);
+    parts.file("file", &file.name, file.declared_type(), &file.bytes);
     let id =
         number.graph.post_parts(&number.path("media"), parts).await.map_err(Fault::repeatable)?["id"].text();
     if id.is_empty() {

@@ -1,9 +1,11 @@
 //! The settings of a WhatsApp number.
 
 use super::customer;
-use crate::form::{self, Control, Field, Values};
+use crate::connector::{line, phone_numbers};
 use crate::meta::{self, Api};
-use crate::{Cause, Line, Refusals, phone, provider_address};
+use crate::{Line, Refusals};
+use outside::Cause;
+use outside::form::{self, Control, Field, Values};
 use serde::{Deserialize, Serialize};
 use store::jobs::throttle::Rate;
 use store::{Error, Result, validation as limits};
@@ -23,11 +25,11 @@ pub(super) const FORM: &[Field] = &[
         .hint("whatsapp.messaging_account_id_hint")
         .advanced(),
     Field::new("blocked", "whatsapp.blocked", Control::Lines).hint("whatsapp.blocked_hint").advanced(),
-    provider_address::RATE_FIELD,
-    crate::rate_limits::CONNECTIONS_FIELD,
-    provider_address::SILENCE_FIELD,
-    provider_address::SERVER_FIELD,
-    provider_address::VERSION_FIELD,
+    line::RATE_FIELD,
+    outside::rate_limits::CONNECTIONS_FIELD,
+    line::SILENCE_FIELD,
+    line::SERVER_FIELD,
+    line::VERSION_FIELD,
 ];
 
 #[derive(Debug, Clone, Serialize, Deserialize)]
@@ -65,14 +67,14 @@ impl Default for Settings {
 
 pub(super) fn check(values: &Values) -> Result<Values> {
     let given: Settings = form::read(&form::filled(FORM, values))?;
-    let blocked: Vec<String> = phone::entries(&given.blocked).map(prefix).collect::<Result<_>>()?;
+    let blocked: Vec<String> = phone_numbers::entries(&given.blocked).map(prefix).collect::<Result<_>>()?;
     limits::count("prefixes", blocked.len(), 8 * limits::FIELDS_MAX)?;
     let messaging_account_id = match given.messaging_account_id.trim() {
         "" => String::new(),
         id => form::identifier("account id", id, "102290129340398")?,
     };
     Ok(form::write(&Settings {
-        number: phone::international(&given.number)?,
+        number: phone_numbers::international(&given.number)?,
         number_id: form::identifier("phone number id", &given.number_id, "106540352242922")?,
         account_id: form::identifier("account id", &given.account_id, "102290129340398")?,
         app_id: form::identifier("app id", &given.app_id, "1517776481860111")?,
@@ -102,17 +104,18 @@ pub(super) fn line(values: &Values) -> Line {
     Line {
         link: format!("https://wa.me/{}", number.trim_start_matches('+')),
         addresses: vec![number, number_id],
-        throttle: Some(provider_address::throttle(values, per_second)),
+        throttle: Some(line::throttle(values, per_second)),
         customer_rate: Some(CUSTOMER_RATE),
-        silence_ms: provider_address::silence_ms(silence_hours),
+        silence_ms: line::silence_ms(silence_hours),
         ..Line::default()
     }
 }
 
 pub(super) fn refusals(values: &Values, address: &str) -> Refusals {
     let Settings { blocked, .. } = form::stored(values);
-    let number =
-        customer::country(address).and_then(phone::calling_code).unwrap_or_else(|| address.to_owned());
+    let number = customer::country(address)
+        .and_then(phone_numbers::calling_code)
+        .unwrap_or_else(|| address.to_owned());
     let is_blocked = blocked.iter().any(|prefix| number.starts_with(prefix));
     Refusals { messages: is_blocked.then_some(Cause::BlockedCountry), files: None }
 }

@@ -1,8 +1,8 @@
 //! Others' payloads against their readings, and Twilio's own counts. They are in `$CENTRALITA_DATA/../webhooks`.
 
 use crate::{is_signed, provider};
+use channels::incoming::update::Update;
 use channels::sms::{segments, twilio};
-use channels::update::Update;
 use channels::{messenger, whatsapp};
 use serde_json::{Value, json};
 use std::path::{Path, PathBuf};

@@ -1,7 +1,8 @@
 //! Meta's bodies that would take far more memory or time than their size suggests.
 
-use channels::update::Update;
-use channels::{Cause, messenger, whatsapp};
+use channels::incoming::update::Update;
+use channels::{messenger, whatsapp};
+use outside::Cause;
 use serde_json::{Value, json};
 use std::time::{Duration, Instant};
 

@@ -7,8 +7,9 @@ mod voice;
 mod webhooks;
 
 use async_trait::async_trait;
-use channels::form::Values;
-use channels::{Fault, Provider, Setup, Transport, Vault, registry};
+use channels::{Provider, Setup, Transport, registry};
+use outside::form::Values;
+use outside::{Fault, Vault};
 use serde_json::Value;
 use std::sync::Arc;
 use std::time::Duration;

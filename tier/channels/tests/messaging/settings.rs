@@ -1,7 +1,8 @@
 //! Settings as administrators type them.
 
 use crate::values;
-use channels::{Cause, registry};
+use channels::registry;
+use outside::Cause;
 use serde_json::{Value, json};
 
 /// The settings in their normal form, or the refusal.

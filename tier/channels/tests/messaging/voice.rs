@@ -1,7 +1,7 @@
 //! A voice touchpoint's settings as administrators type them, and numbers as its exchange writes them.
 
-use channels::form::{self, Values};
 use channels::voice::{SIP, Settings};
+use outside::form::{self, Values};
 use serde_json::{Value, json};
 
 fn checked(given: &Value) -> Result<Values, String> {

@@ -2,11 +2,11 @@
 
 use super::errors::{of_error, of_text};
 use crate::email::server::{Login, STEP_MAX, Secret, Security, Server, TRANSFER_MAX};
-use crate::{Cause, Fault, tls};
 use async_imap::error::Error;
 use async_imap::imap_proto::{MailboxDatum, Response, Status};
 use async_imap::types::{Mailbox, UnsolicitedResponse};
 use async_imap::{Authenticator, Client, Session};
+use outside::{Cause, Fault, tls};
 use std::collections::BTreeSet;
 use std::io::ErrorKind;
 use std::time::Duration;

@@ -2,9 +2,8 @@
 
 use crate::email::error_lookup::{self, MINUTE_MS};
 use crate::email::server::Server;
-use crate::fault::{ErrorRow, ErrorTable};
-use crate::{Cause, Fault, Trace};
 use async_imap::error::Error;
+use outside::{Cause, ErrorRow, ErrorTable, Fault, Trace};
 use std::io::ErrorKind;
 
 const BACKOFF_MAX_MS: i64 = 60 * MINUTE_MS;

@@ -2,8 +2,8 @@
 
 use super::connection::{Completion, Connection};
 use crate::email::server::TRANSFER_MAX;
-use crate::{Cause, Fault};
 use async_imap::imap_proto::{AttributeValue, Capability, Envelope, Response};
+use outside::{Cause, Fault};
 use std::collections::BTreeMap;
 use std::time::Duration;
 

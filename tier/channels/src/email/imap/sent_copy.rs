@@ -5,8 +5,8 @@
 
 use super::connection::Connection;
 use crate::email::login::Account;
-use crate::{Cause, Fault, Retry};
 use async_imap::imap_proto::{MailboxDatum, NameAttribute, Response};
+use outside::{Cause, Fault, Retry};
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, PoisonError, Weak};
 use std::time::Duration;

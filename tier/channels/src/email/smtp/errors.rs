@@ -5,8 +5,7 @@
 
 use crate::email::compose::ComposedEmail;
 use crate::email::error_lookup::{self, MINUTE_MS};
-use crate::fault::{ErrorRow, ErrorTable};
-use crate::{Cause, Fault, Retry, Trace};
+use outside::{Cause, ErrorRow, ErrorTable, Fault, Retry, Trace};
 
 const SES_UNVERIFIED: &str = "Email address is not verified";
 const MAILBOX_FULL: &str = "554 5.2.2 mailbox full";

@@ -6,12 +6,12 @@ use crate::email::compose::{self, ComposedEmail};
 use crate::email::login::Account;
 use crate::email::settings::{self, Settings};
 use crate::email::{Announced, header_text, thread_token};
-use crate::form::{self, Credentials, Values};
-use crate::{Checklist, Fault, Vault, oauth};
 use access::http::Client;
 use mail_builder::MessageBuilder;
 use mail_builder::headers::address::Address;
 use mail_builder::headers::raw::Raw;
+use outside::form::{self, Credentials, Values};
+use outside::{Checklist, Fault, Vault, oauth};
 use serde::{Deserialize, Serialize};
 
 /// The headers that keep programs from answering.

@@ -4,7 +4,6 @@ use super::errors::{Context, Step};
 use crate::email::compose::ComposedEmail;
 use crate::email::server::{Login, STEP_MAX, Secret, Security, Server, TRANSFER_MAX};
 use crate::email::thread_token;
-use crate::{Cause, Fault};
 use lettre::Address;
 use lettre::transport::smtp::Error;
 use lettre::transport::smtp::authentication::{Credentials, Mechanism};
@@ -12,6 +11,7 @@ use lettre::transport::smtp::client::{AsyncSmtpConnection, Certificate, TlsParam
 use lettre::transport::smtp::commands::{Auth, Data, Ehlo, Mail, Rcpt};
 use lettre::transport::smtp::extension::{ClientId, MailBodyParameter, MailParameter};
 use lettre::transport::smtp::response::Response;
+use outside::{Cause, Fault};
 use std::error::Error as _;
 use std::fmt::Display;
 use std::time::Duration;
@@ -84,7 +84,7 @@ async fn present_token(
 
 fn tls(server: &Server) -> Result<TlsParameters, Error> {
     let mut parameters = TlsParameters::builder(server.host.clone());
-    for certificate in crate::tls::certificates(&server.authority) {
+    for certificate in outside::tls::certificates(&server.authority) {
         parameters = parameters.add_root_certificate(Certificate::from_der(certificate.to_vec())?);
     }
     parameters.build_rustls()

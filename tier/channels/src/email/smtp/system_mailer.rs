@@ -1,13 +1,13 @@
 //! The SMTP account by which the product sends its own mails.
 
 use super::session::Session;
-use crate::Fault;
 use crate::email::compose::ComposedEmail;
 use crate::email::header_text;
 use crate::email::server::{Login, STEP_MAX, Secret, Security, Server};
 use access::http::Client;
 use mail_builder::MessageBuilder;
 use mail_builder::headers::raw::Raw;
+use outside::Fault;
 use std::collections::BTreeMap;
 use std::fmt;
 use std::str::FromStr;
@@ -151,7 +151,7 @@ impl Announced {
         Ok(Self { session, letter })
     }
 
-    /// Sends it. After [`crate::Cause::NoAnswer`] it may have left.
+    /// Sends it. After [`outside::Cause::NoAnswer`] it may have left.
     pub async fn transfer(self) -> Result<(), Fault> {
         self.session.transfer(&self.letter).await.map(drop)
     }

@@ -1,8 +1,10 @@
 //! The test of a number's set-up. It only reads.
 
 use super::{ANSWER_BYTES_MAX, Twilio, errors};
-use crate::{Cause, Checklist, Fault, http, incoming_webhook, phone};
+use crate::connector::phone_numbers;
+use crate::incoming::webhook;
 use hyper::StatusCode;
+use outside::{Cause, Checklist, Fault, http};
 use serde::Deserialize;
 use serde::de::{DeserializeOwned, IgnoredAny};
 
@@ -76,7 +78,7 @@ async fn check_account(twilio: &Twilio, checklist: &mut Checklist) -> Result<(),
 }
 
 async fn find_number(twilio: &Twilio, number: &str) -> Result<OwnedNumber, Fault> {
-    let list: NumberList = if phone::is_short_code(number) {
+    let list: NumberList = if phone_numbers::is_short_code(number) {
         get(twilio, "/SMS/ShortCodes", &[("ShortCode", number)]).await?
     } else {
         get(twilio, "/IncomingPhoneNumbers", &[("PhoneNumber", number)]).await?
@@ -94,7 +96,7 @@ async fn find_number(twilio: &Twilio, number: &str) -> Result<OwnedNumber, Fault
 fn check_webhook(twilio: &Twilio, number: &OwnedNumber, checklist: &mut Checklist) -> Result<(), Fault> {
     const NAME: &str = "twilio.webhook";
     let address = number.sms_url.as_deref().unwrap_or_default();
-    let is_ours = incoming_webhook::check_address(address, &twilio.hook_address);
+    let is_ours = webhook::check_address(address, &twilio.hook_address);
     let has_application = number.sms_application_sid.as_ref().is_some_and(|sid| !sid.is_empty());
     let may_be_overridden = has_application || !twilio.account.service_sid.is_empty();
     // Another touchpoint of the same account would pass the number's messages on.

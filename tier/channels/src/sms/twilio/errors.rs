@@ -1,7 +1,7 @@
 //! Twilio's error codes, which come in the API's answers and in status callbacks.
 
-use crate::{Cause, ErrorRow, ErrorTable, Fault, Trace, http};
 use hyper::StatusCode;
+use outside::{Cause, ErrorRow, ErrorTable, Fault, Trace, http};
 use serde::Deserialize;
 
 const CONCURRENCY_PAUSE_MS: i64 = 1_000;

@@ -10,19 +10,18 @@ pub use read::read;
 pub use signature::signed_text;
 
 use super::{Gateway, settings};
-use crate::form::{self, Control, Field, Values};
-use crate::incoming_webhook::parameter;
+use crate::connector::line;
+use crate::incoming::update::Update;
+use crate::incoming::webhook::parameter;
 use crate::send_response::{self, Reply};
-use crate::update::Update;
-use crate::{
-    Arrival, Checklist, Connector, Download, Fault, Hook, Outgoing, Provider, Setup, Transport, Webhook,
-    http, provider_address,
-};
+use crate::{Arrival, Connector, Hook, Outgoing, Provider, Setup, Transport, Webhook};
 use access::http::Client;
 use async_trait::async_trait;
 use base64::prelude::{BASE64_STANDARD, Engine};
 use hyper::header::CONTENT_TYPE;
 use hyper::{HeaderMap, Request, StatusCode};
+use outside::form::{self, Control, Field, Values};
+use outside::{Checklist, Download, Fault, http};
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
 
@@ -42,11 +41,11 @@ const FORM: &[Field] = &[
     settings::LANGUAGES_FIELD,
     settings::PROVIDER_ANSWERS_FIELD,
     settings::MMS_FIELD,
-    provider_address::RATE_FIELD,
-    crate::rate_limits::CONNECTIONS_FIELD,
-    provider_address::SILENCE_FIELD,
-    provider_address::SERVER_FIELD,
-    provider_address::VERSION_FIELD,
+    line::RATE_FIELD,
+    outside::rate_limits::CONNECTIONS_FIELD,
+    line::SILENCE_FIELD,
+    line::SERVER_FIELD,
+    line::VERSION_FIELD,
 ];
 
 /// A number at Twilio.

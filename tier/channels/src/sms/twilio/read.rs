@@ -2,8 +2,8 @@
 
 use super::errors;
 use crate::incoming::Sender;
-use crate::update::{File, Kind, Update};
-use crate::{Cause, Fault};
+use crate::incoming::update::{File, Kind, Update};
+use outside::{Cause, Fault};
 use std::collections::BTreeMap;
 
 /// The update of a webhook's form.

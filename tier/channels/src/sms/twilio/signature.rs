@@ -1,9 +1,10 @@
 //! The signature of Twilio's webhooks, by the auth token or by the shared key of a Webhooks Rule.
 
 use super::Twilio;
-use crate::{Cause, Fault, Webhook, http};
+use crate::Webhook;
 use base64::prelude::{BASE64_STANDARD, Engine};
 use hyper::HeaderMap;
+use outside::{Cause, Fault, http};
 use ring::hmac;
 use std::collections::BTreeSet;
 

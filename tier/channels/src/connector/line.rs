@@ -1,7 +1,7 @@
 //! What follows from the settings of a number or Page.
 
-use crate::form::{Control, Field, Values};
-use crate::{Cause, rate_limits};
+use outside::form::{Control, Field, Values};
+use outside::{Cause, rate_limits};
 use store::jobs::throttle::{Rate, Throttle};
 
 /// Enough for 70 messages a second while the provider answers within 900 ms.

@@ -1,15 +1,14 @@
 //! The trait of an outside service that carries messages.
 
-use crate::form::{Credentials, Values};
 use crate::incoming::{Envelope, Event};
 use crate::profile::{Account, Profile};
 use crate::templates::{Filled, Template};
-use crate::{Arrival, Cause, Checklist, Fault, Webhook, media_types, oauth};
+use crate::{Arrival, Webhook, media_types};
 use access::http::Client;
 use async_trait::async_trait;
-use bytes::Bytes;
 use futures::future::BoxFuture;
-use futures::stream::BoxStream;
+use outside::form::{Credentials, Values};
+use outside::{Cause, Checklist, Download, Fault, Vault, oauth};
 use std::sync::Arc;
 
 /// An outside service, as one touchpoint uses it. It is made anew for each use, and keeps no state beyond it.
@@ -41,7 +40,7 @@ pub trait Provider: Send + Sync {
     }
 
     /// Sends an answer, and returns the provider's ids for it. The fault's [cause](Cause::retry) decides on a retry;
-    /// [`crate::Cause::NoAnswer`] is for a request that may have arrived.
+    /// [`outside::Cause::NoAnswer`] is for a request that may have arrived.
     async fn send(&self, message: Outgoing) -> Result<Vec<String>, Fault>;
 
     /// The part of a send that may be repeated, such as connecting. A crash counts as *perhaps sent* only in the rest.
@@ -109,18 +108,6 @@ pub trait Sink: Send + Sync {
     async fn take(&self, events: Vec<Event>, cursor: String) -> Result<(), Fault>;
 }
 
-/// Keeps a touchpoint's credentials.
-#[async_trait]
-pub trait Vault: Send + Sync {
-    /// The id of the touchpoint or connection that the credentials belong to, if they are stored.
-    fn owner(&self) -> Option<&str> {
-        None
-    }
-
-    /// Replaces one, unless it has changed meanwhile.
-    async fn replace(&self, name: &str, former: &str, new: &str) -> Result<(), Fault>;
-}
-
 /// The parts that a provider is made from.
 pub struct Setup {
     /// The touchpoint's settings.
@@ -134,9 +121,6 @@ pub struct Setup {
     /// The public address of the touchpoint's webhook.
     pub hook_address: String,
 }
-
-/// A file's bytes as they come.
-pub type Download = BoxStream<'static, Result<Bytes, Fault>>;
 
 /// An answer to a customer.
 #[derive(Debug, Default)]

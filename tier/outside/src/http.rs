@@ -1,7 +1,9 @@
 //! The parts of HTTP that providers share.
 
-use crate::{Cause, Download, Fault, OutgoingFile, Trace};
+use crate::{Cause, Fault, Trace};
 use access::http::{Answer, Failure};
+use bytes::Bytes;
+use futures::stream::BoxStream;
 use futures::{StreamExt, stream};
 use hyper::header::{AUTHORIZATION, HeaderValue, RETRY_AFTER};
 use hyper::{HeaderMap, StatusCode, Uri};
@@ -9,6 +11,9 @@ use hyper::{HeaderMap, StatusCode, Uri};
 /// The part of a refusal's body that is read for its detail.
 const REFUSAL_BYTES_MAX: usize = 16 << 10;
 const REQUEST_ID_HEADERS: [&str; 3] = ["twilio-request-id", "x-fb-trace-id", "x-request-id"];
+
+/// A file's bytes as they come.
+pub type Download = BoxStream<'static, Result<Bytes, Fault>>;
 
 impl From<Failure> for Fault {
     fn from(failure: Failure) -> Self {
@@ -33,13 +38,13 @@ pub fn target(address: &str) -> Result<Uri, Fault> {
 }
 
 /// The header `Authorization`.
-pub(crate) fn authorization(scheme: &str, secret: &str) -> Result<HeaderMap, Fault> {
+pub fn authorization(scheme: &str, secret: &str) -> Result<HeaderMap, Fault> {
     let value = HeaderValue::try_from(format!("{scheme} {secret}"));
     Ok(HeaderMap::from_iter([(AUTHORIZATION, value.map_err(|error| Cause::Credentials.with(error))?)]))
 }
 
 /// The usual meaning of a status that is no success.
-pub(crate) fn cause_of(status: StatusCode) -> Cause {
+pub fn cause_of(status: StatusCode) -> Cause {
     match status.as_u16() {
         300..400 | 404 | 405 => Cause::BadAddress,
         401 | 403 => Cause::Credentials,
@@ -53,7 +58,7 @@ pub(crate) fn cause_of(status: StatusCode) -> Cause {
 
 /// The meaning of a status whose error code is not in the provider's table. Providers also use 403 and 404 for the
 /// refusal of a single message.
-pub(crate) fn cause_of_unknown_code(status: StatusCode) -> Cause {
+pub fn cause_of_unknown_code(status: StatusCode) -> Cause {
     match status.as_u16() {
         401 | 429 | 500.. => cause_of(status),
         _ => Cause::Rejected,
@@ -73,7 +78,7 @@ pub async fn successful(mut answer: Answer) -> Result<Answer, Fault> {
 }
 
 /// Reads an answer's body, and judges it with its status.
-pub(crate) async fn judged<T>(
+pub async fn judged<T>(
     mut answer: Answer,
     bytes_max: usize,
     judge: fn(StatusCode, &[u8]) -> Result<T, Fault>,
@@ -96,7 +101,7 @@ fn with_head(fault: Fault, status: StatusCode, headers: &HeaderMap) -> Fault {
 
 /// The file in an answer. A provider may announce a file before it can be downloaded, and refuses an expired link as it
 /// does wrong credentials.
-pub(crate) async fn announced_file(answer: Answer, sent_credentials: bool) -> Result<Download, Fault> {
+pub async fn announced_file(answer: Answer, sent_credentials: bool) -> Result<Download, Fault> {
     successful(answer).await.map(download).map_err(|fault| match fault.trace.status {
         Some(404) => Fault { cause: Cause::FileNotReady, ..fault },
         Some(401 | 403) if !sent_credentials => Fault { cause: Cause::FileGone, ..fault },
@@ -143,10 +148,10 @@ impl Multipart {
     }
 
     /// Adds a file. Its name is escaped as browsers do.
-    pub fn file(&mut self, field: &'static str, file: &OutgoingFile) {
-        let name = file.name.replace('"', "%22").replace('\r', "%0D").replace('\n', "%0A");
-        let head = format!("name=\"{field}\"; filename=\"{name}\"\r\nContent-Type: {}", file.declared_type());
-        self.part(&head, &file.bytes);
+    pub fn file(&mut self, field: &'static str, name: &str, media_type: &str, bytes: &[u8]) {
+        let name = name.replace('"', "%22").replace('\r', "%0D").replace('\n', "%0A");
+        let head = format!("name=\"{field}\"; filename=\"{name}\"\r\nContent-Type: {media_type}");
+        self.part(&head, bytes);
     }
 
     fn part(&mut self, head: &str, content: &[u8]) {

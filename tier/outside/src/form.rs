@@ -216,13 +216,6 @@ pub fn filled(form: &[Field], values: &Values) -> Values {
     filled
 }
 
-/// An optional formatted text, cleaned.
-pub fn formatted(what: &str, html: &str) -> Result<String> {
-    limits::length(what, html, crate::TEXT_MAX)?;
-    let cleaned = crate::html::clean_answer(html);
-    Ok(if crate::html::to_text(&cleaned).trim().is_empty() { String::new() } else { cleaned })
-}
-
 /// An optional address that requests can be sent to.
 pub fn request_address(what: &str, typed: &str) -> Result<String> {
     let link = limits::link(what, typed)?;

@@ -1,8 +1,8 @@
 //! A provider's webhooks.
 
-use crate::{Cause, Fault};
 use hyper::Uri;
 use hyper::http::request::Parts;
+use outside::{Cause, Fault};
 
 /// The way in which a provider calls us.
 #[derive(Debug, Clone, Copy, serde::Serialize, ts_rs::TS)]

@@ -1,6 +1,7 @@
 //! The settings with which an administrator replaces the default rate limits of a touchpoint or connection.
 
-use crate::form::{self, Control, Field, Values};
+use crate::form;
+use crate::form::{Control, Field, Values};
 use serde::{Deserialize, Serialize};
 use store::jobs::throttle::{Rate, Throttle};
 use store::{Error, Result};

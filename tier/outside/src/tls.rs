@@ -11,12 +11,13 @@ const AUTHORITY_MAX: usize = 20_000;
 static SYSTEM_AUTHORITIES: LazyLock<Vec<CertificateDer<'static>>> =
     LazyLock::new(|| rustls_native_certs::load_native_certs().certs);
 
-pub(crate) fn certificates(pem: &str) -> Vec<CertificateDer<'static>> {
+/// The certificates in a PEM text. Invalid entries are skipped.
+pub fn certificates(pem: &str) -> Vec<CertificateDer<'static>> {
     CertificateDer::pem_slice_iter(pem.as_bytes()).flatten().collect()
 }
 
 /// Optional certificate authorities, as an administrator pastes their PEM.
-pub(crate) fn authority(typed: &str) -> Result<String> {
+pub fn authority(typed: &str) -> Result<String> {
     limits::length("certificate", typed, AUTHORITY_MAX)?;
     let pem = typed.trim();
     if !pem.is_empty() && certificates(pem).is_empty() {
@@ -29,7 +30,7 @@ pub(crate) fn authority(typed: &str) -> Result<String> {
 }
 
 /// A client that trusts the system's authorities, and those of a PEM.
-pub(crate) fn client(authority: &str) -> Arc<ClientConfig> {
+pub fn client(authority: &str) -> Arc<ClientConfig> {
     let mut roots = RootCertStore::empty();
     roots.add_parsable_certificates(SYSTEM_AUTHORITIES.iter().cloned().chain(certificates(authority)));
     let config = ClientConfig::builder_with_provider(Arc::new(crypto::ring::default_provider()))

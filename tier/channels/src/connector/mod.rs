@@ -1,8 +1,13 @@
 //! The description of one way to carry a channel's messages.
 
-use crate::form::{Field, Values};
+pub(crate) mod capabilities;
+pub(crate) mod line;
+pub(crate) mod phone_numbers;
+pub(crate) mod provider;
+
 use crate::voice::Carrier;
 use crate::{Capabilities, Channel, Hook, Line, Provider, Refusals, Setup};
+use outside::form::{Field, Values};
 use serde::{Serialize, Serializer};
 use store::Result;
 

@@ -15,7 +15,7 @@ use endpoint::Grant;
 use store::encryption;
 
 /// The name of the credential that a sign-in gives.
-pub(crate) const REFRESH_TOKEN: &str = "refresh_token";
+pub const REFRESH_TOKEN: &str = "refresh_token";
 
 const GOOGLE_HOST: &str = "accounts.google.com";
 /// Google gives a refresh token only with these. Microsoft would ask for an approval that it already has.

@@ -3,7 +3,8 @@
 use crate::incoming::{
     Amendment, Card, Event, Mark, Media, Message, Report, Sender, SetAsideReason, Source, Status, ThreadKey,
 };
-use crate::{Cause, Fault, media_types};
+use crate::media_types;
+use outside::{Cause, Fault};
 use serde::Serialize;
 use serde_json::Value;
 use std::collections::BTreeSet;

@@ -1,6 +1,10 @@
 //! A provider's events, in words that all channels share. Nothing here needs to fit a limit: `ingest` cuts and marks.
 
-use crate::{AddressKind, Fault};
+pub mod update;
+pub(crate) mod webhook;
+
+use crate::AddressKind;
+use outside::Fault;
 use serde::{Deserialize, Serialize};
 
 /// An event of a provider.
