@@ -15,10 +15,10 @@ use serde::de::DeserializeOwned;
 use std::time::Instant;
 
 /// A page of Zendesk's audits fits.
-const ANSWER_BYTES_MAX: usize = 4 << 20;
+const RESPONSE_BYTES_MAX: usize = 4 << 20;
 const LOGGED_BYTES_MAX: usize = 4 << 10;
 /// The last ones are kept.
-const EXCHANGES_MAX: usize = 12;
+const LOGGED_REQUESTS_MAX: usize = 12;
 const REQUEST_ID_HEADERS: [&str; 5] =
     ["x-zendesk-request-id", "x-slack-req-id", "x-sfdc-request-id", "x-request-id", "request-id"];
 
@@ -82,7 +82,7 @@ impl Outgoing {
 }
 
 /// An answer.
-pub(crate) struct Reply {
+pub(crate) struct Response {
     pub(crate) status: StatusCode,
     headers: HeaderMap,
     /// The pause that it asks for.
@@ -92,13 +92,13 @@ pub(crate) struct Reply {
     broken: Option<Fault>,
 }
 
-impl Reply {
+impl Response {
     async fn read(mut answer: Answer, now: i64) -> Self {
         let mut body = Vec::new();
         let broken = loop {
             match answer.next().await {
-                Ok(Some(chunk)) if body.len() + chunk.len() > ANSWER_BYTES_MAX => {
-                    let mebibytes = ANSWER_BYTES_MAX >> 20;
+                Ok(Some(chunk)) if body.len() + chunk.len() > RESPONSE_BYTES_MAX => {
+                    let mebibytes = RESPONSE_BYTES_MAX >> 20;
                     break Some(
                         Cause::OtherService.with(format!("the answer has more than {mebibytes} MiB")),
                     );
@@ -142,22 +142,22 @@ impl Reply {
     /// The fault of an answer with a service's error code. The status decides for a code that its table lacks.
     pub(crate) fn refusal(&self, table: &ErrorTable, code: &str, words: &str) -> Fault {
         let row = table.find(code).or_else(|| table.find(self.status.as_str()));
-        let mut fault = self.fault(row.map_or_else(|| self.usual_cause(), |row| row.cause), words);
+        let mut fault = self.fault(row.map_or_else(|| self.default_cause(), |row| row.cause), words);
         fault.wait_ms = fault.wait_ms.max(row.map_or(0, |row| row.pause_ms));
         fault.traced(self.trace().with_code(code))
     }
 
     /// The usual meaning of a status that is no success.
-    pub(crate) fn usual_cause(&self) -> Cause {
+    pub(crate) fn default_cause(&self) -> Cause {
         http::cause_of(self.status)
     }
 
     /// The fault of an answer that says no more than its status and its text.
-    pub(crate) fn usual_fault(&self) -> Fault {
+    pub(crate) fn default_fault(&self) -> Fault {
         if self.status.is_redirection() {
             return self.fault(Cause::BadAddress, "the address redirects, and no redirect is followed");
         }
-        self.fault(self.usual_cause(), &self.text())
+        self.fault(self.default_cause(), &self.text())
     }
 }
 
@@ -193,7 +193,7 @@ impl<'a> HttpClient<'a> {
     }
 
     /// Any status is a reply.
-    pub(crate) async fn send(&mut self, outgoing: Outgoing) -> Result<Reply, Fault> {
+    pub(crate) async fn send(&mut self, outgoing: Outgoing) -> Result<Response, Fault> {
         for (_, value) in &outgoing.secret_headers {
             self.hide(value.strip_prefix("Bearer ").or(value.strip_prefix("Basic ")).unwrap_or(value));
         }
@@ -206,26 +206,26 @@ impl<'a> HttpClient<'a> {
             gate.pass().await?;
         }
         let sent_at = Instant::now();
-        let reply = match self.outside.http.send(request).await {
-            Ok(answer) => Ok(Reply::read(answer, self.outside.now).await),
+        let response = match self.outside.http.send(request).await {
+            Ok(answer) => Ok(Response::read(answer, self.outside.now).await),
             Err(failure) => Err(Fault::from(failure)),
         };
-        self.log(outgoing.shown, reply.as_ref(), sent_at);
-        reply
+        self.log(outgoing.shown, response.as_ref(), sent_at);
+        response
     }
 
-    fn log(&mut self, request: Shown, reply: Result<&Reply, &Fault>, sent_at: Instant) {
+    fn log(&mut self, request: Shown, response: Result<&Response, &Fault>, sent_at: Instant) {
         let duration_ms = i64::try_from(sent_at.elapsed().as_millis()).unwrap_or(i64::MAX);
-        let mut trace = reply.map(Reply::trace).unwrap_or_default();
+        let mut trace = response.map(Response::trace).unwrap_or_default();
         if self.secrets.values().any(|secret| trace.request_id.contains(secret)) {
             trace.request_id.clear();
         }
-        let (status, answer) = match reply {
-            Ok(reply) => (reply.status.as_u16(), reply.text()),
+        let (status, answer) = match response {
+            Ok(response) => (response.status.as_u16(), response.text()),
             Err(fault) => (0, fault.detail.clone()),
         };
         let answer = self.secrets.values().fold(answer, |answer, secret| answer.replace(secret, ELLIPSIS));
-        if self.exchanges.len() == EXCHANGES_MAX {
+        if self.exchanges.len() == LOGGED_REQUESTS_MAX {
             self.exchanges.remove(0);
         }
         let answer = text::cut_bytes(&answer, LOGGED_BYTES_MAX);
@@ -237,11 +237,11 @@ impl<'a> HttpClient<'a> {
         &mut self,
         tokens: &TokenEndpoint,
         make: impl Fn(&Access) -> Result<Outgoing, Fault>,
-    ) -> Result<Reply, Fault> {
+    ) -> Result<Response, Fault> {
         let kept = tokens.access(self.outside.http, None).await?;
-        let reply = self.send(make(&kept)?.bearer(&kept.token)).await?;
-        if reply.status != StatusCode::UNAUTHORIZED {
-            return Ok(reply);
+        let response = self.send(make(&kept)?.bearer(&kept.token)).await?;
+        if response.status != StatusCode::UNAUTHORIZED {
+            return Ok(response);
         }
         let new = tokens.access(self.outside.http, Some(&kept.token)).await?;
         self.send(make(&new)?.bearer(&new.token)).await
@@ -256,13 +256,13 @@ impl<'a> HttpClient<'a> {
     pub(crate) fn finish(
         mut self,
         result: Result<Option<Link>, Fault>,
-        judge: impl FnOnce(Fault) -> Outcome,
+        classify: impl FnOnce(Fault) -> Outcome,
     ) -> Performed {
-        let outcome = self.redacted(result).map_or_else(judge, |link| Outcome::Done { link });
+        let outcome = self.redacted(result).map_or_else(classify, |link| Outcome::Done { link });
         // The error code is known only after the service's module has read the answer.
         if let Some(Fault { trace, .. }) = outcome.fault()
             && let Some(refused) =
-                self.exchanges.iter_mut().rfind(|exchange| exchange.trace.status == trace.status)
+                self.exchanges.iter_mut().rfind(|logged| logged.trace.status == trace.status)
         {
             refused.trace.code.clone_from(&trace.code);
         }

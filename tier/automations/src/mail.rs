@@ -98,14 +98,14 @@ pub(crate) async fn perform(
         Ok(()) => Outcome::Done { link: None },
         Err(fault) => Outcome::of_unrepeatable(of_connection(fault, connection)),
     };
-    let exchange = LoggedRequest {
+    let logged = LoggedRequest {
         request: mail.shown(connection),
         status: outcome.fault().map_or(TAKEN, |fault| fault.trace.status.unwrap_or(0)),
         answer: outcome.fault().map(|fault| fault.detail.clone()).unwrap_or_default(),
         trace: outcome.fault().map_or_else(|| outside::Trace::of_status(TAKEN), |fault| fault.trace.clone()),
         duration_ms: i64::try_from(began_at.elapsed().as_millis()).unwrap_or(i64::MAX),
     };
-    Performed { outcome, exchanges: vec![exchange] }
+    Performed { outcome, exchanges: vec![logged] }
 }
 
 pub(crate) async fn test(

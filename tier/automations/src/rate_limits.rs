@@ -8,14 +8,14 @@ use outside::rate_limits;
 use store::jobs::throttle::{Rate, Throttle};
 
 /// The requests that count as one action.
-const REQUESTS_PER_TURN: usize = 3;
+const REQUESTS_PER_ACTION: usize = 3;
 
 impl Performed {
     /// The actions that an attempt counts as. Services limit their writes, and all requests together.
     #[must_use]
     pub fn turns(&self) -> i64 {
-        let writes = self.exchanges.iter().filter(|exchange| exchange.request.method != "GET").count();
-        let by_requests = self.exchanges.len().div_ceil(REQUESTS_PER_TURN);
+        let writes = self.exchanges.iter().filter(|logged| logged.request.method != "GET").count();
+        let by_requests = self.exchanges.len().div_ceil(REQUESTS_PER_ACTION);
         writes.max(by_requests).max(1) as i64
     }
 }

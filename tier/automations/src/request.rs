@@ -21,7 +21,7 @@ enum Kind {
     Case(salesforce::Upsert),
     Slack(slack::Post),
     Mail(mail::Mail),
-    Call(http::Call),
+    Call(http::Webhook),
 }
 
 /// Makes an action's request, and sends nothing.

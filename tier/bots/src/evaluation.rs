@@ -78,11 +78,11 @@ pub fn evaluate(
 ) -> Result<Figures, UnknownAnswer> {
     let expected = questions.iter().map(|row| expected(knowledge, row)).collect::<Result<Vec<_>, _>>()?;
 
-    let began = Instant::now();
+    let started_at = Instant::now();
     let model = NgramModel::learn(knowledge);
-    let learning_s = began.elapsed().as_secs_f64();
+    let learning_s = started_at.elapsed().as_secs_f64();
 
-    let began = Instant::now();
+    let started_at = Instant::now();
     let trial = |(row, expected): (&Row, Option<usize>)| {
         let ranking = model.rank(&row.question);
         Trial {
@@ -93,7 +93,7 @@ pub fn evaluate(
     };
     let (inside, outside): (Vec<Trial>, Vec<Trial>) =
         questions.iter().zip(expected).map(trial).partition(|trial| trial.expected.is_some());
-    let answer_ms = began.elapsed().as_secs_f64() * 1e3 / questions.len().max(1) as f64;
+    let answer_ms = started_at.elapsed().as_secs_f64() * 1e3 / questions.len().max(1) as f64;
 
     Ok(Figures {
         answers: knowledge.answers.len(),

@@ -33,7 +33,7 @@ pub use connector::capabilities::{
     Buttons, Capabilities, FILE_BYTES_MAX, FILES_MAX, FileKind, STREAMED_BYTES_MAX, TEXT_MAX,
 };
 pub use connector::line::{Line, Refusals};
-pub use connector::provider::{Departure, FollowUp, Outgoing, OutgoingFile, Provider, Quoted, Setup, Sink};
+pub use connector::provider::{FollowUp, Outgoing, OutgoingFile, PendingSend, Provider, Quoted, Setup, Sink};
 pub use connector::{Connector, SenderIdentity, Transport};
 pub use incoming::webhook::{Arrival, Handshake, Hook, SharedHook, Webhook};
 pub use outside::{

@@ -22,7 +22,7 @@ words! {
 
 /// The facts of a reply.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
-pub struct Reply {
+pub struct SendResponse {
     outcome: Outcome,
     id: Option<String>,
     /// The provider's code.
@@ -30,7 +30,7 @@ pub struct Reply {
     detail: Option<String>,
 }
 
-impl From<Result<String, Fault>> for Reply {
+impl From<Result<String, Fault>> for SendResponse {
     fn from(sent: Result<String, Fault>) -> Self {
         let Fault { cause, detail, .. } = match sent {
             Ok(id) => return Self { id: Some(id), ..Self::default() },
@@ -51,6 +51,6 @@ impl From<Result<String, Fault>> for Reply {
 }
 
 /// A success without an id leaves it open whether the message was taken.
-pub(crate) fn named(id: String) -> Result<String, Fault> {
+pub(crate) fn require_id(id: String) -> Result<String, Fault> {
     if id.is_empty() { Err(Cause::NoAnswer.with("the answer names no message")) } else { Ok(id) }
 }

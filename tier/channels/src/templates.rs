@@ -128,8 +128,9 @@ pub(crate) fn replace_placeholders(text: &str, mut value_of: impl FnMut(&str) ->
     let mut pieces = text.split("{{");
     let mut replaced = pieces.next().unwrap_or_default().to_owned();
     for piece in pieces {
-        let blank = piece.split_once("}}").and_then(|(name, rest)| Some((value_of(name.trim())?, rest)));
-        match blank {
+        let placeholder =
+            piece.split_once("}}").and_then(|(name, rest)| Some((value_of(name.trim())?, rest)));
+        match placeholder {
             Some((value, rest)) => replaced.extend([&value, rest]),
             None => replaced.extend(["{{", piece]),
         }

@@ -166,8 +166,8 @@ pub fn write(settings: &impl Serialize) -> Values {
 
 /// Whether new settings name another server than the former ones.
 #[must_use]
-pub fn changes_server(form: &[Field], former: &Values, new: &Values) -> bool {
-    let is_changed = |field: &Field| former.get(field.name) != new.get(field.name);
+pub fn changes_server(form: &[Field], previous: &Values, new: &Values) -> bool {
+    let is_changed = |field: &Field| previous.get(field.name) != new.get(field.name);
     form.iter().any(|field| matches!(field.control, Control::Server) && is_changed(field))
 }
 

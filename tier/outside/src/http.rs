@@ -9,7 +9,7 @@ use hyper::header::{AUTHORIZATION, HeaderValue, RETRY_AFTER};
 use hyper::{HeaderMap, StatusCode, Uri};
 
 /// The part of a refusal's body that is read for its detail.
-const REFUSAL_BYTES_MAX: usize = 16 << 10;
+const ERROR_BODY_BYTES_MAX: usize = 16 << 10;
 const REQUEST_ID_HEADERS: [&str; 3] = ["twilio-request-id", "x-fb-trace-id", "x-request-id"];
 
 /// A file's bytes as they come.
@@ -66,27 +66,27 @@ pub fn cause_of_unknown_code(status: StatusCode) -> Cause {
 }
 
 /// Passes a successful answer. Any other becomes a fault, by the usual meaning of its status.
-pub async fn successful(mut answer: Answer) -> Result<Answer, Fault> {
-    let status = answer.status;
+pub async fn successful(mut response: Answer) -> Result<Answer, Fault> {
+    let status = response.status;
     if status.is_success() {
-        return Ok(answer);
+        return Ok(response);
     }
-    let headers = std::mem::take(&mut answer.headers);
-    let body = answer.body(REFUSAL_BYTES_MAX).await.unwrap_or_default();
+    let headers = std::mem::take(&mut response.headers);
+    let body = response.body(ERROR_BODY_BYTES_MAX).await.unwrap_or_default();
     let fault = cause_of(status).with(format_args!("{status} {}", String::from_utf8_lossy(&body)));
     Err(with_head(fault, status, &headers))
 }
 
 /// Reads an answer's body, and judges it with its status.
-pub async fn judged<T>(
-    mut answer: Answer,
+pub async fn parse_response<T>(
+    mut response: Answer,
     bytes_max: usize,
-    judge: fn(StatusCode, &[u8]) -> Result<T, Fault>,
+    parse: fn(StatusCode, &[u8]) -> Result<T, Fault>,
 ) -> Result<T, Fault> {
-    let status = answer.status;
-    let headers = std::mem::take(&mut answer.headers);
-    let body = answer.body(bytes_max).await.map_err(Fault::from);
-    body.and_then(|body| judge(status, &body)).map_err(|fault| with_head(fault, status, &headers))
+    let status = response.status;
+    let headers = std::mem::take(&mut response.headers);
+    let body = response.body(bytes_max).await.map_err(Fault::from);
+    body.and_then(|body| parse(status, &body)).map_err(|fault| with_head(fault, status, &headers))
 }
 
 /// Adds an answer's status, its request id and the pause that it asks for.
@@ -101,8 +101,8 @@ fn with_head(fault: Fault, status: StatusCode, headers: &HeaderMap) -> Fault {
 
 /// The file in an answer. A provider may announce a file before it can be downloaded, and refuses an expired link as it
 /// does wrong credentials.
-pub async fn announced_file(answer: Answer, sent_credentials: bool) -> Result<Download, Fault> {
-    successful(answer).await.map(download).map_err(|fault| match fault.trace.status {
+pub async fn announced_file(response: Answer, sent_credentials: bool) -> Result<Download, Fault> {
+    successful(response).await.map(download).map_err(|fault| match fault.trace.status {
         Some(404) => Fault { cause: Cause::FileNotReady, ..fault },
         Some(401 | 403) if !sent_credentials => Fault { cause: Cause::FileGone, ..fault },
         _ => fault,
@@ -124,9 +124,10 @@ pub fn retry_after_ms(headers: &HeaderMap, now: i64) -> i64 {
 
 /// An answer's body as a file.
 #[must_use]
-pub fn download(answer: Answer) -> Download {
-    let next = |mut answer: Answer| async move { Ok(answer.next().await?.map(|bytes| (bytes, answer))) };
-    stream::try_unfold(answer, next).boxed()
+pub fn download(response: Answer) -> Download {
+    let next =
+        |mut response: Answer| async move { Ok(response.next().await?.map(|bytes| (bytes, response))) };
+    stream::try_unfold(response, next).boxed()
 }
 
 /// A body of the type `multipart/form-data`.

@@ -44,7 +44,7 @@ impl Post {
     pub async fn send(self, client: &Client) -> Result<(), Fault> {
         let at = self.at;
         match client.send(self.request()?).await {
-            Ok(Answer { status, headers, .. }) => judge(status, &headers, at),
+            Ok(Answer { status, headers, .. }) => check_status(status, &headers, at),
             Err(Failure::Private) => Err(Cause::PrivateAddress
                 .with("the webhook has a private address: an operator can allow it with --webhook-networks")),
             Err(Failure::Insecure) => Err(Cause::BadAddress.with("a webhook on the internet needs https://")),
@@ -55,7 +55,7 @@ impl Post {
     }
 }
 
-fn judge(status: StatusCode, headers: &HeaderMap, now: i64) -> Result<(), Fault> {
+fn check_status(status: StatusCode, headers: &HeaderMap, now: i64) -> Result<(), Fault> {
     let cause = match status.as_u16() {
         200..300 => return Ok(()),
         300..400 => Cause::Redirected,
@@ -96,7 +96,7 @@ mod tests {
             (500, "soon", "app_failed Automatic 0"),
         ] {
             let headers = HeaderMap::from_iter([(header::RETRY_AFTER, retry_after.parse().unwrap())]);
-            let verdict = match judge(StatusCode::from_u16(status).unwrap(), &headers, now) {
+            let verdict = match check_status(StatusCode::from_u16(status).unwrap(), &headers, now) {
                 Ok(()) => "delivered".to_owned(),
                 Err(Fault { cause, wait_ms, .. }) => {
                     format!("{} {:?} {wait_ms}", cause.word(), cause.retry())

@@ -12,5 +12,5 @@ pub trait Vault: Send + Sync {
     }
 
     /// Replaces one, unless it has changed meanwhile.
-    async fn replace(&self, name: &str, former: &str, new: &str) -> Result<(), Fault>;
+    async fn replace(&self, name: &str, previous: &str, new: &str) -> Result<(), Fault>;
 }

@@ -7,7 +7,7 @@ use serde::Serialize;
 
 /// A part without a value is null.
 #[derive(Serialize)]
-struct Standard<'a> {
+struct DefaultBody<'a> {
     id: &'a str,
     event: Event,
     link: &'a str,
@@ -40,7 +40,7 @@ pub(super) fn standard(context: &Context, subject: Subject<'_>) -> serde_json::V
         subject: &context.facts.subject,
         disposition: &context.disposition,
     };
-    serde_json::json!(Standard {
+    serde_json::json!(DefaultBody {
         id: subject.action_run,
         event: context.event,
         link: &context.link,

@@ -1,13 +1,13 @@
 //! Any HTTP address, with calls that are signed as Standard Webhooks describes.
 
 mod auth;
-mod call;
 mod errors;
 mod event;
 mod settings;
+mod webhook;
 
 pub use auth::{Authorization, authorize};
-pub(crate) use call::{Call, perform, prepare, test};
 pub(crate) use errors::{ERRORS, cause_of};
 pub(crate) use settings::{FORM, check, check_credentials};
 pub use settings::{SIGNING_SECRET, joined, new_signing_secret};
+pub(crate) use webhook::{Webhook, perform, prepare, test};

@@ -126,7 +126,7 @@ fn header(given: &str) -> Result<String> {
     if name.is_empty() {
         return Ok("Authorization".to_owned());
     }
-    if is_free_header(&name) {
+    if is_custom_header(&name) {
         return Ok(name);
     }
     Err(Error::invalid(wording!(
@@ -137,7 +137,7 @@ fn header(given: &str) -> Result<String> {
 }
 
 /// Whether it is a header's name, and not one of ours.
-pub(super) fn is_free_header(name: &str) -> bool {
+pub(super) fn is_custom_header(name: &str) -> bool {
     HeaderName::try_from(name).is_ok_and(|name| !OWN_HEADERS.contains(&name.as_str()))
 }
 

@@ -51,10 +51,10 @@ impl<'a, 'w> Api<'a, 'w> {
     pub(super) async fn send<T: DeserializeOwned>(&mut self, outgoing: Outgoing) -> Result<T, Fault> {
         let own = &self.settings.address;
         let at_instance = |access: &Access| Ok(outgoing.clone().at(instance(&access.instance_url, own)?));
-        let reply = self.http_client.send_as(&self.tokens, at_instance).await.map_err(explained)?;
-        let mut limits = reply.header("sforce-limit-info").unwrap_or_default().split([',', ';']);
+        let response = self.http_client.send_as(&self.tokens, at_instance).await.map_err(explained)?;
+        let mut limits = response.header("sforce-limit-info").unwrap_or_default().split([',', ';']);
         self.usage = limits.find_map(|limit| limit.trim().strip_prefix("api-usage=")).map(str::to_owned);
-        if reply.status.is_success() { reply.json() } else { Err(refusal(&reply, &self.settings)) }
+        if response.status.is_success() { response.json() } else { Err(refusal(&response, &self.settings)) }
     }
 
     pub(super) async fn query<T: DeserializeOwned>(&mut self, soql: &str) -> Result<Vec<T>, Fault> {

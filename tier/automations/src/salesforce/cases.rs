@@ -37,13 +37,13 @@ pub struct Upsert {
 }
 
 #[derive(Deserialize)]
-struct Existing {
+struct ExistingCase {
     #[serde(rename = "ContactId")]
     contact: Option<Id>,
 }
 
 #[derive(Deserialize)]
-struct Written {
+struct UpsertResult {
     id: Id,
 }
 
@@ -118,11 +118,11 @@ pub(crate) async fn perform(
     let mut api = Api::new(http_client, connection);
     // No link tells of a case whose answer was lost, nor of the contact that somebody has given it.
     let condition = format!("{} = {}", api.settings.external_id_field, quoted(&upsert.conversation));
-    let existing: Vec<Existing> =
+    let existing: Vec<ExistingCase> =
         api.query(&format!("SELECT Id, ContactId FROM Case WHERE {condition} LIMIT 2")).await?;
     let has_contact = existing.iter().any(|case| case.contact.is_some());
     let contact = if has_contact { None } else { contacts::only_id(&mut api, &upsert.verified).await? };
-    let Written { id: Id(id) } =
+    let UpsertResult { id: Id(id) } =
         api.send(upsert.outgoing(&api.settings, existing.is_empty(), contact)).await?;
     Ok(Link { place: String::new(), url: api.settings.url("Case", &id), id })
 }

@@ -1,7 +1,7 @@
 //! The meaning of Salesforce's refusals.
 
 use super::settings::Settings;
-use crate::http_client::Reply;
+use crate::http_client::Response;
 use outside::{Cause, ErrorRow, ErrorTable, Fault};
 use serde::Deserialize;
 
@@ -64,7 +64,7 @@ pub static ERRORS: ErrorTable = ErrorTable {
 };
 
 #[derive(Deserialize)]
-struct Refusal {
+struct ErrorBody {
     #[serde(rename = "errorCode")]
     code: String,
     #[serde(default)]
@@ -86,16 +86,16 @@ pub(super) fn explained(fault: Fault) -> Fault {
     Fault { cause, ..fault }
 }
 
-pub(super) fn refusal(reply: &Reply, settings: &Settings) -> Fault {
-    if reply.status == 300 {
-        return reply.refusal(&ERRORS, "", &format!("{} {}", settings.external_id_field, reply.text()));
+pub(super) fn refusal(response: &Response, settings: &Settings) -> Fault {
+    if response.status == 300 {
+        return response.refusal(&ERRORS, "", &format!("{} {}", settings.external_id_field, response.text()));
     }
-    let refusals: Vec<Refusal> = reply.json().unwrap_or_default();
-    let Some(Refusal { code, message }) = refusals.first() else { return reply.usual_fault() };
+    let refusals: Vec<ErrorBody> = response.json().unwrap_or_default();
+    let Some(ErrorBody { code, message }) = refusals.first() else { return response.default_fault() };
     // A query's error begins by quoting the query.
     let reason = message.rfind("No such column").map_or(message.as_str(), |at| &message[at..]);
     let is_of_external_id = reason.to_lowercase().contains(&settings.external_id_field.to_lowercase());
-    let fault = reply.refusal(&ERRORS, code, &format!("{code}: {reason}"));
+    let fault = response.refusal(&ERRORS, code, &format!("{code}: {reason}"));
     let cause = match code.as_str() {
         // Two upserts have met, and the next one updates.
         "DUPLICATE_VALUE" if is_of_external_id => Cause::RecordBusy,

@@ -12,15 +12,15 @@ use serde::de::IgnoredAny;
 
 /// An object, as far as the app's user may see it.
 #[derive(Deserialize)]
-struct Described {
+struct ObjectDescription {
     createable: bool,
     updateable: bool,
-    fields: Vec<DescribedField>,
+    fields: Vec<FieldDescription>,
 }
 
 #[derive(Default, Deserialize)]
 #[serde(default, rename_all = "camelCase")]
-struct DescribedField {
+struct FieldDescription {
     name: String,
     external_id: bool,
     unique: bool,
@@ -31,16 +31,16 @@ struct DescribedField {
 /// Characters of a conversation's id.
 const ID_LENGTH: usize = 36;
 
-impl DescribedField {
+impl FieldDescription {
     /// The reason that it cannot hold conversations' ids.
-    fn lack(&self) -> Option<&'static str> {
+    fn problem(&self) -> Option<&'static str> {
         let demands = [
             (self.external_id, "is not marked as External ID"),
             (self.unique, "is not marked as Unique"),
             (self.createable, "is read-only for the app's user"),
             (self.length >= ID_LENGTH, "is no text of at least 36 characters"),
         ];
-        demands.into_iter().find(|(is_met, _)| !is_met).map(|(_, lack)| lack)
+        demands.into_iter().find(|(is_met, _)| !is_met).map(|(_, problem)| problem)
     }
 }
 
@@ -63,18 +63,19 @@ pub(crate) async fn test(
     Ok(Tested { account: settings_input::host(&api.settings.address), is_partial: false })
 }
 
-async fn writable_case(api: &mut Api<'_, '_>) -> Result<Described, Fault> {
-    let case: Described = api.send(api.settings.request(Method::GET, "sobjects/Case/describe")).await?;
+async fn writable_case(api: &mut Api<'_, '_>) -> Result<ObjectDescription, Fault> {
+    let case: ObjectDescription =
+        api.send(api.settings.request(Method::GET, "sobjects/Case/describe")).await?;
     if !case.createable || !case.updateable {
         return Err(Cause::NotAllowed.with("the app's user may not create and edit cases"));
     }
     Ok(case)
 }
 
-fn check_external_id(case: &Described, name: &str) -> Result<(), Fault> {
+fn check_external_id(case: &ObjectDescription, name: &str) -> Result<(), Fault> {
     let field = case.fields.iter().find(|field| field.name.eq_ignore_ascii_case(name));
-    match field.map_or(Some("does not exist, or is hidden from the app's user"), DescribedField::lack) {
-        Some(lack) => Err(Cause::NoExternalId.with(format!("Case.{name} {lack}"))),
+    match field.map_or(Some("does not exist, or is hidden from the app's user"), FieldDescription::problem) {
+        Some(problem) => Err(Cause::NoExternalId.with(format!("Case.{name} {problem}"))),
         None => Ok(()),
     }
 }

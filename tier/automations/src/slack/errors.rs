@@ -1,6 +1,6 @@
 //! The meaning of Slack's refusals.
 
-use crate::http_client::Reply;
+use crate::http_client::Response;
 use outside::{Cause, ErrorRow, ErrorTable, Fault};
 
 /// The errors of the Web API and of incoming webhooks.
@@ -66,8 +66,9 @@ pub static ERRORS: ErrorTable = ErrorTable {
 };
 
 /// After a server error other than 503, the message may have been posted.
-pub(super) fn refusal(reply: &Reply, code: &str, words: &str) -> Fault {
-    let fault = reply.refusal(&ERRORS, code, words);
-    let is_unclear = reply.status.is_server_error() && reply.status != 503 && ERRORS.find(code).is_none();
-    if is_unclear { Fault { cause: Cause::NoAnswer, ..fault } } else { fault }
+pub(super) fn refusal(response: &Response, code: &str, words: &str) -> Fault {
+    let fault = response.refusal(&ERRORS, code, words);
+    let is_unconfirmed =
+        response.status.is_server_error() && response.status != 503 && ERRORS.find(code).is_none();
+    if is_unconfirmed { Fault { cause: Cause::NoAnswer, ..fault } } else { fault }
 }

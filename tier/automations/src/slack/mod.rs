@@ -1,9 +1,9 @@
 //! Slack: posts by an incoming webhook, or by a bot with one thread for each conversation and channel.
 
-mod answer;
 mod errors;
 mod markup;
 mod post;
+mod response;
 mod settings;
 mod setup;
 

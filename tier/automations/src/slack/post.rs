@@ -1,7 +1,7 @@
 //! A post. Slack has no idempotency key, so none is repeated that may have arrived.
 
-use super::settings::{self, Settings, Way};
-use super::{answer, markup};
+use super::settings::{self, PostingMethod, Settings};
+use super::{markup, response};
 use crate::attempt::{Link, Shown, Subject};
 use crate::connection::Connection;
 use crate::http_client::{HttpClient, Outgoing};
@@ -53,7 +53,7 @@ pub(crate) fn prepare(
     if post.text.is_empty() {
         return Err(Cause::Unsendable.with("the text is empty"));
     }
-    if settings.way == Way::Bot && post.channel(&settings).is_empty() {
+    if settings.way == PostingMethod::Bot && post.channel(&settings).is_empty() {
         return Err(Cause::NoChannel.with("neither the action nor the connection names a channel"));
     }
     Ok(post)
@@ -84,8 +84,8 @@ impl Post {
             unfurl_media: false,
         };
         match settings.way {
-            Way::Webhook => to_webhook(connection).json(&body),
-            Way::Bot => {
+            PostingMethod::Webhook => to_webhook(connection).json(&body),
+            PostingMethod::Bot => {
                 let thread_ts = self.thread(&settings, links).map(|link| link.id.as_str());
                 let body = Body { channel: Some(self.channel(&settings)), thread_ts, ..body };
                 to_api(connection, &settings, "chat.postMessage").json(&body)
@@ -114,7 +114,7 @@ pub(crate) async fn perform(
     let sent = send(http_client, connection, post, links).await;
     let is_unknown = sent.as_ref().is_err_and(|fault| fault.trace.code == "channel_not_found");
     match settings::as_name(post.channel(&settings)) {
-        Some(channel) if is_unknown && settings.way == Way::Bot => {
+        Some(channel) if is_unknown && settings.way == PostingMethod::Bot => {
             send(http_client, connection, &Post { channel, ..post.clone() }, links).await
         }
         _ => sent,
@@ -128,11 +128,11 @@ async fn send(
     links: &[Link],
 ) -> Result<Option<Link>, Fault> {
     let settings: Settings = connection.read();
-    let reply = http_client.send(post.outgoing(connection, links)).await?;
-    if settings.way == Way::Webhook {
-        return answer::of_webhook(&reply).map(|()| None);
+    let response = http_client.send(post.outgoing(connection, links)).await?;
+    if settings.way == PostingMethod::Webhook {
+        return response::of_webhook(&response).map(|()| None);
     }
-    let posted = answer::of_api(&reply)?;
+    let posted = response::of_api(&response)?;
     let is_first = post.is_threaded && post.thread(&settings, links).is_none() && !posted.ts.is_empty();
     let plain =
         |word: &str| word.chars().filter(char::is_ascii_alphanumeric).take(CHANNEL_MAX).collect::<String>();

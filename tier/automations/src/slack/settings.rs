@@ -28,7 +28,7 @@ pub(crate) const FORM: &[Field] = &[
 
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-pub(super) enum Way {
+pub(super) enum PostingMethod {
     #[default]
     Bot,
     Webhook,
@@ -37,7 +37,7 @@ pub(super) enum Way {
 #[derive(Debug, Default, Serialize, Deserialize)]
 #[serde(default)]
 pub(super) struct Settings {
-    pub(super) way: Way,
+    pub(super) way: PostingMethod,
     pub(super) address: String,
     /// For actions that name none; optional.
     pub(super) channel: String,
@@ -98,6 +98,6 @@ pub(super) fn as_name(channel: &str) -> Option<String> {
 /// Whether a connection is a Slack bot without a usual channel, so that each action must name one.
 #[must_use]
 pub fn lacks_channel(service: Service, values: &Values) -> bool {
-    let is_lacking = |settings: Settings| settings.way == Way::Bot && settings.channel.is_empty();
+    let is_lacking = |settings: Settings| settings.way == PostingMethod::Bot && settings.channel.is_empty();
     service == Service::Slack && form::read(values).is_ok_and(is_lacking)
 }

@@ -1,8 +1,8 @@
 //! Tests a Slack connection, and posts nothing.
 
-use super::answer;
 use super::post::{to_api, to_webhook};
-use super::settings::{Settings, Way};
+use super::response;
+use super::settings::{PostingMethod, Settings};
 use crate::connection::{Connection, Tested};
 use crate::http_client::HttpClient;
 use crate::text;
@@ -19,8 +19,8 @@ pub(crate) async fn test(
     checklist: &mut Checklist,
 ) -> Result<Tested, Fault> {
     let tested = match connection.read::<Settings>().way {
-        Way::Webhook => test_webhook(http_client, connection, checklist).await?,
-        Way::Bot => test_bot(http_client, connection, checklist).await?,
+        PostingMethod::Webhook => test_webhook(http_client, connection, checklist).await?,
+        PostingMethod::Bot => test_bot(http_client, connection, checklist).await?,
     };
     checklist.not_verified("slack.channel");
     Ok(tested)
@@ -31,13 +31,13 @@ async fn test_webhook(
     connection: &Connection,
     checklist: &mut Checklist,
 ) -> Result<Tested, Fault> {
-    let reply = http_client.send(to_webhook(connection).json(&json!({}))).await;
-    let reply = checklist.verify("slack.reachable", reply)?;
-    if EMPTY_POST.contains(&reply.text().as_str()) {
+    let response = http_client.send(to_webhook(connection).json(&json!({}))).await;
+    let response = checklist.verify("slack.reachable", response)?;
+    if EMPTY_POST.contains(&response.text().as_str()) {
         checklist.verified("slack.webhook");
         return Ok(Tested::default());
     }
-    if let Err(fault) = answer::of_webhook(&reply) {
+    if let Err(fault) = response::of_webhook(&response) {
         return checklist.verify("slack.webhook", Err(fault));
     }
     checklist.not_verified("slack.webhook");
@@ -50,11 +50,11 @@ async fn test_bot(
     checklist: &mut Checklist,
 ) -> Result<Tested, Fault> {
     let request = to_api(connection, &connection.read(), "auth.test").json(&json!({}));
-    let reply = checklist.verify("slack.reachable", http_client.send(request).await)?;
-    let identity = checklist.verify("slack.token", answer::of_api(&reply))?;
+    let response = checklist.verify("slack.reachable", http_client.send(request).await)?;
+    let identity = checklist.verify("slack.token", response::of_api(&response))?;
     let account = text::cut(&identity.team, WORKSPACE_NAME_MAX);
     checklist.found(&account);
-    match reply.header("x-oauth-scopes") {
+    match response.header("x-oauth-scopes") {
         Some(scopes) => checklist.verify("slack.scope", check_scopes(scopes))?,
         None => checklist.not_verified("slack.scope"),
     }

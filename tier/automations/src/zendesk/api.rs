@@ -3,7 +3,7 @@
 use super::errors;
 use super::settings::Settings;
 use crate::connection::Connection;
-use crate::http_client::{HttpClient, Outgoing, Reply};
+use crate::http_client::{HttpClient, Outgoing, Response};
 use hyper::Method;
 use outside::Fault;
 use outside::http::encoded;
@@ -59,7 +59,7 @@ impl<'a, 'w> Api<'a, 'w> {
         self.http_client.outside.now
     }
 
-    pub(super) async fn send(&mut self, outgoing: Outgoing) -> Result<Reply, Fault> {
+    pub(super) async fn send(&mut self, outgoing: Outgoing) -> Result<Response, Fault> {
         self.http_client.send_as(&self.tokens, |_| Ok(outgoing.clone())).await
     }
 
@@ -70,12 +70,14 @@ impl<'a, 'w> Api<'a, 'w> {
     ) -> Result<T, Fault> {
         let query = encoded(query.iter().copied());
         let joint = if query.is_empty() { "" } else { "?" };
-        judge(&self.send(self.settings.request(Method::GET, &format!("{path}{joint}{query}"))).await?)
+        parse_response(
+            &self.send(self.settings.request(Method::GET, &format!("{path}{joint}{query}"))).await?,
+        )
     }
 }
 
-pub(super) fn judge<T: DeserializeOwned>(reply: &Reply) -> Result<T, Fault> {
-    if reply.status.is_success() { reply.json() } else { Err(errors::refusal(reply)) }
+pub(super) fn parse_response<T: DeserializeOwned>(response: &Response) -> Result<T, Fault> {
+    if response.status.is_success() { response.json() } else { Err(errors::refusal(response)) }
 }
 
 /// The `meta` of a page of a list.

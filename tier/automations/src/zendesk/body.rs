@@ -177,11 +177,11 @@ impl Change {
         }
     }
 
-    fn body<'a>(&'a self, references: &'a References, former_tags: &'a [String]) -> Body<'a> {
+    fn body<'a>(&'a self, references: &'a References, existing_tags: &'a [String]) -> Body<'a> {
         // Tags replace all that a ticket has.
         let mut tags = Vec::new();
-        if self.tags.iter().any(|tag| !former_tags.contains(tag)) {
-            tags.extend(former_tags.iter().chain(&self.tags).map(String::as_str));
+        if self.tags.iter().any(|tag| !existing_tags.contains(tag)) {
+            tags.extend(existing_tags.iter().chain(&self.tags).map(String::as_str));
             tags.sort_unstable();
             tags.dedup();
         }

@@ -1,6 +1,6 @@
 //! The meaning of Zendesk's refusals.
 
-use crate::http_client::Reply;
+use crate::http_client::Response;
 use outside::{Cause, ErrorRow, ErrorTable, Fault};
 use serde_json::Value;
 
@@ -61,8 +61,8 @@ pub static ERRORS: ErrorTable = ErrorTable {
     ],
 };
 
-pub(super) fn refusal(reply: &Reply) -> Fault {
-    let Ok(error) = reply.json::<Value>() else { return reply.usual_fault() };
+pub(super) fn refusal(response: &Response) -> Fault {
+    let Ok(error) = response.json::<Value>() else { return response.default_fault() };
     let code = error["error"].as_str().or(error["error"]["title"].as_str()).unwrap_or_default();
     let words = words(&error);
     let detail = if code.is_empty() || code == words { words } else { format!("{code}: {words}") };
@@ -71,7 +71,7 @@ pub(super) fn refusal(reply: &Reply) -> Fault {
         _ if detail.contains(TICKET_CLOSED) => TICKET_CLOSED,
         other => other,
     };
-    reply.refusal(&ERRORS, code, &detail)
+    response.refusal(&ERRORS, code, &detail)
 }
 
 /// Whether Zendesk has refused one of the request's values, and so has saved nothing.

@@ -1,6 +1,6 @@
 //! The requester of a customer who has a verified phone number or id, but no verified e-mail address.
 
-use super::api::{Api, judge};
+use super::api::{Api, parse_response};
 use super::change::{Change, line};
 use super::errors;
 use super::users::{self, User, digits};
@@ -59,14 +59,14 @@ pub(super) async fn find_or_create(api: &mut Api<'_, '_>, change: &Change) -> Re
 
 async fn create(api: &mut Api<'_, '_>, new_user: &NewUser<'_>) -> Result<Option<u64>, Fault> {
     let request = api.settings.request(Method::POST, "users").json(&Envelope { user: new_user });
-    let reply = api.send(request).await?;
-    match judge::<Envelope<User>>(&reply) {
+    let response = api.send(request).await?;
+    match parse_response::<Envelope<User>>(&response) {
         Ok(created) => Ok(Some(created.user.id)),
         Err(fault) if errors::is_invalid(&fault) => {
             let existing = users::search(api, "external_id", &new_user.external_id).await?;
             Ok(existing.iter().find(|user| new_user.is_same_person(user)).map(|user| user.id))
         }
-        Err(_) if reply.status == 403 => Ok(None),
+        Err(_) if response.status == 403 => Ok(None),
         Err(fault) => Err(fault),
     }
 }

@@ -3,7 +3,7 @@
 //! An attempt trusts only what Zendesk has: it finds the ticket by its link or its `external_id`, and a repeat looks for
 //! its own mark in the audits. The idempotency key and the safe update cover a request that is still on its way.
 
-use super::api::{Api, judge};
+use super::api::{Api, parse_response};
 use super::audits::{self, Progress};
 use super::body::Ticket;
 use super::change::Change;
@@ -23,12 +23,12 @@ use serde::Deserialize;
 const COLLISIONS_MAX: usize = 2;
 
 #[derive(Deserialize)]
-struct One {
+struct TicketResponse {
     ticket: Ticket,
 }
 
 #[derive(Deserialize)]
-struct Listed {
+struct TicketList {
     tickets: Vec<Ticket>,
 }
 
@@ -153,7 +153,7 @@ async fn send(
         Target::FollowUpOf(closed) => change.follow_up(&api.settings, references, closed),
         Target::Existing(ticket) => change.update(&api.settings, references, ticket),
     };
-    let One { ticket } = judge(&api.send(outgoing).await?)?;
+    let TicketResponse { ticket } = parse_response(&api.send(outgoing).await?)?;
     Ok(Saved::new(&api.settings, ticket.id))
 }
 
@@ -165,16 +165,16 @@ async fn current(
 ) -> Result<Option<Ticket>, Fault> {
     let mut known = None;
     if let Some(id) = linked {
-        let reply = api.send(api.settings.request(Method::GET, &format!("tickets/{id}"))).await?;
+        let response = api.send(api.settings.request(Method::GET, &format!("tickets/{id}"))).await?;
         // Somebody may have deleted it.
-        if reply.status != StatusCode::NOT_FOUND {
-            known = Some(judge::<One>(&reply)?.ticket);
+        if response.status != StatusCode::NOT_FOUND {
+            known = Some(parse_response::<TicketResponse>(&response)?.ticket);
         }
     }
     if known.as_ref().is_some_and(|ticket| !ticket.is_closed()) {
         return Ok(known);
     }
-    let Listed { tickets } = api.get("tickets", &[("external_id", conversation)]).await?;
+    let TicketList { tickets } = api.get("tickets", &[("external_id", conversation)]).await?;
     let ours = tickets.into_iter().filter(|ticket| ticket.external_id.as_deref() == Some(conversation));
     Ok(ours.chain(known).max_by_key(|ticket| ticket.id))
 }

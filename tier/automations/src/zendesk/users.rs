@@ -59,7 +59,7 @@ struct Identity {
 }
 
 #[derive(Deserialize)]
-struct Requested {
+struct RequestedTickets {
     tickets: Vec<Ticket>,
 }
 
@@ -79,7 +79,8 @@ pub(crate) async fn find(
 
 async fn record(api: &mut Api<'_, '_>, user: &User) -> Result<Record, Fault> {
     let query = [("sort_by", "updated_at"), ("sort_order", "desc"), ("per_page", LATEST_TICKETS)];
-    let Requested { tickets } = api.get(&format!("users/{}/tickets/requested", user.id), &query).await?;
+    let RequestedTickets { tickets } =
+        api.get(&format!("users/{}/tickets/requested", user.id), &query).await?;
     let settings = &api.settings;
     let open = tickets.into_iter().filter(|ticket| !ticket.is_closed() && ticket.status != "solved");
     let item = |ticket: Ticket| OpenItem {

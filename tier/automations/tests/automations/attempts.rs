@@ -1,6 +1,6 @@
 //! The requests of an attempt, by what the service already has.
 
-use crate::server::{Answer, Seen, Server, ok};
+use crate::server::{ReceivedRequest, Response, Server, ok};
 use crate::{ACTION_RUN, CASE, CONVERSATION, Caller, connection, outside, perform, prepared, usual, verdict};
 use automations::{Attempt, Link, Outcome, SIGNING_SECRET, Service, Verified};
 use flows::rule::Context;
@@ -10,22 +10,22 @@ fn ticket(id: u64, status: &str) -> Value {
     json!({ "id": id, "status": status, "external_id": CONVERSATION, "requester_id": 9, "tags": ["vip"], "updated_at": "noon" })
 }
 
-fn one(id: u64, status: &str) -> Answer {
+fn one(id: u64, status: &str) -> Response {
     ok(json!({ "ticket": ticket(id, status) }))
 }
 
-fn listed(tickets: &[Value]) -> Answer {
+fn listed(tickets: &[Value]) -> Response {
     ok(json!({ "tickets": tickets }))
 }
 
-fn marked(action_run: &str, next_page: Option<&str>) -> Answer {
+fn marked(action_run: &str, next_page: Option<&str>) -> Response {
     let audits = json!([{ "metadata": { "custom": { "centralita_deed": action_run } } }, { "metadata": { "custom": {} } }]);
     ok(json!({ "audits": audits, "meta": { "has_more": next_page.is_some(), "after_cursor": next_page } }))
 }
 
 /// The verdict and the writes of an attempt for a conversation whose link is ticket 1.
-async fn at_zendesk(is_repeat: bool, answers: impl Into<Vec<Answer>>) -> (String, Vec<Seen>) {
-    let server = Server::answering(answers).await;
+async fn at_zendesk(is_repeat: bool, responses: impl Into<Vec<Response>>) -> (String, Vec<ReceivedRequest>) {
+    let server = Server::responding(responses).await;
     let connection = connection(Service::Zendesk, &server.address, json!({}));
     let link =
         Link { id: "1".to_owned(), url: format!("{}/agent/tickets/1", server.address), ..Link::default() };
@@ -51,9 +51,9 @@ async fn a_comment_that_has_arrived_is_not_added_again() {
 
     // An earlier attempt arrives between this one's read and its write.
     let collision = (409, "{}".to_owned());
-    let answers =
+    let responses =
         [one(1, "open"), marked("other", None), collision, one(1, "open"), marked(ACTION_RUN, None)];
-    let (verdict, writes) = at_zendesk(true, answers).await;
+    let (verdict, writes) = at_zendesk(true, responses).await;
     assert_eq!((&*verdict, writes.len()), ("done 1", 1));
 }
 
@@ -76,7 +76,7 @@ async fn a_closed_ticket_gets_one_follow_up_and_a_deleted_one_is_made_anew() {
 }
 
 #[test]
-fn a_link_of_another_account_and_an_unproven_requester_are_not_used() {
+fn a_link_of_another_account_and_an_unverified_requester_are_not_used() {
     let connection = connection(Service::Zendesk, "http://127.0.0.1:1", json!({}));
     let foreign =
         Link { id: "1".to_owned(), url: "http://127.0.0.1:2/agent/tickets/1".to_owned(), ..Link::default() };
@@ -150,8 +150,8 @@ async fn each_channel_has_its_own_thread() {
 }
 
 #[tokio::test]
-async fn a_call_is_signed_and_is_sent_as_it_is_shown() {
-    let server = Server::answering([ok(json!({}))]).await;
+async fn a_webhook_is_signed_and_matches_its_preview() {
+    let server = Server::responding([ok(json!({}))]).await;
     let mut connection = connection(Service::Http, &server.address, json!({ "auth": "bearer" }));
     connection.credentials.insert(SIGNING_SECRET.to_owned(), "whsec_c2VjcmV0".to_owned());
     let action = json!({ "kind": "call", "body": { "priority": "{conversation.priority}" } });
@@ -190,7 +190,7 @@ async fn a_loose_search_finds_only_the_user_with_the_very_address() {
     let mut tickets = vec![ticket(1, "solved"), ticket(2, "closed")];
     tickets.extend((3..=9).map(|id| ticket(id, "open")));
     let users = ok(json!({ "users": [user(1, "juliana@example.com"), user(2, "work@example.com")] }));
-    let server = Server::answering([
+    let server = Server::responding([
         users,
         identities("juliana@example.com"),
         identities("Ana@example.com"),

@@ -118,7 +118,7 @@ fn read_soql(soql: &str) -> (String, Vec<String>) {
 }
 
 #[test]
-fn slack_reads_a_value_and_obeys_the_author() {
+fn slack_escapes_values_and_keeps_the_authors_markup() {
     let link = "https://example.com/history?id=1";
     for (template, message, expected) in [
         ("{message}", "<!channel> & \"x\"", "&lt;!channel&gt; &amp; \"x\""),
@@ -222,7 +222,7 @@ async fn a_query_keeps_its_shape() {
 }
 
 #[tokio::test]
-async fn a_call_keeps_its_path_query_headers_and_fields() {
+async fn a_webhook_keeps_its_path_query_headers_and_fields() {
     let server = Server::granting(|_| ok(json!({}))).await;
     let connection = connection(Service::Http, &server.address, json!({}));
     let action = |path| json!({ "kind": "call", "path": path, "headers": { "X-Said": "a{message}" }, "body": { "said": "{message}" } });

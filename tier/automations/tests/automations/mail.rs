@@ -97,7 +97,7 @@ async fn send(request: &Request, script: Script, gate: &Caller) -> Sent {
 }
 
 #[test]
-fn a_blank_is_one_recipient_at_most() {
+fn a_variable_is_one_recipient_at_most() {
     for (message, to) in [
         (" Ana@Customer.test ", "eva@shop.test, ana@customer.test"),
         ("Ana Ruiz <ana@customer.test>", "eva@shop.test, ana@customer.test"),
@@ -134,14 +134,14 @@ fn a_subject_is_one_line() {
 }
 
 #[test]
-fn an_answer_may_name_the_long_id_in_encoded_words() {
+fn a_reply_may_name_the_long_id_in_encoded_words() {
     let answer =
         b"From: a@b.test\r\nIn-Reply-To: =?utf-8?q?=3Cautomation-c1=2E?=\r\n =?utf-8?q?d1=40shop=2Etest=3E?=\r\n\r\nGot it";
     assert_eq!(read::read(answer).in_reply_to, ["automation-c1.d1@shop.test"]);
 }
 
 #[tokio::test]
-async fn the_answers_of_a_server_decide_on_a_repeat() {
+async fn the_smtp_reply_decides_whether_to_retry() {
     let request = request(&["a@shop.test"], "Hi").unwrap();
     for (at, answer, expected) in [
         (".", "250 taken", "done"),

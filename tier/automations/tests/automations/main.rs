@@ -1,12 +1,12 @@
 //! Requests and the meaning of answers, against a scripted server. `tier/tests` has the stand-ins with state.
 
-mod answers;
 mod attempts;
 mod error_tables;
 mod escaping;
 mod mail;
 mod oauth;
 mod pauses;
+mod responses;
 mod server;
 mod settings;
 mod sizes;

@@ -38,14 +38,14 @@ async fn a_mailbox_shares_its_token_between_sends_but_with_no_other_mailbox() {
     .await;
     let client = signed_in(&server);
     for asked in [1, 2] {
-        let refused = client.kept_token(SUPPORT);
+        let refused = client.cached_token(SUPPORT);
         let sends = (0..20).map(|_| client.new_token(&HTTP, SUPPORT, refused.as_deref()));
         futures::future::try_join_all(sends).await.unwrap();
         assert_eq!(server.tokens_asked(), asked);
     }
     let client = Client { refresh_token: "rotated elsewhere".to_owned(), ..client };
-    assert!(client.kept_token(SUPPORT).is_some());
-    assert_eq!(client.kept_token(&Mailbox("sales")), None);
+    assert!(client.cached_token(SUPPORT).is_some());
+    assert_eq!(client.cached_token(&Mailbox("sales")), None);
 }
 
 #[tokio::test]

@@ -10,14 +10,14 @@ use tokio::net::{TcpListener, TcpStream};
 pub const LOST: u16 = 0;
 
 /// A status and a body. A 429 asks for 7 seconds.
-pub type Answer = (u16, String);
+pub type Response = (u16, String);
 
-pub fn ok(body: Value) -> Answer {
+pub fn ok(body: Value) -> Response {
     (200, body.to_string())
 }
 
 #[derive(Debug, Clone, Default)]
-pub struct Seen {
+pub struct ReceivedRequest {
     pub method: String,
     pub path: String,
     pub query: BTreeMap<String, String>,
@@ -26,7 +26,7 @@ pub struct Seen {
     pub body: String,
 }
 
-impl Seen {
+impl ReceivedRequest {
     pub fn json(&self) -> Value {
         serde_json::from_str(&self.body).unwrap()
     }
@@ -38,34 +38,34 @@ impl Seen {
 
 pub struct Server {
     pub address: String,
-    seen: Arc<Mutex<Vec<Seen>>>,
+    seen: Arc<Mutex<Vec<ReceivedRequest>>>,
 }
 
 impl Server {
     /// One that gives every client a token.
-    pub async fn granting(mut script: impl FnMut(&Seen) -> Answer + Send + 'static) -> Self {
+    pub async fn granting(mut script: impl FnMut(&ReceivedRequest) -> Response + Send + 'static) -> Self {
         let grant = || ok(json!({ "access_token": "granted-token" }));
         Self::start(move |seen| if seen.is_for_token() { grant() } else { script(seen) }).await
     }
 
     /// One that gives these answers in order, besides tokens and Zendesk's own user.
-    pub async fn answering(answers: impl Into<Vec<Answer>>) -> Self {
-        let mut answers = answers.into().into_iter();
+    pub async fn responding(responses: impl Into<Vec<Response>>) -> Self {
+        let mut responses = responses.into().into_iter();
         Self::granting(move |seen| match seen.path.as_str() {
             "/api/v2/users/me" => ok(json!({ "user": { "id": 7 } })),
-            _ => answers.next().unwrap_or((418, "a request too many".to_owned())),
+            _ => responses.next().unwrap_or((418, "a request too many".to_owned())),
         })
         .await
     }
 
-    pub async fn start(script: impl FnMut(&Seen) -> Answer + Send + 'static) -> Self {
+    pub async fn start(script: impl FnMut(&ReceivedRequest) -> Response + Send + 'static) -> Self {
         Self::with_headers(None, script).await
     }
 
     /// One whose answers all have these header lines, in place of the usual pause.
     pub async fn with_headers(
         headers: Option<&'static str>,
-        mut script: impl FnMut(&Seen) -> Answer + Send + 'static,
+        mut script: impl FnMut(&ReceivedRequest) -> Response + Send + 'static,
     ) -> Self {
         let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
         let server =
@@ -93,7 +93,7 @@ impl Server {
     }
 
     /// Takes the requests so far, but for those for tokens.
-    pub fn take(&self) -> Vec<Seen> {
+    pub fn take(&self) -> Vec<ReceivedRequest> {
         self.seen.lock().unwrap().extract_if(.., |seen| !seen.is_for_token()).collect()
     }
 
@@ -102,7 +102,7 @@ impl Server {
     }
 }
 
-async fn read(stream: &mut BufReader<TcpStream>) -> Seen {
+async fn read(stream: &mut BufReader<TcpStream>) -> ReceivedRequest {
     let mut head = String::new();
     while !head.ends_with("\r\n\r\n") {
         assert!(stream.read_line(&mut head).await.unwrap() > 0);
@@ -117,7 +117,7 @@ async fn read(stream: &mut BufReader<TcpStream>) -> Seen {
         pairs.map(|(name, value)| (name.to_lowercase(), value.to_owned())).collect();
     let mut body = vec![0; headers.get("content-length").map_or(0, |length| length.parse().unwrap())];
     stream.read_exact(&mut body).await.unwrap();
-    Seen {
+    ReceivedRequest {
         method: method.to_owned(),
         path: path.to_owned(),
         query: form_urlencoded::parse(query.as_bytes()).into_owned().collect(),

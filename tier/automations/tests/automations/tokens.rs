@@ -13,7 +13,7 @@ fn by_oauth(server: &Server) -> Connection {
 }
 
 /// The verdicts of 20 attempts that begin together, each once.
-async fn crowd(connection: &Connection) -> Vec<String> {
+async fn concurrent_outcomes(connection: &Connection) -> Vec<String> {
     let request = usual(connection);
     let all = futures::future::join_all((0..20).map(|_| perform(connection, &request, false, &[]))).await;
     let mut verdicts: Vec<String> = all.iter().map(|performed| verdict(&performed.outcome)).collect();
@@ -22,7 +22,7 @@ async fn crowd(connection: &Connection) -> Vec<String> {
 }
 
 #[tokio::test]
-async fn a_crowd_shares_one_token_and_one_renewal() {
+async fn concurrent_attempts_share_one_token_and_one_renewal() {
     for life in [json!({}), json!({ "expires_in": 1800 }), json!({ "expires_in": "1800" })] {
         let valid = Arc::new(AtomicUsize::new(1));
         let current = Arc::clone(&valid);
@@ -39,18 +39,18 @@ async fn a_crowd_shares_one_token_and_one_renewal() {
         let connection = by_oauth(&server);
         for (generation, asked) in [(1, 1), (1, 1), (2, 2)] {
             valid.store(generation, Ordering::SeqCst);
-            assert_eq!(crowd(&connection).await, ["done"]);
+            assert_eq!(concurrent_outcomes(&connection).await, ["done"]);
             assert_eq!(server.tokens_asked(), asked);
         }
     }
 }
 
 #[tokio::test]
-async fn a_crowd_shares_one_failure_and_a_later_attempt_asks_again() {
+async fn concurrent_attempts_share_one_failure_and_a_later_one_asks_again() {
     let server = Server::start(|_| (429, String::new())).await;
     let connection = by_oauth(&server);
     for asked in [1, 2] {
-        assert_eq!(crowd(&connection).await, ["paused provider_busy 7"]);
+        assert_eq!(concurrent_outcomes(&connection).await, ["paused provider_busy 7"]);
         assert_eq!(server.tokens_asked(), asked);
     }
 }

@@ -9,7 +9,7 @@ use flows::reply::{Choice, Next, Reply, Said};
 
 /// The bot's reaction to a turn.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum Course {
+pub enum Reaction {
     /// It answers, offers choices, or hands over.
     Decided(Decision),
     /// It asks whether the customer means this answer.
@@ -22,7 +22,7 @@ pub enum Course {
     Acknowledge,
 }
 
-impl Course {
+impl Reaction {
     /// Whether the bot had no sure answer to a question.
     #[must_use]
     pub fn is_unanswered(&self) -> bool {
@@ -53,67 +53,69 @@ impl<'a> Dialogue<'a> {
 
     /// The course if it needs no scores: for a listed word, a pressed button, or the reply to a confirmation.
     #[must_use]
-    pub fn without_scores(&self) -> Option<Course> {
+    pub fn without_scores(&self) -> Option<Reaction> {
         if self.words.has_listed(&self.settings.hand_over_words) {
-            return Some(Course::Decided(Decision::HandOver));
+            return Some(Reaction::Decided(Decision::HandOver));
         }
         if let Some(decision) = pressed(&self.turn.payload, self.knowledge) {
-            return Some(Course::Decided(decision));
+            return Some(Reaction::Decided(decision));
         }
         let proposed = self.proposed_answer()?;
-        if self.words.begins_with_no() {
-            Some(Course::GiveUp)
+        if self.words.starts_with_no() {
+            Some(Reaction::GiveUp)
         } else if self.words.is_yes() || self.words == Words::of(&self.knowledge.answers[proposed].name) {
-            Some(Course::Decided(Decision::Answer(proposed)))
+            Some(Reaction::Decided(Decision::Answer(proposed)))
         } else {
-            self.words.courtesy().map(|_| Course::Confirm(proposed))
+            self.words.courtesy().map(|_| Reaction::Confirm(proposed))
         }
     }
 
     /// The course for any other turn. The administrator's examples take precedence over our lists of words.
     #[must_use]
-    pub fn with_scores(&self, ranking: &Ranking) -> Course {
+    pub fn with_scores(&self, ranking: &Ranking) -> Reaction {
         let decision = ranking.decide(self.settings.strictness);
         if self.examples_behind(&decision).any(|example| example == self.words) {
-            return Course::Decided(decision);
+            return Reaction::Decided(decision);
         }
         if self.words.is_protest() {
-            return Course::GiveUp;
+            return Reaction::GiveUp;
         }
         if let Some(courtesy) = self.words.courtesy() {
             return self.after_courtesy(courtesy, decision);
         }
         let confirms = self.settings.confirmation.applies_to(self.knowledge);
         match guarded(decision, &self.turn.text, self.knowledge) {
-            Decision::Answer(answer) if confirms && !self.only_hands_over(answer) => Course::Confirm(answer),
-            Decision::Offer(answers) if answers.len() == 1 => Course::Confirm(answers[0]),
-            decision => Course::Decided(decision),
+            Decision::Answer(answer) if confirms && !self.only_hands_over(answer) => {
+                Reaction::Confirm(answer)
+            }
+            Decision::Offer(answers) if answers.len() == 1 => Reaction::Confirm(answers[0]),
+            decision => Reaction::Decided(decision),
         }
     }
 
     /// The reply that carries out a course.
     #[must_use]
-    pub fn reply(&self, course: &Course) -> Reply {
-        match course {
-            Course::Decided(decision) => reply(decision, self.knowledge, &self.phrases),
-            Course::Confirm(answer) => self.confirmation(&self.knowledge.answers[*answer].name),
-            Course::GiveUp => reply(&Decision::HandOver, self.knowledge, &self.phrases),
-            Course::AskForQuestion => say(&self.phrases.greeting, Next::Continue),
-            Course::Acknowledge => say(&self.phrases.thanks, Next::Continue),
+    pub fn reply(&self, reaction: &Reaction) -> Reply {
+        match reaction {
+            Reaction::Decided(decision) => reply(decision, self.knowledge, &self.phrases),
+            Reaction::Confirm(answer) => self.confirmation(&self.knowledge.answers[*answer].name),
+            Reaction::GiveUp => reply(&Decision::HandOver, self.knowledge, &self.phrases),
+            Reaction::AskForQuestion => say(&self.phrases.greeting, Next::Continue),
+            Reaction::Acknowledge => say(&self.phrases.thanks, Next::Continue),
         }
     }
 
-    fn after_courtesy(&self, courtesy: Courtesy, decision: Decision) -> Course {
+    fn after_courtesy(&self, courtesy: Courtesy, decision: Decision) -> Reaction {
         let has_own_answer = matches!(decision, Decision::Answer(_))
             && self.examples_behind(&decision).any(|example| example.courtesy() == Some(courtesy));
         let has_answered = self.knowledge.answers.iter().any(|answer| self.has_just_said(&answer.text));
         if has_own_answer {
-            Course::Decided(decision)
+            Reaction::Decided(decision)
         } else if courtesy != Courtesy::Greeting && (has_answered || self.has_just_said(&self.phrases.thanks))
         {
-            Course::Acknowledge
+            Reaction::Acknowledge
         } else {
-            Course::AskForQuestion
+            Reaction::AskForQuestion
         }
     }
 

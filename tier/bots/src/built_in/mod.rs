@@ -4,7 +4,7 @@ mod dialogue;
 mod phrases;
 mod small_talk;
 
-pub use dialogue::{Course, Dialogue};
+pub use dialogue::{Dialogue, Reaction};
 
 use crate::learn::{Decision, plain};
 use crate::{Answer, Knowledge, Phrases};

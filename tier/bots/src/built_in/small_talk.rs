@@ -112,7 +112,7 @@ impl Words {
         self.is_only(YES, &[ACKNOWLEDGEMENTS, THANKS]) || self.is_only(ACKNOWLEDGEMENTS, &[THANKS])
     }
 
-    pub(super) fn begins_with_no(&self) -> bool {
+    pub(super) fn starts_with_no(&self) -> bool {
         longest_phrase(&self.0, NO).is_some()
     }
 

@@ -11,9 +11,9 @@ use std::collections::HashMap;
 /// Scores of meanings lie closer together than those of letters.
 const DOUBT: f32 = 0.08;
 /// The nearness of an answer's examples, from unrelated (0) to the same (1), that is assumed before any are seen.
-const USUAL_NEARNESS: f32 = 0.6;
+const PRIOR_SIMILARITY: f32 = 0.6;
 /// The number of examples that this assumption weighs as.
-const USUAL_WEIGHT: f32 = 10.0;
+const PRIOR_WEIGHT: f32 = 10.0;
 
 /// Sentences that hardly any company answers.
 const UNRELATED: [&str; 8] = [
@@ -72,9 +72,9 @@ fn sum(vectors: &[Vec<f32>], dimensions: usize) -> Vec<f32> {
 /// A bot's answers, learned from the embeddings of their examples.
 pub struct EmbeddingModel {
     /// By answer: the direction of its examples.
-    centres: Vec<Vec<f32>>,
+    centroids: Vec<Vec<f32>>,
     /// The examples that are out of scope.
-    outside: Vec<Vec<f32>>,
+    out_of_scope: Vec<Vec<f32>>,
     dimensions: usize,
     /// The cosine of an unrelated sentence with a centre.
     far: f32,
@@ -94,7 +94,7 @@ impl EmbeddingModel {
         let dimensions = embeddings.values().next().map_or(0, Embedding::dimensions);
         let vector = |text: &str| of_length(embeddings.get(text), dimensions);
         let vectors = |texts: &[String]| texts.iter().map(|text| vector(text)).collect::<Result<Vec<_>, _>>();
-        let mut centres = Vec::new();
+        let mut centroids = Vec::new();
         let mut own_cosines = Vec::new();
         for answer in &knowledge.answers {
             let examples = vectors(examples_of(answer))?;
@@ -103,38 +103,39 @@ impl EmbeddingModel {
                 let others = all.iter().zip(example).map(|(all, own)| all - own).collect();
                 own_cosines.push(dot(example, &unit(others)));
             }
-            centres.push(unit(all));
+            centroids.push(unit(all));
         }
         let unrelated = UNRELATED.into_iter().map(vector).collect::<Result<Vec<_>, _>>()?;
-        let pairs = (unrelated.len() * centres.len()).max(1) as f32;
-        let far = dot(&sum(&unrelated, dimensions), &sum(&centres, dimensions)) / pairs;
-        let usual = far + USUAL_NEARNESS * (1.0 - far);
-        let near = (own_cosines.iter().sum::<f32>() + USUAL_WEIGHT * usual)
-            / (own_cosines.len() as f32 + USUAL_WEIGHT);
-        Ok(Self { centres, outside: vectors(&knowledge.out_of_scope)?, dimensions, far, near })
+        let pairs = (unrelated.len() * centroids.len()).max(1) as f32;
+        let far = dot(&sum(&unrelated, dimensions), &sum(&centroids, dimensions)) / pairs;
+        let usual = far + PRIOR_SIMILARITY * (1.0 - far);
+        let near = (own_cosines.iter().sum::<f32>() + PRIOR_WEIGHT * usual)
+            / (own_cosines.len() as f32 + PRIOR_WEIGHT);
+        Ok(Self { centroids, out_of_scope: vectors(&knowledge.out_of_scope)?, dimensions, far, near })
     }
 
     /// The answers, by their fit for a question. None fits if an example that is out of scope is nearer.
     pub fn rank(&self, question: &Embedding) -> Result<Ranking, Failure> {
         let question = of_length(Some(question), self.dimensions)?;
-        let outside = self.outside.iter().map(|example| dot(example, &question)).fold(-1.0, f32::max);
+        let out_of_scope =
+            self.out_of_scope.iter().map(|example| dot(example, &question)).fold(-1.0, f32::max);
         let span = (self.near - self.far).max(0.01);
-        let score = |centre: &Vec<f32>| {
-            let cosine = dot(centre, &question);
-            if cosine < outside { 0.0 } else { (cosine - self.far) / span }
+        let score = |centroid: &Vec<f32>| {
+            let cosine = dot(centroid, &question);
+            if cosine < out_of_scope { 0.0 } else { (cosine - self.far) / span }
         };
-        Ok(Ranking::of(self.centres.iter().map(score).collect(), self.threshold(), DOUBT))
+        Ok(Ranking::of(self.centroids.iter().map(score).collect(), self.threshold(), DOUBT))
     }
 
     /// Among many answers, one lies near a stray question by chance. The constants suit all-MiniLM-L6-v2 on CLINC150.
     fn threshold(&self) -> f32 {
-        0.36 + 0.035 * (self.centres.len().max(1) as f32).ln()
+        0.36 + 0.035 * (self.centroids.len().max(1) as f32).ln()
     }
 
     /// About the memory that it takes.
     #[must_use]
     pub fn bytes(&self) -> usize {
-        (self.centres.len() + self.outside.len()) * self.dimensions * size_of::<f32>()
+        (self.centroids.len() + self.out_of_scope.len()) * self.dimensions * size_of::<f32>()
     }
 }
 

@@ -81,9 +81,9 @@ impl NgramModel {
     #[must_use]
     pub fn rank(&self, question: &str) -> Ranking {
         let mut scores = vec![0.0; self.answer_count];
-        for piece in self.vocabulary.vector(question) {
-            for weight in &self.weights[piece.index as usize] {
-                scores[weight.index as usize] += weight.value * piece.value;
+        for ngram in self.vocabulary.vector(question) {
+            for weight in &self.weights[ngram.index as usize] {
+                scores[weight.index as usize] += weight.value * ngram.value;
             }
         }
         // An example gets its own answer, however many others resemble it.

@@ -6,7 +6,7 @@ use unicode_normalization::UnicodeNormalization;
 use unicode_normalization::char::is_combining_mark;
 
 /// Up to five characters, of 21 bits each; or, with the highest bit, the hash of two words.
-pub(super) type Piece = u128;
+pub(super) type Ngram = u128;
 
 /// The way in which a script builds words.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -35,7 +35,7 @@ impl Script {
         }
     }
 
-    fn piece_lengths(self) -> RangeInclusive<usize> {
+    fn ngram_lengths(self) -> RangeInclusive<usize> {
         match self {
             Self::Spaced | Self::Unspaced => 3..=5,
             Self::Dense => 1..=2,
@@ -82,27 +82,27 @@ pub(crate) fn plain(text: &str) -> String {
 }
 
 /// The pieces of all words, and each pair of neighbours: sorted, with repeats. A space marks each end of a word.
-pub(super) fn pieces(text: &str) -> Vec<Piece> {
+pub(super) fn ngrams(text: &str) -> Vec<Ngram> {
     let folded = folded(text);
-    let mut pieces = Vec::new();
-    let mut former = None;
+    let mut ngrams = Vec::new();
+    let mut previous = None;
     for (script, word) in words(&folded) {
         let edge: &[char] = if script == Script::Spaced { &[' '] } else { &[] };
         let marked = [edge, word, edge].concat();
-        pieces.extend(script.piece_lengths().flat_map(|length| marked.windows(length)).map(packed));
-        pieces.extend(former.replace(word).map(|former| pair(former, word)));
+        ngrams.extend(script.ngram_lengths().flat_map(|length| marked.windows(length)).map(packed));
+        ngrams.extend(previous.replace(word).map(|previous| pair(previous, word)));
     }
-    pieces.sort_unstable();
-    pieces
+    ngrams.sort_unstable();
+    ngrams
 }
 
-fn packed(piece: &[char]) -> Piece {
-    piece.iter().fold(0, |packed, c| packed << 21 | Piece::from(*c))
+fn packed(ngram: &[char]) -> Ngram {
+    ngram.iter().fold(0, |packed, c| packed << 21 | Ngram::from(*c))
 }
 
-fn pair(first: &[char], second: &[char]) -> Piece {
+fn pair(first: &[char], second: &[char]) -> Ngram {
     // The first prime above all characters.
-    const BASE: Piece = 1_114_117;
+    const BASE: Ngram = 1_114_117;
     let both = first.iter().chain(&[' ']).chain(second);
-    both.fold(0, |hash: Piece, c| hash.wrapping_mul(BASE).wrapping_add(Piece::from(*c))) | 1 << 127
+    both.fold(0, |hash: Ngram, c| hash.wrapping_mul(BASE).wrapping_add(Ngram::from(*c))) | 1 << 127
 }

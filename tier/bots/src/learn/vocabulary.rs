@@ -1,6 +1,6 @@
 //! Texts as vectors: TF-IDF of their pieces.
 
-use super::ngrams::{Piece, pieces};
+use super::ngrams::{Ngram, ngrams};
 use std::collections::HashMap;
 
 /// One dimension of a sparse vector.
@@ -12,7 +12,7 @@ pub(super) struct Entry {
 
 /// The pieces of a bot's examples.
 pub(super) struct Vocabulary {
-    indices: HashMap<Piece, u32>,
+    indices: HashMap<Ngram, u32>,
     /// The inverse document frequency, by index.
     rarities: Vec<f32>,
     unknown_rarity: f32,
@@ -25,7 +25,7 @@ impl Vocabulary {
         let mut text_count = 0;
         for text in texts {
             text_count += 1;
-            for same in pieces(text).chunk_by(PartialEq::eq) {
+            for same in ngrams(text).chunk_by(PartialEq::eq) {
                 let index = *indices.entry(same[0]).or_insert_with(|| {
                     frequencies.push(0);
                     frequencies.len() as u32 - 1
@@ -45,7 +45,7 @@ impl Vocabulary {
     pub(super) fn vector(&self, text: &str) -> Vec<Entry> {
         let mut entries = Vec::new();
         let mut squares = 0.0;
-        for same in pieces(text).chunk_by(PartialEq::eq) {
+        for same in ngrams(text).chunk_by(PartialEq::eq) {
             let index = self.indices.get(&same[0]).copied();
             let rarity = index.map_or(self.unknown_rarity, |index| self.rarities[index as usize]);
             let value = (1.0 + (same.len() as f32).ln()) * rarity;

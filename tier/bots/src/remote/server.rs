@@ -49,7 +49,7 @@ pub(super) struct Response {
 }
 
 /// A failed request.
-struct Refusal {
+struct FailedRequest {
     failure: Failure,
     /// The pause that the server has asked for.
     pause: Option<Duration>,
@@ -78,7 +78,7 @@ impl Server<'_> {
         request: Request<String>,
         bytes_max: usize,
     ) -> Result<Response, Failure> {
-        let Refusal { failure, pause } = match self.attempt(request.clone(), bytes_max).await {
+        let FailedRequest { failure, pause } = match self.attempt(request.clone(), bytes_max).await {
             Ok(response) => return Ok(response),
             Err(refusal) => refusal,
         };
@@ -90,9 +90,11 @@ impl Server<'_> {
         self.send(request, bytes_max).await
     }
 
-    async fn attempt(&self, request: Request<String>, bytes_max: usize) -> Result<Response, Refusal> {
-        let response =
-            self.exchange(request, bytes_max).await.map_err(|failure| Refusal { failure, pause: None })?;
+    async fn attempt(&self, request: Request<String>, bytes_max: usize) -> Result<Response, FailedRequest> {
+        let response = self
+            .round_trip(request, bytes_max)
+            .await
+            .map_err(|failure| FailedRequest { failure, pause: None })?;
         if response.status.is_success() {
             return Ok(response);
         }
@@ -106,11 +108,11 @@ impl Server<'_> {
         if let Some(pause) = pause {
             self.pauses.begin(pause).await;
         }
-        Err(Refusal { failure, pause })
+        Err(FailedRequest { failure, pause })
     }
 
-    async fn exchange(&self, request: Request<String>, bytes_max: usize) -> Result<Response, Failure> {
-        let exchange = async {
+    async fn round_trip(&self, request: Request<String>, bytes_max: usize) -> Result<Response, Failure> {
+        let round_trip = async {
             let mut answer = self.client.send(request).await.map_err(unanswered)?;
             let headers = std::mem::take(&mut answer.headers);
             let status = answer.status;
@@ -118,7 +120,7 @@ impl Server<'_> {
                 answer.body(bytes_max).await.map_err(|failure| Cause::Broken.with(failure.to_string()))?;
             Ok(Response { status, body, headers })
         };
-        timeout_at(self.deadline, exchange).await.map_err(|_| Cause::Late)?
+        timeout_at(self.deadline, round_trip).await.map_err(|_| Cause::Late)?
     }
 }
 

@@ -25,8 +25,9 @@ fn reply_of(settings: &Settings, knowledge: &Knowledge, messages: &[&str]) -> St
     for message in messages {
         turn.text = (*message).to_owned();
         let dialogue = Dialogue::new(settings, knowledge, &turn);
-        let course = dialogue.without_scores().unwrap_or_else(|| dialogue.with_scores(&model.rank(message)));
-        let text = dialogue.reply(&course).messages.remove(0).text;
+        let reaction =
+            dialogue.without_scores().unwrap_or_else(|| dialogue.with_scores(&model.rank(message)));
+        let text = dialogue.reply(&reaction).messages.remove(0).text;
         turn.history.push(Line { is_customer: false, text });
     }
     turn.history.pop().unwrap().text

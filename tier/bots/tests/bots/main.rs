@@ -3,8 +3,8 @@
 mod check;
 mod clinc;
 mod dialogues;
-mod letters;
-mod meanings;
+mod embedding_model;
+mod ngram_model;
 mod sheet;
 
 use bots::{Answer, Knowledge};

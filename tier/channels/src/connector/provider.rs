@@ -44,7 +44,7 @@ pub trait Provider: Send + Sync {
     async fn send(&self, message: Outgoing) -> Result<Vec<String>, Fault>;
 
     /// The part of a send that may be repeated, such as connecting. A crash counts as *perhaps sent* only in the rest.
-    async fn prepare<'a>(&'a self, message: Outgoing) -> Result<Departure<'a>, Fault> {
+    async fn prepare<'a>(&'a self, message: Outgoing) -> Result<PendingSend<'a>, Fault> {
         Ok(self.send(message))
     }
 
@@ -88,7 +88,7 @@ pub trait Provider: Send + Sync {
 }
 
 /// The rest of a send, from the moment at which the message may arrive.
-pub type Departure<'a> = BoxFuture<'a, Result<Vec<String>, Fault>>;
+pub type PendingSend<'a> = BoxFuture<'a, Result<Vec<String>, Fault>>;
 
 /// Work that follows a send, such as saving a copy in the Sent folder.
 pub struct FollowUp {

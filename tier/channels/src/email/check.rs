@@ -37,7 +37,7 @@ pub(super) async fn sending(account: Account<'_>, checklist: &mut Checklist) -> 
     } else {
         checklist.not_verified("mail.smtp_sign_in");
     }
-    checklist.verify("mail.sender", session.try_sender(&settings.address).await)?;
+    checklist.verify("mail.sender", session.test_sender(&settings.address).await)?;
     checklist.found(&settings.address);
     checklist.not_verified("mail.delivery");
     if settings.uses_google_oauth() {

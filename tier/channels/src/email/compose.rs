@@ -39,7 +39,7 @@ pub(super) fn addresses(list: &[String]) -> Address<'static> {
 struct Content {
     text: String,
     html: String,
-    pictures: Vec<MimePart<'static>>,
+    images: Vec<MimePart<'static>>,
     attachments: Vec<MimePart<'static>>,
 }
 
@@ -48,12 +48,12 @@ impl Content {
     fn add(&mut self, mut html: String, files: Vec<OutgoingFile>, suffix: &str) {
         for OutgoingFile { position, name, media_type, bytes, .. } in files {
             let (reference, id) = (format!("\"cid:{position}\""), format!("{position}.{suffix}"));
-            let is_picture = media_type.starts_with("image/");
-            let media_type = if is_picture { media_type } else { file_types::of_name(&name).to_owned() };
+            let is_image = media_type.starts_with("image/");
+            let media_type = if is_image { media_type } else { file_types::of_name(&name).to_owned() };
             let part = MimePart::new(media_type, bytes);
-            if is_picture && html.contains(&reference) {
+            if is_image && html.contains(&reference) {
                 html = html.replace(&reference, &format!("\"cid:{id}\""));
-                self.pictures.push(part.inline().cid(id));
+                self.images.push(part.inline().cid(id));
             } else {
                 self.attachments.push(part.attachment(header_text::name(&name)));
             }
@@ -103,13 +103,13 @@ impl Content {
                 MimePart::new(kind, [first].into_iter().chain(rest).collect::<Vec<_>>())
             }
         };
-        let html = within("multipart/related", MimePart::new("text/html", self.html), self.pictures);
+        let html = within("multipart/related", MimePart::new("text/html", self.html), self.images);
         let both = within("multipart/alternative", MimePart::new("text/plain", self.text), vec![html]);
         within("multipart/mixed", both, self.attachments)
     }
 }
 
-pub(super) fn letter(settings: &Settings, message: Outgoing) -> ComposedEmail {
+pub(super) fn reply(settings: &Settings, message: Outgoing) -> ComposedEmail {
     let Outgoing { envelope, text, html, files, quoted, is_automatic, .. } = message;
     let id = thread_token::message_id(&envelope.id, &settings.address);
     // The automatic reply is stored as its plain text. Other automatic mails have their own words.

@@ -16,7 +16,7 @@ use store::encryption;
 const REFERENCES_MAX: usize = 100;
 
 /// A mail that has come.
-pub(super) struct Arrival {
+pub(super) struct FetchedMail {
     pub(super) raw: Vec<u8>,
     pub(super) arrived_at: i64,
     /// Whether `raw` is only its beginning.
@@ -25,13 +25,13 @@ pub(super) struct Arrival {
     pub(super) is_backlog: bool,
 }
 
-pub(super) fn of(settings: &Settings, arrival: Arrival) -> Vec<Event> {
+pub(super) fn of(settings: &Settings, arrival: FetchedMail) -> Vec<Event> {
     with_reader(settings, arrival, read::read)
 }
 
 /// A mail at which the reader panics is set aside. Otherwise every later attempt would end at it too.
-fn with_reader(settings: &Settings, arrival: Arrival, read: fn(&[u8]) -> Mail) -> Vec<Event> {
-    let attempt = |raw| catch_unwind(AssertUnwindSafe(|| meaning(settings, read(raw), &arrival))).ok();
+fn with_reader(settings: &Settings, arrival: FetchedMail, read: fn(&[u8]) -> Mail) -> Vec<Event> {
+    let attempt = |raw| catch_unwind(AssertUnwindSafe(|| to_events(settings, read(raw), &arrival))).ok();
     let (failure, mut message) = attempt(&arrival.raw).unwrap_or_else(|| {
         let of_header = attempt(header(&arrival.raw)).map(|(_, message)| message);
         (None, super::set_aside::unreadable(&arrival, of_header))
@@ -47,8 +47,8 @@ fn header(raw: &[u8]) -> &[u8] {
 }
 
 /// The failure of one of our mails that a mail reports, and the mail as a message.
-fn meaning(settings: &Settings, mut mail: Mail, arrival: &Arrival) -> (Option<Event>, Message) {
-    super::set_aside::doubt_bounce(&mut mail);
+fn to_events(settings: &Settings, mut mail: Mail, arrival: &FetchedMail) -> (Option<Event>, Message) {
+    super::set_aside::reject_false_bounce(&mut mail);
     let is_reaction = super::set_aside::take_reaction(&mut mail);
     let set_aside = reason_to_set_aside(settings, &mail);
     let bounce = mail.bounce.as_ref().filter(|bounce| bounce.has_failed && set_aside.is_none());
@@ -201,7 +201,7 @@ fn envelope(mail: &Mail, customer: &Sender) -> Envelope {
     }
 }
 
-fn message(settings: &Settings, mut mail: Mail, arrival: &Arrival) -> Message {
+fn message(settings: &Settings, mut mail: Mail, arrival: &FetchedMail) -> Message {
     let from = sender(settings, &mail);
     let id = identity(&mail, &arrival.raw);
     if arrival.is_cut {
@@ -244,7 +244,7 @@ mod tests {
 
     /// The message of a mail, by a reader that panics at a word.
     fn message_of(raw: &str) -> Message {
-        let arrival = Arrival { raw: raw.into(), arrived_at: 7, is_cut: false, is_backlog: false };
+        let arrival = FetchedMail { raw: raw.into(), arrived_at: 7, is_cut: false, is_backlog: false };
         let events = with_reader(&Settings::default(), arrival, |raw| {
             assert!(!String::from_utf8_lossy(raw).contains("boom"));
             read::read(raw)

@@ -28,7 +28,7 @@ impl Account<'_> {
         let Some(oauth) = self.settings.oauth(self.credentials) else {
             return with(self.password("password")).await;
         };
-        let kept = oauth.kept_token(self.vault);
+        let kept = oauth.cached_token(self.vault);
         if let Some(kept) = kept.clone() {
             match with(Secret::Token(kept)).await {
                 Err(fault) if fault.cause == Cause::Credentials => {}

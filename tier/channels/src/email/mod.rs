@@ -20,10 +20,10 @@ pub mod smtp;
 mod thread_token;
 
 pub use rate_limits::throttle;
-pub use smtp::system_mailer::{Announced, Enclosure, RichMail, SystemMailer};
+pub use smtp::system_mailer::{Enclosure, PendingEmail, RichMail, SystemMailer};
 
 use crate::{
-    AddressKind, Capabilities, Channel, Connector, Departure, FollowUp, Line, Outgoing, Provider,
+    AddressKind, Capabilities, Channel, Connector, FollowUp, Line, Outgoing, PendingSend, Provider,
     STREAMED_BYTES_MAX, Setup, Sink, Transport,
 };
 use access::http::Client;
@@ -103,17 +103,16 @@ impl Provider for Mailbox {
         self.prepare(message).await?.await
     }
 
-    async fn prepare<'a>(&'a self, message: Outgoing) -> Result<Departure<'a>, Fault> {
+    async fn prepare<'a>(&'a self, message: Outgoing) -> Result<PendingSend<'a>, Fault> {
         let mut session = self.account().submission().await?;
         let settings = self.settings.clone();
         let message_id = thread_token::message_id(&message.envelope.id, &settings.address);
-        let letter = tokio::task::spawn_blocking(move || compose::letter(&settings, message)).await;
-        let letter = letter.map_err(|error| Cause::Rejected.with(error))?;
-        session.announce(&letter).await?;
+        let email = tokio::task::spawn_blocking(move || compose::reply(&settings, message)).await;
+        let email = email.map_err(|error| Cause::Rejected.with(error))?;
+        session.announce(&email).await?;
         Ok(Box::pin(async move {
-            let new_id = session.transfer(&letter).await?;
-            let copy =
-                self.settings.needs_sent_copy().then_some(SentMail { message_id, bytes: letter.bytes });
+            let new_id = session.transfer(&email).await?;
+            let copy = self.settings.needs_sent_copy().then_some(SentMail { message_id, bytes: email.bytes });
             *self.to_copy.lock().unwrap_or_else(PoisonError::into_inner) = copy;
             Ok(Vec::from_iter(new_id))
         }))

@@ -1,6 +1,6 @@
 //! The mails that begin no conversation, and placeholders for those whose content is not available.
 
-use super::events::{self, Arrival};
+use super::events::{self, FetchedMail};
 use super::read::{Automatic, Mail};
 use super::settings::Settings;
 use crate::AddressKind;
@@ -20,7 +20,7 @@ pub(super) fn take_reaction(mail: &mut Mail) -> bool {
 }
 
 /// Treats a mail as a request if only its subject makes it a bounce, such as a web form's "Parcel not delivered".
-pub(super) fn doubt_bounce(mail: &mut Mail) {
+pub(super) fn reject_false_bounce(mail: &mut Mail) {
     let sender = mail.from.first().map(|from| from.address.to_lowercase()).unwrap_or_default();
     let is_mail_system = matches!(sender.split('@').next(), Some("" | "mailer-daemon" | "postmaster"));
     let has_no_evidence =
@@ -33,27 +33,27 @@ pub(super) fn doubt_bounce(mail: &mut Mail) {
 
 /// Stands for a mail that the server withholds, with the sender and subject from its `headers`, which may be empty.
 pub(super) fn placeholder(settings: &Settings, id: String, headers: Vec<u8>, arrived_at: i64) -> Event {
-    let arrival = Arrival { raw: headers, arrived_at, is_cut: true, is_backlog: true };
+    let arrival = FetchedMail { raw: headers, arrived_at, is_cut: true, is_backlog: true };
     let known = match events::of(settings, arrival).pop() {
         Some(Event::Message(message)) => *message,
-        _ => from_nobody(),
+        _ => without_sender(),
     };
     let set_aside = Some(SetAsideReason::Withheld);
     Event::Message(Box::new(Message { id, marks: vec![Mark::Unreadable], set_aside, ..known }))
 }
 
 /// Stands for a mail that could not be read, with the sender and subject if its header could.
-pub(super) fn unreadable(arrival: &Arrival, of_header: Option<Message>) -> Message {
+pub(super) fn unreadable(arrival: &FetchedMail, of_header: Option<Message>) -> Message {
     Message {
         id: encryption::hash(&arrival.raw),
         received_at: Some(arrival.arrived_at),
         marks: vec![Mark::Unreadable],
         set_aside: Some(SetAsideReason::Unreadable),
-        ..of_header.unwrap_or_else(from_nobody)
+        ..of_header.unwrap_or_else(without_sender)
     }
 }
 
-fn from_nobody() -> Message {
+fn without_sender() -> Message {
     Message {
         from: Sender { kind: AddressKind::Email, ..Sender::default() },
         thread: ThreadKey::References(Vec::new()),

@@ -174,7 +174,7 @@ impl Settings {
     }
 
     /// The checks of the parts that need no server.
-    pub(super) fn checked_letters(mut self) -> Result<Self> {
+    pub(super) fn checked_message_settings(mut self) -> Result<Self> {
         self.address = address(&self.address)?;
         self.aliases = entries(&self.aliases).map(address).collect::<Result<_>>()?;
         limits::count("addresses", self.aliases.len(), ALIASES_MAX)?;
@@ -199,7 +199,7 @@ pub(super) fn sender_identity(values: &Values) -> SenderIdentity {
 }
 
 pub(super) fn check(values: &Values) -> Result<Values> {
-    let mut settings = form::read::<Settings>(&form::filled(FORM, values))?.checked_letters()?;
+    let mut settings = form::read::<Settings>(&form::filled(FORM, values))?.checked_message_settings()?;
     settings.imap_host = host(&settings.imap_host)?;
     settings.smtp_user = match settings.smtp_sign_in {
         SmtpSignIn::OtherUser | SmtpSignIn::Password => limits::required("user", &settings.smtp_user)?,
@@ -210,7 +210,7 @@ pub(super) fn check(values: &Values) -> Result<Values> {
 
 /// The same for an account that only sends.
 pub(super) fn check_sender(values: &Values) -> Result<Values> {
-    let settings = form::read::<Settings>(&form::filled(SENDER_FORM, values))?.checked_letters()?;
+    let settings = form::read::<Settings>(&form::filled(SENDER_FORM, values))?.checked_message_settings()?;
     let settings = checked_account(settings)?;
     let mut values = form::write(&settings);
     values.insert("from".to_owned(), settings.address.into());
@@ -312,7 +312,7 @@ mod tests {
     }
 
     #[test]
-    fn slips_are_mended_or_named() {
+    fn input_mistakes_are_corrected_or_reported() {
         let base =
             json!({ "address": "a@shop.test", "imap_host": " IMAPS://Mail.Shop.test/ ", "smtp_host": "::1" });
         let with = |name: &str, value| {

@@ -1,6 +1,6 @@
 //! A mailbox without servers, for the example company. Its mails are real MIME, written and read as any others.
 
-use super::events::{self, Arrival};
+use super::events::{self, FetchedMail};
 use super::read::{self, Mail};
 use super::settings::{self, Settings};
 use super::{CAPABILITIES, compose, file_types, header_text};
@@ -39,7 +39,7 @@ pub static CONNECTOR: Connector = Connector {
     is_offered: false,
     file_types: file_types::DEFAULT,
     sender_identity: settings::sender_identity,
-    check: |values| Ok(form::write(&form::read::<Settings>(values)?.checked_letters()?)),
+    check: |values| Ok(form::write(&form::read::<Settings>(values)?.checked_message_settings()?)),
     ..Connector::PLAIN
 };
 
@@ -52,12 +52,12 @@ fn open(setup: Setup) -> store::Result<Box<dyn Provider>> {
 #[async_trait]
 impl Provider for Simulated {
     async fn send(&self, message: Outgoing) -> Result<Vec<String>, Fault> {
-        let letter = compose::letter(&self.0, message);
-        if letter.recipients.iter().any(|recipient| recipient == UNKNOWN_RECIPIENT) {
+        let email = compose::reply(&self.0, message);
+        if email.recipients.iter().any(|recipient| recipient == UNKNOWN_RECIPIENT) {
             return Err(Cause::NoRecipient.with(format!("550 5.1.1 {UNKNOWN_RECIPIENT}: user unknown")));
         }
-        if letter.recipients.iter().any(|recipient| recipient == CUSTOMER) {
-            keep(&letter.bytes);
+        if email.recipients.iter().any(|recipient| recipient == CUSTOMER) {
+            keep(&email.bytes);
         }
         Ok(Vec::new())
     }
@@ -113,5 +113,8 @@ pub fn write(
 
 /// The events of a mail from any sender, as if a mailbox with these settings had just received it.
 pub fn receive(settings: &Values, raw: Vec<u8>, now: i64) -> store::Result<Vec<Event>> {
-    Ok(events::of(&form::read(settings)?, Arrival { raw, arrived_at: now, is_cut: false, is_backlog: false }))
+    Ok(events::of(
+        &form::read(settings)?,
+        FetchedMail { raw, arrived_at: now, is_cut: false, is_backlog: false },
+    ))
 }

@@ -15,7 +15,10 @@ const TAG_BYTES_MAX: usize = 2 * BYTES_MAX;
 /// Whether a document is within the limits for [`clean`](super::clean).
 #[must_use]
 pub fn fits(html: &str) -> bool {
-    html.len() <= BYTES_MAX && has_few_tags(html) && has_few_attributes(html) && parse_cost::is_modest(html)
+    html.len() <= BYTES_MAX
+        && has_few_tags(html)
+        && has_few_attributes(html)
+        && parse_cost::is_within_limits(html)
 }
 
 fn has_few_tags(html: &str) -> bool {

@@ -24,15 +24,15 @@ const ATTRIBUTE_BYTES: usize = 40;
 const PIECE_BYTES: usize = 256;
 
 /// Whether the parser stays within its limits of time and memory.
-pub(super) fn is_modest(html: &str) -> bool {
-    let effort = Effort::default();
+pub(super) fn is_within_limits(html: &str) -> bool {
+    let cost = ParseCost::default();
     let context = QualName::new(None, ns!(html), local_name!("div"));
-    let mut parser = html5ever::parse_fragment(&effort, ParseOpts::default(), context, Vec::new(), false);
+    let mut parser = html5ever::parse_fragment(&cost, ParseOpts::default(), context, Vec::new(), false);
     let mut rest = html;
     while !rest.is_empty() {
         let (piece, later) = rest.split_at(rest.floor_char_boundary(PIECE_BYTES));
         parser.process(piece.into());
-        if effort.steps.get() > STEPS_MAX || effort.tree_bytes.get() > TREE_BYTES_MAX {
+        if cost.steps.get() > STEPS_MAX || cost.tree_bytes.get() > TREE_BYTES_MAX {
             return false;
         }
         rest = later;
@@ -41,7 +41,7 @@ pub(super) fn is_modest(html: &str) -> bool {
 }
 
 #[derive(Default)]
-struct Effort {
+struct ParseCost {
     steps: Cell<usize>,
     tree_bytes: Cell<usize>,
     /// The attributes of all `<html>` tags. Each further such tag is compared with them.
@@ -58,7 +58,7 @@ struct Node {
     _counted: Vec<Rc<()>>,
 }
 
-impl Effort {
+impl ParseCost {
     /// Counts the comparisons for a formatting element, which is open while the result lives.
     fn open_formatting(&self, attributes: usize) -> Vec<Rc<()>> {
         let [open, of_open] =
@@ -83,7 +83,7 @@ fn nameless() -> Rc<Node> {
     })
 }
 
-impl TreeSink for &Effort {
+impl TreeSink for &ParseCost {
     type Handle = Rc<Node>;
     type Output = ();
     type ElemName<'a>

@@ -1,7 +1,7 @@
 //! The folding of the older mail at a document's end. It works on cleaned HTML, in which every element is closed.
 
 use super::sanitise::clean_body;
-use super::tokens::{Placed, Tag, Token, tokens};
+use super::tokens::{PositionedToken, Tag, Token, tokens};
 use super::{style_sheet, to_text};
 use crate::email::read::announces_forward;
 
@@ -29,8 +29,8 @@ pub fn clean_folded(html: &str, label: &str) -> String {
 
 fn quote_at(body: &str) -> Option<usize> {
     let mut search = Search { body, ..Search::default() };
-    for placed in tokens(body) {
-        if search.step(&placed) == Step::Done {
+    for positioned in tokens(body) {
+        if search.step(&positioned) == Step::Done {
             break;
         }
     }
@@ -65,10 +65,10 @@ struct Search<'a> {
 }
 
 impl Search<'_> {
-    fn step(&mut self, placed: &Placed) -> Step {
-        let at = self.openings_at.take().unwrap_or(placed.at);
+    fn step(&mut self, positioned: &PositionedToken) -> Step {
+        let at = self.openings_at.take().unwrap_or(positioned.at);
         let is_own = self.skipped_depth.is_none();
-        match placed.token {
+        match positioned.token {
             Token::Open(tag) => {
                 self.depth += usize::from(!tag.is_any(&VOID));
                 if is_own {
@@ -129,8 +129,8 @@ fn is_marked(tag: Tag, marks: &[&str]) -> bool {
 
 fn open_elements(html: &str) -> Vec<Tag<'_>> {
     let mut open = Vec::new();
-    for placed in tokens(html) {
-        match placed.token {
+    for positioned in tokens(html) {
+        match positioned.token {
             Token::Open(tag) if !tag.is_any(&VOID) => open.push(tag),
             Token::Close(_) => drop(open.pop()),
             _ => {}

@@ -22,7 +22,7 @@ static CUSTOMERS: LazyLock<Builder<'static>> = LazyLock::new(|| {
         .attribute_filter(|_, attribute, value| {
             let stays = match attribute {
                 "href" => is_link(value),
-                "src" => is_own_picture(value) || has_scheme(value, &["https:", "http:", "data:"]),
+                "src" => is_inline_image(value) || has_scheme(value, &["https:", "http:", "data:"]),
                 _ => true,
             };
             stays.then_some(Cow::Borrowed(value))
@@ -43,7 +43,7 @@ static AGENTS: LazyLock<Builder<'static>> = LazyLock::new(|| {
         .attribute_filter(|_, attribute, value| {
             let stays = match attribute {
                 "href" => is_link(value),
-                "src" => is_own_picture(value),
+                "src" => is_inline_image(value),
                 _ => true,
             };
             stays.then_some(Cow::Borrowed(value))
@@ -71,7 +71,7 @@ pub(super) fn is_link(address: &str) -> bool {
     has_scheme(address, &["https:", "http:", "mailto:", "tel:"])
 }
 
-fn is_own_picture(address: &str) -> bool {
+fn is_inline_image(address: &str) -> bool {
     let number = address.strip_prefix("cid:").unwrap_or_default();
     !number.is_empty() && number.bytes().all(|byte| byte.is_ascii_digit())
 }

@@ -5,8 +5,8 @@ use super::tokens::{Tag, Token, tokens, unescape};
 /// A `<style>` element that cannot end early or import; empty if the document has no styles.
 pub(super) fn of(html: &str) -> String {
     let mut rules = String::new();
-    for placed in tokens(html) {
-        match placed.token {
+    for positioned in tokens(html) {
+        match positioned.token {
             Token::Sheet(sheet) => rules.push_str(sheet),
             Token::Open(tag) if tag.is("body") => rules.push_str(&body_rule(tag)),
             _ => {}

@@ -29,17 +29,17 @@ const BLOCKS: [&str; 17] = [
 /// The text of a document of any size: links as `text <address>`, items after `- ` or their number, quotes after `> `.
 #[must_use]
 pub fn to_text(html: &str) -> String {
-    let mut page = Page::default();
-    for placed in tokens(html) {
-        match placed.token {
-            Token::Text(text) => page.write(&unescape(text)),
-            Token::Open(tag) => page.open(tag),
-            Token::Close(tag) => page.close(tag),
-            Token::Sheet(_) | Token::Unseen => {}
+    let mut writer = TextWriter::default();
+    for positioned in tokens(html) {
+        match positioned.token {
+            Token::Text(text) => writer.write(&unescape(text)),
+            Token::Open(tag) => writer.open(tag),
+            Token::Close(tag) => writer.close(tag),
+            Token::Sheet(_) | Token::Invisible => {}
         }
     }
-    page.end_link();
-    page.text.trim_end().to_owned()
+    writer.end_link();
+    writer.text.trim_end().to_owned()
 }
 
 /// The gap before the next character.
@@ -63,7 +63,7 @@ struct Link {
 }
 
 #[derive(Default)]
-struct Page {
+struct TextWriter {
     text: String,
     gap: Gap,
     bullet: String,
@@ -75,7 +75,7 @@ struct Page {
     is_in_word_line: bool,
 }
 
-impl Page {
+impl TextWriter {
     fn open(&mut self, tag: Tag) {
         match tag.name.to_ascii_lowercase().as_str() {
             "br" => self.break_line(),
@@ -84,8 +84,8 @@ impl Page {
             "blockquote" => self.quotes += 1,
             "ul" if self.lists.len() < DEPTH_MAX => self.lists.push(List::Bullets),
             "ol" if self.lists.len() < DEPTH_MAX => self.lists.push(List::Numbers { last: 0 }),
-            "li" => self.begin_item(),
-            "a" => self.begin_link(tag.get("href")),
+            "li" => self.start_item(),
+            "a" => self.start_link(tag.get("href")),
             "img" if !tag.get("alt").trim().is_empty() => {
                 self.write(&format!("[{}]", unescape(tag.get("alt"))))
             }
@@ -121,7 +121,7 @@ impl Page {
         self.gap = if self.gap >= Gap::Line { Gap::EmptyLine } else { Gap::Line };
     }
 
-    fn begin_item(&mut self) {
+    fn start_item(&mut self) {
         self.bullet = "  ".repeat(self.lists.len().saturating_sub(1));
         match self.lists.last_mut() {
             Some(List::Numbers { last }) => {
@@ -132,7 +132,7 @@ impl Page {
         }
     }
 
-    fn begin_link(&mut self, address: &str) {
+    fn start_link(&mut self, address: &str) {
         self.end_link();
         self.link =
             is_link(address).then(|| Link { address: unescape(address.trim()), text_at: self.text.len() });
@@ -149,21 +149,21 @@ impl Page {
     }
 
     fn write(&mut self, text: &str) {
-        for letter in text.chars() {
-            match letter {
+        for character in text.chars() {
+            match character {
                 '\n' if self.is_preformatted => self.break_line(),
-                ' ' | '\t' if self.is_preformatted => self.put(letter),
+                ' ' | '\t' if self.is_preformatted => self.put(character),
                 '\u{a0}' if self.gap >= Gap::Line => self.gap = Gap::EmptyLine,
                 '\u{ad}' | '\u{34f}' | '\u{200b}' | '\u{feff}' => {}
-                _ if letter.is_whitespace() => self.gap = self.gap.max(Gap::Space),
-                _ => self.put(letter),
+                _ if character.is_whitespace() => self.gap = self.gap.max(Gap::Space),
+                _ => self.put(character),
             }
         }
     }
 
-    fn put(&mut self, letter: char) {
+    fn put(&mut self, character: char) {
         let gap = std::mem::take(&mut self.gap);
-        let begins_line = self.text.is_empty() || gap >= Gap::Line;
+        let starts_line = self.text.is_empty() || gap >= Gap::Line;
         match gap {
             _ if self.text.is_empty() => {}
             Gap::None => {}
@@ -171,11 +171,11 @@ impl Page {
             Gap::Line => self.text.push('\n'),
             Gap::EmptyLine => self.text.push_str("\n\n"),
         }
-        if begins_line {
+        if starts_line {
             self.text.push_str(&"> ".repeat(self.quotes.min(DEPTH_MAX)));
             self.text.push_str(&std::mem::take(&mut self.bullet));
         }
-        self.text.push(letter);
+        self.text.push(character);
     }
 }
 

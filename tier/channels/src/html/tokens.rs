@@ -5,7 +5,7 @@
 use mail_parser::decoders::html::add_html_token;
 
 /// The elements whose content is neither markup nor shown.
-const UNSEEN: [&str; 3] = ["script", "style", "title"];
+const INVISIBLE: [&str; 3] = ["script", "style", "title"];
 const ENTITY_BYTES_MAX: usize = 34;
 
 /// A piece of a document. Texts and attributes still have their entities.
@@ -16,7 +16,7 @@ pub(crate) enum Token<'a> {
     Close(Tag<'a>),
     Sheet(&'a str),
     /// A comment, a declaration, a script or a title.
-    Unseen,
+    Invisible,
 }
 
 #[derive(Debug, Clone, Copy)]
@@ -33,23 +33,23 @@ pub(crate) struct Attribute<'a> {
 }
 
 /// A token with the byte at which it begins.
-pub(crate) struct Placed<'a> {
+pub(crate) struct PositionedToken<'a> {
     pub at: usize,
     pub token: Token<'a>,
 }
 
-pub(crate) fn tokens(html: &str) -> impl Iterator<Item = Placed<'_>> {
+pub(crate) fn tokens(html: &str) -> impl Iterator<Item = PositionedToken<'_>> {
     let mut rest = html;
     std::iter::from_fn(move || {
         let at = html.len() - rest.len();
-        Some(Placed { at, token: take_token(&mut rest)? })
+        Some(PositionedToken { at, token: take_token(&mut rest)? })
     })
 }
 
 /// The tag that a text begins with, whatever stands before it.
 pub(super) fn tag_at(mut text: &str) -> Option<Tag<'_>> {
     let opening = if text.starts_with("</") { "</" } else { "<" };
-    let is_tag = text.strip_prefix(opening)?.starts_with(|letter: char| letter.is_ascii_alphabetic());
+    let is_tag = text.strip_prefix(opening)?.starts_with(|character: char| character.is_ascii_alphabetic());
     is_tag.then(|| take_tag(&mut text, opening))
 }
 
@@ -79,8 +79,8 @@ fn take_token<'a>(rest: &mut &'a str) -> Option<Token<'a>> {
         [] => return None,
         [b'<', b'!', b'-', b'-', ..] => skip_past(rest, "-->"),
         [b'<', b'!' | b'?', ..] => skip_past(rest, ">"),
-        [b'<', b'/', letter, ..] if letter.is_ascii_alphabetic() => Token::Close(take_tag(rest, "</")),
-        [b'<', letter, ..] if letter.is_ascii_alphabetic() => take_opening(rest),
+        [b'<', b'/', character, ..] if character.is_ascii_alphabetic() => Token::Close(take_tag(rest, "</")),
+        [b'<', character, ..] if character.is_ascii_alphabetic() => take_opening(rest),
         [_, later @ ..] => {
             let length = later.iter().position(|byte| *byte == b'<').unwrap_or(later.len());
             Token::Text(take(rest, length + 1))
@@ -90,19 +90,20 @@ fn take_token<'a>(rest: &mut &'a str) -> Option<Token<'a>> {
 
 fn take_opening<'a>(rest: &mut &'a str) -> Token<'a> {
     let tag = take_tag(rest, "<");
-    if !tag.is_any(&UNSEEN) || tag.source.ends_with("/>") {
+    if !tag.is_any(&INVISIBLE) || tag.source.ends_with("/>") {
         return Token::Open(tag);
     }
     let closes = |at: &usize| rest[at + 2..].get(..tag.name.len()).is_some_and(|name| tag.is(name));
     let length = rest.match_indices("</").map(|(at, _)| at).find(closes).unwrap_or(rest.len());
     let content = take(rest, length);
-    if tag.is("style") { Token::Sheet(content) } else { Token::Unseen }
+    if tag.is("style") { Token::Sheet(content) } else { Token::Invisible }
 }
 
 fn take_tag<'a>(rest: &mut &'a str, opening: &str) -> Tag<'a> {
     let start = *rest;
     take(rest, opening.len());
-    let name = take_until(rest, |letter| letter.is_ascii_whitespace() || matches!(letter, '/' | '>'));
+    let name =
+        take_until(rest, |character| character.is_ascii_whitespace() || matches!(character, '/' | '>'));
     let after_name = *rest;
     while take_attribute(rest).is_some() {}
     let attributes = &after_name[..after_name.len() - rest.len()];
@@ -111,31 +112,31 @@ fn take_tag<'a>(rest: &mut &'a str, opening: &str) -> Tag<'a> {
 }
 
 fn take_attribute<'a>(rest: &mut &'a str) -> Option<Attribute<'a>> {
-    take_until(rest, |letter| !letter.is_ascii_whitespace() && letter != '/');
+    take_until(rest, |character| !character.is_ascii_whitespace() && character != '/');
     if rest.is_empty() || rest.starts_with('>') {
         return None;
     }
     // An equals sign at the beginning of a name is a part of it.
     let sign = usize::from(rest.starts_with('='));
-    let ends_name = |letter: char| letter.is_ascii_whitespace() || matches!(letter, '/' | '>' | '=');
+    let ends_name = |character: char| character.is_ascii_whitespace() || matches!(character, '/' | '>' | '=');
     let name = take(rest, rest[sign..].find(ends_name).map_or(rest.len(), |length| sign + length));
     let Some(after_sign) = rest.trim_ascii_start().strip_prefix('=') else {
         return Some(Attribute { name, value: "" });
     };
     *rest = after_sign.trim_ascii_start();
-    let Some(quote) = rest.chars().next().filter(|letter| matches!(letter, '"' | '\'')) else {
-        let value = take_until(rest, |letter| letter.is_ascii_whitespace() || letter == '>');
+    let Some(quote) = rest.chars().next().filter(|character| matches!(character, '"' | '\'')) else {
+        let value = take_until(rest, |character| character.is_ascii_whitespace() || character == '>');
         return Some(Attribute { name, value });
     };
     take(rest, 1);
-    let value = take_until(rest, |letter| letter == quote);
+    let value = take_until(rest, |character| character == quote);
     *rest = rest.strip_prefix(quote).unwrap_or(rest);
     Some(Attribute { name, value })
 }
 
 fn skip_past<'a>(rest: &mut &'a str, end: &str) -> Token<'a> {
     *rest = rest.split_once(end).map_or("", |(_, after)| after);
-    Token::Unseen
+    Token::Invisible
 }
 
 fn take_until<'a>(rest: &mut &'a str, ends: impl Fn(char) -> bool) -> &'a str {

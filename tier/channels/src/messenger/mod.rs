@@ -127,8 +127,8 @@ impl Provider for Page {
 
     /// The address itself is the secret, and it expires.
     async fn fetch(&self, address: &str) -> Result<Download, Fault> {
-        let answer = self.graph.client.download(http::target(address)?, HeaderMap::new()).await?;
-        http::announced_file(answer, false).await
+        let response = self.graph.client.download(http::target(address)?, HeaderMap::new()).await?;
+        http::announced_file(response, false).await
     }
 
     fn sign_in(&self) -> Option<Box<dyn oauth::SignIn>> {
@@ -139,7 +139,7 @@ impl Provider for Page {
         let (graph, path) = (self.connected()?, self.path("messages"));
         let mut request = self.envelope(&message);
         request["message"] = json!({ "metadata": read::metadata(&message.envelope.id) });
-        let answer = match message.files.first() {
+        let response = match message.files.first() {
             Some(file) => graph.post_parts(&path, with_file(request, file)).await?,
             None => {
                 request["message"]["text"] = json!(message.text);
@@ -150,7 +150,7 @@ impl Provider for Page {
                 graph.post(&path, &request).await?
             }
         };
-        Ok(vec![meta::message_id(&answer)?])
+        Ok(vec![meta::message_id(&response)?])
     }
 
     async fn check(&self, checklist: &mut Checklist) -> Result<(), Fault> {

@@ -49,14 +49,14 @@ impl App {
     }
 
     async fn inspect(&self, token: &str) -> Result<Token, Fault> {
-        let answer = match self.graph.get("debug_token", &[("input_token", token)]).await {
+        let response = match self.graph.get("debug_token", &[("input_token", token)]).await {
             // The token is another app's.
             Err(fault) if fault.trace.code == "100" => {
                 return Err(Fault { cause: Cause::Credentials, ..fault });
             }
-            answer => answer?,
+            response => response?,
         };
-        let facts = &answer["data"];
+        let facts = &response["data"];
         if facts["is_valid"] != true {
             return Err(Fault { cause: Cause::Credentials, ..super::fault_of(&facts["error"]) });
         }

@@ -12,7 +12,7 @@ use serde::{Deserialize, Serialize};
 use serde_json::Value;
 use std::sync::Arc;
 
-const ANSWER_BYTES_MAX: usize = 4 << 20;
+const RESPONSE_BYTES_MAX: usize = 4 << 20;
 const PAGES_MAX: usize = 60;
 const PAGE: &str = "100";
 
@@ -84,8 +84,9 @@ impl Graph {
 
     pub(crate) async fn get(&self, path: &str, query: &[(&str, &str)]) -> Result<Value, Fault> {
         let path = format!("{path}?{}", http::encoded(query.iter().copied()));
-        let answer = self.send(Method::GET, path.trim_end_matches('?'), "application/json", Vec::new()).await;
-        answer.map_err(Fault::repeatable)
+        let response =
+            self.send(Method::GET, path.trim_end_matches('?'), "application/json", Vec::new()).await;
+        response.map_err(Fault::repeatable)
     }
 
     /// The entries of all pages of a list.
@@ -123,11 +124,11 @@ impl Graph {
         body: Vec<u8>,
     ) -> Result<Value, Fault> {
         let request = Request::builder().method(method).header(CONTENT_TYPE, media_type);
-        self.exchange(request, path, self.authorization()?, body).await
+        self.send_with_headers(request, path, self.authorization()?, body).await
     }
 
     /// Sends a request with further headers.
-    pub(crate) async fn exchange(
+    pub(crate) async fn send_with_headers(
         &self,
         request: hyper::http::request::Builder,
         path: &str,
@@ -137,9 +138,9 @@ impl Graph {
         let request = request.uri(http::target(&self.signed_address(path))?).body(body);
         let mut request = request.map_err(|error| Cause::BadAddress.with(error))?;
         request.headers_mut().extend(headers);
-        let answer = self.client.send(request).await?;
-        let headers = answer.headers.clone();
-        http::judged(answer, ANSWER_BYTES_MAX, outcome)
+        let response = self.client.send(request).await?;
+        let headers = response.headers.clone();
+        http::parse_response(response, RESPONSE_BYTES_MAX, outcome)
             .await
             .map_err(|fault| usage::with_pause(fault, &headers))
     }
@@ -156,6 +157,6 @@ pub(crate) fn outcome(status: StatusCode, body: &[u8]) -> Result<Value, Fault> {
 }
 
 /// The id in the answer to a send, of either channel.
-pub(crate) fn message_id(answer: &Value) -> Result<String, Fault> {
-    send_response::named(answer.pointer("/messages/0/id").unwrap_or(&answer["message_id"]).text())
+pub(crate) fn message_id(response: &Value) -> Result<String, Fault> {
+    send_response::require_id(response.pointer("/messages/0/id").unwrap_or(&response["message_id"]).text())
 }

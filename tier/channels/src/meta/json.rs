@@ -41,7 +41,9 @@ impl Lenient for Value {
 
     fn short_text(&self) -> String {
         match self {
-            Self::String(text) => text.chars().take(NAME_MAX).filter(|letter| *letter != '\0').collect(),
+            Self::String(text) => {
+                text.chars().take(NAME_MAX).filter(|character| *character != '\0').collect()
+            }
             _ => self.text(),
         }
     }

@@ -16,7 +16,7 @@ pub(crate) use scan::{Step, ids_at};
 
 use crate::incoming::webhook::parameter;
 use crate::incoming::{Card, CardKind};
-use crate::send_response::Reply;
+use crate::send_response::SendResponse;
 use crate::{Handshake, Webhook};
 use outside::form::{Control, Field};
 use outside::{Cause, Fault};
@@ -56,6 +56,6 @@ pub(crate) fn product_card(name: &str, lines: impl IntoIterator<Item = String>) 
 
 /// Reads the answer to a send.
 #[must_use]
-pub fn read_reply(status: hyper::StatusCode, body: &[u8]) -> Reply {
-    graph::outcome(status, body).and_then(|answer| message_id(&answer)).into()
+pub fn read_reply(status: hyper::StatusCode, body: &[u8]) -> SendResponse {
+    graph::outcome(status, body).and_then(|response| message_id(&response)).into()
 }

@@ -104,8 +104,8 @@ impl Provider for Service {
         let mut request = request.body(body.finish()).expect("a boundary fits a header");
         request.headers_mut().extend(self.headers()?);
 
-        let answer = http::successful(self.client.send(request).await?).await?;
-        let receipt = serde_json::from_slice(&answer.body(RECEIPT_BYTES_MAX).await?);
+        let response = http::successful(self.client.send(request).await?).await?;
+        let receipt = serde_json::from_slice(&response.body(RECEIPT_BYTES_MAX).await?);
         let Receipt { id } = receipt.map_err(|error| Cause::NoAnswer.with(error))?;
         Ok(vec![id])
     }

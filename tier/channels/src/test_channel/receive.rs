@@ -10,7 +10,7 @@ use serde::Deserialize;
 #[derive(Deserialize)]
 #[serde(tag = "type", rename_all = "snake_case")]
 enum Entry {
-    Message(Box<Written>),
+    Message(Box<IncomingMessage>),
     Sent {
         id: String,
     },
@@ -35,7 +35,7 @@ enum Entry {
 
 #[derive(Default, Deserialize)]
 #[serde(default)]
-struct Written {
+struct IncomingMessage {
     id: String,
     name: String,
     unverified: bool,
@@ -89,7 +89,7 @@ fn sender(address: String) -> Sender {
     Sender { kind: AddressKind::Email, address, is_verified: true, ..Sender::default() }
 }
 
-fn message(written: Written) -> Message {
+fn message(written: IncomingMessage) -> Message {
     let media = |File { name, id }| Media { name, source: Source::Reference(id) };
     Message {
         id: written.id,

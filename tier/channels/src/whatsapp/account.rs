@@ -29,9 +29,9 @@ pub(super) async fn numbers(own: &Number) -> Result<Vec<profile::Number>, Fault>
 
 pub(super) async fn read(own: &Number) -> Result<Account, Fault> {
     let fields = [("fields", "about,address,description,email,profile_picture_url,websites")];
-    let answer = own.graph.get(&own.path(PROFILE), &fields).await?;
+    let response = own.graph.get(&own.path(PROFILE), &fields).await?;
     // The specification has one more level than the documentation.
-    let stored = answer["data"][0].get("business_profile").unwrap_or(&answer["data"][0]);
+    let stored = response["data"][0].get("business_profile").unwrap_or(&response["data"][0]);
     let profile = Profile {
         about: stored["about"].text(),
         description: stored["description"].text(),
@@ -65,9 +65,9 @@ pub(super) async fn read(own: &Number) -> Result<Account, Fault> {
 }
 
 async fn picture(own: &Number, address: &str) -> Result<String, Fault> {
-    let answer =
+    let response =
         http::successful(own.graph.client.download(http::target(address)?, HeaderMap::new()).await?).await?;
-    Ok(BASE64_STANDARD.encode(answer.body(PICTURE_BYTES_MAX).await?))
+    Ok(BASE64_STANDARD.encode(response.body(PICTURE_BYTES_MAX).await?))
 }
 
 pub(super) async fn save(own: &Number, profile: &Profile, picture: Option<Vec<u8>>) -> Result<(), Fault> {
@@ -94,5 +94,5 @@ async fn upload(own: &Number, picture: Vec<u8>) -> Result<String, Fault> {
         own.graph.post(&format!("{}/uploads?{query}", own.settings.app_id), &json!({})).await?["id"].text();
     let (request, headers) =
         (Request::post("/").header("file_offset", 0), http::authorization("OAuth", &own.graph.token)?);
-    Ok(own.graph.exchange(request, &session, headers, picture).await?["h"].text())
+    Ok(own.graph.send_with_headers(request, &session, headers, picture).await?["h"].text())
 }

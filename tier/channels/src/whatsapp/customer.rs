@@ -29,7 +29,7 @@ impl Customer {
         customer
     }
 
-    pub(super) fn is_nobody(&self) -> bool {
+    pub(super) fn is_anonymous(&self) -> bool {
         self.number.is_empty() && self.user_id.is_empty()
     }
 

@@ -18,16 +18,16 @@ pub(super) async fn download(graph: &Graph, id: &str) -> Result<Download, Fault>
     })?;
     let mut headers = graph.authorization()?;
     headers.insert(USER_AGENT, HeaderValue::from_static(DOWNLOAD_AGENT));
-    let answer = graph.client.download(http::target(&file["url"].text())?, headers).await?;
-    let answer = http::successful(answer).await.map_err(|fault| match fault.cause {
+    let response = graph.client.download(http::target(&file["url"].text())?, headers).await?;
+    let response = http::successful(response).await.map_err(|fault| match fault.cause {
         // Meta has just confirmed the file, so only its address has expired.
         Cause::BadAddress => Fault { cause: Cause::ProviderDown, ..fault },
         _ => fault,
     })?;
     let media_type =
-        answer.headers.get(CONTENT_TYPE).and_then(|value| value.to_str().ok()).unwrap_or_default();
+        response.headers.get(CONTENT_TYPE).and_then(|value| value.to_str().ok()).unwrap_or_default();
     if media_type.starts_with(HTML) && !file["mime_type"].text().starts_with(HTML) {
         return Err(Cause::ProviderDown.with("the file server sent a web page instead of the file"));
     }
-    Ok(http::download(answer))
+    Ok(http::download(response))
 }

@@ -18,7 +18,7 @@ use crate::meta::{self, Graph};
 use crate::profile::{Account, Profile};
 use crate::templates::Template;
 use crate::{
-    AddressKind, Arrival, Capabilities, Channel, Connector, Departure, Hook, Outgoing, Provider,
+    AddressKind, Arrival, Capabilities, Channel, Connector, Hook, Outgoing, PendingSend, Provider,
     STREAMED_BYTES_MAX, Setup, SharedHook, Transport, Webhook,
 };
 use async_trait::async_trait;
@@ -99,7 +99,7 @@ impl Provider for Number {
         self.prepare(message).await?.await
     }
 
-    async fn prepare<'a>(&'a self, message: Outgoing) -> Result<Departure<'a>, Fault> {
+    async fn prepare<'a>(&'a self, message: Outgoing) -> Result<PendingSend<'a>, Fault> {
         let request = send::request(self, &message).await?;
         Ok(Box::pin(async move {
             Ok(vec![meta::message_id(&self.graph.post(&self.path("messages"), &request).await?)?])

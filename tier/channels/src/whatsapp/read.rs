@@ -147,7 +147,7 @@ fn message(message: &Value, contacts: &Contacts<'_>, error: Option<&Value>) -> U
     if update.error == Some(UNAVAILABLE) && !update.id.is_empty() {
         update.id += PLACEHOLDER_SUFFIX;
     }
-    if customer.is_nobody() {
+    if customer.is_anonymous() {
         return if message.is_object() { update.without_customer() } else { Update::default() };
     }
     sent_by(customer, update)
@@ -156,7 +156,7 @@ fn message(message: &Value, contacts: &Contacts<'_>, error: Option<&Value>) -> U
 fn echo(message: &Value) -> Update {
     let customer = Customer::among([message["to"].text(), message["to_user_id"].text()]);
     let update = written(message);
-    if customer.is_nobody() || !update.about.is_empty() {
+    if customer.is_anonymous() || !update.about.is_empty() {
         return Update::default();
     }
     sent_to(customer, Update { kind: Kind::Echo, ..update })
@@ -195,7 +195,7 @@ fn moved(former: Customer, new: Customer, entry: &Value) -> Update {
 fn new_address(message: &Value, sender: &Customer) -> Option<Update> {
     let system = &message["system"];
     let new = Customer::among(["wa_id", "new_wa_id", "user_id"].map(|field| system[field].text()));
-    if new.is_nobody() || system["type"] == "customer_identity_changed" {
+    if new.is_anonymous() || system["type"] == "customer_identity_changed" {
         return None;
     }
     let sentence = system["body"].text();
@@ -212,7 +212,7 @@ fn new_address(message: &Value, sender: &Customer) -> Option<Update> {
 fn new_user_id(update: &Value) -> Update {
     let former = Customer::among([update["wa_id"].text(), update["user_id"]["previous"].text()]);
     let new = Customer::among([update["user_id"]["current"].text()]);
-    if new.is_nobody() {
+    if new.is_anonymous() {
         return Update::default();
     }
     let new_customer = Customer { number: former.number.clone(), ..new.clone() }.sender();

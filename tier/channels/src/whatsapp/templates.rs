@@ -35,10 +35,10 @@ pub(super) fn read(listed: &Value) -> Option<Template> {
     Some(Template { text: paragraphs.join("\n\n"), ..template })
 }
 
-fn add_placeholder(template: &mut Template, blank: Placeholder) -> String {
-    let written = format!("{{{{{}}}}}", blank.key);
-    if !template.blanks.iter().any(|known| known.key == blank.key) {
-        template.blanks.push(blank);
+fn add_placeholder(template: &mut Template, placeholder: Placeholder) -> String {
+    let written = format!("{{{{{}}}}}", placeholder.key);
+    if !template.blanks.iter().any(|known| known.key == placeholder.key) {
+        template.blanks.push(placeholder);
     }
     written
 }
@@ -84,8 +84,9 @@ fn buttons(template: &mut Template, all: &[Value]) -> Option<String> {
 
 fn link(template: &mut Template, address: &str, index: usize) -> String {
     let placement = if address.contains("={{") { Placement::LinkParameter } else { Placement::LinkEnd };
-    let blank = Placeholder { key: format!("{BUTTON}{}", index + 1), example: String::new(), placement };
-    replace_placeholders(address, |_| Some(add_placeholder(template, blank.clone())))
+    let placeholder =
+        Placeholder { key: format!("{BUTTON}{}", index + 1), example: String::new(), placement };
+    replace_placeholders(address, |_| Some(add_placeholder(template, placeholder.clone())))
 }
 
 /// The field `template` of a message. `media` is the parameter of its header's file.
@@ -128,7 +129,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn numbered_blanks_leave_in_their_order_and_values_stay_text() {
+    fn numbered_placeholders_are_sent_in_order_and_values_stay_text() {
         let text: String = (1..=11).rev().map(|number| format!("{{{{{number}}}}} ")).collect();
         let template =
             read(&json!({ "status": "APPROVED", "components": [{ "type": "BODY", "text": text }] })).unwrap();

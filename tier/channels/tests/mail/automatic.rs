@@ -72,7 +72,7 @@ fn a_report_names_the_mail_the_recipient_and_the_reason() {
 }
 
 #[test]
-fn a_report_that_a_person_attaches_is_none() {
+fn a_bounce_that_a_person_attaches_is_not_a_bounce() {
     let attached = format!("Content-Type: message/rfc822\n\n{}", report("failed", "5.2.2"));
     let mail = received(&format!("From: ana@a.test\n{}", multipart("mixed", &["\nWhy?", &attached])));
     assert_eq!((mail.automatic, mail.bounce), (None, None));

@@ -26,7 +26,7 @@ fn a_file_gets_a_name_with_an_ending_and_without_folders() {
 }
 
 #[test]
-fn an_inline_picture_is_named_by_its_place() {
+fn an_inline_image_is_referenced_by_its_index() {
     let html = "Content-Type: text/html\n\n<img src='CID:b%40a.test'><img src=a.png><img src=\"cid:0\"> cid:b@a.test";
     let by_location = "Content-Type: image/png\nContent-Location: a.png\n\na";
     let by_id = "Content-Type: image/png\nContent-ID: <b@a.test>\n\nb";

@@ -32,8 +32,8 @@ fn parties_ids_and_the_date_are_read() {
 }
 
 #[test]
-fn only_the_topmost_results_for_the_only_senders_domain_prove_it() {
-    for (results, server, proves) in [
+fn only_the_topmost_results_for_the_senders_domain_verify_it() {
+    for (results, server, verifies) in [
         ("MX.test 1;\n dmarc=pass (p=NONE) header.from=A.test", "mx.test", true),
         ("mx.test; dkim=fail header.d=b.test; dkim=pass header.i=@a.test", "mx.test", true),
         ("spf=pass (a) smtp.mailfrom=a.test;dmarc=pass action=none header.from=a.test;", "", true),
@@ -48,7 +48,7 @@ fn only_the_topmost_results_for_the_only_senders_domain_prove_it() {
         let checks =
             received(&format!("Authentication-Results: {results}\nFrom: ana@a.test\n\n")).authentication;
         let checks = checks.unwrap();
-        assert_eq!((checks.server.as_str(), checks.verifies_sender), (server, proves), "{results}");
+        assert_eq!((checks.server.as_str(), checks.verifies_sender), (server, verifies), "{results}");
     }
 }
 

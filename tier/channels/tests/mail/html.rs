@@ -1,7 +1,7 @@
 use channels::html::{clean, clean_answer, clean_folded, fits, to_text};
 
 #[test]
-fn formatting_stays_and_all_that_acts_goes() {
+fn formatting_stays_and_active_content_is_removed() {
     let link = |href: &str| format!(r#"<a{href} target="_blank">a</a>"#);
     for (html, expected) in [
         (r#"<p style="color:red" onclick="f()">a</p>"#, r#"<p style="color:red">a</p>"#),
@@ -80,7 +80,7 @@ fn the_limits_hold_for_the_tags_that_the_cleaner_sees() {
 }
 
 #[test]
-fn an_answer_keeps_only_what_the_editor_offers() {
+fn a_reply_keeps_only_what_the_editor_offers() {
     for (html, expected) in [
         (r#"<p style="color:red" class="a" title="t"><b>a</b><span>b</span></p>"#, "<p><b>a</b>b</p>"),
         ("<style>p{}</style><h1>a</h1><ul><li><u>b", "a<ul><li><u>b</u></li></ul>"),
@@ -95,7 +95,7 @@ fn an_answer_keeps_only_what_the_editor_offers() {
 }
 
 #[test]
-fn the_plain_twin_keeps_lines_links_lists_and_quotes() {
+fn the_plain_text_keeps_lines_links_lists_and_quotes() {
     for (html, expected) in [
         ("<title>t</title><style>p{}</style><p>a\n b</p><p>c<br>d</p>", "a b\n\nc\nd"),
         ("<div>a</div><div><br></div><div>b<br></div><div>c</div>", "a\n\nb\nc"),

@@ -6,8 +6,8 @@ mod files;
 mod folding;
 mod headers;
 mod html;
+mod legacy_clients;
 mod limits;
-mod older_programs;
 mod texts;
 
 use channels::email::read::{Mail, read};

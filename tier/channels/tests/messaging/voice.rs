@@ -89,7 +89,7 @@ fn the_account_its_number_and_its_music_are_its_own() {
 }
 
 #[test]
-fn a_number_is_dialled_and_read_in_the_exchanges_form() {
+fn a_number_is_dialled_and_read_in_the_format_of_the_pbx() {
     for (format, own, number, written) in [
         ("plus", "+34900123456", "+34600111222", "+34600111222"),
         ("zeros", "", "+34600111222", "0034600111222"),

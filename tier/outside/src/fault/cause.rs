@@ -290,7 +290,7 @@ impl Cause {
     }
 
     /// Whether its details are always our own words, and never quote an outside party.
-    pub(super) fn has_own_words(self) -> bool {
+    pub(super) fn has_internal_detail(self) -> bool {
         let is_internal = matches!(self, Self::Cluster | Self::NotRouted | Self::Store);
         let is_of_connection = matches!(self, Self::Unreachable | Self::PrivateAddress | Self::Encryption);
         let is_of_app =

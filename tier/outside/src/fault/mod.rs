@@ -66,10 +66,9 @@ impl Fault {
             self.trace.forget(secret);
         }
         // The detail may have been cut within a secret.
-        let mut beginnings: Vec<String> =
-            credentials.values().map(|secret| format!("{secret:.12}")).collect();
-        beginnings.extend(credentials.values().flat_map(|secret| base64_beginnings(secret)));
-        self.without(|word| beginnings.iter().any(|beginning| word.contains(beginning)))
+        let mut prefixes: Vec<String> = credentials.values().map(|secret| format!("{secret:.12}")).collect();
+        prefixes.extend(credentials.values().flat_map(|secret| base64_prefixes(secret)));
+        self.without(|word| prefixes.iter().any(|prefix| word.contains(prefix)))
     }
 
     /// The same without e-mail addresses and phone numbers, for places that erasure does not reach.
@@ -85,7 +84,7 @@ impl Fault {
     /// The same with only the codes of an outside party's answer. Its words may quote a customer's name or message.
     #[must_use]
     pub fn codes_only(&self) -> Self {
-        if self.cause.has_own_words() {
+        if self.cause.has_internal_detail() {
             return self.anonymous();
         }
         Self { detail: codes(&self.detail).join(" "), ..self.clone() }
@@ -100,7 +99,7 @@ impl Fault {
 
 /// How a secret begins within a base64 text, as in Basic authentication and SASL. There are three forms, depending on
 /// the length of the user name before it.
-fn base64_beginnings(secret: &str) -> impl Iterator<Item = String> {
+fn base64_prefixes(secret: &str) -> impl Iterator<Item = String> {
     (0..3).filter_map(move |skipped| {
         let rest = secret.as_bytes().get(skipped..)?;
         let length = rest.len().min(RECOGNISED_BYTES) / 3 * 3;

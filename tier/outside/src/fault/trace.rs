@@ -47,6 +47,6 @@ impl Trace {
 }
 
 fn identifier(text: &str, punctuation: &str, bytes_max: usize) -> String {
-    let is_allowed = |letter: char| letter.is_ascii_alphanumeric() || punctuation.contains(letter);
+    let is_allowed = |character: char| character.is_ascii_alphanumeric() || punctuation.contains(character);
     if text.len() <= bytes_max && text.chars().all(is_allowed) { text.to_owned() } else { String::new() }
 }

@@ -9,16 +9,16 @@ use std::time::{Duration, Instant};
 /// A token is renewed this long before its end.
 const MARGIN: Duration = Duration::from_secs(60);
 /// Also the life of a token that comes without one.
-const LIFE_MAX: Duration = Duration::from_secs(3_600);
+const LIFETIME_MAX: Duration = Duration::from_secs(3_600);
 
 /// Access tokens until their end, by a hash of all that they were given for.
 static TOKENS: Mutex<BTreeMap<String, Token>> = Mutex::new(BTreeMap::new());
 
 /// The turns of those who need a token at the same time, by the same hash.
-static TURNS: Mutex<BTreeMap<String, Turn>> = Mutex::new(BTreeMap::new());
+static REQUEST_LOCKS: Mutex<BTreeMap<String, RequestLock>> = Mutex::new(BTreeMap::new());
 
 /// One asks at a time. Those who wait meanwhile share its failure.
-type Turn = Arc<tokio::sync::Mutex<Option<Failed>>>;
+type RequestLock = Arc<tokio::sync::Mutex<Option<Failed>>>;
 
 struct Failed {
     at: Instant,
@@ -39,10 +39,10 @@ pub struct Access {
     pub instance_url: String,
 }
 
-fn turn(key: &str) -> Turn {
-    let mut turns = TURNS.lock().unwrap_or_else(PoisonError::into_inner);
-    turns.retain(|_, turn| Arc::strong_count(turn) > 1);
-    Arc::clone(turns.entry(key.to_owned()).or_default())
+fn request_lock(key: &str) -> RequestLock {
+    let mut locks = REQUEST_LOCKS.lock().unwrap_or_else(PoisonError::into_inner);
+    locks.retain(|_, request_lock| Arc::strong_count(request_lock) > 1);
+    Arc::clone(locks.entry(key.to_owned()).or_default())
 }
 
 fn tokens() -> MutexGuard<'static, BTreeMap<String, Token>> {
@@ -65,13 +65,13 @@ pub(super) async fn get_or_fetch(
     refused: Option<&str>,
     fetch: impl Future<Output = Result<Grant, Fault>>,
 ) -> Result<Access, Fault> {
-    let came_at = Instant::now();
-    let turn = turn(&key);
-    let mut last_failure = turn.lock().await;
+    let called_at = Instant::now();
+    let request_lock = request_lock(&key);
+    let mut last_failure = request_lock.lock().await;
     if let Some(access) = get(&key).filter(|access| Some(access.token.as_str()) != refused) {
         return Ok(access);
     }
-    if let Some(failed) = last_failure.as_ref().filter(|failed| failed.at > came_at) {
+    if let Some(failed) = last_failure.as_ref().filter(|failed| failed.at > called_at) {
         return Err(failed.fault.clone());
     }
     remove(&key);
@@ -81,7 +81,7 @@ pub(super) async fn get_or_fetch(
 }
 
 fn insert(key: String, grant: Grant) -> Access {
-    let life = grant.lifetime().unwrap_or(LIFE_MAX).min(LIFE_MAX);
+    let life = grant.lifetime().unwrap_or(LIFETIME_MAX).min(LIFETIME_MAX);
     let until = Instant::now() + life - MARGIN.min(life / 2);
     let access = Access { token: grant.access_token, instance_url: grant.instance_url };
     tokens().insert(key, Token { access: access.clone(), until });

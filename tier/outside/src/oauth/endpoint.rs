@@ -12,7 +12,7 @@ use serde::{Deserialize, Serialize};
 use std::time::Duration;
 use store::encryption;
 
-const ANSWER_BYTES_MAX: usize = 64 << 10;
+const RESPONSE_BYTES_MAX: usize = 64 << 10;
 
 /// How a client presents its secret (RFC 6749, section 2.3.1).
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -133,10 +133,10 @@ async fn send(http: &Client, request: Request<String>) -> Result<Grant, Fault> {
         let Fault { cause, detail, .. } = Fault::from(failure).repeatable();
         cause.with(format!("OAuth: {detail}"))
     };
-    let answer = http.send(request).await.map_err(unreached)?;
-    let status = answer.status;
-    let wait_ms = retry_after_ms(&answer.headers, store::Clock::system().now());
-    let body = answer.body(ANSWER_BYTES_MAX).await.map_err(unreached)?;
+    let response = http.send(request).await.map_err(unreached)?;
+    let status = response.status;
+    let wait_ms = retry_after_ms(&response.headers, store::Clock::system().now());
+    let body = response.body(RESPONSE_BYTES_MAX).await.map_err(unreached)?;
     let grant: Grant = serde_json::from_slice(&body).unwrap_or_default();
     if status.is_success() && !grant.access_token.is_empty() {
         return Ok(grant);

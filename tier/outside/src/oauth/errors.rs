@@ -77,14 +77,14 @@ pub static ERRORS: ErrorTable = ErrorTable {
 
 #[derive(Default, Deserialize)]
 #[serde(default)]
-struct Refusal {
+struct ErrorBody {
     error: String,
     error_description: String,
     /// Entra's id of the request.
     trace_id: String,
 }
 
-impl Refusal {
+impl ErrorBody {
     /// Entra begins its description with a code that is more exact than the standard one.
     fn code(&self) -> &str {
         let first_word = self.error_description.split([':', ' ']).next();
@@ -94,7 +94,7 @@ impl Refusal {
 
 /// The fault of an answer that has no token.
 pub(super) fn refusal(status: StatusCode, body: &[u8]) -> Fault {
-    let refusal: Refusal = serde_json::from_slice(body).unwrap_or_default();
+    let refusal: ErrorBody = serde_json::from_slice(body).unwrap_or_default();
     let code = refusal.code();
     let detail = format!("OAuth: {status} {} {}", refusal.error, refusal.error_description);
     let row = ERRORS.find(code).or_else(|| ERRORS.find(&refusal.error));

@@ -123,7 +123,7 @@ impl SignIn for Client {
 impl Client {
     /// The last access token, while it lasts.
     #[must_use]
-    pub fn kept_token(&self, vault: &dyn Vault) -> Option<String> {
+    pub fn cached_token(&self, vault: &dyn Vault) -> Option<String> {
         cache::get(&self.cache_key(vault)).map(|access| access.token)
     }
 

@@ -35,7 +35,7 @@ pub async fn ask(
     }
 
     // A conversation is not solved while the customer has no answer.
-    request.ask_for_words();
+    request.ask_for_text();
     let reply = complete(server, &request).await?;
     match reply.next {
         Next::HandOver => Ok(reply),

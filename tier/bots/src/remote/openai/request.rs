@@ -44,7 +44,7 @@ impl Request<'_> {
     }
 
     /// The instructions say it too, because some servers ignore `tool_choice`.
-    pub(super) fn ask_for_words(&mut self) {
+    pub(super) fn ask_for_text(&mut self) {
         self.extra_fields.insert("tool_choice".to_owned(), "none".into());
         self.messages[0].content.push_str(WORDS_ONLY);
     }

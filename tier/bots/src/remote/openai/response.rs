@@ -75,7 +75,7 @@ pub(super) fn read(body: &[u8], phrases: &Phrases) -> Result<Reply, Failure> {
         let whole = carry_out("", calls, phrases).ok().filter(|reply| reply.next != Next::Continue);
         return whole.ok_or_else(|| Cause::CutOff.into());
     }
-    carry_out(&spoken(message.content)?, calls, phrases)
+    carry_out(&visible_text(message.content)?, calls, phrases)
 }
 
 fn carry_out(text: &str, calls: Vec<Call>, phrases: &Phrases) -> Result<Reply, Failure> {
@@ -88,7 +88,7 @@ fn carry_out(text: &str, calls: Vec<Call>, phrases: &Phrases) -> Result<Reply, F
             _ => return Err(Cause::Invented.with("a tool")),
         };
         let Arguments { message, queue } = arguments(function)?;
-        add_message(&mut reply.messages, &spoken(message.map(Content::Text))?);
+        add_message(&mut reply.messages, &visible_text(message.map(Content::Text))?);
         // A person outweighs an end.
         if reply.next != Next::HandOver {
             reply.next = next;
@@ -111,7 +111,7 @@ fn add_message(messages: &mut Vec<Said>, text: &str) {
 }
 
 /// The words for the customer, without the model's thoughts.
-fn spoken(content: Option<Content>) -> Result<String, Failure> {
+fn visible_text(content: Option<Content>) -> Result<String, Failure> {
     let whole = match content {
         None => String::new(),
         Some(Content::Text(text)) => text,

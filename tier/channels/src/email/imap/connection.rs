@@ -198,7 +198,7 @@ impl Connection {
     }
 
     /// Whether the server has reported a change since the last call.
-    pub(in crate::email) fn take_news(&mut self) -> bool {
+    pub(in crate::email) fn take_change_notice(&mut self) -> bool {
         let reports = std::iter::from_fn(|| self.session.unsolicited_responses.try_recv().ok()).count();
         std::mem::take(&mut self.has_new_mail) || reports > 0
     }

@@ -4,7 +4,7 @@
 
 use super::connection;
 use super::inbox::{Inbox, Items};
-use crate::email::events::{self, Arrival};
+use crate::email::events::{self, FetchedMail};
 use crate::email::set_aside;
 use crate::email::settings::Settings;
 use crate::incoming::Event;
@@ -21,7 +21,7 @@ const PAGE: usize = 200;
 const BATCH_BYTES_MAX: u32 = 4 << 20;
 /// Of a larger mail only the beginning is fetched. Files of 25 MiB take 35 in a mail.
 const MAIL_BYTES_MAX: u32 = 50 << 20;
-const BEGINNING_BYTES: u32 = 256 << 10;
+const TRUNCATED_BYTES: u32 = 256 << 10;
 /// The mails that an instance reads at once, over all mailboxes. Each is in memory about three times.
 static READING_MIB: Pool = Pool::new(memory_budget::SHARES);
 /// Mails do not get their UIDs in the exact order of their arrival.
@@ -125,14 +125,14 @@ pub(in crate::email) async fn run(
     let mut cursor = cursor.resumed(mailbox, inbox.validity, inbox.next_uid, Clock::system().now());
     loop {
         retry_withheld(&mut inbox, settings, &mut cursor, sink).await?;
-        inbox.connection.take_news();
+        inbox.connection.take_change_notice();
         // `*` always matches the newest mail, also a known one.
         let mut uids = inbox.search(&cursor.query()).await?;
         uids.retain(|uid| *uid > cursor.last_uid);
         for page in uids.chunks(PAGE) {
             read_page(&mut inbox, settings, page, &mut cursor, sink).await?;
         }
-        if uids.is_empty() && !inbox.connection.take_news() {
+        if uids.is_empty() && !inbox.connection.take_change_notice() {
             sink.take(Vec::new(), cursor.text()).await?;
             inbox = inbox.wait().await?;
         }
@@ -244,7 +244,7 @@ fn mib_of(batch: &[Listed]) -> usize {
     memory_budget::mib(batch.iter().map(|one| one.bytes.min(MAIL_BYTES_MAX) as usize).sum())
 }
 
-async fn read(settings: &Settings, arrivals: Vec<Arrival>) -> Result<Vec<Event>, Fault> {
+async fn read(settings: &Settings, arrivals: Vec<FetchedMail>) -> Result<Vec<Event>, Fault> {
     let settings = settings.clone();
     let read = move || arrivals.into_iter().flat_map(|arrival| events::of(&settings, arrival)).collect();
     tokio::task::spawn_blocking(read).await.map_err(|error| Cause::Unreadable.with(error))
@@ -262,7 +262,7 @@ fn batch_length(mails: &[Listed]) -> usize {
 
 #[derive(Default)]
 struct Fetched {
-    arrivals: Vec<Arrival>,
+    arrivals: Vec<FetchedMail>,
     /// The mails that the server still has and did not hand over, with their headers as far as it gave them.
     withheld: Vec<(Listed, Vec<u8>)>,
 }
@@ -292,10 +292,14 @@ async fn fetch_batch(inbox: &mut Inbox, batch: &[Listed], cursor: &Cursor) -> Re
 }
 
 /// The content of each mail, or `None` where the server gave none.
-async fn fetch(inbox: &mut Inbox, batch: &[Listed], began_at: i64) -> Result<Vec<Option<Arrival>>, Fault> {
+async fn fetch(
+    inbox: &mut Inbox,
+    batch: &[Listed],
+    began_at: i64,
+) -> Result<Vec<Option<FetchedMail>>, Fault> {
     let is_cut = batch[0].bytes > MAIL_BYTES_MAX;
     let items = if is_cut {
-        format!("(UID BODY.PEEK[]<0.{BEGINNING_BYTES}>)")
+        format!("(UID BODY.PEEK[]<0.{TRUNCATED_BYTES}>)")
     } else {
         "(UID BODY.PEEK[])".to_owned()
     };
@@ -305,7 +309,7 @@ async fn fetch(inbox: &mut Inbox, batch: &[Listed], began_at: i64) -> Result<Vec
         let raw = fetched.remove(&one.uid).map(|items| items.content).filter(|raw| !raw.is_empty())?;
         let is_backlog = one.arrived_at.is_none_or(|at| at < began_at - CONNECTING_MS);
         let arrived_at = one.arrived_at.unwrap_or_else(|| Clock::system().now());
-        Some(Arrival { raw, arrived_at, is_cut, is_backlog })
+        Some(FetchedMail { raw, arrived_at, is_cut, is_backlog })
     });
     Ok(arrivals.collect())
 }

@@ -2,7 +2,7 @@
 
 use super::budget::Budget;
 use super::content::{Content, File};
-use super::file_types;
+use super::file_names;
 use super::mime::Part;
 
 /// The levels of mails in mails that are shown.
@@ -29,7 +29,7 @@ struct Writer {
 
 impl Writer {
     fn add_all(&mut self, files: &[File], depth: usize) {
-        for file in files.iter().filter(|file| file_types::is_mail(&file.attachment)) {
+        for file in files.iter().filter(|file| file_names::is_mail(&file.attachment)) {
             let bytes = &file.attachment.bytes;
             let beginning = &bytes[..bytes.len().min(BYTES_MAX)];
             self.read_bytes += beginning.len();

@@ -9,7 +9,8 @@ pub fn of(headers: &Headers, from: &[Mailbox]) -> Option<Authentication> {
     let first_word = bare.split(';').next()?.split_whitespace().next().unwrap_or_default();
     let server = if first_word.contains('=') { "" } else { first_word };
     let domain = only_domain(headers, from);
-    let verifies_sender = domain.is_some_and(|domain| bare.split(';').any(|result| proves(result, &domain)));
+    let verifies_sender =
+        domain.is_some_and(|domain| bare.split(';').any(|result| verifies(result, &domain)));
     Some(Authentication { server: server.to_owned(), verifies_sender })
 }
 
@@ -20,7 +21,7 @@ fn only_domain(headers: &Headers, from: &[Mailbox]) -> Option<String> {
     (is_only && !domain.is_empty() && !domain.contains('@')).then(|| domain.to_ascii_lowercase())
 }
 
-fn proves(result: &str, domain: &str) -> bool {
+fn verifies(result: &str, domain: &str) -> bool {
     let property = |name| result.split_whitespace().find_map(|word| word.strip_prefix(name));
     let named = match result.split_whitespace().next() {
         Some("dmarc=pass") => property("header.from="),
@@ -35,18 +36,20 @@ fn without_free_text(value: &str) -> String {
     let mut bare = String::new();
     let mut comments = 0_usize;
     let mut is_quoted = false;
-    let mut letters = value.chars();
-    while let Some(letter) = letters.next() {
-        match letter {
-            '\\' => drop(letters.next()),
+    let mut characters = value.chars();
+    while let Some(character) = characters.next() {
+        match character {
+            '\\' => drop(characters.next()),
             '"' if comments == 0 => is_quoted = !is_quoted,
-            _ if is_quoted => bare.push(if letter == ';' || letter.is_whitespace() { '_' } else { letter }),
+            _ if is_quoted => {
+                bare.push(if character == ';' || character.is_whitespace() { '_' } else { character })
+            }
             '(' => comments += 1,
             ')' => {
                 comments = comments.saturating_sub(1);
                 bare.push(' ');
             }
-            _ if comments == 0 => bare.push(letter),
+            _ if comments == 0 => bare.push(character),
             _ => {}
         }
     }

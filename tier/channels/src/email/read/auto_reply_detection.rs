@@ -43,7 +43,7 @@ const ABSENCE_WORDS: &[&str] = &[
     "afwezig",
 ];
 const LIST_FIELDS: [&str; 4] = ["list-id", "list-post", "list-unsubscribe", "list-help"];
-const DEAF_NAMES: [&str; 7] =
+const NO_REPLY_NAMES: [&str; 7] =
     ["mailerdaemon", "postmaster", "noreply", "donotreply", "noresponder", "listserv", "majordomo"];
 
 pub fn kind(root: &Part, mail: &Mail) -> Option<Automatic> {
@@ -63,14 +63,14 @@ pub fn reply_address(headers: &Headers, mail: &Mail) -> Option<String> {
         || headers.has_any(&LIST_FIELDS)
         || headers.word("precedence") == "list"
         || suppressed.split(',').any(|kind| matches!(kind.trim(), "all" | "autoreply" | "oof"))
-        || mail.from.iter().any(|sender| is_deaf(&sender.address));
+        || mail.from.iter().any(|sender| is_no_reply_address(&sender.address));
     let address = return_path(headers).or_else(|| Some(mail.from.first()?.address.clone()))?;
     let is_address = address.contains('@') && !address.contains(|letter: char| letter <= ' ');
-    (is_address && !is_forbidden && !is_deaf(&address)).then_some(address)
+    (is_address && !is_forbidden && !is_no_reply_address(&address)).then_some(address)
 }
 
 /// Whether the envelope has no sender, or the mail system itself.
-pub fn is_from_nobody(headers: &Headers) -> bool {
+pub fn has_system_sender(headers: &Headers) -> bool {
     return_path(headers).is_some_and(|path| path.is_empty() || local_part(&path) == "mailer-daemon")
 }
 
@@ -122,14 +122,14 @@ fn is_generated(headers: &Headers) -> bool {
     let is_bulk =
         matches!(headers.word("precedence").as_str(), "bulk" | "junk") || headers.has("list-unsubscribe");
     !matches!(headers.word("auto-submitted").as_str(), "" | "no")
-        || is_from_nobody(headers)
+        || has_system_sender(headers)
         || (is_bulk && !headers.has("list-post"))
 }
 
-pub fn is_deaf(address: &str) -> bool {
+pub fn is_no_reply_address(address: &str) -> bool {
     let name = local_part(address);
     let letters = name.replace(['-', '_', '.'], "");
     name.starts_with("owner-")
         || ["-request", "-owner", "-bounces"].iter().any(|end| name.ends_with(end))
-        || DEAF_NAMES.iter().any(|deaf| letters.contains(deaf))
+        || NO_REPLY_NAMES.iter().any(|pattern| letters.contains(pattern))
 }

@@ -89,18 +89,19 @@ fn is_placeholder(plain: &str, text_of_html: &str) -> bool {
     if plain.len() > PLACEHOLDER_BYTES_MAX || text_of_html.is_empty() {
         return false;
     }
-    let letters = |text: &str| text.to_lowercase().replace(|letter: char| !letter.is_alphanumeric(), "");
+    let characters =
+        |text: &str| text.to_lowercase().replace(|character: char| !character.is_alphanumeric(), "");
     let without_links: Vec<&str> = plain.split_whitespace().filter(|word| !word.contains("://")).collect();
     let said = without_links.join(" ").to_lowercase();
     let refers_to_html = PLACEHOLDER_WORDS.iter().any(|words| said.contains(words));
     let compared = &text_of_html[..text_of_html.floor_char_boundary(COMPARED_BYTES_MAX)];
-    refers_to_html && !letters(compared).contains(&letters(&said))
+    refers_to_html && !characters(compared).contains(&characters(&said))
 }
 
 /// Without control characters, and without empty lines around it.
 fn tidy(text: &str) -> String {
     let lines = text.replace("\r\n", "\n").replace('\r', "\n");
-    let is_printable = |letter: &char| !letter.is_control() || matches!(letter, '\n' | '\t');
+    let is_printable = |character: &char| !character.is_control() || matches!(character, '\n' | '\t');
     let printable: String = lines.chars().map(charset::fix).filter(is_printable).collect();
     printable.trim_start_matches('\n').trim_end().to_owned()
 }

@@ -48,9 +48,9 @@ fn kind(head: &str, event: &str) -> &'static str {
 impl<'a> Property<'a> {
     fn parse(line: &'a str) -> Option<Self> {
         let mut is_quoted = false;
-        let (head, value) = line.split_once(|letter| {
-            is_quoted ^= letter == '"';
-            letter == ':' && !is_quoted
+        let (head, value) = line.split_once(|character| {
+            is_quoted ^= character == '"';
+            character == ':' && !is_quoted
         })?;
         let (name, parameters) = head.split_once(';').unwrap_or((head, ""));
         Some(Self { name, parameters, value })

@@ -10,8 +10,8 @@ pub fn numbered(html: &str, files: &[File]) -> String {
     let places = places(files);
     let mut rewritten = String::with_capacity(html.len());
     let mut copied = 0;
-    for placed in tokens(html) {
-        let Token::Open(tag) = placed.token else { continue };
+    for positioned in tokens(html) {
+        let Token::Open(tag) = positioned.token else { continue };
         let address = tag.get("src");
         let key = key(address);
         let number = match places.get(&key) {

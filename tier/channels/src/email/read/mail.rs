@@ -1,6 +1,6 @@
 //! A mail as it was read.
 
-use super::file_types;
+use super::file_names;
 
 /// A mail as it was read. Ids have no angle brackets, and texts have `\n` as their line end.
 #[derive(Debug, Clone, Default, PartialEq)]
@@ -94,7 +94,7 @@ impl Attachment {
     /// Its name; without one, or without an ending, one that fits its type.
     #[must_use]
     pub fn file_name(&self) -> String {
-        file_types::file_name(self.name.as_deref(), &self.media_type)
+        file_names::file_name(self.name.as_deref(), &self.media_type)
     }
 }
 

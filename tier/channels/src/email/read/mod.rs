@@ -8,7 +8,7 @@ mod bounce;
 mod budget;
 mod calendar;
 mod content;
-mod file_types;
+mod file_names;
 mod flowed;
 mod inline_images;
 mod mail;

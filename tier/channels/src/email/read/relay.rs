@@ -30,6 +30,6 @@ impl Relay {
     /// Whether a program may answer the writer. It does not matter that the service itself takes no replies.
     #[must_use]
     pub fn allows_reply_to(&self, writer: &str) -> bool {
-        !self.suppresses_replies && !auto_reply_detection::is_deaf(writer)
+        !self.suppresses_replies && !auto_reply_detection::is_no_reply_address(writer)
     }
 }

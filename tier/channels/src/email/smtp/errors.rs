@@ -139,7 +139,7 @@ impl Step {
     }
 
     /// The cause of a refusal that is not in the table.
-    pub(in crate::email) fn usual_cause(self, is_permanent: bool) -> Cause {
+    pub(in crate::email) fn default_cause(self, is_permanent: bool) -> Cause {
         match (self, is_permanent) {
             (Self::Recipient, false) => Cause::RecipientDeferred,
             (Self::Connecting, _) | (_, false) => Cause::ProviderDown,
@@ -157,7 +157,7 @@ impl Step {
 pub(in crate::email) struct Context<'a> {
     pub(in crate::email) step: Step,
     pub(in crate::email) is_signed_in: bool,
-    pub(in crate::email) letter: Option<&'a ComposedEmail>,
+    pub(in crate::email) email: Option<&'a ComposedEmail>,
 }
 
 impl Context<'_> {
@@ -170,13 +170,13 @@ impl Context<'_> {
         let (cause, wait_ms) = match found {
             // A temporary refusal never fails a message.
             Some((row, _)) if status < 500 && row.cause.retry() == Retry::Never => {
-                (self.step.usual_cause(false), 0)
+                (self.step.default_cause(false), 0)
             }
             Some((row, code)) => match self.narrower_cause(row.cause, code, text) {
                 Some(cause) if status >= 500 => (cause, 0),
                 _ => (row.cause, row.pause_ms),
             },
-            None => (self.step.usual_cause(status >= 500), 0),
+            None => (self.step.default_cause(status >= 500), 0),
         };
         let code = error_lookup::as_code(enhanced.or(found.map(|(_, code)| code)).unwrap_or_default());
         let trace =
@@ -188,7 +188,7 @@ impl Context<'_> {
     /// recipients' addresses, and the quoted reply of their server.
     fn own_words(self, text: &str) -> String {
         let mut text = text.to_lowercase();
-        for recipient in self.letter.iter().flat_map(|letter| &letter.recipients) {
+        for recipient in self.email.iter().flat_map(|email| &email.recipients) {
             text = text.replace(&recipient.to_lowercase(), "@");
         }
         let own = text.split(" said: ").next().unwrap_or_default();
@@ -197,7 +197,7 @@ impl Context<'_> {
 
     /// The cause where a code concerns only a recipient or an alias.
     fn narrower_cause(self, cause: Cause, code: &str, text: &str) -> Option<Cause> {
-        let letter = self.letter?;
+        let email = self.email?;
         let names = |address: &String| {
             text.split([' ', ',', '<', '>']).any(|word| word.eq_ignore_ascii_case(address))
         };
@@ -209,13 +209,13 @@ impl Context<'_> {
         if self.step != Step::Content || cause != Cause::UnverifiedSender {
             return None;
         }
-        if code == SES_UNVERIFIED && names(&letter.sender) {
+        if code == SES_UNVERIFIED && names(&email.sender) {
             return None;
         }
-        if code == SES_UNVERIFIED && letter.recipients.iter().any(names) {
+        if code == SES_UNVERIFIED && email.recipients.iter().any(names) {
             return Some(Cause::UnverifiedRecipient);
         }
-        letter.is_from_alias.then_some(Cause::Rejected)
+        email.is_from_alias.then_some(Cause::Rejected)
     }
 }
 

@@ -5,7 +5,7 @@ pub use crate::email::form::SENDER_FORM as FORM;
 use crate::email::compose::{self, ComposedEmail};
 use crate::email::login::Account;
 use crate::email::settings::{self, Settings};
-use crate::email::{Announced, header_text, thread_token};
+use crate::email::{PendingEmail, header_text, thread_token};
 use access::http::Client;
 use mail_builder::MessageBuilder;
 use mail_builder::headers::address::Address;
@@ -39,7 +39,7 @@ pub fn check(values: &Values) -> store::Result<Values> {
 /// The one address in a text, also in `Name <address>`.
 #[must_use]
 pub fn recipient(text: &str) -> Option<String> {
-    let is_special = |letter: char| letter.is_whitespace() || ",;:<>()\"\\".contains(letter);
+    let is_special = |c: char| c.is_whitespace() || ",;:<>()\"\\".contains(c);
     settings::address(text).ok().filter(|address| !address.contains(is_special))
 }
 
@@ -106,8 +106,8 @@ impl<'a> Sender<'a> {
         client: &Client,
         vault: &dyn Vault,
         notice: &Notice,
-    ) -> Result<Announced, Fault> {
-        let letter = ComposedEmail {
+    ) -> Result<PendingEmail, Fault> {
+        let email = ComposedEmail {
             sender: self.address().to_owned(),
             recipients: notice.to.clone(),
             // With a sender, so that a bounce reaches the company.
@@ -115,7 +115,7 @@ impl<'a> Sender<'a> {
             is_from_alias: false,
             bytes: self.compose(notice),
         };
-        Announced::in_session(self.account(client, vault).submission().await?, letter).await
+        PendingEmail::in_session(self.account(client, vault).submission().await?, email).await
     }
 
     /// Signs in, and tries whether mails may come from its address. It sends none.

@@ -28,7 +28,7 @@ pub(in crate::email) struct Session {
 }
 
 /// The fault of a refusal or a broken connection. `what` names the step for the administrator.
-fn judge(server: &Server, context: Context<'_>, what: &str, error: &Error) -> Fault {
+fn classify_error(server: &Server, context: Context<'_>, what: &str, error: &Error) -> Fault {
     if let Some(status) = error.status() {
         let text = error.source().map(ToString::to_string).unwrap_or_default();
         let Fault { cause, wait_ms, trace, .. } = context.classify(status.into(), &text);
@@ -41,7 +41,7 @@ fn judge(server: &Server, context: Context<'_>, what: &str, error: &Error) -> Fa
                 .is_some_and(|io| io.kind() == std::io::ErrorKind::InvalidData)
         });
     let cause = if error.is_client() {
-        context.step.usual_cause(true)
+        context.step.default_cause(true)
     } else if error.is_tls() || is_of_tls {
         Cause::Encryption
     } else {
@@ -56,11 +56,11 @@ async fn run<T>(
     step: Step,
     work: impl Future<Output = Result<T, Error>>,
 ) -> Result<T, Fault> {
-    let context = Context { step, is_signed_in: false, letter: None };
+    let context = Context { step, is_signed_in: false, email: None };
     server
         .within(step.name(), STEP_MAX, work)
         .await?
-        .map_err(|error| judge(server, context, step.name(), &error))
+        .map_err(|error| classify_error(server, context, step.name(), &error))
 }
 
 /// We greet with the sender's domain, since Google's relay refuses generic names. A greeting must be ASCII.
@@ -148,12 +148,12 @@ impl Session {
         &mut self,
         step: Step,
         what: &str,
-        letter: Option<&ComposedEmail>,
+        email: Option<&ComposedEmail>,
         command: impl Display,
     ) -> Result<(), Fault> {
-        let context = Context { step, is_signed_in: self.is_signed_in, letter };
+        let context = Context { step, is_signed_in: self.is_signed_in, email };
         let reply = self.server.within(what, STEP_MAX, self.connection.command(command)).await?;
-        reply.map(drop).map_err(|error| judge(&self.server, context, what, &error))
+        reply.map(drop).map_err(|error| classify_error(&self.server, context, what, &error))
     }
 
     fn address(&self, cause: Cause, text: &str) -> Result<Address, Fault> {
@@ -161,7 +161,7 @@ impl Session {
     }
 
     /// Tries whether mails may come from an address, and sends none. Some servers say so only at the first recipient.
-    pub(in crate::email) async fn try_sender(mut self, address: &str) -> Result<(), Fault> {
+    pub(in crate::email) async fn test_sender(mut self, address: &str) -> Result<(), Fault> {
         let own = self.address(Cause::BadAddress, address)?;
         let step = Step::Sender;
         self.command(step, step.name(), None, Mail::new(Some(own.clone()), Vec::new())).await?;
@@ -171,37 +171,34 @@ impl Session {
     }
 
     /// Names a mail's sender and recipients: it goes to all or to none.
-    pub(in crate::email) async fn announce(&mut self, letter: &ComposedEmail) -> Result<(), Fault> {
-        if let Some(max) = self.bytes_max.filter(|max| letter.bytes.len() > *max) {
-            let [bytes, max] = [letter.bytes.len(), max].map(|bytes| bytes as f64 / 1e6);
+    pub(in crate::email) async fn announce(&mut self, email: &ComposedEmail) -> Result<(), Fault> {
+        if let Some(max) = self.bytes_max.filter(|max| email.bytes.len() > *max) {
+            let [bytes, max] = [email.bytes.len(), max].map(|bytes| bytes as f64 / 1e6);
             return Err(
                 Cause::TooLarge.with(format!("the mail has {bytes:.1} MB, and the server takes {max:.1} MB"))
             );
         }
-        self.name_sender(letter).await?;
-        for recipient in &letter.recipients {
+        self.name_sender(email).await?;
+        for recipient in &email.recipients {
             let address = self.address(Cause::NoRecipient, recipient)?;
             self.command(
                 Step::Recipient,
                 &format!("to {recipient}"),
-                Some(letter),
+                Some(email),
                 Rcpt::new(address, Vec::new()),
             )
             .await?;
         }
-        self.command(Step::Content, "sending", Some(letter), Data).await
+        self.command(Step::Content, "sending", Some(email), Data).await
     }
 
     /// Sends the announced mail. Returns the id that the server has given it in place of ours, if it has.
-    pub(in crate::email) async fn transfer(
-        mut self,
-        letter: &ComposedEmail,
-    ) -> Result<Option<String>, Fault> {
-        let context = Context { step: Step::Content, is_signed_in: self.is_signed_in, letter: Some(letter) };
-        let reply = match tokio::time::timeout(TRANSFER_MAX, self.connection.message(&letter.bytes)).await {
+    pub(in crate::email) async fn transfer(mut self, email: &ComposedEmail) -> Result<Option<String>, Fault> {
+        let context = Context { step: Step::Content, is_signed_in: self.is_signed_in, email: Some(email) };
+        let reply = match tokio::time::timeout(TRANSFER_MAX, self.connection.message(&email.bytes)).await {
             Ok(Ok(reply)) => reply,
             Ok(Err(error)) if error.status().is_some() => {
-                return Err(judge(&self.server, context, "sending", &error));
+                return Err(classify_error(&self.server, context, "sending", &error));
             }
             Ok(Err(error)) => return Err(self.server.fault(Cause::NoAnswer, "sending", error)),
             Err(_) => return Err(self.server.fault(Cause::NoAnswer, "sending", "no answer in time")),
@@ -211,20 +208,20 @@ impl Session {
     }
 
     /// An automatic mail names no sender, unless the server insists.
-    async fn name_sender(&mut self, letter: &ComposedEmail) -> Result<(), Fault> {
+    async fn name_sender(&mut self, email: &ComposedEmail) -> Result<(), Fault> {
         let mut options = Vec::new();
-        if !letter.recipients.iter().chain([&letter.sender]).all(|address| address.is_ascii()) {
+        if !email.recipients.iter().chain([&email.sender]).all(|address| address.is_ascii()) {
             options = vec![MailParameter::SmtpUtfEight, MailParameter::Body(MailBodyParameter::EightBitMime)];
         }
         let step = if options.is_empty() { Step::Sender } else { Step::International };
-        if letter.is_automatic {
-            match self.command(step, step.name(), Some(letter), Mail::new(None, options.clone())).await {
+        if email.is_automatic {
+            match self.command(step, step.name(), Some(email), Mail::new(None, options.clone())).await {
                 Err(fault) if fault.wait_ms == 0 || fault.cause == Cause::UnverifiedSender => {}
                 outcome => return outcome,
             }
         }
-        let sender = self.address(Cause::BadAddress, &letter.sender)?;
-        self.command(step, step.name(), Some(letter), Mail::new(Some(sender), options)).await
+        let sender = self.address(Cause::BadAddress, &email.sender)?;
+        self.command(step, step.name(), Some(email), Mail::new(Some(sender), options)).await
     }
 
     /// The server counts the connection until it is closed, so the next mail must not start earlier.

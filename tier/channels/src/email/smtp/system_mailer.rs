@@ -79,7 +79,7 @@ impl SystemMailer {
     }
 
     /// The first step of sending a mail with HTML and files. Nothing has left when it ends.
-    pub async fn announce(&self, to: &str, mail: &RichMail) -> Result<Announced, Fault> {
+    pub async fn announce(&self, to: &str, mail: &RichMail) -> Result<PendingEmail, Fault> {
         let mut built =
             self.begin("Centralita", to, &mail.subject).text_body(&mail.text).html_body(&mail.html);
         for file in &mail.files {
@@ -99,9 +99,9 @@ impl SystemMailer {
             .header("Auto-Submitted", Raw::new("auto-generated"))
     }
 
-    async fn announce_built(&self, to: &str, mail: MessageBuilder<'_>) -> Result<Announced, Fault> {
+    async fn announce_built(&self, to: &str, mail: MessageBuilder<'_>) -> Result<PendingEmail, Fault> {
         let bytes = mail.write_to_vec().expect("memory does not fail");
-        let letter = ComposedEmail {
+        let email = ComposedEmail {
             sender: self.from.clone(),
             recipients: vec![to.to_owned()],
             is_automatic: false,
@@ -110,7 +110,7 @@ impl SystemMailer {
         };
         let client = Client::for_operators(STEP_MAX);
         let session = Session::open(&client, self.server.clone(), &self.from, self.login.clone()).await?;
-        Announced::in_session(session, letter).await
+        PendingEmail::in_session(session, email).await
     }
 }
 
@@ -137,23 +137,23 @@ pub struct Enclosure {
 }
 
 /// A mail that the server is ready to take.
-pub struct Announced {
+pub struct PendingEmail {
     session: Session,
-    letter: ComposedEmail,
+    email: ComposedEmail,
 }
 
-impl Announced {
+impl PendingEmail {
     pub(in crate::email) async fn in_session(
         mut session: Session,
-        letter: ComposedEmail,
+        email: ComposedEmail,
     ) -> Result<Self, Fault> {
-        session.announce(&letter).await?;
-        Ok(Self { session, letter })
+        session.announce(&email).await?;
+        Ok(Self { session, email })
     }
 
     /// Sends it. After [`outside::Cause::NoAnswer`] it may have left.
     pub async fn transfer(self) -> Result<(), Fault> {
-        self.session.transfer(&self.letter).await.map(drop)
+        self.session.transfer(&self.email).await.map(drop)
     }
 }
 

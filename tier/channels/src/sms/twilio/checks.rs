@@ -1,6 +1,6 @@
 //! The test of a number's set-up. It only reads.
 
-use super::{ANSWER_BYTES_MAX, Twilio, errors};
+use super::{RESPONSE_BYTES_MAX, Twilio, errors};
 use crate::connector::phone_numbers;
 use crate::incoming::webhook;
 use hyper::StatusCode;
@@ -100,7 +100,7 @@ fn check_webhook(twilio: &Twilio, number: &OwnedNumber, checklist: &mut Checklis
     let has_application = number.sms_application_sid.as_ref().is_some_and(|sid| !sid.is_empty());
     let may_be_overridden = has_application || !twilio.account.service_sid.is_empty();
     // Another touchpoint of the same account would pass the number's messages on.
-    let all_hooks = twilio.hook_address.trim_end_matches(|letter| letter != '/');
+    let all_hooks = twilio.hook_address.trim_end_matches(|character| character != '/');
     if may_be_overridden || is_ours.is_err() && address.starts_with(all_hooks) {
         checklist.not_verified(NAME);
         return Ok(());
@@ -133,11 +133,11 @@ async fn get<T: DeserializeOwned>(
 ) -> Result<T, Fault> {
     let address = format!("{}?{}", twilio.address(resource), http::encoded(query.iter().copied()));
     let target = http::target(address.trim_end_matches('?'))?;
-    let answer = twilio.client.download(target, twilio.authorization()?).await?;
-    http::judged(answer, ANSWER_BYTES_MAX, parse).await
+    let response = twilio.client.download(target, twilio.authorization()?).await?;
+    http::parse_response(response, RESPONSE_BYTES_MAX, parse).await
 }
 
 fn parse<T: DeserializeOwned>(status: StatusCode, body: &[u8]) -> Result<T, Fault> {
-    errors::check_answer(status, body)?;
+    errors::check_response(status, body)?;
     serde_json::from_slice(body).map_err(|_| Cause::OtherService.with("the answer is not from Twilio's API"))
 }

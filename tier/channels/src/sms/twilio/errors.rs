@@ -111,14 +111,14 @@ pub(super) fn fault_of(code: i64, words: &str, if_unknown: Cause) -> Fault {
 
 #[derive(Default, Deserialize)]
 #[serde(default)]
-struct Refusal {
+struct ErrorBody {
     code: Option<i64>,
     message: Option<String>,
 }
 
 /// Passes an answer of the API unless it is a refusal.
-pub(super) fn check_answer(status: StatusCode, body: &[u8]) -> Result<(), Fault> {
-    let Refusal { code, message } = serde_json::from_slice(body).unwrap_or_default();
+pub(super) fn check_response(status: StatusCode, body: &[u8]) -> Result<(), Fault> {
+    let ErrorBody { code, message } = serde_json::from_slice(body).unwrap_or_default();
     match code {
         Some(code) => Err(fault_of(code, &message.unwrap_or_default(), http::cause_of_unknown_code(status))),
         None if status.is_success() => Ok(()),

@@ -13,7 +13,7 @@ use super::{Gateway, settings};
 use crate::connector::line;
 use crate::incoming::update::Update;
 use crate::incoming::webhook::parameter;
-use crate::send_response::{self, Reply};
+use crate::send_response::{self, SendResponse};
 use crate::{Arrival, Connector, Hook, Outgoing, Provider, Setup, Transport, Webhook};
 use access::http::Client;
 use async_trait::async_trait;
@@ -25,7 +25,7 @@ use outside::{Checklist, Download, Fault, http};
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
 
-const ANSWER_BYTES_MAX: usize = 256 << 10;
+const RESPONSE_BYTES_MAX: usize = 256 << 10;
 /// Without these options Twilio does not repeat a webhook after our failure.
 const RETRIES: &str = "#rc=5&rp=5xx,ct,rt";
 /// The parameter of a status callback that has our id.
@@ -124,14 +124,14 @@ fn message_id(status: StatusCode, body: &[u8]) -> Result<String, Fault> {
     struct Created {
         sid: String,
     }
-    errors::check_answer(status, body)?;
+    errors::check_response(status, body)?;
     let Created { sid } = serde_json::from_slice(body).unwrap_or_default();
-    send_response::named(sid)
+    send_response::require_id(sid)
 }
 
 /// Reads the answer to a send.
 #[must_use]
-pub fn read_reply(status: StatusCode, body: &[u8]) -> Reply {
+pub fn read_reply(status: StatusCode, body: &[u8]) -> SendResponse {
     message_id(status, body).into()
 }
 
@@ -165,8 +165,8 @@ impl Gateway for Twilio {
     async fn fetch(&self, address: &str) -> Result<Download, Fault> {
         let is_own = address.starts_with(&format!("{}/", self.account.server));
         let headers = if is_own { self.authorization()? } else { HeaderMap::new() };
-        let answer = self.client.download(http::target(address)?, headers).await?;
-        http::announced_file(answer, is_own).await
+        let response = self.client.download(http::target(address)?, headers).await?;
+        http::announced_file(response, is_own).await
     }
 
     async fn send(&self, from: &str, message: &Outgoing) -> Result<String, Fault> {
@@ -183,7 +183,7 @@ impl Gateway for Twilio {
             .header(CONTENT_TYPE, "application/x-www-form-urlencoded");
         let mut request = request.body(http::encoded(fields)).expect("a fixed header");
         request.headers_mut().extend(self.authorization()?);
-        http::judged(self.client.send(request).await?, ANSWER_BYTES_MAX, message_id).await
+        http::parse_response(self.client.send(request).await?, RESPONSE_BYTES_MAX, message_id).await
     }
 
     async fn check(&self, number: &str, checklist: &mut Checklist) -> Result<(), Fault> {

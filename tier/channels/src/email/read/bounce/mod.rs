@@ -8,7 +8,7 @@ use super::{Bounce, Mail, auto_reply_detection};
 
 /// The bytes of a report's text, of its status part and of the returned mail that are searched.
 const SEARCHED_BYTES_MAX: usize = 64 << 10;
-const REASON_LETTERS_MAX: usize = 500;
+const REASON_CHARS_MAX: usize = 500;
 const SUBJECTS: &[&str] = &[
     "undeliver",
     "delivery status",
@@ -46,7 +46,7 @@ pub fn of(root: &Part, mail: &Mail, text: &str) -> Option<Bounce> {
         return None;
     }
     bounce.reason = one_line(&bounce.reason);
-    bounce.message_id = returned_id(root, text).or_else(|| answered_id(mail)).unwrap_or_default();
+    bounce.message_id = returned_id(root, text).or_else(|| replied_id(mail)).unwrap_or_default();
     Some(bounce)
 }
 
@@ -64,7 +64,7 @@ fn is_status_part(part: &Part) -> bool {
 fn is_from_mail_system(root: &Part, mail: &Mail, has_status: bool) -> bool {
     let sender =
         mail.from.first().map(|sender| auto_reply_detection::local_part(&sender.address)).unwrap_or_default();
-    let may_be = sender == "postmaster" || auto_reply_detection::is_from_nobody(&root.headers);
+    let may_be = sender == "postmaster" || auto_reply_detection::has_system_sender(&root.headers);
     sender == "mailer-daemon"
         || root.headers.has("x-failed-recipients")
         || (may_be && (has_status || has_bounce_subject(mail)))
@@ -93,7 +93,7 @@ fn message_id(text: &str) -> Option<String> {
     Some(value.trim_matches(['<', '>']).to_owned())
 }
 
-fn answered_id(mail: &Mail) -> Option<String> {
+fn replied_id(mail: &Mail) -> Option<String> {
     mail.in_reply_to.first().or(mail.references.last()).cloned()
 }
 
@@ -103,6 +103,7 @@ fn beginning(part: &Part) -> String {
 }
 
 fn one_line(text: &str) -> String {
-    let words: Vec<&str> = text.split(|letter: char| letter <= ' ').filter(|word| !word.is_empty()).collect();
-    words.join(" ").chars().take(REASON_LETTERS_MAX).collect()
+    let words: Vec<&str> =
+        text.split(|character: char| character <= ' ').filter(|word| !word.is_empty()).collect();
+    words.join(" ").chars().take(REASON_CHARS_MAX).collect()
 }

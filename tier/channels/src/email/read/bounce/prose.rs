@@ -28,8 +28,8 @@ const DELAYS: &[&str] = &[
 ];
 
 pub fn read(text: &str, mail: &Mail, failed_recipients: &str) -> Bounce {
-    let own_lines = text.lines().map(str::trim).take_while(|line| !begins_with_any(line, &RETURNED));
-    let lines: Vec<&str> = own_lines.filter(|line| !begins_with_any(line, &DESCRIPTIONS)).collect();
+    let own_lines = text.lines().map(str::trim).take_while(|line| !starts_with_any(line, &RETURNED));
+    let lines: Vec<&str> = own_lines.filter(|line| !starts_with_any(line, &DESCRIPTIONS)).collect();
     let words = lines.join(" ").to_lowercase();
     let mut recipients: Vec<String> = addresses(failed_recipients).map(str::to_owned).collect();
     if recipients.is_empty() {
@@ -50,12 +50,12 @@ pub fn status(text: &str) -> Option<String> {
         ["4" | "5", subject, detail] => subject.len() == 1 && (1..=3).contains(&detail.len()),
         _ => false,
     };
-    let numbers = text.split(|letter: char| !letter.is_ascii_digit() && letter != '.');
+    let numbers = text.split(|character: char| !character.is_ascii_digit() && character != '.');
     numbers.map(|number| number.trim_matches('.')).find(is_status).map(str::to_owned)
 }
 
 pub fn addresses(text: &str) -> impl Iterator<Item = &str> {
-    let words = text.split(|letter: char| letter.is_whitespace() || "<>()[]\",;:".contains(letter));
+    let words = text.split(|character: char| character.is_whitespace() || "<>()[]\",;:".contains(character));
     let is_address =
         |word: &&str| word.split_once('@').is_some_and(|(name, host)| !name.is_empty() && !host.is_empty());
     words.map(|word| word.trim_matches(['.', '\''])).filter(is_address)
@@ -67,7 +67,7 @@ fn named_recipients(lines: &[&str], mail: &Mail) -> Vec<String> {
     for address in lines.iter().flat_map(|line| addresses(line)).take(RECIPIENTS_MAX) {
         let mut known = parties.iter().copied().chain(recipients.iter().map(String::as_str));
         if !known.any(|known| known.eq_ignore_ascii_case(address))
-            && !begins_with_any(address, &["postmaster@"])
+            && !starts_with_any(address, &["postmaster@"])
         {
             recipients.push(address.to_owned());
         }
@@ -101,7 +101,7 @@ fn first_statement(lines: &[&str]) -> Option<String> {
 }
 
 fn is_heading(paragraph: &[&str]) -> bool {
-    let is_decorated = |line: &str| begins_with_any(line, &["--", "==", "**", "__", "|-"]);
+    let is_decorated = |line: &str| starts_with_any(line, &["--", "==", "**", "__", "|-"]);
     match paragraph {
         [line] => {
             line.ends_with([':', '：'])
@@ -132,6 +132,6 @@ fn has_any(line: &str, phrases: &[&str]) -> bool {
     phrases.iter().any(|phrase| line.contains(phrase))
 }
 
-fn begins_with_any(line: &str, starts: &[&str]) -> bool {
+fn starts_with_any(line: &str, starts: &[&str]) -> bool {
     starts.iter().any(|start| line.get(..start.len()).is_some_and(|own| own.eq_ignore_ascii_case(start)))
 }

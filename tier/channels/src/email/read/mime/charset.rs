@@ -34,10 +34,10 @@ pub fn decode_html(bytes: &[u8], declared: &str) -> String {
 }
 
 /// The sign that was meant by a control character, where Windows' bytes were once taken for Latin-1.
-pub fn fix(letter: char) -> char {
-    match u8::try_from(letter) {
-        Ok(byte @ 0x80..=0x9f) => decode_as(&[byte], WESTERN).chars().next().unwrap_or(letter),
-        _ => letter,
+pub fn fix(character: char) -> char {
+    match u8::try_from(character) {
+        Ok(byte @ 0x80..=0x9f) => decode_as(&[byte], WESTERN).chars().next().unwrap_or(character),
+        _ => character,
     }
 }
 
@@ -76,7 +76,7 @@ fn is_mostly_utf8(bytes: &[u8]) -> bool {
     let mut sound = 0;
     let mut broken = 0;
     for chunk in bytes.utf8_chunks() {
-        sound += chunk.valid().chars().filter(|letter| !letter.is_ascii()).count();
+        sound += chunk.valid().chars().filter(|character| !character.is_ascii()).count();
         broken += usize::from(!chunk.invalid().is_empty());
     }
     sound >= broken
@@ -95,7 +95,7 @@ fn decoder(name: &str) -> Option<DecoderFnc> {
 
 /// The registered name of a code page that is written as `cp-850`, `win1251` or the like.
 fn code_page(name: &str) -> Option<String> {
-    let (maker, number) = name.split_at(name.find(|letter: char| letter.is_ascii_digit())?);
+    let (maker, number) = name.split_at(name.find(|character: char| character.is_ascii_digit())?);
     let maker = maker.trim_start_matches("x-").trim_end_matches(['-', '_']);
     matches!(maker, "" | "cp" | "ibm" | "dos" | "ms" | "win" | "windows").then(|| match number {
         "874" => "windows-874".to_owned(),

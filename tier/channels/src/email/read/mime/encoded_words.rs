@@ -34,7 +34,7 @@ fn replace_words(mut rest: &str, write: fn(String) -> String) -> String {
         };
         if open.charset.is_empty() || !before.trim().is_empty() {
             text.extend([&write(open.finish()), before]);
-        } else if open.charset != word.charset || word.begins_with_escape() {
+        } else if open.charset != word.charset || word.starts_with_escape() {
             text.push_str(&write(open.finish()));
         }
         open.charset = word.charset;
@@ -65,7 +65,7 @@ fn take_word(rest: &mut &str) -> Option<Word> {
 
 impl Word {
     /// Such a word needs nothing of the one before it, and the decoder refuses two escape sequences in a row.
-    fn begins_with_escape(&self) -> bool {
+    fn starts_with_escape(&self) -> bool {
         self.charset.contains("2022") && self.bytes.starts_with(b"\x1b")
     }
 

@@ -78,15 +78,15 @@ fn take_value(rest: &mut &str) -> String {
         return value.trim_end().to_owned();
     };
     let mut value = String::new();
-    let mut letters = quoted.chars();
-    while let Some(letter) = letters.next() {
-        match letter {
+    let mut characters = quoted.chars();
+    while let Some(character) = characters.next() {
+        match character {
             '"' => break,
             // Before anything else it is part of a Windows path.
-            '\\' if letters.as_str().starts_with(['"', '\\']) => value.extend(letters.next()),
-            _ => value.push(letter),
+            '\\' if characters.as_str().starts_with(['"', '\\']) => value.extend(characters.next()),
+            _ => value.push(character),
         }
     }
-    *rest = letters.as_str();
+    *rest = characters.as_str();
     value
 }

@@ -25,7 +25,7 @@ pub fn at(mail: &Mail) -> usize {
     if is_too_long || is_forward || !has_own_words(own) {
         return text.len();
     }
-    let kept = if begins_thread(mail) {
+    let kept = if starts_thread(mail) {
         // A quotation in a mail that answers none was put there to be read.
         let has_quote =
             older.is_some() || own.iter().any(Line::is_quoted) || mail.html.contains("<blockquote");
@@ -60,11 +60,11 @@ fn without_obvious_signature<'a, 'b>(lines: &'a [Line<'b>]) -> &'a [Line<'b>] {
 
 fn lines(text: &str) -> Vec<Line<'_>> {
     let mut at = 0;
-    let placed = text.split_inclusive('\n').map(|line| {
+    let positioned = text.split_inclusive('\n').map(|line| {
         at += line.len();
         Line::new(at - line.len(), line)
     });
-    placed.take(LINES_MAX).collect()
+    positioned.take(LINES_MAX).collect()
 }
 
 fn has_prefix(mail: &Mail, prefixes: &[&str]) -> bool {
@@ -76,7 +76,7 @@ fn has_prefix(mail: &Mail, prefixes: &[&str]) -> bool {
 }
 
 /// Whether nothing shows that the mail answers another. Of a text without headers that cannot be known.
-fn begins_thread(mail: &Mail) -> bool {
+fn starts_thread(mail: &Mail) -> bool {
     let has_headers = !mail.subject.is_empty() || !mail.from.is_empty();
     let names_mail = !mail.in_reply_to.is_empty() || !mail.references.is_empty();
     let quotes_our_mail = || thread_token::found_in(&mail.text).next().is_some();
@@ -95,7 +95,7 @@ fn unquoted_older_mail(lines: &[Line]) -> Option<usize> {
     (0..lines.len()).filter(|index| !lines[*index].is_quoted()).find_map(|index| {
         let (through, below) = lines.split_at(index + 1);
         let is_quote_next = || below.iter().find(|line| !line.is_blank()).is_none_or(Line::is_quoted);
-        if quote_headers::begins_header(&lines[index..])
+        if quote_headers::starts_header(&lines[index..])
             || (lines[index].announces_original() && !is_quote_next())
         {
             return Some(index);

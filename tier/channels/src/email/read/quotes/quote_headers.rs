@@ -17,9 +17,9 @@ pub fn attribution(lines: &[Line]) -> Option<usize> {
     let is_own = |line: &&Line| !line.is_filler() && !line.is_quoted();
     let earliest = lines.len() - lines.iter().rev().take(ATTRIBUTION_LINES_MAX).take_while(is_own).count();
     let is_whole = |first: &usize| is_attribution(&lines[*first..]);
-    let begins_well = |first: &usize| begins_attribution(&lines[*first]);
+    let starts_well = |first: &usize| starts_attribution(&lines[*first]);
     let nearest = || (earliest..=last).rev().filter(is_whole);
-    nearest().find(begins_well).or_else(|| nearest().next())
+    nearest().find(starts_well).or_else(|| nearest().next())
 }
 
 /// Whether it has an address or a time of day, which a person's own "Ana wrote:" has not.
@@ -29,12 +29,12 @@ pub fn is_exact(attribution: &[Line]) -> bool {
 }
 
 /// Whether these lines begin with `From:`, `Sent:`, `To:` and the like.
-pub fn begins_header(lines: &[Line]) -> bool {
+pub fn starts_header(lines: &[Line]) -> bool {
     let is_among = |line: &Line, list: &[&str]| line.label().is_some_and(|label| list.contains(&label));
     let near = &lines[..lines.len().min(HEADER_LINES_MAX)];
     let is_field = |line: &&Line| is_among(line, words::OTHER_LABELS) || is_among(line, words::FROM);
     let Some(sender) = near.iter().take_while(is_field).find(|line| is_among(line, words::FROM)) else {
-        return begins_notes_header(lines);
+        return starts_notes_header(lines);
     };
     let others = near.iter().filter(|line| is_among(line, words::OTHER_LABELS)).count();
     // A journey has a "From:", a "To:" and a "Date:" too.
@@ -50,12 +50,12 @@ fn is_attribution(lines: &[Line]) -> bool {
 }
 
 /// Whether a line begins like a date, and is no finished sentence.
-fn begins_attribution(line: &Line) -> bool {
+fn starts_attribution(line: &Line) -> bool {
     let has_number = line.words.contains(|letter: char| letter.is_ascii_digit());
-    let begins_like_date = line.words.starts_with(|letter: char| letter.is_ascii_digit())
+    let starts_like_date = line.words.starts_with(|letter: char| letter.is_ascii_digit())
         || words::ON.iter().any(|start| line.words.starts_with(start));
     let is_sentence = line.words.ends_with(['.', '!', '?']);
-    has_number && begins_like_date && !is_sentence && (line.ends_in_colon() || has_year(line))
+    has_number && starts_like_date && !is_sentence && (line.ends_in_colon() || has_year(line))
 }
 
 fn has_year(line: &Line) -> bool {
@@ -63,7 +63,7 @@ fn has_year(line: &Line) -> bool {
 }
 
 /// Lotus Notes writes the sender, and below it each label on a line of its own.
-fn begins_notes_header(lines: &[Line]) -> bool {
+fn starts_notes_header(lines: &[Line]) -> bool {
     let near = &lines[..lines.len().min(2 * NOTES_LINES_MAX)];
     let has = |label: &str, within: usize| near.iter().take(within).any(|line| line.words == label);
     let has_sender = near.first().is_some_and(|line| line.words.ends_with('>'));

@@ -6,7 +6,7 @@ mod properties;
 use super::body::Body;
 use super::budget::Budget;
 use super::content::File;
-use super::file_types;
+use super::file_names;
 use super::mime::charset;
 use cursor::Cursor;
 use properties::Property;
@@ -115,7 +115,7 @@ impl Opened {
         self.files.retain(|file| !file.attachment.bytes.is_empty());
         for File { attachment, .. } in &mut self.files {
             attachment.media_type =
-                file_types::media_type(attachment.name.as_deref().unwrap_or_default()).into();
+                file_names::media_type(attachment.name.as_deref().unwrap_or_default()).into();
         }
         self
     }

@@ -6,7 +6,7 @@ use automations::Service;
 use serde_json::{Value, json};
 
 /// Reads find nothing, and the write gets the row's answer.
-async fn judge(service: Service, more: Value, rows: &[(u16, &str, &str)]) {
+async fn expect_outcomes(service: Service, more: Value, rows: &[(u16, &str, &str)]) {
     for &(status, body, expected) in rows {
         let body = body.to_owned();
         let nothing = ok(json!({ "tickets": [], "records": [], "user": { "id": 7 } }));
@@ -45,7 +45,7 @@ async fn zendesk() {
         (503, "", "again provider_down"),
         (LOST, "", "again no_answer"),
     ];
-    judge(Service::Zendesk, json!({}), &rows).await;
+    expect_outcomes(Service::Zendesk, json!({}), &rows).await;
 }
 
 #[tokio::test]
@@ -74,7 +74,7 @@ async fn salesforce() {
         (500, &error("UNKNOWN_EXCEPTION", ""), "again provider_down"),
         (LOST, "", "again no_answer"),
     ];
-    judge(Service::Salesforce, json!({}), &rows).await;
+    expect_outcomes(Service::Salesforce, json!({}), &rows).await;
 }
 
 #[tokio::test]
@@ -96,7 +96,7 @@ async fn slack() {
         (503, "", "again provider_down"),
         (LOST, "", "unclear no_answer"),
     ];
-    judge(Service::Slack, json!({}), &of_bot).await;
+    expect_outcomes(Service::Slack, json!({}), &of_bot).await;
     let of_webhook = [
         (200, "ok", "done"),
         (302, "", "refused bad_address"),
@@ -107,11 +107,11 @@ async fn slack() {
         (504, "", "unclear no_answer"),
         (LOST, "", "unclear no_answer"),
     ];
-    judge(Service::Slack, json!({ "way": "webhook" }), &of_webhook).await;
+    expect_outcomes(Service::Slack, json!({ "way": "webhook" }), &of_webhook).await;
 }
 
 #[tokio::test]
-async fn any_address() {
+async fn http_endpoint() {
     let rows = [
         (204, "", "done"),
         (200, &*"x".repeat(5 << 20), "done"),
@@ -123,7 +123,7 @@ async fn any_address() {
         (500, "", "again provider_down"),
         (LOST, "", "again no_answer"),
     ];
-    judge(Service::Http, json!({}), &rows).await;
+    expect_outcomes(Service::Http, json!({}), &rows).await;
 }
 
 #[tokio::test]
@@ -184,8 +184,8 @@ async fn a_test_names_what_is_missing() {
 }
 
 #[tokio::test]
-async fn no_log_or_fault_quotes_a_secret() {
-    let echo = |seen: &crate::server::Seen| {
+async fn no_log_or_error_quotes_a_secret() {
+    let echo = |seen: &crate::server::ReceivedRequest| {
         (400, format!("{} {:?} open\\/sesame", seen.path, seen.headers.values()))
     };
     for (service, more) in [
@@ -210,7 +210,7 @@ async fn no_log_or_fault_quotes_a_secret() {
 
 #[tokio::test]
 async fn an_unknown_code_fails_its_action_and_is_traced() {
-    let refuse = |_: &crate::server::Seen| ok(json!({ "ok": false, "error": "a_new_error" }));
+    let refuse = |_: &crate::server::ReceivedRequest| ok(json!({ "ok": false, "error": "a_new_error" }));
     let server = Server::with_headers(Some("X-Slack-Req-Id: 4f2a"), refuse).await;
     let connection = connection(Service::Slack, &server.address, json!({}));
     let performed = perform(&connection, &usual(&connection), false, &[]).await;

@@ -2,10 +2,10 @@
 
 use super::auth::{fixed_header, token_endpoint};
 use super::event;
-use super::settings::{Auth, SIGNING_SECRET, Settings, is_free_header, joined};
+use super::settings::{Auth, SIGNING_SECRET, Settings, is_custom_header, joined};
 use crate::attempt::{Shown, Subject};
 use crate::connection::{Connection, Tested};
-use crate::http_client::{HttpClient, Outgoing, Reply};
+use crate::http_client::{HttpClient, Outgoing, Response};
 use crate::text::{self, ELLIPSIS};
 use flows::action;
 use flows::rule::Context;
@@ -23,7 +23,7 @@ const HEADER_BYTES_MAX: usize = 2_000;
 /// The request of an action that calls an address. It has only the path, so that a retry heeds a corrected connection.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 #[serde(default)]
-pub struct Call {
+pub struct Webhook {
     #[serde(rename = "deed")]
     action_run: String,
     method: action::Method,
@@ -32,7 +32,11 @@ pub struct Call {
     body: Option<Value>,
 }
 
-pub(crate) fn prepare(action: &action::Call, context: &Context, subject: Subject<'_>) -> Result<Call, Fault> {
+pub(crate) fn prepare(
+    action: &action::Call,
+    context: &Context,
+    subject: Subject<'_>,
+) -> Result<Webhook, Fault> {
     let path = context.address(&action.path);
     let path =
         path.ok_or_else(|| Cause::Unsendable.with("the path is too long, or a part of it is . or .."))?;
@@ -42,7 +46,7 @@ pub(crate) fn prepare(action: &action::Call, context: &Context, subject: Subject
         return Err(Cause::Unsendable.with(detail));
     }
     let mut headers = BTreeMap::new();
-    for (name, template) in action.headers.iter().filter(|(name, _)| is_free_header(name)) {
+    for (name, template) in action.headers.iter().filter(|(name, _)| is_custom_header(name)) {
         headers.insert(name.clone(), text::cut_bytes(&text::line(&context.text(template)), HEADER_BYTES_MAX));
     }
     let body = match action.method {
@@ -52,10 +56,10 @@ pub(crate) fn prepare(action: &action::Call, context: &Context, subject: Subject
             Some(action.body.iter().map(|(name, template)| (name, json!(context.value(template)))).collect())
         }
     };
-    Ok(Call { action_run: subject.action_run.to_owned(), method: action.method, path, headers, body })
+    Ok(Webhook { action_run: subject.action_run.to_owned(), method: action.method, path, headers, body })
 }
 
-impl Call {
+impl Webhook {
     pub(crate) fn shown(&self, connection: &Connection) -> Shown {
         let settings: Settings = connection.read();
         let outgoing = self.outgoing(connection, &settings, ELLIPSIS);
@@ -91,7 +95,11 @@ impl Call {
             .header("Idempotency-Key", &self.action_run)
     }
 
-    async fn send(&self, http_client: &mut HttpClient<'_>, connection: &Connection) -> Result<Reply, Fault> {
+    async fn send(
+        &self,
+        http_client: &mut HttpClient<'_>,
+        connection: &Connection,
+    ) -> Result<Response, Fault> {
         let settings: Settings = connection.read();
         let outgoing = self.outgoing(connection, &settings, &(http_client.outside.now / 1_000).to_string());
         match token_endpoint(connection, &settings) {
@@ -104,15 +112,15 @@ impl Call {
 pub(crate) async fn perform(
     http_client: &mut HttpClient<'_>,
     connection: &Connection,
-    call: &Call,
+    call: &Webhook,
 ) -> Result<(), Fault> {
-    let reply = call.send(http_client, connection).await?;
-    match reply.status {
+    let response = call.send(http_client, connection).await?;
+    match response.status {
         status if status.is_success() => Ok(()),
         // Form handlers answer so after their work, and login pages without it: a repeat may do it again.
-        StatusCode::FOUND | StatusCode::SEE_OTHER => Err(reply
+        StatusCode::FOUND | StatusCode::SEE_OTHER => Err(response
             .fault(Cause::Declined, "the address redirects, and may have done the work: let it answer 2xx")),
-        _ => Err(reply.usual_fault()),
+        _ => Err(response.default_fault()),
     }
 }
 
@@ -125,17 +133,17 @@ pub(crate) async fn test(
     if let Some(tokens) = token_endpoint(connection, &connection.read()) {
         checklist.verify("http.token", tokens.verify(http_client.outside.http).await)?;
     }
-    let call = Call { action_run: store::new_id(), method: action::Method::Get, ..Call::default() };
-    let reply = checklist.verify("http.reachable", call.send(http_client, connection).await)?;
-    let is_partial = !reply.status.is_success();
+    let call = Webhook { action_run: store::new_id(), method: action::Method::Get, ..Call::default() };
+    let response = checklist.verify("http.reachable", call.send(http_client, connection).await)?;
+    let is_partial = !response.status.is_success();
     if !is_partial {
         checklist.verified("http.accepted");
-    } else if reply.usual_cause() == Cause::Declined || reply.status == StatusCode::NOT_IMPLEMENTED {
+    } else if response.default_cause() == Cause::Declined || response.status == StatusCode::NOT_IMPLEMENTED {
         checklist.not_verified("http.accepted");
     } else {
-        return checklist.verify("http.accepted", Err(reply.usual_fault()));
+        return checklist.verify("http.accepted", Err(response.default_fault()));
     }
-    checklist.found(&reply.status.to_string());
+    checklist.found(&response.status.to_string());
     checklist.not_verified("http.calls");
     Ok(Tested { account: String::new(), is_partial })
 }
