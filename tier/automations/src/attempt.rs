@@ -1,38 +1,37 @@
-//! One attempt at a request: what it is given, and how it ends.
+//! The input and the outcome of one attempt to send an action's request.
 
 use async_trait::async_trait;
 use outside::{Cause, Fault, Retry, Trace};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
-/// A pause that a service asks for without naming its length.
+/// How long to wait when a service asks us to slow down without saying for how long.
 const PAUSE_MS: i64 = 10_000;
 const PAUSE_MS_MIN: i64 = 1_000;
 const PAUSE_MS_MAX: i64 = 3_600_000;
 
-/// The addresses that are proven to be a contact's. A form and an agent's word prove none.
+/// A contact's verified addresses. An address from a form, or entered by an agent, is not verified.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
+#[allow(missing_docs)]
 pub struct Verified {
     /// Its ids in the company's own systems.
     pub ids: Vec<String>,
-    /// Its e-mail addresses.
     pub emails: Vec<String>,
     /// Its phone numbers, in E.164.
     pub phones: Vec<String>,
 }
 
-/// The occasion of a request.
+/// The conversation, action run and contact that a request is made for.
 #[derive(Debug, Clone, Copy)]
 pub struct Subject<'a> {
-    /// The conversation's id. Empty for a queue's trigger.
+    /// The conversation's id. Empty if a queue triggered the rule.
     pub conversation: &'a str,
-    /// The deed's id, by which a service tells a repeat from a new request. A retry of an edited action adds `-1`, `-2`
-    /// and so on.
+    /// The action run's id, which serves as the idempotency key. A retry of an edited action adds `-1`, `-2` and so on.
     pub action_run: &'a str,
-    /// The contact's addresses. Only these find a record.
+    /// Only these addresses are used to look up a CRM record.
     pub verified: &'a Verified,
-    /// An e-mail address that the customer has only claimed; optional.
+    /// An e-mail address that the customer gave but that is not verified. May be empty.
     pub claimed_email: &'a str,
 }
 
@@ -40,60 +39,59 @@ pub struct Subject<'a> {
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
 pub struct Link {
-    /// Tells the links of one conversation and connection apart: a Slack channel, else empty.
+    /// Distinguishes several links of one conversation and connection: the Slack channel, or empty for other services.
     pub place: String,
     /// The service's id for it.
     pub id: String,
-    /// Its page, for people.
+    /// The URL at which staff can open it.
     pub url: String,
 }
 
-/// The past that an attempt must know.
+/// What an attempt needs to know about earlier ones.
 #[derive(Debug, Clone, Copy, Default)]
 pub struct Attempt<'a> {
-    /// Whether an earlier attempt may have begun, also one that died or that an administrator has retried.
+    /// Whether an earlier attempt may have started, including one that crashed or that an administrator has retried.
     pub is_repeat: bool,
     /// The conversation's links at this connection.
     pub links: &'a [Link],
 }
 
-/// Stands before each request that may change something. An attempt may pass it more than once.
+/// A hook that is called before each request that may change something. An attempt may call it more than once.
 #[async_trait]
 pub trait Gate: Send + Sync {
-    /// The request is about to leave. After a fault it does not.
+    /// Called just before the request is sent. If it returns an error, the request is not sent.
     ///
-    /// A mark that it stores counts only for an attempt that dies: one that ends as [`Outcome::Again`], [`Outcome::Paused`] or
-    /// [`Outcome::Refused`] has had no effect.
+    /// What it records matters only if the attempt crashes. An attempt that ends as [`Outcome::Again`],
+    /// [`Outcome::Paused`] or [`Outcome::Refused`] has had no effect.
     async fn pass(&self) -> Result<(), Fault>;
 }
 
-/// The end of an attempt.
+/// How an attempt ended.
 #[derive(Debug, Clone, PartialEq, Eq)]
+#[allow(missing_docs)]
 pub enum Outcome {
-    /// The service has done it.
+    /// The service has performed the action.
     Done {
-        /// Replaces the conversation's link of the same place.
+        /// Replaces the conversation's link that has the same [`Link::place`].
         link: Option<Link>,
     },
-    /// The service has saved the ticket, but refused one part of the change. A retry sends only what is missing.
+    /// The service has saved the ticket, but rejected one part of the change. A retry sends only what is missing.
     Partial {
-        /// The ticket.
         link: Link,
-        /// The refusal.
         fault: Fault,
     },
-    /// Another attempt may succeed, and does no harm.
+    /// A temporary failure. It is safe to retry.
     Again(Fault),
-    /// The whole connection must rest for the fault's `wait_ms`. Then it is tried again.
+    /// The whole connection must pause for the error's `wait_ms`, and then the action is retried.
     Paused(Fault),
-    /// No attempt succeeds until somebody changes the action or the connection.
+    /// A permanent failure: an administrator has to change the action or the connection.
     Refused(Fault),
-    /// It may have been done, and a repeat could do it twice.
+    /// Unconfirmed: the action may have been performed, so a retry could perform it twice.
     Unclear(Fault),
 }
 
 impl Outcome {
-    /// The meaning of a fault for a request that is safe to repeat.
+    /// Classifies the error of an idempotent request.
     #[must_use]
     pub fn of_repeatable(fault: Fault) -> Self {
         match fault.cause {
@@ -108,13 +106,13 @@ impl Outcome {
         }
     }
 
-    /// The meaning of a fault for a request that has passed its [`Gate`].
+    /// Classifies the error of a request that is not idempotent and has passed its [`Gate`].
     #[must_use]
     pub fn of_unrepeatable(fault: Fault) -> Self {
         if fault.cause == Cause::NoAnswer { Self::Unclear(fault) } else { Self::of_repeatable(fault) }
     }
 
-    /// Its fault, unless it is done.
+    /// The error, unless the attempt succeeded completely.
     #[must_use]
     pub fn fault(&self) -> Option<&Fault> {
         match self {
@@ -128,43 +126,42 @@ impl Outcome {
     }
 }
 
-/// An attempt's end, and the way there.
+/// An attempt's outcome and its request log.
 #[derive(Debug, Clone, PartialEq, Eq)]
+#[allow(missing_docs)]
 pub struct Performed {
-    /// Its end.
     pub outcome: Outcome,
-    /// Its requests in order, but for those for tokens.
+    /// The requests in the order in which they were sent, except requests for tokens.
     pub exchanges: Vec<LoggedRequest>,
 }
 
-/// A request as people may see it, with `…` for secrets.
+/// A request as it is shown in previews and logs, with secrets replaced by `…`.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ts_rs::TS)]
 #[serde(default)]
 #[ts(rename = "ShownRequest")]
+#[allow(missing_docs)]
 pub struct Shown {
-    /// In capitals.
+    /// In upper case.
     pub method: String,
-    /// The whole address.
+    /// The full URL.
     pub address: String,
-    /// By name.
     pub headers: BTreeMap<String, String>,
-    /// As it is sent.
     pub body: String,
 }
 
-/// A request with its answer.
+/// An entry of the request log: a request and its response.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ts_rs::TS)]
 #[serde(default)]
 #[ts(rename = "ServiceExchange")]
+#[allow(missing_docs)]
 pub struct LoggedRequest {
-    /// The request.
     pub request: Shown,
-    /// 0 without an answer.
+    /// 0 if there was no response.
     pub status: u16,
-    /// The beginning of the answer without secrets, or the reason that none came.
+    /// The start of the response with secrets removed, or the reason why there was none.
     pub answer: String,
     /// The status, the service's error code and its id of the request.
     pub trace: Trace,
-    /// The time from the request to the end of its answer.
+    /// The time from the request to the end of its response.
     pub duration_ms: i64,
 }

@@ -1,4 +1,4 @@
-//! A connection, and the means to reach it.
+//! A connection to a service, and the resources needed to use it.
 
 use outside::Vault;
 use outside::form::{self, Credentials, Values};
@@ -16,21 +16,20 @@ words! {
     }
 }
 
-/// A company's account at a service, with its credentials in clear.
+/// A company's account at a service, with its decrypted credentials.
 #[derive(Clone, Default)]
+#[allow(missing_docs)]
 pub struct Connection {
-    /// Its id.
     pub id: String,
-    /// Its kind.
     pub service: Service,
-    /// Values that [`Service::check`] has passed.
+    /// Validated by [`Service::check`].
     pub settings: Values,
     /// The values of the form's secret fields.
     pub credentials: Credentials,
 }
 
 impl Connection {
-    /// The settings in their service's structure.
+    /// Deserialises the settings into the service's own type.
     pub(crate) fn read<T: DeserializeOwned + Default>(&self) -> T {
         form::stored(&self.settings)
     }
@@ -41,14 +40,14 @@ impl Connection {
     }
 }
 
-/// The means to reach a service.
+/// The resources that the caller provides for requests to a service.
 #[derive(Clone, Copy)]
 pub struct Outside<'a> {
-    /// The client for all requests. It refuses private addresses, and follows no redirect.
+    /// The client for all requests. It rejects private addresses, and follows no redirect.
     pub http: &'a access::http::Client,
-    /// The place for the connection's renewed credentials.
+    /// Saves the connection's renewed credentials.
     pub vault: &'a dyn Vault,
-    /// The present time.
+    /// The current time in Unix milliseconds.
     pub now: i64,
 }
 
@@ -56,8 +55,8 @@ pub struct Outside<'a> {
 #[derive(Debug, Clone, Default, PartialEq, Eq, serde::Serialize, ts_rs::TS)]
 #[ts(rename = "ConnectionTested")]
 pub struct Tested {
-    /// The user or workspace that the service takes us for; optional.
+    /// The user or workspace that we are signed in as. May be empty.
     pub account: String,
-    /// The address answers, but only a real request can tell whether it takes ours.
+    /// The endpoint responds, but only a real request can show whether it accepts ours.
     pub is_partial: bool,
 }

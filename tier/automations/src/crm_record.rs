@@ -4,34 +4,34 @@ use crate::text;
 use serde::Serialize;
 use serde_json::Value;
 
-/// Open tickets or cases of a record.
+/// The most open tickets or cases that are shown for a record.
 pub(crate) const OPEN_MAX: usize = 5;
-/// Fields that a connection shows.
+/// The most fields that a connection can show on the desk.
 pub(crate) const SHOWN_FIELDS_MAX: usize = 12;
-/// Addresses of one kind that a search tries.
+/// The most addresses of one kind that a search tries.
 pub(crate) const ADDRESSES_MAX: usize = 3;
 const VALUE_MAX: usize = 500;
 
-/// The result of a search by proven addresses.
+/// The result of a search by verified addresses.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, ts_rs::TS)]
 #[serde(tag = "kind", rename_all = "snake_case")]
 #[ts(rename = "CrmFound")]
 pub enum Found {
     /// No record has one of the addresses.
     None,
-    /// Several have, so none is shown.
+    /// Several records match, so none is shown.
     Several,
-    /// Exactly one has.
+    /// Exactly one record matches.
     One(Record),
 }
 
 /// A user of Zendesk, or a contact of Salesforce.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, ts_rs::TS)]
 #[ts(rename = "CrmRecord")]
+#[allow(missing_docs)]
 pub struct Record {
-    /// The person's name.
     pub name: String,
-    /// Its page.
+    /// The record's page in the CRM.
     pub url: String,
     /// The connection's chosen fields that have a value.
     pub fields: Vec<RecordField>,
@@ -42,24 +42,24 @@ pub struct Record {
 /// A field of a record.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, ts_rs::TS)]
 #[ts(rename = "CrmField")]
+#[allow(missing_docs)]
 pub struct RecordField {
-    /// Its name in words.
+    /// The field's name in a readable form.
     pub label: String,
-    /// Its value as a text.
     pub value: String,
 }
 
 /// An open ticket or case.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, ts_rs::TS)]
 #[ts(rename = "CrmOpenItem")]
+#[allow(missing_docs)]
 pub struct OpenItem {
     /// The number that people know it by.
     pub number: String,
-    /// Its subject.
     pub subject: String,
-    /// The service's word for its state.
+    /// The status as the service names it.
     pub status: String,
-    /// Its page.
+    /// Its page in the CRM.
     pub url: String,
 }
 
@@ -71,7 +71,7 @@ impl RecordField {
     }
 }
 
-/// A value of a record as a bounded text. A list or an address has its parts between commas.
+/// Formats a field's value as text of limited length. The parts of a list or postal address are joined with commas.
 pub(crate) fn plain(value: &Value) -> String {
     let joined = |parts: Vec<&Value>| {
         let texts: Vec<String> = parts.into_iter().map(plain).filter(|text| !text.is_empty()).collect();

@@ -1,4 +1,4 @@
-//! The HTTP requests of one attempt, and their log without secrets.
+//! Sends the HTTP requests of one attempt, and logs them with secrets removed.
 
 use crate::attempt::{Gate, Link, LoggedRequest, Outcome, Performed, Shown};
 use crate::connection::{Connection, Outside};
@@ -14,21 +14,21 @@ use serde::Serialize;
 use serde::de::DeserializeOwned;
 use std::time::Instant;
 
-/// A page of Zendesk's audits fits.
+/// Large enough for a page of Zendesk's audits.
 const RESPONSE_BYTES_MAX: usize = 4 << 20;
 const LOGGED_BYTES_MAX: usize = 4 << 10;
-/// The last ones are kept.
+/// The log keeps only this many of the most recent requests.
 const LOGGED_REQUESTS_MAX: usize = 12;
 const REQUEST_ID_HEADERS: [&str; 5] =
     ["x-zendesk-request-id", "x-slack-req-id", "x-sfdc-request-id", "x-request-id", "request-id"];
 
-/// A request on its way.
+/// A request to be sent, with its secrets kept apart from the parts that are logged.
 #[derive(Clone)]
 pub(crate) struct Outgoing {
     pub(crate) shown: Shown,
     /// The true values of headers that are shown as `…`.
     secret_headers: Vec<(String, String)>,
-    /// The true address, if it is a secret.
+    /// The real URL, if it is a secret.
     secret_address: Option<String>,
 }
 
@@ -38,7 +38,7 @@ impl Outgoing {
         Self { shown, secret_headers: Vec::new(), secret_address: None }.header("Accept", "application/json")
     }
 
-    /// The same at a server, for an address that is only a path.
+    /// Prefixes the request's path with a server's URL.
     pub(crate) fn at(mut self, server: &str) -> Self {
         self.shown.address.insert_str(0, server);
         self
@@ -81,14 +81,14 @@ impl Outgoing {
     }
 }
 
-/// An answer.
+/// An HTTP response with its body.
 pub(crate) struct Response {
     pub(crate) status: StatusCode,
     headers: HeaderMap,
-    /// The pause that it asks for.
+    /// How long the server asks us to wait.
     wait_ms: i64,
     body: Vec<u8>,
-    /// The reason that the body is not whole.
+    /// Why the body is incomplete, if it is.
     broken: Option<Fault>,
 }
 
@@ -125,7 +125,7 @@ impl Response {
         String::from_utf8_lossy(&self.body).trim().to_owned()
     }
 
-    /// The body in the service's structure.
+    /// Deserialises the body.
     pub(crate) fn json<T: DeserializeOwned>(&self) -> Result<T, Fault> {
         if let Some(fault) = &self.broken {
             return Err(fault.clone());
@@ -133,13 +133,13 @@ impl Response {
         serde_json::from_slice(&self.body).map_err(|_| self.fault(Cause::OtherService, &self.text()))
     }
 
-    /// A fault with the status, some words of the answer, and its pause.
+    /// Builds an error with this response's status and requested pause.
     pub(crate) fn fault(&self, cause: Cause, words: &str) -> Fault {
         let detail = format!("{} {}", self.status.as_u16(), text::line(words));
         Fault { wait_ms: self.wait_ms, trace: self.trace(), ..cause.with(detail.trim_end()) }
     }
 
-    /// The fault of an answer with a service's error code. The status decides for a code that its table lacks.
+    /// Builds the error for a service's error code. If the table lacks the code, the status decides the cause.
     pub(crate) fn refusal(&self, table: &ErrorTable, code: &str, words: &str) -> Fault {
         let row = table.find(code).or_else(|| table.find(self.status.as_str()));
         let mut fault = self.fault(row.map_or_else(|| self.default_cause(), |row| row.cause), words);
@@ -147,12 +147,12 @@ impl Response {
         fault.traced(self.trace().with_code(code))
     }
 
-    /// The usual meaning of a status that is no success.
+    /// The default cause for this response's error status.
     pub(crate) fn default_cause(&self) -> Cause {
         http::cause_of(self.status)
     }
 
-    /// The fault of an answer that says no more than its status and its text.
+    /// Builds the error for a response that has no error code.
     pub(crate) fn default_fault(&self) -> Fault {
         if self.status.is_redirection() {
             return self.fault(Cause::BadAddress, "the address redirects, and no redirect is followed");
@@ -161,12 +161,12 @@ impl Response {
     }
 }
 
-/// The way to one connection.
+/// The HTTP client for one attempt at one connection.
 pub(crate) struct HttpClient<'a> {
     pub(crate) outside: Outside<'a>,
     /// Passed before each request that may change something.
     gate: Option<&'a dyn Gate>,
-    /// All that no log or fault may quote, each by itself.
+    /// The values that must not appear in a log or an error.
     secrets: Credentials,
     exchanges: Vec<LoggedRequest>,
 }
@@ -183,7 +183,7 @@ impl<'a> HttpClient<'a> {
         Self { gate: Some(gate), ..self }
     }
 
-    /// Keeps a secret out of the log, in the spellings that an answer may quote.
+    /// Keeps a secret out of the log, in every encoding in which a response may quote it.
     fn hide(&mut self, secret: &str) {
         let in_query = encoded([("", secret)]).split_off(1);
         let in_json = secret.replace('\\', "\\\\").replace('"', "\\\"");
@@ -192,13 +192,13 @@ impl<'a> HttpClient<'a> {
         self.secrets.extend(known.map(|spelling| (spelling.clone(), spelling)));
     }
 
-    /// Any status is a reply.
+    /// Sends and logs a request. An error status is returned as a response, not as an error.
     pub(crate) async fn send(&mut self, outgoing: Outgoing) -> Result<Response, Fault> {
         for (_, value) in &outgoing.secret_headers {
             self.hide(value.strip_prefix("Bearer ").or(value.strip_prefix("Basic ")).unwrap_or(value));
         }
         if let Some(address) = &outgoing.secret_address {
-            // An error page quotes the path alone, whose end is the key.
+            // An error page may quote just the path, whose last segment is the secret.
             self.hide(address.trim_end_matches('/').rsplit('/').next().unwrap_or_default());
         }
         let request = outgoing.request()?;
@@ -247,7 +247,7 @@ impl<'a> HttpClient<'a> {
         self.send(make(&new)?.bearer(&new.token)).await
     }
 
-    /// The same result, whose fault quotes no secret.
+    /// Removes secrets from the result's error.
     pub(crate) fn redacted<T>(&self, result: Result<T, Fault>) -> Result<T, Fault> {
         result.map_err(|fault| fault.redacted(&self.secrets))
     }
@@ -259,7 +259,7 @@ impl<'a> HttpClient<'a> {
         classify: impl FnOnce(Fault) -> Outcome,
     ) -> Performed {
         let outcome = self.redacted(result).map_or_else(classify, |link| Outcome::Done { link });
-        // The error code is known only after the service's module has read the answer.
+        // The error code is known only after the service's module has read the response.
         if let Some(Fault { trace, .. }) = outcome.fault()
             && let Some(refused) =
                 self.exchanges.iter_mut().rfind(|logged| logged.trace.status == trace.status)

@@ -1,7 +1,8 @@
-//! The services that rules and flows act on: Zendesk, Salesforce, Slack, mail, and any address. Nothing here is stored.
+//! The services that rules and flows act on: Zendesk, Salesforce, Slack, e-mail and HTTP endpoints. This crate stores
+//! nothing.
 //!
-//! [`prepare`] fills an action's blanks into a [`Request`], which the caller stores. [`perform`] makes one attempt at
-//! it, and its [`Outcome`] tells whether another is safe. Each service has a folder or file of its own.
+//! [`prepare`] fills in an action's placeholders and returns a [`Request`], which the caller stores. [`perform`] makes
+//! one attempt to send it, and the [`Outcome`] says whether a retry is safe. Each service has its own module.
 
 #[macro_use]
 extern crate store;
@@ -32,6 +33,7 @@ pub use services::{find_record, test, zendesk_names};
 pub use slack::lacks_channel;
 pub use zendesk::{ZendeskList, ZendeskName};
 
-/// The error tables of the services. Mail and token servers have theirs in `channels`.
+/// The error tables of the services. Those of mail servers are in `channels`, and that of token servers is in
+/// `outside`.
 pub static ERROR_TABLES: [&outside::ErrorTable; 4] =
     [&zendesk::ERRORS, &salesforce::ERRORS, &slack::ERRORS, &http::ERRORS];

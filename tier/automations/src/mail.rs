@@ -1,4 +1,4 @@
-//! Mail, through a company's SMTP account. It cannot be repeated safely.
+//! The action that sends an e-mail through a company's SMTP account. It is not idempotent.
 
 pub(crate) use channels::email::smtp::sender::{FORM, check};
 
@@ -16,10 +16,10 @@ use std::time::Instant;
 const SUBJECT_MAX: usize = 250;
 /// Leaves room for a long transcript.
 const BODY_BYTES_MAX: usize = 16 * TEXT_MAX;
-/// SMTP's answer to a mail that is taken.
+/// The SMTP reply code for an accepted e-mail.
 const TAKEN: u16 = 250;
 
-/// A mail with its blanks filled.
+/// An e-mail with its placeholders filled.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Mail(Notice);
 
@@ -27,7 +27,7 @@ fn sender(connection: &Connection) -> Sender<'_> {
     Sender::new(&connection.id, &connection.settings, &connection.credentials)
 }
 
-/// The way in which an administrator signs in for a connection, if it has one.
+/// The OAuth client for an administrator's sign-in, if the connection uses one.
 #[must_use]
 pub fn sign_in(connection: &Connection) -> Option<oauth::Client> {
     (connection.service == Service::Mail).then(|| sender(connection).sign_in()).flatten()
@@ -39,7 +39,7 @@ pub(crate) fn prepare(
     context: &Context,
     trigger_event: Subject<'_>,
 ) -> Result<Mail, Fault> {
-    // A mail program would decode a customer's `=?…?=`.
+    // A mail client would decode a customer's `=?…?=`.
     let subject = text::line(&context.text(subject)).replace("=?", "= ?");
     Ok(Mail(Notice {
         id: sender(connection).message_id(trigger_event.action_run),
@@ -49,7 +49,7 @@ pub(crate) fn prepare(
     }))
 }
 
-/// Each entry gives one address or none, so that a customer's typing neither adds a recipient nor stops the mail.
+/// Each entry yields at most one address, so a customer's input can neither add a recipient nor block the e-mail.
 fn recipients(entries: &[String], context: &Context) -> Result<Vec<String>, Fault> {
     let mut addresses = Vec::new();
     for address in entries.iter().filter_map(|entry| sender::recipient(&context.text(entry))) {
@@ -93,7 +93,7 @@ pub(crate) async fn perform(
         gate.pass().await?;
         announced.transfer().await
     };
-    // Only the transfer can end without an answer: an earlier silence is a server that is down.
+    // Only a timeout during the transfer leaves the outcome unconfirmed. An earlier one means that the server is down.
     let outcome = match send.await {
         Ok(()) => Outcome::Done { link: None },
         Err(fault) => Outcome::of_unrepeatable(of_connection(fault, connection)),
@@ -121,7 +121,7 @@ pub(crate) async fn test(
     Ok(Tested { account: sender.address().to_owned(), is_partial: false })
 }
 
-/// The same fault without credentials, and with a cause whose remedy speaks of an action and not of a customer.
+/// Removes credentials from an error, and chooses a cause whose remedy refers to an action instead of a customer.
 fn of_connection(fault: Fault, connection: &Connection) -> Fault {
     let cause = match fault.cause {
         Cause::Rejected | Cause::NoRecipient | Cause::TooLarge => Cause::Declined,

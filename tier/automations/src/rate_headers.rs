@@ -1,4 +1,4 @@
-//! The pause that an answer asks for, in `Retry-After` or in the headers of a rate limit.
+//! Reads how long to wait from a response's `Retry-After` or rate-limit headers.
 
 use hyper::{HeaderMap, StatusCode};
 use outside::http::retry_after_ms;
@@ -8,10 +8,10 @@ const RESET_HEADERS: [&str; 3] = ["ratelimit-reset", "x-ratelimit-reset", "x-rat
 const UNIX_TIME_MIN_S: i64 = 1_000_000_000;
 const UNIX_TIME_MIN_MS: i64 = UNIX_TIME_MIN_S * 1_000;
 
-/// 0 if the answer asks for none.
+/// 0 if the response asks for none.
 pub(crate) fn pause_ms(status: StatusCode, headers: &HeaderMap, now: i64) -> i64 {
     let retry_after_ms = retry_after_ms(headers, now).max(0);
-    // The other headers come with every answer, and only a 429 means that their limit is reached.
+    // The other headers come with every response, and only a 429 means that their limit is reached.
     if retry_after_ms > 0 || status != StatusCode::TOO_MANY_REQUESTS {
         return retry_after_ms;
     }

@@ -11,7 +11,7 @@ use store::jobs::throttle::{Rate, Throttle};
 const REQUESTS_PER_ACTION: usize = 3;
 
 impl Performed {
-    /// The actions that an attempt counts as. Services limit their writes, and all requests together.
+    /// How many actions an attempt counts as for the rate limit. Services limit both writes and total requests.
     #[must_use]
     pub fn turns(&self) -> i64 {
         let writes = self.exchanges.iter().filter(|logged| logged.request.method != "GET").count();
@@ -27,7 +27,7 @@ impl Service {
         let (per_minute, connections) = match self {
             // The account's 100 ticket updates a minute include those of its own agents.
             Self::Zendesk => (50, 4),
-            // A turn covers three requests of the 100,000 a day that all programs of a company share.
+            // One action covers three of the 100,000 daily requests that all of a company's integrations share.
             Self::Salesforce => (20, 4),
             // Slack takes one message a second in a channel, with short bursts.
             Self::Slack => (50, 2),

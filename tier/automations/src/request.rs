@@ -1,4 +1,4 @@
-//! An action's request: made once, shown, and attempted until it is done.
+//! Prepares an action's request, previews it, and sends it to the right service.
 
 use crate::attempt::{Attempt, Gate, Link, Outcome, Performed, Shown, Subject};
 use crate::connection::{Connection, Outside, Service};
@@ -9,7 +9,7 @@ use flows::rule::Context;
 use outside::{Cause, Fault};
 use serde::{Deserialize, Serialize};
 
-/// An action with its blanks filled. It has no secret, and is stored and repeated as it is.
+/// An action with its placeholders filled in. It contains no secret, and is stored and retried unchanged.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 #[serde(transparent)]
 pub struct Request(Kind);
@@ -52,8 +52,8 @@ pub fn prepare(
 }
 
 impl Request {
-    /// The request that writes, for a conversation with these links. What only the service can tell is left out:
-    /// a ticket's former tags, the ids of names, and the user or contact that a search finds.
+    /// Previews the write request for a conversation with these links. It omits what only the service knows: a ticket's
+    /// existing tags, the ids for names, and the user or contact that a search would find.
     #[must_use]
     pub fn shown(&self, connection: &Connection, links: &[Link]) -> Shown {
         match &self.0 {
@@ -66,7 +66,7 @@ impl Request {
     }
 }
 
-/// Makes one attempt. Tickets, cases and calls are safe to repeat, and never unclear.
+/// Makes one attempt. Tickets, cases and webhooks are idempotent, so their outcome is never unconfirmed.
 pub async fn perform(
     outside: &Outside<'_>,
     connection: &Connection,

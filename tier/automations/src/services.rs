@@ -1,4 +1,4 @@
-//! What each service offers besides its action: its form, its test, and its records.
+//! Dispatches to each service's settings form, connection test and CRM lookup.
 
 use crate::attempt::Verified;
 use crate::connection::{Connection, Outside, Service, Tested};
@@ -11,7 +11,7 @@ use outside::form::{Credentials, Field, Values};
 use outside::{Checklist, Fault, rate_limits};
 
 impl Service {
-    /// In the order of the administration.
+    /// In the order in which the administration pages list them.
     pub const ALL: [Self; 5] = [Self::Zendesk, Self::Salesforce, Self::Slack, Self::Mail, Self::Http];
 
     /// The service that an action needs; none if it stays within the product.
@@ -39,7 +39,7 @@ impl Service {
         [own, &[self.rate_field(), rate_limits::CONNECTIONS_FIELD]].concat()
     }
 
-    /// Settings as they are stored, from those that were typed.
+    /// Validates the entered settings, and returns them as they are stored.
     pub fn check(self, values: &Values) -> store::Result<Values> {
         let own = match self {
             Self::Zendesk => zendesk::check(values),
@@ -51,7 +51,7 @@ impl Service {
         Ok(own?.into_iter().chain(rate_limits::check(values)?).collect())
     }
 
-    /// Refuses credentials that cannot be right.
+    /// Rejects credentials that cannot be right.
     pub fn check_credentials(self, credentials: &Credentials) -> store::Result {
         match self {
             Self::Slack => slack::check_credentials(credentials),
@@ -78,7 +78,7 @@ pub async fn test(
     http_client.redacted(tested).map_err(Fault::repeatable)
 }
 
-/// The record with a contact's proven addresses: by the company's id, else by e-mail address, else by phone number.
+/// The record with a contact's verified addresses: by the company's id, else by e-mail address, else by phone number.
 pub async fn find_record(
     outside: &Outside<'_>,
     connection: &Connection,

@@ -1,16 +1,16 @@
-//! Settings as people type and paste them.
+//! Normalises the URLs and field names that administrators type or paste into settings.
 
 use crate::crm_record::SHOWN_FIELDS_MAX;
 use outside::form;
 use store::{Error, Result, validation as limits};
 
-/// A server's address, with `https://` if it has no scheme.
+/// Adds `https://` to a URL that has no scheme.
 pub(crate) fn with_scheme(typed: &str) -> String {
     let typed = typed.trim();
     if typed.is_empty() || typed.contains("://") { typed.to_owned() } else { format!("https://{typed}") }
 }
 
-/// The host of an address or of a bare name, in lower case.
+/// The host of a URL or of a bare name, in lower case.
 pub(crate) fn host(typed: &str) -> String {
     let rest = typed.split_once("://").map_or(typed, |(_, rest)| rest);
     rest.split(['/', '?', '#']).next().unwrap_or_default().trim().to_ascii_lowercase()
@@ -21,7 +21,7 @@ pub(crate) fn is_bare_name(typed: &str) -> bool {
     !typed.is_empty() && typed.chars().all(|c| c.is_ascii_alphanumeric() || c == '-')
 }
 
-/// The address that an API's paths are added to.
+/// Validates the base URL of an API.
 pub(crate) fn base(typed: &str) -> Result<String> {
     form::server(&with_scheme(typed.split(['?', '#']).next().unwrap_or_default()))
 }
@@ -33,7 +33,7 @@ pub(crate) fn is_field(name: &str) -> bool {
     name.split('.').all(is_part)
 }
 
-/// A field's name in an API.
+/// Validates the API name of a field.
 pub(crate) fn field(typed: &str, example: &str) -> Result<String> {
     let name = limits::name("name of a field", typed)?;
     if is_field(&name) {
@@ -47,7 +47,7 @@ pub(crate) fn field(typed: &str, example: &str) -> Result<String> {
     )))
 }
 
-/// The fields that the desk shows, in lines or with commas, each once.
+/// Parses the fields to show on the desk, separated by lines or commas, and removes duplicates.
 pub(crate) fn shown_fields(lines: &[String], example: &str) -> Result<Vec<String>> {
     let mut fields: Vec<String> = Vec::new();
     for entry in

@@ -1,11 +1,11 @@
-//! The check that every reply passes before a customer sees it.
+//! Validates every reply of a bot before a customer sees it.
 
 use crate::definition::one_line;
 use crate::{Cause, Failure};
 use flows::limits::{BOT_MESSAGES_MAX, CHOICES_MAX, NAME_MAX, TEXT_MAX};
 use flows::reply::{Next, Reply, Said};
 
-/// A reply within the limits, without blank messages, and with its queue as `queues` spells it.
+/// Checks the limits, removes empty messages, and spells the queue's name as in `queues`.
 pub fn reply(mut reply: Reply, queues: &[String]) -> Result<Reply, Failure> {
     reply.messages.retain(|said| !said.text.trim().is_empty() || !said.choices.is_empty());
     at_most("messages", reply.messages.len(), BOT_MESSAGES_MAX)?;

@@ -1,4 +1,4 @@
-//! The parts of a bot that its administrators write.
+//! A bot's settings, phrases and answers, as administrators define them.
 
 use crate::limits::{MODEL_TURNS_PER_MINUTE, SMALL_BOT_EXAMPLES};
 use flows::reply::Next;
@@ -7,7 +7,7 @@ use serde_json::{Map, Value};
 use std::collections::HashSet;
 use std::time::Duration;
 
-/// The name, in place of an answer's, of the questions that fit none.
+/// The reserved answer name for questions that no answer fits.
 pub const OUT_OF_SCOPE: &str = "oos";
 
 /// The kind of a bot.
@@ -46,18 +46,17 @@ impl Kind {
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ts_rs::TS)]
 #[serde(default)]
 #[ts(rename = "BotSettings")]
+#[allow(missing_docs)]
 pub struct Settings {
-    /// Its kind.
     pub kind: Kind,
-    /// Its server. For a built-in bot it is optional, and gives embeddings.
+    /// The URL of its server. A built-in bot needs one only for embeddings.
     pub address: String,
     /// The name of the language model, or of the model of embeddings.
     pub model: String,
-    /// Seconds for one turn.
+    /// The timeout of one turn.
     pub time_limit_s: u32,
     /// The names of the queues that it may propose.
     pub queues: Vec<String>,
-    /// Its own words.
     pub phrases: Phrases,
     /// Built in: the certainty that an answer needs.
     pub strictness: Strictness,
@@ -65,20 +64,20 @@ pub struct Settings {
     pub confirmation: Confirmation,
     /// Built in: words and phrases that hand over at once. A `*` at either end stands for any letters.
     pub hand_over_words: Vec<String>,
-    /// Language model: its task.
+    /// Language model: the system prompt.
     pub instructions: String,
-    /// Language model: characters of answers that one request holds.
+    /// Language model: the most characters of answers in one request.
     pub knowledge_max: u32,
-    /// Language model: tokens of a reply.
+    /// Language model: the most tokens in a reply.
     pub tokens_max: u32,
     /// Language model: the field that carries `tokens_max`.
     pub length_field: LengthField,
-    /// Language model: absent for the server's own.
+    /// Language model: `None` uses the server's default.
     pub temperature: Option<f64>,
-    /// Language model: further fields of each request, such as `reasoning_effort`.
+    /// Language model: additional fields of each request, such as `reasoning_effort`.
     #[ts(type = "Record<string, unknown>")]
     pub extra_fields: Map<String, Value>,
-    /// The turns that all instances together send to its server; absent for its kind's default.
+    /// The rate limit across all instances. `None` uses the default for the bot's kind.
     pub turns_per_minute: Option<u32>,
 }
 
@@ -119,14 +118,14 @@ impl Settings {
         self.turns_per_minute.or(default).filter(|_| !self.address.is_empty())
     }
 
-    /// Whether it is a built-in bot that compares meanings instead of letters.
+    /// Whether it is a built-in bot that compares embeddings instead of character n-grams.
     #[must_use]
     pub fn has_embeddings(&self) -> bool {
         self.kind == Kind::BuiltIn && !self.address.is_empty()
     }
 }
 
-/// The words of a bot that are no answer.
+/// What a bot says apart from its answers.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ts_rs::TS)]
 #[serde(default)]
 #[ts(rename = "BotPhrases")]
@@ -135,7 +134,7 @@ pub struct Phrases {
     pub unsure: String,
     /// The last choice, which hands over.
     pub none_of_these: String,
-    /// The words before a hand-over; optional.
+    /// The words before a hand-over. May be empty.
     pub hand_over: String,
     /// The question before an answer, with `{answer}` for its name. If this phrase or one of the following is empty,
     /// the bot uses a standard one in the language of the phrases above.
@@ -205,12 +204,12 @@ pub enum Strictness {
     Strictest,
 }
 
-/// The name under which a server takes the length of a reply.
+/// The name of the request field that limits the length of a reply.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize, ts_rs::TS)]
 #[serde(rename_all = "snake_case")]
 #[ts(rename = "BotLengthField")]
 pub enum LengthField {
-    /// OpenAI's present name.
+    /// OpenAI's current name.
     #[default]
     MaxCompletionTokens,
     /// The only one that Ollama reads.
@@ -221,8 +220,8 @@ pub enum LengthField {
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize, ts_rs::TS)]
 #[serde(default)]
 #[ts(rename = "BotKnowledge")]
+#[allow(missing_docs)]
 pub struct Knowledge {
-    /// Its answers.
     pub answers: Vec<Answer>,
     /// Examples that fit no answer.
     pub out_of_scope: Vec<String>,
@@ -239,12 +238,12 @@ pub struct Answer {
     pub text: String,
     /// Questions in customers' words.
     pub examples: Vec<String>,
-    /// The course after it.
+    /// What happens after the answer is given.
     pub then: Next,
 }
 
 impl Knowledge {
-    /// The place of the answer of a name, whatever its case.
+    /// The index of the answer with this name, ignoring case.
     #[must_use]
     pub fn position(&self, name: &str) -> Option<usize> {
         let name = name.to_lowercase();

@@ -1,4 +1,4 @@
-//! The figures of the built-in bot for questions whose answers are known.
+//! Measures the built-in bot's accuracy on questions whose answers are known.
 
 use crate::learn::{Decision, NgramModel};
 use crate::sheet::Row;
@@ -6,7 +6,7 @@ use crate::{Confirmation, Knowledge, OUT_OF_SCOPE, Strictness};
 use serde::Serialize;
 use std::time::Instant;
 
-/// The results of a trial. A share is from 0 to 1, and absent where there was no such question.
+/// The results of an evaluation. Each share is between 0 and 1, or `None` if there was no such question.
 #[derive(Debug, Clone, PartialEq, Serialize)]
 pub struct Figures {
     /// Answers that were learned.
@@ -19,7 +19,7 @@ pub struct Figures {
     pub in_scope: usize,
     /// Questions that have none.
     pub out_of_scope: usize,
-    /// Of those in scope: the best answer is theirs, whatever its score.
+    /// Of those in scope: the correct answer ranks first, regardless of its score.
     pub best_guess: Option<f64>,
     /// Of those in scope: given their answer at once.
     pub right: Option<f64>,
@@ -37,7 +37,7 @@ pub struct Figures {
     pub out_of_scope_offered: Option<f64>,
     /// Of those out of scope: given an answer.
     pub out_of_scope_answered: Option<f64>,
-    /// The time of learning.
+    /// The training time.
     pub learning_s: f64,
     /// The mean time of a decision.
     pub answer_ms: f64,
@@ -53,7 +53,7 @@ pub struct UnknownAnswer {
     name: String,
 }
 
-/// One question's course.
+/// The result for one question.
 struct Trial {
     expected: Option<usize>,
     best: Option<usize>,
@@ -70,7 +70,7 @@ impl Trial {
     }
 }
 
-/// Learns, and decides each question by its scores.
+/// Trains a model, and decides each question by its scores.
 pub fn evaluate(
     knowledge: &Knowledge,
     questions: &[Row],

@@ -1,9 +1,9 @@
-//! The reasons for a turn without a reply.
+//! The ways in which a bot can fail to reply.
 
 use serde::{Deserialize, Serialize};
 use std::fmt;
 
-/// The kind of a failure, which pages put into their own words.
+/// The kind of a failure. The pages translate it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, thiserror::Error, ts_rs::TS)]
 #[serde(rename_all = "snake_case")]
 #[ts(rename = "BotCause")]
@@ -81,15 +81,15 @@ impl Cause {
     }
 }
 
-/// A turn without a reply.
+/// A bot's failure to reply to a turn.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ts_rs::TS)]
 #[ts(rename = "BotFailure")]
+#[allow(missing_docs)]
 pub struct Failure {
-    /// Its kind.
     pub cause: Cause,
-    /// More about it, in English; optional.
+    /// More about it, in English. May be empty.
     pub detail: String,
-    /// The field of the request that the server has refused. The detail names it too.
+    /// The field of the request that the server has rejected. The detail names it too.
     #[serde(skip)]
     pub(crate) parameter: Option<String>,
 }

@@ -1,20 +1,20 @@
-//! The limits of a bot. Those of its replies are the flows'.
+//! The limits of a bot. The limits of its replies are in the crate `flows`.
 
-/// Answers of a bot.
+/// The most answers in a bot.
 pub const ANSWERS_MAX: usize = 500;
-/// Examples of a bot, with those that are out of scope.
+/// The most examples in a bot, including those that are out of scope.
 pub const EXAMPLES_MAX: usize = 16_000;
-/// Characters of an example. A question is read as far.
+/// The most characters in an example. A question is truncated to the same length.
 pub const EXAMPLE_MAX: usize = 500;
-/// Bytes of all texts and examples of a bot.
+/// The total size of a bot's texts and examples.
 pub const KNOWLEDGE_BYTES_MAX: usize = 3 << 20;
-/// Characters of the instructions for a language model.
+/// The most characters in the instructions for a language model.
 pub const INSTRUCTIONS_MAX: usize = 20_000;
-/// Queues that a bot may propose.
+/// The most queues that a bot may propose.
 pub const QUEUES_MAX: usize = 50;
-/// Seconds for one turn.
+/// The longest timeout that can be set for a turn.
 pub const TIME_LIMIT_S_MAX: u32 = 120;
-/// Words and phrases that hand over at once.
+/// The most words and phrases that hand over immediately.
 pub const HAND_OVER_WORDS_MAX: usize = 200;
 /// By default, a bot with fewer examples confirms before it answers. The page of a bot has the same number.
 pub const SMALL_BOT_EXAMPLES: usize = 1_000;

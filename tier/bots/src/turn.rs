@@ -1,4 +1,4 @@
-//! A customer's turn.
+//! The input of a bot: a customer's message and its context.
 
 use channels::Channel;
 use serde::{Deserialize, Serialize};
@@ -6,12 +6,12 @@ use std::collections::BTreeMap;
 
 /// The question to a bot, with all that it may know. A webhook gets it as its body.
 #[derive(Debug, Clone, Default, PartialEq, Serialize)]
+#[allow(missing_docs)]
 pub struct Turn {
-    /// Its id, which a repeat keeps.
+    /// Stays the same in a retry.
     pub id: String,
     /// The conversation's id.
     pub conversation: String,
-    /// The conversation's channel.
     pub channel: Channel,
     /// The customer's new words.
     pub text: String,
@@ -23,7 +23,7 @@ pub struct Turn {
     pub variables: BTreeMap<String, serde_json::Value>,
     /// The contact's id.
     pub contact: String,
-    /// The address that takes a later answer.
+    /// The URL to which the bot can post a delayed reply.
     pub answer_url: String,
     /// Whether an earlier attempt was cut short.
     pub is_repeat: bool,
@@ -33,9 +33,9 @@ pub struct Turn {
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ts_rs::TS)]
 #[serde(default)]
 #[ts(rename = "BotLine")]
+#[allow(missing_docs)]
 pub struct Line {
     /// Whether the customer wrote it.
     pub is_customer: bool,
-    /// Its text.
     pub text: String,
 }

@@ -32,7 +32,7 @@ words! {
     }
 }
 
-/// The channel that people mean by a word of English or Spanish, given in lower case with letters alone.
+/// Finds a channel by an English or Spanish name, given in lower case and with only its letters.
 #[must_use]
 pub fn channel_called(word: &str) -> Option<Channel> {
     match word {

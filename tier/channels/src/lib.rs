@@ -1,7 +1,8 @@
-//! The channels: what each can carry, its settings, and its provider's formats. No SQL and no cluster.
+//! The channels: their capabilities, their settings and their providers' formats. This crate runs no SQL and never
+//! calls the cluster.
 //!
-//! A [`Connector`] describes one way to carry a channel's messages, and has a folder of its own. Other code asks its
-//! [`Capabilities`], never its name. `docs/contribute/channels.md` has the recipe.
+//! A [`Connector`] implements a channel, and has a folder of its own. Other code depends on its [`Capabilities`], never
+//! on its name. `docs/contribute/channels.md` explains how to add one.
 
 #[macro_use]
 extern crate store;

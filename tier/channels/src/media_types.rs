@@ -1,9 +1,9 @@
-//! The endings of file names, and their types.
+//! Maps file extensions to media types, and back.
 
 /// The type of a file that nothing is known of.
 pub(crate) const UNKNOWN: &str = "application/octet-stream";
 const ENDING_BYTES_MAX: usize = 10;
-/// Each ending with its type. Of several rows that fit, the first counts.
+/// Each extension with its type. Of several rows that fit, the first counts.
 const TYPES: &[(&str, &str)] = &[
     ("txt", "text/plain"),
     ("txt", "text/enriched"),
@@ -70,13 +70,13 @@ pub fn of_name(name: &str) -> &'static str {
     TYPES.iter().find(|(known, _)| *known == ending).map_or(UNKNOWN, |(_, media_type)| media_type)
 }
 
-/// The usual ending of a type, which may have parameters.
+/// The usual extension of a type, which may have parameters.
 pub(crate) fn ending_for(media_type: &str) -> Option<&'static str> {
     let plain = media_type.split(';').next().unwrap_or_default().trim();
     TYPES.iter().find(|(_, known)| known.eq_ignore_ascii_case(plain)).map(|(ending, _)| *ending)
 }
 
-/// A name's ending, in lower case.
+/// A name's extension, in lower case.
 pub(crate) fn ending(name: &str) -> Option<String> {
     let (_, ending) = name.rsplit_once('.')?;
     let is_ending = ending.len() <= ENDING_BYTES_MAX

@@ -1,12 +1,12 @@
-//! The memory for messages on their way from or to a provider.
+//! Limits the memory used by messages in transit to or from providers.
 
 use store::fair_pool::Shares;
 
-/// In MiB. A touchpoint's share holds the largest mail. An account's holds two mails with files of full size, and
+/// In MiB. A touchpoint's share holds the largest e-mail. An account's holds two e-mails with files of full size, and
 /// leaves room beside them.
 pub const SHARES: Shares = Shares { total: 130, per_account: 80, per_destination: 50 };
 
-/// The number of mailboxes and of jobs bounds the memory of such messages.
+/// Messages up to this size are not counted. The number of mailboxes and jobs already bounds their memory.
 const SMALL_BYTES: usize = 128 << 10;
 
 /// The MiB that a transfer takes from its pool. A small one takes none, so it passes even when the pool is full.

@@ -1,11 +1,11 @@
-//! The company as a provider shows it to customers.
+//! The business profile that a provider shows to customers, and its validation.
 
 use serde::{Deserialize, Serialize};
 use store::{Error, Result, validation as limits};
 
-/// The side of a picture.
+/// The minimum width and height of a profile image.
 const PICTURE_PIXELS_MIN: usize = 640;
-/// The size of a picture.
+/// The size limit of a profile image.
 pub const PICTURE_BYTES_MAX: usize = 5_000_000;
 const ABOUT_MAX: usize = 139;
 const EMAIL_MAX: usize = 128;
@@ -17,26 +17,24 @@ const SITES_MAX: usize = 2;
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ts_rs::TS)]
 #[serde(default)]
 #[ts(rename = "BusinessProfile")]
+#[allow(missing_docs)]
 pub struct Profile {
     /// The line below the name.
     pub about: String,
-    /// A longer text.
     pub description: String,
     /// A postal address.
     pub address: String,
-    /// An e-mail address.
     pub email: String,
-    /// Web sites.
     pub websites: Vec<String>,
 }
 
 /// A touchpoint's account at its provider.
 #[derive(Debug, Clone, Default, Serialize, ts_rs::TS)]
 #[ts(rename = "BusinessAccount")]
+#[allow(missing_docs)]
 pub struct Account {
-    /// The touchpoint's profile.
     pub profile: Profile,
-    /// Its picture in base64; optional.
+    /// Its image in base64. May be empty.
     pub picture: String,
     /// The account's numbers, the touchpoint's first.
     pub numbers: Vec<Number>,
@@ -47,10 +45,10 @@ pub struct Account {
 /// A number of an account.
 #[derive(Debug, Clone, Default, Serialize, ts_rs::TS)]
 #[ts(rename = "BusinessNumber")]
+#[allow(missing_docs)]
 pub struct Number {
     /// The provider's id.
     pub id: String,
-    /// The number.
     pub number: String,
     /// The name that customers see.
     pub display_name: String,
@@ -61,7 +59,7 @@ pub struct Number {
 }
 
 impl Profile {
-    /// The same within the limits. A site without a scheme gets `https://`.
+    /// Validates the profile, and adds `https://` to a site without a scheme.
     pub fn checked(mut self) -> Result<Self> {
         limits::length("about line", &self.about, ABOUT_MAX)?;
         limits::length("description", &self.description, TEXT_MAX)?;
@@ -79,7 +77,7 @@ impl Profile {
     }
 }
 
-/// Refuses a picture that is no square JPEG or PNG of a sufficient size.
+/// Rejects an image that is no square JPEG or PNG of a sufficient size.
 pub fn check_picture(bytes: &[u8]) -> Result {
     limits::count("bytes in the file", bytes.len(), PICTURE_BYTES_MAX)?;
     let imagesize::ImageSize { width, height } = imagesize::blob_size(bytes)

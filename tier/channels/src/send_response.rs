@@ -1,4 +1,4 @@
-//! A provider's reply to a send, as `centralita inspect webhook` prints it.
+//! A provider's response to a send request, as `centralita inspect webhook` prints it.
 
 pub use hyper::StatusCode;
 
@@ -11,7 +11,7 @@ words! {
         Accepted = "accepted",
         /// It is tried again.
         Later = "later",
-        /// The same, once an administrator has mended the credentials or the settings.
+        /// It is retried once an administrator has fixed the credentials or the settings.
         SignIn = "sign_in",
         PerhapsSent = "perhaps_sent",
         WindowClosed = "window_closed",
@@ -20,7 +20,7 @@ words! {
     }
 }
 
-/// The facts of a reply.
+/// What was read from a response.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
 pub struct SendResponse {
     outcome: Outcome,
@@ -50,7 +50,7 @@ impl From<Result<String, Fault>> for SendResponse {
     }
 }
 
-/// A success without an id leaves it open whether the message was taken.
+/// Requires a message id. Without one, even a successful response does not confirm the send.
 pub(crate) fn require_id(id: String) -> Result<String, Fault> {
     if id.is_empty() { Err(Cause::NoAnswer.with("the answer names no message")) } else { Ok(id) }
 }

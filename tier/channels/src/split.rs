@@ -1,9 +1,9 @@
-//! The parts in which a long text leaves.
+//! Splits a long text into several messages.
 
 use unicode_segmentation::UnicodeSegmentation;
 
-/// Parts of at most so many units of UTF-16, the strictest way in which providers count. A part ends with a line or a
-/// word where its second half has such an end, and never within a character.
+/// Splits a text into parts of at most `units_max` UTF-16 code units, the strictest way in which providers count. It
+/// prefers a line or word boundary in the second half of a part, and never splits a character.
 #[must_use]
 pub fn split(text: &str, units_max: usize) -> Vec<&str> {
     let mut parts = Vec::new();

@@ -4,7 +4,7 @@ use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 use serde::{Deserialize, Serialize};
 use store::{Error, Result, validation as limits};
 
-/// Characters of a blank's value.
+/// The most characters in a placeholder's value.
 const VALUE_MAX: usize = 1_024;
 const ENCODED_IN_PARAMETER: &AsciiSet = &NON_ALPHANUMERIC.remove(b'-').remove(b'.').remove(b'_').remove(b'~');
 const ENCODED_IN_LINK: &AsciiSet =
@@ -13,33 +13,33 @@ const ENCODED_IN_LINK: &AsciiSet =
 /// An approved template in one language.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, ts_rs::TS)]
 #[ts(rename = "ApprovedTemplate")]
+#[allow(missing_docs)]
 pub struct Template {
-    /// Its name.
     pub name: String,
     /// Its language, as the provider writes it.
     pub language: String,
     /// Its category, which decides its price.
     pub category: String,
-    /// All that the customer sees of it, with each blank as `{{KEY}}`.
+    /// All that the customer sees of it, with each placeholder as `{{KEY}}`.
     pub text: String,
-    /// Its blanks, in order.
+    /// Its placeholders, in order.
     pub blanks: Vec<Placeholder>,
-    /// The endings of the file that it needs; empty if it has none.
+    /// The extensions of the file that it needs; empty if it has none.
     pub file_types: &'static [&'static str],
     /// The positions of its buttons that open a WhatsApp Flow, from 0.
     #[serde(skip)]
     pub flow_buttons: Vec<usize>,
 }
 
-/// A blank of a template.
+/// A placeholder of a template.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, ts_rs::TS)]
 #[ts(rename = "TemplateBlank")]
+#[allow(missing_docs)]
 pub struct Placeholder {
     /// Its key, which only the connector takes apart.
     pub key: String,
-    /// The provider's example of its value; optional.
+    /// The provider's example of its value. May be empty.
     pub example: String,
-    /// Where its value goes.
     #[serde(skip)]
     pub placement: Placement,
 }
@@ -75,16 +75,16 @@ impl Placement {
     }
 }
 
-/// A template with the values of its blanks.
+/// A template with the values of its placeholders.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ts_rs::TS)]
 #[serde(default)]
 #[ts(rename = "FilledTemplate")]
+#[allow(missing_docs)]
 pub struct Filled {
     /// The template's name.
     pub name: String,
-    /// Its language.
     pub language: String,
-    /// The values by their blanks' keys.
+    /// The values by their placeholders' keys.
     pub values: limits::Fields,
     /// Copied from the template: the request must name each of these buttons.
     #[serde(skip_serializing_if = "Vec::is_empty")]
@@ -93,7 +93,7 @@ pub struct Filled {
 }
 
 impl Template {
-    /// Checks values, and returns them on one line each: providers refuse line breaks.
+    /// Checks values, and returns them on one line each: providers reject line breaks.
     pub fn fill(&self, given: &limits::Fields) -> Result<Filled> {
         let mut values = limits::Fields::new();
         for Placeholder { key, placement, .. } in &self.blanks {
@@ -123,7 +123,7 @@ impl Template {
     }
 }
 
-/// Replaces each `{{NAME}}` that has a value. A value is never searched for blanks.
+/// Replaces each `{{NAME}}` that has a value. A value is never searched for placeholders.
 pub(crate) fn replace_placeholders(text: &str, mut value_of: impl FnMut(&str) -> Option<String>) -> String {
     let mut pieces = text.split("{{");
     let mut replaced = pieces.next().unwrap_or_default().to_owned();

@@ -1,4 +1,4 @@
-//! What a test of a touchpoint or connection has verified, and what it could not.
+//! The report of a touchpoint's or connection's test: which checks passed, failed or could not be made.
 
 use serde::Serialize;
 
@@ -6,7 +6,7 @@ words! {
     /// The result of one check.
     #[derive(ts_rs::TS)]
     pub enum CheckResult {
-        /// The test has no way to tell.
+        /// The test cannot check this.
         NotVerified = "not_verified",
         Verified = "verified",
         /// It works, with a limitation that should be fixed before customers rely on it.
@@ -18,12 +18,12 @@ words! {
 /// One line of a test's report.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, ts_rs::TS)]
 #[ts(rename = "SetupCheck")]
+#[allow(missing_docs)]
 pub struct Check {
     /// Pages have its statement as the text `check.NAME`, and the advice for a warning or an open check as `unverified.NAME`.
     pub name: &'static str,
-    /// Its result.
     pub result: CheckResult,
-    /// What was found, such as the name of the signed-in user; optional.
+    /// What was found, such as the name of the signed-in user. May be empty.
     pub detail: String,
 }
 
@@ -45,7 +45,7 @@ impl Checklist {
         self.add(name, CheckResult::Verified);
     }
 
-    /// Records something that this test cannot tell.
+    /// Records something that this test cannot check.
     pub fn not_verified(&mut self, name: &'static str) {
         self.add(name, CheckResult::NotVerified);
     }

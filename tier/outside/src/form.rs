@@ -1,4 +1,4 @@
-//! A connector's settings: their description, from which the administration makes its form, and their values.
+//! Describes the settings form of a connector or connection, which the pages render, and validates its values.
 
 use serde::Serialize;
 use serde::de::DeserializeOwned;
@@ -7,48 +7,46 @@ use std::collections::BTreeMap;
 use store::validation::{self as limits, VALUE_MAX};
 use store::{Error, Result};
 
-/// A connector's settings as they are stored. Only its own folder reads them, into a structure.
+/// Settings as they are stored. Only the connector or service that owns them deserialises them.
 pub type Values = serde_json::Map<String, Value>;
 
-/// The values of a form's [`Control::Secret`] fields. They are sealed, and never sent to a page.
+/// The values of a form's [`Control::Secret`] fields. They are encrypted, and never sent to a page.
 pub type Credentials = BTreeMap<String, String>;
 
 /// A field of a form.
 #[derive(Debug, Clone, Copy, Serialize, ts_rs::TS)]
 #[ts(rename = "SettingField")]
+#[allow(missing_docs)]
 pub struct Field {
     /// Its key in the settings. A dot leads into an object.
     pub name: &'static str,
     /// The key of its label among the pages' texts.
     pub label: &'static str,
-    /// The key of the text below it; optional.
+    /// The key of the text below it. May be empty.
     pub hint: &'static str,
-    /// Whether the form insists on it.
     pub required: bool,
     /// Whether the form shows it only on request.
     pub advanced: bool,
-    /// It counts only then; optional.
+    /// The field applies only when this condition holds.
     pub when: Option<Condition>,
-    /// Its kind.
     #[serde(flatten)]
     pub control: Control,
 }
 
-/// A field has one of some values.
+/// The condition that another field has one of the given values.
 #[derive(Debug, Clone, Copy, Serialize, ts_rs::TS)]
 #[ts(rename = "SettingCondition")]
+#[allow(missing_docs)]
 pub struct Condition {
-    /// The field's name.
     pub field: &'static str,
-    /// The values.
     pub values: &'static [&'static str],
 }
 
 /// A value of a [`Control::Select`].
 #[derive(Debug, Clone, Copy, Serialize, ts_rs::TS)]
 #[ts(rename = "SettingChoice")]
+#[allow(missing_docs)]
 pub struct Choice {
-    /// The value.
     pub value: &'static str,
     /// The key of its label.
     pub label: &'static str,
@@ -57,7 +55,7 @@ pub struct Choice {
 }
 
 impl Choice {
-    /// One that fills nothing.
+    /// A choice that fills no other fields.
     #[must_use]
     pub const fn new(value: &'static str, label: &'static str) -> Self {
         Self { value, label, fills: &[] }
@@ -68,6 +66,7 @@ impl Choice {
 #[derive(Debug, Clone, Copy, Serialize, ts_rs::TS)]
 #[serde(tag = "type", rename_all = "lowercase")]
 #[ts(rename = "SettingControl")]
+#[allow(missing_docs)]
 pub enum Control {
     /// One line.
     Text,
@@ -90,19 +89,18 @@ pub enum Control {
     Checkbox,
     /// A colour.
     Color {
-        /// The value at first.
+        /// The initial value.
         preset: &'static str,
     },
     /// A whole number.
     Number {
-        /// The least.
         min: i64,
-        /// The value at first.
+        /// The initial value.
         preset: Option<i64>,
     },
     /// A list of objects.
     Rows {
-        /// The fields of each.
+        /// The fields of each row.
         #[ts(type = "SettingField[]")]
         fields: &'static [Field],
     },
@@ -115,13 +113,13 @@ impl Field {
         Self { name, label, hint: "", required: false, advanced: false, when: None, control }
     }
 
-    /// The same with a hint.
+    /// Adds a hint.
     #[must_use]
     pub const fn hint(self, hint: &'static str) -> Self {
         Self { hint, ..self }
     }
 
-    /// The same for some values of another field alone.
+    /// Makes the field apply only when another field has one of these values.
     #[must_use]
     pub const fn when(self, field: &'static str, values: &'static [&'static str]) -> Self {
         Self { when: Some(Condition { field, values }), ..self }
@@ -132,20 +130,20 @@ impl Field {
         self.when.is_none_or(|when| when.values.contains(&value(when.field)))
     }
 
-    /// The same, but shown only on request.
+    /// Moves the field to the advanced settings.
     #[must_use]
     pub const fn advanced(self) -> Self {
         Self { advanced: true, ..self }
     }
 
-    /// The same, but required.
+    /// Makes the field required.
     #[must_use]
     pub const fn required(self) -> Self {
         Self { required: true, ..self }
     }
 }
 
-/// Reads values into a connector's structure.
+/// Deserialises settings. An error names the invalid field.
 pub fn read<T: DeserializeOwned>(values: &Values) -> Result<T> {
     serde_path_to_error::deserialize(values).map_err(|error| {
         Error::invalid(format!(
@@ -156,7 +154,7 @@ pub fn read<T: DeserializeOwned>(values: &Values) -> Result<T> {
     })
 }
 
-/// The values of a connector's structure.
+/// Serialises settings.
 pub fn write(settings: &impl Serialize) -> Values {
     match serde_json::to_value(settings) {
         Ok(Value::Object(values)) => values,
@@ -164,14 +162,14 @@ pub fn write(settings: &impl Serialize) -> Values {
     }
 }
 
-/// Whether new settings name another server than the former ones.
+/// Whether new settings name another server than the previous ones.
 #[must_use]
 pub fn changes_server(form: &[Field], previous: &Values, new: &Values) -> bool {
     let is_changed = |field: &Field| previous.get(field.name) != new.get(field.name);
     form.iter().any(|field| matches!(field.control, Control::Server) && is_changed(field))
 }
 
-/// A form's credentials: the given ones, and for those left empty the kept ones.
+/// Merges the entered credentials with the stored ones. A field that was left empty keeps its stored value.
 pub fn credentials(
     form: &[Field],
     settings: &Values,
@@ -200,7 +198,7 @@ pub fn credentials(
     Ok(credentials)
 }
 
-/// The same values, with the empty ones that the chosen options fill.
+/// Fills empty fields with the presets of the chosen options.
 #[must_use]
 pub fn filled(form: &[Field], values: &Values) -> Values {
     let mut filled = values.clone();
@@ -216,7 +214,7 @@ pub fn filled(form: &[Field], values: &Values) -> Values {
     filled
 }
 
-/// An optional address that requests can be sent to.
+/// Validates an optional URL that requests will be sent to.
 pub fn request_address(what: &str, typed: &str) -> Result<String> {
     let link = limits::link(what, typed)?;
     if !link.is_empty() {
@@ -226,19 +224,20 @@ pub fn request_address(what: &str, typed: &str) -> Result<String> {
     Ok(link)
 }
 
-/// Reads stored values, which a check has passed.
+/// Deserialises stored settings, which have already been validated.
 #[must_use]
 pub fn stored<T: DeserializeOwned + Default>(values: &Values) -> T {
     read(values).unwrap_or_default()
 }
 
-/// The address of a provider's server, without a slash at its end.
+/// Validates the URL of a provider's server, and removes trailing slashes.
 pub fn server(typed: &str) -> Result<String> {
     let address = request_address("address", &limits::required("address", typed)?)?;
     Ok(address.trim_end_matches('/').to_owned())
 }
 
-/// A provider's id or version, which becomes part of an address. It has the same kinds of characters as the example.
+/// Validates a provider's id or version, which becomes part of a URL. It must have the same kinds of characters as the
+/// example.
 pub fn identifier(what: &str, typed: &str, example: &str) -> Result<String> {
     let id = limits::required(what, typed)?;
     let has_letters = example.contains(|c: char| c.is_ascii_alphabetic());

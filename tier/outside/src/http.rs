@@ -1,4 +1,4 @@
-//! The parts of HTTP that providers share.
+//! HTTP helpers for providers: classifying responses, downloading files and encoding bodies.
 
 use crate::{Cause, Fault, Trace};
 use access::http::{Answer, Failure};
@@ -8,11 +8,11 @@ use futures::{StreamExt, stream};
 use hyper::header::{AUTHORIZATION, HeaderValue, RETRY_AFTER};
 use hyper::{HeaderMap, StatusCode, Uri};
 
-/// The part of a refusal's body that is read for its detail.
+/// The part of a rejection's body that is read for its detail.
 const ERROR_BODY_BYTES_MAX: usize = 16 << 10;
 const REQUEST_ID_HEADERS: [&str; 3] = ["twilio-request-id", "x-fb-trace-id", "x-request-id"];
 
-/// A file's bytes as they come.
+/// A file's content as a stream.
 pub type Download = BoxStream<'static, Result<Bytes, Fault>>;
 
 impl From<Failure> for Fault {
@@ -27,23 +27,23 @@ impl From<Failure> for Fault {
     }
 }
 
-/// A query or a form.
+/// URL-encodes a query or a form.
 pub fn encoded<'a>(pairs: impl IntoIterator<Item = (&'a str, &'a str)>) -> String {
     form_urlencoded::Serializer::new(String::new()).extend_pairs(pairs).finish()
 }
 
-/// An address that a request can be sent to.
+/// Parses the URL of a request.
 pub fn target(address: &str) -> Result<Uri, Fault> {
     access::http::target(address).map_err(|fault| Cause::BadAddress.with(format!("the address {fault}")))
 }
 
-/// The header `Authorization`.
+/// Builds the `Authorization` header.
 pub fn authorization(scheme: &str, secret: &str) -> Result<HeaderMap, Fault> {
     let value = HeaderValue::try_from(format!("{scheme} {secret}"));
     Ok(HeaderMap::from_iter([(AUTHORIZATION, value.map_err(|error| Cause::Credentials.with(error))?)]))
 }
 
-/// The usual meaning of a status that is no success.
+/// The default cause for an error status.
 pub fn cause_of(status: StatusCode) -> Cause {
     match status.as_u16() {
         300..400 | 404 | 405 => Cause::BadAddress,
@@ -57,7 +57,7 @@ pub fn cause_of(status: StatusCode) -> Cause {
 }
 
 /// The meaning of a status whose error code is not in the provider's table. Providers also use 403 and 404 for the
-/// refusal of a single message.
+/// rejection of a single message.
 pub fn cause_of_unknown_code(status: StatusCode) -> Cause {
     match status.as_u16() {
         401 | 429 | 500.. => cause_of(status),
@@ -65,7 +65,7 @@ pub fn cause_of_unknown_code(status: StatusCode) -> Cause {
     }
 }
 
-/// Passes a successful answer. Any other becomes a fault, by the usual meaning of its status.
+/// Returns a successful response, and converts any other into an error with the default cause for its status.
 pub async fn successful(mut response: Answer) -> Result<Answer, Fault> {
     let status = response.status;
     if status.is_success() {
@@ -77,7 +77,7 @@ pub async fn successful(mut response: Answer) -> Result<Answer, Fault> {
     Err(with_head(fault, status, &headers))
 }
 
-/// Reads an answer's body, and judges it with its status.
+/// Reads a response's body and parses it. An error gets the response's status, request id and requested pause.
 pub async fn parse_response<T>(
     mut response: Answer,
     bytes_max: usize,
@@ -89,7 +89,7 @@ pub async fn parse_response<T>(
     body.and_then(|body| parse(status, &body)).map_err(|fault| with_head(fault, status, &headers))
 }
 
-/// Adds an answer's status, its request id and the pause that it asks for.
+/// Adds a response's status, its request id and the pause that it asks for.
 fn with_head(fault: Fault, status: StatusCode, headers: &HeaderMap) -> Fault {
     let wait_ms = retry_after_ms(headers, store::Clock::system().now()).max(fault.wait_ms);
     let mut trace = Trace { status: Some(status.as_u16()), ..fault.trace };
@@ -99,8 +99,8 @@ fn with_head(fault: Fault, status: StatusCode, headers: &HeaderMap) -> Fault {
     Fault { wait_ms, trace, ..fault }
 }
 
-/// The file in an answer. A provider may announce a file before it can be downloaded, and refuses an expired link as it
-/// does wrong credentials.
+/// Downloads a file that a webhook has announced. The file may not be available yet, and an expired link gets the same
+/// status as wrong credentials.
 pub async fn announced_file(response: Answer, sent_credentials: bool) -> Result<Download, Fault> {
     successful(response).await.map(download).map_err(|fault| match fault.trace.status {
         Some(404) => Fault { cause: Cause::FileNotReady, ..fault },
@@ -122,7 +122,7 @@ pub fn retry_after_ms(headers: &HeaderMap, now: i64) -> i64 {
     }
 }
 
-/// An answer's body as a file.
+/// A response's body as a file.
 #[must_use]
 pub fn download(response: Answer) -> Download {
     let next =

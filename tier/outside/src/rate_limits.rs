@@ -12,7 +12,7 @@ const NUMBER: Control = Control::Number { min: 1, preset: None };
 
 /// The rate of a connection.
 pub const ACTIONS_FIELD: Field = Field::new("per_minute", "rate_limit.actions", NUMBER).advanced();
-/// The rate of a mailbox or mail connection.
+/// The rate of a mailbox or e-mail connection.
 pub const MAILS_FIELD: Field =
     Field::new("per_minute", "rate_limit.mails", NUMBER).hint("rate_limit.mails_hint").advanced();
 /// The limit of concurrent connections.
@@ -32,7 +32,7 @@ struct Settings {
 /// Checks the limits among the typed values, and returns those that are stored beside a provider's own settings.
 pub fn check(typed: &Values) -> Result<Values> {
     let settings: Settings = form::read(&form::filled(&[], typed))?;
-    // Numbers and Pages store this one themselves. Releases have accepted 0 for it.
+    // SMS, WhatsApp and Messenger store this setting themselves. Earlier releases accepted 0 for it.
     let per_second = typed.get("per_second").and_then(serde_json::Value::as_i64).filter(|value| *value != 0);
     for (value, max) in [
         (per_second, u16::MAX.into()),

@@ -1,4 +1,4 @@
-//! Webhooks to apps, signed as Standard Webhooks (standardwebhooks.com) describes.
+//! Signs and sends outgoing webhooks, as Standard Webhooks (standardwebhooks.com) describes.
 
 use crate::http::retry_after_ms;
 use crate::{Cause, Fault};
@@ -9,11 +9,11 @@ use ring::hmac;
 
 /// One attempt of a webhook.
 pub struct Post {
-    /// The app's address.
+    /// The receiver's URL.
     pub address: String,
-    /// The id, which a retry repeats.
+    /// Stays the same in a retry.
     pub id: String,
-    /// The present time.
+    /// The current time in Unix milliseconds.
     pub at: i64,
     /// Each of these signs it.
     pub secrets: Vec<String>,
@@ -40,7 +40,7 @@ impl Post {
         Ok(request)
     }
 
-    /// Sends it.
+    /// Sends the webhook to an app, and classifies the response.
     pub async fn send(self, client: &Client) -> Result<(), Fault> {
         let at = self.at;
         match client.send(self.request()?).await {

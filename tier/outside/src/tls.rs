@@ -1,4 +1,4 @@
-//! TLS to a server that is no web server, and may have a certificate of the company's own authority.
+//! TLS for mail servers and PBXs, whose certificates may come from a company's private authority.
 
 use std::sync::{Arc, LazyLock};
 use store::{Error, Result, validation as limits};
@@ -16,7 +16,7 @@ pub fn certificates(pem: &str) -> Vec<CertificateDer<'static>> {
     CertificateDer::pem_slice_iter(pem.as_bytes()).flatten().collect()
 }
 
-/// Optional certificate authorities, as an administrator pastes their PEM.
+/// Validates the optional CA certificates that an administrator has pasted as PEM.
 pub fn authority(typed: &str) -> Result<String> {
     limits::length("certificate", typed, AUTHORITY_MAX)?;
     let pem = typed.trim();

@@ -3,7 +3,7 @@
 use crate::Fault;
 use async_trait::async_trait;
 
-/// Keeps a touchpoint's credentials.
+/// Stores the credentials of a touchpoint or connection.
 #[async_trait]
 pub trait Vault: Send + Sync {
     /// The id of the touchpoint or connection that the credentials belong to, if they are stored.
@@ -11,6 +11,6 @@ pub trait Vault: Send + Sync {
         None
     }
 
-    /// Replaces one, unless it has changed meanwhile.
+    /// Replaces a credential, unless it no longer has the expected value.
     async fn replace(&self, name: &str, previous: &str, new: &str) -> Result<(), Fault>;
 }

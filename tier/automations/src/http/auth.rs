@@ -1,4 +1,4 @@
-//! The credentials that an address gets.
+//! Builds the authentication headers for an HTTP connection.
 
 use super::settings::{Auth, Settings};
 use crate::connection::{Connection, Outside, Service};
@@ -8,10 +8,10 @@ use outside::{Cause, Fault};
 
 const AUTHORIZATION: &str = "Authorization";
 
-/// What a request to an address needs.
+/// The base URL and the authentication headers of an HTTP connection.
 #[derive(Clone)]
 pub struct Authorization {
-    /// The connection's address, to be [joined](super::joined) with a path.
+    /// The base URL, to be [joined](super::joined) with a path.
     pub address: String,
     /// Names and values, which are secret.
     pub headers: Vec<(String, String)>,
@@ -19,7 +19,8 @@ pub struct Authorization {
     pub is_renewable: bool,
 }
 
-/// The headers for a connection's address. `refused` is the authorization that has just got a 401.
+/// Returns the connection's authentication headers. Pass an authorization that has just received a 401 as `refused` to
+/// renew it.
 pub async fn authorize(
     outside: &Outside<'_>,
     connection: &Connection,

@@ -1,4 +1,4 @@
-//! The meaning of HTTP statuses. The other services use it for an answer without a code of their own.
+//! Maps HTTP statuses to causes. The other services use this for responses without an error code.
 
 use hyper::StatusCode;
 use outside::{Cause, ErrorRow, ErrorTable};

@@ -1,4 +1,4 @@
-//! The body of a call whose action names no fields. `docs/integrate/rule-webhooks.md` describes it.
+//! The default body of a webhook whose action defines no fields. `docs/integrate/rule-webhooks.md` describes it.
 
 use crate::attempt::Subject;
 use flows::facts::Contact;

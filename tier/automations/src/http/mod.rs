@@ -1,4 +1,4 @@
-//! Any HTTP address, with calls that are signed as Standard Webhooks describes.
+//! Connections to any HTTP endpoint. Requests are signed as Standard Webhooks describes.
 
 mod auth;
 mod errors;

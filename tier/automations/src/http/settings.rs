@@ -1,4 +1,4 @@
-//! The settings of an address.
+//! The settings of an HTTP connection, and their validation.
 
 use crate::settings_input;
 use base64::prelude::{BASE64_STANDARD, Engine};
@@ -9,7 +9,7 @@ use percent_encoding::{AsciiSet, CONTROLS, utf8_percent_encode};
 use serde::{Deserialize, Serialize};
 use store::{Error, Result, validation as limits};
 
-/// The name of the credential that signs an address's calls. No form has it: it is [made](new_signing_secret).
+/// The name of the credential that signs webhooks. It is [generated](new_signing_secret), not entered in a form.
 pub const SIGNING_SECRET: &str = "signing_secret";
 
 /// Headers that frame a request or sign it, in lower case.
@@ -26,7 +26,7 @@ const OWN_HEADERS: [&str; 11] = [
     "webhook-timestamp",
     "webhook-signature",
 ];
-/// An author may type these in a path.
+/// Characters that a rule's author may type in a path, and that must be percent-encoded.
 const NOT_IN_ADDRESS: &AsciiSet =
     &CONTROLS.add(b' ').add(b'"').add(b'<').add(b'>').add(b'`').add(b'#').add(b'\\');
 
@@ -114,7 +114,7 @@ pub(crate) fn check_credentials(credentials: &Credentials) -> Result {
     Ok(())
 }
 
-/// It keeps its query and its last slash, which some servers insist on.
+/// Validates the URL. The query and a trailing slash are kept, because some servers require them.
 fn address(given: &str) -> Result<String> {
     let whole = settings_input::with_scheme(given.split('#').next().unwrap_or_default());
     limits::required("address", whole.get(..1).unwrap_or_default())?;
@@ -136,7 +136,7 @@ fn header(given: &str) -> Result<String> {
     )))
 }
 
-/// Whether it is a header's name, and not one of ours.
+/// Whether this is a valid header name that we do not set ourselves.
 pub(super) fn is_custom_header(name: &str) -> bool {
     HeaderName::try_from(name).is_ok_and(|name| !OWN_HEADERS.contains(&name.as_str()))
 }
@@ -147,7 +147,7 @@ pub fn new_signing_secret() -> String {
     format!("whsec_{}", BASE64_STANDARD.encode(store::encryption::random::<24>()))
 }
 
-/// A connection's address with a path, which cannot change the host. Each of them may have a query.
+/// Appends a path to a connection's URL. The path cannot change the host, and both may have a query.
 #[must_use]
 pub fn joined(address: &str, path: &str) -> String {
     let path = utf8_percent_encode(path.trim(), NOT_IN_ADDRESS).to_string();

@@ -1,4 +1,4 @@
-//! A call of an address. A repeat has the same body and id, by which the receiver knows it.
+//! The "Send webhook" action. A retry has the same body and id, so that the receiver can detect duplicates.
 
 use super::auth::{fixed_header, token_endpoint};
 use super::event;
@@ -20,7 +20,7 @@ use std::collections::BTreeMap;
 const PATH_BYTES_MAX: usize = 4_000;
 const HEADER_BYTES_MAX: usize = 2_000;
 
-/// The request of an action that calls an address. It has only the path, so that a retry heeds a corrected connection.
+/// The request of a webhook action. It stores only the path, so that a retry uses the connection's corrected URL.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 #[serde(default)]
 pub struct Webhook {
@@ -85,7 +85,7 @@ impl Webhook {
             outgoing = outgoing.secret_header(&name, &value);
         }
         if let Some(secret) = connection.credentials.get(SIGNING_SECRET) {
-            // With its signature, a reader of the log could send the call again.
+            // The signature is kept out of the log, because a reader could use it to replay the request.
             let signature = sign(secret, &self.action_run, timestamp, &outgoing.shown.body);
             outgoing = outgoing.secret_header("webhook-signature", &signature);
         }
@@ -117,14 +117,15 @@ pub(crate) async fn perform(
     let response = call.send(http_client, connection).await?;
     match response.status {
         status if status.is_success() => Ok(()),
-        // Form handlers answer so after their work, and login pages without it: a repeat may do it again.
+        // Form handlers redirect after doing the work, and login pages without doing it, so a retry is not safe.
         StatusCode::FOUND | StatusCode::SEE_OTHER => Err(response
             .fault(Cause::Declined, "the address redirects, and may have done the work: let it answer 2xx")),
         _ => Err(response.default_fault()),
     }
 }
 
-/// A GET, since anything else may set something off. An address that only takes other requests passes in part.
+/// Tests the endpoint with a GET, since other methods may have side effects. An endpoint that rejects GET passes only
+/// partially.
 pub(crate) async fn test(
     http_client: &mut HttpClient<'_>,
     connection: &Connection,
@@ -133,7 +134,7 @@ pub(crate) async fn test(
     if let Some(tokens) = token_endpoint(connection, &connection.read()) {
         checklist.verify("http.token", tokens.verify(http_client.outside.http).await)?;
     }
-    let call = Webhook { action_run: store::new_id(), method: action::Method::Get, ..Call::default() };
+    let call = Webhook { action_run: store::new_id(), method: action::Method::Get, ..Webhook::default() };
     let response = checklist.verify("http.reachable", call.send(http_client, connection).await)?;
     let is_partial = !response.status.is_success();
     if !is_partial {

@@ -15,7 +15,7 @@ pub(super) struct Api<'a, 'w> {
     http_client: &'a mut HttpClient<'w>,
     tokens: TokenEndpoint,
     pub(super) settings: Settings,
-    /// The requests of the last 24 hours and their limit, such as `25/5000`, if the last answer had them.
+    /// The requests of the last 24 hours and their limit, such as `25/5000`, if the last response had them.
     pub(super) usage: Option<String>,
 }
 
@@ -25,7 +25,7 @@ struct Rows<T> {
 }
 
 impl Settings {
-    /// A request whose address lacks its server, which comes with the token.
+    /// Builds a request with only a path, because the server's URL comes with the token.
     pub(super) fn request(&self, method: Method, path: &str) -> Outgoing {
         Outgoing::new(method, format!("/services/data/{}/{path}", self.version))
     }
@@ -63,7 +63,7 @@ impl<'a, 'w> Api<'a, 'w> {
     }
 }
 
-/// The server that a token names. The client refuses a private one, as for any address.
+/// The server that a token names. The client rejects a private one, as for any address.
 fn instance<'a>(named: &'a str, own: &'a str) -> Result<&'a str, Fault> {
     if named.is_empty() {
         return Ok(own);

@@ -80,7 +80,7 @@ pub(crate) fn prepare(action: &Case, context: &Context, subject: Subject<'_>) ->
     })
 }
 
-/// An empty value leaves the field alone. Salesforce knows no case in names, and refuses one that comes twice.
+/// Sets a field unless the value is empty. Salesforce's field names are case-insensitive, and it rejects duplicates.
 fn set(fields: &mut Values, name: &str, value: Value) {
     if !value.is_null() && value != "" {
         fields.retain(|other, _| !other.eq_ignore_ascii_case(name));
@@ -116,7 +116,8 @@ pub(crate) async fn perform(
     upsert: &Upsert,
 ) -> Result<Link, Fault> {
     let mut api = Api::new(http_client, connection);
-    // No link tells of a case whose answer was lost, nor of the contact that somebody has given it.
+    // The stored link is not enough: the response that created the case may have been lost, or a user may have set its
+    // contact.
     let condition = format!("{} = {}", api.settings.external_id_field, quoted(&upsert.conversation));
     let existing: Vec<ExistingCase> =
         api.query(&format!("SELECT Id, ContactId FROM Case WHERE {condition} LIMIT 2")).await?;

@@ -1,4 +1,4 @@
-//! The contact with a proven address.
+//! Finds the Salesforce contact that has a verified address.
 
 use super::api::{Api, Id};
 use super::settings::Settings;
@@ -23,7 +23,7 @@ struct Row {
 }
 
 impl Row {
-    /// A field, or a parent's as in `Account.Name`. The answer spells names in its own case.
+    /// A field, or a parent's as in `Account.Name`. The response spells names in its own case.
     fn field(&self, path: &str) -> &Value {
         let mut fields = Some(&self.fields);
         let mut value = &Value::Null;
@@ -95,7 +95,7 @@ async fn record(api: &mut Api<'_, '_>, contact: &Row) -> Result<Record, Fault> {
     })
 }
 
-/// Two at most. The surest kind of address that any contact has decides.
+/// Returns at most two contacts, matched by the most reliable kind of address that finds any.
 async fn matching(api: &mut Api<'_, '_>, columns: &str, verified: &Verified) -> Result<Vec<Row>, Fault> {
     let phones: Vec<String> = first(&verified.phones).iter().flat_map(|phone| spellings(phone)).collect();
     let conditions = [

@@ -1,11 +1,11 @@
-//! The meaning of Salesforce's refusals.
+//! Maps Salesforce's errors to causes.
 
 use super::settings::Settings;
 use crate::http_client::Response;
 use outside::{Cause, ErrorRow, ErrorTable, Fault};
 use serde::Deserialize;
 
-/// The quota counts the last 24 hours, so it comes back by degrees.
+/// The quota covers a rolling 24 hours, so it recovers gradually.
 const QUOTA_PAUSE_MS: i64 = 60_000;
 
 /// The values of `errorCode`.
@@ -71,7 +71,7 @@ struct ErrorBody {
     message: String,
 }
 
-/// Salesforce tells its reasons for giving no token apart by their words alone.
+/// Refines a token error by its description, because Salesforce uses one code for several reasons.
 pub(super) fn explained(fault: Fault) -> Fault {
     let says = |words: &str| fault.detail.contains(words);
     let cause = match fault.cause {
@@ -92,12 +92,12 @@ pub(super) fn refusal(response: &Response, settings: &Settings) -> Fault {
     }
     let refusals: Vec<ErrorBody> = response.json().unwrap_or_default();
     let Some(ErrorBody { code, message }) = refusals.first() else { return response.default_fault() };
-    // A query's error begins by quoting the query.
+    // A query's error starts by quoting the query.
     let reason = message.rfind("No such column").map_or(message.as_str(), |at| &message[at..]);
     let is_of_external_id = reason.to_lowercase().contains(&settings.external_id_field.to_lowercase());
     let fault = response.refusal(&ERRORS, code, &format!("{code}: {reason}"));
     let cause = match code.as_str() {
-        // Two upserts have met, and the next one updates.
+        // Two upserts ran concurrently. A retry will update the case.
         "DUPLICATE_VALUE" if is_of_external_id => Cause::RecordBusy,
         "NOT_FOUND" | "INVALID_FIELD" if is_of_external_id => Cause::NoExternalId,
         _ => fault.cause,

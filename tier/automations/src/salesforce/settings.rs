@@ -7,7 +7,7 @@ use store::{Error, Result, validation as limits};
 
 const VERSION: &str = "v68.0";
 const EXTERNAL_ID_FIELD: &str = "Centralita_Id__c";
-/// The hosts of an org's pages end so, after the name of its My Domain.
+/// The suffixes that follow the My Domain name in an org's host names.
 const OWN_DOMAINS: [&str; 3] = [".my.salesforce.com", ".lightning.force.com", ".my.salesforce-setup.com"];
 
 pub(crate) const FORM: &[Field] = &[
@@ -32,7 +32,7 @@ pub(super) struct Settings {
     pub(super) client_id: String,
     /// The field of a case that has its conversation's id.
     pub(super) external_id_field: String,
-    /// The field of a contact that has the company's id for it; optional.
+    /// The field of a contact that has the company's id for it. May be empty.
     pub(super) contact_id_field: String,
     pub(super) version: String,
     pub(super) shown_fields: Vec<String>,
@@ -52,7 +52,7 @@ impl Default for Settings {
 }
 
 impl Settings {
-    /// A record's page.
+    /// The URL of a record's page.
     pub(super) fn url(&self, object: &str, id: &str) -> String {
         format!("{}/lightning/r/{object}/{id}/view", self.address)
     }
@@ -74,7 +74,7 @@ pub(crate) fn check(values: &Values) -> Result<Values> {
     }))
 }
 
-/// From the name of the My Domain, or from the address of any page of the org.
+/// Derives the API's URL from the My Domain name, or from the URL of any page of the org.
 fn address(given: &str) -> Result<String> {
     let host = settings_input::host(given);
     if ["login.salesforce.com", "test.salesforce.com"].contains(&host.as_str()) {

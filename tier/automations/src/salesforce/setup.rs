@@ -28,11 +28,11 @@ struct FieldDescription {
     length: usize,
 }
 
-/// Characters of a conversation's id.
+/// The length of a conversation's id.
 const ID_LENGTH: usize = 36;
 
 impl FieldDescription {
-    /// The reason that it cannot hold conversations' ids.
+    /// Why this field cannot hold conversation ids, if it cannot.
     fn problem(&self) -> Option<&'static str> {
         let demands = [
             (self.external_id, "is not marked as External ID"),

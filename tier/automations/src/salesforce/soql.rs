@@ -1,6 +1,6 @@
-//! Values in Salesforce's query language.
+//! Escapes values for SOQL, Salesforce's query language.
 
-/// A text between quotes.
+/// Formats a string literal.
 pub(super) fn quoted(text: &str) -> String {
     let mut literal = String::from('\'');
     for character in text.chars() {
@@ -15,7 +15,7 @@ pub(super) fn quoted(text: &str) -> String {
     literal + "'"
 }
 
-/// The condition that one of some fields has one of some texts. `None` without either.
+/// Builds the condition that any of the fields equals any of the texts. Returns `None` if either list is empty.
 pub(super) fn any_of(fields: &[&str], texts: &[String]) -> Option<String> {
     // An empty text would find all records that lack the field.
     let literals: Vec<String> =

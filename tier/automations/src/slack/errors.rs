@@ -1,4 +1,4 @@
-//! The meaning of Slack's refusals.
+//! Maps Slack's errors to causes.
 
 use crate::http_client::Response;
 use outside::{Cause, ErrorRow, ErrorTable, Fault};

@@ -1,16 +1,16 @@
-//! A post's text: the author's markup works, and a value is only read.
+//! Builds the text of a Slack post. The author's markup is kept, and the values of variables are escaped.
 
 use crate::text::{self, ELLIPSIS};
 use flows::rule::Context;
 
-/// Slack's advice. It cuts at 40,000.
+/// The length that Slack recommends. It truncates at 40,000.
 const TEXT_MAX: usize = 4_000;
-/// Stands before a value that an author's `<` must not open. No value keeps a control character.
+/// Marks the start of a value, so that a `<` just before it can be escaped. Values never contain control characters.
 const GUARD: char = '\u{1}';
 
 pub(super) fn filled(template: &str, context: &Context) -> String {
     let guarded = context.escaped(template, escape);
-    // In `<{form.email}>`, the value `!channel` would call everybody.
+    // Otherwise the value `!channel` in `<{form.email}>` would mention the whole channel.
     let whole = text::printable(&guarded.replace(&format!("<{GUARD}"), "&lt;"));
     cut(whole.trim())
 }
@@ -21,7 +21,7 @@ fn escape(value: &str) -> String {
     if is_link { escaped } else { format!("{GUARD}{escaped}") }
 }
 
-/// Never within an entity.
+/// Truncates the text without splitting an entity.
 fn cut(whole: &str) -> String {
     let cut = text::cut(whole, TEXT_MAX);
     let kept = cut.strip_suffix(ELLIPSIS).filter(|_| cut != whole);

@@ -1,4 +1,4 @@
-//! A post. Slack has no idempotency key, so none is repeated that may have arrived.
+//! The action that posts to Slack. Slack has no idempotency key, so a post that may have arrived is never retried.
 
 use super::settings::{self, PostingMethod, Settings};
 use super::{markup, response};
@@ -19,7 +19,7 @@ const CHANNEL_MAX: usize = 81;
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
 pub struct Post {
-    /// Empty for the connection's.
+    /// Empty for the connection's default channel.
     channel: String,
     text: String,
     /// Whether it belongs to a conversation, and so to a thread.
@@ -68,7 +68,8 @@ impl Post {
         if self.channel.is_empty() { &settings.channel } else { &self.channel }
     }
 
-    /// A thread's page has its channel's id, so one that was begun by name is found by id too.
+    /// Finds the conversation's thread. Its URL contains the channel's id, so a thread started by channel name is also
+    /// found by id.
     fn thread<'a>(&self, settings: &Settings, links: &'a [Link]) -> Option<&'a Link> {
         let channel = self.channel(settings);
         links.iter().find(|link| link.place == channel || link.url.contains(&format!("/archives/{channel}/")))

@@ -1,11 +1,12 @@
-//! The meaning of Slack's answers. Whatever may have posted has the cause [`Cause::NoAnswer`].
+//! Interprets Slack's responses. A failure after which the message may have been posted has the cause
+//! [`Cause::NoAnswer`].
 
 use super::errors::refusal;
 use crate::http_client::Response;
 use outside::{Cause, Fault};
 use serde::Deserialize;
 
-/// An answer of the Web API, whose failures have the status 200 too.
+/// A response of the Web API, whose failures have the status 200 too.
 #[derive(Deserialize)]
 pub(super) struct ApiResponse {
     ok: bool,
@@ -27,7 +28,7 @@ pub(super) fn of_api(response: &Response) -> Result<ApiResponse, Fault> {
         let code = response.json::<ApiResponse>().map(|parsed| parsed.error).unwrap_or_default();
         return Err(refusal(response, &code, &response.text()));
     }
-    // A success that cannot be read may be one all the same.
+    // The message may have been posted even if the response cannot be parsed.
     let parsed: ApiResponse = response.json().map_err(|fault| Fault { cause: Cause::NoAnswer, ..fault })?;
     if parsed.ok {
         return Ok(parsed);
@@ -35,7 +36,7 @@ pub(super) fn of_api(response: &Response) -> Result<ApiResponse, Fault> {
     Err(refusal(response, &parsed.error, &format!("{} {}", parsed.error, parsed.needed)))
 }
 
-/// A webhook answers with one word.
+/// An incoming webhook responds with a single word.
 pub(super) fn of_webhook(response: &Response) -> Result<(), Fault> {
     if response.status.is_success() {
         return Ok(());

@@ -39,13 +39,13 @@ pub(super) enum PostingMethod {
 pub(super) struct Settings {
     pub(super) way: PostingMethod,
     pub(super) address: String,
-    /// For actions that name none; optional.
+    /// The default channel, for actions that name none. May be empty.
     pub(super) channel: String,
 }
 
 pub(crate) fn check(values: &Values) -> Result<Values> {
     let given: Settings = form::read(&form::filled(FORM, values))?;
-    // A webhook's address or a workspace's page, pasted here, is not stored.
+    // A webhook URL or a workspace's page that was pasted here by mistake is not stored.
     let is_usual =
         given.address.trim().is_empty() || settings_input::host(&given.address).ends_with(".slack.com");
     let address = if is_usual { ADDRESS.to_owned() } else { settings_input::base(&given.address)? };
@@ -56,7 +56,7 @@ pub(crate) fn check(values: &Values) -> Result<Values> {
     }))
 }
 
-/// No refusal quotes a credential.
+/// Validates the credentials. The errors never quote them.
 pub(crate) fn check_credentials(credentials: &Credentials) -> Result {
     if credentials.get("webhook").is_some_and(|address| access::http::target(address).is_err()) {
         return Err(Error::invalid(wording!(
@@ -95,7 +95,7 @@ pub(super) fn as_name(channel: &str) -> Option<String> {
     channel.chars().all(|c| c.is_ascii_uppercase()).then(|| format!("#{}", channel.to_lowercase()))
 }
 
-/// Whether a connection is a Slack bot without a usual channel, so that each action must name one.
+/// Whether a connection is a Slack bot without a default channel, so that each action must name one.
 #[must_use]
 pub fn lacks_channel(service: Service, values: &Values) -> bool {
     let is_lacking = |settings: Settings| settings.way == PostingMethod::Bot && settings.channel.is_empty();

@@ -10,7 +10,7 @@ use outside::{Cause, Checklist, Fault};
 use serde_json::json;
 
 const WORKSPACE_NAME_MAX: usize = 80;
-/// A webhook that exists refuses an empty post with one of these.
+/// A webhook that exists rejects an empty post with one of these.
 const EMPTY_POST: [&str; 3] = ["no_text", "invalid_payload", "missing_text_or_fallback_or_attachments"];
 
 pub(crate) async fn test(

@@ -50,7 +50,7 @@ impl<'a, 'w> Api<'a, 'w> {
         self.tokens.verify(self.http_client.outside.http).await
     }
 
-    /// The key under which the answer from a path is cached for these credentials.
+    /// The key under which the response from a path is cached for these credentials.
     pub(super) fn cache_key(&self, path: &str) -> String {
         format!("{} {path}", self.tokens.cache_key())
     }

@@ -1,4 +1,5 @@
-//! What earlier attempts have saved. Each write carries a [`Mark`], which Zendesk returns in the ticket's audits.
+//! Finds out what earlier attempts have saved. Each write carries a [`Mark`], which Zendesk returns in the ticket's
+//! audits.
 
 use super::api::{Api, Paging};
 use super::change::Change;
@@ -6,7 +7,7 @@ use outside::Fault;
 use serde::{Deserialize, Serialize};
 use store::encryption;
 
-/// An audit holds its comment three times, and a page of the longest ones must fit into an answer.
+/// An audit holds its comment three times, and a page of the longest ones must fit into a response.
 const PAGE_SIZE: &str = "20";
 const PAGES_MAX: usize = 25;
 
@@ -64,7 +65,7 @@ impl Mark {
         }
     }
 
-    /// The usual fix for a refused status is to edit the action, which gives its request's id a new suffix.
+    /// The usual fix for a rejected status is to edit the action, which gives its request's id a new suffix.
     fn is_of_same_action(&self, change: &Change) -> bool {
         let edited = change.action_run.rsplit_once('-').filter(|(_, edition)| edition.parse::<u16>().is_ok());
         self.request_id.starts_with(edited.map_or(change.action_run.as_str(), |(original, _)| original))

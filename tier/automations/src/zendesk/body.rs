@@ -25,7 +25,7 @@ pub(super) struct Ticket {
 }
 
 impl Ticket {
-    /// One of which only the id is known, to show a request.
+    /// A ticket of which only the id is known, for previews.
     pub(super) fn unread(id: u64) -> Self {
         Self { id, updated_at: Some(text::ELLIPSIS.to_owned()), ..Self::default() }
     }
@@ -96,12 +96,13 @@ struct Requester<'a> {
 }
 
 impl Change {
-    /// Only a proven address: Zendesk would write to any other, and show its owner the ticket.
+    /// Only a verified address: Zendesk would write to any other, and show its owner the ticket.
     pub(super) fn requester_email(&self) -> Option<&str> {
         self.verified.emails.iter().map(String::as_str).find(|email| text::is_email(email))
     }
 
-    /// Creates the conversation's first ticket. `user` is the requester of a customer without a proven e-mail address.
+    /// Creates the conversation's first ticket. `user` is the requester of a customer without a verified e-mail
+    /// address.
     pub(super) fn creation(
         &self,
         settings: &Settings,
@@ -139,7 +140,7 @@ impl Change {
     pub(super) fn update(&self, settings: &Settings, references: &References, ticket: &Ticket) -> Outgoing {
         let ticket_body = Body {
             subject: self.subject.as_deref().filter(|_| self.replaces_subject),
-            // No ticket becomes new again.
+            // Zendesk does not let a ticket return to the status `new`.
             status: self.status.as_deref().filter(|status| *status != "new"),
             safe_update: ticket.updated_at.is_some(),
             updated_stamp: ticket.updated_at.as_deref(),
@@ -164,7 +165,7 @@ impl Change {
             comment: Some(comment),
             ..body
         };
-        // Zendesk refuses a key that it has seen with another body.
+        // Zendesk rejects a key that it has seen with another body.
         let key = if self.is_status_refused { format!("{key}-partial") } else { key.to_owned() };
         settings.request(Method::POST, "tickets").header("Idempotency-Key", &key).json(&Envelope { ticket })
     }
@@ -178,7 +179,7 @@ impl Change {
     }
 
     fn body<'a>(&'a self, references: &'a References, existing_tags: &'a [String]) -> Body<'a> {
-        // Tags replace all that a ticket has.
+        // The list replaces all of the ticket's tags.
         let mut tags = Vec::new();
         if self.tags.iter().any(|tag| !existing_tags.contains(tag)) {
             tags.extend(existing_tags.iter().chain(&self.tags).map(String::as_str));

@@ -1,4 +1,4 @@
-//! Answers that rarely change, kept so that an action need not spend requests on them.
+//! Caches responses that rarely change, to save requests.
 
 use std::collections::BTreeMap;
 use std::sync::{Mutex, PoisonError};

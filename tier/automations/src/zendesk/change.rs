@@ -1,4 +1,4 @@
-//! What an action wants of a conversation's ticket.
+//! The change that an action makes to a conversation's ticket.
 
 use super::html::COMMENT_BYTES_MAX;
 use crate::attempt::{Subject, Verified};
@@ -22,7 +22,7 @@ pub struct Change {
     pub(super) subject: Option<String>,
     pub(super) replaces_subject: bool,
     pub(super) comment: Option<Comment>,
-    /// A new ticket needs a comment: this one, if the action has none.
+    /// The first comment of a new ticket if the action has none, since Zendesk requires one.
     pub(super) opening: String,
     pub(super) status: Option<String>,
     pub(super) priority: Option<String>,
@@ -36,7 +36,7 @@ pub struct Change {
     pub(super) customer_name: String,
     #[serde(rename = "proven")]
     pub(super) verified: Verified,
-    /// Set within an attempt, for the write that leaves out a status which Zendesk has refused.
+    /// Set within an attempt, for the write that leaves out a status which Zendesk has rejected.
     #[serde(skip)]
     pub(super) is_status_refused: bool,
 }
@@ -100,7 +100,8 @@ fn paragraphs(filled: &str) -> String {
     text::cut_bytes(&without_placeholders(&text::printable(filled)), COMMENT_BYTES_MAX)
 }
 
-/// Zendesk fills in `{{…}}` and runs `{%…%}`. The whole text is treated, as the two signs may come from two blanks.
+/// Disables Zendesk's own `{{…}}` and `{%…%}`. This runs on the whole text, because the two characters may come from
+/// different variables.
 fn without_placeholders(filled: &str) -> String {
     let mut safe = String::with_capacity(filled.len());
     for character in filled.chars() {

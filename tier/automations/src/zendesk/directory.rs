@@ -96,7 +96,7 @@ pub(crate) async fn names(
     Ok(read(&mut Api::new(http_client, connection), list).await?.names.clone())
 }
 
-/// The id for a name, an e-mail address or an id. A repeat may follow a correction in Zendesk, so it always looks again
+/// The id for a name, an e-mail address or an id. A retry may follow a correction in Zendesk, so it always looks again
 /// for an unknown name.
 pub(super) async fn id_of(
     api: &mut Api<'_, '_>,
@@ -143,7 +143,7 @@ async fn read(api: &mut Api<'_, '_>, list: ZendeskList) -> Result<Arc<Listing>, 
                 vec![("role[]", "agent"), ("role[]", "admin"), ("page[size]", page_size.as_str())]
             }
             ZendeskList::Groups | ZendeskList::Brands => vec![("page[size]", page_size.as_str())],
-            // Forms come in one answer.
+            // Forms come in one response.
             ZendeskList::Forms => vec![("active", "true")],
         };
         query.extend(cursor.as_deref().map(|cursor| ("page[after]", cursor)));

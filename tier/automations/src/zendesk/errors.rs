@@ -1,4 +1,4 @@
-//! The meaning of Zendesk's refusals.
+//! Maps Zendesk's errors to causes.
 
 use crate::http_client::Response;
 use outside::{Cause, ErrorRow, ErrorTable, Fault};
@@ -8,7 +8,7 @@ use serde_json::Value;
 const NO_ACCOUNT: &str = "No help desk";
 const TICKET_CLOSED: &str = "closed prevents ticket update";
 
-/// The values of `error`, and the statuses of answers that have none.
+/// The values of `error`, and the statuses of responses that have none.
 pub static ERRORS: ErrorTable = ErrorTable {
     provider: "Zendesk",
     rows: &[
@@ -74,12 +74,12 @@ pub(super) fn refusal(response: &Response) -> Fault {
     response.refusal(&ERRORS, code, &detail)
 }
 
-/// Whether Zendesk has refused one of the request's values, and so has saved nothing.
+/// Whether Zendesk has rejected one of the request's values, and so has saved nothing.
 pub(super) fn is_invalid(fault: &Fault) -> bool {
     fault.cause == Cause::Declined && fault.trace.status == Some(422)
 }
 
-/// The most exact words of an error, which has one of several shapes.
+/// Extracts the most specific message from an error, which has one of several shapes.
 fn words(error: &Value) -> String {
     let details = error["details"].as_object().into_iter().flat_map(|fields| fields.values());
     let problems = details.filter_map(Value::as_array).flatten();

@@ -12,7 +12,7 @@ use serde::Serialize;
 #[serde(untagged)]
 pub(super) enum Reference {
     Id(u64),
-    /// Stands for the id in a request that is only shown.
+    /// Takes the place of the id in a preview.
     Preview(String),
 }
 

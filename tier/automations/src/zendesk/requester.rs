@@ -8,8 +8,8 @@ use hyper::Method;
 use outside::Fault;
 use serde::{Deserialize, Serialize};
 
-/// Begins the external id of a user who is known only by a number. The search finds a new user only after some minutes,
-/// but external ids are unique at once, so neither a repeat nor a second conversation creates the user twice.
+/// Starts the external id of a user who is known only by a number. The search finds a new user only after some minutes,
+/// but external ids are unique at once, so neither a retry nor a second conversation creates the user twice.
 const PHONE_ID_PREFIX: &str = "centralita:";
 
 #[derive(Serialize, Deserialize)]
@@ -46,8 +46,8 @@ impl<'a> NewUser<'a> {
     }
 }
 
-/// `None` if the customer has no verified address, if several users have it, or if Zendesk refuses the new user. The
-/// ticket is then created all the same.
+/// `None` if the customer has no verified address, if several users have it, or if Zendesk rejects the new user. The
+/// ticket is then created anyway.
 pub(super) async fn find_or_create(api: &mut Api<'_, '_>, change: &Change) -> Result<Option<u64>, Fault> {
     let Some(new_user) = NewUser::of(change) else { return Ok(None) };
     match &users::matching(api, &change.verified).await?[..] {

@@ -29,7 +29,7 @@ pub(crate) fn check(values: &Values) -> Result<Values> {
     }))
 }
 
-/// From the subdomain, or from the address of any page of the account.
+/// From the subdomain, or from the URL of any page of the account.
 fn address(given: &str) -> Result<String> {
     let host = settings_input::host(given);
     if settings_input::is_bare_name(given) {

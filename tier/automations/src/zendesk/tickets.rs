@@ -1,6 +1,6 @@
-//! Keeps one ticket for a conversation, and makes each change of it once.
+//! Keeps one ticket per conversation, and applies each change exactly once.
 //!
-//! An attempt trusts only what Zendesk has: it finds the ticket by its link or its `external_id`, and a repeat looks for
+//! An attempt trusts only what Zendesk has: it finds the ticket by its link or its `external_id`, and a retry looks for
 //! its own mark in the audits. The idempotency key and the safe update cover a request that is still on its way.
 
 use super::api::{Api, parse_response};
@@ -19,7 +19,7 @@ use hyper::{Method, StatusCode};
 use outside::{Cause, Fault};
 use serde::Deserialize;
 
-/// Times that an attempt reads the ticket anew, because somebody else has just changed it.
+/// How often an attempt reads the ticket again after a concurrent update.
 const COLLISIONS_MAX: usize = 2;
 
 #[derive(Deserialize)]
@@ -64,7 +64,7 @@ impl Change {
         outgoing.bearer(ELLIPSIS).shown
     }
 
-    /// Whether a closed ticket is as it wants it.
+    /// Whether the change only ends the ticket, so that a closed ticket needs no follow-up.
     fn only_ends(&self) -> bool {
         self.comment.is_none() && matches!(self.status.as_deref(), Some("solved" | "closed"))
     }
@@ -124,7 +124,7 @@ async fn write(
     save(api, change, &references, &target).await
 }
 
-/// Zendesk refuses a whole write if its status requires a field that is empty. It says so in the user's language, so
+/// Zendesk rejects a whole write if its status requires a field that is empty. It says so in the user's language, so
 /// only a second write without the status shows that nothing else was wrong.
 async fn save(
     api: &mut Api<'_, '_>,
@@ -157,7 +157,7 @@ async fn send(
     Ok(Saved::new(&api.settings, ticket.id))
 }
 
-/// The conversation's latest ticket. The link is behind if the answer about a follow-up was lost.
+/// The conversation's latest ticket. The link is behind if the response about a follow-up was lost.
 async fn current(
     api: &mut Api<'_, '_>,
     conversation: &str,
@@ -166,7 +166,7 @@ async fn current(
     let mut known = None;
     if let Some(id) = linked {
         let response = api.send(api.settings.request(Method::GET, &format!("tickets/{id}"))).await?;
-        // Somebody may have deleted it.
+        // The ticket may have been deleted.
         if response.status != StatusCode::NOT_FOUND {
             known = Some(parse_response::<TicketResponse>(&response)?.ticket);
         }

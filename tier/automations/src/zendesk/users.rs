@@ -1,4 +1,4 @@
-//! The user with a contact's proven address.
+//! Finds the Zendesk user that has a contact's verified address.
 
 use super::api::Api;
 use super::body::Ticket;
@@ -12,7 +12,7 @@ use outside::form::Values;
 use serde::Deserialize;
 use serde_json::Value;
 
-/// Users whose further e-mail addresses are read, in one search.
+/// The most users whose secondary e-mail addresses are read in one search.
 const CANDIDATES_MAX: usize = 3;
 /// The open tickets are those among a user's latest.
 const LATEST_TICKETS: &str = "50";
@@ -20,7 +20,7 @@ const LATEST_TICKETS: &str = "50";
 #[derive(Deserialize)]
 pub(super) struct User {
     pub(super) id: u64,
-    /// Any of them may be shown.
+    /// All other fields, since the settings may show any of them.
     #[serde(flatten)]
     fields: Values,
 }
@@ -101,7 +101,8 @@ async fn record(api: &mut Api<'_, '_>, user: &User) -> Result<Record, Fault> {
     })
 }
 
-/// The surest kind of address that any user has decides. Zendesk's search is loose, so each result is compared.
+/// Matches by the most reliable kind of address that finds any user. Zendesk's search is fuzzy, so each result is
+/// compared again.
 pub(super) async fn matching(api: &mut Api<'_, '_>, verified: &Verified) -> Result<Vec<User>, Fault> {
     let mut users = Vec::new();
     for id in verified.ids.iter().take(ADDRESSES_MAX) {

@@ -1,4 +1,4 @@
-//! The requests of an attempt, by what the service already has.
+//! Tests which requests an attempt sends, depending on what the service already has.
 
 use crate::server::{ReceivedRequest, Response, Server, ok};
 use crate::{ACTION_RUN, CASE, CONVERSATION, Caller, connection, outside, perform, prepared, usual, verdict};

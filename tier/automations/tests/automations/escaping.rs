@@ -1,4 +1,4 @@
-//! A customer's text stays text. The decoders here share no code with the encoders.
+//! Tests that a customer's text cannot inject markup or syntax. The decoders here share no code with the encoders.
 
 use crate::server::{Server, ok};
 use crate::{connection, outside, perform, prepared};
@@ -259,7 +259,7 @@ fn a_long_text_is_cut_between_characters_and_says_so() {
         json!({ "kind": "case", "subject": "{message}", "description": "{message}" }),
         &context,
     );
-    // One has 5 units of UTF-16, and 11 bytes.
+    // One has 5 UTF-16 code units, and 11 bytes.
     for (text, count) in [
         (&ticket["ticket"]["subject"], 50),
         (&comment_text(&ticket["ticket"]), 5_454),

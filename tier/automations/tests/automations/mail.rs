@@ -1,4 +1,4 @@
-//! Mail, against a server that answers by a script.
+//! Tests the e-mail action against a scripted SMTP server.
 
 use crate::{Caller, OPEN, outside, prepared, verdict};
 use automations::{Attempt, Connection, Request, Service, Verified};
@@ -30,7 +30,7 @@ fn connection(port: u16) -> Connection {
     Connection { id: "c1".to_owned(), service: Service::Mail, settings, ..Connection::default() }
 }
 
-/// A mail whose subject and text are a customer's message.
+/// An e-mail whose subject and text are a customer's message.
 fn request(to: &[&str], message: &str) -> Result<Request, Fault> {
     let action = json!({ "kind": "mail", "to": to, "subject": "Re {message}", "text": "{message}" });
     let mut context = Context { message: message.to_owned(), ..Context::default() };
@@ -42,7 +42,7 @@ fn header(request: &Request, name: &str) -> String {
     request.shown(&connection(25), &[]).headers[name].clone()
 }
 
-/// The answer to the line that begins so; without one the server hangs up.
+/// The reply to the command with a given prefix. Without a reply, the server closes the connection.
 #[derive(Clone, Copy)]
 struct Script {
     at: &'static str,

@@ -1,4 +1,4 @@
-//! Requests and the meaning of answers, against a scripted server. `tier/tests` has the stand-ins with state.
+//! Tests requests and responses against a scripted server. The stateful mock services are in `tier/tests`.
 
 mod attempts;
 mod error_tables;
@@ -54,7 +54,7 @@ fn outside() -> Outside<'static> {
     Outside { http: &HTTP, vault: OPEN, now: 1_614_265_330_000 }
 }
 
-/// Its secret is new, so it shares no kept token with a former server on the same port.
+/// Each connection has a new secret, so it shares no cached token with an earlier server on the same port.
 fn connection(service: Service, address: &str, more: Value) -> Connection {
     let mut typed = json!({ "address": address, "client_id": "us", "channel": "support" });
     typed.as_object_mut().unwrap().extend(more.as_object().cloned().unwrap_or_default());
@@ -105,7 +105,7 @@ async fn perform(connection: &Connection, request: &Request, is_repeat: bool, li
     automations::perform(&outside(), connection, request, Attempt { is_repeat, links }, OPEN).await
 }
 
-/// An outcome in few words.
+/// Summarises an outcome for comparison.
 fn verdict(outcome: &Outcome) -> String {
     match outcome {
         Outcome::Done { link } => link.as_ref().map_or("done".to_owned(), |link| format!("done {}", link.id)),

@@ -1,4 +1,4 @@
-//! The tokens of a signed-in mailbox, and the refusals of token servers.
+//! The tokens of a signed-in mailbox, and the rejections of token servers.
 
 use crate::HTTP;
 use crate::server::{Server, ok};

@@ -1,11 +1,11 @@
-//! The outcome of each answer to a write, and of each test.
+//! Tests how the responses of each service are classified.
 
 use crate::server::{LOST, Server, ok};
 use crate::{CASE, connection, outside, perform, usual, verdict};
 use automations::Service;
 use serde_json::{Value, json};
 
-/// Reads find nothing, and the write gets the row's answer.
+/// Reads find nothing, and the write gets the row's response.
 async fn expect_outcomes(service: Service, more: Value, rows: &[(u16, &str, &str)]) {
     for &(status, body, expected) in rows {
         let body = body.to_owned();

@@ -1,4 +1,4 @@
-//! A server that answers by a script. It reads the bytes itself, so it sees what was really sent.
+//! A scripted HTTP server. It parses the raw bytes, so it sees exactly what was sent.
 
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
@@ -6,7 +6,7 @@ use std::sync::{Arc, Mutex};
 use tokio::io::{AsyncBufReadExt, AsyncReadExt, AsyncWriteExt, BufReader};
 use tokio::net::{TcpListener, TcpStream};
 
-/// As a status: the connection is closed without an answer.
+/// As a status: the connection is closed without a response.
 pub const LOST: u16 = 0;
 
 /// A status and a body. A 429 asks for 7 seconds.
@@ -42,13 +42,13 @@ pub struct Server {
 }
 
 impl Server {
-    /// One that gives every client a token.
+    /// Starts a server that gives every client a token.
     pub async fn granting(mut script: impl FnMut(&ReceivedRequest) -> Response + Send + 'static) -> Self {
         let grant = || ok(json!({ "access_token": "granted-token" }));
         Self::start(move |seen| if seen.is_for_token() { grant() } else { script(seen) }).await
     }
 
-    /// One that gives these answers in order, besides tokens and Zendesk's own user.
+    /// Starts a server that returns these responses in order, and also serves tokens and Zendesk's current user.
     pub async fn responding(responses: impl Into<Vec<Response>>) -> Self {
         let mut responses = responses.into().into_iter();
         Self::granting(move |seen| match seen.path.as_str() {
@@ -62,7 +62,7 @@ impl Server {
         Self::with_headers(None, script).await
     }
 
-    /// One whose answers all have these header lines, in place of the usual pause.
+    /// Starts a server whose responses all have these headers instead of the default `Retry-After`.
     pub async fn with_headers(
         headers: Option<&'static str>,
         mut script: impl FnMut(&ReceivedRequest) -> Response + Send + 'static,
@@ -84,7 +84,7 @@ impl Server {
                         "HTTP/1.1 {status} X\r\nLocation: /moved\r\n{headers}Content-Length: {}",
                         body.len()
                     );
-                    // The client hangs up on an answer that is too long.
+                    // The client hangs up on a response that is too long.
                     stream.write_all(format!("{head}\r\n\r\n{body}").as_bytes()).await.ok();
                 }
             }
@@ -92,7 +92,7 @@ impl Server {
         server
     }
 
-    /// Takes the requests so far, but for those for tokens.
+    /// Takes the requests so far, except for those for tokens.
     pub fn take(&self) -> Vec<ReceivedRequest> {
         self.seen.lock().unwrap().extract_if(.., |seen| !seen.is_for_token()).collect()
     }

@@ -12,7 +12,7 @@ fn by_oauth(server: &Server) -> Connection {
     connection(Service::Http, &server.address, more)
 }
 
-/// The verdicts of 20 attempts that begin together, each once.
+/// The distinct outcomes of 20 concurrent attempts.
 async fn concurrent_outcomes(connection: &Connection) -> Vec<String> {
     let request = usual(connection);
     let all = futures::future::join_all((0..20).map(|_| perform(connection, &request, false, &[]))).await;

@@ -1,4 +1,4 @@
-//! What the built-in bot does with a turn. It keeps no state: its last message tells what it is waiting for.
+//! Decides how the built-in bot reacts to a turn. It keeps no state: its last message shows what it is waiting for.
 
 use super::small_talk::{Courtesy, Words};
 use super::{ANSWER, NONE, guarded, pressed, reply, say};
@@ -51,7 +51,8 @@ impl<'a> Dialogue<'a> {
         Self { settings, knowledge, turn, phrases: settings.phrases.completed(), words: Words::of(typed) }
     }
 
-    /// The course if it needs no scores: for a listed word, a pressed button, or the reply to a confirmation.
+    /// The reaction to a turn that needs no scoring: a hand-over word, a pressed button, or the reply to a
+    /// confirmation.
     #[must_use]
     pub fn without_scores(&self) -> Option<Reaction> {
         if self.words.has_listed(&self.settings.hand_over_words) {
@@ -70,7 +71,7 @@ impl<'a> Dialogue<'a> {
         }
     }
 
-    /// The course for any other turn. The administrator's examples take precedence over our lists of words.
+    /// The reaction to any other turn. The administrator's examples take precedence over the built-in word lists.
     #[must_use]
     pub fn with_scores(&self, ranking: &Ranking) -> Reaction {
         let decision = ranking.decide(self.settings.strictness);
@@ -93,7 +94,7 @@ impl<'a> Dialogue<'a> {
         }
     }
 
-    /// The reply that carries out a course.
+    /// Builds the reply for a reaction.
     #[must_use]
     pub fn reply(&self, reaction: &Reaction) -> Reply {
         match reaction {

@@ -10,9 +10,9 @@ use crate::learn::{Decision, plain};
 use crate::{Answer, Knowledge, Phrases};
 use flows::reply::{Choice, Next, Reply, Said};
 
-/// The beginning of a payload that names an answer.
+/// The prefix of a button payload that names an answer.
 const ANSWER: &str = "answer:";
-/// The payload of the last choice.
+/// The payload of the "None of these" button.
 const NONE: &str = "none";
 
 /// The reply that carries out a decision.
@@ -25,7 +25,7 @@ pub fn reply(decision: &Decision, knowledge: &Knowledge, phrases: &Phrases) -> R
     }
 }
 
-/// The decision that a pressed button makes. `None` if it names no present answer.
+/// The decision that a pressed button makes. `None` if it names no current answer.
 #[must_use]
 pub fn pressed(payload: &str, knowledge: &Knowledge) -> Option<Decision> {
     match payload {
@@ -34,7 +34,8 @@ pub fn pressed(payload: &str, knowledge: &Knowledge) -> Option<Decision> {
     }
 }
 
-/// An answer that closes is only offered when the question says more than its examples do, as in "thanks, but…".
+/// Offers an answer that closes the conversation, instead of giving it, if the question says more than its examples do,
+/// as in "thanks, but…".
 #[must_use]
 pub fn guarded(decision: Decision, question: &str, knowledge: &Knowledge) -> Decision {
     /// Enough for "very much".

@@ -90,7 +90,7 @@ impl Words {
     pub(super) fn of(text: &str) -> Self {
         let is_skin_tone = |c: char| ('\u{1f3fb}'..='\u{1f3ff}').contains(&c);
         let mut words = Vec::new();
-        // `plain` reads only the beginning of a long text.
+        // `plain` reads only the start of a long text.
         for part in text.split(|c: char| c.is_whitespace() || is_skin_tone(c)) {
             let part = plain(part);
             words.extend(without_contraction(&part).split_whitespace().map(str::to_owned));
@@ -168,7 +168,7 @@ fn without_contraction(word: &str) -> &str {
     }
 }
 
-/// The number of words in the longest phrase of a list with which these words begin.
+/// The number of words in the longest phrase of a list with which these words start.
 fn longest_phrase(words: &[String], list: &str) -> Option<usize> {
     let begins = |phrase: &&str| {
         let mut words = words.iter();

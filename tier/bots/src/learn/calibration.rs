@@ -1,16 +1,16 @@
-//! The threshold of a bot, from its own examples.
+//! Calibrates a bot's score threshold by cross-validation on its own examples.
 //!
-//! The scores of stray questions grow with the numbers of answers and examples. All scores also depend on the language
-//! and on the length of questions, which trials with the bot's own examples measure.
-//! The constants were fitted to bots of 1 to 150 answers, with 3 to 100 examples each, that were drawn from CLINC150.
+//! The scores of out-of-scope questions grow with the numbers of answers and examples. All scores also depend on the
+//! language and on the length of questions, which trials with the bot's own examples measure. The constants were fitted
+//! to bots of 1 to 150 answers, with 3 to 100 examples each, that were drawn from CLINC150.
 
 use super::svm::{self, Sample};
 
-/// One in so many examples of an answer is held back in a trial.
+/// The number of cross-validation folds.
 const FOLDS: usize = 5;
-/// Trials of a bot. Each costs as much as learning one answer.
+/// The most trials per bot. Each costs as much as training one answer.
 const TRIALS_MAX: usize = 30;
-/// The weight of the trials against the usual course. Examples by one author are more alike than customers' questions.
+/// The weight of the trials against the fitted curve. Examples by one author are more alike than customers' questions.
 const TRIALS_WEIGHT: f32 = 0.6;
 
 /// The score below which a question is handed over.
@@ -18,7 +18,7 @@ pub(super) fn threshold(samples: &[&Sample], answer_count: usize, dimensions: us
     let answers = answer_count.max(1) as f32;
     let examples = samples.iter().filter(|sample| sample.answer.is_some()).count() as f32;
     let examples_each = (examples / answers).clamp(1.0, 200.0);
-    // Five of six stray questions score less.
+    // Five of six out-of-scope questions score less.
     let usual_threshold = 0.068 + 0.017 * answers.ln() + 0.043 * examples_each.ln();
     // Half of the examples that are held back score more.
     let usual_median = 0.12 + 0.16 * examples_each.ln();

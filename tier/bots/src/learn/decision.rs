@@ -1,20 +1,20 @@
-//! The step from scores to an answer, an offer of choices, or a hand-over.
+//! Turns scores into a decision: answer, offer choices, or hand over.
 
 use crate::Strictness;
 
-/// Answers among the choices.
+/// The most answers that are offered as choices.
 const OFFERED_MAX: usize = 3;
 
 /// An answer's fit for a question.
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub struct Scored {
-    /// Its place among the bot's answers.
+    /// The index among the bot's answers.
     pub answer: usize,
     /// About 0 for an unrelated question, and about 1 for one of its examples.
     pub score: f32,
 }
 
-/// The bot's course for a question.
+/// What the bot does with a question.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Decision {
     /// It gives this answer.
@@ -27,10 +27,10 @@ pub enum Decision {
 
 /// All answers, the best first.
 #[derive(Debug, Clone)]
+#[allow(missing_docs)]
 pub struct Ranking {
-    /// The answers.
     pub scored: Vec<Scored>,
-    /// The least score of an answer, at the normal strictness.
+    /// The minimum score of an answer at normal strictness.
     threshold: f32,
     /// The lead that a sure answer needs, as a share of the threshold.
     doubt: f32,
@@ -50,7 +50,8 @@ impl Ranking {
         self.threshold * factor(strictness)
     }
 
-    /// The bot's course. It is unsure when the best answer has a close rival, or is barely above the threshold.
+    /// Decides what to do. The bot is unsure when the second answer is close, or the best is barely above the
+    /// threshold.
     #[must_use]
     pub fn decide(&self, strictness: Strictness) -> Decision {
         let threshold = self.threshold(strictness);

@@ -1,18 +1,18 @@
-//! The model that compares meanings: the nearness of a question's embedding to the mean of each answer's examples.
+//! Ranks answers by the cosine similarity between a question's embedding and the centroid of each answer's examples.
 //!
 //! Models of embeddings differ in their scale: unrelated texts have a cosine of 0 in one, and of 0.7 in another. So a
-//! score is 0 at the nearness of unrelated sentences, and 1 at that of the bot's own examples.
+//! score is 0 at the similarity of unrelated sentences, and 1 at that of the bot's own examples.
 
 use super::decision::Ranking;
 use super::examples_of;
 use crate::{Cause, Failure, Knowledge};
 use std::collections::HashMap;
 
-/// Scores of meanings lie closer together than those of letters.
+/// Embedding scores lie closer together than n-gram scores.
 const DOUBT: f32 = 0.08;
-/// The nearness of an answer's examples, from unrelated (0) to the same (1), that is assumed before any are seen.
+/// The similarity of an answer's examples, from unrelated (0) to the same (1), that is assumed before any are seen.
 const PRIOR_SIMILARITY: f32 = 0.6;
-/// The number of examples that this assumption weighs as.
+/// How many examples this prior is worth.
 const PRIOR_WEIGHT: f32 = 10.0;
 
 /// Sentences that hardly any company answers.
@@ -27,12 +27,12 @@ const UNRELATED: [&str; 8] = [
     "la marée monte deux fois par jour",
 ];
 
-/// A text's direction, in one byte for each dimension.
+/// A text's embedding, quantised to one byte per dimension.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Embedding(Box<[i8]>);
 
 impl Embedding {
-    /// `None` for numbers that have no direction.
+    /// Returns `None` if the vector cannot be normalised.
     #[must_use]
     pub fn of(values: &[f32]) -> Option<Self> {
         let largest = values.iter().fold(0.0_f32, |largest, value| largest.max(value.abs()));
@@ -71,7 +71,7 @@ fn sum(vectors: &[Vec<f32>], dimensions: usize) -> Vec<f32> {
 
 /// A bot's answers, learned from the embeddings of their examples.
 pub struct EmbeddingModel {
-    /// By answer: the direction of its examples.
+    /// The normalised centroid of each answer's examples.
     centroids: Vec<Vec<f32>>,
     /// The examples that are out of scope.
     out_of_scope: Vec<Vec<f32>>,
@@ -127,12 +127,13 @@ impl EmbeddingModel {
         Ok(Ranking::of(self.centroids.iter().map(score).collect(), self.threshold(), DOUBT))
     }
 
-    /// Among many answers, one lies near a stray question by chance. The constants suit all-MiniLM-L6-v2 on CLINC150.
+    /// Among many answers, one lies near an out-of-scope question by chance. The constants suit all-MiniLM-L6-v2 on
+    /// CLINC150.
     fn threshold(&self) -> f32 {
         0.36 + 0.035 * (self.centroids.len().max(1) as f32).ln()
     }
 
-    /// About the memory that it takes.
+    /// Its approximate size in memory.
     #[must_use]
     pub fn bytes(&self) -> usize {
         (self.centroids.len() + self.out_of_scope.len()) * self.dimensions * size_of::<f32>()

@@ -1,4 +1,4 @@
-//! The choice of an answer for a question: by its letters, or by its meaning.
+//! The models that choose an answer for a question, by character n-grams or by embeddings.
 
 mod calibration;
 mod decision;

@@ -1,4 +1,4 @@
-//! The model that compares letters: it needs nothing but the examples.
+//! Ranks answers by character n-grams. This model needs nothing but the bot's examples.
 
 use super::decision::Ranking;
 use super::ngrams::plain;
@@ -10,7 +10,7 @@ use std::collections::HashMap;
 
 /// The lead that a sure answer needs, as a share of the threshold.
 const DOUBT: f32 = 0.15;
-/// Lesser weights hardly move a score.
+/// Smaller weights hardly affect a score, and are dropped.
 const WEIGHT_MIN: f32 = 0.002;
 /// Lines of an answer's text that count as examples.
 const LINES_MAX: usize = 20;
@@ -22,12 +22,12 @@ struct Example<'a> {
     answer: Option<usize>,
 }
 
-/// A bot's answers, learned from the pieces of their examples' words.
+/// A classifier trained on the n-grams of a bot's examples.
 pub struct NgramModel {
     vocabulary: Vocabulary,
-    /// By piece: its weights, by answer.
+    /// For each n-gram, its weight for each answer.
     weights: Vec<Vec<Entry>>,
-    /// The answers of the examples themselves, by their plain words.
+    /// The answers of each example, keyed by its normalised text.
     known: HashMap<String, Vec<Option<usize>>>,
     answer_count: usize,
     threshold: f32,
@@ -94,7 +94,7 @@ impl NgramModel {
         Ranking::of(scores, self.threshold, DOUBT)
     }
 
-    /// About the memory that it takes.
+    /// Its approximate size in memory.
     #[must_use]
     pub fn bytes(&self) -> usize {
         let weights: usize = self.weights.iter().map(|of_piece| size_of_val(of_piece.as_slice())).sum();

@@ -1,4 +1,4 @@
-//! The words of a text, and their pieces of a few characters.
+//! Splits a text into words and character n-grams.
 
 use crate::limits::EXAMPLE_MAX;
 use std::ops::RangeInclusive;
@@ -17,7 +17,7 @@ enum Script {
     Unspaced,
     /// Syllables or ideographs: Chinese, Japanese.
     Dense,
-    /// Pictures, each of which is a word.
+    /// Each emoji counts as a word.
     Emoji,
 }
 
@@ -52,12 +52,12 @@ fn is_optional(c: char) -> bool {
         || matches!(c, '\u{300}'..='\u{36f}' | '\u{ad}' | '\u{640}' | '\u{200d}' | '\u{fe00}'..='\u{fe0f}')
 }
 
-/// The beginning of a text in small letters, without accents.
+/// The start of a text in lower case, without accents.
 fn folded(text: &str) -> Vec<char> {
     let small = text.trim_start().chars().take(EXAMPLE_MAX).nfkd().flat_map(char::to_lowercase);
     let mut folded = Vec::new();
     for c in small.filter(|c| !is_optional(*c)).take(3 * EXAMPLE_MAX) {
-        // Unicode takes these for letters of their own.
+        // Unicode does not decompose these letters.
         match c {
             'ß' => folded.extend(['s', 's']),
             'ς' => folded.push('σ'),
@@ -76,12 +76,13 @@ fn words(folded: &[char]) -> impl Iterator<Item = (Script, &[char])> {
     runs.filter_map(|run| Some((Script::of(run[0])?, run)))
 }
 
-/// A text's words alone. Texts that differ in case, accents or punctuation have the same.
+/// Normalises a text, so that case, accents and punctuation make no difference.
 pub(crate) fn plain(text: &str) -> String {
     words(&folded(text)).map(|(_, word)| String::from_iter(word)).collect::<Vec<_>>().join(" ")
 }
 
-/// The pieces of all words, and each pair of neighbours: sorted, with repeats. A space marks each end of a word.
+/// The character n-grams of all words and the word bigrams, sorted and with duplicates. A space marks each end of a
+/// word.
 pub(super) fn ngrams(text: &str) -> Vec<Ngram> {
     let folded = folded(text);
     let mut ngrams = Vec::new();

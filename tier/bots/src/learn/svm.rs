@@ -6,9 +6,9 @@
 
 use super::vocabulary::Entry;
 
-/// The weight of errors against that of large weights.
+/// The regularisation parameter C: the cost of errors relative to that of large weights.
 const COST: f32 = 2.0;
-/// The steepest gradient that counts as none.
+/// A gradient below this counts as converged.
 const TOLERANCE: f32 = 0.02;
 const PASSES_MAX: usize = 60;
 /// Examples that fit into the processor's cache.
@@ -71,7 +71,7 @@ pub(super) fn learn(samples: &[&Sample], answer: usize, dimensions: usize) -> Ve
     weights
 }
 
-/// A fixed sequence of orders, so that the same examples give the same bot everywhere.
+/// A deterministic shuffle, so that the same examples give the same model everywhere.
 #[derive(Default)]
 pub(super) struct Shuffler(u64);
 

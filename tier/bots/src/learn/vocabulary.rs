@@ -1,4 +1,4 @@
-//! Texts as vectors: TF-IDF of their pieces.
+//! Turns texts into TF-IDF vectors of their n-grams.
 
 use super::ngrams::{Ngram, ngrams};
 use std::collections::HashMap;
@@ -10,7 +10,7 @@ pub(super) struct Entry {
     pub(super) value: f32,
 }
 
-/// The pieces of a bot's examples.
+/// The n-grams that occur in a bot's examples.
 pub(super) struct Vocabulary {
     indices: HashMap<Ngram, u32>,
     /// The inverse document frequency, by index.
@@ -41,7 +41,7 @@ impl Vocabulary {
         self.rarities.len()
     }
 
-    /// A text's vector. Unknown pieces count towards its length of 1, so a text about other things comes out short.
+    /// A text's vector. Unknown n-grams count in the normalisation, so an unrelated text gets a short vector.
     pub(super) fn vector(&self, text: &str) -> Vec<Entry> {
         let mut entries = Vec::new();
         let mut squares = 0.0;

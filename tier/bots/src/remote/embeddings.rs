@@ -6,10 +6,10 @@ use crate::limits::EXAMPLE_MAX;
 use crate::{Cause, Failure};
 use serde::{Deserialize, Serialize};
 
-/// Texts of one request. Some servers take no more.
+/// The most texts in one request. Some servers accept no more.
 pub const BATCH_MAX: usize = 32;
 const DIMENSIONS_MAX: usize = 4_096;
-/// A number on a line of its own, indented.
+/// Enough for a number in pretty-printed JSON.
 const NUMBER_BYTES_MAX: usize = 40;
 
 #[derive(Serialize)]

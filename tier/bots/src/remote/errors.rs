@@ -1,4 +1,4 @@
-//! The refusals of language models' servers: OpenAI, Azure OpenAI, Ollama, vLLM and llama.cpp.
+//! Classifies the errors of language model servers: OpenAI, Azure OpenAI, Ollama, vLLM and llama.cpp.
 //!
 //! An error's message is searched but never shown, because it may quote the key or the customer.
 
@@ -12,8 +12,8 @@ const REQUEST_ID_HEADERS: [&str; 2] = ["x-request-id", "apim-request-id"];
 
 /// Errors that mean the same.
 #[derive(Debug)]
+#[allow(missing_docs)]
 pub struct ErrorRow {
-    /// Their meaning and remedy.
     pub cause: Cause,
     /// Values of an error's `code` or `type`.
     pub codes: &'static [&'static str],

@@ -1,4 +1,4 @@
-//! The bots and models behind an address.
+//! The bots and models that are reached over HTTP.
 
 pub mod embeddings;
 pub mod errors;

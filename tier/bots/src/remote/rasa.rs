@@ -51,12 +51,12 @@ pub async fn ask(server: Server<'_>, turn: &Turn) -> Result<Reply, Failure> {
     }
     let metadata = Metadata { channel: turn.channel, contact: &turn.contact, variables: &turn.variables };
     let request = Request { sender: &turn.conversation, message: message(turn), metadata };
-    // A channel of another name has its whole address.
+    // For a Rasa channel with another name, the administrator enters the full URL.
     let path = if server.settings.address.contains("/webhooks/") { "" } else { PATH };
     read(&server.send(server.post(path, &request)?, BODY_MAX).await?.body)
 }
 
-/// Rasa takes a text that begins with a slash for a command, which only its own buttons may give.
+/// Rasa takes a text that starts with a slash for a command, which only its own buttons may give.
 fn message(turn: &Turn) -> &str {
     match turn.payload.as_str() {
         "" => turn.text.trim_start_matches(|c: char| c == '/' || c.is_whitespace() || c.is_control()),

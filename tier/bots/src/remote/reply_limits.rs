@@ -1,4 +1,4 @@
-//! Fits the words of Rasa or a language model into a reply, whose limits they do not know. No word is dropped.
+//! Splits and joins the messages of Rasa or a language model to fit a reply's limits, without dropping text.
 
 use flows::limits::{BOT_MESSAGES_MAX, TEXT_MAX};
 use flows::reply::Said;

@@ -1,4 +1,4 @@
-//! The pause that a busy server asks for.
+//! Reads how long a rate-limited server asks us to wait.
 
 use hyper::HeaderMap;
 use std::time::Duration;
@@ -6,7 +6,7 @@ use std::time::Duration;
 /// A mistaken header must not switch a bot off for days.
 const PAUSE_MAX: Duration = Duration::from_secs(3_600);
 
-/// Reads the most exact statement that the answer has. `message` is that of its error, in lower case.
+/// Returns the most precise pause in the response. `message` is the error's message in lower case.
 pub(super) fn read(headers: &HeaderMap, message: &str, now: i64) -> Option<Duration> {
     let header = |name: &str| headers.get(name)?.to_str().ok();
     let in_milliseconds = header("retry-after-ms").and_then(|number| duration(&format!("{number}ms")));

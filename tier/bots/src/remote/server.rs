@@ -13,12 +13,12 @@ use std::pin::Pin;
 use std::time::Duration;
 use tokio::time::{Instant, timeout_at};
 
-/// Bytes of a bot's answer.
+/// The size limit of a response.
 pub(super) const BODY_MAX: usize = 256 << 10;
 /// The pause before a repeat, unless the server asks for a longer one.
 const PAUSE: Duration = Duration::from_millis(500);
 
-/// Makes a bot's other turns keep a pause that its server has asked for.
+/// Shares a pause that the server has asked for with the bot's other turns.
 pub trait Pauses: Sync {
     /// Returns when the other turns can see the pause.
     fn begin(&self, pause: Duration) -> Pin<Box<dyn Future<Output = ()> + Send + '_>>;
@@ -26,22 +26,20 @@ pub trait Pauses: Sync {
 
 /// A bot's server, for one turn.
 #[derive(Clone, Copy)]
+#[allow(missing_docs)]
 pub struct Server<'a> {
-    /// The client that checks its address.
+    /// The HTTP client, which rejects private addresses.
     pub client: &'a Client,
-    /// The bot's settings.
     pub settings: &'a Settings,
-    /// The key, or a webhook's signing secret; optional.
+    /// The key, or a webhook's signing secret. May be empty.
     pub secret: &'a str,
-    /// The present in Unix milliseconds.
+    /// The current time in Unix milliseconds.
     pub now: i64,
-    /// The end of the turn's time.
     pub deadline: Instant,
-    /// Takes the pauses that it asks for.
     pub pauses: &'a dyn Pauses,
 }
 
-/// A whole answer.
+/// A response with its complete body.
 pub(super) struct Response {
     pub(super) status: StatusCode,
     pub(super) body: Bytes,
@@ -56,7 +54,7 @@ struct FailedRequest {
 }
 
 impl Server<'_> {
-    /// A POST of JSON with the key. `path` is added to the bot's address, unless that ends with it.
+    /// Builds an authenticated JSON POST. `path` is appended to the bot's URL, unless that already ends with it.
     pub(super) fn post(&self, path: &str, body: &impl Serialize) -> Result<Request<String>, Failure> {
         let uri = http::target(&joined(&self.settings.address, path)).map_err(|_| Cause::BadAddress)?;
         let mut request = Request::post(uri).header(CONTENT_TYPE, "application/json");
@@ -72,7 +70,7 @@ impl Server<'_> {
         self.attempt(request, bytes_max).await.map_err(|refusal| refusal.failure)
     }
 
-    /// Sends a request, and once more after a failure that may pass, if the time allows.
+    /// Sends a request, and retries it once after a temporary failure if there is time.
     pub(super) async fn send_twice(
         &self,
         request: Request<String>,
@@ -143,7 +141,7 @@ fn unanswered(failure: http::Failure) -> Failure {
     }
 }
 
-/// Reads an answer. A failure names the place alone, since the parser's words quote the text.
+/// Parses a response. An error gives only the position, because the parser's message would quote the text.
 pub(super) fn read<T: DeserializeOwned>(body: &[u8]) -> Result<T, Failure> {
     serde_json::from_slice(body.strip_prefix("\u{feff}".as_bytes()).unwrap_or(body)).map_err(|error| {
         let fault = if error.is_data() { "an unknown, missing or mistyped field" } else { "no JSON" };

@@ -23,7 +23,7 @@ pub async fn ask(server: Server<'_>, turn: &Turn) -> Result<Option<Reply>, Failu
     }
 }
 
-/// Reads a reply, at once or later.
+/// Parses a reply, from the webhook's response or from a later request.
 pub fn read(body: &[u8]) -> Result<Reply, Failure> {
     if body.is_empty() {
         return Err(Cause::Empty.into());

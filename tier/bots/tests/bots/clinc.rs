@@ -1,4 +1,5 @@
-//! CLINC150, which is others' data, in `$CENTRALITA_DATA/intents`. Its test file is kept for the manual's figures.
+//! Tests accuracy on the public CLINC150 data set in `$CENTRALITA_DATA/intents`. Its test split is reserved for the
+//! manual's figures.
 
 use bots::evaluation::evaluate;
 use bots::{Knowledge, Strictness, sheet};

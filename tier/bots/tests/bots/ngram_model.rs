@@ -43,7 +43,7 @@ fn a_single_answer_does_not_take_every_question_and_none_takes_none() {
 
 #[test]
 fn any_script_is_learned() {
-    // Each has examples about hours and about returns, a question about returns, and a stray one.
+    // Each has examples about hours and about returns, a question about returns, and an out-of-scope one.
     for [hours, returns, question, stray] in [
         [
             "¿a qué hora abrís?|horario de la tienda",

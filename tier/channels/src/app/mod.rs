@@ -1,16 +1,16 @@
-//! A company's own app. Its API is in `tier/web/src/apps/`.
+//! The connector for a company's own app. Its API is in `tier/web/src/apps/`.
 
 use crate::{Capabilities, Channel, Connector, FILE_BYTES_MAX, Transport};
 use outside::form::{self, Control, Field, Values};
 use serde::{Deserialize, Serialize};
 use store::Result;
 
-/// The app.
+/// The connector for apps.
 pub static CONNECTOR: Connector = Connector {
     name: "digital_connect",
     channel: Channel::App,
     capabilities: Capabilities {
-        // The API has one file a message, and gives it within one answer.
+        // The API allows one file per message, and returns it in a single response.
         files_max: 1,
         sends_files_apart: true,
         file_bytes_max: FILE_BYTES_MAX,
@@ -28,7 +28,7 @@ pub static CONNECTOR: Connector = Connector {
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
 #[serde(default)]
 pub struct Settings {
-    /// Its address for webhooks; optional.
+    /// The app's webhook URL. May be empty.
     pub webhook: String,
 }
 

@@ -1,4 +1,4 @@
-//! The chat widget. Its routes are in `tier/web/src/chat/`.
+//! The connector for the chat widget. Its routes are in `tier/web/src/chat/`.
 
 mod site;
 
@@ -10,7 +10,7 @@ use serde::{Deserialize, Serialize};
 use store::validation::{self as limits, FIELDS_MAX, Fields};
 use store::{Error, Result};
 
-/// The chat.
+/// The connector for the chat widget.
 pub static CONNECTOR: Connector = Connector {
     name: "chat",
     channel: Channel::Chat,
@@ -69,16 +69,16 @@ pub struct Settings {
     pub sites: Vec<String>,
     /// Defaults of the widget's options, such as `color` and `greeting`.
     pub widget: Fields,
-    /// The form before a chat.
+    /// The pre-chat form.
     pub form: Vec<Question>,
-    /// Whether anonymous visitors are refused.
+    /// Whether anonymous visitors are rejected.
     pub identity_required: bool,
-    /// New chats a minute, at each instance.
+    /// The limit on new chats at each instance.
     pub chats_per_minute: Option<u32>,
     /// What a waiting visitor is shown.
     #[serde(skip_serializing_if = "WaitShown::is_nothing")]
     pub shows_wait: WaitShown,
-    /// Minutes after which an unread answer is mailed; absent: never.
+    /// The minutes after which an unread reply is sent by e-mail. `None` means never.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub mail_minutes: Option<u16>,
 }
@@ -87,13 +87,13 @@ pub struct Settings {
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "lowercase")]
 pub enum WaitShown {
-    /// Neither place nor time.
+    /// Neither the position nor the expected wait.
     #[default]
     #[serde(rename = "")]
     Nothing,
-    /// The place in line.
+    /// The position in the queue.
     Place,
-    /// The expected wait, or the place while that is not known.
+    /// The expected wait, or the position while the wait is unknown.
     Time,
 }
 
@@ -106,14 +106,13 @@ impl WaitShown {
 /// A field of the form before a chat.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize, ts_rs::TS)]
 #[serde(default)]
+#[allow(missing_docs)]
 pub struct Question {
     /// The field's name. `name`, `email` and `phone` become suggestions for the contact.
     pub name: String,
-    /// Its label.
     pub label: String,
     /// Its choices; without any it takes free text.
     pub options: Vec<String>,
-    /// Whether the widget insists on it.
     pub required: bool,
 }
 

@@ -1,4 +1,4 @@
-//! The sites that may show a chat.
+//! Validates the sites that may embed the chat widget.
 
 use store::{Error, Result, validation as limits};
 

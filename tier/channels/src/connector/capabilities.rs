@@ -1,44 +1,44 @@
-//! What a connector can carry. Pages get it as data.
+//! The features and limits of a connector. The pages receive them as JSON.
 
 use crate::{AddressKind, media_types};
 
-/// Characters of a message, note or template.
+/// The most characters in a message, note or template.
 pub const TEXT_MAX: usize = 10_000;
-/// Files of a message.
+/// The most files in a message.
 pub const FILES_MAX: usize = 10;
-/// Bytes of a file that comes within a request's JSON or protobuf, and of any file by default.
+/// The size limit of a file inside a JSON or protobuf request, and the default limit of any file.
 pub const FILE_BYTES_MAX: usize = 10 << 20;
-/// Bytes of a file that is streamed, where its touchpoint allows it.
+/// The size limit of a streamed file, if its touchpoint allows that much.
 pub const STREAMED_BYTES_MAX: usize = 25 << 20;
 
-/// What a connector can carry.
+/// The features and limits of a connector.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, serde::Serialize, ts_rs::TS)]
 pub struct Capabilities {
-    /// Characters of an answer.
+    /// The most characters in a reply.
     pub text_max: usize,
-    /// Characters of one message at its provider. A longer answer leaves as several.
+    /// The most characters in one message at the provider. A longer reply is split.
     pub part_max: usize,
     /// Whether a text is billed in the segments of SMS.
     pub has_segments: bool,
     /// The buttons below a text.
     pub buttons: Buttons,
-    /// Files of an answer.
+    /// The most files in a reply.
     pub files_max: usize,
-    /// Whether a text leaves at once, and each file after it by itself.
+    /// Whether the text is sent first, and then each file as a separate message.
     pub sends_files_apart: bool,
-    /// The files that its provider sends; empty: all.
+    /// The kinds of file that the provider can send. Empty means all.
     pub file_kinds: &'static [FileKind],
     /// The largest file that a touchpoint may allow.
     pub file_bytes_max: usize,
     /// The largest file where a touchpoint names none.
     pub file_bytes_default: usize,
-    /// Whether an answer has a subject, recipients and formatting, and can be a forward.
+    /// Whether replies are e-mails: they have a subject, recipients and formatting, and can be forwards.
     pub has_letters: bool,
-    /// The time after a customer's message in which agents may answer; without one, always.
+    /// How long after a customer's message agents may reply. `None` means without limit.
     pub reply_window_ms: Option<i64>,
     /// Whether its provider keeps approved templates, which may be sent outside that time.
     pub has_templates: bool,
-    /// Whether an agent may begin a conversation.
+    /// Whether an agent may start a conversation.
     pub agent_may_begin: bool,
     /// The kind of address that such a conversation goes to.
     pub address_kind: AddressKind,
@@ -50,27 +50,26 @@ pub struct Capabilities {
     pub asks_names: bool,
     /// Whether its provider keeps a profile of the company.
     pub has_profile: bool,
-    /// Whether a message that is sent twice under one id arrives once.
+    /// Whether sending is idempotent: a message that is sent twice with one id arrives once.
     pub repeats_are_safe: bool,
 }
 
-/// The limits of a text with buttons, in units of UTF-16.
+/// The limits of a text with buttons, in UTF-16 code units.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, serde::Serialize, ts_rs::TS)]
+#[allow(missing_docs)]
 pub struct Buttons {
-    /// Their number; 0: the channel has none.
+    /// 0 if the channel has no buttons.
     pub count_max: usize,
-    /// One's label.
     pub label_max: usize,
-    /// The text.
     pub text_max: usize,
 }
 
 /// Files that share a limit.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, serde::Serialize, ts_rs::TS)]
 pub struct FileKind {
-    /// The endings of their names.
+    /// Their file extensions.
     pub endings: &'static [&'static str],
-    /// The size of one.
+    /// The size limit of each file.
     pub bytes_max: usize,
 }
 
@@ -83,7 +82,7 @@ impl FileKind {
 }
 
 impl Capabilities {
-    /// The values that a connector begins with.
+    /// The defaults, which each connector overrides.
     pub const PLAIN: Self = Self {
         text_max: TEXT_MAX,
         part_max: TEXT_MAX,

@@ -1,10 +1,10 @@
-//! What follows from the settings of a number or Page.
+//! The addresses, rate limits and sending restrictions that follow from a touchpoint's settings.
 
 use outside::form::{Control, Field, Values};
 use outside::{Cause, rate_limits};
 use store::jobs::throttle::{Rate, Throttle};
 
-/// Enough for 70 messages a second while the provider answers within 900 ms.
+/// Enough for 70 messages per second while the provider responds within 900 ms.
 const CONNECTIONS: i64 = 64;
 
 pub(crate) const RATE_FIELD: Field =
@@ -18,12 +18,12 @@ pub(crate) const SILENCE_FIELD: Field =
 pub(crate) const SERVER_FIELD: Field = Field::new("server", "line.server", Control::Server).advanced();
 pub(crate) const VERSION_FIELD: Field = Field::new("version", "line.version", Control::Text).advanced();
 
-/// A touchpoint at its provider.
+/// A touchpoint's identity and limits at its provider.
 #[derive(Debug, Clone, Default)]
 pub struct Line {
     /// Its number and its ids at the provider. Each belongs to one account, and to one touchpoint of a channel.
     pub addresses: Vec<String>,
-    /// The link by which a customer begins to write to it; optional.
+    /// A link with which a customer can start a conversation. May be empty.
     pub link: String,
     /// A longer reply window for agents. Automatic messages keep the connector's.
     pub reply_window_ms: Option<i64>,
@@ -31,20 +31,20 @@ pub struct Line {
     pub throttle: Option<Throttle>,
     /// The rate of its messages to one customer.
     pub customer_rate: Option<Rate>,
-    /// The time without a webhook after which administrators are told.
+    /// Administrators are alerted when no webhook has arrived for this long.
     pub silence_ms: Option<i64>,
 }
 
 /// What a touchpoint cannot send to one customer.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub struct Refusals {
-    /// The reason against any message.
+    /// Why no message can be sent.
     pub messages: Option<Cause>,
-    /// The reason against files.
+    /// Why no file can be sent.
     pub files: Option<Cause>,
 }
 
-/// The setting for [`Line::silence_ms`], in which 0 means never.
+/// Converts the setting for [`Line::silence_ms`], in which 0 means never.
 pub(crate) fn silence_ms(hours: u16) -> Option<i64> {
     (hours > 0).then(|| i64::from(hours) * 3_600_000)
 }

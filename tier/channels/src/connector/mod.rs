@@ -1,4 +1,4 @@
-//! The description of one way to carry a channel's messages.
+//! The interface that each connector implements: its capabilities, its settings and its provider.
 
 pub(crate) mod capabilities;
 pub(crate) mod line;
@@ -11,37 +11,36 @@ use outside::form::{Field, Values};
 use serde::{Serialize, Serializer};
 use store::Result;
 
-/// One way to carry a channel's messages. Its texts are `connector.NAME` and those of its form.
+/// An implementation of a channel, such as Twilio for SMS. The pages label it with the text `connector.NAME`.
 #[derive(Debug, Serialize, ts_rs::TS)]
+#[allow(missing_docs)]
 pub struct Connector {
     /// Its name in the store. A released one never changes.
     pub name: &'static str,
     /// The channel that the cluster routes it as.
     pub channel: Channel,
-    /// What it can carry.
     pub capabilities: Capabilities,
     /// Its own settings and credentials.
     pub form: &'static [Field],
-    /// The way of its messages.
     #[ts(type = r#""widget" | "feed" | "provider" | "calls""#)]
     pub transport: Transport,
-    /// Its provider's calls. Without them, one instance [listens](Provider::listen).
+    /// How its provider's webhooks are received. Without webhooks, one instance [listens](Provider::listen).
     pub hook: Option<Hook>,
-    /// Whether the administration offers it for a new entrance.
+    /// Whether administrators can choose it for a new touchpoint.
     pub is_offered: bool,
-    /// The file types of a new entrance; empty: all.
+    /// The file types that a new touchpoint allows. Empty means all.
     pub file_types: &'static [&'static str],
-    /// The settings of a new entrance.
+    /// The settings of a new touchpoint.
     #[serde(serialize_with = "called")]
     #[ts(type = "Record<string, unknown>")]
     pub presets: fn() -> Values,
-    /// The touchpoint at its provider, by its settings.
+    /// Derives the touchpoint's addresses and limits from its settings.
     #[serde(skip)]
     pub line: fn(&Values) -> Line,
-    /// What it cannot send to an address, by its settings.
+    /// Derives from the settings what cannot be sent to an address.
     #[serde(skip)]
     pub refusals: fn(&Values, &str) -> Refusals,
-    /// The parts of its settings that the editor of letters needs.
+    /// Extracts the settings that the e-mail editor needs.
     #[serde(skip)]
     pub sender_identity: fn(&Values) -> SenderIdentity,
     /// Checks its settings, and returns them in their normal form.
@@ -53,7 +52,7 @@ fn called<S: Serializer>(presets: &fn() -> Values, serializer: S) -> std::result
     presets().serialize(serializer)
 }
 
-/// A touchpoint as the sender of letters.
+/// A touchpoint's identity as the sender of e-mails.
 #[derive(Debug, Clone, Default, Serialize, ts_rs::TS)]
 pub struct SenderIdentity {
     /// Its own address.
@@ -64,14 +63,14 @@ pub struct SenderIdentity {
     pub signature: String,
 }
 
-/// The way between the store and a customer.
+/// How messages travel between the store and a customer.
 #[derive(Debug, Clone, Copy)]
 pub enum Transport {
     /// Our widget writes and reads its thread.
     Widget,
     /// An app calls our API, and reads its touchpoint's feed.
     Feed,
-    /// An outside service calls our webhook or is listened to, and a job sends each answer to it.
+    /// An outside service calls our webhook or is listened to, and a job sends each reply to it.
     Provider(fn(Setup) -> Result<Box<dyn Provider>>),
     /// A dialer carries its calls, at one instance at a time.
     Calls(Carrier),
@@ -89,7 +88,7 @@ impl Serialize for Transport {
 }
 
 impl Connector {
-    /// The values that a connector begins with.
+    /// The defaults, which each connector overrides.
     pub const PLAIN: Self = Self {
         name: "",
         channel: Channel::Chat,
@@ -106,7 +105,7 @@ impl Connector {
         check: |_| Ok(Values::new()),
     };
 
-    /// Whether an outside service carries its messages. Their senders get no notices, so they cannot be refused.
+    /// Whether an outside service carries its messages. Their senders get no notices, so they cannot be rejected.
     #[must_use]
     pub fn has_provider(&self) -> bool {
         matches!(self.transport, Transport::Provider(_))

@@ -1,11 +1,11 @@
-//! The numbers of touchpoints, and the countries of numbers.
+//! Validates touchpoints' phone numbers, and finds a number's country.
 
 use rlibphonenumber::{PHONE_NUMBER_UTIL, PhoneNumber, Region};
 use store::{Error, Result, validation as limits};
 
 const SHORT_CODE_DIGITS: std::ops::RangeInclusive<usize> = 3..=8;
 
-/// A number as an administrator types it, in E.164.
+/// Converts a number that an administrator has entered to E.164.
 pub(crate) fn international(typed: &str) -> Result<String> {
     let typed = limits::required("number", typed)?;
     let written = typed.strip_prefix("00").map_or(typed.clone(), |rest| format!("+{rest}"));

@@ -1,4 +1,4 @@
-//! The trait of an outside service that carries messages.
+//! The trait for a messaging provider, and the outgoing messages that it is given.
 
 use crate::incoming::{Envelope, Event};
 use crate::profile::{Account, Profile};
@@ -11,7 +11,7 @@ use outside::form::{Credentials, Values};
 use outside::{Cause, Checklist, Download, Fault, Vault, oauth};
 use std::sync::Arc;
 
-/// An outside service, as one touchpoint uses it. It is made anew for each use, and keeps no state beyond it.
+/// An outside service, as one touchpoint uses it. It is made again for each use, and keeps no state beyond it.
 #[async_trait]
 pub trait Provider: Send + Sync {
     /// Checks a webhook's signature. It makes no request.
@@ -24,26 +24,28 @@ pub trait Provider: Send + Sync {
         Ok(Vec::new())
     }
 
-    /// Reads on from a cursor, which is empty at first, until something fails. One instance at a time does so.
+    /// Receives messages from a cursor onwards until an error occurs. The first cursor is empty. Only one instance
+    /// listens at a time.
     async fn listen(&self, _cursor: &str, _: &dyn Sink) -> Fault {
         std::future::pending().await
     }
 
-    /// Begins to download a file of a message.
+    /// Starts to download a file of a message.
     async fn fetch(&self, _reference: &str) -> Result<Download, Fault> {
         Err(Cause::Rejected.with("this provider keeps no files"))
     }
 
-    /// The way in which an administrator signs in for it, if it has one.
+    /// The OAuth sign-in for administrators, if the provider has one.
     fn sign_in(&self) -> Option<Box<dyn oauth::SignIn>> {
         None
     }
 
-    /// Sends an answer, and returns the provider's ids for it. The fault's [cause](Cause::retry) decides on a retry;
-    /// [`outside::Cause::NoAnswer`] is for a request that may have arrived.
+    /// Sends a reply, and returns the provider's ids for it. The error's [cause](Cause::retry) decides whether it is
+    /// retried. Use [`Cause::NoAnswer`] for a request that may have arrived.
     async fn send(&self, message: Outgoing) -> Result<Vec<String>, Fault>;
 
-    /// The part of a send that may be repeated, such as connecting. A crash counts as *perhaps sent* only in the rest.
+    /// Runs the part of a send that is safe to repeat, such as connecting, and returns the rest. Only a crash during
+    /// the rest leaves the message unconfirmed.
     async fn prepare<'a>(&'a self, message: Outgoing) -> Result<PendingSend<'a>, Fault> {
         Ok(self.send(message))
     }
@@ -53,7 +55,7 @@ pub trait Provider: Send + Sync {
         None
     }
 
-    /// Tries the settings and credentials, and lists what that shows. It changes nothing at the provider.
+    /// Tests the settings and credentials, and fills in the checklist. It changes nothing at the provider.
     async fn check(&self, checklist: &mut Checklist) -> Result<(), Fault>;
 
     /// Subscribes to the account's webhooks, unless a subscription exists.
@@ -61,7 +63,7 @@ pub trait Provider: Send + Sync {
         Ok(())
     }
 
-    /// Tells a customer that the message with this id, and those before it, were read.
+    /// Sends a read receipt for this message and those before it.
     async fn mark_read(&self, _customer: &str, _id: &str) -> Result<(), Fault> {
         Ok(())
     }
@@ -76,12 +78,12 @@ pub trait Provider: Send + Sync {
         Ok(Vec::new())
     }
 
-    /// The company as the provider shows it.
+    /// Reads the company's business profile and numbers.
     async fn account(&self) -> Result<Account, Fault> {
         Err(Cause::Rejected.with("this provider keeps no profile"))
     }
 
-    /// Replaces the company's profile, and optionally its picture.
+    /// Replaces the company's profile, and optionally its image.
     async fn save_profile(&self, _: &Profile, _picture: Option<Vec<u8>>) -> Result<(), Fault> {
         Err(Cause::Rejected.with("this provider keeps no profile"))
     }
@@ -91,50 +93,48 @@ pub trait Provider: Send + Sync {
 pub type PendingSend<'a> = BoxFuture<'a, Result<Vec<String>, Fault>>;
 
 /// Work that follows a send, such as saving a copy in the Sent folder.
+#[allow(missing_docs)]
 pub struct FollowUp {
     /// The memory that it holds.
     pub bytes: usize,
-    /// The work.
     pub work: BoxFuture<'static, Result<(), Fault>>,
 }
 
-/// Takes what a listener has read.
+/// Receives the events that a listener has read.
 #[async_trait]
 pub trait Sink: Send + Sync {
     /// The id of the account whose share of memory the listener uses.
     fn account(&self) -> &str;
 
-    /// Stores events, and then the cursor after them. Without events it notes that the source answers.
+    /// Stores the events, and then the cursor after them. A call without events records that the source is reachable.
     async fn take(&self, events: Vec<Event>, cursor: String) -> Result<(), Fault>;
 }
 
 /// The parts that a provider is made from.
+#[allow(missing_docs)]
 pub struct Setup {
-    /// The touchpoint's settings.
     pub settings: Values,
-    /// Its credentials.
     pub credentials: Credentials,
-    /// The place for renewed ones.
+    /// Saves renewed credentials.
     pub vault: Arc<dyn Vault>,
-    /// The client for all requests. It refuses private addresses.
+    /// The client for all requests. It rejects private addresses.
     pub http: Arc<Client>,
-    /// The public address of the touchpoint's webhook.
+    /// The public URL of the touchpoint's webhook.
     pub hook_address: String,
 }
 
-/// An answer to a customer.
+/// A reply to a customer.
 #[derive(Debug, Default)]
+#[allow(missing_docs)]
 pub struct Outgoing {
-    /// Its recipients, subject and references, and our id, which a retry repeats. That of a letter cannot be guessed, and
-    /// leads to its thread.
+    /// Its recipients, subject and references, and our id, which stays the same in a retry. An e-mail's id cannot be
+    /// guessed, and identifies its thread.
     pub envelope: Envelope,
-    /// Its text.
     pub text: String,
-    /// The same as HTML, in which `cid:N` is the file at a position; optional.
+    /// The HTML version, in which `cid:N` refers to the file at position N. May be empty.
     pub html: String,
-    /// Its files.
     pub files: Vec<OutgoingFile>,
-    /// The message that a letter answers or forwards.
+    /// The message that an e-mail replies to or forwards.
     pub quoted: Option<Quoted>,
     /// The labels of its buttons, within the connector's [limits](crate::Buttons).
     pub buttons: Vec<String>,
@@ -154,40 +154,36 @@ impl Outgoing {
     }
 }
 
-/// A message within another.
+/// A message that is quoted or forwarded in another.
 #[derive(Debug, Default)]
+#[allow(missing_docs)]
 pub struct Quoted {
-    /// Whether it is passed on whole.
     pub is_forward: bool,
-    /// Its heading.
     pub envelope: Envelope,
-    /// Its time.
     pub written_at: i64,
-    /// Its whole text.
     pub text: String,
-    /// Of a forward: its HTML, not cleaned; optional.
+    /// For a forward, the unsanitised HTML. May be empty.
     pub html: String,
-    /// Of a forward: its files.
+    /// For a forward, the attachments.
     pub files: Vec<OutgoingFile>,
 }
 
-/// A file of an answer.
+/// A file of a reply.
 #[derive(Debug)]
+#[allow(missing_docs)]
 pub struct OutgoingFile {
-    /// Its place in its message, from 0.
+    /// Its index in the message.
     pub position: u8,
-    /// Its name.
     pub name: String,
-    /// Its type by its first bytes.
+    /// The type detected from its first bytes.
     pub media_type: String,
-    /// Its bytes.
     pub bytes: Vec<u8>,
-    /// A secret address at which a provider can fetch it for a while.
+    /// A secret, temporary URL from which a provider can fetch it.
     pub link: String,
 }
 
 impl OutgoingFile {
-    /// Its type by its first bytes, or else by its name.
+    /// The detected type, or else the one that its name suggests.
     #[must_use]
     pub fn declared_type(&self) -> &str {
         if self.media_type == media_types::UNKNOWN {

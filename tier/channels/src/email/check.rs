@@ -1,4 +1,4 @@
-//! The test of a mailbox or mail connection. It sends no mail and changes nothing.
+//! The test of a mailbox or e-mail connection. It sends no e-mail and changes nothing.
 
 use super::imap::sent_copy;
 use super::login::Account;
@@ -46,7 +46,7 @@ pub(super) async fn sending(account: Account<'_>, checklist: &mut Checklist) -> 
     Ok(())
 }
 
-/// IMAP opens the inbox of the user name, whatever the address is.
+/// IMAP opens the inbox of the user name, regardless of the address.
 fn inbox_owner(settings: &Settings, checklist: &mut Checklist) -> Result<(), Fault> {
     const CHECK: &str = "mail.own_inbox";
     let (user, address) = (settings.user(), &settings.address);

@@ -1,4 +1,4 @@
-//! An answer as a mail. Users' texts stay texts: none makes a header or markup.
+//! Builds the MIME e-mail for a reply. Users' text is escaped, so it cannot inject headers or markup.
 
 use super::settings::Settings;
 use super::{file_types, header_text, thread_token};
@@ -9,7 +9,7 @@ use mail_builder::headers::address::Address;
 use mail_builder::headers::raw::Raw;
 use mail_builder::mime::MimePart;
 
-/// A mail, with its sender and recipients for SMTP.
+/// An e-mail, with its sender and recipients for SMTP.
 #[derive(Debug)]
 pub(super) struct ComposedEmail {
     pub(super) sender: String,
@@ -34,7 +34,7 @@ pub(super) fn addresses(list: &[String]) -> Address<'static> {
     Address::new_list(list.iter().map(|address| Address::from(line(address))).collect())
 }
 
-/// The parts of a mail's body.
+/// The parts of an e-mail's body.
 #[derive(Default)]
 struct Content {
     text: String,
@@ -44,7 +44,7 @@ struct Content {
 }
 
 impl Content {
-    /// Adds HTML with its message's files. `suffix` makes the ids of its pictures unique.
+    /// Adds HTML with its message's files. `suffix` makes the ids of its images unique.
     fn add(&mut self, mut html: String, files: Vec<OutgoingFile>, suffix: &str) {
         for OutgoingFile { position, name, media_type, bytes, .. } in files {
             let (reference, id) = (format!("\"cid:{position}\""), format!("{position}.{suffix}"));
@@ -112,7 +112,7 @@ impl Content {
 pub(super) fn reply(settings: &Settings, message: Outgoing) -> ComposedEmail {
     let Outgoing { envelope, text, html, files, quoted, is_automatic, .. } = message;
     let id = thread_token::message_id(&envelope.id, &settings.address);
-    // The automatic reply is stored as its plain text. Other automatic mails have their own words.
+    // The automatic reply is stored as its plain text. Other automatic e-mails have their own words.
     let is_auto_reply = is_automatic && text == html::to_text(&settings.auto_reply);
     let html = match html {
         _ if is_auto_reply => settings.auto_reply.clone(),

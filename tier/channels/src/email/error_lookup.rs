@@ -1,5 +1,5 @@
-//! The search for a mail server's reply in a table. Mail servers give one number many meanings, so a table's code may
-//! also be a phrase.
+//! Looks up a mail server's reply in an error table. Servers give one number many meanings, so a table's code may also
+//! be a phrase.
 
 use outside::{ErrorRow, ErrorTable};
 

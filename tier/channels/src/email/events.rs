@@ -1,4 +1,4 @@
-//! The meaning of a mail for the tier.
+//! Converts a received e-mail into events: a message with its sender and thread, or a delivery failure.
 
 use super::read::{self, Automatic, Bounce, Defect, Mail, Mailbox};
 use super::settings::{Settings, Trust};
@@ -12,14 +12,14 @@ use outside::Cause;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use store::encryption;
 
-/// The ids by which a mail's thread is sought. Each may repeat its sender's address.
+/// The most ids that are used to find an e-mail's thread. Each may hold a copy of the sender's address.
 const REFERENCES_MAX: usize = 100;
 
-/// A mail that has come.
+/// An e-mail as it was fetched, before parsing.
 pub(super) struct FetchedMail {
     pub(super) raw: Vec<u8>,
     pub(super) arrived_at: i64,
-    /// Whether `raw` is only its beginning.
+    /// Whether `raw` is truncated.
     pub(super) is_cut: bool,
     /// Whether it came before the mailbox was connected.
     pub(super) is_backlog: bool,
@@ -29,7 +29,7 @@ pub(super) fn of(settings: &Settings, arrival: FetchedMail) -> Vec<Event> {
     with_reader(settings, arrival, read::read)
 }
 
-/// A mail at which the reader panics is set aside. Otherwise every later attempt would end at it too.
+/// An e-mail that makes the parser panic is set aside. Otherwise it would block the mailbox permanently.
 fn with_reader(settings: &Settings, arrival: FetchedMail, read: fn(&[u8]) -> Mail) -> Vec<Event> {
     let attempt = |raw| catch_unwind(AssertUnwindSafe(|| to_events(settings, read(raw), &arrival))).ok();
     let (failure, mut message) = attempt(&arrival.raw).unwrap_or_else(|| {
@@ -46,7 +46,7 @@ fn header(raw: &[u8]) -> &[u8] {
     &raw[..lines.map(<[u8]>::len).sum()]
 }
 
-/// The failure of one of our mails that a mail reports, and the mail as a message.
+/// Returns the delivery failure that the e-mail reports, if any, and the e-mail itself as a message.
 fn to_events(settings: &Settings, mut mail: Mail, arrival: &FetchedMail) -> (Option<Event>, Message) {
     super::set_aside::reject_false_bounce(&mut mail);
     let is_reaction = super::set_aside::take_reaction(&mut mail);
@@ -73,25 +73,25 @@ fn is_blocked(settings: &Settings, mail: &Mail) -> bool {
     mail.from.iter().chain(&writer).any(|sender| settings.blocks(&sender.address))
 }
 
-/// The ids that a mail refers to, the nearest first.
+/// The ids that an e-mail refers to, the nearest first.
 fn referred(mail: &Mail) -> impl Iterator<Item = &String> {
     let returned = mail.bounce.iter().map(|bounce| &bounce.message_id);
     returned.chain(&mail.in_reply_to).chain(mail.references.iter().rev()).filter(|id| !id.is_empty())
 }
 
-/// Our ids in a mail, the nearest first.
+/// Our ids in an e-mail, the nearest first.
 fn own_ids(mail: &Mail) -> impl Iterator<Item = String> {
     referred(mail).chain([&mail.subject, &mail.text]).flat_map(|text| thread_token::found_in(text))
 }
 
-/// The same with the ids that SES may have given to our mails.
+/// Like [`own_ids`], and also the ids that Amazon SES may have given to our e-mails.
 fn sent_ids(mail: &Mail) -> impl Iterator<Item = String> {
     let in_headers =
         referred(mail).flat_map(|id| thread_token::found_in(id).chain(thread_token::ses_id_in_reference(id)));
     in_headers.chain(thread_token::found_in(&mail.subject)).chain(thread_token::found_in(&mail.text))
 }
 
-/// The connection whose mail it is, or whose mail a program answers with it.
+/// The connection that sent this e-mail, or sent the one that it automatically replies to.
 fn echoed_connection(mail: &Mail) -> Option<&str> {
     let answered = referred(mail).take(1).filter(|_| mail.automatic.is_some());
     let mut marks = mail.loop_marks.iter().chain([&mail.message_id]).chain(answered);
@@ -130,7 +130,8 @@ fn sender(settings: &Settings, mail: &Mail) -> Sender {
     Sender { kind: AddressKind::Email, address, name, is_verified, ..Sender::default() }
 }
 
-/// Others' ids may be guessed. So an unverified mail finds, and is found by, only unverified ones of the same customer.
+/// Ids from other systems can be guessed, so an unverified e-mail is threaded only with unverified e-mails from the
+/// same customer.
 fn alias(from: &Sender, id: &str) -> String {
     if from.is_verified {
         format!("proven {id}")
@@ -139,8 +140,8 @@ fn alias(from: &Sender, id: &str) -> String {
     }
 }
 
-/// The same for a mail that has come by two ways, whose servers each added their headers. `Message-ID` alone would not do:
-/// some programs repeat it.
+/// A key for detecting duplicates, which ignores the headers that servers add on the way. `Message-ID` alone is not
+/// enough, because some programs reuse it.
 fn identity(mail: &Mail, raw: &[u8]) -> String {
     if mail.message_id.is_empty() || !mail.defects.is_empty() {
         return encryption::hash(raw);
@@ -165,14 +166,14 @@ fn marks(mail: &Mail, is_cut: bool) -> Vec<Mark> {
 }
 
 fn is_aside(mail: &Mail) -> bool {
-    // A mail that merely looks like an absence note is a request, unless it answers one of our mails.
+    // An e-mail that only looks like an out-of-office reply is treated as a request, unless it replies to one of ours.
     if mail.automatic == Some(Automatic::Reply) && !mail.declares_automatic_reply {
         return own_ids(mail).next().is_some();
     }
     mail.bounce.is_some() || matches!(mail.automatic, Some(Automatic::Reply | Automatic::Report))
 }
 
-/// The address that a program may answer at.
+/// The address to which an automatic reply may be sent.
 fn reply_address(settings: &Settings, mail: &Mail) -> Option<String> {
     let to = match relayed::writer(settings, mail) {
         Some(writer) => {
@@ -242,7 +243,7 @@ fn message(settings: &Settings, mut mail: Mail, arrival: &FetchedMail) -> Messag
 mod tests {
     use super::*;
 
-    /// The message of a mail, by a reader that panics at a word.
+    /// The message of an e-mail, by a reader that panics at a word.
     fn message_of(raw: &str) -> Message {
         let arrival = FetchedMail { raw: raw.into(), arrived_at: 7, is_cut: false, is_backlog: false };
         let events = with_reader(&Settings::default(), arrival, |raw| {

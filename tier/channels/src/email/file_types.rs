@@ -1,13 +1,13 @@
-//! The types of files in mails.
+//! The file types that a mailbox accepts by default, and the media types of attachments.
 
-/// The endings that a new mailbox takes: office documents, texts, mails, pictures, sound and video.
+/// The extensions that a new mailbox takes: office documents, texts, e-mails, images, sound and video.
 pub(super) const DEFAULT: &[&str] = &[
     "pdf", "doc", "docx", "xls", "xlsx", "ppt", "pptx", "odt", "ods", "odp", "rtf", "txt", "csv", "html",
     "ics", "vcf", "eml", "msg", "dat", "jpg", "png", "gif", "webp", "bmp", "tif", "heic", "mp3", "m4a",
     "wav", "ogg", "opus", "aac", "amr", "mp4", "mov", "webm", "avi", "3gp",
 ];
 
-/// The media type for a name. Mail programs go by the name where it is the general one.
+/// The media type for a file name. For the generic type, mail clients go by the name.
 pub(super) fn of_name(name: &str) -> &'static str {
     match name.rsplit('.').next().unwrap_or_default().to_lowercase().as_str() {
         "pdf" => "application/pdf",

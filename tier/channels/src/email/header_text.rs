@@ -1,4 +1,4 @@
-//! Users' texts in the headers of our mails. A reader takes `=?` for the beginning of an encoded word (RFC 2047).
+//! Encodes users' text for e-mail headers, where `=?` would be read as the start of an encoded word (RFC 2047).
 
 use base64::prelude::{BASE64_STANDARD, Engine};
 use mail_builder::headers::HeaderType;
@@ -24,7 +24,7 @@ pub(super) fn subject(text: &str) -> HeaderType<'static> {
     Raw::new(words.join(" ")).into()
 }
 
-/// The name of a sender or a file. It stands in quotes, where only some readers decode words, so it must have none.
+/// Cleans the name of a sender or file. Only some clients decode encoded words inside quotes, so it must contain none.
 pub(super) fn name(text: &str) -> String {
     text.replace(char::is_control, " ").replace("=?", "= ?")
 }

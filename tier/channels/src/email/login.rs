@@ -1,4 +1,4 @@
-//! The signing in at a mail account's servers.
+//! Signs in to an account's IMAP and SMTP servers, by password or OAuth.
 
 use super::imap::connection;
 use super::imap::inbox::Inbox;
@@ -18,7 +18,7 @@ pub(super) struct Account<'a> {
 }
 
 impl Account<'_> {
-    /// Opens a session. A token may have ended before its time, so a kept one that is refused is renewed.
+    /// Opens a session. A token can be revoked before it expires, so a cached token that is rejected is renewed.
     async fn signed_in<T, F: Future<Output = Result<T, Fault>>>(
         self,
         user: &str,
@@ -38,7 +38,7 @@ impl Account<'_> {
         with(Secret::Token(oauth.new_token(self.client, self.vault, kept.as_deref()).await?)).await
     }
 
-    /// Makes the next session fetch a token, which proves the stored credentials.
+    /// Makes the next session fetch a token, which verifies the stored credentials.
     pub(super) fn forget_token(self) {
         if let Some(oauth) = self.settings.oauth(self.credentials) {
             oauth.forget_token(self.vault);

@@ -1,4 +1,4 @@
-//! E-mail, by IMAP and SMTP.
+//! The e-mail connector, which receives by IMAP and sends by SMTP.
 
 mod check;
 mod compose;
@@ -35,7 +35,7 @@ use outside::{Cause, Checklist, Fault, Vault, oauth};
 use settings::Settings;
 use std::sync::{Arc, Mutex, PoisonError};
 
-/// A mailbox.
+/// The connector for mailboxes.
 pub static CONNECTOR: Connector = Connector {
     name: "email",
     channel: Channel::Email,
@@ -65,7 +65,7 @@ struct Mailbox {
     credentials: Credentials,
     vault: Arc<dyn Vault>,
     client: Arc<Client>,
-    /// The mail that was just sent, if the Sent folder needs a copy.
+    /// The e-mail that was just sent, if the Sent folder needs a copy.
     to_copy: Arc<Mutex<Option<SentMail>>>,
 }
 

@@ -12,7 +12,7 @@ struct SendingServer {
     smtp_host: String,
 }
 
-/// The limits of a mailbox or mail connection. A known server counts before the provider, since it may be a relay.
+/// The limits of a mailbox or e-mail connection. A known server counts before the provider, since it may be a relay.
 #[must_use]
 pub fn throttle(values: &Values) -> Throttle {
     const MICROSOFT: (i64, i64) = (24, 2);
@@ -22,7 +22,7 @@ pub fn throttle(values: &Values) -> Throttle {
         ("smtp.office365.com" | "smtp-mail.outlook.com", _) => MICROSOFT,
         ("smtp.gmail.com", _) => GMAIL,
         ("smtp-relay.gmail.com", _) => (120, 4),
-        // SES starts an account at one mail a second.
+        // SES starts an account at one e-mail a second.
         (host, _) if host.ends_with(".amazonaws.com") => (50, 2),
         (_, "microsoft") => MICROSOFT,
         (_, "google") => GMAIL,

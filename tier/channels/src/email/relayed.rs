@@ -1,9 +1,9 @@
-//! The customer behind a mail that a web form, a group address or a marketplace has passed on (RFC 5322, 3.6.2).
+//! The customer behind an e-mail that a web form, a group address or a marketplace has passed on (RFC 5322, 3.6.2).
 
 use super::read::{Mail, Mailbox};
 use super::settings::{self, Settings};
 
-/// The person who wrote a mail, if that is not the one in `From`.
+/// The person who wrote an e-mail, if that is not the one in `From`.
 pub(super) fn writer(settings: &Settings, mail: &Mail) -> Option<Mailbox> {
     let is_person = |mailbox: &&Mailbox| {
         settings::address(&mailbox.address).is_ok()

@@ -1,4 +1,4 @@
-//! A mail server: the way to it, its TLS, and faults that name the step.
+//! A mail server's address, TLS mode and timeouts, shared by IMAP and SMTP.
 
 use access::http::{Client, Failure};
 use outside::{Cause, Fault};
@@ -6,9 +6,9 @@ use std::fmt::Display;
 use std::net::SocketAddr;
 use std::time::Duration;
 
-/// The time of a step that carries no mail.
+/// The timeout of a step that transfers no e-mail.
 pub(super) const STEP_MAX: Duration = Duration::from_secs(15);
-/// The time of a step that carries mails.
+/// The timeout of a step that transfers e-mails.
 pub(super) const TRANSFER_MAX: Duration = Duration::from_secs(300);
 
 words! {
@@ -22,7 +22,7 @@ pub(super) struct Server {
     pub(super) host: String,
     pub(super) port: u16,
     pub(super) security: Security,
-    /// Further certificate authorities, as PEM.
+    /// Additional certificate authorities, as PEM.
     pub(super) authority: String,
 }
 
@@ -44,7 +44,7 @@ impl Server {
         cause.with(format_args!("{} {} port {}, {step}: {detail}", self.protocol, self.host, self.port))
     }
 
-    /// Runs a step within a time. A failure has this cause, and a silent server is down.
+    /// Runs a step with a timeout. An error gets the given cause, and a timeout means that the server is down.
     pub(super) async fn step<T, E: Display>(
         &self,
         cause: Cause,

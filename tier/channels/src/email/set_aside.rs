@@ -1,4 +1,4 @@
-//! The mails that begin no conversation, and placeholders for those whose content is not available.
+//! The e-mails that start no conversation, and placeholders for those whose content is not available.
 
 use super::events::{self, FetchedMail};
 use super::read::{Automatic, Mail};
@@ -9,7 +9,7 @@ use store::encryption;
 
 const GMAIL_REACTION: &str = "text/vnd.google.email-reaction+json";
 
-/// Whether a mail is an emoji reaction from Gmail. Removes the part that says so, which is no file of its sender.
+/// Whether an e-mail is an emoji reaction from Gmail. Removes the part that says so, which is no file of its sender.
 pub(super) fn take_reaction(mail: &mut Mail) -> bool {
     let is_reaction = !mail.in_reply_to.is_empty()
         && matches!(&mail.attachments[..], [part] if part.media_type == GMAIL_REACTION);
@@ -19,7 +19,7 @@ pub(super) fn take_reaction(mail: &mut Mail) -> bool {
     is_reaction
 }
 
-/// Treats a mail as a request if only its subject makes it a bounce, such as a web form's "Parcel not delivered".
+/// Treats an e-mail as a request if only its subject makes it a bounce, such as a web form's "Parcel not delivered".
 pub(super) fn reject_false_bounce(mail: &mut Mail) {
     let sender = mail.from.first().map(|from| from.address.to_lowercase()).unwrap_or_default();
     let is_mail_system = matches!(sender.split('@').next(), Some("" | "mailer-daemon" | "postmaster"));
@@ -31,7 +31,8 @@ pub(super) fn reject_false_bounce(mail: &mut Mail) {
     }
 }
 
-/// Stands for a mail that the server withholds, with the sender and subject from its `headers`, which may be empty.
+/// A placeholder for an e-mail that the server withholds, with the sender and subject from its `headers`, which may be
+/// empty.
 pub(super) fn placeholder(settings: &Settings, id: String, headers: Vec<u8>, arrived_at: i64) -> Event {
     let arrival = FetchedMail { raw: headers, arrived_at, is_cut: true, is_backlog: true };
     let known = match events::of(settings, arrival).pop() {
@@ -42,7 +43,7 @@ pub(super) fn placeholder(settings: &Settings, id: String, headers: Vec<u8>, arr
     Event::Message(Box::new(Message { id, marks: vec![Mark::Unreadable], set_aside, ..known }))
 }
 
-/// Stands for a mail that could not be read, with the sender and subject if its header could.
+/// A placeholder for an e-mail that could not be parsed, with the sender and subject if its header was readable.
 pub(super) fn unreadable(arrival: &FetchedMail, of_header: Option<Message>) -> Message {
     Message {
         id: encryption::hash(&arrival.raw),

@@ -11,7 +11,7 @@ use store::{Error, Result};
 
 const BLOCKED_MAX: usize = 1_000;
 const ALIASES_MAX: usize = 50;
-/// These save each mail in the Sent folder of the user who has signed in.
+/// These save each e-mail in the Sent folder of the user who has signed in.
 const SERVERS_THAT_COPY: [&str; 5] = [
     "smtp.gmail.com",
     "smtp.googlemail.com",
@@ -26,12 +26,12 @@ words! {
 }
 
 words! {
-    /// The way to sign in.
+    /// The sign-in method.
     pub enum SignIn { Password = "password", OAuth = "oauth" }
 }
 
 words! {
-    /// The way to sign in for sending.
+    /// The sign-in method for sending.
     pub enum SmtpSignIn {
         /// As for reading.
         Same = "same",
@@ -45,7 +45,7 @@ words! {
 }
 
 words! {
-    /// When sent mails are copied to the Sent folder.
+    /// When sent e-mails are copied to the Sent folder.
     pub enum SentCopy { WhereMissing = "where_missing", Never = "never" }
 }
 
@@ -53,7 +53,7 @@ words! {
     /// When `From` counts as verified.
     pub enum Trust {
         Never = "none",
-        /// When the receiving server's `Authentication-Results` proves it.
+        /// When the receiving server's `Authentication-Results` verifies it.
         Header = "header",
         Always = "all",
     }
@@ -80,7 +80,7 @@ pub(super) struct Settings {
     pub(super) smtp_sign_in: SmtpSignIn,
     smtp_user: String,
     sent_copy: SentCopy,
-    /// Further certificate authorities, as PEM.
+    /// Additional certificate authorities, as PEM.
     authority: String,
     sign_in: SignIn,
     client_id: String,
@@ -126,7 +126,7 @@ impl Settings {
         self.aliases.iter().chain([&self.address]).any(|own| own.eq_ignore_ascii_case(address))
     }
 
-    /// The `From` of an answer: the wanted address while that is still an alias, or else the mailbox's own.
+    /// The `From` of a reply: the wanted address while that is still an alias, or else the mailbox's own.
     pub(super) fn sending_address(&self, wanted: &str) -> String {
         self.aliases.iter().find(|alias| *alias == wanted).unwrap_or(&self.address).clone()
     }
@@ -145,7 +145,7 @@ impl Settings {
         Server { protocol, host: host.to_owned(), port, security, authority: self.authority.clone() }
     }
 
-    /// Its client of OAuth, unless it signs in by password.
+    /// The OAuth client, unless the mailbox signs in by password.
     pub(super) fn oauth(&self, credentials: &Credentials) -> Option<oauth::Client> {
         let credential = |name| credentials.get(name).cloned().unwrap_or_default();
         (self.sign_in == SignIn::OAuth).then(|| oauth::Client {
@@ -159,7 +159,7 @@ impl Settings {
         })
     }
 
-    /// The same, if it has a page at which an administrator signs in.
+    /// The OAuth client, if it has a page at which an administrator signs in.
     pub(super) fn sign_in_page(&self, credentials: &Credentials) -> Option<oauth::Client> {
         self.oauth(credentials).filter(|client| !client.authorize_url.is_empty())
     }
@@ -173,7 +173,7 @@ impl Settings {
         })
     }
 
-    /// The checks of the parts that need no server.
+    /// Validates the settings that do not concern a server, such as the signature.
     pub(super) fn checked_message_settings(mut self) -> Result<Self> {
         self.address = address(&self.address)?;
         self.aliases = entries(&self.aliases).map(address).collect::<Result<_>>()?;
@@ -208,7 +208,7 @@ pub(super) fn check(values: &Values) -> Result<Values> {
     Ok(form::write(&checked_account(settings)?))
 }
 
-/// The same for an account that only sends.
+/// Validates the settings of an account that only sends.
 pub(super) fn check_sender(values: &Values) -> Result<Values> {
     let settings = form::read::<Settings>(&form::filled(SENDER_FORM, values))?.checked_message_settings()?;
     let settings = checked_account(settings)?;
@@ -218,7 +218,7 @@ pub(super) fn check_sender(values: &Values) -> Result<Values> {
     Ok(values)
 }
 
-/// The checks of the sending server, and of the way to sign in.
+/// Validates the SMTP server and the sign-in method.
 fn checked_account(mut settings: Settings) -> Result<Settings> {
     settings.user = limits::name("user", &settings.user)?;
     settings.smtp_host = host(&settings.smtp_host)?;

@@ -1,4 +1,4 @@
-//! A mailbox without servers, for the example company. Its mails are real MIME, written and read as any others.
+//! A mailbox without servers, for the example company. Its e-mails are real MIME, written and read as any others.
 
 use super::events::{self, FetchedMail};
 use super::read::{self, Mail};
@@ -15,10 +15,10 @@ use std::sync::{Mutex, MutexGuard, PoisonError};
 
 /// The simulated customer.
 pub const CUSTOMER: &str = "marta@customer.example";
-/// Mail to this address is refused, which shows a failed answer.
+/// E-mail to this address is rejected, which shows a failed reply.
 const UNKNOWN_RECIPIENT: &str = "nobody@customer.example";
 const CUSTOMER_NAME: &str = "Marta Vidal";
-/// The customer's mailbox keeps the last mails, in memory.
+/// The customer's mailbox keeps the last e-mails, in memory.
 const KEPT_MAX: usize = 30;
 
 static MAILBOX: Mutex<VecDeque<Mail>> = Mutex::new(VecDeque::new());
@@ -80,13 +80,14 @@ fn keep(raw: &[u8]) {
     mailbox.truncate(KEPT_MAX);
 }
 
-/// The customer's sent and received mails, newest first, without the bytes of their files.
+/// The customer's sent and received e-mails, newest first, without the bytes of their files.
 #[must_use]
 pub fn mails() -> Vec<Mail> {
     mailbox().iter().cloned().collect()
 }
 
-/// Writes a mail of the customer, optionally in answer to one with this id, and returns its events for the touchpoint.
+/// Writes an e-mail of the customer, optionally in reply to one with this id, and returns its events for the
+/// touchpoint.
 pub fn write(
     settings: &Values,
     subject: &str,
@@ -111,7 +112,7 @@ pub fn write(
     receive(settings, raw, now)
 }
 
-/// The events of a mail from any sender, as if a mailbox with these settings had just received it.
+/// The events of an e-mail from any sender, as if a mailbox with these settings had just received it.
 pub fn receive(settings: &Values, raw: Vec<u8>, now: i64) -> store::Result<Vec<Event>> {
     Ok(events::of(
         &form::read(settings)?,

@@ -1,21 +1,22 @@
-//! Our id of a letter, as it stands in the mail: in its `Message-ID`, and in a last line for programs that drop references.
+//! The token that links a customer's reply to its thread. It is in our `Message-ID`, and in a last line for mail
+//! clients that drop references.
 
 /// It is followed by the id.
 const PREFIX: &str = "ref-";
-/// The characters of an id: hexadecimal digits.
+/// The number of hexadecimal digits in an id.
 const LENGTH: usize = 24;
-/// Ids that are taken from a mail's text.
+/// Ids that are taken from an e-mail's text.
 const FOUND_MAX: usize = 10;
 
-/// It is followed by the id of the connection that has sent a rule's mail.
+/// It is followed by the id of the connection that has sent a rule's e-mail.
 const CONNECTION_PREFIX: &str = "automation-";
 
-/// The mark of a connection's mails.
+/// The mark of a connection's e-mails.
 pub(super) fn mark(connection: &str) -> String {
     format!("{CONNECTION_PREFIX}{connection}")
 }
 
-/// The connection in a mark, or in a `Message-ID` that begins with one.
+/// The connection in a mark, or in a `Message-ID` that starts with one.
 pub(super) fn marked_connection(text: &str) -> Option<&str> {
     text.trim().strip_prefix(CONNECTION_PREFIX)?.split(['.', '@']).next()
 }
@@ -43,7 +44,7 @@ pub(super) fn ses_id_in_reply(reply: &str) -> Option<String> {
     ses_id(reply.strip_prefix("Ok ")?.trim())
 }
 
-/// The same from that `Message-ID`, whose domain depends on the region.
+/// Extracts the SES id from a `Message-ID`, whose domain depends on the region.
 pub(super) fn ses_id_in_reference(message_id: &str) -> Option<String> {
     let (id, _) = message_id.strip_suffix(".amazonses.com")?.split_once('@')?;
     ses_id(id)

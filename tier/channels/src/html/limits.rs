@@ -1,15 +1,15 @@
-//! The limits within which the cleaner is quick.
+//! Rejects HTML that would take the sanitiser too much time or memory.
 
 use super::parse_cost;
 use super::tokens::tag_at;
 
-/// Bytes of a message's HTML.
+/// The size limit of a message's HTML.
 pub const BYTES_MAX: usize = 2 << 20;
 /// Opening tags, and as many closing ones. For each, the parser may search all open elements.
 const TAGS_MAX: usize = 10_000;
 /// The parser's time grows with the square of a tag's attributes.
 const ATTRIBUTES_MAX: usize = 200;
-/// Bytes of all tags. One that seems to begin within another counts too.
+/// Bytes of all tags. One that seems to start within another counts too.
 const TAG_BYTES_MAX: usize = 2 * BYTES_MAX;
 
 /// Whether a document is within the limits for [`clean`](super::clean).

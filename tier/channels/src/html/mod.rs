@@ -1,4 +1,4 @@
-//! The HTML of messages: cleaned for a frame, whose sandbox is the second guard, or turned into text.
+//! Sanitises the HTML of messages, or converts it to text. The pages show it in a sandboxed frame as a second defence.
 
 mod limits;
 mod parse_cost;

@@ -1,7 +1,7 @@
-//! The work that the cleaner's parser would have with a document, counted in a run of that parser that builds no tree.
+//! Estimates the cost of sanitising a document, by running the sanitiser's parser without building a tree.
 //!
-//! Counting tags cannot tell it: the parser opens elements again that were left open, and what closes one, or what is a
-//! comment, depends on the elements around it.
+//! Counting tags is not enough: the parser reopens unclosed elements, and what closes an element or counts as a comment
+//! depends on the context.
 
 use html5ever::interface::{ElementFlags, NodeOrText, QuirksMode, TreeSink};
 use html5ever::tendril::{StrTendril, TendrilSink};
@@ -10,7 +10,7 @@ use std::borrow::Cow;
 use std::cell::Cell;
 use std::rc::Rc;
 
-/// Looks at an open element. A tag may take several for each element around it.
+/// A step is one inspection of an open element. A tag may take several for each element around it.
 const STEPS_MAX: usize = 20_000_000;
 /// Each new formatting element is compared with those that are open, for which both lists of attributes are sorted.
 const STEPS_PER_COMPARED_ATTRIBUTE: usize = 4;

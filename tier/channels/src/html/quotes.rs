@@ -1,4 +1,4 @@
-//! The folding of the older mail at a document's end. It works on cleaned HTML, in which every element is closed.
+//! Collapses the quoted e-mail at the end of a document. It works on sanitised HTML, in which every element is closed.
 
 use super::sanitise::clean_body;
 use super::tokens::{PositionedToken, Tag, Token, tokens};
@@ -6,11 +6,11 @@ use super::{style_sheet, to_text};
 use crate::email::read::announces_forward;
 
 const VOID: [&str; 6] = ["area", "br", "col", "hr", "img", "wbr"];
-/// The ids and classes at which older mail begins that is not indented.
+/// The ids and classes at which quoted text starts that is not indented.
 const DIVIDERS: [&str; 4] = ["divRplyFwdMsg", "OLK_SRC_BODY_SECTION", "yahoo_quoted", "zwchr"];
 const ATTRIBUTIONS: [&str; 3] = ["gmail_quote", "gmail_attr", "moz-cite-prefix"];
 const SIGNATURES: [&str; 2] = ["gmail_signature", "moz-signature"];
-/// The lines on either side of a quote's beginning that may call it a forward.
+/// The lines on either side of a quote's start that may call it a forward.
 const NEAR_LINES: usize = 2;
 
 /// [`clean`](super::clean), with the trailing quote in a `<details>` that has this label.
@@ -55,9 +55,9 @@ enum Step {
 struct Search<'a> {
     body: &'a str,
     quote_at: Option<usize>,
-    /// The beginning of an "On Monday, Ana wrote:" that no quote has followed yet.
+    /// The start of an "On Monday, Ana wrote:" that no quote has followed yet.
     attribution_at: Option<usize>,
-    /// The beginning of the opening tags and rules just before this token.
+    /// The start of the opening tags and rules just before this token.
     openings_at: Option<usize>,
     depth: usize,
     /// The depth of the quote or signature that this token is in.
@@ -110,7 +110,7 @@ impl Search<'_> {
     }
 }
 
-/// People also type their answer into the element that is meant for it.
+/// People also type their reply into the element that is meant for it.
 fn is_attribution(html: &str) -> bool {
     let text = to_text(html);
     text.ends_with([':', '：']) && !text.contains('\n')

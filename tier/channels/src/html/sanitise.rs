@@ -1,4 +1,4 @@
-//! The lists of what may stay in a customer's HTML and in an agent's.
+//! Sanitises HTML, with one allow-list for customers and a stricter one for agents.
 
 use super::style_sheet;
 use ammonia::{Builder, UrlRelative};
@@ -51,13 +51,13 @@ static AGENTS: LazyLock<Builder<'static>> = LazyLock::new(|| {
     cleaner
 });
 
-/// The same without scripts, forms, frames and addresses of our own origin. Links open in a new window.
+/// Removes scripts, forms, frames and relative URLs from a customer's HTML. Links open in a new window.
 #[must_use]
 pub fn clean(html: &str) -> String {
     style_sheet::of(html) + &clean_body(html)
 }
 
-/// What an agent wrote, with only emphasis, links, lists, paragraphs and the message's own pictures.
+/// Sanitises an agent's HTML, keeping only emphasis, links, lists, paragraphs and the message's own images.
 #[must_use]
 pub fn clean_answer(html: &str) -> String {
     AGENTS.clean(html).to_string()

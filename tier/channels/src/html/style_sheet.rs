@@ -1,4 +1,4 @@
-//! A document's style sheets and its body's colours, as one sheet.
+//! Merges a document's style sheets and body colours into one safe style sheet.
 
 use super::tokens::{Tag, Token, tokens, unescape};
 
@@ -29,7 +29,7 @@ fn body_rule(body: Tag) -> String {
     if declarations.is_empty() { declarations } else { format!("body{{{declarations}}}") }
 }
 
-/// However it is spelt, `@import` begins with an i or an escape. A browser skips a rule whose name it does not know.
+/// However it is spelt, `@import` starts with an i or an escape. A browser skips a rule whose name it does not know.
 fn disarm(rules: &str) -> String {
     let without_markup = rules.replace("<!--", " ").replace("-->", " ").replace('<', " ");
     without_markup.replace("@i", "@no-i").replace("@I", "@no-I").replace("@\\", "@no-\\")

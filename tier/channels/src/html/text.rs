@@ -1,4 +1,4 @@
-//! The plain twin of a document.
+//! Converts HTML to plain text.
 
 use super::sanitise::is_link;
 use super::tokens::{Tag, Token, tokens, unescape};

@@ -1,6 +1,7 @@
-//! HTML as a row of tags and texts. It builds no tree, so its time is linear at any depth.
+//! Splits HTML into tags and text. It builds no tree and does not recurse, so any input takes linear time and constant
+//! stack.
 //!
-//! It is no guard: only the cleaner decides what reaches a browser.
+//! It is not a security boundary: only the sanitiser decides what reaches a browser.
 
 use mail_parser::decoders::html::add_html_token;
 
@@ -22,7 +23,7 @@ pub(crate) enum Token<'a> {
 #[derive(Debug, Clone, Copy)]
 pub(crate) struct Tag<'a> {
     pub name: &'a str,
-    /// All of it, with its angle brackets.
+    /// The tag's source text, including its angle brackets.
     pub source: &'a str,
     attributes: &'a str,
 }
@@ -32,7 +33,7 @@ pub(crate) struct Attribute<'a> {
     value: &'a str,
 }
 
-/// A token with the byte at which it begins.
+/// A token with its byte offset.
 pub(crate) struct PositionedToken<'a> {
     pub at: usize,
     pub token: Token<'a>,
@@ -46,7 +47,7 @@ pub(crate) fn tokens(html: &str) -> impl Iterator<Item = PositionedToken<'_>> {
     })
 }
 
-/// The tag that a text begins with, whatever stands before it.
+/// Parses the tag at the start of a text, regardless of its context.
 pub(super) fn tag_at(mut text: &str) -> Option<Tag<'_>> {
     let opening = if text.starts_with("</") { "</" } else { "<" };
     let is_tag = text.strip_prefix(opening)?.starts_with(|character: char| character.is_ascii_alphabetic());
@@ -67,7 +68,7 @@ impl<'a> Tag<'a> {
         std::iter::from_fn(move || take_attribute(&mut rest))
     }
 
-    /// An attribute's value; empty without one.
+    /// An attribute's value; empty if it is missing.
     pub fn get(&self, name: &str) -> &'a str {
         let found = self.attributes().find(|attribute| attribute.name.eq_ignore_ascii_case(name));
         found.map_or("", |attribute| attribute.value)
@@ -116,7 +117,7 @@ fn take_attribute<'a>(rest: &mut &'a str) -> Option<Attribute<'a>> {
     if rest.is_empty() || rest.starts_with('>') {
         return None;
     }
-    // An equals sign at the beginning of a name is a part of it.
+    // An equals sign at the start of a name is a part of it.
     let sign = usize::from(rest.starts_with('='));
     let ends_name = |character: char| character.is_ascii_whitespace() || matches!(character, '/' | '>' | '=');
     let name = take(rest, rest[sign..].find(ends_name).map_or(rest.len(), |length| sign + length));
@@ -149,7 +150,7 @@ fn take<'a>(rest: &mut &'a str, length: usize) -> &'a str {
     taken
 }
 
-/// A text with characters in place of its entities.
+/// Decodes HTML entities.
 pub(crate) fn unescape(text: &str) -> String {
     let mut pieces = text.split('&');
     let mut plain = pieces.next().unwrap_or_default().to_owned();

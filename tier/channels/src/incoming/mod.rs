@@ -1,4 +1,5 @@
-//! A provider's events, in words that all channels share. Nothing here needs to fit a limit: `ingest` cuts and marks.
+//! Incoming events in a form that all channels share. Connectors need not enforce limits: `ingest` truncates and marks
+//! what is too long.
 
 pub mod update;
 pub(crate) mod webhook;
@@ -9,73 +10,66 @@ use serde::{Deserialize, Serialize};
 
 /// An event of a provider.
 #[derive(Debug, Clone, PartialEq)]
+#[allow(missing_docs)]
 pub enum Event {
     /// A customer has written.
     Message(Box<Message>),
     /// A withheld message has arrived after all, so the placeholder with this id is no longer needed.
     Recovered(String),
-    /// An answer has come further, or has failed.
+    /// The delivery status of a reply has changed.
     Status(Report),
-    /// All answers that had left for a customer by a time have come this far.
+    /// All replies that were sent to a customer up to a time have reached this status.
     Watermark {
-        /// The customer.
         to: Sender,
-        /// That time.
         until: i64,
-        /// Their state.
         status: Status,
     },
-    /// A customer has forbidden or allowed messages, at all of the account's touchpoints of this channel.
+    /// A customer has opted out or in, for all of the account's touchpoints on this channel.
     Consent {
         /// An optional id, for a provider that gives no time.
         id: String,
-        /// The customer.
         from: Sender,
-        /// The time of that wish: a late repeat must not undo a newer one.
+        /// When the customer chose this. A late duplicate must not undo a newer choice.
         at: i64,
-        /// Whether messages are allowed.
         is_allowed: bool,
     },
     /// A customer has another number or id.
     NewAddress {
-        /// An id, which a repeat shares.
+        /// Identifies duplicates of this event.
         id: String,
-        /// The customer until now.
         former: Box<Sender>,
-        /// The same from now on.
         new: Box<Sender>,
     },
     /// The provider reports trouble with the account.
     Alert {
-        /// An optional id, which a repeat shares.
+        /// Identifies duplicates of this event. May be empty.
         id: String,
-        /// The trouble.
         fault: Fault,
     },
 }
 
 impl Event {
-    /// The status of an answer that one id names.
+    /// A status event for the reply with this provider id.
     #[must_use]
     pub fn status(id: String, status: Status) -> Self {
         Self::Status(Report { id, own_id: String::new(), to: None, status })
     }
 }
 
-/// The status of one answer.
+/// A delivery report for one reply.
 #[derive(Debug, Clone, PartialEq)]
+#[allow(missing_docs)]
 pub struct Report {
     /// An id that [`crate::Provider::send`] has returned.
     pub id: String,
-    /// Our id, if the provider hands it back. It names an answer whose send got no reply.
+    /// Our id, if the provider returns it. It identifies a reply whose send request got no response.
     pub own_id: String,
     /// Its recipient as the provider knows it, which may differ from the number that was typed.
     pub to: Option<Sender>,
-    /// Its state.
     pub status: Status,
 }
 
-/// A provider's word on an answer.
+/// The delivery status that a provider reports.
 #[derive(Debug, Clone, PartialEq)]
 pub enum Status {
     /// It has left the provider.
@@ -90,52 +84,50 @@ pub enum Status {
 
 /// A customer's message.
 #[derive(Debug, Clone, Default, PartialEq)]
+#[allow(missing_docs)]
 pub struct Message {
-    /// The provider's id. A repeat has the same.
+    /// The provider's id, which identifies duplicates.
     pub id: String,
     /// The id by which other messages refer to it, if that is another.
     pub alias: String,
-    /// Its sender.
     pub from: Sender,
-    /// The way to its thread.
     pub thread: ThreadKey,
-    /// The sender's time.
+    /// When it was written, according to the sender.
     pub written_at: Option<i64>,
-    /// The time at which a mailbox received it. Unlike a mail's date, the sender cannot choose it.
+    /// The time at which a mailbox received it. Unlike an e-mail's date, the sender cannot choose it.
     pub received_at: Option<i64>,
     /// Its subject and recipients.
     pub envelope: Envelope,
     /// Its plain text.
     pub text: String,
-    /// The rest of that text, which repeats older messages; optional.
+    /// The rest of that text, which repeats older messages. May be empty.
     pub quote: String,
-    /// The same as HTML, not cleaned; optional.
+    /// The HTML version, not yet sanitised. May be empty.
     pub html: String,
-    /// Its files.
     pub media: Vec<Media>,
-    /// The provider's name for a content that cannot be shown; optional.
+    /// The provider's name for a content that cannot be shown. May be empty.
     pub unsupported: String,
-    /// Its bytes as they came, for a download; optional.
+    /// Its bytes as they came, for a download. May be empty.
     pub original: Option<Original>,
     /// Remarks for staff.
     pub marks: Vec<Mark>,
-    /// Whether it only joins a known thread, and neither begins nor wakes a conversation.
+    /// Whether it only joins an existing thread, and neither starts nor wakes a conversation.
     pub is_aside: bool,
     /// The reason why it goes to the list of messages that were set aside, and not to a thread.
     pub set_aside: Option<SetAsideReason>,
-    /// The id of the connection that it seems to come from, or whose mail a program answers with it; optional.
+    /// The id of the connection that seems to have sent it, or whose e-mail it automatically replies to. May be empty.
     pub echo_of: String,
-    /// Whether no program may answer it: it is a list's, a machine's, or older than its touchpoint.
+    /// Whether it must get no automatic reply: it comes from a list or a program, or is older than its touchpoint.
     pub takes_no_replies: bool,
-    /// The answer that it gets at once, if it begins a conversation.
+    /// The automatic reply that it gets if it starts a conversation.
     pub auto_reply: Option<AutoReply>,
     /// Its contents that are neither text nor file.
     pub cards: Vec<Card>,
-    /// The provider's id of the message that it quotes or amends; optional.
+    /// The provider's id of the message that it quotes or amends. May be empty.
     pub about: String,
     /// Its effect on that message.
     pub amendment: Option<Amendment>,
-    /// The wish that it is as a whole.
+    /// Set if the whole message is a keyword such as STOP.
     pub keyword: Option<Keyword>,
 }
 
@@ -143,11 +135,11 @@ words! {
     /// The reason why a message was offered to no agent.
     #[derive(ts_rs::TS)]
     pub enum SetAsideReason {
-        /// It is an absence note, a receipt or a report of a delay.
+        /// It is an out-of-office reply, a receipt or a report of a delay.
         Automatic = "automatic",
         Bounce = "bounce",
         Blocked = "blocked",
-        /// It is our own mail, or a program's answer to the mail of a rule.
+        /// It is our own e-mail, or a program's reply to the e-mail of a rule.
         Loop = "loop",
         /// It reacts to a message that is not stored.
         Reaction = "reaction",
@@ -186,12 +178,12 @@ words! {
     }
 }
 
-/// A content with a structure.
+/// Structured content, such as a location or an order.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ts_rs::TS)]
 #[serde(default)]
 #[ts(rename = "MessageCard")]
+#[allow(missing_docs)]
 pub struct Card {
-    /// Its kind.
     pub kind: CardKind,
     /// An optional heading.
     pub title: String,
@@ -218,7 +210,7 @@ words! {
 }
 
 impl Card {
-    /// One without its empty lines, and without a link.
+    /// Creates a card without a link, and drops empty lines.
     pub(crate) fn new(kind: CardKind, title: String, lines: impl IntoIterator<Item = String>) -> Self {
         let lines = lines.into_iter().filter(|line| !line.is_empty()).collect();
         Self { kind, title, lines, link: String::new() }
@@ -234,39 +226,39 @@ impl Card {
 
 /// A word such as STOP, alone in its message.
 #[derive(Debug, Clone, PartialEq, Eq)]
+#[allow(missing_docs)]
 pub struct Keyword {
-    /// Its meaning.
     pub wish: Wish,
-    /// Its answer; empty if the provider has sent its own.
+    /// Its reply; empty if the provider has sent its own.
     pub reply: String,
-    /// Whether it is only the company's word. Carriers and providers act on the others.
+    /// Whether it is a custom keyword of the company. Carriers and providers also act on the standard ones.
     pub is_own: bool,
 }
 
 /// The meaning of a keyword.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Wish {
-    /// No more messages.
+    /// Opt out of messages.
     Stop,
-    /// Messages again. From a customer who has not stopped them, it is an ordinary word.
+    /// Opt in again. From a customer who has not opted out, it is an ordinary word.
     Start,
-    /// An explanation.
+    /// Ask for help.
     Help,
 }
 
 /// A message in its provider's own format.
 #[derive(Debug, Clone, PartialEq)]
+#[allow(missing_docs)]
 pub struct Original {
     /// A name for its file.
     pub name: &'static str,
-    /// Its bytes.
     pub bytes: Vec<u8>,
 }
 
 /// An automatic reply.
 #[derive(Debug, Clone, PartialEq)]
+#[allow(missing_docs)]
 pub struct AutoReply {
-    /// Its recipient.
     pub to: String,
     /// Its plain text.
     pub text: String,
@@ -276,36 +268,36 @@ words! {
     /// A remark on a message.
     #[derive(ts_rs::TS)]
     pub enum Mark {
-        /// The channel does not prove its sender.
+        /// The channel does not verify its sender.
         Unverified = "unverified",
         /// Its text or HTML is above a limit, and is attached whole.
         Long = "long",
         /// It had more files or recipients than are kept.
         Crowded = "crowded",
-        /// Only its beginning was fetched.
+        /// Only its start was fetched.
         TooLarge = "too_large",
         /// A part of it cannot be read.
         Unreadable = "unreadable",
         Encrypted = "encrypted",
-        /// A program wrote it, in answer to another message.
+        /// A program wrote it, in reply to another message.
         Automatic = "automatic",
-        /// It reports that an answer has not arrived.
+        /// It reports that a reply has not arrived.
         Bounce = "bounce",
         /// An agent sent it to others than the customer.
         Forward = "forward",
-        /// It answers such a message.
+        /// It replies to a forward.
         ThirdParty = "third_party",
         /// The customer passes on another's message.
         Forwarded = "forwarded",
-        /// It was written in a group, and an answer goes to its sender alone.
+        /// It was written in a group, and a reply goes to its sender alone.
         Group = "group",
         /// The company wrote it in another program.
         Elsewhere = "elsewhere",
-        /// It is the automatic answer to a keyword, which an opt-out does not stop.
+        /// It is the automatic reply to a keyword, which an opt-out does not stop.
         Keyword = "keyword",
-        /// With it, the customer has forbidden messages.
+        /// The customer opted out with this message.
         Stop = "stop",
-        /// With it, the customer has allowed them again.
+        /// The customer opted in again with this message.
         Start = "start",
     }
 }
@@ -313,22 +305,22 @@ words! {
 /// The sender of a message.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 #[serde(default)]
+#[allow(missing_docs)]
 pub struct Sender {
-    /// The kind of the address.
     pub kind: AddressKind,
-    /// The address that answers go to.
+    /// The address that replies go to.
     pub address: String,
     /// An optional name.
     pub name: String,
-    /// Whether the channel proves the address. Only then do flows and rules see its contact.
+    /// Whether the channel verifies the address. Only then do flows and rules see its contact.
     #[serde(rename = "is_proven")]
     pub is_verified: bool,
-    /// Beside a number, the sender's address of the kind [`AddressKind::User`]; optional.
+    /// Beside a number, the sender's address of the kind [`AddressKind::User`]. May be empty.
     pub user: String,
 }
 
 impl Sender {
-    /// A number that the provider proves.
+    /// A number that the provider verifies.
     pub(crate) fn number(number: &str) -> Self {
         Self { kind: AddressKind::Phone, address: number.to_owned(), is_verified: true, ..Self::default() }
     }
@@ -345,35 +337,31 @@ impl Sender {
     }
 }
 
-/// The way to a message's thread.
+/// How a message's thread is found.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub enum ThreadKey {
     /// A sender has one thread at a touchpoint.
     #[default]
     Sender,
-    /// That of the first known message among these ids, which strangers must be unable to guess; or else a new one.
+    /// The thread of the first known message among these ids, or else a new one. The ids must be impossible to guess.
     References(Vec<String>),
 }
 
-/// The heading of a message, where its channel has one.
+/// The subject, sender and recipients of a message, on channels that have them.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ts_rs::TS)]
 #[serde(default)]
+#[allow(missing_docs)]
 pub struct Envelope {
-    /// Its subject.
     pub subject: String,
     /// Its sender, as the message names it.
     pub from: String,
-    /// The sender's name.
     pub from_name: String,
-    /// The addresses that answers should go to instead.
+    /// The addresses that replies should go to instead.
     pub reply_to: Vec<String>,
-    /// Its recipients.
     pub to: Vec<String>,
-    /// Those who get a copy.
     pub cc: Vec<String>,
-    /// Those who get a blind copy.
     pub bcc: Vec<String>,
-    /// Its id, as answers name it.
+    /// The id by which replies refer to it.
     pub id: String,
     /// The ids of the messages before it, oldest first.
     pub references: Vec<String>,
@@ -381,14 +369,13 @@ pub struct Envelope {
 
 /// A file of a message.
 #[derive(Debug, Clone, PartialEq)]
+#[allow(missing_docs)]
 pub struct Media {
-    /// Its name.
     pub name: String,
-    /// The place of its bytes.
     pub source: Source,
 }
 
-/// The place of a file's bytes.
+/// Where a file's content comes from.
 #[derive(Debug, Clone, PartialEq)]
 pub enum Source {
     /// They came with the message.

@@ -1,4 +1,5 @@
-//! One entry of a messaging provider's webhook, as it is read and as `centralita inspect webhook` prints it.
+//! One parsed entry of a messaging provider's webhook. It is converted to events, or printed by `centralita inspect
+//! webhook`.
 
 use crate::incoming::{
     Amendment, Card, Event, Mark, Media, Message, Report, Sender, SetAsideReason, Source, Status, ThreadKey,
@@ -10,7 +11,7 @@ use serde_json::Value;
 use std::collections::BTreeSet;
 use store::encryption;
 
-/// Meta sends up to 1,000 at once. An entry of two bytes becomes an update of a thousand.
+/// Meta sends up to 1,000 at once. The limit matters because an entry of two bytes takes a thousand in memory.
 const UPDATES_MAX: usize = 10_000;
 
 words! {
@@ -67,7 +68,7 @@ impl Kind {
     }
 }
 
-/// The facts of an update. An empty text is an absent fact.
+/// The fields of an update. An empty string means that the field is absent.
 #[derive(Debug, Clone, Default, PartialEq, Serialize)]
 pub struct Update {
     pub(crate) kind: Kind,
@@ -96,15 +97,15 @@ pub struct Update {
     pub(crate) status: String,
     pub(crate) error: Option<i64>,
     pub(crate) until_ms: Option<i64>,
-    /// Our id of an answer.
+    /// Our id of a reply.
     pub(crate) callback_data: String,
     pub(crate) new_address: String,
-    /// The keyword that the provider has answered itself.
+    /// The keyword that the provider has already replied to.
     pub(crate) opt: String,
     /// The sender or recipient, with the addresses that the tier stores.
     #[serde(skip)]
     pub(crate) customer: Sender,
-    /// The same after a change of address.
+    /// The customer's new addresses, after a change.
     #[serde(skip)]
     pub(crate) new_customer: Sender,
     /// The meaning of `error`.
@@ -126,7 +127,7 @@ pub(crate) struct File {
 }
 
 impl File {
-    /// Its own name; or one with the ending of its type, or else of its address.
+    /// Keeps the file's own name, or makes one with the extension of its media type or URL.
     fn into_media(self, kind: Kind) -> Media {
         let path = self.url.split(['?', '#']).next().unwrap_or_default();
         let last = path.splitn(4, '/').nth(3).and_then(|path| path.rsplit('/').next()).unwrap_or_default();
@@ -143,7 +144,7 @@ impl File {
     }
 }
 
-/// The updates of one body, without the repeats of a message. Refuses a body with too many.
+/// Collects the updates of one body without duplicate messages. Rejects a body with too many.
 pub(crate) fn distinct(updates: impl Iterator<Item = Update>) -> Result<Vec<Update>, Fault> {
     let mut updates: Vec<Update> = updates.take(UPDATES_MAX + 1).collect();
     if updates.len() > UPDATES_MAX {
@@ -174,7 +175,7 @@ fn with_nulls(value: &mut Value) {
 }
 
 impl Update {
-    /// Its facts by their names. An absent one is null.
+    /// Its fields as JSON, with null for absent ones.
     #[must_use]
     pub fn facts(&self) -> Value {
         let mut facts = serde_json::json!(self);
@@ -182,7 +183,7 @@ impl Update {
         facts
     }
 
-    /// Its meaning for the tier.
+    /// Converts it to the events that all channels share.
     pub(crate) fn events(self, came_at: i64) -> Vec<Event> {
         let id = self.own_id();
         match self.kind {
@@ -222,7 +223,7 @@ impl Update {
         }))
     }
 
-    /// The provider's id; without one, a hash that a repeat shares.
+    /// The provider's id, or else a hash that is the same for duplicates.
     fn own_id(&self) -> String {
         if self.id.is_empty() { encryption::hash(self.facts().to_string()) } else { self.id.clone() }
     }

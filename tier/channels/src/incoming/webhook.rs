@@ -1,34 +1,34 @@
-//! A provider's webhooks.
+//! Describes how a provider's webhooks are addressed and acknowledged.
 
 use hyper::Uri;
 use hyper::http::request::Parts;
 use outside::{Cause, Fault};
 
-/// The way in which a provider calls us.
+/// How a provider delivers its webhooks.
 #[derive(Debug, Clone, Copy, serde::Serialize, ts_rs::TS)]
 pub struct Hook {
-    /// Set if one address, `/hooks/CONNECTOR`, serves all touchpoints. Otherwise each has `/hooks/KEY`.
+    /// Set if one URL, `/hooks/CONNECTOR`, serves all touchpoints. Otherwise each has `/hooks/KEY`.
     #[serde(rename = "is_shared", serialize_with = "is_some")]
     #[ts(type = "boolean")]
     pub shared: Option<SharedHook>,
-    /// The number that a body names, if it may be that of another touchpoint than the one whose address was called.
+    /// The number that a body names, if it may be that of another touchpoint than the one whose URL was called.
     #[serde(skip)]
     pub recipient: fn(&[u8]) -> Option<String>,
-    /// Options for the provider, at the end of the address that it is given; optional.
+    /// Options for the provider, at the end of the URL that it is given. May be empty.
     pub fragment: &'static str,
-    /// The header without which no webhook is genuine; optional.
+    /// The header without which no webhook is genuine. May be empty.
     #[serde(skip)]
     pub signature_header: Option<&'static str>,
-    /// The type of the answer.
+    /// The content type of our response.
     #[serde(skip)]
     pub reply_type: &'static str,
-    /// The body of the answer.
+    /// The body of our response.
     #[serde(skip)]
     pub reply: &'static str,
 }
 
 impl Hook {
-    /// The values that a connector begins with.
+    /// The defaults, which each connector overrides.
     pub const PLAIN: Self = Self {
         shared: None,
         recipient: |_| None,
@@ -43,21 +43,21 @@ fn is_some<S: serde::Serializer>(shared: &Option<SharedHook>, serializer: S) -> 
     serializer.serialize_bool(shared.is_some())
 }
 
-/// The ways from a request at a shared address to its touchpoints.
+/// Finds the touchpoints for a request to a shared webhook URL.
 #[derive(Debug, Clone, Copy)]
 pub struct SharedHook {
     /// The [addresses](crate::Line::addresses) that a body is for. Its signature is not checked yet.
     pub recipients: fn(&[u8]) -> Result<Vec<String>, Fault>,
-    /// Reads the query by which the provider tries the address.
+    /// Parses the query with which the provider verifies the URL.
     pub handshake: fn(&str) -> Handshake,
 }
 
-/// A provider's trial of a shared address.
+/// A provider's verification request for a shared webhook URL.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Handshake {
     /// The key of a touchpoint, which the administrator gave to the provider.
     pub key: String,
-    /// The text to answer with.
+    /// The text to respond with.
     pub challenge: String,
 }
 
@@ -65,28 +65,28 @@ pub struct Handshake {
 pub struct Webhook<'a> {
     /// Its method, path and headers.
     pub head: &'a Parts,
-    /// Its bytes as they came.
+    /// The raw body.
     pub body: &'a [u8],
 }
 
-/// A webhook whose signature was right.
+/// A webhook whose signature has been verified.
 #[derive(Debug, Clone, Default)]
 pub struct Arrival {
-    /// The query of its address.
+    /// The query string of its URL.
     pub query: String,
-    /// Its bytes as they came.
+    /// The raw body.
     pub body: Vec<u8>,
-    /// Its time.
+    /// When it was received.
     pub came_at: i64,
 }
 
-/// The value of a name in a query or a form; empty without one.
+/// The value of a name in a query or a form; empty if it is missing.
 pub(crate) fn parameter(encoded: &str, name: &str) -> String {
     let found = form_urlencoded::parse(encoded.as_bytes()).find(|(key, _)| key == name);
     found.map(|(_, value)| value.into_owned()).unwrap_or_default()
 }
 
-/// Checks that the webhook address which is set at a provider is ours.
+/// Checks that the webhook URL configured at a provider is ours.
 pub(crate) fn check_address(at_provider: &str, ours: &str) -> Result<(), Fault> {
     match endpoint(at_provider) {
         None => Err(Cause::WrongWebhook.with("no webhook address is set")),
@@ -98,7 +98,7 @@ pub(crate) fn check_address(at_provider: &str, ours: &str) -> Result<(), Fault> 
     }
 }
 
-/// The parts of an address that decide where a request arrives.
+/// The parts of a URL that decide where a request arrives.
 #[derive(PartialEq)]
 struct Endpoint {
     origin: String,

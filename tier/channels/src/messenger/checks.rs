@@ -1,4 +1,4 @@
-//! The test of a Page's set-up, which only reads, and the subscription that it may ask for.
+//! Tests a Page's set-up without changing it, and subscribes to its webhooks on request.
 
 use super::Page;
 use crate::meta::{App, Lenient};
@@ -33,7 +33,7 @@ pub(super) async fn run(page: &Page, checklist: &mut Checklist) -> Result<(), Fa
     subscription.and(webhook)
 }
 
-/// A new subscription replaces the former one, so it repeats the fields that were there.
+/// A new subscription replaces the previous one, so it repeats the fields that were there.
 pub(super) async fn subscribe(page: &Page) -> Result<(), Fault> {
     let mut fields = subscribed_fields(page).await?;
     let missing = missing_fields(&fields);

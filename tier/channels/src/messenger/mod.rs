@@ -30,7 +30,7 @@ const FILES: FileKind = FileKind {
     bytes_max: 25_000_000,
 };
 
-/// A Page.
+/// The connector for a Facebook Page.
 pub static CONNECTOR: Connector = Connector {
     name: "messenger",
     channel: Channel::Messenger,
@@ -87,7 +87,7 @@ impl Page {
         format!("{}/{edge}", self.settings.page_id)
     }
 
-    /// After the first day only a person may answer, with a tag.
+    /// After the first day only a human agent may reply, and the message must be tagged as such.
     fn envelope(&self, message: &Outgoing) -> Value {
         let recipient = json!({ "id": read::user_id(message.recipient()) });
         let is_late = message.since_customer_ms.is_some_and(|since_ms| since_ms >= DAY_MS);
@@ -125,7 +125,7 @@ impl Provider for Page {
         Ok(update::events_for(&[&self.settings.page_id], read(&arrival.body)?, arrival.came_at))
     }
 
-    /// The address itself is the secret, and it expires.
+    /// The URL itself is the secret, and it expires.
     async fn fetch(&self, address: &str) -> Result<Download, Fault> {
         let response = self.graph.client.download(http::target(address)?, HeaderMap::new()).await?;
         http::announced_file(response, false).await
@@ -166,7 +166,7 @@ impl Provider for Page {
         self.connected()?.post(&self.path("messages"), &action).await.map(drop)
     }
 
-    /// Meta refuses names without the customer's consent or a review of the app.
+    /// Meta rejects names without the customer's consent or a review of the app.
     async fn name_of(&self, customer: &str) -> Result<String, Fault> {
         match self.connected()?.get(read::user_id(customer), &[("fields", "first_name,last_name")]).await {
             Ok(user) => Ok(format!("{} {}", user["first_name"].text(), user["last_name"].text())),

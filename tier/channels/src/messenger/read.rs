@@ -1,4 +1,4 @@
-//! Messenger's webhooks.
+//! Parses Messenger's webhooks.
 
 use crate::incoming::update::{self, File, Kind, Update};
 use crate::incoming::{Card, CardKind, Sender};
@@ -8,10 +8,10 @@ use outside::{Cause, Fault};
 use serde_json::Value;
 use std::collections::BTreeSet;
 
-/// It tells the echoes of our own messages from those of other programs.
+/// Distinguishes the echoes of our own messages from those of other programs.
 const METADATA_PREFIX: &str = "centralita:";
 
-/// A user's id holds for one Page.
+/// A user's id is valid for only one Page.
 fn customer(page: &str, user_id: &str) -> Sender {
     Sender::user(format!("messenger:{page}:{user_id}"))
 }
@@ -30,12 +30,12 @@ pub(super) fn recipients(body: &[u8]) -> Result<Vec<String>, Fault> {
     meta::ids_at(body, &[Field("entry"), EachItem, Field("id")])
 }
 
-/// The updates of a webhook's body. Those of a thread that another app holds are not ours to answer.
+/// Parses a webhook's body. We do not reply in threads that another app controls.
 pub fn read(body: &[u8]) -> Result<Vec<Update>, Fault> {
     update::distinct(meta::parse::<Value>(body)?["entry"].list().iter().flat_map(of_entry))
 }
 
-/// They are made one by one, so that a body with too many is refused before they take memory.
+/// They are made one by one, so that a body with too many is rejected before they take memory.
 fn of_entry(entry: &Value) -> impl Iterator<Item = Update> {
     let events = entry["messaging"].list();
     let updates = events.iter().flat_map(|event| updates(&entry["id"], event));

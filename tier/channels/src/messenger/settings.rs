@@ -28,7 +28,7 @@ pub(super) const FORM: &[Field] = &[
 pub(super) struct Settings {
     pub(super) page_id: String,
     pub(super) app_id: String,
-    /// Whether Meta lets the app's people answer for seven days.
+    /// Whether Meta lets the app's human agents reply for seven days.
     pub(super) human_agent: bool,
     per_second: u16,
     silence_hours: u16,

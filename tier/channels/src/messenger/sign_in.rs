@@ -40,7 +40,7 @@ impl SignIn for Page {
         format!("{}/{}/dialog/oauth?{query}", self.settings.sign_in_server, self.settings.api.version)
     }
 
-    /// A Page's token has no end only if it comes from a long-lived token of the user.
+    /// A Page token is permanent only if it is derived from a long-lived user token.
     async fn redeem(
         &self,
         _: &access::http::Client,

@@ -68,7 +68,7 @@ impl App {
         })
     }
 
-    /// Checks that the messages of a kind of object go to our address. An `alternate` address replaces the app's.
+    /// Checks that the messages of a kind of object go to our URL. An `alternate` URL replaces the app's.
     pub(crate) fn check_webhook(
         &self,
         object: &str,

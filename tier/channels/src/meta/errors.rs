@@ -1,4 +1,4 @@
-//! The meanings of Meta's error codes. Its HTTP statuses and texts say less.
+//! Maps Meta's error codes to causes. They are more specific than its HTTP statuses and messages.
 
 use super::Lenient;
 use outside::{Cause, ErrorRow, ErrorTable, Fault, Trace};
@@ -8,7 +8,7 @@ use serde_json::Value;
 const LIMIT_PAUSE_MS: i64 = 4_000;
 /// WhatsApp takes one message to the same customer in this time.
 const RECIPIENT_PAUSE_MS: i64 = 6_000;
-/// Leaves room for the subcode in a fault's detail.
+/// Leaves room for the subcode in an error's detail.
 const WORDS_MAX: usize = 260;
 
 /// The limit on reading templates and numbers. Sending has its own.
@@ -131,12 +131,12 @@ pub static ERRORS: ErrorTable = ErrorTable {
     ],
 };
 
-/// The fault of an error in a webhook.
+/// The error of an error in a webhook.
 pub(crate) fn fault_of(error: &Value) -> Fault {
     fault_or(error, Cause::Rejected)
 }
 
-/// The fault of an error, with the cause for a code that the table lacks.
+/// The error of an error, with the cause for a code that the table lacks.
 pub(super) fn fault_or(error: &Value, if_unknown: Cause) -> Fault {
     let mut words = error["error_data"]["details"].text();
     if words.is_empty() {
@@ -177,7 +177,7 @@ fn find_row(code: i64, subcode: Option<i64>, words: &str) -> Option<&'static Err
     })
 }
 
-/// The same fault for a request about the set-up. It carries no message that could be at fault.
+/// Reclassifies the error of a set-up request, which has no message that could have caused it.
 pub(crate) fn setup_fault(fault: Fault) -> Fault {
     let code = fault.trace.code.split('/').next().and_then(|code| code.parse::<i64>().ok());
     let cause = match (fault.cause, code) {

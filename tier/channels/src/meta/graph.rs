@@ -44,7 +44,7 @@ impl Api {
     }
 }
 
-/// The API with one token; optional.
+/// A Graph API client, with an optional access token.
 #[derive(Clone)]
 pub(crate) struct Graph {
     pub(crate) api: Api,
@@ -65,7 +65,7 @@ impl Graph {
         }
     }
 
-    /// A path's address with `appsecret_proof`, without which an app with "Require app secret" takes no request.
+    /// A path's URL with `appsecret_proof`, without which an app with "Require app secret" takes no request.
     fn signed_address(&self, path: &str) -> String {
         let address = self.api.address(path);
         if self.token.is_empty() {
@@ -127,7 +127,7 @@ impl Graph {
         self.send_with_headers(request, path, self.authorization()?, body).await
     }
 
-    /// Sends a request with further headers.
+    /// Sends a request with additional headers.
     pub(crate) async fn send_with_headers(
         &self,
         request: hyper::http::request::Builder,
@@ -156,7 +156,7 @@ pub(crate) fn outcome(status: StatusCode, body: &[u8]) -> Result<Value, Fault> {
     }
 }
 
-/// The id in the answer to a send, of either channel.
+/// The id in the response to a send, of either channel.
 pub(crate) fn message_id(response: &Value) -> Result<String, Fault> {
     send_response::require_id(response.pointer("/messages/0/id").unwrap_or(&response["message_id"]).text())
 }

@@ -1,4 +1,5 @@
-//! Meta's JSON. Its fields come and go and change their types, and one odd entry must not lose a batch.
+//! Parses Meta's JSON leniently. Fields appear, disappear and change type, and one odd entry must not lose a whole
+//! batch.
 
 use outside::{Cause, Fault};
 use serde::de::DeserializeOwned;
@@ -8,11 +9,11 @@ use store::validation::NAME_MAX;
 /// A time below this is in seconds.
 const FIRST_MS: f64 = 1e11;
 
-/// Readings that give an empty value for a missing or mistyped one.
+/// Accessors that return an empty value for a missing or mistyped one.
 pub(crate) trait Lenient {
     /// A text, or a number's digits.
     fn text(&self) -> String;
-    /// As much of that as the tier keeps of a name or an id. It is for a value that many updates may share.
+    /// The text, truncated to the stored length of a name or id. Use it for a value that is copied into many updates.
     fn short_text(&self) -> String;
     /// A number, also within a text.
     fn number<T: std::str::FromStr>(&self) -> Option<T> {
@@ -67,7 +68,7 @@ pub(crate) fn parse<T: DeserializeOwned>(body: &[u8]) -> Result<T, Fault> {
         .map_err(|error| unreadable(&error))
 }
 
-/// The parser's own words would quote the customer's.
+/// Omits the parser's message, which would quote the customer's text.
 pub(super) fn unreadable(error: &serde_json::Error) -> Fault {
     Cause::Unreadable.with(format!("no JSON of Meta, at column {}", error.column()))
 }

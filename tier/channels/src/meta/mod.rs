@@ -54,7 +54,7 @@ pub(crate) fn product_card(name: &str, lines: impl IntoIterator<Item = String>) 
     Card::new(CardKind::Link, format!("🛒 {name}"), lines)
 }
 
-/// Reads the answer to a send.
+/// Reads the response to a send.
 #[must_use]
 pub fn read_reply(status: hyper::StatusCode, body: &[u8]) -> SendResponse {
     graph::outcome(status, body).and_then(|response| message_id(&response)).into()

@@ -9,7 +9,7 @@ use std::collections::BTreeSet;
 
 /// Meta sends up to 1,000 updates at once, each with a few dozen values.
 const VALUES_MAX: usize = 150_000;
-/// Numbers or Pages of one webhook.
+/// The most numbers or Pages in one webhook.
 const IDS_MAX: usize = 1_000;
 /// A longer text is not the id of a number or a Page.
 const ID_BYTES_MAX: usize = 256;
@@ -21,7 +21,7 @@ pub(crate) enum Step {
     EachItem,
 }
 
-/// Refuses a body with more values than Meta sends. Every value but the outermost follows a bracket or a comma.
+/// Rejects a body with more values than Meta sends. Every value but the outermost follows a bracket or a comma.
 pub(super) fn check_size(body: &[u8]) -> Result<(), Fault> {
     let (mut values, mut is_in_string, mut is_escaped) = (0, false, false);
     for byte in body {

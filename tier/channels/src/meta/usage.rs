@@ -10,7 +10,7 @@ const MINUTE_MS: i64 = 60_000;
 const PERCENTAGE_HEADERS: [&str; 2] = ["x-app-usage", "x-page-usage"];
 const USE_CASE_HEADER: &str = "x-business-use-case-usage";
 
-/// Gives a rate limit's fault the pause that the headers ask for.
+/// Gives a rate limit's error the pause that the headers ask for.
 pub(super) fn with_pause(fault: Fault, headers: &HeaderMap) -> Fault {
     if fault.cause != Cause::ProviderBusy {
         return fault;

@@ -12,7 +12,7 @@ use async_trait::async_trait;
 use outside::{Checklist, Download, Fault, form};
 use settings::Settings;
 
-/// The values that a provider's connector begins with.
+/// The defaults, which each SMS provider's connector overrides.
 const CONNECTOR: Connector = Connector {
     channel: Channel::Sms,
     capabilities: Capabilities {

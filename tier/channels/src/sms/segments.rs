@@ -1,11 +1,12 @@
-//! The segments that an SMS is billed in. `tier/pages/lib/messages/sms-segments.js` counts the same way as the agent types.
+//! Counts the segments that an SMS is billed in. `tier/pages/lib/messages/sms-segments.js` does the same while the
+//! agent types.
 
 use serde::Serialize;
 use unicode_segmentation::UnicodeSegmentation;
 
 /// GSM 03.38's alphabet, beside ASCII's letters and digits.
 const BASIC: &str = "@£$¥èéùìòÇ\nØø\rÅåΔ_ΦΓΛΩΠΨΣΘΞÆæßÉ !\"#¤%&'()*+,-./:;<=>?¡ÄÖÑÜ§¿äöñüà";
-/// These take two places.
+/// These take two septets.
 const EXTENDED: &str = "^{}\\[]~|€\u{c}";
 
 words! {
@@ -15,12 +16,11 @@ words! {
 
 /// The length of a message.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+#[allow(missing_docs)]
 pub struct Count {
-    /// Its encoding.
     pub encoding: Encoding,
-    /// Its septets, or its units of UTF-16.
+    /// Its septets, or its UTF-16 code units.
     pub places: usize,
-    /// Its segments.
     pub segments: usize,
     /// The characters that force UCS-2, each once.
     pub not_gsm: Vec<String>,
@@ -35,7 +35,7 @@ fn septets(character: &str) -> Option<usize> {
     character.chars().map(of_one).sum()
 }
 
-/// Counts as Twilio's calculator does: no character as a reader sees it is divided between two segments.
+/// Counts as Twilio's calculator does: a grapheme is never split between two segments.
 #[must_use]
 pub fn count(text: &str) -> Count {
     let characters: Vec<&str> = text

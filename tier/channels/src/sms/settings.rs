@@ -1,4 +1,4 @@
-//! The settings of a number that no provider has a part in.
+//! The settings of an SMS number that are the same for all providers.
 
 use super::keywords::{self, Language};
 use crate::connector::{line, phone_numbers};
@@ -28,9 +28,9 @@ pub(super) const MMS_FIELD: Field =
 pub(super) struct Settings {
     pub(super) number: String,
     pub(super) languages: Vec<Language>,
-    /// Whether the provider answers the standard words without saying so, as Twilio does by default.
+    /// Whether the provider replies to the standard keywords without notifying us, as Twilio does by default.
     pub(super) provider_answers: bool,
-    /// The countries that it sends to; empty: all.
+    /// The countries that it sends to. Empty means all.
     allowed_countries: Vec<String>,
     mms_countries: Vec<String>,
     per_second: u16,
@@ -51,7 +51,7 @@ impl Default for Settings {
     }
 }
 
-/// These settings and a provider's own, as one.
+/// Merges the common settings with a provider's own.
 pub(super) fn joined(common: &Settings, own: &impl Serialize) -> Values {
     form::write(common).into_iter().chain(form::write(own)).collect()
 }

@@ -1,5 +1,5 @@
-//! A made-up service with HTML, a reply window and delivery states: the model for a new connector, in debug builds alone.
-//! `tier/tests/harness/messaging/test-provider.js` plays its other side.
+//! A fictional service with HTML, a reply window and delivery statuses. It is the model for a new connector, and exists
+//! only in debug builds. `tier/tests/harness/messaging/test-provider.js` is its mock server.
 
 mod receive;
 
@@ -58,7 +58,7 @@ fn open(mut setup: Setup) -> store::Result<Box<dyn Provider>> {
     Ok(Box::new(Service { settings: form::read(&setup.settings)?, token, client: setup.http }))
 }
 
-/// The answer to a send.
+/// The response to a send request.
 #[derive(Deserialize)]
 struct Receipt {
     id: String,

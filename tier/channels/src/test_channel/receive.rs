@@ -63,7 +63,7 @@ pub(super) fn verify(token: &str, webhook: &Webhook<'_>) -> Result<(), Fault> {
 }
 
 pub(super) fn events(body: &[u8]) -> Result<Vec<Event>, Fault> {
-    // The parser's own words would quote the customer's.
+    // The parser's message would quote the customer's text.
     let unreadable = |error: serde_json::Error| {
         Cause::Unreadable.with(format!("no list of events, at column {}", error.column()))
     };

@@ -1,4 +1,4 @@
-//! Numbers as an exchange writes them, and the prefixes that may be dialled.
+//! Converts numbers to and from a PBX's format, and validates the prefixes that may be dialled.
 
 use crate::connector::phone_numbers;
 use rlibphonenumber::{PhoneNumber, PhoneNumberFormat};
@@ -8,7 +8,7 @@ const PREFIX_MAX: usize = 16;
 const PREFIXES_MAX: usize = 300;
 
 words! {
-    /// The form in which an exchange wants a number.
+    /// The form in which a PBX wants a number.
     pub enum DialFormat {
         /// As in +34600111222.
         Plus = "plus",
@@ -33,7 +33,7 @@ impl DialFormat {
         }
     }
 
-    /// A number from the exchange in E.164, if it is a valid one; else as it came.
+    /// A number from the PBX in E.164, if it is a valid one; else as it came.
     pub(super) fn read(self, number: &str, own: &str) -> String {
         let home = PhoneNumber::parse(own, None).ok().and_then(|own| own.get_region_code());
         let with_plus = |digits: &str| PhoneNumber::parse(format!("+{digits}").as_str(), None).ok();
@@ -56,7 +56,7 @@ fn from_home(number: &str, own: &str) -> Option<String> {
     } else {
         number.format_out_of_country_calling_number(home)
     };
-    // A country with several ways out has none in its data.
+    // For a country with several international prefixes, the library leaves the plus.
     Some(written.replace('+', "00").chars().filter(char::is_ascii_digit).collect())
 }
 
@@ -70,7 +70,7 @@ pub(super) fn prefixes(lines: &[String]) -> Result<Vec<String>> {
     Ok(prefixes)
 }
 
-/// A space is within a prefix, as in `+34 6`, unless another international one begins after it.
+/// A space is within a prefix, as in `+34 6`, unless another international one starts after it.
 fn with_commas(line: &str) -> String {
     let line = line.replace(" +", ",+");
     if line.trim_start().starts_with("00") { line.replace(" 00", ",00") } else { line }

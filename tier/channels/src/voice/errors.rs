@@ -1,12 +1,12 @@
-//! The refusals of an outgoing call: SIP's statuses (RFC 3261, section 21), and the codes that Twilio adds in
+//! The rejections of an outgoing call: SIP's statuses (RFC 3261, section 21), and the codes that Twilio adds in
 //! `X-Twilio-Error` (<https://www.twilio.com/docs/api/errors>).
 
 use outside::{Cause, ErrorRow, ErrorTable};
 
-/// Exchanges ban an address that keeps trying a wrong password.
+/// PBXs ban an address that keeps trying a wrong password.
 const PASSWORD_PAUSE_MS: i64 = 30_000;
 
-/// A carrier's code is looked up before the status. Any other refusal fails that call alone.
+/// A carrier's code is looked up before the status. Any other rejection fails that call alone.
 pub static ERRORS: ErrorTable = ErrorTable {
     provider: "SIP exchanges and trunks",
     rows: &[

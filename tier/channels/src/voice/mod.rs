@@ -1,4 +1,4 @@
-//! Telephone calls: the settings of an account at an exchange. The crate `voice` speaks SIP with them.
+//! Telephone calls: the settings of an account at a PBX. The crate `voice` speaks SIP with them.
 
 mod dialling;
 mod errors;
@@ -16,7 +16,7 @@ use crate::{AddressKind, Capabilities, Channel, Connector, Transport};
 /// The name of the account's password among the credentials.
 pub const PASSWORD: &str = "password";
 
-/// An account at an exchange or a trunk.
+/// An account at a PBX or a trunk.
 pub static SIP: Connector = Connector {
     name: "sip",
     channel: Channel::Voice,
@@ -34,7 +34,7 @@ pub static SIP: Connector = Connector {
     ..Connector::PLAIN
 };
 
-/// Phones without an exchange, for the example company and for tests.
+/// Phones without a PBX, for the example company and for tests.
 pub static SIMULATED: Connector = Connector {
     name: "simulated_phone",
     form: form::SIMULATED,
@@ -47,7 +47,7 @@ pub static SIMULATED: Connector = Connector {
 /// The kind of dialer that carries a touchpoint's calls.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Carrier {
-    /// SIP, to an exchange.
+    /// SIP, to a PBX.
     Sip,
     /// No phone rings.
     Simulated,

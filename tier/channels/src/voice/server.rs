@@ -1,4 +1,4 @@
-//! An exchange's address: as people type it, and as it is reached.
+//! Parses and resolves the address of a PBX.
 
 use access::http::{Client, Failure};
 use outside::{Cause, Fault};
@@ -20,12 +20,12 @@ impl SipTransport {
     }
 }
 
-/// The host and port of an exchange.
+/// The host and port of a PBX.
 #[derive(Debug, Clone, PartialEq, Eq)]
+#[allow(missing_docs)]
 pub struct Server {
     /// A name or an IP address, without brackets.
     pub host: String,
-    /// Its port.
     pub port: u16,
 }
 

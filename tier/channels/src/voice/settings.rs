@@ -24,40 +24,40 @@ const NAME_MAX: usize = 64;
 /// The settings of a voice touchpoint. The simulated phone has only some of them.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
+#[allow(missing_docs)]
 pub struct Settings {
     /// Whether it makes and takes calls. Until then no port is open.
     pub is_enabled: bool,
-    /// The exchange, as `host` or `host:port`.
+    /// The PBX, as `host` or `host:port`.
     server: String,
-    /// The way to it.
     pub transport: SipTransport,
     /// Certificate authorities beside the system's, as PEM.
     authority: String,
-    /// Empty: the server's host.
+    /// If empty, the server's host.
     domain: String,
     /// The account's name.
     pub user: String,
-    /// Empty: the user.
+    /// If empty, the user.
     auth_user: String,
     /// Whether it registers. A trunk that knows us by our address needs none.
     pub registers: bool,
-    /// Our port; absent: any free one.
+    /// Our port. If absent, any free one.
     pub port: Option<u16>,
-    /// Further addresses and networks from which calls are taken.
+    /// Additional addresses and networks from which calls are taken.
     pub other_peers: Vec<String>,
-    /// The number that customers see, in E.164 or as an extension; optional.
+    /// The number that customers see, in E.164 or as an extension. May be empty.
     pub number: String,
-    /// The beginnings of what may be dialled, for customers and agents alike. International ones have a plus.
+    /// The prefixes that may be dialled, for customers and agents alike. International ones have a plus.
     pub prefixes: Vec<String>,
-    /// The extension at which the exchange plays music; optional.
+    /// The extension at which the PBX plays music. May be empty.
     pub music: String,
-    /// The form in which the exchange wants numbers.
+    /// The form in which the PBX wants numbers.
     pub dial_format: DialFormat,
-    /// The time for which a phone rings in a call that we begin.
+    /// The time for which a phone rings in a call that we start.
     pub ring_s: u16,
-    /// The most phones that are dialled in a second; absent: a default that suits a PBX.
+    /// The most phones that are dialled in a second. If absent, a default that suits a PBX.
     pub calls_per_second: Option<u32>,
-    /// The most calls at once, including callers who wait; absent: as many as a line can carry.
+    /// The most calls at once, including callers who wait. If absent, as many as a line can carry.
     pub concurrent_calls: Option<u32>,
 }
 
@@ -86,7 +86,7 @@ impl Default for Settings {
 }
 
 impl Settings {
-    /// The exchange.
+    /// The PBX.
     #[must_use]
     pub fn server(&self) -> Server {
         let Address { host, port, .. } = Address::read(&self.server).unwrap_or_default();
@@ -100,25 +100,25 @@ impl Settings {
         Address::read(named).unwrap_or_default().bracketed_host()
     }
 
-    /// The name with which it answers a challenge.
+    /// The user name for digest authentication.
     #[must_use]
     pub fn auth_user(&self) -> &str {
         if self.auth_user.is_empty() { &self.user } else { &self.auth_user }
     }
 
-    /// TLS to the exchange.
+    /// TLS to the PBX.
     #[must_use]
     pub fn tls(&self) -> Arc<ClientConfig> {
         tls::client(&self.authority)
     }
 
-    /// A number in E.164 as the exchange wants it. An extension stays as it is.
+    /// A number in E.164 as the PBX wants it. An extension stays as it is.
     #[must_use]
     pub fn dialled(&self, number: &str) -> String {
         self.dial_format.write(number, &self.number)
     }
 
-    /// A number from the exchange in E.164, if it is a valid one; else as it came.
+    /// A number from the PBX in E.164, if it is a valid one; else as it came.
     #[must_use]
     pub fn received(&self, number: &str) -> String {
         self.dial_format.read(number, &self.number)
@@ -130,7 +130,7 @@ impl Settings {
         [&self.number, &self.user, &self.music].into_iter().any(|own| own == number)
     }
 
-    /// With the parts in their normal form that need no exchange.
+    /// Validates and normalises the settings that do not concern the PBX account.
     fn with_dialling(self) -> Result<Self> {
         if !RING_S.contains(&self.ring_s) {
             let (min, max) = RING_S.into_inner();
@@ -152,7 +152,8 @@ impl Settings {
         Ok(Self { number, prefixes: dialling::prefixes(&self.prefixes)?, ..self })
     }
 
-    /// With the account in its normal form. A whole address, as the server or the user, also fills other fields.
+    /// Validates and normalises the account. A full SIP address, entered as the server or the user, also fills other
+    /// fields.
     fn with_account(self) -> Result<Self> {
         let server = Address::typed(&self.server)?;
         let typed_user = limits::name("user", &self.user)?;
@@ -179,7 +180,7 @@ impl Settings {
         })
     }
 
-    /// Each waiting call would bring a further one.
+    /// The music extension must not lead back to the touchpoint, or each waiting call would create another.
     fn check_music(&self) -> Result {
         if !self.music.is_empty() && [&self.user, &self.number].contains(&&self.music) {
             return Err(Error::invalid(wording!(
@@ -259,7 +260,7 @@ fn extension(typed: &str) -> Result<String> {
     sip_name(&bare.trim_start_matches("sip:").replace(' ', ""), "")
 }
 
-/// An optional name that is safe within an address. `others` are further characters that it may have.
+/// An optional name that is safe within an address. `others` are additional characters that it may have.
 fn sip_name(name: &str, others: &str) -> Result<String> {
     let fits = |c: char| c.is_ascii_alphanumeric() || "*#._-".contains(c) || others.contains(c);
     if name.len() <= NAME_MAX && name.strip_prefix('+').unwrap_or(name).chars().all(fits) && name != "+" {

@@ -73,7 +73,7 @@ async fn picture(own: &Number, address: &str) -> Result<String, Fault> {
 pub(super) async fn save(own: &Number, profile: &Profile, picture: Option<Vec<u8>>) -> Result<(), Fault> {
     let Profile { about, description, address, email, websites } = profile;
     let mut change = json!({ "messaging_product": "whatsapp", "description": description, "address": address, "websites": websites });
-    // The specification allows no empty one of these.
+    // The specification does not allow these to be empty.
     for (field, text) in [("about", about), ("email", email)].into_iter().filter(|(_, text)| !text.is_empty())
     {
         change[field] = json!(text);
@@ -84,7 +84,7 @@ pub(super) async fn save(own: &Number, profile: &Profile, picture: Option<Vec<u8
     own.graph.post(&own.path(PROFILE), &change).await.map(drop)
 }
 
-/// By the Resumable Upload API, in one piece. Returns the picture's handle.
+/// By the Resumable Upload API, in one piece. Returns the image's handle.
 async fn upload(own: &Number, picture: Vec<u8>) -> Result<String, Fault> {
     let media_type = if picture.starts_with(b"\x89PNG") { "image/png" } else { "image/jpeg" };
     let length = picture.len().to_string();

@@ -1,4 +1,4 @@
-//! The test of a number's set-up, which only reads, and the subscription that it may ask for.
+//! Tests a number's set-up without changing it, and subscribes to its webhooks on request.
 
 use super::{Number, account};
 use crate::meta::{App, Lenient};
@@ -12,7 +12,7 @@ const COMPARED_DIGITS: usize = 8;
 const PAYMENT_ERROR: &str = "141006";
 
 struct Subscription {
-    /// The account's own webhook address, which replaces the app's.
+    /// The account's own webhook URL, which replaces the app's.
     alternate_address: Option<String>,
 }
 
@@ -38,7 +38,7 @@ pub(super) async fn run(own: &Number, checklist: &mut Checklist) -> Result<(), F
     subscription.and(webhook).and(health)
 }
 
-/// Subscribing a second time would delete the account's own webhook address.
+/// Subscribing a second time would delete the account's own webhook URL.
 pub(super) async fn subscribe(own: &Number) -> Result<(), Fault> {
     if subscription(own).await?.is_none() {
         // With a mistyped app id, an existing subscription would look like a missing one.

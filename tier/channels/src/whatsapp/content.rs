@@ -1,4 +1,4 @@
-//! The content of a WhatsApp message, by its type.
+//! Parses the content of each type of WhatsApp message.
 
 use crate::incoming::update::{File, Kind, Update};
 use crate::incoming::{Card, CardKind};

@@ -56,7 +56,7 @@ pub(super) fn user_id(address: &str) -> Option<&str> {
     address.strip_prefix(PREFIX)
 }
 
-/// The country that a user id begins with.
+/// The country that a user id starts with.
 pub(super) fn country(address: &str) -> Option<&str> {
     user_id(address)?.split('.').next()
 }

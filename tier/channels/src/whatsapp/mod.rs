@@ -27,7 +27,7 @@ use serde_json::json;
 use settings::Settings;
 use store::DAY_MS;
 
-/// A number of a WhatsApp Business account.
+/// The connector for a number of a WhatsApp Business account.
 pub static CONNECTOR: Connector = Connector {
     name: "whatsapp",
     channel: Channel::WhatsApp,

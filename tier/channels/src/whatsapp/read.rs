@@ -21,7 +21,7 @@ fn changes(body: &Value) -> impl Iterator<Item = &Value> {
     body["entry"].list().iter().flat_map(|entry| entry["changes"].list()).map(|change| &change["value"])
 }
 
-/// News of an account may name the number itself.
+/// A notification about the account may name the phone number instead of its id.
 fn line(change: &Value) -> String {
     match change["metadata"]["phone_number_id"].short_text() {
         id if id.is_empty() => Customer::among([change["phone_number"].short_text()]).number,
@@ -43,7 +43,7 @@ pub fn read(body: &[u8]) -> Result<Vec<Update>, Fault> {
     update::distinct(changes(&meta::parse(body)?).flat_map(updates))
 }
 
-/// They are made one by one, so that a body with too many is refused before they take memory.
+/// They are made one by one, so that a body with too many is rejected before they take memory.
 fn updates(change: &Value) -> impl Iterator<Item = Update> {
     let (contacts, line) = (Contacts::of(change), line(change));
     let errors = change["errors"].list();
@@ -191,7 +191,7 @@ fn moved(former: Customer, new: Customer, entry: &Value) -> Update {
     sent_by(former, update)
 }
 
-/// Older notices have the former user id only in their sentence: "… changed from OLD to NEW".
+/// Older notices have the previous user id only in their sentence: "… changed from OLD to NEW".
 fn new_address(message: &Value, sender: &Customer) -> Option<Update> {
     let system = &message["system"];
     let new = Customer::among(["wa_id", "new_wa_id", "user_id"].map(|field| system[field].text()));

@@ -16,7 +16,7 @@ pub(super) const DOCUMENT: FileKind = FileKind {
     bytes_max: 100_000_000,
 };
 
-/// Uploads the message's file, which may be repeated.
+/// Builds the request. It uploads the message's file first, which is safe to repeat.
 pub(super) async fn request(number: &Number, message: &Outgoing) -> Result<Value, Fault> {
     let media = match message.files.first() {
         Some(file) => Some(upload(number, file).await?),

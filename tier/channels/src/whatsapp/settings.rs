@@ -38,10 +38,10 @@ pub(super) struct Settings {
     pub(super) number: String,
     pub(super) number_id: String,
     pub(super) account_id: String,
-    /// The account that pays, for a number that has several; optional.
+    /// The account that pays, for a number that has several. May be empty.
     pub(super) messaging_account_id: String,
     pub(super) app_id: String,
-    /// The beginnings of numbers that get no messages.
+    /// The prefixes of numbers to which nothing is sent.
     blocked: Vec<String>,
     per_second: u16,
     silence_hours: u16,

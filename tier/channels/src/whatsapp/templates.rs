@@ -1,4 +1,5 @@
-//! Meta's templates. A blank's key is its name in the body, `header NAME` in the header, and `button N` in a button.
+//! Meta's templates. A placeholder's key is its name in the body, `header NAME` in the header, and `button N` in a
+//! button.
 
 use super::send::{IMAGE, VIDEO};
 use crate::meta::Lenient;

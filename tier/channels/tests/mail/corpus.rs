@@ -1,4 +1,5 @@
-//! Real mails against their sources' readings. They are others' data, in `$CENTRALITA_DATA/../mail`.
+//! Compares our parsing of real e-mails with the results that their sources expect. The third-party data is in
+//! `$CENTRALITA_DATA/../mail`.
 
 use channels::email::read::{Attachment, Automatic, Bounce, Mail, Mailbox, read};
 use serde_json::Value;

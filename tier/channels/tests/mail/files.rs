@@ -57,7 +57,7 @@ fn an_invitation_without_a_text_gets_a_summary() {
     assert_eq!(names(&mail), ["attachment.ics"]);
 }
 
-/// A mail that is a `winmail.dat` with a text and one file.
+/// An e-mail that is a `winmail.dat` with a text and one file.
 pub fn winmail() -> Vec<u8> {
     let attribute = |id: u32, value: &[u8]| {
         let length = u32::try_from(value.len()).unwrap();

@@ -1,4 +1,4 @@
-//! The reading of mails and of their HTML.
+//! Tests the parsing of e-mails and their HTML.
 
 mod automatic;
 mod corpus;
@@ -12,13 +12,13 @@ mod texts;
 
 use channels::email::read::{Mail, read};
 
-/// A multipart mail, or such a part. Its subtype is also its boundary.
+/// A multipart e-mail, or such a part. Its subtype is also its boundary.
 fn multipart(subtype: &str, parts: &[&str]) -> String {
     let parts: String = parts.iter().map(|part| format!("--{subtype}\n{part}\n")).collect();
     format!("Content-Type: multipart/{subtype}; boundary={subtype}\n\n{parts}--{subtype}--\n")
 }
 
-/// Reads a mail with the line ends that it has on the wire.
+/// Reads an e-mail with the line ends that it has on the wire.
 fn received(mail: &str) -> Mail {
     read(mail.replace('\n', "\r\n").as_bytes())
 }

@@ -1,4 +1,5 @@
-//! Others' payloads against their readings, and Twilio's own counts. They are in `$CENTRALITA_DATA/../webhooks`.
+//! Compares our parsing of real payloads and our segment counts with the expected results. The third-party data is in
+//! `$CENTRALITA_DATA/../webhooks`.
 
 use crate::{is_signed, provider};
 use channels::incoming::update::Update;

@@ -1,4 +1,4 @@
-//! The formats of SMS, WhatsApp and Messenger. `tier/tests/messaging*.test.js` have their requests and the tier's part.
+//! Tests the formats of SMS, WhatsApp and Messenger. The end-to-end tests are in `tier/tests/channels/`.
 
 mod corpus;
 mod limits;

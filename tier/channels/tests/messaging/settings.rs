@@ -5,7 +5,7 @@ use channels::registry;
 use outside::Cause;
 use serde_json::{Value, json};
 
-/// The settings in their normal form, or the refusal.
+/// The settings in their normal form, or the rejection.
 fn checked(connector: &str, given: &Value) -> Result<Value, String> {
     let mut settings = values(&json!({
         "number": "+12025550100", "account_sid": "AC1", "number_id": "1", "account_id": "2", "app_id": "3", "page_id": "4",

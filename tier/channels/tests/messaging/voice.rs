@@ -1,4 +1,4 @@
-//! A voice touchpoint's settings as administrators type them, and numbers as its exchange writes them.
+//! A voice touchpoint's settings as administrators type them, and numbers as its PBX writes them.
 
 use channels::voice::{SIP, Settings};
 use outside::form::{self, Values};

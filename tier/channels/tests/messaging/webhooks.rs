@@ -1,4 +1,4 @@
-//! Signatures with known answers, and bodies that no provider should send.
+//! Tests signatures against known vectors, and malformed bodies.
 
 use crate::{is_signed, provider};
 use channels::Arrival;

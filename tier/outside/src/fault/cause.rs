@@ -62,7 +62,7 @@ causes! {
 
     Cluster = "cluster", Account, Automatic,
         "check the routing cluster with `centralita doctor`";
-    /// The cluster refuses a conversation, as when its queue is full.
+    /// The cluster rejects a conversation, as when its queue is full.
     NotRouted = "not_routed", Account, Automatic,
         "make room in the touchpoint's queues, or give it others";
     Store = "store", Account, Automatic,
@@ -70,19 +70,19 @@ causes! {
     /// An app cannot be reached.
     Unreachable = "unreachable", Account, Automatic,
         "check that the app runs, and its address and certificate";
-    /// An app answers 5xx.
+    /// An app responds with 5xx.
     AppFailed = "app_failed", Account, Automatic,
         "look for the error in the app's log";
-    /// An app answers 429.
+    /// An app responds with 429.
     Throttled = "throttled", Account, Automatic,
         "raise the app's limit for webhooks";
-    /// An app answers another 4xx.
+    /// An app responds with another 4xx.
     Refused = "refused", Account, Automatic,
         "check the webhook's address and the signing secret";
-    /// An app answers 410.
+    /// An app responds with 410.
     Gone = "gone", Account, AfterFix,
         "correct the webhook's address, or remove it";
-    /// An app answers 3xx.
+    /// An app responds with 3xx.
     Redirected = "redirected", Account, AfterFix,
         "give the address that the redirect leads to";
     PrivateAddress = "private_address", Account, AfterFix,
@@ -104,7 +104,7 @@ causes! {
     /// A provider's webhook has an unknown form.
     Unreadable = "unreadable", Account, Automatic,
         "check the format and version that the provider is set to";
-    /// A request has left, and no answer came.
+    /// A request was sent, but no response arrived.
     NoAnswer = "no_answer", Account, Automatic,
         "look in the provider's log whether it arrived";
     /// US carriers take no messages from the number until it is verified or registered.
@@ -116,13 +116,13 @@ causes! {
     Restricted = "restricted", Account, AfterFix,
         "read the reason in the provider's console and settle it, then press Settled under the touchpoint's \
          Health";
-    /// Webhooks that should come do not.
+    /// Expected webhooks are not arriving.
     Silent = "silent", Account, AfterFix,
         "check at the provider that the webhook's address is set, subscribed and reachable";
     /// The user or token lacks a permission.
     NotAllowed = "not_allowed", Account, AfterFix,
         "give the user or token the permission that the provider's answer names";
-    /// The answer is not one of the connection's service.
+    /// The response did not come from the connection's service.
     OtherService = "other_service", Account, AfterFix,
         "check the connection's address";
     /// Salesforce gives tokens only at the company's own domain.
@@ -137,10 +137,10 @@ causes! {
     /// The account's requests or messages for the day are used up.
     QuotaUsed = "quota_used", Account, Automatic,
         "wait until the limit resets, or ask the provider for a higher one";
-    /// A telephone exchange does not answer.
+    /// The PBX does not respond.
     PbxDown = "exchange_down", Account, Automatic,
         "check the exchange's address, port and transport, and the firewall between";
-    /// A telephone exchange refuses the account for another reason than its password.
+    /// The PBX rejects the account for a reason other than its password.
     PbxRefuses = "exchange_refuses", Account, AfterFix,
         "check the user and the domain, and that the exchange allows our address";
     /// Our port for SIP cannot be opened.
@@ -152,7 +152,7 @@ causes! {
     /// The app is not subscribed to this account's webhooks.
     NotSubscribed = "not_subscribed", Account, AfterFix,
         "run the touchpoint's test, and press Subscribe";
-    /// The provider sends incoming messages to another address.
+    /// The provider sends incoming messages to another URL.
     WrongWebhook = "wrong_webhook", Account, AfterFix,
         "at the provider, enter the touchpoint's webhook address";
     /// The provider does not know this account or id.
@@ -217,7 +217,7 @@ causes! {
 
     // One message, call or action fails.
 
-    /// The provider refuses this message.
+    /// The provider rejects this message.
     Rejected = "rejected", Message, Never,
         "change the message, and send it again";
     TooLarge = "too_large", Message, Never,
@@ -225,10 +225,10 @@ causes! {
     /// The provider no longer has a file.
     FileGone = "file_gone", Message, Never,
         "ask the customer to send the file again";
-    /// A message of a blocked sender was left alone.
+    /// A message from a blocked sender was set aside.
     Blocked = "blocked", Message, Never,
         "open or release the message under History, Set aside";
-    /// An automatic message without a thread, or our own, was left alone.
+    /// An automatic message without a thread, or one of our own, was set aside.
     Ignored = "ignored", Message, Never,
         "open or release the message under History, Set aside";
     /// A carrier has taken the message for spam.
@@ -240,7 +240,7 @@ causes! {
     /// Slack's channel is unknown, archived, or closed to the bot.
     NoChannel = "no_channel", Message, Never,
         "check the channel's name, and invite the app to it";
-    /// A service refuses an action's request.
+    /// A service rejects an action's request.
     Declined = "declined", Message, Never,
         "read the answer, correct the action, and retry";
     /// An action makes no request, as when its text is empty.
@@ -249,25 +249,25 @@ causes! {
     /// An agent has no phone, or one that the touchpoint may not dial.
     NoPhone = "no_phone", Message, Never,
         "give the agent a phone, and allow its prefix";
-    /// It may have left before the store was restored, so only staff send it again.
+    /// It may have been sent before the store was restored, so only staff can send it again.
     Restored = "restored", Message, Never,
         "check whether it arrived before the restore, and dismiss it if it did";
-    /// The provider refuses this template.
+    /// The provider rejects this template.
     TemplateRefused = "template_refused", Message, Never,
         "check the template's status, language and variables at the provider";
     /// The provider does not have the file yet.
     FileNotReady = "file_not_ready", Message, Automatic,
         "wait: the download is retried automatically";
-    /// The mail was sent, but no copy was saved in the Sent folder.
+    /// The e-mail was sent, but no copy was saved in the Sent folder.
     NoSentCopy = "no_sent_copy", Message, Never,
         "check the Sent folder and the mailbox's free space";
-    /// The ticket was saved, but its new status was refused.
+    /// The ticket was saved, but its new status was rejected.
     StatusRefused = "status_refused", Message, Never,
         "give the action an assignee, and the fields that this status requires";
     /// An action names an agent, group, brand or form that the service does not have, or has twice.
     UnknownName = "unknown_name", Message, Never,
         "choose the name again in the action, or add it in Zendesk, and retry";
-    /// The PBX or carrier refused this call.
+    /// The PBX or carrier rejected this call.
     CallRefused = "call_refused", Message, Never,
         "look up the status and the Call-ID in the log of the PBX or carrier";
     /// A request from an unknown address was dropped.
@@ -276,8 +276,8 @@ causes! {
 }
 
 impl Cause {
-    /// Whether health stays red until an administrator confirms the fix. Providers accept such an account's messages and
-    /// drop them later, so a successful request proves nothing.
+    /// Whether health stays red until an administrator confirms the fix. Providers accept such an account's messages
+    /// and drop them later, so a successful request does not show that it is fixed.
     #[must_use]
     pub fn needs_confirmation(self) -> bool {
         matches!(self, Self::Unregistered | Self::Restricted)

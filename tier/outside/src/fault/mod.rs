@@ -1,4 +1,4 @@
-//! A failed exchange with the outside, and the removal of private data from it.
+//! The error of a request to an outside service, and the redaction of private data from it.
 
 mod cause;
 mod table;
@@ -13,52 +13,52 @@ use base64::prelude::{BASE64_STANDARD, Engine};
 use store::jobs::JobError;
 
 const DETAIL_MAX: usize = 300;
-/// A word with so many digits may be a phone number.
+/// A word with this many digits may be a phone number.
 const DIGITS_OF_NUMBER: usize = 7;
-/// So many bytes of a secret are enough to recognise it in base64.
+/// This many bytes of a secret are enough to recognise it in base64.
 const RECOGNISED_BYTES: usize = 9;
 
 impl Cause {
-    /// A fault with this cause.
+    /// An error with this cause.
     pub fn with(self, detail: impl std::fmt::Display) -> Fault {
         let detail = format!("{:.DETAIL_MAX$}", detail.to_string());
         Fault { cause: self, detail, wait_ms: 0, trace: Trace::default() }
     }
 }
 
-/// A failed exchange.
+/// A failed request to or from an outside service.
 #[derive(Debug, Clone, PartialEq, Eq)]
+#[allow(missing_docs)]
 pub struct Fault {
-    /// Its cause.
     pub cause: Cause,
-    /// The outside party's status, or the system's words.
+    /// The service's status and message, or our own description.
     pub detail: String,
     /// The pause that the outside party has asked for.
     pub wait_ms: i64,
-    /// The identifiers of the exchange, for diagnostics.
+    /// The identifiers of the request, for diagnostics.
     pub trace: Trace,
 }
 
 impl Fault {
-    /// The same with the identifiers of its exchange.
+    /// Adds the identifiers of the request.
     #[must_use]
     pub fn traced(self, trace: Trace) -> Self {
         Self { trace, ..self }
     }
 
-    /// The same as a job stores it.
+    /// Converts it to the form that a job stores.
     #[must_use]
     pub fn job_error(&self) -> JobError {
         JobError { cause: self.cause.word().to_owned(), detail: self.detail.clone() }
     }
 
-    /// The same for a request that carried no message, so that a lost answer does no harm.
+    /// Reclassifies a lost response as an outage, for a request that is safe to repeat.
     #[must_use]
     pub fn repeatable(self) -> Self {
         if self.cause == Cause::NoAnswer { Self { cause: Cause::ProviderDown, ..self } } else { self }
     }
 
-    /// The same without credentials, which providers like to quote.
+    /// Removes credentials, which providers often quote in their errors.
     #[must_use]
     pub fn redacted(mut self, credentials: &Credentials) -> Self {
         for secret in credentials.values() {
@@ -71,7 +71,7 @@ impl Fault {
         self.without(|word| prefixes.iter().any(|prefix| word.contains(prefix)))
     }
 
-    /// The same without e-mail addresses and phone numbers, for places that erasure does not reach.
+    /// Removes e-mail addresses and phone numbers, for places that erasure does not reach.
     #[must_use]
     pub fn anonymous(&self) -> Self {
         let is_number = |word: &str| {
@@ -81,7 +81,7 @@ impl Fault {
         self.clone().without(|word| word.contains('@') || is_number(word))
     }
 
-    /// The same with only the codes of an outside party's answer. Its words may quote a customer's name or message.
+    /// Keeps only the codes of a service's response, because its text may quote a customer's name or message.
     #[must_use]
     pub fn codes_only(&self) -> Self {
         if self.cause.has_internal_detail() {
@@ -97,7 +97,7 @@ impl Fault {
     }
 }
 
-/// How a secret begins within a base64 text, as in Basic authentication and SASL. There are three forms, depending on
+/// How a secret starts within a base64 text, as in Basic authentication and SASL. There are three forms, depending on
 /// the length of the user name before it.
 fn base64_prefixes(secret: &str) -> impl Iterator<Item = String> {
     (0..3).filter_map(move |skipped| {

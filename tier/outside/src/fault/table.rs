@@ -21,7 +21,7 @@ pub struct ErrorRow {
     pub cause: Cause,
     /// Their meaning, as a sentence.
     pub meaning: &'static str,
-    /// The least pause before the next attempt.
+    /// The minimum pause before the next attempt.
     pub pause_ms: i64,
 }
 
@@ -40,13 +40,13 @@ impl ErrorRow {
         Self { codes, cause, meaning, pause_ms: 0 }
     }
 
-    /// The same with a pause.
+    /// Sets the minimum pause before a retry.
     #[must_use]
     pub const fn pause_ms(self, pause_ms: i64) -> Self {
         Self { pause_ms, ..self }
     }
 
-    /// The fault of an answer with one of its codes.
+    /// The error of a response with one of its codes.
     pub fn fault(&self, code: &str, detail: impl Display) -> Fault {
         Fault { wait_ms: self.pause_ms, trace: Trace::default().with_code(code), ..self.cause.with(detail) }
     }

@@ -1,37 +1,37 @@
-//! The identifiers by which a provider's support finds an exchange.
+//! The identifiers with which a provider's support can find a request.
 
 use serde::{Deserialize, Serialize};
 
 const CODE_BYTES_MAX: usize = 64;
 const REQUEST_ID_BYTES_MAX: usize = 128;
 
-/// The identifiers of one exchange. They are stored in clear and exported, so free text is left out.
+/// The identifiers of one request. They are stored unencrypted and exported, so free text is left out.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ts_rs::TS)]
 #[serde(default)]
 #[ts(rename = "ExchangeTrace")]
 pub struct Trace {
     /// The status of HTTP, SMTP or SIP.
     pub status: Option<u16>,
-    /// The provider's own error code; optional.
+    /// The provider's own error code. May be empty.
     pub code: String,
-    /// The provider's id of the request, or a Call-ID; optional.
+    /// The provider's id of the request, or a Call-ID. May be empty.
     pub request_id: String,
 }
 
 impl Trace {
-    /// The trace of an answer with this status.
+    /// The trace of a response with this status.
     #[must_use]
     pub fn of_status(status: u16) -> Self {
         Self { status: Some(status), ..Self::default() }
     }
 
-    /// The same with the provider's code, if that looks like one.
+    /// Sets the provider's error code, if it looks like an identifier.
     #[must_use]
     pub fn with_code(self, code: &str) -> Self {
         Self { code: identifier(code, "._-/:", CODE_BYTES_MAX), ..self }
     }
 
-    /// The same with the request's id, if that looks like one.
+    /// Sets the request's id, if it looks like an identifier.
     #[must_use]
     pub fn with_request_id(self, id: &str) -> Self {
         Self { request_id: identifier(id, "._-/:+=@", REQUEST_ID_BYTES_MAX), ..self }

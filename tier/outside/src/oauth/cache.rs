@@ -1,4 +1,4 @@
-//! The access tokens of this instance, each kept until shortly before it expires.
+//! Caches this instance's access tokens until shortly before they expire.
 
 use super::endpoint::Grant;
 use crate::Fault;
@@ -6,18 +6,18 @@ use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, Instant};
 
-/// A token is renewed this long before its end.
+/// A token is renewed this long before it expires.
 const MARGIN: Duration = Duration::from_secs(60);
-/// Also the life of a token that comes without one.
+/// Also the lifetime of a token that comes without one.
 const LIFETIME_MAX: Duration = Duration::from_secs(3_600);
 
-/// Access tokens until their end, by a hash of all that they were given for.
+/// The unexpired tokens, keyed by a hash of their credentials and scope.
 static TOKENS: Mutex<BTreeMap<String, Token>> = Mutex::new(BTreeMap::new());
 
-/// The turns of those who need a token at the same time, by the same hash.
+/// The locks of the token requests in progress, with the same keys.
 static REQUEST_LOCKS: Mutex<BTreeMap<String, RequestLock>> = Mutex::new(BTreeMap::new());
 
-/// One asks at a time. Those who wait meanwhile share its failure.
+/// Lets one caller at a time request a token. If the request fails, the waiting callers share its error.
 type RequestLock = Arc<tokio::sync::Mutex<Option<Failed>>>;
 
 struct Failed {

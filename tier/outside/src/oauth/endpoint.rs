@@ -18,7 +18,7 @@ const RESPONSE_BYTES_MAX: usize = 64 << 10;
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum ClientAuth {
-    /// In the body, and by HTTP Basic if the server refuses that.
+    /// In the body, and by HTTP Basic if the server rejects that.
     #[default]
     Automatic,
     /// By HTTP Basic.
@@ -29,22 +29,21 @@ pub enum ClientAuth {
 
 /// A token server, with the client that is registered there.
 #[derive(Clone, Default)]
+#[allow(missing_docs)]
 pub struct TokenEndpoint {
-    /// The server's address for tokens.
+    /// The URL of the token endpoint.
     pub url: String,
-    /// The client's id.
     pub client_id: String,
-    /// The client's secret.
     pub client_secret: String,
     /// How the secret is sent.
     pub client_auth: ClientAuth,
-    /// The permissions that the client asks for; optional.
+    /// The permissions that the client asks for. May be empty.
     pub scope: String,
     /// Parameters of the client credentials grant that only this provider knows.
     pub extra_parameters: &'static [(&'static str, &'static str)],
 }
 
-/// A token server's successful answer.
+/// A token server's successful response.
 #[derive(Default, Deserialize)]
 #[serde(default)]
 pub(super) struct Grant {

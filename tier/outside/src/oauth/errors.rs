@@ -1,4 +1,4 @@
-//! The refusals of token servers: those of RFC 6749, section 5.2, and those that Google and Microsoft Entra add.
+//! The rejections of token servers: those of RFC 6749, section 5.2, and those that Google and Microsoft Entra add.
 
 use crate::{Cause, ErrorRow, ErrorTable, Fault, Trace};
 use hyper::StatusCode;
@@ -85,14 +85,14 @@ struct ErrorBody {
 }
 
 impl ErrorBody {
-    /// Entra begins its description with a code that is more exact than the standard one.
+    /// Entra starts its description with a code that is more exact than the standard one.
     fn code(&self) -> &str {
         let first_word = self.error_description.split([':', ' ']).next();
         first_word.filter(|word| word.starts_with("AADSTS")).unwrap_or(&self.error)
     }
 }
 
-/// The fault of an answer that has no token.
+/// The error of a response that has no token.
 pub(super) fn refusal(status: StatusCode, body: &[u8]) -> Fault {
     let refusal: ErrorBody = serde_json::from_slice(body).unwrap_or_default();
     let code = refusal.code();

@@ -27,10 +27,10 @@ pub trait SignIn: Send + Sync {
     /// The name of that credential.
     fn credential(&self) -> &'static str;
 
-    /// The address that gets the code.
+    /// The URL at which the authorization code is redeemed.
     fn token_url(&self) -> String;
 
-    /// The address that the administrator's browser is sent to.
+    /// The URL that the administrator's browser is sent to.
     fn address(&self, attempt: Attempt<'_>, state: &str) -> String;
 
     /// The credential for the code that the browser brings back.
@@ -45,28 +45,26 @@ pub trait SignIn: Send + Sync {
 /// One sign-in.
 #[derive(Debug, Clone, Copy)]
 pub struct Attempt<'a> {
-    /// Our address that the browser comes back to.
+    /// Our redirect URI.
     pub callback: &'a str,
-    /// The secret of PKCE.
+    /// The PKCE code verifier.
     pub verifier: &'a str,
 }
 
 /// A client that the company has registered with the provider.
 #[derive(Clone, Default)]
+#[allow(missing_docs)]
 pub struct Client {
     /// The provider's page for signing in.
     pub authorize_url: String,
-    /// The provider's address for tokens.
     pub token_url: String,
-    /// The client's id.
     pub id: String,
-    /// Its secret.
     pub secret: String,
     /// The rights that it asks for.
     pub scope: String,
     /// The account's user.
     pub user: String,
-    /// From the sign-in. Without one the client acts as itself.
+    /// Obtained by the sign-in. If it is empty, the client credentials grant is used.
     pub refresh_token: String,
 }
 
@@ -121,13 +119,13 @@ impl SignIn for Client {
 }
 
 impl Client {
-    /// The last access token, while it lasts.
+    /// The cached access token, unless it has expired.
     #[must_use]
     pub fn cached_token(&self, vault: &dyn Vault) -> Option<String> {
         cache::get(&self.cache_key(vault)).map(|access| access.token)
     }
 
-    /// Drops the cached access token, so that a test proves the stored credentials.
+    /// Drops the cached access token, so that a test verifies the stored credentials.
     pub fn forget_token(&self, vault: &dyn Vault) {
         cache::remove(&self.cache_key(vault));
     }

@@ -14,10 +14,10 @@ use std::sync::atomic::{AtomicBool, Ordering};
 const HAND_OVER: &str = "hand_over";
 const CLOSE: &str = "close";
 
-/// What a model's refusals have shown about it. Its name does not tell, since Azure's deployments have any name.
+/// What a model's errors have revealed about it. Its name is no guide, since an Azure deployment can have any name.
 #[derive(Debug, Default)]
 pub struct Quirks {
-    /// OpenAI's newer models take tools only without reasoning, while its older ones refuse the field that says so.
+    /// OpenAI's newer models take tools only without reasoning, while its older ones reject the field that says so.
     needs_reasoning_off: AtomicBool,
 }
 

@@ -8,7 +8,8 @@ use flows::reply::Next;
 use serde::Serialize;
 use serde_json::{Map, Value, json};
 
-/// Characters of earlier messages. Some servers drop what is too much, and begin with the instructions.
+/// The most characters of earlier messages. Some servers truncate a long prompt from the start, which loses the
+/// instructions.
 const HISTORY_MAX: usize = 4_000;
 
 const RULES: &str = "You answer a company's customers in plain text, briefly, and in their language. \
@@ -19,7 +20,7 @@ const WORDS_ONLY: &str =
     "\n\n# Now\nCall no tool. Write your last message to the customer, with the answer if one applies.";
 
 pub(super) const REASONING_EFFORT: &str = "reasoning_effort";
-/// The names that extra fields may not have: the bot sets them itself, or could not read the answer.
+/// The names that extra fields may not have: the bot sets them itself, or could not parse the response.
 pub const RESERVED_FIELDS: [&str; 7] =
     ["model", "messages", "tools", "max_completion_tokens", "max_tokens", "temperature", "stream"];
 
@@ -43,7 +44,7 @@ impl Request<'_> {
         self.extra_fields.insert(REASONING_EFFORT.to_owned(), "none".into());
     }
 
-    /// The instructions say it too, because some servers ignore `tool_choice`.
+    /// Asks for text instead of a tool call. The instructions say so too, because some servers ignore `tool_choice`.
     pub(super) fn ask_for_text(&mut self) {
         self.extra_fields.insert("tool_choice".to_owned(), "none".into());
         self.messages[0].content.push_str(WORDS_ONLY);
@@ -128,7 +129,7 @@ fn system(settings: &Settings, answers: &[&Answer]) -> String {
     text
 }
 
-/// The last messages. They begin with the customer's and alternate, as many models' templates demand.
+/// The last messages. They start with the customer's and alternate, as many models' templates demand.
 fn dialogue(turn: &Turn) -> Vec<Message> {
     let mut length = 0;
     let recent = turn.history.iter().rev().take_while(|line| {

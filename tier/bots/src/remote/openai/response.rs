@@ -1,4 +1,4 @@
-//! A chat completion as a reply.
+//! Converts a chat completion into the bot's reply.
 
 use super::{CLOSE, HAND_OVER};
 use crate::remote::{reply_limits, server};
@@ -71,7 +71,7 @@ pub(super) fn read(body: &[u8], phrases: &Phrases) -> Result<Reply, Failure> {
     }
     let calls = message.tool_calls.unwrap_or_default();
     if finish_reason == "length" {
-        // Its text is never shown, but a call that is whole stands.
+        // Truncated text is never shown, but a complete tool call still applies.
         let whole = carry_out("", calls, phrases).ok().filter(|reply| reply.next != Next::Continue);
         return whole.ok_or_else(|| Cause::CutOff.into());
     }
@@ -89,7 +89,7 @@ fn carry_out(text: &str, calls: Vec<Call>, phrases: &Phrases) -> Result<Reply, F
         };
         let Arguments { message, queue } = arguments(function)?;
         add_message(&mut reply.messages, &visible_text(message.map(Content::Text))?);
-        // A person outweighs an end.
+        // A hand-over takes precedence over closing.
         if reply.next != Next::HandOver {
             reply.next = next;
             reply.queue = queue.unwrap_or_default();
@@ -110,7 +110,7 @@ fn add_message(messages: &mut Vec<Said>, text: &str) {
     messages.push(Said { text: text.to_owned(), choices: Vec::new() });
 }
 
-/// The words for the customer, without the model's thoughts.
+/// The text for the customer, without the model's reasoning.
 fn visible_text(content: Option<Content>) -> Result<String, Failure> {
     let whole = match content {
         None => String::new(),

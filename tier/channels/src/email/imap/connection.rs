@@ -21,17 +21,17 @@ impl<T: AsyncRead + AsyncWrite + Unpin + Send + std::fmt::Debug> Stream for T {}
 pub(in crate::email) struct Connection {
     pub(in crate::email) server: Server,
     session: Session<Box<dyn Stream>>,
-    /// Whether the answer to a command has announced new mail.
+    /// Whether the response to a command has announced new e-mail.
     has_new_mail: bool,
 }
 
-/// The server's answer to a command.
+/// The server's response to a command.
 pub(in crate::email) enum Completion {
     Done,
     Refused(Fault),
 }
 
-/// The one answer of a SASL mechanism. A second challenge is the server's refusal, and gets an empty one.
+/// The one response of a SASL mechanism. A second challenge is the server's rejection, and gets an empty one.
 struct Sasl(String);
 
 impl Authenticator for Sasl {
@@ -55,12 +55,12 @@ async fn encrypt(server: &Server, stream: Box<dyn Stream>) -> Result<Box<dyn Str
     }
 }
 
-/// A date as a search takes it.
+/// Formats a date for an IMAP search.
 pub(in crate::email) fn day(at: i64) -> String {
     jiff::Timestamp::from_millisecond(at).unwrap_or_default().strftime("%d-%b-%Y").to_string()
 }
 
-/// The fault of a response that refuses a command or ends the connection.
+/// The error of a response that rejects a command or ends the connection.
 fn refusal(server: &Server, step: &str, response: &Response<'_>) -> Option<Fault> {
     match response {
         Response::Done { status: Status::No | Status::Bad, outcome, .. }
@@ -94,7 +94,7 @@ async fn connect(client: &access::http::Client, server: &Server) -> Result<Clien
     let asked =
         server.within("STARTTLS", STEP_MAX, client.run_command_and_check_ok("STARTTLS", None)).await?;
     asked.map_err(|error| of_error(server, Cause::Encryption, "STARTTLS", &error))?;
-    // A new client, so that nothing which came in clear is read as encrypted.
+    // A new client, so that nothing which came unencrypted is read as encrypted.
     Ok(Client::new(encrypt(server, client.into_inner()).await?))
 }
 
@@ -126,7 +126,7 @@ impl Connection {
         Ok(Self { server, session, has_new_mail: false })
     }
 
-    /// Runs a command, and passes its responses to `take`. The library's own methods for lists would hide a refusal
+    /// Runs a command, and passes its responses to `take`. The library's own methods for lists would hide a rejection
     /// or a broken connection behind an empty list.
     pub(in crate::email) async fn run(
         &mut self,
@@ -189,7 +189,7 @@ impl Connection {
         Ok(Vec::from_iter(uids))
     }
 
-    /// Adds a mail to a folder, marked as read.
+    /// Adds an e-mail to a folder, marked as read.
     pub(in crate::email) async fn append(&mut self, folder: &str, mail: &[u8]) -> Result<(), Fault> {
         const STEP: &str = "saving the copy";
         let append = self.session.append(folder, Some("(\\Seen)"), None, mail);
@@ -211,7 +211,7 @@ impl Connection {
         let mut idle = session.idle();
         let started = server.within("IDLE", STEP_MAX, idle.init()).await;
         if let Err(fault) = started.and_then(|started| started.map_err(failed)) {
-            // The library takes a NO for news, and keeps waiting.
+            // The library treats a NO as an unsolicited response, and keeps waiting.
             let refused = std::iter::from_fn(|| news.try_recv().ok()).find_map(|report| match report {
                 UnsolicitedResponse::Other(response) => refusal(&server, "IDLE", response.parsed()),
                 _ => None,

@@ -1,4 +1,4 @@
-//! The meaning of an IMAP server's refusals: the codes of RFC 5530, and the phrases of Gmail and Microsoft 365.
+//! Maps IMAP errors to causes: the codes of RFC 5530, and the phrases of Gmail and Microsoft 365.
 
 use crate::email::error_lookup::{self, MINUTE_MS};
 use crate::email::server::Server;
@@ -61,7 +61,7 @@ pub static ERRORS: ErrorTable = ErrorTable {
     ],
 };
 
-/// The fault of a refusal with this text. One that is not in the table has the `usual` cause.
+/// The error of a rejection with this text. One that is not in the table has the `usual` cause.
 pub(in crate::email) fn of_text(server: &Server, usual: Cause, step: &str, text: &str) -> Fault {
     let Some((row, code)) = error_lookup::find(&ERRORS, &[], text) else {
         return server.fault(usual, step, text);
@@ -73,14 +73,14 @@ pub(in crate::email) fn of_text(server: &Server, usual: Cause, step: &str, text:
     }
 }
 
-/// The same for an error of the library, which may also be a broken connection.
+/// Like [`of_text`], for an error of the library, which may also be a broken connection.
 pub(in crate::email) fn of_error(server: &Server, usual: Cause, step: &str, error: &Error) -> Fault {
     match error {
         // The library quotes the text within its own structure.
         Error::No(text) | Error::Bad(text) => {
             of_text(server, usual, step, text.split('"').nth(1).unwrap_or(text))
         }
-        // This is how it reports a refused IDLE.
+        // This is how it reports a rejected IDLE.
         Error::Io(error) if error.kind() == ErrorKind::ConnectionRefused => {
             of_text(server, Cause::ProviderDown, step, &error.to_string())
         }

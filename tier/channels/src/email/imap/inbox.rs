@@ -7,22 +7,22 @@ use outside::{Cause, Fault};
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-/// Between looks at a server that has IDLE, in case its word is lost; and at one that lacks it.
+/// The polling intervals: for a server with IDLE, in case a notification is lost, and for a server without it.
 const IDLE_MAX: Duration = Duration::from_secs(60);
 const POLL_PAUSE: Duration = Duration::from_secs(10);
-/// Some servers refuse UIDs that do not exist, as in an empty inbox, where RFC 3501 wants an empty result.
+/// Some servers reject UIDs that do not exist, as in an empty inbox, where RFC 3501 wants an empty result.
 const NO_SUCH_UIDS: [&str; 2] = ["no such message", "message set is invalid"];
 
 pub(in crate::email) struct Inbox {
     pub(in crate::email) connection: Connection,
-    /// `UIDVALIDITY`: with another, all UIDs are new.
+    /// `UIDVALIDITY`. When it changes, all earlier UIDs are invalid.
     pub(in crate::email) validity: u32,
-    /// The first UID that was not yet given at the opening; 0 if the server does not say.
+    /// `UIDNEXT` when the inbox was opened, or 0 if the server did not report it.
     pub(in crate::email) next_uid: u32,
     has_idle: bool,
 }
 
-/// What the server has given of one mail.
+/// What the server has given of one e-mail.
 #[derive(Default)]
 pub(in crate::email) struct Items {
     pub(in crate::email) size: Option<u32>,
@@ -60,7 +60,7 @@ impl Inbox {
         Ok(uids)
     }
 
-    /// Items of some mails, by UID. A mail that was deleted meanwhile, or that the server withholds, is missing.
+    /// Items of some e-mails, by UID. An e-mail that was deleted meanwhile, or that the server withholds, is missing.
     pub(in crate::email) async fn fetch(
         &mut self,
         uids: &[u32],
@@ -81,12 +81,12 @@ impl Inbox {
         let command = format!("UID FETCH {set} {items}");
         match self.connection.run("reading", &command, TRANSFER_MAX, note).await? {
             Completion::Refused(fault) if fault.cause == Cause::ProviderBusy => Err(fault),
-            // Any other refusal may be about one mail.
+            // Any other rejection may be about one e-mail.
             Completion::Refused(_) | Completion::Done => Ok(fetched),
         }
     }
 
-    /// The headers of a mail whose content the server withholds, or its sender and subject in that form, or nothing.
+    /// The headers of an e-mail whose content the server withholds, or its sender and subject in that form, or nothing.
     pub(in crate::email) async fn headers(&mut self, uid: u32) -> Result<Vec<u8>, Fault> {
         for items in ["(UID BODY.PEEK[HEADER])", "(UID ENVELOPE)"] {
             let headers = self.fetch(&[uid], items).await?.remove(&uid).unwrap_or_default().content;

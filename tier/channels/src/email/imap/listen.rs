@@ -1,6 +1,7 @@
-//! The reading of new mails, from a cursor. A mail that is read twice is stored once.
+//! Fetches new e-mails from a cursor onwards. An e-mail that is fetched twice is stored once.
 //!
-//! A mail that the server does not hand over is set aside and asked for again later, so it holds up no other.
+//! An e-mail that the server fails to return is called withheld. It is set aside and retried later, so that it does not
+//! block the others.
 
 use super::connection;
 use super::inbox::{Inbox, Items};
@@ -15,53 +16,55 @@ use std::convert::Infallible;
 use store::fair_pool::Pool;
 use store::{Clock, DAY_MS};
 
-/// Mails whose sizes are asked for at once.
+/// The number of e-mails whose sizes are requested at once.
 const PAGE: usize = 200;
-/// Bytes of the mails that are fetched together.
+/// Bytes of the e-mails that are fetched together.
 const BATCH_BYTES_MAX: u32 = 4 << 20;
-/// Of a larger mail only the beginning is fetched. Files of 25 MiB take 35 in a mail.
+/// A larger e-mail is truncated. Attachments of 25 MiB take 35 MiB when encoded.
 const MAIL_BYTES_MAX: u32 = 50 << 20;
 const TRUNCATED_BYTES: u32 = 256 << 10;
-/// The mails that an instance reads at once, over all mailboxes. Each is in memory about three times.
+/// The memory budget for fetching, shared by all mailboxes of an instance. Each e-mail is in memory about three times.
 static READING_MIB: Pool = Pool::new(memory_budget::SHARES);
-/// Mails do not get their UIDs in the exact order of their arrival.
+/// E-mails do not get their UIDs in the exact order of their arrival.
 const DISORDER_MS: i64 = 600_000;
 
-/// The first connection follows the saving of its settings within this time. A mail from then is no backlog.
+/// The first connection is made within this time after the settings are saved. E-mails from that interval are not
+/// backlog.
 const CONNECTING_MS: i64 = 30_000;
 
-/// A mail counts as withheld when the connection has broken this often while it was fetched.
+/// An e-mail counts as withheld when the connection has broken this often while it was fetched.
 const BREAKS_MAX: u8 = 3;
-/// With this many withheld mails the fault is the server's, and reading waits for it.
+/// With this many withheld e-mails, the server is considered broken, and fetching waits until it recovers.
 const WITHHELD_MAX: usize = 200;
-/// The pause before a withheld mail is asked for again doubles between these bounds.
+/// The pause before a withheld e-mail is asked for again doubles between these bounds.
 const RETRY_PAUSE_MIN_MS: i64 = 1_000;
 const RETRY_PAUSE_MAX_MS: i64 = 900_000;
 const RETRY_FOR_MS: i64 = DAY_MS;
 
-/// The place in a mailbox.
+/// How far a mailbox has been read.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 #[serde(default)]
 struct Cursor {
-    /// Its server and user: another mailbox begins anew.
+    /// The server and user. If they change, the cursor is reset.
     mailbox: String,
-    /// The time of the first connection. Earlier mails get no automatic reply.
+    /// The time of the first connection. Earlier e-mails get no automatic reply.
     began_at: i64,
-    /// The latest arrival among the mails that were read. With new UIDs, reading goes on from here.
+    /// The latest arrival among the e-mails that were read. With new UIDs, reading goes on from here.
     read_until: i64,
     validity: u32,
     last_uid: u32,
-    /// A mail below this UID counts only if it arrived since `old_since`. Any later one counts: it may have been moved here.
+    /// An e-mail below this UID counts only if it arrived since `old_since`. Any later one counts: it may have been
+    /// moved here.
     first_new_uid: u32,
     old_since: i64,
-    /// How often in a row the connection has broken while the next mail was fetched.
+    /// How often in a row the connection has broken while the next e-mail was fetched.
     breaks: u8,
-    /// Mails up to this UID are fetched one by one, to find the one that breaks the connection.
+    /// E-mails up to this UID are fetched one by one, to find the one that breaks the connection.
     singly_until: u32,
     withheld: Vec<Withheld>,
 }
 
-/// A mail behind the cursor that is still asked for.
+/// An e-mail behind the cursor that is still being retried.
 #[derive(Debug, Clone, Copy, PartialEq, Serialize, Deserialize)]
 struct Withheld {
     mail: Listed,
@@ -70,7 +73,7 @@ struct Withheld {
 }
 
 impl Cursor {
-    /// The cursor for a mailbox as it is now. A new mailbox begins with the present day, in UTC.
+    /// The cursor for a mailbox as it is now. A new mailbox starts with the current day, in UTC.
     fn resumed(mut self, mailbox: String, validity: u32, next_uid: u32, now: i64) -> Self {
         let is_new = self.mailbox != mailbox;
         if is_new {
@@ -106,7 +109,7 @@ impl Cursor {
     }
 }
 
-/// A mail before it is fetched.
+/// An e-mail before it is fetched.
 #[derive(Debug, Clone, Copy, PartialEq, Serialize, Deserialize)]
 struct Listed {
     uid: u32,
@@ -126,7 +129,7 @@ pub(in crate::email) async fn run(
     loop {
         retry_withheld(&mut inbox, settings, &mut cursor, sink).await?;
         inbox.connection.take_change_notice();
-        // `*` always matches the newest mail, also a known one.
+        // `*` always matches the newest e-mail, also a known one.
         let mut uids = inbox.search(&cursor.query()).await?;
         uids.retain(|uid| *uid > cursor.last_uid);
         for page in uids.chunks(PAGE) {
@@ -162,7 +165,7 @@ async fn read_page(
         let _room = READING_MIB.take(sink.account(), &cursor.mailbox, mib_of(batch)).await;
         let fetched = match fetch_batch(inbox, batch, cursor).await {
             Ok(fetched) => fetched,
-            // Throttling says nothing about these mails.
+            // Throttling says nothing about these e-mails.
             Err(fault) if fault.cause == Cause::ProviderBusy => return Err(fault),
             Err(fault) => {
                 cursor.breaks = cursor.breaks.saturating_add(1);
@@ -190,7 +193,7 @@ async fn read_page(
     Ok(())
 }
 
-/// Asks again for the withheld mails that are due. One that comes replaces its placeholder.
+/// Asks again for the withheld e-mails that are due. One that comes replaces its placeholder.
 async fn retry_withheld(
     inbox: &mut Inbox,
     settings: &Settings,
@@ -213,7 +216,7 @@ async fn retry_withheld(
                 sink.take(vec![Event::Recovered(cursor.placeholder_id(mail.uid))], cursor.text()).await?;
             }
             Err(fault) => {
-                // The next connection must not begin with the mail that broke this one.
+                // The next connection must not start with the e-mail that broke this one.
                 for one in cursor.withheld.iter_mut().filter(|one| one.mail == mail) {
                     one.retry_at = now + RETRY_PAUSE_MAX_MS;
                 }
@@ -225,7 +228,7 @@ async fn retry_withheld(
     Ok(())
 }
 
-/// The sizes and times of some mails. A mail without a size counts as the largest that is fetched whole.
+/// The sizes and times of some e-mails. An e-mail without a size counts as the largest that is fetched whole.
 async fn list(inbox: &mut Inbox, uids: &[u32]) -> Result<Vec<Listed>, Fault> {
     const ITEMS: &str = "(UID RFC822.SIZE INTERNALDATE)";
     let mut fetched = inbox.fetch(uids, ITEMS).await?;
@@ -250,7 +253,7 @@ async fn read(settings: &Settings, arrivals: Vec<FetchedMail>) -> Result<Vec<Eve
     tokio::task::spawn_blocking(read).await.map_err(|error| Cause::Unreadable.with(error))
 }
 
-/// The number of mails from the start that are fetched together: at least one.
+/// The number of e-mails from the start that are fetched together: at least one.
 fn batch_length(mails: &[Listed]) -> usize {
     let mut bytes = 0_u32;
     let too_many = mails.iter().position(|one| {
@@ -263,7 +266,7 @@ fn batch_length(mails: &[Listed]) -> usize {
 #[derive(Default)]
 struct Fetched {
     arrivals: Vec<FetchedMail>,
-    /// The mails that the server still has and did not hand over, with their headers as far as it gave them.
+    /// The e-mails that the server still has and did not hand over, with their headers as far as it gave them.
     withheld: Vec<(Listed, Vec<u8>)>,
 }
 
@@ -278,7 +281,7 @@ async fn fetch_batch(inbox: &mut Inbox, batch: &[Listed], cursor: &Cursor) -> Re
         return Ok(fetched);
     }
     for (mail, mut arrival) in batch.iter().zip(fetch(inbox, batch, cursor.began_at).await?) {
-        // A server may end its answer at the first mail that it cannot read.
+        // A server may end its response at the first e-mail that it cannot read.
         if arrival.is_none() {
             arrival = fetch(inbox, &[*mail], cursor.began_at).await?.pop().flatten();
         }
@@ -291,7 +294,7 @@ async fn fetch_batch(inbox: &mut Inbox, batch: &[Listed], cursor: &Cursor) -> Re
     Ok(fetched)
 }
 
-/// The content of each mail, or `None` where the server gave none.
+/// The content of each e-mail, or `None` where the server gave none.
 async fn fetch(
     inbox: &mut Inbox,
     batch: &[Listed],

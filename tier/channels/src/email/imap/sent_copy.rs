@@ -1,7 +1,7 @@
-//! Copies of sent mails for the mailbox's Sent folder.
+//! Saves copies of sent e-mails in the mailbox's Sent folder.
 //!
-//! Each attempt first searches the folder, so neither the server's own copy nor a retry makes a double. The copies that
-//! wait at one instance take turns on one connection.
+//! Each attempt first searches the folder, so neither the server's own copy nor a retry creates a duplicate. The copies
+//! that are waiting at one instance share one connection.
 
 use super::connection::Connection;
 use crate::email::login::Account;
@@ -24,7 +24,7 @@ const USUAL_NAMES: [&str; 6] =
 /// By a hash of the settings and credentials, so that a connection serves only those who could have opened it.
 static WRITERS: Mutex<BTreeMap<String, Weak<tokio::sync::Mutex<Writer>>>> = Mutex::new(BTreeMap::new());
 
-/// A mail that the SMTP server has accepted.
+/// An e-mail that the SMTP server has accepted.
 pub(in crate::email) struct SentMail {
     pub(in crate::email) message_id: String,
     pub(in crate::email) bytes: Vec<u8>,
@@ -113,7 +113,7 @@ impl Folder {
     }
 
     async fn add(&mut self, mail: &SentMail) -> Result<(), Fault> {
-        // The date spares the server a search through years of mail.
+        // The date spares the server a search through years of e-mail.
         let since = super::connection::day(Clock::system().now() - 2 * DAY_MS);
         // A query must be ASCII, and the part before the domain is already unique.
         let id: String = format!("<{}>", mail.message_id).chars().take_while(char::is_ascii).collect();

@@ -1,19 +1,19 @@
-//! The mails that are attached to a mail, as text. Their files are kept, so an omission here is no defect.
+//! Renders attached e-mails as text. They are also kept as files, so nothing is lost by the limits here.
 
 use super::budget::Budget;
 use super::content::{Content, File};
 use super::file_names;
 use super::mime::Part;
 
-/// The levels of mails in mails that are shown.
+/// How many levels of nested e-mails are shown.
 const DEPTH_MAX: usize = 3;
-/// The beginning of each that is read. Texts come before files.
+/// How much of each e-mail is read. Text comes before attachments.
 const BYTES_MAX: usize = 1 << 20;
-/// The same for all of them together.
+/// How much of all attached e-mails together is read.
 const ALL_BYTES_MAX: usize = 16 << 20;
 const FIELDS: [&str; 4] = ["From", "Date", "Subject", "To"];
 
-/// The sender, subject and text of each mail among these files; empty if there is none.
+/// The sender, subject and text of each e-mail among these files; empty if there is none.
 pub fn text(files: &[File]) -> String {
     let mut writer = Writer::default();
     writer.add_all(files, 1);

@@ -1,4 +1,4 @@
-//! The topmost `Authentication-Results` (RFC 8601).
+//! Decides whether the sender is verified, from the topmost `Authentication-Results` header (RFC 8601).
 
 use super::mime::Headers;
 use super::{Authentication, Mailbox};

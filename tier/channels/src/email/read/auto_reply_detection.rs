@@ -1,9 +1,9 @@
-//! The signs that a program wrote a mail, and whether a program may answer it (RFC 3834).
+//! Detects automatic e-mails, and decides whether an e-mail may get an automatic reply (RFC 3834).
 
 use super::mime::{Headers, Part};
 use super::{Automatic, Mail};
 
-/// The beginnings of subjects that only programs write.
+/// The prefixes of subjects that only programs write.
 const REPLY_SUBJECTS: &[&str] = &[
     "automatic reply:",
     "auto reply:",
@@ -29,7 +29,7 @@ const REPLY_SUBJECTS: &[&str] = &[
     "自动答复",
     "自動応答",
 ];
-/// Words that a person may write too, so they count only in a subject of a program's mail.
+/// Words that a person may write too, so they count only in a subject of a program's e-mail.
 const ABSENCE_WORDS: &[&str] = &[
     "out of office",
     "out of the office",
@@ -84,7 +84,7 @@ fn return_path(headers: &Headers) -> Option<String> {
     Some(bracketed.unwrap_or(&path).trim().to_owned())
 }
 
-/// Whether the headers state that a program wrote the mail in answer to another.
+/// Whether the headers state that a program wrote the e-mail in reply to another.
 pub fn declares_reply(root: &Part, mail: &Mail) -> bool {
     let headers = &root.headers;
     let is_answer =

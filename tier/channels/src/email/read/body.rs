@@ -1,10 +1,10 @@
-//! A mail's body, as text and as HTML.
+//! An e-mail's body, as text and as HTML.
 
 use super::mime::charset;
 use crate::html;
 
 const PLACEHOLDER_BYTES_MAX: usize = 600;
-/// The beginning of the HTML's text that each such part is compared with.
+/// How much of the HTML's text a suspected placeholder is compared with.
 const COMPARED_BYTES_MAX: usize = 8 << 10;
 /// The words by which a plain part refers its reader to the HTML. Most languages use the first.
 const PLACEHOLDER_WORDS: [&str; 12] = [
@@ -27,7 +27,7 @@ pub struct Body {
     pub text: String,
     /// Whether some of the text was written as text, and not made of HTML.
     has_plain: bool,
-    /// All of it as HTML; empty while none of it was written so.
+    /// The whole body as HTML. Empty if no part was HTML.
     html: String,
 }
 
@@ -50,7 +50,7 @@ impl Body {
         self.text.is_empty() && self.html.is_empty()
     }
 
-    /// Adds what follows it.
+    /// Appends the next part.
     pub fn append(&mut self, next: Self) {
         if self.html.is_empty() && !next.html.is_empty() {
             self.html = as_html(&self.text);
@@ -67,7 +67,7 @@ impl Body {
         self.has_plain |= next.has_plain;
     }
 
-    /// Takes what it lacks from another form of the same.
+    /// Fills in the missing text or HTML from an alternative part.
     pub fn complete(&mut self, other: Self) {
         let is_better = match (self.has_plain, other.has_plain) {
             (false, true) => !is_placeholder(&other.text, &self.text),
@@ -98,7 +98,7 @@ fn is_placeholder(plain: &str, text_of_html: &str) -> bool {
     refers_to_html && !characters(compared).contains(&characters(&said))
 }
 
-/// Without control characters, and without empty lines around it.
+/// Removes control characters, and empty lines at the start and end.
 fn tidy(text: &str) -> String {
     let lines = text.replace("\r\n", "\n").replace('\r', "\n");
     let is_printable = |character: &char| !character.is_control() || matches!(character, '\n' | '\t');

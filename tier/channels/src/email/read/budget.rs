@@ -1,4 +1,4 @@
-//! The limits on the work for one mail.
+//! Limits the work spent on parsing one e-mail.
 
 use super::Defect;
 
@@ -9,7 +9,7 @@ const HEADER_BYTES_MAX: usize = 2 << 20;
 /// A text beyond this is kept as a file.
 const TEXT_BYTES_MAX: usize = 4 << 20;
 
-/// The rest of the limits, and the omissions so far.
+/// What remains of each limit, and what has been omitted so far.
 pub struct Budget {
     pub parts: Allowance,
     pub searched_bytes: Allowance,

@@ -1,4 +1,4 @@
-//! An invitation (RFC 5545) as a few lines of text.
+//! Summarises a calendar invitation (RFC 5545) in a few lines of text.
 
 use super::mime::charset;
 

@@ -1,4 +1,4 @@
-//! The sorting of a mail's parts into its body and its files.
+//! Sorts an e-mail's MIME parts into its body and its attachments.
 
 use super::body::Body;
 use super::budget::Budget;
@@ -14,7 +14,7 @@ pub struct Content {
 #[derive(Default)]
 pub struct File {
     pub attachment: Attachment,
-    /// The names by which HTML may refer to it; optional.
+    /// The names by which HTML may refer to it. May be empty.
     pub content_id: String,
     pub location: String,
 }

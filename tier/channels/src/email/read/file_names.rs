@@ -1,4 +1,4 @@
-//! The names of attachments.
+//! Gives attachments safe file names.
 
 pub use crate::media_types::of_name as media_type;
 
@@ -7,12 +7,12 @@ use crate::media_types::{UNKNOWN, ending, ending_for};
 
 const NAMELESS: &str = "attachment";
 
-/// A name without folders, with an ending where the type has one.
+/// A name without folders, with an extension where the type has one.
 pub fn file_name(name: Option<&str>, media_type: &str) -> String {
     let type_ending = ending_for(media_type);
     let name = name.unwrap_or_default();
     if type_ending == Some("eml") && ending(name).as_deref() != Some("eml") {
-        // An attached mail is named by its subject, in which dots and slashes mean nothing.
+        // An attached e-mail is named by its subject, in which dots and slashes mean nothing.
         let subject = name.replace(['/', '\\'], "-");
         return format!("{}.eml", if subject.is_empty() { "message" } else { &subject });
     }

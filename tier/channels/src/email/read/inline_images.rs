@@ -1,11 +1,11 @@
-//! The references of a mail's HTML to its own files.
+//! Rewrites the references from an e-mail's HTML to its inline images.
 
 use super::content::File;
 use super::mime::transfer;
 use crate::html::tokens::{Token, tokens};
 use std::collections::HashMap;
 
-/// The HTML with `cid:N` for each picture that is the Nth file, and with an empty address for one that is missing.
+/// The HTML with `cid:N` for each image that is the Nth file, and with an empty address for one that is missing.
 pub fn numbered(html: &str, files: &[File]) -> String {
     let places = places(files);
     let mut rewritten = String::with_capacity(html.len());

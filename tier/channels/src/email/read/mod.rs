@@ -1,4 +1,4 @@
-//! The reading of a mail. It is pure, and never fails: what cannot be read is named in [`Mail::defects`].
+//! Parses an e-mail. Parsing is pure and never fails: what cannot be read is listed in [`Mail::defects`].
 
 mod attached;
 mod authentication;
@@ -26,7 +26,7 @@ use budget::Budget;
 use content::Content;
 use mime::Part;
 
-/// Reads a mail's bytes, or their beginning. Bytes without headers are read as a text.
+/// Reads an e-mail's bytes, or their start. Bytes without headers are read as a text.
 #[must_use]
 pub fn read(raw: &[u8]) -> Mail {
     let raw = mime::as_sent(raw);

@@ -1,9 +1,9 @@
-//! The headers of a mail that a web form, a group address or a marketplace has passed on.
+//! The headers of an e-mail that a web form, a group address or a marketplace has passed on.
 
 use super::mime::Headers;
 use super::{Mailbox, auto_reply_detection};
 
-/// What a mail's headers say about the service that passed it on.
+/// What an e-mail's headers say about the service that passed it on.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Relay {
     /// `X-Original-From`, where a group that rewrites `From` keeps the writer.
@@ -27,7 +27,7 @@ impl Relay {
         }
     }
 
-    /// Whether a program may answer the writer. It does not matter that the service itself takes no replies.
+    /// Whether the original author may get an automatic reply, even if the relaying service accepts none.
     #[must_use]
     pub fn allows_reply_to(&self, writer: &str) -> bool {
         !self.suppresses_replies && !auto_reply_detection::is_no_reply_address(writer)

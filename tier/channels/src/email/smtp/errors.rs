@@ -1,4 +1,4 @@
-//! The meaning of an SMTP server's refusals.
+//! Maps SMTP errors to causes.
 //!
 //! Sources: RFC 5321 and 3463; Google, "Gmail SMTP errors and codes"; Microsoft, "Message storage and concurrent
 //! connection throttling" and "Continuous error throttling for SMTP AUTH"; Amazon, "Amazon SES SMTP issues".
@@ -120,7 +120,7 @@ pub(in crate::email) enum Step {
     StartTls,
     SigningIn,
     Sender,
-    /// The sender together with the options that this mail's non-ASCII addresses need.
+    /// The sender together with the options that this e-mail's non-ASCII addresses need.
     International,
     Recipient,
     Content,
@@ -138,7 +138,7 @@ impl Step {
         }
     }
 
-    /// The cause of a refusal that is not in the table.
+    /// The cause of a rejection that is not in the table.
     pub(in crate::email) fn default_cause(self, is_permanent: bool) -> Cause {
         match (self, is_permanent) {
             (Self::Recipient, false) => Cause::RecipientDeferred,
@@ -161,14 +161,14 @@ pub(in crate::email) struct Context<'a> {
 }
 
 impl Context<'_> {
-    /// The fault of a negative reply, without a detail.
+    /// The error of a negative reply, without a detail.
     pub(in crate::email) fn classify(self, status: u16, text: &str) -> Fault {
         let enhanced = enhanced_status(text);
         let reply_code = status.to_string();
         let numbers = [reply_code.as_str(), enhanced.unwrap_or_default()];
         let found = error_lookup::find(&ERRORS, &numbers, &format!("{status} {}", self.own_words(text)));
         let (cause, wait_ms) = match found {
-            // A temporary refusal never fails a message.
+            // A temporary rejection never fails a message.
             Some((row, _)) if status < 500 && row.cause.retry() == Retry::Never => {
                 (self.step.default_cause(false), 0)
             }

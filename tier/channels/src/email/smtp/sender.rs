@@ -1,4 +1,4 @@
-//! An account that only sends: that of a mail connection.
+//! The send-only SMTP account of a connection, which rules use to send e-mail.
 
 pub use crate::email::form::SENDER_FORM as FORM;
 
@@ -14,20 +14,18 @@ use outside::form::{self, Credentials, Values};
 use outside::{Checklist, Fault, Vault, oauth};
 use serde::{Deserialize, Serialize};
 
-/// The headers that keep programs from answering.
+/// The headers that suppress automatic replies.
 pub const AUTOMATIC_HEADERS: [(&str, &str); 2] =
     [("Auto-Submitted", "auto-generated"), ("X-Auto-Response-Suppress", "All")];
 
-/// A plain mail that a program has written.
+/// A plain e-mail that a program has written.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[allow(missing_docs)]
 pub struct Notice {
     /// Its `Message-ID`, from [`Sender::message_id`].
     pub id: String,
-    /// Its recipients.
     pub to: Vec<String>,
-    /// Its subject.
     pub subject: String,
-    /// Its text.
     pub text: String,
 }
 
@@ -51,13 +49,13 @@ pub struct Sender<'a> {
 }
 
 impl<'a> Sender<'a> {
-    /// From a connection's id, and settings that [`check`] has passed.
+    /// Takes a connection's id, and settings that [`check`] has validated.
     #[must_use]
     pub fn new(connection: &'a str, settings: &Values, credentials: &'a Credentials) -> Self {
         Self { connection, settings: form::stored(settings), credentials }
     }
 
-    /// The address that its mails come from.
+    /// The address that its e-mails come from.
     #[must_use]
     pub fn address(&self) -> &str {
         &self.settings.address
@@ -70,13 +68,13 @@ impl<'a> Sender<'a> {
         format!("{}:{}", server.host, server.port)
     }
 
-    /// The way in which an administrator signs in for it, if it has one.
+    /// The OAuth client for an administrator's sign-in, if the account uses one.
     #[must_use]
     pub fn sign_in(&self) -> Option<oauth::Client> {
         self.settings.sign_in_page(self.credentials)
     }
 
-    /// The `Message-ID` for an id of ours. Our mailboxes know the mail by it, and a program's answer to it.
+    /// Builds the `Message-ID` by which our mailboxes recognise this e-mail and automatic replies to it.
     #[must_use]
     pub fn message_id(&self, id: &str) -> String {
         let domain = self.address().rsplit('@').next().unwrap_or_default();
@@ -100,7 +98,7 @@ impl<'a> Sender<'a> {
         mail.text_body(&notice.text).write_to_vec().expect("memory does not fail")
     }
 
-    /// The first step of sending a notice. Nothing has left when it ends.
+    /// Connects and sends the SMTP envelope. The e-mail itself has not been sent when this returns.
     pub async fn announce(
         &self,
         client: &Client,
@@ -118,7 +116,7 @@ impl<'a> Sender<'a> {
         PendingEmail::in_session(self.account(client, vault).submission().await?, email).await
     }
 
-    /// Signs in, and tries whether mails may come from its address. It sends none.
+    /// Signs in and tests whether the server accepts the sender's address. No e-mail is sent.
     pub async fn test(
         &self,
         client: &Client,

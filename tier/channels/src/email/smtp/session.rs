@@ -1,4 +1,4 @@
-//! A session with the server that takes our mails.
+//! An SMTP session: connecting, signing in and sending one e-mail.
 
 use super::errors::{Context, Step};
 use crate::email::compose::ComposedEmail;
@@ -16,7 +16,7 @@ use std::error::Error as _;
 use std::fmt::Display;
 use std::time::Duration;
 
-/// A mail's outcome is stored only after this wait, so it is short.
+/// An e-mail's outcome is stored only after this wait, so it is short.
 const QUIT_MAX: Duration = Duration::from_secs(2);
 
 pub(in crate::email) struct Session {
@@ -27,7 +27,7 @@ pub(in crate::email) struct Session {
     pub(in crate::email) is_signed_in: bool,
 }
 
-/// The fault of a refusal or a broken connection. `what` names the step for the administrator.
+/// The error of a rejection or a broken connection. `what` names the step for the administrator.
 fn classify_error(server: &Server, context: Context<'_>, what: &str, error: &Error) -> Fault {
     if let Some(status) = error.status() {
         let text = error.source().map(ToString::to_string).unwrap_or_default();
@@ -63,7 +63,7 @@ async fn run<T>(
         .map_err(|error| classify_error(server, context, step.name(), &error))
 }
 
-/// We greet with the sender's domain, since Google's relay refuses generic names. A greeting must be ASCII.
+/// We greet with the sender's domain, since Google's relay rejects generic names. A greeting must be ASCII.
 fn greeting_name(sender: &str) -> ClientId {
     match sender.rsplit_once('@') {
         Some((_, domain)) if domain.is_ascii() => ClientId::Domain(domain.to_owned()),
@@ -71,7 +71,7 @@ fn greeting_name(sender: &str) -> ClientId {
     }
 }
 
-/// A server refuses a token with a challenge, and gives its reason after an empty answer. The library would stop at
+/// A server rejects a token with a challenge, and gives its reason after an empty response. The library would stop at
 /// the challenge.
 async fn present_token(
     connection: &mut AsyncSmtpConnection,
@@ -160,7 +160,8 @@ impl Session {
         text.parse().map_err(|error| self.server.fault(cause, &format!("the address {text}"), error))
     }
 
-    /// Tries whether mails may come from an address, and sends none. Some servers say so only at the first recipient.
+    /// Tests whether the server accepts a sender, without sending an e-mail. Some servers reject it only at the first
+    /// recipient.
     pub(in crate::email) async fn test_sender(mut self, address: &str) -> Result<(), Fault> {
         let own = self.address(Cause::BadAddress, address)?;
         let step = Step::Sender;
@@ -170,7 +171,7 @@ impl Session {
         Ok(())
     }
 
-    /// Names a mail's sender and recipients: it goes to all or to none.
+    /// Sends the SMTP envelope. If any recipient is rejected, the e-mail goes to none.
     pub(in crate::email) async fn announce(&mut self, email: &ComposedEmail) -> Result<(), Fault> {
         if let Some(max) = self.bytes_max.filter(|max| email.bytes.len() > *max) {
             let [bytes, max] = [email.bytes.len(), max].map(|bytes| bytes as f64 / 1e6);
@@ -192,7 +193,7 @@ impl Session {
         self.command(Step::Content, "sending", Some(email), Data).await
     }
 
-    /// Sends the announced mail. Returns the id that the server has given it in place of ours, if it has.
+    /// Sends the announced e-mail. Returns the id that the server has given it in place of ours, if it has.
     pub(in crate::email) async fn transfer(mut self, email: &ComposedEmail) -> Result<Option<String>, Fault> {
         let context = Context { step: Step::Content, is_signed_in: self.is_signed_in, email: Some(email) };
         let reply = match tokio::time::timeout(TRANSFER_MAX, self.connection.message(&email.bytes)).await {
@@ -207,7 +208,7 @@ impl Session {
         Ok(reply.first_line().and_then(thread_token::ses_id_in_reply))
     }
 
-    /// An automatic mail names no sender, unless the server insists.
+    /// An automatic e-mail names no sender, unless the server insists.
     async fn name_sender(&mut self, email: &ComposedEmail) -> Result<(), Fault> {
         let mut options = Vec::new();
         if !email.recipients.iter().chain([&email.sender]).all(|address| address.is_ascii()) {
@@ -224,7 +225,7 @@ impl Session {
         self.command(step, step.name(), Some(email), Mail::new(Some(sender), options)).await
     }
 
-    /// The server counts the connection until it is closed, so the next mail must not start earlier.
+    /// The server counts the connection until it is closed, so the next e-mail must not start earlier.
     async fn close(mut self) {
         let _ = tokio::time::timeout(QUIT_MAX, self.connection.abort()).await;
     }

@@ -1,4 +1,4 @@
-//! The SMTP account by which the product sends its own mails.
+//! The SMTP account by which the product sends its own e-mails.
 
 use super::session::Session;
 use crate::email::compose::ComposedEmail;
@@ -72,13 +72,14 @@ impl SystemMailer {
         self.send_as("Centralita", to, subject, text).await
     }
 
-    /// The same under another name.
+    /// Sends a plain text with another sender name.
     pub async fn send_as(&self, name: &str, to: &str, subject: &str, text: &str) -> Result<(), Fault> {
         let mail = self.begin(name, to, subject).text_body(text);
         self.announce_built(to, mail).await?.transfer().await
     }
 
-    /// The first step of sending a mail with HTML and files. Nothing has left when it ends.
+    /// Connects and sends the SMTP envelope of an e-mail with HTML and files. The e-mail itself has not been sent when
+    /// this returns.
     pub async fn announce(&self, to: &str, mail: &RichMail) -> Result<PendingEmail, Fault> {
         let mut built =
             self.begin("Centralita", to, &mail.subject).text_body(&mail.text).html_body(&mail.html);
@@ -114,11 +115,10 @@ impl SystemMailer {
     }
 }
 
-/// A mail as text and as HTML, with files.
+/// An e-mail as text and as HTML, with files.
+#[allow(missing_docs)]
 pub struct RichMail {
-    /// Its subject.
     pub subject: String,
-    /// The plain text.
     pub text: String,
     /// The same as a whole HTML document.
     pub html: String,
@@ -127,16 +127,14 @@ pub struct RichMail {
 }
 
 /// A file in a [`RichMail`].
+#[allow(missing_docs)]
 pub struct Enclosure {
-    /// Its name.
     pub name: String,
-    /// Its media type.
     pub media_type: &'static str,
-    /// Its content.
     pub bytes: Vec<u8>,
 }
 
-/// A mail that the server is ready to take.
+/// An e-mail that the server is ready to take.
 pub struct PendingEmail {
     session: Session,
     email: ComposedEmail,
@@ -151,7 +149,7 @@ impl PendingEmail {
         Ok(Self { session, email })
     }
 
-    /// Sends it. After [`outside::Cause::NoAnswer`] it may have left.
+    /// Sends the e-mail. After [`outside::Cause::NoAnswer`] it may have been delivered.
     pub async fn transfer(self) -> Result<(), Fault> {
         self.session.transfer(&self.email).await.map(drop)
     }
@@ -165,7 +163,7 @@ impl PartialEq for SystemMailer {
 
 impl Eq for SystemMailer {}
 
-/// Without its password.
+/// Omits the password.
 impl fmt::Debug for SystemMailer {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "Postbox({}:{}, {})", self.server.host, self.server.port, self.server.security.word())

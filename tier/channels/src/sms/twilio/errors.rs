@@ -1,4 +1,4 @@
-//! Twilio's error codes, which come in the API's answers and in status callbacks.
+//! Twilio's error codes, which come in the API's responses and in status callbacks.
 
 use hyper::StatusCode;
 use outside::{Cause, ErrorRow, ErrorTable, Fault, Trace, http};
@@ -96,7 +96,7 @@ pub static ERRORS: ErrorTable = ErrorTable {
     ],
 };
 
-/// The fault of a code. A status callback has no `words`.
+/// The error of a code. A status callback has no `words`.
 pub(super) fn fault_of(code: i64, words: &str, if_unknown: Cause) -> Fault {
     let code = code.to_string();
     let detail = |otherwise: &str| format!("{code}: {}", if words.is_empty() { otherwise } else { words });
@@ -116,7 +116,7 @@ struct ErrorBody {
     message: Option<String>,
 }
 
-/// Passes an answer of the API unless it is a refusal.
+/// Converts an error response of the API into an error.
 pub(super) fn check_response(status: StatusCode, body: &[u8]) -> Result<(), Fault> {
     let ErrorBody { code, message } = serde_json::from_slice(body).unwrap_or_default();
     match code {

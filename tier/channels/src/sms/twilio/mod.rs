@@ -48,14 +48,14 @@ const FORM: &[Field] = &[
     line::VERSION_FIELD,
 ];
 
-/// A number at Twilio.
+/// The connector for a Twilio number.
 pub static CONNECTOR: Connector = Connector {
     name: "twilio",
     form: FORM,
     transport: Transport::Provider(open),
     hook: Some(Hook {
         shared: None,
-        // The numbers of a Messaging Service share one address.
+        // The numbers of a Messaging Service share one URL.
         recipient: |body| read(body).ok()?.pop().map(|update| update.line),
         fragment: RETRIES,
         signature_header: Some(signature::HEADER),
@@ -118,7 +118,7 @@ fn open(mut setup: Setup) -> store::Result<Box<dyn Provider>> {
     super::open(&setup.settings, twilio)
 }
 
-/// The message's id in the answer to a send.
+/// The message's id in the response to a send.
 fn message_id(status: StatusCode, body: &[u8]) -> Result<String, Fault> {
     #[derive(Default, Deserialize)]
     struct Created {
@@ -129,7 +129,7 @@ fn message_id(status: StatusCode, body: &[u8]) -> Result<String, Fault> {
     send_response::require_id(sid)
 }
 
-/// Reads the answer to a send.
+/// Reads the response to a send.
 #[must_use]
 pub fn read_reply(status: StatusCode, body: &[u8]) -> SendResponse {
     message_id(status, body).into()
@@ -143,7 +143,7 @@ impl Twilio {
         )
     }
 
-    /// The address of the account, or of a resource below it.
+    /// The URL of the account, or of a resource below it.
     fn address(&self, resource: &str) -> String {
         let Account { server, version, account_sid, .. } = &self.account;
         format!("{server}/{version}/Accounts/{account_sid}{resource}.json")

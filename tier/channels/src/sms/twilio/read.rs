@@ -1,4 +1,4 @@
-//! Twilio's webhooks: incoming messages and status callbacks.
+//! Parses Twilio's webhooks: incoming messages and status callbacks.
 
 use super::errors;
 use crate::incoming::Sender;

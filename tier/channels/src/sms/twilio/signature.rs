@@ -62,14 +62,14 @@ fn check_size(body: &[u8]) -> Result<(), Fault> {
     Ok(())
 }
 
-/// The text that Twilio signs: the address, then each distinct field and value, sorted.
+/// The text that Twilio signs: the URL, then each distinct field and value, sorted.
 #[must_use]
 pub fn signed_text(address: &str, body: &[u8]) -> String {
     let fields: BTreeSet<_> = form_urlencoded::parse(body).collect();
     fields.into_iter().fold(address.to_owned(), |text, (name, value)| text + &name + &value)
 }
 
-/// Twilio signs the address with or without its port.
+/// Twilio signs the URL with or without its port.
 fn spellings(address: &str) -> Vec<String> {
     let Ok(uri) = http::target(address) else { return Vec::new() };
     let (scheme, host) = (uri.scheme_str().unwrap_or_default(), uri.host().unwrap_or_default());

@@ -1,4 +1,4 @@
-//! Reports on mails that did not arrive.
+//! Recognises and parses bounces (delivery status notifications).
 
 mod prose;
 mod status;
@@ -6,7 +6,7 @@ mod status;
 use super::mime::Part;
 use super::{Bounce, Mail, auto_reply_detection};
 
-/// The bytes of a report's text, of its status part and of the returned mail that are searched.
+/// The bytes of a report's text, of its status part and of the returned e-mail that are searched.
 const SEARCHED_BYTES_MAX: usize = 64 << 10;
 const REASON_CHARS_MAX: usize = 500;
 const SUBJECTS: &[&str] = &[

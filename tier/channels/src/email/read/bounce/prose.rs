@@ -1,18 +1,18 @@
-//! The facts in a report's prose.
+//! Extracts the recipients, status and reason from the human-readable part of a bounce.
 
 use crate::email::read::{Bounce, Mail};
 
 const RECIPIENTS_MAX: usize = 100;
 const REASON_LINES_MAX: usize = 4;
-/// The beginnings of lines of the returned mail, where the report's own words have ended.
+/// The prefixes of lines of the returned e-mail, where the report's own words have ended.
 const RETURNED: [&str; 6] =
     ["received:", "return-path:", "x-received:", "dkim-signature:", "message-id:", "mime-version:"];
-/// The beginnings of lines that describe that mail, and name no failure.
+/// The prefixes of lines that describe that e-mail, and name no failure.
 const DESCRIPTIONS: [&str; 5] = ["to:", "from:", "cc:", "subject:", "sender:"];
 /// Headings that have no colon or other mark.
 const HEADINGS: [&str; 6] =
     ["reason", "error", "details", "error details", "technical details", "diagnostic information"];
-/// The words of a heading above the reason, and of one above the returned mail.
+/// The words of a heading above the reason, and of one above the returned e-mail.
 const REASON_WORDS: [&str; 4] = ["response was", "reason", "technical details", "error was"];
 const COPY_WORDS: [&str; 2] = ["original message", "copy of"];
 const DELAYS: &[&str] = &[
@@ -75,7 +75,8 @@ fn named_recipients(lines: &[&str], mail: &Mail) -> Vec<String> {
     recipients
 }
 
-/// The line with a server's answer, or else an announced reason, the words after the first recipient, or the first words.
+/// The line with a server's response, or else an announced reason, the words after the first recipient, or the first
+/// words.
 fn reason(lines: &[&str], recipients: &[String]) -> String {
     if let Some(answer) = lines.iter().position(|line| has_reply_code(line)) {
         return paragraphs(&lines[answer..]).next().map(joined).unwrap_or_default();

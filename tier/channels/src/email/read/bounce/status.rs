@@ -4,7 +4,7 @@ use super::prose;
 use crate::email::read::Bounce;
 use crate::email::read::mime::Headers;
 
-/// Corrects the facts from the report's prose. `None` if the mail has arrived everywhere.
+/// Corrects what was read from the human-readable part. Returns `None` if the e-mail reached every recipient.
 pub fn read(part: &str, prose: Bounce) -> Option<Bounce> {
     let lines = part.replace('\r', "");
     let blocks = lines.split("\n\n").map(|block| Headers::take(&mut block.trim_start().as_bytes()));

@@ -1,14 +1,14 @@
-//! Bytes as text, also under a wrong character set.
+//! Decodes text, even if its declared character set is wrong.
 
 use super::detection;
 use mail_parser::decoders::charsets::DecoderFnc;
 use mail_parser::decoders::charsets::map::charset_decoder;
 
 const WESTERN: &str = "windows-1252";
-/// The names that programs give when they know no better.
+/// The character sets that mail clients declare by default, often wrongly.
 const VAGUE: [&str; 6] = ["us-ascii", "ascii", "iso-8859-1", "latin1", "utf-8", "utf8"];
 const JAPANESE_SHIFT: &str = "\x1b$B";
-/// The bytes at a document's beginning in which it may name its character set.
+/// The bytes at a document's start in which it may name its character set.
 const META_BYTES_MAX: usize = 4096;
 
 /// The text of these bytes. The declared character set is in lower case, or empty.
@@ -33,7 +33,7 @@ pub fn decode_html(bytes: &[u8], declared: &str) -> String {
     decode(bytes, if is_better { named } else { declared })
 }
 
-/// The sign that was meant by a control character, where Windows' bytes were once taken for Latin-1.
+/// Restores a Windows-1252 character that was once decoded as Latin-1, and so became a control character.
 pub fn fix(character: char) -> char {
     match u8::try_from(character) {
         Ok(byte @ 0x80..=0x9f) => decode_as(&[byte], WESTERN).chars().next().unwrap_or(character),

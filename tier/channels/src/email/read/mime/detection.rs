@@ -1,9 +1,9 @@
-//! The character set of a text that declares none and is not UTF-8.
+//! Detects the character set of a text that declares none and is not UTF-8.
 
 use chardetng::{EncodingDetector, Iso2022JpDetection, Utf8Detection};
 
 const SAMPLE_BYTES: usize = 1024;
-/// The sample begins this far before the first byte that is not ASCII, to have that byte's whole word.
+/// The sample starts this far before the first byte that is not ASCII, to have that byte's whole word.
 const LEAD_BYTES: usize = 16;
 /// The detector needs so many bytes that are not ASCII: either scattered, or in a row.
 const SCATTERED_MIN: usize = 8;

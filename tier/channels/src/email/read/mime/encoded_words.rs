@@ -1,4 +1,4 @@
-//! The `=?utf-8?Q?…?=` of RFC 2047.
+//! Decodes the encoded words of RFC 2047, such as `=?utf-8?Q?…?=`.
 
 use super::{charset, transfer};
 use base64::prelude::{BASE64_STANDARD, Engine};
@@ -64,7 +64,7 @@ fn take_word(rest: &mut &str) -> Option<Word> {
 }
 
 impl Word {
-    /// Such a word needs nothing of the one before it, and the decoder refuses two escape sequences in a row.
+    /// Such a word needs nothing of the one before it, and the decoder rejects two escape sequences in a row.
     fn starts_with_escape(&self) -> bool {
         self.charset.contains("2022") && self.bytes.starts_with(b"\x1b")
     }

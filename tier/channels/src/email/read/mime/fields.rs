@@ -1,4 +1,4 @@
-//! The meanings of a header's fields.
+//! Parses header fields as text, addresses, message ids and dates.
 
 use super::parameters::Parameters;
 use super::{Headers, encoded_words};

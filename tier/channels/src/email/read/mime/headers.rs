@@ -1,4 +1,4 @@
-//! The header of a mail or of a part, split into its fields.
+//! The header of an e-mail or of a part, split into its fields.
 
 use super::{charset, first_line};
 
@@ -9,7 +9,7 @@ const BYTES_MAX: usize = 512 << 10;
 #[derive(Default)]
 pub struct Headers<'a> {
     fields: Vec<Field<'a>>,
-    /// The character set for values that are neither encoded nor UTF-8; optional.
+    /// The character set for values that are neither encoded nor UTF-8. May be empty.
     pub charset: String,
     /// Whether some of it is beyond the limits.
     pub is_cut: bool,
@@ -21,7 +21,7 @@ struct Field<'a> {
 }
 
 impl<'a> Headers<'a> {
-    /// Takes the header from the beginning of these bytes, and leaves the body.
+    /// Takes the header from the start of these bytes, and leaves the body.
     pub fn take(rest: &mut &'a [u8]) -> Self {
         let mut headers = Self::default();
         let length = rest.len();
@@ -66,7 +66,7 @@ impl<'a> Headers<'a> {
         named.map(|field| self.unfold(field.value))
     }
 
-    /// The topmost value of a field; empty without one.
+    /// The topmost value of a field; empty if it is missing.
     pub fn get(&self, name: &str) -> String {
         self.all(name).next().unwrap_or_default()
     }

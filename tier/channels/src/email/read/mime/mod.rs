@@ -1,7 +1,7 @@
-//! The structure of a mail: headers, parts and encodings.
+//! The structure of an e-mail: headers, parts and encodings.
 //!
-//! `mail-parser` reads addresses, dates and character sets. Its parser of whole mails has no limits on parts or nesting,
-//! and trusts a declared character set, so the parts are split here.
+//! `mail-parser` reads addresses, dates and character sets. Its parser of whole e-mails has no limits on parts or
+//! nesting, and trusts a declared character set, so the parts are split here.
 
 pub mod charset;
 mod detection;
@@ -17,7 +17,7 @@ pub use part::Part;
 
 use std::borrow::Cow;
 
-/// Undoes what an editor does to a saved mail: a byte order mark, UTF-16, or line ends of only a carriage return.
+/// Undoes what an editor does to a saved e-mail: a byte order mark, UTF-16, or line ends of only a carriage return.
 pub fn as_sent(raw: &[u8]) -> Cow<'_, [u8]> {
     match raw {
         [0xff, 0xfe, ..] | [0xfe, 0xff, ..] => charset::decode(raw, "").into_bytes().into(),

@@ -26,12 +26,12 @@ impl Parameters {
         Self { kind: kind.trim_matches('"').to_ascii_lowercase(), values }
     }
 
-    /// A value as it is written; empty without one.
+    /// A value as it is written; empty if it is missing.
     pub fn get(&self, name: &str) -> &str {
         self.values.get(name).map_or("", String::as_str)
     }
 
-    /// A value for programs, which may also be written in the forms of RFC 2231; empty without one.
+    /// A machine-readable value, which may use the encodings of RFC 2231. Empty if it is missing.
     pub fn value(&self, name: &str) -> String {
         self.values.get(name).cloned().or_else(|| self.extended(name)).unwrap_or_default()
     }
@@ -43,7 +43,7 @@ impl Parameters {
         word.trim_matches(['\'', '"', ',']).to_ascii_lowercase()
     }
 
-    /// A value for people, joined and decoded.
+    /// A human-readable value, joined and decoded.
     pub fn text(&self, name: &str) -> Option<String> {
         let text = self.extended(name).unwrap_or_else(|| self.get(name).to_owned());
         Some(encoded_words::decode(&text)).filter(|text| !text.is_empty())

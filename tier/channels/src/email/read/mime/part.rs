@@ -1,4 +1,4 @@
-//! A mail as a tree of parts, which borrow its bytes.
+//! An e-mail as a tree of parts, which borrow its bytes.
 
 use super::parameters::Parameters;
 use super::{Headers, first_line, transfer};
@@ -118,7 +118,7 @@ impl<'a> Part<'a> {
         }
     }
 
-    /// The first such part, outside of attached mails.
+    /// The first such part, outside of attached e-mails.
     pub fn find(&self, is_wanted: &impl Fn(&Self) -> bool) -> Option<&Self> {
         if is_wanted(self) {
             Some(self)

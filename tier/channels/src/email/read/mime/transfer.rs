@@ -1,4 +1,4 @@
-//! The encodings of bytes as ASCII. Each reads what it can of a broken or truncated input.
+//! Decodes base64 and quoted-printable, recovering as much as possible from broken or truncated input.
 
 use mail_parser::decoders::base64::base64_decode_stream;
 use mail_parser::decoders::quoted_printable::quoted_printable_decode_char;
@@ -19,7 +19,7 @@ pub fn quoted_printable(encoded: &[u8]) -> Vec<u8> {
     bytes
 }
 
-/// Turns each sign that two hexadecimal digits follow into their byte.
+/// Decodes each escape that consists of `sign` and two hexadecimal digits.
 pub fn unescape(encoded: &str, sign: u8) -> Vec<u8> {
     let mut bytes = Vec::new();
     unescape_into(&mut bytes, encoded.as_bytes(), sign);

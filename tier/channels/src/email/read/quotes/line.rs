@@ -1,22 +1,22 @@
-//! A line of a mail's text, and what it looks like.
+//! Classifies one line of an e-mail's text, for the detection of quotes and signatures.
 
 use super::words;
 
-/// No program's own line is longer.
+/// Lines that mail clients generate are never longer than this.
 const MARK_BYTES_MAX: usize = 400;
 const DEVICE_LINE_BYTES_MAX: usize = 100;
 /// A company's name has fewer words, and may also end in a full stop.
 const SENTENCE_WORDS_MIN: usize = 4;
 
 pub struct Line<'a> {
-    /// The byte of the text at which it begins.
+    /// The byte of the text at which it starts.
     pub at: usize,
     text: &'a str,
     /// Without quote marks, in lower case; empty for a long line.
     pub words: String,
 }
 
-/// Whether a line announces a forwarded mail.
+/// Whether a line announces a forwarded e-mail.
 pub fn announces_forward(line: &str) -> bool {
     Line::new(0, line).announces_forward()
 }

@@ -1,4 +1,5 @@
-//! The place in a text at which only older mail and signatures follow. In doubt, nothing is folded.
+//! Finds where an e-mail's trailing quote or signature starts, so that the desk can collapse it. In doubt, nothing is
+//! collapsed.
 
 mod line;
 mod quote_headers;
@@ -10,11 +11,11 @@ use super::Mail;
 use crate::email::thread_token;
 use line::Line;
 
-/// A longer text is folded only at older mail that begins within these.
+/// Only this many lines are searched for the start of a quote.
 const LINES_MAX: usize = 5000;
 const SIGNATURE_LINES_MAX: usize = 15;
 
-/// The byte of a mail's text at which to fold it.
+/// The byte of an e-mail's text at which to fold it.
 pub fn at(mail: &Mail) -> usize {
     let text = &mail.text;
     let lines = lines(text);
@@ -26,7 +27,7 @@ pub fn at(mail: &Mail) -> usize {
         return text.len();
     }
     let kept = if starts_thread(mail) {
-        // A quotation in a mail that answers none was put there to be read.
+        // A quotation in an e-mail that is not a reply was put there to be read.
         let has_quote =
             older.is_some() || own.iter().any(Line::is_quoted) || mail.html.contains("<blockquote");
         if has_quote { &lines[..] } else { without_obvious_signature(own) }
@@ -75,7 +76,7 @@ fn has_prefix(mail: &Mail, prefixes: &[&str]) -> bool {
     prefix.is_some_and(|prefix| prefixes.contains(&prefix.split(['[', '(', '^']).next().unwrap_or_default()))
 }
 
-/// Whether nothing shows that the mail answers another. Of a text without headers that cannot be known.
+/// Whether nothing marks the e-mail as a reply. For a text without headers, that cannot be known.
 fn starts_thread(mail: &Mail) -> bool {
     let has_headers = !mail.subject.is_empty() || !mail.from.is_empty();
     let names_mail = !mail.in_reply_to.is_empty() || !mail.references.is_empty();
@@ -83,14 +84,14 @@ fn starts_thread(mail: &Mail) -> bool {
     has_headers && !names_mail && !has_prefix(mail, words::REPLY_PREFIXES) && !quotes_our_mail()
 }
 
-/// Whether the writer forwards a mail. A forward deep in a quote is older mail.
+/// Whether the writer forwards an e-mail. A forward deep in a quote is quoted text.
 fn forwards(lines: &[Line]) -> bool {
     let first_quoted = lines.iter().position(|line| line.is_quoted() && !line.words.is_empty());
     let is_own = |index: usize| !lines[index].is_quoted() || Some(index) == first_quoted;
     (0..lines.len()).any(|index| is_own(index) && lines[index].announces_forward())
 }
 
-/// The first line of older mail that has no quote marks, and so lasts to the end.
+/// The first line of quoted text that has no quote marks, and so lasts to the end.
 fn unquoted_older_mail(lines: &[Line]) -> Option<usize> {
     (0..lines.len()).filter(|index| !lines[*index].is_quoted()).find_map(|index| {
         let (through, below) = lines.split_at(index + 1);

@@ -1,4 +1,4 @@
-//! The lines that mail programs put above older mail.
+//! Recognises the attribution lines and copied headers that mail clients put above a quote.
 
 use super::line::Line;
 use super::words;
@@ -11,7 +11,7 @@ const OTHER_FIELDS_MIN: usize = 2;
 /// The lines from the sender to `To` in a header of Lotus Notes.
 const NOTES_LINES_MAX: usize = 10;
 
-/// The index at which the "On Monday, Ana wrote:" begins that these lines end with.
+/// If these lines end with an attribution such as "On Monday, Ana wrote:", returns the index of its first line.
 pub fn attribution(lines: &[Line]) -> Option<usize> {
     let last = lines.len().checked_sub(1).filter(|last| lines[*last].ends_in_colon())?;
     let is_own = |line: &&Line| !line.is_filler() && !line.is_quoted();
@@ -28,7 +28,7 @@ pub fn is_exact(attribution: &[Line]) -> bool {
     attribution.iter().any(|line| line.words.contains('@') || line.words.as_bytes().windows(4).any(is_time))
 }
 
-/// Whether these lines begin with `From:`, `Sent:`, `To:` and the like.
+/// Whether these lines start with `From:`, `Sent:`, `To:` and the like.
 pub fn starts_header(lines: &[Line]) -> bool {
     let is_among = |line: &Line, list: &[&str]| line.label().is_some_and(|label| list.contains(&label));
     let near = &lines[..lines.len().min(HEADER_LINES_MAX)];
@@ -37,7 +37,7 @@ pub fn starts_header(lines: &[Line]) -> bool {
         return starts_notes_header(lines);
     };
     let others = near.iter().filter(|line| is_among(line, words::OTHER_LABELS)).count();
-    // A journey has a "From:", a "To:" and a "Date:" too.
+    // A travel itinerary also has "From:", "To:" and "Date:".
     others > OTHER_FIELDS_MIN || (others == OTHER_FIELDS_MIN && sender.words.contains('@'))
 }
 
@@ -49,7 +49,7 @@ fn is_attribution(lines: &[Line]) -> bool {
     (has_verb && (has_number || lines.len() == 1 || is_exact(lines))) || (has_number && ends_in_address)
 }
 
-/// Whether a line begins like a date, and is no finished sentence.
+/// Whether a line starts like a date, and is no finished sentence.
 fn starts_attribution(line: &Line) -> bool {
     let has_number = line.words.contains(|letter: char| letter.is_ascii_digit());
     let starts_like_date = line.words.starts_with(|letter: char| letter.is_ascii_digit())

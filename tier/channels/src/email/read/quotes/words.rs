@@ -1,4 +1,4 @@
-//! The words that mail programs put around older mail, in lower case.
+//! The words that mail clients put around quoted text, in lower case.
 
 #[rustfmt::skip]
 pub const FORWARDS: &[&str] = &[
@@ -9,19 +9,19 @@ pub const FORWARDS: &[&str] = &[
     "пересланное сообщение", "转发的邮件", "転送されたメッセージ",
 ];
 
-/// The beginnings of a forward's subject, before the colon.
+/// The subject prefixes of a forward, without the colon.
 #[rustfmt::skip]
 pub const FORWARD_PREFIXES: &[&str] =
     &["fw", "fwd", "rv", "reenviar", "tr", "wg", "enc", "i", "doorst", "pd", "vb", "vl", "转发", "転送"];
 
-/// The same of a reply's subject.
+/// The subject prefixes of a reply.
 #[rustfmt::skip]
 pub const REPLY_PREFIXES: &[&str] = &[
     "re", "aw", "antw", "antwort", "res", "r", "sv", "vs", "odp", "ynt", "vá", "απ", "отв", "ответ", "回复", "回覆",
     "答复", "返信", "회신", "رد", "השב",
 ];
 
-/// Between dashes, above older mail.
+/// Between dashes, above quoted text.
 #[rustfmt::skip]
 pub const ORIGINALS: &[&str] = &[
     "original message", "reply message", "reply above", "above this line", "mensaje original",
@@ -39,12 +39,12 @@ pub const WROTE: &[&str] = &[
     "написал", "пишет", "пише", "写道", "寫道", "書きました", "작성", "כתב", "كتب",
 ];
 
-/// Its first words.
+/// The first words of such an attribution.
 #[rustfmt::skip]
 pub const ON: &[&str] =
     &["on ", "el ", "le ", "am ", "em ", "il ", "op ", "den ", "w dniu ", "dne ", "på ", "在"];
 
-/// The labels of older mail's header.
+/// The labels of quoted text's header.
 #[rustfmt::skip]
 pub const FROM: &[&str] =
     &["from", "de", "von", "da", "van", "od", "från", "fra", "lähettäjä", "kimden", "от", "发件人", "差出人", "보낸 사람", "מאת", "من"];
@@ -58,7 +58,7 @@ pub const OTHER_LABELS: &[&str] = &[
     "보낸 날짜", "받는 사람", "제목", "נשלח", "אל", "נושא", "تاريخ الإرسال", "إلى", "الموضوع",
 ];
 
-/// The beginnings of "Sent from my phone".
+/// The opening words of signatures such as "Sent from my phone".
 #[rustfmt::skip]
 pub const SENT_FROM: &[&str] = &[
     "sent from", "sent via", "sent with", "sent using", "get outlook", "enviado desde", "enviado de",
@@ -66,7 +66,7 @@ pub const SENT_FROM: &[&str] = &[
     "gesendet von", "gesendet mit", "diese nachricht wurde von meinem", "inviato da", "verzonden vanaf",
     "verstuurd vanaf", "wysłane z", "skickat från", "sendt fra", "отправлено с", "发自我的",
 ];
-/// One of these follows.
+/// The devices that follow such a phrase.
 #[rustfmt::skip]
 pub const DEVICES: &[&str] = &[
     "phone", "ipad", "ipod", "android", "galaxy", "samsung", "huawei", "xiaomi", "blackberry", "tablet", "mobil",

@@ -1,4 +1,4 @@
-//! The reading of little-endian numbers and of bytes. Each step gives `None` past the end.
+//! Reads little-endian numbers and byte strings. Each method returns `None` at the end of the input.
 
 pub struct Cursor<'a>(pub &'a [u8]);
 
@@ -15,13 +15,13 @@ impl<'a> Cursor<'a> {
         Some(u32::from_le_bytes(self.take(4)?.try_into().ok()?))
     }
 
-    /// Bytes after their number.
+    /// Reads a length-prefixed byte string.
     pub fn counted(&mut self) -> Option<&'a [u8]> {
         let length = self.u32()?;
         self.take(length.try_into().ok()?)
     }
 
-    /// The same, filled up to a multiple of four.
+    /// Reads a length-prefixed byte string that is padded to a multiple of four.
     pub fn padded(&mut self) -> Option<&'a [u8]> {
         let bytes = self.counted()?;
         self.take(bytes.len().next_multiple_of(4) - bytes.len())?;

@@ -1,4 +1,4 @@
-//! Outlook's `winmail.dat` ([MS-OXTNEF]): a row of attributes, of which some hold lists of properties.
+//! Unpacks Outlook's `winmail.dat` ([MS-OXTNEF]): a sequence of attributes, some of which hold lists of properties.
 
 mod cursor;
 mod properties;
@@ -38,7 +38,7 @@ mod property {
 pub struct Opened {
     pub body: Body,
     pub files: Vec<File>,
-    /// Whether it holds something that is not among these.
+    /// Whether it has content that could not be extracted.
     pub is_partial: bool,
     /// Whether it has a text as RTF, which is not read.
     pub has_rich_text: bool,

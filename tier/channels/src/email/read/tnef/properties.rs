@@ -6,7 +6,7 @@ use crate::email::read::mime::charset;
 const PROPERTIES_MAX: u32 = 2000;
 const FIRST_NAMED_ID: u16 = 0x8000;
 const GUID_BYTES: usize = 16;
-/// The bit of a kind that has several values.
+/// The flag of a multi-valued property type.
 const SEVERAL: u16 = 0x1000;
 const OBJECT: u16 = 0x0d;
 const NARROW_TEXT: u16 = 0x1e;
@@ -16,7 +16,7 @@ const BINARY: u16 = 0x102;
 pub struct Property<'a> {
     pub id: u16,
     kind: u16,
-    /// Of several, the last.
+    /// The last value, if there are several.
     pub value: &'a [u8],
 }
 
@@ -25,7 +25,7 @@ impl<'a> Property<'a> {
         Self { id, kind: NARROW_TEXT, value }
     }
 
-    /// Whether it is an embedded mail or document, in a format of its own.
+    /// Whether it is an embedded e-mail or document, in a format of its own.
     pub fn is_object(&self) -> bool {
         self.kind == OBJECT
     }
