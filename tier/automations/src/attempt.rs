@@ -76,10 +76,7 @@ pub enum Outcome {
         link: Option<Link>,
     },
     /// The service has saved the ticket, but rejected one part of the change. A retry sends only what is missing.
-    Partial {
-        link: Link,
-        fault: Fault,
-    },
+    Partial { link: Link, fault: Fault },
     /// A temporary failure. It is safe to retry.
     Again(Fault),
     /// The whole connection must pause for the error's `wait_ms`, and then the action is retried.

@@ -100,7 +100,7 @@ impl Response {
                 Ok(Some(chunk)) if body.len() + chunk.len() > RESPONSE_BYTES_MAX => {
                     let mebibytes = RESPONSE_BYTES_MAX >> 20;
                     break Some(
-                        Cause::OtherService.with(format!("the answer has more than {mebibytes} MiB")),
+                        Cause::OtherService.with(format!("the response has more than {mebibytes} MiB")),
                     );
                 }
                 Ok(Some(chunk)) => body.extend_from_slice(&chunk),
@@ -155,7 +155,7 @@ impl Response {
     /// Builds the error for a response that has no error code.
     pub(crate) fn default_fault(&self) -> Fault {
         if self.status.is_redirection() {
-            return self.fault(Cause::BadAddress, "the address redirects, and no redirect is followed");
+            return self.fault(Cause::BadAddress, "the URL redirects, and no redirect is followed");
         }
         self.fault(self.default_cause(), &self.text())
     }

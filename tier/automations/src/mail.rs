@@ -60,7 +60,7 @@ fn recipients(entries: &[String], context: &Context) -> Result<Vec<String>, Faul
     if addresses.is_empty() {
         let entries = entries.join(", ");
         return Err(
-            Cause::Unsendable.with(format!("the mail has no recipient: {entries} gives no address here"))
+            Cause::Unsendable.with(format!("the e-mail has no recipient: {entries} gives no address here"))
         );
     }
     Ok(addresses)

@@ -41,7 +41,7 @@ pub(crate) fn field(typed: &str, example: &str) -> Result<String> {
     }
     Err(Error::invalid(wording!(
         "no_api_name",
-        "'{name}' is no field's API name: it looks like {example}",
+        "'{name}' is not a field's API name: it looks like {example}",
         name,
         example
     )))

@@ -9,15 +9,15 @@ use std::fmt;
 #[ts(rename = "BotCause")]
 #[allow(missing_docs, reason = "each has its sentence")]
 pub enum Cause {
-    #[error("the bot did not answer within its time limit")]
+    #[error("the bot did not respond within its time limit")]
     Late,
     #[error("the bot cannot be reached")]
     Unreachable,
     #[error("the bot has a private address: an operator can allow it with --webhook-networks")]
     PrivateAddress,
-    #[error("the bot's address cannot be used: correct it")]
+    #[error("the bot's URL cannot be used: correct it")]
     BadAddress,
-    #[error("the bot's server refuses the key or signature: give the right one")]
+    #[error("the bot's server rejects the key or signature: enter the correct one")]
     WrongKey,
     #[error("the account at the bot's provider has no credit left: add some there")]
     NoQuota,
@@ -27,7 +27,7 @@ pub enum Cause {
     TooLong,
     #[error("the bot's server refused the request")]
     Refused,
-    #[error("the bot's answer cannot be used")]
+    #[error("the bot's response cannot be used")]
     Broken,
     #[error("the bot named something that does not exist")]
     Invented,

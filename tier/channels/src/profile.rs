@@ -81,12 +81,12 @@ impl Profile {
 pub fn check_picture(bytes: &[u8]) -> Result {
     limits::count("bytes in the file", bytes.len(), PICTURE_BYTES_MAX)?;
     let imagesize::ImageSize { width, height } = imagesize::blob_size(bytes)
-        .map_err(|_| Error::invalid(wording!("no_picture", "the picture must be a JPEG or PNG file")))?;
+        .map_err(|_| Error::invalid(wording!("no_picture", "the image must be a JPEG or PNG file")))?;
     let min = PICTURE_PIXELS_MIN;
     if width != height || width < min {
         return Err(Error::invalid(wording!(
             "picture_size",
-            "the picture has {width} × {height} pixels: give a square one of at least {min}",
+            "the image has {width} × {height} pixels: choose a square one of at least {min}",
             width,
             height,
             min

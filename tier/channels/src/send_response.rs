@@ -52,5 +52,5 @@ impl From<Result<String, Fault>> for SendResponse {
 
 /// Requires a message id. Without one, even a successful response does not confirm the send.
 pub(crate) fn require_id(id: String) -> Result<String, Fault> {
-    if id.is_empty() { Err(Cause::NoAnswer.with("the answer names no message")) } else { Ok(id) }
+    if id.is_empty() { Err(Cause::NoAnswer.with("the response has no message ID")) } else { Ok(id) }
 }

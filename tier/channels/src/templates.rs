@@ -101,11 +101,11 @@ impl Template {
             if words.is_empty() {
                 return Err(Error::invalid(wording!(
                     "empty_blank",
-                    "the blank '{key}' is empty: fill it in",
+                    "the variable '{key}' is empty: fill it in",
                     key
                 )));
             }
-            limits::length("blank", &words.join(" "), VALUE_MAX)?;
+            limits::length("variable", &words.join(" "), VALUE_MAX)?;
             values.insert(key.clone(), placement.encode(&words.join(" ")));
         }
         Ok(Filled {

@@ -248,7 +248,7 @@ pub fn identifier(what: &str, typed: &str, example: &str) -> Result<String> {
     }
     Err(Error::invalid(wording!(
         "bad_identifier",
-        "'{id}' is no {what}: it looks like {example}",
+        "'{id}' is not a valid {what}: it looks like {example}",
         id,
         what,
         example

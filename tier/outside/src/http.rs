@@ -34,7 +34,7 @@ pub fn encoded<'a>(pairs: impl IntoIterator<Item = (&'a str, &'a str)>) -> Strin
 
 /// Parses the URL of a request.
 pub fn target(address: &str) -> Result<Uri, Fault> {
-    access::http::target(address).map_err(|fault| Cause::BadAddress.with(format!("the address {fault}")))
+    access::http::target(address).map_err(|fault| Cause::BadAddress.with(format!("the URL {fault}")))
 }
 
 /// Builds the `Authorization` header.

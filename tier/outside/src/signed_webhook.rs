@@ -64,7 +64,10 @@ fn check_status(status: StatusCode, headers: &HeaderMap, now: i64) -> Result<(),
         400..500 => Cause::Refused,
         _ => Cause::AppFailed,
     };
-    Err(Fault { wait_ms: retry_after_ms(headers, now), ..cause.with(format!("the app answered {status}")) })
+    Err(Fault {
+        wait_ms: retry_after_ms(headers, now),
+        ..cause.with(format!("the app responded with {status}"))
+    })
 }
 
 /// A value of the header `webhook-signature`. The secret is `whsec_` and base64, and the timestamp is in seconds.

@@ -23,7 +23,7 @@ pub fn authority(typed: &str) -> Result<String> {
     if !pem.is_empty() && certificates(pem).is_empty() {
         return Err(Error::invalid(wording!(
             "no_certificate",
-            "this is no certificate: paste the text from BEGIN CERTIFICATE to END CERTIFICATE, with its dashes"
+            "this is not a certificate: paste the text from BEGIN CERTIFICATE to END CERTIFICATE, with its dashes"
         )));
     }
     Ok(pem.to_owned())

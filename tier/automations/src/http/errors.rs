@@ -10,9 +10,9 @@ pub static ERRORS: ErrorTable = ErrorTable {
         ErrorRow::new(
             &["3xx"],
             Cause::BadAddress,
-            "The address redirects. A 302 or 303 fails only the call, which may have been handled.",
+            "The URL redirects. A 302 or 303 fails only this webhook, which may have been handled.",
         ),
-        ErrorRow::new(&["401"], Cause::Credentials, "The server refuses the credentials."),
+        ErrorRow::new(&["401"], Cause::Credentials, "The server rejects the credentials."),
         ErrorRow::new(&["403"], Cause::NotAllowed, "The credentials lack a permission."),
         ErrorRow::new(&["408", "5xx"], Cause::ProviderDown, "The server has a temporary problem."),
         ErrorRow::new(&["429"], Cause::ProviderBusy, "The server's rate limit is reached."),

@@ -99,7 +99,7 @@ pub(crate) fn check(values: &Values) -> Result<Values> {
         Auth::Basic => settings.user = limits::required("user", &given.user)?,
         Auth::Oauth => {
             settings.token_url = address(&given.token_url)?;
-            settings.client_id = limits::required("client id", &given.client_id)?;
+            settings.client_id = limits::required("client ID", &given.client_id)?;
             settings.scope = limits::name("scope", &given.scope)?;
             settings.client_auth = given.client_auth;
         }

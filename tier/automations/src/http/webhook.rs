@@ -118,8 +118,10 @@ pub(crate) async fn perform(
     match response.status {
         status if status.is_success() => Ok(()),
         // Form handlers redirect after doing the work, and login pages without doing it, so a retry is not safe.
-        StatusCode::FOUND | StatusCode::SEE_OTHER => Err(response
-            .fault(Cause::Declined, "the address redirects, and may have done the work: let it answer 2xx")),
+        StatusCode::FOUND | StatusCode::SEE_OTHER => Err(response.fault(
+            Cause::Declined,
+            "the URL redirects, and may have done the work: make it respond with 2xx",
+        )),
         _ => Err(response.default_fault()),
     }
 }

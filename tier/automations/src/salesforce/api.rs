@@ -85,6 +85,6 @@ impl TryFrom<String> for Id {
 
     fn try_from(text: String) -> Result<Self, Self::Error> {
         let is_id = (15..=18).contains(&text.len()) && text.chars().all(|c| c.is_ascii_alphanumeric());
-        if is_id { Ok(Self(text)) } else { Err("no record's id") }
+        if is_id { Ok(Self(text)) } else { Err("not a record ID") }
     }
 }

@@ -59,7 +59,7 @@ pub(crate) fn prepare(action: &Case, context: &Context, subject: Subject<'_>) ->
     for (name, template) in &action.fields {
         if !settings_input::is_field(name.trim()) {
             return Err(
-                Cause::Unsendable.with(format!("'{name}' is no field's API name: it looks like Order__c"))
+                Cause::Unsendable.with(format!("'{name}' is not a field's API name: it looks like Order__c"))
             );
         }
         let value = serde_json::json!(context.value(template));

@@ -27,7 +27,7 @@ pub static ERRORS: ErrorTable = ErrorTable {
         ErrorRow::new(
             &["NOT_FOUND", "UNSUPPORTED_API_VERSION"],
             Cause::BadAddress,
-            "The address or the API version is wrong, unless the answer names the External ID field.",
+            "The URL or the API version is wrong, unless the response names the External ID field.",
         ),
         ErrorRow::new(&["REQUEST_LIMIT_EXCEEDED"], Cause::QuotaUsed, "The org's API requests are used up.")
             .pause_ms(QUOTA_PAUSE_MS),
@@ -38,7 +38,7 @@ pub static ERRORS: ErrorTable = ErrorTable {
             "The org is unavailable or in maintenance.",
         ),
         ErrorRow::new(&["UNABLE_TO_LOCK_ROW"], Cause::RecordBusy, "Another user is changing the case."),
-        ErrorRow::new(&["300"], Cause::SeveralCases, "Several cases have the conversation's id."),
+        ErrorRow::new(&["300"], Cause::SeveralCases, "Several cases have the conversation's ID."),
         ErrorRow::new(
             &["INVALID_FIELD", "INVALID_FIELD_FOR_INSERT_UPDATE"],
             Cause::UnknownField,

@@ -66,7 +66,7 @@ pub(crate) fn check(values: &Values) -> Result<Values> {
     };
     Ok(form::write(&Settings {
         address: address(&limits::required("address", &given.address)?)?,
-        client_id: limits::required("client id", &given.client_id)?,
+        client_id: limits::required("client ID", &given.client_id)?,
         external_id_field: settings_input::field(&given.external_id_field, EXTERNAL_ID_FIELD)?,
         contact_id_field,
         version: version(&given.version)?,
@@ -80,7 +80,7 @@ fn address(given: &str) -> Result<String> {
     if ["login.salesforce.com", "test.salesforce.com"].contains(&host.as_str()) {
         return Err(Error::invalid(wording!(
             "not_my_domain",
-            "{host} gives no tokens to apps: give your My Domain, such as acme.my.salesforce.com (Setup, My Domain)",
+            "{host} does not issue tokens to apps: enter your My Domain, such as acme.my.salesforce.com (Setup, My Domain)",
             host
         )));
     }
@@ -95,6 +95,10 @@ fn address(given: &str) -> Result<String> {
 fn version(given: &str) -> Result<String> {
     let number = given.trim().trim_start_matches(['v', 'V']).trim_end_matches(".0");
     number.parse::<u16>().map(|number| format!("v{number}.0")).map_err(|_| {
-        Error::invalid(wording!("no_api_version", "'{given}' is no API version: it looks like 68.0", given))
+        Error::invalid(wording!(
+            "no_api_version",
+            "'{given}' is not an API version: it looks like 68.0",
+            given
+        ))
     })
 }

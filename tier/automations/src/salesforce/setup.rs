@@ -38,7 +38,7 @@ impl FieldDescription {
             (self.external_id, "is not marked as External ID"),
             (self.unique, "is not marked as Unique"),
             (self.createable, "is read-only for the app's user"),
-            (self.length >= ID_LENGTH, "is no text of at least 36 characters"),
+            (self.length >= ID_LENGTH, "is not a text field of at least 36 characters"),
         ];
         demands.into_iter().find(|(is_met, _)| !is_met).map(|(_, problem)| problem)
     }

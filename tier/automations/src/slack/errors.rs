@@ -27,7 +27,7 @@ pub static ERRORS: ErrorTable = ErrorTable {
             Cause::NotAllowed,
             "The workspace restricts this app or our IP address.",
         ),
-        ErrorRow::new(&["unknown_method", "404"], Cause::BadAddress, "The address is not Slack's API."),
+        ErrorRow::new(&["unknown_method", "404"], Cause::BadAddress, "The URL is not Slack's API."),
         ErrorRow::new(
             &["ratelimited", "rate_limited", "message_limit_exceeded"],
             Cause::ProviderBusy,
@@ -60,7 +60,7 @@ pub static ERRORS: ErrorTable = ErrorTable {
         ErrorRow::new(
             &["no_text", "msg_too_long", "invalid_payload", "restricted_action_thread_locked"],
             Cause::Declined,
-            "Slack refuses this message.",
+            "Slack rejects this message.",
         ),
     ],
 };

@@ -61,7 +61,7 @@ pub(crate) fn check_credentials(credentials: &Credentials) -> Result {
     if credentials.get("webhook").is_some_and(|address| access::http::target(address).is_err()) {
         return Err(Error::invalid(wording!(
             "no_slack_webhook",
-            "the webhook is no address: it looks like https://hooks.slack.com/services/T000/B000/XXXX"
+            "the webhook is not a URL: it looks like https://hooks.slack.com/services/T000/B000/XXXX"
         )));
     }
     if credentials
@@ -70,7 +70,7 @@ pub(crate) fn check_credentials(credentials: &Credentials) -> Result {
     {
         return Err(Error::invalid(wording!(
             "no_slack_token",
-            "this is no bot token: it begins with xoxb-, and is under OAuth & Permissions in the Slack app"
+            "this is not a bot token: it starts with xoxb-, and is under OAuth & Permissions in the Slack app"
         )));
     }
     Ok(())

@@ -61,7 +61,7 @@ pub(crate) fn prepare(action: &Ticket, context: &Context, subject: Subject<'_>) 
     let mut fields = Vec::new();
     for (id, template) in &action.fields {
         let not_a_number =
-            |_| Cause::Unsendable.with(format!("'{id}' is no field's id: it looks like 360001234567"));
+            |_| Cause::Unsendable.with(format!("'{id}' is not a field ID: it looks like 360001234567"));
         let id = id.trim().parse().map_err(not_a_number)?;
         let value = match serde_json::json!(context.value(template)) {
             Value::String(value) => text::given(&paragraphs(&value)).map(Value::String),

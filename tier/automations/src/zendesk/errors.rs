@@ -15,7 +15,7 @@ pub static ERRORS: ErrorTable = ErrorTable {
         ErrorRow::new(
             &["invalid_token", "401"],
             Cause::Credentials,
-            "Zendesk refuses a token that it has just issued.",
+            "Zendesk rejects a token that it has just issued.",
         ),
         ErrorRow::new(
             &["Forbidden", "403"],
@@ -30,7 +30,7 @@ pub static ERRORS: ErrorTable = ErrorTable {
         ErrorRow::new(
             &["InvalidEndpoint", NO_ACCOUNT],
             Cause::BadAddress,
-            "There is no Zendesk account at this address.",
+            "There is no Zendesk account at this URL.",
         ),
         ErrorRow::new(
             &["APIRateLimitExceeded", "TooManyRequests", "429"],
@@ -55,7 +55,7 @@ pub static ERRORS: ErrorTable = ErrorTable {
         ErrorRow::new(
             &["RecordInvalid", "InvalidValue", "ParameterMissing"],
             Cause::Declined,
-            "A value is missing or not allowed. If only the status is refused, the rest is saved.",
+            "A value is missing or not allowed. If only the status is rejected, the rest is saved.",
         ),
         ErrorRow::new(&["RecordNotFound"], Cause::Declined, "The ticket or user has been deleted."),
     ],

@@ -24,7 +24,7 @@ pub(crate) fn check(values: &Values) -> Result<Values> {
     let given: Settings = form::read(&form::filled(FORM, values))?;
     Ok(form::write(&Settings {
         address: address(&limits::required("address", &given.address)?)?,
-        client_id: limits::required("client id", &given.client_id)?,
+        client_id: limits::required("client ID", &given.client_id)?,
         shown_fields: settings_input::shown_fields(&given.shown_fields, "time_zone")?,
     }))
 }

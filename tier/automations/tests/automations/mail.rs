@@ -117,7 +117,7 @@ fn a_variable_is_one_recipient_at_most() {
     let fault = request(&["{contact.email}"], "Hi").unwrap_err();
     assert_eq!(
         fault,
-        Cause::Unsendable.with("the mail has no recipient: {contact.email} gives no address here")
+        Cause::Unsendable.with("the e-mail has no recipient: {contact.email} gives no address here")
     );
 }
 

@@ -125,13 +125,13 @@ fn check(values: &Values) -> Result<Values> {
         question.name = limits::required("name of a form field", &question.name)?.to_lowercase();
     }
     if settings.chats_per_minute == Some(0) {
-        return Err(Error::invalid(wording!("no_chats", "new chats a minute must be 1 or more")));
+        return Err(Error::invalid(wording!("no_chats", "new chats per minute must be 1 or more")));
     }
     if settings.mail_minutes.is_some_and(|minutes| !(1..=MAIL_MINUTES_MAX).contains(&minutes)) {
         let max = MAIL_MINUTES_MAX;
         return Err(Error::invalid(wording!(
             "mail_minutes",
-            "an unread answer is mailed after 1 to {max} minutes; leave it empty for no mail",
+            "an unread reply is e-mailed after 1 to {max} minutes; leave it empty for no e-mail",
             max
         )));
     }

@@ -26,7 +26,7 @@ pub fn site(typed: &str) -> Result<String> {
     }
     Err(Error::invalid(wording!(
         "no_site",
-        "'{lower}' is no site: it looks like example.com or *.example.com, with other alphabets in their xn-- form",
+        "'{lower}' is not a site: it looks like example.com or *.example.com, with other alphabets in their xn-- form",
         lower
     )))
 }

@@ -13,7 +13,7 @@ pub(crate) fn international(typed: &str) -> Result<String> {
         Ok(number) if number.is_possible_with_reason().is_ok() => Ok(number.to_string()),
         _ => Err(Error::invalid(wording!(
             "no_phone",
-            "'{typed}' is no complete phone number: it looks like +34 600 111 222",
+            "'{typed}' is not a complete phone number: it looks like +34 600 111 222",
             typed
         ))),
     }

@@ -63,7 +63,11 @@ impl Server {
     ) -> Result<T, Fault> {
         let outcome = tokio::time::timeout(time_max, work).await;
         outcome.map_err(|_| {
-            self.fault(Cause::ProviderDown, step, "no answer in time; is this the port for this kind of TLS?")
+            self.fault(
+                Cause::ProviderDown,
+                step,
+                "no response in time; is this the port for this type of TLS?",
+            )
         })
     }
 

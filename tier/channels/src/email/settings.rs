@@ -222,13 +222,13 @@ pub(super) fn check_sender(values: &Values) -> Result<Values> {
 fn checked_account(mut settings: Settings) -> Result<Settings> {
     settings.user = limits::name("user", &settings.user)?;
     settings.smtp_host = host(&settings.smtp_host)?;
-    settings.client_id = limits::name("client id", &settings.client_id)?;
+    settings.client_id = limits::name("client ID", &settings.client_id)?;
     settings.authorize_url = form::request_address("address", &settings.authorize_url)?;
     settings.token_url = form::request_address("address", &settings.token_url)?;
     limits::length("scope", &settings.scope, VALUE_MAX)?;
     if settings.sign_in == SignIn::OAuth {
-        limits::required("client id", &settings.client_id)?;
-        limits::required("token address", &settings.token_url)?;
+        limits::required("client ID", &settings.client_id)?;
+        limits::required("token URL", &settings.token_url)?;
     }
     settings.authority = outside::tls::authority(&settings.authority)?;
     Ok(settings)
@@ -242,7 +242,7 @@ pub(super) fn address(typed: &str) -> Result<String> {
     bare.parse::<lettre::Address>().map(|_| bare.to_owned()).map_err(|_| {
         Error::invalid(wording!(
             "no_email",
-            "'{typed}' is no e-mail address: it looks like name@example.com",
+            "'{typed}' is not an e-mail address: it looks like name@example.com",
             typed
         ))
     })
@@ -268,7 +268,7 @@ fn host(typed: &str) -> Result<String> {
     }
     Err(Error::invalid(wording!(
         "no_server",
-        "'{typed}' is no server's name: it looks like mail.example.com, without a port",
+        "'{typed}' is not a server name: it looks like mail.example.com, without a port",
         typed
     )))
 }
@@ -326,9 +326,9 @@ mod tests {
         assert_eq!(blocked.map(|address| settings.blocks(address)), [true, true, true, false, false]);
         for (name, value, cause) in [
             ("imap_host", "mail.shop.test:993", "without a port"),
-            ("address", "shop.test", "no e-mail address"),
-            ("authority", "MIIB", "no certificate"),
-            ("sign_in", "oauth", "client id is missing"),
+            ("address", "shop.test", "not an e-mail address"),
+            ("authority", "MIIB", "not a certificate"),
+            ("sign_in", "oauth", "client ID is missing"),
             ("smtp_sign_in", "password", "user is missing"),
             ("smtp_security", "ssl", "smtp_security"),
         ] {

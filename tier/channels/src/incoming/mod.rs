@@ -19,11 +19,7 @@ pub enum Event {
     /// The delivery status of a reply has changed.
     Status(Report),
     /// All replies that were sent to a customer up to a time have reached this status.
-    Watermark {
-        to: Sender,
-        until: i64,
-        status: Status,
-    },
+    Watermark { to: Sender, until: i64, status: Status },
     /// A customer has opted out or in, for all of the account's touchpoints on this channel.
     Consent {
         /// An optional id, for a provider that gives no time.

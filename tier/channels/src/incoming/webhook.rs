@@ -89,11 +89,11 @@ pub(crate) fn parameter(encoded: &str, name: &str) -> String {
 /// Checks that the webhook URL configured at a provider is ours.
 pub(crate) fn check_address(at_provider: &str, ours: &str) -> Result<(), Fault> {
     match endpoint(at_provider) {
-        None => Err(Cause::WrongWebhook.with("no webhook address is set")),
+        None => Err(Cause::WrongWebhook.with("no webhook URL is set")),
         found if found == endpoint(ours) => Ok(()),
         // The path of another program's webhook may be its secret.
         Some(Endpoint { origin, .. }) => {
-            Err(Cause::WrongWebhook.with(format!("the webhook is set to another address at {origin}")))
+            Err(Cause::WrongWebhook.with(format!("the webhook is set to another URL at {origin}")))
         }
     }
 }

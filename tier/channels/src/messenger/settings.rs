@@ -54,8 +54,8 @@ impl Default for Settings {
 pub(super) fn check(values: &Values) -> Result<Values> {
     let given: Settings = form::read(&form::filled(FORM, values))?;
     Ok(form::write(&Settings {
-        page_id: form::identifier("Page id", &given.page_id, "100000000000001")?,
-        app_id: form::identifier("app id", &given.app_id, "1517776481860111")?,
+        page_id: form::identifier("Page ID", &given.page_id, "100000000000001")?,
+        app_id: form::identifier("app ID", &given.app_id, "1517776481860111")?,
         sign_in_server: form::server(&given.sign_in_server)?,
         api: given.api.checked()?,
         ..given

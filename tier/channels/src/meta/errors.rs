@@ -29,7 +29,7 @@ pub static ERRORS: ErrorTable = ErrorTable {
         ErrorRow::new(
             &["101", WRONG_PROOF],
             Cause::Credentials,
-            "The app's id or secret is wrong, or the token is another app's.",
+            "The app's ID or secret is wrong, or the token is another app's.",
         ),
         ErrorRow::new(
             &["3", "10", PERMISSION_CODES, "131005"],
@@ -44,7 +44,7 @@ pub static ERRORS: ErrorTable = ErrorTable {
         ErrorRow::new(
             &["100/33", "803"],
             Cause::UnknownAccount,
-            "No object has this id, or the token has no access to it.",
+            "No object has this ID, or the token has no access to it.",
         ),
         ErrorRow::new(
             &["131037", "131045", "133010"],
@@ -68,7 +68,7 @@ pub static ERRORS: ErrorTable = ErrorTable {
             "The app, account or Page has made too many requests.",
         )
         .pause_ms(LIMIT_PAUSE_MS),
-        ErrorRow::new(&["130429"], Cause::ProviderBusy, "The number sends too many messages a second.")
+        ErrorRow::new(&["130429"], Cause::ProviderBusy, "The number sends too many messages per second.")
             .pause_ms(LIMIT_PAUSE_MS),
         ErrorRow::new(
             &[MANAGEMENT_LIMIT],
@@ -83,7 +83,7 @@ pub static ERRORS: ErrorTable = ErrorTable {
         ErrorRow::new(
             &["131047", "*/2018065", "*/2018278", "*/2534022"],
             Cause::WindowClosed,
-            "The time to answer is over.",
+            "The reply window has closed.",
         ),
         ErrorRow::new(&["*/2018300"], Cause::ThreadTaken, "Another app controls this conversation."),
         ErrorRow::new(

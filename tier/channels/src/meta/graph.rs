@@ -97,7 +97,7 @@ impl Graph {
             query.extend((!after.is_empty()).then_some(("after", after.as_str())));
             let page = self.get(path, &query).await?;
             let Some(listed) = page["data"].as_array() else {
-                return Err(Cause::OtherService.with("the answer is not from Meta's Graph API"));
+                return Err(Cause::OtherService.with("the response is not from Meta's Graph API"));
             };
             entries.extend_from_slice(listed);
             after = page["paging"]["cursors"]["after"].text();

@@ -90,7 +90,7 @@ fn country(typed: &str) -> Result<String> {
     }
     Err(Error::invalid(wording!(
         "no_country",
-        "'{code}' is no country code: it looks like ES, GB or US",
+        "'{code}' is not a country code: it looks like ES, GB or US",
         code
     )))
 }

@@ -88,7 +88,7 @@ fn prefix(typed: &str) -> Result<String> {
     }
     Err(Error::invalid(wording!(
         "no_dial_prefix",
-        "'{typed}' is no beginning of a number or an extension: it looks like +34, +34 6 or 2",
+        "'{typed}' is not a prefix of a number or an extension: it looks like +34, +34 6 or 2",
         typed
     )))
 }

@@ -8,7 +8,7 @@ const PASSWORD_PAUSE_MS: i64 = 30_000;
 
 /// A carrier's code is looked up before the status. Any other rejection fails that call alone.
 pub static ERRORS: ErrorTable = ErrorTable {
-    provider: "SIP exchanges and trunks",
+    provider: "SIP PBXs and trunks",
     rows: &[
         ErrorRow::new(&["401", "407"], Cause::Credentials, "The user or the password is wrong or missing.")
             .pause_ms(PASSWORD_PAUSE_MS),
@@ -16,33 +16,25 @@ pub static ERRORS: ErrorTable = ErrorTable {
         ErrorRow::new(
             &["403"],
             Cause::CallRefused,
-            "The call is forbidden. Three refusals in a row turn health red.",
+            "The call is forbidden. Three rejections in a row turn health red.",
         ),
         ErrorRow::new(
             &["404", "410", "484", "485", "604"],
             Cause::CallRefused,
-            "The number does not exist, or is not in the format that the exchange wants.",
+            "The number does not exist, or is not in the format that the PBX wants.",
         ),
         ErrorRow::new(
             &["415", "488", "606"],
             Cause::NoCommonCodec,
             "None of the offered codecs is accepted.",
         ),
-        ErrorRow::new(&["421"], Cause::PbxRefuses, "The exchange requires a SIP extension, such as PRACK."),
-        ErrorRow::new(
-            &["500", "502", "504"],
-            Cause::PbxDown,
-            "The exchange, or the one behind it, has failed.",
-        ),
-        ErrorRow::new(
-            &["503"],
-            Cause::CallLimit,
-            "The exchange is overloaded, or a limit of calls is reached.",
-        ),
+        ErrorRow::new(&["421"], Cause::PbxRefuses, "The PBX requires a SIP extension, such as PRACK."),
+        ErrorRow::new(&["500", "502", "504"], Cause::PbxDown, "The PBX, or the one behind it, has failed."),
+        ErrorRow::new(&["503"], Cause::CallLimit, "The PBX is overloaded, or a limit of calls is reached."),
         ErrorRow::new(
             &["32001", "32012"],
             Cause::CallLimit,
-            "Twilio: the limit of calls a second is reached.",
+            "Twilio: the limit of calls per second is reached.",
         ),
         ErrorRow::new(&["32005"], Cause::Restricted, "Twilio has disabled calls for the account."),
         ErrorRow::new(

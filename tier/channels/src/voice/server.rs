@@ -42,7 +42,7 @@ impl Server {
                 Err(fault(Cause::PrivateAddress, &"an operator must list it in --webhook-networks"))
             }
             Ok(Err(failure)) => Err(fault(Cause::PbxDown, &failure)),
-            Err(_) => Err(fault(Cause::PbxDown, &"the name server does not answer")),
+            Err(_) => Err(fault(Cause::PbxDown, &"the name server does not respond")),
         }
     }
 }
@@ -62,7 +62,7 @@ impl Address {
         Self::read(&typed).ok_or_else(|| {
             Error::invalid(wording!(
                 "no_exchange",
-                "'{typed}' is no address of an exchange: it looks like pbx.example.com or pbx.example.com:5060",
+                "'{typed}' is not the address of a PBX: it looks like pbx.example.com or pbx.example.com:5060",
                 typed
             ))
         })

@@ -212,7 +212,7 @@ impl Settings {
             ))),
             None if !self.registers => Err(Error::invalid(wording!(
                 "no_fixed_port",
-                "without registration the exchange must know our port: give one, such as 5060"
+                "without registration the PBX must know our port: enter one, such as 5060"
             ))),
             _ => Ok(()),
         }
@@ -268,7 +268,7 @@ fn sip_name(name: &str, others: &str) -> Result<String> {
     }
     Err(Error::invalid(wording!(
         "no_sip_name",
-        "'{name}' is no user or extension at an exchange: it has up to 64 letters, digits and * # . _ -",
+        "'{name}' is not a user or extension at a PBX: it has up to 64 letters, digits and * # . _ -",
         name
     )))
 }
@@ -287,7 +287,7 @@ fn peer(typed: &str) -> Result<String> {
     }
     Err(Error::invalid(wording!(
         "no_peer",
-        "'{typed}' is no address or network of an exchange: it looks like 192.0.2.7 or 192.0.2.0/24",
+        "'{typed}' is not the address or network of a PBX: it looks like 192.0.2.7 or 192.0.2.0/24",
         typed
     )))
 }

@@ -66,10 +66,10 @@ fn address(field: &Value) -> Option<String> {
 async fn read_number(own: &Number) -> Result<Value, Fault> {
     let listed = account::numbers(own).await?.into_iter().find(|listed| listed.id == own.settings.number_id);
     let listed =
-        listed.ok_or_else(|| Cause::UnknownAccount.with("the account has no number with this id"))?;
+        listed.ok_or_else(|| Cause::UnknownAccount.with("the account has no number with this ID"))?;
     if last_digits(&listed.number) != last_digits(&own.settings.number) {
         let number = listed.number.replace([' ', '-'], "");
-        let detail = format!("the phone number id is that of {number}: correct it, or the number");
+        let detail = format!("the phone number ID is that of {number}: correct it, or the number");
         return Err(Cause::UnknownAccount.with(detail));
     }
     own.graph.get(&listed.id, &[("fields", "status,health_status,webhook_configuration")]).await

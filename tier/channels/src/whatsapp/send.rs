@@ -68,7 +68,7 @@ async fn upload(number: &Number, file: &OutgoingFile) -> Result<Value, Fault> {
     let id =
         number.graph.post_parts(&number.path("media"), parts).await.map_err(Fault::repeatable)?["id"].text();
     if id.is_empty() {
-        return Err(Cause::ProviderDown.with("the upload's answer names no file"));
+        return Err(Cause::ProviderDown.with("the upload's response names no file"));
     }
     let kinds = [("image", IMAGE), ("audio", AUDIO), ("video", VIDEO)];
     Ok(match kinds.into_iter().find(|(_, kind)| kind.has(&file.name)) {

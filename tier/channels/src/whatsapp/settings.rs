@@ -71,13 +71,13 @@ pub(super) fn check(values: &Values) -> Result<Values> {
     limits::count("prefixes", blocked.len(), 8 * limits::FIELDS_MAX)?;
     let messaging_account_id = match given.messaging_account_id.trim() {
         "" => String::new(),
-        id => form::identifier("account id", id, "102290129340398")?,
+        id => form::identifier("account ID", id, "102290129340398")?,
     };
     Ok(form::write(&Settings {
         number: phone_numbers::international(&given.number)?,
-        number_id: form::identifier("phone number id", &given.number_id, "106540352242922")?,
-        account_id: form::identifier("account id", &given.account_id, "102290129340398")?,
-        app_id: form::identifier("app id", &given.app_id, "1517776481860111")?,
+        number_id: form::identifier("phone number ID", &given.number_id, "106540352242922")?,
+        account_id: form::identifier("account ID", &given.account_id, "102290129340398")?,
+        app_id: form::identifier("app ID", &given.app_id, "1517776481860111")?,
         api: given.api.checked()?,
         messaging_account_id,
         blocked,
@@ -94,7 +94,7 @@ fn prefix(typed: &str) -> Result<String> {
     let typed = limits::name("name", typed)?;
     Err(Error::invalid(wording!(
         "no_prefix",
-        "'{typed}' is no beginning of a number: it looks like +53",
+        "'{typed}' is not a prefix of a number: it looks like +53",
         typed
     )))
 }

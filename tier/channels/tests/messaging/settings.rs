@@ -36,13 +36,13 @@ fn typed_settings_get_their_normal_form() {
 #[test]
 fn a_wrong_setting_is_named() {
     for (connector, field, typed, words) in [
-        ("twilio", "number", json!("202 555 0100"), "no complete phone number"),
-        ("twilio", "account_sid", json!("SK123"), "is no account SID"),
-        ("twilio", "account_sid", json!("AC1/../AC2"), "is no account SID"),
-        ("twilio", "mms_countries", json!(["USA"]), "no country code"),
-        ("whatsapp", "number_id", json!("+1 202 555 0100"), "is no phone number id"),
-        ("whatsapp", "blocked", json!(["Cuba"]), "no beginning of a number"),
-        ("messenger", "page_id", json!("my.shop"), "is no Page id"),
+        ("twilio", "number", json!("202 555 0100"), "not a complete phone number"),
+        ("twilio", "account_sid", json!("SK123"), "is not a valid account SID"),
+        ("twilio", "account_sid", json!("AC1/../AC2"), "is not a valid account SID"),
+        ("twilio", "mms_countries", json!(["USA"]), "not a country code"),
+        ("whatsapp", "number_id", json!("+1 202 555 0100"), "is not a valid phone number ID"),
+        ("whatsapp", "blocked", json!(["Cuba"]), "not a prefix of a number"),
+        ("messenger", "page_id", json!("my.shop"), "is not a valid Page ID"),
     ] {
         let refusal = checked(connector, &json!({ field: typed })).unwrap_err();
         assert!(refusal.contains(words), "{refusal}");

@@ -53,15 +53,15 @@ fn typed_settings_get_their_normal_form() {
 #[test]
 fn a_wrong_setting_is_named() {
     for (typed, words) in [
-        (json!({ "server": "https://pbx.example.com/admin" }), "no address of an exchange"),
-        (json!({ "server": "pbx.example.com:70000" }), "no address of an exchange"),
-        (json!({ "server": "pbx.example.com;transport=wss" }), "no address of an exchange"),
+        (json!({ "server": "https://pbx.example.com/admin" }), "not the address of a PBX"),
+        (json!({ "server": "pbx.example.com:70000" }), "not the address of a PBX"),
+        (json!({ "server": "pbx.example.com;transport=wss" }), "not the address of a PBX"),
         (json!({ "user": "" }), "the user is missing"),
-        (json!({ "user": "100\r\nX-Other: 1" }), "no user or extension"),
-        (json!({ "auth_user": "a\", realm=\"b" }), "no user or extension"),
-        (json!({ "number": "900 123 456" }), "no complete phone number"),
-        (json!({ "prefixes": ["*"] }), "no beginning of a number"),
-        (json!({ "other_peers": ["0.0.0.0/0"] }), "no address or network"),
+        (json!({ "user": "100\r\nX-Other: 1" }), "not a user or extension"),
+        (json!({ "auth_user": "a\", realm=\"b" }), "not a user or extension"),
+        (json!({ "number": "900 123 456" }), "not a complete phone number"),
+        (json!({ "prefixes": ["*"] }), "not a prefix of a number"),
+        (json!({ "other_peers": ["0.0.0.0/0"] }), "not the address or network"),
         (json!({ "music": "100" }), "an extension of its own"),
         (json!({ "port": 506 }), "from 1024"),
         (json!({ "registers": false }), "must know our port"),

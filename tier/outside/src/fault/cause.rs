@@ -64,12 +64,12 @@ causes! {
         "check the routing cluster with `centralita doctor`";
     /// The cluster rejects a conversation, as when its queue is full.
     NotRouted = "not_routed", Account, Automatic,
-        "make room in the touchpoint's queues, or give it others";
+        "reduce the backlog in the touchpoint's queues, or choose other queues";
     Store = "store", Account, Automatic,
         "check the message store, and the tier's log";
     /// An app cannot be reached.
     Unreachable = "unreachable", Account, Automatic,
-        "check that the app runs, and its address and certificate";
+        "check that the app is running, and check its URL and certificate";
     /// An app responds with 5xx.
     AppFailed = "app_failed", Account, Automatic,
         "look for the error in the app's log";
@@ -78,26 +78,26 @@ causes! {
         "raise the app's limit for webhooks";
     /// An app responds with another 4xx.
     Refused = "refused", Account, Automatic,
-        "check the webhook's address and the signing secret";
+        "check the webhook URL and the signing secret";
     /// An app responds with 410.
     Gone = "gone", Account, AfterFix,
-        "correct the webhook's address, or remove it";
+        "correct the webhook URL, or remove it";
     /// An app responds with 3xx.
     Redirected = "redirected", Account, AfterFix,
-        "give the address that the redirect leads to";
+        "enter the URL that it redirects to";
     PrivateAddress = "private_address", Account, AfterFix,
-        "give a public address, or list this one in --webhook-networks";
+        "enter a public address, or list this one in --webhook-networks";
     BadAddress = "bad_address", Account, AfterFix,
-        "correct the address, which must begin with https://";
+        "correct the URL, which must start with https://";
     ProviderDown = "provider_down", Account, Automatic,
-        "check the provider's address and its status page";
+        "check the provider's URL and its status page";
     ProviderBusy = "provider_busy", Account, Automatic,
         "lower the rate in the settings, or ask the provider for a higher one";
     Credentials = "credentials", Account, AfterFix,
         "enter valid credentials, or sign in again";
     /// TLS cannot be set up.
     Encryption = "encryption", Account, AfterFix,
-        "check the server's name, port, kind of TLS and certificate";
+        "check the server's name, port, type of TLS and certificate";
     /// A provider's webhook has a wrong signature.
     Signature = "signature", Account, Automatic,
         "give the touchpoint the secret that the provider signs with";
@@ -106,28 +106,28 @@ causes! {
         "check the format and version that the provider is set to";
     /// A request was sent, but no response arrived.
     NoAnswer = "no_answer", Account, Automatic,
-        "look in the provider's log whether it arrived";
+        "check in the provider's log whether the request arrived";
     /// US carriers take no messages from the number until it is verified or registered.
     Unregistered = "unregistered", Account, AfterFix,
         "1. In the provider's console, submit the toll-free verification; for a local US number, register the \
          brand and an A2P 10DLC campaign, and add the number to it. 2. Wait for the approval, which takes days. \
-         3. Press Settled under the touchpoint's Health, and have the failed messages sent again";
+         3. Press “Mark as resolved” under the touchpoint's Health, and have the failed messages sent again";
     /// The provider has blocked or limited the account.
     Restricted = "restricted", Account, AfterFix,
-        "read the reason in the provider's console and settle it, then press Settled under the touchpoint's \
+        "read the reason in the provider's console and fix it, then press “Mark as resolved” under the touchpoint's \
          Health";
     /// Expected webhooks are not arriving.
     Silent = "silent", Account, AfterFix,
-        "check at the provider that the webhook's address is set, subscribed and reachable";
+        "check at the provider that the webhook URL is set, subscribed and reachable";
     /// The user or token lacks a permission.
     NotAllowed = "not_allowed", Account, AfterFix,
-        "give the user or token the permission that the provider's answer names";
+        "give the user or token the permission named in the provider's response";
     /// The response did not come from the connection's service.
     OtherService = "other_service", Account, AfterFix,
-        "check the connection's address";
+        "check the connection's URL";
     /// Salesforce gives tokens only at the company's own domain.
     NotMyDomain = "not_my_domain", Account, AfterFix,
-        "give the company's My Domain, such as acme.my.salesforce.com";
+        "enter the company's My Domain, such as acme.my.salesforce.com";
     /// Salesforce's app has no client credentials flow, or no user to run as.
     NoRunAsUser = "no_run_as_user", Account, AfterFix,
         "enable the app's client credentials flow, and choose a user to run as";
@@ -139,10 +139,10 @@ causes! {
         "wait until the limit resets, or ask the provider for a higher one";
     /// The PBX does not respond.
     PbxDown = "exchange_down", Account, Automatic,
-        "check the exchange's address, port and transport, and the firewall between";
+        "check the PBX's address, port and transport, and any firewall in between";
     /// The PBX rejects the account for a reason other than its password.
     PbxRefuses = "exchange_refuses", Account, AfterFix,
-        "check the user and the domain, and that the exchange allows our address";
+        "check the user and the SIP domain, and that the PBX allows our address";
     /// Our port for SIP cannot be opened.
     PortTaken = "port_taken", Account, Automatic,
         "give the touchpoint another port, or none, and check --sip-listen";
@@ -154,10 +154,10 @@ causes! {
         "run the touchpoint's test, and press Subscribe";
     /// The provider sends incoming messages to another URL.
     WrongWebhook = "wrong_webhook", Account, AfterFix,
-        "at the provider, enter the touchpoint's webhook address";
+        "at the provider, enter the touchpoint's webhook URL";
     /// The provider does not know this account or id.
     UnknownAccount = "unknown_account", Account, AfterFix,
-        "compare the address and the ids in the settings with those in the provider's console";
+        "compare the address and the IDs in the settings with those in the provider's console";
     /// The account may not send from our number or address.
     UnverifiedSender = "unverified_sender", Account, AfterFix,
         "check the number or address in the settings, and verify or register it at the provider";
@@ -173,10 +173,10 @@ causes! {
         "clear the user name, or list it under the aliases if it is an address of this mailbox";
     /// Our mailbox is full.
     MailboxFull = "mailbox_full", Account, AfterFix,
-        "delete or archive old mail, or give the mailbox more storage";
+        "delete or archive old e-mail, or give the mailbox more storage";
     /// The PBX or carrier takes no more calls at the moment.
     CallLimit = "call_limit", Account, Automatic,
-        "lower the calls a second in the settings, or ask the carrier for a higher limit";
+        "lower the calls per second in the settings, or ask the carrier for a higher limit";
     /// The two sides of a call have no codec in common.
     NoCommonCodec = "no_common_codec", Account, Automatic,
         "enable the trunk's codec on the phones, or let the PBX transcode";
@@ -197,10 +197,10 @@ causes! {
         "send a link to the file, or use another channel";
     /// Several cases have one conversation's id.
     SeveralCases = "several_cases", Thread, Never,
-        "empty the External ID field of all cases but one, and make it Unique";
+        "clear the External ID field of all cases but one, and make it Unique";
     /// Another user is changing the ticket or case.
     RecordBusy = "record_busy", Thread, Automatic,
-        "wait: it is tried again";
+        "wait: the action is retried automatically";
     /// Another app controls this conversation.
     ThreadTaken = "thread_taken", Thread, Never,
         "pass the conversation back in the Page's inbox, or make this app the Page's default for conversation \
@@ -242,10 +242,10 @@ causes! {
         "check the channel's name, and invite the app to it";
     /// A service rejects an action's request.
     Declined = "declined", Message, Never,
-        "read the answer, correct the action, and retry";
+        "read the response, correct the action, and retry";
     /// An action makes no request, as when its text is empty.
     Unsendable = "unsendable", Message, Never,
-        "correct the action, or give its placeholders a default";
+        "correct the action, or give its variables a default value";
     /// An agent has no phone, or one that the touchpoint may not dial.
     NoPhone = "no_phone", Message, Never,
         "give the agent a phone, and allow its prefix";
@@ -272,7 +272,7 @@ causes! {
         "look up the status and the Call-ID in the log of the PBX or carrier";
     /// A request from an unknown address was dropped.
     UnknownPeer = "unknown_peer", Message, Never,
-        "if the address belongs to your PBX or carrier, add it to the further addresses in the settings";
+        "if the address belongs to your PBX or carrier, add it to “Other PBX addresses” in the settings";
 }
 
 impl Cause {

@@ -105,7 +105,7 @@ impl TokenEndpoint {
 
     fn build(&self, fields: &[(&str, &str)], client_auth: ClientAuth) -> Result<Request<String>, Fault> {
         let uri = access::http::target(&self.url);
-        let uri = uri.map_err(|fault| Cause::BadAddress.with(format!("OAuth: the token address {fault}")))?;
+        let uri = uri.map_err(|fault| Cause::BadAddress.with(format!("OAuth: the token URL {fault}")))?;
         let mut request = Request::post(uri)
             .header(CONTENT_TYPE, "application/x-www-form-urlencoded")
             .header(ACCEPT, "application/json");

@@ -13,7 +13,7 @@ pub static ERRORS: ErrorTable = ErrorTable {
         ErrorRow::new(
             &["invalid_client", "invalid_client_id", "AADSTS7000215", "AADSTS7000218"],
             Cause::Credentials,
-            "The client's id or secret is wrong.",
+            "The client's ID or secret is wrong.",
         ),
         ErrorRow::new(&["AADSTS7000222"], Cause::Credentials, "The client's secret has expired."),
         ErrorRow::new(
@@ -34,12 +34,12 @@ pub static ERRORS: ErrorTable = ErrorTable {
         ErrorRow::new(
             &["AADSTS700016", "AADSTS90002", "AADSTS900023"],
             Cause::UnknownAccount,
-            "The tenant does not exist, or has no app with this id.",
+            "The tenant does not exist, or has no app with this ID.",
         ),
         ErrorRow::new(
             &["AADSTS50194", "AADSTS50059"],
             Cause::UnknownAccount,
-            "The sign-in and token addresses must contain the tenant's id.",
+            "The sign-in and token URLs must contain the tenant's ID.",
         ),
         ErrorRow::new(
             &["consent_required", "AADSTS65001", "AADSTS90094"],
@@ -59,7 +59,7 @@ pub static ERRORS: ErrorTable = ErrorTable {
         ErrorRow::new(
             &["unauthorized_client", "unsupported_grant_type"],
             Cause::NotAllowed,
-            "The client may not use this kind of grant.",
+            "The client may not use this grant type.",
         ),
         ErrorRow::new(
             &["rate_limit_exceeded", "AADSTS50196", "AADSTS90055"],

@@ -56,7 +56,7 @@ pub static ERRORS: ErrorTable = ErrorTable {
         ErrorRow::new(
             &["[AUTHENTICATIONFAILED]", "[EXPIRED]", "AUTHENTICATE failed", "LOGIN failed"],
             Cause::Credentials,
-            "The sign-in was refused.",
+            "The sign-in was rejected.",
         ),
     ],
 };

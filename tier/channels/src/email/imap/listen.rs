@@ -157,7 +157,7 @@ async fn read_page(
     let mut rest = &listed[..];
     while !rest.is_empty() {
         if cursor.withheld.len() >= WITHHELD_MAX {
-            let detail = "the server withholds too many mails; History, Set aside lists them";
+            let detail = "the server withholds too many e-mails; History, Set aside lists them";
             return Err(inbox.connection.server.fault(Cause::ProviderDown, "reading", detail));
         }
         let length = if rest[0].uid <= cursor.singly_until { 1 } else { batch_length(rest) };

@@ -76,13 +76,13 @@ pub static ERRORS: ErrorTable = ErrorTable {
         ErrorRow::new(
             &["432 4.3.2 Concurrent", "thread limit exceeded", "Too many concurrent", "Maximum sending rate exceeded"],
             Cause::ProviderBusy,
-            "There are too many connections, or too many mails a second.",
+            "There are too many connections, or too many e-mails per second.",
         )
         .pause_ms(2_000),
         ErrorRow::new(
             &["submission rate for this client"],
             Cause::ProviderBusy,
-            "Exchange's limit of mails a minute is reached.",
+            "Exchange's limit of e-mails per minute is reached.",
         )
         .pause_ms(MINUTE_MS),
         ErrorRow::new(
@@ -96,19 +96,19 @@ pub static ERRORS: ErrorTable = ErrorTable {
             "Authenticated SMTP is turned off, or the account's ordinary password is not allowed.",
         ),
         ErrorRow::new(&["Must issue a STARTTLS", "STARTTLS is required", "538"], Cause::Encryption, "The server requires TLS."),
-        ErrorRow::new(&["530", "534", "535"], Cause::Credentials, "The sign-in is missing or was refused."),
+        ErrorRow::new(&["530", "534", "535"], Cause::Credentials, "The sign-in is missing or was rejected."),
         ErrorRow::new(
             &["potential security issue", "illegal attachment"],
             Cause::Rejected,
             "Google blocks this attachment or link.",
         ),
         ErrorRow::new(&["5.1.1", "5.1.2", "5.1.3", "5.1.10", "5.2.1", "5.2.2"], Cause::NoRecipient, "A recipient's mailbox does not exist, or is disabled or full."),
-        ErrorRow::new(&["5.2.3", "5.3.4", "552"], Cause::TooLarge, "The mail is too large."),
-        ErrorRow::new(&["421", "4.3.1", "4.3.2", "4.3.5"], Cause::ProviderDown, "The server takes no mail at the moment."),
+        ErrorRow::new(&["5.2.3", "5.3.4", "552"], Cause::TooLarge, "The e-mail is too large."),
+        ErrorRow::new(&["421", "4.3.1", "4.3.2", "4.3.5"], Cause::ProviderDown, "The server accepts no e-mail at the moment."),
         ErrorRow::new(
             &["4.2.1", "4.2.2"],
             Cause::RecipientDeferred,
-            "A recipient cannot take mail yet. Any other 4xx reply to a recipient counts the same.",
+            "A recipient cannot accept e-mail yet. Any other 4xx reply to a recipient counts the same.",
         ),
     ],
 };

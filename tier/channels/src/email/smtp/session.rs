@@ -175,9 +175,8 @@ impl Session {
     pub(in crate::email) async fn announce(&mut self, email: &ComposedEmail) -> Result<(), Fault> {
         if let Some(max) = self.bytes_max.filter(|max| email.bytes.len() > *max) {
             let [bytes, max] = [email.bytes.len(), max].map(|bytes| bytes as f64 / 1e6);
-            return Err(
-                Cause::TooLarge.with(format!("the mail has {bytes:.1} MB, and the server takes {max:.1} MB"))
-            );
+            return Err(Cause::TooLarge
+                .with(format!("the e-mail has {bytes:.1} MB, and the server takes {max:.1} MB")));
         }
         self.name_sender(email).await?;
         for recipient in &email.recipients {
@@ -202,7 +201,7 @@ impl Session {
                 return Err(classify_error(&self.server, context, "sending", &error));
             }
             Ok(Err(error)) => return Err(self.server.fault(Cause::NoAnswer, "sending", error)),
-            Err(_) => return Err(self.server.fault(Cause::NoAnswer, "sending", "no answer in time")),
+            Err(_) => return Err(self.server.fault(Cause::NoAnswer, "sending", "no response in time")),
         };
         self.close().await;
         Ok(reply.first_line().and_then(thread_token::ses_id_in_reply))

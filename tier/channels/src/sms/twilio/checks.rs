@@ -139,5 +139,6 @@ async fn get<T: DeserializeOwned>(
 
 fn parse<T: DeserializeOwned>(status: StatusCode, body: &[u8]) -> Result<T, Fault> {
     errors::check_response(status, body)?;
-    serde_json::from_slice(body).map_err(|_| Cause::OtherService.with("the answer is not from Twilio's API"))
+    serde_json::from_slice(body)
+        .map_err(|_| Cause::OtherService.with("the response is not from Twilio's API"))
 }

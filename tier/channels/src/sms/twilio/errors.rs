@@ -29,7 +29,7 @@ pub static ERRORS: ErrorTable = ErrorTable {
             Cause::UnverifiedSender,
             "Our number is invalid, or belongs to another account.",
         ),
-        ErrorRow::new(&["21609"], Cause::BadAddress, "Our address for status callbacks is not a public one."),
+        ErrorRow::new(&["21609"], Cause::BadAddress, "Our URL for status callbacks is not a public one."),
         ErrorRow::new(&["30032"], Cause::Unregistered, "The toll-free number is not verified."),
         ErrorRow::new(&["30034"], Cause::Unregistered, "The number is not registered for A2P 10DLC."),
         ErrorRow::new(&["20429"], Cause::ProviderBusy, "The account has too many requests at once.")
@@ -75,7 +75,7 @@ pub static ERRORS: ErrorTable = ErrorTable {
         ErrorRow::new(
             &["30022", "30023", "30027"],
             Cause::Rejected,
-            "The recipient's carrier takes no more of our A2P 10DLC messages for now.",
+            "The recipient's carrier takes no more of our A2P 10DLC messages at the moment.",
         ),
         ErrorRow::new(&["30007"], Cause::Filtered, "The carrier has filtered the message."),
         ErrorRow::new(

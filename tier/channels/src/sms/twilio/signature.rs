@@ -28,7 +28,7 @@ pub(super) fn verify(twilio: &Twilio, webhook: &Webhook<'_>) -> Result<(), Fault
         return Ok(());
     }
     Err(Cause::Signature.with(format!(
-        "X-Twilio-Signature is missing, or not made with the {key_name} and the address under Install"
+        "X-Twilio-Signature is missing, or not made with the {key_name} and the URL under Install"
     )))
 }
 
