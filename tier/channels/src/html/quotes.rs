@@ -1,7 +1,7 @@
 //! Collapses the quoted e-mail at the end of a document. It works on sanitised HTML, in which every element is closed.
 
 use super::sanitise::clean_body;
-use super::tokens::{PositionedToken, Tag, Token, tokens};
+use super::tokens::{Tag, Token, tokens};
 use super::{style_sheet, to_text};
 use crate::email::read::announces_forward;
 
@@ -22,15 +22,15 @@ pub fn clean_folded(html: &str, label: &str) -> String {
     let (reply, quote) = body.split_at(at);
     let around = open_elements(reply);
     let closed: String = around.iter().rev().map(|tag| format!("</{}>", tag.name)).collect();
-    let opened: String = around.iter().map(|tag| tag.source).collect();
+    let opened: String = around.iter().map(|tag| &reply[tag.span.clone()]).collect();
     let label = label.replace('&', "&amp;").replace('<', "&lt;");
     format!("{sheet}{reply}{closed}<details><summary>{label}</summary>{opened}{quote}</details>")
 }
 
 fn quote_at(body: &str) -> Option<usize> {
     let mut search = Search { body, ..Search::default() };
-    for positioned in tokens(body) {
-        if search.step(&positioned) == Step::Done {
+    for token in tokens(body) {
+        if search.step(&token) == Step::Done {
             break;
         }
     }
@@ -65,28 +65,30 @@ struct Search<'a> {
 }
 
 impl Search<'_> {
-    fn step(&mut self, positioned: &PositionedToken) -> Step {
-        let at = self.openings_at.take().unwrap_or(positioned.at);
+    fn step(&mut self, token: &Token) -> Step {
+        let openings_at = self.openings_at.take();
         let is_own = self.skipped_depth.is_none();
-        match positioned.token {
+        match token {
             Token::Open(tag) => {
                 self.depth += usize::from(!tag.is_any(&VOID));
                 if is_own {
-                    return self.open(tag, at);
+                    return self.open(tag, openings_at.unwrap_or(tag.span.start));
                 }
             }
             Token::Close(_) => {
                 self.skipped_depth.take_if(|depth| *depth == self.depth);
                 self.depth = self.depth.saturating_sub(1);
             }
-            Token::Text(text) if text.replace("&nbsp;", "").trim().is_empty() => self.openings_at = Some(at),
-            Token::Text(_) if is_own => self.quote_at = None,
+            Token::Text { text, at } if text.trim().is_empty() => {
+                self.openings_at = openings_at.or(Some(*at))
+            }
+            Token::Text { .. } if is_own => self.quote_at = None,
             _ => {}
         }
         Step::Next
     }
 
-    fn open(&mut self, tag: Tag, at: usize) -> Step {
+    fn open(&mut self, tag: &Tag, at: usize) -> Step {
         if tag.is("img") {
             self.quote_at = None;
             return Step::Next;
@@ -116,21 +118,21 @@ fn is_attribution(html: &str) -> bool {
     text.ends_with([':', '：']) && !text.contains('\n')
 }
 
-fn is_divider(tag: Tag) -> bool {
+fn is_divider(tag: &Tag) -> bool {
     let style = tag.get("style").to_ascii_lowercase().replace(' ', "");
     let is_outlooks =
         ["border-top:solid#e1e1e1", "border-top:solid#b5c4df"].iter().any(|rule| style.contains(rule));
     is_outlooks || is_marked(tag, &DIVIDERS) || tag.get("data-marker") == "__DIVIDER__"
 }
 
-fn is_marked(tag: Tag, marks: &[&str]) -> bool {
+fn is_marked(tag: &Tag, marks: &[&str]) -> bool {
     marks.iter().any(|mark| tag.get("class").contains(mark) || tag.get("id").contains(mark))
 }
 
-fn open_elements(html: &str) -> Vec<Tag<'_>> {
+fn open_elements(html: &str) -> Vec<Tag> {
     let mut open = Vec::new();
-    for positioned in tokens(html) {
-        match positioned.token {
+    for token in tokens(html) {
+        match token {
             Token::Open(tag) if !tag.is_any(&VOID) => open.push(tag),
             Token::Close(_) => drop(open.pop()),
             _ => {}

@@ -1,14 +1,14 @@
 //! Merges a document's style sheets and body colours into one safe style sheet.
 
-use super::tokens::{Tag, Token, tokens, unescape};
+use super::tokens::{Tag, Token, tokens};
 
 /// A `<style>` element that cannot end early or import; empty if the document has no styles.
 pub(super) fn of(html: &str) -> String {
     let mut rules = String::new();
-    for positioned in tokens(html) {
-        match positioned.token {
-            Token::Sheet(sheet) => rules.push_str(sheet),
-            Token::Open(tag) if tag.is("body") => rules.push_str(&body_rule(tag)),
+    for token in tokens(html) {
+        match token {
+            Token::StyleSheet(sheet) => rules.push_str(&sheet),
+            Token::Open(tag) if tag.is("body") => rules.push_str(&body_rule(&tag)),
             _ => {}
         }
     }
@@ -18,12 +18,12 @@ pub(super) fn of(html: &str) -> String {
     format!("<style>{}</style>", disarm(&rules))
 }
 
-fn body_rule(body: Tag) -> String {
+fn body_rule(body: &Tag) -> String {
     let mut declarations = String::new();
     for (attribute, property) in [("bgcolor", "background-color:"), ("text", "color:"), ("style", "")] {
         let value = body.get(attribute);
         if !value.is_empty() {
-            declarations.extend([property, &unescape(value), ";"]);
+            declarations.extend([property, value, ";"]);
         }
     }
     if declarations.is_empty() { declarations } else { format!("body{{{declarations}}}") }

@@ -1,7 +1,7 @@
 //! Converts HTML to plain text.
 
 use super::sanitise::is_link;
-use super::tokens::{Tag, Token, tokens, unescape};
+use super::tokens::{Tag, Token, tokens};
 
 /// Deeper quotes and lists are written like these.
 const DEPTH_MAX: usize = 8;
@@ -30,12 +30,12 @@ const BLOCKS: [&str; 17] = [
 #[must_use]
 pub fn to_text(html: &str) -> String {
     let mut writer = TextWriter::default();
-    for positioned in tokens(html) {
-        match positioned.token {
-            Token::Text(text) => writer.write(&unescape(text)),
-            Token::Open(tag) => writer.open(tag),
-            Token::Close(tag) => writer.close(tag),
-            Token::Sheet(_) | Token::Invisible => {}
+    for token in tokens(html) {
+        match token {
+            Token::Text { text, .. } => writer.write(&text),
+            Token::Open(tag) => writer.open(&tag),
+            Token::Close(tag) => writer.close(&tag),
+            Token::StyleSheet(_) => {}
         }
     }
     writer.end_link();
@@ -76,8 +76,8 @@ struct TextWriter {
 }
 
 impl TextWriter {
-    fn open(&mut self, tag: Tag) {
-        match tag.name.to_ascii_lowercase().as_str() {
+    fn open(&mut self, tag: &Tag) {
+        match tag.name.as_str() {
             "br" => self.break_line(),
             "p" => self.is_in_word_line = tag.get("class").contains("Mso"),
             "pre" => self.is_preformatted = true,
@@ -86,16 +86,14 @@ impl TextWriter {
             "ol" if self.lists.len() < DEPTH_MAX => self.lists.push(List::Numbers { last: 0 }),
             "li" => self.start_item(),
             "a" => self.start_link(tag.get("href")),
-            "img" if !tag.get("alt").trim().is_empty() => {
-                self.write(&format!("[{}]", unescape(tag.get("alt"))))
-            }
+            "img" if !tag.get("alt").trim().is_empty() => self.write(&format!("[{}]", tag.get("alt"))),
             _ => {}
         }
         self.part(tag);
     }
 
-    fn close(&mut self, tag: Tag) {
-        match tag.name.to_ascii_lowercase().as_str() {
+    fn close(&mut self, tag: &Tag) {
+        match tag.name.as_str() {
             "pre" => self.is_preformatted = false,
             "blockquote" => self.quotes = self.quotes.saturating_sub(1),
             "ul" | "ol" => drop(self.lists.pop()),
@@ -106,7 +104,7 @@ impl TextWriter {
         self.part(tag);
     }
 
-    fn part(&mut self, tag: Tag) {
+    fn part(&mut self, tag: &Tag) {
         let is_line = tag.is("p") && (self.is_in_word_line || !self.lists.is_empty());
         if is_line || tag.is_any(&BLOCKS) {
             self.gap = self.gap.max(Gap::Line);
@@ -135,7 +133,7 @@ impl TextWriter {
     fn start_link(&mut self, address: &str) {
         self.end_link();
         self.link =
-            is_link(address).then(|| Link { address: unescape(address.trim()), text_at: self.text.len() });
+            is_link(address).then(|| Link { address: address.trim().to_owned(), text_at: self.text.len() });
     }
 
     fn end_link(&mut self) {

@@ -1,167 +1,137 @@
-//! Splits HTML into tags and text. It builds no tree and does not recurse, so any input takes linear time and constant
-//! stack.
+//! Collects the events of the `html5gum` tokeniser into tags and text. No tree is built, so any depth of nesting takes
+//! linear time.
 //!
-//! It is not a security boundary: only the sanitiser decides what reaches a browser.
+//! This is not a security boundary: only the sanitiser decides what reaches a browser.
 
-use mail_parser::decoders::html::add_html_token;
+use html5gum::emitters::callback::{Callback, CallbackEmitter, CallbackEvent};
+use html5gum::{Span, State, Tokenizer};
+use std::ops::Range;
 
+/// The most attributes of one tag. The sanitiser's time grows with the square of their number.
+pub(super) const ATTRIBUTES_MAX: usize = 200;
 /// The elements whose content is neither markup nor shown.
 const INVISIBLE: [&str; 3] = ["script", "style", "title"];
-const ENTITY_BYTES_MAX: usize = 34;
 
-/// A piece of a document. Texts and attributes still have their entities.
-#[derive(Debug, Clone, Copy)]
-pub(crate) enum Token<'a> {
-    Text(&'a str),
-    Open(Tag<'a>),
-    Close(Tag<'a>),
-    Sheet(&'a str),
-    /// A comment, a declaration, a script or a title.
-    Invisible,
+/// A piece of a document, with its entities decoded. Comments and the content of scripts and titles are left out.
+pub(crate) enum Token {
+    Text { text: String, at: usize },
+    Open(Tag),
+    Close(Tag),
+    StyleSheet(String),
 }
 
-#[derive(Debug, Clone, Copy)]
-pub(crate) struct Tag<'a> {
-    pub name: &'a str,
-    /// The tag's source text, including its angle brackets.
-    pub source: &'a str,
-    attributes: &'a str,
+#[derive(Default)]
+pub(crate) struct Tag {
+    /// In lower case.
+    pub name: String,
+    /// Where the tag is in the document, including its angle brackets.
+    pub span: Range<usize>,
+    attributes: Vec<Attribute>,
+    has_invisible_content: bool,
 }
 
-pub(crate) struct Attribute<'a> {
-    name: &'a str,
-    value: &'a str,
+pub(crate) struct Attribute {
+    name: String,
+    pub value: String,
+    /// Where the value is in the document, without its quotes.
+    pub span: Range<usize>,
 }
 
-/// A token with its byte offset.
-pub(crate) struct PositionedToken<'a> {
-    pub at: usize,
-    pub token: Token<'a>,
-}
-
-pub(crate) fn tokens(html: &str) -> impl Iterator<Item = PositionedToken<'_>> {
-    let mut rest = html;
-    std::iter::from_fn(move || {
-        let at = html.len() - rest.len();
-        Some(PositionedToken { at, token: take_token(&mut rest)? })
-    })
-}
-
-/// Parses the tag at the start of a text, regardless of its context.
-pub(super) fn tag_at(mut text: &str) -> Option<Tag<'_>> {
-    let opening = if text.starts_with("</") { "</" } else { "<" };
-    let is_tag = text.strip_prefix(opening)?.starts_with(|character: char| character.is_ascii_alphabetic());
-    is_tag.then(|| take_tag(&mut text, opening))
-}
-
-impl<'a> Tag<'a> {
+impl Tag {
     pub fn is(&self, name: &str) -> bool {
-        self.name.eq_ignore_ascii_case(name)
+        self.name == name
     }
 
     pub fn is_any(&self, names: &[&str]) -> bool {
-        names.iter().any(|name| self.is(name))
+        names.contains(&self.name.as_str())
     }
 
-    pub fn attributes(&self) -> impl Iterator<Item = Attribute<'a>> + use<'a> {
-        let mut rest = self.attributes;
-        std::iter::from_fn(move || take_attribute(&mut rest))
+    pub fn attribute(&self, name: &str) -> Option<&Attribute> {
+        self.attributes.iter().find(|attribute| attribute.name == name)
     }
 
-    /// An attribute's value; empty if it is missing.
-    pub fn get(&self, name: &str) -> &'a str {
-        let found = self.attributes().find(|attribute| attribute.name.eq_ignore_ascii_case(name));
-        found.map_or("", |attribute| attribute.value)
+    /// An attribute's value, or an empty string if it is missing.
+    pub fn get(&self, name: &str) -> &str {
+        self.attribute(name).map_or("", |attribute| &attribute.value)
     }
 }
 
-fn take_token<'a>(rest: &mut &'a str) -> Option<Token<'a>> {
-    Some(match rest.as_bytes() {
-        [] => return None,
-        [b'<', b'!', b'-', b'-', ..] => skip_past(rest, "-->"),
-        [b'<', b'!' | b'?', ..] => skip_past(rest, ">"),
-        [b'<', b'/', character, ..] if character.is_ascii_alphabetic() => Token::Close(take_tag(rest, "</")),
-        [b'<', character, ..] if character.is_ascii_alphabetic() => take_opening(rest),
-        [_, later @ ..] => {
-            let length = later.iter().position(|byte| *byte == b'<').unwrap_or(later.len());
-            Token::Text(take(rest, length + 1))
+pub(crate) fn tokens(html: &str) -> impl Iterator<Item = Token> {
+    let mut tokenizer = Tokenizer::new_with_emitter(html, CallbackEmitter::new(Collector::default()));
+    std::iter::from_fn(move || {
+        let Ok(token) = tokenizer.next()?;
+        if matches!(&token, Token::Open(tag) if tag.has_invisible_content) {
+            tokenizer.set_state(State::RawText);
         }
+        Some(token)
     })
 }
 
-fn take_opening<'a>(rest: &mut &'a str) -> Token<'a> {
-    let tag = take_tag(rest, "<");
-    if !tag.is_any(&INVISIBLE) || tag.source.ends_with("/>") {
-        return Token::Open(tag);
-    }
-    let closes = |at: &usize| rest[at + 2..].get(..tag.name.len()).is_some_and(|name| tag.is(name));
-    let length = rest.match_indices("</").map(|(at, _)| at).find(closes).unwrap_or(rest.len());
-    let content = take(rest, length);
-    if tag.is("style") { Token::Sheet(content) } else { Token::Invisible }
+#[derive(Default)]
+struct Collector {
+    tag: Tag,
+    attribute_name: String,
+    /// The name of the invisible element that is open.
+    invisible: Option<String>,
 }
 
-fn take_tag<'a>(rest: &mut &'a str, opening: &str) -> Tag<'a> {
-    let start = *rest;
-    take(rest, opening.len());
-    let name =
-        take_until(rest, |character| character.is_ascii_whitespace() || matches!(character, '/' | '>'));
-    let after_name = *rest;
-    while take_attribute(rest).is_some() {}
-    let attributes = &after_name[..after_name.len() - rest.len()];
-    *rest = rest.strip_prefix('>').unwrap_or(rest);
-    Tag { name, attributes, source: &start[..start.len() - rest.len()] }
-}
-
-fn take_attribute<'a>(rest: &mut &'a str) -> Option<Attribute<'a>> {
-    take_until(rest, |character| !character.is_ascii_whitespace() && character != '/');
-    if rest.is_empty() || rest.starts_with('>') {
-        return None;
-    }
-    // An equals sign at the start of a name is a part of it.
-    let sign = usize::from(rest.starts_with('='));
-    let ends_name = |character: char| character.is_ascii_whitespace() || matches!(character, '/' | '>' | '=');
-    let name = take(rest, rest[sign..].find(ends_name).map_or(rest.len(), |length| sign + length));
-    let Some(after_sign) = rest.trim_ascii_start().strip_prefix('=') else {
-        return Some(Attribute { name, value: "" });
-    };
-    *rest = after_sign.trim_ascii_start();
-    let Some(quote) = rest.chars().next().filter(|character| matches!(character, '"' | '\'')) else {
-        let value = take_until(rest, |character| character.is_ascii_whitespace() || character == '>');
-        return Some(Attribute { name, value });
-    };
-    take(rest, 1);
-    let value = take_until(rest, |character| character == quote);
-    *rest = rest.strip_prefix(quote).unwrap_or(rest);
-    Some(Attribute { name, value })
-}
-
-fn skip_past<'a>(rest: &mut &'a str, end: &str) -> Token<'a> {
-    *rest = rest.split_once(end).map_or("", |(_, after)| after);
-    Token::Invisible
-}
-
-fn take_until<'a>(rest: &mut &'a str, ends: impl Fn(char) -> bool) -> &'a str {
-    take(rest, rest.find(ends).unwrap_or(rest.len()))
-}
-
-fn take<'a>(rest: &mut &'a str, length: usize) -> &'a str {
-    let (taken, after) = rest.split_at(length);
-    *rest = after;
-    taken
-}
-
-/// Decodes HTML entities.
-pub(crate) fn unescape(text: &str) -> String {
-    let mut pieces = text.split('&');
-    let mut plain = pieces.next().unwrap_or_default().to_owned();
-    for piece in pieces {
-        match piece.bytes().take(ENTITY_BYTES_MAX).position(|byte| byte == b';') {
-            Some(end) => {
-                add_html_token(&mut plain, format!("&{}", &piece[..=end]).as_bytes(), false);
-                plain.push_str(&piece[end + 1..]);
+impl Callback<Token, usize> for Collector {
+    fn handle_event(&mut self, event: CallbackEvent<'_>, span: Span<usize>) -> Option<Token> {
+        let span = span.start..span.end;
+        let string = |bytes: &[u8]| String::from_utf8_lossy(bytes).into_owned();
+        match event {
+            CallbackEvent::OpenStartTag { name } => {
+                self.tag = Tag { name: string(name), span, ..Tag::default() };
+                None
             }
-            None => plain.extend(["&", piece]),
+            CallbackEvent::AttributeName { name } => {
+                self.attribute_name = string(name);
+                None
+            }
+            CallbackEvent::AttributeValue { value } if self.tag.attributes.len() < ATTRIBUTES_MAX => {
+                let name = std::mem::take(&mut self.attribute_name);
+                self.tag.attributes.push(Attribute { name, value: string(value), span });
+                None
+            }
+            CallbackEvent::CloseStartTag { self_closing } => {
+                let mut tag = std::mem::take(&mut self.tag);
+                tag.span.end = span.end;
+                // Unlike a browser, we do not let XHTML's `<title/>` hide the rest of the text.
+                tag.has_invisible_content = tag.is_any(&INVISIBLE) && !self_closing;
+                self.invisible = tag.has_invisible_content.then(|| tag.name.clone());
+                Some(Token::Open(tag))
+            }
+            CallbackEvent::EndTag { name } => {
+                self.invisible = None;
+                Some(Token::Close(Tag { name: string(name), span, ..Tag::default() }))
+            }
+            CallbackEvent::String { value } => match self.invisible.as_deref() {
+                None => Some(Token::Text { text: string(value), at: span.start }),
+                Some("style") => Some(Token::StyleSheet(string(value))),
+                Some(_) => None,
+            },
+            _ => None,
         }
     }
-    plain
+}
+
+pub(super) struct TagSize {
+    pub bytes: usize,
+    pub attributes: usize,
+}
+
+/// Measures the tag at the start of a text, if there is one. A tag that is never closed extends to the end.
+pub(super) fn measure_tag(text: &str) -> Option<TagSize> {
+    let name = text.strip_prefix("</").or_else(|| text.strip_prefix('<'))?;
+    if !name.starts_with(|first: char| first.is_ascii_alphabetic()) {
+        return None;
+    }
+    let mut attributes = 0;
+    let find_end = |event: CallbackEvent<'_>, span: Span<usize>| {
+        attributes += usize::from(matches!(event, CallbackEvent::AttributeName { .. }));
+        let is_end = matches!(event, CallbackEvent::CloseStartTag { .. } | CallbackEvent::EndTag { .. });
+        is_end.then_some(span.end)
+    };
+    let end = Tokenizer::new_with_emitter(text, CallbackEmitter::new(find_end)).flatten().next();
+    Some(TagSize { bytes: end.unwrap_or(text.len()), attributes })
 }

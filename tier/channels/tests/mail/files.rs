@@ -35,6 +35,17 @@ fn an_inline_image_is_referenced_by_its_index() {
 }
 
 #[test]
+fn exactly_the_value_of_an_image_reference_is_replaced() {
+    for quote in ["", "'", "\""] {
+        for id in ["é", "a&", "a&b", "a&amp;", "a&amp", "a&#", "a&#x", "a&#233", "a&é"] {
+            let html = |value: &str| format!("é\n<img src={quote}{value}{quote}>é");
+            let mail = received(&format!("Content-Type: text/html\n\n{}", html(&format!("cid:{id}"))));
+            assert_eq!(mail.html.replace('\r', ""), html(""), "{id}");
+        }
+    }
+}
+
+#[test]
 fn an_attached_mail_is_kept_and_shown() {
     let attached =
         "Content-Type: message/rfc822\n\nFrom: Bea <bea@b.test>\nSubject: =?utf-8?Q?a=C3=B1o?=\n\nb\n> c";

@@ -105,6 +105,7 @@ fn the_plain_text_keeps_lines_links_lists_and_quotes() {
         ("<ul><li>a<ol><li>b<li>c</ol><li>d</ul>", "- a\n  1. b\n  2. c\n- d"),
         ("a<blockquote>b<blockquote>c</blockquote></blockquote>d", "a\n> b\n> > c\nd"),
         ("<table><tr><td>a<td>b<tr><td>c</table>", "a b\nc"),
+        ("<?xml:namespace prefix=o /><?a b><title/>a<script>b<c</script>d", "ad"),
         ("<pre>a\n  b</pre>", "a\n  b"),
         ("1 < 2 &amp; &euro;&#241;&#xF1; & &é; <img alt='a > b'><!-- c -->", "1 < 2 & €ññ & &é; [a > b]"),
     ] {

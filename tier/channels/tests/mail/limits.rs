@@ -46,6 +46,7 @@ fn repetition_takes_linear_time() {
         ("From: mailer-daemon@a.test\n\n", "a@b "),
         ("Content-Type: text/html\n\n", "<blockquote><ul><li>a"),
         ("Content-Type: text/html\n\n", "<a b "),
+        ("Content-Type: text/html\n\n<a ", "b=\"c\" "),
         ("Content-Type: text/html\n\n<style>", "</"),
     ] {
         read_in_bounds(&format!("{start}{}", repeated.repeat(50_000)));

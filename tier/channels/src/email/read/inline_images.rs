@@ -10,18 +10,17 @@ pub fn numbered(html: &str, files: &[File]) -> String {
     let places = places(files);
     let mut rewritten = String::with_capacity(html.len());
     let mut copied = 0;
-    for positioned in tokens(html) {
-        let Token::Open(tag) = positioned.token else { continue };
-        let address = tag.get("src");
-        let key = key(address);
+    for token in tokens(html) {
+        let Token::Open(tag) = token else { continue };
+        let Some(source) = tag.attribute("src") else { continue };
+        let key = key(&source.value);
         let number = match places.get(&key) {
             Some(place) => format!("cid:{place}"),
             None if key.starts_with("cid:") => String::new(),
             None => continue,
         };
-        let at = address.as_ptr().addr() - html.as_ptr().addr();
-        rewritten.extend([&html[copied..at], &number]);
-        copied = at + address.len();
+        rewritten.extend([&html[copied..source.span.start], &number]);
+        copied = source.span.end;
     }
     rewritten + &html[copied..]
 }

@@ -61,11 +61,11 @@ fn without_obvious_signature<'a, 'b>(lines: &'a [Line<'b>]) -> &'a [Line<'b>] {
 
 fn lines(text: &str) -> Vec<Line<'_>> {
     let mut at = 0;
-    let positioned = text.split_inclusive('\n').map(|line| {
+    let lines = text.split_inclusive('\n').map(|line| {
         at += line.len();
         Line::new(at - line.len(), line)
     });
-    positioned.take(LINES_MAX).collect()
+    lines.take(LINES_MAX).collect()
 }
 
 fn has_prefix(mail: &Mail, prefixes: &[&str]) -> bool {
