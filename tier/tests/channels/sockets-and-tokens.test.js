@@ -132,8 +132,8 @@ describe("entrances", () => {
     for (const [attempt, message] of [
       [() => save({ sites: ["https://one.example/,https://two.example/"] }), /line of its own/],
       [() => save({ sites: ["one.example/shop two.example"] }), /line of its own/],
-      [() => save({ sites: ["http//one.example"] }), /is no site/],
-      [() => save({ sites: ["htps//one.example"] }), /is no site/],
+      [() => save({ sites: ["http//one.example"] }), /is not a site/],
+      [() => save({ sites: ["htps//one.example"] }), /is not a site/],
       [() => save({ sites: [7] }), /^settings\.sites\[0\]: /],
       [() => save({ webhook: "https://me:secret@app.example/in" }), /user or password/],
       [() => save({ webhook: "https://app.example/my hook" }), /without blanks/],

@@ -144,7 +144,7 @@ describe("jobs", () => {
       return rows.length === 2 && rows;
     });
     const shown = await succeed(...command("--touchpoint", app.touchpoint));
-    for (const part of ["0 late, 2 given up", "301 Moved Permanently", "remedy: give the address", one.id])
+    for (const part of ["0 late, 2 given up", "301 Moved Permanently", "remedy: enter the URL", one.id])
       assert.ok(shown.includes(part), shown);
     for (const wrong of [
       ["--dismiss", "--job", " "],

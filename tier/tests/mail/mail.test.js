@@ -354,7 +354,7 @@ describe("e-mail", needsMail, () => {
     assert.deepEqual(delivery, {
       state: "failed",
       cause: "too_large",
-      detail: "the mail has 1.2 MB, and the server takes 1.0 MB",
+      detail: "the e-mail has 1.2 MB, and the server takes 1.0 MB",
     });
 
     const wide = await office({ args: ["--size", "60000000"] });

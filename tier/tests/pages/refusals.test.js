@@ -12,6 +12,7 @@ import { sharedAccount } from "../harness/shared-account.js";
 
 const SOURCE = [
   "tier/store/src",
+  "tier/outside/src",
   "tier/channels/src",
   "tier/automations/src",
   "tier/messages/src",

@@ -3,9 +3,9 @@
 use super::load;
 use crate::failure::{Failure, Kind};
 use crate::terminal;
+use channels::incoming::update::Update;
 use channels::send_response::StatusCode;
 use channels::sms::twilio;
-use channels::update::Update;
 use channels::{Fault, messenger, whatsapp};
 use serde_json::{Value, json};
 use std::path::PathBuf;

@@ -53,7 +53,7 @@ pub async fn save(tx: &mut Tx, domain: &str, template: &Template) -> Result {
     template.texts.iter().try_for_each(|text| limits::length("template", &text.text, TEXT_MAX))?;
     let mut texts = template.texts.clone();
     for text in &mut texts.0 {
-        text.html = channels::form::formatted("template", &text.html)?;
+        text.html = channels::html::rich_text("template", &text.html)?;
     }
     delete(tx, domain, &template.id).await?;
     let others: i64 =

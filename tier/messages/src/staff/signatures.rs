@@ -9,6 +9,6 @@ pub async fn get(db: &Db, user: &str) -> Result<String> {
 
 /// Replaces a user's signature.
 pub async fn save(tx: &Tx, user: &str, html: &str) -> Result {
-    let row = values![staff = user, html = channels::form::formatted("signature", html)?];
+    let row = values![staff = user, html = channels::html::rich_text("signature", html)?];
     Write::insert("signature", row).on_conflict_update("staff", &["html"]).run(tx).await
 }

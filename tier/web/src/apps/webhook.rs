@@ -4,7 +4,7 @@ use super::{API, methods, to_json, v1};
 use crate::{Result, Tier};
 use channels::Fault;
 use channels::app::Settings;
-use channels::app::webhook::Post;
+use channels::signed_webhook::Post;
 use messages::content::message::Author;
 use messages::delivery::app_updates::Entry;
 use messages::new_id;
