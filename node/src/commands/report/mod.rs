@@ -1,7 +1,7 @@
 //! `report`: a default or saved report, whether the web tier runs or not.
 
-mod choice;
 mod day;
+mod lookup;
 mod printer;
 mod table;
 
@@ -79,7 +79,7 @@ pub async fn run(args: Args) -> Result<(), Failure> {
         Some(id) => message_store::domain(&store, id.trim()).await?,
         None => message_store::only_domain(&store).await?,
     };
-    let choice = choice::find(&store, &domain.id, &args.name).await?;
+    let choice = lookup::find(&store, &domain.id, &args.name).await?;
 
     if let Some(note) = await_history(&store, &domain.id).await? {
         remark(note, &period);

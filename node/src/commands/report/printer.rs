@@ -1,6 +1,6 @@
 //! Prints a report's figures or rows in one of three forms.
 
-use super::choice::Choice;
+use super::lookup::Choice;
 use super::{LANGUAGE, table};
 use crate::broken_pipe::READER_GONE;
 use crate::failure::{Failure, Kind};

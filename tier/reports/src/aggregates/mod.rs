@@ -2,18 +2,18 @@
 //!
 //! Each change of a fact leaves a note of its time (`messages::facts::changes`). [`advance`] makes the sums of those hours anew.
 
-mod day;
+mod day_rebuild;
+mod encoding;
 mod grouping_set;
 mod histogram;
-mod layout;
 mod refresh;
 mod state;
 mod table;
 mod tally;
 mod varint;
 
+pub(crate) use encoding::{FORMAT, Keys, Sections, Sum};
 pub(crate) use grouping_set::{Cut, Level};
-pub(crate) use layout::{FORMAT, Keys, Sections, Sum};
 pub use refresh::{Progress, advance};
 pub(crate) use state::is_building;
 pub use state::{age_ms, as_of};

@@ -1,6 +1,6 @@
 //! A round of work on a domain's sums: the notes of change are read, then the facts, and a note goes with the new sums.
 
-use super::day::{Hours, Renewal};
+use super::day_rebuild::{Hours, Renewal};
 use super::grouping_set::Cut;
 use super::state::State;
 use crate::period::{HOUR_MS, floor};

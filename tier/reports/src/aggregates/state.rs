@@ -1,6 +1,6 @@
 //! The progress of a domain's sums.
 
-use super::layout::FORMAT;
+use super::encoding::FORMAT;
 use messages::reporting::facts::changes::{self, ONWARDS};
 use messages::{Db, Result, Store, Tx, Write};
 use std::ops::Range;

@@ -1,7 +1,7 @@
 //! Facts or finer sums in memory, on their way into the rows of a cut.
 
+use super::encoding::{Encoder, Sections, Sum};
 use super::grouping_set::{Cut, Level};
-use super::layout::{Encoder, Sections, Sum};
 use super::tally::{Part, Tally};
 use crate::Dimension;
 use crate::dictionary::Series;

@@ -1,9 +1,9 @@
 //! The choices for a file.
 
 use super::Encoder;
-use super::delimited::Delimited;
+use super::csv_encoder::Delimited;
 use super::excel::Excel;
-use super::records::Records;
+use super::json_encoder::Records;
 use crate::Language;
 use jiff::tz::TimeZone;
 use strum::VariantArray;

@@ -1,8 +1,8 @@
 //! Default and saved reports and dashboards. Pages, mails, the API and the command all read them here.
 
-mod choices;
 mod content;
 pub mod defaults;
+mod filter_choices;
 mod reader;
 mod report;
 pub mod saved;

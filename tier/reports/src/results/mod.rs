@@ -1,7 +1,7 @@
 //! Answers, from the sums alone.
 
-mod figures;
-mod grouping;
+mod aggregation;
+mod evaluation;
 mod groups;
 mod plan;
 mod result;
@@ -13,8 +13,8 @@ use crate::names::Names;
 use crate::selection::Selection;
 use crate::timeline::Timeline;
 use crate::{Language, Period, Question, Rights, throttle};
-use figures::{Evaluation, Figures};
-use grouping::Fold;
+use aggregation::Fold;
+use evaluation::{Evaluation, Figures};
 use messages::fair_pool::{Pool, Shares};
 use messages::reporting::facts::Fact;
 use messages::{Db, Result, Store};

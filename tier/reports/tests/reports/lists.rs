@@ -1,5 +1,5 @@
-use crate::asking::{PastLeg, SECOND, TODAY, end, filter, lines, period, question, wait};
 use crate::harness::{DOMAIN, NOW, Shop, draft, shops};
+use crate::support::{PastLeg, SECOND, TODAY, end, filter, lines, period, question, wait};
 use messages::DAY_MS;
 use messages::accounts::domains;
 use messages::conversations::conversation::Ending;

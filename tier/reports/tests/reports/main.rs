@@ -5,10 +5,10 @@
 #[path = "../../../messages/tests/store/harness.rs"]
 mod harness;
 
-mod asking;
+mod aggregates;
 mod dictionary;
-mod figures;
 mod lists;
+mod measures;
 mod recording;
-mod sums;
-mod zones;
+mod support;
+mod time_zones;

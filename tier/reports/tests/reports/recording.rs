@@ -1,7 +1,7 @@
 //! The facts of flows, bots, deliveries and ratings, from the store's own functions.
 
-use crate::asking::{end, lines, question, wait};
 use crate::harness::{DOMAIN, Shop, draft, shops, touchpoint_config};
+use crate::support::{end, lines, question, wait};
 use channels::incoming::{Event, Message, Sender};
 use channels::{Cause, Channel};
 use messages::conversations::agent_actions;

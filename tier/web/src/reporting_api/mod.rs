@@ -3,13 +3,13 @@
 mod client;
 mod conversations;
 mod exports;
-mod figures;
 mod jobs;
 mod library;
 mod lists;
 mod names;
 mod openapi;
 mod parameters;
+mod queries;
 
 pub(crate) use exports::{Exports, Turn};
 pub(crate) use names::read as read_word;
@@ -26,9 +26,9 @@ pub(crate) fn routes() -> Router<Arc<Tier>> {
         .route("/openapi.json", get(openapi::description))
         .route("/dictionary", get(library::dictionary))
         .route("/reports", get(library::list))
-        .route("/reports/{name}", get(figures::report))
-        .route("/dashboards/{name}", get(figures::dashboard))
-        .route("/questions", post(figures::question))
+        .route("/reports/{name}", get(queries::report))
+        .route("/dashboards/{name}", get(queries::dashboard))
+        .route("/questions", post(queries::question))
         .route("/rows/{name}", get(lists::rows))
         .route("/reports/{name}/jobs", post(jobs::create))
         .route("/reports/{name}/jobs/{id}", get(jobs::poll))

@@ -1,6 +1,6 @@
 //! The default dashboards.
 
-use super::parts::{bars, figures, heat_map, lines, stacks, table};
+use super::builders::{bars, figures, heat_map, lines, stacks, table};
 use super::{Audience, Entry, tables};
 use crate::dictionary::Words;
 use crate::library::{Chart, Content, Report, Tile, Width};

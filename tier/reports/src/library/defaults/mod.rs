@@ -1,7 +1,7 @@
 //! The reports and dashboards that every domain has. Their ids are released: schedules, links and programs name them.
 
+mod builders;
 mod dashboards;
-mod parts;
 mod tables;
 
 use super::Content;

@@ -1,6 +1,6 @@
 //! The default reports.
 
-use super::parts::table;
+use super::builders::table;
 use super::{Audience, Entry};
 use crate::dictionary::Words;
 use crate::library::{Content, Report, RowList};

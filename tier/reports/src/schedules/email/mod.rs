@@ -1,13 +1,13 @@
 //! The mail of a report for one period.
 
-mod drawing;
-mod file;
+mod attachment;
+mod charts;
 mod html;
 mod layout;
 mod locale_format;
 mod text;
 
-use self::drawing::Drawing;
+use self::charts::Drawing;
 use self::layout::{Block, Layout, Section};
 use self::locale_format::Notation;
 use super::Schedule;
@@ -66,7 +66,7 @@ impl Order<'_> {
             let shown = tile.report.show(store, &self.owner.rights(), &view).await?;
             answers.push(Answered { tile, shown });
         }
-        let attached = file::attach(store, self, &report, &answers).await?;
+        let attached = attachment::attach(store, self, &report, &answers).await?;
         let mut sections: Vec<Section> =
             answers.iter().map(|answered| self.section(&report, answered)).collect();
         if let Some(remark) = attached.remark {

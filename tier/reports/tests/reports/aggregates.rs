@@ -1,5 +1,5 @@
-use crate::asking::{MINUTE, PastLeg, SECOND, filter, lines, period, question, shown, time};
 use crate::harness::{DOMAIN, NOW, Shop, draft, shops};
+use crate::support::{MINUTE, PastLeg, SECOND, filter, lines, period, question, shown, time};
 use jiff::Timestamp;
 use messages::DAY_MS;
 use messages::conversations::agent_actions;

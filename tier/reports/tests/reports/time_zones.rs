@@ -1,5 +1,5 @@
-use crate::asking::{MINUTE, PastLeg, end, filter, lines, period, question, shown, time, wait};
 use crate::harness::{DOMAIN, Shop, draft};
+use crate::support::{MINUTE, PastLeg, end, filter, lines, period, question, shown, time, wait};
 use messages::conversations::conversation::Ending;
 use messages::conversations::routing_events::Change;
 use messages::reporting::facts::closed_hours;

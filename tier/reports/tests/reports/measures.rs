@@ -1,5 +1,5 @@
-use crate::asking::{MINUTE, PastLeg, SECOND, end, filter, lines, question, shown, wait};
 use crate::harness::{DOMAIN, NOW, Shop, draft, shops};
+use crate::support::{MINUTE, PastLeg, SECOND, end, filter, lines, question, shown, wait};
 use messages::DAY_MS;
 use messages::conversations::agent_actions;
 use messages::conversations::conversation::Ending;

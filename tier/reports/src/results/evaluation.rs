@@ -1,6 +1,6 @@
 //! The rows and totals of a finished fold.
 
-use super::grouping::Fold;
+use super::aggregation::Fold;
 use super::groups::{Group, TOTAL};
 use super::{Key, Row};
 use crate::dictionary::{Formula, Series};

@@ -1,8 +1,8 @@
 //! The sums of some hours of one day, made anew from the facts. Nothing is ever added to a stored sum, so running sums
 //! equal rebuilt ones.
 
+use super::encoding::{FORMAT, Sum};
 use super::grouping_set::{Cut, Level};
-use super::layout::{FORMAT, Sum};
 use super::table::Table;
 use crate::facts::{AgentTime, Line, Source, Values};
 use crate::period::{HOUR_MS, floor};
