@@ -1,7 +1,7 @@
 //! Reports over the message store's facts.
 //!
 //! A fact is observed as values of a few series (`facts`). [`aggregates`] keeps their counts, sums and histograms by hour and by day.
-//! A [`Measure`] is a formula over those, and [`result`] evaluates it for a [`Question`]. [`rows`] lists the facts themselves.
+//! A [`Measure`] is a formula over those, and [`run_query`] evaluates it for a [`Question`]. [`rows`] lists the facts themselves.
 
 #[macro_use]
 extern crate store;
@@ -27,11 +27,11 @@ mod throttle;
 mod timeline;
 
 pub use dictionary::{
-    DataSet, DataSetEntry, Dictionary, Dimension, DimensionEntry, Good, Measure, MeasureEntry, SpanEntry,
-    Unit, dictionary,
+    DataSet, DataSetEntry, Dictionary, Dimension, DimensionEntry, GoodDirection, Measure, MeasureEntry,
+    SpanEntry, Unit, dictionary,
 };
 pub use messages::staff::people::Language;
 pub use period::{DAYS_MAX, Day, Period, Span, time_zone};
 pub use query::{Filter, GROUPINGS_MAX, Question, Time};
-pub use results::{Answer, Former, Key, ROWS_MAX, Row, answer, answer_within};
+pub use results::{Key, PreviousPeriod, QueryResult, ROWS_MAX, Row, answer_within, run_query};
 pub use rights::Rights;

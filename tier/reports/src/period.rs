@@ -141,7 +141,7 @@ impl Period {
 
     /// The period right before: as many months if it is whole months, else as many days.
     #[must_use]
-    pub fn former(&self) -> Self {
+    pub fn previous(&self) -> Self {
         let (from, to) = (self.from.0, self.to.0);
         let month_number = |date: Date| i32::from(date.year()) * 12 + i32::from(date.month());
         let is_whole_months = from.day() == 1 && to == to.last_of_month();

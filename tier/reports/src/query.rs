@@ -49,7 +49,7 @@ impl Filter {
     }
 }
 
-/// A question for [`crate::result`].
+/// A question for [`crate::run_query`].
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[ts(rename = "ReportQuestion")]
 pub struct Question {

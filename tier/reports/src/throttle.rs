@@ -6,19 +6,19 @@ use std::sync::LazyLock;
 use tokio::sync::{Semaphore, SemaphorePermit};
 
 /// SQLite has four readers.
-const TURNS_MAX: usize = 2;
+const PERMITS_MAX: usize = 2;
 /// Ids in one statement.
 const IDS_AT_ONCE: usize = 200;
 
 /// Half of the cores. It is fair, so a short question passes between the pieces of a long one.
-static TURNS: LazyLock<Semaphore> = LazyLock::new(|| {
+static PERMITS: LazyLock<Semaphore> = LazyLock::new(|| {
     let cores = std::thread::available_parallelism().map_or(1, usize::from);
-    Semaphore::new((cores / 2).clamp(1, TURNS_MAX))
+    Semaphore::new((cores / 2).clamp(1, PERMITS_MAX))
 });
 
 /// Waits for the right to read and decode one piece.
-pub(crate) async fn turn() -> SemaphorePermit<'static> {
-    TURNS.acquire().await.expect("the semaphore is never closed")
+pub(crate) async fn permit() -> SemaphorePermit<'static> {
+    PERMITS.acquire().await.expect("the semaphore is never closed")
 }
 
 /// Computes away from the async threads.

@@ -121,14 +121,14 @@ impl Timeline {
     }
 
     /// The stretches of time that the filters leave, in order.
-    pub(crate) fn stretches(&self) -> Vec<Range<i64>> {
-        let (mut stretches, mut at) = (Vec::new(), self.time.start);
+    pub(crate) fn ranges(&self) -> Vec<Range<i64>> {
+        let (mut ranges, mut at) = (Vec::new(), self.time.start);
         for run in self.quarters.chunk_by(|one, next| one.is_some() == next.is_some()) {
             let end = at + run.len() as i64 * QUARTER_MS;
-            stretches.extend(run[0].map(|_| at..end));
+            ranges.extend(run[0].map(|_| at..end));
             at = end;
         }
-        stretches
+        ranges
     }
 
     /// The key of a code of time.

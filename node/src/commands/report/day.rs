@@ -48,7 +48,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_day_begins_with_its_year() {
+    fn a_day_starts_with_its_year() {
         for typed in ["1999-02-01", " 1999-2-1 ", "1999/02/01", "1999.02.01", "19990201"] {
             assert_eq!(read(typed), Ok(TypedDay::Date(jiff::civil::date(1999, 2, 1))), "{typed}");
         }

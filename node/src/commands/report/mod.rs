@@ -23,9 +23,9 @@ Examples:
   centralita report contacts --data centralita-data --from yesterday --to yesterday --csv > contacts.csv";
 
 const LANGUAGE: Language = Language::English;
-const LOOK_PAUSE: Duration = Duration::from_millis(100);
+const POLL_INTERVAL: Duration = Duration::from_millis(100);
 /// So many looks without progress mean that nobody writes a history any more.
-const IDLE_LOOKS_MAX: usize = 50;
+const IDLE_POLLS_MAX: usize = 50;
 
 /// Print a report.
 #[derive(Debug, clap::Args)]
@@ -79,15 +79,15 @@ pub async fn run(args: Args) -> Result<(), Failure> {
         Some(id) => message_store::domain(&store, id.trim()).await?,
         None => message_store::only_domain(&store).await?,
     };
-    let choice = lookup::find(&store, &domain.id, &args.name).await?;
+    let report = lookup::find(&store, &domain.id, &args.name).await?;
 
     if let Some(note) = await_history(&store, &domain.id).await? {
-        remark(note, &period);
+        print_history_note(note, &period);
     }
     reports::aggregates::catch_up(&store, &domain.id).await?;
     let view = View::of(period, LANGUAGE);
     let printer =
-        Printer { store: &store, rights: Rights::whole(&domain.id), view, choice, origin: origin(&settings) };
+        Printer { store: &store, rights: Rights::whole(&domain.id), view, report, origin: origin(&settings) };
     if args.json {
         printer.json().await
     } else if args.csv {
@@ -114,18 +114,18 @@ fn origin(Settings { tier, .. }: &Settings) -> String {
 /// The note on the history of `try`, once nothing more is added to it.
 async fn await_history(store: &Store, domain: &str) -> Result<Option<Note>, Failure> {
     let mut progress = Progress::of(store, domain).await?;
-    let mut idle_looks = 0;
-    while progress.as_ref().is_some_and(|progress| !progress.note.is_complete) && idle_looks < IDLE_LOOKS_MAX
+    let mut idle_polls = 0;
+    while progress.as_ref().is_some_and(|progress| !progress.note.is_complete) && idle_polls < IDLE_POLLS_MAX
     {
-        tokio::time::sleep(LOOK_PAUSE).await;
+        tokio::time::sleep(POLL_INTERVAL).await;
         let next = Progress::of(store, domain).await?;
-        idle_looks = if next == progress { idle_looks + 1 } else { 0 };
+        idle_polls = if next == progress { idle_polls + 1 } else { 0 };
         progress = next;
     }
     Ok(progress.map(|progress| progress.note))
 }
 
-fn remark(Note { source, from, to, is_complete }: Note, period: &Period) {
+fn print_history_note(Note { source, from, to, is_complete }: Note, period: &Period) {
     let is_within = period.from <= to.into() && period.to >= from.into();
     match source {
         Source::Simulated if is_within => eprintln!("note: the history from {from} to {to} is simulated"),

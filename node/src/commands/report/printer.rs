@@ -1,14 +1,14 @@
 //! Prints a report's figures or rows in one of three forms.
 
-use super::lookup::Choice;
+use super::lookup::FoundReport;
 use super::{LANGUAGE, table};
 use crate::broken_pipe::READER_GONE;
 use crate::failure::{Failure, Kind};
 use crate::terminal;
 use messages::Store;
 use reports::exports::{ListFile, Listing};
-use reports::file_formats::{self, AnswerJson, Format, Reader, Separator, Style, Titled};
-use reports::library::{Content, RowList, Shown, View};
+use reports::file_formats::{self, Format, Reader, ResultJson, Separator, Style, TitledResult};
+use reports::library::{Content, RowList, ShownReport, View};
 use reports::{Rights, rows};
 use std::io::{ErrorKind, IsTerminal, Write};
 
@@ -18,14 +18,14 @@ pub(super) struct Printer<'a> {
     pub(super) store: &'a Store,
     pub(super) rights: Rights,
     pub(super) view: View,
-    pub(super) choice: Choice,
+    pub(super) report: FoundReport,
     /// The address of the pages, for links.
     pub(super) origin: String,
 }
 
 struct Tile {
     title: String,
-    shown: Shown,
+    shown: ShownReport,
 }
 
 #[derive(serde::Serialize)]
@@ -37,15 +37,16 @@ struct DashboardJson<'a> {
 #[derive(serde::Serialize)]
 struct TileJson {
     title: String,
-    answer: AnswerJson,
+    #[serde(rename = "answer")]
+    result: ResultJson,
 }
 
 impl Printer<'_> {
     pub(super) async fn tables(&self) -> Result<(), Failure> {
         let tiles = self.tiles().await?;
         let period = &self.view.period;
-        println!("{}, {} to {}, {}", terminal::line(&self.choice.name), period.from, period.to, period.zone);
-        if let Content::Rows(list) = &self.choice.content {
+        println!("{}, {} to {}, {}", terminal::line(&self.report.name), period.from, period.to, period.zone);
+        if let Content::Rows(list) = &self.report.content {
             self.first_rows(list).await?;
         }
         for Tile { title, shown } in tiles {
@@ -53,8 +54,8 @@ impl Printer<'_> {
             if !title.is_empty() {
                 println!("{}", terminal::line(&title));
             }
-            println!("{}", table::of_answer(&shown.answer));
-            if shown.answer.is_cut || shown.rows_left_out > 0 {
+            println!("{}", table::of_result(&shown.result));
+            if shown.result.is_truncated || shown.rows_left_out > 0 {
                 println!("Further rows are left out. The total has all.");
             }
         }
@@ -63,16 +64,16 @@ impl Printer<'_> {
     }
 
     pub(super) async fn json(&self) -> Result<(), Failure> {
-        let report = self.choice.id.as_str();
-        if let Content::Rows(list) = &self.choice.content {
+        let report = self.report.id.as_str();
+        if let Content::Rows(list) = &self.report.content {
             return self.all_rows(list, Format::Json).await;
         }
         let mut tiles = Vec::new();
         for Tile { title, shown } in self.tiles().await? {
-            tiles.push(TileJson { title, answer: file_formats::json(report, &shown.answer)? });
+            tiles.push(TileJson { title, result: file_formats::json(report, &shown.result)? });
         }
-        let text = match (&self.choice.content, tiles.as_slice()) {
-            (Content::Report(_), [tile]) => serde_json::to_string_pretty(&tile.answer),
+        let text = match (&self.report.content, tiles.as_slice()) {
+            (Content::Report(_), [tile]) => serde_json::to_string_pretty(&tile.result),
             _ => serde_json::to_string_pretty(&DashboardJson { dashboard: report, tiles }),
         };
         println!("{}", terminal::lines(&text.map_err(|error| Failure::new(Kind::Other, error))?));
@@ -80,19 +81,21 @@ impl Printer<'_> {
     }
 
     pub(super) async fn csv(&self) -> Result<(), Failure> {
-        if let Content::Rows(list) = &self.choice.content {
+        if let Content::Rows(list) = &self.report.content {
             return self.all_rows(list, Format::Csv).await;
         }
         let tiles = self.tiles().await?;
-        tiles.iter().try_for_each(|tile| file_formats::check_whole(&tile.shown.answer))?;
-        let titled: Vec<_> =
-            tiles.iter().map(|tile| Titled { title: &tile.title, answer: &tile.shown.answer }).collect();
-        write(&file_formats::answers(&titled, for_programs(Format::Csv))?)
+        tiles.iter().try_for_each(|tile| file_formats::check_complete(&tile.shown.result))?;
+        let titled: Vec<_> = tiles
+            .iter()
+            .map(|tile| TitledResult { title: &tile.title, result: &tile.shown.result })
+            .collect();
+        write(&file_formats::write_results(&titled, for_programs(Format::Csv))?)
     }
 
     async fn tiles(&self) -> Result<Vec<Tile>, Failure> {
         let mut tiles = Vec::new();
-        for tile in self.choice.content.tiles() {
+        for tile in self.report.content.tiles() {
             let shown = tile.report.show(self.store, &self.rights, &self.view).await?;
             tiles.push(Tile { title: tile.title, shown });
         }
@@ -114,7 +117,7 @@ impl Printer<'_> {
             query: list.query(&self.view),
             rights: self.rights.clone(),
             style: for_programs(format),
-            title: self.choice.name.clone(),
+            title: self.report.name.clone(),
             origin: self.origin.clone(),
         };
         let mut file = ListFile::new(self.store.clone(), listing)?;

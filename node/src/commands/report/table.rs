@@ -7,7 +7,7 @@ use comfy_table::{CellAlignment, Table};
 use jiff::tz::TimeZone;
 use reports::file_formats::{Cell, ListCells, Reader};
 use reports::rows::{List, ListRow};
-use reports::{Answer, Measure, Unit};
+use reports::{Measure, QueryResult, Unit};
 
 /// Characters after which a column's title goes on in the next line.
 const TITLE_WIDTH: usize = 10;
@@ -15,31 +15,33 @@ const TITLE_WIDTH: usize = 10;
 const UNKNOWN: &str = "-";
 
 /// The rows and their totals. Without groupings, a line for each measure.
-pub(super) fn of_answer(answer: &Answer) -> String {
-    if answer.groupings.is_empty() {
-        return of_totals(answer);
+pub(super) fn of_result(result: &QueryResult) -> String {
+    if result.groupings.is_empty() {
+        return of_totals(result);
     }
-    let key_columns = answer.groupings.len();
-    let keys = answer.groupings.iter().map(|grouping| grouping.title(LANGUAGE));
-    let mut table = titled(keys.chain(answer.measures.iter().map(|measure| measure.title(LANGUAGE))));
+    let key_columns = result.groupings.len();
+    let keys = result.groupings.iter().map(|grouping| grouping.title(LANGUAGE));
+    let mut table = titled(keys.chain(result.measures.iter().map(|measure| measure.title(LANGUAGE))));
     let mut add = |mut keys: Vec<String>, values: &[Option<f64>]| {
         keys.resize(key_columns, String::new());
-        table.add_row(keys.into_iter().chain(figures(&answer.measures, values)));
+        table.add_row(keys.into_iter().chain(figures(&result.measures, values)));
     };
-    for row in &answer.rows {
+    for row in &result.rows {
         add(row.keys.iter().map(|key| terminal::line(&key.name).into_owned()).collect(), &row.values);
     }
-    add(vec!["Total".to_owned()], &answer.totals);
-    if let Some(former) = &answer.former {
-        add(vec!["Period before".to_owned()], &former.totals);
+    add(vec!["Total".to_owned()], &result.totals);
+    if let Some(previous) = &result.previous {
+        add(vec!["Period before".to_owned()], &previous.totals);
     }
     finish(table, key_columns)
 }
 
-fn of_totals(answer: &Answer) -> String {
-    let mut table = titled(["", "Total"].into_iter().chain(answer.former.as_ref().map(|_| "Period before")));
-    for (index, measure) in answer.measures.iter().enumerate() {
-        let periods = [&answer.totals].into_iter().chain(answer.former.as_ref().map(|former| &former.totals));
+fn of_totals(result: &QueryResult) -> String {
+    let mut table =
+        titled(["", "Total"].into_iter().chain(result.previous.as_ref().map(|_| "Period before")));
+    for (index, measure) in result.measures.iter().enumerate() {
+        let periods =
+            [&result.totals].into_iter().chain(result.previous.as_ref().map(|previous| &previous.totals));
         let values = periods.map(|totals| figure(measure.unit(), totals[index]));
         table.add_row([measure.title(LANGUAGE).to_owned()].into_iter().chain(values));
     }

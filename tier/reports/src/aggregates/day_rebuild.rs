@@ -1,10 +1,10 @@
 //! The sums of some hours of one day, made anew from the facts. Nothing is ever added to a stored sum, so running sums
 //! equal rebuilt ones.
 
-use super::encoding::{FORMAT, Sum};
-use super::grouping_set::{Cut, Level};
+use super::encoding::{Aggregate, FORMAT};
+use super::grouping_set::{GroupingSet, Level};
 use super::table::Table;
-use crate::facts::{AgentTime, Line, Source, Values};
+use crate::facts::{AgentTime, RawRow, Source, Values};
 use crate::period::{HOUR_MS, floor};
 use crate::throttle;
 use messages::reporting::facts::Fact;
@@ -28,7 +28,7 @@ impl Hours {
         self.0.extend((first..=(*time.end()).min(day + DAY_MS - 1)).step_by(HOUR_MS as usize));
     }
 
-    fn stretches(&self) -> Vec<Range<i64>> {
+    fn ranges(&self) -> Vec<Range<i64>> {
         let hours: Vec<i64> = self.0.iter().copied().collect();
         let runs = hours.chunk_by(|one, next| one + HOUR_MS == *next);
         runs.map(|run| run[0]..run[0] + run.len() as i64 * HOUR_MS).collect()
@@ -36,15 +36,15 @@ impl Hours {
 }
 
 /// The rows that replace those of some hours, and of their day.
-pub(super) struct Renewal {
+pub(super) struct DayRebuild {
     fact: Fact,
     day: i64,
     hours: Hours,
     is_over: bool,
-    rows: Vec<(Cut, Sum)>,
+    rows: Vec<(GroupingSet, Aggregate)>,
 }
 
-impl Renewal {
+impl DayRebuild {
     /// Reads and adds up. The time of agents counts up to `as_of`.
     pub(super) async fn make(
         db: &Db,
@@ -55,18 +55,20 @@ impl Renewal {
         as_of: i64,
     ) -> Result<Self> {
         let mut rows = Vec::new();
-        for stretch in hours.stretches() {
+        for range in hours.ranges() {
             match Source::of(fact) {
-                Some(source) => rows.extend(sum_hours(db, domain, source, stretch).await?),
-                None => rows.extend(sum_time(db, domain, stretch.start..stretch.end.min(as_of)).await?),
+                Some(source) => rows.extend(aggregate_hours(db, domain, source, range).await?),
+                None => {
+                    rows.extend(aggregate_agent_time(db, domain, range.start..range.end.min(as_of)).await?)
+                }
             }
         }
-        let mut renewal = Self { fact, day, hours, is_over: day + DAY_MS <= as_of, rows };
-        if renewal.is_over {
-            let kept = renewal.kept_hours(db, domain).await?;
-            renewal = throttle::compute(move || renewal.with_day(&kept)).await?;
+        let mut rebuild = Self { fact, day, hours, is_over: day + DAY_MS <= as_of, rows };
+        if rebuild.is_over {
+            let kept = rebuild.kept_hours(db, domain).await?;
+            rebuild = throttle::compute(move || rebuild.with_day(&kept)).await?;
         }
-        Ok(renewal)
+        Ok(rebuild)
     }
 
     pub(super) fn is_empty(&self) -> bool {
@@ -74,22 +76,29 @@ impl Renewal {
     }
 
     /// The day's other hours, with all dimensions.
-    async fn kept_hours(&self, db: &Db, domain: &str) -> Result<Vec<Sum>> {
+    async fn kept_hours(&self, db: &Db, domain: &str) -> Result<Vec<Aggregate>> {
         if self.hours.0.len() as i64 == DAY_MS / HOUR_MS {
             return Ok(Vec::new());
         }
         let sql = "SELECT began_at, cells, spreads FROM fact_sum
             WHERE domain = $1 AND fact = $2 AND cut = $3 AND began_at >= $4 AND began_at < $5 AND format = $6";
-        let row = args![domain, self.fact, Cut::whole(self.fact).number, self.day, self.day + DAY_MS, FORMAT];
-        let mut stored: Vec<Sum> = db.all(sql, row).await?;
-        stored.retain(|sum| !self.hours.0.contains(&sum.began_at));
+        let row = args![
+            domain,
+            self.fact,
+            GroupingSet::full(self.fact).number,
+            self.day,
+            self.day + DAY_MS,
+            FORMAT
+        ];
+        let mut stored: Vec<Aggregate> = db.all(sql, row).await?;
+        stored.retain(|aggregate| !self.hours.0.contains(&aggregate.began_at));
         Ok(stored)
     }
 
-    fn with_day(mut self, kept: &[Sum]) -> Result<Self> {
-        let renewed = self.rows.iter().filter(|(cut, _)| *cut == Cut::whole(self.fact));
+    fn with_day(mut self, kept: &[Aggregate]) -> Result<Self> {
+        let updated = self.rows.iter().filter(|(set, _)| *set == GroupingSet::full(self.fact));
         let mut table = Table::new(self.fact);
-        for hour in renewed.map(|(_, sum)| sum).chain(kept) {
+        for hour in updated.map(|(_, aggregate)| aggregate).chain(kept) {
             table.add_hour(hour)?;
         }
         let days = rows_of(&table, self.fact, Level::Day);
@@ -99,24 +108,24 @@ impl Renewal {
 
     pub(super) async fn store(self, tx: &Tx, domain: &str) -> Result {
         let delete = async |level, time: Range<i64>| {
-            let cuts: Vec<String> =
-                Cut::all(self.fact, level).iter().map(|cut| cut.number.to_string()).collect();
+            let sets: Vec<String> =
+                GroupingSet::all(self.fact, level).iter().map(|set| set.number.to_string()).collect();
             let sql = format!(
                 "DELETE FROM fact_sum WHERE domain = $1 AND fact = $2 AND cut IN ({}) AND began_at >= $3 AND began_at < $4",
-                cuts.join(", ")
+                sets.join(", ")
             );
             tx.run(&sql, args![domain, self.fact, time.start, time.end]).await
         };
-        for stretch in self.hours.stretches() {
-            delete(Level::Hour, stretch).await?;
+        for range in self.hours.ranges() {
+            delete(Level::Hour, range).await?;
         }
         if self.is_over {
             delete(Level::Day, self.day..self.day + DAY_MS).await?;
         }
         let mut rows = self.rows.into_iter().peekable();
         while rows.peek().is_some() {
-            let batch = rows.by_ref().take(ROWS_AT_ONCE).map(|(cut, Sum { began_at, cells, spreads })| {
-                values![fact = cut.fact, cut = cut.number, began_at]
+            let batch = rows.by_ref().take(ROWS_AT_ONCE).map(|(set, Aggregate { began_at, cells, spreads })| {
+                values![fact = set.fact, cut = set.number, began_at]
                     .with_blob("cells", cells)
                     .with_blob("spreads", spreads)
             });
@@ -128,9 +137,9 @@ impl Renewal {
     }
 }
 
-fn rows_of(table: &Table<'_>, fact: Fact, level: Level) -> Vec<(Cut, Sum)> {
-    let of_cut = |cut| table.sums(cut).into_iter().map(move |sum| (cut, sum));
-    Cut::all(fact, level).into_iter().flat_map(of_cut).collect()
+fn rows_of(table: &Table<'_>, fact: Fact, level: Level) -> Vec<(GroupingSet, Aggregate)> {
+    let of_set = |set| table.aggregates(set).into_iter().map(move |aggregate| (set, aggregate));
+    GroupingSet::all(fact, level).into_iter().flat_map(of_set).collect()
 }
 
 async fn count(db: &Db, domain: &str, fact: Fact, within: &Range<i64>) -> Result<i64> {
@@ -139,58 +148,64 @@ async fn count(db: &Db, domain: &str, fact: Fact, within: &Range<i64>) -> Result
     Ok(db.one(&sql, args![domain, within.start, within.end]).await?.unwrap_or(0))
 }
 
-async fn sum_hours(db: &Db, domain: &str, source: Source, hours: Range<i64>) -> Result<Vec<(Cut, Sum)>> {
+async fn aggregate_hours(
+    db: &Db,
+    domain: &str,
+    source: Source,
+    hours: Range<i64>,
+) -> Result<Vec<(GroupingSet, Aggregate)>> {
     let (fact, mut rows) = (source.fact, Vec::new());
     let of_hours = move |table: &Table<'_>| rows_of(table, fact, Level::Hour);
     match count(db, domain, fact, &hours).await? {
         0 => return Ok(rows),
-        1..=FACTS_AT_ONCE => return sum_facts(db, domain, source, hours, of_hours).await,
+        1..=FACTS_AT_ONCE => return aggregate_facts(db, domain, source, hours, of_hours).await,
         _ => {}
     }
     for hour in hours.step_by(HOUR_MS as usize).map(|hour| hour..hour + HOUR_MS) {
         rows.extend(match count(db, domain, fact, &hour).await? {
             0 => continue,
-            1..=FACTS_AT_ONCE => sum_facts(db, domain, source, hour, of_hours).await?,
-            facts => sum_in_slices(db, domain, source, hour, facts / FACTS_AT_ONCE + 1).await?,
+            1..=FACTS_AT_ONCE => aggregate_facts(db, domain, source, hour, of_hours).await?,
+            facts => aggregate_in_slices(db, domain, source, hour, facts / FACTS_AT_ONCE + 1).await?,
         });
     }
     Ok(rows)
 }
 
 /// A busy hour. Only one slice's facts are in memory at a time.
-async fn sum_in_slices(
+async fn aggregate_in_slices(
     db: &Db,
     domain: &str,
     source: Source,
     hour: Range<i64>,
     slices: i64,
-) -> Result<Vec<(Cut, Sum)>> {
-    let (fact, mut sums) = (source.fact, Vec::new());
+) -> Result<Vec<(GroupingSet, Aggregate)>> {
+    let (fact, mut aggregates) = (source.fact, Vec::new());
     let border = |slice: i64| hour.start + HOUR_MS * slice / slices;
     for slice in 0..slices {
-        let whole = move |table: &Table<'_>| table.sums(Cut::whole(fact));
-        sums.extend(sum_facts(db, domain, source, border(slice)..border(slice + 1), whole).await?);
+        let whole = move |table: &Table<'_>| table.aggregates(GroupingSet::full(fact));
+        aggregates
+            .extend(aggregate_facts(db, domain, source, border(slice)..border(slice + 1), whole).await?);
     }
     throttle::compute(move || {
         let mut table = Table::new(fact);
-        for sum in &sums {
-            table.add_hour(sum)?;
+        for aggregate in &aggregates {
+            table.add_hour(aggregate)?;
         }
         Ok(rows_of(&table, fact, Level::Hour))
     })
     .await
 }
 
-async fn sum_facts<T: Send + 'static>(
+async fn aggregate_facts<T: Send + 'static>(
     db: &Db,
     domain: &str,
     source: Source,
     within: Range<i64>,
-    sum: impl FnOnce(&Table<'_>) -> T + Send + 'static,
+    finish: impl FnOnce(&Table<'_>) -> T + Send + 'static,
 ) -> Result<T> {
     let (time, rest) = (source.time(), source.keys_and_columns());
     let sql = format!("SELECT {time}, {rest} WHERE f.domain = $1 AND {time} >= $2 AND {time} < $3");
-    let lines: Vec<Line> = db.all(&sql, args![domain, within.start, within.end]).await?;
+    let lines: Vec<RawRow> = db.all(&sql, args![domain, within.start, within.end]).await?;
     throttle::compute(move || {
         let (mut table, mut values) = (Table::new(source.fact), Values::default());
         for line in lines {
@@ -200,12 +215,16 @@ async fn sum_facts<T: Send + 'static>(
             source.observe(row, &mut values)?;
             table.add_fact(at, &keys, &values);
         }
-        Ok(sum(&table))
+        Ok(finish(&table))
     })
     .await
 }
 
-async fn sum_time(db: &Db, domain: &str, time: Range<i64>) -> Result<Vec<(Cut, Sum)>> {
+async fn aggregate_agent_time(
+    db: &Db,
+    domain: &str,
+    time: Range<i64>,
+) -> Result<Vec<(GroupingSet, Aggregate)>> {
     if time.is_empty() {
         return Ok(Vec::new());
     }

@@ -5,9 +5,9 @@
 //! fact, empty if no cell has a value. A cell with one value has twice that value plus 1; any other has twice its count, and
 //! then its sum unless the count is 0.
 //!
-//! `spreads` has a section for each series. Within it, each cell with several values has a section: see [`Part::spread`].
+//! `spreads` has a section for each series. Within it, each cell with several values has a section: see [`Part::distribution`].
 
-use super::grouping_set::Cut;
+use super::grouping_set::GroupingSet;
 use super::tally::{Part, Tally};
 use super::varint::{Reader, Writer};
 use crate::Dimension;
@@ -19,7 +19,7 @@ pub(crate) const FORMAT: i64 = 2;
 
 record! {
     /// A row of sums. An answer that needs no histogram reads no `spreads`.
-    pub struct Sum { pub(crate) began_at: i64, pub(crate) cells: Vec<u8>, pub(crate) spreads: Vec<u8> }
+    pub struct Aggregate { pub(crate) began_at: i64, pub(crate) cells: Vec<u8>, pub(crate) spreads: Vec<u8> }
 }
 
 /// Writes a row's sections, in their order.
@@ -45,19 +45,19 @@ impl Encoder {
 
     pub(super) fn add_series(&mut self, tallies: impl Iterator<Item = Tally>) {
         let (mut counts, mut spreads, mut has_values) = (Writer::default(), Writer::default(), false);
-        for Tally { count, sum, spread } in tallies {
+        for Tally { count, sum, distribution } in tallies {
             has_values |= count > 0;
             counts.number(if count == 1 { sum << 1 | 1 } else { count << 1 });
             if count > 1 {
                 counts.number(sum);
             }
-            let Some(spread) = spread.filter(|_| count > 1) else { continue };
-            let (mut own, mut former) = (Writer::default(), 0);
-            own.number(spread.max);
-            for (bucket, count) in spread.histogram.buckets() {
-                own.number((bucket - former).into());
+            let Some(distribution) = distribution.filter(|_| count > 1) else { continue };
+            let (mut own, mut previous) = (Writer::default(), 0);
+            own.number(distribution.max);
+            for (bucket, count) in distribution.histogram.buckets() {
+                own.number((bucket - previous).into());
                 own.number(count.into());
-                former = bucket;
+                previous = bucket;
             }
             spreads.section(&own.0);
         }
@@ -65,8 +65,8 @@ impl Encoder {
         self.spreads.section(&spreads.0);
     }
 
-    pub(super) fn finish(self, began_at: i64) -> Sum {
-        Sum { began_at, cells: self.cells.0, spreads: self.spreads.0 }
+    pub(super) fn finish(self, began_at: i64) -> Aggregate {
+        Aggregate { began_at, cells: self.cells.0, spreads: self.spreads.0 }
     }
 }
 
@@ -79,7 +79,7 @@ pub(crate) struct Keys<'a> {
 
 /// A row, split into its sections.
 pub(crate) struct Sections<'a> {
-    cut: Cut,
+    set: GroupingSet,
     /// For each cell.
     pub(crate) quarters: &'a [u8],
     keys: Vec<&'a [u8]>,
@@ -97,19 +97,19 @@ fn split(bytes: &[u8]) -> Vec<&[u8]> {
 }
 
 impl<'a> Sections<'a> {
-    pub(crate) fn of(sum: &'a Sum, cut: Cut) -> Result<Self> {
+    pub(crate) fn of(sum: &'a Aggregate, set: GroupingSet) -> Result<Self> {
         let mut keys = split(&sum.cells);
-        if keys.len() != 1 + cut.dimensions.len() + Series::of(cut.fact).len() {
+        if keys.len() != 1 + set.dimensions.len() + Series::of(set.fact).len() {
             return Err(damaged());
         }
         let quarters = keys.remove(0);
-        let series = keys.split_off(cut.dimensions.len());
-        Ok(Self { cut, quarters, keys, series, spreads: split(&sum.spreads) })
+        let series = keys.split_off(set.dimensions.len());
+        Ok(Self { set, quarters, keys, series, spreads: split(&sum.spreads) })
     }
 
     pub(crate) fn keys(&self, dimension: Dimension) -> Result<Keys<'a>> {
         let read = || {
-            let position = self.cut.dimensions.iter().position(|own| *own == dimension)?;
+            let position = self.set.dimensions.iter().position(|own| *own == dimension)?;
             let mut reader = Reader(self.keys[position]);
             let count = reader.number()?;
             let names = (0..count).map(|_| str::from_utf8(reader.section()?).ok()).collect::<Option<_>>()?;
@@ -122,7 +122,7 @@ impl<'a> Sections<'a> {
     /// Appends a part for each cell; none if the series has no values here.
     pub(crate) fn read_parts(&self, series: Series, parts: &mut Vec<Part<'a>>) -> Result {
         let mut read = || {
-            let position = Series::of(self.cut.fact).iter().position(|own| *own == series)?;
+            let position = Series::of(self.set.fact).iter().position(|own| *own == series)?;
             let mut counts = Reader(self.series[position]);
             let mut spreads = Reader(self.spreads.get(position).copied().unwrap_or_default());
             let cells = if counts.0.is_empty() { 0 } else { self.quarters.len() };
@@ -133,7 +133,7 @@ impl<'a> Sections<'a> {
                     head => Part {
                         count: head >> 1,
                         sum: counts.number()?,
-                        spread: spreads.section().unwrap_or_default(),
+                        distribution: spreads.section().unwrap_or_default(),
                     },
                 });
             }

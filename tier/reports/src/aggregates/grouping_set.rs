@@ -25,7 +25,7 @@ impl Level {
 
 /// Sums with a cell for each combination of some dimensions.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) struct Cut {
+pub(crate) struct GroupingSet {
     pub(crate) fact: Fact,
     pub(crate) number: i64,
     pub(crate) level: Level,
@@ -61,9 +61,9 @@ fn choices(fact: Fact) -> (Choices, Choices) {
     }
 }
 
-impl Cut {
+impl GroupingSet {
     /// The cut by the hour with all dimensions. It answers whatever no other can, and the days are made of it.
-    pub(crate) fn whole(fact: Fact) -> Self {
+    pub(crate) fn full(fact: Fact) -> Self {
         Self { fact, number: 0, level: Level::Hour, dimensions: Dimension::of(fact) }
     }
 
@@ -73,12 +73,12 @@ impl Cut {
         let hours = hours.iter().map(|dimensions| (Level::Hour, *dimensions));
         let days = days.iter().map(|dimensions| (Level::Day, *dimensions));
         let numbered = (1..).zip(hours.chain(days));
-        let cuts = numbered.map(|(number, (level, dimensions))| Self { fact, number, level, dimensions });
-        cuts.chain([Self::whole(fact)]).filter(|cut| cut.level == level).collect()
+        let sets = numbered.map(|(number, (level, dimensions))| Self { fact, number, level, dimensions });
+        sets.chain([Self::full(fact)]).filter(|set| set.level == level).collect()
     }
 
     /// The smallest of a level that has some dimensions.
     pub(crate) fn smallest(fact: Fact, level: Level, needed: &[Dimension]) -> Option<Self> {
-        Self::all(fact, level).into_iter().find(|cut| needed.iter().all(|it| cut.dimensions.contains(it)))
+        Self::all(fact, level).into_iter().find(|set| needed.iter().all(|it| set.dimensions.contains(it)))
     }
 }

@@ -34,7 +34,7 @@ pub(super) fn bucket_of(value: u64) -> u16 {
 }
 
 /// The least value of a bucket. The others are less than 2.5 % above it.
-fn beginning_of(bucket: u16) -> u64 {
+fn lower_bound(bucket: u16) -> u64 {
     let Some(above) = u64::from(bucket).checked_sub(EXACT) else { return bucket.into() };
     let (decade, within) = (above / BUCKETS_OF_DECADE, above % BUCKETS_OF_DECADE);
     let band = BANDS.into_iter().rfind(|band| band.bucket <= within).expect("the first band begins at 0");
@@ -90,7 +90,7 @@ impl Histogram {
             passed += u64::from(*count);
             passed >= rank
         });
-        holder.map(|(bucket, _)| beginning_of(bucket))
+        holder.map(|(bucket, _)| lower_bound(bucket))
     }
 }
 
@@ -102,13 +102,13 @@ mod tests {
         #[test]
         fn a_value_is_rounded_down_by_less_than_a_fortieth(digits in 1..1_000_000_u64, zeros in 0..6_u32) {
             let value = digits * 10_u64.pow(zeros);
-            let rounded = beginning_of(bucket_of(value));
+            let rounded = lower_bound(bucket_of(value));
             assert!(rounded <= value && (value - rounded) * 40 < value);
         }
     }
 
     #[test]
-    fn whole_seconds_are_exact_in_a_list_and_beyond() {
+    fn full_seconds_are_exact_in_a_list_and_beyond() {
         for copies in [1, 20] {
             let mut histogram = Histogram::default();
             for second in (1..=100).cycle().take(100 * copies) {

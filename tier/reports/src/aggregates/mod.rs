@@ -12,8 +12,8 @@ mod table;
 mod tally;
 mod varint;
 
-pub(crate) use encoding::{FORMAT, Keys, Sections, Sum};
-pub(crate) use grouping_set::{Cut, Level};
+pub(crate) use encoding::{Aggregate, FORMAT, Keys, Sections};
+pub(crate) use grouping_set::{GroupingSet, Level};
 pub use refresh::{Progress, advance};
 pub(crate) use state::is_building;
 pub use state::{age_ms, as_of};

@@ -1,7 +1,7 @@
 //! A round of work on a domain's sums: the notes of change are read, then the facts, and a note goes with the new sums.
 
-use super::day_rebuild::{Hours, Renewal};
-use super::grouping_set::Cut;
+use super::day_rebuild::{DayRebuild, Hours};
+use super::grouping_set::GroupingSet;
 use super::state::State;
 use crate::period::{HOUR_MS, floor};
 use crate::throttle::{self, IdList};
@@ -44,7 +44,7 @@ impl DayWork {
 
 /// Works off a domain's notes of change, newest day first, and counts its agents' time up to now.
 pub async fn advance(store: &Store, domain: &str) -> Result<Progress> {
-    let Some(mut state) = State::read_or_begin(store, domain).await? else { return Ok(Progress::Current) };
+    let Some(mut state) = State::read_or_create(store, domain).await? else { return Ok(Progress::Current) };
     let now = store.now().max(state.as_of);
     let sql = format!(
         "SELECT id, fact, first_at, last_at FROM fact_change WHERE domain = $1 ORDER BY id LIMIT {CHANGES_MAX}"
@@ -74,16 +74,16 @@ pub async fn advance(store: &Store, domain: &str) -> Result<Progress> {
     let mut is_behind = !has_all_changes || as_of < now;
     // The present comes last: it moves `as_of`, which promises all the rest.
     for (day, work) in days.into_iter().rev().chain([(today, present)]) {
-        let renewed = Renewed::make(store, domain, day, work, as_of).await?;
-        is_behind |= !renewed.shortened.is_empty();
+        let updated = DayUpdate::make(store, domain, day, work, as_of).await?;
+        is_behind |= !updated.shortened.is_empty();
         if day == today {
             state.as_of = as_of;
         }
         let tx = store.begin().await?;
-        if !state.take_turn(&tx, domain).await? {
+        if !state.claim_write(&tx, domain).await? {
             return Ok(Progress::Behind);
         }
-        renewed.store(&tx, domain).await?;
+        updated.store(&tx, domain).await?;
         tx.commit().await?;
     }
     Ok(if is_behind { Progress::Behind } else { Progress::Current })
@@ -91,20 +91,20 @@ pub async fn advance(store: &Store, domain: &str) -> Result<Progress> {
 
 /// The outcome of a day's work.
 #[derive(Default)]
-struct Renewed {
-    renewals: Vec<Renewal>,
+struct DayUpdate {
+    rebuilds: Vec<DayRebuild>,
     done: Vec<String>,
     shortened: Vec<Change>,
 }
 
-impl Renewed {
+impl DayUpdate {
     async fn make(db: &Db, domain: &str, day: i64, work: DayWork, as_of: i64) -> Result<Self> {
-        let mut renewed = Self::default();
+        let mut updated = Self::default();
         let mut has_presence = false;
         for (fact, hours) in work.hours {
-            let renewal = Renewal::make(db, domain, fact, day, hours, as_of).await?;
-            has_presence |= fact == Fact::Presence && !renewal.is_empty();
-            renewed.renewals.push(renewal);
+            let rebuild = DayRebuild::make(db, domain, fact, day, hours, as_of).await?;
+            has_presence |= fact == Fact::Presence && !rebuild.is_empty();
+            updated.rebuilds.push(rebuild);
         }
         for change in work.changes {
             let last_at = match change.fact {
@@ -114,16 +114,16 @@ impl Renewed {
                 fact => latest_before(db, domain, fact, day).await?,
             };
             match last_at.filter(|last_at| *last_at >= floor(change.first_at, HOUR_MS)) {
-                Some(last_at) => renewed.shortened.push(Change { last_at, ..change }),
-                None => renewed.done.push(change.id),
+                Some(last_at) => updated.shortened.push(Change { last_at, ..change }),
+                None => updated.done.push(change.id),
             }
         }
-        Ok(renewed)
+        Ok(updated)
     }
 
     async fn store(self, tx: &Tx, domain: &str) -> Result {
-        for renewal in self.renewals {
-            renewal.store(tx, domain).await?;
+        for rebuild in self.rebuilds {
+            rebuild.store(tx, domain).await?;
         }
         for IdList { marks, values } in throttle::id_lists(&self.done) {
             let mut delete = Statement::default();
@@ -148,10 +148,10 @@ async fn latest_before(db: &Db, domain: &str, fact: Fact, day: i64) -> Result<Op
         }
         _ => format!("SELECT MAX({time}) FROM {table} WHERE domain = $1 AND {time} < $2"),
     };
-    let of_sums =
+    let of_aggregates =
         "SELECT MAX(began_at) FROM fact_sum WHERE domain = $1 AND fact = $3 AND cut = $4 AND began_at < $2";
-    let sql = format!("SELECT ({of_facts}), ({of_sums})");
+    let sql = format!("SELECT ({of_facts}), ({of_aggregates})");
     let latest: Option<(Option<i64>, Option<i64>)> =
-        db.one(&sql, args![domain, day, fact, Cut::whole(fact).number]).await?;
+        db.one(&sql, args![domain, day, fact, GroupingSet::full(fact).number]).await?;
     Ok(latest.and_then(|(fact_at, sum_at)| fact_at.max(sum_at)))
 }

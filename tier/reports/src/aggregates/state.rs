@@ -16,7 +16,7 @@ impl State {
     }
 
     /// The state, after ordering all sums if there are none of this format. `None` if a newer release keeps them.
-    pub(super) async fn read_or_begin(store: &Store, domain: &str) -> Result<Option<Self>> {
+    pub(super) async fn read_or_create(store: &Store, domain: &str) -> Result<Option<Self>> {
         if let Some(state) = Self::read(store, domain).await?.filter(|state| state.format >= FORMAT) {
             return Ok((state.format == FORMAT).then_some(state));
         }
@@ -35,7 +35,7 @@ impl State {
     }
 
     /// Takes the next turn to write. False if another writer has had one since this state was read.
-    pub(super) async fn take_turn(&mut self, tx: &Tx, domain: &str) -> Result<bool> {
+    pub(super) async fn claim_write(&mut self, tx: &Tx, domain: &str) -> Result<bool> {
         let sql =
             "UPDATE sum_state SET turn = turn + 1, as_of = $3 WHERE domain = $1 AND turn = $2 RETURNING turn";
         let is_taken = tx.any(sql, args![domain, self.turn, self.as_of]).await?;

@@ -1,7 +1,7 @@
 //! Facts or finer sums in memory, on their way into the rows of a cut.
 
-use super::encoding::{Encoder, Sections, Sum};
-use super::grouping_set::{Cut, Level};
+use super::encoding::{Aggregate, Encoder, Sections};
+use super::grouping_set::{GroupingSet, Level};
 use super::tally::{Part, Tally};
 use crate::Dimension;
 use crate::dictionary::Series;
@@ -16,15 +16,15 @@ const DIMENSIONS_MAX: usize = 9;
 
 /// The time and the keys of an entry or a cell.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-struct Place {
+struct CellKey {
     at: i64,
     keys: [u32; DIMENSIONS_MAX],
 }
 
 /// An entry's index, with its place in a cut.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-struct Placed {
-    place: Place,
+struct KeyedEntry {
+    place: CellKey,
     entry: usize,
 }
 
@@ -32,7 +32,7 @@ struct Placed {
 pub(super) struct Table<'a> {
     fact: Fact,
     names: Interner,
-    places: Vec<Place>,
+    places: Vec<CellKey>,
     /// For each series, a part for each entry, up to the last that has a value.
     columns: Vec<Vec<Part<'a>>>,
 }
@@ -54,12 +54,12 @@ impl<'a> Table<'a> {
         for (key, name) in keys.iter_mut().zip(names) {
             *key = self.names.number(name.as_ref());
         }
-        self.places.push(Place { at, keys });
+        self.places.push(CellKey { at, keys });
     }
 
-    /// Adds the cells of a row of [`Cut::whole`].
-    pub(super) fn add_hour(&mut self, sum: &'a Sum) -> Result {
-        let sections = Sections::of(sum, Cut::whole(self.fact))?;
+    /// Adds the cells of a row of [`GroupingSet::full`].
+    pub(super) fn add_hour(&mut self, aggregate: &'a Aggregate) -> Result {
+        let sections = Sections::of(aggregate, GroupingSet::full(self.fact))?;
         let before = self.places.len();
         for (series, column) in Series::of(self.fact).iter().zip(&mut self.columns) {
             let mut parts = Vec::new();
@@ -69,8 +69,8 @@ impl<'a> Table<'a> {
                 column.append(&mut parts);
             }
         }
-        let place = |quarter: &u8| Place {
-            at: sum.began_at + i64::from(*quarter) * QUARTER_MS,
+        let place = |quarter: &u8| CellKey {
+            at: aggregate.began_at + i64::from(*quarter) * QUARTER_MS,
             keys: [0; DIMENSIONS_MAX],
         };
         self.places.extend(sections.quarters.iter().map(place));
@@ -85,32 +85,32 @@ impl<'a> Table<'a> {
     }
 
     /// A row for each hour or day that has entries. The bytes do not depend on the order of the entries.
-    pub(super) fn sums(&self, cut: Cut) -> Vec<Sum> {
+    pub(super) fn aggregates(&self, set: GroupingSet) -> Vec<Aggregate> {
         let ranked = self.names.ranked();
         let all = Dimension::of(self.fact);
         let positions: Vec<usize> =
-            cut.dimensions.iter().filter_map(|own| all.iter().position(|it| it == own)).collect();
-        let grain_ms = if cut.level == Level::Hour { QUARTER_MS } else { cut.level.ms() };
-        let in_cut = |(entry, place): (usize, &Place)| {
+            set.dimensions.iter().filter_map(|own| all.iter().position(|it| it == own)).collect();
+        let grain_ms = if set.level == Level::Hour { QUARTER_MS } else { set.level.ms() };
+        let in_set = |(entry, place): (usize, &CellKey)| {
             let mut keys = [0; DIMENSIONS_MAX];
             for (key, position) in keys.iter_mut().zip(&positions) {
                 *key = ranked.ranks[place.keys[*position] as usize];
             }
-            Placed { place: Place { at: floor(place.at, grain_ms), keys }, entry }
+            KeyedEntry { place: CellKey { at: floor(place.at, grain_ms), keys }, entry }
         };
-        let mut entries: Vec<Placed> = self.places.iter().enumerate().map(in_cut).collect();
+        let mut entries: Vec<KeyedEntry> = self.places.iter().enumerate().map(in_set).collect();
         entries.sort_unstable();
-        let row_of = |entry: &Placed| floor(entry.place.at, cut.level.ms());
+        let row_of = |entry: &KeyedEntry| floor(entry.place.at, set.level.ms());
         let rows = entries.chunk_by(|one, other| row_of(one) == row_of(other));
-        rows.map(|row| self.encode(cut, row_of(&row[0]), row, &ranked.texts)).collect()
+        rows.map(|row| self.encode(set, row_of(&row[0]), row, &ranked.texts)).collect()
     }
 
-    fn encode(&self, cut: Cut, began_at: i64, entries: &[Placed], names: &[&str]) -> Sum {
-        let cells: Vec<&[Placed]> = entries.chunk_by(|one, other| one.place == other.place).collect();
+    fn encode(&self, set: GroupingSet, began_at: i64, entries: &[KeyedEntry], names: &[&str]) -> Aggregate {
+        let cells: Vec<&[KeyedEntry]> = entries.chunk_by(|one, other| one.place == other.place).collect();
         let places = || cells.iter().map(|cell| &cell[0].place);
         let quarters: Vec<u8> = places().map(|place| ((place.at - began_at) / QUARTER_MS) as u8).collect();
         let mut encoder = Encoder::new(&quarters);
-        for position in 0..cut.dimensions.len() {
+        for position in 0..set.dimensions.len() {
             let mut used: Vec<u32> = places().map(|place| place.keys[position]).collect();
             used.sort_unstable();
             used.dedup();
@@ -119,20 +119,20 @@ impl<'a> Table<'a> {
             encoder.add_keys(&own_names, indexes);
         }
         for (series, column) in Series::of(self.fact).iter().zip(&self.columns) {
-            let has_spread = series.has_spread();
+            let has_distribution = series.has_distribution();
             let cells = if column.is_empty() { &[] } else { &cells[..] };
-            encoder.add_series(cells.iter().map(|cell| tally_of(cell, column, has_spread)));
+            encoder.add_series(cells.iter().map(|cell| tally_of(cell, column, has_distribution)));
         }
         encoder.finish(began_at)
     }
 }
 
 /// A cell's values of one series. A single value is its own spread.
-fn tally_of(cell: &[Placed], column: &[Part<'_>], has_spread: bool) -> Tally {
+fn tally_of(cell: &[KeyedEntry], column: &[Part<'_>], has_distribution: bool) -> Tally {
     let mut tally = Tally::default();
-    for placed in cell {
-        if let Some(part) = column.get(placed.entry) {
-            tally.add(*part, has_spread && (cell.len() > 1 || part.count > 1));
+    for keyed in cell {
+        if let Some(part) = column.get(keyed.entry) {
+            tally.add(*part, has_distribution && (cell.len() > 1 || part.count > 1));
         }
     }
     tally

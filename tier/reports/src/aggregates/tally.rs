@@ -9,17 +9,17 @@ pub(crate) struct Part<'a> {
     pub(crate) count: u64,
     pub(super) sum: u64,
     /// Of several values: their maximum, then the steps from bucket to bucket, each with a count.
-    pub(super) spread: &'a [u8],
+    pub(super) distribution: &'a [u8],
 }
 
 impl Part<'_> {
     pub(super) fn single(value: u64) -> Self {
-        Self { count: 1, sum: value, spread: &[] }
+        Self { count: 1, sum: value, distribution: &[] }
     }
 }
 
 #[derive(Debug, Clone, Default)]
-pub(super) struct Spread {
+pub(super) struct Distribution {
     pub(super) max: u64,
     pub(super) histogram: Histogram,
 }
@@ -29,35 +29,35 @@ pub(super) struct Spread {
 pub(crate) struct Tally {
     pub(crate) count: u64,
     pub(crate) sum: u64,
-    pub(super) spread: Option<Box<Spread>>,
+    pub(super) distribution: Option<Box<Distribution>>,
 }
 
 impl Tally {
-    pub(crate) fn add(&mut self, part: Part<'_>, keeps_spread: bool) {
+    pub(crate) fn add(&mut self, part: Part<'_>, keeps_distribution: bool) {
         self.count += part.count;
         self.sum = self.sum.saturating_add(part.sum);
-        if keeps_spread && part.count > 0 {
-            self.spread.get_or_insert_default().add(part);
+        if keeps_distribution && part.count > 0 {
+            self.distribution.get_or_insert_default().add(part);
         }
     }
 
     pub(crate) fn max(&self) -> Option<u64> {
-        self.spread.as_ref().map(|spread| spread.max)
+        self.distribution.as_ref().map(|distribution| distribution.max)
     }
 
     /// By the nearest rank.
     pub(crate) fn percentile(&self, percent: u8) -> Option<u64> {
-        self.spread.as_ref()?.histogram.value_of_rank((self.count * u64::from(percent)).div_ceil(100))
+        self.distribution.as_ref()?.histogram.value_of_rank((self.count * u64::from(percent)).div_ceil(100))
     }
 }
 
-impl Spread {
+impl Distribution {
     fn add(&mut self, part: Part<'_>) {
         if part.count == 1 {
             self.max = self.max.max(part.sum);
             return self.histogram.add(bucket_of(part.sum), 1);
         }
-        let (mut reader, mut bucket) = (Reader(part.spread), 0_u16);
+        let (mut reader, mut bucket) = (Reader(part.distribution), 0_u16);
         self.max = self.max.max(reader.number().unwrap_or(0));
         while let (Some(step), Some(count)) = (reader.number(), reader.number()) {
             bucket = bucket.saturating_add(step as u16);

@@ -25,7 +25,7 @@ words! {
     /// The direction in which a measure improves.
     #[derive(TS)]
     #[ts(rename = "ReportGood")]
-    pub enum Good { Neither = "neither", Up = "up", Down = "down" }
+    pub enum GoodDirection { Neither = "neither", Up = "up", Down = "down" }
 }
 
 /// The way from series to a figure. All series of a formula belong to one fact.
@@ -62,14 +62,14 @@ impl Formula {
         }
     }
 
-    pub(crate) fn needs_spread(self) -> bool {
+    pub(crate) fn needs_distribution(self) -> bool {
         matches!(self, Self::Max(_) | Self::Percentile(..))
     }
 }
 
 pub(super) struct Definition {
     pub(super) unit: Unit,
-    pub(super) good: Good,
+    pub(super) good: GoodDirection,
     pub(super) formula: Formula,
     pub(super) title: Words,
     pub(super) in_words: Words,
@@ -99,7 +99,7 @@ impl Measure {
 
     /// The direction in which it improves.
     #[must_use]
-    pub fn good(self) -> Good {
+    pub fn good(self) -> GoodDirection {
         self.definition().good
     }
 
@@ -154,7 +154,7 @@ mod tests {
         for measure in Measure::ALL {
             assert!(DataSet::ALL.iter().any(|set| set.measures().contains(measure)), "{measure:?}");
             for formula in [Time::Calendar, Time::Business].map(|time| measure.formula_in(time)) {
-                assert!(formula.subject().has_spread() || !formula.needs_spread(), "{measure:?}");
+                assert!(formula.subject().has_distribution() || !formula.needs_distribution(), "{measure:?}");
                 assert!(formula.divisor().is_none_or(|it| it.fact() == measure.fact()), "{measure:?}");
             }
         }

@@ -1,7 +1,7 @@
 //! The table of measures. It makes the API, the files, the builder's choices and the data dictionary.
 
 use super::measure::{Definition, Formula::*};
-use super::{Good, Series::*, Unit, Words};
+use super::{GoodDirection, Series::*, Unit, Words};
 
 /// Each entry: the name, unit, good direction and formula; then the title and the formula in words, in both languages.
 macro_rules! measures {
@@ -19,7 +19,7 @@ macro_rules! measures {
                 match self {
                     $(Self::$name => Definition {
                         unit: Unit::$unit,
-                        good: Good::$good,
+                        good: GoodDirection::$good,
                         formula: $formula,
                         title: Words($title, $spanish_title),
                         in_words: Words($in_words, $in_spanish),

@@ -10,7 +10,7 @@ mod values;
 pub use data_set::DataSet;
 pub use dimension::Dimension;
 pub(crate) use measure::Formula;
-pub use measure::{Good, Unit};
+pub use measure::{GoodDirection, Unit};
 pub use measures::Measure;
 pub(crate) use series::Series;
 
@@ -71,7 +71,7 @@ pub struct MeasureEntry {
     pub title: &'static str,
     pub formula: &'static str,
     pub unit: Unit,
-    pub good: Good,
+    pub good: GoodDirection,
     pub has_business_time: bool,
     pub adds_up: bool,
     pub list: List,

@@ -115,7 +115,7 @@ impl Series {
     }
 
     /// Whether sums keep its histogram and its maximum too.
-    pub(crate) fn has_spread(self) -> bool {
+    pub(crate) fn has_distribution(self) -> bool {
         use Series::*;
         matches!(
             self,

@@ -21,7 +21,7 @@ pub const JOBS_MAX: usize = 1_000;
 
 /// The file that a job asks for.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Order {
+pub struct ExportRequest {
     /// The list.
     pub list: List,
     /// The format.
@@ -34,7 +34,7 @@ pub struct Order {
     pub within: Range<i64>,
 }
 
-impl Order {
+impl ExportRequest {
     /// The query for its rows.
     pub fn query(&self) -> Result<RowQuery> {
         let zone = time_zone(&self.zone)?;
@@ -54,14 +54,14 @@ pub struct Job {
     /// Its id, which is its file's too.
     pub id: String,
     /// Its request.
-    pub order: Order,
+    pub export: ExportRequest,
     /// The time of the request.
     pub made_at: i64,
 }
 
 impl FromRow for Job {
     fn from_row(row: &mut Row) -> Result<Self> {
-        Ok(Self { id: String::from_row(row)?, order: Json::from_row(row)?.0, made_at: i64::from_row(row)? })
+        Ok(Self { id: String::from_row(row)?, export: Json::from_row(row)?.0, made_at: i64::from_row(row)? })
     }
 }
 
@@ -69,15 +69,15 @@ impl Job {
     /// Whether the store has followed the cluster's events up to the end of its time, or up to its request.
     pub async fn is_done(&self, db: &Db, domain: &str) -> Result<bool> {
         let lag_ms = leases::lag(db, domains::EVENTS, Some(domain)).await?;
-        Ok(db.now() - lag_ms >= self.order.within.end.min(self.made_at))
+        Ok(db.now() - lag_ms >= self.export.within.end.min(self.made_at))
     }
 }
 
 /// Stores a job, and deletes the key's old ones.
-pub async fn create(tx: &Tx, key: &Key, order: Order) -> Result<Job> {
-    order.query()?;
-    let job = Job { id: new_id(), order, made_at: tx.now() };
-    let row = values![id = job.id, report_key = key.id, request = Json(&job.order), made_at = job.made_at];
+pub async fn create(tx: &Tx, key: &Key, export: ExportRequest) -> Result<Job> {
+    export.query()?;
+    let job = Job { id: new_id(), export, made_at: tx.now() };
+    let row = values![id = job.id, report_key = key.id, request = Json(&job.export), made_at = job.made_at];
     Write::insert("report_job", row).run(tx).await?;
     let sql = format!(
         "DELETE FROM report_job WHERE report_key = $1 AND (made_at < $2 OR id NOT IN
@@ -92,5 +92,5 @@ pub async fn get(db: &Db, key: &Key, list: List, id: &str) -> Result<Job> {
     let sql =
         "SELECT id, request, made_at FROM report_job WHERE id = $1 AND report_key = $2 AND made_at >= $3";
     let job: Option<Job> = db.one(sql, args![id, key.id, db.now() - KEPT_MS]).await?;
-    job.filter(|job| job.order.list == list).ok_or(Error::Unknown("export"))
+    job.filter(|job| job.export.list == list).ok_or(Error::Unknown("export"))
 }

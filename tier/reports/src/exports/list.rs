@@ -30,7 +30,7 @@ pub struct Excerpt {
     /// The number of its rows.
     pub rows: usize,
     /// Whether the list has more.
-    pub is_cut: bool,
+    pub is_truncated: bool,
 }
 
 impl Listing {
@@ -42,7 +42,7 @@ impl Listing {
         while let Some(part) = file.next().await? {
             bytes.extend(part);
         }
-        Ok(Excerpt { bytes, rows: file.rows, is_cut: file.is_cut })
+        Ok(Excerpt { bytes, rows: file.rows, is_truncated: file.is_truncated })
     }
 }
 
@@ -69,7 +69,7 @@ pub struct ListFile {
     writer: Option<Writer>,
     rows: usize,
     rows_max: usize,
-    is_cut: bool,
+    is_truncated: bool,
 }
 
 impl ListFile {
@@ -79,9 +79,9 @@ impl ListFile {
         listing.query.limit = Some(LIMIT_MAX);
         let cells = ListCells::new(listing.list, listing.style.reader, &listing.origin);
         let mut encoder = listing.style.encoder(listing.query.period.time_zone()?);
-        encoder.begin(&Heading { title: listing.title.clone(), columns: cells.columns().to_vec() });
+        encoder.start_table(&Heading { title: listing.title.clone(), columns: cells.columns().to_vec() });
         let writer = Some(Writer { cells, encoder });
-        Ok(Self { store, listing, writer, rows: 0, rows_max: usize::MAX, is_cut: false })
+        Ok(Self { store, listing, writer, rows: 0, rows_max: usize::MAX, is_truncated: false })
     }
 
     /// The rows that it has written.
@@ -96,10 +96,10 @@ impl ListFile {
         let Listing { list, query, rights, style, .. } = &mut self.listing;
         let mut page = rows::page(&self.store, rights, *list, query, style.reader.language()).await?;
         let room = self.rows_max - self.rows;
-        self.is_cut = page.rows.len() > room;
+        self.is_truncated = page.rows.len() > room;
         page.rows.truncate(room);
         self.rows += page.rows.len();
-        let is_last = self.is_cut || page.next.is_none();
+        let is_last = self.is_truncated || page.next.is_none();
         query.cursor = page.next;
         let (bytes, writer) = throttle::compute(move || Ok(writer.write(page.rows, is_last))).await?;
         self.writer = writer;

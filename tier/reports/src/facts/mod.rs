@@ -8,7 +8,7 @@ mod source;
 pub(crate) use agent_time::AgentTime;
 pub(crate) use leg::Leg;
 pub(crate) use others::Message;
-pub(crate) use source::{Line, Source, TAG_SEPARATOR};
+pub(crate) use source::{RawRow, Source, TAG_SEPARATOR};
 
 use crate::dictionary::Series;
 

@@ -16,9 +16,9 @@ const FIRST_LEG: &str = "LEFT JOIN leg l ON l.conversation = f.conversation AND 
 const LAST_PART: &str = "(SELECT MAX(part) FROM leg WHERE leg.conversation = f.conversation)";
 
 /// A row whose columns are read later, away from the async threads.
-pub(crate) struct Line(pub(crate) Vec<Value>);
+pub(crate) struct RawRow(pub(crate) Vec<Value>);
 
-impl FromRow for Line {
+impl FromRow for RawRow {
     fn from_row(row: &mut Row) -> Result<Self> {
         Ok(Self(std::mem::take(row).collect()))
     }

@@ -6,7 +6,7 @@ use jiff::tz::TimeZone;
 /// Without it Excel does not read UTF-8.
 const BYTE_ORDER_MARK: &str = "\u{feff}";
 
-pub(super) struct Delimited {
+pub(super) struct CsvEncoder {
     separator: Separator,
     reader: Reader,
     zone: TimeZone,
@@ -24,7 +24,7 @@ fn lines(separator: Separator, head: &str) -> csv::Writer<Vec<u8>> {
     builder.delimiter(delimiter).terminator(csv::Terminator::CRLF).flexible(true).from_writer(head.into())
 }
 
-impl Delimited {
+impl CsvEncoder {
     pub(super) fn new(separator: Separator, reader: Reader, zone: TimeZone) -> Self {
         let head = if reader == Reader::Program { "" } else { BYTE_ORDER_MARK };
         Self { separator, reader, zone, lines: lines(separator, head), has_table: false }
@@ -74,9 +74,9 @@ impl Delimited {
     }
 }
 
-impl Encoder for Delimited {
+impl Encoder for CsvEncoder {
     /// A further table follows an empty line and its title.
-    fn begin(&mut self, heading: &Heading) {
+    fn start_table(&mut self, heading: &Heading) {
         if std::mem::replace(&mut self.has_table, true) {
             self.write(vec![String::new(); 2]);
             self.write(vec![self.text(&heading.title)]);
@@ -105,7 +105,7 @@ mod tests {
 
     /// The second half past two of the night in which summer time ends.
     fn written(separator: Separator, reader: Reader) -> String {
-        let mut file = Box::new(Delimited::new(separator, reader, TimeZone::get("Europe/Madrid").unwrap()));
+        let mut file = Box::new(CsvEncoder::new(separator, reader, TimeZone::get("Europe/Madrid").unwrap()));
         let columns = [
             ("=a", Kind::Text),
             ("b", Kind::Duration),
@@ -114,7 +114,7 @@ mod tests {
             ("e", Kind::Count),
         ];
         let columns = columns.map(|(title, kind)| Column::new(title, kind)).into();
-        file.begin(&Heading { title: String::new(), columns });
+        file.start_table(&Heading { title: String::new(), columns });
         let head = file.take();
         let time = Cell::Time("2026-10-25T01:30:00.25Z".parse().unwrap());
         file.add(&[Cell::text("x,=1;=2"), Cell::Duration(34_912.0), Cell::Share(0.529), time, Cell::Empty]);

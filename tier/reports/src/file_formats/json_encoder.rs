@@ -52,21 +52,21 @@ impl Serialize for Field<'_> {
 }
 
 /// The file `{"rows": […]}`, with a line for each row.
-pub(super) struct Records {
+pub(super) struct JsonEncoder {
     record: Record,
     bytes: Vec<u8>,
     has_row: bool,
 }
 
-impl Records {
+impl JsonEncoder {
     pub(super) fn new(zone: TimeZone) -> Self {
         let record = Record { columns: Arc::default(), cells: Vec::new(), zone };
         Self { record, bytes: br#"{"rows":["#.into(), has_row: false }
     }
 }
 
-impl Encoder for Records {
-    fn begin(&mut self, heading: &Heading) {
+impl Encoder for JsonEncoder {
+    fn start_table(&mut self, heading: &Heading) {
         self.record.columns = heading.columns.as_slice().into();
     }
 

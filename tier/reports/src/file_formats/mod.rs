@@ -11,7 +11,7 @@ mod table;
 
 pub use json_encoder::{Record, rfc_3339};
 pub use lists::ListCells;
-pub use results::{AnswerJson, Titled, answer_columns, answers, check_whole, json};
+pub use results::{ResultJson, TitledResult, check_complete, json, result_columns, write_results};
 pub use style::{Format, Reader, Separator, Style};
 pub(crate) use table::Encoder;
 pub use table::{Cell, Column, Heading, Kind};

@@ -2,7 +2,7 @@
 
 use super::{Cell, Column, Encoder, Format, Heading, Kind, Reader, Record, Style, rfc_3339};
 use crate::dictionary::Words;
-use crate::{Answer, Dimension, Key, Language, Measure, Period, Row, Unit};
+use crate::{Dimension, Key, Language, Measure, Period, QueryResult, Row, Unit};
 use jiff::Timestamp;
 use jiff::tz::TimeZone;
 use messages::{Error, Result};
@@ -11,22 +11,22 @@ use std::sync::Arc;
 
 /// An answer with the name of its sheet.
 #[derive(Debug, Clone, Copy)]
-pub struct Titled<'a> {
+pub struct TitledResult<'a> {
     /// The name.
     pub title: &'a str,
     /// The answer.
-    pub answer: &'a Answer,
+    pub result: &'a QueryResult,
 }
 
 /// Refuses an answer whose file would look whole, and not be.
-pub fn check_whole(answer: &Answer) -> Result {
-    if answer.is_cut {
+pub fn check_complete(result: &QueryResult) -> Result {
+    if result.is_truncated {
         return Err(Error::invalid(wording!(
             "report_file_cut",
             "this report has too many rows for a file: choose a shorter period, fewer groupings, or a filter"
         )));
     }
-    if !answer.is_complete {
+    if !result.is_complete {
         return Err(Error::conflict(wording!(
             "report_file_early",
             "the figures of these days are still being added up: try again in a few minutes"
@@ -41,7 +41,7 @@ enum KeyPart {
     Name,
     Id,
     /// The id of a thing that has a name beside it.
-    IdBeside,
+    IdColumn,
     Number,
     Time,
     /// It tells the two hours apart that have one name when summer time ends.
@@ -58,7 +58,7 @@ impl KeyPart {
             (_, Reader::Person(_)) => &[Self::Name],
             (QuarterHour | HalfHour | Hour | Day | Week | Month, _) => &[Self::Time],
             (Weekday | HourOfDay, _) => &[Self::Number],
-            (Queue | Agent | Touchpoint | Flow | Bot, _) => &[Self::Name, Self::IdBeside],
+            (Queue | Agent | Touchpoint | Flow | Bot, _) => &[Self::Name, Self::IdColumn],
             _ => &[Self::Id],
         }
     }
@@ -70,7 +70,7 @@ impl KeyPart {
         };
         match self {
             Self::Name | Self::Id => Column::new(title, Kind::Text),
-            Self::IdBeside => Column::new(format!("{title}_id"), Kind::Text),
+            Self::IdColumn => Column::new(format!("{title}_id"), Kind::Text),
             Self::Number => Column::new(title, Kind::Count),
             Self::Time => Column::new(title, Kind::Time),
             Self::Offset => Column::new(Words("Zone", "Zona").in_language(reader.language()), Kind::Text),
@@ -83,7 +83,7 @@ impl KeyPart {
         let cell = match self {
             Self::Name if key.id.is_empty() && reader == Reader::Program => None,
             Self::Name => Some(Cell::text(&key.name)),
-            Self::Id | Self::IdBeside => Some(Cell::text(&key.id)),
+            Self::Id | Self::IdColumn => Some(Cell::text(&key.id)),
             Self::Number => key.id.parse().ok().map(Cell::Count),
             Self::Time => key.id.parse().ok().map(Cell::Time),
             Self::Offset => zoned().map(|time| Cell::text(time.strftime("UTC%:z").to_string())),
@@ -95,7 +95,7 @@ impl KeyPart {
 
 /// The columns of some groupings, then those of some measures.
 #[must_use]
-pub fn answer_columns(groupings: &[Dimension], measures: &[Measure], reader: Reader) -> Vec<Column> {
+pub fn result_columns(groupings: &[Dimension], measures: &[Measure], reader: Reader) -> Vec<Column> {
     let mut columns = Vec::new();
     for &dimension in groupings {
         columns.extend(KeyPart::of(dimension, reader).iter().map(|part| part.column(dimension, reader)));
@@ -130,12 +130,12 @@ fn figures(measures: &[Measure], values: &[Option<f64>]) -> Vec<Cell> {
     measures.iter().zip(values).map(figure).collect()
 }
 
-fn cells(answer: &Answer, row: &Row, reader: Reader, zone: &TimeZone) -> Vec<Cell> {
+fn cells(result: &QueryResult, row: &Row, reader: Reader, zone: &TimeZone) -> Vec<Cell> {
     let mut cells = Vec::new();
-    for (&dimension, key) in answer.groupings.iter().zip(&row.keys) {
+    for (&dimension, key) in result.groupings.iter().zip(&row.keys) {
         cells.extend(KeyPart::of(dimension, reader).iter().map(|part| part.cell(key, reader, zone)));
     }
-    cells.extend(figures(&answer.measures, &row.values));
+    cells.extend(figures(&result.measures, &row.values));
     cells
 }
 
@@ -146,11 +146,11 @@ struct Part<'a> {
     totals: &'a [Option<f64>],
 }
 
-fn parts(answer: &Answer) -> Vec<Part<'_>> {
-    let own = Part { period: &answer.period, rows: &answer.rows, totals: &answer.totals };
-    let former =
-        answer.former.iter().map(|it| Part { period: &it.period, rows: &it.rows, totals: &it.totals });
-    std::iter::once(own).chain(former).collect()
+fn parts(result: &QueryResult) -> Vec<Part<'_>> {
+    let own = Part { period: &result.period, rows: &result.rows, totals: &result.totals };
+    let previous =
+        result.previous.iter().map(|it| Part { period: &it.period, rows: &it.rows, totals: &it.totals });
+    std::iter::once(own).chain(previous).collect()
 }
 
 fn days(period: &Period) -> Cell {
@@ -158,8 +158,8 @@ fn days(period: &Period) -> Cell {
 }
 
 /// A file with a table for each answer, in the zone of the first. One for people in Excel ends with the formulas.
-pub fn answers(all: &[Titled<'_>], style: Style) -> Result<Vec<u8>> {
-    let first = all.first().ok_or_else(|| Error::invalid("a file needs a report"))?.answer;
+pub fn write_results(all: &[TitledResult<'_>], style: Style) -> Result<Vec<u8>> {
+    let first = all.first().ok_or_else(|| Error::invalid("a file needs a report"))?.result;
     let zone = first.period.time_zone()?;
     let mut file = style.encoder(zone.clone());
     for titled in all {
@@ -174,45 +174,50 @@ pub fn answers(all: &[Titled<'_>], style: Style) -> Result<Vec<u8>> {
 /// Two periods stand one below the other, told apart by a first column. A program that adds rows up must meet no total.
 fn write_table(
     file: &mut dyn Encoder,
-    Titled { title, answer }: Titled<'_>,
+    TitledResult { title, result }: TitledResult<'_>,
     reader: Reader,
     zone: &TimeZone,
 ) {
-    let mut columns = answer_columns(&answer.groupings, &answer.measures, reader);
-    let key_columns = columns.len() - answer.measures.len();
-    let compares = answer.former.is_some();
+    let mut columns = result_columns(&result.groupings, &result.measures, reader);
+    let key_columns = columns.len() - result.measures.len();
+    let compares = result.previous.is_some();
     if compares {
         let period = if reader == Reader::Program { "period" } else { PERIOD.in_language(reader.language()) };
         columns.insert(0, Column::new(period, Kind::Text));
     }
-    file.begin(&Heading { title: title.to_owned(), columns });
-    for Part { period, rows, totals } in parts(answer) {
+    file.start_table(&Heading { title: title.to_owned(), columns });
+    for Part { period, rows, totals } in parts(result) {
         let label = Vec::from_iter(compares.then(|| days(period)));
         for row in rows {
-            file.add(&[label.clone(), cells(answer, row, reader, zone)].concat());
+            file.add(&[label.clone(), cells(result, row, reader, zone)].concat());
         }
         if key_columns == 0 || reader != Reader::Program {
             let mut keys = vec![Cell::text("Total")];
             keys.resize(key_columns, Cell::Empty);
-            file.add(&[label, keys, figures(&answer.measures, totals)].concat());
+            file.add(&[label, keys, figures(&result.measures, totals)].concat());
         }
     }
 }
 
 const PERIOD: Words = Words("Period", "Periodo");
 
-fn write_definitions(file: &mut dyn Encoder, first: &Answer, all: &[Titled<'_>], language: Language) {
+fn write_definitions(
+    file: &mut dyn Encoder,
+    first: &QueryResult,
+    all: &[TitledResult<'_>],
+    language: Language,
+) {
     let column = |words: Words| Column::new(words.in_language(language), Kind::Text);
     let title = Words("Definitions", "Definiciones").in_language(language).to_owned();
     let columns = vec![column(Words("Name", "Nombre")), column(Words("Meaning", "Significado"))];
-    file.begin(&Heading { title, columns });
+    file.start_table(&Heading { title, columns });
     let mut add = |name: &str, value: Cell| file.add(&[Cell::text(name), value]);
     add(PERIOD.in_language(language), days(&first.period));
     add(Words("Time zone", "Zona horaria").in_language(language), Cell::text(&first.period.zone));
     if first.as_of > 0 {
         add(Words("Counted up to", "Contado hasta").in_language(language), Cell::time(first.as_of));
     }
-    let is_used = |measure: &&Measure| all.iter().any(|titled| titled.answer.measures.contains(measure));
+    let is_used = |measure: &&Measure| all.iter().any(|titled| titled.result.measures.contains(measure));
     for measure in Measure::ALL.iter().filter(is_used) {
         add(measure.title(language), Cell::text(measure.formula(language)));
     }
@@ -220,15 +225,17 @@ fn write_definitions(file: &mut dyn Encoder, first: &Answer, all: &[Titled<'_>],
 
 /// An answer for programs: each row is an object, with the dictionary's names as its fields.
 #[derive(Debug, Clone, Serialize)]
-pub struct AnswerJson {
+pub struct ResultJson {
     report: String,
     as_of: Option<String>,
     is_complete: bool,
-    is_cut: bool,
+    #[serde(rename = "is_cut")]
+    is_truncated: bool,
     #[serde(flatten)]
     own: PartJson,
     #[serde(skip_serializing_if = "Option::is_none")]
-    former: Option<PartJson>,
+    #[serde(rename = "former")]
+    previous: Option<PartJson>,
 }
 
 #[derive(Debug, Clone, Serialize)]
@@ -239,25 +246,25 @@ struct PartJson {
 }
 
 /// An answer as JSON, under the name of its report.
-pub fn json(report: &str, answer: &Answer) -> Result<AnswerJson> {
-    let zone = answer.period.time_zone()?;
-    let of_rows: Arc<[Column]> = answer_columns(&answer.groupings, &answer.measures, Reader::Program).into();
-    let of_totals: Arc<[Column]> = answer_columns(&[], &answer.measures, Reader::Program).into();
+pub fn json(report: &str, result: &QueryResult) -> Result<ResultJson> {
+    let zone = result.period.time_zone()?;
+    let of_rows: Arc<[Column]> = result_columns(&result.groupings, &result.measures, Reader::Program).into();
+    let of_totals: Arc<[Column]> = result_columns(&[], &result.measures, Reader::Program).into();
     let record =
         |columns: &Arc<[Column]>, cells| Record { columns: Arc::clone(columns), cells, zone: zone.clone() };
-    let mut parts = parts(answer).into_iter().map(|Part { period, rows, totals }| PartJson {
+    let mut parts = parts(result).into_iter().map(|Part { period, rows, totals }| PartJson {
         period: period.clone(),
-        totals: record(&of_totals, figures(&answer.measures, totals)),
-        rows: rows.iter().map(|row| record(&of_rows, cells(answer, row, Reader::Program, &zone))).collect(),
+        totals: record(&of_totals, figures(&result.measures, totals)),
+        rows: rows.iter().map(|row| record(&of_rows, cells(result, row, Reader::Program, &zone))).collect(),
     });
-    let as_of = Timestamp::from_millisecond(answer.as_of).ok().filter(|_| answer.as_of > 0);
-    Ok(AnswerJson {
+    let as_of = Timestamp::from_millisecond(result.as_of).ok().filter(|_| result.as_of > 0);
+    Ok(ResultJson {
         report: report.to_owned(),
         as_of: as_of.map(|time| rfc_3339(time, &zone)),
-        is_complete: answer.is_complete,
-        is_cut: answer.is_cut,
+        is_complete: result.is_complete,
+        is_truncated: result.is_truncated,
         own: parts.next().expect("an answer has its own period"),
-        former: parts.next(),
+        previous: parts.next(),
     })
 }
 
@@ -267,11 +274,11 @@ mod tests {
     use crate::file_formats::Separator;
 
     /// The two hours from two o'clock of the night in which summer time ends.
-    fn answer() -> Answer {
+    fn result() -> QueryResult {
         let key = |id: &str, name: &str| Key { id: id.to_owned(), name: name.to_owned() };
         let row = |hour, queue, values| Row { keys: vec![key(hour, ""), queue], values };
         let day = "2026-10-25".parse().unwrap();
-        Answer {
+        QueryResult {
             measures: vec![Measure::Arrived, Measure::WaitMeanMs],
             groupings: vec![Dimension::Hour, Dimension::Queue],
             period: Period { from: day, to: day, zone: "Europe/Madrid".to_owned() },
@@ -280,16 +287,16 @@ mod tests {
                 row("2026-10-25T02:00:00+01:00", key("", "None"), vec![Some(1.0), None]),
             ],
             totals: vec![Some(3.0), Some(1_500.0)],
-            former: None,
+            previous: None,
             as_of: 0,
             is_complete: true,
-            is_cut: false,
+            is_truncated: false,
         }
     }
 
     fn lines(reader: Reader) -> Vec<String> {
         let style = Style { format: Format::Csv, separator: Separator::Comma, reader };
-        let file = answers(&[Titled { title: "", answer: &answer() }], style).unwrap();
+        let file = write_results(&[TitledResult { title: "", result: &result() }], style).unwrap();
         String::from_utf8(file).unwrap().lines().map(str::to_owned).collect()
     }
 
@@ -314,9 +321,9 @@ mod tests {
     }
 
     #[test]
-    fn a_part_is_no_file() {
-        assert!(check_whole(&answer()).is_ok());
-        assert!(check_whole(&Answer { is_cut: true, ..answer() }).is_err());
-        assert!(check_whole(&Answer { is_complete: false, ..answer() }).is_err());
+    fn an_incomplete_result_is_not_exported() {
+        assert!(check_complete(&result()).is_ok());
+        assert!(check_complete(&QueryResult { is_truncated: true, ..result() }).is_err());
+        assert!(check_complete(&QueryResult { is_complete: false, ..result() }).is_err());
     }
 }

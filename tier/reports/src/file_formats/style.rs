@@ -1,9 +1,9 @@
 //! The choices for a file.
 
 use super::Encoder;
-use super::csv_encoder::Delimited;
-use super::excel::Excel;
-use super::json_encoder::Records;
+use super::csv_encoder::CsvEncoder;
+use super::excel::ExcelEncoder;
+use super::json_encoder::JsonEncoder;
 use crate::Language;
 use jiff::tz::TimeZone;
 use strum::VariantArray;
@@ -81,15 +81,15 @@ impl Style {
 
     /// The last bytes of a file that was given up. Only a CSV file can look whole without its end; the open quote stops a parser.
     #[must_use]
-    pub fn mark_of_failure(self) -> &'static [u8] {
+    pub fn failure_marker(self) -> &'static [u8] {
         if self.format == Format::Csv { b"\"ERROR: this file is incomplete. Export it again." } else { b"" }
     }
 
     pub(crate) fn encoder(self, zone: TimeZone) -> Box<dyn Encoder> {
         match self.format {
-            Format::Csv => Box::new(Delimited::new(self.separator, self.reader, zone)),
-            Format::Xlsx => Box::new(Excel::new(zone)),
-            Format::Json => Box::new(Records::new(zone)),
+            Format::Csv => Box::new(CsvEncoder::new(self.separator, self.reader, zone)),
+            Format::Xlsx => Box::new(ExcelEncoder::new(zone)),
+            Format::Json => Box::new(JsonEncoder::new(zone)),
         }
     }
 }

@@ -81,7 +81,7 @@ pub struct Heading {
 /// A format. It keeps bytes only until they are taken.
 pub(crate) trait Encoder: Send {
     /// Begins a table.
-    fn begin(&mut self, heading: &Heading);
+    fn start_table(&mut self, heading: &Heading);
     /// Adds a row to it.
     fn add(&mut self, cells: &[Cell]);
     /// The bytes since the last call.

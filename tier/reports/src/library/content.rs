@@ -65,7 +65,7 @@ impl RowList {
     /// The query for its first page in a view.
     #[must_use]
     pub fn query(&self, view: &View) -> RowQuery {
-        let filters = view.filters_beside(&self.filters, self.summary().data_set);
+        let filters = view.combined_filters(&self.filters, self.summary().data_set);
         RowQuery { filters, ..RowQuery::new(view.period.clone()) }
     }
 }

@@ -10,4 +10,4 @@ pub mod saved;
 pub use content::{Content, RowList, TILES_MAX, Tile, Width};
 pub use reader::{Named, Reader, Scope};
 pub(crate) use report::is_step;
-pub use report::{Chart, Ranking, Report, Shown, View};
+pub use report::{Chart, Ranking, Report, ShownReport, View};

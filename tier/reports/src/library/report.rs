@@ -1,7 +1,7 @@
 //! A report: a question without its period, and the way to show its answer.
 
 use crate::{
-    Answer, DataSet, Dimension, Filter, Language, Measure, Period, Question, Rights, Row, Span, Time,
+    DataSet, Dimension, Filter, Language, Measure, Period, QueryResult, Question, Rights, Row, Span, Time,
 };
 use messages::{Error, Result, Store};
 use serde::{Deserialize, Serialize};
@@ -91,7 +91,7 @@ impl View {
     }
 
     /// A report's own filters, and those of this view that its data set has.
-    pub(super) fn filters_beside(&self, own: &[Filter], data_set: DataSet) -> Vec<Filter> {
+    pub(super) fn combined_filters(&self, own: &[Filter], data_set: DataSet) -> Vec<Filter> {
         let added = self.filters.iter().filter(|filter| data_set.has(filter.dimension));
         own.iter().chain(added).cloned().collect()
     }
@@ -107,11 +107,13 @@ impl View {
 /// A report's answer in a view.
 #[derive(Debug, Clone, Serialize, TS)]
 #[ts(rename = "ShownReport")]
-pub struct Shown {
+pub struct ShownReport {
     /// What was asked.
-    pub question: Question,
+    #[serde(rename = "question")]
+    pub query: Question,
     /// Its rows are ranked.
-    pub answer: Answer,
+    #[serde(rename = "answer")]
+    pub result: QueryResult,
     /// The number of rows below the ranking's top.
     pub rows_left_out: usize,
     /// The dimensions of the view's filters that do not apply to it.
@@ -122,7 +124,7 @@ impl Report {
     /// Refuses a report that no period can answer, or that its chart cannot show.
     pub fn check(&self) -> Result {
         let any_period = Span::Today.period(messages::Clock::system().now(), "UTC")?;
-        self.question(&View::of(any_period, Language::default())).check()?;
+        self.query(&View::of(any_period, Language::default())).check()?;
         if self.ranking.is_some_and(|ranking| !self.measures.contains(&ranking.measure)) {
             return Err(Error::invalid(wording!(
                 "ranking_needs_measure",
@@ -146,7 +148,7 @@ impl Report {
 
     /// Its question in a view.
     #[must_use]
-    pub fn question(&self, view: &View) -> Question {
+    pub fn query(&self, view: &View) -> Question {
         let mut groupings = self.groupings.clone();
         let step = step_for(&view.period);
         if self.fits_step
@@ -159,7 +161,7 @@ impl Report {
             data_set: self.data_set,
             measures: self.measures.clone(),
             groupings,
-            filters: view.filters_beside(&self.filters, self.data_set),
+            filters: view.combined_filters(&self.filters, self.data_set),
             period: view.period.clone(),
             time: view.time.unwrap_or(self.time),
             compares: self.compares,
@@ -167,13 +169,13 @@ impl Report {
     }
 
     /// Its answer for a reader.
-    pub async fn show(&self, store: &Store, rights: &Rights, view: &View) -> Result<Shown> {
-        let question = self.question(view);
-        let mut answer = crate::answer_within(store, rights, &question, view.language, view.rows_max).await?;
-        let all_rows = answer.rows.len();
-        self.rank(&mut answer.rows);
-        let rows_left_out = all_rows - answer.rows.len();
-        Ok(Shown { question, answer, rows_left_out, unfiltered: view.unfiltered(self.data_set) })
+    pub async fn show(&self, store: &Store, rights: &Rights, view: &View) -> Result<ShownReport> {
+        let query = self.query(view);
+        let mut result = crate::answer_within(store, rights, &query, view.language, view.rows_max).await?;
+        let all_rows = result.rows.len();
+        self.rank(&mut result.rows);
+        let rows_left_out = all_rows - result.rows.len();
+        Ok(ShownReport { query, result, rows_left_out, unfiltered: view.unfiltered(self.data_set) })
     }
 
     fn rank(&self, rows: &mut Vec<Row>) {

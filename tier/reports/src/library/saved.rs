@@ -148,16 +148,16 @@ pub async fn save(tx: &Tx, domain: &str, user: &User, draft: Draft) -> Result<Sa
         draft.id = new_id();
         draft.revision = 0;
     } else {
-        let former = get_for_change(tx, domain, user, &draft.id).await?;
-        if former.draft.revision != draft.revision {
+        let previous = get_for_change(tx, domain, user, &draft.id).await?;
+        if previous.draft.revision != draft.revision {
             return Err(Error::conflict(wording!(
                 "report_changed",
                 "this report was changed meanwhile: load it again, or save yours as a copy"
             )));
         }
-        was_shared = former.draft.is_shared;
-        if !former.is_orphan {
-            owner = former.owner;
+        was_shared = previous.draft.is_shared;
+        if !previous.is_orphan {
+            owner = previous.owner;
         }
     }
     if draft.is_shared && user.role < Role::Supervisor {

@@ -1,7 +1,7 @@
 //! Rows of sums, added into the groups of an answer.
 
 use super::groups::{Groups, TOTAL};
-use crate::aggregates::{Cut, Keys, Part, Sections, Sum, Tally};
+use crate::aggregates::{Aggregate, GroupingSet, Keys, Part, Sections, Tally};
 use crate::dictionary::{Formula, Series};
 use crate::period::QUARTER_MS;
 use crate::selection::{Selection, values_in};
@@ -14,7 +14,7 @@ use std::collections::BTreeMap;
 /// A series that some measure needs.
 #[derive(Default)]
 struct Tallies {
-    keeps_spread: bool,
+    keeps_distribution: bool,
     /// By the group's number, up to the last that has values.
     of_groups: Vec<Tally>,
 }
@@ -34,14 +34,14 @@ struct Grouped<'a> {
 }
 
 /// An answer for one period, in the making.
-pub(super) struct Fold {
+pub(super) struct Aggregation {
     pub(super) timeline: Timeline,
     pub(super) groupings: Vec<Dimension>,
     pub(super) groups: Groups,
     series: BTreeMap<Series, Tallies>,
 }
 
-impl Fold {
+impl Aggregation {
     pub(super) fn new(
         timeline: Timeline,
         groupings: &[Dimension],
@@ -50,19 +50,19 @@ impl Fold {
     ) -> Self {
         let mut series: BTreeMap<Series, Tallies> = BTreeMap::new();
         for formula in formulas {
-            series.entry(formula.subject()).or_default().keeps_spread |= formula.needs_spread();
+            series.entry(formula.subject()).or_default().keeps_distribution |= formula.needs_distribution();
             for other in formula.divisor().into_iter().chain([formula.subject().every_fact()]) {
                 series.entry(other).or_default();
             }
         }
         let groups = Groups::new(timeline.time.clone(), rows_max);
-        let mut fold = Self { timeline, groupings: groupings.to_vec(), groups, series };
-        if fold.is_by_time_alone() {
-            for slot in &fold.timeline.slots {
-                fold.groups.number(slot.codes, slot);
+        let mut aggregation = Self { timeline, groupings: groupings.to_vec(), groups, series };
+        if aggregation.is_by_time_alone() {
+            for slot in &aggregation.timeline.slots {
+                aggregation.groups.number(slot.codes, slot);
             }
         }
-        fold
+        aggregation
     }
 
     pub(super) fn is_by_time_alone(&self) -> bool {
@@ -81,8 +81,8 @@ impl Fold {
         grouped.copied().chain(selection.0.iter().map(|condition| condition.dimension)).collect()
     }
 
-    pub(super) fn needs_spreads(&self, fact: Fact) -> bool {
-        self.series.iter().any(|(series, tallies)| tallies.keeps_spread && series.fact() == fact)
+    pub(super) fn needs_distributions(&self, fact: Fact) -> bool {
+        self.series.iter().any(|(series, tallies)| tallies.keeps_distribution && series.fact() == fact)
     }
 
     /// A series' values in a group, if it has any.
@@ -90,13 +90,13 @@ impl Fold {
         self.series.get(&series)?.of_groups.get(group).filter(|tally| tally.count > 0)
     }
 
-    pub(super) fn add(&mut self, sum: &Sum, cut: Cut, selection: &Selection) -> Result {
-        let sections = Sections::of(sum, cut)?;
-        let targets = self.targets(&sections, sum.began_at, cut.fact, selection)?;
+    pub(super) fn add(&mut self, aggregate: &Aggregate, set: GroupingSet, selection: &Selection) -> Result {
+        let sections = Sections::of(aggregate, set)?;
+        let targets = self.targets(&sections, aggregate.began_at, set.fact, selection)?;
         if targets.is_empty() {
             return Ok(());
         }
-        let own = Series::of(cut.fact);
+        let own = Series::of(set.fact);
         let mut parts: Vec<Part<'_>> = Vec::with_capacity(sections.quarters.len());
         for (series, tallies) in self.series.range_mut(own[0]..=own[own.len() - 1]) {
             parts.clear();
@@ -104,7 +104,7 @@ impl Fold {
             tallies.of_groups.resize_with(self.groups.all.len(), Tally::default);
             for Target { cell, group } in &targets {
                 let Some(part) = parts.get(*cell) else { break };
-                tallies.of_groups[*group].add(*part, tallies.keeps_spread);
+                tallies.of_groups[*group].add(*part, tallies.keeps_distribution);
             }
         }
         Ok(())
@@ -136,15 +136,15 @@ impl Fold {
             combinations.clear();
             combinations.extend(has_rows.then_some(slot.codes));
             for Grouped { position, keys, codes } in &grouped {
-                let former = combinations.len();
-                for (index, code) in (0..former)
+                let previous = combinations.len();
+                for (index, code) in (0..previous)
                     .flat_map(|index| codes[keys.indexes[cell]].iter().map(move |code| (index, code)))
                 {
                     let mut combination = combinations[index];
                     combination[*position] = *code;
                     combinations.push(combination);
                 }
-                combinations.drain(..former);
+                combinations.drain(..previous);
             }
             let groups = combinations.iter().filter_map(|codes| self.groups.number(*codes, slot));
             targets.extend(groups.map(|group| Target { cell, group }));

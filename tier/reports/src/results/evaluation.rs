@@ -1,6 +1,6 @@
 //! The rows and totals of a finished fold.
 
-use super::aggregation::Fold;
+use super::aggregation::Aggregation;
 use super::groups::{Group, TOTAL};
 use super::{Key, Row};
 use crate::dictionary::{Formula, Series};
@@ -13,7 +13,7 @@ use std::collections::BTreeMap;
 pub(super) struct Figures {
     pub(super) rows: Vec<Row>,
     pub(super) totals: Vec<Option<f64>>,
-    pub(super) is_cut: bool,
+    pub(super) is_truncated: bool,
 }
 
 /// All that turns tallies into figures.
@@ -35,31 +35,32 @@ enum Rank {
 }
 
 impl Evaluation {
-    pub(super) fn figures(&self, fold: &Fold) -> Figures {
-        let values = |group| self.formulas.iter().map(|formula| self.value(fold, *formula, group)).collect();
+    pub(super) fn figures(&self, aggregation: &Aggregation) -> Figures {
+        let values =
+            |group| self.formulas.iter().map(|formula| self.value(aggregation, *formula, group)).collect();
         let has_values = |group| {
             let mut series =
                 self.formulas.iter().flat_map(|it| it.divisor().into_iter().chain([it.subject()]));
-            series.any(|series| fold.tally(series, group).is_some())
+            series.any(|series| aggregation.tally(series, group).is_some())
         };
         let mut rows: Vec<(Vec<Rank>, Row)> = Vec::new();
-        for (number, group) in fold.groups.all.iter().enumerate() {
-            if number != TOTAL && (fold.is_by_time_alone() || has_values(number)) {
-                let (ranks, keys) = self.keys(fold, group).unzip();
+        for (number, group) in aggregation.groups.all.iter().enumerate() {
+            if number != TOTAL && (aggregation.is_by_time_alone() || has_values(number)) {
+                let (ranks, keys) = self.keys(aggregation, group).unzip();
                 rows.push((ranks, Row { keys, values: values(number) }));
             }
         }
         rows.sort_by(|(one, _), (other, _)| one.cmp(other));
         let rows = rows.into_iter().map(|(_, row)| row).collect();
-        Figures { rows, totals: values(TOTAL), is_cut: fold.groups.is_cut }
+        Figures { rows, totals: values(TOTAL), is_truncated: aggregation.groups.is_truncated }
     }
 
-    fn keys(&self, fold: &Fold, group: &Group) -> impl Iterator<Item = (Rank, Key)> {
-        fold.groupings.iter().zip(group.codes).map(move |(dimension, code)| {
+    fn keys(&self, aggregation: &Aggregation, group: &Group) -> impl Iterator<Item = (Rank, Key)> {
+        aggregation.groupings.iter().zip(group.codes).map(move |(dimension, code)| {
             if dimension.is_time() {
-                return (Rank::Number(code), fold.timeline.key(*dimension, code, self.language));
+                return (Rank::Number(code), aggregation.timeline.key(*dimension, code, self.language));
             }
-            let id = fold.groups.keys.text(code as u32);
+            let id = aggregation.groups.keys.text(code as u32);
             let name = match dimension {
                 Dimension::Disposition | Dimension::Tag | Dimension::DeclineReason => id,
                 _ => self.names.of(id),
@@ -74,12 +75,12 @@ impl Evaluation {
         })
     }
 
-    fn value(&self, fold: &Fold, formula: Formula, group: usize) -> Option<f64> {
-        let (fact, time) = (formula.subject().fact(), &fold.groups.all[group].time);
-        let tally = |series: Series| fold.tally(series, group);
+    fn value(&self, aggregation: &Aggregation, formula: Formula, group: usize) -> Option<f64> {
+        let (fact, time) = (formula.subject().fact(), &aggregation.groups.all[group].time);
+        let tally = |series: Series| aggregation.tally(series, group);
         let has_facts = tally(formula.subject().every_fact()).is_some();
         let is_recorded = *self.known_since.get(&fact)? < time.end && time.start <= self.now;
-        if !(has_facts || is_recorded) || group != TOTAL && !fold.has_rows_of(fact) {
+        if !(has_facts || is_recorded) || group != TOTAL && !aggregation.has_rows_of(fact) {
             return None;
         }
         let count = |series| tally(series).map_or(0.0, |tally| tally.count as f64);

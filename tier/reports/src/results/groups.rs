@@ -18,7 +18,7 @@ pub(super) struct Group {
 pub(super) struct Groups {
     pub(super) all: Vec<Group>,
     pub(super) keys: Interner,
-    pub(super) is_cut: bool,
+    pub(super) is_truncated: bool,
     numbers: HashMap<Codes, usize>,
     max: usize,
 }
@@ -26,7 +26,7 @@ pub(super) struct Groups {
 impl Groups {
     pub(super) fn new(time: Range<i64>, max: usize) -> Self {
         let all = vec![Group { codes: Codes::default(), time }];
-        Self { all, keys: Interner::default(), is_cut: false, numbers: HashMap::new(), max }
+        Self { all, keys: Interner::default(), is_truncated: false, numbers: HashMap::new(), max }
     }
 
     /// The number of a group; `None` if it is new, and one too many.
@@ -35,7 +35,7 @@ impl Groups {
             return Some(*number);
         }
         if self.numbers.len() == self.max {
-            self.is_cut = true;
+            self.is_truncated = true;
             return None;
         }
         self.numbers.insert(codes, self.all.len());

@@ -6,14 +6,14 @@ mod groups;
 mod plan;
 mod result;
 
-pub use result::{Answer, Former, Key, Row};
+pub use result::{Key, PreviousPeriod, QueryResult, Row};
 
-use crate::aggregates::{self, Cut, FORMAT, Sum};
+use crate::aggregates::{self, Aggregate, FORMAT, GroupingSet};
 use crate::names::Names;
 use crate::selection::Selection;
 use crate::timeline::Timeline;
 use crate::{Language, Period, Question, Rights, throttle};
-use aggregation::Fold;
+use aggregation::Aggregation;
 use evaluation::{Evaluation, Figures};
 use messages::fair_pool::{Pool, Shares};
 use messages::reporting::facts::Fact;
@@ -25,137 +25,141 @@ use std::sync::Arc;
 /// Rows of an answer: a year of quarter-hours fits.
 pub const ROWS_MAX: usize = 40_000;
 /// The sums that are read at once are about this large,
-const PIECE_BYTES: usize = 1 << 20;
+const BATCH_BYTES: usize = 1 << 20;
 /// and between so many rows.
-const PIECE_ROWS_MIN: usize = 32;
-const PIECE_ROWS_MAX: usize = 2_048;
+const BATCH_ROWS_MIN: usize = 32;
+const BATCH_ROWS_MAX: usize = 2_048;
 
 /// Questions that a process holds in memory, by account and domain. Others wait.
-static QUESTIONS: Pool = Pool::new(Shares { total: 24, per_account: 12, per_destination: 12 });
+static QUERIES: Pool = Pool::new(Shares { total: 24, per_account: 12, per_destination: 12 });
 
 /// Answers a question within a reader's rights. Keys are named in the language.
-pub async fn answer(
+pub async fn run_query(
     store: &Store,
     rights: &Rights,
-    question: &Question,
+    query: &Question,
     language: Language,
-) -> Result<Answer> {
-    answer_within(store, rights, question, language, ROWS_MAX).await
+) -> Result<QueryResult> {
+    answer_within(store, rights, query, language, ROWS_MAX).await
 }
 
 /// The same with another bound of rows.
 pub async fn answer_within(
     store: &Store,
     rights: &Rights,
-    question: &Question,
+    query: &Question,
     language: Language,
     rows_max: usize,
-) -> Result<Answer> {
-    question.check()?;
+) -> Result<QueryResult> {
+    query.check()?;
     let sql = "SELECT account FROM domain WHERE id = $1";
     let account: String = store.one(sql, messages::args![rights.domain]).await?.unwrap_or_default();
-    let _place = QUESTIONS.take(&account, &rights.domain, 1).await;
-    let inquiry = Inquiry::prepare(store, rights, question, language, rows_max).await?;
-    let former_period = question.compares.then(|| question.period.former());
-    let time =
-        former_period.as_ref().unwrap_or(&question.period).range()?.start..question.period.range()?.end;
+    let _permit = QUERIES.take(&account, &rights.domain, 1).await;
+    let prepared = PreparedQuery::prepare(store, rights, query, language, rows_max).await?;
+    let previous_period = query.compares.then(|| query.period.previous());
+    let time = previous_period.as_ref().unwrap_or(&query.period).range()?.start..query.period.range()?.end;
     let is_complete =
-        inquiry.as_of.is_some() && !aggregates::is_building(store, &rights.domain, &time).await?;
+        prepared.as_of.is_some() && !aggregates::is_building(store, &rights.domain, &time).await?;
 
-    let Figures { rows, totals, mut is_cut } = inquiry.figures(&question.period).await?;
-    let mut former = None;
-    if let Some(period) = former_period {
-        let figures = inquiry.figures(&period).await?;
-        is_cut |= figures.is_cut;
-        former = Some(Former { period, rows: figures.rows, totals: figures.totals });
+    let Figures { rows, totals, mut is_truncated } = prepared.figures(&query.period).await?;
+    let mut previous = None;
+    if let Some(period) = previous_period {
+        let figures = prepared.figures(&period).await?;
+        is_truncated |= figures.is_truncated;
+        previous = Some(PreviousPeriod { period, rows: figures.rows, totals: figures.totals });
     }
-    let Question { measures, groupings, period, .. } = question.clone();
-    let as_of = inquiry.as_of.unwrap_or(0);
-    Ok(Answer { measures, groupings, period, rows, totals, former, as_of, is_complete, is_cut })
+    let Question { measures, groupings, period, .. } = query.clone();
+    let as_of = prepared.as_of.unwrap_or(0);
+    Ok(QueryResult { measures, groupings, period, rows, totals, previous, as_of, is_complete, is_truncated })
 }
 
 /// All that a question's two periods share.
-struct Inquiry<'a> {
+struct PreparedQuery<'a> {
     db: &'a Db,
     domain: &'a str,
-    question: &'a Question,
+    query: &'a Question,
     rows_max: usize,
     as_of: Option<i64>,
     selections: BTreeMap<Fact, Arc<Selection>>,
     evaluation: Arc<Evaluation>,
 }
 
-impl<'a> Inquiry<'a> {
+impl<'a> PreparedQuery<'a> {
     async fn prepare(
         db: &'a Db,
         rights: &'a Rights,
-        question: &'a Question,
+        query: &'a Question,
         language: Language,
         rows_max: usize,
     ) -> Result<Self> {
         let domain = &rights.domain;
         let (mut selections, mut known_since) = (BTreeMap::new(), BTreeMap::new());
-        let facts: BTreeSet<Fact> = question.measures.iter().map(|measure| measure.fact()).collect();
+        let facts: BTreeSet<Fact> = query.measures.iter().map(|measure| measure.fact()).collect();
         for fact in facts {
-            let Some(selection) = Selection::of(db, fact, rights, &question.filters).await? else { continue };
+            let Some(selection) = Selection::of(db, fact, rights, &query.filters).await? else { continue };
             selections.insert(fact, Arc::new(selection));
             known_since.insert(fact, recorded_since(db, domain, fact).await?);
         }
-        let formulas = question.measures.iter().map(|measure| measure.formula_in(question.time)).collect();
-        let names = Names::read(db, domain, &question.groupings).await?;
+        let formulas = query.measures.iter().map(|measure| measure.formula_in(query.time)).collect();
+        let names = Names::read(db, domain, &query.groupings).await?;
         let evaluation = Arc::new(Evaluation { formulas, known_since, now: db.now(), names, language });
         let as_of = aggregates::as_of(db, domain).await?;
-        Ok(Self { db, domain, question, rows_max, as_of, selections, evaluation })
+        Ok(Self { db, domain, query, rows_max, as_of, selections, evaluation })
     }
 
     async fn figures(&self, period: &Period) -> Result<Figures> {
-        let (question, period) = (self.question.clone(), period.clone());
+        let (query, period) = (self.query.clone(), period.clone());
         let (evaluation, rows_max) = (Arc::clone(&self.evaluation), self.rows_max);
-        let mut fold = throttle::compute(move || {
-            let timeline = Timeline::new(&period, &question.groupings, &question.filters)?;
-            Ok(Fold::new(timeline, &question.groupings, &evaluation.formulas, rows_max))
+        let mut aggregation = throttle::compute(move || {
+            let timeline = Timeline::new(&period, &query.groupings, &query.filters)?;
+            Ok(Aggregation::new(timeline, &query.groupings, &evaluation.formulas, rows_max))
         })
         .await?;
         for (fact, selection) in &self.selections {
-            let dimensions = fold.needs(*fact, selection);
-            for read in plan::plan(&fold.timeline, *fact, &dimensions, self.as_of.unwrap_or(0)) {
-                fold = self.add(fold, read, selection).await?;
+            let dimensions = aggregation.needs(*fact, selection);
+            for read in plan::plan(&aggregation.timeline, *fact, &dimensions, self.as_of.unwrap_or(0)) {
+                aggregation = self.add(aggregation, read, selection).await?;
             }
         }
         let evaluation = Arc::clone(&self.evaluation);
-        throttle::compute(move || Ok(evaluation.figures(&fold))).await
+        throttle::compute(move || Ok(evaluation.figures(&aggregation))).await
     }
 
     /// Adds some rows of sums, a piece at a turn.
     async fn add(
         &self,
-        mut fold: Fold,
-        Read { cut, mut time }: Read,
+        mut aggregation: Aggregation,
+        Read { set, mut time }: Read,
         selection: &Arc<Selection>,
-    ) -> Result<Fold> {
-        let spreads = if fold.needs_spreads(cut.fact) { "spreads" } else { "NULL" };
+    ) -> Result<Aggregation> {
+        let spreads = if aggregation.needs_distributions(set.fact) { "spreads" } else { "NULL" };
         let sql = format!(
             "SELECT began_at, cells, {spreads} FROM fact_sum
             WHERE domain = $1 AND fact = $2 AND cut = $3 AND began_at >= $4 AND began_at < $5 AND format = {FORMAT}
             ORDER BY began_at LIMIT $6"
         );
-        let mut limit = PIECE_ROWS_MIN;
+        let mut limit = BATCH_ROWS_MIN;
         while !time.is_empty() {
-            let _turn = throttle::turn().await;
-            let row = args![self.domain, cut.fact, cut.number, time.start, time.end, limit as i64];
-            let piece: Vec<Sum> = self.db.all(&sql, row).await?;
-            let Some(last) = piece.last() else { break };
-            time.start = if piece.len() < limit { time.end } else { last.began_at + cut.level.ms() };
-            let bytes: usize = piece.iter().map(|sum| sum.cells.len() + sum.spreads.len()).sum();
-            limit = (PIECE_BYTES * piece.len() / bytes.max(1))
-                .clamp(PIECE_ROWS_MIN, PIECE_ROWS_MAX)
+            let _permit = throttle::permit().await;
+            let row = args![self.domain, set.fact, set.number, time.start, time.end, limit as i64];
+            let batch: Vec<Aggregate> = self.db.all(&sql, row).await?;
+            let Some(last) = batch.last() else { break };
+            time.start = if batch.len() < limit { time.end } else { last.began_at + set.level.ms() };
+            let bytes: usize =
+                batch.iter().map(|aggregate| aggregate.cells.len() + aggregate.spreads.len()).sum();
+            limit = (BATCH_BYTES * batch.len() / bytes.max(1))
+                .clamp(BATCH_ROWS_MIN, BATCH_ROWS_MAX)
                 .min(limit * 4);
             let selection = Arc::clone(selection);
-            let add_all =
-                move || piece.iter().try_for_each(|sum| fold.add(sum, cut, &selection)).map(|()| fold);
-            fold = throttle::compute(add_all).await?;
+            let add_all = move || {
+                batch
+                    .iter()
+                    .try_for_each(|aggregate| aggregation.add(aggregate, set, &selection))
+                    .map(|()| aggregation)
+            };
+            aggregation = throttle::compute(add_all).await?;
         }
-        Ok(fold)
+        Ok(aggregation)
     }
 }
 
@@ -166,6 +170,6 @@ async fn recorded_since(db: &Db, domain: &str, fact: Fact) -> Result<i64> {
         return Ok(i64::MIN);
     }
     let sql = "SELECT MIN(began_at) FROM fact_sum WHERE domain = $1 AND fact = $2 AND cut = $3";
-    let first: Option<Option<i64>> = db.one(sql, args![domain, fact, Cut::whole(fact).number]).await?;
+    let first: Option<Option<i64>> = db.one(sql, args![domain, fact, GroupingSet::full(fact).number]).await?;
     Ok(first.flatten().unwrap_or(i64::MAX))
 }

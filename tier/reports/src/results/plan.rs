@@ -1,7 +1,7 @@
 //! The rows of sums that cover a period: whole days where they can, else hours.
 
 use crate::Dimension;
-use crate::aggregates::{Cut, Level};
+use crate::aggregates::{GroupingSet, Level};
 use crate::period::{HOUR_MS, floor};
 use crate::timeline::Timeline;
 use messages::DAY_MS;
@@ -11,24 +11,24 @@ use std::ops::Range;
 /// The rows of a cut that begin within some time.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(super) struct Read {
-    pub(super) cut: Cut,
+    pub(super) set: GroupingSet,
     pub(super) time: Range<i64>,
 }
 
 /// The reads for facts with some dimensions, in the order of time. Days have sums once they ended before `as_of`.
 pub(super) fn plan(timeline: &Timeline, fact: Fact, dimensions: &[Dimension], as_of: i64) -> Vec<Read> {
-    let days = Cut::smallest(fact, Level::Day, dimensions);
-    let hours = Cut::smallest(fact, Level::Hour, dimensions).unwrap_or(Cut::whole(fact));
+    let days = GroupingSet::smallest(fact, Level::Day, dimensions);
+    let hours = GroupingSet::smallest(fact, Level::Hour, dimensions).unwrap_or(GroupingSet::full(fact));
     let mut reads: Vec<Read> = Vec::new();
-    let mut add = |cut: Cut, at: i64| match reads.last_mut() {
-        Some(last) if last.cut == cut && last.time.end == at => last.time.end += cut.level.ms(),
-        _ => reads.push(Read { cut, time: at..at + cut.level.ms() }),
+    let mut add = |set: GroupingSet, at: i64| match reads.last_mut() {
+        Some(last) if last.set == set && last.time.end == at => last.time.end += set.level.ms(),
+        _ => reads.push(Read { set, time: at..at + set.level.ms() }),
     };
     for day in (floor(timeline.time.start, DAY_MS)..timeline.time.end).step_by(DAY_MS as usize) {
         let first = timeline.slot_at(day);
         let is_one_slot = first.is_some() && timeline.slots_in(day..day + DAY_MS).all(|slot| slot == first);
-        if let Some(cut) = days.filter(|_| is_one_slot && day + DAY_MS <= as_of) {
-            add(cut, day);
+        if let Some(set) = days.filter(|_| is_one_slot && day + DAY_MS <= as_of) {
+            add(set, day);
             continue;
         }
         for hour in (day..day + DAY_MS).step_by(HOUR_MS as usize) {
@@ -51,7 +51,7 @@ mod tests {
         let timeline = Timeline::new(&Period { from, to, zone: "Europe/Madrid".into() }, &[], &[]).unwrap();
         let reads = plan(&timeline, Fact::Leg, &[Dimension::Agent], i64::MAX);
         let rows =
-            |Read { cut, time }: &Read| (cut.dimensions.len(), (time.end - time.start) / cut.level.ms());
+            |Read { set, time }: &Read| (set.dimensions.len(), (time.end - time.start) / set.level.ms());
         assert_eq!(reads.iter().map(rows).collect::<Vec<_>>(), [(9, 1), (1, 364), (9, 23)]);
     }
 }

@@ -27,7 +27,7 @@ pub struct Row {
 /// The same figures for the period before.
 #[derive(Debug, Clone, PartialEq, Serialize, TS)]
 #[ts(rename = "ReportFormer")]
-pub struct Former {
+pub struct PreviousPeriod {
     /// That period.
     pub period: Period,
     /// Its rows.
@@ -39,7 +39,7 @@ pub struct Former {
 /// Figures.
 #[derive(Debug, Clone, PartialEq, Serialize, TS)]
 #[ts(rename = "ReportAnswer")]
-pub struct Answer {
+pub struct QueryResult {
     /// Those of the question.
     pub measures: Vec<Measure>,
     /// Those of the question.
@@ -52,11 +52,13 @@ pub struct Answer {
     /// The figures of all facts, not of the rows: a mean is no mean of means.
     pub totals: Vec<Option<f64>>,
     /// The period before, if the question compares.
-    pub former: Option<Former>,
+    #[serde(rename = "former")]
+    pub previous: Option<PreviousPeriod>,
     /// Every change that was stored before this time is counted. Unix milliseconds; 0 before the first sums.
     pub as_of: i64,
     /// False while sums of these days are still being built, as after an upgrade.
     pub is_complete: bool,
     /// Whether rows were left out for their number. The totals are whole.
-    pub is_cut: bool,
+    #[serde(rename = "is_cut")]
+    pub is_truncated: bool,
 }

@@ -8,7 +8,7 @@ use std::collections::HashMap;
 
 record! {
     /// A conversation that is stored, with its root contact.
-    pub struct Stored {
+    pub struct StoredConversation {
         id: String,
         domain: String,
         channel: String,
@@ -38,7 +38,7 @@ pub(super) enum Disclosure {
 /// A stored conversation, with as much of its customer as the reader gets.
 #[derive(Debug, Clone, Default)]
 pub(super) struct Customer {
-    pub(super) conversation: Stored,
+    pub(super) conversation: StoredConversation,
     pub(super) id: String,
     pub(super) name: String,
     pub(super) address: String,
@@ -69,7 +69,7 @@ pub(super) async fn read(
         first("name"),
         first("unverified_name")
     );
-    let stored: Vec<Stored> = select_in(db, &sql, conversations).await?;
+    let stored: Vec<StoredConversation> = select_in(db, &sql, conversations).await?;
     let mut addresses: HashMap<String, Vec<Address>> = HashMap::new();
     if disclosure == Disclosure::All {
         let sql = "SELECT own.root, kind, normal FROM contact own JOIN address ON address.contact = own.id WHERE own.root";
@@ -78,7 +78,7 @@ pub(super) async fn read(
             addresses.entry(address.contact.clone()).or_default().push(address);
         }
     }
-    let customer = |conversation: Stored| {
+    let customer = |conversation: StoredConversation| {
         let mut customer = Customer::default();
         if disclosure != Disclosure::Nothing {
             customer.id.clone_from(&conversation.contact);
@@ -91,7 +91,7 @@ pub(super) async fn read(
     Ok(stored.into_iter().map(customer).collect())
 }
 
-impl Stored {
+impl StoredConversation {
     /// As the pages name a contact.
     fn name_in(&self, language: Language) -> String {
         match (self.name.as_str(), self.unverified_name.as_str()) {

@@ -111,14 +111,14 @@ pub(super) const COLUMNS: &[Column<LegRow>] = columns! { row: LegRow;
         Cell::text(&row.own.details.disposition);
     "tags", Text, "Tags", "Etiquetas",
         "The conversation's tags.", "Las etiquetas de la conversación.",
-        Cell::text(&row.own.beside.tags);
+        Cell::text(&row.own.related.tags);
     "notes", Text personal, "Notes", "Notas",
         "The notes written during the leg, up to 2,000 characters.",
         "Las notas escritas durante el tramo, hasta 2000 caracteres.",
         Cell::text(&row.notes);
     "rating", Count, "Rating", "Valoración",
         "The conversation's score, from 1 to 5.", "La puntuación de la conversación, de 1 a 5.",
-        Cell::count(row.own.beside.score);
+        Cell::count(row.own.related.score);
     "customer_messages", Count, "Customer messages", "Mensajes del cliente",
         "Counted when the leg ends.", "Se cuentan al terminar el tramo.",
         Cell::count(row.own.details.customer_messages);
@@ -128,13 +128,13 @@ pub(super) const COLUMNS: &[Column<LegRow>] = columns! { row: LegRow;
     "earlier_messages", Count, "Messages before the queue", "Mensajes antes de la cola",
         "Those in a flow or with an outside bot. The link shows them.",
         "Los de un flujo o con un bot externo. El enlace los muestra.",
-        Cell::count(row.is_leg().then_some(row.own.beside.earlier_messages));
+        Cell::count(row.is_leg().then_some(row.own.related.earlier_messages));
     "flow", Text, "Flow", "Flujo",
         "The flow in which the conversation began.", "El flujo en que empezó la conversación.",
-        Cell::text(row.names.of(&row.own.beside.flow));
+        Cell::text(row.names.of(&row.own.related.flow));
     "bot", Text, "Virtual agent", "Agente virtual",
         "The conversation's last bot.", "El último bot de la conversación.",
-        Cell::text(row.names.of(&row.own.beside.bot));
+        Cell::text(row.names.of(&row.own.related.bot));
     "conversation_started_at", Time, "Conversation started", "Inicio de la conversación",
         "The conversation's start, before any flow.", "El inicio de la conversación, antes de cualquier flujo.",
         Cell::time(row.conversation_started_at());

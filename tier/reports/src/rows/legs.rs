@@ -2,7 +2,7 @@
 
 use super::customers::Customer;
 use super::notes::Note;
-use super::scan::Found;
+use super::scan::ScannedFact;
 use super::select_in;
 use crate::Dimension;
 use crate::facts::Leg;
@@ -30,7 +30,7 @@ record! {
 
 record! {
     /// Its other facts.
-    pub struct Beside {
+    pub struct Related {
         pub(super) earlier_messages: i64,
         pub(super) tags: String,
         pub(super) score: Option<i64>,
@@ -39,7 +39,7 @@ record! {
     }
 }
 
-const BESIDE: &str = "(SELECT COUNT(*) FROM traffic t WHERE t.conversation = f.conversation AND t.part = f.part AND is_earlier = 1),
+const RELATED: &str = "(SELECT COUNT(*) FROM traffic t WHERE t.conversation = f.conversation AND t.part = f.part AND is_earlier = 1),
     (SELECT string_agg(name, ', ' ORDER BY name) FROM tagging WHERE tagging.conversation = f.conversation),
     (SELECT score FROM rating WHERE rating.conversation = f.conversation),
     (SELECT flow FROM journey WHERE journey.conversation = f.conversation),
@@ -47,17 +47,17 @@ const BESIDE: &str = "(SELECT COUNT(*) FROM traffic t WHERE t.conversation = f.c
 
 /// A leg with all its columns.
 #[derive(Debug, Clone, Default)]
-pub(super) struct Whole {
+pub(super) struct FullLeg {
     pub(super) leg: Leg,
     pub(super) details: Details,
-    pub(super) beside: Beside,
+    pub(super) related: Related,
 }
 
 /// A row of the list of legs.
 pub(super) struct LegRow {
-    pub(super) own: Whole,
+    pub(super) own: FullLeg,
     /// All legs of its conversation, in order.
-    pub(super) all: Vec<Whole>,
+    pub(super) all: Vec<FullLeg>,
     pub(super) customer: Option<Customer>,
     pub(super) notes: String,
     pub(super) names: Arc<Names>,
@@ -65,31 +65,31 @@ pub(super) struct LegRow {
 
 /// All that is read for the rows of a page, by conversation.
 pub(super) struct Sources {
-    pub(super) legs: HashMap<String, Vec<Whole>>,
+    pub(super) legs: HashMap<String, Vec<FullLeg>>,
     pub(super) customers: HashMap<String, Customer>,
     pub(super) notes: HashMap<String, Vec<Note>>,
     pub(super) names: Arc<Names>,
 }
 
 /// By conversation, in order.
-pub(super) async fn read(db: &Db, conversations: &[String]) -> Result<HashMap<String, Vec<Whole>>> {
+pub(super) async fn read(db: &Db, conversations: &[String]) -> Result<HashMap<String, Vec<FullLeg>>> {
     let sql = format!(
-        "SELECT {}, {}, {BESIDE} FROM leg f WHERE f.conversation",
+        "SELECT {}, {}, {RELATED} FROM leg f WHERE f.conversation",
         Leg::SELECTED,
         Details::columns("f")
     );
-    let mut all: Vec<(Leg, (Details, Beside))> = select_in(db, &sql, conversations).await?;
+    let mut all: Vec<(Leg, (Details, Related))> = select_in(db, &sql, conversations).await?;
     all.sort_by_key(|(leg, _)| leg.part);
-    let mut legs: HashMap<String, Vec<Whole>> = HashMap::new();
-    for (leg, (details, beside)) in all {
-        legs.entry(details.conversation.clone()).or_default().push(Whole { leg, details, beside });
+    let mut legs: HashMap<String, Vec<FullLeg>> = HashMap::new();
+    for (leg, (details, related)) in all {
+        legs.entry(details.conversation.clone()).or_default().push(FullLeg { leg, details, related });
     }
     Ok(legs)
 }
 
 impl Sources {
     /// The legs of some facts, each once. An offer may be within the rights while its leg is not.
-    pub(super) fn rows(&self, facts: &[Found], rights: &Selection) -> Vec<LegRow> {
+    pub(super) fn rows(&self, facts: &[ScannedFact], rights: &Selection) -> Vec<LegRow> {
         let mut seen = HashSet::new();
         let facts = facts.iter().filter(|found| seen.insert((&found.place.conversation, found.part)));
         let is_allowed = |row: &LegRow| {
@@ -99,7 +99,7 @@ impl Sources {
         facts.map(|found| self.row(found)).filter(is_allowed).collect()
     }
 
-    fn row(&self, found: &Found) -> LegRow {
+    fn row(&self, found: &ScannedFact) -> LegRow {
         let id = &found.place.conversation;
         let all = self.legs.get(id).cloned().unwrap_or_default();
         let own = all.iter().find(|whole| whole.leg.part == found.part).cloned();
@@ -115,14 +115,14 @@ impl Sources {
 }
 
 /// The row of a conversation that has reached no queue, such as one that a bot solved.
-fn without_leg(found: &Found) -> Whole {
+fn without_leg(found: &ScannedFact) -> FullLeg {
     let key = |dimension| found.key(dimension).to_owned();
     let (channel, outcome) = (key(Dimension::Channel), key(Dimension::Outcome));
     let (conversation, touchpoint) = (found.place.conversation.clone(), key(Dimension::Touchpoint));
-    Whole {
+    FullLeg {
         leg: Leg { waiting_at: found.place.at, channel, outcome, ..Leg::default() },
         details: Details { conversation, touchpoint, ..Details::default() },
-        beside: Beside { flow: key(Dimension::Flow), bot: key(Dimension::Bot), ..Beside::default() },
+        related: Related { flow: key(Dimension::Flow), bot: key(Dimension::Bot), ..Related::default() },
     }
 }
 

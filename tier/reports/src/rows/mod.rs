@@ -25,7 +25,7 @@ use messages::reporting::facts::Fact;
 use messages::sql::{FromRow, Statement};
 use messages::{Db, Error, Result, Store};
 use query::LIMIT_DEFAULT;
-use scan::{Cursor, Found, Scan, Scanned};
+use scan::{Cursor, Scan, Scanned, ScannedFact};
 use std::collections::{BTreeSet, HashMap};
 use std::sync::Arc;
 
@@ -127,20 +127,20 @@ async fn scan(db: &Db, rights: &Rights, list: List, query: &RowQuery) -> Result<
     let Some((source, selection)) = Source::of(fact).zip(selection) else {
         return Ok(Scanned { facts: Vec::new(), next: None });
     };
-    let mut stretches = match filters.iter().any(|filter| filter.dimension.is_time()) {
-        true => throttle::compute(move || Ok(Timeline::new(&period, &[], &filters)?.stretches())).await?,
+    let mut ranges = match filters.iter().any(|filter| filter.dimension.is_time()) {
+        true => throttle::compute(move || Ok(Timeline::new(&period, &[], &filters)?.ranges())).await?,
         false => vec![period.range()?],
     };
     if let Some(within) = &query.within {
-        stretches.iter_mut().for_each(|it| *it = it.start.max(within.start)..it.end.min(within.end));
-        stretches.retain(|stretch| !stretch.is_empty());
+        ranges.iter_mut().for_each(|it| *it = it.start.max(within.start)..it.end.min(within.end));
+        ranges.retain(|range| !range.is_empty());
     }
     let RowQuery { is_newest_first, .. } = *query;
-    let scan = Scan { domain: &rights.domain, source, selection, stretches, formula, is_newest_first };
+    let scan = Scan { domain: &rights.domain, source, selection, ranges, formula, is_newest_first };
     scan.run(db, after, query.limit.unwrap_or(LIMIT_DEFAULT).max(1)).await
 }
 
-fn leg_rows(sources: &legs::Sources, facts: &[Found], rights: &Selection) -> Vec<ListRow> {
+fn leg_rows(sources: &legs::Sources, facts: &[ScannedFact], rights: &Selection) -> Vec<ListRow> {
     let row = |leg: &legs::LegRow| {
         list_row(leg, leg_columns::COLUMNS, &leg.own.details.conversation, leg.customer.as_ref())
     };
@@ -164,7 +164,7 @@ async fn select_in<T: FromRow>(db: &Db, sql: &str, ids: &[String]) -> Result<Vec
     for IdList { marks, values } in throttle::id_lists(&distinct) {
         let mut select = Statement::default();
         select.push(&format!("{sql} IN {marks}"), values);
-        let _turn = throttle::turn().await;
+        let _permit = throttle::permit().await;
         rows.extend(db.all::<T>(&select.sql, select.parameters).await?);
     }
     Ok(rows)

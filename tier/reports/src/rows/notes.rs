@@ -11,7 +11,7 @@ use std::collections::HashMap;
 const NOTES_MAX: usize = 20;
 
 record! {
-    pub struct Place { conversation: String, number: i64 }
+    pub struct NoteKey { conversation: String, number: i64 }
 }
 
 /// A note of staff.
@@ -29,7 +29,7 @@ pub(super) async fn read(
     let sql = "SELECT c.id, m.number FROM conversation c JOIN message m ON m.thread = c.thread AND m.conversation = c.id
         WHERE m.kind = 'note' AND c.id";
     let conversations: Vec<String> = customers.keys().cloned().collect();
-    let mut places: Vec<Place> = select_in(db, sql, &conversations).await?;
+    let mut places: Vec<NoteKey> = select_in(db, sql, &conversations).await?;
     places.sort_by(|one, other| (&one.conversation, one.number).cmp(&(&other.conversation, other.number)));
     let mut notes = HashMap::new();
     for own in places.chunk_by(|one, next| one.conversation == next.conversation) {
@@ -44,7 +44,7 @@ pub(super) async fn read(
     Ok(notes)
 }
 
-async fn open(db: &Db, customer: &Customer, places: &[Place]) -> Result<Vec<Note>> {
+async fn open(db: &Db, customer: &Customer, places: &[NoteKey]) -> Result<Vec<Note>> {
     let thread = threads::get(db, &customer.conversation.thread).await?;
     let mut notes = Vec::new();
     for place in &places[..places.len().min(NOTES_MAX)] {

@@ -2,7 +2,7 @@
 //! fact that stays.
 
 use crate::dictionary::Formula;
-use crate::facts::{Line, Source, Values};
+use crate::facts::{RawRow, Source, Values};
 use crate::selection::Selection;
 use crate::{Dimension, throttle};
 use messages::reporting::facts::Fact;
@@ -59,7 +59,7 @@ fn wrong_cursor() -> Error {
 }
 
 /// A fact.
-pub(super) struct Found {
+pub(super) struct ScannedFact {
     pub(super) place: Cursor,
     /// The number of its leg; 0 if it has none.
     pub(super) part: i64,
@@ -69,8 +69,8 @@ pub(super) struct Found {
     pub(super) columns: Vec<Value>,
 }
 
-impl Found {
-    fn read(source: Source, line: Line) -> Result<Self> {
+impl ScannedFact {
+    fn read(source: Source, line: RawRow) -> Result<Self> {
         let row = &mut line.0.into_iter();
         let (at, conversation) = FromRow::from_row(row)?;
         let rank = match row.next() {
@@ -102,7 +102,7 @@ pub(super) struct Scan<'a> {
     pub(super) source: Source,
     pub(super) selection: Selection,
     /// The time, in order.
-    pub(super) stretches: Vec<Range<i64>>,
+    pub(super) ranges: Vec<Range<i64>>,
     /// The figure that the facts are behind.
     pub(super) formula: Option<Formula>,
     pub(super) is_newest_first: bool,
@@ -110,29 +110,30 @@ pub(super) struct Scan<'a> {
 
 /// Some facts, and the place from which there may be more.
 pub(super) struct Scanned {
-    pub(super) facts: Vec<Found>,
+    pub(super) facts: Vec<ScannedFact>,
     pub(super) next: Option<Cursor>,
 }
 
 impl Scan<'_> {
     pub(super) async fn run(&self, db: &Db, after: Option<Cursor>, limit: usize) -> Result<Scanned> {
-        let is_sifted = self.formula.is_some() || self.selection.on(Dimension::Tag).next().is_some();
-        let at_once = if is_sifted { FACTS_AT_ONCE } else { limit + 1 };
+        let is_filtered_in_memory =
+            self.formula.is_some() || self.selection.on(Dimension::Tag).next().is_some();
+        let at_once = if is_filtered_in_memory { FACTS_AT_ONCE } else { limit + 1 };
         let mut place =
             after.unwrap_or(Cursor::before(if self.is_newest_first { i64::MAX } else { i64::MIN }));
-        let mut facts: Vec<Found> = Vec::new();
+        let mut facts: Vec<ScannedFact> = Vec::new();
         for _ in 0..STATEMENTS_MAX {
-            let _turn = throttle::turn().await;
+            let _permit = throttle::permit().await;
             let time = match self.is_newest_first {
                 true => self.time_before(db, place.end_of_past()).await?,
                 false => self.time_from(db, place.at).await?,
             };
             let Some(time) = time else { return Ok(Scanned { facts, next: None }) };
             let select = self.select(&time, &place, at_once)?;
-            let lines: Vec<Line> = db.all(&select.sql, select.parameters).await?;
+            let lines: Vec<RawRow> = db.all(&select.sql, select.parameters).await?;
             let has_more = lines.len() == at_once;
             for line in lines {
-                let found = Found::read(self.source, line)?;
+                let found = ScannedFact::read(self.source, line)?;
                 place = found.place.clone();
                 if !self.keeps(&found)? {
                     continue;
@@ -151,29 +152,29 @@ impl Scan<'_> {
 
     /// Up to a day that is asked for, from the next fact on.
     async fn time_from(&self, db: &Db, from: i64) -> Result<Option<Range<i64>>> {
-        let stretch_from = |at: i64| self.stretches.iter().find(|stretch| at < stretch.end);
-        let Some(stretch) = stretch_from(from) else { return Ok(None) };
+        let range_from = |at: i64| self.ranges.iter().find(|range| at < range.end);
+        let Some(range) = range_from(from) else { return Ok(None) };
         let (table, time) = (self.source.fact.word(), self.source.fact.time_column());
         let sql = format!("SELECT MIN({time}) FROM {table} WHERE domain = $1 AND {time} >= $2");
-        let first: Option<Option<i64>> = db.one(&sql, args![self.domain, from.max(stretch.start)]).await?;
+        let first: Option<Option<i64>> = db.one(&sql, args![self.domain, from.max(range.start)]).await?;
         Ok(first.flatten().and_then(|first| {
-            let stretch = stretch_from(first)?;
-            let start = first.max(stretch.start);
-            Some(start..stretch.end.min(start + DAY_MS))
+            let range = range_from(first)?;
+            let start = first.max(range.start);
+            Some(start..range.end.min(start + DAY_MS))
         }))
     }
 
     /// Up to a day that is asked for, which ends with the last fact before a time.
     async fn time_before(&self, db: &Db, until: i64) -> Result<Option<Range<i64>>> {
-        let stretch_before = |at: i64| self.stretches.iter().rfind(|stretch| stretch.start < at);
-        let Some(stretch) = stretch_before(until) else { return Ok(None) };
+        let range_before = |at: i64| self.ranges.iter().rfind(|range| range.start < at);
+        let Some(range) = range_before(until) else { return Ok(None) };
         let (table, time) = (self.source.fact.word(), self.source.fact.time_column());
         let sql = format!("SELECT MAX({time}) FROM {table} WHERE domain = $1 AND {time} < $2");
-        let last: Option<Option<i64>> = db.one(&sql, args![self.domain, until.min(stretch.end)]).await?;
+        let last: Option<Option<i64>> = db.one(&sql, args![self.domain, until.min(range.end)]).await?;
         Ok(last.flatten().and_then(|last| {
-            let stretch = stretch_before(last + 1)?;
-            let end = stretch.end.min(last + 1);
-            Some(stretch.start.max(end - DAY_MS)..end)
+            let range = range_before(last + 1)?;
+            let end = range.end.min(last + 1);
+            Some(range.start.max(end - DAY_MS)..end)
         }))
     }
 
@@ -208,7 +209,7 @@ impl Scan<'_> {
         Ok(select)
     }
 
-    fn keeps(&self, found: &Found) -> Result<bool> {
+    fn keeps(&self, found: &ScannedFact) -> Result<bool> {
         if !self.selection.allows(Dimension::Tag, found.key(Dimension::Tag)) {
             return Ok(false);
         }

@@ -2,7 +2,7 @@
 
 use super::column::{Cell, Column, Kind, columns};
 use super::customers::Customer;
-use super::scan::Found;
+use super::scan::ScannedFact;
 use super::{ListRow, list_row};
 use crate::Dimension;
 use crate::facts::Message;
@@ -13,18 +13,18 @@ use std::collections::HashMap;
 use std::sync::Arc;
 
 pub(super) struct MessageRow {
-    found: Found,
+    found: ScannedFact,
     message: Message,
     customer: Option<Customer>,
     names: Arc<Names>,
 }
 
 pub(super) fn rows(
-    facts: Vec<Found>,
+    facts: Vec<ScannedFact>,
     customers: &HashMap<String, Customer>,
     names: &Arc<Names>,
 ) -> Result<Vec<ListRow>> {
-    let row = |mut found: Found| {
+    let row = |mut found: ScannedFact| {
         let message = Message::from_row(&mut std::mem::take(&mut found.columns).into_iter())?;
         let customer = customers.get(&found.place.conversation).cloned();
         let row = MessageRow { found, message, customer, names: Arc::clone(names) };

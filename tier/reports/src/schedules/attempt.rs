@@ -25,20 +25,20 @@ const _: () = assert!(FIRST_PAUSE_MS << (ATTEMPTS_MAX - 1) < messages::DAY_MS);
 /// Why a copy has not left, or may not have.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct MailingError {
-    obstacle: MailingFailure,
+    failure: MailingFailure,
     detail: String,
 }
 
 impl MailingFailure {
     /// A setback with the words of the mail server or of a refusal.
     pub fn with(self, detail: impl Display) -> MailingError {
-        MailingError { obstacle: self, detail: format!("{:.DETAIL_MAX$}", detail.to_string()) }
+        MailingError { failure: self, detail: format!("{:.DETAIL_MAX$}", detail.to_string()) }
     }
 }
 
 impl From<MailingFailure> for MailingError {
-    fn from(obstacle: MailingFailure) -> Self {
-        obstacle.with("")
+    fn from(failure: MailingFailure) -> Self {
+        failure.with("")
     }
 }
 
@@ -76,7 +76,7 @@ impl Attempt {
         let due = format!(
             "SELECT m.schedule, m.occasion FROM {DUE} AND d.account = $2 ORDER BY m.is_trial DESC, m.due_at LIMIT 1"
         );
-        let Some((schedule, trigger_event)): Option<(String, String)> =
+        let Some((schedule, mailing_id)): Option<(String, String)> =
             store.one(&due, args![store.now(), account]).await?
         else {
             return Ok(None);
@@ -84,7 +84,7 @@ impl Attempt {
         let tx = store.begin().await?;
         let update = Write::update(
             "report_mailing",
-            values![schedule, occasion = trigger_event],
+            values![schedule, occasion = mailing_id],
             values![due_at = tx.now() + LEASE_MS],
         )
         .set("attempts = attempts + 1")
@@ -98,12 +98,12 @@ impl Attempt {
         let Some(((number, mailing), schedule)) = taken.zip(schedule) else { return Ok(None) };
 
         let mut attempt = Self { schedule, mailing, number };
-        attempt.settle_all(MailState::Sending, &Outcome::Unclear(MailingFailure::Interrupted.into()));
+        attempt.set_outcomes(MailState::Sending, &Outcome::Unclear(MailingFailure::Interrupted.into()));
         if restored_at.is_some_and(|restored_at| restored_at > attempt.mailing.made_at) {
-            attempt.settle_all(MailState::Waiting, &Outcome::Unclear(MailingFailure::Restored.into()));
+            attempt.set_outcomes(MailState::Waiting, &Outcome::Unclear(MailingFailure::Restored.into()));
         }
         if number > ATTEMPTS_MAX {
-            attempt.settle_all(MailState::Waiting, &Outcome::Failed(MailingFailure::Interrupted.into()));
+            attempt.set_outcomes(MailState::Waiting, &Outcome::Failed(MailingFailure::Interrupted.into()));
         }
         Ok(Some(attempt))
     }
@@ -127,14 +127,14 @@ impl Attempt {
     pub async fn note(&mut self, store: &Store, address: &str, outcome: &Outcome) -> Result {
         let is_last = self.is_last();
         for copy in self.mailing.copies.iter_mut().filter(|copy| copy.address == address) {
-            settle(copy, outcome, is_last);
+            set_outcome(copy, outcome, is_last);
         }
         self.store(store, Some(store.now() + LEASE_MS)).await
     }
 
     /// Ends the attempt with one outcome for all copies that wait.
     pub async fn finish_with(mut self, store: &Store, outcome: &Outcome) -> Result {
-        self.settle_all(MailState::Waiting, outcome);
+        self.set_outcomes(MailState::Waiting, outcome);
         self.finish(store).await
     }
 
@@ -150,10 +150,10 @@ impl Attempt {
         self.mailing.is_trial || self.number >= ATTEMPTS_MAX
     }
 
-    fn settle_all(&mut self, state: MailState, outcome: &Outcome) {
+    fn set_outcomes(&mut self, state: MailState, outcome: &Outcome) {
         let is_last = self.is_last();
         for copy in self.mailing.copies.iter_mut().filter(|copy| copy.state == state) {
-            settle(copy, outcome, is_last);
+            set_outcome(copy, outcome, is_last);
         }
     }
 
@@ -174,15 +174,15 @@ impl Attempt {
     }
 }
 
-fn settle(copy: &mut MailCopy, outcome: &Outcome, is_last_attempt: bool) {
-    let (state, job_error) = match outcome {
+fn set_outcome(copy: &mut MailCopy, outcome: &Outcome, is_last_attempt: bool) {
+    let (state, error) = match outcome {
         Outcome::Sent => (MailState::Sent, None),
-        Outcome::Postponed(job_error) if !is_last_attempt => (MailState::Waiting, Some(job_error)),
-        Outcome::Postponed(job_error) | Outcome::Failed(job_error) => (MailState::Failed, Some(job_error)),
-        Outcome::Unclear(job_error) => (MailState::Unclear, Some(job_error)),
+        Outcome::Postponed(error) if !is_last_attempt => (MailState::Waiting, Some(error)),
+        Outcome::Postponed(error) | Outcome::Failed(error) => (MailState::Failed, Some(error)),
+        Outcome::Unclear(error) => (MailState::Unclear, Some(error)),
     };
     copy.state = state;
-    copy.obstacle = job_error.map(|job_error| job_error.obstacle);
-    copy.detail = job_error.map(|job_error| job_error.detail.clone()).unwrap_or_default();
+    copy.failure = error.map(|error| error.failure);
+    copy.detail = error.map(|error| error.detail.clone()).unwrap_or_default();
     mailing::count(state, 1);
 }

@@ -17,7 +17,7 @@ use std::sync::LazyLock;
 /// A schedule's mailings of periods that are kept.
 const KEPT_MAX: i64 = 10;
 /// Its trials that are kept.
-const KEPT_TRIALS_MAX: i64 = 3;
+const KEPT_TESTS_MAX: i64 = 3;
 
 pub(super) const COLUMNS: &str = "occasion, is_trial, first_day, last_day, zone, planned_at, copies, due_at";
 
@@ -82,7 +82,8 @@ pub struct MailCopy {
     /// How far it has come.
     pub state: MailState,
     /// The cause of the last setback, unless it was sent.
-    pub obstacle: Option<MailingFailure>,
+    #[serde(rename = "obstacle")]
+    pub failure: Option<MailingFailure>,
     /// The words of the mail server or of the refusal; optional.
     pub detail: String,
 }
@@ -156,18 +157,18 @@ pub async fn queue_due(store: &Store) -> Result<bool> {
 async fn queue_if_due(tx: &Tx, schedule: &Schedule) -> Result {
     let Some(due_at) = schedule.due_at.filter(|due_at| *due_at <= tx.now()) else { return Ok(()) };
     let day = read_day(&schedule.due_on)?;
-    let next = schedule.plan.turn_after(day)?;
+    let next = schedule.plan.send_time_after(day)?;
     let sql = "UPDATE report_schedule SET due_on = $2, due_at = $3 WHERE id = $1";
     tx.run(sql, args![schedule.id, next.day.to_string(), next.at]).await?;
 
-    let (state, obstacle) = if restore::last_at(tx).await?.is_some_and(|restored_at| restored_at > due_at) {
+    let (state, failure) = if restore::last_at(tx).await?.is_some_and(|restored_at| restored_at > due_at) {
         (MailState::Unclear, Some(MailingFailure::Restored))
     } else if next.at <= tx.now() {
         (MailState::Failed, Some(MailingFailure::Missed))
     } else {
         (MailState::Waiting, None)
     };
-    let copy = |address| MailCopy { address, state, obstacle, detail: String::new() };
+    let copy = |address| MailCopy { address, state, failure, detail: String::new() };
     let copies: Vec<MailCopy> = addresses(tx, schedule).await?.into_iter().map(copy).collect();
     if state != MailState::Waiting {
         count(state, copies.len());
@@ -232,5 +233,5 @@ async fn insert(tx: &Tx, schedule: &Schedule, mailing: Mailing) -> Result {
     Write::insert("report_mailing", row).on_conflict_ignore().run(tx).await?;
     let sql = "DELETE FROM report_mailing WHERE schedule = $1 AND is_trial = $2 AND occasion NOT IN (
         SELECT occasion FROM report_mailing WHERE schedule = $1 AND is_trial = $2 ORDER BY planned_at DESC LIMIT $3)";
-    tx.run(sql, args![schedule.id, is_trial, if is_trial { KEPT_TRIALS_MAX } else { KEPT_MAX }]).await
+    tx.run(sql, args![schedule.id, is_trial, if is_trial { KEPT_TESTS_MAX } else { KEPT_MAX }]).await
 }

@@ -12,7 +12,7 @@ store::words! {
 
 impl Recurrence {
     /// The first day of the period that has this day.
-    pub(super) fn beginning(self, day: Date) -> Date {
+    pub(super) fn period_start(self, day: Date) -> Date {
         match self {
             Self::Daily => day,
             Self::Weekly => day - day.weekday().since(Weekday::Monday).days(),
@@ -21,12 +21,12 @@ impl Recurrence {
     }
 
     /// The first day of the period after the one that has this day.
-    pub(super) fn next_beginning(self, day: Date) -> Date {
+    pub(super) fn next_period_start(self, day: Date) -> Date {
         let length = match self {
             Self::Daily => 1.day(),
             Self::Weekly => 1.week(),
             Self::Monthly => 1.month(),
         };
-        self.beginning(day) + length
+        self.period_start(day) + length
     }
 }

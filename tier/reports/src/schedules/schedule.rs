@@ -88,27 +88,27 @@ pub async fn save(tx: &Tx, domain: &str, owner: &str, draft: Draft) -> Result<Sc
     let owners: Vec<String> = tx.all(sql, args![domain, draft.id]).await?;
     limits::count("mail schedules", owners.iter().filter(|other| *other == owner).count() + 1, OWN_MAX)?;
     limits::count("mail schedules", owners.len() + 1, ALL_MAX)?;
-    let mut turn = plan.first_turn(tx.now())?;
+    let mut send_time = plan.first_send_time(tx.now())?;
     let (id, revision) = if draft.id.is_empty() {
         (new_id(), 1)
     } else {
-        let former = get(tx, domain, &draft.id).await?;
-        if former.revision != draft.revision {
+        let previous = get(tx, domain, &draft.id).await?;
+        if previous.revision != draft.revision {
             return Err(Error::conflict(wording!(
                 "report_schedule_changed",
                 "this schedule was changed meanwhile: load it again"
             )));
         }
-        if former.report != draft.report {
+        if previous.report != draft.report {
             return Err(Error::invalid("a schedule stays with its report: make another for this one"));
         }
         // Another hour or zone neither skips a period nor repeats one.
-        if former.due_at.is_some() && former.plan.rhythm == plan.rhythm {
-            turn = plan.turn_on(read_day(&former.due_on)?)?;
+        if previous.due_at.is_some() && previous.plan.recurrence == plan.recurrence {
+            send_time = plan.send_time_on(read_day(&previous.due_on)?)?;
         }
-        (former.id, former.revision + 1)
+        (previous.id, previous.revision + 1)
     };
-    let due_at = (!plan.is_paused).then_some(turn.at);
+    let due_at = (!plan.is_paused).then_some(send_time.at);
     let row = values![
         id,
         domain,
@@ -116,7 +116,7 @@ pub async fn save(tx: &Tx, domain: &str, owner: &str, draft: Draft) -> Result<Sc
         report = draft.report,
         revision,
         plan = Json(plan),
-        due_on = turn.day.to_string(),
+        due_on = send_time.day.to_string(),
         due_at
     ];
     Write::insert("report_schedule", row)

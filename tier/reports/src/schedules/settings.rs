@@ -28,7 +28,8 @@ store::words! {
 #[ts(rename = "MailPlan")]
 pub struct Plan {
     /// The length of the period.
-    pub rhythm: Recurrence,
+    #[serde(rename = "rhythm")]
+    pub recurrence: Recurrence,
     /// The hour of the mail, from 0 to 23.
     pub hour: u8,
     /// The IANA zone of that hour and of the period.
@@ -49,7 +50,7 @@ pub struct Plan {
 
 /// A mail's day in its zone, and its time.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) struct Turn {
+pub(super) struct SendTime {
     pub(super) day: Date,
     pub(super) at: i64,
 }
@@ -87,27 +88,27 @@ impl Plan {
     }
 
     /// The mail of a day. An hour that summer time skips is the next; one that it repeats is the first.
-    pub(super) fn turn_on(&self, day: Date) -> Result<Turn> {
+    pub(super) fn send_time_on(&self, day: Date) -> Result<SendTime> {
         let wall_time = day.at(self.hour.cast_signed(), 0, 0, 0);
         let moment = self.time_zone()?.to_timestamp(wall_time).map_err(out_of_range)?;
-        Ok(Turn { day, at: moment.as_millisecond() })
+        Ok(SendTime { day, at: moment.as_millisecond() })
     }
 
     /// The first mail after a time.
-    pub(super) fn first_turn(&self, now: i64) -> Result<Turn> {
-        let present = self.turn_on(self.rhythm.beginning(self.day_at(now)?))?;
-        if present.at > now { Ok(present) } else { self.turn_after(present.day) }
+    pub(super) fn first_send_time(&self, now: i64) -> Result<SendTime> {
+        let present = self.send_time_on(self.recurrence.period_start(self.day_at(now)?))?;
+        if present.at > now { Ok(present) } else { self.send_time_after(present.day) }
     }
 
     /// The mail that follows the one of a day.
-    pub(super) fn turn_after(&self, day: Date) -> Result<Turn> {
-        self.turn_on(self.rhythm.next_beginning(day))
+    pub(super) fn send_time_after(&self, day: Date) -> Result<SendTime> {
+        self.send_time_on(self.recurrence.next_period_start(day))
     }
 
     /// The last period that is whole when a day begins.
     pub(super) fn period_before(&self, day: Date) -> Period {
-        let last = self.rhythm.beginning(day) - 1.day();
-        Period { from: self.rhythm.beginning(last).into(), to: last.into(), zone: self.zone.clone() }
+        let last = self.recurrence.period_start(day) - 1.day();
+        Period { from: self.recurrence.period_start(last).into(), to: last.into(), zone: self.zone.clone() }
     }
 }
 

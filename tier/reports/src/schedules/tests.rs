@@ -14,9 +14,9 @@ fn ms(moment: &str) -> i64 {
     moment.parse::<Timestamp>().unwrap().as_millisecond()
 }
 
-fn plan(rhythm: Recurrence, hour: u8, zone: &str) -> Plan {
+fn plan(recurrence: Recurrence, hour: u8, zone: &str) -> Plan {
     Plan {
-        rhythm,
+        recurrence,
         hour,
         zone: zone.to_owned(),
         addresses: vec![ANA.to_owned(), BEN.to_owned()],
@@ -25,21 +25,21 @@ fn plan(rhythm: Recurrence, hour: u8, zone: &str) -> Plan {
 }
 
 /// The next mails of a plan: the time of each, and its period.
-fn turns(plan: &Plan, now: &str, count: usize) -> Vec<String> {
-    let first = plan.first_turn(ms(now)).unwrap();
-    let turns = std::iter::successors(Some(first), |turn| plan.turn_after(turn.day).ok());
-    let describe = |turn: settings::Turn| {
-        let period = plan.period_before(turn.day);
-        format!("{} {}/{}", Timestamp::from_millisecond(turn.at).unwrap(), period.from, period.to)
+fn send_times(plan: &Plan, now: &str, count: usize) -> Vec<String> {
+    let first = plan.first_send_time(ms(now)).unwrap();
+    let send_times = std::iter::successors(Some(first), |send_time| plan.send_time_after(send_time.day).ok());
+    let describe = |send_time: settings::SendTime| {
+        let period = plan.period_before(send_time.day);
+        format!("{} {}/{}", Timestamp::from_millisecond(send_time.at).unwrap(), period.from, period.to)
     };
-    turns.take(count).map(describe).collect()
+    send_times.take(count).map(describe).collect()
 }
 
 #[test]
-fn a_mail_keeps_its_hour_through_summer_time() {
+fn an_email_keeps_its_hour_through_summer_time() {
     let at_two = plan(Recurrence::Daily, 2, "Europe/Madrid");
     assert_eq!(
-        turns(&at_two, "2026-03-28T00:00:00Z", 3),
+        send_times(&at_two, "2026-03-28T00:00:00Z", 3),
         [
             "2026-03-28T01:00:00Z 2026-03-27/2026-03-27",
             "2026-03-29T01:00:00Z 2026-03-28/2026-03-28",
@@ -47,12 +47,12 @@ fn a_mail_keeps_its_hour_through_summer_time() {
         ]
     );
     assert_eq!(
-        turns(&at_two, "2026-10-24T12:00:00Z", 2),
+        send_times(&at_two, "2026-10-24T12:00:00Z", 2),
         ["2026-10-25T00:00:00Z 2026-10-24/2026-10-24", "2026-10-26T01:00:00Z 2026-10-25/2026-10-25"]
     );
     // Nuuk skips the last hour of a Saturday, so that day's mail leaves on Sunday.
     assert_eq!(
-        turns(&plan(Recurrence::Daily, 23, "America/Nuuk"), "2026-03-28T12:00:00Z", 2),
+        send_times(&plan(Recurrence::Daily, 23, "America/Nuuk"), "2026-03-28T12:00:00Z", 2),
         ["2026-03-29T01:00:00Z 2026-03-27/2026-03-27", "2026-03-30T00:00:00Z 2026-03-28/2026-03-28"]
     );
 }
@@ -60,24 +60,24 @@ fn a_mail_keeps_its_hour_through_summer_time() {
 #[test]
 fn weeks_and_months_are_those_of_the_zone() {
     assert_eq!(
-        turns(&plan(Recurrence::Weekly, 7, "Pacific/Auckland"), "2026-12-27T17:00:00Z", 2),
+        send_times(&plan(Recurrence::Weekly, 7, "Pacific/Auckland"), "2026-12-27T17:00:00Z", 2),
         ["2026-12-27T18:00:00Z 2026-12-21/2026-12-27", "2027-01-03T18:00:00Z 2026-12-28/2027-01-03"]
     );
     assert_eq!(
-        turns(&plan(Recurrence::Monthly, 0, "America/Lima"), "2028-01-01T05:00:00Z", 2),
+        send_times(&plan(Recurrence::Monthly, 0, "America/Lima"), "2028-01-01T05:00:00Z", 2),
         ["2028-02-01T05:00:00Z 2028-01-01/2028-01-31", "2028-03-01T05:00:00Z 2028-02-01/2028-02-29"]
     );
 }
 
 /// A store at noon on 1 June 2026, with a daily mail at 07:00 UTC.
-struct Office {
+struct Fixture {
     store: Store,
     clock: Clock,
     schedule: Schedule,
     _folder: TempDir,
 }
 
-impl Office {
+impl Fixture {
     async fn new() -> Self {
         let (folder, clock) = (TempDir::new().unwrap(), Clock::stopped_at(ms("2026-06-01T12:00:00Z")));
         let location = Location::File(folder.path().join("store"));
@@ -130,73 +130,73 @@ impl Office {
 }
 
 #[tokio::test]
-async fn a_copy_that_may_have_left_is_not_repeated_and_the_others_are_sent() {
-    let office = Office::new().await;
-    office.pass(DAY_MS).await;
-    let mut stalled = office.take().await.unwrap();
-    stalled.note_sending(&office.store, ANA).await.unwrap();
-    assert!(office.take().await.is_none());
+async fn a_copy_that_may_have_been_sent_is_not_repeated_and_the_others_are_sent() {
+    let fixture = Fixture::new().await;
+    fixture.pass(DAY_MS).await;
+    let mut stalled = fixture.take().await.unwrap();
+    stalled.note_sending(&fixture.store, ANA).await.unwrap();
+    assert!(fixture.take().await.is_none());
 
-    office.pass(HOUR_MS).await;
-    let mut next = office.take().await.unwrap();
+    fixture.pass(HOUR_MS).await;
+    let mut next = fixture.take().await.unwrap();
     assert_eq!(next.waiting(), [BEN]);
-    assert!(stalled.note_sending(&office.store, BEN).await.is_err());
-    next.note(&office.store, BEN, &Outcome::Sent).await.unwrap();
-    next.finish(&office.store).await.unwrap();
-    office.pass(HOUR_MS).await;
-    assert!(office.take().await.is_none());
-    assert_eq!(office.outcomes().await, ["2026-06-01 unclear sent"]);
+    assert!(stalled.note_sending(&fixture.store, BEN).await.is_err());
+    next.note(&fixture.store, BEN, &Outcome::Sent).await.unwrap();
+    next.finish(&fixture.store).await.unwrap();
+    fixture.pass(HOUR_MS).await;
+    assert!(fixture.take().await.is_none());
+    assert_eq!(fixture.outcomes().await, ["2026-06-01 unclear sent"]);
 }
 
 #[tokio::test]
 async fn attempts_end_within_a_day() {
-    let office = Office::new().await;
-    office.pass(19 * HOUR_MS).await;
+    let fixture = Fixture::new().await;
+    fixture.pass(19 * HOUR_MS).await;
     let mut attempts = 0;
-    while let Some(attempt) = office.take().await {
+    while let Some(attempt) = fixture.take().await {
         attempts += 1;
         attempt
-            .finish_with(&office.store, &Outcome::Postponed(MailingFailure::MailServer.into()))
+            .finish_with(&fixture.store, &Outcome::Postponed(MailingFailure::MailServer.into()))
             .await
             .unwrap();
-        let retry_at = office.mailings().await[0].retry_at;
-        office.pass(retry_at.map_or(0, |at| at - office.store.now())).await;
+        let retry_at = fixture.mailings().await[0].retry_at;
+        fixture.pass(retry_at.map_or(0, |at| at - fixture.store.now())).await;
     }
     assert_eq!(attempts, 11);
-    assert_eq!(office.outcomes().await, ["2026-06-01 failed failed"]);
+    assert_eq!(fixture.outcomes().await, ["2026-06-01 failed failed"]);
 }
 
 #[tokio::test]
 async fn after_an_outage_only_the_newest_period_is_mailed() {
-    let office = Office::new().await;
-    office.pass(30 * DAY_MS).await;
-    let outcomes = office.outcomes().await;
+    let fixture = Fixture::new().await;
+    fixture.pass(30 * DAY_MS).await;
+    let outcomes = fixture.outcomes().await;
     assert_eq!(outcomes[..2], ["2026-06-30 waiting waiting", "2026-06-29 failed failed"]);
     assert_eq!(outcomes.len(), 10);
 }
 
 #[tokio::test]
 async fn a_changed_plan_neither_skips_nor_repeats_a_period() {
-    let mut office = Office::new().await;
-    office.pass(18 * HOUR_MS).await;
-    office.replan(plan(Recurrence::Daily, 5, "UTC")).await;
-    office.pass(0).await;
-    office.take().await.unwrap().finish_with(&office.store, &Outcome::Sent).await.unwrap();
+    let mut fixture = Fixture::new().await;
+    fixture.pass(18 * HOUR_MS).await;
+    fixture.replan(plan(Recurrence::Daily, 5, "UTC")).await;
+    fixture.pass(0).await;
+    fixture.take().await.unwrap().finish_with(&fixture.store, &Outcome::Sent).await.unwrap();
 
-    office.replan(Plan { is_paused: true, ..plan(Recurrence::Daily, 9, "UTC") }).await;
-    office.replan(plan(Recurrence::Daily, 9, "UTC")).await;
-    office.pass(4 * HOUR_MS).await;
-    assert_eq!(office.outcomes().await, ["2026-06-01 sent sent"]);
+    fixture.replan(Plan { is_paused: true, ..plan(Recurrence::Daily, 9, "UTC") }).await;
+    fixture.replan(plan(Recurrence::Daily, 9, "UTC")).await;
+    fixture.pass(4 * HOUR_MS).await;
+    assert_eq!(fixture.outcomes().await, ["2026-06-01 sent sent"]);
 }
 
 #[tokio::test]
-async fn a_mail_from_before_a_restore_is_unclear() {
-    let office = Office::new().await;
-    office.clock.advance(DAY_MS);
+async fn an_email_from_before_a_restore_is_unconfirmed() {
+    let fixture = Fixture::new().await;
+    fixture.clock.advance(DAY_MS);
     let sql = "INSERT INTO mark (name, made_at) VALUES ('restore', $1)";
-    office.store.write(sql, args![office.store.now()]).await.unwrap();
-    office.pass(0).await;
-    assert!(office.take().await.is_none());
-    office.pass(DAY_MS).await;
-    assert_eq!(office.outcomes().await, ["2026-06-02 waiting waiting", "2026-06-01 unclear unclear"]);
+    fixture.store.write(sql, args![fixture.store.now()]).await.unwrap();
+    fixture.pass(0).await;
+    assert!(fixture.take().await.is_none());
+    fixture.pass(DAY_MS).await;
+    assert_eq!(fixture.outcomes().await, ["2026-06-02 waiting waiting", "2026-06-01 unclear unclear"]);
 }

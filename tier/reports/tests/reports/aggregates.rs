@@ -1,5 +1,5 @@
 use crate::harness::{DOMAIN, NOW, Shop, draft, shops};
-use crate::support::{MINUTE, PastLeg, SECOND, filter, lines, period, question, shown, time};
+use crate::support::{MINUTE, PastLeg, SECOND, filter, lines, period, query, shown, time};
 use jiff::Timestamp;
 use messages::DAY_MS;
 use messages::conversations::agent_actions;
@@ -70,31 +70,30 @@ fn figures(legs: &[&PastLeg]) -> String {
     ])
 }
 
-fn draw_question(draw: &mut ChaCha8Rng, legs: &[PastLeg]) -> Question {
+fn draw_query(draw: &mut ChaCha8Rng, legs: &[PastLeg]) -> Question {
     let (zone, count) = (*ZONES.choose(draw).unwrap(), draw.random_range(0..=3));
     let dimensions: Vec<Dimension> = DIMENSIONS.sample(draw, count).copied().collect();
     let (groupings, filtered) = dimensions.split_at(draw.random_range(0..=count));
-    let mut question = question(&MEASURES, groupings);
+    let mut query = query(&MEASURES, groupings);
     let (from, to) = (draw.random_range(23..=28), draw.random_range(1..=4));
-    question.period = period(&format!("2026-10-{from}"), &format!("2026-11-0{to}"), zone);
+    query.period = period(&format!("2026-10-{from}"), &format!("2026-11-0{to}"), zone);
     for dimension in filtered {
         let ids: Vec<String> = legs.sample(draw, 2).flat_map(|leg| ids_of(leg, *dimension, zone)).collect();
-        question.filters.push(filter(*dimension, &ids.iter().map(String::as_str).collect::<Vec<_>>()));
+        query.filters.push(filter(*dimension, &ids.iter().map(String::as_str).collect::<Vec<_>>()));
     }
-    question
+    query
 }
 
-async fn compare(shop: &Shop, legs: &[PastLeg], question: &Question) {
-    let ids = |leg, dimension| ids_of(leg, dimension, &question.period.zone);
-    let during = question.period.range().unwrap();
-    let is_kept = |leg| {
-        question.filters.iter().all(|it| ids(leg, it.dimension).iter().any(|id| it.values.contains(id)))
-    };
+async fn compare(shop: &Shop, legs: &[PastLeg], query: &Question) {
+    let ids = |leg, dimension| ids_of(leg, dimension, &query.period.zone);
+    let during = query.period.range().unwrap();
+    let is_kept =
+        |leg| query.filters.iter().all(|it| ids(leg, it.dimension).iter().any(|id| it.values.contains(id)));
     let kept: Vec<&PastLeg> = legs.iter().filter(|leg| during.contains(&leg.at) && is_kept(leg)).collect();
     let mut groups: BTreeMap<Vec<String>, Vec<&PastLeg>> = BTreeMap::new();
     for leg in &kept {
         let mut combinations = vec![Vec::new()];
-        for own in question.groupings.iter().map(|dimension| ids(leg, *dimension)) {
+        for own in query.groupings.iter().map(|dimension| ids(leg, *dimension)) {
             let extended = |keys: &Vec<String>| {
                 own.iter().map(|id| [&keys[..], std::slice::from_ref(id)].concat()).collect::<Vec<_>>()
             };
@@ -106,17 +105,17 @@ async fn compare(shop: &Shop, legs: &[PastLeg], question: &Question) {
     }
     let mut expected: Vec<String> =
         groups.iter().map(|(ids, legs)| format!("{}: {}", ids.join(" "), figures(legs))).collect();
-    let answer =
-        reports::answer(&shop.store, &Rights::whole(DOMAIN), question, Language::English).await.unwrap();
-    let mut rows = lines(&answer);
+    let result =
+        reports::run_query(&shop.store, &Rights::whole(DOMAIN), query, Language::English).await.unwrap();
+    let mut rows = lines(&result);
     rows.retain(|line| !line.contains(": 0 0 "));
     rows.sort();
     expected.sort();
-    assert_eq!((rows, shown(&answer.totals)), (expected, figures(&kept)), "{question:?}");
+    assert_eq!((rows, shown(&result.totals)), (expected, figures(&kept)), "{query:?}");
 }
 
 #[tokio::test]
-async fn every_cut_and_level_equals_a_plain_count_of_the_facts() {
+async fn every_grouping_set_equals_a_plain_count_of_the_facts() {
     for (seed, shop) in (1..).zip(shops().await) {
         println!("seed {seed}");
         let draw = &mut ChaCha8Rng::seed_from_u64(seed);
@@ -127,33 +126,36 @@ async fn every_cut_and_level_equals_a_plain_count_of_the_facts() {
             aggregates::catch_up(&shop.store, DOMAIN).await.unwrap();
         }
         for _ in 0..120 {
-            compare(&shop, &legs, &draw_question(draw, &legs)).await;
+            compare(&shop, &legs, &draw_query(draw, &legs)).await;
         }
-        shop.assert_sums_equal_rebuilt_ones().await;
+        shop.assert_aggregates_equal_rebuilt_ones().await;
     }
 }
 
 #[tokio::test]
-async fn answers_say_while_sums_are_built_and_sums_go_with_their_facts() {
+async fn results_are_incomplete_during_a_rebuild_and_aggregates_expire_with_their_facts() {
     let shop = Shop::on_sqlite().await;
     shop.add_past(&[3, 2, 1].map(|days| PastLeg { at: NOW - days * DAY_MS, ..PastLeg::default() })).await;
-    let days = Question { period: period("2027-01-12", "2027-01-14", "UTC"), ..question(&[Arrived], &[Day]) };
+    let days = Question { period: period("2027-01-12", "2027-01-14", "UTC"), ..query(&[Arrived], &[Day]) };
     let ask = async |rows_max| {
         reports::answer_within(&shop.store, &Rights::whole(DOMAIN), &days, Language::English, rows_max)
             .await
             .unwrap()
     };
     while aggregates::advance(&shop.store, DOMAIN).await.unwrap() == aggregates::Progress::Behind {
-        let answer = ask(3).await;
-        assert!(!answer.is_complete || shown(&answer.totals) == "3");
+        let result = ask(3).await;
+        assert!(!result.is_complete || shown(&result.totals) == "3");
     }
-    let answer = ask(2).await;
-    assert_eq!((answer.is_complete, answer.is_cut, answer.rows.len(), answer.as_of), (true, true, 2, NOW));
-    assert_eq!(shown(&answer.totals), "3");
+    let result = ask(2).await;
+    assert_eq!(
+        (result.is_complete, result.is_truncated, result.rows.len(), result.as_of),
+        (true, true, 2, NOW)
+    );
+    assert_eq!(shown(&result.totals), "3");
 
     facts::expire(&shop.store, DOMAIN, NOW - DAY_MS).await.unwrap();
     assert_eq!(shown(&shop.ask(&days).await.totals), "1");
-    shop.assert_sums_equal_rebuilt_ones().await;
+    shop.assert_aggregates_equal_rebuilt_ones().await;
 }
 
 #[tokio::test]
@@ -170,7 +172,7 @@ async fn a_change_that_commits_after_later_ones_is_counted() {
 }
 
 #[tokio::test]
-async fn two_writers_at_once_leave_the_same_sums_as_one() {
+async fn two_concurrent_writers_leave_the_same_aggregates_as_one() {
     let shop = Shop::on_sqlite().await;
     let draw = &mut ChaCha8Rng::seed_from_u64(3);
     let legs: Vec<PastLeg> = (0..100).map(|_| draw_leg(draw)).collect();
@@ -181,7 +183,7 @@ async fn two_writers_at_once_leave_the_same_sums_as_one() {
         }
     };
     tokio::join!(write(&legs[..50]), write(&legs[50..]));
-    shop.assert_sums_equal_rebuilt_ones().await;
+    shop.assert_aggregates_equal_rebuilt_ones().await;
 }
 
 #[tokio::test]
@@ -194,8 +196,8 @@ async fn an_hour_that_is_read_in_slices_equals_a_plain_count() {
     aggregates::catch_up(&shop.store, DOMAIN).await.unwrap();
     // Kathmandu's hours begin at a quarter past, and so part the slices.
     for (zone, groupings) in [("UTC", [Day, Agent]), ("Asia/Kathmandu", [HourOfDay, Queue])] {
-        let mut question = question(&MEASURES, &groupings);
-        question.period = period("2026-10-28", "2026-11-01", zone);
-        compare(&shop, &legs, &question).await;
+        let mut query = query(&MEASURES, &groupings);
+        query.period = period("2026-10-28", "2026-11-01", zone);
+        compare(&shop, &legs, &query).await;
     }
 }

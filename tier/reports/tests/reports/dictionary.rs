@@ -2,7 +2,7 @@ use reports::rows::ColumnEntry;
 use reports::{DataSet, Dimension, Language, Measure, Unit};
 
 const PAGE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs/reference/measures.md");
-const BEGINNING: &str = "<!-- dictionary -->\n";
+const MARKER: &str = "<!-- dictionary -->\n";
 
 fn table(heading: &str, columns: &[&str], rows: impl Iterator<Item = Vec<String>>) -> String {
     let line = |cells: &[String]| format!("| {} |\n", cells.join(" | "));
@@ -61,9 +61,9 @@ fn tables() -> String {
 #[test]
 fn the_documented_dictionary_is_that_of_the_code() {
     let page = std::fs::read_to_string(PAGE).unwrap();
-    let (before, documented) = page.split_once(BEGINNING).unwrap();
+    let (before, documented) = page.split_once(MARKER).unwrap();
     if std::env::var_os("CENTRALITA_WRITE_DOCS").is_some() {
-        return std::fs::write(PAGE, format!("{before}{BEGINNING}{}", tables())).unwrap();
+        return std::fs::write(PAGE, format!("{before}{MARKER}{}", tables())).unwrap();
     }
     assert_eq!(documented, tables(), "run this test with CENTRALITA_WRITE_DOCS=1");
 }

@@ -1,5 +1,5 @@
 use crate::harness::{DOMAIN, NOW, Shop, draft, shops};
-use crate::support::{PastLeg, SECOND, TODAY, end, filter, lines, period, question, wait};
+use crate::support::{PastLeg, SECOND, TODAY, end, filter, lines, period, query, wait};
 use messages::DAY_MS;
 use messages::accounts::domains;
 use messages::conversations::conversation::Ending;
@@ -56,7 +56,7 @@ async fn a_row_has_its_customer_until_erasure_and_rights_hold_behind_every_figur
         change!(shop, agent_actions::note(&thread.conversation, "Ana", draft("a note"))).unwrap();
         shop.decide(&thread, wait("b", Cause::default()), shop.at(5)).await;
         shop.decide(&thread, Change::Assigned("eva".into()), shop.at(6)).await;
-        assert_eq!(lines(&shop.ask(&question(&[Arrived], &[Tag])).await), [": 2"]);
+        assert_eq!(lines(&shop.ask(&query(&[Arrived], &[Tag])).await), [": 2"]);
         change!(shop, tags::change(&thread.conversation, &settings.tags, &[])).unwrap();
         shop.decide(&thread, end(Ending::Completed), shop.at(10)).await;
 
@@ -114,12 +114,12 @@ async fn a_row_has_its_customer_until_erasure_and_rights_hold_behind_every_figur
             shop.list(&whole, List::Legs, today(), &columns).await,
             ["-|-|-|ana|transferred|late, vip|10000", "-|-|-|eva|completed|late, vip|10000"]
         );
-        let by_tag = shop.ask(&question(&[Arrived], &[Tag])).await;
+        let by_tag = shop.ask(&query(&[Arrived], &[Tag])).await;
         assert_eq!(
             (lines(&by_tag), by_tag.totals),
             (vec!["late: 2".to_owned(), "vip: 2".to_owned()], vec![Some(2.0)])
         );
-        shop.assert_sums_equal_rebuilt_ones().await;
+        shop.assert_aggregates_equal_rebuilt_ones().await;
     }
 }
 

@@ -1,5 +1,5 @@
 use crate::harness::{DOMAIN, NOW, Shop, draft, shops};
-use crate::support::{MINUTE, PastLeg, SECOND, end, filter, lines, question, shown, wait};
+use crate::support::{MINUTE, PastLeg, SECOND, end, filter, lines, query, shown, wait};
 use messages::DAY_MS;
 use messages::conversations::agent_actions;
 use messages::conversations::conversation::Ending;
@@ -24,9 +24,9 @@ async fn a_mean_is_of_all_legs_and_none_divided_by_none_is_empty() {
     let shop = Shop::on_sqlite().await;
     let leg = |at, seconds| PastLeg { at, wait_ms: seconds * SECOND, ..PastLeg::default() };
     shop.add_past(&[leg(NOW - 45 * MINUTE, 100), leg(NOW, 10), leg(NOW, 20), leg(NOW, 30)]).await;
-    let answer = shop.ask(&question(&[Arrived, WaitMeanMs, WaitP50Ms, WaitMaxMs], &[QuarterHour])).await;
-    assert_eq!(shown(&answer.totals), "4 40000 20000 100000");
-    let values: Vec<String> = answer.rows[29..34].iter().map(|row| shown(&row.values)).collect();
+    let result = shop.ask(&query(&[Arrived, WaitMeanMs, WaitP50Ms, WaitMaxMs], &[QuarterHour])).await;
+    assert_eq!(shown(&result.totals), "4 40000 20000 100000");
+    let values: Vec<String> = result.rows[29..34].iter().map(|row| shown(&row.values)).collect();
     let (empty, future) = ("0 - - -", "- - - -");
     assert_eq!(values, ["1 100000 100000 100000", empty, empty, "3 20000 20000 30000", future]);
 }
@@ -74,18 +74,18 @@ async fn the_service_level_is_that_of_the_core_and_conversations_count_once() {
             InTime,
             ServiceLevel,
         ];
-        let answer = shop.ask(&question(&measures, &[Queue])).await;
-        assert_eq!(lines(&answer), ["a: 6 6 2 2 1 1 3 1 0.333", "b: 1 0 1 0 0 0 1 1 1"]);
-        assert_eq!(shown(&answer.totals), "7 6 3 2 1 1 4 2 0.5");
-        assert_eq!(answer.rows[0].keys[0].name, "A");
+        let result = shop.ask(&query(&measures, &[Queue])).await;
+        assert_eq!(lines(&result), ["a: 6 6 2 2 1 1 3 1 0.333", "b: 1 0 1 0 0 0 1 1 1"]);
+        assert_eq!(shown(&result.totals), "7 6 3 2 1 1 4 2 0.5");
+        assert_eq!(result.rows[0].keys[0].name, "A");
 
         assert_eq!(shop.totals(&[FirstReplyMeanMs, NoReply]).await, "- 3");
         shop.at(80);
         change!(shop, agent_actions::answer(&threads[2].conversation, "ana", draft("yes"))).unwrap();
         assert_eq!(shop.totals(&[FirstReplyMeanMs, FirstReplyAcceptedMeanMs]).await, "80000 60000");
-        let business = Question { time: Time::Business, ..question(&[InTime, FirstReplyMeanMs], &[]) };
+        let business = Question { time: Time::Business, ..query(&[InTime, FirstReplyMeanMs], &[]) };
         assert_eq!(shown(&shop.ask(&business).await.totals), "2 80000");
-        shop.assert_sums_equal_rebuilt_ones().await;
+        shop.assert_aggregates_equal_rebuilt_ones().await;
 
         if shop.store.dialect == Dialect::Postgres {
             let sql = "SELECT COUNT(*), COUNT(*) FILTER (WHERE is_in_time), COUNT(is_in_time) FROM bi_leg";
@@ -118,7 +118,7 @@ async fn two_chats_at_once_share_their_time_and_open_spans_count_up_to_now() {
             shop.totals(&[BusyMs, IdleMs, Occupancy, Concurrency, Load]).await,
             "400000 600000 0.4 1.5 0.15"
         );
-        let by_presence = shop.ask(&question(&[PresenceMs, Handled], &[Presence])).await;
+        let by_presence = shop.ask(&query(&[PresenceMs, Handled], &[Presence])).await;
         assert_eq!(lines(&by_presence), ["available: 1000000 -", "unavailable:lunch: 600000 -"]);
         assert_eq!(shown(&by_presence.totals), "1600000 2");
 
@@ -129,13 +129,13 @@ async fn two_chats_at_once_share_their_time_and_open_spans_count_up_to_now() {
         shop.totals(&[BusyMs]).await;
         shop.decide(&long, end(Ending::Completed), NOW + 2 * DAY_MS).await;
         shop.set_presence("ana", "", 3 * 86_400).await;
-        let mut days = question(&[PresenceMs, BusyMs], &[]);
+        let mut days = query(&[PresenceMs, BusyMs], &[]);
         days.period.to = "2027-01-20".parse().unwrap();
         assert_eq!(
             shop.ask(&days).await.totals,
             [3 * DAY_MS, 2 * DAY_MS - 1_600_000].map(|ms| Some(ms as f64))
         );
-        shop.assert_sums_equal_rebuilt_ones().await;
+        shop.assert_aggregates_equal_rebuilt_ones().await;
     }
 }
 
@@ -152,21 +152,21 @@ async fn a_supervisor_counts_some_queues_and_an_agent_its_own() {
         shop.decide(&thread, Change::Assigned(agent.into()), NOW).await;
     }
     shop.at(1);
-    let by_agent = question(&[Answered, Declined, PresenceMs], &[Agent]);
+    let by_agent = query(&[Answered, Declined, PresenceMs], &[Agent]);
     let supervisor =
         |queues: &[&str]| Rights { queues: Some(filter(Queue, queues).values), ..Rights::whole(DOMAIN) };
     let agent = |id: &str| Rights { agent: Some(id.into()), ..Rights::whole(DOMAIN) };
     assert_eq!(lines(&shop.ask_as(&supervisor(&["a"]), &by_agent).await), ["ana: 1 0 1000", "ben: 0 1 0"]);
     assert_eq!(lines(&shop.ask_as(&agent("ben"), &by_agent).await), ["ben: 1 1 1000"]);
     let other_queue = Question { filters: vec![filter(Queue, &["b"])], ..by_agent.clone() };
-    for (rights, question) in
+    for (rights, query) in
         [(supervisor(&["a"]), &other_queue), (supervisor(&[]), &by_agent), (agent(""), &by_agent)]
     {
-        let answer = shop.ask_as(&rights, question).await;
-        assert_eq!((answer.rows.len(), shown(&answer.totals).as_str()), (0, "0 0 0"));
+        let result = shop.ask_as(&rights, query).await;
+        assert_eq!((result.rows.len(), shown(&result.totals).as_str()), (0, "0 0 0"));
     }
-    assert_eq!(shown(&shop.ask_as(&agent("ana"), &question(&[Runs], &[])).await.totals), "-");
-    assert_eq!(lines(&shop.ask(&question(&[Declined], &[DeclineReason])).await), ["busy: 2"]);
+    assert_eq!(shown(&shop.ask_as(&agent("ana"), &query(&[Runs], &[])).await.totals), "-");
+    assert_eq!(lines(&shop.ask(&query(&[Declined], &[DeclineReason])).await), ["busy: 2"]);
     let by_channel = Question { filters: vec![filter(Channel, &["digital_connect"])], ..by_agent };
     assert_eq!(shown(&shop.ask(&by_channel).await.totals), "2 2 -");
 }

@@ -1,7 +1,7 @@
 //! The facts of flows, bots, deliveries and ratings, from the store's own functions.
 
 use crate::harness::{DOMAIN, Shop, draft, shops, touchpoint_config};
-use crate::support::{end, lines, question, wait};
+use crate::support::{end, lines, query, wait};
 use channels::incoming::{Event, Message, Sender};
 use channels::{Cause, Channel};
 use messages::conversations::agent_actions;
@@ -23,7 +23,7 @@ use reports::Measure::*;
 use serde_json::{Value, json};
 
 impl Shop {
-    async fn begin_with_bot(&mut self) {
+    async fn start_with_bot(&mut self) {
         self.add_queue("a").await;
         change!(self, bots::save(DOMAIN, Bot { name: "Spoke".into(), ..Bot::default() })).unwrap();
         let flow = json!({ "name": "Help", "fallback_queue": "A", "start": "bot", "steps": [
@@ -49,7 +49,7 @@ impl Shop {
 #[tokio::test]
 async fn a_bot_solves_hands_over_is_left_or_fails() {
     for mut shop in shops().await {
-        shop.begin_with_bot().await;
+        shop.start_with_bot().await;
         let mut threads = Vec::new();
         for handle in ["solved", "handed over", "left", "failed"] {
             threads.push(shop.write(handle, draft("Hi")).await);
@@ -74,10 +74,10 @@ async fn a_bot_solves_hands_over_is_left_or_fails() {
             shop.totals(&[Runs, RunsClosed, RunsAssigned, RunsFallback, FlowMeanMs]).await,
             "4 2 1 1 17000"
         );
-        assert_eq!(lines(&shop.ask(&question(&[Runs], &[Dimension::Queue])).await), ["a: 1", ": 3"]);
-        let by_bot = shop.ask(&question(&[BotTalks], &[Dimension::Flow, Dimension::Bot])).await;
+        assert_eq!(lines(&shop.ask(&query(&[Runs], &[Dimension::Queue])).await), ["a: 1", ": 3"]);
+        let by_bot = shop.ask(&query(&[BotTalks], &[Dimension::Flow, Dimension::Bot])).await;
         assert_eq!(by_bot.rows[0].keys.iter().map(|key| &key.name).collect::<Vec<_>>(), ["Help", "Spoke"]);
-        shop.assert_sums_equal_rebuilt_ones().await;
+        shop.assert_aggregates_equal_rebuilt_ones().await;
     }
 }
 
@@ -103,10 +103,7 @@ async fn a_delivery_counts_as_failed_until_it_is_sent_again() {
 
         shop.at(7_200);
         change!(shop, sending::refuse(&thread, number, State::Failed, &Cause::Filtered.with(""))).unwrap();
-        assert_eq!(
-            lines(&shop.ask(&question(&[FailedDeliveries], &[Dimension::Cause])).await),
-            ["filtered: 1"]
-        );
+        assert_eq!(lines(&shop.ask(&query(&[FailedDeliveries], &[Dimension::Cause])).await), ["filtered: 1"]);
         assert_eq!(shop.totals(&[FailureRate]).await, "0.5");
         change!(shop, sending::depart(&thread, number)).unwrap();
         assert_eq!(shop.totals(&[Deliveries, FailedDeliveries]).await, "2 0");

@@ -10,7 +10,7 @@ use messages::reporting::facts::legs::Cause;
 use messages::sql::{Json, Statement, marks};
 use messages::{args, new_id};
 use reports::{
-    Answer, DataSet, Dimension, Filter, Language, Measure, Period, Question, Rights, Time, aggregates,
+    DataSet, Dimension, Filter, Language, Measure, Period, QueryResult, Question, Rights, Time, aggregates,
 };
 
 pub const SECOND: i64 = 1_000;
@@ -31,7 +31,7 @@ pub fn filter(dimension: Dimension, values: &[&str]) -> Filter {
 }
 
 /// About today in UTC, in the first data set that has all of it.
-pub fn question(measures: &[Measure], groupings: &[Dimension]) -> Question {
+pub fn query(measures: &[Measure], groupings: &[Dimension]) -> Question {
     let has_all = |set: &&DataSet| {
         measures.iter().all(|it| set.measures().contains(it)) && groupings.iter().all(|it| set.has(*it))
     };
@@ -54,12 +54,12 @@ pub fn shown(values: &[Option<f64>]) -> String {
 }
 
 /// Each row as its keys' ids and its values.
-pub fn lines(answer: &Answer) -> Vec<String> {
+pub fn lines(result: &QueryResult) -> Vec<String> {
     let line = |row: &reports::Row| {
         let ids: Vec<&str> = row.keys.iter().map(|key| key.id.as_str()).collect();
         format!("{}: {}", ids.join(" "), shown(&row.values))
     };
-    answer.rows.iter().map(line).collect()
+    result.rows.iter().map(line).collect()
 }
 
 pub fn wait(queue: &str, cause: Cause) -> Change {
@@ -143,22 +143,22 @@ impl Shop {
         thread
     }
 
-    pub async fn ask_as(&self, rights: &Rights, question: &Question) -> Answer {
+    pub async fn ask_as(&self, rights: &Rights, query: &Question) -> QueryResult {
         aggregates::catch_up(&self.store, DOMAIN).await.unwrap();
-        reports::answer(&self.store, rights, question, Language::English).await.unwrap()
+        reports::run_query(&self.store, rights, query, Language::English).await.unwrap()
     }
 
-    pub async fn ask(&self, question: &Question) -> Answer {
-        self.ask_as(&Rights::whole(DOMAIN), question).await
+    pub async fn ask(&self, query: &Question) -> QueryResult {
+        self.ask_as(&Rights::whole(DOMAIN), query).await
     }
 
     /// Today's totals.
     pub async fn totals(&self, measures: &[Measure]) -> String {
-        shown(&self.ask(&question(measures, &[])).await.totals)
+        shown(&self.ask(&query(measures, &[])).await.totals)
     }
 
     /// Fails unless a rebuild gives the same bytes.
-    pub async fn assert_sums_equal_rebuilt_ones(&self) {
+    pub async fn assert_aggregates_equal_rebuilt_ones(&self) {
         let sql = "SELECT fact || ' ' || cut || ' ' || began_at, cells, spreads FROM fact_sum ORDER BY fact, cut, began_at";
         let read = async || self.store.all::<(String, (Vec<u8>, Vec<u8>))>(sql, Vec::new()).await.unwrap();
         aggregates::catch_up(&self.store, DOMAIN).await.unwrap();

@@ -1,5 +1,5 @@
 use crate::harness::{DOMAIN, Shop, draft};
-use crate::support::{MINUTE, PastLeg, end, filter, lines, period, question, shown, time, wait};
+use crate::support::{MINUTE, PastLeg, end, filter, lines, period, query, shown, time, wait};
 use messages::conversations::conversation::Ending;
 use messages::conversations::routing_events::Change;
 use messages::reporting::facts::closed_hours;
@@ -20,13 +20,13 @@ async fn the_days_on_which_madrid_changes_its_clocks_have_92_and_100_quarter_hou
     fill(&shop, "2026-03-28T00:00Z").await;
     fill(&shop, "2026-10-24T00:00Z").await;
     let ask = async |day, grouping| {
-        shop.ask(&Question { period: period(day, day, "Europe/Madrid"), ..question(&[Arrived], &[grouping]) })
+        shop.ask(&Question { period: period(day, day, "Europe/Madrid"), ..query(&[Arrived], &[grouping]) })
             .await
     };
     for (day, quarters) in [("2026-03-29", 92), ("2026-10-25", 100)] {
-        let answer = ask(day, QuarterHour).await;
-        assert_eq!(answer.rows.iter().map(|row| shown(&row.values)).collect::<Vec<_>>(), vec!["1"; quarters]);
-        assert_eq!(shown(&answer.totals), quarters.to_string());
+        let result = ask(day, QuarterHour).await;
+        assert_eq!(result.rows.iter().map(|row| shown(&row.values)).collect::<Vec<_>>(), vec!["1"; quarters]);
+        assert_eq!(shown(&result.totals), quarters.to_string());
     }
     assert_eq!(lines(&ask("2026-10-25", Day).await), ["2026-10-25T00:00:00+02:00: 100"]);
     assert_eq!(
@@ -48,7 +48,7 @@ async fn a_zone_may_be_half_or_three_quarters_of_an_hour_off() {
         [("Asia/Kolkata", "+05:30", 3, 1), ("Asia/Kathmandu", "+05:45", 1, 3)]
     {
         let by_day =
-            Question { period: period("2026-06-01", "2026-06-02", zone), ..question(&[Arrived], &[Day]) };
+            Question { period: period("2026-06-01", "2026-06-02", zone), ..query(&[Arrived], &[Day]) };
         let midnight = format!("2026-06-02T00:00:00{offset}");
         assert_eq!(
             lines(&shop.ask(&by_day).await),
@@ -73,17 +73,17 @@ async fn a_weekend_across_the_end_of_summer_time_is_65_hours_and_45_minutes_or_4
     shop.decide(&thread, end(Ending::Completed), answered).await;
     for (time, minutes) in [(Time::Calendar, 65 * 60 + 45), (Time::Business, 45)] {
         let period = period("2026-10-23", "2026-10-23", "Europe/Madrid");
-        let answer =
-            shop.ask(&Question { period, time, ..question(&[WaitMeanMs, ResolutionMeanMs], &[]) }).await;
-        assert_eq!(answer.totals, [Some((minutes * MINUTE) as f64); 2]);
+        let result =
+            shop.ask(&Question { period, time, ..query(&[WaitMeanMs, ResolutionMeanMs], &[]) }).await;
+        assert_eq!(result.totals, [Some((minutes * MINUTE) as f64); 2]);
     }
 }
 
 #[test]
-fn spans_are_days_of_their_zone_and_have_a_former_period() {
+fn spans_are_days_of_their_zone_and_have_a_previous_period() {
     // A Sunday in UTC, and the first of a month and a Monday in Madrid.
     let (now, zone) = (time("2026-05-31T22:30Z"), "Europe/Madrid");
-    for (span, days, former) in [
+    for (span, days, previous) in [
         (Span::Today, ["06-01", "06-01"], ["05-31", "05-31"]),
         (Span::LastWeek, ["05-25", "05-31"], ["05-18", "05-24"]),
         (Span::Last30Days, ["05-03", "06-01"], ["04-03", "05-02"]),
@@ -91,15 +91,15 @@ fn spans_are_days_of_their_zone_and_have_a_former_period() {
     ] {
         let expected = |[from, to]: [&str; 2]| period(&format!("2026-{from}"), &format!("2026-{to}"), zone);
         assert_eq!(span.period(now, zone), Ok(expected(days)));
-        assert_eq!(expected(days).former(), expected(former));
+        assert_eq!(expected(days).previous(), expected(previous));
     }
 }
 
 #[test]
-fn a_question_that_cannot_be_answered_is_refused_with_the_cause() {
-    let valid = question(&[Arrived], &[Day]);
+fn an_invalid_query_is_rejected_with_the_cause() {
+    let valid = query(&[Arrived], &[Day]);
     let during = |from, to, zone| Question { period: period(from, to, zone), ..valid.clone() };
-    for (question, cause) in [
+    for (query, cause) in [
         (during("2026-01-01", "2026-01-01", "+02:00"), "is no time zone"),
         (during("2026-01-02", "2026-01-01", "UTC"), "no later than the last"),
         (during("2020-01-01", "2026-01-01", "UTC"), "too many days"),
@@ -107,7 +107,7 @@ fn a_question_that_cannot_be_answered_is_refused_with_the_cause() {
         (Question { groupings: vec![Day, Day], ..valid.clone() }, "'day' only once"),
         (Question { filters: vec![filter(Weekday, &["8"])], ..valid.clone() }, "no value of 'weekday'"),
     ] {
-        let refusal = question.check().unwrap_err().to_string();
+        let refusal = query.check().unwrap_err().to_string();
         assert!(refusal.contains(cause), "{refusal}");
     }
 }

@@ -73,10 +73,10 @@ impl Client {
     }
 
     /// An answer that may be large.
-    pub(super) async fn reply(&self, answer: impl Serialize + Send + 'static) -> Result<Response> {
-        let written = tokio::task::spawn_blocking(move || http::reply(&answer));
-        let answer = written.await.map_err(Problem::unavailable)?;
-        http::paced(answer, &self.tier.bodies, &self.sender(), None).await
+    pub(super) async fn reply(&self, response: impl Serialize + Send + 'static) -> Result<Response> {
+        let written = tokio::task::spawn_blocking(move || http::reply(&response));
+        let response = written.await.map_err(Problem::unavailable)?;
+        http::paced(response, &self.tier.bodies, &self.sender(), None).await
     }
 
     /// Makes an act with its entry in the audit log, where the key's id stands for a user's address.
@@ -84,7 +84,7 @@ impl Client {
         &self,
         action: &str,
         subject: &str,
-        act: impl Future<Output = Result<T>>,
+        operation: impl Future<Output = Result<T>>,
     ) -> Result<T> {
         let actor =
             User { account: self.domain.account.clone(), email: self.key.id.clone(), ..User::default() };
@@ -93,7 +93,7 @@ impl Client {
             &actor,
             action,
             &format!("{}, {subject}", self.domain.id),
-            act,
+            operation,
         )
         .await
     }

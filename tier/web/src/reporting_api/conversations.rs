@@ -21,7 +21,7 @@ use serde::Serialize;
 const ACTION: &str = "reporting/conversation";
 
 #[derive(Serialize)]
-struct Content {
+struct Conversation {
     id: ConversationId,
     channel: &'static str,
     direction: &'static str,
@@ -35,7 +35,7 @@ struct Content {
     outcome: Option<String>,
     disposition: Option<String>,
     tags: Vec<String>,
-    messages: Vec<Entry>,
+    messages: Vec<MessageEntry>,
     /// The `after` of the next page.
     next: Option<i64>,
 }
@@ -55,7 +55,7 @@ struct Customer {
 }
 
 #[derive(Serialize)]
-struct Entry {
+struct MessageEntry {
     number: i64,
     sent_at: String,
     kind: Kind,
@@ -66,13 +66,13 @@ struct Entry {
     rating: Option<u8>,
     delivery: Option<&'static str>,
     is_redacted: bool,
-    mail: Option<Mail>,
-    cards: Vec<ShownCard>,
+    mail: Option<EmailHeaders>,
+    cards: Vec<MessageCard>,
     files: Vec<File>,
 }
 
 #[derive(Serialize)]
-struct Mail {
+struct EmailHeaders {
     subject: String,
     from: String,
     to: Vec<String>,
@@ -81,7 +81,7 @@ struct Mail {
 }
 
 #[derive(Serialize)]
-struct ShownCard {
+struct MessageCard {
     kind: &'static str,
     title: Option<String>,
     lines: Vec<String>,
@@ -97,19 +97,19 @@ struct File {
     path: Option<String>,
 }
 
-fn known(text: impl Into<String>) -> Option<String> {
+fn non_empty(text: impl Into<String>) -> Option<String> {
     Some(text.into()).filter(|text| !text.is_empty())
 }
 
 fn named(id: String, name: String) -> Option<Named> {
-    known(id).map(|id| Named { id, name })
+    non_empty(id).map(|id| Named { id, name })
 }
 
 fn time(unix_ms: i64, zone: &TimeZone) -> String {
     rfc_3339(Timestamp::from_millisecond(unix_ms).unwrap_or_default(), zone)
 }
 
-fn entry(Message { head, body, delivery }: Message, zone: &TimeZone) -> Entry {
+fn entry(Message { head, body, delivery }: Message, zone: &TimeZone) -> MessageEntry {
     let folder = format!("{BASE}/conversations/{}/messages/{}/files", head.conversation, head.number);
     let file = |(position, file): (usize, message::File)| File {
         path: file.missing.is_none().then(|| format!("{folder}/{position}")),
@@ -117,24 +117,24 @@ fn entry(Message { head, body, delivery }: Message, zone: &TimeZone) -> Entry {
         media_type: file.media_type,
         size: file.size,
     };
-    let card = |Card { kind, title, lines, link }| ShownCard {
+    let card = |Card { kind, title, lines, link }| MessageCard {
         kind: kind.word(),
-        title: known(title),
+        title: non_empty(title),
         lines,
-        link: known(link),
+        link: non_empty(link),
     };
-    Entry {
+    MessageEntry {
         number: head.number,
         sent_at: time(head.sent_at, zone),
         kind: head.kind,
         author: head.author,
-        name: known(body.name),
-        text: known(body.text),
-        event: known(body.event),
+        name: non_empty(body.name),
+        text: non_empty(body.text),
+        event: non_empty(body.event),
         rating: body.rating,
         delivery: delivery.map(|delivery| delivery.state.word()),
         is_redacted: !body.redacted_by.is_empty(),
-        mail: body.envelope.map(|Envelope { subject, from, to, cc, bcc, .. }| Mail {
+        mail: body.envelope.map(|Envelope { subject, from, to, cc, bcc, .. }| EmailHeaders {
             subject,
             from,
             to,
@@ -160,11 +160,11 @@ async fn readable(client: &Client, id: &ConversationId) -> Result<Summary> {
     if is_own { Ok(summary) } else { Err(Problem::unknown("conversation")) }
 }
 
-async fn read(client: &Client, id: &ConversationId, after: i64, zone: &TimeZone) -> Result<Content> {
+async fn read(client: &Client, id: &ConversationId, after: i64, zone: &TimeZone) -> Result<Conversation> {
     let Summary { conversation, labels, unverified_name, subject, tags, .. } = readable(client, id).await?;
     let thread = threads::get(client.store(), &conversation.thread).await?;
     let page = message::after(client.store(), &thread, View::Staff(id), after).await?;
-    Ok(Content {
+    Ok(Conversation {
         id: conversation.id,
         channel: conversation.channel.word(),
         direction: conversation.origin.word(),
@@ -173,15 +173,15 @@ async fn read(client: &Client, id: &ConversationId, after: i64, zone: &TimeZone)
         agent: named(conversation.agent, labels.agent_name),
         customer: Customer {
             id: labels.root.to_string(),
-            name: known(labels.name),
-            unverified_name: known(unverified_name),
+            name: non_empty(labels.name),
+            unverified_name: non_empty(unverified_name),
             visitor: labels.visitor,
         },
-        subject: known(subject),
+        subject: non_empty(subject),
         started_at: time(conversation.started_at, zone),
         ended_at: conversation.ended_at.map(|ended_at| time(ended_at, zone)),
-        outcome: known(conversation.ending.word()),
-        disposition: known(conversation.disposition),
+        outcome: non_empty(conversation.ending.word()),
+        disposition: non_empty(conversation.disposition),
         tags,
         next: page.get(PAGE - 1).map(|last| last.head.number),
         messages: page.into_iter().map(|message| entry(message, zone)).collect(),

@@ -11,15 +11,15 @@ use messages::fair_pool::{Permit, Pool, Shares};
 use opentelemetry::KeyValue;
 use opentelemetry::metrics::Counter;
 use reports::exports::{ListFile, Listing};
-use reports::file_formats::{self, Style, Titled};
-use reports::{Answer, Period};
+use reports::file_formats::{self, Style, TitledResult};
+use reports::{Period, QueryResult};
 use std::sync::Arc;
 use std::time::Duration;
 use tokio::sync::mpsc;
 use tokio::time::timeout;
 
 /// Exports at once at an instance.
-static TURNS: Pool = Pool::new(Shares { total: 6, per_account: 4, per_destination: OWN_MAX as usize });
+static PERMITS: Pool = Pool::new(Shares { total: 6, per_account: 4, per_destination: OWN_MAX as usize });
 /// Those of one user or key, waiting ones included.
 const OWN_MAX: u32 = 2;
 
@@ -31,7 +31,7 @@ const PIECE_BYTES: usize = 32 << 10;
 const PIECE_MAX: Duration = Duration::from_secs(60);
 const EXPORT_MAX: Duration = Duration::from_secs(2 * 3_600);
 /// Time for the mark of a failure to leave, before the connection is broken.
-const LAST_WORDS: Duration = Duration::from_millis(200);
+const FAILURE_FLUSH_DELAY: Duration = Duration::from_millis(200);
 
 /// The count of an instance's exports.
 pub(crate) struct Exports {
@@ -75,7 +75,7 @@ impl Exports {
 pub(crate) struct Turn {
     tier: Arc<Tier>,
     _own: Slot,
-    _turn: Permit,
+    _permit: Permit,
 }
 
 type Parts = BoxStream<'static, Result<Vec<u8>>>;
@@ -89,15 +89,21 @@ impl Turn {
     /// `client` is the id of a user or a key.
     pub(crate) async fn take(tier: &Arc<Tier>, account: &str, client: &str) -> Result<Self> {
         let own = tier.limiter.hold(OWN_MAX, "exports of this client at once", client)?;
-        let turn = timeout(WAIT_MAX, TURNS.take(account, client, 1)).await;
-        let turn = turn.map_err(|_| Problem::too_many("exports at once", RETRY))?;
-        Ok(Self { tier: Arc::clone(tier), _own: own, _turn: turn })
+        let permit = timeout(WAIT_MAX, PERMITS.take(account, client, 1)).await;
+        let permit = permit.map_err(|_| Problem::too_many("exports at once", RETRY))?;
+        Ok(Self { tier: Arc::clone(tier), _own: own, _permit: permit })
     }
 
-    pub(crate) async fn send_answer(self, title: &str, answer: Answer, style: Style) -> Result<Response> {
-        file_formats::check_whole(&answer)?;
-        let (name, title) = (file_name(title, &answer.period, style), title.to_owned());
-        let write = move || file_formats::answers(&[Titled { title: &title, answer: &answer }], style);
+    pub(crate) async fn send_answer(
+        self,
+        title: &str,
+        result: QueryResult,
+        style: Style,
+    ) -> Result<Response> {
+        file_formats::check_complete(&result)?;
+        let (name, title) = (file_name(title, &result.period, style), title.to_owned());
+        let write =
+            move || file_formats::write_results(&[TitledResult { title: &title, result: &result }], style);
         let bytes = tokio::task::spawn_blocking(write).await.map_err(Problem::unavailable)??;
         let length = bytes.len();
         let mut response = self.send(&name, style, stream::iter([Ok(bytes)]).boxed());
@@ -117,7 +123,7 @@ impl Turn {
     }
 
     fn send(self, name: &str, style: Style, parts: Parts) -> Response {
-        self.send_file(name, style.media_type(), style.mark_of_failure(), parts)
+        self.send_file(name, style.media_type(), style.failure_marker(), parts)
     }
 
     /// A task feeds the body, because the server does not poll one whose reader has stalled.
@@ -125,7 +131,7 @@ impl Turn {
         self,
         name: &str,
         media_type: &str,
-        mark_of_failure: &'static [u8],
+        failure_marker: &'static [u8],
         parts: Parts,
     ) -> Response {
         let (feed, fed) = mpsc::channel(1);
@@ -135,8 +141,8 @@ impl Turn {
                 Ok(outcome) => outcome,
                 Err(problem) => {
                     tracing::warn!(%problem, "an export was given up midway");
-                    let _ = feed.send_timeout(Some(mark_of_failure.into()), PIECE_MAX).await;
-                    tokio::time::sleep(LAST_WORDS).await;
+                    let _ = feed.send_timeout(Some(failure_marker.into()), PIECE_MAX).await;
+                    tokio::time::sleep(FAILURE_FLUSH_DELAY).await;
                     Outcome::Failed
                 }
             };

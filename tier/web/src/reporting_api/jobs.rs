@@ -11,7 +11,7 @@ use axum::response::{IntoResponse, Response};
 use jiff::Timestamp;
 use jiff::civil::{Date, DateTime};
 use jiff::tz::TimeZone;
-use reports::exports::jobs::{self, Job, KEPT_MS, Order};
+use reports::exports::jobs::{self, ExportRequest, Job, KEPT_MS};
 use reports::file_formats::{Format, Reader, Separator, Style, rfc_3339};
 use reports::rows::List;
 use serde::{Deserialize, Serialize};
@@ -35,7 +35,7 @@ fn list(name: &str) -> Result<List> {
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-struct Asked {
+struct JobRequest {
     #[serde(default)]
     format: Format,
     #[serde(default)]
@@ -55,7 +55,7 @@ struct Timespan {
 }
 
 /// Unix milliseconds of a time with an offset, or of a time or day in the zone.
-fn moment(text: &str, zone: &TimeZone, of_day: fn(Date) -> Option<Date>) -> Result<i64> {
+fn parse_time(text: &str, zone: &TimeZone, of_day: fn(Date) -> Option<Date>) -> Result<i64> {
     let local = match Date::strptime("%Y-%m-%d", text) {
         Ok(day) => of_day(day).map(DateTime::from),
         Err(_) => text.parse().ok(),
@@ -68,17 +68,18 @@ fn moment(text: &str, zone: &TimeZone, of_day: fn(Date) -> Option<Date>) -> Resu
     })
 }
 
-impl Asked {
-    fn order(self, list: List) -> Result<Order> {
+impl JobRequest {
+    fn export(self, list: List) -> Result<ExportRequest> {
         let Self { format, separator, timezone, timespan, .. } = self;
         let name = timezone.unwrap_or_else(|| "UTC".to_owned());
         let zone = reports::time_zone(&name)?;
-        let within =
-            moment(&timespan.from, &zone, Some)?..moment(&timespan.to, &zone, |day| day.tomorrow().ok())?;
+        let within = parse_time(&timespan.from, &zone, Some)?..parse_time(&timespan.to, &zone, |day| {
+            day.tomorrow().ok()
+        })?;
         if within.is_empty() {
             return Err(Problem::invalid("the timespan is empty: give a 'from' that is before its 'to'"));
         }
-        Ok(Order { list, format, separator, zone: name, within })
+        Ok(ExportRequest { list, format, separator, zone: name, within })
     }
 }
 
@@ -90,7 +91,7 @@ enum Status {
 }
 
 #[derive(Serialize)]
-struct Shown {
+struct JobResponse {
     id: String,
     status: Status,
     format: Format,
@@ -102,16 +103,16 @@ struct Shown {
     file: Option<String>,
 }
 
-async fn show(client: &Client, name: &str, job: Job) -> Result<Shown> {
+async fn show(client: &Client, name: &str, job: Job) -> Result<JobResponse> {
     let is_done = job.is_done(client.store(), &client.domain.id).await?;
-    let Job { id, order, made_at } = job;
-    let zone = reports::time_zone(&order.zone)?;
+    let Job { id, export, made_at } = job;
+    let zone = reports::time_zone(&export.zone)?;
     let time = |unix_ms| rfc_3339(Timestamp::from_millisecond(unix_ms).unwrap_or_default(), &zone);
-    Ok(Shown {
+    Ok(JobResponse {
         status: if is_done { Status::Done } else { Status::Processing },
-        format: order.format,
-        timespan: Timespan { from: time(order.within.start), to: time(order.within.end) },
-        timezone: order.zone,
+        format: export.format,
+        timespan: Timespan { from: time(export.within.start), to: time(export.within.end) },
+        timezone: export.zone,
         created_at: time(made_at),
         expires_at: time(made_at + KEPT_MS),
         file: is_done.then(|| format!("{BASE}/reports/{name}/files/{id}")),
@@ -124,9 +125,9 @@ pub(super) async fn create(Path(name): Path<String>, mut request: Request) -> Re
     Parameters::of(&request, &[])?;
     request.sender = client.sender();
     let list = list(&name)?;
-    let order = request.read::<Asked>(BODY_MAX).await?.order(list)?;
+    let export = request.read::<JobRequest>(BODY_MAX).await?.export(list)?;
     let tx = client.store().begin().await?;
-    let job = jobs::create(&tx, &client.key, order).await?;
+    let job = jobs::create(&tx, &client.key, export).await?;
     tx.commit().await?;
     let location = [(header::LOCATION, format!("{BASE}/reports/{name}/jobs/{}", job.id))];
     Ok((StatusCode::ACCEPTED, location, http::reply(&show(&client, &name, job).await?)).into_response())
@@ -150,7 +151,7 @@ pub(super) async fn file(Path((name, id)): Path<(String, String)>, request: Requ
             "this job is processing: poll until it is done",
         ));
     }
-    let Order { list, format, separator, .. } = job.order;
+    let ExportRequest { list, format, separator, .. } = job.export;
     let style = Style { format, separator, reader: Reader::Program };
-    lists::file(&client, &name, list, job.order.query()?, style).await
+    lists::file(&client, &name, list, job.export.query()?, style).await
 }

@@ -40,7 +40,7 @@ impl Entry {
     }
 
     /// The refusal for a request at the route of another kind.
-    pub(super) fn misplaced(&self) -> Problem {
+    pub(super) fn wrong_route(&self) -> Problem {
         Problem::invalid(format!("'{}' is of the kind '{}': ask for {}", self.name, self.kind(), self.path()))
     }
 }
@@ -91,7 +91,7 @@ pub(super) async fn find(client: &Client, wanted: &str) -> Result<Entry> {
 }
 
 #[derive(Serialize)]
-struct Listed {
+struct ListedReport {
     id: String,
     name: String,
     kind: &'static str,
@@ -101,13 +101,13 @@ struct Listed {
 
 #[derive(Serialize)]
 struct Library {
-    reports: Vec<Listed>,
+    reports: Vec<ListedReport>,
 }
 
 pub(super) async fn list(request: Request) -> Result<Response> {
     let client = Client::of(&request, "library").await?;
     Parameters::of(&request, &[])?;
-    let listed = |entry: Entry| Listed {
+    let listed = |entry: Entry| ListedReport {
         kind: entry.kind(),
         path: entry.path(),
         id: entry.id,

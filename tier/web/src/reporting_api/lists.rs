@@ -42,7 +42,7 @@ impl Cursors {
         BASE64_URL_SAFE_NO_PAD.encode(self.key.encrypt_json(&self.place, position))
     }
 
-    fn open(&self, cursor: &str) -> Result<Position> {
+    fn decrypt(&self, cursor: &str) -> Result<Position> {
         let encrypted = BASE64_URL_SAFE_NO_PAD.decode(cursor).unwrap_or_default();
         self.key.decrypt_json(&self.place, encrypted).map_err(|_| {
             Problem::invalid(
@@ -64,7 +64,7 @@ pub(super) async fn rows(Path(name): Path<String>, request: Request) -> Result<R
     let client = Client::of(&request, "rows").await?;
     let parameters = Parameters::of(&request, &[PERIOD, FILE, PAGING, &filter_names()])?;
     let entry = library::find(&client, &name).await?;
-    let Content::Rows(own) = &entry.content else { return Err(entry.misplaced()) };
+    let Content::Rows(own) = &entry.content else { return Err(entry.wrong_route()) };
     let period = parameters.days()?.period(client.store().now(), Some(entry.span), &entry.zone)?;
     let mut query = RowQuery {
         filters: [own.filters.clone(), parameters.filters(&client).await?].concat(),
@@ -84,7 +84,7 @@ pub(super) async fn rows(Path(name): Path<String>, request: Request) -> Result<R
         let subject = subject(&entry.id, &query.period);
         return client.audited("reporting/rows", &subject, page(&client, own.rows, query, cursors)).await;
     };
-    let Position { period, after } = cursors.open(cursor)?;
+    let Position { period, after } = cursors.decrypt(cursor)?;
     query.period = period;
     query.cursor = Some(after);
     page(&client, own.rows, query, cursors).await

@@ -28,7 +28,7 @@ pub(crate) fn routes() -> Router<Arc<Tier>> {
         .route("/reports", get(library::list))
         .route("/reports/{name}", get(queries::report))
         .route("/dashboards/{name}", get(queries::dashboard))
-        .route("/questions", post(queries::question))
+        .route("/questions", post(queries::query))
         .route("/rows/{name}", get(lists::rows))
         .route("/reports/{name}/jobs", post(jobs::create))
         .route("/reports/{name}/jobs/{id}", get(jobs::poll))

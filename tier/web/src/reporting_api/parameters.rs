@@ -24,14 +24,14 @@ pub(super) fn filter_names() -> Vec<&'static str> {
 /// A period as it is asked for.
 #[derive(Default, Deserialize)]
 #[serde(default, deny_unknown_fields)]
-pub(super) struct Days {
+pub(super) struct PeriodRequest {
     from: Option<String>,
     to: Option<String>,
     span: Option<String>,
     zone: Option<String>,
 }
 
-impl Days {
+impl PeriodRequest {
     /// `span` and `zone` are those of the report, for a request that names none. An empty zone is UTC.
     pub(super) fn period(self, now: i64, span: Option<Span>, zone: &str) -> Result<Period> {
         let zone = self.zone.unwrap_or_else(|| if zone.is_empty() { "UTC" } else { zone }.to_owned());
@@ -103,9 +103,9 @@ impl Parameters {
         form_urlencoded::Serializer::new(String::new()).extend_pairs(kept).finish()
     }
 
-    pub(super) fn days(&self) -> Result<Days> {
+    pub(super) fn days(&self) -> Result<PeriodRequest> {
         let own = |name| Result::Ok(self.get(name)?.map(str::to_owned));
-        Ok(Days { from: own("from")?, to: own("to")?, span: own("span")?, zone: own("zone")? })
+        Ok(PeriodRequest { from: own("from")?, to: own("to")?, span: own("span")?, zone: own("zone")? })
     }
 
     /// The file that is asked for in place of JSON.

@@ -2,26 +2,24 @@
 
 use super::client::Client;
 use super::exports::Turn;
-use super::parameters::{self, Days, FILE, PERIOD, Parameters, TIMES, filter_names};
+use super::parameters::{self, FILE, PERIOD, Parameters, PeriodRequest, TIMES, filter_names};
 use super::{library, names};
 use crate::Result;
 use crate::http::{BODY_MAX, Request};
 use axum::extract::Path;
 use axum::response::Response;
-use reports::file_formats::{self, AnswerJson, Style};
+use reports::file_formats::{self, ResultJson, Style};
 use reports::library::{Content, Report, View};
-use reports::{Answer, DataSet, Dimension, Filter, Language, Measure, Period, ROWS_MAX};
+use reports::{DataSet, Dimension, Filter, Language, Measure, Period, QueryResult, ROWS_MAX};
 use serde::{Deserialize, Serialize};
 
-async fn answer(client: &Client, report: &Report, view: &View, rows_max: usize) -> Result<Answer> {
+async fn run_report(client: &Client, report: &Report, view: &View, rows_max: usize) -> Result<QueryResult> {
     let (store, rights) = (client.store(), client.rights());
     // A program needs the same columns for every period.
     let report = Report { fits_step: false, ..report.clone() };
     Ok(match report.ranking {
-        Some(_) => report.show(store, &rights, view).await?.answer,
-        None => {
-            reports::answer_within(store, &rights, &report.question(view), view.language, rows_max).await?
-        }
+        Some(_) => report.show(store, &rights, view).await?.result,
+        None => reports::answer_within(store, &rights, &report.query(view), view.language, rows_max).await?,
     })
 }
 
@@ -33,11 +31,13 @@ async fn respond(
     file: Option<Style>,
 ) -> Result<Response> {
     let Some(style) = file else {
-        return client.reply(file_formats::json(name, &answer(client, report, view, ROWS_MAX).await?)?).await;
+        return client
+            .reply(file_formats::json(name, &run_report(client, report, view, ROWS_MAX).await?)?)
+            .await;
     };
     let turn = Turn::take(&client.tier, &client.domain.account, &client.key.id).await?;
-    let answer = answer(client, report, view, Turn::ANSWER_ROWS_MAX).await?;
-    turn.send_answer(name, answer, style).await
+    let result = run_report(client, report, view, Turn::ANSWER_ROWS_MAX).await?;
+    turn.send_answer(name, result, style).await
 }
 
 fn view(period: Period, parameters: &Parameters) -> Result<View> {
@@ -48,7 +48,7 @@ pub(super) async fn report(Path(name): Path<String>, request: Request) -> Result
     let client = Client::of(&request, "report").await?;
     let parameters = Parameters::of(&request, &[PERIOD, FILE, &["time", "group_by"], &filter_names()])?;
     let entry = library::find(&client, &name).await?;
-    let Content::Report(mut report) = entry.content.clone() else { return Err(entry.misplaced()) };
+    let Content::Report(mut report) = entry.content.clone() else { return Err(entry.wrong_route()) };
     let period = parameters.days()?.period(client.store().now(), Some(entry.span), &entry.zone)?;
     // As the report's own, so that one which its data set lacks is refused.
     report.filters.extend(parameters.filters(&client).await?);
@@ -72,26 +72,27 @@ struct Tile {
     title: String,
     /// The request's filters that its data set lacks.
     unfiltered: Vec<Dimension>,
-    answer: AnswerJson,
+    #[serde(rename = "answer")]
+    result: ResultJson,
 }
 
 pub(super) async fn dashboard(Path(name): Path<String>, request: Request) -> Result<Response> {
     let client = Client::of(&request, "dashboard").await?;
     let parameters = Parameters::of(&request, &[PERIOD, &["time"], &filter_names()])?;
     let entry = library::find(&client, &name).await?;
-    let Content::Dashboard { tiles: own } = &entry.content else { return Err(entry.misplaced()) };
+    let Content::Dashboard { tiles: own } = &entry.content else { return Err(entry.wrong_route()) };
     let period = parameters.days()?.period(client.store().now(), Some(entry.span), &entry.zone)?;
     let view = View { filters: parameters.filters(&client).await?, ..view(period, &parameters)? };
     let mut tiles = Vec::new();
     // All tiles share one bound.
     let mut rows_left = ROWS_MAX;
     for tile in own {
-        let answer = answer(&client, &tile.report, &view, rows_left).await?;
-        rows_left = rows_left.saturating_sub(answer.rows.len());
+        let result = run_report(&client, &tile.report, &view, rows_left).await?;
+        rows_left = rows_left.saturating_sub(result.rows.len());
         tiles.push(Tile {
             title: tile.title.clone(),
             unfiltered: view.unfiltered(tile.report.data_set),
-            answer: file_formats::json(&entry.id, &answer)?,
+            result: file_formats::json(&entry.id, &result)?,
         });
     }
     client.reply(Dashboard { dashboard: entry.id, tiles }).await
@@ -100,14 +101,14 @@ pub(super) async fn dashboard(Path(name): Path<String>, request: Request) -> Res
 /// A question with its names as texts, so that a wrong one is answered with the nearest.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-struct Asked {
+struct QueryRequest {
     data_set: String,
     measures: Vec<String>,
     #[serde(default)]
     groupings: Vec<String>,
     #[serde(default)]
-    filters: Vec<AskedFilter>,
-    period: Days,
+    filters: Vec<FilterRequest>,
+    period: PeriodRequest,
     #[serde(default)]
     time: reports::Time,
     #[serde(default)]
@@ -116,12 +117,12 @@ struct Asked {
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-struct AskedFilter {
+struct FilterRequest {
     dimension: String,
     values: Vec<String>,
 }
 
-impl AskedFilter {
+impl FilterRequest {
     fn read(self) -> Result<Filter> {
         Ok(Filter {
             dimension: names::read("dimension", &self.dimension, Dimension::ALL)?,
@@ -130,22 +131,22 @@ impl AskedFilter {
     }
 }
 
-pub(super) async fn question(mut request: Request) -> Result<Response> {
+pub(super) async fn query(mut request: Request) -> Result<Response> {
     let client = Client::of(&request, "question").await?;
     let file = Parameters::of(&request, &[FILE])?.file()?;
     request.sender = client.sender();
-    let asked: Asked = request.read(BODY_MAX).await?;
-    let data_set = names::read("data set", &asked.data_set, DataSet::ALL)?;
-    let filters = asked.filters.into_iter().map(AskedFilter::read).collect::<Result<_>>()?;
+    let body: QueryRequest = request.read(BODY_MAX).await?;
+    let data_set = names::read("data set", &body.data_set, DataSet::ALL)?;
+    let filters = body.filters.into_iter().map(FilterRequest::read).collect::<Result<_>>()?;
     let report = Report {
         data_set,
-        measures: names::read_all("measure", asked.measures, Measure::ALL)?,
-        groupings: names::read_all("dimension", asked.groupings, Dimension::ALL)?,
+        measures: names::read_all("measure", body.measures, Measure::ALL)?,
+        groupings: names::read_all("dimension", body.groupings, Dimension::ALL)?,
         filters: parameters::with_ids(&client, filters).await?,
-        time: asked.time,
-        compares: asked.compares,
+        time: body.time,
+        compares: body.compares,
         ..Report::default()
     };
-    let view = View::of(asked.period.period(client.store().now(), None, "")?, Language::English);
+    let view = View::of(body.period.period(client.store().now(), None, "")?, Language::English);
     respond(&client, data_set.word(), &report, &view, file).await
 }

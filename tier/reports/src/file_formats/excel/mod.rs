@@ -17,9 +17,9 @@ const SHEET_BYTES_MAX: usize = 2 << 30;
 const NAME_MAX: usize = 25;
 
 /// The end of the archive that its bytes leave by.
-struct Outlet(Sender<Vec<u8>>);
+struct ChannelWriter(Sender<Vec<u8>>);
 
-impl Write for Outlet {
+impl Write for ChannelWriter {
     fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
         // Nobody waits for the rest of a file that was given up.
         let _ = self.0.send(bytes.to_vec());
@@ -39,8 +39,8 @@ struct Sheet {
     bytes: usize,
 }
 
-pub(super) struct Excel {
-    archive: ZipWriter<StreamWriter<Outlet>>,
+pub(super) struct ExcelEncoder {
+    archive: ZipWriter<StreamWriter<ChannelWriter>>,
     written: Receiver<Vec<u8>>,
     zone: TimeZone,
     names: Vec<String>,
@@ -48,14 +48,14 @@ pub(super) struct Excel {
     rows_max: usize,
 }
 
-impl Excel {
+impl ExcelEncoder {
     pub(super) fn new(zone: TimeZone) -> Self {
-        let (outlet, written) = mpsc::channel();
-        let archive = ZipWriter::new_stream(Outlet(outlet));
+        let (sender, written) = mpsc::channel();
+        let archive = ZipWriter::new_stream(ChannelWriter(sender));
         Self { archive, written, zone, names: Vec::new(), sheet: None, rows_max: ROWS_MAX }
     }
 
-    fn begin_part(&mut self, path: &str, xml: &str) {
+    fn start_part(&mut self, path: &str, xml: &str) {
         let options = SimpleFileOptions::default()
             .compression_method(CompressionMethod::Deflated)
             .compression_level(Some(3));
@@ -67,9 +67,9 @@ impl Excel {
         self.archive.write_all(xml.as_bytes()).expect("the outlet does not fail");
     }
 
-    fn begin_sheet(&mut self, title: String, columns: Vec<Column>) {
+    fn start_sheet(&mut self, title: String, columns: Vec<Column>) {
         self.names.push(free_name(&title, &self.names));
-        self.begin_part(&format!("xl/{}", xml::sheet_path(self.names.len())), &xml::sheet_head(&columns));
+        self.start_part(&format!("xl/{}", xml::sheet_path(self.names.len())), &xml::sheet_head(&columns));
         self.sheet = Some(Sheet { title, columns, rows: 1, bytes: 0 });
     }
 
@@ -80,10 +80,10 @@ impl Excel {
     }
 }
 
-impl Encoder for Excel {
-    fn begin(&mut self, heading: &Heading) {
+impl Encoder for ExcelEncoder {
+    fn start_table(&mut self, heading: &Heading) {
         self.end_sheet();
-        self.begin_sheet(heading.title.clone(), heading.columns.clone());
+        self.start_sheet(heading.title.clone(), heading.columns.clone());
     }
 
     fn add(&mut self, cells: &[Cell]) {
@@ -91,7 +91,7 @@ impl Encoder for Excel {
         if self.sheet.as_ref().is_some_and(is_full)
             && let Some(full) = self.end_sheet()
         {
-            self.begin_sheet(full.title, full.columns);
+            self.start_sheet(full.title, full.columns);
         }
         let sheet = self.sheet.as_mut().expect("rows follow their heading");
         sheet.rows += 1;
@@ -107,11 +107,11 @@ impl Encoder for Excel {
     fn finish(mut self: Box<Self>) -> Vec<u8> {
         self.end_sheet();
         let sheets = self.names.len();
-        self.begin_part("xl/workbook.xml", &xml::workbook(&self.names));
-        self.begin_part("xl/styles.xml", &xml::styles());
-        self.begin_part("xl/_rels/workbook.xml.rels", &xml::workbook_relations(sheets));
-        self.begin_part("_rels/.rels", &xml::package_relations());
-        self.begin_part("[Content_Types].xml", &xml::content_types(sheets));
+        self.start_part("xl/workbook.xml", &xml::workbook(&self.names));
+        self.start_part("xl/styles.xml", &xml::styles());
+        self.start_part("xl/_rels/workbook.xml.rels", &xml::workbook_relations(sheets));
+        self.start_part("_rels/.rels", &xml::package_relations());
+        self.start_part("[Content_Types].xml", &xml::content_types(sheets));
         self.archive.finish().expect("the outlet does not fail");
         self.written.try_iter().collect::<Vec<_>>().concat()
     }
@@ -140,15 +140,18 @@ mod tests {
         io::read_to_string(archive.by_name(path).unwrap()).unwrap()
     }
 
-    fn begun(rows_max: usize) -> Box<Excel> {
-        let mut excel = Box::new(Excel { rows_max, ..Excel::new(TimeZone::UTC) });
-        excel.begin(&Heading { title: "Legs".to_owned(), columns: vec![Column::new("Part", Kind::Count)] });
+    fn started(rows_max: usize) -> Box<ExcelEncoder> {
+        let mut excel = Box::new(ExcelEncoder { rows_max, ..ExcelEncoder::new(TimeZone::UTC) });
+        excel.start_table(&Heading {
+            title: "Legs".to_owned(),
+            columns: vec![Column::new("Part", Kind::Count)],
+        });
         excel
     }
 
     #[test]
     fn a_full_sheet_is_continued_under_the_same_titles() {
-        let mut excel = begun(3);
+        let mut excel = started(3);
         (1..=4).for_each(|count| excel.add(&[Cell::Count(count)]));
         let file = excel.finish();
         let second = part(&file, "xl/worksheets/sheet2.xml");
@@ -158,8 +161,8 @@ mod tests {
     }
 
     #[test]
-    fn rows_leave_before_the_end() {
-        let mut excel = begun(ROWS_MAX);
+    fn rows_are_streamed_before_the_file_ends() {
+        let mut excel = started(ROWS_MAX);
         (0..100_000).for_each(|count| excel.add(&[Cell::Count(count)]));
         let (early, rest) = (excel.take(), excel.finish());
         assert!(rest.len() < early.len() / 4, "{} after {}", rest.len(), early.len());

@@ -22,7 +22,7 @@ pub(super) const SHEET_END: &str = "</sheetData></worksheet>";
 
 /// A cell's format, by its place in [`styles`].
 #[derive(Clone, Copy)]
-enum Look {
+enum CellStyle {
     Title = 1,
     Text,
     Count,
@@ -36,11 +36,11 @@ enum Look {
 /// `quotePrefix` keeps a text from becoming a number or a formula when a reader edits it.
 pub(super) fn styles() -> String {
     let formats = ["#,##0", "0.00", "[h]:mm:ss.0", "0.0%", "yyyy\\-mm\\-dd\\ hh:mm:ss", "yyyy\\-mm\\-dd"];
-    let (mut codes, mut looks) = (String::new(), String::new());
+    let (mut codes, mut cell_styles) = (String::new(), String::new());
     // Lower ids are Excel's own.
     for (id, code) in (164..).zip(formats) {
         codes += &format!(r#"<numFmt numFmtId="{id}" formatCode="{code}"/>"#);
-        looks += &format!(
+        cell_styles += &format!(
             r#"<xf numFmtId="{id}" fontId="0" fillId="0" borderId="0" xfId="0" applyNumberFormat="1"/>"#
         );
     }
@@ -52,10 +52,10 @@ pub(super) fn styles() -> String {
 <cellStyleXfs count="1"><xf numFmtId="0" fontId="0" fillId="0" borderId="0"/></cellStyleXfs>
 <cellXfs count="{}"><xf numFmtId="0" fontId="0" fillId="0" borderId="0" xfId="0"/>
 <xf numFmtId="0" fontId="1" fillId="0" borderId="0" xfId="0" quotePrefix="1" applyFont="1"/>
-<xf numFmtId="0" fontId="0" fillId="0" borderId="0" xfId="0" quotePrefix="1"/>{looks}</cellXfs>
+<xf numFmtId="0" fontId="0" fillId="0" borderId="0" xfId="0" quotePrefix="1"/>{cell_styles}</cellXfs>
 <cellStyles count="1"><cellStyle name="Normal" xfId="0" builtinId="0"/></cellStyles></styleSheet>"#,
         formats.len(),
-        Look::Day as usize + 1,
+        CellStyle::Day as usize + 1,
     )
 }
 
@@ -72,7 +72,7 @@ pub(super) fn sheet_head(columns: &[Column]) -> String {
     }
     xml += r#"</cols><sheetData><row r="1">"#;
     for (place, column) in columns.iter().enumerate() {
-        push_text(&mut xml, &reference(place, 1), Look::Title, &column.title);
+        push_text(&mut xml, &reference(place, 1), CellStyle::Title, &column.title);
     }
     xml + "</row>"
 }
@@ -84,14 +84,14 @@ pub(super) fn row(number: usize, cells: &[Cell], zone: &TimeZone) -> String {
         let at = reference(place, number);
         match cell {
             Cell::Empty => {}
-            Cell::Text(text) => push_text(&mut xml, &at, Look::Text, text),
-            Cell::Count(count) => push_number(&mut xml, &at, Look::Count, *count as f64),
-            Cell::Number(number) => push_number(&mut xml, &at, Look::Number, *number),
-            Cell::Duration(ms) => push_number(&mut xml, &at, Look::Duration, ms / DAY_MS as f64),
-            Cell::Share(share) => push_number(&mut xml, &at, Look::Share, *share),
+            Cell::Text(text) => push_text(&mut xml, &at, CellStyle::Text, text),
+            Cell::Count(count) => push_number(&mut xml, &at, CellStyle::Count, *count as f64),
+            Cell::Number(number) => push_number(&mut xml, &at, CellStyle::Number, *number),
+            Cell::Duration(ms) => push_number(&mut xml, &at, CellStyle::Duration, ms / DAY_MS as f64),
+            Cell::Share(share) => push_number(&mut xml, &at, CellStyle::Share, *share),
             Cell::Flag(flag) => xml += &format!(r#"<c r="{at}" t="b"><v>{}</v></c>"#, u8::from(*flag)),
-            Cell::Time(time) => push_number(&mut xml, &at, Look::Time, days(zone.to_datetime(*time))),
-            Cell::Day(day) => push_number(&mut xml, &at, Look::Day, days((*day).into())),
+            Cell::Time(time) => push_number(&mut xml, &at, CellStyle::Time, days(zone.to_datetime(*time))),
+            Cell::Day(day) => push_number(&mut xml, &at, CellStyle::Day, days((*day).into())),
         }
     }
     xml + "</row>"
@@ -114,16 +114,16 @@ fn reference(column: usize, row: usize) -> String {
     reference
 }
 
-fn push_number(xml: &mut String, at: &str, look: Look, number: f64) {
-    let _ = write!(xml, r#"<c r="{at}" s="{}"><v>{number}</v></c>"#, look as u8);
+fn push_number(xml: &mut String, at: &str, style: CellStyle, number: f64) {
+    let _ = write!(xml, r#"<c r="{at}" s="{}"><v>{number}</v></c>"#, style as u8);
 }
 
 /// The text is in its cell: a table of shared texts would grow with the file.
-fn push_text(xml: &mut String, at: &str, look: Look, text: &str) {
-    let (look, text) = (look as u8, escaped(cut(text, TEXT_MAX)));
+fn push_text(xml: &mut String, at: &str, style: CellStyle, text: &str) {
+    let (style, text) = (style as u8, escaped(cut(text, TEXT_MAX)));
     let _ = write!(
         xml,
-        r#"<c r="{at}" s="{look}" t="inlineStr"><is><t xml:space="preserve">{text}</t></is></c>"#
+        r#"<c r="{at}" s="{style}" t="inlineStr"><is><t xml:space="preserve">{text}</t></is></c>"#
     );
 }
 
@@ -148,7 +148,7 @@ fn escaped(text: &str) -> String {
             '"' => xml += "&quot;",
             '\r' => xml += "&#13;",
             '\t' | '\n' => xml.push(c),
-            '_' if begins_with_escape(&text[at..]) => xml += "_x005F_",
+            '_' if starts_with_escape(&text[at..]) => xml += "_x005F_",
             '\0'..' ' | '\u{fffe}' | '\u{ffff}' => xml += &format!("_x{:04X}_", u32::from(c)),
             _ => xml.push(c),
         }
@@ -156,7 +156,7 @@ fn escaped(text: &str) -> String {
     xml
 }
 
-fn begins_with_escape(text: &str) -> bool {
+fn starts_with_escape(text: &str) -> bool {
     matches!(text.as_bytes().first_chunk::<7>(), Some([b'_', b'x', digits @ .., b'_']) if digits.iter().all(u8::is_ascii_hexdigit))
 }
 

@@ -1,11 +1,11 @@
 //! The file that comes with a mail.
 
-use super::locale_format::Notation;
-use super::{Answered, Order};
+use super::locale_format::LocaleFormat;
+use super::{Order, TileResult};
 use crate::Language;
 use crate::dictionary::Words;
 use crate::exports::Listing;
-use crate::file_formats::{self, Format, Style, Titled};
+use crate::file_formats::{self, Format, Style, TitledResult};
 use crate::library::{Content, Named, RowList};
 use crate::schedules::Attachment;
 use channels::email::Enclosure;
@@ -29,14 +29,14 @@ pub(super) struct Attached {
 struct Written {
     bytes: Vec<u8>,
     /// The number of its rows, if further ones are left out.
-    cut_at: Option<usize>,
+    truncated_at: Option<usize>,
 }
 
 pub(super) async fn attach(
     store: &Store,
     order: &Order<'_>,
     report: &Named,
-    answers: &[Answered],
+    results: &[TileResult],
 ) -> Result<Attached> {
     let plan = &order.schedule.plan;
     let format = match plan.attachment {
@@ -46,9 +46,9 @@ pub(super) async fn attach(
     };
     let style =
         Style { format, separator: plan.separator, reader: file_formats::Reader::Person(order.language) };
-    let Written { bytes, cut_at } = match &report.content {
+    let Written { bytes, truncated_at } = match &report.content {
         Content::Rows(list) => of_rows(store, order, &report.name, list, style).await?,
-        _ => of_answers(&report.name, answers, style)?,
+        _ => of_results(&report.name, results, style)?,
     };
     if bytes.len() > BYTES_MAX {
         let words = Words(
@@ -57,8 +57,8 @@ pub(super) async fn attach(
         );
         return Ok(Attached { file: None, remark: Some(order.say(words).to_owned()) });
     }
-    let remark = cut_at.map(|rows| {
-        let rows = Notation(order.language).number(rows as f64, 0);
+    let remark = truncated_at.map(|rows| {
+        let rows = LocaleFormat(order.language).number(rows as f64, 0);
         match order.language {
             Language::English => {
                 format!("The file has only the first {rows} rows. Open the report for more.")
@@ -94,21 +94,21 @@ async fn of_rows(
         let fitting = excerpt.rows * BYTES_MAX / excerpt.bytes.len() * 9 / 10;
         excerpt = listing.excerpt(store, fitting).await?;
     }
-    Ok(Written { cut_at: excerpt.is_cut.then_some(excerpt.rows), bytes: excerpt.bytes })
+    Ok(Written { truncated_at: excerpt.is_truncated.then_some(excerpt.rows), bytes: excerpt.bytes })
 }
 
-fn of_answers(name: &str, answers: &[Answered], style: Style) -> Result<Written> {
-    let tables: Vec<Titled<'_>> = answers
+fn of_results(name: &str, results: &[TileResult], style: Style) -> Result<Written> {
+    let tables: Vec<TitledResult<'_>> = results
         .iter()
-        .map(|Answered { tile, shown }| Titled {
+        .map(|TileResult { tile, shown }| TitledResult {
             title: if tile.title.is_empty() { name } else { &tile.title },
-            answer: &shown.answer,
+            result: &shown.result,
         })
         .collect();
-    let cut = tables.iter().find(|table| table.answer.is_cut);
+    let cut = tables.iter().find(|table| table.result.is_truncated);
     Ok(Written {
-        bytes: file_formats::answers(&tables, style)?,
-        cut_at: cut.map(|table| table.answer.rows.len()),
+        bytes: file_formats::write_results(&tables, style)?,
+        truncated_at: cut.map(|table| table.result.rows.len()),
     })
 }
 

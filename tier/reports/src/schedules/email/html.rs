@@ -2,7 +2,7 @@
 //!
 //! Gmail shows no SVG, and many readers load no images, so charts are made of table cells.
 
-use super::layout::{Block, Cell, Column, Columns, Figure, Grid, Layout, Paint, Section, Trend};
+use super::layout::{Block, Cell, Column, Columns, Figure, Fill, Grid, Layout, Section, Trend};
 
 /// Bytes of all sections. Gmail hides what follows 102 KB of encoded HTML.
 const SECTIONS_BYTES_MAX: usize = 70_000;
@@ -17,7 +17,7 @@ const TEXT: &str = "#1a2128";
 const MUTED: &str = "#56616c";
 const LINE: &str = "#e1e4e8";
 const CARD: &str = "#f4f6f8";
-const FORMER: &str = "#c3c9d0";
+const PREVIOUS: &str = "#c3c9d0";
 const ACCENT: &str = "#0f766e";
 const BAD: &str = "#b42318";
 /// The colours of a column's parts.
@@ -43,7 +43,7 @@ pub(super) fn write(layout: &Layout) -> String {
         sections += &html;
     }
     let lead: String = layout.lead.iter().map(|line| paragraph(line, 14)).collect();
-    let small_print: String = layout.small_print.iter().map(|line| paragraph(line, 12)).collect();
+    let footer: String = layout.footer.iter().map(|line| paragraph(line, 12)).collect();
     let (language, title) = (layout.language, escaped(&layout.title));
     let button = button(&layout.link, layout.link_text);
     format!(
@@ -53,7 +53,7 @@ pub(super) fn write(layout: &Layout) -> String {
 <!--[if mso]><table {FRAME} width="{WIDTH_PX}" align="center"><tr><td><![endif]-->
 <div role="main" style="max-width:{WIDTH_PX}px;margin:0 auto;padding:16px 12px;{FONT};color:{TEXT}">
 <h1 style="margin:0 0 6px;font-size:22px">{title}</h1>
-{lead}{sections}{button}{small_print}</div>
+{lead}{sections}{button}{footer}</div>
 <!--[if mso]></td></tr></table><![endif]-->
 </body></html>
 "##
@@ -107,27 +107,27 @@ fn figure(figure: &Figure) -> String {
         Trend::Worse => BAD,
         Trend::Neutral => MUTED,
     };
-    let [title, value, change, former] =
-        [&figure.title, &figure.value, &figure.change, &figure.former].map(|text| escaped(text));
+    let [title, value, change, previous] =
+        [&figure.title, &figure.value, &figure.change, &figure.previous].map(|text| escaped(text));
     format!(
         "<td valign=\"top\" bgcolor=\"{CARD}\" style=\"padding:8px;border:2px solid #ffffff\">{title}<br>\
-         <b style=\"font-size:16px;color:{TEXT}\">{value}</b><br><b style=\"color:{colour}\">{change}</b> {former}</td>"
+         <b style=\"font-size:16px;color:{TEXT}\">{value}</b><br><b style=\"color:{colour}\">{change}</b> {previous}</td>"
     )
 }
 
 fn columns(chart: &Columns) -> String {
-    let highest = chart.columns.iter().map(|column| column.total().max(column.former)).fold(0.0, f64::max);
+    let highest = chart.columns.iter().map(|column| column.total().max(column.previous)).fold(0.0, f64::max);
     let px_per_unit = if highest > 0.0 { CHART_HEIGHT_PX / highest } else { 0.0 };
-    let has_former = chart.former.is_some();
-    let bars: String = chart.columns.iter().map(|one| column(one, has_former, px_per_unit)).collect();
+    let has_previous = chart.previous.is_some();
+    let bars: String = chart.columns.iter().map(|one| column(one, has_previous, px_per_unit)).collect();
     let label = |group: &[Column]| {
-        let cells = group.len() * (1 + usize::from(has_former));
+        let cells = group.len() * (1 + usize::from(has_previous));
         let text = if group.len() * LABELS_MAX * 2 > chart.columns.len() { &group[0].label } else { "" };
-        format!("<td colspan=\"{cells}\" style=\"border-top:1px solid {FORMER}\">{}</td>", escaped(text))
+        format!("<td colspan=\"{cells}\" style=\"border-top:1px solid {PREVIOUS}\">{}</td>", escaped(text))
     };
     let labels: String =
         chart.columns.chunks(chart.columns.len().div_ceil(LABELS_MAX).max(1)).map(label).collect();
-    let series = chart.series.iter().zip(SERIES).chain(chart.former.iter().map(|name| (name, FORMER)));
+    let series = chart.series.iter().zip(SERIES).chain(chart.previous.iter().map(|name| (name, PREVIOUS)));
     let legend: String = series
         .map(|(name, colour)| {
             format!("<span style=\"color:{colour}\">■</span>&nbsp;{} &nbsp;", escaped(name))
@@ -141,13 +141,13 @@ fn columns(chart: &Columns) -> String {
     )
 }
 
-fn column(column: &Column, has_former: bool, px_per_unit: f64) -> String {
+fn column(column: &Column, has_previous: bool, px_per_unit: f64) -> String {
     let parts = column.parts.iter().copied().zip(SERIES).rev();
     let present = format!("<td>{}</td>", stack(parts, px_per_unit));
-    if !has_former {
+    if !has_previous {
         return present;
     }
-    format!("<td>{}</td>{present}", stack([(column.former, FORMER)].into_iter(), px_per_unit))
+    format!("<td>{}</td>{present}", stack([(column.previous, PREVIOUS)].into_iter(), px_per_unit))
 }
 
 /// Coloured cells on top of each other. A part above 0 is never invisible.
@@ -181,13 +181,13 @@ fn grid(grid: &Grid) -> String {
 
 fn cell(cell: &Cell, side: &str) -> String {
     let text = escaped(&cell.text);
-    match cell.paint {
-        Paint::None => format!("<td align=\"{side}\">{text}</td>"),
-        Paint::Heat(share) => {
+    match cell.fill {
+        Fill::None => format!("<td align=\"{side}\">{text}</td>"),
+        Fill::Heat(share) => {
             let shade = (share.clamp(0.0, 1.0) * (HEAT.len() - 1) as f64).ceil() as usize;
             format!("<td align=\"{side}\" bgcolor=\"{}\">{text}</td>", HEAT[shade])
         }
-        Paint::Bar(share) => {
+        Fill::Bar(share) => {
             let width = (share.clamp(0.0, 1.0) * BAR_WIDTH_PX).ceil();
             format!(
                 "<td><table {FRAME} align=\"right\"><tr><td style=\"{FONT};font-size:13px\">{text}&nbsp;</td>\

@@ -22,7 +22,7 @@ pub(super) struct Figure {
     pub(super) change: String,
     pub(super) trend: Trend,
     /// The former period's value; optional.
-    pub(super) former: String,
+    pub(super) previous: String,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -37,7 +37,7 @@ pub(super) struct Columns {
     /// The names of each column's parts, from the bottom.
     pub(super) series: Vec<String>,
     /// The name of the former period's columns, if it has any.
-    pub(super) former: Option<String>,
+    pub(super) previous: Option<String>,
     pub(super) columns: Vec<Column>,
     /// The highest column in words, which gives the scale.
     pub(super) peak: String,
@@ -48,7 +48,7 @@ pub(super) struct Column {
     /// Its value in words.
     pub(super) value: String,
     pub(super) parts: Vec<f64>,
-    pub(super) former: f64,
+    pub(super) previous: f64,
 }
 
 impl Column {
@@ -69,18 +69,18 @@ pub(super) struct Grid {
 
 pub(super) struct Cell {
     pub(super) text: String,
-    pub(super) paint: Paint,
+    pub(super) fill: Fill,
 }
 
 impl From<String> for Cell {
     fn from(text: String) -> Self {
-        Self { text, paint: Paint::None }
+        Self { text, fill: Fill::None }
     }
 }
 
 /// A cell's value as a picture. The number is its share of the largest.
 #[derive(Clone, Copy)]
-pub(super) enum Paint {
+pub(super) enum Fill {
     None,
     Bar(f64),
     Heat(f64),
@@ -98,5 +98,5 @@ pub(super) struct Layout {
     pub(super) overflow: &'static str,
     pub(super) link: String,
     pub(super) link_text: &'static str,
-    pub(super) small_print: Vec<String>,
+    pub(super) footer: Vec<String>,
 }

@@ -13,9 +13,9 @@ const MONTHS: Words = Words(
 
 /// The notation of a language.
 #[derive(Clone, Copy)]
-pub(super) struct Notation(pub(super) Language);
+pub(super) struct LocaleFormat(pub(super) Language);
 
-impl Notation {
+impl LocaleFormat {
     pub(super) fn number(self, value: f64, decimals: usize) -> String {
         let (group_mark, decimal_mark) = match self.0 {
             Language::English => (',', '.'),
@@ -55,10 +55,10 @@ impl Notation {
     }
 
     /// A change with its arrow: in points for a share, else in percent. Nothing is a percentage of 0.
-    pub(super) fn change(self, value: f64, former: f64, unit: Unit) -> Option<String> {
+    pub(super) fn change(self, value: f64, previous: f64, unit: Unit) -> Option<String> {
         let (hundredths, sign) = match unit {
-            Unit::Share => ((value - former) * 100.0, "pp"),
-            _ if former > 0.0 => ((value / former - 1.0) * 100.0, "%"),
+            Unit::Share => ((value - previous) * 100.0, "pp"),
+            _ if previous > 0.0 => ((value / previous - 1.0) * 100.0, "%"),
             _ => return None,
         };
         let arrow = if hundredths > 0.0 { '▲' } else { '▼' };
@@ -101,15 +101,18 @@ mod tests {
             (Some(7_199_000.0), Unit::Ms, "2 h 0 min", "2 h 0 min"),
             (None, Unit::Count, "–", "–"),
         ] {
-            let write = |language| Notation(language).value(value, unit).replace(SPACE, " ");
+            let write = |language| LocaleFormat(language).value(value, unit).replace(SPACE, " ");
             assert_eq!([write(Language::English), write(Language::Spanish)], [english, spanish]);
         }
     }
 
     #[test]
     fn a_share_changes_by_points_and_zero_by_nothing() {
-        let change = |value, former, unit| {
-            Notation(Language::English).change(value, former, unit).unwrap_or_default().replace(SPACE, " ")
+        let change = |value, previous, unit| {
+            LocaleFormat(Language::English)
+                .change(value, previous, unit)
+                .unwrap_or_default()
+                .replace(SPACE, " ")
         };
         assert_eq!(change(0.6, 0.8, Unit::Share), "▼ 20.0 pp");
         assert_eq!(change(150.0, 100.0, Unit::Count), "▲ 50.0 %");

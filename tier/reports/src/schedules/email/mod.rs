@@ -7,12 +7,12 @@ mod layout;
 mod locale_format;
 mod text;
 
-use self::charts::Drawing;
+use self::charts::ChartRenderer;
 use self::layout::{Block, Layout, Section};
-use self::locale_format::Notation;
+use self::locale_format::LocaleFormat;
 use super::Schedule;
 use crate::dictionary::Words;
-use crate::library::{Content, Named, Reader, Shown, Tile, View};
+use crate::library::{Content, Named, Reader, ShownReport, Tile, View};
 use crate::{Dimension, Filter, Language, Measure, Period, Time, Unit, history};
 use channels::email::RichMail;
 use messages::{Db, Result, Store};
@@ -50,9 +50,9 @@ pub struct ReportEmail {
 }
 
 /// A tile with its answer.
-struct Answered {
+struct TileResult {
     tile: Tile,
-    shown: Shown,
+    shown: ShownReport,
 }
 
 impl Order<'_> {
@@ -61,36 +61,36 @@ impl Order<'_> {
         let report = self.owner.find(store, &self.schedule.report, self.language).await?;
         let tiles = report.content.tiles();
         let view = self.view().shared_by(tiles.len());
-        let mut answers = Vec::new();
+        let mut results = Vec::new();
         for tile in tiles {
             let shown = tile.report.show(store, &self.owner.rights(), &view).await?;
-            answers.push(Answered { tile, shown });
+            results.push(TileResult { tile, shown });
         }
-        let attached = attachment::attach(store, self, &report, &answers).await?;
+        let attached = attachment::attach(store, self, &report, &results).await?;
         let mut sections: Vec<Section> =
-            answers.iter().map(|answered| self.section(&report, answered)).collect();
+            results.iter().map(|tile_result| self.section(&report, tile_result)).collect();
         if let Some(remark) = attached.remark {
             sections.push(Section { title: String::new(), blocks: vec![Block::Remark(remark)] });
         }
         let layout = Layout {
             language: self.language.word(),
             title: report.name.clone(),
-            lead: self.lead(store, &answers).await?,
+            lead: self.lead(store, &results).await?,
             sections,
             overflow: self.say(Words("The report goes on at the link.", "El informe sigue en el enlace.")),
             link: self.link.clone(),
             link_text: self.say(Words("Open the report", "Abrir el informe")),
-            small_print: self.small_print(&answers),
+            footer: self.footer(&results),
         };
-        let is_whole = |answered: &Answered| answered.shown.answer.is_complete;
+        let is_whole = |tile_result: &TileResult| tile_result.shown.result.is_complete;
         let mail = RichMail {
-            subject: format!("{}, {}", report.name, Notation(self.language).period(self.period)),
+            subject: format!("{}, {}", report.name, LocaleFormat(self.language).period(self.period)),
             text: text::write(&layout),
             html: html::write(&layout),
             files: Vec::from_iter(attached.file),
         };
         let names_customers = matches!(report.content, Content::Rows(_)) && !mail.files.is_empty();
-        Ok(ReportEmail { mail, is_complete: answers.iter().all(is_whole), names_customers })
+        Ok(ReportEmail { mail, is_complete: results.iter().all(is_whole), names_customers })
     }
 
     fn view(&self) -> View {
@@ -101,12 +101,12 @@ impl Order<'_> {
         words.in_language(self.language)
     }
 
-    fn section(&self, report: &Named, Answered { tile, shown }: &Answered) -> Section {
+    fn section(&self, report: &Named, TileResult { tile, shown }: &TileResult) -> Section {
         let is_tile = matches!(report.content, Content::Dashboard { .. });
         let rows_max = if is_tile { TILE_ROWS_MAX } else { ROWS_MAX };
         let mut blocks =
-            Drawing { shown, chart: tile.report.chart, language: self.language, rows_max }.blocks();
-        if shown.question.time == Time::Business {
+            ChartRenderer { shown, chart: tile.report.chart, language: self.language, rows_max }.blocks();
+        if shown.query.time == Time::Business {
             let words =
                 Words("Times count opening hours alone.", "Los tiempos solo cuentan el horario de atención.");
             blocks.push(Block::Remark(self.say(words).to_owned()));
@@ -115,14 +115,16 @@ impl Order<'_> {
     }
 
     /// The lines that say what the figures are about.
-    async fn lead(&self, db: &Db, answers: &[Answered]) -> Result<Vec<String>> {
-        let notation = Notation(self.language);
+    async fn lead(&self, db: &Db, results: &[TileResult]) -> Result<Vec<String>> {
+        let locale = LocaleFormat(self.language);
         let domain = self.owner.domain;
         let mut lines =
-            vec![format!("{} · {} · {}", notation.period(self.period), self.period.zone, domain.name)];
-        if let Some(former) = answers.iter().find_map(|answered| answered.shown.answer.former.as_ref()) {
+            vec![format!("{} · {} · {}", locale.period(self.period), self.period.zone, domain.name)];
+        if let Some(previous) =
+            results.iter().find_map(|tile_result| tile_result.shown.result.previous.as_ref())
+        {
             let compared = self.say(Words("Compared with", "Comparado con"));
-            lines.push(format!("{compared} {}", notation.period(&former.period)));
+            lines.push(format!("{compared} {}", locale.period(&previous.period)));
         }
         lines.extend(self.filter_lines(db).await?);
         let is_simulated = |note: &history::Note| {
@@ -165,9 +167,9 @@ impl Order<'_> {
     }
 
     /// The formulas of the shares, which every product defines in its own way, and the way to end the mails.
-    fn small_print(&self, answers: &[Answered]) -> Vec<String> {
+    fn footer(&self, results: &[TileResult]) -> Vec<String> {
         let is_shown =
-            |measure: &Measure| answers.iter().any(|one| one.shown.answer.measures.contains(measure));
+            |measure: &Measure| results.iter().any(|one| one.shown.result.measures.contains(measure));
         let shares = Measure::ALL.iter().filter(|measure| measure.unit() == Unit::Share && is_shown(measure));
         let formula = |measure: &Measure| {
             format!("{}: {}", measure.title(self.language), measure.formula(self.language))

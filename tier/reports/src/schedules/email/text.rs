@@ -13,7 +13,7 @@ pub(super) fn write(layout: &Layout) -> String {
         lines.extend(section.blocks.iter().flat_map(block));
     }
     lines.push(format!("\n{}: {}\n", layout.link_text, layout.link));
-    lines.extend(layout.small_print.iter().cloned());
+    lines.extend(layout.footer.iter().cloned());
     lines.join("\n") + "\n"
 }
 
@@ -29,8 +29,8 @@ fn block(block: &Block) -> Vec<String> {
     }
 }
 
-fn figure(Figure { title, value, change, former, .. }: &Figure) -> String {
-    let comparison = format!("{change} {former}");
+fn figure(Figure { title, value, change, previous, .. }: &Figure) -> String {
+    let comparison = format!("{change} {previous}");
     match comparison.trim() {
         "" => format!("{title}: {value}"),
         comparison => format!("{title}: {value} ({comparison})"),

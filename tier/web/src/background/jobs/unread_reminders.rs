@@ -13,7 +13,7 @@ use messages::delivery::unread_reminders;
 use messages::touchpoints::touchpoint_configs;
 use messages::{DAY_MS, ThreadId};
 
-const PATIENCE_MS: i64 = DAY_MS;
+const RETRY_FOR_MS: i64 = DAY_MS;
 const PAUSE_MAX_MS: i64 = 300_000;
 /// Characters of the page's address.
 const LINK_MAX: usize = 200;
@@ -112,7 +112,7 @@ pub(crate) async fn send(tier: &Tier, job: &mut Job, Unread { first, last }: Unr
         }
         // A wrong address is the visitor's, and nothing that an administrator can mend.
         Err(fault) if fault.cause.retry() == Retry::Never => jobs::finish(&tx, job).await.map(drop)?,
-        Err(fault) if tx.now() - job.created_at < PATIENCE_MS => {
+        Err(fault) if tx.now() - job.created_at < RETRY_FOR_MS => {
             retry::later(&tx, job, &fault, retry::pause_after(&fault, job, PAUSE_MAX_MS)).await?;
         }
         Err(fault) => jobs::failures::give_up(&tx, job, &fault.job_error()).await.map(drop)?,
@@ -121,10 +121,10 @@ pub(crate) async fn send(tier: &Tier, job: &mut Job, Unread { first, last }: Unr
 }
 
 fn text(words: &Words, answers: &[Message], page: Option<&str>) -> String {
-    let said = |answer: &Message| format!("{}:\n{}\n\n", answer.body.name, answer.body.gist());
-    let said: String = answers.iter().map(said).collect();
+    let quoted = |answer: &Message| format!("{}:\n{}\n\n", answer.body.name, answer.body.gist());
+    let quoted: String = answers.iter().map(quoted).collect();
     let link = page.map(|page| format!("\n{page}")).unwrap_or_default();
-    format!("{said}{}{link}\n\n{}\n", words.go_on, words.why)
+    format!("{quoted}{}{link}\n\n{}\n", words.go_on, words.why)
 }
 
 /// The visitor's page, if it is on one of the chat's sites. The visitor has named it, so it could be any.
@@ -144,7 +144,7 @@ mod tests {
     use super::own_page;
 
     #[test]
-    fn a_mail_links_to_the_chats_own_sites_alone() {
+    fn an_email_links_only_to_the_chats_own_sites() {
         let sites = ["shop.test".to_owned(), "*.help.test".to_owned()];
         for (page, is_linked) in [
             ("https://shop.test/bikes/7", true),

@@ -52,12 +52,12 @@ struct Operation {
     summary: &'static str,
     /// The names of its parameters, as in [`parameters::all`].
     parameters: Vec<&'static str>,
-    answer: Value,
+    response: Value,
 }
 
 impl Operation {
-    fn new(id: &'static str, summary: &'static str, parameters: &[&[&'static str]], answer: Value) -> Self {
-        Self { id, summary, parameters: parameters.concat(), answer }
+    fn new(id: &'static str, summary: &'static str, parameters: &[&[&'static str]], response: Value) -> Self {
+        Self { id, summary, parameters: parameters.concat(), response }
     }
 
     fn described(self, status: &str) -> Value {
@@ -67,7 +67,7 @@ impl Operation {
             "summary": self.summary,
             "parameters": Vec::from_iter(self.parameters.iter().map(parameter)),
             "responses": {
-                status: { "description": self.summary, "content": self.answer },
+                status: { "description": self.summary, "content": self.response },
                 "default": {
                     "description": "A refusal. With 429 and 503 the same request may succeed later.",
                     "content": as_json("Refusal"),

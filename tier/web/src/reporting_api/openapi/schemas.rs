@@ -78,11 +78,11 @@ fn field(Column { title, kind }: Column, description: &str) -> (String, Value) {
 fn figures(dimensions: &[Dimension]) -> Value {
     let mut fields = Map::new();
     for &dimension in dimensions {
-        let columns = file_formats::answer_columns(&[dimension], &[], Reader::Program);
+        let columns = file_formats::result_columns(&[dimension], &[], Reader::Program);
         fields.extend(columns.into_iter().map(|column| field(column, dimension.title(Language::English))));
     }
     for (column, measure) in
-        file_formats::answer_columns(&[], Measure::ALL, Reader::Program).into_iter().zip(Measure::ALL)
+        file_formats::result_columns(&[], Measure::ALL, Reader::Program).into_iter().zip(Measure::ALL)
     {
         fields.extend([field(column, measure.formula(Language::English))]);
     }
@@ -107,7 +107,7 @@ fn page(row: Value) -> Value {
     }))
 }
 
-fn question() -> Value {
+fn query() -> Value {
     let period = json!({ "from": day(), "to": day(), "span": reference("Span"), "zone": text() });
     object_but(
         &["groupings", "filters", "time", "compares"],
@@ -123,7 +123,7 @@ fn question() -> Value {
     )
 }
 
-fn answer() -> Value {
+fn result() -> Value {
     let (period, totals, rows) = (reference("Period"), reference("Totals"), array(reference("Row")));
     object_but(
         &["former"],
@@ -256,8 +256,8 @@ pub(super) fn all() -> Value {
         "Period": object(json!({ "from": day(), "to": day(), "zone": text() })),
         "Dictionary": dictionary(),
         "Library": object(json!({ "reports": array(listed_report()) })),
-        "Question": question(),
-        "Answer": answer(),
+        "Question": query(),
+        "Answer": result(),
         "Row": about("The keys of its groupings, and its measures.", figures(Dimension::ALL)),
         "Totals": about("The measures of all facts. A mean is no mean of the rows' means.", figures(&[])),
         "Dashboard": object(json!({ "dashboard": text(), "tiles": array(tile()) })),

@@ -1,41 +1,41 @@
 //! An answer over time as a chart of columns.
 
-use super::{Drawing, keys_of};
+use super::{ChartRenderer, keys_of};
 use crate::dictionary::Words;
 use crate::schedules::email::html::SERIES;
 use crate::schedules::email::layout::{Block, Column, Columns};
-use crate::schedules::email::locale_format::Notation;
+use crate::schedules::email::locale_format::LocaleFormat;
 use crate::{Key, Row};
 
 /// The half-hours of the day on which summer time ends.
 const COLUMNS_MAX: usize = 50;
 
-impl Drawing<'_> {
+impl ChartRenderer<'_> {
     /// A column for each row, made of its first measures.
     pub(super) fn columns_by_measure(&self, count: usize) -> Option<Block> {
-        let answer = self.answer();
+        let result = self.result();
         let parts =
             |row: &Row| row.values[..count].iter().map(|value| value.unwrap_or(0.0)).collect::<Vec<_>>();
-        let former_rows = answer.former.as_ref().map_or(&[][..], |former| &former.rows);
+        let previous_rows = result.previous.as_ref().map_or(&[][..], |previous| &previous.rows);
         let column = |(at, row): (usize, &Row)| Column {
-            label: Notation(self.language).time_label(&row.keys[0].name),
+            label: LocaleFormat(self.language).time_label(&row.keys[0].name),
             value: self.value(
-                answer.measures[0],
+                result.measures[0],
                 row.values[..count].iter().flatten().copied().reduce(|a, b| a + b),
             ),
             parts: parts(row),
-            former: former_rows.get(at).map_or(0.0, |row| parts(row).iter().sum()),
+            previous: previous_rows.get(at).map_or(0.0, |row| parts(row).iter().sum()),
         };
-        let series = answer.measures[..count].iter().map(|measure| measure.title(self.language).to_owned());
-        self.columns(series.collect(), answer.rows.iter().enumerate().map(column).collect())
+        let series = result.measures[..count].iter().map(|measure| measure.title(self.language).to_owned());
+        self.columns(series.collect(), result.rows.iter().enumerate().map(column).collect())
     }
 
     /// A column for each span of time, made of the keys of the second grouping. The smallest share one part.
     pub(super) fn columns_by_key(&self) -> Option<Block> {
-        let answer = self.answer();
+        let result = self.result();
         let sum = |rows: &mut dyn Iterator<Item = &Row>| rows.filter_map(|row| row.values[0]).sum::<f64>();
-        let total = |key: &Key| sum(&mut answer.rows.iter().filter(|row| row.keys[1] == *key));
-        let mut keys = keys_of(&answer.rows, 1);
+        let total = |key: &Key| sum(&mut result.rows.iter().filter(|row| row.keys[1] == *key));
+        let mut keys = keys_of(&result.rows, 1);
         keys.sort_by_cached_key(|key| std::cmp::Reverse(total(key) as i64));
         let mut series: Vec<String> = keys.iter().take(SERIES.len()).map(|key| key.name.clone()).collect();
         if keys.len() > SERIES.len() {
@@ -47,15 +47,15 @@ impl Drawing<'_> {
                 let rank = keys.iter().position(|key| **key == row.keys[1]).unwrap_or_default();
                 parts[rank.min(SERIES.len() - 1)] += row.values[0].unwrap_or(0.0);
             }
-            let value = self.value(answer.measures[0], Some(parts.iter().sum()));
+            let value = self.value(result.measures[0], Some(parts.iter().sum()));
             Column {
-                label: Notation(self.language).time_label(&rows[0].keys[0].name),
+                label: LocaleFormat(self.language).time_label(&rows[0].keys[0].name),
                 value,
                 parts,
-                former: 0.0,
+                previous: 0.0,
             }
         };
-        let columns = answer.rows.chunk_by(|one, next| one.keys[0] == next.keys[0]).map(column).collect();
+        let columns = result.rows.chunk_by(|one, next| one.keys[0] == next.keys[0]).map(column).collect();
         self.columns(series, columns)
     }
 
@@ -65,9 +65,9 @@ impl Drawing<'_> {
         }
         let highest = columns.iter().max_by(|one, other| one.total().total_cmp(&other.total()))?;
         let peak = format!("{}: {} ({})", self.say(Words("Highest", "Máximo")), highest.value, highest.label);
-        let former =
-            self.answer().former.as_ref().filter(|_| columns.iter().any(|column| column.former > 0.0));
-        let former = former.map(|former| Notation(self.language).period(&former.period));
-        Some(Block::Columns(Columns { series, former, columns, peak }))
+        let previous =
+            self.result().previous.as_ref().filter(|_| columns.iter().any(|column| column.previous > 0.0));
+        let previous = previous.map(|previous| LocaleFormat(self.language).period(&previous.period));
+        Some(Block::Columns(Columns { series, previous, columns, peak }))
     }
 }

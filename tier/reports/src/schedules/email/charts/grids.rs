@@ -1,25 +1,25 @@
 //! An answer as a table or a heat map.
 
-use super::{Drawing, MEASURES_MAX, keys_of};
+use super::{ChartRenderer, MEASURES_MAX, keys_of};
 use crate::dictionary::Words;
 use crate::library::Chart;
-use crate::schedules::email::layout::{Block, Cell, Grid, Paint};
-use crate::schedules::email::locale_format::Notation;
+use crate::schedules::email::layout::{Block, Cell, Fill, Grid};
+use crate::schedules::email::locale_format::LocaleFormat;
 use crate::{Dimension, Key, Language, Row};
 
 /// Rows and columns of a heat map.
 const HEAT_ROWS_MAX: usize = 31;
 const HEAT_COLUMNS_MAX: usize = 8;
 
-impl Drawing<'_> {
+impl ChartRenderer<'_> {
     /// The first measure. The grouping with more keys runs downwards, since a mail is narrow.
     pub(super) fn heat_map(&self) -> Option<Block> {
-        let answer = self.answer();
-        let is_something = |row: &&Row| row.values[0].is_some_and(|value| value != 0.0);
-        let rows: Vec<Row> = answer.rows.iter().filter(is_something).cloned().collect();
+        let result = self.result();
+        let has_value = |row: &&Row| row.values[0].is_some_and(|value| value != 0.0);
+        let rows: Vec<Row> = result.rows.iter().filter(has_value).cloned().collect();
         let keys = [0, 1].map(|axis| {
             let mut keys = keys_of(&rows, axis);
-            if answer.groupings[axis].is_time() {
+            if result.groupings[axis].is_time() {
                 keys.sort_by_key(|key| (key.id.len(), &key.id));
             }
             keys
@@ -30,11 +30,11 @@ impl Drawing<'_> {
         }
         let highest = highest(&rows);
         let cell = |one: &Key, other: &Key| {
-            let row = answer.rows.iter().find(|row| row.keys[down] == *one && row.keys[across] == *other);
+            let row = result.rows.iter().find(|row| row.keys[down] == *one && row.keys[across] == *other);
             let value = row.and_then(|row| row.values[0]);
             Cell {
-                text: self.value(answer.measures[0], value),
-                paint: Paint::Heat(value.unwrap_or(0.0) / highest),
+                text: self.value(result.measures[0], value),
+                fill: Fill::Heat(value.unwrap_or(0.0) / highest),
             }
         };
         let line = |one: &&Key| {
@@ -43,11 +43,11 @@ impl Drawing<'_> {
                 .chain(keys[across].iter().map(|other| cell(one, other)))
                 .collect()
         };
-        let title = |key: &&Key| match answer.groupings[across] {
+        let title = |key: &&Key| match result.groupings[across] {
             Dimension::Weekday => format!("{:.3}", key.name),
             _ => key.name.clone(),
         };
-        let head = [answer.groupings[down].title(self.language).to_owned()];
+        let head = [result.groupings[down].title(self.language).to_owned()];
         Some(Block::Grid(Grid {
             head: head.into_iter().chain(keys[across].iter().map(title)).collect(),
             keys: 1,
@@ -57,10 +57,10 @@ impl Drawing<'_> {
     }
 
     pub(super) fn table(&self) -> Vec<Block> {
-        let answer = self.answer();
-        let measures = &answer.measures[..answer.measures.len().min(MEASURES_MAX)];
-        let listed = &answer.rows[..answer.rows.len().min(self.rows_max)];
-        let keys = answer.groupings.len();
+        let result = self.result();
+        let measures = &result.measures[..result.measures.len().min(MEASURES_MAX)];
+        let listed = &result.rows[..result.rows.len().min(self.rows_max)];
+        let keys = result.groupings.len();
         let highest = highest(listed);
         let line = |names: Vec<String>, values: &[Option<f64>]| -> Vec<Cell> {
             let values = measures.iter().zip(values).map(|(measure, value)| self.value(*measure, *value));
@@ -69,7 +69,7 @@ impl Drawing<'_> {
         let row = |row: &Row| {
             let mut cells = line(row.keys.iter().map(|key| key.name.clone()).collect(), &row.values);
             if self.chart != Chart::Table {
-                cells[keys].paint = Paint::Bar(row.values[0].unwrap_or(0.0) / highest);
+                cells[keys].fill = Fill::Bar(row.values[0].unwrap_or(0.0) / highest);
             }
             cells
         };
@@ -78,15 +78,15 @@ impl Drawing<'_> {
             names[0] = title;
             let mut cells = line(names, values);
             if self.chart != Chart::Table {
-                cells[keys].paint = Paint::Bar(0.0);
+                cells[keys].fill = Fill::Bar(0.0);
             }
             cells
         };
-        let mut foot = vec![totals("Total".to_owned(), &answer.totals)];
-        if let Some(former) = &answer.former {
-            foot.push(totals(self.say(Words("Before", "Antes")).to_owned(), &former.totals));
+        let mut foot = vec![totals("Total".to_owned(), &result.totals)];
+        if let Some(previous) = &result.previous {
+            foot.push(totals(self.say(Words("Before", "Antes")).to_owned(), &previous.totals));
         }
-        let groupings = answer.groupings.iter().map(|grouping| grouping.title(self.language));
+        let groupings = result.groupings.iter().map(|grouping| grouping.title(self.language));
         let head = groupings.chain(measures.iter().map(|measure| measure.title(self.language)));
         let grid = Grid {
             head: head.map(str::to_owned).collect(),
@@ -96,10 +96,10 @@ impl Drawing<'_> {
         };
 
         let mut blocks = vec![Block::Grid(grid)];
-        let all = answer.rows.len() + self.shown.rows_left_out;
+        let all = result.rows.len() + self.shown.rows_left_out;
         if listed.len() < all {
             let [listed, all] =
-                [listed.len(), all].map(|count| Notation(self.language).number(count as f64, 0));
+                [listed.len(), all].map(|count| LocaleFormat(self.language).number(count as f64, 0));
             blocks.push(Block::Remark(match self.language {
                 Language::English => format!("The first {listed} of {all} rows. The total counts all."),
                 Language::Spanish => {

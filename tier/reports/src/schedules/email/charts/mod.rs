@@ -4,34 +4,34 @@ mod columns;
 mod grids;
 
 use super::layout::{Block, Figure, Trend};
-use super::locale_format::Notation;
+use super::locale_format::LocaleFormat;
 use crate::dictionary::Words;
-use crate::library::{Chart, Shown, is_step};
-use crate::{Answer, Good, Key, Language, Measure, Row};
+use crate::library::{Chart, ShownReport, is_step};
+use crate::{GoodDirection, Key, Language, Measure, QueryResult, Row};
 
 /// Measures that fit beside each other.
 const MEASURES_MAX: usize = 6;
 
 /// One report of a mail.
-pub(super) struct Drawing<'a> {
-    pub(super) shown: &'a Shown,
+pub(super) struct ChartRenderer<'a> {
+    pub(super) shown: &'a ShownReport,
     pub(super) chart: Chart,
     pub(super) language: Language,
     /// Rows of its table.
     pub(super) rows_max: usize,
 }
 
-impl Drawing<'_> {
+impl ChartRenderer<'_> {
     /// Its chart if a mail can show that, else its table.
     pub(super) fn blocks(&self) -> Vec<Block> {
-        let answer = self.answer();
-        let is_something = |row: &Row| row.values.iter().flatten().any(|value| *value != 0.0);
-        let mut blocks = if self.chart == Chart::Figures || answer.groupings.is_empty() {
-            vec![self.figures(answer.measures.len())]
-        } else if !answer.rows.iter().any(is_something) {
+        let result = self.result();
+        let has_value = |row: &Row| row.values.iter().flatten().any(|value| *value != 0.0);
+        let mut blocks = if self.chart == Chart::Figures || result.groupings.is_empty() {
+            vec![self.figures(result.measures.len())]
+        } else if !result.rows.iter().any(has_value) {
             vec![self.remark(Words("Nothing in this period.", "Nada en este periodo."))]
         } else {
-            self.picture().unwrap_or_else(|| self.table())
+            self.chart_blocks().unwrap_or_else(|| self.table())
         };
         for dimension in &self.shown.unfiltered {
             let words = Words("This filter does not apply here", "Este filtro no se aplica aquí");
@@ -40,8 +40,8 @@ impl Drawing<'_> {
         blocks
     }
 
-    fn answer(&self) -> &Answer {
-        &self.shown.answer
+    fn result(&self) -> &QueryResult {
+        &self.shown.result
     }
 
     fn say(&self, words: Words) -> &'static str {
@@ -53,25 +53,25 @@ impl Drawing<'_> {
     }
 
     fn value(&self, measure: Measure, value: Option<f64>) -> String {
-        Notation(self.language).value(value, measure.unit())
+        LocaleFormat(self.language).value(value, measure.unit())
     }
 
     /// The totals of the first measures.
     fn figures(&self, count: usize) -> Block {
-        Block::Figures((0..count.min(self.answer().measures.len())).map(|at| self.figure(at)).collect())
+        Block::Figures((0..count.min(self.result().measures.len())).map(|at| self.figure(at)).collect())
     }
 
     fn figure(&self, at: usize) -> Figure {
-        let answer = self.answer();
-        let (measure, value) = (answer.measures[at], answer.totals[at]);
-        let former = answer.former.as_ref().and_then(|former| former.totals[at]);
-        let change = value
-            .zip(former)
-            .and_then(|(value, former)| Notation(self.language).change(value, former, measure.unit()));
-        let trend = match (measure.good(), value > former) {
-            (Good::Neither, _) => Trend::Neutral,
-            (Good::Up, true) | (Good::Down, false) => Trend::Better,
-            (Good::Up, false) | (Good::Down, true) => Trend::Worse,
+        let result = self.result();
+        let (measure, value) = (result.measures[at], result.totals[at]);
+        let previous = result.previous.as_ref().and_then(|previous| previous.totals[at]);
+        let change = value.zip(previous).and_then(|(value, previous)| {
+            LocaleFormat(self.language).change(value, previous, measure.unit())
+        });
+        let trend = match (measure.good(), value > previous) {
+            (GoodDirection::Neither, _) => Trend::Neutral,
+            (GoodDirection::Up, true) | (GoodDirection::Down, false) => Trend::Better,
+            (GoodDirection::Up, false) | (GoodDirection::Down, true) => Trend::Worse,
         };
         let before = self.say(Words("before", "antes"));
         Figure {
@@ -79,25 +79,25 @@ impl Drawing<'_> {
             value: self.value(measure, value),
             change: change.unwrap_or_default(),
             trend,
-            former: former
-                .map(|_| format!("{before}\u{a0}{}", self.value(measure, former)))
+            previous: previous
+                .map(|_| format!("{before}\u{a0}{}", self.value(measure, previous)))
                 .unwrap_or_default(),
         }
     }
 
-    fn picture(&self) -> Option<Vec<Block>> {
-        let answer = self.answer();
+    fn chart_blocks(&self) -> Option<Vec<Block>> {
+        let result = self.result();
         let is_over_time =
-            matches!(self.chart, Chart::Line | Chart::Bars | Chart::Stacked) && is_step(answer.groupings[0]);
+            matches!(self.chart, Chart::Line | Chart::Bars | Chart::Stacked) && is_step(result.groupings[0]);
         let is_stacked =
-            self.chart == Chart::Stacked && answer.measures.iter().all(|measure| measure.adds_up());
-        match answer.groupings.len() {
+            self.chart == Chart::Stacked && result.measures.iter().all(|measure| measure.adds_up());
+        match result.groupings.len() {
             2 if self.chart == Chart::HeatMap => Some(vec![self.heat_map()?]),
-            2 if is_over_time && is_stacked && answer.measures.len() == 1 => {
+            2 if is_over_time && is_stacked && result.measures.len() == 1 => {
                 Some(vec![self.columns_by_key()?])
             }
-            1 if is_over_time && is_stacked => Some(vec![self.columns_by_measure(answer.measures.len())?]),
-            1 if is_over_time && answer.measures.len() == 1 => Some(vec![self.columns_by_measure(1)?]),
+            1 if is_over_time && is_stacked => Some(vec![self.columns_by_measure(result.measures.len())?]),
+            1 if is_over_time && result.measures.len() == 1 => Some(vec![self.columns_by_measure(1)?]),
             // Columns cannot cross as lines do, so the other measures have their totals alone.
             1 if is_over_time => Some(vec![self.figures(MEASURES_MAX), self.columns_by_measure(1)?]),
             _ => None,
