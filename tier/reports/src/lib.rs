@@ -30,8 +30,8 @@ pub use dictionary::{
     DataSet, DataSetEntry, Dictionary, Dimension, DimensionEntry, GoodDirection, Measure, MeasureEntry,
     SpanEntry, Unit, dictionary,
 };
-pub use messages::staff::people::Language;
 pub use period::{DAYS_MAX, Day, Period, Span, time_zone};
 pub use query::{Filter, GROUPINGS_MAX, Question, Time};
 pub use results::{Key, PreviousPeriod, QueryResult, ROWS_MAX, Row, answer_within, run_query};
 pub use rights::Rights;
+pub use texts::Language;

@@ -1,7 +1,6 @@
 //! Days, periods and time zones.
 
 use crate::Language;
-use crate::dictionary::Words;
 use jiff::civil::Date;
 use jiff::tz::TimeZone;
 use jiff::{Timestamp, ToSpan};
@@ -9,6 +8,7 @@ use messages::{Error, Result};
 use serde::{Deserialize, Serialize};
 use std::ops::{Range, RangeInclusive};
 use strum::VariantArray;
+use texts::text;
 use ts_rs::TS;
 
 /// Days of a period: three years.
@@ -195,20 +195,20 @@ impl Span {
     /// Its name for people.
     #[must_use]
     pub fn title(self, language: Language) -> &'static str {
-        let words = match self {
-            Self::Today => Words("Today", "Hoy"),
-            Self::Yesterday => Words("Yesterday", "Ayer"),
-            Self::Last7Days => Words("Last 7 days", "Últimos 7 días"),
-            Self::ThisWeek => Words("This week", "Esta semana"),
-            Self::LastWeek => Words("Last week", "La semana pasada"),
-            Self::Last30Days => Words("Last 30 days", "Últimos 30 días"),
-            Self::ThisMonth => Words("This month", "Este mes"),
-            Self::LastMonth => Words("Last month", "El mes pasado"),
-            Self::Last90Days => Words("Last 90 days", "Últimos 90 días"),
-            Self::ThisYear => Words("This year", "Este año"),
-            Self::LastYear => Words("Last year", "El año pasado"),
+        let text = match self {
+            Self::Today => text!("span.today"),
+            Self::Yesterday => text!("span.yesterday"),
+            Self::Last7Days => text!("span.last_7_days"),
+            Self::ThisWeek => text!("span.this_week"),
+            Self::LastWeek => text!("span.last_week"),
+            Self::Last30Days => text!("span.last_30_days"),
+            Self::ThisMonth => text!("span.this_month"),
+            Self::LastMonth => text!("span.last_month"),
+            Self::Last90Days => text!("span.last_90_days"),
+            Self::ThisYear => text!("span.this_year"),
+            Self::LastYear => text!("span.last_year"),
         };
-        words.in_language(language)
+        text.in_language(language)
     }
 
     /// Its days at a moment, in Unix milliseconds.

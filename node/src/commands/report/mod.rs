@@ -22,7 +22,7 @@ Examples:
   centralita report queues --data centralita-data --from 2026-10-01 --to 2026-10-31 --zone Europe/Madrid
   centralita report contacts --data centralita-data --from yesterday --to yesterday --csv > contacts.csv";
 
-const LANGUAGE: Language = Language::English;
+const LANGUAGE: Language = Language::ENGLISH;
 const POLL_INTERVAL: Duration = Duration::from_millis(100);
 /// So many looks without progress mean that nobody writes a history any more.
 const IDLE_POLLS_MAX: usize = 50;

@@ -5,6 +5,7 @@ use crate::incoming::{Keyword, Wish};
 use outside::form::{Control, Field};
 use serde::{Deserialize, Serialize};
 use store::{Result, validation as limits};
+use texts::text;
 
 /// Carriers require these, so they hold whatever the settings say.
 const STANDARD_STOP: &str = "STOP, STOPALL, UNSUBSCRIBE, CANCEL, END, QUIT, OPTOUT, REVOKE";
@@ -38,30 +39,28 @@ pub(super) struct Language {
 impl Language {
     fn standard() -> Self {
         Self {
-            language: "English".into(),
             stop: STANDARD_STOP.into(),
             start: STANDARD_START.into(),
             help: STANDARD_HELP.into(),
-            stop_reply: "You will get no more messages from us. Reply START to get them again.".into(),
-            start_reply: "You will get our messages again. Reply STOP to end them.".into(),
-            help_reply: "Write your question here, and we will answer. Reply STOP to get no more messages."
-                .into(),
+            ..Self::preset(texts::Language::ENGLISH)
         }
     }
 
-    /// The Spanish answers keep to GSM-7, so each is one segment.
+    /// The keywords that a new number starts with. Each reply must fit one SMS segment.
     pub(super) fn presets() -> Vec<Self> {
-        let spanish = Self {
-            language: "Español".into(),
-            stop: "BAJA, PARAR".into(),
-            start: "ALTA".into(),
-            help: "AYUDA".into(),
-            stop_reply: "Hemos dejado de enviarle mensajes. Responda ALTA para volver a recibirlos.".into(),
-            start_reply: "Vuelve a recibir nuestros mensajes. Responda BAJA para dejar de recibirlos.".into(),
-            help_reply:
-                "Escriba su consulta y le responderemos. Responda BAJA para dejar de recibir mensajes.".into(),
-        };
-        vec![Self::standard(), spanish]
+        texts::Language::STAFF.iter().copied().map(Self::preset).collect()
+    }
+
+    fn preset(language: texts::Language) -> Self {
+        Self {
+            language: text!("sms_keywords.language").in_language(language).into(),
+            stop: text!("sms_keywords.stop").in_language(language).into(),
+            start: text!("sms_keywords.start").in_language(language).into(),
+            help: text!("sms_keywords.help").in_language(language).into(),
+            stop_reply: text!("sms_keywords.stop_reply").in_language(language).into(),
+            start_reply: text!("sms_keywords.start_reply").in_language(language).into(),
+            help_reply: text!("sms_keywords.help_reply").in_language(language).into(),
+        }
     }
 
     pub(super) fn checked(&self) -> Result<Self> {

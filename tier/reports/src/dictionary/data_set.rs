@@ -1,8 +1,9 @@
 //! Data sets: the measures and dimensions that go together.
 
-use super::{Dimension, Measure, Words};
+use super::{Dimension, Measure};
 use crate::Language;
 use strum::VariantArray;
+use texts::text;
 
 words! {
     /// The subject of a question.
@@ -25,42 +26,29 @@ impl DataSet {
     /// Its name for people.
     #[must_use]
     pub fn title(self, language: Language) -> &'static str {
-        let words = match self {
-            Self::Legs => Words("Contacts", "Contactos"),
-            Self::Agents => Words("Agents", "Agentes"),
-            Self::Traffic => Words("Messages", "Mensajes"),
-            Self::Ratings => Words("Ratings", "Valoraciones"),
-            Self::Flows => Words("Flows and bots", "Flujos y bots"),
-            Self::Deliveries => Words("Deliveries", "Envíos"),
+        let text = match self {
+            Self::Legs => text!("data_set.legs.title"),
+            Self::Agents => text!("data_set.agents.title"),
+            Self::Traffic => text!("data_set.traffic.title"),
+            Self::Ratings => text!("data_set.ratings.title"),
+            Self::Flows => text!("data_set.flows.title"),
+            Self::Deliveries => text!("data_set.deliveries.title"),
         };
-        words.in_language(language)
+        text.in_language(language)
     }
 
     /// A sentence about it.
     #[must_use]
     pub fn about(self, language: Language) -> &'static str {
-        let words = match self {
-            Self::Legs => Words(
-                "Legs: each is one wait and the work of one agent.",
-                "Tramos: cada uno es una espera y el trabajo de un agente.",
-            ),
-            Self::Agents => Words(
-                "The work, offers, time and ratings of agents.",
-                "El trabajo, las ofertas, el tiempo y las valoraciones de los agentes.",
-            ),
-            Self::Traffic => Words("Messages, without their text.", "Mensajes, sin su texto."),
-            Self::Ratings => {
-                Words("The scores that customers gave.", "Las puntuaciones que dieron los clientes.")
-            }
-            Self::Flows => {
-                Words("Runs of flows, and talks with bots.", "Ejecuciones de flujos y charlas con bots.")
-            }
-            Self::Deliveries => Words(
-                "Outgoing messages that a provider carries.",
-                "Mensajes salientes que lleva un proveedor.",
-            ),
+        let text = match self {
+            Self::Legs => text!("data_set.legs.about"),
+            Self::Agents => text!("data_set.agents.about"),
+            Self::Traffic => text!("data_set.traffic.about"),
+            Self::Ratings => text!("data_set.ratings.about"),
+            Self::Flows => text!("data_set.flows.about"),
+            Self::Deliveries => text!("data_set.deliveries.about"),
         };
-        words.in_language(language)
+        text.in_language(language)
     }
 
     /// Its measures.

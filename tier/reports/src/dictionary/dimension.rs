@@ -1,11 +1,11 @@
 //! Dimensions: what figures are grouped and filtered by.
 
-use super::Words;
 use crate::Language;
 use jiff::Timestamp;
 use messages::reporting::facts::Fact;
 use messages::{Error, Result};
 use strum::VariantArray;
+use texts::text;
 
 words! {
     /// A property of facts. The id of a span of time is its beginning in RFC 3339, with the zone's offset.
@@ -51,33 +51,33 @@ impl Dimension {
     /// Its name for people.
     #[must_use]
     pub fn title(self, language: Language) -> &'static str {
-        let words = match self {
-            Self::QuarterHour => Words("Quarter-hour", "Cuarto de hora"),
-            Self::HalfHour => Words("Half-hour", "Media hora"),
-            Self::Hour => Words("Hour", "Hora"),
-            Self::Day => Words("Day", "Día"),
-            Self::Week => Words("Week", "Semana"),
-            Self::Month => Words("Month", "Mes"),
-            Self::Weekday => Words("Weekday", "Día de la semana"),
-            Self::HourOfDay => Words("Hour of the day", "Hora del día"),
-            Self::Queue => Words("Queue", "Cola"),
-            Self::Agent => Words("Agent", "Agente"),
-            Self::Channel => Words("Channel", "Canal"),
-            Self::Touchpoint => Words("Touchpoint", "Punto de contacto"),
-            Self::Direction => Words("Direction", "Sentido"),
-            Self::Priority => Words("Priority", "Prioridad"),
-            Self::Outcome => Words("Outcome", "Desenlace"),
-            Self::Disposition => Words("Disposition", "Tipificación"),
-            Self::Tag => Words("Tag", "Etiqueta"),
-            Self::DeclineReason => Words("Reason for declining", "Motivo del rechazo"),
-            Self::Presence => Words("Presence", "Presencia"),
-            Self::Author => Words("Author", "Autor"),
-            Self::Score => Words("Score", "Puntuación"),
-            Self::Flow => Words("Flow", "Flujo"),
-            Self::Bot => Words("Bot", "Bot"),
-            Self::Cause => Words("Cause", "Causa"),
+        let text = match self {
+            Self::QuarterHour => text!("dimension.quarter_hour"),
+            Self::HalfHour => text!("dimension.half_hour"),
+            Self::Hour => text!("dimension.hour"),
+            Self::Day => text!("dimension.day"),
+            Self::Week => text!("dimension.week"),
+            Self::Month => text!("dimension.month"),
+            Self::Weekday => text!("dimension.weekday"),
+            Self::HourOfDay => text!("dimension.hour_of_day"),
+            Self::Queue => text!("dimension.queue"),
+            Self::Agent => text!("dimension.agent"),
+            Self::Channel => text!("dimension.channel"),
+            Self::Touchpoint => text!("dimension.touchpoint"),
+            Self::Direction => text!("dimension.direction"),
+            Self::Priority => text!("dimension.priority"),
+            Self::Outcome => text!("dimension.outcome"),
+            Self::Disposition => text!("dimension.disposition"),
+            Self::Tag => text!("dimension.tag"),
+            Self::DeclineReason => text!("dimension.decline_reason"),
+            Self::Presence => text!("dimension.presence"),
+            Self::Author => text!("dimension.author"),
+            Self::Score => text!("dimension.score"),
+            Self::Flow => text!("dimension.flow"),
+            Self::Bot => text!("dimension.bot"),
+            Self::Cause => text!("dimension.cause"),
         };
-        words.in_language(language)
+        text.in_language(language)
     }
 
     /// Whether it comes from a fact's time.

@@ -1,10 +1,11 @@
 //! The parts of a measure.
 
-use super::{Dimension, Measure, Series, Words};
+use super::{Dimension, Measure, Series};
 use crate::rows::List;
 use crate::{Language, Time};
 use messages::reporting::facts::Fact;
 use strum::VariantArray;
+use texts::Text;
 use ts_rs::TS;
 
 words! {
@@ -71,8 +72,8 @@ pub(super) struct Definition {
     pub(super) unit: Unit,
     pub(super) good: GoodDirection,
     pub(super) formula: Formula,
-    pub(super) title: Words,
-    pub(super) in_words: Words,
+    pub(super) title: Text,
+    pub(super) in_words: Text,
 }
 
 impl Measure {

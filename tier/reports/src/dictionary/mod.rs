@@ -19,19 +19,6 @@ use crate::{Key, Language, Span};
 use serde::Serialize;
 use ts_rs::TS;
 
-/// A text in English and in Spanish.
-#[derive(Debug, Clone, Copy)]
-pub(crate) struct Words(pub(crate) &'static str, pub(crate) &'static str);
-
-impl Words {
-    pub(crate) fn in_language(self, language: Language) -> &'static str {
-        match language {
-            Language::English => self.0,
-            Language::Spanish => self.1,
-        }
-    }
-}
-
 /// All that can be asked, in one language.
 #[derive(Debug, Clone, Serialize, TS)]
 #[ts(rename = "ReportDictionary")]

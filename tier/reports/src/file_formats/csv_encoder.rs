@@ -124,7 +124,7 @@ mod tests {
     #[test]
     fn a_person_in_spain_gets_what_excel_reads_there() {
         assert_eq!(
-            written(Separator::Semicolon, Reader::Person(Language::Spanish)),
+            written(Separator::Semicolon, Reader::Person(Language::from_code("es").unwrap())),
             "\u{feff}'=a;b (s);c (%);d;e\r\n\"x,'=1;'=2\";34,9;52,9;2026-10-25 02:30:00;\r\n"
         );
     }

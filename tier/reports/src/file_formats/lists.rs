@@ -1,10 +1,10 @@
 //! The cells of a list's rows.
 
 use super::{Cell, Column, Kind, Reader, Record};
-use crate::dictionary::Words;
 use crate::rows::{self, ColumnEntry, List, ListRow};
 use jiff::tz::TimeZone;
 use std::sync::Arc;
+use texts::text;
 
 /// The way from a list's rows to the cells for one reader.
 #[derive(Debug, Clone)]
@@ -63,9 +63,9 @@ impl ListCells {
             (rows::Cell::Ms(ms), _) => Cell::Duration(ms as f64),
             (rows::Cell::Time(unix_ms), _) => Cell::time(unix_ms),
             (rows::Cell::Flag(flag), Reader::Program) => Cell::Flag(flag),
-            (rows::Cell::Flag(flag), Reader::Person(language)) => {
-                Cell::text(if flag { Words("Yes", "Sí") } else { Words("No", "No") }.in_language(language))
-            }
+            (rows::Cell::Flag(flag), Reader::Person(language)) => Cell::text(
+                if flag { text!("report_file.yes") } else { text!("report_file.no") }.in_language(language),
+            ),
         }
     }
 }

@@ -1,13 +1,13 @@
 //! Answers as files and as JSON.
 
 use super::{Cell, Column, Encoder, Format, Heading, Kind, Reader, Record, Style, rfc_3339};
-use crate::dictionary::Words;
 use crate::{Dimension, Key, Language, Measure, Period, QueryResult, Row, Unit};
 use jiff::Timestamp;
 use jiff::tz::TimeZone;
 use messages::{Error, Result};
 use serde::Serialize;
 use std::sync::Arc;
+use texts::{Text, text};
 
 /// An answer with the name of its sheet.
 #[derive(Debug, Clone, Copy)]
@@ -73,7 +73,9 @@ impl KeyPart {
             Self::IdColumn => Column::new(format!("{title}_id"), Kind::Text),
             Self::Number => Column::new(title, Kind::Count),
             Self::Time => Column::new(title, Kind::Time),
-            Self::Offset => Column::new(Words("Zone", "Zona").in_language(reader.language()), Kind::Text),
+            Self::Offset => {
+                Column::new(text!("report_file.utc_offset").in_language(reader.language()), Kind::Text)
+            }
             Self::Day => Column::new(title, Kind::Day),
         }
     }
@@ -192,14 +194,14 @@ fn write_table(
             file.add(&[label.clone(), cells(result, row, reader, zone)].concat());
         }
         if key_columns == 0 || reader != Reader::Program {
-            let mut keys = vec![Cell::text("Total")];
+            let mut keys = vec![Cell::text(text!("report_file.total").in_language(reader.language()))];
             keys.resize(key_columns, Cell::Empty);
             file.add(&[label, keys, figures(&result.measures, totals)].concat());
         }
     }
 }
 
-const PERIOD: Words = Words("Period", "Periodo");
+const PERIOD: Text = text!("report_file.period");
 
 fn write_definitions(
     file: &mut dyn Encoder,
@@ -207,15 +209,15 @@ fn write_definitions(
     all: &[TitledResult<'_>],
     language: Language,
 ) {
-    let column = |words: Words| Column::new(words.in_language(language), Kind::Text);
-    let title = Words("Definitions", "Definiciones").in_language(language).to_owned();
-    let columns = vec![column(Words("Name", "Nombre")), column(Words("Meaning", "Significado"))];
+    let column = |text: Text| Column::new(text.in_language(language), Kind::Text);
+    let title = text!("report_file.definitions").in_language(language).to_owned();
+    let columns = vec![column(text!("report_file.name")), column(text!("report_file.meaning"))];
     file.start_table(&Heading { title, columns });
     let mut add = |name: &str, value: Cell| file.add(&[Cell::text(name), value]);
     add(PERIOD.in_language(language), days(&first.period));
-    add(Words("Time zone", "Zona horaria").in_language(language), Cell::text(&first.period.zone));
+    add(text!("report_file.time_zone").in_language(language), Cell::text(&first.period.zone));
     if first.as_of > 0 {
-        add(Words("Counted up to", "Contado hasta").in_language(language), Cell::time(first.as_of));
+        add(text!("report_file.as_of").in_language(language), Cell::time(first.as_of));
     }
     let is_used = |measure: &&Measure| all.iter().any(|titled| titled.result.measures.contains(measure));
     for measure in Measure::ALL.iter().filter(is_used) {
@@ -307,7 +309,7 @@ mod tests {
             "2026-10-25 02:00:00,UTC+01:00,None,1,",
             "Total,,,3,1.5",
         ];
-        assert_eq!(lines(Reader::Person(Language::English))[1..], expected);
+        assert_eq!(lines(Reader::Person(Language::ENGLISH))[1..], expected);
     }
 
     #[test]

@@ -42,7 +42,7 @@ impl Reader {
     pub fn language(self) -> Language {
         match self {
             Self::Person(language) => language,
-            Self::Program => Language::English,
+            Self::Program => Language::ENGLISH,
         }
     }
 }

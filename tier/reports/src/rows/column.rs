@@ -1,8 +1,8 @@
 //! The columns and cells of lists.
 
-use crate::dictionary::Words;
 use crate::{Dimension, Language};
 use serde::Serialize;
+use texts::Text;
 use ts_rs::TS;
 
 words! {
@@ -100,23 +100,22 @@ pub(super) struct Column<Subject> {
     pub(super) kind: Kind,
     pub(super) is_personal: bool,
     pub(super) is_brief: bool,
-    pub(super) title: Words,
-    pub(super) about: Words,
+    pub(super) title: Text,
+    pub(super) about: Text,
     pub(super) cell: fn(&Subject) -> Cell,
 }
 
-/// Each entry: the name; the kind, with `personal` and `brief` where they apply; the title and the meaning in both languages;
-/// and the cell of a row.
+/// Each entry has the ID, the kind (with `personal` and `brief` where they apply) and the expression for a row's cell.
+/// The catalogues of texts have the title and the meaning, as `PREFIX.ID.title` and `PREFIX.ID.about`.
 macro_rules! columns {
-    ($row:ident: $subject:ty; $($id:literal, $kind:ident $($mark:ident)*, $title:literal, $spanish_title:literal,
-        $about:literal, $spanish_about:literal, $cell:expr;)*) => {
+    ($prefix:literal, $row:ident: $subject:ty; $($id:literal, $kind:ident $($mark:ident)*, $cell:expr;)*) => {
         &[$(Column {
             id: $id,
             kind: Kind::$kind,
             is_personal: false,
             is_brief: false,
-            title: $crate::dictionary::Words($title, $spanish_title),
-            about: $crate::dictionary::Words($about, $spanish_about),
+            title: texts::text!($prefix, ".", $id, ".title"),
+            about: texts::text!($prefix, ".", $id, ".about"),
             cell: |$row: &$subject| $cell,
         }$(.$mark())*),*]
     };

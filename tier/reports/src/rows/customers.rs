@@ -2,9 +2,9 @@
 
 use super::{Cell, select_in};
 use crate::Language;
-use crate::dictionary::Words;
 use messages::{Db, Result, ThreadId};
 use std::collections::HashMap;
+use texts::text;
 
 record! {
     /// A conversation that is stored, with its root contact.
@@ -95,10 +95,8 @@ impl StoredConversation {
     /// As the pages name a contact.
     fn name_in(&self, language: Language) -> String {
         match (self.name.as_str(), self.unverified_name.as_str()) {
-            ("", "") => format!("{} #{}", Words("Visitor", "Visitante").in_language(language), self.visitor),
-            ("", typed) => {
-                format!("{typed} {}", Words("(unverified)", "(sin verificar)").in_language(language))
-            }
+            ("", "") => text!("customer.visitor").fill(language, &[("number", &self.visitor.to_string())]),
+            ("", typed) => text!("customer.unverified").fill(language, &[("name", typed)]),
             (name, _) => name.to_owned(),
         }
     }

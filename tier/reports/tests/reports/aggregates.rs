@@ -106,7 +106,7 @@ async fn compare(shop: &Shop, legs: &[PastLeg], query: &Question) {
     let mut expected: Vec<String> =
         groups.iter().map(|(ids, legs)| format!("{}: {}", ids.join(" "), figures(legs))).collect();
     let result =
-        reports::run_query(&shop.store, &Rights::whole(DOMAIN), query, Language::English).await.unwrap();
+        reports::run_query(&shop.store, &Rights::whole(DOMAIN), query, Language::ENGLISH).await.unwrap();
     let mut rows = lines(&result);
     rows.retain(|line| !line.contains(": 0 0 "));
     rows.sort();
@@ -138,7 +138,7 @@ async fn results_are_incomplete_during_a_rebuild_and_aggregates_expire_with_thei
     shop.add_past(&[3, 2, 1].map(|days| PastLeg { at: NOW - days * DAY_MS, ..PastLeg::default() })).await;
     let days = Question { period: period("2027-01-12", "2027-01-14", "UTC"), ..query(&[Arrived], &[Day]) };
     let ask = async |rows_max| {
-        reports::answer_within(&shop.store, &Rights::whole(DOMAIN), &days, Language::English, rows_max)
+        reports::answer_within(&shop.store, &Rights::whole(DOMAIN), &days, Language::ENGLISH, rows_max)
             .await
             .unwrap()
     };

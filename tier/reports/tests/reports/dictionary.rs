@@ -15,7 +15,7 @@ fn quoted<'a>(words: impl Iterator<Item = &'a str>) -> String {
 }
 
 fn tables() -> String {
-    let english = Language::English;
+    let english = Language::ENGLISH;
     let data_set = |set: &DataSet| {
         let dimensions = Dimension::ALL.iter().filter(|it| set.has(**it) && !it.is_time());
         vec![format!("`{}`", set.word()), set.about(english).into(), quoted(dimensions.map(|it| it.word()))]

@@ -20,7 +20,7 @@ fn today() -> RowQuery {
 impl Shop {
     /// Some columns of all pages.
     async fn list(&self, rights: &Rights, list: List, mut query: RowQuery, columns: &[&str]) -> Vec<String> {
-        let all = list.columns(Language::English);
+        let all = list.columns(Language::ENGLISH);
         let show = |cells: &[Cell], id: &str| match &cells[all.iter().position(|it| it.id == id).unwrap()] {
             Cell::Empty => "-".to_owned(),
             Cell::Text(text) | Cell::Word(text) => text.clone(),
@@ -30,7 +30,7 @@ impl Shop {
         };
         let mut lines = Vec::new();
         loop {
-            let page = rows::page(&self.store, rights, list, &query, Language::English).await.unwrap();
+            let page = rows::page(&self.store, rights, list, &query, Language::ENGLISH).await.unwrap();
             for row in page.rows {
                 lines.push(columns.iter().map(|id| show(&row.cells, id)).collect::<Vec<_>>().join("|"));
             }
@@ -157,7 +157,7 @@ async fn pages_have_each_leg_once_and_in_order() {
 
         let damaged = RowQuery { cursor: Some("1~x~y".into()), ..month };
         let refusal =
-            rows::page(&shop.store, &Rights::whole(DOMAIN), List::Legs, &damaged, Language::English).await;
+            rows::page(&shop.store, &Rights::whole(DOMAIN), List::Legs, &damaged, Language::ENGLISH).await;
         assert!(refusal.unwrap_err().to_string().contains("begin again"));
     }
 }

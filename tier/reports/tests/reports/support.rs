@@ -145,7 +145,7 @@ impl Shop {
 
     pub async fn ask_as(&self, rights: &Rights, query: &Question) -> QueryResult {
         aggregates::catch_up(&self.store, DOMAIN).await.unwrap();
-        reports::run_query(&self.store, rights, query, Language::English).await.unwrap()
+        reports::run_query(&self.store, rights, query, Language::ENGLISH).await.unwrap()
     }
 
     pub async fn ask(&self, query: &Question) -> QueryResult {

@@ -1,7 +1,7 @@
 //! The reports that a key can open: the default ones, and those that users have shared.
 
 use super::client::Client;
-use super::parameters::{LANGUAGES, Parameters};
+use super::parameters::Parameters;
 use super::{BASE, names};
 use crate::http::{self, Request};
 use crate::{Problem, Result};
@@ -54,7 +54,7 @@ fn default_entries() -> Vec<Entry> {
         zone: String::new(),
         content,
     };
-    defaults::all(Language::English).into_iter().map(entry).collect()
+    defaults::all(Language::ENGLISH).into_iter().map(entry).collect()
 }
 
 async fn entries(client: &Client) -> Result<Vec<Entry>> {
@@ -119,6 +119,6 @@ pub(super) async fn list(request: Request) -> Result<Response> {
 
 pub(super) async fn dictionary(request: Request) -> Result<Response> {
     Client::of(&request, "dictionary").await?;
-    let language = Parameters::of(&request, &[&["language"]])?.word("language", LANGUAGES)?;
+    let language = Parameters::of(&request, &[&["language"]])?.word("language", Language::STAFF)?;
     Ok(http::reply(&reports::dictionary(language.unwrap_or_default())))
 }

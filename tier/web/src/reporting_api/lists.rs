@@ -95,7 +95,7 @@ fn subject(name: &str, period: &Period) -> String {
 }
 
 async fn page(client: &Client, list: List, query: RowQuery, cursors: Cursors) -> Result<Response> {
-    let found = rows::page(client.store(), &client.rights(), list, &query, Language::English).await?;
+    let found = rows::page(client.store(), &client.rights(), list, &query, Language::ENGLISH).await?;
     let (period, cells) = (query.period, ListCells::new(list, Reader::Program, &client.tier.url));
     let zone = period.time_zone()?;
     let rows = found.rows.into_iter().map(|row| cells.record(row, &zone)).collect();

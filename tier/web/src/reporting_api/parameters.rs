@@ -14,7 +14,6 @@ use strum::VariantArray;
 pub(super) const PERIOD: &[&str] = &["from", "to", "span", "zone"];
 pub(super) const FILE: &[&str] = &["format", "separator"];
 pub(super) const TIMES: &[Time] = &[Time::Calendar, Time::Business];
-pub(super) const LANGUAGES: &[Language] = &[Language::English, Language::Spanish];
 
 /// Each dimension's name is that of its filter.
 pub(super) fn filter_names() -> Vec<&'static str> {
@@ -149,7 +148,7 @@ pub(super) async fn with_ids(client: &Client, mut filters: Vec<Filter>) -> Resul
 }
 
 fn check_words(dimension: Dimension, values: &[String]) -> Result {
-    let known = dimension.values(Language::English);
+    let known = dimension.values(Language::ENGLISH);
     let ids = || known.iter().map(|key| key.id.as_str());
     match values.iter().find(|value| !value.is_empty() && !ids().any(|id| id == *value)) {
         Some(value) => Err(Problem::invalid(names::refusal(dimension.word(), value, ids()))),

@@ -41,7 +41,7 @@ async fn respond(
 }
 
 fn view(period: Period, parameters: &Parameters) -> Result<View> {
-    Ok(View { time: parameters.word("time", TIMES)?, ..View::of(period, Language::English) })
+    Ok(View { time: parameters.word("time", TIMES)?, ..View::of(period, Language::ENGLISH) })
 }
 
 pub(super) async fn report(Path(name): Path<String>, request: Request) -> Result<Response> {
@@ -147,6 +147,6 @@ pub(super) async fn query(mut request: Request) -> Result<Response> {
         compares: body.compares,
         ..Report::default()
     };
-    let view = View::of(body.period.period(client.store().now(), None, "")?, Language::English);
+    let view = View::of(body.period.period(client.store().now(), None, "")?, Language::ENGLISH);
     respond(&client, data_set.word(), &report, &view, file).await
 }

@@ -5,15 +5,9 @@ pub mod onboarding;
 pub mod password_links;
 
 pub use crate::base::name_comparison::fold;
+pub use texts::Language;
 
 use crate::{Db, Result, Tx};
-
-words! {
-    /// The language of a user's mails.
-    #[derive(ts_rs::TS)]
-    #[ts(rename = "MailLanguage")]
-    pub enum Language { English = "en", Spanish = "es" }
-}
 
 record! {
     /// The facts about a user that grant no rights.
@@ -27,7 +21,7 @@ impl Profile {
     /// The language of mails, if it is known.
     #[must_use]
     pub fn language(&self) -> Option<Language> {
-        Language::from_word(&self.language)
+        Language::from_code(&self.language)
     }
 }
 
@@ -39,11 +33,11 @@ pub async fn profile(db: &Db, user: &str) -> Result<Profile> {
 
 /// Sets the language of a user's mails.
 pub async fn set_language(tx: &Tx, user: &str, language: Language) -> Result {
-    tx.run("UPDATE staff SET language = $2 WHERE id = $1", args![user, language]).await
+    tx.run("UPDATE staff SET language = $2 WHERE id = $1", args![user, language.code()]).await
 }
 
 /// Notes a sign-in, and the language of its page.
 pub async fn note_sign_in(tx: &Tx, user: &str, language: Language) -> Result {
     let sql = "UPDATE staff SET signed_in_at = $2, language = $3 WHERE id = $1";
-    tx.run(sql, args![user, tx.now(), language]).await
+    tx.run(sql, args![user, tx.now(), language.code()]).await
 }

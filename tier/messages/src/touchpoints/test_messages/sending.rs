@@ -1,6 +1,6 @@
 //! The one attempt to send a test message. The administrator wants to see a refusal, so nothing is retried.
 
-use super::state::{Failure, Language, Mode, RoundTrip};
+use super::state::{Failure, Mode, RoundTrip};
 use crate::accounts::daily_limits::{self, Spending};
 use crate::accounts::domains;
 use crate::automations::connections::{self, Connection};
@@ -11,6 +11,7 @@ use crate::touchpoints::health::{self, Kind, Measurement};
 use crate::touchpoints::touchpoint_configs::{self, TouchpointConfig};
 use crate::{Db, Error, Result, Tx};
 use channels::{Cause, Fault};
+use texts::text;
 
 /// The sender of a test message.
 pub enum Origin {
@@ -107,20 +108,12 @@ impl RoundTrip {
     }
 
     fn message(&self, to: String) -> TestMessage {
-        let (subject, reply, no_reply) = match self.language {
-            Language::English => {
-                ("Test message from Centralita", "Please reply with only this code:", "No reply is needed.")
-            }
-            Language::Spanish => (
-                "Mensaje de prueba de Centralita",
-                "Responde solo con esta clave:",
-                "No hace falta responder.",
-            ),
-        };
+        let subject = text!("test_message.subject").in_language(self.language);
         let text = match self.progress.mode {
-            Mode::SendFirst => format!("{subject}. {reply} {}", self.progress.code),
-            Mode::ReceiveFirst | Mode::SendOnly => format!("{subject}. {no_reply}"),
+            Mode::SendFirst => text!("test_message.with_code"),
+            Mode::ReceiveFirst | Mode::SendOnly => text!("test_message.without_code"),
         };
+        let text = text.fill(self.language, &[("code", &self.progress.code)]);
         TestMessage { id: self.id.clone(), to, subject: subject.to_owned(), text }
     }
 }

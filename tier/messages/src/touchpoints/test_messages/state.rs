@@ -3,6 +3,7 @@
 use crate::{DAY_MS, Result, Store, Tx, Write};
 use channels::{Fault, Trace};
 use serde::{Deserialize, Serialize};
+pub use texts::Language;
 
 const PLACE: &str = "round trip";
 
@@ -18,13 +19,6 @@ words! {
         /// A mail connection reads no replies.
         SendOnly = "send_only",
     }
-}
-
-words! {
-    /// The language of a test message.
-    #[derive(ts_rs::TS)]
-    #[ts(rename = "RoundTripLanguage")]
-    pub enum Language { English = "en", Spanish = "es" }
 }
 
 /// The reason why a test message has not arrived.

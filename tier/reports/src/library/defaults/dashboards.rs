@@ -2,30 +2,30 @@
 
 use super::builders::{bars, figures, heat_map, lines, stacks, table};
 use super::{Audience, Entry, tables};
-use crate::dictionary::Words;
 use crate::library::{Chart, Content, Report, Tile, Width};
 use crate::{DataSet, Dimension as By, Language, Measure::*, Span};
 use DataSet::{Agents, Legs, Traffic};
+use texts::{Text, text};
 
 /// A tile before its language is chosen.
 struct Part {
-    title: Words,
+    title: Text,
     width: Width,
     report: Report,
 }
 
-fn full(title: Words, report: Report) -> Part {
+fn full(title: Text, report: Report) -> Part {
     Part { title, width: Width::Full, report }
 }
 
-fn half(title: Words, report: Report) -> Part {
+fn half(title: Text, report: Report) -> Part {
     Part { title, width: Width::Half, report }
 }
 
 pub(super) fn all(language: Language) -> Vec<Entry> {
     let tile =
         |Part { title, width, report }| Tile { title: title.in_language(language).to_owned(), report, width };
-    let dashboard = |id, audience, name: Words, about: Words, parts: Vec<Part>| Entry {
+    let dashboard = |id, audience, name: Text, about: Text, parts: Vec<Part>| Entry {
         id,
         name: name.in_language(language),
         about: about.in_language(language),
@@ -37,45 +37,36 @@ pub(super) fn all(language: Language) -> Vec<Entry> {
         dashboard(
             "overview",
             Audience::Managers,
-            Words("Overview", "Resumen"),
-            Words(
-                "Demand, service and satisfaction against the former period.",
-                "Demanda, servicio y satisfacción frente al periodo anterior.",
-            ),
+            text!("report.overview.name"),
+            text!("report.overview.about"),
             overview(),
         ),
         dashboard(
             "queues-dashboard",
             Audience::Managers,
-            Words("Queues", "Colas"),
-            Words("Where and when customers wait or leave.", "Dónde y cuándo esperan o se van los clientes."),
+            text!("report.queues-dashboard.name"),
+            text!("report.queues-dashboard.about"),
             queues(),
         ),
         dashboard(
             "agents-dashboard",
             Audience::Managers,
-            Words("Agents", "Agentes"),
-            Words(
-                "The work, the time and the offers of agents.",
-                "El trabajo, el tiempo y las ofertas de los agentes.",
-            ),
+            text!("report.agents-dashboard.name"),
+            text!("report.agents-dashboard.about"),
             agents(),
         ),
         dashboard(
             "channels-dashboard",
             Audience::Managers,
-            Words("Channels", "Canales"),
-            Words(
-                "Conversations, messages and replies by channel.",
-                "Conversaciones, mensajes y respuestas por canal.",
-            ),
+            text!("report.channels-dashboard.name"),
+            text!("report.channels-dashboard.about"),
             channels(),
         ),
         dashboard(
             "my-figures",
             Audience::Agents,
-            Words("My figures", "Mis cifras"),
-            Words("Your work against the former period.", "Tu trabajo frente al periodo anterior."),
+            text!("report.my-figures.name"),
+            text!("report.my-figures.about"),
             own(),
         ),
     ]
@@ -85,29 +76,26 @@ fn overview() -> Vec<Part> {
     let worst = [ServiceLevel, Arrived, Abandonment, WaitMeanMs, WaitP90Ms];
     vec![
         full(
-            Words("Service", "Servicio"),
+            text!("tile.service"),
             figures(Legs, &[Arrived, Answered, ServiceLevel, Abandonment, WaitMeanMs, WaitP90Ms]),
         ),
-        half(Words("Arrivals", "Llegadas"), lines(Legs, &[Arrived]).compared()),
-        half(Words("Service level", "Nivel de servicio"), lines(Legs, &[ServiceLevel]).compared()),
+        half(text!("tile.offered"), lines(Legs, &[Arrived]).compared()),
+        half(text!("tile.service_level"), lines(Legs, &[ServiceLevel]).compared()),
         full(
-            Words("Work and satisfaction", "Trabajo y satisfacción"),
+            text!("tile.work_and_csat"),
             figures(
                 Agents,
                 &[FirstReplyP50Ms, HandlingMeanMs, ResolutionP50Ms, Occupancy, Satisfaction, Ratings],
             ),
         ),
-        full(
-            Words("Arrivals by weekday and hour", "Llegadas por día de la semana y hora"),
-            heat_map(Legs, Arrived),
-        ),
+        full(text!("tile.offered_heat_map"), heat_map(Legs, Arrived)),
         Part {
-            title: Words("Queues with the lowest service level", "Colas con peor nivel de servicio"),
+            title: text!("tile.lowest_service_level"),
             width: Width::TwoThirds,
             report: table(Legs, &[By::Queue], &worst).lowest_first(ServiceLevel).top(8),
         },
         Part {
-            title: Words("Arrivals by channel", "Llegadas por canal"),
+            title: text!("tile.offered_by_channel"),
             width: Width::Third,
             report: bars(Legs, By::Channel, Arrived).compared(),
         },
@@ -128,22 +116,19 @@ fn queues() -> Vec<Part> {
     ];
     vec![
         full(
-            Words("Service", "Servicio"),
+            text!("tile.service"),
             figures(Legs, &[Arrived, ServiceLevel, Abandonment, WaitMeanMs, WaitP90Ms, WaitMaxMs]),
         ),
         half(
-            Words("Answered and abandoned", "Atendidas y abandonadas"),
+            text!("tile.answered_and_abandoned"),
             lines(Legs, &[Answered, Abandoned, Overflowed]).drawn_as(Chart::Stacked),
         ),
-        half(Words("Waits", "Esperas"), lines(Legs, &[WaitP90Ms, WaitMeanMs, WaitP50Ms])),
-        half(Words("Service level", "Nivel de servicio"), lines(Legs, &[ServiceLevel]).compared()),
-        half(Words("Most abandons", "Más abandonos"), bars(Legs, By::Queue, Abandoned).compared()),
+        half(text!("tile.waits"), lines(Legs, &[WaitP90Ms, WaitMeanMs, WaitP50Ms])),
+        half(text!("tile.service_level"), lines(Legs, &[ServiceLevel]).compared()),
+        half(text!("tile.most_abandons"), bars(Legs, By::Queue, Abandoned).compared()),
+        full(text!("tile.wait_heat_map"), heat_map(Legs, WaitMeanMs)),
         full(
-            Words("Mean wait by weekday and hour", "Espera media por día de la semana y hora"),
-            heat_map(Legs, WaitMeanMs),
-        ),
-        full(
-            Words("Queues, the worst first", "Colas, la peor primero"),
+            text!("tile.queues_worst_first"),
             table(Legs, &[By::Queue], &by_queue).lowest_first(ServiceLevel),
         ),
     ]
@@ -152,37 +137,25 @@ fn queues() -> Vec<Part> {
 fn agents() -> Vec<Part> {
     vec![
         full(
-            Words("Work", "Trabajo"),
+            text!("tile.work"),
             figures(
                 Agents,
                 &[Handled, HandlingMeanMs, FirstReplyAcceptedMeanMs, Occupancy, Acceptance, Satisfaction],
             ),
         ),
-        half(Words("Handled", "Gestionadas"), lines(Agents, &[Handled]).compared()),
-        half(
-            Words("Handling time", "Tiempo de gestión"),
-            lines(Agents, &[HandlingMeanMs, HandlingP50Ms, HandlingP90Ms]),
-        ),
-        half(
-            Words("Time in each presence", "Tiempo en cada presencia"),
-            bars(Agents, By::Presence, PresenceMs).compared(),
-        ),
-        half(
-            Words("Reasons for declining", "Motivos de rechazo"),
-            bars(Agents, By::DeclineReason, Declined).compared(),
-        ),
-        full(
-            Words("Occupancy by weekday and hour", "Ocupación por día de la semana y hora"),
-            heat_map(Agents, Occupancy),
-        ),
-        full(Words("Agents", "Agentes"), tables::agents()),
+        half(text!("tile.handled"), lines(Agents, &[Handled]).compared()),
+        half(text!("tile.handle_time"), lines(Agents, &[HandlingMeanMs, HandlingP50Ms, HandlingP90Ms])),
+        half(text!("tile.time_in_status"), bars(Agents, By::Presence, PresenceMs).compared()),
+        half(text!("tile.rejection_reasons"), bars(Agents, By::DeclineReason, Declined).compared()),
+        full(text!("tile.occupancy_heat_map"), heat_map(Agents, Occupancy)),
+        full(text!("tile.agents"), tables::agents()),
     ]
 }
 
 fn channels() -> Vec<Part> {
     vec![
         full(
-            Words("Conversations and replies", "Conversaciones y respuestas"),
+            text!("tile.conversations_and_replies"),
             figures(
                 Legs,
                 &[
@@ -195,29 +168,20 @@ fn channels() -> Vec<Part> {
                 ],
             ),
         ),
+        half(text!("tile.conversations_by_channel"), stacks(Legs, By::Channel, Conversations)),
         half(
-            Words("Conversations by channel", "Conversaciones por canal"),
-            stacks(Legs, By::Channel, Conversations),
-        ),
-        half(
-            Words("Messages by author", "Mensajes por autor"),
+            text!("tile.messages_by_author"),
             lines(Traffic, &[CustomerMessages, AgentMessages, BotMessages]).drawn_as(Chart::Stacked),
         ),
-        full(Words("Channels", "Canales"), tables::channels(&[By::Channel]).compared()),
-        half(
-            Words("Busiest touchpoints", "Puntos de contacto con más conversaciones"),
-            bars(Legs, By::Touchpoint, Conversations).compared(),
-        ),
-        half(
-            Words("Satisfaction by channel", "Satisfacción por canal"),
-            bars(DataSet::Ratings, By::Channel, Satisfaction).compared(),
-        ),
+        full(text!("tile.channels"), tables::channels(&[By::Channel]).compared()),
+        half(text!("tile.busiest_touchpoints"), bars(Legs, By::Touchpoint, Conversations).compared()),
+        half(text!("tile.csat_by_channel"), bars(DataSet::Ratings, By::Channel, Satisfaction).compared()),
         full(
-            Words("Bots", "Bots"),
+            text!("tile.bots"),
             figures(DataSet::Flows, &[BotTalks, BotSolvedRate, BotSolved, BotHandedOver, BotLeft, BotFailed]),
         ),
         full(
-            Words("Deliveries", "Envíos"),
+            text!("tile.deliveries"),
             figures(DataSet::Deliveries, &[Deliveries, FailedDeliveries, FailureRate]),
         ),
     ]
@@ -228,22 +192,16 @@ fn own() -> Vec<Part> {
         [Handled, FirstReplyAcceptedMeanMs, HandlingMeanMs, WrapUpMeanMs, Transferred, Satisfaction];
     vec![
         full(
-            Words("Work", "Trabajo"),
+            text!("tile.work"),
             figures(
                 Agents,
                 &[Handled, FirstReplyAcceptedMeanMs, HandlingMeanMs, Occupancy, Satisfaction, Ratings],
             ),
         ),
-        half(Words("Handled", "Gestionadas"), lines(Agents, &[Handled]).compared()),
-        half(
-            Words("Handling time", "Tiempo de gestión"),
-            lines(Agents, &[HandlingMeanMs, HandlingP50Ms, HandlingP90Ms]),
-        ),
-        half(
-            Words("Time in each presence", "Tiempo en cada presencia"),
-            bars(Agents, By::Presence, PresenceMs).compared(),
-        ),
-        half(Words("Offers", "Ofertas"), figures(Agents, &[Accepted, Declined, Missed])),
-        full(Words("Queues", "Colas"), table(Agents, &[By::Queue], &by_queue).highest_first(Handled)),
+        half(text!("tile.handled"), lines(Agents, &[Handled]).compared()),
+        half(text!("tile.handle_time"), lines(Agents, &[HandlingMeanMs, HandlingP50Ms, HandlingP90Ms])),
+        half(text!("tile.time_in_status"), bars(Agents, By::Presence, PresenceMs).compared()),
+        half(text!("tile.offers"), figures(Agents, &[Accepted, Declined, Missed])),
+        full(text!("tile.queues"), table(Agents, &[By::Queue], &by_queue).highest_first(Handled)),
     ]
 }

@@ -64,7 +64,7 @@ mod tests {
 
     #[test]
     fn each_has_its_own_id_and_could_be_saved() {
-        let entries = all(Language::Spanish);
+        let entries = all(Language::from_code("es").unwrap());
         assert_eq!(entries.iter().map(|entry| entry.id).collect::<BTreeSet<_>>().len(), entries.len());
         for Entry { id, content, .. } in entries {
             assert_eq!(content.clone().checked(), Ok(content), "{id}");
@@ -73,7 +73,7 @@ mod tests {
 
     #[test]
     fn no_column_is_empty_by_its_grouping() {
-        for entry in all(Language::English) {
+        for entry in all(Language::ENGLISH) {
             for report in entry.content.tiles().into_iter().map(|tile| tile.report) {
                 for grouping in &report.groupings {
                     assert!(report.measures.iter().all(|measure| measure.has(*grouping)), "{report:?}");

@@ -2,13 +2,13 @@
 
 use super::builders::table;
 use super::{Audience, Entry};
-use crate::dictionary::Words;
 use crate::library::{Content, Report, RowList};
 use crate::rows::List;
 use crate::{DataSet, Dimension as By, Language, Measure::*, Span};
+use texts::{Text, text};
 
 pub(super) fn all(language: Language) -> Vec<Entry> {
-    let list = |id, name: Words, about: Words, rows| Entry {
+    let list = |id, name: Text, about: Text, rows| Entry {
         id,
         name: name.in_language(language),
         about: about.in_language(language),
@@ -16,7 +16,7 @@ pub(super) fn all(language: Language) -> Vec<Entry> {
         content: Content::Rows(RowList { rows, filters: Vec::new() }),
         audience: Audience::All,
     };
-    let report = |id, audience, name: Words, about: Words, report: Report| Entry {
+    let report = |id, audience, name: Text, about: Text, report: Report| Entry {
         id,
         name: name.in_language(language),
         about: about.in_language(language),
@@ -25,76 +25,42 @@ pub(super) fn all(language: Language) -> Vec<Entry> {
         audience,
     };
     vec![
-        list(
-            "contacts",
-            Words("Contacts", "Contactos"),
-            Words(
-                "A row for each leg, with a link to its conversation.",
-                "Una fila por tramo, con un enlace a su conversación.",
-            ),
-            List::Legs,
-        ),
-        list(
-            "traffic",
-            Words("Message traffic", "Tráfico de mensajes"),
-            Words("A row for each message, without its text.", "Una fila por mensaje, sin su texto."),
-            List::Traffic,
-        ),
+        list("contacts", text!("report.contacts.name"), text!("report.contacts.about"), List::Legs),
+        list("traffic", text!("report.traffic.name"), text!("report.traffic.about"), List::Traffic),
         report(
             "queues",
             Audience::Managers,
-            Words("Queues by interval", "Colas por intervalo"),
-            Words(
-                "Arrivals, service and waits of each queue over time.",
-                "Llegadas, servicio y esperas de cada cola a lo largo del tiempo.",
-            ),
+            text!("report.queues.name"),
+            text!("report.queues.about"),
             service(&[By::Day, By::Queue]).with_fitting_step(),
         ),
         report(
             "queue-totals",
             Audience::Managers,
-            Words("Queue totals", "Totales por cola"),
-            Words(
-                "Each queue’s figures for the whole period.",
-                "Las cifras de cada cola en todo el periodo.",
-            ),
+            text!("report.queue-totals.name"),
+            text!("report.queue-totals.about"),
             service(&[By::Queue]).highest_first(Arrived).compared(),
         ),
-        report(
-            "agents",
-            Audience::All,
-            Words("Agents’ work", "Trabajo de los agentes"),
-            Words(
-                "Handling, first reply, occupancy, offers and ratings of each agent.",
-                "Gestión, primera respuesta, ocupación, ofertas y valoraciones de cada agente.",
-            ),
-            agents(),
-        ),
+        report("agents", Audience::All, text!("report.agents.name"), text!("report.agents.about"), agents()),
         report(
             "presence",
             Audience::All,
-            Words("Time in each presence", "Tiempo en cada presencia"),
-            Words(
-                "Each agent’s time available, on a break or away.",
-                "El tiempo de cada agente disponible, en pausa o ausente.",
-            ),
+            text!("report.presence.name"),
+            text!("report.presence.about"),
             table(DataSet::Agents, &[By::Agent, By::Presence], &[PresenceMs, BusyMs]),
         ),
         report(
             "channels",
             Audience::Managers,
-            Words("Channels and touchpoints", "Canales y puntos de contacto"),
-            Words(
-                "Where customers write, and how they are served.",
-                "Por dónde escriben los clientes y cómo se les atiende.",
-            ),
+            text!("report.channels.name"),
+            text!("report.channels.about"),
             channels(&[By::Channel, By::Touchpoint]),
         ),
         report(
             "dispositions",
             Audience::All,
-            Words("Dispositions", "Tipificaciones"),
-            Words("How agents have classed their work.", "Cómo han clasificado los agentes su trabajo."),
+            text!("report.dispositions.name"),
+            text!("report.dispositions.about"),
             table(DataSet::Legs, &[By::Disposition], &[Handled, HandlingMs, HandlingMeanMs, WrapUpMeanMs])
                 .highest_first(Handled)
                 .compared(),
@@ -102,11 +68,8 @@ pub(super) fn all(language: Language) -> Vec<Entry> {
         report(
             "tags",
             Audience::All,
-            Words("Tags", "Etiquetas"),
-            Words(
-                "The work behind each tag. A conversation counts under all of its tags.",
-                "El trabajo tras cada etiqueta. Una conversación cuenta en todas las suyas.",
-            ),
+            text!("report.tags.name"),
+            text!("report.tags.about"),
             table(DataSet::Legs, &[By::Tag], &[Conversations, Handled, HandlingMeanMs, ResolutionP50Ms])
                 .highest_first(Conversations)
                 .compared(),
@@ -114,8 +77,8 @@ pub(super) fn all(language: Language) -> Vec<Entry> {
         report(
             "ratings",
             Audience::All,
-            Words("Ratings", "Valoraciones"),
-            Words("Customers’ scores for each agent.", "Las puntuaciones de los clientes a cada agente."),
+            text!("report.ratings.name"),
+            text!("report.ratings.about"),
             table(
                 DataSet::Ratings,
                 &[By::Agent],
@@ -127,11 +90,8 @@ pub(super) fn all(language: Language) -> Vec<Entry> {
         report(
             "flows",
             Audience::Managers,
-            Words("Flows", "Flujos"),
-            Words(
-                "How the runs of each flow have ended.",
-                "Cómo han terminado las ejecuciones de cada flujo.",
-            ),
+            text!("report.flows.name"),
+            text!("report.flows.about"),
             table(
                 DataSet::Flows,
                 &[By::Flow],
@@ -152,11 +112,8 @@ pub(super) fn all(language: Language) -> Vec<Entry> {
         report(
             "bots",
             Audience::Managers,
-            Words("Bots", "Bots"),
-            Words(
-                "The talks that each bot has solved, handed over, lost or failed in.",
-                "Las charlas que cada bot ha resuelto, traspasado, perdido o fallado.",
-            ),
+            text!("report.bots.name"),
+            text!("report.bots.about"),
             table(
                 DataSet::Flows,
                 &[By::Bot],
@@ -168,11 +125,8 @@ pub(super) fn all(language: Language) -> Vec<Entry> {
         report(
             "deliveries",
             Audience::Managers,
-            Words("Failed deliveries", "Envíos fallidos"),
-            Words(
-                "Messages that did not reach the customer, by touchpoint and cause.",
-                "Mensajes que no llegaron al cliente, por punto de contacto y causa.",
-            ),
+            text!("report.deliveries.name"),
+            text!("report.deliveries.about"),
             table(DataSet::Deliveries, &[By::Touchpoint, By::Cause], &[FailedDeliveries])
                 .highest_first(FailedDeliveries)
                 .compared(),

@@ -2,8 +2,6 @@
 
 use super::locale_format::LocaleFormat;
 use super::{Order, TileResult};
-use crate::Language;
-use crate::dictionary::Words;
 use crate::exports::Listing;
 use crate::file_formats::{self, Format, Style, TitledResult};
 use crate::library::{Content, Named, RowList};
@@ -11,6 +9,7 @@ use crate::schedules::Attachment;
 use channels::email::Enclosure;
 use messages::staff::people::fold;
 use messages::{Result, Store};
+use texts::text;
 
 /// Rows of a list in a file.
 const ROWS_MAX: usize = 20_000;
@@ -51,22 +50,12 @@ pub(super) async fn attach(
         _ => of_results(&report.name, results, style)?,
     };
     if bytes.len() > BYTES_MAX {
-        let words = Words(
-            "The file is too large for a mail. Download it at the link.",
-            "El archivo es demasiado grande para un correo. Descárgalo en el enlace.",
-        );
-        return Ok(Attached { file: None, remark: Some(order.say(words).to_owned()) });
+        let text = text!("report_email.file_too_large");
+        return Ok(Attached { file: None, remark: Some(order.translate(text).to_owned()) });
     }
     let remark = truncated_at.map(|rows| {
         let rows = LocaleFormat(order.language).number(rows as f64, 0);
-        match order.language {
-            Language::English => {
-                format!("The file has only the first {rows} rows. Open the report for more.")
-            }
-            Language::Spanish => {
-                format!("El archivo solo tiene las primeras {rows} filas. Abre el informe para ver más.")
-            }
-        }
+        text!("report_email.file_truncated").fill(order.language, &[("rows", &rows)])
     });
     let name =
         format!("{}_{}_{}.{}", stem(&report.name), order.period.from, order.period.to, style.extension());

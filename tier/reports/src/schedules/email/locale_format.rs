@@ -1,15 +1,12 @@
 //! Numbers and days as a language writes them.
 
-use crate::dictionary::Words;
 use crate::{Day, Language, Period, Unit};
 use jiff::civil::Date;
+use texts::{Text, text};
 
 /// It keeps a number with its unit.
 const SPACE: char = '\u{a0}';
-const MONTHS: Words = Words(
-    "Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec",
-    "ene feb mar abr may jun jul ago sept oct nov dic",
-);
+const MONTHS: Text = text!("format.months");
 
 /// The notation of a language.
 #[derive(Clone, Copy)]
@@ -17,16 +14,14 @@ pub(super) struct LocaleFormat(pub(super) Language);
 
 impl LocaleFormat {
     pub(super) fn number(self, value: f64, decimals: usize) -> String {
-        let (group_mark, decimal_mark) = match self.0 {
-            Language::English => (',', '.'),
-            Language::Spanish => ('.', ','),
-        };
+        let group_mark = text!("format.thousands_separator").in_language(self.0);
+        let decimal_mark = text!("format.decimal_separator").in_language(self.0);
         let digits = format!("{:.decimals$}", value.abs());
         let (whole, fraction) = digits.split_once('.').unwrap_or((&digits, ""));
         let mut text = String::from(if value < 0.0 { "-" } else { "" });
         for (at, digit) in whole.chars().enumerate() {
             if at > 0 && (whole.len() - at).is_multiple_of(3) {
-                text.push(group_mark);
+                text.push_str(group_mark);
             }
             text.push(digit);
         }
@@ -102,14 +97,17 @@ mod tests {
             (None, Unit::Count, "–", "–"),
         ] {
             let write = |language| LocaleFormat(language).value(value, unit).replace(SPACE, " ");
-            assert_eq!([write(Language::English), write(Language::Spanish)], [english, spanish]);
+            assert_eq!(
+                [write(Language::ENGLISH), write(Language::from_code("es").unwrap())],
+                [english, spanish]
+            );
         }
     }
 
     #[test]
     fn a_share_changes_by_points_and_zero_by_nothing() {
         let change = |value, previous, unit| {
-            LocaleFormat(Language::English)
+            LocaleFormat(Language::ENGLISH)
                 .change(value, previous, unit)
                 .unwrap_or_default()
                 .replace(SPACE, " ")

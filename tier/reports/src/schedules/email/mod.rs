@@ -11,11 +11,11 @@ use self::charts::ChartRenderer;
 use self::layout::{Block, Layout, Section};
 use self::locale_format::LocaleFormat;
 use super::Schedule;
-use crate::dictionary::Words;
 use crate::library::{Content, Named, Reader, ShownReport, Tile, View};
 use crate::{Dimension, Filter, Language, Measure, Period, Time, Unit, history};
 use channels::email::RichMail;
 use messages::{Db, Result, Store};
+use texts::{Text, text};
 
 /// Rows of a table in the mail: of a lone report, and of a dashboard's tile.
 const ROWS_MAX: usize = 60;
@@ -73,13 +73,13 @@ impl Order<'_> {
             sections.push(Section { title: String::new(), blocks: vec![Block::Remark(remark)] });
         }
         let layout = Layout {
-            language: self.language.word(),
+            language: self.language.code(),
             title: report.name.clone(),
             lead: self.lead(store, &results).await?,
             sections,
-            overflow: self.say(Words("The report goes on at the link.", "El informe sigue en el enlace.")),
+            overflow: self.translate(text!("report_email.continued")),
             link: self.link.clone(),
-            link_text: self.say(Words("Open the report", "Abrir el informe")),
+            link_text: self.translate(text!("report_email.open")),
             footer: self.footer(&results),
         };
         let is_whole = |tile_result: &TileResult| tile_result.shown.result.is_complete;
@@ -97,8 +97,8 @@ impl Order<'_> {
         View { filters: self.schedule.plan.filters.clone(), ..View::of(self.period.clone(), self.language) }
     }
 
-    fn say(&self, words: Words) -> &'static str {
-        words.in_language(self.language)
+    fn translate(&self, text: Text) -> &'static str {
+        text.in_language(self.language)
     }
 
     fn section(&self, report: &Named, TileResult { tile, shown }: &TileResult) -> Section {
@@ -107,9 +107,8 @@ impl Order<'_> {
         let mut blocks =
             ChartRenderer { shown, chart: tile.report.chart, language: self.language, rows_max }.blocks();
         if shown.query.time == Time::Business {
-            let words =
-                Words("Times count opening hours alone.", "Los tiempos solo cuentan el horario de atención.");
-            blocks.push(Block::Remark(self.say(words).to_owned()));
+            let text = text!("report_email.business_hours");
+            blocks.push(Block::Remark(self.translate(text).to_owned()));
         }
         Section { title: tile.title.clone(), blocks }
     }
@@ -123,8 +122,8 @@ impl Order<'_> {
         if let Some(previous) =
             results.iter().find_map(|tile_result| tile_result.shown.result.previous.as_ref())
         {
-            let compared = self.say(Words("Compared with", "Comparado con"));
-            lines.push(format!("{compared} {}", locale.period(&previous.period)));
+            let period = locale.period(&previous.period);
+            lines.push(text!("report_email.compared_with").fill(self.language, &[("period", &period)]));
         }
         lines.extend(self.filter_lines(db).await?);
         let is_simulated = |note: &history::Note| {
@@ -133,11 +132,8 @@ impl Order<'_> {
                 && self.period.to >= note.from.into()
         };
         if history::note(db, &domain.id).await?.is_some_and(|note| is_simulated(&note)) {
-            let words = Words(
-                "These figures include simulated history.",
-                "Estas cifras incluyen historial simulado.",
-            );
-            lines.push(self.say(words).to_owned());
+            let text = text!("report_email.simulated");
+            lines.push(self.translate(text).to_owned());
         }
         Ok(lines)
     }
@@ -175,14 +171,8 @@ impl Order<'_> {
             format!("{}: {}", measure.title(self.language), measure.formula(self.language))
         };
         let (name, email) = (&self.owner.user.name, &self.owner.user.email);
-        let origin = match self.language {
-            Language::English => {
-                format!("{name} ({email}) has scheduled this mail, and can change or end it.")
-            }
-            Language::Spanish => {
-                format!("{name} ({email}) ha programado este correo, y puede cambiarlo o anularlo.")
-            }
-        };
+        let origin =
+            text!("report_email.scheduled_by").fill(self.language, &[("name", name), ("email", email)]);
         shares.map(formula).chain([origin]).collect()
     }
 }

@@ -1,4 +1,4 @@
-//! The jobs that mail unread answers to a chat's visitor.
+//! The jobs that mail unread replies to a chat's visitor.
 
 use super::retry;
 use crate::{Result, Tier};
@@ -12,61 +12,14 @@ use messages::delivery::outbox::{Job, Task, Unread};
 use messages::delivery::unread_reminders;
 use messages::touchpoints::touchpoint_configs;
 use messages::{DAY_MS, ThreadId};
+use texts::{Language, text};
 
 const RETRY_FOR_MS: i64 = DAY_MS;
 const PAUSE_MAX_MS: i64 = 300_000;
 /// Characters of the page's address.
 const LINK_MAX: usize = 200;
 
-/// The mail's own sentences in a language of the widget.
-struct Words {
-    language: &'static str,
-    subject: &'static str,
-    go_on: &'static str,
-    why: &'static str,
-}
-
-/// All but the first two are machine-translated.
-const WORDS: [Words; 6] = [
-    Words {
-        language: "en",
-        subject: "You have an answer in the chat",
-        go_on: "To reply, open the chat on our site. Replies to this mail are not read.",
-        why: "This address was given for the chat. If that was not you, ignore this mail.",
-    },
-    Words {
-        language: "es",
-        subject: "Tienes una respuesta en el chat",
-        go_on: "Para responder, abre el chat en nuestro sitio. Nadie lee las respuestas a este correo.",
-        why: "Esta dirección se indicó para el chat. Si no fuiste tú, ignora este correo.",
-    },
-    Words {
-        language: "fr",
-        subject: "Vous avez une réponse dans le chat",
-        go_on: "Pour répondre, ouvrez le chat sur notre site. Les réponses à cet e-mail ne sont pas lues.",
-        why: "Cette adresse a été indiquée pour le chat. Si ce n’était pas vous, ignorez cet e-mail.",
-    },
-    Words {
-        language: "de",
-        subject: "Sie haben eine Antwort im Chat",
-        go_on: "Öffnen Sie zum Antworten den Chat auf unserer Website. Antworten auf diese E-Mail werden nicht gelesen.",
-        why: "Diese Adresse wurde für den Chat angegeben. Wenn Sie das nicht waren, ignorieren Sie diese E-Mail.",
-    },
-    Words {
-        language: "it",
-        subject: "Hai una risposta nella chat",
-        go_on: "Per rispondere, apri la chat sul nostro sito. Le risposte a questa e-mail non vengono lette.",
-        why: "Questo indirizzo è stato indicato per la chat. Se non sei stato tu, ignora questa e-mail.",
-    },
-    Words {
-        language: "pt",
-        subject: "Tem uma resposta no chat",
-        go_on: "Para responder, abra o chat no nosso site. As respostas a este e-mail não são lidas.",
-        why: "Este endereço foi indicado para o chat. Se não foi você, ignore este e-mail.",
-    },
-];
-
-/// Sends one mail for the answers that are unread. An instance that dies meanwhile sends none, rather than two.
+/// Sends one mail for the replies that are unread. An instance that dies meanwhile sends none, rather than two.
 pub(crate) async fn send(tier: &Tier, job: &mut Job, Unread { first, last }: Unread) -> Result {
     let store = &tier.store;
     let id = ThreadId::from(job.place.thread.clone());
@@ -89,8 +42,8 @@ pub(crate) async fn send(tier: &Tier, job: &mut Job, Unread { first, last }: Unr
         }
     };
     let thread = threads::get(store, &id).await?;
-    let answers = unread_reminders::answers(store, &thread, first, last).await?;
-    let Some(address) = unread_reminders::address(store, &thread).await?.filter(|_| !answers.is_empty())
+    let replies = unread_reminders::answers(store, &thread, first, last).await?;
+    let Some(address) = unread_reminders::address(store, &thread).await?.filter(|_| !replies.is_empty())
     else {
         return retry::never(store, job).await;
     };
@@ -100,9 +53,10 @@ pub(crate) async fn send(tier: &Tier, job: &mut Job, Unread { first, last }: Unr
         Some(title) => title.clone(),
         None => cluster_config::name(store, &touchpoint_config.touchpoint).await?,
     };
-    let words = WORDS.iter().find(|words| words.language == details.language).unwrap_or(&WORDS[0]);
-    let text = text(words, &answers, own_page(&settings.sites, &details.page));
-    let outcome = mailer.send_as(&sender, &address, words.subject, &text).await;
+    let language = Language::from_widget_code(&details.language).unwrap_or_default();
+    let subject = text!("unread_email.subject").in_language(language);
+    let text = body(language, &replies, own_page(&settings.sites, &details.page));
+    let outcome = mailer.send_as(&sender, &address, subject, &text).await;
 
     let mut tx = store.begin().await?;
     match outcome {
@@ -120,11 +74,13 @@ pub(crate) async fn send(tier: &Tier, job: &mut Job, Unread { first, last }: Unr
     Ok(tx.commit().await?)
 }
 
-fn text(words: &Words, answers: &[Message], page: Option<&str>) -> String {
-    let quoted = |answer: &Message| format!("{}:\n{}\n\n", answer.body.name, answer.body.gist());
-    let quoted: String = answers.iter().map(quoted).collect();
+fn body(language: Language, replies: &[Message], page: Option<&str>) -> String {
+    let quote = |reply: &Message| format!("{}:\n{}\n\n", reply.body.name, reply.body.gist());
+    let quoted: String = replies.iter().map(quote).collect();
     let link = page.map(|page| format!("\n{page}")).unwrap_or_default();
-    format!("{quoted}{}{link}\n\n{}\n", words.go_on, words.why)
+    let how_to_reply = text!("unread_email.how_to_reply").in_language(language);
+    let reason = text!("unread_email.reason").in_language(language);
+    format!("{quoted}{how_to_reply}{link}\n\n{reason}\n")
 }
 
 /// The visitor's page, if it is on one of the chat's sites. The visitor has named it, so it could be any.

@@ -2,7 +2,6 @@
 
 use super::schemas::{array, choice, day, integer, reference, text};
 use crate::reporting_api::jobs::LISTS;
-use crate::reporting_api::parameters::LANGUAGES;
 use reports::rows::LIMIT_MAX;
 use reports::{Dimension, Language};
 use serde_json::{Map, Value, json};
@@ -21,7 +20,7 @@ fn filter(dimension: Dimension) -> Value {
         Dimension::Flow | Dimension::Bot => "ids",
         _ => "values, as a row has them",
     };
-    let about = format!("{}: only the facts with one of these {values}.", dimension.title(Language::English));
+    let about = format!("{}: only the facts with one of these {values}.", dimension.title(Language::ENGLISH));
     in_query(dimension.word(), &about, array(text()))
 }
 
@@ -48,7 +47,7 @@ pub(super) fn all() -> Map<String, Value> {
         in_query("cursor", "The next of the page before. The other parameters stay the same.", text()),
         in_query("limit", "Rows of a page at most; 100 by default.", limit),
         in_query("after", "The next of the page before.", integer()),
-        in_query("language", "The language of titles and formulas.", choice(LANGUAGES)),
+        in_query("language", "The language of titles and formulas.", choice(Language::STAFF)),
     ];
     let named = |parameter: Value| (parameter["name"].as_str().unwrap_or_default().to_owned(), parameter);
     own.into_iter().chain(Dimension::ALL.iter().copied().map(filter)).map(named).collect()

@@ -79,12 +79,12 @@ fn figures(dimensions: &[Dimension]) -> Value {
     let mut fields = Map::new();
     for &dimension in dimensions {
         let columns = file_formats::result_columns(&[dimension], &[], Reader::Program);
-        fields.extend(columns.into_iter().map(|column| field(column, dimension.title(Language::English))));
+        fields.extend(columns.into_iter().map(|column| field(column, dimension.title(Language::ENGLISH))));
     }
     for (column, measure) in
         file_formats::result_columns(&[], Measure::ALL, Reader::Program).into_iter().zip(Measure::ALL)
     {
-        fields.extend([field(column, measure.formula(Language::English))]);
+        fields.extend([field(column, measure.formula(Language::ENGLISH))]);
     }
     json!({ "type": "object", "properties": fields })
 }
@@ -96,7 +96,7 @@ fn row(list: List) -> Value {
         field(column, &format!("{}. {}{remark}", entry.title, entry.about))
     };
     let columns = ListCells::new(list, Reader::Program, "").columns().to_vec();
-    object(Value::Object(columns.into_iter().zip(list.columns(Language::English)).map(described).collect()))
+    object(Value::Object(columns.into_iter().zip(list.columns(Language::ENGLISH)).map(described).collect()))
 }
 
 fn page(row: Value) -> Value {

@@ -7,6 +7,7 @@ use axum::http::header;
 use axum::response::{Html, IntoResponse, Response};
 use messages::content::message::{self, View};
 use messages::conversations::threads;
+use texts::{Language, text};
 
 /// Its origin stays ours so that the page can read its height; without scripts that gives it nothing.
 const POLICY: &str = "sandbox allow-same-origin allow-popups allow-popups-to-escape-sandbox; default-src 'none'; \
@@ -27,7 +28,8 @@ pub(crate) async fn show(request: Request) -> Result<Response> {
     let content = message::html(caller.store(), &thread, view, number).await?;
     let _room = request.tier.bodies.wait(&Client::user(&caller.user), content.file.size).await?;
     let bytes = content.whole().await?;
-    let label = if http::page::language(&request) == "es" { "Texto citado" } else { "Quoted text" };
+    let language = Language::from_code(http::page::language(&request)).unwrap_or_default();
+    let label = text!("desk.quoted_text").in_language(language);
     // Its HTML alone does not tell a forward from a quote.
     let has_quote = !message::get(caller.store(), &thread, view, number).await?.body.quote.is_empty();
     let clean = move || {

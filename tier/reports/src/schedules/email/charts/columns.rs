@@ -1,11 +1,11 @@
 //! An answer over time as a chart of columns.
 
 use super::{ChartRenderer, keys_of};
-use crate::dictionary::Words;
 use crate::schedules::email::html::SERIES;
 use crate::schedules::email::layout::{Block, Column, Columns};
 use crate::schedules::email::locale_format::LocaleFormat;
 use crate::{Key, Row};
+use texts::text;
 
 /// The half-hours of the day on which summer time ends.
 const COLUMNS_MAX: usize = 50;
@@ -39,7 +39,7 @@ impl ChartRenderer<'_> {
         keys.sort_by_cached_key(|key| std::cmp::Reverse(total(key) as i64));
         let mut series: Vec<String> = keys.iter().take(SERIES.len()).map(|key| key.name.clone()).collect();
         if keys.len() > SERIES.len() {
-            series[SERIES.len() - 1] = self.say(Words("Others", "Otros")).to_owned();
+            series[SERIES.len() - 1] = self.translate(text!("report_email.others")).to_owned();
         }
         let column = |rows: &[Row]| {
             let mut parts = vec![0.0; series.len()];
@@ -64,7 +64,8 @@ impl ChartRenderer<'_> {
             return None;
         }
         let highest = columns.iter().max_by(|one, other| one.total().total_cmp(&other.total()))?;
-        let peak = format!("{}: {} ({})", self.say(Words("Highest", "Máximo")), highest.value, highest.label);
+        let peak = text!("report_email.highest")
+            .fill(self.language, &[("value", &highest.value), ("time", &highest.label)]);
         let previous =
             self.result().previous.as_ref().filter(|_| columns.iter().any(|column| column.previous > 0.0));
         let previous = previous.map(|previous| LocaleFormat(self.language).period(&previous.period));

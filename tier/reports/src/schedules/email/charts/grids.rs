@@ -1,11 +1,11 @@
 //! An answer as a table or a heat map.
 
 use super::{ChartRenderer, MEASURES_MAX, keys_of};
-use crate::dictionary::Words;
 use crate::library::Chart;
 use crate::schedules::email::layout::{Block, Cell, Fill, Grid};
 use crate::schedules::email::locale_format::LocaleFormat;
-use crate::{Dimension, Key, Language, Row};
+use crate::{Dimension, Key, Row};
+use texts::text;
 
 /// Rows and columns of a heat map.
 const HEAT_ROWS_MAX: usize = 31;
@@ -82,9 +82,12 @@ impl ChartRenderer<'_> {
             }
             cells
         };
-        let mut foot = vec![totals("Total".to_owned(), &result.totals)];
+        let mut foot = vec![totals(self.translate(text!("report_email.total")).to_owned(), &result.totals)];
         if let Some(previous) = &result.previous {
-            foot.push(totals(self.say(Words("Before", "Antes")).to_owned(), &previous.totals));
+            foot.push(totals(
+                self.translate(text!("report_email.previous_total")).to_owned(),
+                &previous.totals,
+            ));
         }
         let groupings = result.groupings.iter().map(|grouping| grouping.title(self.language));
         let head = groupings.chain(measures.iter().map(|measure| measure.title(self.language)));
@@ -100,12 +103,9 @@ impl ChartRenderer<'_> {
         if listed.len() < all {
             let [listed, all] =
                 [listed.len(), all].map(|count| LocaleFormat(self.language).number(count as f64, 0));
-            blocks.push(Block::Remark(match self.language {
-                Language::English => format!("The first {listed} of {all} rows. The total counts all."),
-                Language::Spanish => {
-                    format!("Las primeras {listed} de {all} filas. El total las cuenta todas.")
-                }
-            }));
+            let remark =
+                text!("report_email.first_rows").fill(self.language, &[("listed", &listed), ("all", &all)]);
+            blocks.push(Block::Remark(remark));
         }
         blocks
     }

@@ -5,9 +5,9 @@ mod grids;
 
 use super::layout::{Block, Figure, Trend};
 use super::locale_format::LocaleFormat;
-use crate::dictionary::Words;
 use crate::library::{Chart, ShownReport, is_step};
 use crate::{GoodDirection, Key, Language, Measure, QueryResult, Row};
+use texts::{Text, text};
 
 /// Measures that fit beside each other.
 const MEASURES_MAX: usize = 6;
@@ -29,13 +29,14 @@ impl ChartRenderer<'_> {
         let mut blocks = if self.chart == Chart::Figures || result.groupings.is_empty() {
             vec![self.figures(result.measures.len())]
         } else if !result.rows.iter().any(has_value) {
-            vec![self.remark(Words("Nothing in this period.", "Nada en este periodo."))]
+            vec![self.remark(text!("report_email.empty"))]
         } else {
             self.chart_blocks().unwrap_or_else(|| self.table())
         };
         for dimension in &self.shown.unfiltered {
-            let words = Words("This filter does not apply here", "Este filtro no se aplica aquí");
-            blocks.push(Block::Remark(format!("{}: {}.", self.say(words), dimension.title(self.language))));
+            let filter = dimension.title(self.language);
+            let remark = text!("report_email.filter_ignored").fill(self.language, &[("filter", filter)]);
+            blocks.push(Block::Remark(remark));
         }
         blocks
     }
@@ -44,12 +45,12 @@ impl ChartRenderer<'_> {
         &self.shown.result
     }
 
-    fn say(&self, words: Words) -> &'static str {
-        words.in_language(self.language)
+    fn translate(&self, text: Text) -> &'static str {
+        text.in_language(self.language)
     }
 
-    fn remark(&self, words: Words) -> Block {
-        Block::Remark(self.say(words).to_owned())
+    fn remark(&self, text: Text) -> Block {
+        Block::Remark(self.translate(text).to_owned())
     }
 
     fn value(&self, measure: Measure, value: Option<f64>) -> String {
@@ -73,15 +74,16 @@ impl ChartRenderer<'_> {
             (GoodDirection::Up, true) | (GoodDirection::Down, false) => Trend::Better,
             (GoodDirection::Up, false) | (GoodDirection::Down, true) => Trend::Worse,
         };
-        let before = self.say(Words("before", "antes"));
+        let describe = |value| {
+            let value = self.value(measure, Some(value));
+            text!("report_email.previous_value").fill(self.language, &[("value", &value)])
+        };
         Figure {
             title: measure.title(self.language).to_owned(),
             value: self.value(measure, value),
             change: change.unwrap_or_default(),
             trend,
-            previous: previous
-                .map(|_| format!("{before}\u{a0}{}", self.value(measure, previous)))
-                .unwrap_or_default(),
+            previous: previous.map(describe).unwrap_or_default(),
         }
     }
 
