@@ -1,9 +1,9 @@
 //! The report that a name means.
 
-use super::LANGUAGE;
 use crate::config::nearest;
 use crate::failure::{Failure, Kind};
 use messages::Store;
+use reports::file_formats::Reader;
 use reports::library::{Content, defaults, saved};
 
 #[derive(Clone)]
@@ -14,7 +14,12 @@ pub(super) struct FoundReport {
 }
 
 /// By its id; otherwise by the name of a saved report, and then by that of a default one. Case does not matter.
-pub(super) async fn find(store: &Store, domain: &str, typed: &str) -> Result<FoundReport, Failure> {
+pub(super) async fn find(
+    store: &Store,
+    domain: &str,
+    typed: &str,
+    reader: Reader,
+) -> Result<FoundReport, Failure> {
     let default = |entry: defaults::Entry| FoundReport {
         id: entry.id.to_owned(),
         name: entry.name.to_owned(),
@@ -25,7 +30,11 @@ pub(super) async fn find(store: &Store, domain: &str, typed: &str) -> Result<Fou
         name: draft.name,
         content: draft.definition.content,
     };
-    let defaults: Vec<FoundReport> = defaults::all(LANGUAGE).into_iter().map(default).collect();
+    let entries = match reader {
+        Reader::Person(language) => defaults::all(language),
+        Reader::Program => defaults::all_for_programs(),
+    };
+    let defaults: Vec<FoundReport> = entries.into_iter().map(default).collect();
     let saved: Vec<FoundReport> = saved::all(store, domain).await?.into_iter().map(own).collect();
 
     let wanted = typed.trim().to_lowercase();
@@ -37,8 +46,11 @@ pub(super) async fn find(store: &Store, domain: &str, typed: &str) -> Result<Fou
         let failure = Failure::new(Kind::Config, format!("{} saved reports are named '{typed}'", ids.len()));
         return Err(failure.remedy(format!("give the id of one: {}", ids.join(", "))));
     }
-    let found =
-        by_id.or(namesakes.first().copied()).or_else(|| defaults.iter().find(|report| is_named(report)));
+    let by_default_name = || {
+        let id = defaults::id_by_name(&wanted)?;
+        defaults.iter().find(|report| report.id == id)
+    };
+    let found = by_id.or(namesakes.first().copied()).or_else(by_default_name);
     found.cloned().ok_or_else(|| unknown(typed, &defaults, &saved))
 }
 

@@ -11,6 +11,7 @@ use crate::failure::Failure;
 use day::TypedDay;
 use messages::{Clock, Location, Store};
 use printer::Printer;
+use reports::file_formats::Reader;
 use reports::history::{Note, Progress, Source};
 use reports::library::View;
 use reports::{Language, Period, Rights};
@@ -79,7 +80,8 @@ pub async fn run(args: Args) -> Result<(), Failure> {
         Some(id) => message_store::domain(&store, id.trim()).await?,
         None => message_store::only_domain(&store).await?,
     };
-    let report = lookup::find(&store, &domain.id, &args.name).await?;
+    let reader = if args.json || args.csv { Reader::Program } else { Reader::Person(LANGUAGE) };
+    let report = lookup::find(&store, &domain.id, &args.name, reader).await?;
 
     if let Some(note) = await_history(&store, &domain.id).await? {
         print_history_note(note, &period);

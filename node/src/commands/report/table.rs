@@ -31,14 +31,14 @@ pub(super) fn of_result(result: &QueryResult) -> String {
     }
     add(vec!["Total".to_owned()], &result.totals);
     if let Some(previous) = &result.previous {
-        add(vec!["Period before".to_owned()], &previous.totals);
+        add(vec!["Previous period".to_owned()], &previous.totals);
     }
     finish(table, key_columns)
 }
 
 fn of_totals(result: &QueryResult) -> String {
     let mut table =
-        titled(["", "Total"].into_iter().chain(result.previous.as_ref().map(|_| "Period before")));
+        titled(["", "Total"].into_iter().chain(result.previous.as_ref().map(|_| "Previous period")));
     for (index, measure) in result.measures.iter().enumerate() {
         let periods =
             [&result.totals].into_iter().chain(result.previous.as_ref().map(|previous| &previous.totals));

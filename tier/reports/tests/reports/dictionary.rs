@@ -1,3 +1,4 @@
+use reports::library::defaults;
 use reports::rows::ColumnEntry;
 use reports::{DataSet, Dimension, Language, Measure, Unit};
 
@@ -43,7 +44,7 @@ fn tables() -> String {
     [
         table(
             "## Data sets",
-            &["data set", "subject", "dimensions beside time"],
+            &["data set", "subject", "dimensions other than time"],
             DataSet::ALL.iter().map(data_set),
         ),
         table(
@@ -66,4 +67,14 @@ fn the_documented_dictionary_is_that_of_the_code() {
         return std::fs::write(PAGE, format!("{before}{MARKER}{}", tables())).unwrap();
     }
     assert_eq!(documented, tables(), "run this test with CENTRALITA_WRITE_DOCS=1");
+}
+
+#[test]
+fn programs_still_find_reports_and_tiles_by_their_released_titles() {
+    for name in ["time in each presence", "Time in each status"] {
+        assert_eq!(defaults::id_by_name(name), Some("presence"), "{name}");
+    }
+    let second_tile = |entries: Vec<defaults::Entry>| entries[0].content.tiles().remove(1).title;
+    assert_eq!(second_tile(defaults::all_for_programs()), "Arrivals");
+    assert_eq!(second_tile(defaults::all(Language::ENGLISH)), "Offered");
 }

@@ -54,7 +54,7 @@ fn default_entries() -> Vec<Entry> {
         zone: String::new(),
         content,
     };
-    defaults::all(Language::ENGLISH).into_iter().map(entry).collect()
+    defaults::all_for_programs().into_iter().map(entry).collect()
 }
 
 async fn entries(client: &Client) -> Result<Vec<Entry>> {
@@ -83,7 +83,11 @@ pub(super) async fn find(client: &Client, wanted: &str) -> Result<Entry> {
             ids.join(", ")
         )));
     }
-    found.pop().ok_or_else(|| {
+    let by_current_name = || {
+        let id = defaults::id_by_name(wanted)?;
+        default_entries().into_iter().find(|entry| entry.id == id)
+    };
+    found.pop().or_else(by_current_name).ok_or_else(|| {
         let known =
             others.iter().map(|entry| if entry.is_default { &entry.id } else { &entry.name }.as_str());
         Problem::new(Code::NotFound, "UNKNOWN", names::refusal("default or shared report", wanted, known))

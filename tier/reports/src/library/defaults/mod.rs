@@ -2,7 +2,10 @@
 
 mod builders;
 mod dashboards;
+mod released_titles;
 mod tables;
+
+pub use released_titles::{all_for_programs, id_by_name};
 
 use super::Content;
 use crate::{Language, Span};
