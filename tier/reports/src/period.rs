@@ -5,6 +5,7 @@ use jiff::civil::Date;
 use jiff::tz::TimeZone;
 use jiff::{Timestamp, ToSpan};
 use messages::{Error, Result};
+use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 use std::ops::{Range, RangeInclusive};
 use strum::VariantArray;
@@ -91,7 +92,7 @@ impl TryFrom<String> for Day {
 }
 
 /// Whole days in a time zone.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, TS)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, TS, JsonSchema)]
 #[ts(rename = "ReportPeriod")]
 pub struct Period {
     /// The first day.

@@ -13,7 +13,7 @@ const FILTER_VALUES_MAX: usize = 1_000;
 
 words! {
     /// The clock of waits and replies.
-    #[derive(TS)]
+    #[derive(TS, strum::VariantArray)]
     #[ts(rename = "ReportTime")]
     pub enum Time {
         Calendar = "calendar",

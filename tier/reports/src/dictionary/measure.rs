@@ -10,7 +10,7 @@ use ts_rs::TS;
 
 words! {
     /// The unit of a measure's values.
-    #[derive(TS)]
+    #[derive(TS, VariantArray)]
     #[ts(rename = "ReportUnit")]
     pub enum Unit {
         Count = "count",
@@ -24,7 +24,7 @@ words! {
 
 words! {
     /// The direction in which a measure improves.
-    #[derive(TS)]
+    #[derive(TS, VariantArray)]
     #[ts(rename = "ReportGood")]
     pub enum GoodDirection { Neither = "neither", Up = "up", Down = "down" }
 }

@@ -16,11 +16,12 @@ pub(crate) use series::Series;
 
 use crate::rows::{ColumnEntry, List};
 use crate::{Key, Language, Span};
+use schemars::JsonSchema;
 use serde::Serialize;
 use ts_rs::TS;
 
 /// All that can be asked, in one language.
-#[derive(Debug, Clone, Serialize, TS)]
+#[derive(Debug, Clone, Serialize, TS, JsonSchema)]
 #[ts(rename = "ReportDictionary")]
 pub struct Dictionary {
     /// The data sets.
@@ -38,9 +39,10 @@ pub struct Dictionary {
 }
 
 /// A data set with its words.
-#[derive(Debug, Clone, Serialize, TS)]
+#[derive(Debug, Clone, Serialize, TS, JsonSchema)]
 #[ts(rename = "ReportDataSetEntry")]
 #[allow(missing_docs, reason = "as the methods of DataSet")]
+#[schemars(inline)]
 pub struct DataSetEntry {
     pub id: DataSet,
     pub title: &'static str,
@@ -50,9 +52,10 @@ pub struct DataSetEntry {
 }
 
 /// A measure with its words.
-#[derive(Debug, Clone, Serialize, TS)]
+#[derive(Debug, Clone, Serialize, TS, JsonSchema)]
 #[ts(rename = "ReportMeasureEntry")]
 #[allow(missing_docs, reason = "as the methods of Measure")]
+#[schemars(inline)]
 pub struct MeasureEntry {
     pub id: Measure,
     pub title: &'static str,
@@ -66,9 +69,10 @@ pub struct MeasureEntry {
 }
 
 /// A dimension with its words.
-#[derive(Debug, Clone, Serialize, TS)]
+#[derive(Debug, Clone, Serialize, TS, JsonSchema)]
 #[ts(rename = "ReportDimensionEntry")]
 #[allow(missing_docs, reason = "as the methods of Dimension")]
+#[schemars(inline)]
 pub struct DimensionEntry {
     pub id: Dimension,
     pub title: &'static str,
@@ -77,9 +81,10 @@ pub struct DimensionEntry {
 }
 
 /// A span with its words.
-#[derive(Debug, Clone, Serialize, TS)]
+#[derive(Debug, Clone, Serialize, TS, JsonSchema)]
 #[ts(rename = "ReportSpanEntry")]
 #[allow(missing_docs, reason = "as the methods of Span")]
+#[schemars(inline)]
 pub struct SpanEntry {
     pub id: Span,
     pub title: &'static str,

@@ -6,6 +6,7 @@ pub mod formula;
 mod json_encoder;
 mod lists;
 mod results;
+pub mod schemas;
 mod style;
 mod table;
 

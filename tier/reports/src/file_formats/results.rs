@@ -5,6 +5,7 @@ use crate::{Dimension, Key, Language, Measure, Period, QueryResult, Row, Unit};
 use jiff::Timestamp;
 use jiff::tz::TimeZone;
 use messages::{Error, Result};
+use schemars::JsonSchema;
 use serde::Serialize;
 use std::sync::Arc;
 use texts::{Text, text};
@@ -226,26 +227,43 @@ fn write_definitions(
 }
 
 /// An answer for programs: each row is an object, with the dictionary's names as its fields.
-#[derive(Debug, Clone, Serialize)]
+#[derive(Debug, Clone, Serialize, JsonSchema)]
+#[schemars(rename = "Answer")]
 pub struct ResultJson {
+    /// The ID of the report, or the data set of a query.
     report: String,
+    /// Every change before this time is counted.
+    #[schemars(extend("format" = "date-time"))]
     as_of: Option<String>,
+    /// False while these days are still being aggregated, for example after an upgrade.
     is_complete: bool,
+    /// Whether rows were left out because there are too many. The totals still include them.
     #[serde(rename = "is_cut")]
     is_truncated: bool,
     #[serde(flatten)]
     own: PartJson,
+    /// The figures of the previous period, if a comparison was requested.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[serde(rename = "former")]
+    #[schemars(with = "PartJson")]
     previous: Option<PartJson>,
 }
 
-#[derive(Debug, Clone, Serialize)]
+#[derive(Debug, Clone, Serialize, JsonSchema)]
+#[schemars(inline)]
 struct PartJson {
     period: Period,
+    #[schemars(with = "Totals")]
     totals: Record,
+    #[schemars(with = "Vec<ResultRow>")]
     rows: Vec<Record>,
 }
+
+/// Stands for the schema of a [`Record`] that is a row of a result.
+pub(super) struct ResultRow;
+
+/// Stands for the schema of a [`Record`] that holds the totals of a result.
+pub(super) struct Totals;
 
 /// An answer as JSON, under the name of its report.
 pub fn json(report: &str, result: &QueryResult) -> Result<ResultJson> {

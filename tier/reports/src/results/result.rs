@@ -1,12 +1,14 @@
 //! The answer to a question.
 
 use crate::{Dimension, Measure, Period};
+use schemars::JsonSchema;
 use serde::Serialize;
 use ts_rs::TS;
 
 /// A value of a dimension.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, TS)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, TS, JsonSchema)]
 #[ts(rename = "ReportKey")]
+#[schemars(inline)]
 pub struct Key {
     /// The value for filters. Empty for facts that have none.
     pub id: String,

@@ -1,13 +1,14 @@
 //! The columns and cells of lists.
 
 use crate::{Dimension, Language};
+use schemars::JsonSchema;
 use serde::Serialize;
 use texts::Text;
 use ts_rs::TS;
 
 words! {
     /// The kind of a column's cells, as the variants of [`Cell`].
-    #[derive(TS)]
+    #[derive(TS, strum::VariantArray)]
     #[ts(rename = "ReportColumnKind")]
     pub enum Kind {
         Text = "text",
@@ -75,8 +76,9 @@ impl Cell {
 }
 
 /// A column with its words.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, TS)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, TS, JsonSchema)]
 #[ts(rename = "ReportColumn")]
+#[schemars(inline)]
 pub struct ColumnEntry {
     /// Its name for programs.
     pub id: &'static str,

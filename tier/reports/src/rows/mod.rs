@@ -31,7 +31,7 @@ use std::sync::Arc;
 
 words! {
     /// A list.
-    #[derive(ts_rs::TS)]
+    #[derive(ts_rs::TS, strum::VariantArray)]
     #[ts(rename = "ReportList")]
     pub enum List { Legs = "legs", Traffic = "traffic" }
 }

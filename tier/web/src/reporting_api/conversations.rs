@@ -16,12 +16,14 @@ use messages::content::message::{self, Author, Kind, Message, View};
 use messages::conversations::threads;
 use messages::lists::conversation_lists::{self, Summary};
 use reports::file_formats::rfc_3339;
+use schemars::JsonSchema;
 use serde::Serialize;
 
 const ACTION: &str = "reporting/conversation";
 
-#[derive(Serialize)]
-struct Conversation {
+#[derive(Serialize, JsonSchema)]
+pub(super) struct Conversation {
+    #[schemars(with = "String")]
     id: ConversationId,
     channel: &'static str,
     direction: &'static str,
@@ -30,23 +32,27 @@ struct Conversation {
     agent: Option<Named>,
     customer: Customer,
     subject: Option<String>,
+    #[schemars(extend("format" = "date-time"))]
     started_at: String,
+    #[schemars(extend("format" = "date-time"))]
     ended_at: Option<String>,
     outcome: Option<String>,
     disposition: Option<String>,
     tags: Vec<String>,
     messages: Vec<MessageEntry>,
-    /// The `after` of the next page.
+    /// Pass this as `after` to get the next page of messages. It is null on the last page.
     next: Option<i64>,
 }
 
-#[derive(Serialize)]
+#[derive(Serialize, JsonSchema)]
+#[schemars(inline)]
 struct Named {
     id: String,
     name: String,
 }
 
-#[derive(Serialize)]
+#[derive(Serialize, JsonSchema)]
+#[schemars(inline)]
 struct Customer {
     id: String,
     name: Option<String>,
@@ -54,15 +60,22 @@ struct Customer {
     visitor: i64,
 }
 
-#[derive(Serialize)]
+#[derive(Serialize, JsonSchema)]
+#[schemars(rename = "Message")]
 struct MessageEntry {
     number: i64,
+    #[schemars(extend("format" = "date-time"))]
     sent_at: String,
+    /// One of text, earlier (for example with an external bot), notice, note, aside or event.
+    #[schemars(with = "String")]
     kind: Kind,
+    /// One of customer, agent, bot or system.
+    #[schemars(with = "String")]
     author: Author,
     name: Option<String>,
     text: Option<String>,
     event: Option<String>,
+    #[schemars(with = "Option<i32>")]
     rating: Option<u8>,
     delivery: Option<&'static str>,
     is_redacted: bool,
@@ -71,7 +84,8 @@ struct MessageEntry {
     files: Vec<File>,
 }
 
-#[derive(Serialize)]
+#[derive(Serialize, JsonSchema)]
+#[schemars(inline)]
 struct EmailHeaders {
     subject: String,
     from: String,
@@ -80,7 +94,8 @@ struct EmailHeaders {
     bcc: Vec<String>,
 }
 
-#[derive(Serialize)]
+#[derive(Serialize, JsonSchema)]
+#[schemars(inline)]
 struct MessageCard {
     kind: &'static str,
     title: Option<String>,
@@ -88,12 +103,15 @@ struct MessageCard {
     link: Option<String>,
 }
 
-#[derive(Serialize)]
+#[derive(Serialize, JsonSchema)]
+#[schemars(inline)]
 struct File {
     name: String,
     media_type: String,
+    /// The size in bytes.
+    #[schemars(with = "i64")]
     size: usize,
-    /// `None` if the file is not stored.
+    /// The path to download the file from. It is null if the file is not stored.
     path: Option<String>,
 }
 

@@ -14,6 +14,7 @@ use jiff::tz::TimeZone;
 use reports::exports::jobs::{self, ExportRequest, Job, KEPT_MS};
 use reports::file_formats::{Format, Reader, Separator, Style, rfc_3339};
 use reports::rows::List;
+use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 use tonic::Code;
 
@@ -33,24 +34,38 @@ fn list(name: &str) -> Result<List> {
     })
 }
 
-#[derive(Deserialize)]
+#[derive(Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
-struct JobRequest {
+pub(super) struct JobRequest {
+    /// The default is CSV.
     #[serde(default)]
     format: Format,
     #[serde(default)]
     separator: Separator,
+    /// An IANA name. The default is UTC.
     timezone: Option<String>,
-    timespan: Timespan,
-    /// Talkdesk's clients send one.
+    timespan: TimespanRequest,
+    /// Ignored. It is accepted because Talkdesk's clients send it.
     #[serde(default, rename = "name")]
     _name: String,
 }
 
-#[derive(Serialize, Deserialize)]
+#[derive(Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
-struct Timespan {
+#[schemars(inline)]
+struct TimespanRequest {
+    /// A time in RFC 3339, or a time or a day in the job's time zone.
     from: String,
+    /// Written like `from`. A time is excluded, and a day is included.
+    to: String,
+}
+
+#[derive(Serialize, JsonSchema)]
+#[schemars(inline)]
+struct Timespan {
+    #[schemars(extend("format" = "date-time"))]
+    from: String,
+    #[schemars(extend("format" = "date-time"))]
     to: String,
 }
 
@@ -83,21 +98,26 @@ impl JobRequest {
     }
 }
 
-#[derive(Serialize)]
+#[derive(Serialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
+#[schemars(inline)]
 enum Status {
     Processing,
     Done,
 }
 
-#[derive(Serialize)]
-struct JobResponse {
+#[derive(Serialize, JsonSchema)]
+#[schemars(rename = "Job")]
+pub(super) struct JobResponse {
     id: String,
+    /// A job is done once the events of its timespan have been stored.
     status: Status,
     format: Format,
     timezone: String,
     timespan: Timespan,
+    #[schemars(extend("format" = "date-time"))]
     created_at: String,
+    #[schemars(extend("format" = "date-time"))]
     expires_at: String,
     /// The path of its file, once it is done.
     file: Option<String>,

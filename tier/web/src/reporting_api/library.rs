@@ -8,6 +8,7 @@ use crate::{Problem, Result};
 use axum::response::Response;
 use reports::library::{Content, defaults, saved};
 use reports::{Language, Span};
+use schemars::JsonSchema;
 use serde::Serialize;
 use tonic::Code;
 
@@ -94,17 +95,19 @@ pub(super) async fn find(client: &Client, wanted: &str) -> Result<Entry> {
     })
 }
 
-#[derive(Serialize)]
+#[derive(Serialize, JsonSchema)]
+#[schemars(inline)]
 struct ListedReport {
     id: String,
     name: String,
+    #[schemars(extend("enum" = ["report", "dashboard", "rows"]))]
     kind: &'static str,
     is_default: bool,
     path: String,
 }
 
-#[derive(Serialize)]
-struct Library {
+#[derive(Serialize, JsonSchema)]
+pub(super) struct Library {
     reports: Vec<ListedReport>,
 }
 

@@ -11,10 +11,11 @@ use axum::response::Response;
 use base64::prelude::{BASE64_URL_SAFE_NO_PAD, Engine};
 use messages::encryption::Key;
 use reports::exports::Listing;
-use reports::file_formats::{ListCells, Reader, Record, Style};
+use reports::file_formats::{ListCells, Reader, Style};
 use reports::library::Content;
 use reports::rows::{self, LIMIT_MAX, List, RowQuery};
 use reports::{Language, Period};
+use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 const PAGING: &[&str] = &["cursor", "limit"];
@@ -53,10 +54,12 @@ impl Cursors {
     }
 }
 
-#[derive(Serialize)]
-struct Page {
+#[derive(Serialize, JsonSchema)]
+pub(super) struct Page<Row> {
     period: Period,
-    rows: Vec<Record>,
+    /// Oldest first. A page can be short or empty and still have a `next`.
+    rows: Vec<Row>,
+    /// The cursor of the next page. It is null on the last page.
     next: Option<String>,
 }
 

@@ -7,13 +7,14 @@ use crate::{Problem, Result};
 use messages::accounts::cluster_config::{self, Kind, Resource};
 use reports::file_formats::{Format, Reader, Separator, Style};
 use reports::{Dimension, Filter, Language, Period, Span, Time};
+use schemars::JsonSchema;
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 use strum::VariantArray;
 
 pub(super) const PERIOD: &[&str] = &["from", "to", "span", "zone"];
 pub(super) const FILE: &[&str] = &["format", "separator"];
-pub(super) const TIMES: &[Time] = &[Time::Calendar, Time::Business];
+pub(super) const TIMES: &[Time] = Time::VARIANTS;
 
 /// Each dimension's name is that of its filter.
 pub(super) fn filter_names() -> Vec<&'static str> {
@@ -21,11 +22,15 @@ pub(super) fn filter_names() -> Vec<&'static str> {
 }
 
 /// A period as it is asked for.
-#[derive(Default, Deserialize)]
+#[derive(Default, Deserialize, JsonSchema)]
 #[serde(default, deny_unknown_fields)]
+#[schemars(inline)]
 pub(super) struct PeriodRequest {
+    #[schemars(with = "Option<reports::Day>")]
     from: Option<String>,
+    #[schemars(with = "Option<reports::Day>")]
     to: Option<String>,
+    #[schemars(with = "Option<Span>")]
     span: Option<String>,
     zone: Option<String>,
 }

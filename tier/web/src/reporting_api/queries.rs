@@ -11,6 +11,7 @@ use axum::response::Response;
 use reports::file_formats::{self, ResultJson, Style};
 use reports::library::{Content, Report, View};
 use reports::{DataSet, Dimension, Filter, Language, Measure, Period, QueryResult, ROWS_MAX};
+use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 async fn run_report(client: &Client, report: &Report, view: &View, rows_max: usize) -> Result<QueryResult> {
@@ -61,13 +62,14 @@ pub(super) async fn report(Path(name): Path<String>, request: Request) -> Result
     respond(&client, &entry.id, &report, &view(period, &parameters)?, file).await
 }
 
-#[derive(Serialize)]
-struct Dashboard {
+#[derive(Serialize, JsonSchema)]
+pub(super) struct Dashboard {
     dashboard: String,
     tiles: Vec<Tile>,
 }
 
-#[derive(Serialize)]
+#[derive(Serialize, JsonSchema)]
+#[schemars(inline)]
 struct Tile {
     title: String,
     /// The request's filters that its data set lacks.
@@ -98,26 +100,35 @@ pub(super) async fn dashboard(Path(name): Path<String>, request: Request) -> Res
     client.reply(Dashboard { dashboard: entry.id, tiles }).await
 }
 
-/// A question with its names as texts, so that a wrong one is answered with the nearest.
-#[derive(Deserialize)]
+/// A query for any measures of a data set.
+// The IDs are read as strings, so that the error for a misspelt one can suggest the nearest.
+#[derive(Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
-struct QueryRequest {
+#[schemars(rename = "Question")]
+pub(super) struct QueryRequest {
+    #[schemars(with = "DataSet")]
     data_set: String,
+    #[schemars(with = "Vec<Measure>")]
     measures: Vec<String>,
     #[serde(default)]
+    #[schemars(with = "Vec<Dimension>", length(max = reports::GROUPINGS_MAX))]
     groupings: Vec<String>,
     #[serde(default)]
     filters: Vec<FilterRequest>,
+    /// Give either `from` and `to`, or a `span`.
     period: PeriodRequest,
     #[serde(default)]
     time: reports::Time,
+    /// Whether the response also has the previous period.
     #[serde(default)]
     compares: bool,
 }
 
-#[derive(Deserialize)]
+#[derive(Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
+#[schemars(inline)]
 struct FilterRequest {
+    #[schemars(with = "Dimension")]
     dimension: String,
     values: Vec<String>,
 }

@@ -14,9 +14,9 @@ use serde_json::{Value, json};
 /// It needs no key: it says nothing about a domain.
 pub(super) async fn description(request: Request) -> Response {
     let about = format!(
-        "The reports of one domain, within the rights of a key. Durations are milliseconds, shares are fractions of 1, \
-         times are RFC 3339, and null is not known. Answers may gain fields. A key makes {REQUESTS_MAX} requests a \
-         minute, {AT_ONCE_MAX} at once."
+        "The reports of one workspace, limited to what the API key may read. Durations are in milliseconds, rates are \
+         fractions of 1, times follow RFC 3339, and null means that a value is not known. Responses may gain new \
+         fields. A key can make {REQUESTS_MAX} requests per minute, and {AT_ONCE_MAX} at a time."
     );
     http::reply(&json!({
         "openapi": "3.1.0",
@@ -69,7 +69,7 @@ impl Operation {
             "responses": {
                 status: { "description": self.summary, "content": self.response },
                 "default": {
-                    "description": "A refusal. With 429 and 503 the same request may succeed later.",
+                    "description": "An error. After status 429 or 503, the same request may succeed later.",
                     "content": as_json("Refusal"),
                 },
             },
@@ -118,7 +118,7 @@ fn paths() -> Value {
         "/questions": Operation::new(
             "ask", "Any measures of a data set, grouped and filtered", &[FILE], or_file(as_json("Answer")),
         ).post("Question", "200"),
-        "/rows/contacts": rows("listContacts", "A row for each leg", &[], "ContactPage"),
+        "/rows/contacts": rows("listContacts", "A row for each segment", &[], "ContactPage"),
         "/rows/traffic": rows("listTraffic", "A row for each message, without its text", &[], "TrafficPage"),
         "/rows/{name}": rows("listRows", "The rows of a shared list", &["name"], "Page"),
         "/reports/{list}/jobs": Operation::new(
@@ -131,7 +131,7 @@ fn paths() -> Value {
             "getJobFile", "The file of a job that is done", &[&["list", "id"]], or_file(as_json("JobFile")),
         ).get(),
         "/conversations/{id}": Operation::new(
-            "getConversation", "A conversation with a page of its messages, by the id in its link",
+            "getConversation", "A conversation with a page of its messages, by the ID in its link",
             &[&["id", "after", "zone"]], as_json("Conversation"),
         ).get(),
         "/conversations/{id}/messages/{number}/files/{position}": Operation::new(
