@@ -5,18 +5,18 @@ use messages::base::limits;
 use messages::sql::Json;
 use messages::{Db, Error, Result, Store, Tx, Write, encryption, new_id};
 
-/// Keys of a domain, without the revoked ones.
+/// The most active keys that a domain can have.
 pub const KEYS_MAX: usize = 100;
-/// Queues that a key is bound to.
+/// The most queues that a key can be limited to.
 const QUEUES_MAX: usize = 1_000;
-/// Lets a scanner for leaked secrets know one.
+/// Lets secret scanners recognise a leaked key.
 const PREFIX: &str = "crk_";
 const ENDING_CHARS: usize = 4;
-/// A use is written this seldom, so that reading stays reading.
+/// The time of last use is stored at most this often, so that most requests write nothing.
 const USE_EVERY_MS: i64 = 60_000;
 
 words! {
-    /// The data that a key opens.
+    /// The data that a key may read.
     #[derive(ts_rs::TS)]
     #[ts(rename = "ReportingKeyAccess")]
     pub enum Access {
@@ -39,7 +39,7 @@ record! {
         /// The secret's last characters.
         pub ending: String,
         pub access: Access,
-        /// Empty: all.
+        /// The queues that the key is limited to. An empty list means all queues.
         pub queues: Json<Vec<String>>,
         pub made_at: i64,
         pub used_at: Option<i64>,
@@ -50,12 +50,12 @@ record! {
 #[derive(Debug, Clone, Default, serde::Deserialize, ts_rs::TS)]
 #[serde(default)]
 #[ts(rename = "ReportingKeySettings")]
+#[allow(missing_docs, reason = "a plain record")]
 pub struct Settings {
-    /// The name of the system that has it.
+    /// The name of the system that uses the key.
     pub name: String,
-    /// The data that it opens.
     pub access: Access,
-    /// The queues that it is bound to; empty: all.
+    /// The queues that the key is limited to. An empty list means all queues.
     pub queues: Vec<String>,
 }
 
@@ -80,17 +80,17 @@ pub async fn list(db: &Db, domain: &str) -> Result<Vec<Key>> {
     db.all(&select("domain = $1 ORDER BY LOWER(name), id"), args![domain]).await
 }
 
-/// A key that has just been made.
+/// A newly created key.
 #[derive(Debug, Clone, serde::Serialize, ts_rs::TS)]
 #[ts(rename = "NewReportingKey")]
+#[allow(missing_docs, reason = "a plain record")]
 pub struct Made {
-    /// Its id.
     pub id: String,
     /// Its secret, which cannot be read again.
     pub secret: String,
 }
 
-/// Makes a key.
+/// Creates a key with a random secret.
 pub async fn create(tx: &Tx, domain: &str, settings: Settings) -> Result<Made> {
     let Settings { name, access, queues } = settings.checked(tx, domain).await?;
     tx.exclusively(&format!("report keys {domain}")).await?;
@@ -126,7 +126,7 @@ pub async fn change(tx: &Tx, domain: &str, id: &str, settings: Settings) -> Resu
     is_found.then_some(()).ok_or(Error::Unknown("key"))
 }
 
-/// The audit log tells keys apart by their names.
+/// Names must be unique, because the audit log identifies keys by name.
 fn check_name<'a>(name: &str, mut others: impl Iterator<Item = &'a Key>) -> Result {
     if others.any(|other| other.name.to_lowercase() == name.to_lowercase()) {
         return Err(Error::conflict(wording!(
@@ -137,7 +137,7 @@ fn check_name<'a>(name: &str, mut others: impl Iterator<Item = &'a Key>) -> Resu
     Ok(())
 }
 
-/// Ends a key and its jobs.
+/// Revokes a key and deletes its jobs.
 pub async fn revoke(tx: &Tx, domain: &str, id: &str) -> Result {
     let sql = "UPDATE report_key SET revoked_at = COALESCE(revoked_at, $3) WHERE id = $1 AND domain = $2 RETURNING id";
     if !tx.any(sql, args![id, domain, tx.now()]).await? {
@@ -151,7 +151,7 @@ pub async fn with_secret(db: &Db, secret: &str) -> Result<Option<Key>> {
     db.one(&select("hash = $1"), args![encryption::hash(secret)]).await
 }
 
-/// Notes that a key is in use.
+/// Records when a key was last used.
 pub async fn note_use(store: &Store, key: &Key) -> Result {
     if key.used_at.is_some_and(|used_at| store.now() - used_at < USE_EVERY_MS) {
         return Ok(());

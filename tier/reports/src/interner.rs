@@ -1,18 +1,18 @@
-//! Numbers for texts that repeat.
+//! Interns strings, so that repeated keys are compared as numbers.
 
 use std::collections::HashMap;
 
-/// Numbers texts from 0, as they come.
+/// Numbers strings from 0, in the order of their first use.
 #[derive(Debug, Default)]
 pub(crate) struct Interner {
     numbers: HashMap<String, u32>,
     texts: Vec<String>,
 }
 
-/// The texts in their order.
+/// The interned strings, sorted.
 pub(crate) struct Ranked<'a> {
     pub(crate) texts: Vec<&'a str>,
-    /// For each number, into `texts`.
+    /// Each number's index into `texts`.
     pub(crate) ranks: Vec<u32>,
 }
 

@@ -1,7 +1,11 @@
-//! Reports over the message store's facts.
+//! Historical reporting: measures, dashboards, exports and scheduled e-mails.
 //!
-//! A fact is observed as values of a few series (`facts`). [`aggregates`] keeps their counts, sums and histograms by hour and by day.
-//! A [`Measure`] is a formula over those, and [`run_query`] evaluates it for a [`Question`]. [`rows`] lists the facts themselves.
+//! The message store records *facts*, such as legs, offers and ratings. Each fact yields the values of a few series
+//! (`facts`), and [`aggregates`] keeps their counts, sums and histograms by hour and by day. A [`Measure`] is a formula
+//! over those, and [`run_query`] evaluates it for a [`Question`]. [`rows`] lists the facts themselves.
+//!
+//! The code follows the names of the tables. On the screens, a leg is a segment, presence is an agent's status, and a
+//! domain is a workspace.
 
 #[macro_use]
 extern crate store;

@@ -5,7 +5,7 @@ use messages::accounts::cluster_config::{self, Kind};
 use messages::{Db, Result};
 use std::collections::HashMap;
 
-/// Names by id. Deleted queues, agents and touchpoints keep theirs.
+/// Names by ID. Deleted queues, agents and touchpoints keep theirs.
 #[derive(Debug, Default)]
 pub(crate) struct Names(HashMap<String, String>);
 
@@ -30,7 +30,7 @@ impl Names {
         Ok(Self(names))
     }
 
-    /// An id without a name stands for itself.
+    /// Falls back to the ID if there is no name.
     pub(crate) fn of<'a>(&'a self, id: &'a str) -> &'a str {
         self.0.get(id).filter(|name| !name.is_empty()).map_or(id, String::as_str)
     }

@@ -12,7 +12,7 @@ use strum::VariantArray;
 use texts::text;
 use ts_rs::TS;
 
-/// Days of a period: three years.
+/// The longest period is three years.
 pub const DAYS_MAX: usize = 1_096;
 /// Zones of these years differ from UTC by whole quarter-hours.
 pub(crate) const YEARS: RangeInclusive<i16> = 1980..=2199;
@@ -20,12 +20,12 @@ pub(crate) const YEARS: RangeInclusive<i16> = 1980..=2199;
 pub(crate) const HOUR_MS: i64 = 3_600_000;
 pub(crate) const QUARTER_MS: i64 = HOUR_MS / 4;
 
-/// The beginning of the span of UTC that has a moment.
+/// Rounds a time down to a multiple of `span_ms`.
 pub(crate) fn floor(at: i64, span_ms: i64) -> i64 {
     at - at.rem_euclid(span_ms)
 }
 
-/// The zone with an IANA name, such as `Europe/Madrid`. An offset is refused: it knows no summer time.
+/// Finds a zone by its IANA name, such as `Europe/Madrid`. A fixed offset is rejected, because it ignores summer time.
 pub fn time_zone(zone: &str) -> Result<TimeZone> {
     store::validation::length("time zone", zone, store::validation::NAME_MAX)?;
     TimeZone::get(zone).ok().filter(|found| !found.is_unknown()).ok_or_else(|| {
@@ -37,7 +37,7 @@ pub fn time_zone(zone: &str) -> Result<TimeZone> {
     })
 }
 
-/// A moment in Unix milliseconds. One beyond the calendar is its end.
+/// Converts Unix milliseconds, clamped to the supported range.
 pub(crate) fn timestamp(unix_ms: i64) -> Timestamp {
     Timestamp::from_millisecond(unix_ms).unwrap_or(if unix_ms < 0 { Timestamp::MIN } else { Timestamp::MAX })
 }
@@ -104,12 +104,12 @@ pub struct Period {
 }
 
 impl Period {
-    /// Its zone.
+    /// Looks up the period's time zone.
     pub fn time_zone(&self) -> Result<TimeZone> {
         time_zone(&self.zone)
     }
 
-    /// Refuses an unknown zone, and days that are in the wrong order or too many.
+    /// Rejects an unknown zone, and days that are in the wrong order or too many.
     pub fn check(&self) -> Result {
         self.time_zone()?;
         let (first, last) = (YEARS.start(), YEARS.end());
@@ -130,7 +130,7 @@ impl Period {
         (self.to.0 - self.from.0).get_days() + 1
     }
 
-    /// Its beginning and end in Unix milliseconds.
+    /// Its start and end in Unix milliseconds.
     pub fn range(&self) -> Result<Range<i64>> {
         let zone = self.time_zone()?;
         let beginning = |day: Date| {
@@ -159,7 +159,7 @@ impl Period {
 }
 
 words! {
-    /// A period relative to today. Weeks begin on Monday, and none reaches beyond today.
+    /// A period relative to today. Weeks start on Monday, and none reaches beyond today.
     #[derive(TS, VariantArray)]
     #[ts(rename = "ReportSpan")]
     pub enum Span {
@@ -178,7 +178,7 @@ words! {
 }
 
 impl Span {
-    /// All, in the order of a menu.
+    /// Every span, in the order of the menu.
     pub const ALL: &[Self] = &[
         Self::Today,
         Self::Yesterday,
@@ -193,7 +193,7 @@ impl Span {
         Self::LastYear,
     ];
 
-    /// Its name for people.
+    /// The title that screens and files show.
     #[must_use]
     pub fn title(self, language: Language) -> &'static str {
         let text = match self {
@@ -212,7 +212,7 @@ impl Span {
         text.in_language(language)
     }
 
-    /// Its days at a moment, in Unix milliseconds.
+    /// The days that the span covers at `now`, which is in Unix milliseconds.
     pub fn period(self, now: i64, zone: &str) -> Result<Period> {
         let today = timestamp(now).to_zoned(time_zone(zone)?).date();
         let before = |day: Date, days: i32| day.saturating_sub(days.days());

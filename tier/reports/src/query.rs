@@ -1,4 +1,4 @@
-//! Questions: measures over a period, grouped and filtered.
+//! Queries: measures over a period, grouped and filtered.
 
 use crate::{DataSet, Dimension, Measure, Period};
 use messages::{Error, Result};
@@ -6,18 +6,18 @@ use serde::{Deserialize, Serialize};
 use store::validation::{self, VALUE_MAX};
 use ts_rs::TS;
 
-/// Groupings of a question.
+/// The most groupings that a query can have.
 pub const GROUPINGS_MAX: usize = 3;
 const FILTERS_MAX: usize = 16;
 const FILTER_VALUES_MAX: usize = 1_000;
 
 words! {
-    /// The clock of waits and replies.
+    /// Whether times are in calendar or business hours.
     #[derive(TS, strum::VariantArray)]
     #[ts(rename = "ReportTime")]
     pub enum Time {
         Calendar = "calendar",
-        /// Only the time within a queue's opening hours. Measures without that form stay as they are.
+        /// Counts only the time within a queue's opening hours. Measures that do not support this are unchanged.
         Business = "business",
     }
 }
@@ -25,15 +25,15 @@ words! {
 /// Keeps the facts that have one of some values. Several filters must all hold.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[ts(rename = "ReportFilter")]
+#[allow(missing_docs, reason = "a plain record")]
 pub struct Filter {
-    /// The dimension.
     pub dimension: Dimension,
-    /// The ids of its keys. The empty id is "none"; an empty list filters nothing.
+    /// The IDs of its keys. The empty ID is "none"; an empty list filters nothing.
     pub values: Vec<String>,
 }
 
 impl Filter {
-    /// Refuses too many or too long filters, and a time that is none.
+    /// Rejects too many filters, values that are too long, and invalid times.
     pub fn check_all(filters: &[Self]) -> Result {
         validation::count("filters", filters.len(), FILTERS_MAX)?;
         for Self { dimension, values } in filters {
@@ -49,32 +49,30 @@ impl Filter {
     }
 }
 
-/// A question for [`crate::run_query`].
+/// A query for [`crate::run_query`].
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[ts(rename = "ReportQuestion")]
+#[allow(missing_docs, reason = "a plain record")]
 pub struct Question {
-    /// The data set, which has the measures and dimensions.
     pub data_set: DataSet,
     /// The figures of each row.
     pub measures: Vec<Measure>,
     /// A row for each combination of their keys.
     #[serde(default)]
     pub groupings: Vec<Dimension>,
-    /// The filters.
     #[serde(default)]
     pub filters: Vec<Filter>,
-    /// The period.
     pub period: Period,
-    /// The clock.
+    /// Whether times are in calendar or business hours.
     #[serde(default)]
     pub time: Time,
-    /// Whether the answer has the former period too.
+    /// Whether the result has the previous period too.
     #[serde(default)]
     pub compares: bool,
 }
 
 impl Question {
-    /// Refuses a question that cannot be answered.
+    /// Rejects an invalid query.
     pub fn check(&self) -> Result {
         self.period.check()?;
         Filter::check_all(&self.filters)?;

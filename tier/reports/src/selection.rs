@@ -1,4 +1,4 @@
-//! The facts of one kind that a reader's rights and filters leave.
+//! Combines a reader's rights and a query's filters into conditions on facts.
 
 use crate::facts::TAG_SEPARATOR;
 use crate::{Dimension, Filter, Rights};
@@ -23,7 +23,7 @@ impl Condition {
         values_in(self.dimension, key).any(|value| self.values.contains(value))
     }
 
-    /// The same for the agents who belong to one of its queues now.
+    /// Turns a condition on queues into one on their current members.
     async fn of_members(self, db: &Db, domain: &str) -> Result<Self> {
         let agents = cluster_config::list(db, domain, Kind::Agent).await?;
         let members = agents.iter().filter(|agent| agent.queues.iter().any(|queue| self.holds(queue)));
@@ -36,12 +36,12 @@ pub(crate) fn values_in(dimension: Dimension, key: &str) -> impl Iterator<Item =
     key.splitn(if dimension == Dimension::Tag { usize::MAX } else { 1 }, TAG_SEPARATOR)
 }
 
-/// Conditions that must all hold. Time is apart.
+/// Conditions that must all hold. Time filters are handled by the timeline.
 #[derive(Debug, Clone)]
 pub(crate) struct Selection(pub(crate) Vec<Condition>);
 
 impl Selection {
-    /// `None` if the facts lack a dimension that is limited, so that none can be told to belong.
+    /// Returns `None` if a condition needs a dimension that this kind of fact lacks.
     pub(crate) async fn of(db: &Db, fact: Fact, rights: &Rights, filters: &[Filter]) -> Result<Option<Self>> {
         let mut limits = Self::of_rights(rights).0;
         let filters =
@@ -58,7 +58,7 @@ impl Selection {
         Ok(Some(Self(conditions)))
     }
 
-    /// No right covers the facts without a queue or without an agent.
+    /// A reader who is limited to queues or to an agent never sees facts that have none.
     pub(crate) fn of_rights(Rights { queues, agent, .. }: &Rights) -> Self {
         let limit =
             |dimension, ids: &[String]| Condition::new(dimension, ids.iter().filter(|id| !id.is_empty()));

@@ -1,4 +1,4 @@
-//! Reports work in short pieces and take turns, so that desks do not wait for them.
+//! Limits how much of the database and the processor reports use, so that they do not slow down the desks.
 
 use messages::sql::{Parameter, Value, marks};
 use messages::{Error, Result};
@@ -10,18 +10,18 @@ const PERMITS_MAX: usize = 2;
 /// Ids in one statement.
 const IDS_AT_ONCE: usize = 200;
 
-/// Half of the cores. It is fair, so a short question passes between the pieces of a long one.
+/// At most half of the cores. The semaphore is fair, so a short query runs between the batches of a long one.
 static PERMITS: LazyLock<Semaphore> = LazyLock::new(|| {
     let cores = std::thread::available_parallelism().map_or(1, usize::from);
     Semaphore::new((cores / 2).clamp(1, PERMITS_MAX))
 });
 
-/// Waits for the right to read and decode one piece.
+/// Waits for a permit to read and decode one batch.
 pub(crate) async fn permit() -> SemaphorePermit<'static> {
     PERMITS.acquire().await.expect("the semaphore is never closed")
 }
 
-/// Computes away from the async threads.
+/// Runs work on the pool for blocking tasks.
 pub(crate) async fn compute<T: Send + 'static>(
     work: impl FnOnce() -> Result<T> + Send + 'static,
 ) -> Result<T> {
@@ -35,7 +35,7 @@ pub(crate) struct IdList {
     pub(crate) values: Vec<Value>,
 }
 
-/// Ids in lists of one length, filled up with repeats: connections keep each statement that they have prepared.
+/// Splits IDs into lists of a fixed length, padded with repeats, because connections cache every distinct statement.
 pub(crate) fn id_lists(ids: &[impl Parameter]) -> Vec<IdList> {
     let length = if ids.len() <= IDS_AT_ONCE / 10 { IDS_AT_ONCE / 10 } else { IDS_AT_ONCE };
     let lists = ids.chunks(length).map(|ids| ids.iter().cycle().take(length).map(Parameter::value).collect());

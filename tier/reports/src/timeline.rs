@@ -1,4 +1,4 @@
-//! A period's quarter-hours of UTC, sorted into the spans of its zone.
+//! Maps a period's UTC quarter-hours to the hours, days, weeks and months of its time zone.
 
 use crate::period::{HOUR_MS, QUARTER_MS, timestamp};
 use crate::{Dimension, Filter, GROUPINGS_MAX, Key, Language, Period};
@@ -9,22 +9,22 @@ use messages::{DAY_MS, Error, Result};
 use std::collections::{HashMap, HashSet};
 use std::ops::Range;
 
-/// A number for each grouping. That of a time is as [`Dimension::read_time`] gives it.
+/// A number for each grouping. For a time dimension, it is what [`Dimension::read_time`] returns.
 pub(crate) type Codes = [i64; GROUPINGS_MAX];
 
 /// The quarter-hours that have the same keys of time.
 #[derive(Debug, Clone)]
 pub(crate) struct Slot {
-    /// 0 for the groupings that are no time.
+    /// It is 0 for groupings other than time.
     pub(crate) codes: Codes,
     /// From the first to the end of the last.
     pub(crate) time: Range<i64>,
 }
 
-/// A day in a zone, with the beginnings of its spans.
+/// A day in a zone, with the starts of its spans.
 #[derive(Default)]
 struct LocalDay {
-    /// Since 1970.
+    /// Days since 1970.
     number: i64,
     weekday: i64,
     day_at: i64,
@@ -70,7 +70,7 @@ impl LocalDay {
 pub(crate) struct Timeline {
     zone: TimeZone,
     pub(crate) time: Range<i64>,
-    /// In the order of their beginnings.
+    /// In the order of their starts.
     pub(crate) slots: Vec<Slot>,
     /// Each quarter-hour's slot; none if a filter leaves it out.
     quarters: Vec<Option<u32>>,
@@ -120,7 +120,7 @@ impl Timeline {
         time.step_by(QUARTER_MS as usize).map(|at| self.slot_at(at))
     }
 
-    /// The stretches of time that the filters leave, in order.
+    /// The time ranges that pass the filters, in order.
     pub(crate) fn ranges(&self) -> Vec<Range<i64>> {
         let (mut ranges, mut at) = (Vec::new(), self.time.start);
         for run in self.quarters.chunk_by(|one, next| one.is_some() == next.is_some()) {
@@ -131,7 +131,7 @@ impl Timeline {
         ranges
     }
 
-    /// The key of a code of time.
+    /// The ID and display name for the code of a time dimension.
     pub(crate) fn key(&self, dimension: Dimension, code: i64, language: Language) -> Key {
         let pattern = match dimension {
             Dimension::HourOfDay => return Key { id: code.to_string(), name: format!("{code:02}:00") },

@@ -1,4 +1,4 @@
-//! Days as people type them.
+//! Parses the days of `--from` and `--to`.
 
 use crate::failure::Failure;
 use jiff::civil::Date;
@@ -20,7 +20,7 @@ impl TypedDay {
     }
 }
 
-/// The year comes first: 01/02/1999 is another day in Madrid than in Boston.
+/// The year must come first, because 01/02/1999 means different days in Madrid and in Boston.
 pub(super) fn read(typed: &str) -> Result<TypedDay, String> {
     let text = typed.trim().to_lowercase();
     let parts = match text.as_str() {

@@ -1,4 +1,4 @@
-//! The report that a name means.
+//! Finds a default or saved report by its ID or name.
 
 use crate::config::nearest;
 use crate::failure::{Failure, Kind};
@@ -13,7 +13,7 @@ pub(super) struct FoundReport {
     pub(super) content: Content,
 }
 
-/// By its id; otherwise by the name of a saved report, and then by that of a default one. Case does not matter.
+/// Tries the ID first, then the names of saved reports, then those of default reports. Case is ignored.
 pub(super) async fn find(
     store: &Store,
     domain: &str,

@@ -1,4 +1,4 @@
-//! `report`: a default or saved report, whether the web tier runs or not.
+//! `centralita report` prints a default or saved report. The web tier does not need to be running.
 
 mod day;
 mod lookup;
@@ -25,7 +25,7 @@ Examples:
 
 const LANGUAGE: Language = Language::ENGLISH;
 const POLL_INTERVAL: Duration = Duration::from_millis(100);
-/// So many looks without progress mean that nobody writes a history any more.
+/// After this many polls without progress, assume that the history is no longer being loaded.
 const IDLE_POLLS_MAX: usize = 50;
 
 /// Print a report.
@@ -113,7 +113,7 @@ fn origin(Settings { tier, .. }: &Settings) -> String {
     tier.web_url.as_ref().map_or_else(|| format!("http://{}", tier.listen()), ToString::to_string)
 }
 
-/// The note on the history of `try`, once nothing more is added to it.
+/// Waits while `try` is loading a history, and returns the note that describes it.
 async fn await_history(store: &Store, domain: &str) -> Result<Option<Note>, Failure> {
     let mut progress = Progress::of(store, domain).await?;
     let mut idle_polls = 0;

@@ -1,4 +1,4 @@
-//! Prints a report's figures or rows in one of three forms.
+//! Prints a report as tables, JSON or CSV.
 
 use super::lookup::FoundReport;
 use super::{LANGUAGE, table};
@@ -19,7 +19,7 @@ pub(super) struct Printer<'a> {
     pub(super) rights: Rights,
     pub(super) view: View,
     pub(super) report: FoundReport,
-    /// The address of the pages, for links.
+    /// The URL of the pages, for links.
     pub(super) origin: String,
 }
 
@@ -132,7 +132,7 @@ fn for_programs(format: Format) -> Style {
     Style { format, separator: Separator::Comma, reader: Reader::Program }
 }
 
-/// A file gets the bytes as they are. On a terminal, customers' names must steer nothing.
+/// On a terminal, control characters in customers' names are neutralised. A file gets the bytes unchanged.
 fn write(bytes: &[u8]) -> Result<(), Failure> {
     let mut output = std::io::stdout().lock();
     let written = if output.is_terminal() {

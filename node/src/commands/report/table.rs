@@ -1,4 +1,4 @@
-//! Reports as tables for a terminal.
+//! Formats reports as tables for a terminal.
 
 use super::LANGUAGE;
 use crate::terminal;
@@ -9,9 +9,9 @@ use reports::file_formats::{Cell, ListCells, Reader};
 use reports::rows::{List, ListRow};
 use reports::{Measure, QueryResult, Unit};
 
-/// Characters after which a column's title goes on in the next line.
+/// Column titles are wrapped at this many characters.
 const TITLE_WIDTH: usize = 10;
-/// In place of a figure that is not known.
+/// Shown for a figure that is not known.
 const UNKNOWN: &str = "-";
 
 /// The rows and their totals. Without groupings, a line for each measure.
@@ -77,7 +77,7 @@ fn wrapped(title: &str) -> String {
     lines.join("\n")
 }
 
-/// The columns after the texts are figures.
+/// Right-aligns the figures, which follow the text columns.
 fn finish(mut table: Table, text_columns: usize) -> String {
     for (index, column) in table.column_iter_mut().enumerate() {
         column.set_padding((0, 2));

@@ -1,4 +1,4 @@
-//! STOP, START and HELP.
+//! Recognises the SMS keywords STOP, START and HELP, and chooses their replies.
 
 use crate::incoming::update::Update;
 use crate::incoming::{Keyword, Wish};
@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 use store::{Result, validation as limits};
 use texts::text;
 
-/// Carriers require these, so they hold whatever the settings say.
+/// Carriers require these keywords, so they apply regardless of the settings.
 const STANDARD_STOP: &str = "STOP, STOPALL, UNSUBSCRIBE, CANCEL, END, QUIT, OPTOUT, REVOKE";
 const STANDARD_START: &str = "START, YES, UNSTOP";
 const STANDARD_HELP: &str = "HELP, INFO";
@@ -23,7 +23,7 @@ pub(super) const FIELDS: &[Field] = &[
     Field::new("help_reply", "sms.help_reply", Control::Textarea),
 ];
 
-/// The words of one language, divided by commas, and their answers.
+/// The comma-separated keywords of one language, and their replies.
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
 #[serde(default)]
 pub(super) struct Language {
@@ -91,12 +91,12 @@ impl Language {
     }
 }
 
-/// Without case, the signs around it, and the gaps of `opt-out` and `stop all`.
+/// Ignores case, surrounding punctuation, and the separators in `opt-out` and `stop all`.
 fn plain(text: &str) -> String {
     text.trim_matches(|c: char| !c.is_alphanumeric()).to_uppercase().replace([' ', '-'], "")
 }
 
-/// The keyword that a message is. One that the provider has answered gets no second answer.
+/// Finds the keyword that a message consists of. If the provider has already replied, we do not.
 pub(super) fn of(languages: &[Language], provider_answers: bool, update: &Update) -> Option<Keyword> {
     let text = plain(&update.text);
     let answered = match update.opt.as_str() {

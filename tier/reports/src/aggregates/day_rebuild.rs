@@ -1,5 +1,5 @@
-//! The sums of some hours of one day, made anew from the facts. Nothing is ever added to a stored sum, so running sums
-//! equal rebuilt ones.
+//! Recomputes the aggregates of some hours of one day from the facts. Stored aggregates are replaced, never incremented,
+//! so they always equal the result of a full rebuild.
 
 use super::encoding::{Aggregate, FORMAT};
 use super::grouping_set::{GroupingSet, Level};
@@ -13,16 +13,16 @@ use messages::{DAY_MS, Db, Result, Tx};
 use std::collections::BTreeSet;
 use std::ops::{Range, RangeInclusive};
 
-/// More facts are read hour by hour, and an hour with more in slices.
+/// Above this number, facts are read hour by hour, and a busier hour is read in slices.
 const FACTS_AT_ONCE: i64 = 10_000;
 const ROWS_AT_ONCE: usize = 24;
 
-/// Hours of one day, by their beginnings.
+/// The start times of some hours of one day.
 #[derive(Debug, Clone, Default)]
 pub(super) struct Hours(BTreeSet<i64>);
 
 impl Hours {
-    /// Adds those of a day that touch some time.
+    /// Adds the hours of `day` that overlap `time`.
     pub(super) fn add(&mut self, day: i64, time: RangeInclusive<i64>) {
         let first = floor(*time.start(), HOUR_MS).max(day);
         self.0.extend((first..=(*time.end()).min(day + DAY_MS - 1)).step_by(HOUR_MS as usize));
@@ -35,7 +35,7 @@ impl Hours {
     }
 }
 
-/// The rows that replace those of some hours, and of their day.
+/// The new aggregates for some hours and for their day.
 pub(super) struct DayRebuild {
     fact: Fact,
     day: i64,
@@ -45,7 +45,7 @@ pub(super) struct DayRebuild {
 }
 
 impl DayRebuild {
-    /// Reads and adds up. The time of agents counts up to `as_of`.
+    /// Reads and aggregates the facts. Agents' time is counted up to `as_of`.
     pub(super) async fn make(
         db: &Db,
         domain: &str,
@@ -171,7 +171,7 @@ async fn aggregate_hours(
     Ok(rows)
 }
 
-/// A busy hour. Only one slice's facts are in memory at a time.
+/// Aggregates a busy hour, with only one slice of its facts in memory at a time.
 async fn aggregate_in_slices(
     db: &Db,
     domain: &str,

@@ -1,11 +1,16 @@
-//! The bytes of a row of sums. They are columns, so that an answer decodes only those that it needs.
+//! The binary format of an aggregate. It is columnar, so that a query decodes only the columns that it needs.
 //!
-//! `cells` is a list of sections. The first has a byte for each cell: its quarter of the hour, or 0 in a day. Then one for each
-//! dimension of the cut: the number of its names, the names, and each cell's index among them. Then one for each series of the
-//! fact, empty if no cell has a value. A cell with one value has twice that value plus 1; any other has twice its count, and
-//! then its sum unless the count is 0.
+//! `cells` is a list of sections:
 //!
-//! `spreads` has a section for each series. Within it, each cell with several values has a section: see [`Part::distribution`].
+//! 1. One section with a byte for each cell: its quarter of the hour, or 0 in a daily aggregate.
+//! 2. One for each dimension: the number of distinct names, the names, and each cell's index into them.
+//! 3. One for each series, which is empty if no cell has a value.
+//!
+//! In a series, a cell with a single value stores twice that value plus 1. Any other cell stores twice its count,
+//! followed by its sum unless the count is 0.
+//!
+//! `spreads` has a section for each series. Within it, each cell with several values has a section: see
+//! [`Part::distribution`].
 
 use super::grouping_set::GroupingSet;
 use super::tally::{Part, Tally};
@@ -14,11 +19,11 @@ use crate::Dimension;
 use crate::dictionary::Series;
 use messages::{Error, Result};
 
-/// The version of these bytes, of the cuts, and of the meaning of series. Sums of another are built anew.
+/// The version of this encoding, the grouping sets and the meaning of the series. Older aggregates are rebuilt.
 pub(crate) const FORMAT: i64 = 2;
 
 record! {
-    /// A row of sums. An answer that needs no histogram reads no `spreads`.
+    /// A row of `fact_sum`. A query that needs no histogram does not read `spreads`.
     pub struct Aggregate { pub(crate) began_at: i64, pub(crate) cells: Vec<u8>, pub(crate) spreads: Vec<u8> }
 }
 
@@ -73,14 +78,14 @@ impl Encoder {
 /// The keys of all cells in one dimension.
 pub(crate) struct Keys<'a> {
     pub(crate) names: Vec<&'a str>,
-    /// For each cell, into `names`.
+    /// Each cell's index into `names`.
     pub(crate) indexes: Vec<usize>,
 }
 
 /// A row, split into its sections.
 pub(crate) struct Sections<'a> {
     set: GroupingSet,
-    /// For each cell.
+    /// Each cell's quarter of the hour.
     pub(crate) quarters: &'a [u8],
     keys: Vec<&'a [u8]>,
     series: Vec<&'a [u8]>,

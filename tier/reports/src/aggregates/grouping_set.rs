@@ -1,14 +1,15 @@
-//! The cuts in which sums are kept. An answer reads the first that has its dimensions.
+//! The combinations of dimensions that aggregates are stored for. A query reads the smallest set that has all its
+//! dimensions.
 
 use crate::Dimension::{self, *};
 use crate::period::HOUR_MS;
 use messages::DAY_MS;
 use messages::reporting::facts::Fact;
 
-/// The time that one row of sums covers, in UTC.
+/// The time that one aggregate row covers, in UTC.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Level {
-    /// Its cells tell the quarter-hours apart.
+    /// Has separate cells for each quarter-hour.
     Hour,
     /// It exists once the day is over.
     Day,
@@ -23,7 +24,7 @@ impl Level {
     }
 }
 
-/// Sums with a cell for each combination of some dimensions.
+/// Its aggregates have a cell for each combination of the values of `dimensions`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) struct GroupingSet {
     pub(crate) fact: Fact,
@@ -34,7 +35,7 @@ pub(crate) struct GroupingSet {
 
 type Choices = &'static [&'static [Dimension]];
 
-/// The narrow cuts by the hour, and those by the day, smallest first. A change needs a new `FORMAT`.
+/// The partial hourly sets and the daily sets, smallest first. Increase `FORMAT` when you change them.
 fn choices(fact: Fact) -> (Choices, Choices) {
     match fact {
         Fact::Leg => (
@@ -62,12 +63,13 @@ fn choices(fact: Fact) -> (Choices, Choices) {
 }
 
 impl GroupingSet {
-    /// The cut by the hour with all dimensions. It answers whatever no other can, and the days are made of it.
+    /// The hourly set with all dimensions. It serves the queries that no other set can, and daily aggregates are built
+    /// from it.
     pub(crate) fn full(fact: Fact) -> Self {
         Self { fact, number: 0, level: Level::Hour, dimensions: Dimension::of(fact) }
     }
 
-    /// Those of a level, smallest first.
+    /// The sets of a level, smallest first.
     pub(crate) fn all(fact: Fact, level: Level) -> Vec<Self> {
         let (hours, days) = choices(fact);
         let hours = hours.iter().map(|dimensions| (Level::Hour, *dimensions));
@@ -77,7 +79,7 @@ impl GroupingSet {
         sets.chain([Self::full(fact)]).filter(|set| set.level == level).collect()
     }
 
-    /// The smallest of a level that has some dimensions.
+    /// The smallest set of a level that has the needed dimensions.
     pub(crate) fn smallest(fact: Fact, level: Level, needed: &[Dimension]) -> Option<Self> {
         Self::all(fact, level).into_iter().find(|set| needed.iter().all(|it| set.dimensions.contains(it)))
     }

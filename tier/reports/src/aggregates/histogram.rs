@@ -1,8 +1,8 @@
-//! Histograms whose buckets begin at round numbers: whole seconds up to 100 are exact.
+//! Histograms whose buckets start at round numbers: whole seconds up to 100 are exact.
 
 /// Values below this have a bucket each.
 const EXACT: u64 = 100;
-/// The three leading digits of a value, in bands: where each begins, the width of its buckets, and its first bucket.
+/// The three leading digits of a value, in bands: where each starts, the width of its buckets, and its first bucket.
 const BANDS: [Band; 3] = [
     Band { digits: 100, width: 2, bucket: 0 },
     Band { digits: 200, width: 5, bucket: 50 },
@@ -21,7 +21,6 @@ struct Band {
     bucket: u64,
 }
 
-/// The bucket of a value.
 pub(super) fn bucket_of(value: u64) -> u16 {
     if value < EXACT {
         return value as u16;
@@ -69,7 +68,7 @@ impl Histogram {
         self.counts[index] = self.counts[index].saturating_add(count);
     }
 
-    /// The buckets that have values, rising, with their counts.
+    /// The non-empty buckets in ascending order, with their counts.
     pub(super) fn buckets(&self) -> Vec<(u16, u32)> {
         let mut buckets = self.listed.clone();
         buckets.sort_unstable_by_key(|(bucket, _)| *bucket);
@@ -83,7 +82,7 @@ impl Histogram {
         buckets
     }
 
-    /// The beginning of the bucket with the value of this rank, from 1.
+    /// The lower bound of the bucket that holds the value of this rank. Ranks start at 1.
     pub(super) fn value_of_rank(&self, rank: u64) -> Option<u64> {
         let mut passed = 0;
         let holder = self.buckets().into_iter().find(|(_, count)| {

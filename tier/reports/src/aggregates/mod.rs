@@ -1,6 +1,7 @@
-//! Sums of facts by the hour and by the day, which answers read in place of the facts.
+//! Hourly and daily aggregates, which queries read instead of the facts.
 //!
-//! Each change of a fact leaves a note of its time (`messages::facts::changes`). [`advance`] makes the sums of those hours anew.
+//! Every change to a fact records its time range (`messages::reporting::facts::changes`). [`advance`] recomputes the
+//! aggregates of those hours.
 
 mod day_rebuild;
 mod encoding;
@@ -22,14 +23,14 @@ pub(crate) use tally::{Part, Tally};
 use messages::reporting::facts::changes::{self, ONWARDS};
 use messages::{Result, Store};
 
-/// Brings a domain's sums up to now. It may run beside the job, in any process.
+/// Brings a domain's aggregates up to date. Any process may call it while the background job runs.
 pub async fn catch_up(store: &Store, domain: &str) -> Result {
     while advance(store, domain).await? == Progress::Behind {}
     Ok(())
 }
 
-/// Makes all sums of a domain anew from its facts. It may run beside the job, in any process. If it is stopped, the job
-/// finishes its work.
+/// Recomputes all aggregates of a domain. Any process may call it while the background job runs. If it is interrupted,
+/// the job finishes the work.
 pub async fn rebuild(store: &Store, domain: &str) -> Result {
     let tx = store.begin().await?;
     changes::note_bulk(&tx, domain, 0..=ONWARDS).await?;

@@ -1,4 +1,5 @@
-//! A round of work on a domain's sums: the notes of change are read, then the facts, and a note goes with the new sums.
+//! One refresh of a domain's aggregates. It reads the change records and then the facts, and deletes each record in the
+//! transaction that stores the new aggregates.
 
 use super::day_rebuild::{DayRebuild, Hours};
 use super::grouping_set::GroupingSet;
@@ -10,7 +11,7 @@ use messages::sql::Statement;
 use messages::{DAY_MS, Db, Result, Store, Tx};
 use std::collections::BTreeMap;
 
-/// Notes of one round.
+/// The most change records that one round processes.
 const CHANGES_MAX: usize = 100_000;
 
 record! {
@@ -18,10 +19,10 @@ record! {
     pub struct Change { id: String, fact: Fact, first_at: i64, last_at: i64 }
 }
 
-/// Whether a round has left work.
+/// Whether work remains after a round.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Progress {
-    /// The sums have every change from before the round.
+    /// The aggregates have every change from before the round.
     Current,
     /// Another round should follow at once.
     Behind,
@@ -31,7 +32,7 @@ pub enum Progress {
 #[derive(Default)]
 struct DayWork {
     hours: BTreeMap<Fact, Hours>,
-    /// Those that end on this day. One that begins earlier is shortened, and takes a round for each day.
+    /// The changes that end on this day. One that starts earlier is shortened, and takes a round for each day.
     changes: Vec<Change>,
 }
 
@@ -42,7 +43,7 @@ impl DayWork {
     }
 }
 
-/// Works off a domain's notes of change, newest day first, and counts its agents' time up to now.
+/// Processes a domain's change records, newest day first, and counts its agents' time up to now.
 pub async fn advance(store: &Store, domain: &str) -> Result<Progress> {
     let Some(mut state) = State::read_or_create(store, domain).await? else { return Ok(Progress::Current) };
     let now = store.now().max(state.as_of);
@@ -65,14 +66,14 @@ pub async fn advance(store: &Store, domain: &str) -> Result<Progress> {
     let mut present = days.remove(&today).unwrap_or_default();
     present.hours.entry(Fact::Presence).or_default().add(today, state.as_of..=as_of);
     if as_of == today + DAY_MS {
-        // The day is over, and gets its own sums.
+        // The day is over, and gets its own aggregates.
         for fact in Fact::ALL {
             present.hours.entry(fact).or_default();
         }
     }
 
     let mut is_behind = !has_all_changes || as_of < now;
-    // The present comes last: it moves `as_of`, which promises all the rest.
+    // Today comes last, because it advances `as_of`, which promises that all earlier changes are included.
     for (day, work) in days.into_iter().rev().chain([(today, present)]) {
         let updated = DayUpdate::make(store, domain, day, work, as_of).await?;
         is_behind |= !updated.shortened.is_empty();
@@ -109,7 +110,7 @@ impl DayUpdate {
         for change in work.changes {
             let last_at = match change.fact {
                 _ if change.first_at >= day => None,
-                // A span may have begun on any day before. At midnight sharp, the day shows none.
+                // A status may have started on any earlier day. At exactly midnight, this day has no rows to show that.
                 Fact::Presence if has_presence || as_of == day => Some(day - 1),
                 fact => latest_before(db, domain, fact, day).await?,
             };
@@ -139,7 +140,7 @@ impl DayUpdate {
     }
 }
 
-/// The last time before a day that has a fact or a sum, so that empty years cost nothing.
+/// The latest time before `day` with a fact or an aggregate, so that empty years are skipped.
 async fn latest_before(db: &Db, domain: &str, fact: Fact, day: i64) -> Result<Option<i64>> {
     let (table, time) = (fact.word(), fact.time_column());
     let of_facts = match fact {

@@ -1,4 +1,4 @@
-//! Facts or finer sums in memory, on their way into the rows of a cut.
+//! Collects facts or hourly aggregates in memory, and encodes them for each grouping set.
 
 use super::encoding::{Aggregate, Encoder, Sections};
 use super::grouping_set::{GroupingSet, Level};
@@ -11,7 +11,7 @@ use crate::period::{QUARTER_MS, floor};
 use messages::Result;
 use messages::reporting::facts::Fact;
 
-/// The most that a fact has.
+/// The most dimensions that any kind of fact has.
 const DIMENSIONS_MAX: usize = 9;
 
 /// The time and the keys of an entry or a cell.
@@ -21,7 +21,7 @@ struct CellKey {
     keys: [u32; DIMENSIONS_MAX],
 }
 
-/// An entry's index, with its place in a cut.
+/// An entry's index, with its key in a grouping set.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 struct KeyedEntry {
     place: CellKey,
@@ -127,7 +127,7 @@ impl<'a> Table<'a> {
     }
 }
 
-/// A cell's values of one series. A single value is its own spread.
+/// Adds up a cell's values of one series. A single value needs no separate distribution.
 fn tally_of(cell: &[KeyedEntry], column: &[Part<'_>], has_distribution: bool) -> Tally {
     let mut tally = Tally::default();
     for keyed in cell {

@@ -1,4 +1,4 @@
-//! The values of a series, added up.
+//! Accumulates the count, sum and distribution of a series.
 
 use super::histogram::{Histogram, bucket_of};
 use super::varint::Reader;
@@ -8,7 +8,7 @@ use super::varint::Reader;
 pub(crate) struct Part<'a> {
     pub(crate) count: u64,
     pub(super) sum: u64,
-    /// Of several values: their maximum, then the steps from bucket to bucket, each with a count.
+    /// If there are several values: their maximum, then pairs of a bucket delta and a count.
     pub(super) distribution: &'a [u8],
 }
 
@@ -24,7 +24,7 @@ pub(super) struct Distribution {
     pub(super) histogram: Histogram,
 }
 
-/// Any number of parts together.
+/// The total of any number of parts.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Tally {
     pub(crate) count: u64,
@@ -45,7 +45,7 @@ impl Tally {
         self.distribution.as_ref().map(|distribution| distribution.max)
     }
 
-    /// By the nearest rank.
+    /// Uses the nearest-rank method.
     pub(crate) fn percentile(&self, percent: u8) -> Option<u64> {
         self.distribution.as_ref()?.histogram.value_of_rank((self.count * u64::from(percent)).div_ceil(100))
     }

@@ -6,7 +6,7 @@ use strum::VariantArray;
 use texts::text;
 
 words! {
-    /// The subject of a question.
+    /// The subject of a query.
     #[derive(Hash, ts_rs::TS, VariantArray)]
     #[ts(rename = "ReportDataSet")]
     pub enum DataSet {
@@ -20,10 +20,10 @@ words! {
 }
 
 impl DataSet {
-    /// All.
+    /// Every data set.
     pub const ALL: &[Self] = Self::VARIANTS;
 
-    /// Its name for people.
+    /// The title that screens and files show.
     #[must_use]
     pub fn title(self, language: Language) -> &'static str {
         let text = match self {
@@ -37,7 +37,7 @@ impl DataSet {
         text.in_language(language)
     }
 
-    /// A sentence about it.
+    /// A one-sentence description.
     #[must_use]
     pub fn about(self, language: Language) -> &'static str {
         let text = match self {
@@ -51,7 +51,7 @@ impl DataSet {
         text.in_language(language)
     }
 
-    /// Its measures.
+    /// The measures that a query of this data set can use.
     #[must_use]
     pub fn measures(self) -> &'static [Measure] {
         use Measure::*;

@@ -8,7 +8,7 @@ use strum::VariantArray;
 use texts::text;
 
 words! {
-    /// A property of facts. The id of a span of time is its beginning in RFC 3339, with the zone's offset.
+    /// A property of facts. The ID of a time interval is its start in RFC 3339, with the zone's offset.
     #[derive(Hash, ts_rs::TS, VariantArray)]
     #[ts(rename = "ReportDimension")]
     pub enum Dimension {
@@ -45,10 +45,10 @@ words! {
 }
 
 impl Dimension {
-    /// All, those of time first.
+    /// Every dimension, with the time dimensions first.
     pub const ALL: &[Self] = Self::VARIANTS;
 
-    /// Its name for people.
+    /// The title that screens and files show.
     #[must_use]
     pub fn title(self, language: Language) -> &'static str {
         let text = match self {
@@ -86,7 +86,7 @@ impl Dimension {
         self <= Self::HourOfDay
     }
 
-    /// Those of a fact, beside time, in their stored order. A change needs a new `sums::FORMAT`.
+    /// A fact's dimensions other than time, in stored order. Increase `aggregates::FORMAT` when you change them.
     pub(crate) fn of(fact: Fact) -> &'static [Self] {
         use Dimension::*;
         match fact {
@@ -101,7 +101,7 @@ impl Dimension {
         }
     }
 
-    /// The id of a key of time as a number: a weekday, an hour, or Unix milliseconds.
+    /// Parses the ID of a time value into a weekday, an hour or Unix milliseconds.
     pub(crate) fn read_time(self, id: &str) -> Result<i64> {
         let number = match self {
             Self::Weekday => id.parse().ok().filter(|day| (1..=7).contains(day)),

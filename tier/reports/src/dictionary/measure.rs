@@ -1,4 +1,4 @@
-//! The parts of a measure.
+//! The properties of a measure: its unit, formula, title and definition.
 
 use super::{Dimension, Measure, Series};
 use crate::rows::List;
@@ -29,7 +29,7 @@ words! {
     pub enum GoodDirection { Neither = "neither", Up = "up", Down = "down" }
 }
 
-/// The way from series to a figure. All series of a formula belong to one fact.
+/// How a figure is calculated from series. All series of a formula belong to one kind of fact.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Formula {
     /// The number of values.
@@ -38,7 +38,7 @@ pub(crate) enum Formula {
     Sum(Series),
     Mean(Series),
     Max(Series),
-    /// The least value that so many percent do not exceed.
+    /// The smallest value that this percentage of values does not exceed.
     Percentile(Series, u8),
     /// One count divided by another.
     Share(Series, Series),
@@ -77,10 +77,10 @@ pub(super) struct Definition {
 }
 
 impl Measure {
-    /// All, in the dictionary's order.
+    /// Every measure, in the dictionary's order.
     pub const ALL: &[Self] = Self::VARIANTS;
 
-    /// Its name for people.
+    /// The title that screens and files show.
     #[must_use]
     pub fn title(self, language: Language) -> &'static str {
         self.definition().title.in_language(language)
@@ -92,7 +92,7 @@ impl Measure {
         self.definition().in_words.in_language(language)
     }
 
-    /// Its unit.
+    /// The unit of the measure's values.
     #[must_use]
     pub fn unit(self) -> Unit {
         self.definition().unit
@@ -116,13 +116,13 @@ impl Measure {
         matches!(self.definition().formula, Formula::Count(_) | Formula::Sum(_))
     }
 
-    /// The list that shows the facts behind it.
+    /// The list that a drill-down opens.
     #[must_use]
     pub fn list(self) -> List {
         if self.fact() == Fact::Traffic { List::Traffic } else { List::Legs }
     }
 
-    /// Whether its facts have a dimension. It is empty in rows of any other, and under a filter of one.
+    /// Whether the measure's facts have a dimension. The measure is empty when grouped or filtered by any other.
     #[must_use]
     pub fn has(self, dimension: Dimension) -> bool {
         dimension.is_time() || Dimension::of(self.fact()).contains(&dimension)

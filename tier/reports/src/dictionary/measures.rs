@@ -1,4 +1,4 @@
-//! The table of measures. It makes the API, the files, the builder's choices and the data dictionary.
+//! The table of all measures. The API, exports, the report builder and the data dictionary are driven by it.
 
 use super::measure::{Definition, Formula::*};
 use super::{GoodDirection, Series::*, Unit};
@@ -9,7 +9,7 @@ use texts::text;
 macro_rules! measures {
     ($($name:ident = $word:literal, $unit:ident, $good:ident, $formula:expr;)*) => {
         words! {
-            /// A figure.
+            /// A metric that reports can show.
             #[derive(Hash, ts_rs::TS, strum::VariantArray)]
             #[ts(rename = "ReportMeasure")]
             pub enum Measure { $($name = $word),* }

@@ -1,4 +1,4 @@
-//! Data sets, measures and dimensions, with their words.
+//! The data dictionary: data sets, measures and dimensions, with their titles and definitions.
 
 mod data_set;
 mod dimension;
@@ -20,25 +20,23 @@ use schemars::JsonSchema;
 use serde::Serialize;
 use ts_rs::TS;
 
-/// All that can be asked, in one language.
+/// Everything that a query can use, described in one language.
 #[derive(Debug, Clone, Serialize, TS, JsonSchema)]
 #[ts(rename = "ReportDictionary")]
+#[allow(missing_docs, reason = "a plain record")]
 pub struct Dictionary {
-    /// The data sets.
     pub data_sets: Vec<DataSetEntry>,
-    /// The measures.
     pub measures: Vec<MeasureEntry>,
-    /// The dimensions.
     pub dimensions: Vec<DimensionEntry>,
     /// The periods that are relative to today.
     pub spans: Vec<SpanEntry>,
-    /// The columns of [`List::Legs`].
+    /// The columns of the list of contacts.
     pub leg_columns: Vec<ColumnEntry>,
-    /// The columns of [`List::Traffic`].
+    /// The columns of the list of messages.
     pub traffic_columns: Vec<ColumnEntry>,
 }
 
-/// A data set with its words.
+/// A data set, with the measures and dimensions that it has.
 #[derive(Debug, Clone, Serialize, TS, JsonSchema)]
 #[ts(rename = "ReportDataSetEntry")]
 #[allow(missing_docs, reason = "as the methods of DataSet")]
@@ -51,7 +49,7 @@ pub struct DataSetEntry {
     pub dimensions: Vec<Dimension>,
 }
 
-/// A measure with its words.
+/// A measure, with its title and definition.
 #[derive(Debug, Clone, Serialize, TS, JsonSchema)]
 #[ts(rename = "ReportMeasureEntry")]
 #[allow(missing_docs, reason = "as the methods of Measure")]
@@ -68,7 +66,7 @@ pub struct MeasureEntry {
     pub dimensions: Vec<Dimension>,
 }
 
-/// A dimension with its words.
+/// A dimension, with its title and its fixed values.
 #[derive(Debug, Clone, Serialize, TS, JsonSchema)]
 #[ts(rename = "ReportDimensionEntry")]
 #[allow(missing_docs, reason = "as the methods of Dimension")]
@@ -80,7 +78,7 @@ pub struct DimensionEntry {
     pub values: Vec<Key>,
 }
 
-/// A span with its words.
+/// A relative period, with its title.
 #[derive(Debug, Clone, Serialize, TS, JsonSchema)]
 #[ts(rename = "ReportSpanEntry")]
 #[allow(missing_docs, reason = "as the methods of Span")]

@@ -1,10 +1,10 @@
-//! Series: the values that facts are observed for. Sums keep the count and the sum of each.
+//! A series is a raw value that is taken from each fact, such as its wait. Aggregates keep the count and sum of each.
 
 use messages::reporting::facts::Fact;
 use strum::VariantArray;
 
-/// A fact gives a series one value, or none where it does not apply or is not known. Times are in milliseconds. A series
-/// that is only counted takes 1. A change of this list needs a new `sums::FORMAT`.
+/// A fact gives a series one value, or none if it does not apply or is not known. Times are in milliseconds, and a series
+/// that is only counted has the value 1. Increase `aggregates::FORMAT` when you change this list.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, VariantArray)]
 pub(crate) enum Series {
     Leg,
@@ -19,7 +19,7 @@ pub(crate) enum Series {
     IsUnreplied,
     IsInTime,
     IsInBusinessTime,
-    /// Of the legs that the service level counts.
+    /// Only legs that count towards the service level have a value.
     Service,
     BusinessService,
     Transferred,
@@ -89,7 +89,7 @@ pub(crate) enum Series {
 }
 
 impl Series {
-    /// Those of a fact, in their stored order. Every such fact has a value of the first.
+    /// The series of a kind of fact, in stored order. Every such fact has a value for the first one.
     pub(crate) fn of(fact: Fact) -> &'static [Self] {
         let (first, last) = match fact {
             Fact::Leg => (Self::Leg, Self::BusinessResolution),
@@ -109,12 +109,12 @@ impl Series {
         Fact::ALL.into_iter().find(has).expect("every series is within a fact's range")
     }
 
-    /// The series of the same facts that each of them has a value of.
+    /// The series that counts every fact of the same kind.
     pub(crate) fn every_fact(self) -> Self {
         Self::of(self.fact())[0]
     }
 
-    /// Whether sums keep its histogram and its maximum too.
+    /// Whether aggregates keep its histogram and its maximum too.
     pub(crate) fn has_distribution(self) -> bool {
         use Series::*;
         matches!(

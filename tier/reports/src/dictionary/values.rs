@@ -1,10 +1,10 @@
-//! The names of the values that are fixed words.
+//! The display names of the fixed values of dimensions, such as channels and outcomes.
 
 use super::Dimension;
 use crate::{Key, Language};
 use texts::{Text, text};
 
-/// A stored word with its name.
+/// A stored value with its display name.
 type Value = (&'static str, Text);
 
 /// Lists stored values. The name of each is the text `DIMENSION.VALUE`.
@@ -22,7 +22,7 @@ const CHANNELS: &[Value] = values!["channel":
 
 const DIRECTIONS: &[Value] = values!["direction": "inbound", "outbound", "external"];
 
-/// Those of legs, then those that only runs and bots have.
+/// The outcomes of legs, followed by those that only flow runs and bot sessions have.
 const OUTCOMES: &[Value] = values!["outcome":
     "completed", "abandoned", "closed", "expired", "owner_lost", "moved", "refused", "unknown", "automatic",
     "transferred", "overflow", "desk_lost", "agent_gone", "busy", "no_answer", "wrong_number", "cancelled",
@@ -35,14 +35,14 @@ const PRESENCES: &[Value] = values!["presence":
     "unavailable:wrap_up", "unavailable:new", "unavailable:signed out", "unavailable:logged out",
 ];
 
-/// The desk's, in a domain without reasons of its own.
+/// The desk's default reasons for rejecting an offer.
 const DECLINE_REASONS: &[Value] = values!["decline_reason": "busy", "wrong-skill", "leaving"];
 
 const AUTHORS: &[Value] = values!["author": "customer", "agent", "bot", "system"];
 
 const SCORES: &[Value] = values!["score": "1", "2", "3", "4", "5"];
 
-/// Those with which a message to a provider can fail.
+/// The reasons why a message to a provider can fail.
 const CAUSES: &[Value] = values!["cause":
     "no_recipient", "opted_out", "window_closed", "rejected", "filtered", "blocked_country", "no_mms",
     "unregistered", "restricted", "too_large", "credentials", "encryption", "provider_down",
@@ -65,7 +65,7 @@ impl Dimension {
         }
     }
 
-    /// Its keys, as far as they are fixed words.
+    /// The dimension's fixed values, if it has any.
     #[must_use]
     pub fn values(self, language: Language) -> Vec<Key> {
         let key =
@@ -73,7 +73,7 @@ impl Dimension {
         self.fixed_values().iter().map(key).collect()
     }
 
-    /// The name of a value. Any that is no fixed word, and not empty, is its own name.
+    /// The display name of a value. One that users define, such as a tag, is its own name.
     #[must_use]
     pub fn name_of(self, id: &str, language: Language) -> &str {
         match self.fixed_values().iter().find(|(word, _)| *word == id) {

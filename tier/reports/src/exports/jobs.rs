@@ -1,7 +1,7 @@
-//! The jobs of the reporting API.
+//! The export jobs of the reporting API.
 //!
-//! A job is a stored request. Its file is written when it is fetched, so there is none that an erasure must find, that a
-//! backup would carry, or that a killed instance leaves half done.
+//! A job is only a stored request, and its file is generated during the download. So no file has to be erased, ends up in
+//! a backup, or is left half written by a crash.
 
 use crate::api_keys::Key;
 use crate::file_formats::{Format, Separator};
@@ -14,23 +14,22 @@ use messages::{DAY_MS, Db, Error, Result, Tx, Write, leases, new_id};
 use serde::{Deserialize, Serialize};
 use std::ops::Range;
 
-/// The life of a job.
+/// How long a job is kept.
 pub const KEPT_MS: i64 = 7 * DAY_MS;
-/// Jobs of a key. A further one replaces the oldest.
+/// The most jobs that a key can have. A further job replaces the oldest.
 pub const JOBS_MAX: usize = 1_000;
 
 /// The file that a job asks for.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[allow(missing_docs, reason = "a plain record")]
 pub struct ExportRequest {
-    /// The list.
     pub list: List,
-    /// The format.
     pub format: Format,
     /// The separator of CSV.
     pub separator: Separator,
     /// The IANA zone of its times.
     pub zone: String,
-    /// The time of its rows, in Unix milliseconds.
+    /// The time range of the rows, in Unix milliseconds.
     pub within: Range<i64>,
 }
 
@@ -48,12 +47,12 @@ impl ExportRequest {
     }
 }
 
-/// A job.
+/// A stored request for an export.
 #[derive(Debug, Clone, PartialEq, Eq)]
+#[allow(missing_docs, reason = "a plain record")]
 pub struct Job {
-    /// Its id, which is its file's too.
+    /// Also the ID of the job's file.
     pub id: String,
-    /// Its request.
     pub export: ExportRequest,
     /// The time of the request.
     pub made_at: i64,
@@ -66,7 +65,7 @@ impl FromRow for Job {
 }
 
 impl Job {
-    /// Whether the store has followed the cluster's events up to the end of its time, or up to its request.
+    /// Whether the cluster's events are stored up to the end of the time range, or up to the request if that is earlier.
     pub async fn is_done(&self, db: &Db, domain: &str) -> Result<bool> {
         let lag_ms = leases::lag(db, domains::EVENTS, Some(domain)).await?;
         Ok(db.now() - lag_ms >= self.export.within.end.min(self.made_at))

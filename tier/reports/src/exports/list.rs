@@ -1,4 +1,4 @@
-//! A list's file, page by page. Its memory is that of one page.
+//! Streams a list as a file, with only one page of rows in memory.
 
 use crate::file_formats::{Encoder, Heading, ListCells, Style};
 use crate::rows::{self, LIMIT_MAX, List, ListRow, RowQuery};
@@ -7,25 +7,23 @@ use messages::{Result, Store};
 
 /// The request for a list's file.
 #[derive(Debug, Clone)]
+#[allow(missing_docs, reason = "a plain record")]
 pub struct Listing {
-    /// The list.
     pub list: List,
-    /// Its rows. The cursor and the limit are not read.
+    /// The cursor and the limit are ignored.
     pub query: RowQuery,
-    /// The reader's rights.
     pub rights: Rights,
-    /// The choices for the file.
     pub style: Style,
     /// The name of its sheet.
     pub title: String,
-    /// The address of the staff's pages, for links.
+    /// The URL of the staff's pages, for links.
     pub origin: String,
 }
 
 /// A whole file with a list's first rows.
 #[derive(Debug, Clone)]
+#[allow(missing_docs, reason = "a plain record")]
 pub struct Excerpt {
-    /// The file.
     pub bytes: Vec<u8>,
     /// The number of its rows.
     pub rows: usize,
@@ -34,7 +32,7 @@ pub struct Excerpt {
 }
 
 impl Listing {
-    /// The file in memory, with so many rows at most.
+    /// Builds the file in memory, with at most `rows_max` rows.
     pub async fn excerpt(self, store: &Store, rows_max: usize) -> Result<Excerpt> {
         let mut file = ListFile::new(store.clone(), self)?;
         file.rows_max = rows_max;
@@ -73,7 +71,7 @@ pub struct ListFile {
 }
 
 impl ListFile {
-    /// Begins the file. Nothing is read yet.
+    /// Starts the file. Nothing is read yet.
     pub fn new(store: Store, mut listing: Listing) -> Result<Self> {
         listing.query.cursor = None;
         listing.query.limit = Some(LIMIT_MAX);
@@ -90,7 +88,7 @@ impl ListFile {
         self.rows
     }
 
-    /// The bytes of the next page, which may be none. After a failure the file cannot be finished.
+    /// Returns the bytes of the next page, which may be empty. After an error the file cannot be finished.
     pub async fn next(&mut self) -> Result<Option<Vec<u8>>> {
         let Some(writer) = self.writer.take() else { return Ok(None) };
         let Listing { list, query, rights, style, .. } = &mut self.listing;

@@ -1,4 +1,4 @@
-//! Lists as files of any length, and the jobs that ask for them.
+//! Exports lists of any length as files, and stores the API's export jobs.
 
 pub mod jobs;
 mod list;

@@ -1,11 +1,11 @@
-//! The wait and the handling time of whole conversations, for the history's file.
+//! Reads the wait and handle time of whole conversations, for the export of the history.
 
 use messages::sql::{Parameter, Statement, marks};
 use messages::{ConversationId, Db, Result};
 use std::collections::HashMap;
 
 record! {
-    /// The sums over a conversation's legs. One that no agent took has no handling time.
+    /// Totals over a conversation's legs. There is no handle time if no agent accepted it.
     pub struct Times {
         pub wait_ms: Option<i64>,
         pub handling_ms: Option<i64>,

@@ -1,4 +1,4 @@
-//! The time of agents: their spans of presence, cut wherever their conversations change.
+//! Calculates agents' time by splitting each status interval wherever their open conversations change.
 
 use super::Values;
 use crate::dictionary::Series;
@@ -7,13 +7,13 @@ use messages::{DAY_MS, Db, Result};
 use std::collections::HashMap;
 use std::ops::Range;
 
-/// The index `leg_long` has the longer legs,
+/// Longer legs are found through the index `leg_long`.
 const SHORT_LEG_MS: i64 = HOUR_MS;
-/// and `presence_long` the longer spans.
+/// Longer status intervals are found through the index `presence_long`.
 const SHORT_SPAN_MS: i64 = DAY_MS;
 
 record! {
-    /// A span of presence with a session.
+    /// An interval in which a signed-in agent had one status.
     pub struct Span {
         agent: String,
         intent: String,
@@ -39,7 +39,7 @@ struct Load {
     unweighed: i64,
 }
 
-/// All that overlaps some time.
+/// The status intervals and legs that overlap a time range.
 pub(crate) struct AgentTime {
     time: Range<i64>,
     spans: Vec<Span>,
@@ -47,7 +47,7 @@ pub(crate) struct AgentTime {
 }
 
 impl AgentTime {
-    /// Whatever is open counts up to the end of that time.
+    /// Intervals and legs that are still open count up to the end of `time`.
     pub(crate) async fn read(db: &Db, domain: &str, time: Range<i64>) -> Result<Self> {
         let select =
             format!("SELECT {} FROM presence p WHERE domain = $1 AND online = 1", Span::columns("p"));
@@ -73,7 +73,7 @@ impl AgentTime {
         Ok(Self { time, spans, work })
     }
 
-    /// Gives each stretch in which nothing changes, within one quarter-hour: its beginning, keys and values.
+    /// Calls `take` with the start, keys and values of each interval without a change. None crosses a quarter-hour.
     pub(crate) fn observe(&self, mut take: impl FnMut(i64, [&str; 2], &Values)) {
         let loads = self.loads();
         let mut values = Values::default();

@@ -1,4 +1,4 @@
-//! The figures of one leg.
+//! Calculates the wait, handle time and service level of one leg, which the screens call a segment.
 
 use super::Values;
 use super::source::Observed;
@@ -41,7 +41,7 @@ impl Leg {
     /// For a SELECT from `leg f`.
     pub(crate) const SELECTED: &str = Self::COLUMNS;
 
-    /// An agent began it, so no customer waited.
+    /// An agent started it, so no customer waited.
     fn is_outreach(&self) -> bool {
         self.origin == "outbound" && self.part == 1
     }
@@ -109,7 +109,7 @@ impl Leg {
         Some(self.is_abandoned() && self.duration_ms().is_some_and(|waited_ms| waited_ms < limit_ms))
     }
 
-    /// As the core counts its service level; `None` for a leg that is no part of it.
+    /// Follows the routing core's service level. Returns `None` for a leg that does not count towards it.
     pub(crate) fn is_in_time(&self, time: Time) -> Option<bool> {
         let target_ms = self.target_ms?;
         match self.answered_at {
@@ -140,7 +140,7 @@ impl Leg {
 }
 
 impl Observed for Leg {
-    /// A leg gets its first reply when it ends. That of an open one is looked up.
+    /// The first reply is stored on a leg when it ends. For an open leg it is looked up in the messages.
     const COLUMNS: &str = "f.part, f.origin, f.channel, f.outcome, f.priority, f.waiting_at, f.answered_at,
         f.contact_ended_at, f.ended_at, f.target_ms, f.short_abandon_ms, f.has_gap, f.agent_messages,
         f.business_wait_ms, f.business_ms, f.shared_ms, f.resolution_ms, f.business_resolution_ms, f.talk_ms, f.hold_ms,

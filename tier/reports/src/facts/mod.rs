@@ -1,4 +1,4 @@
-//! The reading of facts: their keys, and the values that they give to series.
+//! Reads facts from the store, and extracts their dimension keys and series values.
 
 mod agent_time;
 mod leg;

@@ -1,4 +1,4 @@
-//! The figures of one offer, message, rating, run or talk with a bot.
+//! Extracts the series values of an offer, message, rating, flow run or bot session.
 
 use super::Values;
 use super::source::Observed;

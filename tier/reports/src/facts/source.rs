@@ -1,4 +1,4 @@
-//! The SQL of each kind of fact. Sums and lists read the same, so that a figure and the rows behind it agree.
+//! The SQL that reads each kind of fact. Aggregates and lists share it, so that a figure agrees with its drill-down.
 
 use super::others::{BotTalk, Journey, Message, Offer, Rating, Survey};
 use super::{Leg, Values};
@@ -7,7 +7,7 @@ use messages::Result;
 use messages::reporting::facts::Fact;
 use messages::sql::{FromRow, Row, Value};
 
-/// Between the tags of a leg, which are one key: so a leg with two tags is one fact.
+/// A leg's tags are joined into one key, so that a leg with two tags is still one fact.
 pub(crate) const TAG_SEPARATOR: char = '\n';
 
 const TAGS: &str = "(SELECT string_agg(name, '\n') FROM tagging WHERE tagging.conversation = f.conversation)";
@@ -24,7 +24,7 @@ impl FromRow for RawRow {
     }
 }
 
-/// A fact with its columns.
+/// A fact that can be read from a row and turned into series values.
 pub(super) trait Observed: FromRow {
     /// The columns of its fields. The fact's table is `f`, and its leg `l`.
     const COLUMNS: &str;
@@ -39,14 +39,14 @@ pub(crate) struct Source {
     join: &'static str,
     /// The number of a fact's leg.
     pub(crate) part: &'static str,
-    /// It tells a conversation's facts apart.
+    /// The column that distinguishes the facts of one conversation.
     pub(crate) rank: &'static str,
     columns: &'static str,
     observe: fn(&mut Row, &mut Values) -> Result,
 }
 
 impl Source {
-    /// `None` for presence, which lasts.
+    /// Returns `None` for presence, which is an interval rather than a point in time.
     pub(crate) fn of(fact: Fact) -> Option<Self> {
         Some(match fact {
             Fact::Presence => return None,

@@ -1,4 +1,4 @@
-//! CSV, in which no cell is a formula.
+//! Writes CSV files, with protection against formula injection.
 
 use super::{Cell, Column, Encoder, Heading, Kind, Reader, Separator, formula, rfc_3339};
 use jiff::tz::TimeZone;
@@ -103,7 +103,7 @@ mod tests {
     use super::*;
     use crate::Language;
 
-    /// The second half past two of the night in which summer time ends.
+    /// Writes a row with the second 02:30 of the night in which summer time ends.
     fn written(separator: Separator, reader: Reader) -> String {
         let mut file = Box::new(CsvEncoder::new(separator, reader, TimeZone::get("Europe/Madrid").unwrap()));
         let columns = [

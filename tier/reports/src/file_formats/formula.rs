@@ -1,9 +1,9 @@
-//! The guard against formulas in exported cells, and its undoing in imported ones.
+//! Protects exported cells against formula injection, and removes that protection from imported cells.
 
-/// The characters at which a spreadsheet of another locale begins a cell.
+/// The characters at which a spreadsheet of another locale starts a cell.
 const CELL_ENDS: [char; 4] = [';', '\t', '\r', '\n'];
 
-/// Apostrophes are passed over, so that a text which looks guarded is guarded too, and comes back as it was.
+/// Leading apostrophes are skipped, so that a text which looks guarded is guarded again and survives a round trip.
 fn is_formula(part: &str) -> bool {
     part.trim_start_matches(|c: char| c.is_whitespace() || c == '"' || c == '\'')
         .starts_with(['=', '+', '-', '@', '＝', '＋', '－', '＠'])
@@ -20,7 +20,7 @@ pub fn guard(cell: &str) -> String {
     guard_at(cell, |c| CELL_ENDS.contains(&c))
 }
 
-/// The same in a file with another separator. No quotes shield a comma there.
+/// Like [`guard`], for a file with another separator, where cells with a comma are not quoted.
 pub(super) fn guard_commas_too(cell: &str) -> String {
     guard_at(cell, |c| c == ',' || CELL_ENDS.contains(&c))
 }

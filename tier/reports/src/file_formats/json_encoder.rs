@@ -1,4 +1,4 @@
-//! Rows as JSON objects.
+//! Writes rows as JSON objects.
 
 use super::{Cell, Column, Encoder, Heading};
 use jiff::Timestamp;

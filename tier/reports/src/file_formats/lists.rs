@@ -1,4 +1,4 @@
-//! The cells of a list's rows.
+//! Converts the rows of a list into typed cells.
 
 use super::{Cell, Column, Kind, Reader, Record};
 use crate::rows::{self, ColumnEntry, List, ListRow};
@@ -6,7 +6,7 @@ use jiff::tz::TimeZone;
 use std::sync::Arc;
 use texts::text;
 
-/// The way from a list's rows to the cells for one reader.
+/// Converts a list's rows into cells for a person or for a program.
 #[derive(Debug, Clone)]
 pub struct ListCells {
     entries: Vec<ColumnEntry>,
@@ -16,7 +16,7 @@ pub struct ListCells {
 }
 
 impl ListCells {
-    /// `origin` is the address of the staff's pages, for links.
+    /// `origin` is the URL of the staff's pages, for links.
     #[must_use]
     pub fn new(list: List, reader: Reader, origin: &str) -> Self {
         let entries = list.columns(reader.language());
@@ -33,7 +33,7 @@ impl ListCells {
         Self { columns: entries.iter().map(column).collect(), entries, reader, origin: origin.to_owned() }
     }
 
-    /// The columns.
+    /// The columns, titled for the reader.
     #[must_use]
     pub fn columns(&self) -> &[Column] {
         &self.columns

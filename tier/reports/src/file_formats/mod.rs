@@ -1,4 +1,4 @@
-//! Reports as CSV, Excel and JSON. An answer or a list becomes typed cells, which each format writes in its own way.
+//! Reports as CSV, Excel and JSON. A result or a list becomes typed cells, which each format writes in its own way.
 
 mod csv_encoder;
 mod excel;

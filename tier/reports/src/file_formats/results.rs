@@ -1,4 +1,4 @@
-//! Answers as files and as JSON.
+//! Writes query results as files and as JSON.
 
 use super::{Cell, Column, Encoder, Format, Heading, Kind, Reader, Record, Style, rfc_3339};
 use crate::{Dimension, Key, Language, Measure, Period, QueryResult, Row, Unit};
@@ -10,16 +10,15 @@ use serde::Serialize;
 use std::sync::Arc;
 use texts::{Text, text};
 
-/// An answer with the name of its sheet.
+/// A result with the name of its sheet.
 #[derive(Debug, Clone, Copy)]
+#[allow(missing_docs, reason = "a plain record")]
 pub struct TitledResult<'a> {
-    /// The name.
     pub title: &'a str,
-    /// The answer.
     pub result: &'a QueryResult,
 }
 
-/// Refuses an answer whose file would look whole, and not be.
+/// Rejects a truncated or unfinished result, because its file would look complete.
 pub fn check_complete(result: &QueryResult) -> Result {
     if result.is_truncated {
         return Err(Error::invalid(wording!(
@@ -41,11 +40,11 @@ pub fn check_complete(result: &QueryResult) -> Result {
 enum KeyPart {
     Name,
     Id,
-    /// The id of a thing that has a name beside it.
+    /// An extra column with the ID, next to the name.
     IdColumn,
     Number,
     Time,
-    /// It tells the two hours apart that have one name when summer time ends.
+    /// Distinguishes the two hours that have the same local time when summer time ends.
     Offset,
     Day,
 }
@@ -142,7 +141,7 @@ fn cells(result: &QueryResult, row: &Row, reader: Reader, zone: &TimeZone) -> Ve
     cells
 }
 
-/// One period of an answer.
+/// One period of a result.
 struct Part<'a> {
     period: &'a Period,
     rows: &'a [Row],
@@ -160,7 +159,7 @@ fn days(period: &Period) -> Cell {
     Cell::text(format!("{}/{}", period.from, period.to))
 }
 
-/// A file with a table for each answer, in the zone of the first. One for people in Excel ends with the formulas.
+/// Writes a table for each result, in the time zone of the first. An Excel file for people ends with the definitions.
 pub fn write_results(all: &[TitledResult<'_>], style: Style) -> Result<Vec<u8>> {
     let first = all.first().ok_or_else(|| Error::invalid("a file needs a report"))?.result;
     let zone = first.period.time_zone()?;
@@ -174,7 +173,8 @@ pub fn write_results(all: &[TitledResult<'_>], style: Style) -> Result<Vec<u8>> 
     Ok(file.finish())
 }
 
-/// Two periods stand one below the other, told apart by a first column. A program that adds rows up must meet no total.
+/// A comparison adds the previous period's rows and a column for the period. Programs get no row of totals, because they
+/// may add up the rows.
 fn write_table(
     file: &mut dyn Encoder,
     TitledResult { title, result }: TitledResult<'_>,
@@ -226,7 +226,7 @@ fn write_definitions(
     }
 }
 
-/// An answer for programs: each row is an object, with the dictionary's names as its fields.
+/// The result of a report or query. Each row is an object whose fields are the dictionary's IDs.
 #[derive(Debug, Clone, Serialize, JsonSchema)]
 #[schemars(rename = "Answer")]
 pub struct ResultJson {
@@ -265,7 +265,7 @@ pub(super) struct ResultRow;
 /// Stands for the schema of a [`Record`] that holds the totals of a result.
 pub(super) struct Totals;
 
-/// An answer as JSON, under the name of its report.
+/// A result as JSON, under the name of its report.
 pub fn json(report: &str, result: &QueryResult) -> Result<ResultJson> {
     let zone = result.period.time_zone()?;
     let of_rows: Arc<[Column]> = result_columns(&result.groupings, &result.measures, Reader::Program).into();

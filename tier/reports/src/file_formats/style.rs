@@ -1,4 +1,4 @@
-//! The choices for a file.
+//! The options of an exported file: its format, separator and audience.
 
 use super::Encoder;
 use super::csv_encoder::CsvEncoder;
@@ -27,12 +27,12 @@ words! {
     }
 }
 
-/// The one who reads a file.
+/// Whether a file is meant for a person or for a program.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Reader {
     /// Titles and words in a language, seconds and percent, local times, and a row of totals.
     Person(Language),
-    /// The dictionary's names, ids, milliseconds, fractions and RFC 3339.
+    /// The dictionary's names, IDs, milliseconds, fractions and RFC 3339.
     Program,
 }
 
@@ -47,19 +47,18 @@ impl Reader {
     }
 }
 
-/// All choices for a file.
+/// The options of an exported file.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[allow(missing_docs, reason = "a plain record")]
 pub struct Style {
-    /// Its format.
     pub format: Format,
     /// Its separator, if it is CSV.
     pub separator: Separator,
-    /// Its reader.
     pub reader: Reader,
 }
 
 impl Style {
-    /// The end of the file's name, without the dot.
+    /// The file name extension, without the dot.
     #[must_use]
     pub fn extension(self) -> &'static str {
         match (self.format, self.separator) {
@@ -79,7 +78,8 @@ impl Style {
         }
     }
 
-    /// The last bytes of a file that was given up. Only a CSV file can look whole without its end; the open quote stops a parser.
+    /// The last bytes of an aborted export. Only a truncated CSV file can look complete, so an unclosed quote makes
+    /// parsers fail.
     #[must_use]
     pub fn failure_marker(self) -> &'static [u8] {
         if self.format == Format::Csv { b"\"ERROR: this file is incomplete. Export it again." } else { b"" }

@@ -3,12 +3,12 @@
 use jiff::Timestamp;
 use jiff::civil::Date;
 
-/// A value.
+/// A typed value in a table.
 #[derive(Debug, Clone, PartialEq)]
 pub enum Cell {
     /// Not known.
     Empty,
-    /// A text, whatever it looks like.
+    /// Always treated as text, even if it looks like a number or a formula.
     Text(String),
     /// A whole number.
     Count(i64),
@@ -53,34 +53,34 @@ pub enum Kind {
     Day,
 }
 
-/// A column.
+/// The title and type of a table's column.
 #[derive(Debug, Clone, PartialEq, Eq)]
+#[allow(missing_docs, reason = "a plain record")]
 pub struct Column {
     /// Its title for people, or its name for programs.
     pub title: String,
-    /// The kind of its cells.
     pub kind: Kind,
 }
 
 impl Column {
-    /// A column.
+    /// Creates a column.
     pub fn new(title: impl Into<String>, kind: Kind) -> Self {
         Self { title: title.into(), kind }
     }
 }
 
-/// All that comes before a table's rows.
+/// A table's title and columns.
 #[derive(Debug, Clone, PartialEq, Eq)]
+#[allow(missing_docs, reason = "a plain record")]
 pub struct Heading {
     /// The name of its sheet.
     pub title: String,
-    /// Its columns.
     pub columns: Vec<Column>,
 }
 
-/// A format. It keeps bytes only until they are taken.
+/// A streaming writer for one file format. It buffers bytes only until they are taken.
 pub(crate) trait Encoder: Send {
-    /// Begins a table.
+    /// Starts a table.
     fn start_table(&mut self, heading: &Heading);
     /// Adds a row to it.
     fn add(&mut self, cells: &[Cell]);

@@ -1,4 +1,4 @@
-//! Inserts of many rows a statement.
+//! Inserts many rows with each SQL statement.
 
 use messages::sql::Value;
 use messages::{Result, Tx};
@@ -37,7 +37,7 @@ pub(super) use row;
 pub(super) async fn insert<R: Row + Sync>(tx: &Tx, domain: &str, mut rows: &[R]) -> Result {
     let (mut sql, mut sql_rows) = (String::new(), 0);
     while !rows.is_empty() {
-        // Few sizes make few statements, which the database then has prepared.
+        // Batch sizes are powers of two, so that the database needs only a few prepared statements.
         let count = 1 << rows.len().min(PARAMETERS_MAX / R::COLUMNS.len()).ilog2();
         if count != sql_rows {
             (sql, sql_rows) = (statement::<R>(count), count);

@@ -1,4 +1,4 @@
-//! The calls of another system, as legs. What a log does not have stays unknown.
+//! Converts another system's call log into legs. Values that the log lacks stay unknown.
 
 use super::{Leg, Note, Source};
 use crate::period::{YEARS, timestamp};
@@ -14,12 +14,12 @@ const AGENTS_MAX: usize = 10_000;
 
 /// A call of a log.
 #[derive(Debug, Clone, PartialEq, Eq)]
+#[allow(missing_docs, reason = "a plain record")]
 pub struct Call {
     /// In Unix milliseconds.
     pub arrived_at: i64,
     /// The name of its queue.
     pub queue: String,
-    /// Its priority.
     pub priority: u8,
     /// Until the answer, or until the caller hung up.
     pub wait_ms: i64,
@@ -29,10 +29,10 @@ pub struct Call {
 
 /// The part of a call after its answer.
 #[derive(Debug, Clone, PartialEq, Eq)]
+#[allow(missing_docs, reason = "a plain record")]
 pub struct Service {
     /// The agent's name, unless the log has lost it.
     pub agent: Option<String>,
-    /// Its length.
     pub talk_ms: i64,
 }
 
@@ -53,12 +53,12 @@ pub struct CallLog {
 }
 
 impl CallLog {
-    /// The time of the service target of its queues.
+    /// The service level target of the log's queues.
     pub const TARGET_MS: i64 = 20_000;
     /// The percentage of that target.
     pub const TARGET_PERCENT: i64 = 80;
 
-    /// Checks the calls. Their checksum tells this log from another.
+    /// Validates the calls. The checksum identifies the log.
     pub fn new(mut calls: Vec<Call>, checksum: String) -> Result<Self> {
         calls.sort_by_key(|call| call.arrived_at);
         let (Some(first), Some(last)) = (calls.first(), calls.last()) else {
@@ -83,7 +83,7 @@ impl CallLog {
         self.note
     }
 
-    /// As given.
+    /// The checksum that identifies the log.
     #[must_use]
     pub fn checksum(&self) -> &str {
         &self.checksum

@@ -1,4 +1,4 @@
-//! Finished facts in memory, and their way into the store.
+//! Facts that are built in memory and written to the store in bulk.
 
 use super::bulk::{insert, row};
 use channels::Channel;
@@ -163,7 +163,7 @@ row! {
 }
 
 row! {
-    /// A run's stay at a bot.
+    /// A bot session within a flow run.
     pub struct BotTalk in "bot_talk" {
         conversation: String,
         position: i64,
@@ -194,7 +194,7 @@ pub struct Facts {
 }
 
 impl Facts {
-    /// Stores them, and makes their sums due. A fact that is there already is an error.
+    /// Stores the facts and schedules their aggregation. It fails if one of them already exists.
     pub async fn write(&self, tx: &Tx, domain: &str) -> Result {
         insert(tx, domain, &self.legs).await?;
         insert(tx, domain, &self.offers).await?;

@@ -1,4 +1,4 @@
-//! Stores a history part by part. One that was cut short goes on where it stopped.
+//! Stores a history in batches. An interrupted load resumes where it stopped.
 
 use super::{CallLog, Facts, Ids, Note, Progress, Source};
 use jiff::ToSpan;

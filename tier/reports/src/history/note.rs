@@ -1,4 +1,4 @@
-//! The note that a domain's history did not happen in it.
+//! Records that a domain's history is simulated or imported, and how much of it is loaded.
 
 use jiff::civil::Date;
 use messages::sql::Json;
@@ -16,11 +16,11 @@ pub enum Source {
     CallLog,
 }
 
-/// What readers of a history are told about it.
+/// Describes a simulated or imported history to the readers of reports.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ts_rs::TS)]
 #[ts(rename = "HistoryNote")]
+#[allow(missing_docs, reason = "a plain record")]
 pub struct Note {
-    /// Its origin.
     pub source: Source,
     /// Its first day.
     #[ts(type = "string")]
@@ -32,21 +32,21 @@ pub struct Note {
     pub is_complete: bool,
 }
 
-/// How far a history is stored. It commits with each part, so that no start adds a part twice.
+/// How much of a history is stored. It commits with each batch, so that a restart adds no batch twice.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[allow(missing_docs, reason = "a plain record")]
 pub struct Progress {
-    /// The history.
     pub note: Note,
-    /// The moment at which it was asked for. A simulated history ends there.
+    /// When loading started. A simulated history ends at this time.
     pub begun_at: i64,
-    /// Tells one call log from another.
+    /// Identifies the call log.
     pub checksum: String,
     /// The days of a simulation, or the batches of a log, that are stored.
     pub parts_stored: usize,
 }
 
 impl Progress {
-    /// Notes that a domain gets a history.
+    /// Records that a history is about to be loaded.
     pub async fn begin(store: &Store, domain: &str, note: Note, checksum: &str) -> Result<Self> {
         let progress = Self { note, begun_at: store.now(), checksum: checksum.to_owned(), parts_stored: 0 };
         let tx = store.begin().await?;
@@ -55,7 +55,7 @@ impl Progress {
         Ok(progress)
     }
 
-    /// That of a domain's history, if it has one.
+    /// Reads the progress, if the domain has such a history.
     pub async fn of(db: &Db, domain: &str) -> Result<Option<Self>> {
         let sql = "SELECT detail FROM mark WHERE name = $1";
         let stored = db.one::<Json<Option<Self>>>(sql, args![mark(domain)]).await?;

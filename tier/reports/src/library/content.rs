@@ -1,4 +1,4 @@
-//! The three kinds of things in the library.
+//! What an entry of the library can be: a report, a list or a dashboard.
 
 use super::{Report, View};
 use crate::rows::{List, RowQuery};
@@ -8,11 +8,11 @@ use messages::{Error, Result};
 use serde::{Deserialize, Serialize};
 use ts_rs::TS;
 
-/// Tiles of a dashboard.
+/// The most tiles that a dashboard can have.
 pub const TILES_MAX: usize = 24;
 
 words! {
-    /// A tile's part of a row.
+    /// How much of the dashboard's width a tile takes.
     #[derive(TS)]
     #[ts(rename = "TileWidth")]
     pub enum Width { Full = "full", TwoThirds = "two_thirds", Half = "half", Third = "third" }
@@ -22,10 +22,10 @@ words! {
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(default)]
 #[ts(rename = "ReportTile")]
+#[allow(missing_docs, reason = "a plain record")]
 pub struct Tile {
-    /// Optional.
+    /// May be empty.
     pub title: String,
-    /// What it shows.
     pub report: Report,
     /// Its width on a wide screen.
     pub width: Width,
@@ -34,10 +34,10 @@ pub struct Tile {
 /// A row for each leg or message.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[ts(rename = "ReportRowList")]
+#[allow(missing_docs, reason = "a plain record")]
 pub struct RowList {
     /// The kind of its rows.
     pub rows: List,
-    /// Its own filters.
     #[serde(default)]
     pub filters: Vec<Filter>,
 }
@@ -87,7 +87,7 @@ pub enum Content {
 }
 
 impl Content {
-    /// Its figures as tiles: a lone report is one without a title, and a list has its totals.
+    /// Its figures as tiles: a single report is one without a title, and a list has its totals.
     #[must_use]
     pub fn tiles(&self) -> Vec<Tile> {
         match self {
@@ -97,7 +97,7 @@ impl Content {
         }
     }
 
-    /// The content in its stored form, or a refusal.
+    /// Validates and normalises the content.
     pub(super) fn checked(mut self) -> Result<Self> {
         if let Self::Dashboard { tiles } = &mut self {
             limits::count("tiles", tiles.len(), TILES_MAX)?;

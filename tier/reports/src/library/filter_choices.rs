@@ -1,4 +1,4 @@
-//! The values that a filter can have, where they are no fixed words.
+//! Lists the queues, agents, tags and other values that a user can filter by.
 
 use super::{Reader, Scope};
 use crate::{Dimension, Key};

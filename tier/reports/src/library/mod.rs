@@ -1,4 +1,4 @@
-//! Default and saved reports and dashboards. Pages, mails, the API and the command all read them here.
+//! Default and saved reports and dashboards. Pages, e-mails, the API and the command all read them here.
 
 mod content;
 pub mod defaults;

@@ -1,4 +1,4 @@
-//! A user's rights to reports.
+//! Decides which reports and data a user may see.
 
 use super::{Content, defaults, saved};
 use crate::{Language, Rights};
@@ -11,9 +11,9 @@ words! {
     #[derive(ts_rs::TS)]
     #[ts(rename = "ReportScope")]
     pub enum Scope {
-        /// Those of the user's agent.
+        /// Only the user's own work.
         Own = "own",
-        /// Those of the queues that a supervisor is bound to.
+        /// Only the queues that a supervisor is limited to.
         Queues = "queues",
         Domain = "domain",
     }
@@ -21,19 +21,17 @@ words! {
 
 /// A user who has access to a domain.
 #[derive(Debug, Clone, Copy)]
+#[allow(missing_docs, reason = "a plain record")]
 pub struct Reader<'a> {
-    /// The user.
     pub user: &'a User,
-    /// The domain.
     pub domain: &'a Domain,
 }
 
 /// A default or saved report.
 #[derive(Debug, Clone, PartialEq, Eq)]
+#[allow(missing_docs, reason = "a plain record")]
 pub struct Named {
-    /// Its name.
     pub name: String,
-    /// What it shows.
     pub content: Content,
 }
 
@@ -48,7 +46,7 @@ impl Reader<'_> {
         }
     }
 
-    /// The same for the engine. An agent without a desk in the domain has no facts.
+    /// The scope as limits for queries. A user without an agent in the domain sees no data of their own.
     #[must_use]
     pub fn rights(self) -> Rights {
         let whole = Rights::whole(&self.domain.id);
@@ -59,7 +57,7 @@ impl Reader<'_> {
         }
     }
 
-    /// Whether the user may list rows, which name customers. An agent needs the own history for that.
+    /// Lists show customers' names, so agents may open them only if they may see their own history.
     #[must_use]
     pub fn may_list_rows(self) -> bool {
         self.user.role > Role::Agent || self.domain.settings.own_history

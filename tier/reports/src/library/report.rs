@@ -1,4 +1,4 @@
-//! A report: a question without its period, and the way to show its answer.
+//! A report is a query without a period, together with the chart that shows its result.
 
 use crate::{
     DataSet, Dimension, Filter, Language, Measure, Period, QueryResult, Question, Rights, Row, Span, Time,
@@ -10,7 +10,7 @@ use std::num::NonZeroU16;
 use ts_rs::TS;
 
 words! {
-    /// The way to show an answer.
+    /// How a result is displayed.
     #[derive(TS)]
     #[ts(rename = "ReportChart")]
     pub enum Chart {
@@ -28,52 +28,50 @@ words! {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[ts(rename = "ReportRanking")]
 pub struct Ranking {
-    /// One of the report's.
+    /// Must be one of the report's measures.
     pub measure: Measure,
     /// Whether the least value comes first.
     #[serde(default)]
     pub rising: bool,
-    /// The number of rows to keep. The totals stay those of all.
+    /// The number of rows to keep. The totals still include all rows.
     #[serde(default)]
     pub top: Option<NonZeroU16>,
 }
 
-/// Figures over any period.
+/// A definition that can be run for any period.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(default)]
+#[allow(missing_docs, reason = "a plain record")]
 pub struct Report {
-    /// The data set, which has the measures and dimensions.
     pub data_set: DataSet,
     /// The figures of each row.
     pub measures: Vec<Measure>,
     /// A row for each combination of their keys.
     pub groupings: Vec<Dimension>,
-    /// Its own filters.
     pub filters: Vec<Filter>,
-    /// The clock.
+    /// Whether times are in calendar or business hours.
     pub time: Time,
-    /// The way to show it.
     pub chart: Chart,
-    /// Whether it has the former period too.
+    /// Whether it has the previous period too.
     pub compares: bool,
-    /// Whether its first grouping by a span of time gives way to the span that suits the period.
+    /// Whether the first time grouping is replaced by the interval that suits the period's length.
     pub fits_step: bool,
     /// Without one, rows are in the order of their keys.
     pub ranking: Option<Ranking>,
 }
 
-/// A reader's choices for all reports of a page or a mail.
+/// A reader's choices for all reports of a page or an e-mail.
 #[derive(Debug, Clone, PartialEq, Eq)]
+#[allow(missing_docs, reason = "a plain record")]
 pub struct View {
-    /// The period.
     pub period: Period,
     /// Each applies to the reports whose data set has its dimension.
     pub filters: Vec<Filter>,
-    /// A clock in place of each report's own.
+    /// Overrides each report's choice of calendar or business hours.
     pub time: Option<Time>,
     /// The language of the keys' names.
     pub language: Language,
-    /// Rows of each answer.
+    /// The most rows that each result may have.
     pub rows_max: usize,
 }
 
@@ -84,7 +82,7 @@ impl View {
         Self { period, filters: Vec::new(), time: None, language, rows_max: crate::ROWS_MAX }
     }
 
-    /// The same for so many reports, whose answers together are no larger than one may be.
+    /// Divides the row limit among this many reports.
     #[must_use]
     pub fn shared_by(self, reports: usize) -> Self {
         Self { rows_max: self.rows_max / reports.max(1), ..self }
@@ -107,8 +105,8 @@ impl View {
 /// A report's answer in a view.
 #[derive(Debug, Clone, Serialize, TS)]
 #[ts(rename = "ShownReport")]
+#[allow(missing_docs, reason = "a plain record")]
 pub struct ShownReport {
-    /// What was asked.
     #[serde(rename = "question")]
     pub query: Question,
     /// Its rows are ranked.
@@ -121,7 +119,7 @@ pub struct ShownReport {
 }
 
 impl Report {
-    /// Refuses a report that no period can answer, or that its chart cannot show.
+    /// Rejects a report whose query is invalid, or that its chart cannot show.
     pub fn check(&self) -> Result {
         let any_period = Span::Today.period(messages::Clock::system().now(), "UTC")?;
         self.query(&View::of(any_period, Language::default())).check()?;
@@ -146,7 +144,7 @@ impl Report {
         }
     }
 
-    /// Its question in a view.
+    /// Builds the query for a view's period and filters.
     #[must_use]
     pub fn query(&self, view: &View) -> Question {
         let mut groupings = self.groupings.clone();
@@ -168,7 +166,7 @@ impl Report {
         }
     }
 
-    /// Its answer for a reader.
+    /// Runs the report within a reader's rights, and ranks the rows.
     pub async fn show(&self, store: &Store, rights: &Rights, view: &View) -> Result<ShownReport> {
         let query = self.query(view);
         let mut result = crate::answer_within(store, rights, &query, view.language, view.rows_max).await?;

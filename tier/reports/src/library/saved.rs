@@ -1,6 +1,6 @@
 //! Users' own reports and dashboards.
 //!
-//! A saved report is a question, never an answer: each reader gets the figures that the reader's rights allow.
+//! A saved report is a query, never a result: each reader gets the figures that the reader's rights allow.
 
 use super::Content;
 use crate::{Span, schedules};
@@ -11,13 +11,13 @@ use messages::staff::users::{Role, User};
 use messages::{Db, Error, Result, Tx, Write, args, new_id, values, wording};
 use serde::{Deserialize, Serialize};
 
-/// Saved reports of one user in a domain.
+/// The most reports that a user can save in a domain.
 const OWN_MAX: usize = 100;
-/// Shared ones of a domain.
+/// The most shared reports in a domain.
 const SHARED_MAX: usize = 200;
-/// Those of disabled users that a list has.
+/// The most reports of disabled users that are listed.
 const ORPHANS_LISTED_MAX: usize = 200;
-/// Bytes of a definition.
+/// The largest size of a definition as JSON.
 const BYTES_MAX: usize = 32 << 10;
 
 const SELECT: &str =
@@ -27,24 +27,25 @@ const SELECT: &str =
 /// The part of a saved report that is stored as JSON.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ts_rs::TS)]
 #[ts(rename = "ReportDefinition")]
+#[allow(missing_docs, reason = "a plain record")]
 pub struct Definition {
     /// The span that it opens with.
     pub span: Span,
     /// The IANA zone of its days; empty for the reader's.
     #[serde(default)]
     pub zone: String,
-    /// What it shows.
     pub content: Content,
 }
 
 /// A report or dashboard as a user saves it.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ts_rs::TS)]
 #[ts(rename = "ReportDraft")]
+#[allow(missing_docs, reason = "a plain record")]
 pub struct Draft {
     /// Empty for a new one.
     #[serde(default)]
     pub id: String,
-    /// That of the report which it replaces.
+    /// The revision that this draft replaces.
     #[serde(default)]
     pub revision: i64,
     /// It is unique among its owner's reports.
@@ -52,7 +53,6 @@ pub struct Draft {
     /// Whether all users of the domain can open it.
     #[serde(default)]
     pub is_shared: bool,
-    /// What it asks.
     #[serde(flatten)]
     pub definition: Definition,
 }
@@ -61,10 +61,10 @@ pub struct Draft {
 #[derive(Debug, Clone, PartialEq, Serialize, ts_rs::TS)]
 #[ts(rename = "StoredReport")]
 pub struct Saved {
-    /// What was saved, with its id and revision.
+    /// What was saved, with its ID and revision.
     #[serde(flatten)]
     pub draft: Draft,
-    /// The id of its user.
+    /// The ID of its user.
     pub owner: String,
     /// That user's name.
     pub owner_name: String,
@@ -138,7 +138,7 @@ async fn get_for_change(tx: &Tx, domain: &str, user: &User, id: &str) -> Result<
     Ok(saved)
 }
 
-/// Makes a report, or replaces the one with the draft's id and revision.
+/// Creates a report, or replaces the one with the draft's ID and revision.
 pub async fn save(tx: &Tx, domain: &str, user: &User, draft: Draft) -> Result<Saved> {
     let mut draft = checked(draft)?;
     schedules::lock(tx, domain).await?;
@@ -200,7 +200,7 @@ fn checked(mut draft: Draft) -> Result<Draft> {
     Ok(draft)
 }
 
-/// Refuses a report above a limit, or with the name of another of its owner.
+/// Rejects a report that exceeds a limit, or whose owner already has one with that name.
 async fn check_room(tx: &Tx, domain: &str, owner: &str, draft: &Draft) -> Result {
     let sql = "SELECT name FROM saved_report WHERE domain = $1 AND owner = $2 AND id <> $3";
     let names: Vec<String> = tx.all(sql, args![domain, owner, draft.id]).await?;

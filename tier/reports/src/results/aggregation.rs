@@ -1,4 +1,4 @@
-//! Rows of sums, added into the groups of an answer.
+//! Adds stored aggregates into the groups of a query's result.
 
 use super::groups::{Groups, TOTAL};
 use crate::aggregates::{Aggregate, GroupingSet, Keys, Part, Sections, Tally};
@@ -25,7 +25,7 @@ struct Target {
     group: usize,
 }
 
-/// A grouping that is no time, within one row of sums.
+/// A grouping other than time, within one aggregate.
 struct Grouped<'a> {
     position: usize,
     keys: Keys<'a>,
@@ -33,7 +33,7 @@ struct Grouped<'a> {
     codes: Vec<Vec<i64>>,
 }
 
-/// An answer for one period, in the making.
+/// The running totals of a query for one period.
 pub(super) struct Aggregation {
     pub(super) timeline: Timeline,
     pub(super) groupings: Vec<Dimension>,
@@ -69,13 +69,13 @@ impl Aggregation {
         !self.groupings.is_empty() && self.groupings.iter().all(|grouping| grouping.is_time())
     }
 
-    /// Whether facts have all groupings. Others count in the total alone.
+    /// Whether this kind of fact has all the groupings. If not, it counts only in the total.
     pub(super) fn has_rows_of(&self, fact: Fact) -> bool {
         let has = |grouping: &Dimension| grouping.is_time() || Dimension::of(fact).contains(grouping);
         !self.groupings.is_empty() && self.groupings.iter().all(has)
     }
 
-    /// The dimensions that a cut must have.
+    /// The dimensions that a grouping set must have.
     pub(super) fn needs(&self, fact: Fact, selection: &Selection) -> Vec<Dimension> {
         let grouped = self.groupings.iter().filter(|grouping| !grouping.is_time() && self.has_rows_of(fact));
         grouped.copied().chain(selection.0.iter().map(|condition| condition.dimension)).collect()
@@ -157,7 +157,7 @@ impl Aggregation {
         for (position, dimension) in self.groupings.iter().enumerate().filter(|(_, it)| !it.is_time()) {
             let keys = sections.keys(*dimension)?;
             let codes_of = |name: &&str| {
-                // Under a filter of tags, the other tags of its legs get no rows.
+                // When filtering by tag, the other tags of the matching legs get no rows.
                 let is_asked = |value: &&str| {
                     let mut conditions = selection.on(*dimension).peekable();
                     conditions.peek().is_none() || conditions.any(|condition| condition.holds(value))

@@ -1,4 +1,4 @@
-//! The rows and totals of a finished fold.
+//! Evaluates the measures' formulas, to produce the rows and totals of a result.
 
 use super::aggregation::Aggregation;
 use super::groups::{Group, TOTAL};
@@ -16,7 +16,7 @@ pub(super) struct Figures {
     pub(super) is_truncated: bool,
 }
 
-/// All that turns tallies into figures.
+/// The context that is needed to turn tallies into figures.
 pub(super) struct Evaluation {
     pub(super) formulas: Vec<Formula>,
     /// The facts that the reader may count, each with the time from which it was recorded.
@@ -26,7 +26,7 @@ pub(super) struct Evaluation {
     pub(super) language: Language,
 }
 
-/// The place of a key among the rows.
+/// The sort key of a row.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
 enum Rank {
     Number(i64),

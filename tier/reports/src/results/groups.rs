@@ -1,4 +1,4 @@
-//! The groups of an answer.
+//! Numbers the groups of a result, up to its row limit.
 
 use crate::interner::Interner;
 use crate::timeline::{Codes, Slot};
@@ -14,7 +14,7 @@ pub(super) struct Group {
     pub(super) time: Range<i64>,
 }
 
-/// Groups, numbered as they come. The code of a key that is no time is its number in `keys`.
+/// Groups, numbered in order of appearance. For dimensions other than time, a code is a number in `keys`.
 pub(super) struct Groups {
     pub(super) all: Vec<Group>,
     pub(super) keys: Interner,
@@ -29,7 +29,7 @@ impl Groups {
         Self { all, keys: Interner::default(), is_truncated: false, numbers: HashMap::new(), max }
     }
 
-    /// The number of a group; `None` if it is new, and one too many.
+    /// Returns `None` if the group is new and the row limit is reached.
     pub(super) fn number(&mut self, codes: Codes, slot: &Slot) -> Option<usize> {
         if let Some(number) = self.numbers.get(&codes) {
             return Some(*number);

@@ -1,4 +1,4 @@
-//! Answers, from the sums alone.
+//! Runs queries. They read only the aggregates, never the facts.
 
 mod aggregation;
 mod evaluation;
@@ -22,18 +22,17 @@ use plan::Read;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-/// Rows of an answer: a year of quarter-hours fits.
+/// The most rows in a result. A year of quarter-hours fits.
 pub const ROWS_MAX: usize = 40_000;
-/// The sums that are read at once are about this large,
+/// The target size of a batch of aggregates.
 const BATCH_BYTES: usize = 1 << 20;
-/// and between so many rows.
 const BATCH_ROWS_MIN: usize = 32;
 const BATCH_ROWS_MAX: usize = 2_048;
 
-/// Questions that a process holds in memory, by account and domain. Others wait.
+/// Limits the concurrent queries of a process, by account and domain. Further queries wait.
 static QUERIES: Pool = Pool::new(Shares { total: 24, per_account: 12, per_destination: 12 });
 
-/// Answers a question within a reader's rights. Keys are named in the language.
+/// Runs a query within a reader's rights. The names in the result are in `language`.
 pub async fn run_query(
     store: &Store,
     rights: &Rights,
@@ -43,7 +42,7 @@ pub async fn run_query(
     answer_within(store, rights, query, language, ROWS_MAX).await
 }
 
-/// The same with another bound of rows.
+/// Like [`run_query`], with another row limit.
 pub async fn answer_within(
     store: &Store,
     rights: &Rights,
@@ -73,7 +72,7 @@ pub async fn answer_within(
     Ok(QueryResult { measures, groupings, period, rows, totals, previous, as_of, is_complete, is_truncated })
 }
 
-/// All that a question's two periods share.
+/// What a query's period and its previous period have in common.
 struct PreparedQuery<'a> {
     db: &'a Db,
     domain: &'a str,
@@ -125,7 +124,7 @@ impl<'a> PreparedQuery<'a> {
         throttle::compute(move || Ok(evaluation.figures(&aggregation))).await
     }
 
-    /// Adds some rows of sums, a piece at a turn.
+    /// Reads and adds aggregates in batches, with a permit for each batch.
     async fn add(
         &self,
         mut aggregation: Aggregation,
@@ -163,8 +162,8 @@ impl<'a> PreparedQuery<'a> {
     }
 }
 
-/// The time before which no fact of a kind means "not known", and not 0. Release 126654f and call logs have legs without
-/// offers and presence.
+/// Before this time, the absence of facts means "not known" rather than 0. Release 126654f and call logs have legs, but
+/// no offers or presence.
 async fn recorded_since(db: &Db, domain: &str, fact: Fact) -> Result<i64> {
     if !matches!(fact, Fact::Offer | Fact::Presence) {
         return Ok(i64::MIN);

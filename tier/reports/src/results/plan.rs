@@ -1,4 +1,4 @@
-//! The rows of sums that cover a period: whole days where they can, else hours.
+//! Chooses the aggregates that cover a period: daily ones where possible, and otherwise hourly ones.
 
 use crate::Dimension;
 use crate::aggregates::{GroupingSet, Level};
@@ -8,14 +8,14 @@ use messages::DAY_MS;
 use messages::reporting::facts::Fact;
 use std::ops::Range;
 
-/// The rows of a cut that begin within some time.
+/// The rows of a grouping set that start within some time.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(super) struct Read {
     pub(super) set: GroupingSet,
     pub(super) time: Range<i64>,
 }
 
-/// The reads for facts with some dimensions, in the order of time. Days have sums once they ended before `as_of`.
+/// The reads for facts with some dimensions, in the order of time. Days have aggregates once they ended before `as_of`.
 pub(super) fn plan(timeline: &Timeline, fact: Fact, dimensions: &[Dimension], as_of: i64) -> Vec<Read> {
     let days = GroupingSet::smallest(fact, Level::Day, dimensions);
     let hours = GroupingSet::smallest(fact, Level::Hour, dimensions).unwrap_or(GroupingSet::full(fact));

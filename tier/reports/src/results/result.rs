@@ -1,4 +1,4 @@
-//! The answer to a question.
+//! The result of a query.
 
 use crate::{Dimension, Measure, Period};
 use schemars::JsonSchema;
@@ -10,7 +10,7 @@ use ts_rs::TS;
 #[ts(rename = "ReportKey")]
 #[schemars(inline)]
 pub struct Key {
-    /// The value for filters. Empty for facts that have none.
+    /// The value to use in filters. It is empty for data that has no value.
     pub id: String,
     /// Its name for people. A time reads `2026-10-25 02:15`, a day or week `2026-10-25`, a month `2026-10`.
     pub name: String,
@@ -22,45 +22,41 @@ pub struct Key {
 pub struct Row {
     /// A key for each grouping.
     pub keys: Vec<Key>,
-    /// A value for each measure. `None` is not known, never 0.
+    /// A value for each measure. `None` means that it is not known, which differs from 0.
     pub values: Vec<Option<f64>>,
 }
 
-/// The same figures for the period before.
+/// The same figures for the previous period.
 #[derive(Debug, Clone, PartialEq, Serialize, TS)]
 #[ts(rename = "ReportFormer")]
+#[allow(missing_docs, reason = "a plain record")]
 pub struct PreviousPeriod {
-    /// That period.
     pub period: Period,
-    /// Its rows.
     pub rows: Vec<Row>,
-    /// Its totals.
     pub totals: Vec<Option<f64>>,
 }
 
-/// Figures.
+/// The rows and totals of a query.
 #[derive(Debug, Clone, PartialEq, Serialize, TS)]
 #[ts(rename = "ReportAnswer")]
+#[allow(missing_docs, reason = "a plain record")]
 pub struct QueryResult {
-    /// Those of the question.
     pub measures: Vec<Measure>,
-    /// Those of the question.
     pub groupings: Vec<Dimension>,
-    /// That of the question.
     pub period: Period,
-    /// In the order of their keys: times as they pass, others by name. Grouped by time alone, every span of the period has
-    /// a row; otherwise those that have something to show. Without groupings there are none.
+    /// Sorted by key: times chronologically, and others by name. When grouped only by time, every interval has a row;
+    /// otherwise only groups with data do. Without groupings there are no rows.
     pub rows: Vec<Row>,
-    /// The figures of all facts, not of the rows: a mean is no mean of means.
+    /// Calculated from all facts, so an average is not the average of the rows.
     pub totals: Vec<Option<f64>>,
-    /// The period before, if the question compares.
+    /// The previous period, if the query compares.
     #[serde(rename = "former")]
     pub previous: Option<PreviousPeriod>,
-    /// Every change that was stored before this time is counted. Unix milliseconds; 0 before the first sums.
+    /// Every change that was stored before this time is counted. Unix milliseconds; 0 before the first aggregates.
     pub as_of: i64,
-    /// False while sums of these days are still being built, as after an upgrade.
+    /// False while aggregates of these days are still being built, as after an upgrade.
     pub is_complete: bool,
-    /// Whether rows were left out for their number. The totals are whole.
+    /// Whether rows were left out because there are too many. The totals still include them.
     #[serde(rename = "is_cut")]
     pub is_truncated: bool,
 }

@@ -21,14 +21,14 @@ words! {
     }
 }
 
-/// A value of a list. In JSON it is bare, and its column tells its kind.
+/// A value in a list. Its JSON has no tag, because the column gives its kind.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, TS)]
 #[serde(untagged)]
 #[ts(rename = "ReportCell")]
 pub enum Cell {
     /// Not known.
     Empty,
-    /// A text, whatever it looks like.
+    /// Always treated as text, even if it looks like a number or a formula.
     Text(String),
     /// A fixed word, which its column's dimension names.
     Word(String),
@@ -53,7 +53,7 @@ impl Cell {
         if word.is_empty() { Self::Empty } else { Self::Word(word.to_owned()) }
     }
 
-    /// Part 0 is no leg.
+    /// Part 0 means that the conversation has no leg.
     pub(super) fn leg_id(conversation: &str, part: i64) -> Self {
         if part == 0 { Self::Empty } else { Self::Text(format!("{conversation}:{part}")) }
     }
@@ -75,20 +75,20 @@ impl Cell {
     }
 }
 
-/// A column with its words.
+/// A column of a list, with its title and meaning.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, TS, JsonSchema)]
 #[ts(rename = "ReportColumn")]
 #[schemars(inline)]
 pub struct ColumnEntry {
     /// Its name for programs.
     pub id: &'static str,
-    /// Its name for people.
+    /// The title that screens and files show.
     pub title: &'static str,
     /// Its meaning.
     pub about: &'static str,
     /// The kind of its cells.
     pub kind: Kind,
-    /// Of a column of words: [`Dimension::name_of`] names them.
+    /// For a column of the kind `word`, the dimension that names its values.
     pub dimension: Option<Dimension>,
     /// Whether it holds a customer's data.
     pub is_personal: bool,

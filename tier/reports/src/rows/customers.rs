@@ -1,4 +1,4 @@
-//! The stored conversations of a page, with their customers. After erasure there is none.
+//! Reads the conversations and customers for a page of a list. Erased ones are absent.
 
 use super::{Cell, select_in};
 use crate::Language;
@@ -26,11 +26,11 @@ record! {
     pub struct Address { contact: String, kind: String, normal: String }
 }
 
-/// The part of a customer that a reader gets.
+/// How much of a customer's data a reader may see.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Disclosure {
     Nothing,
-    /// As an agent's own history shows it: a contact's addresses may come from a merge that proves nothing.
+    /// The same as in an agent's own history. Addresses are hidden, because they may come from an unverified merge.
     Name,
     All,
 }
@@ -50,7 +50,7 @@ impl Customer {
     }
 }
 
-/// By conversation.
+/// Returns the customers by conversation ID.
 pub(super) async fn read(
     db: &Db,
     conversations: &[String],
@@ -92,7 +92,7 @@ pub(super) async fn read(
 }
 
 impl StoredConversation {
-    /// As the pages name a contact.
+    /// Names the contact in the same way as the pages do.
     fn name_in(&self, language: Language) -> String {
         match (self.name.as_str(), self.unverified_name.as_str()) {
             ("", "") => text!("customer.visitor").fill(language, &[("number", &self.visitor.to_string())]),

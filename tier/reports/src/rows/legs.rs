@@ -1,4 +1,4 @@
-//! The legs of a page, each with the rest of its conversation.
+//! Reads the legs for a page of the list of contacts, each with the other legs of its conversation.
 
 use super::customers::Customer;
 use super::notes::Note;
@@ -12,7 +12,7 @@ use messages::{Db, Result};
 use std::collections::{HashMap, HashSet};
 use std::sync::Arc;
 
-/// Characters of a leg's notes.
+/// A leg's notes are truncated to this many characters.
 const NOTES_LENGTH_MAX: usize = 2_000;
 
 record! {
@@ -29,7 +29,7 @@ record! {
 }
 
 record! {
-    /// Its other facts.
+    /// Data about a leg from other tables.
     pub struct Related {
         pub(super) earlier_messages: i64,
         pub(super) tags: String,
@@ -63,7 +63,7 @@ pub(super) struct LegRow {
     pub(super) names: Arc<Names>,
 }
 
-/// All that is read for the rows of a page, by conversation.
+/// Everything that is read for the rows of a page, by conversation.
 pub(super) struct Sources {
     pub(super) legs: HashMap<String, Vec<FullLeg>>,
     pub(super) customers: HashMap<String, Customer>,
@@ -71,7 +71,7 @@ pub(super) struct Sources {
     pub(super) names: Arc<Names>,
 }
 
-/// By conversation, in order.
+/// Returns each conversation's legs in order, by conversation ID.
 pub(super) async fn read(db: &Db, conversations: &[String]) -> Result<HashMap<String, Vec<FullLeg>>> {
     let sql = format!(
         "SELECT {}, {}, {RELATED} FROM leg f WHERE f.conversation",
@@ -135,7 +135,7 @@ impl LegRow {
         self.all.last().map(|whole| &whole.leg)
     }
 
-    /// The last leg keeps both times beyond erasure.
+    /// After erasure, the start and the end are derived from the last leg.
     pub(super) fn conversation_started_at(&self) -> Option<i64> {
         let of_facts = || Some(self.last_leg()?.ended_at? - self.last_leg()?.resolution_ms?);
         self.customer.as_ref().map(|customer| customer.conversation.started_at).or_else(of_facts)

@@ -30,14 +30,14 @@ use std::collections::{BTreeSet, HashMap};
 use std::sync::Arc;
 
 words! {
-    /// A list.
+    /// A report with a row for each leg or for each message.
     #[derive(ts_rs::TS, strum::VariantArray)]
     #[ts(rename = "ReportList")]
     pub enum List { Legs = "legs", Traffic = "traffic" }
 }
 
 impl List {
-    /// Its columns.
+    /// The list's columns, in the order of a row's cells.
     #[must_use]
     pub fn columns(self, language: Language) -> Vec<ColumnEntry> {
         match self {
@@ -46,7 +46,7 @@ impl List {
         }
     }
 
-    /// Refuses a query that this list cannot answer.
+    /// Rejects a query that is invalid for this list.
     pub fn check(self, query: &RowQuery) -> Result {
         query.period.check()?;
         Filter::check_all(&query.filters)?;
@@ -65,7 +65,7 @@ impl List {
         })
     }
 
-    /// The facts to search, and the figure that they must be behind.
+    /// The kind of fact to scan, and for a drill-down the formula that they must contribute to.
     fn subject(self, query: &RowQuery) -> (Fact, Option<Formula>) {
         match (query.measure, self) {
             (None, Self::Legs) => (Fact::Leg, None),
@@ -78,7 +78,7 @@ impl List {
     }
 }
 
-/// The legs behind an agent's time have no presence.
+/// A drill-down into agents' time lists legs, which cannot be filtered by status.
 fn filters_of(query: &RowQuery) -> Vec<Filter> {
     let is_about_time = query.measure.is_some_and(|measure| measure.fact() == Fact::Presence);
     let applies = |filter: &&Filter| {
@@ -87,7 +87,7 @@ fn filters_of(query: &RowQuery) -> Vec<Filter> {
     query.filters.iter().filter(applies).cloned().collect()
 }
 
-/// A page of a list, within a reader's rights. The language is that of "Visitor #12".
+/// Reads a page of a list within a reader's rights. `language` is used for names such as "Visitor #12".
 pub async fn page(
     store: &Store,
     rights: &Rights,
@@ -157,7 +157,7 @@ fn list_row<Subject>(
     ListRow { conversation: stored.map(|_| id.to_owned()), cells }
 }
 
-/// The rows of a SELECT that ends in a column, for some values of that column.
+/// Runs `sql` followed by `IN (ids)`, in batches.
 async fn select_in<T: FromRow>(db: &Db, sql: &str, ids: &[String]) -> Result<Vec<T>> {
     let distinct: Vec<&String> = ids.iter().collect::<BTreeSet<_>>().into_iter().collect();
     let mut rows = Vec::new();

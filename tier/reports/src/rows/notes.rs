@@ -1,4 +1,4 @@
-//! The notes in a page's conversations, opened.
+//! Reads and decrypts the internal notes for a page of a list.
 
 use super::customers::Customer;
 use super::select_in;
@@ -7,7 +7,7 @@ use messages::conversations::threads;
 use messages::{Db, Error, Result};
 use std::collections::HashMap;
 
-/// The first notes of a conversation that are opened.
+/// Only this many notes of a conversation are decrypted.
 const NOTES_MAX: usize = 20;
 
 record! {
@@ -21,7 +21,7 @@ pub(super) struct Note {
     pub(super) text: String,
 }
 
-/// By conversation, oldest first.
+/// Returns the notes by conversation ID, oldest first.
 pub(super) async fn read(
     db: &Db,
     customers: &HashMap<String, Customer>,

@@ -6,31 +6,31 @@ use serde::{Deserialize, Serialize};
 use std::ops::Range;
 use ts_rs::TS;
 
-/// Rows of a page.
+/// The most rows in a page.
 pub const LIMIT_MAX: usize = 1_000;
 pub(super) const LIMIT_DEFAULT: usize = 100;
 
 /// A request for a page of a list.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[ts(rename = "ReportRowQuery")]
+#[allow(missing_docs, reason = "a plain record")]
 pub struct RowQuery {
-    /// The period.
     pub period: Period,
-    /// The filters. Those of time take the id of an answer's key.
+    /// A time filter takes the ID of a key in a result.
     #[serde(default)]
     pub filters: Vec<Filter>,
-    /// Only the rows behind this figure. Period and filters are then about its facts, such as offers or ratings; the time of
-    /// agents leads to the legs that they accepted.
+    /// Drills down to the rows that contribute to this measure. The period and filters then apply to its facts, such as
+    /// offers or ratings. For agents' time, the rows are the legs that they accepted.
     #[serde(default)]
     pub measure: Option<Measure>,
-    /// The clock of that figure.
+    /// Whether times are in calendar or business hours.
     #[serde(default)]
     pub time: Time,
     /// Whether the list runs backwards in time.
     #[serde(default)]
     #[ts(optional, as = "Option<bool>")]
     pub is_newest_first: bool,
-    /// The `next` of the page before.
+    /// The `next` of the previous page.
     #[serde(default)]
     pub cursor: Option<String>,
     /// Rows at most, up to 1,000; 100 by default.
@@ -66,7 +66,7 @@ impl RowQuery {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, TS)]
 #[ts(rename = "ReportListRow")]
 pub struct ListRow {
-    /// The id of its conversation, while that is stored.
+    /// The ID of its conversation, while that is stored.
     pub conversation: Option<String>,
     /// A cell for each of the list's columns.
     pub cells: Vec<Cell>,
@@ -76,7 +76,7 @@ pub struct ListRow {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, TS)]
 #[ts(rename = "ReportPage")]
 pub struct Page {
-    /// The rows. The work for a page is bounded, so a rare figure can give few or none, and still a `next`.
+    /// The work for a page is bounded, so a page can have few or no rows and still have a `next`.
     pub rows: Vec<ListRow>,
     /// The cursor of the next page; `None` at the end.
     pub next: Option<String>,

@@ -1,5 +1,5 @@
-//! The facts behind a page, in the order of their time. A cursor is a place in that order, so pages neither skip nor repeat a
-//! fact that stays.
+//! Scans facts in time order for a page of a list. The cursor is a position in that order, so paging neither skips nor
+//! repeats a fact.
 
 use crate::dictionary::Formula;
 use crate::facts::{RawRow, Source, Values};
@@ -10,7 +10,7 @@ use messages::sql::{FromRow, Parameter, Statement, Value, marks};
 use messages::{DAY_MS, Db, Error, Result};
 use std::ops::Range;
 
-/// Each statement reads a day at most, and so many facts where most may be passed over.
+/// The batch size when facts are filtered in memory. Each statement also reads at most one day.
 const FACTS_AT_ONCE: usize = 2_000;
 const STATEMENTS_MAX: usize = 100;
 
@@ -58,14 +58,13 @@ fn wrong_cursor() -> Error {
     Error::invalid(wording!("report_cursor", "this cursor is not of this list: begin again without one"))
 }
 
-/// A fact.
 pub(super) struct ScannedFact {
     pub(super) place: Cursor,
     /// The number of its leg; 0 if it has none.
     pub(super) part: i64,
     fact: Fact,
     keys: Vec<String>,
-    /// Those that it is observed from.
+    /// The columns that the fact's series values come from.
     pub(super) columns: Vec<Value>,
 }
 
@@ -101,9 +100,9 @@ pub(super) struct Scan<'a> {
     pub(super) domain: &'a str,
     pub(super) source: Source,
     pub(super) selection: Selection,
-    /// The time, in order.
+    /// The time ranges to scan, in order.
     pub(super) ranges: Vec<Range<i64>>,
-    /// The figure that the facts are behind.
+    /// For a drill-down, the formula that the facts must contribute to.
     pub(super) formula: Option<Formula>,
     pub(super) is_newest_first: bool,
 }
@@ -150,7 +149,7 @@ impl Scan<'_> {
         Ok(Scanned { facts, next: Some(place) })
     }
 
-    /// Up to a day that is asked for, from the next fact on.
+    /// The next range to scan forwards: at most one day, starting at the next fact.
     async fn time_from(&self, db: &Db, from: i64) -> Result<Option<Range<i64>>> {
         let range_from = |at: i64| self.ranges.iter().find(|range| at < range.end);
         let Some(range) = range_from(from) else { return Ok(None) };
@@ -164,7 +163,7 @@ impl Scan<'_> {
         }))
     }
 
-    /// Up to a day that is asked for, which ends with the last fact before a time.
+    /// The next range to scan backwards: at most one day, ending with the last fact before `until`.
     async fn time_before(&self, db: &Db, until: i64) -> Result<Option<Range<i64>>> {
         let range_before = |at: i64| self.ranges.iter().rfind(|range| range.start < at);
         let Some(range) = range_before(until) else { return Ok(None) };

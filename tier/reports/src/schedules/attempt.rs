@@ -1,4 +1,4 @@
-//! One instance's attempt at the copies of a mailing.
+//! One attempt to send a scheduled e-mail to its recipients, with its lease and retries.
 
 use super::mailing::{self, COLUMNS, MailCopy, MailState, Mailing, MailingFailure};
 use super::schedule::{self, Schedule};
@@ -7,22 +7,22 @@ use messages::sql::Json;
 use messages::{Error, Result, Store, Write, args, values};
 use std::fmt::Display;
 
-/// Time without a note after which another instance goes on with the mailing.
+/// After this long without progress, another instance takes over the mailing.
 const LEASE_MS: i64 = 360_000;
 /// The pause after the first attempt. Each further one is twice as long.
 const FIRST_PAUSE_MS: i64 = 60_000;
 const ATTEMPTS_MAX: i64 = 11;
-/// Characters of a setback's detail.
+/// An error's detail is truncated to this many characters.
 const DETAIL_MAX: usize = 300;
 /// The mailings that are due at the time `$1`, with their domains.
 const DUE: &str =
     "report_mailing m JOIN report_schedule s ON s.id = m.schedule JOIN domain d ON d.id = s.domain
     WHERE m.due_at <= $1";
 
-// The last attempt comes before the next daily mail.
+// The last attempt comes before the next daily e-mail.
 const _: () = assert!(FIRST_PAUSE_MS << (ATTEMPTS_MAX - 1) < messages::DAY_MS);
 
-/// Why a copy has not left, or may not have.
+/// Why a copy was not sent, or may not have been.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct MailingError {
     failure: MailingFailure,
@@ -30,7 +30,7 @@ pub struct MailingError {
 }
 
 impl MailingFailure {
-    /// A setback with the words of the mail server or of a refusal.
+    /// Adds the mail server's response or another error message.
     pub fn with(self, detail: impl Display) -> MailingError {
         MailingError { failure: self, detail: format!("{:.DETAIL_MAX$}", detail.to_string()) }
     }
@@ -42,16 +42,16 @@ impl From<MailingFailure> for MailingError {
     }
 }
 
-/// The end of the attempt for a copy.
+/// The result of trying to send one copy.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Outcome {
-    /// The mail server has taken it.
+    /// The mail server has accepted it.
     Sent,
-    /// It has not left, and a later attempt may succeed.
+    /// It was not sent, and a later attempt may succeed.
     Postponed(MailingError),
-    /// It may have left.
+    /// It may have been sent, so it is not sent again.
     Unclear(MailingError),
-    /// It has not left, and never will.
+    /// It was not sent, and will not be retried.
     Failed(MailingError),
 }
 
@@ -60,7 +60,7 @@ pub enum Outcome {
 pub struct Attempt {
     /// The schedule as it is now.
     pub schedule: Schedule,
-    /// The mailing, with the notes of this attempt.
+    /// The mailing, with the outcomes of this attempt so far.
     pub mailing: Mailing,
     number: i64,
 }
@@ -71,7 +71,7 @@ impl Attempt {
         store.all(&format!("SELECT DISTINCT d.account FROM {DUE}"), args![store.now()]).await
     }
 
-    /// Takes an account's mailing that has been due for longest; trials come first, since a user waits for them.
+    /// Claims the account's most overdue mailing. Tests come first, because a user is waiting for them.
     pub async fn take(store: &Store, account: &str) -> Result<Option<Self>> {
         let due = format!(
             "SELECT m.schedule, m.occasion FROM {DUE} AND d.account = $2 ORDER BY m.is_trial DESC, m.due_at LIMIT 1"
@@ -115,7 +115,7 @@ impl Attempt {
         waiting.map(|copy| copy.address.clone()).collect()
     }
 
-    /// Notes that a copy is about to leave. Unless this succeeds, it must not.
+    /// Records that a copy is about to be sent. Do not send it if this fails.
     pub async fn note_sending(&mut self, store: &Store, address: &str) -> Result {
         for copy in self.mailing.copies.iter_mut().filter(|copy| copy.address == address) {
             copy.state = MailState::Sending;
@@ -123,7 +123,7 @@ impl Attempt {
         self.store(store, Some(store.now() + LEASE_MS)).await
     }
 
-    /// Notes the outcome of a copy.
+    /// Records the outcome of a copy.
     pub async fn note(&mut self, store: &Store, address: &str, outcome: &Outcome) -> Result {
         let is_last = self.is_last();
         for copy in self.mailing.copies.iter_mut().filter(|copy| copy.address == address) {
@@ -145,7 +145,7 @@ impl Attempt {
         self.store(store, has_more.then_some(store.now() + pause_ms)).await
     }
 
-    /// A trial has one attempt, so that its user sees the outcome at once.
+    /// A test has only one attempt, so that its user sees the outcome immediately.
     fn is_last(&self) -> bool {
         self.mailing.is_trial || self.number >= ATTEMPTS_MAX
     }

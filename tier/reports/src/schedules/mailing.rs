@@ -1,4 +1,4 @@
-//! The mail of one period, with a copy for each recipient.
+//! Queues mailings. A mailing is a schedule's e-mail for one period, with a copy for each recipient.
 
 use super::schedule::{self, Schedule};
 use super::settings::read_day;
@@ -14,51 +14,51 @@ use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::LazyLock;
 
-/// A schedule's mailings of periods that are kept.
+/// How many regular mailings of a schedule are kept.
 const KEPT_MAX: i64 = 10;
-/// Its trials that are kept.
+/// How many test mailings of a schedule are kept.
 const KEPT_TESTS_MAX: i64 = 3;
 
 pub(super) const COLUMNS: &str = "occasion, is_trial, first_day, last_day, zone, planned_at, copies, due_at";
 
 store::words! {
-    /// The state of a copy. A later one needs more attention.
+    /// The state of a copy, ordered from best to worst.
     #[derive(ts_rs::TS)]
     pub enum MailState {
-        /// The mail server has taken it.
+        /// The mail server has accepted it.
         Sent = "sent",
         Sending = "sending",
         Waiting = "waiting",
-        /// It may have left, and is not sent again.
+        /// It may have been sent, so it is not sent again.
         Unclear = "unclear",
         Failed = "failed",
     }
 }
 
 store::words! {
-    /// The cause for which a copy has not left. Pages have its text as `mail_failure.WORD`.
+    /// Why a copy was not sent. The pages show it as the text `mail_failure.WORD`.
     #[derive(ts_rs::TS)]
     #[ts(rename = "MailObstacle")]
     pub enum MailingFailure {
         /// The tier has no SMTP account.
         NoMailServer = "no_mail_server",
-        /// The mail server is away, or refuses the mail.
+        /// The mail server is unreachable, or rejects the e-mail.
         MailServer = "mail_server",
-        /// The mail server refuses this address.
+        /// The mail server rejects this address.
         Address = "address",
         /// The store has not caught up with the period's events.
         Behind = "behind",
-        /// The owner is disabled, or has lost the domain.
+        /// The owner is disabled, or no longer has access to the domain.
         Owner = "owner",
         /// The report cannot be made with the owner's rights.
         Report = "report",
         /// The recipient is disabled, or may no longer get it.
         Recipient = "recipient",
-        /// No instance ran until the next mail was due.
+        /// No instance ran until the next e-mail was due.
         Missed = "missed",
         /// An instance stopped while it sent the copy.
         Interrupted = "interrupted",
-        /// The store was set back to a backup from before the mail's time.
+        /// The store was restored from a backup that is older than the e-mail.
         Restored = "restored",
     }
 }
@@ -74,26 +74,25 @@ pub(super) fn count(outcome: MailState, copies: usize) {
     COPIES.add(copies as u64, &[KeyValue::new("outcome", outcome.word())]);
 }
 
-/// One recipient's mail.
+/// One recipient's e-mail.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ts_rs::TS)]
+#[allow(missing_docs, reason = "a plain record")]
 pub struct MailCopy {
-    /// The recipient.
     pub address: String,
-    /// How far it has come.
     pub state: MailState,
-    /// The cause of the last setback, unless it was sent.
+    /// The cause of the last failure, unless the copy was sent.
     #[serde(rename = "obstacle")]
     pub failure: Option<MailingFailure>,
-    /// The words of the mail server or of the refusal; optional.
+    /// The mail server's response or the error message. May be empty.
     pub detail: String,
 }
 
-/// The mail of one period.
+/// The e-mail of one period.
 #[derive(Debug, Clone, PartialEq, Serialize, ts_rs::TS)]
 pub struct Mailing {
     /// It is unique within the schedule.
     pub id: String,
-    /// Whether a user has asked for it.
+    /// Whether a user sent it manually, as a test.
     pub is_trial: bool,
     /// The days that it covers.
     pub period: Period,
@@ -121,7 +120,7 @@ impl FromRow for Mailing {
     }
 }
 
-/// The kept mailings of some schedules by the schedule's id, the newest first.
+/// The kept mailings of some schedules by the schedule's ID, the newest first.
 pub async fn mailings(db: &Db, schedules: &[Schedule]) -> Result<BTreeMap<String, Vec<Mailing>>> {
     let mut by_schedule: BTreeMap<String, Vec<Mailing>> = BTreeMap::new();
     if schedules.is_empty() {
@@ -137,9 +136,9 @@ pub async fn mailings(db: &Db, schedules: &[Schedule]) -> Result<BTreeMap<String
     Ok(by_schedule)
 }
 
-/// Makes the mailing of one schedule that is due. True if there may be more.
+/// Creates the mailing of one schedule that is due. True if there may be more.
 pub async fn queue_due(store: &Store) -> Result<bool> {
-    // A rate misses the first increase of a series that did not exist.
+    // Start each series at 0, because a rate misses the first increase of a series that did not exist.
     for outcome in [MailState::Sent, MailState::Waiting, MailState::Unclear, MailState::Failed] {
         count(outcome, 0);
     }
@@ -153,7 +152,7 @@ pub async fn queue_due(store: &Store) -> Result<bool> {
     Ok(true)
 }
 
-/// Makes the mailing that is due, if one is, and moves the schedule on. It needs the domain's lock.
+/// Creates the mailing that is due, if one is, and moves the schedule on. It needs the domain's lock.
 async fn queue_if_due(tx: &Tx, schedule: &Schedule) -> Result {
     let Some(due_at) = schedule.due_at.filter(|due_at| *due_at <= tx.now()) else { return Ok(()) };
     let day = read_day(&schedule.due_on)?;
@@ -180,7 +179,7 @@ async fn queue_if_due(tx: &Tx, schedule: &Schedule) -> Result {
         .await
 }
 
-/// Makes a mailing of the last whole period, for one user or else for all recipients.
+/// Creates a mailing of the last whole period, for one user or else for all recipients.
 pub async fn queue_trial(tx: &Tx, schedule: &Schedule, only_to: Option<&User>) -> Result {
     schedule::lock(tx, &schedule.domain).await?;
     let schedule = &schedule::get(tx, &schedule.domain, &schedule.id).await?;
@@ -205,7 +204,7 @@ pub async fn queue_trial(tx: &Tx, schedule: &Schedule, only_to: Option<&User>) -
     insert(tx, schedule, trial).await
 }
 
-/// The present addresses of a schedule's recipients.
+/// The current addresses of a schedule's recipients.
 async fn addresses(db: &Db, schedule: &Schedule) -> Result<BTreeSet<String>> {
     let account = domains::get(db, &schedule.domain).await?.account;
     let mut addresses = BTreeSet::from_iter(schedule.plan.addresses.iter().cloned());
@@ -215,7 +214,7 @@ async fn addresses(db: &Db, schedule: &Schedule) -> Result<BTreeSet<String>> {
     Ok(addresses)
 }
 
-/// Stores a mailing unless its period has one, as after a pause. The oldest of its kind go.
+/// Stores a mailing unless its period already has one, as can happen after a pause. Deletes the oldest ones.
 async fn insert(tx: &Tx, schedule: &Schedule, mailing: Mailing) -> Result {
     let Mailing { id, is_trial, period, made_at, copies, retry_at, .. } = mailing;
     let (from, to) = (period.from.to_string(), period.to.to_string());

@@ -1,7 +1,7 @@
-//! The schedules on which reports are mailed.
+//! Sends reports by e-mail on a schedule.
 //!
-//! A [`Schedule`] that is due makes one [`Mailing`] for its period. An instance takes that as an [`Attempt`], and stores
-//! each copy as `sending` before it leaves: after a crash the copy is unclear, and is never sent twice.
+//! A [`Schedule`] that is due creates one [`Mailing`] for its period. An instance claims it as an [`Attempt`], and marks
+//! each copy as `sending` before it sends it. After a crash such a copy stays unconfirmed, and is never sent twice.
 
 mod attempt;
 mod email;

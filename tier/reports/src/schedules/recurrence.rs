@@ -1,10 +1,10 @@
-//! The days on which mails leave, and the periods that they cover.
+//! Daily, weekly and monthly schedules, and the periods that they cover.
 
 use jiff::ToSpan;
 use jiff::civil::{Date, Weekday};
 
 store::words! {
-    /// The length of a mail's period. Its mail leaves on the day after: each day, on Monday, or on the first.
+    /// The length of the reported period. The e-mail is sent on the day after it ends.
     #[derive(ts_rs::TS)]
     #[ts(rename = "MailRhythm")]
     pub enum Recurrence { Daily = "daily", Weekly = "weekly", Monthly = "monthly" }

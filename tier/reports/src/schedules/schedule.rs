@@ -1,4 +1,4 @@
-//! Stored schedules.
+//! Saves, lists and deletes the schedules of report e-mails.
 
 use super::Plan;
 use super::settings::read_day;
@@ -7,9 +7,9 @@ use messages::sql::{Json, Statement};
 use messages::{Db, Error, Result, Tx, Write, args, new_id, values, wording};
 use serde::Deserialize;
 
-/// Schedules of one user in a domain.
+/// The most schedules that a user can have in a domain.
 const OWN_MAX: usize = 20;
-/// Schedules of a domain.
+/// The most schedules in a domain.
 const ALL_MAX: usize = 1_000;
 
 const SELECT: &str =
@@ -17,7 +17,7 @@ const SELECT: &str =
     FROM report_schedule s JOIN staff u ON u.id = s.owner";
 
 store::record! {
-    /// The mailing of a report, period after period.
+    /// A recurring e-mail of a report.
     #[derive(ts_rs::TS)]
     #[ts(rename = "StoredSchedule")]
     pub struct Schedule {
@@ -25,15 +25,15 @@ store::record! {
         #[serde(skip)]
         pub domain: String,
         pub revision: i64,
-        /// The id of a default or saved report.
+        /// The ID of a default or saved report.
         pub report: String,
-        /// The user whose rights and language the mails have.
+        /// The user whose rights and language the e-mails have.
         pub owner: String,
         pub owner_name: String,
         pub plan: Json<Plan>,
         #[serde(skip)]
         pub(super) due_on: String,
-        /// The time of the next mail, unless it is paused.
+        /// The time of the next e-mail, unless it is paused.
         pub due_at: Option<i64>,
     }
 }
@@ -42,14 +42,14 @@ store::record! {
 #[derive(Debug, Clone, Default, Deserialize, ts_rs::TS)]
 #[serde(default)]
 #[ts(rename = "ScheduleDraft")]
+#[allow(missing_docs, reason = "a plain record")]
 pub struct Draft {
     /// Empty for a new one.
     pub id: String,
-    /// That of the schedule which it replaces.
+    /// The revision that this draft replaces.
     pub revision: i64,
-    /// The id of a default or saved report.
+    /// The ID of a default or saved report.
     pub report: String,
-    /// The user's choices.
     pub plan: Plan,
 }
 
@@ -70,17 +70,18 @@ pub(super) async fn find(db: &Db, id: &str) -> Result<Option<Schedule>> {
     db.one(&format!("{SELECT} WHERE s.id = $1"), args![id]).await
 }
 
-/// The schedule whose mail has been due for longest.
+/// The schedule whose e-mail has been due for longest.
 pub(super) async fn first_due(db: &Db) -> Result<Option<Schedule>> {
     db.one(&format!("{SELECT} WHERE s.due_at <= $1 ORDER BY s.due_at LIMIT 1"), args![db.now()]).await
 }
 
-/// Takes turns with the other changes of a domain's saved reports, schedules and new mailings.
+/// Serialises changes to a domain's saved reports, schedules and new mailings.
 pub async fn lock(tx: &Tx, domain: &str) -> Result {
     tx.exclusively(&format!("reports of {domain}")).await
 }
 
-/// Makes or replaces a schedule. Whoever saves it owns it, so nobody can direct mails that have another's rights.
+/// Creates or replaces a schedule. The user who saves it becomes its owner, so that nobody can redirect e-mails that are
+/// made with another user's rights.
 pub async fn save(tx: &Tx, domain: &str, owner: &str, draft: Draft) -> Result<Schedule> {
     let plan = draft.plan.checked()?;
     lock(tx, domain).await?;
@@ -102,7 +103,7 @@ pub async fn save(tx: &Tx, domain: &str, owner: &str, draft: Draft) -> Result<Sc
         if previous.report != draft.report {
             return Err(Error::invalid("a schedule stays with its report: make another for this one"));
         }
-        // Another hour or zone neither skips a period nor repeats one.
+        // Changing the hour or the zone must neither skip nor repeat a period.
         if previous.due_at.is_some() && previous.plan.recurrence == plan.recurrence {
             send_time = plan.send_time_on(read_day(&previous.due_on)?)?;
         }

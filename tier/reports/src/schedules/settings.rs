@@ -1,4 +1,4 @@
-//! What a user chooses for a schedule.
+//! The settings of a schedule, and the send times that follow from them.
 
 use super::Recurrence;
 use crate::file_formats::Separator;
@@ -11,18 +11,18 @@ use messages::customers::address::{Address, Kind};
 use messages::{Error, Result, wording};
 use serde::{Deserialize, Serialize};
 
-/// Users and further addresses of one schedule.
+/// The limit for users and other addresses together.
 const RECIPIENTS_MAX: usize = 50;
 const HOUR_MAX: u8 = 23;
 
 store::words! {
-    /// The file that comes with a mail.
+    /// The file that comes with an e-mail.
     #[derive(ts_rs::TS)]
     #[ts(rename = "MailAttachment")]
     pub enum Attachment { Excel = "xlsx", Csv = "csv", None = "none" }
 }
 
-/// When a report is mailed, to whom, and with which file.
+/// When a report is e-mailed, to whom, and with which file.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize, ts_rs::TS)]
 #[serde(default)]
 #[ts(rename = "MailPlan")]
@@ -30,13 +30,13 @@ pub struct Plan {
     /// The length of the period.
     #[serde(rename = "rhythm")]
     pub recurrence: Recurrence,
-    /// The hour of the mail, from 0 to 23.
+    /// The hour of the e-mail, from 0 to 23.
     pub hour: u8,
     /// The IANA zone of that hour and of the period.
     pub zone: String,
-    /// They apply beside the report's own.
+    /// Applied in addition to the report's own filters.
     pub filters: Vec<Filter>,
-    /// The ids of the users who get the mail.
+    /// The IDs of the users who get the e-mail.
     pub users: Vec<String>,
     /// Further recipients. Only an administrator's schedule has any.
     pub addresses: Vec<String>,
@@ -44,11 +44,11 @@ pub struct Plan {
     pub attachment: Attachment,
     /// The separator of a CSV file.
     pub separator: Separator,
-    /// Whether the schedule is paused. Periods that end during a pause get no mail.
+    /// Whether the schedule is paused. Periods that end during a pause get no e-mail.
     pub is_paused: bool,
 }
 
-/// A mail's day in its zone, and its time.
+/// An e-mail's day in its zone, and its time.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) struct SendTime {
     pub(super) day: Date,
@@ -56,7 +56,7 @@ pub(super) struct SendTime {
 }
 
 impl Plan {
-    /// The plan in its stored form, or a refusal.
+    /// Validates and normalises the settings.
     pub(super) fn checked(mut self) -> Result<Self> {
         self.time_zone()?;
         if self.hour > HOUR_MAX {
@@ -87,25 +87,25 @@ impl Plan {
         Ok(self.time_zone()?.to_datetime(moment).date())
     }
 
-    /// The mail of a day. An hour that summer time skips is the next; one that it repeats is the first.
+    /// If summer time skips the hour, the next one is used. If it repeats the hour, the first one is used.
     pub(super) fn send_time_on(&self, day: Date) -> Result<SendTime> {
         let wall_time = day.at(self.hour.cast_signed(), 0, 0, 0);
         let moment = self.time_zone()?.to_timestamp(wall_time).map_err(out_of_range)?;
         Ok(SendTime { day, at: moment.as_millisecond() })
     }
 
-    /// The first mail after a time.
+    /// The first e-mail after a time.
     pub(super) fn first_send_time(&self, now: i64) -> Result<SendTime> {
         let present = self.send_time_on(self.recurrence.period_start(self.day_at(now)?))?;
         if present.at > now { Ok(present) } else { self.send_time_after(present.day) }
     }
 
-    /// The mail that follows the one of a day.
+    /// The e-mail that follows the one of a day.
     pub(super) fn send_time_after(&self, day: Date) -> Result<SendTime> {
         self.send_time_on(self.recurrence.next_period_start(day))
     }
 
-    /// The last period that is whole when a day begins.
+    /// The last period that is complete at the start of `day`.
     pub(super) fn period_before(&self, day: Date) -> Period {
         let last = self.recurrence.period_start(day) - 1.day();
         Period { from: self.recurrence.period_start(last).into(), to: last.into(), zone: self.zone.clone() }

@@ -24,7 +24,7 @@ fn plan(recurrence: Recurrence, hour: u8, zone: &str) -> Plan {
     }
 }
 
-/// The next mails of a plan: the time of each, and its period.
+/// The next e-mails of a plan: the time of each, and its period.
 fn send_times(plan: &Plan, now: &str, count: usize) -> Vec<String> {
     let first = plan.first_send_time(ms(now)).unwrap();
     let send_times = std::iter::successors(Some(first), |send_time| plan.send_time_after(send_time.day).ok());
@@ -50,7 +50,7 @@ fn an_email_keeps_its_hour_through_summer_time() {
         send_times(&at_two, "2026-10-24T12:00:00Z", 2),
         ["2026-10-25T00:00:00Z 2026-10-24/2026-10-24", "2026-10-26T01:00:00Z 2026-10-25/2026-10-25"]
     );
-    // Nuuk skips the last hour of a Saturday, so that day's mail leaves on Sunday.
+    // Nuuk skips the last hour of a Saturday, so that day's e-mail is sent on Sunday.
     assert_eq!(
         send_times(&plan(Recurrence::Daily, 23, "America/Nuuk"), "2026-03-28T12:00:00Z", 2),
         ["2026-03-29T01:00:00Z 2026-03-27/2026-03-27", "2026-03-30T00:00:00Z 2026-03-28/2026-03-28"]
@@ -69,7 +69,7 @@ fn weeks_and_months_are_those_of_the_zone() {
     );
 }
 
-/// A store at noon on 1 June 2026, with a daily mail at 07:00 UTC.
+/// A store at noon on 1 June 2026, with a daily e-mail at 07:00 UTC.
 struct Fixture {
     store: Store,
     clock: Clock,

@@ -120,7 +120,7 @@ async fn every_grouping_set_equals_a_plain_count_of_the_facts() {
         println!("seed {seed}");
         let draw = &mut ChaCha8Rng::seed_from_u64(seed);
         let legs: Vec<PastLeg> = (0..600).map(|_| draw_leg(draw)).collect();
-        // The last of them change single hours of days that have sums already.
+        // The last of them change single hours of days that have aggregates already.
         for batch in [&legs[..590]].into_iter().chain(legs[590..].chunks(1)) {
             shop.add_past(batch).await;
             aggregates::catch_up(&shop.store, DOMAIN).await.unwrap();
@@ -194,7 +194,7 @@ async fn an_hour_that_is_read_in_slices_equals_a_plain_count() {
     let legs: Vec<PastLeg> = (0..10_500).map(|_| draw_leg(draw)).map(in_hour).collect();
     shop.add_past(&legs).await;
     aggregates::catch_up(&shop.store, DOMAIN).await.unwrap();
-    // Kathmandu's hours begin at a quarter past, and so part the slices.
+    // Kathmandu's hours start at a quarter past, so they split the slices.
     for (zone, groupings) in [("UTC", [Day, Agent]), ("Asia/Kathmandu", [HourOfDay, Queue])] {
         let mut query = query(&MEASURES, &groupings);
         query.period = period("2026-10-28", "2026-11-01", zone);

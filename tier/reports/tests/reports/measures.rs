@@ -122,7 +122,7 @@ async fn two_chats_at_once_share_their_time_and_open_spans_count_up_to_now() {
         assert_eq!(lines(&by_presence), ["available: 1000000 -", "unavailable:lunch: 600000 -"]);
         assert_eq!(shown(&by_presence.totals), "1600000 2");
 
-        // A span and a leg that last for days, and whose end is followed late.
+        // A status and a leg that last for days, and whose end is recorded late.
         let long = shop.queued("a").await;
         shop.decide(&long, Change::Assigned("ana".into()), shop.at(2_000)).await;
         shop.at(3 * 86_400);

@@ -1,4 +1,4 @@
-//! Facts and questions, briefly.
+//! Helpers that create facts and run queries.
 
 use crate::harness::{DOMAIN, NOW, Shop, draft};
 use messages::accounts::cluster_config::{self, Kind, Resource};
@@ -30,7 +30,7 @@ pub fn filter(dimension: Dimension, values: &[&str]) -> Filter {
     Filter { dimension, values: values.iter().map(|value| (*value).to_owned()).collect() }
 }
 
-/// About today in UTC, in the first data set that has all of it.
+/// A query for today in UTC, on the first data set that has these measures and groupings.
 pub fn query(measures: &[Measure], groupings: &[Dimension]) -> Question {
     let has_all = |set: &&DataSet| {
         measures.iter().all(|it| set.measures().contains(it)) && groupings.iter().all(|it| set.has(*it))
@@ -46,14 +46,14 @@ pub fn query(measures: &[Measure], groupings: &[Dimension]) -> Question {
     }
 }
 
-/// Values with blanks between them. A dash is not known.
+/// Joins values with spaces. A dash means that a value is not known.
 pub fn shown(values: &[Option<f64>]) -> String {
     let show =
         |value: &Option<f64>| value.map_or("-".to_owned(), |it| ((it * 1e3).round() / 1e3).to_string());
     values.iter().map(show).collect::<Vec<_>>().join(" ")
 }
 
-/// Each row as its keys' ids and its values.
+/// Each row as its keys' IDs and its values.
 pub fn lines(result: &QueryResult) -> Vec<String> {
     let line = |row: &reports::Row| {
         let ids: Vec<&str> = row.keys.iter().map(|key| key.id.as_str()).collect();

@@ -1,4 +1,4 @@
-//! The mails that bring a user the link for choosing a password.
+//! The invitation and password reset e-mails, which carry a link for choosing a password.
 
 use crate::{Problem, Result, SystemMailer};
 use messages::staff::people::password_links::TriggerEvent;
@@ -10,12 +10,12 @@ use texts::{Language, text};
 /// A page waits a little longer than this for its call.
 const SEND_MAX: Duration = Duration::from_secs(10);
 
-/// The address of a link. Its secret is in the fragment, which stays out of requests and logs.
+/// The URL of a link. Its secret is in the fragment, which stays out of requests and logs.
 pub(crate) fn address(pages: &str, secret: &str, language: Language) -> String {
     format!("{pages}/sign-in?language={}#password={secret}", language.code())
 }
 
-/// A mail to a user.
+/// An e-mail to a user.
 pub(crate) struct Mail<'a> {
     pub(crate) to: &'a User,
     pub(crate) trigger_event: TriggerEvent,

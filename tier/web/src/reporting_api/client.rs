@@ -1,4 +1,4 @@
-//! The system that calls the API, by its key.
+//! Authenticates, rate-limits and audits the callers of the reporting API.
 
 use crate::http::{self, Rate, Request};
 use crate::{Problem, Result, Tier, staff};
@@ -14,7 +14,7 @@ use reports::api_keys::{self, Access, Key};
 use serde::Serialize;
 use std::sync::{Arc, LazyLock};
 
-/// Requests a minute of a key.
+/// The most requests per minute for one key.
 pub(super) const REQUESTS_MAX: u32 = 600;
 pub(super) const AT_ONCE_MAX: u32 = 8;
 
@@ -24,7 +24,7 @@ static REQUESTS: LazyLock<Counter<u64>> = LazyLock::new(|| {
     meter.u64_counter("centralita.reporting.requests").with_description(about).build()
 });
 
-/// A key during one request.
+/// The authenticated caller of one request.
 pub(super) struct Client {
     pub(super) tier: Arc<Tier>,
     pub(super) key: Key,
@@ -67,19 +67,19 @@ impl Client {
         self.key.access == Access::Customers
     }
 
-    /// Its share of the memory for bodies.
+    /// Identifies the caller in the memory budget for HTTP bodies.
     pub(super) fn sender(&self) -> http::Client {
         http::Client::app(&self.domain.account, &self.key.id)
     }
 
-    /// An answer that may be large.
+    /// Sends a JSON response that may be large.
     pub(super) async fn reply(&self, response: impl Serialize + Send + 'static) -> Result<Response> {
         let written = tokio::task::spawn_blocking(move || http::reply(&response));
         let response = written.await.map_err(Problem::unavailable)?;
         http::paced(response, &self.tier.bodies, &self.sender(), None).await
     }
 
-    /// Makes an act with its entry in the audit log, where the key's id stands for a user's address.
+    /// Runs an operation and records it in the audit log, with the key's ID in place of a user's address.
     pub(super) async fn audited<T>(
         &self,
         action: &str,

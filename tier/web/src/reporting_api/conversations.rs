@@ -1,4 +1,5 @@
-//! A conversation's content. These types are the API's own, so that those of the pages stay free to change.
+//! The endpoints for a conversation's messages and files. They have their own types, so that those of the pages can
+//! change.
 
 use super::BASE;
 use super::client::Client;

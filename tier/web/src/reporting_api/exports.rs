@@ -1,4 +1,4 @@
-//! Files on their way out: a few at a time, and never as a whole file after a failure.
+//! Streams exported files. It limits concurrent exports, and makes sure that a failed one never looks complete.
 
 use crate::http::download;
 use crate::{Problem, Result, Tier};
@@ -18,19 +18,19 @@ use std::time::Duration;
 use tokio::sync::mpsc;
 use tokio::time::timeout;
 
-/// Exports at once at an instance.
+/// Limits the concurrent exports of an instance.
 static PERMITS: Pool = Pool::new(Shares { total: 6, per_account: 4, per_destination: OWN_MAX as usize });
-/// Those of one user or key, waiting ones included.
+/// The most exports of one user or key, including those that are waiting.
 const OWN_MAX: u32 = 2;
 
 /// A browser does not retry a download, so it waits for its turn.
 const WAIT_MAX: Duration = Duration::from_secs(30);
 const RETRY: Duration = Duration::from_secs(10);
 const PIECE_BYTES: usize = 32 << 10;
-/// Time for a reader to take a piece.
+/// How long a client may take to read one piece.
 const PIECE_MAX: Duration = Duration::from_secs(60);
 const EXPORT_MAX: Duration = Duration::from_secs(2 * 3_600);
-/// Time for the mark of a failure to leave, before the connection is broken.
+/// Time for the failure marker to be sent before the connection is aborted.
 const FAILURE_FLUSH_DELAY: Duration = Duration::from_millis(200);
 
 /// The count of an instance's exports.
@@ -44,7 +44,7 @@ impl Default for Exports {
         let about = "Files of reports, by outcome.";
         let ended = meter.u64_counter("centralita.reporting.exports").with_description(about).build();
         let exports = Self { ended };
-        // A rate misses the first increase of a series that did not exist.
+        // Start each series at 0, because a rate misses the first increase of a series that did not exist.
         for outcome in [Outcome::Done, Outcome::Failed, Outcome::Left] {
             exports.count(outcome, 0);
         }
@@ -71,7 +71,7 @@ impl Exports {
     }
 }
 
-/// The right to make one file. It lasts until the file's last byte has left.
+/// A permit for one export. It is held until the file's last byte has been sent.
 pub(crate) struct Turn {
     tier: Arc<Tier>,
     _own: Slot,
@@ -79,14 +79,14 @@ pub(crate) struct Turn {
 }
 
 type Parts = BoxStream<'static, Result<Vec<u8>>>;
-/// `None` marks the end; without the mark the file was given up.
+/// `None` marks the end. If the channel closes without it, the export was aborted.
 type Feed = mpsc::Sender<Option<Bytes>>;
 
 impl Turn {
-    /// Rows of an answer in a file. 60 queues by the half hour for a month fit.
+    /// Rows of a result in a file. 60 queues by the half hour for a month fit.
     pub(crate) const ANSWER_ROWS_MAX: usize = 100_000;
 
-    /// `client` is the id of a user or a key.
+    /// `client` is the ID of a user or a key.
     pub(crate) async fn take(tier: &Arc<Tier>, account: &str, client: &str) -> Result<Self> {
         let own = tier.limiter.hold(OWN_MAX, "exports of this client at once", client)?;
         let permit = timeout(WAIT_MAX, PERMITS.take(account, client, 1)).await;
@@ -114,7 +114,7 @@ impl Turn {
     pub(crate) async fn send_list(self, listing: Listing) -> Result<Response> {
         let (name, style) = (file_name(&listing.title, &listing.query.period, listing.style), listing.style);
         let mut file = ListFile::new(self.tier.store.clone(), listing)?;
-        // Before the head, so that a wrong query or a failing store gives a refusal and no broken download.
+        // Read before the headers are sent, so that an invalid query or a store failure gives an error response.
         let first = file.next().await?.unwrap_or_default();
         let rest = stream::try_unfold(file, |mut file| async move {
             Result::Ok(file.next().await?.map(|part| (part, file)))
@@ -147,7 +147,7 @@ impl Turn {
                 }
             };
             self.tier.exports.count(outcome, 1);
-            // Before the end, so that the reader's next export finds the turn free.
+            // Release the permit before the download ends, so that the client's next export can have it.
             drop(self);
             if matches!(outcome, Outcome::Done) {
                 let _ = feed.send_timeout(None, PIECE_MAX).await;
@@ -163,7 +163,7 @@ impl Turn {
 
 async fn pass(mut parts: Parts, feed: &Feed) -> Result<Outcome> {
     while let Some(part) = parts.try_next().await? {
-        // A rare filter gives many pages without a byte.
+        // A selective filter can give many empty pages, during which no send would notice a disconnect.
         if feed.is_closed() {
             return Ok(Outcome::Left);
         }

@@ -1,4 +1,4 @@
-//! Jobs in Talkdesk's manner: ask, poll until done, fetch the file.
+//! The endpoints for export jobs, modelled on Talkdesk's: create a job, poll until it is done, and download the file.
 
 use super::client::Client;
 use super::parameters::Parameters;
@@ -18,7 +18,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 use tonic::Code;
 
-/// Ours, then Talkdesk's.
+/// Our names for the lists, followed by Talkdesk's.
 pub(super) const LISTS: [(&str, List); 4] = [
     ("contacts", List::Legs),
     ("traffic", List::Traffic),

@@ -1,4 +1,4 @@
-//! The reports that a key can open: the default ones, and those that users have shared.
+//! Lists and finds the reports that an API key can open: the default ones, and those that users have shared.
 
 use super::client::Client;
 use super::parameters::Parameters;
@@ -40,7 +40,7 @@ impl Entry {
         format!("{BASE}/{folder}/{}", self.id)
     }
 
-    /// The refusal for a request at the route of another kind.
+    /// The error for a request to the wrong endpoint, such as for a dashboard under `/reports`.
     pub(super) fn wrong_route(&self) -> Problem {
         Problem::invalid(format!("'{}' is of the kind '{}': ask for {}", self.name, self.kind(), self.path()))
     }
@@ -70,7 +70,7 @@ async fn entries(client: &Client) -> Result<Vec<Entry>> {
     Ok(entries)
 }
 
-/// A report by its id, or else by its name.
+/// A report by its ID, or else by its name.
 pub(super) async fn find(client: &Client, wanted: &str) -> Result<Entry> {
     if let Some(entry) = default_entries().into_iter().find(|entry| entry.id == wanted) {
         return Ok(entry);

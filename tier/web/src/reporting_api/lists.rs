@@ -1,4 +1,4 @@
-//! The lists of legs and of messages: by cursor, or as one file.
+//! The endpoint for the lists of contacts and messages, either paged by cursor or as one file.
 
 use super::client::Client;
 use super::exports::Turn;
@@ -27,7 +27,7 @@ struct Position {
     after: String,
 }
 
-/// Cursors are sealed for one key and one request: only a first page enters the audit log.
+/// Cursors are encrypted for one key and one request, because only the first page is audited.
 struct Cursors {
     key: Key,
     place: String,
@@ -106,7 +106,7 @@ async fn page(client: &Client, list: List, query: RowQuery, cursors: Cursors) ->
     client.reply(Page { period, rows, next }).await
 }
 
-/// All rows of a query, within the key's present rights.
+/// All rows of a query, within the key's current rights.
 pub(super) async fn file(
     client: &Client,
     name: &str,

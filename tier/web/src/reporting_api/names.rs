@@ -1,13 +1,13 @@
-//! Names that a programmer has typed.
+//! Parses the IDs in requests, and suggests the nearest one for a misspelling.
 
 use crate::{Problem, Result};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 
-/// So few names are all listed.
+/// Up to this many valid names, an error lists them all.
 const LISTED_MAX: usize = 12;
 
-/// The refusal of a name, with the nearest known one.
+/// The error message for an unknown name.
 pub(super) fn refusal<'a>(what: &str, given: &str, known: impl IntoIterator<Item = &'a str>) -> String {
     let (given, known) = (format!("{given:.80}"), Vec::from_iter(known));
     if known.len() <= LISTED_MAX {

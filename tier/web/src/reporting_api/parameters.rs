@@ -1,4 +1,4 @@
-//! The parameters in a request's address. An unknown one is refused: a misspelt filter must not widen a report.
+//! Parses query parameters. An unknown one is rejected, because a misspelt filter must not widen a report.
 
 use super::client::Client;
 use super::names;
@@ -101,7 +101,7 @@ impl Parameters {
         self.get(name)?.map(read).transpose()
     }
 
-    /// All but some, as one text that does not depend on their order.
+    /// The other parameters as one string that does not depend on their order.
     pub(super) fn without(&self, left_out: &[&str]) -> String {
         let kept = self.0.iter().filter(|(name, _)| !left_out.contains(&name.as_str()));
         form_urlencoded::Serializer::new(String::new()).extend_pairs(kept).finish()
@@ -131,7 +131,7 @@ impl Parameters {
     }
 }
 
-/// Filters in which names have become ids. A value that nothing has is refused, where all values are known.
+/// Resolves the names in filters to IDs. An unknown value is rejected if all valid values are known.
 pub(super) async fn with_ids(client: &Client, mut filters: Vec<Filter>) -> Result<Vec<Filter>> {
     Filter::check_all(&filters)?;
     for Filter { dimension, values } in &mut filters {
@@ -161,7 +161,7 @@ fn check_words(dimension: Dimension, values: &[String]) -> Result {
     }
 }
 
-/// Several can have one name. The empty value is "none".
+/// Several resources can have the same name. The empty value means "none".
 fn ids(known: &[Resource], kind: Kind, value: &str) -> Result<Vec<String>> {
     if value.is_empty() {
         return Ok(vec![String::new()]);

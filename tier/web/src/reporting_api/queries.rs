@@ -1,4 +1,4 @@
-//! Reports, dashboards and questions.
+//! The endpoints that run reports, dashboards and ad hoc queries.
 
 use super::client::Client;
 use super::exports::Turn;
@@ -51,13 +51,13 @@ pub(super) async fn report(Path(name): Path<String>, request: Request) -> Result
     let entry = library::find(&client, &name).await?;
     let Content::Report(mut report) = entry.content.clone() else { return Err(entry.wrong_route()) };
     let period = parameters.days()?.period(client.store().now(), Some(entry.span), &entry.zone)?;
-    // As the report's own, so that one which its data set lacks is refused.
+    // Added to the report rather than the view, so that a filter which the data set lacks is rejected.
     report.filters.extend(parameters.filters(&client).await?);
     if let Some(words) = parameters.get("group_by")? {
         report.groupings = names::read_all("dimension", words.split_terminator(','), Dimension::ALL)?;
     }
     let file = parameters.file()?;
-    // A program that adds up a column must meet no row of the former period.
+    // A file has no rows of the previous period, because a program may add up its columns.
     report.compares &= file.is_none();
     respond(&client, &entry.id, &report, &view(period, &parameters)?, file).await
 }

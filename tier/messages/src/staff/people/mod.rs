@@ -1,4 +1,4 @@
-//! People: a user together with the agent that is its desk, or an agent that no user works as.
+//! The People screen's records. A person is a user together with their agent, or an agent without a user.
 
 pub mod list;
 pub mod onboarding;
@@ -10,7 +10,7 @@ pub use texts::Language;
 use crate::{Db, Result, Tx};
 
 record! {
-    /// The facts about a user that grant no rights.
+    /// The details of a user that do not affect their rights.
     pub struct Profile {
         language: String,
         pub signed_in_at: Option<i64>,
@@ -18,7 +18,7 @@ record! {
 }
 
 impl Profile {
-    /// The language of mails, if it is known.
+    /// The language of e-mails, if it is known.
     #[must_use]
     pub fn language(&self) -> Option<Language> {
         Language::from_code(&self.language)
@@ -31,12 +31,12 @@ pub async fn profile(db: &Db, user: &str) -> Result<Profile> {
     Ok(db.one(&sql, args![user]).await?.unwrap_or_default())
 }
 
-/// Sets the language of a user's mails.
+/// Sets the language of a user's e-mails.
 pub async fn set_language(tx: &Tx, user: &str, language: Language) -> Result {
     tx.run("UPDATE staff SET language = $2 WHERE id = $1", args![user, language.code()]).await
 }
 
-/// Notes a sign-in, and the language of its page.
+/// Records a sign-in, and the language of its page.
 pub async fn note_sign_in(tx: &Tx, user: &str, language: Language) -> Result {
     let sql = "UPDATE staff SET signed_in_at = $2, language = $3 WHERE id = $1";
     tx.run(sql, args![user, tx.now(), language.code()]).await

@@ -1,4 +1,4 @@
-//! The one attempt to send a test message. The administrator wants to see a refusal, so nothing is retried.
+//! Sends a test message. The administrator wants to see any error, so it is never retried.
 
 use super::state::{Failure, Mode, RoundTrip};
 use crate::accounts::daily_limits::{self, Spending};
@@ -17,12 +17,12 @@ use texts::text;
 pub enum Origin {
     /// A mailbox, number or Page.
     Touchpoint(Box<TouchpointConfig>),
-    /// A mail connection.
+    /// An e-mail connection.
     Connection(Box<Connection>),
 }
 
 impl Origin {
-    /// The touchpoint or connection with this id.
+    /// The touchpoint or connection with this ID.
     pub async fn find(db: &Db, id: &str) -> Result<Option<Self>> {
         if let Some(touchpoint_config) = touchpoint_configs::get(db, id).await? {
             return Ok(Some(Self::Touchpoint(Box::new(touchpoint_config))));
@@ -40,7 +40,7 @@ impl Origin {
         }
     }
 
-    /// The id of its domain.
+    /// The ID of its domain.
     #[must_use]
     pub fn domain(&self) -> &str {
         match self {
@@ -83,11 +83,11 @@ impl Origin {
     }
 }
 
-/// A test message. Its words are fixed, so that it cannot be used to write to customers.
+/// Its text is fixed, so that it cannot be used to write to customers.
+#[allow(missing_docs, reason = "a plain record")]
 pub struct TestMessage {
-    /// Our id, which statuses and replies return.
+    /// Our ID, which statuses and replies return.
     pub id: String,
-    /// Its recipient.
     pub to: String,
     /// Its subject, where the channel has one.
     pub subject: String,
@@ -141,7 +141,7 @@ pub async fn begin_send(tx: &mut Tx, origin: &Origin, id: &str) -> Result<Option
     Ok(message)
 }
 
-/// Stores the provider's ids for the message, or its refusal, which must be without credentials.
+/// Stores the provider's IDs for the message, or its error, which must not contain credentials.
 pub async fn finish_send(
     tx: &mut Tx,
     origin: &Origin,
@@ -150,7 +150,7 @@ pub async fn finish_send(
     measurement: Measurement,
 ) -> Result {
     let Some(mut trip) = RoundTrip::lock(tx, origin.id(), id).await? else { return Ok(()) };
-    // A report of its failure may have come before the provider's answer.
+    // A failure report may have arrived before the provider's response.
     if trip.progress.failure.is_none() {
         origin.record(tx, outcome.as_ref().err(), measurement);
     }

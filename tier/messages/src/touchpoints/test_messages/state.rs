@@ -1,4 +1,4 @@
-//! A round trip as it is stored, and as administrators see it.
+//! The state of a round-trip test, as it is stored and as administrators see it.
 
 use crate::{DAY_MS, Result, Store, Tx, Write};
 use channels::{Fault, Trace};
@@ -14,9 +14,9 @@ words! {
     pub enum Mode {
         /// We write to a typed address, and the administrator replies.
         SendFirst = "send_first",
-        /// The provider allows no first message, so the administrator writes the code, and we answer.
+        /// The provider does not let us write first, so the administrator sends the code and we reply.
         ReceiveFirst = "receive_first",
-        /// A mail connection reads no replies.
+        /// An e-mail connection reads no replies.
         SendOnly = "send_only",
     }
 }
@@ -61,7 +61,7 @@ pub struct Progress {
 pub(super) struct RoundTrip {
     pub(super) id: String,
     pub(super) language: Language,
-    /// It is removed when the one attempt to send begins.
+    /// It is removed when the one attempt to send starts.
     pub(super) recipient: Option<String>,
     /// The keyed hash of the recipient, once the message is on its way.
     pub(super) sent_to: String,
@@ -70,7 +70,7 @@ pub(super) struct RoundTrip {
 }
 
 impl RoundTrip {
-    /// Reads a round trip of a touchpoint or connection, and takes turns with other changes of it.
+    /// Locks and reads a round-trip test of a touchpoint or connection.
     pub(super) async fn lock(tx: &Tx, destination: &str, id: &str) -> Result<Option<Self>> {
         tx.exclusively(&format!("{PLACE} {id}")).await?;
         let sql = "SELECT state FROM round_trip WHERE id = $1 AND destination = $2";

@@ -1,4 +1,4 @@
-//! Excel files, compressed row by row: no part of one is kept, in memory or on a disk.
+//! Streams Excel files. Rows are compressed as they come, so the file is never held in memory or on disk.
 
 mod xml;
 
@@ -16,12 +16,12 @@ const SHEET_BYTES_MAX: usize = 2 << 30;
 /// Excel allows 31, and a number may follow.
 const NAME_MAX: usize = 25;
 
-/// The end of the archive that its bytes leave by.
+/// Passes the archive's bytes to a channel.
 struct ChannelWriter(Sender<Vec<u8>>);
 
 impl Write for ChannelWriter {
     fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
-        // Nobody waits for the rest of a file that was given up.
+        // The receiver is gone if the export was aborted.
         let _ = self.0.send(bytes.to_vec());
         Ok(bytes.len())
     }

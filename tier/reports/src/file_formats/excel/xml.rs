@@ -37,7 +37,7 @@ enum CellStyle {
 pub(super) fn styles() -> String {
     let formats = ["#,##0", "0.00", "[h]:mm:ss.0", "0.0%", "yyyy\\-mm\\-dd\\ hh:mm:ss", "yyyy\\-mm\\-dd"];
     let (mut codes, mut cell_styles) = (String::new(), String::new());
-    // Lower ids are Excel's own.
+    // Lower IDs are Excel's own.
     for (id, code) in (164..).zip(formats) {
         codes += &format!(r#"<numFmt numFmtId="{id}" formatCode="{code}"/>"#);
         cell_styles += &format!(
@@ -97,7 +97,7 @@ pub(super) fn row(number: usize, cells: &[Cell], zone: &TimeZone) -> String {
     xml + "</row>"
 }
 
-/// Excel counts days, and knows no zones.
+/// Excel stores a time as a number of days, without a time zone.
 fn days(time: DateTime) -> f64 {
     let unix_ms = Offset::UTC.to_timestamp(time).unwrap_or_default().as_millisecond();
     UNIX_DAY + unix_ms as f64 / DAY_MS as f64
@@ -127,7 +127,7 @@ fn push_text(xml: &mut String, at: &str, style: CellStyle, text: &str) {
     );
 }
 
-/// The beginning of a text, within a length as Excel counts it.
+/// Truncates a text to a number of UTF-16 units, which is how Excel counts.
 pub(super) fn cut(text: &str, units_max: usize) -> &str {
     let mut units = 0;
     let surplus = text.char_indices().find(|(_, c)| {

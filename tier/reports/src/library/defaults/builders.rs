@@ -1,4 +1,4 @@
-//! Short ways to write a default report.
+//! Helpers that keep the definitions of default reports short.
 
 use crate::library::{Chart, Ranking, Report};
 use crate::{DataSet, Dimension, Measure};

@@ -1,4 +1,4 @@
-//! The reports and dashboards that every domain has. Their ids are released: schedules, links and programs name them.
+//! The reports and dashboards that every domain has. Their IDs are released: schedules, links and programs name them.
 
 mod builders;
 mod dashboards;
@@ -12,7 +12,7 @@ use crate::{Language, Span};
 use messages::staff::users::Role;
 use serde::Serialize;
 
-/// The users in whose library a default report is listed. It is no right: those lie in [`crate::Rights`].
+/// The users whose library lists a default report. It grants no access: see [`crate::Rights`].
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Audience {
     Agents,
@@ -33,16 +33,15 @@ impl Audience {
 /// A default report or dashboard, in one language.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, ts_rs::TS)]
 #[ts(rename = "DefaultReport")]
+#[allow(missing_docs, reason = "a plain record")]
 pub struct Entry {
     /// It is the same in all languages.
     pub id: &'static str,
-    /// Its name.
     pub name: &'static str,
-    /// A sentence about it.
+    /// A one-sentence description.
     pub about: &'static str,
     /// The span that it opens with.
     pub span: Span,
-    /// What it shows.
     pub content: Content,
     #[serde(skip)]
     pub(super) audience: Audience,
@@ -54,7 +53,7 @@ pub fn all(language: Language) -> Vec<Entry> {
     [dashboards::all(language), tables::all(language)].concat()
 }
 
-/// The one with an id.
+/// Finds a default report by its ID.
 #[must_use]
 pub fn find(id: &str, language: Language) -> Option<Entry> {
     all(language).into_iter().find(|entry| entry.id == id)

@@ -134,7 +134,7 @@ pub(super) fn all(language: Language) -> Vec<Entry> {
     ]
 }
 
-/// A mail has room for the first few measures, so those say most.
+/// An e-mail has room only for the first few measures, so the most important come first.
 fn service(groupings: &[By]) -> Report {
     let measures = [
         Arrived,

@@ -1,4 +1,4 @@
-//! The file that comes with a mail.
+//! Builds the CSV or Excel attachment of a report e-mail.
 
 use super::locale_format::LocaleFormat;
 use super::{Order, TileResult};
@@ -11,14 +11,14 @@ use messages::staff::people::fold;
 use messages::{Result, Store};
 use texts::text;
 
-/// Rows of a list in a file.
+/// The most rows of a list that are attached.
 const ROWS_MAX: usize = 20_000;
 /// In base64 it stays below 10 MB, the default limit of many mail servers.
 const BYTES_MAX: usize = 7_000_000;
-/// Characters of the report's name in the file's.
+/// The most characters of the report's name that go into the file name.
 const NAME_MAX: usize = 40;
 
-/// A mail's file, if it has one, and what the mail must say about it.
+/// An e-mail's file, if it has one, and what the e-mail must say about it.
 #[derive(Default)]
 pub(super) struct Attached {
     pub(super) file: Option<Enclosure>,
@@ -101,7 +101,7 @@ fn of_results(name: &str, results: &[TileResult], style: Style) -> Result<Writte
     })
 }
 
-/// A report's name in the letters that every mail client and file system takes.
+/// Reduces a report's name to characters that every e-mail client and file system accepts.
 fn stem(name: &str) -> String {
     let folded = fold(name);
     let words: Vec<&str> =

@@ -1,6 +1,6 @@
-//! A mail as HTML that Gmail and Outlook show as it is: tables, styles in attributes, and no pictures.
+//! Writes a report e-mail as HTML that works in Gmail and Outlook: tables, inline styles and no images.
 //!
-//! Gmail shows no SVG, and many readers load no images, so charts are made of table cells.
+//! Gmail does not show SVG, and many readers block images, so charts are made of table cells.
 
 use super::layout::{Block, Cell, Column, Columns, Figure, Fill, Grid, Layout, Section, Trend};
 
@@ -25,7 +25,7 @@ pub(super) const SERIES: [&str; 5] = [ACCENT, "#d97706", "#4f46e5", "#be185d", "
 /// A heat map's shades, on all of which the text stays readable.
 const HEAT: [&str; 6] = ["#ffffff", "#e3f4f1", "#bfe6e0", "#93d4cb", "#63bfb3", "#38a89b"];
 
-/// Outlook does not pass a font on into a table.
+/// In Outlook, tables do not inherit the font.
 const FONT: &str = "font-family:Segoe UI,Helvetica,Arial,sans-serif";
 const FRAME: &str = r#"role="presentation" cellpadding="0" cellspacing="0""#;
 

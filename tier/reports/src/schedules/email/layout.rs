@@ -1,8 +1,8 @@
-//! A mail's content, ready to be written as HTML or as text. Every string is plain text.
+//! An e-mail's content, ready to be written as HTML or as text. Every string is plain text.
 
-/// A part of the mail under a heading.
+/// A part of the e-mail under a heading.
 pub(super) struct Section {
-    /// Optional.
+    /// May be empty.
     pub(super) title: String,
     pub(super) blocks: Vec<Block>,
 }
@@ -18,10 +18,10 @@ pub(super) enum Block {
 pub(super) struct Figure {
     pub(super) title: String,
     pub(super) value: String,
-    /// The change against the former period; optional.
+    /// The change against the previous period; optional.
     pub(super) change: String,
     pub(super) trend: Trend,
-    /// The former period's value; optional.
+    /// The previous period's value; optional.
     pub(super) previous: String,
 }
 
@@ -36,7 +36,7 @@ pub(super) enum Trend {
 pub(super) struct Columns {
     /// The names of each column's parts, from the bottom.
     pub(super) series: Vec<String>,
-    /// The name of the former period's columns, if it has any.
+    /// The name of the previous period's columns, if it has any.
     pub(super) previous: Option<String>,
     pub(super) columns: Vec<Column>,
     /// The highest column in words, which gives the scale.
@@ -78,7 +78,7 @@ impl From<String> for Cell {
     }
 }
 
-/// A cell's value as a picture. The number is its share of the largest.
+/// How a cell visualises its value. The number is a fraction of the largest value.
 #[derive(Clone, Copy)]
 pub(super) enum Fill {
     None,
@@ -86,7 +86,7 @@ pub(super) enum Fill {
     Heat(f64),
 }
 
-/// The whole mail.
+/// The whole e-mail.
 pub(super) struct Layout {
     /// The language's tag.
     pub(super) language: &'static str,
@@ -94,7 +94,7 @@ pub(super) struct Layout {
     /// The lines under the title: period, zone, filters.
     pub(super) lead: Vec<String>,
     pub(super) sections: Vec<Section>,
-    /// It stands in place of the sections for which the HTML has no room.
+    /// Shown instead of the sections that do not fit into the HTML.
     pub(super) overflow: &'static str,
     pub(super) link: String,
     pub(super) link_text: &'static str,

@@ -1,14 +1,13 @@
-//! Numbers and days as a language writes them.
+//! Formats numbers, durations and dates for a language.
 
 use crate::{Day, Language, Period, Unit};
 use jiff::civil::Date;
 use texts::{Text, text};
 
-/// It keeps a number with its unit.
+/// A no-break space, which keeps a number with its unit.
 const SPACE: char = '\u{a0}';
 const MONTHS: Text = text!("format.months");
 
-/// The notation of a language.
 #[derive(Clone, Copy)]
 pub(super) struct LocaleFormat(pub(super) Language);
 
@@ -49,7 +48,8 @@ impl LocaleFormat {
         }
     }
 
-    /// A change with its arrow: in points for a share, else in percent. Nothing is a percentage of 0.
+    /// Formats a change with an arrow: in percentage points for a rate, and otherwise in percent. A change from 0 has no
+    /// percentage.
     pub(super) fn change(self, value: f64, previous: f64, unit: Unit) -> Option<String> {
         let (hundredths, sign) = match unit {
             Unit::Share => ((value - previous) * 100.0, "pp"),

@@ -1,4 +1,4 @@
-//! The mail of a report for one period.
+//! Composes the e-mail of a scheduled report for one period.
 
 mod attachment;
 mod charts;
@@ -17,29 +17,27 @@ use channels::email::RichMail;
 use messages::{Db, Result, Store};
 use texts::{Text, text};
 
-/// Rows of a table in the mail: of a lone report, and of a dashboard's tile.
+/// The most rows in the table of a single report. A dashboard's tile gets fewer.
 const ROWS_MAX: usize = 60;
 const TILE_ROWS_MAX: usize = 15;
-/// Values that the line about a filter names.
+/// The most values of a filter that the e-mail lists.
 const FILTER_NAMES_MAX: usize = 10;
 
-/// What a mail is made from.
+/// What an e-mail is made from.
+#[allow(missing_docs, reason = "a plain record")]
 pub struct Order<'a> {
     /// The user whose rights it has.
     pub owner: Reader<'a>,
-    /// Its schedule.
     pub schedule: &'a Schedule,
-    /// Its days.
     pub period: &'a Period,
-    /// Its language.
     pub language: Language,
-    /// The address of the staff's pages.
+    /// The URL of the staff's pages.
     pub pages: &'a str,
-    /// That of the report, with this period.
+    /// The URL of the report for this period.
     pub link: String,
 }
 
-/// A written mail.
+/// An e-mail that is ready to send.
 pub struct ReportEmail {
     /// The same for every recipient.
     pub mail: RichMail,
@@ -49,14 +47,14 @@ pub struct ReportEmail {
     pub names_customers: bool,
 }
 
-/// A tile with its answer.
+/// A tile with its result.
 struct TileResult {
     tile: Tile,
     shown: ShownReport,
 }
 
 impl Order<'_> {
-    /// Asks the report, and writes its mail.
+    /// Runs the report and composes its e-mail.
     pub async fn write(&self, store: &Store) -> Result<ReportEmail> {
         let report = self.owner.find(store, &self.schedule.report, self.language).await?;
         let tiles = report.content.tiles();
@@ -162,7 +160,7 @@ impl Order<'_> {
         Ok(filters.filter(|filter| !filter.values.is_empty()).map(line).collect())
     }
 
-    /// The formulas of the shares, which every product defines in its own way, and the way to end the mails.
+    /// The formulas of the rates, which differ between products, and whom to ask to stop the e-mails.
     fn footer(&self, results: &[TileResult]) -> Vec<String> {
         let is_shown =
             |measure: &Measure| results.iter().any(|one| one.shown.result.measures.contains(measure));

@@ -1,4 +1,4 @@
-//! A mail as plain text.
+//! Writes a report e-mail as plain text.
 
 use super::layout::{Block, Figure, Grid, Layout};
 

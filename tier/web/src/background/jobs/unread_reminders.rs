@@ -1,4 +1,4 @@
-//! The jobs that mail unread replies to a chat's visitor.
+//! The jobs that e-mail unread replies to a chat's visitor.
 
 use super::retry;
 use crate::{Result, Tier};
@@ -16,10 +16,10 @@ use texts::{Language, text};
 
 const RETRY_FOR_MS: i64 = DAY_MS;
 const PAUSE_MAX_MS: i64 = 300_000;
-/// Characters of the page's address.
+/// A longer URL is left out of the e-mail.
 const LINK_MAX: usize = 200;
 
-/// Sends one mail for the replies that are unread. An instance that dies meanwhile sends none, rather than two.
+/// Sends one e-mail for the replies that are unread. An instance that dies meanwhile sends none, rather than two.
 pub(crate) async fn send(tier: &Tier, job: &mut Job, Unread { first, last }: Unread) -> Result {
     let store = &tier.store;
     let id = ThreadId::from(job.place.thread.clone());
@@ -32,7 +32,7 @@ pub(crate) async fn send(tier: &Tier, job: &mut Job, Unread { first, last }: Unr
         None => {
             let tx = store.begin().await?;
             let Some(last) = unread_reminders::claim(&tx, &touchpoint_config, &id, first).await? else {
-                // Without a commit, so that a mail which does not leave counts against no limit.
+                // Roll back, so that an e-mail which is not sent does not count against a limit.
                 drop(tx);
                 return retry::never(store, job).await;
             };
@@ -64,7 +64,7 @@ pub(crate) async fn send(tier: &Tier, job: &mut Job, Unread { first, last }: Unr
             unread_reminders::note_mailed(&mut tx, &job.place.subject.clone().into(), &address).await?;
             jobs::finish(&tx, job).await?;
         }
-        // A wrong address is the visitor's, and nothing that an administrator can mend.
+        // The visitor gave a wrong address, which an administrator cannot fix.
         Err(fault) if fault.cause.retry() == Retry::Never => jobs::finish(&tx, job).await.map(drop)?,
         Err(fault) if tx.now() - job.created_at < RETRY_FOR_MS => {
             retry::later(&tx, job, &fault, retry::pause_after(&fault, job, PAUSE_MAX_MS)).await?;
@@ -83,7 +83,7 @@ fn body(language: Language, replies: &[Message], page: Option<&str>) -> String {
     format!("{quoted}{how_to_reply}{link}\n\n{reason}\n")
 }
 
-/// The visitor's page, if it is on one of the chat's sites. The visitor has named it, so it could be any.
+/// The visitor's page, if it is on one of the chat's sites. The URL comes from the visitor, so it is not trusted.
 fn own_page<'a>(sites: &[String], page: &'a str) -> Option<&'a str> {
     let rest = page.strip_prefix("https://").or_else(|| page.strip_prefix("http://"))?;
     let is_plain = rest.chars().all(|c| c.is_ascii_alphanumeric() || "/.:-_~%".contains(c));

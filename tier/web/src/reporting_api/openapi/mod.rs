@@ -36,7 +36,7 @@ fn as_json(schema: &str) -> Value {
     json!({ "application/json": { "schema": reference(schema) } })
 }
 
-/// The same, or a file as `format` asks.
+/// Adds the media types that the `format` parameter can request.
 fn or_file(mut content: Value) -> Value {
     for (format, separator) in
         [(Format::Csv, Separator::Comma), (Format::Csv, Separator::Tab), (Format::Xlsx, Separator::Comma)]

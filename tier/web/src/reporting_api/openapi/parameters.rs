@@ -1,4 +1,4 @@
-//! The descriptions of parameters.
+//! Describes the path and query parameters in OpenAPI.
 
 use super::schemas::reference;
 use crate::reporting_api::jobs::LISTS;
@@ -46,7 +46,7 @@ fn filter(dimension: Dimension) -> Value {
     in_query(dimension.word(), &about, array(text()))
 }
 
-/// By their names.
+/// All parameters by name.
 pub(super) fn all() -> Map<String, Value> {
     let limit = json!({ "type": "integer", "minimum": 1, "maximum": LIMIT_MAX });
     let mut group_by =

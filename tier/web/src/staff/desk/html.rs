@@ -1,4 +1,4 @@
-//! A message's HTML, cleaned, as a document for a frame. It runs no script, and loads nothing unless the reader asks.
+//! Serves a message's sanitised HTML for a frame. It runs no scripts, and loads remote images only on request.
 
 use crate::Result;
 use crate::http::{self, Client, Request};
@@ -9,7 +9,7 @@ use messages::content::message::{self, View};
 use messages::conversations::threads;
 use texts::{Language, text};
 
-/// Its origin stays ours so that the page can read its height; without scripts that gives it nothing.
+/// The frame keeps our origin so that the page can read its height. That is safe because scripts are blocked.
 const POLICY: &str = "sandbox allow-same-origin allow-popups allow-popups-to-escape-sandbox; default-src 'none'; \
     style-src 'unsafe-inline'; base-uri 'none'; form-action 'none'; frame-ancestors 'self'; img-src data:";
 const HEAD: &str = "<!doctype html><meta charset=\"utf-8\"><style>html{color:#1b1b1b;background:#fff}\
@@ -30,14 +30,14 @@ pub(crate) async fn show(request: Request) -> Result<Response> {
     let bytes = content.whole().await?;
     let language = Language::from_code(http::page::language(&request)).unwrap_or_default();
     let label = text!("desk.quoted_text").in_language(language);
-    // Its HTML alone does not tell a forward from a quote.
+    // The HTML alone does not distinguish a forwarded message from a quote.
     let has_quote = !message::get(caller.store(), &thread, view, number).await?.body.quote.is_empty();
     let clean = move || {
         let html = String::from_utf8_lossy(&bytes);
         if has_quote { channels::html::clean_folded(&html, label) } else { channels::html::clean(&html) }
     };
     let cleaned = http::apart_for(&caller.user.account, &caller.user.id, clean).await?;
-    // A message's own pictures come from its files.
+    // Inline images are served from the message's files.
     let files = format!("{}/api/download/file", request.own_origin().unwrap_or_default());
     let own = format!(
         "{files}?domain={}&amp;conversation={}&amp;number={number}&amp;position=",

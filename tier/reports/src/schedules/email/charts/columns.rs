@@ -1,4 +1,4 @@
-//! An answer over time as a chart of columns.
+//! Renders a result over time as a column chart.
 
 use super::{ChartRenderer, keys_of};
 use crate::schedules::email::html::SERIES;

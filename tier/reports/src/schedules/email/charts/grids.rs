@@ -1,4 +1,4 @@
-//! An answer as a table or a heat map.
+//! Renders a result as a table or a heat map.
 
 use super::{ChartRenderer, MEASURES_MAX, keys_of};
 use crate::library::Chart;
@@ -12,7 +12,7 @@ const HEAT_ROWS_MAX: usize = 31;
 const HEAT_COLUMNS_MAX: usize = 8;
 
 impl ChartRenderer<'_> {
-    /// The first measure. The grouping with more keys runs downwards, since a mail is narrow.
+    /// The first measure. The grouping with more keys runs downwards, since an e-mail is narrow.
     pub(super) fn heat_map(&self) -> Option<Block> {
         let result = self.result();
         let has_value = |row: &&Row| row.values[0].is_some_and(|value| value != 0.0);
@@ -111,7 +111,7 @@ impl ChartRenderer<'_> {
     }
 }
 
-/// The highest value of the first measure. It is above 0, so that it can divide.
+/// The highest value of the first measure. It is always above 0, so it is safe to divide by.
 fn highest(rows: &[Row]) -> f64 {
     rows.iter().filter_map(|row| row.values[0]).fold(f64::MIN_POSITIVE, f64::max)
 }

@@ -1,4 +1,4 @@
-//! A report's answer as the blocks of a mail.
+//! Renders a report's result as the charts and tables of an e-mail.
 
 mod columns;
 mod grids;
@@ -12,17 +12,17 @@ use texts::{Text, text};
 /// Measures that fit beside each other.
 const MEASURES_MAX: usize = 6;
 
-/// One report of a mail.
+/// One report of an e-mail.
 pub(super) struct ChartRenderer<'a> {
     pub(super) shown: &'a ShownReport,
     pub(super) chart: Chart,
     pub(super) language: Language,
-    /// Rows of its table.
+    /// The most rows that a table shows.
     pub(super) rows_max: usize,
 }
 
 impl ChartRenderer<'_> {
-    /// Its chart if a mail can show that, else its table.
+    /// Its chart if an e-mail can show that, else its table.
     pub(super) fn blocks(&self) -> Vec<Block> {
         let result = self.result();
         let has_value = |row: &Row| row.values.iter().flatten().any(|value| *value != 0.0);
@@ -100,7 +100,7 @@ impl ChartRenderer<'_> {
             }
             1 if is_over_time && is_stacked => Some(vec![self.columns_by_measure(result.measures.len())?]),
             1 if is_over_time && result.measures.len() == 1 => Some(vec![self.columns_by_measure(1)?]),
-            // Columns cannot cross as lines do, so the other measures have their totals alone.
+            // A column chart cannot overlay measures as lines can, so the others show only their totals.
             1 if is_over_time => Some(vec![self.figures(MEASURES_MAX), self.columns_by_measure(1)?]),
             _ => None,
         }
