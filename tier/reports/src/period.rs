@@ -31,7 +31,7 @@ pub fn time_zone(zone: &str) -> Result<TimeZone> {
     TimeZone::get(zone).ok().filter(|found| !found.is_unknown()).ok_or_else(|| {
         Error::invalid(wording!(
             "report_zone",
-            "'{zone}' is no time zone: give a name such as Europe/Madrid or UTC",
+            "'{zone}' is not a time zone: give a name such as Europe/Madrid or UTC",
             zone
         ))
     })
@@ -78,7 +78,7 @@ impl std::str::FromStr for Day {
     fn from_str(text: &str) -> Result<Self> {
         let day = format!("{text:.40}");
         let wrong =
-            || Error::invalid(wording!("report_day", "'{day}' is no day: write it as 2026-10-25", day));
+            || Error::invalid(wording!("report_day", "'{day}' is not a date: write it as 2026-10-25", day));
         Date::strptime("%Y-%m-%d", text).map(Self).map_err(|_| wrong())
     }
 }

@@ -44,7 +44,7 @@ pub(super) async fn find(
     if by_id.is_none() && namesakes.len() > 1 {
         let ids: Vec<&str> = namesakes.iter().map(|report| report.id.as_str()).collect();
         let failure = Failure::new(Kind::Config, format!("{} saved reports are named '{typed}'", ids.len()));
-        return Err(failure.remedy(format!("give the id of one: {}", ids.join(", "))));
+        return Err(failure.remedy(format!("give the ID of one: {}", ids.join(", "))));
     }
     let by_default_name = || {
         let id = defaults::id_by_name(&wanted)?;

@@ -56,7 +56,7 @@ impl Printer<'_> {
             }
             println!("{}", table::of_result(&shown.result));
             if shown.result.is_truncated || shown.rows_left_out > 0 {
-                println!("Further rows are left out. The total has all.");
+                println!("Further rows are left out. The total includes them.");
             }
         }
         println!("\n{FORMULAS}");

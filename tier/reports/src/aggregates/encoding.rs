@@ -93,7 +93,9 @@ pub(crate) struct Sections<'a> {
 }
 
 fn damaged() -> Error {
-    Error::Unusable("the sums of reports cannot be read: run `centralita store rebuild-sums`".to_owned())
+    Error::Unusable(
+        "the aggregates of reports cannot be read: run `centralita store rebuild-sums`".to_owned(),
+    )
 }
 
 fn split(bytes: &[u8]) -> Vec<&[u8]> {

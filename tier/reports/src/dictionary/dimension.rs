@@ -112,7 +112,7 @@ impl Dimension {
         number.ok_or_else(|| {
             Error::invalid(wording!(
                 "report_time_key",
-                "'{id}' is no value of '{dimension}': give the id that a row of that grouping has",
+                "'{id}' is not a value of '{dimension}': give the ID of a row of that grouping",
                 id,
                 dimension
             ))

@@ -29,7 +29,7 @@ pub fn check_complete(result: &QueryResult) -> Result {
     if !result.is_complete {
         return Err(Error::conflict(wording!(
             "report_file_early",
-            "the figures of these days are still being added up: try again in a few minutes"
+            "the figures of these days are still being calculated: try again in a few minutes"
         )));
     }
     Ok(())

@@ -55,7 +55,10 @@ impl Cursor {
 }
 
 fn wrong_cursor() -> Error {
-    Error::invalid(wording!("report_cursor", "this cursor is not of this list: begin again without one"))
+    Error::invalid(wording!(
+        "report_cursor",
+        "this cursor does not belong to this list: start again without one"
+    ))
 }
 
 pub(super) struct ScannedFact {

@@ -168,7 +168,9 @@ impl Attempt {
         )
         .returning("attempts");
         if !update.any(&tx).await? {
-            return Err(Error::conflict("another instance has this mail now, or its schedule is deleted"));
+            return Err(Error::conflict(
+                "another instance has taken over this e-mail, or its schedule is deleted",
+            ));
         }
         tx.commit().await
     }

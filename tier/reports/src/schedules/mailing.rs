@@ -188,7 +188,7 @@ pub async fn queue_trial(tx: &Tx, schedule: &Schedule, only_to: Option<&User>) -
     if tx.any(sql, args![schedule.id]).await? {
         return Err(Error::conflict(wording!(
             "report_mail_under_way",
-            "a mail of this schedule is on its way: wait for its outcome"
+            "an e-mail of this schedule is being sent: wait for its outcome"
         )));
     }
     let addresses = match only_to {

@@ -60,12 +60,12 @@ impl Plan {
     pub(super) fn checked(mut self) -> Result<Self> {
         self.time_zone()?;
         if self.hour > HOUR_MAX {
-            return Err(Error::invalid("the hour of a mail is a number from 0 to 23"));
+            return Err(Error::invalid("the hour of an e-mail is a number from 0 to 23"));
         }
         Filter::check_all(&self.filters)?;
         limits::count("recipients", self.users.len() + self.addresses.len(), RECIPIENTS_MAX)?;
         if self.users.is_empty() && self.addresses.is_empty() {
-            return Err(Error::invalid(wording!("no_report_recipient", "choose who gets the mail")));
+            return Err(Error::invalid(wording!("no_report_recipient", "choose who receives the e-mail")));
         }
         for address in &mut self.addresses {
             *address = Address::read(Kind::Email, address, "")?.normal;
@@ -115,9 +115,9 @@ impl Plan {
 /// A stored day.
 pub(super) fn read_day(text: &str) -> Result<Date> {
     text.parse()
-        .map_err(|_| Error::Unusable(format!("a report's mail has the day '{text}': delete its schedule")))
+        .map_err(|_| Error::Unusable(format!("a report's e-mail has the day '{text}': delete its schedule")))
 }
 
 fn out_of_range(error: jiff::Error) -> Error {
-    Error::invalid(format!("the time of a mail cannot be worked out ({error}): check the server's clock"))
+    Error::invalid(format!("the time of an e-mail cannot be worked out ({error}): check the server's clock"))
 }

@@ -158,6 +158,6 @@ async fn pages_have_each_leg_once_and_in_order() {
         let damaged = RowQuery { cursor: Some("1~x~y".into()), ..month };
         let refusal =
             rows::page(&shop.store, &Rights::whole(DOMAIN), List::Legs, &damaged, Language::ENGLISH).await;
-        assert!(refusal.unwrap_err().to_string().contains("begin again"));
+        assert!(refusal.unwrap_err().to_string().contains("start again"));
     }
 }

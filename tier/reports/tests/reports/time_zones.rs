@@ -100,12 +100,12 @@ fn an_invalid_query_is_rejected_with_the_cause() {
     let valid = query(&[Arrived], &[Day]);
     let during = |from, to, zone| Question { period: period(from, to, zone), ..valid.clone() };
     for (query, cause) in [
-        (during("2026-01-01", "2026-01-01", "+02:00"), "is no time zone"),
+        (during("2026-01-01", "2026-01-01", "+02:00"), "is not a time zone"),
         (during("2026-01-02", "2026-01-01", "UTC"), "no later than the last"),
         (during("2020-01-01", "2026-01-01", "UTC"), "too many days"),
         (Question { measures: vec![reports::Measure::Ratings], ..valid.clone() }, "has no 'ratings'"),
         (Question { groupings: vec![Day, Day], ..valid.clone() }, "'day' only once"),
-        (Question { filters: vec![filter(Weekday, &["8"])], ..valid.clone() }, "no value of 'weekday'"),
+        (Question { filters: vec![filter(Weekday, &["8"])], ..valid.clone() }, "not a value of 'weekday'"),
     ] {
         let refusal = query.check().unwrap_err().to_string();
         assert!(refusal.contains(cause), "{refusal}");

@@ -49,7 +49,7 @@ impl Mail<'_> {
         };
         Err(Problem::wrong(wording!(
             "mail_not_sent",
-            "the mail was not sent ({cause}): pass the link on yourself",
+            "the e-mail was not sent ({cause}): pass the link on yourself",
             cause
         )))
     }

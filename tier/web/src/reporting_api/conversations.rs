@@ -169,7 +169,7 @@ fn entry(Message { head, body, delivery }: Message, zone: &TimeZone) -> MessageE
 async fn readable(client: &Client, id: &ConversationId) -> Result<Summary> {
     if !client.reads_customers() {
         return Err(Problem::forbidden(
-            "this key opens figures only: ask an administrator to give it access to customers' data",
+            "this key can read figures only: ask an administrator to give it access to customers' data",
         ));
     }
     let summary = conversation_lists::summary(client.store(), id).await?;

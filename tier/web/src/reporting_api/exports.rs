@@ -140,7 +140,7 @@ impl Turn {
             let outcome = match timeout(EXPORT_MAX, pass(parts, &feed)).await.unwrap_or_else(late) {
                 Ok(outcome) => outcome,
                 Err(problem) => {
-                    tracing::warn!(%problem, "an export was given up midway");
+                    tracing::warn!(%problem, "an export was aborted midway");
                     let _ = feed.send_timeout(Some(failure_marker.into()), PIECE_MAX).await;
                     tokio::time::sleep(FAILURE_FLUSH_DELAY).await;
                     Outcome::Failed
@@ -154,7 +154,7 @@ impl Turn {
             }
         });
         let body = stream::try_unfold(fed, |mut fed| async move {
-            let piece = fed.recv().await.ok_or_else(|| Problem::unavailable("the export was given up"))?;
+            let piece = fed.recv().await.ok_or_else(|| Problem::unavailable("the export was aborted"))?;
             Result::Ok(piece.map(|piece| (piece, fed)))
         });
         download::attachment(name, media_type, Body::from_stream(body))

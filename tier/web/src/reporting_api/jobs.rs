@@ -78,7 +78,7 @@ fn parse_time(text: &str, zone: &TimeZone, of_day: fn(Date) -> Option<Date>) -> 
     let time = text.parse().ok().or_else(|| zone.to_timestamp(local?).ok());
     time.map(Timestamp::as_millisecond).ok_or_else(|| {
         Problem::invalid(format!(
-            "'{text:.40}' is no time: write it as 2026-10-25T09:00:00+01:00, or as 2026-10-25"
+            "'{text:.40}' is not a time: write it as 2026-10-25T09:00:00+01:00, or as 2026-10-25"
         ))
     })
 }

@@ -47,7 +47,7 @@ impl Cursors {
         let encrypted = BASE64_URL_SAFE_NO_PAD.decode(cursor).unwrap_or_default();
         self.key.decrypt_json(&self.place, encrypted).map_err(|_| {
             Problem::invalid(
-                "this cursor is not of this request: give the 'next' of the page before, unchanged, with the same \
+                "this cursor belongs to another request: give the 'next' of the previous page, unchanged, with the same \
                  key and parameters",
             )
         })

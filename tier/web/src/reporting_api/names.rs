@@ -11,11 +11,11 @@ const LISTED_MAX: usize = 12;
 pub(super) fn refusal<'a>(what: &str, given: &str, known: impl IntoIterator<Item = &'a str>) -> String {
     let (given, known) = (format!("{given:.80}"), Vec::from_iter(known));
     if known.len() <= LISTED_MAX {
-        return format!("'{given}' is no {what}: give one of {}", known.join(", "));
+        return format!("'{given}' is not a known {what}: give one of {}", known.join(", "));
     }
     let likeness = |name: &str| strsim::jaro_winkler(&given.to_lowercase(), &name.to_lowercase());
     let nearest = known.into_iter().max_by(|one, other| likeness(one).total_cmp(&likeness(other)));
-    format!("'{given}' is no {what}: the nearest is '{}'", nearest.unwrap_or_default())
+    format!("'{given}' is not a known {what}: the nearest is '{}'", nearest.unwrap_or_default())
 }
 
 /// The words of an enumeration's variants.

@@ -171,7 +171,7 @@ fn ids(known: &[Resource], kind: Kind, value: &str) -> Result<Vec<String>> {
     let ids: Vec<String> = named.map(|one| one.id.clone()).collect();
     if ids.is_empty() {
         return Err(Problem::invalid(format!(
-            "'{value:.80}' is no {}: give its id or its name",
+            "'{value:.80}' is not a known {}: give its ID or its name",
             kind.word()
         )));
     }

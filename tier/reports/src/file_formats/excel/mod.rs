@@ -64,7 +64,7 @@ impl ExcelEncoder {
     }
 
     fn write(&mut self, xml: &str) {
-        self.archive.write_all(xml.as_bytes()).expect("the outlet does not fail");
+        self.archive.write_all(xml.as_bytes()).expect("the channel writer does not fail");
     }
 
     fn start_sheet(&mut self, title: String, columns: Vec<Column>) {
@@ -112,7 +112,7 @@ impl Encoder for ExcelEncoder {
         self.start_part("xl/_rels/workbook.xml.rels", &xml::workbook_relations(sheets));
         self.start_part("_rels/.rels", &xml::package_relations());
         self.start_part("[Content_Types].xml", &xml::content_types(sheets));
-        self.archive.finish().expect("the outlet does not fail");
+        self.archive.finish().expect("the channel writer does not fail");
         self.written.try_iter().collect::<Vec<_>>().concat()
     }
 }
