@@ -48,6 +48,7 @@ TIER = [
     "centralita-automations",
     "centralita-voice",
     "centralita-reports",
+    "centralita-texts",
     "centralita-messages",
     "centralita-web",
 ]

@@ -6,7 +6,7 @@ import { call } from "../shell/session.js";
 
 await Promise.all([addTexts("admin", "reports"), addStyles("reports")]);
 
-export const inLanguage = { language: /** @type {"en" | "es"} */ (language) };
+export const inLanguage = { language: /** @type {Api.MailLanguage} */ (language) };
 
 /** @type {ReportLibrary} */
 export let library;

@@ -51,7 +51,7 @@ describe("links for a password", { skip: needsMail.skip || needsBrowser.skip }, 
     await page.getByLabel("Select this page").check();
     await press(page.locator(".selection"), "Invite");
     await see(page, "2 e-mails were sent. 1 person was skipped because they have already signed in.");
-    await see(page, "The mail was not sent");
+    await see(page, "The e-mail was not sent");
     assert.equal((await holder(await page.getByRole("textbox", { name: "Nobody" }).inputValue())).name, "Nobody");
     await assertAccessible(page);
 

@@ -66,7 +66,7 @@ describe("the simulated history", () => {
     const data = ["--data", shop.data];
     assert.match(refusal("queus", ...data, ...period), /did you mean 'queues'/);
     assert.match(refusal("queues", "--data", folder(), ...period), /is no message store/);
-    assert.match(refusal("queues", ...data, ...period, "--zone", "+02:00"), /no time zone/);
+    assert.match(refusal("queues", ...data, ...period, "--zone", "+02:00"), /not a time zone/);
     assert.match(refusal("queues", ...data, ...period, "--domain", "dom_7"), /give one of dom_1/);
     assert.match(refusal("queues", ...data, "--from", "01/02/2026", "--to", "today"), /year, month and day/);
     assert.match(refusal("queues", ...data, "--from", "today", "--to", "yesterday"), /no later than the last/);

@@ -156,13 +156,13 @@ describe("the reporting API and files", () => {
     const job = (order) => api.post("reports/contacts/jobs", { timespan: { from: dayAt(0), to: dayAt(0) }, ...order });
     for (const [ask, message] of [
       [() => queues({ zone: "Europe/Madird" }), /such as Europe\/Madrid/],
-      [() => queues({ zone: "+01:00" }), /'\+01:00' is no time zone: give a name/],
+      [() => queues({ zone: "+01:00" }), /'\+01:00' is not a time zone: give a name/],
       [() => queues({ from: dayAt(5) }), /is after 'to'.*swap them/],
       [() => queues({ from: "26/10/2025" }), /write it as 2026-10-25/],
       [() => queues({ span: "today" }), /either both 'from' and 'to'/],
       [() => queues({ qeueu: "Support" }), /the nearest is 'queue'/],
-      [() => queues({ queue: "Sales" }), /'Sales' is no queue/],
-      [() => queues({ channel: "fax" }), /'fax' is no channel.*chat/],
+      [() => queues({ queue: "Sales" }), /'Sales' is not a known queue/],
+      [() => queues({ channel: "fax" }), /'fax' is not a known channel.*chat/],
       [() => queues({ score: "5" }), /has no 'score'/],
       [() => queues({ format: "pdf" }), /one of csv, xlsx, json/],
       [() => api.get("reports/queuse"), /the nearest is 'queues'/],
@@ -170,9 +170,9 @@ describe("the reporting API and files", () => {
       [() => api.get("rows/contacts", { limit: 1001 }), /from 1 to 1000/],
       [() => api.post("questions", { ...BY_QUEUE, measures: ["servce_level"], period: PERIOD }), /is 'service_level'/],
       [() => api.post("questions", { ...BY_QUEUE, period: {} }), /or a 'span'/],
-      [() => job({ timezone: "UTC+1" }), /no time zone/],
+      [() => job({ timezone: "UTC+1" }), /not a time zone/],
       [() => job({ timespan: { from: dayAt(1), to: dayAt(0) } }), /before its 'to'/],
-      [() => job({ timespan: { from: "yesterday", to: dayAt(0) } }), /'yesterday' is no time/],
+      [() => job({ timespan: { from: "yesterday", to: dayAt(0) } }), /'yesterday' is not a time/],
     ])
       await assert.rejects(ask, { message });
   });
@@ -347,7 +347,7 @@ describe("the reporting API and files", () => {
     );
     assert.ok(Object.values(legs[0]).some(({ type, value }) => type === "text" && value === "+34600111220"));
     const [exact] = (await api.get("rows/contacts", PERIOD)).rows;
-    assert.deepEqual(legs[0].Handling, { type: "duration", value: exact.handling_ms });
+    assert.deepEqual(legs[0]["Handle time"], { type: "duration", value: exact.handling_ms });
     assert.deepEqual([legs[0].Queued.type, legs[0].Queued.value.slice(0, 19)], ["time", exact.queued_at.slice(0, 19)]);
 
     const question = { ...BY_QUEUE, period: PERIOD };
@@ -358,7 +358,7 @@ describe("the reporting API and files", () => {
       [figures.name, ...figures.rows.at(-1).slice(0, 3)],
       ["Load  24 7", { type: "text", value: "Total" }, { type: "number", value: 5 }, { type: "share", value: 0 }],
     );
-    assert.ok(definitions.rows.some(([, { value }]) => value === "Abandoned ÷ arrived."));
+    assert.ok(definitions.rows.some(([, { value }]) => value === "Abandoned ÷ offered."));
   });
 
   it("a CSV file has no formula, and suits Excel in Spain", async () => {
@@ -376,7 +376,7 @@ describe("the reporting API and files", () => {
     assert.match(response.headers.get("content-disposition"), new RegExp(`colas-${PERIOD.from}-${PERIOD.to}.csv$`));
     assert.match(
       Buffer.from(await response.arrayBuffer()).toString(),
-      /^\ufeffCola;Llegadas;Tasa de abandono \(%\);Espera media \(s\)\r\nBilling;1;0,0;\r\nSupport;4;0,0;\d+,\d\r\nTotal;5;/,
+      /^\ufeffCola;Recibidas;Tasa de abandono \(%\);Espera media \(s\)\r\nBilling;1;0,0;\r\nSupport;4;0,0;\d+,\d\r\nTotal;5;/,
     );
     const tabs = await api.fetch("reports/queue-totals", { ...PERIOD, format: "csv", separator: "tab" });
     assert.equal(byTitle(await readCsv(tabs, "\t"))[0].arrived, "4");

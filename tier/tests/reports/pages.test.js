@@ -86,36 +86,36 @@ describe("the screens of reports", needsBrowser, () => {
     await see(page, "Call log of");
     await assertUsable(page);
     await follow(page, /^Overview/);
-    await shows(page, "Arrived", CALLS.length);
+    await shows(page, "Offered", CALLS.length);
     await fill(page, { "First day": WEEK.from });
     await shows(page, "Service level", serviceLevel(inWeek));
-    await reads(figure(page, "Arrived").locator(".change.up:not(.better, .worse)"), "20%");
+    await reads(figure(page, "Offered").locator(".change.up:not(.better, .worse)"), "20%");
     await reads(figure(page, "Service level").locator(".change.down"), "worse");
-    await shows(page, "Satisfaction", "–");
+    await shows(page, "CSAT", "–");
     await assertUsable(page);
 
     await filter(page, "Queue", "Billing");
-    await shows(page, "Arrived", inBilling.length);
+    await shows(page, "Offered", inBilling.length);
     await page.reload();
     await shows(page, "Service level", serviceLevel(inBilling));
     await follow(page, /^Queues$/);
     await heading(page, "Queues");
-    await shows(page, "Arrived", inBilling.length);
+    await shows(page, "Offered", inBilling.length);
     await press(page, "Remove the filter: Queue");
-    await shows(page, "Arrived", inWeek.length);
+    await shows(page, "Offered", inWeek.length);
 
     // The calls until 10:00 UTC on Monday are Sunday's in Honolulu.
     await press(page, "UTC");
     await page.getByRole("dialog").getByRole("searchbox").fill("honolulu");
     await page.keyboard.press("Enter");
-    await shows(page, "Arrived", inWeek.length - 6);
+    await shows(page, "Offered", inWeek.length - 6);
     await fill(page, { Period: "Yesterday" });
     await see(page, "No data for this period");
   });
 
   it("a typed day counts when it is finished, and a zone is found by today's name", async () => {
     const page = await inTheWeek("/reports/overview");
-    await shows(page, "Arrived", inWeek.length);
+    await shows(page, "Offered", inWeek.length);
     const [first, last] = ["First day", "Last day"].map((label) => page.getByLabel(label));
     const inAddress = (name) => new URL(page.url()).searchParams.get(name);
     async function assertDays(...days) {
@@ -150,11 +150,11 @@ describe("the screens of reports", needsBrowser, () => {
     await until(() => inAddress("from") === "2026-03-02");
     await page.keyboard.type("031");
     release();
-    await shows(page, "Arrived", CALLS.length);
+    await shows(page, "Offered", CALLS.length);
     await page.keyboard.type("02026\n");
     await assertDays("2026-03-02", "2026-03-10");
     await see(page, "Nothing to compare with");
-    assert.doesNotMatch(await figure(page, "Arrived").textContent(), /from 0/);
+    assert.doesNotMatch(await figure(page, "Offered").textContent(), /from 0/);
 
     // A picker changes the value without a key.
     await first.fill("2026-03-12");
@@ -175,7 +175,7 @@ describe("the screens of reports", needsBrowser, () => {
       await page.keyboard.press("Enter");
       await until(() => inAddress("zone") === zone);
       await see(page, "Figures as of");
-      await shows(page, "Arrived", 42);
+      await shows(page, "Offered", 42);
     }
   });
 
@@ -183,9 +183,9 @@ describe("the screens of reports", needsBrowser, () => {
     const page = await inTheWeek("/reports/queues-dashboard");
     await figure(page, "Service level").click();
     await see(page, "answered and abandoned segments");
-    await page.getByRole("columnheader", { name: "In time" }).waitFor();
+    await page.getByRole("columnheader", { name: "Within target" }).waitFor();
     await page.goBack();
-    await figure(page, "Abandonment").click();
+    await figure(page, "Abandonment rate").click();
     const abandoned = inWeek.filter(({ agent }) => !agent).length;
     await see(page, `only the abandoned segments. Abandoned: ${abandoned}`);
     await hasLines(page, abandoned);
@@ -199,19 +199,19 @@ describe("the screens of reports", needsBrowser, () => {
     await press(level, "Show as table");
     await button(level, serviceLevel(inWeek)).first().waitFor();
 
-    const arrivals = tile(page, "Arrivals");
+    const arrivals = tile(page, "Offered");
     await arrivals.getByRole("application").press("Home");
     await page.keyboard.press("ArrowRight");
     await reads(arrivals.locator(".tip"), /10 Mar 2026Arrived 42.*3 Mar 2026 30Legs, dated/);
     await page.keyboard.press("Enter");
-    await heading(page, "Arrived: 42");
+    await heading(page, "Offered: 42");
     await hasLines(page, 42);
     await see(page, "From the call log");
     await assertAccessible(page);
 
     await page.goBack();
-    await tile(page, "Arrivals by weekday and hour").locator("rect.heat").nth(9).click({ force: true });
-    await heading(page, "Arrived: 6");
+    await tile(page, "Offered by weekday and hour").locator("rect.heat").nth(9).click({ force: true });
+    await heading(page, "Offered: 6");
     await see(page, "Weekday: Monday");
     await hasLines(page, 6);
   });
@@ -367,12 +367,12 @@ describe("the screens of reports", needsBrowser, () => {
     await page.route("**/api/reports/ask*", (route) => route.abort(), { times: 1 });
     await follow(page, /^Resumen/);
     await page.getByRole("alert").getByRole("button").click();
-    await shows(page, "Llegadas", CALLS.length);
+    await shows(page, "Recibidas", CALLS.length);
     await follow(page, "Todos los informes");
     await follow(page, "Diccionario de datos");
     await page.getByRole("searchbox").fill("abandonment");
     await hasLines(page, 1);
-    await see(page, "Abandonadas ÷ llegadas.");
+    await see(page, "Abandonadas ÷ recibidas.");
     await assertAccessible(page);
   });
 

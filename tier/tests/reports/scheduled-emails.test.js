@@ -63,9 +63,9 @@ describe("scheduled reports", () => {
   it("a dashboard is readable in the mail, with its file and its link", async () => {
     const mail = await postbox.mail("boss@x.test");
     assert.match(mail.subject, /^Overview, \d+ \w+ \d{4}$/);
-    assert.match(mail.text, /Arrived: 3 \(before\s0\)/);
+    assert.match(mail.text, /Offered: 3 \(before\s0\)/);
     assert.match(mail.text, /Support \| \S+(\s%)? \| 2 \|/);
-    assert.match(mail.text, /Service level: Answered in time ÷/);
+    assert.match(mail.text, /Service level: Answered within target ÷/);
     assert.ok(mail.text.includes(`/reports/overview?domain=${firm.domain}&from=${TODAY}&to=${TODAY}&zone=Etc%2FGMT`));
     assert.doesNotMatch(mail.html, /<(img|svg|style|script)/);
     assert.deepEqual(

@@ -24,8 +24,11 @@ pub struct Problem {
 
 answers! {
     /// The JSON of a problem.
+    #[derive(schemars::JsonSchema)]
     pub(crate) struct Refusal {
+        /// For example INVALID, UNAUTHENTICATED, FORBIDDEN, UNKNOWN or TOO_MANY.
         reason: String,
+        /// What went wrong, and how to fix it.
         message: String,
         /// The name or id that the reason is about.
         about: String,

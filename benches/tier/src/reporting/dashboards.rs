@@ -116,7 +116,7 @@ async fn compare(site: &Site, reader: Reader, tiles: &[Tile], time_max: Duration
         if comparison.time >= time_max {
             break;
         }
-        let former_period = question.period.former();
+        let former_period = question.period.previous();
         let former = answer.former.as_ref().map(|table| (&former_period, table));
         for (period, table) in [(&question.period, &answer.present)].into_iter().chain(former) {
             let selection = Selection { period, groupings: &question.groupings, queues: reader.queues };

@@ -77,7 +77,7 @@ async fn only_a_call_or_an_administrator_clears_the_refusal_of_calls() {
 /// Starts a round trip, and returns its code.
 async fn start(shop: &Shop, touchpoint_config: &TouchpointConfig) -> messages::Result<String> {
     let origin = Origin::Touchpoint(Box::new(touchpoint_config.clone()));
-    let progress = change!(shop, test_messages::start(&origin, "", Language::English))?;
+    let progress = change!(shop, test_messages::start(&origin, "", Language::ENGLISH))?;
     Ok(json!(progress)["code"].as_str().unwrap().to_owned())
 }
 

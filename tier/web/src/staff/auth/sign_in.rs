@@ -113,7 +113,7 @@ pub(crate) type SetCookie = (&'static str, String);
 
 /// The language of a request's page.
 pub(crate) fn language(request: &Request) -> Language {
-    Language::from_word(http::page::language(request)).unwrap_or_default()
+    Language::from_code(http::page::language(request)).unwrap_or_default()
 }
 
 /// Commits a new session together with its entry in the audit log.

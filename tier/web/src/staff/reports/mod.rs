@@ -12,7 +12,7 @@ use futures::{StreamExt, TryStreamExt, stream};
 use messages::base::limits;
 use messages::staff::users::Role;
 use messages::wording;
-use reports::library::{Reader, Report, Scope, Shown, TILES_MAX, View, defaults, saved};
+use reports::library::{Reader, Report, Scope, ShownReport, TILES_MAX, View, defaults, saved};
 use reports::rows::{self, List, Page, RowQuery};
 use reports::{Dictionary, Dimension, Filter, Key, Language, Period, Span, Time, history};
 use std::collections::BTreeMap;
@@ -85,7 +85,7 @@ answers! {
     /// A report that is refused does not affect the results of the others.
     #[serde(untagged)]
     enum ReportResult {
-        Shown(Box<Shown>),
+        Shown(Box<ShownReport>),
         Refused { refusal: Refusal },
     }
 }

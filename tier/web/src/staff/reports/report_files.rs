@@ -49,7 +49,7 @@ fn style(request: &Request) -> Result<Style> {
     Ok(Style {
         format: read_word("format", &given("format", "csv"), Format::VARIANTS)?,
         separator: read_word("separator", &given("separator", "comma"), Separator::VARIANTS)?,
-        reader: Reader::Person(Language::from_word(&request.query("language")).unwrap_or_default()),
+        reader: Reader::Person(Language::from_code(&request.query("language")).unwrap_or_default()),
     })
 }
 
