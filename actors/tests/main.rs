@@ -2,17 +2,17 @@
 #![allow(missing_docs, reason = "tests are read where they are")]
 
 mod clocks;
+mod domain_quotas;
 mod export;
+mod feature_levels;
 mod harness;
-mod levels;
 mod members;
 mod moves;
+mod observer;
 mod one_node;
 mod policies;
-mod probe;
 mod replicas;
-mod ring;
-mod shares;
+mod ring_buffer;
 mod skills;
 mod state_size;
 mod three_nodes;

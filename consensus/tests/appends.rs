@@ -1,7 +1,7 @@
 //! The messages and entries that commands cost, in paused time. A round trip takes 2 ms.
 
 use crate::piped::Weather;
-use crate::quiet::{APPEND, others, resting};
+use crate::quiescence::{APPEND, others, resting};
 use consensus::Group;
 use futures::future::join_all;
 use std::time::Duration;

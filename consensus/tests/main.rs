@@ -5,16 +5,16 @@ mod appends;
 mod cluster;
 mod disk_faults;
 mod harness;
-mod late_answers;
+#[cfg(feature = "seeded-bugs")]
+mod injected_bugs;
+mod late_responses;
 mod members;
 mod peers;
 mod piped;
 mod pipes;
-mod quiet;
+mod quiescence;
 mod rejoin;
 mod replicas;
 mod restore;
 mod running_copy;
-#[cfg(feature = "seeded-bugs")]
-mod seeded;
 mod snapshots;

@@ -2,7 +2,7 @@
 
 use super::Report;
 use super::recorder::REPORTS_MAX;
-use super::ring::Reader;
+use super::ring_buffer::Reader;
 use crate::Engine;
 use consensus::{Group, NodeId};
 use futures::future::BoxFuture;

@@ -5,7 +5,7 @@
 
 mod feed;
 mod recorder;
-mod ring;
+mod ring_buffer;
 pub(crate) mod spans;
 mod step;
 

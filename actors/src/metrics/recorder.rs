@@ -1,6 +1,6 @@
 //! The writing end of a shard's figures, owned by the task that applies its log.
 
-use super::ring::{Writer, ring};
+use super::ring_buffer::{Writer, ring};
 use super::{Outlet, Report, Step};
 use routing::{Event, QueueFigures, Shard};
 use std::mem::take;

@@ -1,9 +1,9 @@
 //! A store of release 126654f with a past, written in bulk. Contacts, their index and waiting messages are real; old
 //! messages are filler of a sealed text's size, unless their words are wanted.
 
+use crate::message_search;
 use crate::people::{Person, person};
 use crate::site::{ACCOUNT, DOMAIN, INBOX_TOUCHPOINT, QUEUE, TOUCHPOINT};
-use crate::words;
 use anyhow::Result;
 use messages::customers::address::{Address, Kind};
 use messages::customers::contacts::search;
@@ -65,8 +65,10 @@ impl Rows {
         self.terms.extend(terms.iter().map(|term| args![ACCOUNT, term, id, words]));
 
         for place in (1..=MESSAGES_EACH).filter(|_| past.has_texts) {
-            let body =
-                key.encrypt_json(&format!("{id}/{place}"), &json!({ "text": words::text(number, place) }));
+            let body = key.encrypt_json(
+                &format!("{id}/{place}"),
+                &json!({ "text": message_search::text(number, place) }),
+            );
             self.messages.push(args![id, place, id, 0, "customer", "text", format!("{id}{place}"), body]);
         }
 

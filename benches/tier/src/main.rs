@@ -6,6 +6,7 @@ mod fill;
 mod http;
 mod inbox;
 mod measure;
+mod message_search;
 mod people;
 mod processes;
 mod reporting;
@@ -14,7 +15,6 @@ mod site;
 mod stores;
 mod uploads;
 mod usage;
-mod words;
 
 use anyhow::{Result, ensure};
 use clap::{Parser, ValueEnum, value_parser};

@@ -8,7 +8,7 @@ use crate::people::person;
 use crate::sends::{self, Schedule, Thread};
 use crate::site::{Site, text};
 use crate::usage::Usage;
-use crate::{Args, CONVERSATIONS, PATIENCE, Part, inbox, uploads, words};
+use crate::{Args, CONVERSATIONS, PATIENCE, Part, inbox, message_search, uploads};
 use anyhow::{Context, Result, bail, ensure};
 use futures::future::try_join_all;
 use serde_json::{Value, json};
@@ -39,7 +39,7 @@ pub async fn run(site: &Site, parts: &[Part], args: &Args, figures: &mut Figures
                 outcome.with_context(|| format!("the desks took over {} s", limit.as_secs()))??;
             }
             Part::Uploads => uploads::measure(site, &threads, args.span(), figures).await?,
-            Part::Words => words::measure(site, args.contacts, figures).await?,
+            Part::Words => message_search::measure(site, args.contacts, figures).await?,
             Part::Reports => bail!("the part reports has a store of its own"),
         }
         eprintln!("{part:?}: {} s", start.elapsed().as_secs());

@@ -1,7 +1,7 @@
 //! Limits by client, account and address.
 
 use super::caller::Caller;
-use super::stage::{Stage, claims};
+use super::fixture::{Stage, claims};
 use crate::harness::until;
 use access::token::{Claims, Role};
 use serde_json::json;

@@ -1,10 +1,10 @@
 //! Nodes with TLS and tokens.
 
+mod access_table;
 mod caller;
+mod fixture;
 mod limits;
 mod rotation;
 mod scope;
-mod stage;
-mod table;
 mod tokens;
 mod wire;

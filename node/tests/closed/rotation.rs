@@ -1,6 +1,6 @@
 //! The authority, all certificates and the tokens' key are replaced under load.
 
-use super::stage::{Secrets, connect, populate, settled};
+use super::fixture::{Secrets, connect, populate, settled};
 use crate::harness::until;
 use client::{Credentials, Token, Trust};
 use serde_json::json;

@@ -1,6 +1,6 @@
 //! Bindings within an account, and the names in events.
 
-use super::stage::{Stage, claims};
+use super::fixture::{Stage, claims};
 use access::token::{Claims, Role};
 use serde_json::{Value, json};
 

@@ -1,6 +1,6 @@
 //! Tokens that are no good, or cease to be.
 
-use super::stage::{Secrets, Stage, claims, connect, settled};
+use super::fixture::{Secrets, Stage, claims, connect, settled};
 use crate::harness::until;
 use access::token::{Claims, Role};
 use client::Token;

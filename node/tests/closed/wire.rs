@@ -1,7 +1,7 @@
 //! Bytes on the wire, and the certificates of nodes.
 
 use super::caller::{Caller, outcome};
-use super::stage::{Secrets, connect, populate, settled};
+use super::fixture::{Secrets, connect, populate, settled};
 use crate::harness::free_addresses;
 use access::tls::{Identity, connect_node};
 use client::{Credentials, Token};

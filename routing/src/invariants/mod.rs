@@ -7,10 +7,10 @@
 
 mod callback;
 mod consult;
+#[cfg(test)]
+mod corrupted_views_test;
 mod devices;
 mod facts;
-#[cfg(test)]
-mod forged_test;
 mod history;
 mod hours;
 mod offer_rate;

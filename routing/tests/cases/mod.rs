@@ -1,10 +1,10 @@
 //! The tests themselves, one question each.
 
 mod agreement;
+mod deleted_waiting_place;
+mod injected_bugs;
+mod model_invariants;
 mod moves;
-mod pictures;
-mod place_gone;
-mod planted;
 mod policies;
-mod promises;
 mod released;
+mod view_tracker;

@@ -2,7 +2,7 @@
 //! shards: same outcomes, same events with one dense record, same pictures, and every promise kept.
 
 use crate::support::run::{Tally, run_seed_on};
-use crate::support::split::Split;
+use crate::support::two_shards::Split;
 use routing::PlantedBug;
 use std::panic::catch_unwind;
 

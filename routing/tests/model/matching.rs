@@ -1,6 +1,6 @@
 //! Eligibility, rank, the walk, holds and waivers: "Rank and pick" and "Order" of the rules.
 
-use super::seeking::has_all;
+use super::skill_relaxation::has_all;
 use super::state::{Conv, Dom, Mint};
 use routing::event::Place;
 use routing::feature_level::{HANDED_ON, PAUSES, RELEASED};

@@ -4,34 +4,34 @@
 
 mod agents;
 mod arrivals;
-mod blocks;
 mod callback;
+mod channel_rules;
 mod config;
 mod consult;
-mod crossing;
-mod declining;
+mod consult_queue;
+mod conversations;
+mod decline_reasons;
 mod devices;
-mod enquiry;
+mod domain_transfers;
 mod expiry;
+mod feature_levels;
 mod handling;
 mod hours;
 mod interruptible;
-mod levels;
 mod matching;
-mod moving;
+mod offer_rate;
 mod offers;
-mod pace;
-mod picked;
 mod policies;
 mod presence;
-mod ring;
-mod seeking;
+mod selection_reason;
 mod settings;
+mod simultaneous_offers;
+mod skill_relaxation;
 mod state;
+mod transfers;
 mod views;
 mod waits;
 mod weights;
-mod work;
 
 pub use state::{Conv, Dom, Person};
 
@@ -322,7 +322,7 @@ impl Dom {
     }
 
     fn carry_out(&mut self, command: &Command) -> Did {
-        if self.level < levels::needed(command) {
+        if self.level < feature_levels::needed(command) {
             return Err(Rejected::Level { level: self.level });
         }
         match command.clone() {

@@ -1,7 +1,7 @@
 //! Policies of queues, what stands under them, and their service: "Policies" of the rules.
 
 use super::Did;
-use super::seeking::{in_order, names_last_agent};
+use super::skill_relaxation::{in_order, names_last_agent};
 use super::state::{Conv, Dom, Line, Person, invalid, not_allowed, unknown};
 use routing::command::{By, TransferFallback, TransferTarget};
 use routing::event::{Ending, Place, Requeued, Revoked, Subject};

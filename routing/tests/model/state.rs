@@ -1,8 +1,8 @@
 //! The model's state and the smallest steps on it.
 
 use super::callback::Calling;
-use super::crossing::{Origin, Route, Way};
-use super::seeking::Wish;
+use super::domain_transfers::{Origin, Route, Way};
+use super::skill_relaxation::Wish;
 use routing::command::{By, Desk, Intent};
 use routing::criteria::{Criteria, Skill};
 use routing::entry::Request;

@@ -1,6 +1,6 @@
 //! Wall clocks that are wrong: of leaders for a time, of clients for one request.
 
-use super::draw::Draw;
+use super::random::Draw;
 
 /// What the clocks of one run show. Draws of its own, so that the rest of a run is as without it.
 pub struct Clocks {

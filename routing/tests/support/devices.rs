@@ -1,7 +1,7 @@
 //! Agents on several devices, drawn.
 
-use super::by::by;
-use super::draw::Draw;
+use super::attribution::by;
+use super::random::Draw;
 use crate::model::Dom;
 use routing::command::{By, Desk};
 use routing::settings::DomainSetting;

@@ -1,26 +1,26 @@
 //! Draws commands of all kinds, mostly sensible in the present state, some hostile.
 
-use super::asking::Asking;
-use super::blocking::Blocking;
-use super::by::Signing;
-use super::calling::Calling;
+use super::attribution::Signing;
+use super::callback::Calling;
+use super::channel_rules::Blocking;
 use super::clocks::Clocks;
-use super::consulting::Consulting;
-use super::declining::Declining;
+use super::consult::Consulting;
+use super::consult_queue::Enquiring;
+use super::criteria::Asking;
+use super::decline_reasons::Declining;
 use super::devices::Devices;
-use super::draw::Draw;
-use super::enquiring::Enquiring;
+use super::extended_commands::Widening;
 use super::handling::Ways;
 use super::hours::Opening;
-use super::interrupting::Interrupting;
-use super::pacing::Pacing;
-use super::policing::Policing;
+use super::interruptible::Interrupting;
+use super::offer_rate::Pacing;
+use super::policies::Policing;
 use super::presence::Presence;
-use super::ringing::Ringing;
-use super::stopping::Stopping;
-use super::weighing::Weighing;
-use super::widening::Widening;
-use super::worlds;
+use super::queue_pauses::Stopping;
+use super::random::Draw;
+use super::random_settings;
+use super::simultaneous_offers::Ringing;
+use super::weights::Weighing;
 use crate::model::{Conv, Dom, Model, Person};
 use routing::command::{Arrival, By, Decline, Desk, Intent, TransferFallback, TransferTarget};
 use routing::entry::Request;
@@ -134,19 +134,22 @@ impl Generator {
         for number in 1..=self.domains {
             let domain = DomainId(number);
             let account = AccountId(1 + number / 3);
-            let settings = self.opening.limit(worlds::domain(draw));
+            let settings = self.opening.limit(random_settings::domain(draw));
             script.push((domain, Command::CreateDomain { account, settings }));
             for _ in 0..4 {
-                script
-                    .push((domain, Command::CreateQueue { settings: self.asking.pick(worlds::queue(draw)) }));
+                script.push((
+                    domain,
+                    Command::CreateQueue { settings: self.asking.pick(random_settings::queue(draw)) },
+                ));
             }
             let queues: Vec<_> = (1..=4).map(|q| QueueId::new(domain, q)).collect();
             for _ in 0..6 {
-                script.push((domain, Command::CreateAgent { settings: worlds::agent(draw, &queues) }));
+                script
+                    .push((domain, Command::CreateAgent { settings: random_settings::agent(draw, &queues) }));
             }
             let agents: Vec<_> = (1..=6).map(|a| AgentId::new(domain, a)).collect();
             for address in 0..7 {
-                let settings = worlds::touchpoint(draw, &queues, &agents, address);
+                let settings = random_settings::touchpoint(draw, &queues, &agents, address);
                 script.push((domain, Command::CreateTouchpoint { settings }));
             }
             let asked = self.asking.begin(&agents, &queues, 7);
@@ -577,10 +580,13 @@ impl Generator {
         let touchpoints: Vec<_> = dom.touchpoints.keys().copied().collect();
         let (index, draw) = (self.index, &mut self.draw);
         match draw.number(1, 100) {
-            1..=5 if queues.len() < 6 => Some(Command::CreateQueue { settings: worlds::later_queue(draw) }),
-            6..=15 => {
-                Some(Command::UpdateQueue { queue: draw.one(&queues)?, settings: worlds::later_queue(draw) })
+            1..=5 if queues.len() < 6 => {
+                Some(Command::CreateQueue { settings: random_settings::later_queue(draw) })
             }
+            6..=15 => Some(Command::UpdateQueue {
+                queue: draw.one(&queues)?,
+                settings: random_settings::later_queue(draw),
+            }),
             16..=35 => {
                 let queue = draw.one(&queues)?;
                 let paused = draw.chance(10) || !dom.queues[&queue].paused;
@@ -589,19 +595,19 @@ impl Generator {
             }
             36..=40 if queues.len() > 2 => Some(Command::DeleteQueue { queue: draw.one(&queues)? }),
             41..=48 if agents.len() < 9 => {
-                Some(Command::CreateAgent { settings: worlds::agent(draw, &queues) })
+                Some(Command::CreateAgent { settings: random_settings::agent(draw, &queues) })
             }
             49..=63 => Some(Command::UpdateAgent {
                 agent: draw.one(&agents)?,
-                settings: worlds::agent(draw, &queues),
+                settings: random_settings::agent(draw, &queues),
             }),
             64..=68 if agents.len() > 3 => Some(Command::DeleteAgent { agent: draw.one(&agents)? }),
             69..=76 if touchpoints.len() < 10 => Some(Command::CreateTouchpoint {
-                settings: worlds::touchpoint(draw, &queues, &agents, index),
+                settings: random_settings::touchpoint(draw, &queues, &agents, index),
             }),
             77..=82 => {
                 let touchpoint = draw.one(&touchpoints)?;
-                let mut settings = worlds::touchpoint(draw, &queues, &agents, index);
+                let mut settings = random_settings::touchpoint(draw, &queues, &agents, index);
                 settings.channel = dom.touchpoints[&touchpoint].channel;
                 Some(Command::UpdateTouchpoint { touchpoint, settings })
             }
@@ -609,7 +615,7 @@ impl Generator {
                 Some(Command::DeleteTouchpoint { touchpoint: draw.one(&touchpoints)? })
             }
             87..=93 => {
-                let mut settings = worlds::domain(draw);
+                let mut settings = random_settings::domain(draw);
                 settings.lease = dom.settings.lease;
                 Some(Command::UpdateDomain { settings })
             }
@@ -623,22 +629,22 @@ impl Generator {
         match draw.number(1, 5) {
             1 => Some(Command::CreateQueue { settings: QueueSettings::default() }),
             2 => {
-                let mut settings = worlds::agent(draw, queues);
+                let mut settings = random_settings::agent(draw, queues);
                 settings.capacity = Points(101);
                 Some(Command::CreateAgent { settings })
             }
             3 => {
-                let mut settings = worlds::domain(draw);
+                let mut settings = random_settings::domain(draw);
                 settings.weights[2] = Points(0);
                 Some(Command::UpdateDomain { settings })
             }
             4 => {
-                let mut settings = worlds::touchpoint(draw, queues, agents, index);
+                let mut settings = random_settings::touchpoint(draw, queues, agents, index);
                 settings.mode = RoutingMode::Simplified { queues: Vec::new() };
                 Some(Command::CreateTouchpoint { settings })
             }
             _ => {
-                let mut settings = worlds::agent(draw, queues);
+                let mut settings = random_settings::agent(draw, queues);
                 settings.capacity = Points(0);
                 Some(Command::UpdateAgent { agent: draw.one(agents)?, settings })
             }

@@ -1,7 +1,7 @@
 //! How contacts are handled, drawn: the ways, mostly sound, and what they allow.
 
-use super::by::by;
-use super::draw::Draw;
+use super::attribution::by;
+use super::random::Draw;
 use crate::model::{Conv, Dom};
 use routing::command::{By, Desk};
 use routing::handling::Handling;

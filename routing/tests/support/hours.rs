@@ -1,7 +1,7 @@
 //! When queues are open, drawn: schedules that change while the run lasts, some of them not sound.
 
-use super::by::by;
-use super::draw::Draw;
+use super::attribution::by;
+use super::random::Draw;
 use crate::model::Dom;
 use routing::command::By;
 use routing::hours::{Closing, Hours, OfDate, Offset, Opening as Time, Schedule, Weekday};

@@ -1,7 +1,7 @@
 //! Idle time-outs, people at desks and forced presence, drawn.
 
-use super::by::by;
-use super::draw::Draw;
+use super::attribution::by;
+use super::random::Draw;
 use crate::model::Dom;
 use routing::command::{By, Desk, Intent};
 use routing::settings::DomainSetting;

@@ -1,6 +1,6 @@
 //! Runs a log on one machine or two, with every promise checked after every entry.
 
-use super::declining::REASONS;
+use super::decline_reasons::REASONS;
 use super::generator::Generator;
 use super::machine::{Engine, Machine, by_subject, plain};
 use super::presence::idle;

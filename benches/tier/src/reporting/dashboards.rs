@@ -1,6 +1,6 @@
 //! The default dashboards through HTTP, beside their questions as plain SQL.
 
-use super::plain::{Plain, Table};
+use super::plain_sql::{Plain, Table};
 use super::statements::Selection;
 use super::year::Year;
 use super::{ADMINISTRATOR, SUPERVISED, SUPERVISOR};

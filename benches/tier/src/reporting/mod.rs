@@ -1,11 +1,11 @@
 //! The part `reports`: a year of facts in a store of its own. Each result is printed as soon as it is known.
 
-mod age;
 mod dashboards;
 mod exports;
 mod formulas;
-mod neighbours;
-mod plain;
+mod freshness;
+mod interference;
+mod plain_sql;
 mod statements;
 mod year;
 
@@ -40,10 +40,10 @@ pub async fn run(stores: &Stores, program: &Path, args: &Args) -> Result<()> {
 
     // One that fails does not cost the others their figures.
     let outcomes = [
-        ("age", age::measure(&site).await),
+        ("age", freshness::measure(&site).await),
         ("exports", exports::measure(&mut site, year).await),
         ("dashboards", dashboards::measure(&site, year, args).await),
-        ("desks", neighbours::measure(&site, year, args).await),
+        ("desks", interference::measure(&site, year, args).await),
     ];
     site.processes.stop().await?;
     drop(site.database);

@@ -4,8 +4,8 @@ mod consult;
 mod intent;
 mod link;
 mod messages;
+mod second_tab;
 mod state;
-mod tab;
 
 use super::Phase;
 use super::caller::{Caller, Manner, Settled, timed};
@@ -368,7 +368,7 @@ impl Desk {
                         self.count("tab");
                         self.spawned += 1;
                         let caller = self.caller.child(&format!("tab {}", self.spawned));
-                        tokio::spawn(tab::run(self.agent, caller));
+                        tokio::spawn(second_tab::run(self.agent, caller));
                     }
                 }
             }

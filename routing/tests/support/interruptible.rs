@@ -1,7 +1,7 @@
 //! Which work can be interrupted, drawn.
 
-use super::by::by;
-use super::draw::Draw;
+use super::attribution::by;
+use super::random::Draw;
 use crate::model::Dom;
 use routing::command::By;
 use routing::settings::DomainSetting;

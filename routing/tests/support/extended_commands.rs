@@ -1,7 +1,7 @@
 //! Commands with more in them: several settings at once, arrivals that name their routing.
 
-use super::draw::Draw;
-use super::worlds;
+use super::random::Draw;
+use super::random_settings;
 use routing::command::{Arrival, By};
 use routing::settings::{AcceptMode, DomainSetting, QueueSetting};
 use routing::{Command, Priority, QueueId, Span, TouchpointId};
@@ -18,14 +18,14 @@ impl Widening {
         let draw = &mut self.0;
         match command {
             Command::ChangeDomain { settings, by: By::Supervisor(_) } if draw.chance(30) => {
-                let mut others = worlds::domain(draw).each();
+                let mut others = random_settings::domain(draw).each();
                 others.retain(|one| {
                     !matches!(one, DomainSetting::Lease(_) | DomainSetting::Callback(_)) && draw.chance(12)
                 });
                 settings.extend(others);
             }
             Command::ChangeQueue { settings, by: By::Supervisor(_), .. } if draw.chance(30) => {
-                let mut others = worlds::later_queue(draw).each();
+                let mut others = random_settings::later_queue(draw).each();
                 others.retain(|one| !matches!(one, QueueSetting::SimultaneousOffers(_)) && draw.chance(30));
                 settings.extend(others);
             }

@@ -1,7 +1,7 @@
 //! Weights of conversations' own, drawn.
 
-use super::by::by;
-use super::draw::Draw;
+use super::attribution::by;
+use super::random::Draw;
 use crate::model::{Conv, Dom};
 use routing::command::{Arrival, By, Desk};
 use routing::settings::DomainSetting;

@@ -1,6 +1,6 @@
 //! The ring that carries the core's figures, in every interleaving and with every stale read that loom knows.
 
-#[path = "../src/metrics/ring.rs"]
+#[path = "../src/metrics/ring_buffer.rs"]
 mod source;
 
 mod sync {

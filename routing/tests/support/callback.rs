@@ -1,7 +1,7 @@
 //! Callbacks, drawn: the settings, mostly sound, requests, and who comes back.
 
-use super::by::by;
-use super::draw::Draw;
+use super::attribution::by;
+use super::random::Draw;
 use crate::model::{Conv, Dom};
 use routing::callback::CallbackSettings;
 use routing::command::{Arrival, By, Desk};

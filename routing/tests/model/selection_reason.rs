@@ -1,6 +1,6 @@
 //! Why an agent was picked, and the level that brings it: "Rank and pick" of the rules.
 
-use super::seeking::has_all;
+use super::skill_relaxation::has_all;
 use super::state::{Conv, Dom};
 use routing::command::Intent;
 use routing::event::Place;

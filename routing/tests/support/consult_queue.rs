@@ -1,7 +1,7 @@
 //! Enquiries at queues, drawn.
 
-use super::by::by;
-use super::draw::Draw;
+use super::attribution::by;
+use super::random::Draw;
 use crate::model::{Conv, Dom};
 use routing::command::{By, Desk};
 use routing::view::Stage;

@@ -1,6 +1,6 @@
 //! Every cell of the published access table, and every id of every request.
 
-use super::stage::Stage;
+use super::fixture::Stage;
 use access::token::Role;
 use client::Token;
 use node::security::RULES;

@@ -1,7 +1,7 @@
 //! The pace of offers, drawn.
 
-use super::by::by;
-use super::draw::Draw;
+use super::attribution::by;
+use super::random::Draw;
 use crate::model::Dom;
 use routing::command::By;
 use routing::offer_rate::Pace;

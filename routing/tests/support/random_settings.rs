@@ -1,6 +1,6 @@
 //! Random settings: every policy, every bound, mostly valid.
 
-use super::draw::Draw;
+use super::random::Draw;
 use routing::settings::{
     AcceptMode, AgentSettings, DomainSettings, LeaseLoss, PickPolicy, QueueSettings, RankPolicy, RoutingMode,
     ToQueue, TouchpointSettings, WrapUpHold,

@@ -1,6 +1,6 @@
 //! What agents can and what conversations ask for, drawn: mostly sound, some of it not.
 
-use super::draw::Draw;
+use super::random::Draw;
 use crate::model::{Conv, Dom};
 use routing::command::{Arrival, By, TransferFallback, TransferTarget};
 use routing::criteria::{Criteria, LAST_AGENT, Skill, Step};

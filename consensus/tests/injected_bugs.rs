@@ -1,11 +1,10 @@
 //! Groups with mistakes on purpose: each does harm that can be seen from outside, or it would prove
 //! nothing. The mistakes of the log are in its own tests.
 
-use crate::harness;
-use crate::late_answers::late_answers_let_a_read_through;
-use crate::piped;
+use crate::late_responses::late_answers_let_a_read_through;
 use crate::rejoin::{A_WHILE, RESTARTS, elected_by_who_lacks, reads_are_stale};
 use crate::running_copy::put_back_after_a_minute;
+use crate::{harness, piped};
 
 use consensus::{NodeId, SeededBug, seed_thread};
 use harness::{eventually, logged};

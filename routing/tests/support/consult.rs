@@ -1,7 +1,7 @@
 //! Consultations, drawn.
 
-use super::by::by;
-use super::draw::Draw;
+use super::attribution::by;
+use super::random::Draw;
 use crate::model::{Conv, Dom};
 use routing::command::{By, Decline, Desk, TransferFallback};
 use routing::view::{OfferView, Stage};

@@ -1,7 +1,7 @@
 //! What queues do with those who wait, drawn: mostly sound, some of it not.
 
-use super::by::by;
-use super::draw::Draw;
+use super::attribution::by;
+use super::random::Draw;
 use crate::model::Dom;
 use routing::command::By;
 use routing::criteria::{Criteria, LAST_AGENT, Skill, Step};

@@ -1,7 +1,7 @@
 //! Rules between channels, drawn: mostly sound, some of them not.
 
-use super::by::by;
-use super::draw::Draw;
+use super::attribution::by;
+use super::random::Draw;
 use crate::model::Dom;
 use routing::channel_rules::{ChannelRule, Effect};
 use routing::command::By;

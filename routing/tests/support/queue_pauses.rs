@@ -1,6 +1,6 @@
 //! Queues paused just when agents hold room for what waits in them, drawn.
 
-use super::draw::Draw;
+use super::random::Draw;
 use crate::model::Dom;
 use routing::command::By;
 use routing::event::Place;

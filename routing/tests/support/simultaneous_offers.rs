@@ -1,7 +1,7 @@
 //! Offers to several agents at once, drawn.
 
-use super::by::by;
-use super::draw::Draw;
+use super::attribution::by;
+use super::random::Draw;
 use crate::model::Dom;
 use routing::command::By;
 use routing::settings::QueueSetting;

@@ -1,6 +1,6 @@
 //! Who acts.
 
-use super::draw::Draw;
+use super::random::Draw;
 use crate::model::Dom;
 use routing::command::{By, Desk};
 use routing::{Command, Epoch, feature_level};
