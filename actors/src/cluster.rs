@@ -228,7 +228,7 @@ impl Inner {
         let count = |counter: &std::sync::atomic::AtomicU64| counter.load(Ordering::Relaxed);
         let counters = &self.replicas.counters;
         Figures {
-            sessions_here: self.front.len() as u64,
+            sessions_here: self.desk_sessions.len() as u64,
             leases_led: self.shards.all().iter().map(|shard| shard.leases.len() as u64).sum(),
             desks_led: self.shards.all().iter().map(|shard| shard.desks.len() as u64).sum(),
             actors: count(&counters.actors),

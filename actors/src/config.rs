@@ -1,6 +1,6 @@
 //! How an engine works.
 
-use crate::{EventLimits, Probe};
+use crate::{EventLimits, Observer};
 use routing::{PlantedBug, feature_level};
 use std::sync::Arc;
 use std::time::Duration;
@@ -27,14 +27,14 @@ pub struct EngineConfig {
     /// Messages that may wait for one desk before its session ends as too slow, 1 to 65,536.
     pub session_messages_max: usize,
     /// Calls of this node's clients that may be under way at once; more are overloaded. Domains share them
-    /// ([`Shares`](crate::Shares)).
+    /// ([`DomainQuotas`](crate::Shares)).
     pub calls_max: usize,
     /// Whether commands that panic on purpose are let through, for tests of the fault path.
     pub allow_panic: bool,
     /// Whether shards report to [`Feed`](crate::Feed)s, for metrics and traces.
     pub figures: bool,
     /// Looks on at what every replica of this node applies; none in production.
-    pub probe: Option<Arc<dyn Probe>>,
+    pub observer: Option<Arc<dyn Observer>>,
     /// A fault planted in the core, for tests of the checkers.
     #[doc(hidden)]
     pub planted: Option<PlantedBug>,
@@ -56,7 +56,7 @@ impl Default for EngineConfig {
             calls_max: 20_480,
             allow_panic: false,
             figures: false,
-            probe: None,
+            observer: None,
             planted: None,
             #[cfg(feature = "seeded-bugs")]
             seeded_bug: None,

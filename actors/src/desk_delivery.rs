@@ -1,6 +1,6 @@
 //! Sends parcels to the nodes where desks are connected.
 
-use crate::desk_sessions::Front;
+use crate::desk_sessions::DeskSessions;
 use crate::wire::{Parcel, PeerCast};
 use consensus::{NodeId, Peers};
 use std::sync::Arc;
@@ -15,17 +15,17 @@ pub(crate) enum Unsent {
 }
 
 #[derive(Clone)]
-pub(crate) struct Post {
+pub(crate) struct DeskDelivery {
     pub(crate) this: NodeId,
     pub(crate) peers: Peers,
-    pub(crate) front: Arc<Front>,
+    pub(crate) desk_sessions: Arc<DeskSessions>,
 }
 
-impl Post {
+impl DeskDelivery {
     pub(crate) fn send(&self, to: NodeId, parcel: Parcel) -> Result<(), Unsent> {
         if to == self.this {
             // A session that is gone here was detached from its shard when it went.
-            self.front.deliver(parcel);
+            self.desk_sessions.deliver(parcel);
             return Ok(());
         }
         let cast = codec::encode(&PeerCast::Deliver(parcel));

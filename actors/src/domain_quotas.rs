@@ -14,7 +14,7 @@ const PER_FREE_PLACE: usize = 4;
 /// Places for what is under way at once. None is kept for anybody: the more are free, the more a domain may hold, and one
 /// that holds none gets in as long as any is free. Of fewer than five places, one domain may have all.
 #[derive(Debug)]
-pub struct Shares {
+pub struct DomainQuotas {
     places: usize,
     held: Mutex<Held>,
 }
@@ -36,7 +36,7 @@ pub enum NoPlace {
     Share(DomainId),
 }
 
-impl Shares {
+impl DomainQuotas {
     /// So many places, all of them free.
     #[must_use]
     pub fn new(places: usize) -> Arc<Self> {
@@ -77,10 +77,10 @@ impl Held {
     }
 }
 
-/// One of the places of [`Shares`]: free again when this is dropped.
+/// One of the places of [`DomainQuotas`]: free again when this is dropped.
 #[derive(Debug)]
 pub struct Place {
-    shares: Arc<Shares>,
+    shares: Arc<DomainQuotas>,
     domain: Option<DomainId>,
 }
 
@@ -131,13 +131,13 @@ mod tests {
     const OTHER: DomainId = DomainId(2);
 
     /// All that a domain gets.
-    fn flood(shares: &Arc<Shares>, domain: DomainId) -> Vec<Place> {
+    fn flood(shares: &Arc<DomainQuotas>, domain: DomainId) -> Vec<Place> {
         std::iter::from_fn(|| shares.take(Some(domain)).ok()).collect()
     }
 
     #[test]
     fn one_that_floods_has_four_fifths_and_others_get_in() {
-        let shares = Shares::new(1_000);
+        let shares = DomainQuotas::new(1_000);
         let mut flooding = flood(&shares, FLOODS);
         assert_eq!(flooding.len(), 800);
         assert_eq!(shares.take(Some(FLOODS)).err(), Some(NoPlace::Share(FLOODS)));
@@ -155,7 +155,7 @@ mod tests {
 
     #[test]
     fn two_that_flood_have_four_ninths_each() {
-        let shares = Shares::new(900);
+        let shares = DomainQuotas::new(900);
         let mut places = Vec::new();
         while let (Ok(one), Ok(two)) = (shares.take(Some(FLOODS)), shares.take(Some(OTHER))) {
             places.extend([one, two]);
@@ -166,13 +166,13 @@ mod tests {
 
     #[test]
     fn of_few_places_one_domain_has_at_least_one() {
-        let alone = |places| flood(&Shares::new(places), FLOODS).len();
+        let alone = |places| flood(&DomainQuotas::new(places), FLOODS).len();
         assert_eq!([1, 2, 3, 4, 5, 6, 10].map(alone), [1, 2, 3, 4, 4, 5, 8]);
     }
 
     #[test]
     fn there_are_never_more_than_all_and_what_is_given_back_is_forgotten() {
-        let shares = Shares::new(100);
+        let shares = DomainQuotas::new(100);
         let mut places: Vec<Place> = (1..=200).flat_map(|domain| flood(&shares, DomainId(domain))).collect();
         assert_eq!(places.len(), 100);
         assert_eq!(shares.take(Some(DomainId(201))).err(), Some(NoPlace::Full(100)));
@@ -186,7 +186,7 @@ mod tests {
 
     #[test]
     fn a_place_may_say_later_whose_it_is() {
-        let shares = Shares::new(10);
+        let shares = DomainQuotas::new(10);
         let flooding = flood(&shares, FLOODS);
         assert_eq!(flooding.len(), 8);
         let mut place = shares.take(None).expect("two are free");

@@ -7,7 +7,7 @@ mod members;
 mod offers;
 
 use crate::alarms::Alarms;
-use crate::desk_sessions::{Front, FrontSession, Opened};
+use crate::desk_sessions::{DeskSession, DeskSessions, Opened};
 use crate::injected_bugs::SeededBug;
 use crate::leader::check_watched;
 use crate::meta::{MetaCommand, MetaDone, MetaRequest, MetaState};
@@ -18,8 +18,8 @@ use crate::shard::{Replicas, ShardRuntime, ShardTable};
 use crate::tree::{NodeMessage, Watcher};
 use crate::wire::{PeerAnswer, PeerCall, PeerCast};
 use crate::{
-    Account, Answer, CallError, EngineConfig, Found, Place, PlacedDomain, Query, Session, SessionEnd,
-    SessionHandle, SessionHello, SessionMessage, Shares, TooOld, Watch, WatchError,
+    Account, Answer, CallError, DomainQuotas, EngineConfig, Found, Place, PlacedDomain, Query, Session,
+    SessionEnd, SessionHandle, SessionHello, SessionMessage, TooOld, Watch, WatchError,
 };
 use consensus::env::{SharedClock, SharedEntropy};
 use consensus::{Consensus, GroupId, Leadership, NodeId, PeerService};
@@ -29,7 +29,7 @@ use routing::entry::Request;
 use routing::settings::DomainSettings;
 use routing::view::DeskView;
 use routing::{
-    AccountId, Command, ConversationId, DomainId, Done, Event, LogTime, Picture, Rejected, RequestId,
+    AccountId, Command, ConversationId, DomainId, DomainSnapshot, Done, Event, LogTime, Rejected, RequestId,
     Sequence, ShardId,
 };
 use std::sync::atomic::Ordering;
@@ -71,8 +71,8 @@ pub(crate) struct Inner {
     pub(crate) shards: ShardTable,
     pub(crate) replicas: Arc<Replicas>,
     pub(crate) router: Router,
-    pub(crate) front: Arc<Front>,
-    pub(crate) calls: Arc<Shares>,
+    pub(crate) desk_sessions: Arc<DeskSessions>,
+    pub(crate) calls: Arc<DomainQuotas>,
     pub(crate) node: ActorRef<NodeMessage>,
     pub(crate) stop: CancellationToken,
 }
@@ -262,11 +262,11 @@ impl Engine {
             let _permit = self.inner.admit(Some(hello.agent.domain))?;
             let inner = &self.inner;
             let shard = inner.router.place(hello.agent.domain, deadline).await?.shard;
-            let Opened { session, mut messages } = inner.front.register(hello.agent, shard);
+            let Opened { session, mut messages } = inner.desk_sessions.register(hello.agent, shard);
             // From here on whatever ends this call takes the session off this node.
             let early = inner.known_desk(shard, &hello);
             let call = |shard| {
-                inner.front.rehome(&session, shard);
+                inner.desk_sessions.rehome(&session, shard);
                 PeerCall::Open { shard, hello: hello.clone(), seat: session.opening_seat() }
             };
             let opened = inner.router.where_it_is(shard, deadline, true, call).await;
@@ -284,7 +284,7 @@ impl Engine {
             };
             let handle = SessionHandle::new(session.clone(), epoch, self.clone());
             session.opened(epoch);
-            inner.front.settle(&session);
+            inner.desk_sessions.settle(&session);
             match tokio::time::timeout(deadline, messages.recv()).await {
                 Ok(Some(SessionMessage::Welcome(welcome))) => {
                     handle.heartbeat();
@@ -301,14 +301,14 @@ impl Engine {
         })
     }
 
-    pub(crate) fn heard(&self, session: &Arc<FrontSession>) {
-        self.inner.front.hear(session);
+    pub(crate) fn heard(&self, session: &Arc<DeskSession>) {
+        self.inner.desk_sessions.hear(session);
     }
 
     /// A session is gone from this node; its lease goes on.
-    pub(crate) fn leave(&self, session: &FrontSession) {
+    pub(crate) fn leave(&self, session: &DeskSession) {
         let inner = &self.inner;
-        inner.front.forget(session);
+        inner.desk_sessions.forget(session);
         let seat = session.present_seat();
         let this = inner.router.this;
         match inner.leader(session.shard()) {
@@ -353,7 +353,11 @@ impl Engine {
     ///
     /// # Errors
     /// See [`WatchError`].
-    pub fn picture(&self, domain: DomainId, not_before: Sequence) -> Result<Picture, WatchError> {
+    pub fn domain_snapshot(
+        &self,
+        domain: DomainId,
+        not_before: Sequence,
+    ) -> Result<DomainSnapshot, WatchError> {
         let unknown = || WatchError::UnknownDomain(domain);
         let shard = self.inner.shard_of(domain).ok_or_else(unknown)?;
         let Some(shard) = self.inner.replica_here(shard) else {
@@ -363,7 +367,7 @@ impl Engine {
         if at < not_before {
             return Err(WatchError::Behind { at });
         }
-        shard.replica.picture(domain, shard.read_time()).ok_or_else(unknown)
+        shard.replica.domain_snapshot(domain, shard.read_time()).ok_or_else(unknown)
     }
 
     /// Watches one conversation from now on: its events, in order, on this node's replica. The
@@ -530,7 +534,7 @@ impl Engine {
             let inner = &self.inner;
             self.hand_over().await;
             inner.stop.cancel();
-            inner.front.end_all(SessionEnd::Stopping);
+            inner.desk_sessions.end_all(SessionEnd::Stopping);
             inner.node.stop(None);
             inner.consensus.stop().await;
             for shard in inner.shards.all() {

@@ -83,7 +83,7 @@ impl PeerHandler for Handler {
                 }
             }
             Ok(PeerCast::StateHash(said)) => inner.replicas.hashes.heard(from, said),
-            Ok(PeerCast::Deliver(parcel)) => inner.front.deliver(parcel),
+            Ok(PeerCast::Deliver(parcel)) => inner.desk_sessions.deliver(parcel),
             Ok(PeerCast::Detach { shard, seats }) => {
                 if let Some(shard) = inner.shards.get(shard) {
                     for seat in seats {
@@ -107,6 +107,6 @@ impl PeerHandler for Handler {
                 shard.desks.detach_all(peer);
             }
         }
-        inner.front.peer_changed(peer);
+        inner.desk_sessions.peer_changed(peer);
     }
 }

@@ -34,12 +34,12 @@ mod wire;
 
 pub use api::*;
 pub use config::EngineConfig;
-pub use domain_quotas::{NoPlace, Place, Shares};
+pub use domain_quotas::{DomainQuotas, NoPlace, Place};
 pub use engine::Engine;
 pub use events::EventLimits;
 pub use export::{ExportError, ExportFrom, LogExport, META};
 #[cfg(feature = "seeded-bugs")]
 pub use injected_bugs::SeededBug;
 pub use metrics::{Feed, Report, Step, StepKind};
-pub use observer::{Applied, Probe, Spot};
+pub use observer::{Applied, Observer, ReplicaPosition};
 pub use restore::{MetaReplay, MetaReplayError};

@@ -30,7 +30,7 @@ pub struct Applied<'a> {
 
 /// Where something other than a command happened to a replica.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct Spot {
+pub struct ReplicaPosition {
     /// Whose replica.
     pub node: NodeId,
     /// Of which shard.
@@ -43,11 +43,11 @@ pub struct Spot {
 
 /// Looks on while shards are replicated. Told by every replica of every shard of a node.
 ///
-/// Of one replica the calls come in the order of its log, each index once: [`Probe::began`], then
-/// for every index either one [`Probe::applied`] per command of its batch or one
-/// [`Probe::passed`]; after [`Probe::restored`] the indexes go on behind the snapshot's. A node
+/// Of one replica the calls come in the order of its log, each index once: [`Observer::began`], then
+/// for every index either one [`Observer::applied`] per command of its batch or one
+/// [`Observer::passed`]; after [`Observer::restored`] the indexes go on behind the snapshot's. A node
 /// that starts again begins again.
-pub trait Probe: Send + Sync + Debug {
+pub trait Observer: Send + Sync + Debug {
     /// A replica was made, empty. Its snapshot, if it has one, follows as restored.
     fn began(&self, node: NodeId, shard: &Shard) {
         let _ = (node, shard);
@@ -62,18 +62,18 @@ pub trait Probe: Send + Sync + Debug {
     fn applied(&self, seen: &Applied<'_>);
 
     /// A command does not decode: the node stops before it.
-    fn undecodable(&self, spot: Spot, ordinal: u32, error: &str) {
+    fn undecodable(&self, spot: ReplicaPosition, ordinal: u32, error: &str) {
         let _ = (spot, ordinal, error);
     }
 
     /// An index without commands: the first entry of a term, a change of members, or the empty
     /// batch of a leader without work (which moves the log's clock and nothing else).
-    fn passed(&self, spot: Spot, shard: &Shard) {
+    fn passed(&self, spot: ReplicaPosition, shard: &Shard) {
         let _ = (spot, shard);
     }
 
     /// A snapshot of the state at this index is being taken.
-    fn snapshot(&self, spot: Spot, shard: &Shard) {
+    fn snapshot(&self, spot: ReplicaPosition, shard: &Shard) {
         let _ = (spot, shard);
     }
 
@@ -85,5 +85,5 @@ pub trait Probe: Send + Sync + Debug {
 
     /// The state was replaced by a snapshot's: the node's own when it starts, or one that the
     /// leader sent.
-    fn restored(&self, spot: Spot, shard: &Shard);
+    fn restored(&self, spot: ReplicaPosition, shard: &Shard);
 }

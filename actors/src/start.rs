@@ -1,18 +1,18 @@
 //! Building a node's engine.
 
 use crate::alarms::Alarms;
-use crate::desk_delivery::Post;
-use crate::desk_sessions::Front;
+use crate::desk_delivery::DeskDelivery;
+use crate::desk_sessions::DeskSessions;
 use crate::engine::Inner;
 use crate::handler::Handler;
 use crate::injected_bugs::Seeded;
 use crate::leader::Leader;
-use crate::membership::{Mover, Tender};
+use crate::membership::{Mover, Reconciler};
 use crate::meta::{MetaMachine, MetaState, SharedMeta};
 use crate::router::Router;
 use crate::shard::{Replicas, ShardTable, StateHashes};
 use crate::tree::{NodeActor, NodeArguments, NodeMessage};
-use crate::{Engine, EngineConfig, Shares, StartError};
+use crate::{DomainQuotas, Engine, EngineConfig, StartError};
 use consensus::{About, Consensus, GroupId, Leadership, StateMachine, World};
 use futures::future::BoxFuture;
 use ractor::{Actor, ActorRef};
@@ -92,7 +92,7 @@ impl Engine {
                 .group(GroupId::META)
                 .ok_or_else(|| StartError::Config("consensus runs without a meta group".to_owned()))?;
 
-            let front = Arc::new(Front::new(
+            let desk_sessions = Arc::new(DeskSessions::new(
                 all_shards(&consensus_config),
                 config.session_messages_max,
                 first_session,
@@ -116,10 +116,10 @@ impl Engine {
                 leader: Arc::new(leader),
                 stop: stop.clone(),
             };
-            let post = Post { this, peers, front: front.clone() };
+            let desk_delivery = DeskDelivery { this, peers, desk_sessions: desk_sessions.clone() };
             let arguments = NodeArguments {
                 shards: shards.clone(),
-                post: post.clone(),
+                desk_delivery: desk_delivery.clone(),
                 clock: clock.clone(),
                 alarms: alarms.clone(),
                 speed: consensus_config.speed,
@@ -128,7 +128,7 @@ impl Engine {
             let (node, _) = NodeActor::spawn(None, NodeActor, arguments)
                 .await
                 .map_err(|error| StartError::Config(format!("the node's actor does not start: {error}")))?;
-            let calls = Shares::new(config.calls_max);
+            let calls = DomainQuotas::new(config.calls_max);
             let mover = Mover {
                 router: router.clone(),
                 meta: meta.clone(),
@@ -137,7 +137,7 @@ impl Engine {
                 entropy: world.entropy.clone(),
                 moving: Arc::default(),
             };
-            let tender = Tender {
+            let reconciler = Reconciler {
                 this,
                 consensus: consensus.clone(),
                 meta,
@@ -161,13 +161,13 @@ impl Engine {
                 shards,
                 replicas,
                 router,
-                front,
+                desk_sessions,
                 calls,
                 node,
                 stop,
             });
             inner.consensus.set_handler(Arc::new(Handler(Arc::downgrade(&inner))));
-            inner.run(tender);
+            inner.run(reconciler);
             inner.spawn(hashes.run(states, inner.consensus.clone()));
             Ok(Engine { inner: inner.into() })
         })
@@ -176,17 +176,17 @@ impl Engine {
 
 impl Inner {
     /// Starts what goes on as long as the engine lives.
-    fn run(&self, tender: Tender) {
-        self.spawn(tender.run());
+    fn run(&self, reconciler: Reconciler) {
+        self.spawn(reconciler.run());
         let lease = self.config.lease;
         for shard in all_shards(&self.consensus_config) {
             if let Some(leader) = self.consensus.leader(GroupId(shard.0)) {
-                self.spawn(follow_leadership(shard, leader, self.front.clone(), self.node.clone()));
+                self.spawn(follow_leadership(shard, leader, self.desk_sessions.clone(), self.node.clone()));
             }
-            self.spawn(self.front.clone().keep_attached(shard, self.router.clone(), lease));
+            self.spawn(self.desk_sessions.clone().keep_attached(shard, self.router.clone(), lease));
         }
         let every = lease / BEATS_PER_LEASE;
-        let beat = self.front.clone().beat(self.router.clone(), self.shards.clone(), every);
+        let beat = self.desk_sessions.clone().beat(self.router.clone(), self.shards.clone(), every);
         self.spawn(beat);
     }
 
@@ -204,7 +204,7 @@ fn all_shards(config: &consensus::Config) -> impl Iterator<Item = ShardId> + use
 async fn follow_leadership(
     shard: ShardId,
     mut leadership: watch::Receiver<Leadership>,
-    front: Arc<Front>,
+    desk_sessions: Arc<DeskSessions>,
     node: ActorRef<NodeMessage>,
 ) {
     let mut leads = None;
@@ -216,7 +216,7 @@ async fn follow_leadership(
             leads = term;
             let _ = node.cast(NodeMessage::Leads(shard, term));
         }
-        front.leader_changed(shard, now.term, now.leader);
+        desk_sessions.leader_changed(shard, now.term, now.leader);
         if leadership.changed().await.is_err() {
             return;
         }

@@ -2,7 +2,7 @@
 
 use crate::harness;
 
-use actors::{Applied, CallError, EngineConfig, Probe, Spot};
+use actors::{Applied, CallError, EngineConfig, Observer, ReplicaPosition};
 use harness::{Cluster, Site, eventually, run};
 use routing::command::By;
 use routing::settings::{DomainSetting, QueueSettings};
@@ -14,12 +14,12 @@ const RING: Span = Span::seconds(60);
 #[derive(Debug, Default)]
 struct Recorder(Mutex<Vec<Command>>);
 
-impl Probe for Recorder {
+impl Observer for Recorder {
     fn applied(&self, applied: &Applied<'_>) {
         self.0.lock().unwrap().push(applied.entry.request.command.clone());
     }
 
-    fn restored(&self, _: Spot, _: &Shard) {}
+    fn restored(&self, _: ReplicaPosition, _: &Shard) {}
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -30,9 +30,9 @@ async fn below_its_level_a_command_is_refused_before_it_is_in_the_log() {
     ];
     for (setting, below) in table {
         let recorder = Arc::new(Recorder::default());
-        let probe: Arc<dyn Probe> = recorder.clone();
+        let observer: Arc<dyn Observer> = recorder.clone();
 
-        let config = EngineConfig { probe: Some(probe), level: below, ..EngineConfig::default() };
+        let config = EngineConfig { observer: Some(observer), level: below, ..EngineConfig::default() };
         let cluster = Cluster::start_with(1, config, |_| {}).await;
         let engine = cluster.engine(1);
         let site = Site::create(engine, 1, RING).await;

@@ -2,7 +2,7 @@
 
 use crate::harness;
 
-use actors::{Applied, Engine, EngineConfig, ExportError, ExportFrom, Probe, Spot};
+use actors::{Applied, Engine, EngineConfig, ExportError, ExportFrom, Observer, ReplicaPosition};
 use consensus::NodeId;
 use harness::{Cluster, LONG, Site, eventually};
 use routing::{Entry, Outcome, Shard, ShardId, Span};
@@ -14,14 +14,14 @@ const RING: Span = Span::seconds(60);
 
 type Replica = (NodeId, ShardId);
 /// An entry, its answer, and how many events it made.
-type Told = (Entry, Outcome, usize);
+type AppliedEntry = (Entry, Outcome, usize);
 
 #[derive(Debug, Default)]
-struct Seen {
+struct Observations {
     /// Per replica: the last index, and whether its batch is over.
     last: BTreeMap<Replica, (u64, bool)>,
     /// Per replica, index and place: the entry and its answer.
-    applied: BTreeMap<Replica, BTreeMap<(u64, u32), Told>>,
+    applied: BTreeMap<Replica, BTreeMap<(u64, u32), AppliedEntry>>,
     /// Per replica and index: the state's hash after it.
     hashes: BTreeMap<Replica, BTreeMap<u64, u64>>,
     snapshots: usize,
@@ -30,9 +30,9 @@ struct Seen {
 }
 
 #[derive(Debug, Default)]
-struct Recorder(Mutex<Seen>);
+struct Recorder(Mutex<Observations>);
 
-impl Probe for Recorder {
+impl Observer for Recorder {
     fn began(&self, node: NodeId, shard: &Shard) {
         let mut seen = self.0.lock().unwrap();
         seen.began += 1;
@@ -58,7 +58,7 @@ impl Probe for Recorder {
         }
     }
 
-    fn passed(&self, spot: Spot, shard: &Shard) {
+    fn passed(&self, spot: ReplicaPosition, shard: &Shard) {
         let mut seen = self.0.lock().unwrap();
         let replica = (spot.node, spot.shard);
         let next = seen.last.get(&replica).map_or(0, |(last, over)| {
@@ -70,14 +70,14 @@ impl Probe for Recorder {
         seen.hashes.entry(replica).or_default().insert(spot.index, shard.state_hash());
     }
 
-    fn snapshot(&self, spot: Spot, shard: &Shard) {
+    fn snapshot(&self, spot: ReplicaPosition, shard: &Shard) {
         let mut seen = self.0.lock().unwrap();
         assert_eq!(seen.last[&(spot.node, spot.shard)], (spot.index, true));
         assert_eq!(seen.hashes[&(spot.node, spot.shard)][&spot.index], shard.state_hash());
         seen.snapshots += 1;
     }
 
-    fn restored(&self, spot: Spot, shard: &Shard) {
+    fn restored(&self, spot: ReplicaPosition, shard: &Shard) {
         let mut seen = self.0.lock().unwrap();
         let replica = (spot.node, spot.shard);
         seen.restored += 1;
@@ -112,8 +112,8 @@ async fn forgotten(engine: &Engine, shard: ShardId, last: u64) {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn every_replica_tells_the_same_story_through_restarts_and_snapshots() {
     let recorder = Arc::new(Recorder::default());
-    let probe: Arc<dyn Probe> = recorder.clone();
-    let config = EngineConfig { probe: Some(probe), ..EngineConfig::default() };
+    let observer: Arc<dyn Observer> = recorder.clone();
+    let config = EngineConfig { observer: Some(observer), ..EngineConfig::default() };
     let mut cluster = Cluster::start_with(3, config, |config| config.limits.snapshot_entries = 20).await;
     let site = Site::create(cluster.engine(1), 1, RING).await;
     let leader = cluster.leader_of(site.domain, 1).await;
@@ -140,7 +140,7 @@ async fn every_replica_tells_the_same_story_through_restarts_and_snapshots() {
     let seen = recorder.0.lock().unwrap();
     assert_eq!(seen.began, 8, "three nodes and one again, two shards each");
     assert!(seen.snapshots > 0 && seen.restored > 0, "{} taken, {} restored", seen.snapshots, seen.restored);
-    let mut story: BTreeMap<(u64, u32), &Told> = BTreeMap::new();
+    let mut story: BTreeMap<(u64, u32), &AppliedEntry> = BTreeMap::new();
     let mut hashes: BTreeMap<u64, u64> = BTreeMap::new();
     for node in [1, 2, 3].map(NodeId) {
         for (position, told) in &seen.applied[&(node, shard)] {

@@ -113,11 +113,12 @@ async fn a_node_without_a_replica_serves_its_callers_all_the_same() {
     assert_eq!(there[..count], here[..count]);
     let numbers: Vec<u64> = there.iter().map(|event| event.sequence.0).collect();
     assert_eq!(numbers, (1..=numbers.len() as u64).collect::<Vec<_>>());
-    let ask = eventually("who has it", || match engine.picture(site.domain, Sequence(0)).unwrap_err() {
-        WatchError::NotHere { ask } => ask,
-        elsewhere => panic!("{elsewhere}"),
-    })
-    .await;
+    let ask =
+        eventually("who has it", || match engine.domain_snapshot(site.domain, Sequence(0)).unwrap_err() {
+            WatchError::NotHere { ask } => ask,
+            elsewhere => panic!("{elsewhere}"),
+        })
+        .await;
     assert!(has.iter().any(|id| cluster.members[id] == ask));
     let export = engine.export_log(ShardId(shard.0), actors::ExportFrom::Beginning).await.err().unwrap();
     assert!(export.to_string().contains("no replica"), "{export}");

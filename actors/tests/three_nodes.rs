@@ -139,13 +139,13 @@ async fn desks_of_a_lost_node_have_a_lease_to_come_elsewhere_and_are_counted_apa
     let mut cluster = Cluster::start_with(3, config, |_| {}).await;
     let site = Site::create(cluster.engine(1), 2, RING).await;
     let leader = cluster.leader_of(site.domain, 1).await;
-    let front = NodeId(other_than(&cluster, &[leader]));
-    let third = other_than(&cluster, &[leader, front]);
-    let gone = site.desk(cluster.engine(front.0), 0).await;
-    let moving = site.desk(cluster.engine(front.0), 1).await;
+    let desk_sessions = NodeId(other_than(&cluster, &[leader]));
+    let third = other_than(&cluster, &[leader, desk_sessions]);
+    let gone = site.desk(cluster.engine(desk_sessions.0), 0).await;
+    let moving = site.desk(cluster.engine(desk_sessions.0), 1).await;
     let epoch = moving.epoch;
     let mut watch = cluster.engine(third).watch(site.domain, Sequence(0)).await.unwrap();
-    cluster.crash(front, 3).await;
+    cluster.crash(desk_sessions, 3).await;
     drop((gone, moving));
 
     let mut hello = harness::hello(site.agents[1]);

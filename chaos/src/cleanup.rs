@@ -12,9 +12,9 @@ for _ in 1 2 3 4 5 6 7 8 9 10; do "$@" && exit; sleep 3; done"#;
 /// Runs its command when it is dropped, or when this process ends.
 ///
 /// The command should fail while it finds nothing to undo: the one that makes the fault may still be under way.
-pub struct Guard(Child);
+pub struct CleanupGuard(Child);
 
-impl Guard {
+impl CleanupGuard {
     pub fn new(command: &std::process::Command) -> Result<Self> {
         let mut shell = Command::new("sh");
         shell

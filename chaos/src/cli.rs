@@ -2,7 +2,7 @@
 
 use crate::experiments::disturbances::{self, Kind};
 use crate::experiments::mass_reconnect::{self, Crowd};
-use crate::experiments::options::Setting;
+use crate::experiments::options::Options;
 use crate::runs::{self, arguments};
 use clap::{Parser, Subcommand};
 use std::path::PathBuf;
@@ -40,7 +40,7 @@ enum Command {
     /// Kills nodes (SIGKILL), one after the other, and starts each again.
     Kill {
         #[command(flatten)]
-        setting: Setting,
+        setting: Options,
         /// The count of kills. The nodes take turns.
         #[arg(long, default_value_t = 20)]
         kills: u32,
@@ -51,7 +51,7 @@ enum Command {
     /// Kills a node, and starts it again when a shard has many entries that it lacks.
     Behind {
         #[command(flatten)]
-        setting: Setting,
+        setting: Options,
         /// The count of those entries.
         #[arg(long, default_value_t = 100_000)]
         entries: u64,
@@ -59,17 +59,17 @@ enum Command {
     /// Adds a node, and waits until it has its share of replicas and leaders.
     Grow {
         #[command(flatten)]
-        setting: Setting,
+        setting: Options,
     },
     /// Kills a node, deletes its data, removes it from the cluster, and adds another.
     Replace {
         #[command(flatten)]
-        setting: Setting,
+        setting: Options,
     },
     /// Begins with another binary, and upgrades all nodes to this one, one after the other.
     Upgrade {
         #[command(flatten)]
-        setting: Setting,
+        setting: Options,
         /// The binary `centralita` that the nodes begin with.
         #[arg(long, value_name = "FILE")]
         from: PathBuf,
@@ -77,7 +77,7 @@ enum Command {
     /// Kills a node with many desks, and measures their time to reconnect.
     Crowd {
         #[command(flatten)]
-        setting: Setting,
+        setting: Options,
         /// Desks at the node that is killed, spread over the domains that are not probed.
         #[arg(long, default_value_t = 10_000)]
         desks: usize,
@@ -95,7 +95,7 @@ enum Command {
     /// Moves probed domains to other shards in turn, and measures their desks' time without offers.
     Move {
         #[command(flatten)]
-        setting: Setting,
+        setting: Options,
         /// The count of moves.
         #[arg(long, default_value_t = 20)]
         moves: u32,
@@ -103,7 +103,7 @@ enum Command {
     /// Restarts all nodes gracefully, one after the other.
     Rolling {
         #[command(flatten)]
-        setting: Setting,
+        setting: Options,
         /// The count of rounds through all nodes.
         #[arg(long, default_value_t = 1)]
         rounds: u32,

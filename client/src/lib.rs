@@ -100,7 +100,7 @@ pub enum AddressError {
 #[derive(Clone)]
 pub struct Client<C = Channel> {
     nodes: Arc<Nodes>,
-    ways: Arc<submit::Ways>,
+    ways: Arc<submit::BusyDomains>,
     times: Times,
     token: Token,
     wrap: fn(&Token, Channel) -> C,

@@ -38,26 +38,26 @@ struct Key {
 }
 
 /// A domain whose commands are frequent.
-struct Way {
+struct BusyDomain {
     /// `None` until a command follows a call soon.
     stream: Option<Arc<Stream>>,
     until: Instant,
 }
 
 #[derive(Default)]
-pub(crate) struct Ways(Mutex<HashMap<Key, Way>>);
+pub(crate) struct BusyDomains(Mutex<HashMap<Key, BusyDomain>>);
 
 fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
     mutex.lock().unwrap_or_else(PoisonError::into_inner)
 }
 
-impl Ways {
+impl BusyDomains {
     /// A stream that has failed keeps its place until its end, so that a node which refuses streams is not asked each time.
     fn note_call(&self, key: Key) {
         let (mut ways, now) = (lock(&self.0), Instant::now());
         ways.retain(|_, way| now < way.until);
         if ways.len() < STREAMS_MAX {
-            ways.entry(key).or_insert(Way { stream: None, until: now + SOON });
+            ways.entry(key).or_insert(BusyDomain { stream: None, until: now + SOON });
         }
     }
 

@@ -55,7 +55,7 @@ fn checksum(version: u8, body: &[u8]) -> u32 {
 }
 
 /// Fills in the header, for which `record` has room at its start.
-fn seal(version: u8, sum: u32, mut record: Vec<u8>) -> Vec<u8> {
+fn finish_record(version: u8, sum: u32, mut record: Vec<u8>) -> Vec<u8> {
     record[0] = version;
     record[1..HEADER_BYTES].copy_from_slice(&sum.to_le_bytes());
     record
@@ -107,7 +107,7 @@ impl Encoder {
     /// The record.
     #[must_use]
     pub fn finish(self) -> Vec<u8> {
-        seal(VERSION, self.hasher.finalize(), self.record)
+        finish_record(VERSION, self.hasher.finalize(), self.record)
     }
 }
 

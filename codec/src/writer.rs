@@ -1,6 +1,6 @@
 //! Writes values: numbers by bincode, structures with their length and without the zero fields at their end.
 
-use crate::{HEADER_BYTES, VERSION, checksum, released, seal};
+use crate::{HEADER_BYTES, VERSION, checksum, finish_record, released};
 use serde::ser::{self, Serialize};
 use std::fmt::Display;
 
@@ -42,7 +42,7 @@ impl Writer {
     }
 
     pub(crate) fn into_record(self) -> Vec<u8> {
-        seal(self.version, checksum(self.version, &self.bytes[HEADER_BYTES..]), self.bytes)
+        finish_record(self.version, checksum(self.version, &self.bytes[HEADER_BYTES..]), self.bytes)
     }
 
     /// Adds a value.

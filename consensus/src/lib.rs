@@ -41,6 +41,6 @@ pub use group::{Export, Exported, Group, GroupMember, GroupMembers, GroupStatus,
 #[cfg(feature = "seeded-bugs")]
 pub use injected_bugs::SeededBug;
 pub use log_filter::quiet_filter;
-pub use restore::{Beginning, restore};
+pub use restore::{InitialState, restore};
 pub use runtime::seed_thread;
 pub use transport::{Dial, PeerService, Peers, Pipe, SharedDial, TcpDial, Wire};

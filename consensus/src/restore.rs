@@ -18,7 +18,7 @@ use std::io;
 
 /// The state a group begins with.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Beginning {
+pub struct InitialState {
     /// The group.
     pub group: GroupId,
     /// Index of the last entry that the state includes: the group's log goes on after it.
@@ -40,7 +40,7 @@ pub fn restore<'a>(
     config: &'a Config,
     disk: SharedDisk,
     entropy: &'a dyn Entropy,
-    beginnings: Vec<Beginning>,
+    beginnings: Vec<InitialState>,
 ) -> BoxFuture<'a, Result<(), StartError>> {
     Box::pin(async move {
         config.check()?;
@@ -80,9 +80,9 @@ async fn begin(
     config: &Config,
     wal: &Wal,
     snapshots: &SnapshotStore<SnapshotMeta>,
-    beginning: Beginning,
+    beginning: InitialState,
 ) -> io::Result<()> {
-    let Beginning { group, index, term, state } = beginning;
+    let InitialState { group, index, term, state } = beginning;
     let last = LogId::new(CommittedLeaderId::new(term), index);
     let NodeId(node) = config.node;
     let members: BTreeMap<u64, Member> =

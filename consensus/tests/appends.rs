@@ -1,6 +1,6 @@
 //! The messages and entries that commands cost, in paused time. A round trip takes 2 ms.
 
-use crate::piped::Weather;
+use crate::piped::LinkCondition;
 use crate::quiescence::{APPEND, others, resting};
 use consensus::Group;
 use futures::future::join_all;
@@ -36,7 +36,7 @@ async fn the_next_entry_reports_a_commit_and_the_last_one_needs_no_heartbeat() {
 async fn the_slower_follower_gets_fewer_appends_until_the_quorum_needs_it() {
     let (cluster, leader) = resting().await;
     let (group, [near, far]) = (cluster.group(leader), others(&cluster, leader));
-    cluster.net.set_from(far, leader, Some(Weather::Slow));
+    cluster.net.set_from(far, leader, Some(LinkCondition::Slow));
     commit(&group, 5).await;
     let before = cluster.net.sent(APPEND);
     let times = commit(&group, 40).await;
@@ -45,7 +45,7 @@ async fn the_slower_follower_gets_fewer_appends_until_the_quorum_needs_it() {
     assert!(times.iter().all(|ms| *ms <= 4), "{times:?}");
 
     cluster.net.set_from(far, leader, None);
-    cluster.net.set(near, Some(Weather::Silent));
+    cluster.net.set(near, Some(LinkCondition::Silent));
     let times = commit(&group, 10).await;
     assert!(times[0] <= 9 && times[1..].iter().all(|ms| *ms <= 4), "{times:?}");
 }
@@ -65,7 +65,7 @@ async fn commands_share_the_batch_after_the_one_in_flight_unless_that_is_slow() 
     join_all([0, 10, 20, 30].map(propose_after)).await;
     assert_eq!(group.status().last_index - before, 2);
 
-    cluster.net.set(leader, Some(Weather::Silent));
+    cluster.net.set(leader, Some(LinkCondition::Silent));
     for _ in 0..6 {
         let group = group.clone();
         tokio::spawn(async move { group.propose(b"unanswered".to_vec()).await });

@@ -8,7 +8,7 @@ use crate::{harness, piped};
 
 use consensus::{NodeId, SeededBug, seed_thread};
 use harness::{eventually, logged};
-use piped::{Cluster, Weather};
+use piped::{Cluster, LinkCondition};
 use std::time::Duration;
 use tokio::time::timeout;
 
@@ -22,7 +22,7 @@ async fn an_answer_before_commit_is_lost_with_its_leader() {
     }
     cluster.agreed(5).await;
     let old = cluster.leader_without(None).await;
-    cluster.net.set(old, Some(Weather::Silent));
+    cluster.net.set(old, Some(LinkCondition::Silent));
     let answered = cluster.group(old).propose(b"lost".to_vec()).await;
     assert!(answered.is_ok(), "nobody has it: {answered:?}");
     cluster.propose(b"during", Some(old)).await;
@@ -44,7 +44,7 @@ async fn a_read_barrier_that_does_not_ask_lets_stale_reads_through() {
         let cluster = Cluster::start(adjust).await;
         cluster.propose(b"before", None).await;
         let old = cluster.leader_without(None).await;
-        cluster.net.set(old, Some(Weather::Silent));
+        cluster.net.set(old, Some(LinkCondition::Silent));
         cluster.propose(b"during", Some(old)).await;
         let read = timeout(Duration::from_secs(5), cluster.group(old).read_barrier()).await;
         assert_eq!(matches!(read, Ok(Ok(()))), bug.is_some(), "{bug:?}: {read:?}");
@@ -67,7 +67,7 @@ async fn a_leader_too_early_has_not_applied_what_is_in_its_log() {
         for disk in cluster.disks.values() {
             disk.set_delay(Duration::from_millis(30));
         }
-        cluster.net.set(old, Some(Weather::Silent));
+        cluster.net.set(old, Some(LinkCondition::Silent));
         let new = cluster.leader_without(Some(old)).await;
         let status = cluster.group(new).status();
         assert_eq!(status.applied < status.last_index, bug.is_some(), "{bug:?}: {status:?}");

@@ -1,7 +1,7 @@
 //! Answers to appends that reach a leader long after they were given.
 
 use crate::harness::logged;
-use crate::piped::{Cluster, Weather};
+use crate::piped::{Cluster, LinkCondition};
 use crate::rejoin::{A_WHILE, parts};
 use consensus::{Config, seed_thread};
 use std::time::Duration;
@@ -19,7 +19,7 @@ pub async fn late_answers_let_a_read_through(adjust: fn(&mut Config), seed: u64)
     let [leader, first, second] = parts(&cluster).await;
     let group = cluster.group(leader);
     for follower in [first, second] {
-        cluster.net.set_from(follower, leader, Some(Weather::Held));
+        cluster.net.set_from(follower, leader, Some(LinkCondition::Held));
     }
     let mut writes = Vec::new();
     for command in [b"one", b"two"] {
@@ -28,7 +28,7 @@ pub async fn late_answers_let_a_read_through(adjust: fn(&mut Config), seed: u64)
         sleep(Duration::from_millis(20)).await;
     }
     for follower in [first, second] {
-        cluster.net.set_from(leader, follower, Some(Weather::Silent));
+        cluster.net.set_from(leader, follower, Some(LinkCondition::Silent));
     }
     timeout(A_WHILE, cluster.propose(b"later", Some(leader))).await.expect("two of three elect");
 
@@ -62,8 +62,8 @@ async fn late_answers_commit_all_writes_of_a_leader_that_still_leads() {
     let cluster = Cluster::start(|_| {}).await;
     cluster.propose(b"before", None).await;
     let [leader, first, second] = parts(&cluster).await;
-    cluster.net.set(second, Some(Weather::Silent));
-    cluster.net.set_from(first, leader, Some(Weather::Held));
+    cluster.net.set(second, Some(LinkCondition::Silent));
+    cluster.net.set_from(first, leader, Some(LinkCondition::Held));
     let mut writes = Vec::new();
     for number in 0..3 {
         let group = cluster.group(leader);

@@ -6,18 +6,18 @@ use crate::piped;
 use bytes::Bytes;
 use consensus::{NodeId, Pipe, seed_thread};
 use harness::{Echo, LONG, eventually, logged};
-use piped::{Cluster, Weather};
+use piped::{Cluster, LinkCondition};
 use std::sync::Arc;
 use std::time::Duration;
 use tokio::time::Instant;
 
 /// Cuts the leader of a group of three off and lets it back; what every node has applied then.
-async fn leader_cut_off(weather: Weather) -> Vec<Vec<u8>> {
+async fn leader_cut_off(condition: LinkCondition) -> Vec<Vec<u8>> {
     let cluster = Cluster::start(|_| {}).await;
     cluster.propose(b"before", None).await;
     let old = cluster.leader_without(None).await;
     let others: Vec<_> = cluster.nodes.keys().copied().filter(|id| *id != old).collect();
-    cluster.net.set(old, Some(weather));
+    cluster.net.set(old, Some(condition));
     let cut = Instant::now();
     cluster.propose(b"during", Some(old)).await;
     eventually("both ends to notice", || {
@@ -25,7 +25,7 @@ async fn leader_cut_off(weather: Weather) -> Vec<Vec<u8>> {
     })
     .await;
     let noticed = cut.elapsed();
-    assert_eq!(noticed > Duration::from_secs(2), weather == Weather::Silent, "{noticed:?}");
+    assert_eq!(noticed > Duration::from_secs(2), condition == LinkCondition::Silent, "{noticed:?}");
     assert!(cluster.connected(others[0], others[1]));
     cluster.net.set(old, None);
     eventually("the way back", || others.iter().all(|id| cluster.connected(old, *id)).then_some(())).await;
@@ -38,9 +38,9 @@ async fn leader_cut_off(weather: Weather) -> Vec<Vec<u8>> {
 #[tokio::test(start_paused = true)]
 async fn a_group_elects_replicates_and_survives_cuts() {
     logged();
-    for weather in [Weather::Closed, Weather::Silent] {
+    for condition in [LinkCondition::Closed, LinkCondition::Silent] {
         seed_thread(1);
-        assert_eq!(leader_cut_off(weather).await, [b"before".as_slice(), b"during", b"after"]);
+        assert_eq!(leader_cut_off(condition).await, [b"before".as_slice(), b"during", b"after"]);
     }
 }
 
@@ -112,7 +112,7 @@ async fn eventful(seed: u64) -> String {
             cluster.propose_again(&[round, 100]).await;
             cluster.run(id).await.unwrap();
         } else {
-            cluster.net.set(id, Some(Weather::Silent));
+            cluster.net.set(id, Some(LinkCondition::Silent));
             cluster.propose_again(&[round, 100]).await;
             tokio::time::sleep(Duration::from_secs(4)).await;
             cluster.net.set(id, None);

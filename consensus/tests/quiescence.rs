@@ -6,7 +6,7 @@ use crate::piped;
 use consensus::disk::{HaltPoint, Moment, Operation};
 use consensus::{Leadership, NodeId, seed_thread};
 use harness::{eventually, logged};
-use piped::{Cluster, Weather};
+use piped::{Cluster, LinkCondition};
 use std::time::Duration;
 use tokio::time::{Instant, sleep};
 
@@ -60,21 +60,23 @@ async fn a_group_without_work_sends_nothing_but_pings_and_its_first_command_wait
 
 #[tokio::test(start_paused = true)]
 async fn a_node_that_alone_has_lost_the_leader_cannot_depose_it() {
-    for (weather, both) in [(Weather::Closed, true), (Weather::Silent, true), (Weather::Silent, false)] {
+    for (condition, both) in
+        [(LinkCondition::Closed, true), (LinkCondition::Silent, true), (LinkCondition::Silent, false)]
+    {
         let (cluster, leader) = resting().await;
         let term = seen(&cluster, leader).term;
         let [alone, other] = others(&cluster, leader);
         if both {
-            cluster.net.set_between(leader, alone, Some(weather));
+            cluster.net.set_between(leader, alone, Some(condition));
         } else {
             // The leader hears the node still, so it goes on resting.
-            cluster.net.set_from(leader, alone, Some(weather));
+            cluster.net.set_from(leader, alone, Some(condition));
         }
         for _ in 0..100 {
             sleep(Duration::from_millis(100)).await;
             for id in [leader, other] {
                 let now = seen(&cluster, id);
-                assert_eq!((now.term, now.leader), (term, Some(leader)), "{id} {weather:?} {both}");
+                assert_eq!((now.term, now.leader), (term, Some(leader)), "{id} {condition:?} {both}");
             }
         }
         cluster.propose(b"second", None).await;
@@ -87,15 +89,16 @@ async fn a_node_that_alone_has_lost_the_leader_cannot_depose_it() {
 
 #[tokio::test(start_paused = true)]
 async fn a_dead_leader_is_replaced_before_a_time_out_and_a_silent_one_soon_after_it() {
-    for (weather, least_ms, most_ms) in [(Weather::Closed, 0, 150), (Weather::Silent, 300, 900)] {
+    for (condition, least_ms, most_ms) in [(LinkCondition::Closed, 0, 150), (LinkCondition::Silent, 300, 900)]
+    {
         let (cluster, old) = resting().await;
         let term = seen(&cluster, old).term;
-        cluster.net.set(old, Some(weather));
+        cluster.net.set(old, Some(condition));
         let cut = Instant::now();
         cluster.leader_without(Some(old)).await;
         let took = cut.elapsed();
         let expected = Duration::from_millis(least_ms)..Duration::from_millis(most_ms);
-        assert!(expected.contains(&took), "{weather:?}: {took:?}");
+        assert!(expected.contains(&took), "{condition:?}: {took:?}");
         assert!(seen(&cluster, old).term == term, "it cannot know yet");
         // What it believes serves nobody.
         assert!(cluster.group(old).read_barrier().await.is_err());
@@ -117,7 +120,7 @@ async fn a_dead_leader_that_was_busy_is_replaced_when_its_lease_is_over() {
         cluster.propose(&[number], None).await;
         sleep(Duration::from_millis(20)).await;
     }
-    cluster.net.set(old, Some(Weather::Closed));
+    cluster.net.set(old, Some(LinkCondition::Closed));
     let cut = Instant::now();
     cluster.leader_without(Some(old)).await;
     let took = cut.elapsed();
@@ -145,7 +148,7 @@ async fn leadership_is_handed_over_while_the_group_rests() {
 async fn leadership_that_nobody_takes_is_not_lost_for_ever() {
     let (cluster, leader) = resting().await;
     let [next, other] = others(&cluster, leader);
-    cluster.net.set(next, Some(Weather::Silent));
+    cluster.net.set(next, Some(LinkCondition::Silent));
     cluster.group(leader).transfer_leadership(next).await.unwrap();
     eventually("another leader", || {
         let now = seen(&cluster, other);

@@ -3,20 +3,20 @@
 use crate::harness;
 
 use bytes::Bytes;
-use consensus::{Beginning, Config, GroupId, MemberChange, NodeId, StartError, restore};
+use consensus::{Config, GroupId, InitialState, MemberChange, NodeId, StartError, restore};
 use harness::{Cluster, Counter, logged};
 use std::collections::BTreeSet;
 
 const INDEX: u64 = 41;
 const TERM: u64 = 7;
 
-fn beginning(group: u32, commands: &[&[u8]]) -> Beginning {
+fn beginning(group: u32, commands: &[&[u8]]) -> InitialState {
     let commands: Vec<Vec<u8>> = commands.iter().map(|command| command.to_vec()).collect();
     let state = Bytes::from(codec::encode(&(commands, 5_000_000u64)));
-    Beginning { group: GroupId(group), index: INDEX, term: TERM, state }
+    InitialState { group: GroupId(group), index: INDEX, term: TERM, state }
 }
 
-async fn plant(cluster: &Cluster, beginnings: Vec<Beginning>) -> Result<(), StartError> {
+async fn plant(cluster: &Cluster, beginnings: Vec<InitialState>) -> Result<(), StartError> {
     let disk = cluster.world(NodeId(1)).disk;
     restore(&cluster.config(NodeId(1)), disk, &Counter::new(9), beginnings).await
 }

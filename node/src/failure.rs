@@ -1,6 +1,6 @@
 //! Why a command of the binary fails: an exit code, a sentence, and a remedy.
 
-use crate::backup::VaultError;
+use crate::backup::StorageError;
 use crate::config::ConfigError;
 use crate::terminal;
 use std::fmt::Display;
@@ -47,8 +47,8 @@ pub struct Failure {
     pub remedy: Option<String>,
 }
 
-impl From<VaultError> for Failure {
-    fn from(error: VaultError) -> Self {
+impl From<StorageError> for Failure {
+    fn from(error: StorageError) -> Self {
         Self::new(Kind::Data, error.message).remedy(error.remedy)
     }
 }

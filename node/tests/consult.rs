@@ -5,7 +5,7 @@ use crate::harness;
 use harness::{Client, Desk, Node, Start, Tenant, mutation, reason};
 use proto::v1;
 use proto::v1::desk_request::Message;
-use proto::v1::notice::{ConsultEnded, Consulting, Notice as Told};
+use proto::v1::notice::{ConsultEnded, Consulting, Notice as NoticeBody};
 use proto::v1::reply::Result as Outcome;
 use serde_json::Value;
 use tempfile::TempDir;
@@ -79,7 +79,7 @@ impl Pair {
     async fn is_consulting(&mut self) -> Consulting {
         self.owner
             .notice("that the other one has accepted", |told| match told {
-                Told::Consulting(told) => Some(told.clone()),
+                NoticeBody::Consulting(told) => Some(told.clone()),
                 _ => None,
             })
             .await
@@ -88,7 +88,7 @@ impl Pair {
     async fn has_it_alone(&mut self) -> ConsultEnded {
         self.owner
             .notice("that the consultation is over", |told| match told {
-                Told::ConsultEnded(told) => Some(told.clone()),
+                NoticeBody::ConsultEnded(told) => Some(told.clone()),
                 _ => None,
             })
             .await
@@ -98,7 +98,7 @@ impl Pair {
     async fn offer_ended(&mut self, offer: &str) -> (String, String) {
         self.asked
             .notice("the end of its offer", |told| match told {
-                Told::OfferEnded(ended) if ended.offer == offer => {
+                NoticeBody::OfferEnded(ended) if ended.offer == offer => {
                     Some((ended.end.clone(), ended.why.clone()))
                 }
                 _ => None,
@@ -170,12 +170,14 @@ async fn an_owner_asks_and_goes_on_and_asks_again_and_hands_over() {
     let assigned = pair
         .asked
         .notice("that it has the call", |told| match told {
-            Told::Assigned(assigned) => Some(assigned.clone()),
+            NoticeBody::Assigned(assigned) => Some(assigned.clone()),
             _ => None,
         })
         .await;
     assert_eq!((assigned.conversation, assigned.offer), (call.clone(), offer.id.clone()));
-    pair.owner.notice("that it has it no more", |told| matches!(told, Told::Released(_)).then_some(())).await;
+    pair.owner
+        .notice("that it has it no more", |told| matches!(told, NoticeBody::Released(_)).then_some(()))
+        .await;
     let shown = pair.client.conversation(&call).await;
     assert_eq!((shown.stage(), shown.agent, shown.hops), (v1::Stage::Assigned, second.clone(), 1));
 
@@ -284,7 +286,7 @@ async fn an_owner_asks_a_queue_and_hands_over_to_who_answers() {
     let queued = pair
         .owner
         .notice("that the enquiry waits", |told| match told {
-            Told::ConsultQueued(queued) => Some(queued.clone()),
+            NoticeBody::ConsultQueued(queued) => Some(queued.clone()),
             _ => None,
         })
         .await;
@@ -311,7 +313,7 @@ async fn an_owner_asks_a_queue_and_hands_over_to_who_answers() {
     let told = pair
         .asked
         .notice("that the enquiry is over", |told| match told {
-            Told::ConsultEnded(told) => Some(told.clone()),
+            NoticeBody::ConsultEnded(told) => Some(told.clone()),
             _ => None,
         })
         .await;

@@ -183,7 +183,7 @@ fn bad_input_is_refused_before_anything_starts() {
 }
 
 /// What became of one call in the cluster, by its own log.
-struct Seen {
+struct CallOutcome {
     late: Span,
     end: String,
     wait: Span,
@@ -192,7 +192,7 @@ struct Seen {
 }
 
 /// The calls that `demo --calls` wrote, in the order meant.
-fn seen(path: &Path) -> Vec<Seen> {
+fn seen(path: &Path) -> Vec<CallOutcome> {
     let mut file = csv::Reader::from_path(path).expect("a file");
     let columns = file.headers().expect("a header").clone();
     let column = |name| columns.iter().position(|one| one == name).unwrap_or_else(|| panic!("no {name}"));
@@ -201,7 +201,7 @@ fn seen(path: &Path) -> Vec<Seen> {
     let seconds = |text: &str| text.parse().ok().map(span_of);
     let line = |line: Result<csv::StringRecord, csv::Error>| {
         let line = line.expect("a line");
-        Seen {
+        CallOutcome {
             late: seconds(&line[late]).expect("seconds"),
             end: line[end].to_owned(),
             wait: seconds(&line[wait]).expect("seconds"),
@@ -219,7 +219,7 @@ type Figures = [f64; 3];
 /// answered and lasts as long as it did in the cluster, and agents come and go as late as calls come. Each call comes up to half
 /// of [`APART`] sooner or later still: who comes before whom in the same seconds is chance, and much follows from it. `draw` is
 /// one such chance of [`DRAWS`].
-fn core_alone(planned: &Workload, seen: &[Seen], draw: u32) -> Figures {
+fn core_alone(planned: &Workload, seen: &[CallOutcome], draw: u32) -> Figures {
     assert_eq!(planned.calls.len(), seen.len(), "a line for each call");
     let longest = Span(RING_MAX.0 - 1);
     let mut workload = planned.clone();

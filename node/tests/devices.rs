@@ -5,7 +5,7 @@ use crate::harness;
 use harness::{Client, Desk, Start, Tenant};
 use proto::v1;
 use proto::v1::desk_request::Message;
-use proto::v1::notice::Notice as Told;
+use proto::v1::notice::Notice as NoticeBody;
 use proto::v1::reply::Result as Outcome;
 use serde_json::{Value, json};
 use tempfile::TempDir;
@@ -13,7 +13,7 @@ use tempfile::TempDir;
 /// Why a session ended.
 async fn ended(desk: &mut Desk) -> String {
     desk.notice("the end", |told| match told {
-        Told::SessionEnded(ended) => Some(ended.reason.clone()),
+        NoticeBody::SessionEnded(ended) => Some(ended.reason.clone()),
         _ => None,
     })
     .await
@@ -44,7 +44,7 @@ async fn a_call_rings_on_both_devices() {
     // The browser is told who has it, and is too late.
     let taken = browser
         .notice("whose it is", |told| match told {
-            Told::Assigned(assigned) => Some(assigned.conversation.clone()),
+            NoticeBody::Assigned(assigned) => Some(assigned.conversation.clone()),
             _ => None,
         })
         .await;

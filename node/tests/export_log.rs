@@ -46,7 +46,7 @@ async fn a_log_of_a_running_node_makes_the_same_state_elsewhere() {
     assert_eq!(said["state_hash"], format!("{:016x}", player.shard().state_hash()));
     assert_eq!(said["last_index"].as_u64(), player.index());
     for conversation in &started {
-        let picture = Subject::parse("conversation", conversation).expect("an id").picture(player.shard());
+        let picture = Subject::parse("conversation", conversation).expect("an id").view(player.shard());
         assert_eq!(picture["customer"], "+34600111222", "{picture}");
         assert!(picture["stage"]["Ended"]["Completed"].is_object(), "{picture}");
     }

@@ -6,7 +6,7 @@ use crate::harness;
 use harness::{Client, Desk, Start, Tenant, mutation, reason, until};
 use proto::v1;
 use proto::v1::desk_request::Message;
-use proto::v1::notice::Notice as Told;
+use proto::v1::notice::Notice as NoticeBody;
 use proto::v1::reply::Result as Outcome;
 use proto::v1::touchpoint_settings::{Mode, ToQueue};
 use serde_json::Value;
@@ -71,7 +71,7 @@ async fn a_call_is_connected_before_it_is_the_agent_s() {
     let connect_by = accepted.connect_by_us.expect("a second step");
     let told = desk
         .notice("what is to be connected", |told| match told {
-            Told::Connecting(told) => Some(told.clone()),
+            NoticeBody::Connecting(told) => Some(told.clone()),
             _ => None,
         })
         .await;
@@ -104,7 +104,7 @@ async fn a_call_is_connected_before_it_is_the_agent_s() {
     client.routing().wake(wake).await.expect("woken");
     let told = desk
         .notice("that it is woken", |told| match told {
-            Told::IdleChanged(told) if !told.idle => Some(told.clone()),
+            NoticeBody::IdleChanged(told) if !told.idle => Some(told.clone()),
             _ => None,
         })
         .await;
@@ -170,7 +170,7 @@ async fn a_line_that_fails_and_a_wrap_up_that_takes_longer() {
     assert!(done(&desk.ask(Message::ConnectFailed(failed)).await));
     let ended = desk
         .notice("the end of the offer", |told| match told {
-            Told::OfferEnded(ended) => Some(ended.clone()),
+            NoticeBody::OfferEnded(ended) => Some(ended.clone()),
             _ => None,
         })
         .await;
@@ -194,8 +194,8 @@ async fn a_line_that_fails_and_a_wrap_up_that_takes_longer() {
     client.admin().update_queue(request).await.expect("changed");
     let end = v1::EndContactRequest { mutation: mutation(), conversation: chat.clone() };
     client.routing().end_contact(end).await.expect("over");
-    let wrapping = |told: &Told| match told {
-        Told::Wrapping(wrapping) => Some(wrapping.clone()),
+    let wrapping = |told: &NoticeBody| match told {
+        NoticeBody::Wrapping(wrapping) => Some(wrapping.clone()),
         _ => None,
     };
     let first = desk.notice("the wrap-up", wrapping).await;

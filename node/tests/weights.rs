@@ -5,7 +5,7 @@ use crate::harness;
 use harness::{Client, Desk, Start, Tenant, mutation};
 use proto::v1;
 use proto::v1::desk_request::Message;
-use proto::v1::notice::Notice as Told;
+use proto::v1::notice::Notice as NoticeBody;
 use proto::v1::reply::Result as Outcome;
 use serde_json::{Value, json};
 use tempfile::TempDir;
@@ -63,7 +63,7 @@ async fn a_long_email_comes_with_its_weight_and_its_owner_says_that_it_is_short(
     node.ctl(&["weight", &contract, "--none"]).expect("as its channel");
     let told = desk
         .notice("its weight", |told| match told {
-            Told::WeightChanged(changed) if changed.weight == 20 => Some(changed.clone()),
+            NoticeBody::WeightChanged(changed) if changed.weight == 20 => Some(changed.clone()),
             _ => None,
         })
         .await;

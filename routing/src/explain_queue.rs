@@ -87,13 +87,13 @@ fn place(gate: &Gate) -> u8 {
 #[cfg(test)]
 mod tests {
     use crate::command::{Decline, Intent};
-    use crate::table_testing::Scene;
+    use crate::table_testing::Fixture;
     use crate::testing::supervisor;
     use crate::view::Gate;
     use crate::{AgentId, Channel, Command};
 
     /// Counts and first examples by gate.
-    fn gates(s: &Scene) -> Vec<(u64, AgentId, Gate)> {
+    fn gates(s: &Fixture) -> Vec<(u64, AgentId, Gate)> {
         let seen = s.world.shard.explain_queue(s.queue).expect("made");
         let first = |group: crate::view::Gated| {
             let (agent, gate) = group.examples[0].clone();
@@ -104,7 +104,7 @@ mod tests {
 
     #[test]
     fn nothing_waits_and_agents_are_as_they_are() {
-        let mut s = Scene::new();
+        let mut s = Fixture::new();
         let away = Gate::Intent(s.world.shard.agent(s.a.agent).expect("made").intent);
         assert_eq!(gates(&s), [(2, s.a.agent, away.clone())]);
         s.ready(s.b);
@@ -119,7 +119,7 @@ mod tests {
 
     #[test]
     fn the_best_ranked_one_waits_and_each_gate_is_counted() {
-        let mut s = Scene::new();
+        let mut s = Fixture::new();
         s.ready(s.a);
         s.waiting();
         s.world.accept(s.id);
@@ -146,7 +146,7 @@ mod tests {
 
     #[test]
     fn a_pause_and_a_refusal_are_said() {
-        let mut s = Scene::new();
+        let mut s = Fixture::new();
         s.offered();
         let offer = s.offer;
         s.world.ok(Command::Reject { desk: s.a, offer, decline: Decline { reason: "busy".to_owned() } });
@@ -166,7 +166,7 @@ mod tests {
     /// It waits in another queue too: that it is open is no help in this one.
     #[test]
     fn a_paused_queue_is_paused_whatever_else_is_open() {
-        let mut s = Scene::new();
+        let mut s = Fixture::new();
         let (queue, plain) = (s.queue, s.plain);
         let both = s.world.touchpoint(Channel::Voice, &[queue, plain]);
         s.world.start(both);

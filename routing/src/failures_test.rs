@@ -9,7 +9,7 @@ use crate::outcome::{DoneWhat, Landing, Rejected};
 use crate::settings::{
     AcceptMode, DomainSettings, QueueSettings, RankPolicy, RoutingMode, ToQueue, TouchpointSettings,
 };
-use crate::table_testing::{Scene, person};
+use crate::table_testing::{Fixture, person};
 use crate::testing::{DOMAIN, World, supervisor};
 use crate::view::{Gate, Stage};
 use crate::{
@@ -48,7 +48,7 @@ fn takes_all(world: &mut World, desk: Desk) {
 ///
 #[test]
 fn two_agents_answer_one_customer() {
-    let mut s = Scene::new();
+    let mut s = Fixture::new();
     s.offered();
     let (first, offer) = (s.a, s.offer);
     s.ready(s.b);
@@ -92,7 +92,7 @@ fn three_instances_each_read_under_limit() {
 /// what was answered stays, also in a snapshot and in what follows from it. (Failovers: the swarm.)
 #[test]
 fn accepted_then_gone_after_failover() {
-    let mut s = Scene::new();
+    let mut s = Fixture::new();
     s.assigned();
     let bytes = s.world.shard.encode();
     let shard = Shard::decode(&bytes).expect("loaded");
@@ -106,7 +106,7 @@ fn accepted_then_gone_after_failover() {
 ///
 #[test]
 fn ringing_into_a_closed_browser() {
-    let mut s = Scene::new();
+    let mut s = Fixture::new();
     s.ready(s.a);
     s.lose();
     s.waiting();
@@ -123,7 +123,7 @@ fn ringing_into_a_closed_browser() {
 ///
 #[test]
 fn agents_stuck_in_reserved() {
-    let mut s = Scene::new();
+    let mut s = Fixture::new();
     s.offered();
     // The offer goes every way that it can go, and the points with it.
     s.world.ok(Command::Abandon { conversation: s.id });
@@ -139,7 +139,7 @@ fn agents_stuck_in_reserved() {
     let agent = s.world.shard.agent(s.b.agent).expect("made");
     assert_eq!((agent.offers.len(), agent.takes_offers()), (0, true));
 
-    let mut s = Scene::new();
+    let mut s = Fixture::new();
     s.assigned();
     s.away(s.a);
     let target = TransferTarget::Inbox(s.plain);
@@ -151,7 +151,7 @@ fn agents_stuck_in_reserved() {
 ///
 #[test]
 fn a_late_write_revives_an_ended_call() {
-    let mut s = Scene::new();
+    let mut s = Fixture::new();
     s.offered();
     let (offer, conversation, desk) = (s.offer, s.id, s.a);
     s.world.ok(Command::Abandon { conversation });
@@ -182,9 +182,9 @@ fn a_late_write_revives_an_ended_call() {
 ///
 #[test]
 fn zombie_offers() {
-    let mut s = Scene::new();
+    let mut s = Fixture::new();
     s.offered();
-    let ends: [fn(&Scene) -> Command; 3] = [
+    let ends: [fn(&Fixture) -> Command; 3] = [
         |s| Command::Abandon { conversation: s.id },
         |s| Command::ForceClose { conversation: s.id, reason: "x".to_owned(), by: supervisor() },
         |s| Command::Transfer {
@@ -240,7 +240,7 @@ fn newest_chat_takes_the_slot() {
 ///
 #[test]
 fn back_of_the_line_after_a_transfer() {
-    let mut s = Scene::new();
+    let mut s = Fixture::new();
     s.assigned();
     let transferred = s.id;
     s.pass(60);
@@ -289,7 +289,7 @@ fn starved_queues() {
 ///
 #[test]
 fn declined_once_never_offered_again() {
-    let mut s = Scene::new();
+    let mut s = Fixture::new();
     s.offered();
     s.ready(s.b);
     s.waiting();
@@ -396,7 +396,7 @@ fn script() -> Vec<crate::Entry> {
 ///
 #[test]
 fn lossy_unordered_webhooks() {
-    let mut s = Scene::new();
+    let mut s = Fixture::new();
     let mut last = None;
     let mut versions = std::collections::BTreeMap::new();
     // Entry by entry in one domain: dense, whatever happened.
@@ -425,7 +425,7 @@ fn lossy_unordered_webhooks() {
 ///
 #[test]
 fn duplicate_conversations() {
-    let mut s = Scene::new();
+    let mut s = Fixture::new();
     let id = RequestId(1_700_000_001_000 << 80 | 7);
     let mut answers = Vec::new();
     for _ in 0..3 {
@@ -441,7 +441,7 @@ fn duplicate_conversations() {
 /// told twice that it arrived, there is one, and none here. (Asked twice to arrive: `what_is_sent_again_arrives_once`; crashes: the swarm.)
 #[test]
 fn lost_or_doubled_in_transfer() {
-    let mut s = Scene::new();
+    let mut s = Fixture::new();
     s.waiting();
     let to = TouchpointId::new(DomainId(2), 1);
     let (fallback, by) = (TransferFallback::LastQueues, supervisor());
@@ -462,7 +462,7 @@ fn lost_or_doubled_in_transfer() {
 ///
 #[test]
 fn waits_for_ever_on_a_deleted_queue() {
-    let mut s = Scene::new();
+    let mut s = Fixture::new();
     s.waiting();
     for touchpoint in [s.voice, s.mail] {
         s.world.ok(Command::DeleteTouchpoint { touchpoint });
@@ -482,7 +482,7 @@ fn waits_for_ever_on_a_deleted_queue() {
 ///
 #[test]
 fn a_stale_tab_accepts() {
-    let mut s = Scene::new();
+    let mut s = Fixture::new();
     s.offered();
     let (tab, offer) = (s.a, s.offer);
     let other_tab = s.world.desk(s.a.agent);
@@ -491,7 +491,7 @@ fn a_stale_tab_accepts() {
     assert_eq!(s.stage(), "offered", "and it still rings where the agent is now");
     s.world.ok(Command::Accept { desk: other_tab, offer });
 
-    let mut s = Scene::new();
+    let mut s = Fixture::new();
     s.offered();
     let (desk, offer) = (s.a, s.offer);
     s.pass(20);
@@ -502,7 +502,7 @@ fn a_stale_tab_accepts() {
 ///
 #[test]
 fn one_poisoned_tenant_takes_all_down() {
-    let mut s = Scene::new();
+    let mut s = Fixture::new();
     let other = DomainId(2);
     let settings = DomainSettings { name: "other".to_owned(), ..DomainSettings::default() };
     let make = Command::CreateDomain { account: AccountId(2), settings };
@@ -527,9 +527,9 @@ fn one_poisoned_tenant_takes_all_down() {
 #[test]
 fn noisy_neighbour() {
     const CROWD: usize = 1_000;
-    let mut s = Scene::new();
+    let mut s = Fixture::new();
     let other = DomainId(2);
-    let ask = |s: &mut Scene, command| {
+    let ask = |s: &mut Fixture, command| {
         let entry = s.world.entry(other, command, None);
         s.world.effects.clear();
         s.world.shard.apply(&entry, &mut s.world.effects)

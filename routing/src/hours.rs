@@ -110,7 +110,7 @@ pub struct Schedule {
 
 /// What a schedule says of an instant.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct Said {
+pub struct ScheduleStatus {
     /// Whether it is open.
     pub open: bool,
     /// When that changes, in Unix milliseconds; `None`: it never does.

@@ -73,8 +73,8 @@ pub use event::{Event, EventKind};
 pub use ids::*;
 pub use outcome::{Done, Outcome, Rejected};
 pub use shard::{
-    ConversationFigures, Frozen, Gathered, Leaving, Picture, PlantedBug, QueueFigures, Reading, Reconciled,
-    Shard, UnknownBug, Whereabouts,
+    ConversationFigures, DomainSnapshot, Frozen, Gathered, Leaving, PlantedBug, QueueFigures, Reading,
+    Reconciled, Shard, UnknownBug, Whereabouts,
 };
 pub use units::*;
-pub use view_tracker::{Look, Pictures};
+pub use view_tracker::{Look, ViewTracker};

@@ -4,15 +4,15 @@ use crate::command::{By, Decline, Desk, Intent};
 use crate::decline::DeclineReason;
 use crate::event::{Ending, OfferEnd};
 use crate::handling::Handling;
-use crate::manual_test::{done, from_now, later, scene, seen};
+use crate::manual_test::{done, fixture, from_now, later, seen};
 use crate::outcome::DoneWhat;
 use crate::settings::DomainSetting;
-use crate::table_testing::{Scene, lunch};
+use crate::table_testing::{Fixture, lunch};
 use crate::testing::supervisor;
 use crate::view::{AgentView, Stage};
 use crate::{Channel, Command, EventKind, Rejected, Span};
 
-fn agent(s: &Scene, desk: Desk) -> AgentView {
+fn agent(s: &Fixture, desk: Desk) -> AgentView {
     s.world.shard.agent(desk.agent).expect("made")
 }
 
@@ -21,7 +21,7 @@ fn unavailable(reason: &str) -> Intent {
 }
 
 /// Two free agents, the first of whom has been idle for longer, and a call that rings there.
-fn rings_at_the_first(s: &mut Scene) {
+fn rings_at_the_first(s: &mut Fixture) {
     s.ready(s.a);
     s.pass(10);
     s.ready(s.b);
@@ -32,7 +32,7 @@ fn rings_at_the_first(s: &mut Scene) {
 /// docs/integrate/conversations.md goes through it.
 #[test]
 fn a_call_is_an_agents_once_it_is_connected() {
-    let mut s = scene();
+    let mut s = fixture();
     let (ana, ben) = (s.a, s.b);
     let mut handling = Handling::default();
     handling.connect[Channel::Voice.index()] = Some(Span::seconds(10));
@@ -48,7 +48,7 @@ fn a_call_is_an_agents_once_it_is_connected() {
     assert_eq!(s.world.events(), ["Connecting"]);
     assert_eq!(seen(&s, call).stage_name(), "connecting");
 
-    let reason = |s: &Scene| match &s.world.effects.events[0].kind {
+    let reason = |s: &Fixture| match &s.world.effects.events[0].kind {
         EventKind::OfferEnded { end: OfferEnd::NotConnected { reason }, .. } => reason.clone(),
         other => panic!("{other:?}"),
     };
@@ -83,13 +83,13 @@ fn a_call_is_an_agents_once_it_is_connected() {
 /// docs/integrate/conversations.md goes through it.
 #[test]
 fn a_wrap_up_takes_longer_as_far_as_the_domain_lets_it() {
-    let mut s = scene();
+    let mut s = fixture();
     let ana = s.a;
     let handling = Handling { extend_max: Span::seconds(300), ..Handling::default() };
     s.world.ok(DomainSetting::Handling(handling).set(supervisor()));
     s.wrapping();
     let (nine, conversation) = (s.world.shard.now(), s.id);
-    let ends_after = |s: &Scene| seen(s, conversation).deadline.expect("it ends by itself").since(nine);
+    let ends_after = |s: &Fixture| seen(s, conversation).deadline.expect("it ends by itself").since(nine);
     let extend = |seconds, by| Command::ExtendWrapUp { conversation, longer: Span::seconds(seconds), by };
     assert_eq!(ends_after(&s), Span::seconds(30), "9:00:00");
 
@@ -114,7 +114,7 @@ fn a_wrap_up_takes_longer_as_far_as_the_domain_lets_it() {
 /// docs/integrate/agents.md goes through it.
 #[test]
 fn who_drains_finishes_what_is_in_hand() {
-    let mut s = scene();
+    let mut s = fixture();
     let (ana, queue) = (s.a, s.queue);
     let chats = s.world.touchpoint(Channel::Chat, &[queue]);
     s.ready(ana);
@@ -140,7 +140,7 @@ fn who_drains_finishes_what_is_in_hand() {
 /// docs/integrate/agents.md goes through it.
 #[test]
 fn an_agent_is_held_to_a_coaching() {
-    let mut s = scene();
+    let mut s = fixture();
     let (ana, ben) = (s.a, s.b);
     let sets = |desk: Desk, intent: Intent, by: By| Command::SetPresence { agent: desk.agent, intent, by };
     rings_at_the_first(&mut s);
@@ -180,7 +180,7 @@ fn an_agent_is_held_to_a_coaching() {
 /// docs/integrate/who-is-next.md goes through it.
 #[test]
 fn who_declined_or_missed_is_asked_again_in_time() {
-    let mut s = scene();
+    let mut s = fixture();
     let (ana, ben, queue) = (s.a, s.b, s.queue);
     s.set(|domain| domain.miss_return = Some(Span::seconds(600)));
     let reasons = [("busy", 30), ("wrong-skill", 3_600)].map(|(reason, seconds)| DeclineReason {
@@ -194,11 +194,11 @@ fn who_declined_or_missed_is_asked_again_in_time() {
     s.world.accept(s.id);
     rings_at_the_first(&mut s);
     let call = s.id;
-    let declines = |s: &mut Scene, desk: Desk, reason: &str| {
+    let declines = |s: &mut Fixture, desk: Desk, reason: &str| {
         let (offer, _) = s.world.offer_of(call).expect("offered");
         done(s, Command::Reject { desk, offer, decline: Decline { reason: reason.to_owned() } })
     };
-    let excluded = |s: &Scene, desk: Desk| seen(s, call).excluded.get(&desk.agent).copied();
+    let excluded = |s: &Fixture, desk: Desk| seen(s, call).excluded.get(&desk.agent).copied();
 
     assert_eq!(declines(&mut s, ana, "busy"), "OfferEnded Waiting Offered", "9:00:00");
     assert_eq!((excluded(&s, ana), s.rings(call)), (Some(from_now(&s, 30)), Some(ben.agent)));

@@ -9,7 +9,7 @@ use crate::settings::{
     AcceptMode, DomainSettings, PickPolicy, QueueSettings, RankPolicy, RoutingMode, ToQueue,
     TouchpointSettings, WrapUpHold,
 };
-use crate::table_testing::{Scene, names, requires};
+use crate::table_testing::{Fixture, names, requires};
 use crate::testing::DOMAIN;
 use crate::view::{ConversationView, Stage};
 use crate::{
@@ -17,55 +17,55 @@ use crate::{
     QueueId, Rejected, Span, TouchpointId, feature_level,
 };
 
-pub(crate) fn scene() -> Scene {
-    let mut s = Scene::new();
+pub(crate) fn fixture() -> Fixture {
+    let mut s = Fixture::new();
     s.world.ok(Command::SetLevel { level: feature_level::LATEST });
     s
 }
 
-pub(crate) fn seen(s: &Scene, id: ConversationId) -> ConversationView {
+pub(crate) fn seen(s: &Fixture, id: ConversationId) -> ConversationView {
     s.world.shard.conversation(id).expect("known")
 }
 
 /// After so many seconds, what happened by itself.
-pub(crate) fn later(s: &mut Scene, seconds: u64) -> String {
+pub(crate) fn later(s: &mut Fixture, seconds: u64) -> String {
     s.pass(seconds);
     s.world.tick();
     s.world.events().join(" ")
 }
 
 /// What comes of a command.
-pub(crate) fn done(s: &mut Scene, command: Command) -> String {
+pub(crate) fn done(s: &mut Fixture, command: Command) -> String {
     s.world.ok(command);
     s.world.events().join(" ")
 }
 
-pub(crate) fn from_now(s: &Scene, seconds: u64) -> LogTime {
+pub(crate) fn from_now(s: &Fixture, seconds: u64) -> LogTime {
     LogTime(s.world.time) + Span::seconds(seconds)
 }
 
-pub(crate) fn declines(s: &mut Scene, desk: Desk) {
+pub(crate) fn declines(s: &mut Fixture, desk: Desk) {
     let (offer, agent) = s.world.offer_of(s.id).expect("offered");
     assert_eq!(agent, desk.agent);
     s.world.ok(Command::Reject { desk, offer, decline: Decline { reason: "busy".to_owned() } });
 }
 
-pub(crate) fn hangs_up(s: &mut Scene, conversation: ConversationId) {
+pub(crate) fn hangs_up(s: &mut Fixture, conversation: ConversationId) {
     s.world.ok(Command::EndContact { conversation, by: By::Customer });
 }
 
 /// Another domain of the account.
 const THERE: DomainId = DomainId(2);
 
-fn in_domain(s: &mut Scene, domain: DomainId, command: Command) -> DoneWhat {
+fn in_domain(s: &mut Fixture, domain: DomainId, command: Command) -> DoneWhat {
     let entry = s.world.entry(domain, command, None);
     s.world.effects.clear();
     s.world.shard.apply(&entry, &mut s.world.effects).expect("done").what
 }
 
 /// Ana of Sales speaks Spanish and has a conversation that asked for it; her shift is over. Ben of Billing is free.
-fn five_minutes_later() -> Scene {
-    let mut s = scene();
+fn five_minutes_later() -> Fixture {
+    let mut s = fixture();
     let (ana, ben, sales, billing) = (s.a, s.b, s.queue, s.plain);
     s.change(ana.agent, |ana| ana.queues = vec![sales]);
     s.change(ben.agent, |ben| ben.queues = vec![billing]);
@@ -80,17 +80,17 @@ fn five_minutes_later() -> Scene {
     s
 }
 
-fn transfer(s: &Scene, target: TransferTarget, fallback: TransferFallback) -> Command {
+fn transfer(s: &Fixture, target: TransferTarget, fallback: TransferFallback) -> Command {
     Command::Transfer { conversation: s.id, target, fallback, by: By::Agent(s.a), criteria: None }
 }
 
-fn to_ben(s: &mut Scene, fallback: TransferFallback) {
+fn to_ben(s: &mut Fixture, fallback: TransferFallback) {
     let command = transfer(s, TransferTarget::Agent(s.b.agent), fallback);
     s.world.ok(command);
 }
 
 /// To a touchpoint of another domain, and what it is there.
-fn to_another_domain(s: &mut Scene) {
+fn to_another_domain(s: &mut Fixture) {
     let settings = DomainSettings { name: "e".to_owned(), ..DomainSettings::default() };
     in_domain(s, THERE, Command::CreateDomain { account: AccountId(1), settings });
     let settings = QueueSettings { name: "q".to_owned(), ..QueueSettings::default() };
@@ -114,7 +114,7 @@ fn to_another_domain(s: &mut Scene) {
 }
 
 /// Whose a conversation is, or where it waits and for what, and at whom it rings.
-fn whereabouts(s: &Scene) -> String {
+fn whereabouts(s: &Fixture) -> String {
     let seen = seen(s, s.id);
     let person = |agent: AgentId| if agent == s.a.agent { "Ana" } else { "Ben" };
     let line = |queues: &[QueueId]| match queues {
@@ -139,7 +139,7 @@ fn whereabouts(s: &Scene) -> String {
 /// docs/integrate/transfers.md goes through it.
 #[test]
 fn a_transfer_arrives_or_falls_back_at_its_age() {
-    type Row = (&'static str, fn(&mut Scene), &'static str);
+    type Row = (&'static str, fn(&mut Fixture), &'static str);
     let rows: [Row; 10] = [
         ("to Ben", |s| to_ben(s, TransferFallback::Source), "Ana's, rings at Ben"),
         (
@@ -241,7 +241,7 @@ fn a_wrap_up_takes_its_room_and_its_time() {
         (WrapUpHold::None, [51, 51, 51, 0, 0]),
     ];
     for (hold, loads) in domains {
-        let mut s = scene();
+        let mut s = fixture();
         let (ana, queue) = (s.a, s.queue);
         s.set(|domain| domain.wrap_up_hold = hold);
         let settings = QueueSettings {
@@ -305,7 +305,7 @@ fn a_wrap_up_takes_its_room_and_its_time() {
 /// docs/integrate/capacity.md goes through it.
 #[test]
 fn points_are_taken_held_overdrawn_and_given_back() {
-    let mut s = scene();
+    let mut s = fixture();
     let (ana, ben, queue) = (s.a, s.b, s.plain);
     let chats = s.world.touchpoint(Channel::Chat, &[queue]);
     let calls = s.world.touchpoint(Channel::Voice, &[queue]);
@@ -317,7 +317,7 @@ fn points_are_taken_held_overdrawn_and_given_back() {
     s.ready(ben);
     s.pass(10);
     s.ready(ana);
-    let loads = |s: &Scene| (s.world.load(ana), s.world.load(ben));
+    let loads = |s: &Fixture| (s.world.load(ana), s.world.load(ben));
 
     let four = [(); 4].map(|()| {
         let chat = s.world.start(chats);
@@ -372,7 +372,7 @@ fn points_are_taken_held_overdrawn_and_given_back() {
 
 /// In which order one agent is offered calls of 9:00 without priority, and of 9:01 and 9:02 with priority 2.
 fn order_of_three(rank: RankPolicy) -> Vec<&'static str> {
-    let mut s = scene();
+    let mut s = fixture();
     s.set(|domain| domain.rank = rank);
     let calls = [("9:00", 0), ("9:01", 2), ("9:02", 2)].map(|(at, priority)| {
         let (id, _) = s.world.started(s.voice, Some(Priority(priority)));
@@ -395,7 +395,7 @@ fn who_is_next_by_each_rule() {
     let credits = vec![(Priority(2), Span::seconds(90))];
     assert_eq!(order_of_three(RankPolicy::Aging { credits }), ["9:01", "9:00", "9:02"]);
 
-    let mut s = scene();
+    let mut s = fixture();
     let queue = s.queue;
     let [carla, dan] = [(); 2].map(|()| {
         let agent = s.world.agent(&[queue]);
@@ -446,7 +446,7 @@ fn who_is_next_by_each_rule() {
     // The last of these calls goes on.
     let call = s.id;
     declines(&mut s, dan);
-    let excluded = |s: &Scene, desk: Desk| seen(s, call).excluded.get(&desk.agent).copied();
+    let excluded = |s: &Fixture, desk: Desk| seen(s, call).excluded.get(&desk.agent).copied();
     assert_eq!(excluded(&s, dan), Some(LogTime(s.world.time) + Span::seconds(60)));
     assert_eq!(s.rings(call), Some(ana.agent), "Dan declined");
     later(&mut s, 20);

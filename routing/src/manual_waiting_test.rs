@@ -3,16 +3,16 @@
 use crate::command::{Arrival, Desk, Intent};
 use crate::criteria::{Criteria, LAST_AGENT, Skill, Step};
 use crate::event::Ending;
-use crate::manual_test::{declines, done, from_now, hangs_up, later, scene, seen};
+use crate::manual_test::{declines, done, fixture, from_now, hangs_up, later, seen};
 use crate::outcome::DoneWhat;
 use crate::policy::{Action, Policy, Rule, Service, Target};
 use crate::settings::{QueueSetting, QueueSettings};
-use crate::table_testing::{Scene, lunch, names, requires};
+use crate::table_testing::{Fixture, lunch, names, requires};
 use crate::testing::supervisor;
 use crate::view::{Gate, Stage};
 use crate::{Channel, ChannelSet, Command, ConversationId, QueueId, Rejected, Span};
 
-fn call(s: &Scene, continues: Option<ConversationId>) -> Command {
+fn call(s: &Fixture, continues: Option<ConversationId>) -> Command {
     let (touchpoint, customer, reference) = (s.voice, "c".to_owned(), String::new());
     Command::Start(Arrival { reference, continues, ..Arrival::new(touchpoint, customer) })
 }
@@ -25,7 +25,7 @@ fn moves(after: u64, to: QueueId) -> Vec<Rule> {
 /// docs/integrate/skills.md goes through it.
 #[test]
 fn who_knows_the_customer_has_the_call_for_a_time() {
-    let mut s = scene();
+    let mut s = fixture();
     let (ana, ben, queue) = (s.a, s.b, s.plain);
     s.voice = s.world.touchpoint(Channel::Voice, &[queue]);
     let last = Step { agents: vec![LAST_AGENT], lasts: Some(Span::seconds(20)), ..Step::default() };
@@ -34,7 +34,7 @@ fn who_knows_the_customer_has_the_call_for_a_time() {
     s.ready(ana);
     s.pass(10);
     s.ready(ben);
-    let calls = |s: &mut Scene, continues: Option<ConversationId>| {
+    let calls = |s: &mut Fixture, continues: Option<ConversationId>| {
         match s.world.ok(call(s, continues)).what {
             DoneWhat::Conversation { id, .. } => s.id = id,
             other => panic!("{other:?}"),
@@ -87,15 +87,15 @@ fn who_knows_the_customer_has_the_call_for_a_time() {
 /// docs/integrate/waiting.md goes through it.
 #[test]
 fn who_waits_keeps_the_rules_that_it_began_with() {
-    let mut s = scene();
+    let mut s = fixture();
     let queue = s.queue;
     let [nights, sales] = [(); 2].map(|()| s.world.queue());
     let set = |after, to| {
         let policy = Policy { rules: moves(after, to), target: None };
         QueueSetting::Policy(policy).set(queue, supervisor())
     };
-    let under = |s: &Scene, id| seen(s, id).standing.map(|standing| standing.number);
-    let older = |s: &Scene| s.world.shard.queue(queue).expect("made").policy.older;
+    let under = |s: &Fixture, id| seen(s, id).standing.map(|standing| standing.number);
+    let older = |s: &Fixture| s.world.shard.queue(queue).expect("made").policy.older;
 
     assert_eq!(done(&mut s, set(60, nights)), "PolicyChanged SettingsChanged", "9:00:00");
     s.waiting();
@@ -119,8 +119,8 @@ fn who_waits_keeps_the_rules_that_it_began_with() {
 #[test]
 fn five_calls_and_what_the_figures_say_of_them() {
     // When it comes, after how long what becomes of it, and then: in time, answered, abandoned, overflowed, and percent.
-    type Row = (u64, u64, fn(&mut Scene), [u64; 4], u64);
-    let answered: fn(&mut Scene) = |s| {
+    type Row = (u64, u64, fn(&mut Fixture), [u64; 4], u64);
+    let answered: fn(&mut Fixture) = |s| {
         s.ready(s.a);
         s.world.accept(s.id);
         hangs_up(s, s.id);
@@ -133,7 +133,7 @@ fn five_calls_and_what_the_figures_say_of_them() {
         (3, 60, |s| assert_eq!(s.world.events(), ["RuleApplied", "Waiting"]), [1, 2, 1, 1], 33),
         (5, 5, answered, [2, 3, 1, 1], 50),
     ];
-    let mut s = scene();
+    let mut s = fixture();
     let queue = s.plain;
     s.voice = s.world.touchpoint(Channel::Voice, &[queue]);
     let nights = s.world.queue();
@@ -142,7 +142,7 @@ fn five_calls_and_what_the_figures_say_of_them() {
     s.world.ok(QueueSetting::Policy(policy).set(queue, supervisor()));
     let nine = s.world.time;
     let last_quarter =
-        |s: &Scene| s.world.shard.queue(queue).expect("made").policy.last(15, s.world.shard.now());
+        |s: &Fixture| s.world.shard.queue(queue).expect("made").policy.last(15, s.world.shard.now());
     for (minute, waits, becomes, counts, percent) in rows {
         s.world.time = nine + minute * 60_000_000;
         s.waiting();
@@ -159,7 +159,7 @@ fn five_calls_and_what_the_figures_say_of_them() {
 /// docs/integrate/explain.md goes through it.
 #[test]
 fn six_agents_and_why_none_of_them_has_the_call() {
-    let mut s = scene();
+    let mut s = fixture();
     let (ana, ben, queue) = (s.a, s.b, s.plain);
     s.voice = s.world.touchpoint(Channel::Voice, &[queue]);
     let [carla, dan, eva, finn] = [(); 4].map(|()| s.world.ready(&[queue]));
@@ -194,7 +194,7 @@ fn six_agents_and_why_none_of_them_has_the_call() {
 /// docs/integrate/waiting.md goes through it.
 #[test]
 fn a_pause_a_full_queue_and_the_longest_wait() {
-    let mut s = scene();
+    let mut s = fixture();
     let (ana, queue) = (s.a, s.queue);
     s.set(|domain| domain.wait_max = Span::seconds(600));
     let settings = QueueSettings { waiting_max: 2, ..s.world.shard.queue(queue).expect("made").settings };

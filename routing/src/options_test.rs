@@ -6,25 +6,25 @@ use crate::event::{OfferEnd, Place, TransferFailure};
 use crate::outcome::{DoneWhat, Unserved};
 use crate::policy::{Action, Bound, Condition, Measure, Policy, Rule, Target};
 use crate::settings::{AcceptMode, DomainSetting, QueueSetting};
-use crate::table_testing::{Scene, name};
+use crate::table_testing::{Fixture, name};
 use crate::testing::{DOMAIN, supervisor, through_bytes};
 use crate::view::Stage;
 use crate::{Command, ConversationId, EventKind, QueueId, Span, feature_level};
 
-fn scene() -> Scene {
-    let mut s = Scene::new();
+fn fixture() -> Fixture {
+    let mut s = Fixture::new();
     s.world.ok(Command::SetLevel { level: feature_level::LATEST });
     s
 }
 
-fn set_queue(s: &mut Scene, settings: Vec<QueueSetting>) {
+fn set_queue(s: &mut Fixture, settings: Vec<QueueSetting>) {
     s.world.ok(Command::ChangeQueue { queue: s.queue, settings, by: supervisor() });
 }
 
 #[test]
 fn a_short_abandon_does_not_count_against_the_service_level() {
     for (threshold_s, waited_s, counted) in [(0, 0, 1), (5, 4, 0), (5, 5, 1)] {
-        let mut s = scene();
+        let mut s = fixture();
         let policy =
             Policy { rules: Vec::new(), target: Some(Target { within: Span::seconds(20), percent: 80 }) };
         set_queue(
@@ -42,7 +42,7 @@ fn a_short_abandon_does_not_count_against_the_service_level() {
 #[test]
 fn the_last_agent_is_skipped_only_without_a_session() {
     for (skips, gone, offered) in [(false, true, false), (true, false, false), (true, true, true)] {
-        let mut s = scene();
+        let mut s = fixture();
         s.world.ok(DomainSetting::SkipAbsentLastAgent(skips).set(supervisor()));
         s.closed();
         s.away(s.a);
@@ -58,14 +58,14 @@ fn the_last_agent_is_skipped_only_without_a_session() {
     }
 }
 
-fn to_queue(s: &Scene, queue: QueueId) -> Command {
+fn to_queue(s: &Fixture, queue: QueueId) -> Command {
     let (target, fallback) = (TransferTarget::Queue(queue), TransferFallback::Source);
     Command::Transfer { conversation: s.id, target, fallback, by: By::Agent(s.a), criteria: None }
 }
 
 #[test]
 fn a_transfer_to_a_queue_without_agents_warns_or_is_refused() {
-    let mut s = scene();
+    let mut s = fixture();
     let empty = s.world.queue();
     s.assigned();
     s.world.ok(DomainSetting::RefuseUnservedTransfers(true).set(supervisor()));
@@ -79,7 +79,7 @@ fn a_transfer_to_a_queue_without_agents_warns_or_is_refused() {
 #[test]
 fn the_source_of_a_failed_transfer_learns_the_cause_whether_it_keeps_the_conversation_or_not() {
     for fallback in [TransferFallback::Source, TransferFallback::LastQueues] {
-        let mut s = scene();
+        let mut s = fixture();
         s.moving(fallback);
         let (offer, reason) = (s.world.offer_of(s.id).expect("offered").0, "busy".to_owned());
         s.world.ok(Command::Reject { desk: s.b, offer, decline: Decline { reason: reason.clone() } });
@@ -92,7 +92,7 @@ fn the_source_of_a_failed_transfer_learns_the_cause_whether_it_keeps_the_convers
 #[test]
 fn an_agent_has_time_for_notes_after_a_transfer() {
     for directly in [false, true] {
-        let mut s = scene();
+        let mut s = fixture();
         s.world.ok(DomainSetting::TransferWrapUp(Span::seconds(20)).set(supervisor()));
         let next = if directly {
             s.moving(TransferFallback::Source);
@@ -118,7 +118,7 @@ fn an_agent_has_time_for_notes_after_a_transfer() {
 #[test]
 fn waiting_callers_move_on_when_the_last_agent_leaves() {
     for (every_s, moves) in [(0, false), (10, true)] {
-        let mut s = scene();
+        let mut s = fixture();
         let night = s.world.queue();
         let rule = |measure, is, then| Rule {
             after: Span::ZERO,
@@ -147,7 +147,7 @@ fn waiting_callers_move_on_when_the_last_agent_leaves() {
 
 #[test]
 fn an_arrival_names_its_queues_and_accept_mode() {
-    let Scene { voice, mail, plain, .. } = scene();
+    let Fixture { voice, mail, plain, .. } = fixture();
     let automatic = |seconds| Some(AcceptMode::Automatic { confirm: Span::seconds(seconds) });
     let table = [
         (voice, vec![plain], None, Ok(Place::Queues(vec![plain]))),
@@ -158,7 +158,7 @@ fn an_arrival_names_its_queues_and_accept_mode() {
         (voice, vec![], automatic(0), Err("Invalid")),
     ];
     for (touchpoint, queues, accept, wanted) in table {
-        let mut s = scene();
+        let mut s = fixture();
         let start = Command::Start(Arrival { queues, accept, ..Arrival::new(touchpoint, "c".to_owned()) });
         match wanted {
             Err(refusal) => assert_eq!(name(&s.world.refused(start)), refusal),

@@ -20,7 +20,7 @@ mod restore_moves;
 mod restore_transfers;
 mod snapshot;
 
-pub use domain_snapshot::Picture;
+pub use domain_snapshot::DomainSnapshot;
 pub use injected_bugs::{PlantedBug, UnknownBug};
 pub use metrics::{ConversationFigures, QueueFigures};
 pub use moves::{Leaving, Whereabouts};

@@ -14,10 +14,11 @@ use crate::{
 ///
 /// The answer is `done` or the refusal's name, and then, if it matters, the state in which it
 /// leaves the scene's conversation.
-pub(crate) type Row = (&'static str, fn(&mut Scene), fn(&mut Scene) -> Command, &'static str, &'static str);
+pub(crate) type Row =
+    (&'static str, fn(&mut Fixture), fn(&mut Fixture) -> Command, &'static str, &'static str);
 
 /// Two desks, signed in and unavailable, two queues and a conversation to be.
-pub(crate) struct Scene {
+pub(crate) struct Fixture {
     pub(crate) world: World,
     /// With a wrap-up of 30 s.
     pub(crate) queue: QueueId,
@@ -32,7 +33,7 @@ pub(crate) struct Scene {
     pub(crate) offer: OfferId,
 }
 
-impl Scene {
+impl Fixture {
     pub(crate) fn new() -> Self {
         let mut world = World::new();
         let wrap_up_max = Span::seconds(30);
@@ -226,7 +227,7 @@ pub(crate) fn names(desks: &[Desk], seconds: u64) -> Step {
 }
 
 /// Nothing is done before the command.
-pub(crate) fn as_it_is(_: &mut Scene) {}
+pub(crate) fn as_it_is(_: &mut Fixture) {}
 
 /// The name of a refusal.
 pub(crate) fn name(rejected: &Rejected) -> String {
@@ -238,15 +239,15 @@ pub(crate) fn name(rejected: &Rejected) -> String {
 pub(crate) fn play(rows: &[Row]) {
     let mut wrong = Vec::new();
     for (what, given, command, answer, events) in rows {
-        let mut scene = Scene::new();
-        given(&mut scene);
-        let command = command(&mut scene);
-        let outcome = scene.world.apply(command);
+        let mut fixture = Fixture::new();
+        given(&mut fixture);
+        let command = command(&mut fixture);
+        let outcome = fixture.world.apply(command);
         let mut seen = outcome.as_ref().map_or_else(name, |_| "done".to_owned());
         if answer.contains(' ') {
-            seen = format!("{seen} {}", scene.stage());
+            seen = format!("{seen} {}", fixture.stage());
         }
-        let seen_events = scene.world.events().join(" ");
+        let seen_events = fixture.world.events().join(" ");
         if seen != *answer || seen_events != *events {
             wrong.push(format!("{what}: {seen} [{seen_events}], should be {answer} [{events}]; {outcome:?}"));
         }

@@ -23,7 +23,7 @@ pub enum Look {
 /// Costs time in proportion to what is looked at, without memory made but for what changed. It
 /// compares the state itself: what the engine says that it did is not believed.
 #[derive(Debug, Clone)]
-pub struct Pictures {
+pub struct ViewTracker {
     before: Option<DomainView>,
     after: DomainView,
     changed: Touched,
@@ -38,7 +38,7 @@ pub struct Pictures {
     newest: u64,
 }
 
-impl Pictures {
+impl ViewTracker {
     /// The first picture of a domain: there is none before.
     #[must_use]
     pub fn first(shard: &Shard, domain: DomainId) -> Option<Self> {
@@ -51,7 +51,7 @@ impl Pictures {
             touchpoints: after.touchpoints.keys().copied().collect(),
             conversations: after.conversations.keys().copied().collect(),
         };
-        let mut pictures = Self {
+        let mut tracker = Self {
             before: None,
             touched: changed.clone(),
             changed,
@@ -61,10 +61,10 @@ impl Pictures {
             newest: domain.counters.conversation,
             after,
         };
-        for conversation in pictures.after.conversations.values() {
-            file(&mut pictures.live, &mut pictures.ended, conversation);
+        for conversation in tracker.after.conversations.values() {
+            file(&mut tracker.live, &mut tracker.ended, conversation);
         }
-        Some(pictures)
+        Some(tracker)
     }
 
     /// The domain before its last entry; `None` if that made it.
@@ -352,11 +352,11 @@ mod tests {
     }
 
     fn silent(from: &Shard, to: &Shard, look: Look) -> Vec<ConversationId> {
-        let mut pictures = Pictures::first(from, DOMAIN).expect("made");
-        pictures.follow(to, &[], look);
-        let same = pictures.after() == Pictures::first(to, DOMAIN).expect("made").after();
+        let mut tracker = ViewTracker::first(from, DOMAIN).expect("made");
+        tracker.follow(to, &[], look);
+        let same = tracker.after() == ViewTracker::first(to, DOMAIN).expect("made").after();
         assert!(look == Look::Live || same, "after a look at everything it is as it is");
-        pictures.silent().to_vec()
+        tracker.silent().to_vec()
     }
 
     #[test]

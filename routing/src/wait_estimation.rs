@@ -10,7 +10,7 @@ use crate::{Channel, LogTime, Points, Priority, Span};
 use std::ops::ControlFlow;
 
 /// Who asks.
-struct Asks {
+struct WaitQuery {
     key: RankKey,
     channel: Channel,
     /// What it requires, and its own weight.
@@ -39,7 +39,8 @@ impl Domain {
         };
         if expected.unknown.is_none() {
             let class = self.index.0.classes.of(conversation.required(), conversation.own_weight);
-            let asks = Asks { key: self.rank_key(no), channel: conversation.channel, class, arrives: false };
+            let asks =
+                WaitQuery { key: self.rank_key(no), channel: conversation.channel, class, arrives: false };
             let named = !conversation.named().is_empty();
             let queues = self.present_queues(&conversation.queues).into_iter();
             expected.queues = queues
@@ -62,18 +63,18 @@ impl Domain {
     ) -> Option<ExpectedWait> {
         self.queues.get(no.0)?;
         let key = self.index.0.ranking.key(priority, now, ConvNo(u64::MAX));
-        let asks = Asks { key, channel, class: ClassNo::PLAIN, arrives: true };
+        let asks = WaitQuery { key, channel, class: ClassNo::PLAIN, arrives: true };
         let queues = vec![self.expected_in(no, &asks, now)];
         Some(ExpectedWait { conversation: None, now, waited: Span::ZERO, queues, unknown: None })
     }
 
-    fn nothing_expected(&self, no: QueueNo, asks: &Asks, why: Unknown) -> InQueue {
+    fn nothing_expected(&self, no: QueueNo, asks: &WaitQuery, why: Unknown) -> InQueue {
         let position = self.better_than(&asks.key, &[no], false) + 1;
         InQueue { queue: no.id(self.id), position, estimates: Vec::new(), unknown: Some(why) }
     }
 
     /// Whether somebody of a queue could take one more by a channel. Its orders may be behind its agents.
-    pub(crate) fn somebody_has_room(&self, queue: &Queue, channel: Channel, weight: Points) -> bool {
+    pub(crate) fn any_agent_has_room(&self, queue: &Queue, channel: Channel, weight: Points) -> bool {
         let has_room = |open: &Open| open.free[channel.index()] >= weight.0;
         let is_free = |agent: AgentNo| {
             let listed = self.agents.get(agent.0).and_then(|agent| agent.index.0.listed);
@@ -91,7 +92,7 @@ impl Domain {
         free
     }
 
-    fn expected_in(&self, no: QueueNo, asks: &Asks, now: LogTime) -> InQueue {
+    fn expected_in(&self, no: QueueNo, asks: &WaitQuery, now: LogTime) -> InQueue {
         let queue = self.queue(no);
         let index = &queue.index.0;
         let unknown = match index.available {
@@ -105,7 +106,7 @@ impl Domain {
         }
         let mut expected = self.nothing_expected(no, asks, Unknown::NothingToGoBy);
         // Whoever waits already could not have this agent, or would have been offered to it.
-        if asks.arrives && self.somebody_has_room(queue, asks.channel, self.weight(asks.channel)) {
+        if asks.arrives && self.any_agent_has_room(queue, asks.channel, self.weight(asks.channel)) {
             expected.estimates.push(Estimate { way: Way::AtOnce, wait: Span::ZERO });
         } else {
             let (exits, time) = queue.policies.busy_exits(MINUTES, now);

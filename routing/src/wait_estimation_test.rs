@@ -6,7 +6,7 @@ use crate::expected_wait::{Estimate, ExpectedWait, InQueue, Unknown, Way};
 use crate::outcome::DoneWhat;
 use crate::policy::{Policy, Target};
 use crate::settings::{QueueSetting, QueueSettings, RankPolicy};
-use crate::table_testing::{Scene, names, person, requires};
+use crate::table_testing::{Fixture, names, person, requires};
 use crate::testing::{DOMAIN, World, supervisor};
 use crate::{
     Channel, Command, ConversationId, LogTime, Priority, QueueId, Span, TouchpointId, feature_level,
@@ -233,11 +233,11 @@ fn somebody_free_is_no_wait_for_who_arrives() {
 }
 
 /// What it is, how it comes about, and why there is no estimate.
-type Row = (&'static str, fn(&mut Scene), Unknown);
+type Row = (&'static str, fn(&mut Fixture), Unknown);
 
 #[test]
 fn what_is_not_known_is_said() {
-    let why = |s: &Scene| {
+    let why = |s: &Fixture| {
         let expected = s.world.shard.expected_wait(s.id).expect("known");
         expected.unknown.or_else(|| only(expected).unknown)
     };
@@ -292,11 +292,11 @@ fn what_is_not_known_is_said() {
         ),
     ];
     for (what, given, wanted) in rows {
-        let mut scene = Scene::new();
-        given(&mut scene);
-        assert_eq!(why(&scene), Some(wanted), "{what}");
+        let mut fixture = Fixture::new();
+        given(&mut fixture);
+        assert_eq!(why(&fixture), Some(wanted), "{what}");
     }
-    let s = Scene::new();
+    let s = Fixture::new();
     assert_eq!(s.world.shard.expected_wait(ConversationId::new(DOMAIN, 77)), None);
     assert_eq!(
         s.world.shard.expected_on_arrival(QueueId::new(DOMAIN, 77), Channel::Voice, Priority(0)),

@@ -1,6 +1,6 @@
 //! A desk's session, as the node at which the desk is connected holds it.
 
-use crate::desk_sessions::FrontSession;
+use crate::desk_sessions::DeskSession;
 use crate::{CallError, Engine};
 use routing::command::Desk;
 use routing::entry::Request;
@@ -87,25 +87,25 @@ pub struct Session {
 /// node.
 #[derive(Debug, Clone)]
 pub struct SessionHandle {
-    seated: Arc<Seated>,
+    seated: Arc<SessionGuard>,
 }
 
 #[derive(Debug)]
-struct Seated {
-    session: Arc<FrontSession>,
+struct SessionGuard {
+    session: Arc<DeskSession>,
     epoch: Epoch,
     engine: Engine,
 }
 
-impl Drop for Seated {
+impl Drop for SessionGuard {
     fn drop(&mut self) {
         self.engine.leave(&self.session);
     }
 }
 
 impl SessionHandle {
-    pub(crate) fn new(session: Arc<FrontSession>, epoch: Epoch, engine: Engine) -> Self {
-        Self { seated: Arc::new(Seated { session, epoch, engine }) }
+    pub(crate) fn new(session: Arc<DeskSession>, epoch: Epoch, engine: Engine) -> Self {
+        Self { seated: Arc::new(SessionGuard { session, epoch, engine }) }
     }
 
     /// Whose session it is.
@@ -128,7 +128,7 @@ impl SessionHandle {
 
     /// As a heartbeat, and somebody is at the desk: an agent that waits for work stays available where its domain has an
     /// idle time-out. May be said as often as it is so: the log has it at most four times in that time.
-    pub fn somebody_is_there(&self) {
+    pub fn note_user_activity(&self) {
         self.seated.session.show();
         self.heartbeat();
     }

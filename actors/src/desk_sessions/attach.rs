@@ -1,6 +1,6 @@
 //! Attaches sessions to whichever node leads their shard, again and again.
 
-use super::{Front, FrontSession};
+use super::{DeskSession, DeskSessions};
 use crate::SessionEnd;
 use crate::router::Router;
 use crate::wire::{Attached, PeerAnswer, PeerCall, Seat};
@@ -14,7 +14,7 @@ const ATTACH_MAX: usize = 512;
 const WAIT_FIRST: Duration = Duration::from_millis(20);
 const WAIT_MAX: Duration = Duration::from_millis(500);
 
-impl Front {
+impl DeskSessions {
     /// Keeps the sessions of a shard attached, for as long as the node runs. A session that finds
     /// no leader for `give_up` ends.
     pub(crate) async fn keep_attached(self: Arc<Self>, shard: ShardId, router: Router, give_up: Duration) {
@@ -54,7 +54,7 @@ impl Front {
         &self,
         shard: ShardId,
         router: &Router,
-        waiting: Vec<(Arc<FrontSession>, Seat, Epoch)>,
+        waiting: Vec<(Arc<DeskSession>, Seat, Epoch)>,
         deadline: Duration,
     ) -> usize {
         let seats = waiting.iter().map(|(_, seat, epoch)| (*seat, *epoch)).collect();

@@ -1,6 +1,6 @@
 //! Signs of life of this node's sessions travel together, one message per shard and beat.
 
-use super::{Front, FrontSession};
+use super::{DeskSession, DeskSessions};
 use crate::router::Router;
 use crate::shard::ShardTable;
 use crate::wire::PeerCast;
@@ -32,9 +32,9 @@ fn tell_people(router: &Router, shards: &ShardTable, people: BTreeMap<ShardId, V
     }
 }
 
-impl Front {
+impl DeskSessions {
     /// A desk was heard of.
-    pub(crate) fn hear(&self, session: &Arc<FrontSession>) {
+    pub(crate) fn hear(&self, session: &Arc<DeskSession>) {
         if session.hear() {
             self.heard.lock().unwrap_or_else(PoisonError::into_inner).push(session.clone());
             self.heard_some.notify_one();

@@ -5,7 +5,7 @@ mod attach;
 mod heartbeats;
 mod session;
 
-pub(crate) use session::{FrontSession, Opened};
+pub(crate) use session::{DeskSession, Opened};
 
 use crate::injected_bugs::{Seeded, SeededBug};
 use crate::wire::{Attached, Parcel, Seat};
@@ -21,7 +21,7 @@ use tokio::sync::Notify;
 /// The sessions of one shard's agents at this node.
 #[derive(Default)]
 struct ShardSeats {
-    sessions: BTreeMap<u64, Arc<FrontSession>>,
+    sessions: BTreeMap<u64, Arc<DeskSession>>,
     /// Of these, not attached to the present leader.
     unattached: BTreeSet<u64>,
     leader: Option<NodeId>,
@@ -29,17 +29,17 @@ struct ShardSeats {
 }
 
 /// All sessions at this node.
-pub(crate) struct Front {
+pub(crate) struct DeskSessions {
     next: AtomicU64,
     messages_max: usize,
     shards: BTreeMap<ShardId, (Mutex<ShardSeats>, Notify)>,
     /// Sessions heard of since the last beat.
-    heard: Mutex<Vec<Arc<FrontSession>>>,
+    heard: Mutex<Vec<Arc<DeskSession>>>,
     heard_some: Notify,
     seeded: Seeded,
 }
 
-impl Front {
+impl DeskSessions {
     /// `first` must differ between runs of a node, so that late parcels find nobody.
     pub(crate) fn new(
         shards: impl Iterator<Item = ShardId>,
@@ -65,7 +65,7 @@ impl Front {
     /// A session about to be opened; its messages may arrive from now on.
     pub(crate) fn register(&self, agent: AgentId, shard: ShardId) -> Opened {
         let number = self.next.fetch_add(1, Ordering::Relaxed);
-        let opened = FrontSession::register(number, agent, shard, self.messages_max);
+        let opened = DeskSession::register(number, agent, shard, self.messages_max);
         if let Some((mut seats, _)) = self.seats(shard) {
             seats.sessions.insert(number, opened.session.clone());
         }
@@ -73,7 +73,7 @@ impl Front {
     }
 
     /// A session was opened: if its shard's leader changed meanwhile, it attaches again.
-    pub(crate) fn settle(&self, session: &FrontSession) {
+    pub(crate) fn settle(&self, session: &DeskSession) {
         if let Some((seats, notify)) = self.seats(session.shard())
             && seats.unattached.contains(&session.number)
         {
@@ -82,7 +82,7 @@ impl Front {
     }
 
     /// The session is gone from this node.
-    pub(crate) fn forget(&self, session: &FrontSession) {
+    pub(crate) fn forget(&self, session: &DeskSession) {
         if let Some((mut seats, _)) = self.seats(session.shard()) {
             seats.sessions.remove(&session.number);
             seats.unattached.remove(&session.number);
@@ -104,7 +104,7 @@ impl Front {
         }
     }
 
-    fn find(&self, seat: Seat) -> Option<Arc<FrontSession>> {
+    fn find(&self, seat: Seat) -> Option<Arc<DeskSession>> {
         // A parcel names no shard; a node has few, and a session number is in one of them.
         self.shards.values().find_map(|(seats, _)| {
             let seats = seats.lock().unwrap_or_else(PoisonError::into_inner);
@@ -112,7 +112,7 @@ impl Front {
         })
     }
 
-    fn attach_again(&self, session: &FrontSession) {
+    fn attach_again(&self, session: &DeskSession) {
         if let Some((mut seats, notify)) = self.seats(session.shard())
             && seats.sessions.contains_key(&session.number)
         {
@@ -145,7 +145,7 @@ impl Front {
     }
 
     /// Sessions of a shard that are not attached, at most `count_max`, with their next seats.
-    fn unattached(&self, shard: ShardId, count_max: usize) -> Vec<(Arc<FrontSession>, Seat, Epoch)> {
+    fn unattached(&self, shard: ShardId, count_max: usize) -> Vec<(Arc<DeskSession>, Seat, Epoch)> {
         let Some((seats, _)) = self.seats(shard) else { return Vec::new() };
         let waiting = seats.unattached.iter().filter_map(|number| seats.sessions.get(number));
         let seated = waiting.filter_map(|session| {
@@ -156,7 +156,7 @@ impl Front {
     }
 
     /// What a leader said to an attachment.
-    fn attached(&self, session: &FrontSession, seat: Seat, answer: Attached) {
+    fn attached(&self, session: &DeskSession, seat: Seat, answer: Attached) {
         match answer {
             Attached::Yes => {
                 if let Some((mut seats, _)) = self.seats(session.shard())
@@ -175,7 +175,7 @@ impl Front {
     }
 
     /// A session's domain is on another shard.
-    pub(crate) fn rehome(&self, session: &FrontSession, to: ShardId) {
+    pub(crate) fn rehome(&self, session: &DeskSession, to: ShardId) {
         let from = session.shard();
         if from == to || !self.shards.contains_key(&to) {
             return;
@@ -193,7 +193,7 @@ impl Front {
     }
 
     /// Ends a session from this side.
-    pub(crate) fn end(&self, session: &FrontSession, end: SessionEnd) {
+    pub(crate) fn end(&self, session: &DeskSession, end: SessionEnd) {
         session.finish(end);
         self.forget(session);
     }

@@ -10,7 +10,7 @@ use tokio::sync::mpsc;
 
 /// Where the messages of one desk arrive.
 #[derive(Debug)]
-pub(crate) struct FrontSession {
+pub(crate) struct DeskSession {
     pub(crate) number: u64,
     pub(crate) agent: AgentId,
     /// The number of its agent's shard; another one when the domain moves.
@@ -37,7 +37,7 @@ struct Line {
 
 /// A new session and the desk's end of it.
 pub(crate) struct Opened {
-    pub(crate) session: Arc<FrontSession>,
+    pub(crate) session: Arc<DeskSession>,
     pub(crate) messages: mpsc::Receiver<SessionMessage>,
 }
 
@@ -52,7 +52,7 @@ pub(super) enum Taken {
     Over,
 }
 
-impl FrontSession {
+impl DeskSession {
     pub(super) fn register(number: u64, agent: AgentId, shard: ShardId, messages_max: usize) -> Opened {
         let (to_desk, messages) = mpsc::channel(messages_max + 1);
         let last = to_desk.clone().try_reserve_owned().ok();
@@ -66,7 +66,7 @@ impl FrontSession {
         };
         let line = Mutex::new(line);
         let shard = AtomicU32::new(shard.0);
-        let session = FrontSession {
+        let session = DeskSession {
             number,
             agent,
             shard,
@@ -228,7 +228,7 @@ mod tests {
     use routing::DomainId;
 
     fn open(messages_max: usize) -> Opened {
-        FrontSession::register(7, AgentId::new(DomainId(1), 1), ShardId(1), messages_max)
+        DeskSession::register(7, AgentId::new(DomainId(1), 1), ShardId(1), messages_max)
     }
 
     fn parcel(seat: Seat, number: u64, messages: Vec<SessionMessage>) -> Parcel {

@@ -19,7 +19,7 @@ impl Engine {
         tokens: Tokens,
         deadline: Duration,
     ) -> BoxFuture<'_, Result<(), CallError>> {
-        Box::pin(self.decide_once_born(MetaCommand::Revoke { account, tokens }, deadline))
+        Box::pin(self.decide_after_bootstrap(MetaCommand::Revoke { account, tokens }, deadline))
     }
 
     /// Whether a token is revoked.
@@ -44,7 +44,7 @@ impl Engine {
         act: Act,
         deadline: Duration,
     ) -> BoxFuture<'_, Result<(), CallError>> {
-        Box::pin(self.decide_once_born(MetaCommand::Record { account, act }, deadline))
+        Box::pin(self.decide_after_bootstrap(MetaCommand::Record { account, act }, deadline))
     }
 
     /// An audit trail with its wall times, oldest first.
@@ -54,7 +54,11 @@ impl Engine {
     }
 
     /// A new cluster spends its first moments at the first level.
-    async fn decide_once_born(&self, command: MetaCommand, deadline: Duration) -> Result<(), CallError> {
+    async fn decide_after_bootstrap(
+        &self,
+        command: MetaCommand,
+        deadline: Duration,
+    ) -> Result<(), CallError> {
         let until = Instant::now() + deadline / 2;
         while self.level() == feature_level::FIRST && Instant::now() < until {
             tokio::time::sleep(FOUNDING_LOOK).await;

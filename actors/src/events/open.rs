@@ -77,7 +77,7 @@ async fn run(shared: Arc<Shared>) {
     }
 }
 
-async fn open(shared: &Shared) -> io::Result<(Table, Lasts)> {
+async fn open(shared: &Shared) -> io::Result<(Table, LastSequences)> {
     let Shared { disk, folder, alarms, .. } = shared;
     disk.create_dir_all(folder).await?;
     let mut table = Table::default();
@@ -105,7 +105,7 @@ async fn open(shared: &Shared) -> io::Result<(Table, Lasts)> {
     if let Some((_, newest)) = table.segments.last_key_value() {
         write_again(newest).await?;
     }
-    let lasts = Lasts(table.lasts());
+    let lasts = LastSequences(table.lasts());
     Ok((table, lasts))
 }
 
@@ -191,9 +191,9 @@ async fn read_index(disk: &dyn Disk, folder: &Path, number: u64) -> Option<Segme
 
 /// The last sequence of each domain that is in the files.
 #[derive(Default)]
-pub(super) struct Lasts(pub(super) BTreeMap<DomainId, u64>);
+pub(super) struct LastSequences(pub(super) BTreeMap<DomainId, u64>);
 
-impl Lasts {
+impl LastSequences {
     pub(super) fn note(&mut self, events: &[Arc<Event>]) {
         for event in events {
             self.0.insert(event.domain, event.sequence.0);

@@ -2,7 +2,7 @@
 
 use super::Shared;
 use super::frame;
-use super::open::{IndexedDomain, Lasts, SegmentIndex};
+use super::open::{IndexedDomain, LastSequences, SegmentIndex};
 use super::segment::{Segment, events_path, index_path};
 use super::table::Table;
 use consensus::disk::OpenMode;
@@ -54,7 +54,7 @@ fn next_work(shared: &Shared) -> Work {
     if table.closed { Work::End } else { Work::Nothing }
 }
 
-pub(super) async fn run(shared: Arc<Shared>, mut lasts: Lasts) {
+pub(super) async fn run(shared: Arc<Shared>, mut lasts: LastSequences) {
     // The limits may be others than when the files were written.
     let mut result = retire(&shared).await;
     loop {
@@ -90,7 +90,7 @@ fn newest(shared: &Shared) -> io::Result<Arc<Segment>> {
     segment.ok_or_else(|| io::Error::other("the store has no segment"))
 }
 
-async fn write(shared: &Shared, events: &[Arc<Event>], lasts: &mut Lasts) -> io::Result<()> {
+async fn write(shared: &Shared, events: &[Arc<Event>], lasts: &mut LastSequences) -> io::Result<()> {
     let mut segment = newest(shared)?;
     let newest = events.iter().map(|event| event.at).max();
     let times = events.first().map(|first| first.at).zip(newest);
@@ -121,7 +121,11 @@ async fn sync(shared: &Shared, upto: u64) -> io::Result<()> {
 }
 
 /// Ends a segment, durably with its index, and begins the next.
-async fn roll(shared: &Shared, full: &Segment, Lasts(lasts): &Lasts) -> io::Result<Arc<Segment>> {
+async fn roll(
+    shared: &Shared,
+    full: &Segment,
+    LastSequences(lasts): &LastSequences,
+) -> io::Result<Arc<Segment>> {
     full.file.sync_data().await?;
     let domains = {
         let table = shared.lock();

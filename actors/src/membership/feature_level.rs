@@ -1,7 +1,7 @@
 //! The cluster's feature level rises when all its nodes know the next: first that of the meta group's
 //! state, then that of every shard, each by an entry of its own log (docs/contribute/decisions/0019).
 
-use super::Tender;
+use super::Reconciler;
 use super::reconcile::STEP_MAX;
 use crate::injected_bugs::SeededBug;
 use crate::meta::{Member, MetaCommand};
@@ -19,7 +19,7 @@ pub(crate) fn known_to_all(knows: impl IntoIterator<Item = Option<u32>>) -> Opti
     knows?.into_iter().min()
 }
 
-impl Tender {
+impl Reconciler {
     /// What a node says of itself that is linked with this one.
     pub(super) fn about(&self, node: NodeId) -> Option<About> {
         if node == self.this { Some(self.about.clone()) } else { self.consensus.peers().about(node) }

@@ -12,4 +12,4 @@ mod shard_members;
 mod zones;
 
 pub(crate) use moves::Mover;
-pub(crate) use reconcile::Tender;
+pub(crate) use reconcile::Reconciler;

@@ -2,7 +2,7 @@
 
 use super::moves::Mover;
 use super::plan::{Situation, Step, next};
-use super::shard_members::{Said, Sight, in_shards};
+use super::shard_members::{KnownMembers, MembersReport, in_shards};
 use crate::alarms::Alarms;
 use crate::clocks::ClockWatch;
 use crate::engine::new_request_id;
@@ -25,7 +25,7 @@ const LOOK: Duration = Duration::from_millis(500);
 pub(super) const STEP_MAX: Duration = Duration::from_secs(5);
 
 /// Looks after the members of the groups of this node.
-pub(crate) struct Tender {
+pub(crate) struct Reconciler {
     pub(crate) this: NodeId,
     pub(crate) consensus: Arc<Consensus>,
     pub(crate) meta: SharedMeta,
@@ -45,17 +45,17 @@ pub(crate) struct Tender {
 }
 
 /// To which nodes it was said that they have no replica of a group, as of which change of its members.
-type SharedTold = Arc<Mutex<BTreeMap<(GroupId, NodeId), u64>>>;
+type NotifiedNodes = Arc<Mutex<BTreeMap<(GroupId, NodeId), u64>>>;
 
 /// Since when nodes have been away, on this node's monotonic clock.
 type Away = BTreeMap<NodeId, u64>;
 
-impl Tender {
+impl Reconciler {
     /// Goes on for as long as the node runs.
     pub(crate) async fn run(self) {
         let mut away = Away::new();
         let mut removed = BTreeSet::new();
-        let told = SharedTold::default();
+        let told = NotifiedNodes::default();
         let mut clocks = ClockWatch::new();
         loop {
             tokio::time::sleep(LOOK).await;
@@ -136,25 +136,25 @@ impl Tender {
         let leads = groups.iter().any(|group| group.id() == GroupId::META && group.status().leading);
         let leaving: BTreeSet<NodeId> =
             nodes.iter().filter(|(_, node)| node.leaving).map(|(id, _)| *id).collect();
-        let sights = (1..=self.shards).map(GroupId).map(|id| self.sight(id, leads && !leaving.is_empty()));
+        let sights =
+            (1..=self.shards).map(GroupId).map(|id| self.known_members(id, leads && !leaving.is_empty()));
         in_shards(&futures::future::join_all(sights).await, &leaving)
     }
 
     /// What this node knows of a shard's members; `asks`: the leader says, too.
-    async fn sight(&self, id: GroupId, asks: bool) -> Sight {
+    async fn known_members(&self, id: GroupId, asks: bool) -> KnownMembers {
         let here = self.consensus.group(id);
         let named = here.as_ref().map(|group| group.members().members.into_keys().collect());
         let named: BTreeSet<NodeId> = named.unwrap_or_default();
         let said = match here {
-            _ if !asks => Said::NotAsked,
-            Some(group) if group.status().leading => Said::Members(named.clone()),
+            _ if !asks => MembersReport::NotAsked,
+            Some(group) if group.status().leading => MembersReport::Members(named.clone()),
             // A replica that is behind, or has nothing yet, names others than there are.
-            _ => self
-                .members_of(id)
-                .await
-                .map_or(Said::Nothing, |members| Said::Members(members.into_iter().collect())),
+            _ => self.members_of(id).await.map_or(MembersReport::Nothing, |members| {
+                MembersReport::Members(members.into_iter().collect())
+            }),
         };
-        Sight { named, said }
+        KnownMembers { named, said }
     }
 
     /// The members of a shard that another node leads, as that one knows.
@@ -173,7 +173,7 @@ impl Tender {
 
     /// Tells nodes that are no members, as is committed, that they have no replica any more; each once,
     /// as far as this node knows. It is harmless where there is none.
-    fn close_elsewhere(&self, group: &Group, now: &GroupMembers, up: &BTreeSet<NodeId>, all: &SharedTold) {
+    fn close_elsewhere(&self, group: &Group, now: &GroupMembers, up: &BTreeSet<NodeId>, all: &NotifiedNodes) {
         let id = group.id();
         if id == GroupId::META || !now.committed || now.joint {
             return;
@@ -228,7 +228,7 @@ impl Tender {
     }
 }
 
-impl Tender {
+impl Reconciler {
     async fn take(&self, group: Group, at: u64, step: Step) {
         let id = group.id();
         tracing::info!(group = %id, ?step, "members change");

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 
 /// What a shard's leader says of its members.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(super) enum Said {
+pub(super) enum MembersReport {
     /// It was not asked: no node is to leave, or another one decides.
     NotAsked,
     /// There is none that answers.
@@ -16,22 +16,22 @@ pub(super) enum Said {
 
 /// What this node knows of one shard's members.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(super) struct Sight {
+pub(super) struct KnownMembers {
     /// As its own log names them, which may be behind; none where it has no replica, or one that has nothing yet.
     pub named: BTreeSet<NodeId>,
     /// As the shard's leader says.
-    pub said: Said,
+    pub said: MembersReport,
 }
 
 /// The members of all these shards. Where a leader says nothing, all that are to leave may be its members,
 /// whatever the log here names.
-pub(super) fn in_shards(shards: &[Sight], leaving: &BTreeSet<NodeId>) -> BTreeSet<NodeId> {
-    let of = |shard: &Sight| {
+pub(super) fn in_shards(shards: &[KnownMembers], leaving: &BTreeSet<NodeId>) -> BTreeSet<NodeId> {
+    let of = |shard: &KnownMembers| {
         let mut all = shard.named.clone();
         match &shard.said {
-            Said::NotAsked => {}
-            Said::Nothing => all.extend(leaving),
-            Said::Members(members) => all.extend(members),
+            MembersReport::NotAsked => {}
+            MembersReport::Nothing => all.extend(leaving),
+            MembersReport::Members(members) => all.extend(members),
         }
         all
     };
@@ -47,13 +47,17 @@ mod tests {
     }
 
     /// What is known of each shard, and who may be a member of one.
-    type Row<'a> = (&'a str, &'a [(&'a [u64], Said)], &'a [u64]);
+    type Row<'a> = (&'a str, &'a [(&'a [u64], MembersReport)], &'a [u64]);
 
     #[test]
     fn whoever_may_be_a_member_of_a_shard_is_not_gone() {
-        let members = |ids: &[u64]| Said::Members(nodes(ids));
+        let members = |ids: &[u64]| MembersReport::Members(nodes(ids));
         let table: &[Row<'_>] = &[
-            ("by the log here", &[(&[1, 2], Said::NotAsked), (&[2, 3], Said::NotAsked)], &[1, 2, 3]),
+            (
+                "by the log here",
+                &[(&[1, 2], MembersReport::NotAsked), (&[2, 3], MembersReport::NotAsked)],
+                &[1, 2, 3],
+            ),
             ("by the leader, where there is no replica", &[(&[], members(&[3, 4]))], &[3, 4]),
             (
                 "by the leader, where the replica here has nothing yet",
@@ -61,14 +65,14 @@ mod tests {
                 &[1, 2, 3],
             ),
             ("by the leader, where the log here is behind", &[(&[1, 2], members(&[2, 3]))], &[1, 2, 3]),
-            ("no leader, no replica", &[(&[], Said::Nothing)], &[3, 9]),
-            ("no leader, and a log that may be behind", &[(&[1, 2], Said::Nothing)], &[1, 2, 3, 9]),
+            ("no leader, no replica", &[(&[], MembersReport::Nothing)], &[3, 9]),
+            ("no leader, and a log that may be behind", &[(&[1, 2], MembersReport::Nothing)], &[1, 2, 3, 9]),
             ("no shard", &[], &[]),
         ];
         for (name, shards, expected) in table {
-            let shards: Vec<Sight> = shards
+            let shards: Vec<KnownMembers> = shards
                 .iter()
-                .map(|(named, said)| Sight { named: nodes(named), said: said.clone() })
+                .map(|(named, said)| KnownMembers { named: nodes(named), said: said.clone() })
                 .collect();
             assert_eq!(in_shards(&shards, &nodes(&[3, 9])), nodes(expected), "{name}");
         }

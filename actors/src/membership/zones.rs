@@ -1,14 +1,14 @@
 //! Zones: what nodes share their fate with. Each says its own; the meta group keeps what was said, so
 //! that replicas are spread in the same way whoever leads, and while a node is away.
 
-use super::Tender;
+use super::Reconciler;
 use crate::meta::{Member, MetaCommand};
 use consensus::{Group, NodeId};
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 use std::sync::PoisonError;
 
-impl Tender {
+impl Reconciler {
     /// The meta group's leader writes down a zone that a node says and the state does not.
     pub(super) async fn keep_zones(
         &self,

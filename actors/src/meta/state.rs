@@ -5,7 +5,7 @@ use super::moves::Moves;
 use crate::injected_bugs::{Seeded, SeededBug};
 use crate::{Account, Act, PlacedDomain, Tokens};
 use consensus::{NODES_MAX, NodeId};
-use routing::request_ids::{Requests, Seen};
+use routing::request_ids::{RequestStatus, Requests};
 use routing::{AccountId, DomainId, LogTime, Rejected, RequestId, ShardId, Span, feature_level};
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
@@ -256,10 +256,10 @@ impl MetaState {
         let stubborn = self.seeded.has(SeededBug::ClockNeverSetBack);
         let level = if stubborn { feature_level::FIRST } else { self.levels.now };
         match self.requests.meet(id, &command, now, wall_ms, WINDOW, level) {
-            Seen::New => {}
-            Seen::Answered(answer) => return answer,
-            Seen::Reused => return Err(Rejected::RequestIdReused),
-            Seen::TooOld => return Err(Rejected::RequestTooOld { window_s: WINDOW.0 / 1_000_000 }),
+            RequestStatus::New => {}
+            RequestStatus::Answered(answer) => return answer,
+            RequestStatus::Reused => return Err(Rejected::RequestIdReused),
+            RequestStatus::TooOld => return Err(Rejected::RequestTooOld { window_s: WINDOW.0 / 1_000_000 }),
         }
         let outcome = self.carry_out(&command, wall_ms);
         self.requests.remember(id, command, now, outcome.clone());

@@ -24,7 +24,7 @@ const OUTLET_EVENTS_MAX: usize = 256;
 /// What waits for one desk of an agent, and where that desk is.
 struct Outlet {
     epoch: Epoch,
-    front: NodeId,
+    desk_sessions: NodeId,
     seat: Seat,
     source: Source,
     /// The next parcel's.
@@ -176,14 +176,14 @@ impl Desks {
     }
 
     /// Attaches a desk in this term, in place of a former attachment of the same epoch. It is owed a welcome.
-    pub(crate) fn attach(&self, seat: Seat, epoch: Epoch, front: NodeId, term: u64) -> bool {
+    pub(crate) fn attach(&self, seat: Seat, epoch: Epoch, desk_sessions: NodeId, term: u64) -> bool {
         let mut table = self.table();
         if table.shard.is_none() {
             return false;
         }
         let mut outlet = Outlet {
             epoch,
-            front,
+            desk_sessions,
             seat,
             source: Source { term, life: table.life },
             number: 0,
@@ -195,7 +195,7 @@ impl Desks {
         };
         let agent = table.agents.entry(seat.agent).or_default();
         if let Some(at) = agent.outlets.iter().position(|held| held.epoch == epoch) {
-            let same = agent.outlets[at].is_of(seat, front);
+            let same = agent.outlets[at].is_of(seat, desk_sessions);
             // A call that was sent again may arrive after the session's next attachment.
             if same && agent.outlets[at].seat.attempt > seat.attempt {
                 return true;
@@ -210,7 +210,7 @@ impl Desks {
                 let parcel =
                     Parcel { seat: former.seat, source: former.source, number: former.number, messages };
                 agent.outlets.push(outlet);
-                table.tell_shard(ShardMessage::Farewell(former.front, parcel));
+                table.tell_shard(ShardMessage::Farewell(former.desk_sessions, parcel));
                 table.wake(seat.agent);
                 return true;
             }
@@ -221,9 +221,9 @@ impl Desks {
     }
 
     /// A front node gave a session up; the lease goes on.
-    pub(crate) fn detach(&self, seat: Seat, front: NodeId) {
+    pub(crate) fn detach(&self, seat: Seat, desk_sessions: NodeId) {
         let any = self.seeded.has(SeededBug::LateDetachTakesNewSession);
-        self.table().remove(seat.agent, |outlet| any || outlet.is_of(seat, front));
+        self.table().remove(seat.agent, |outlet| any || outlet.is_of(seat, desk_sessions));
     }
 
     /// A domain has gone to another shard. Its desks are told of a hole in what they were sent, so that
@@ -233,13 +233,13 @@ impl Desks {
         let gone = table.agents.keys().copied().filter(|agent| agent.domain == domain);
         let gone: Vec<AgentId> = gone.collect();
         for agent in gone {
-            for Outlet { seat, source, front, ended, .. } in
+            for Outlet { seat, source, desk_sessions, ended, .. } in
                 table.agents.get(&agent).iter().flat_map(|a| &a.outlets)
             {
                 if ended.is_none() {
                     let parcel =
                         Parcel { seat: *seat, source: *source, number: u64::MAX, messages: Vec::new() };
-                    table.tell_shard(ShardMessage::Farewell(*front, parcel));
+                    table.tell_shard(ShardMessage::Farewell(*desk_sessions, parcel));
                 }
             }
             table.remove(agent, |_| true);
@@ -247,13 +247,14 @@ impl Desks {
     }
 
     /// The stream with a front node is lost: it attaches its sessions again when it is back.
-    pub(crate) fn detach_all(&self, front: NodeId) {
+    pub(crate) fn detach_all(&self, desk_sessions: NodeId) {
         let mut table = self.table();
-        let there = |agent: &AgentSeat| agent.outlets.iter().any(|outlet| outlet.front == front);
+        let there =
+            |agent: &AgentSeat| agent.outlets.iter().any(|outlet| outlet.desk_sessions == desk_sessions);
         let gone = table.agents.iter().filter(|(_, agent)| there(agent));
         let gone: Vec<AgentId> = gone.map(|(agent, _)| *agent).collect();
         for agent in gone {
-            table.remove(agent, |outlet| outlet.front == front);
+            table.remove(agent, |outlet| outlet.desk_sessions == desk_sessions);
         }
     }
 
@@ -340,9 +341,13 @@ impl Desks {
     }
 
     /// What a parcel could not be sent for: it is lost, and the desk is owed everything.
-    pub(crate) fn unsent(&self, seat: Seat, front: NodeId) {
+    pub(crate) fn unsent(&self, seat: Seat, desk_sessions: NodeId) {
         if let Some(agent) = self.table().agents.get_mut(&seat.agent) {
-            agent.outlets.iter_mut().filter(|outlet| outlet.is_of(seat, front)).for_each(Outlet::owe_welcome);
+            agent
+                .outlets
+                .iter_mut()
+                .filter(|outlet| outlet.is_of(seat, desk_sessions))
+                .for_each(Outlet::owe_welcome);
         }
     }
 
@@ -367,9 +372,9 @@ impl Desks {
             }
             let last = outlet.ended.is_some();
             let parcel = Parcel { seat: outlet.seat, source: outlet.source, number: outlet.number, messages };
-            tracing::trace!(%agent, ?parcel, front = %outlet.front, "on its way to the desk");
+            tracing::trace!(%agent, ?parcel, desk_sessions = %outlet.desk_sessions, "on its way to the desk");
             outlet.number += 1;
-            let (to, epoch) = (outlet.front, outlet.epoch);
+            let (to, epoch) = (outlet.desk_sessions, outlet.epoch);
             if last {
                 table.remove(agent, |outlet| outlet.epoch == epoch);
             } else if let Some(queues) = watch {
@@ -420,8 +425,8 @@ impl Desks {
 }
 
 impl Outlet {
-    fn is_of(&self, seat: Seat, front: NodeId) -> bool {
-        self.front == front && self.seat.session == seat.session
+    fn is_of(&self, seat: Seat, desk_sessions: NodeId) -> bool {
+        self.desk_sessions == desk_sessions && self.seat.session == seat.session
     }
 
     fn owe_welcome(&mut self) {

@@ -22,7 +22,7 @@ pub(crate) enum Silence {
 struct Lease {
     heard_us: u64,
     /// The node that carries the desk, once it is known.
-    front: Option<NodeId>,
+    desk_sessions: Option<NodeId>,
     silence: Silence,
     /// When it is looked at next.
     look_us: u64,
@@ -111,18 +111,18 @@ impl Leases {
     }
 
     /// A desk was heard of, at this node.
-    pub(crate) fn heard(&self, agent: AgentId, epoch: Epoch, front: NodeId, now_us: u64) {
+    pub(crate) fn heard(&self, agent: AgentId, epoch: Epoch, desk_sessions: NodeId, now_us: u64) {
         if let Some(lease) = self.table().leases.get_mut(&Desk { agent, epoch }) {
             lease.heard_us = now_us;
-            lease.front = Some(front);
+            lease.desk_sessions = Some(desk_sessions);
             lease.silence = Silence::Agent;
         }
     }
 
     /// A node disappeared: its desks get a whole lease to come elsewhere.
-    pub(crate) fn front_lost(&self, front: NodeId, now_us: u64) {
+    pub(crate) fn front_lost(&self, desk_sessions: NodeId, now_us: u64) {
         for lease in self.table().leases.values_mut() {
-            if lease.front == Some(front) {
+            if lease.desk_sessions == Some(desk_sessions) {
                 lease.heard_us = now_us;
                 lease.silence = Silence::Node;
             }
@@ -174,7 +174,7 @@ impl Table {
         }
         let first = self.looks.is_empty();
         let look_us = now_us + lease_us;
-        let lease = Lease { heard_us: now_us, front: None, silence: Silence::Agent, look_us };
+        let lease = Lease { heard_us: now_us, desk_sessions: None, silence: Silence::Agent, look_us };
         self.leases.insert(desk, lease);
         self.looks.insert((look_us, desk));
         first

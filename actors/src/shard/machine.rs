@@ -11,7 +11,7 @@ use crate::events::EventStore;
 use crate::injected_bugs::{Seeded, SeededBug};
 use crate::metrics::{Outlet, Recorder};
 use crate::wire::ShardAnswer;
-use crate::{Applied, EngineConfig, Probe, Spot};
+use crate::{Applied, EngineConfig, Observer, ReplicaPosition};
 use consensus::env::SharedClock;
 use consensus::{Batch, BatchPosition, NodeId, StateMachine};
 use futures::FutureExt;
@@ -19,7 +19,7 @@ use futures::future::BoxFuture;
 use routing::command::{Desk, MovePart, TransferTarget};
 use routing::entry::Request;
 use routing::{
-    Alarm, Command, DomainId, Effects, Entry, Event, EventKind, Frozen, Leaving, LogTime, Picture,
+    Alarm, Command, DomainId, DomainSnapshot, Effects, Entry, Event, EventKind, Frozen, Leaving, LogTime,
     PlantedBug, Position, Shard, Whereabouts, feature_level,
 };
 use std::sync::{Arc, PoisonError, RwLock, RwLockReadGuard, RwLockWriteGuard};
@@ -74,8 +74,8 @@ impl SharedReplica {
     }
 
     /// A domain as it is now, to be read.
-    pub(crate) fn picture(&self, domain: DomainId, now: LogTime) -> Option<Picture> {
-        self.write().shard.picture(domain, now)
+    pub(crate) fn domain_snapshot(&self, domain: DomainId, now: LogTime) -> Option<DomainSnapshot> {
+        self.write().shard.domain_snapshot(domain, now)
     }
 
     fn write(&self) -> RwLockWriteGuard<'_, Replica> {
@@ -103,14 +103,14 @@ pub(crate) struct ShardMachine {
     clock: SharedClock,
     alarms: Alarms,
     hashes: Arc<StateHashes>,
-    probe: Option<Arc<dyn Probe>>,
+    observer: Option<Arc<dyn Observer>>,
     recorder: Option<Recorder>,
     seeded: Seeded,
     /// The highest level that this node knows.
     knows: u32,
     effects: Effects,
     /// The last index that was applied, passed or restored.
-    at: Spot,
+    at: ReplicaPosition,
 }
 
 impl ShardMachine {
@@ -124,10 +124,10 @@ impl ShardMachine {
         config: &EngineConfig,
     ) -> Self {
         let Parts { replica, events, desks, leases, subscribers, .. } = part.clone();
-        let (probe, seeded) = (config.probe.clone(), Seeded::of(config));
-        let at = Spot { node, shard: replica.read().shard.id(), index: 0, term: 0 };
-        if let Some(probe) = &probe {
-            probe.began(node, &replica.read().shard);
+        let (observer, seeded) = (config.observer.clone(), Seeded::of(config));
+        let at = ReplicaPosition { node, shard: replica.read().shard.id(), index: 0, term: 0 };
+        if let Some(observer) = &observer {
+            observer.began(node, &replica.read().shard);
         }
         let effects = Effects::default();
         let knows = config.level;
@@ -140,7 +140,7 @@ impl ShardMachine {
             clock,
             alarms,
             hashes,
-            probe,
+            observer,
             recorder: None,
             seeded,
             knows,
@@ -233,7 +233,7 @@ impl StateMachine for ShardMachine {
     fn apply(&mut self, at: BatchPosition, batch: &Batch) -> Result<Vec<Vec<u8>>, String> {
         let mut effects = std::mem::take(&mut self.effects);
         effects.clear();
-        self.at = Spot { index: at.index, term: at.term, ..self.at };
+        self.at = ReplicaPosition { index: at.index, term: at.term, ..self.at };
         let mut replica = self.replica.write();
         replica.index = Some(at.index);
         let before = replica.shard.now();
@@ -243,8 +243,8 @@ impl StateMachine for ShardMachine {
             let ordinal = u32::try_from(ordinal).unwrap_or(u32::MAX);
             let request = Request::decode(command).map_err(|error| {
                 let error = error.to_string();
-                if let Some(probe) = &self.probe {
-                    probe.undecodable(self.at, ordinal, &error);
+                if let Some(observer) = &self.observer {
+                    observer.undecodable(self.at, ordinal, &error);
                 }
                 unreadable(&error)
             })?;
@@ -259,8 +259,8 @@ impl StateMachine for ShardMachine {
             {
                 moved.push(entry.request.domain);
             }
-            if let Some(probe) = &self.probe {
-                probe.applied(&Applied {
+            if let Some(observer) = &self.observer {
+                observer.applied(&Applied {
                     node: self.at.node,
                     term: at.term,
                     entry: &entry,
@@ -289,9 +289,9 @@ impl StateMachine for ShardMachine {
         replica.size.took(batch.commands.iter().map(|command| command.len() as u64).sum());
         let (next, pending) = (replica.shard.next_deadline(), replica.shard.is_pending());
         if batch.commands.is_empty()
-            && let Some(probe) = &self.probe
+            && let Some(observer) = &self.observer
         {
-            probe.passed(self.at, &replica.shard);
+            observer.passed(self.at, &replica.shard);
         }
         if self.hashes.is_due(before, replica.shard.now()) {
             self.hashes.take(replica.shard.id(), at.index, replica.shard.freeze());
@@ -326,18 +326,18 @@ impl StateMachine for ShardMachine {
     }
 
     fn passed(&mut self, at: BatchPosition) {
-        self.at = Spot { index: at.index, term: at.term, ..self.at };
+        self.at = ReplicaPosition { index: at.index, term: at.term, ..self.at };
         let mut replica = self.replica.write();
         replica.index = Some(at.index);
-        if let Some(probe) = &self.probe {
-            probe.passed(self.at, &replica.shard);
+        if let Some(observer) = &self.observer {
+            observer.passed(self.at, &replica.shard);
         }
     }
 
     fn snapshot(&mut self) -> BoxFuture<'static, std::io::Result<Vec<u8>>> {
         let mut replica = self.replica.write();
-        if let Some(probe) = &self.probe {
-            probe.snapshot(self.at, &replica.shard);
+        if let Some(observer) = &self.observer {
+            observer.snapshot(self.at, &replica.shard);
         }
         let (then, frozen) = (replica.size.moment(), replica.shard.freeze());
         drop(replica);
@@ -374,9 +374,9 @@ impl StateMachine for ShardMachine {
         if let Some(much) = replica.size.counted(id, now, snapshot.len() as u64) {
             self.alarms.raise(much);
         }
-        self.at = Spot { index: at.index, term: at.term, ..self.at };
-        if let Some(probe) = &self.probe {
-            probe.restored(self.at, &replica.shard);
+        self.at = ReplicaPosition { index: at.index, term: at.term, ..self.at };
+        if let Some(observer) = &self.observer {
+            observer.restored(self.at, &replica.shard);
         }
         drop(replica);
         for domain in &domains {

@@ -20,5 +20,5 @@ pub(crate) use machine::{Parts, ShardMachine, SharedReplica, unreadable};
 pub(crate) use replicas::Replicas;
 pub(crate) use runtime::{Counters, ShardRuntime};
 pub(crate) use state_size::{Counting, StateSize};
-pub(crate) use subscribers::{Heard, Subscribers};
+pub(crate) use subscribers::{Subscribers, WatchUpdate};
 pub(crate) use table::ShardTable;

@@ -8,7 +8,7 @@ use crate::alarms::Alarms;
 use crate::events::EventStore;
 use crate::injected_bugs::Seeded;
 use crate::metrics::Recorder;
-use crate::{EngineConfig, Shares, StartError};
+use crate::{DomainQuotas, EngineConfig, StartError};
 use consensus::disk::SharedDisk;
 use consensus::env::SharedClock;
 use consensus::{Consensus, Group, GroupId, NodeId};
@@ -88,8 +88,8 @@ impl Replicas {
                 shard = %id, %domain, from = from.0, to = to.0,
                 "this node does not have these events, as after a snapshot from the leader: watch them at another node"
             );
-            if let Some(probe) = &self.config.probe {
-                probe.events_lacking(self.node, id, domain, (from, to));
+            if let Some(observer) = &self.config.observer {
+                observer.events_lacking(self.node, id, domain, (from, to));
             }
         }
         let stop = self.stop.child_token();
@@ -105,7 +105,7 @@ impl Replicas {
             leases,
             subscribers,
             outlet,
-            commands: Shares::new(self.commands_max),
+            commands: DomainQuotas::new(self.commands_max),
             counting: Counting::new(self.clock.clone(), self.alarms.clone()),
             counters: self.counters.clone(),
             seeded: self.seeded,
@@ -161,8 +161,8 @@ impl Replicas {
         if !consensus.close(GroupId(id.0), at).await? {
             return Ok(());
         }
-        if let Some(probe) = &self.config.probe {
-            probe.closed(self.node, id);
+        if let Some(observer) = &self.config.observer {
+            observer.closed(self.node, id);
         }
         let Some(shard) = self.table.remove(id) else { return Ok(()) };
         shard.stop.cancel();

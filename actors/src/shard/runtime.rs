@@ -5,7 +5,7 @@ use super::{Counting, Desks, Leases, SharedReplica, Subscribers};
 use crate::events::EventStore;
 use crate::injected_bugs::Seeded;
 use crate::metrics::Outlet;
-use crate::{Answer, Query, Shares};
+use crate::{Answer, DomainQuotas, Query};
 use consensus::Group;
 use routing::{LogTime, Rejected, ShardId};
 use std::sync::Arc;
@@ -23,7 +23,7 @@ pub(crate) struct ShardRuntime {
     pub(crate) subscribers: Arc<Subscribers>,
     pub(crate) outlet: Option<Arc<Outlet>>,
     /// Clients' commands that are proposed here and not yet answered.
-    pub(crate) commands: Arc<Shares>,
+    pub(crate) commands: Arc<DomainQuotas>,
     /// Counts the state where it may be too large for what a command adds.
     pub(crate) counting: Counting,
     pub(crate) counters: Arc<Counters>,

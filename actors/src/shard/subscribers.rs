@@ -18,7 +18,7 @@ struct Watched {
 }
 
 /// What a conversation's actor takes.
-pub(crate) enum Heard {
+pub(crate) enum WatchUpdate {
     /// These happened, in order.
     Events(Vec<Arc<Event>>),
     /// Too much happened, or a snapshot took its place: nothing can be told without a gap.
@@ -89,11 +89,15 @@ impl Subscribers {
         }
     }
 
-    pub(crate) fn take(&self, conversation: ConversationId) -> Heard {
+    pub(crate) fn take(&self, conversation: ConversationId) -> WatchUpdate {
         let mut watched = self.watched();
-        let Some(watched) = watched.get_mut(&conversation) else { return Heard::Events(Vec::new()) };
+        let Some(watched) = watched.get_mut(&conversation) else { return WatchUpdate::Events(Vec::new()) };
         let events = std::mem::take(&mut watched.events);
-        if watched.skipped || events.len() > EVENTS_MAX { Heard::TooMuch } else { Heard::Events(events) }
+        if watched.skipped || events.len() > EVENTS_MAX {
+            WatchUpdate::TooMuch
+        } else {
+            WatchUpdate::Events(events)
+        }
     }
 
     pub(crate) fn len(&self) -> usize {
@@ -198,13 +202,13 @@ mod tests {
         subscribers.watch(ID, actor.clone());
         subscribers.deliver(&[happened()]);
         wakes.recv().await.unwrap();
-        assert!(matches!(subscribers.take(ID), Heard::Events(events) if events.len() == 1));
+        assert!(matches!(subscribers.take(ID), WatchUpdate::Events(events) if events.len() == 1));
 
         subscribers.deliver(&[happened()]);
         wakes.recv().await.unwrap();
         machine.restore(BatchPosition { group: GroupId(1), index: 9, term: 1 }, &snapshot).unwrap();
         let heard = subscribers.take(ID);
-        assert!(matches!(heard, Heard::TooMuch), "what came before the jump is not told either");
+        assert!(matches!(heard, WatchUpdate::TooMuch), "what came before the jump is not told either");
         wakes.recv().await.unwrap();
         actor.stop(None);
     }

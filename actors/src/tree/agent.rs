@@ -1,6 +1,6 @@
 //! An agent: the other end of its desk's session, for as long as there is something to deliver.
 
-use crate::desk_delivery::{Post, Unsent};
+use crate::desk_delivery::{DeskDelivery, Unsent};
 use crate::shard::{DeskFound, Outgoing, ShardRuntime};
 use crate::{SessionEnd, SessionMessage};
 use ractor::concurrency::JoinHandle;
@@ -30,13 +30,13 @@ pub(crate) struct AgentActor;
 pub(crate) struct AgentArguments {
     pub(crate) agent: AgentId,
     pub(crate) shard: Arc<ShardRuntime>,
-    pub(crate) post: Post,
+    pub(crate) desk_delivery: DeskDelivery,
 }
 
 pub(crate) struct AgentState {
     agent: AgentId,
     shard: Arc<ShardRuntime>,
-    post: Post,
+    desk_delivery: DeskDelivery,
     rest: Option<JoinHandle<Result<(), MessagingErr<AgentMessage>>>>,
 }
 
@@ -80,7 +80,7 @@ impl AgentState {
         while let Outgoing::Parcel { to, mut parcel, last } = shard.desks.take(self.agent, desk, end_of) {
             self.say_whom_to_call(&mut parcel.messages);
             let seat = parcel.seat;
-            match self.post.send(to, parcel) {
+            match self.desk_delivery.send(to, parcel) {
                 Ok(()) => {}
                 Err(_) if last => {}
                 Err(Unsent::Full) => {
@@ -130,10 +130,10 @@ impl Actor for AgentActor {
     async fn pre_start(
         &self,
         _myself: ActorRef<AgentMessage>,
-        AgentArguments { agent, shard, post }: AgentArguments,
+        AgentArguments { agent, shard, desk_delivery }: AgentArguments,
     ) -> Result<AgentState, ActorProcessingErr> {
         shard.counters.actors.fetch_add(1, Ordering::Relaxed);
-        Ok(AgentState { agent, shard, post, rest: None })
+        Ok(AgentState { agent, shard, desk_delivery, rest: None })
     }
 
     async fn handle(

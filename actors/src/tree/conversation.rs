@@ -1,7 +1,7 @@
 //! A conversation that somebody watches: tells its watchers what happens to it, until it ends or
 //! nobody watches any more.
 
-use crate::shard::{Heard, ShardRuntime};
+use crate::shard::{ShardRuntime, WatchUpdate};
 use ractor::{Actor, ActorProcessingErr, ActorRef};
 use routing::{ConversationId, Event, EventKind};
 use std::sync::Arc;
@@ -46,7 +46,9 @@ impl Drop for ConversationState {
 impl ConversationState {
     /// Tells everybody; who does not keep up ends and begins again. False when it is all over.
     fn tell(&mut self) -> bool {
-        let Heard::Events(events) = self.shard.subscribers.take(self.conversation) else { return false };
+        let WatchUpdate::Events(events) = self.shard.subscribers.take(self.conversation) else {
+            return false;
+        };
         for event in events {
             self.watchers.retain(|watcher| watcher.try_send(event.clone()).is_ok());
             if matches!(event.kind, EventKind::Ended { .. }) {

@@ -5,7 +5,7 @@ use super::conversation::{ConversationActor, ConversationMessage, Watcher};
 use super::restarts::Restarts;
 use super::shard::{ShardActor, ShardArguments, ShardMessage};
 use crate::alarms::Alarms;
-use crate::desk_delivery::Post;
+use crate::desk_delivery::DeskDelivery;
 use crate::injected_bugs::SeededBug;
 use crate::router::Router;
 use crate::shard::ShardTable;
@@ -34,7 +34,7 @@ pub(crate) struct NodeActor;
 
 pub(crate) struct NodeArguments {
     pub(crate) shards: ShardTable,
-    pub(crate) post: Post,
+    pub(crate) desk_delivery: DeskDelivery,
     pub(crate) clock: SharedClock,
     pub(crate) alarms: Alarms,
     pub(crate) speed: u32,
@@ -64,7 +64,7 @@ impl NodeState {
         let with = ShardArguments {
             shard: shard.clone(),
             term,
-            post: self.with.post.clone(),
+            desk_delivery: self.with.desk_delivery.clone(),
             clock: self.with.clock.clone(),
             alarms: self.with.alarms.clone(),
             speed: self.with.speed,

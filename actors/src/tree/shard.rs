@@ -4,9 +4,9 @@
 use super::agent::{AgentActor, AgentArguments};
 use super::queue::QueueActor;
 use super::restarts::Restarts;
-use super::transfer_sender::{self, Carrier, carry};
+use super::transfer_sender::{self, TransferSender, carry};
 use crate::alarms::Alarms;
-use crate::desk_delivery::Post;
+use crate::desk_delivery::DeskDelivery;
 use crate::injected_bugs::SeededBug;
 use crate::router::Router;
 use crate::shard::{ShardRuntime, Silence};
@@ -72,7 +72,7 @@ pub(crate) struct ShardArguments {
     pub(crate) shard: Arc<ShardRuntime>,
     /// The term in which this node leads it. All that is proposed here rests on what was seen in it.
     pub(crate) term: u64,
-    pub(crate) post: Post,
+    pub(crate) desk_delivery: DeskDelivery,
     pub(crate) clock: SharedClock,
     pub(crate) alarms: Alarms,
     /// Log time per real time.
@@ -87,7 +87,7 @@ pub(crate) struct ShardState {
     losing: bool,
     pace_timer: Option<Timer>,
     lease_timer: Option<Timer>,
-    carrier: Carrier,
+    transfer_sender: TransferSender,
     carry_timer: Option<Timer>,
     children: BTreeMap<ActorId, Child>,
     restarts: Restarts,
@@ -188,11 +188,11 @@ impl ShardState {
         // First: whatever is applied from here on tells again.
         shard.desks.sees_outbox();
         if !shard.replica.read().shard.owes() {
-            self.carrier = Carrier::default();
+            self.transfer_sender = TransferSender::default();
             return;
         }
         let now_us = self.with.clock.monotonic_us();
-        for owed in self.carrier.take(shard, now_us) {
+        for owed in self.transfer_sender.take(shard, now_us) {
             let key = transfer_sender::key(&owed);
             let work = carry(self.with.router.clone(), shard.clone(), self.with.term, owed);
             let myself = myself.clone();
@@ -201,7 +201,7 @@ impl ShardState {
                 let _ = myself.cast(ShardMessage::Carried(key, settled));
             });
         }
-        let timer = self.carrier.next_us(now_us).map(|at_us| {
+        let timer = self.transfer_sender.next_us(now_us).map(|at_us| {
             let wait_us = at_us.saturating_sub(now_us).max(1_000);
             myself.send_after(Duration::from_micros(wait_us), || ShardMessage::Owes)
         });
@@ -217,7 +217,8 @@ impl ShardState {
         if !shard.desks.needs_actor(agent) {
             return Ok(());
         }
-        let with = AgentArguments { agent, shard: shard.clone(), post: self.with.post.clone() };
+        let with =
+            AgentArguments { agent, shard: shard.clone(), desk_delivery: self.with.desk_delivery.clone() };
         let (actor, _) = AgentActor::spawn_linked(None, AgentActor, with, myself.get_cell()).await?;
         self.children.insert(actor.get_id(), Child::Agent(agent));
         shard.desks.agent_started(agent, actor);
@@ -306,7 +307,7 @@ impl Actor for ShardActor {
             losing: false,
             pace_timer: None,
             lease_timer: None,
-            carrier: Carrier::default(),
+            transfer_sender: TransferSender::default(),
             carry_timer: None,
             children: BTreeMap::new(),
             restarts: Restarts::default(),
@@ -321,7 +322,7 @@ impl Actor for ShardActor {
         state.pace(&myself);
         state.look_at_leases(&myself);
         if state.with.shard.seeded.has(SeededBug::OutboxForgotten) {
-            state.carrier.forget(&state.with.shard, state.with.clock.monotonic_us());
+            state.transfer_sender.forget(&state.with.shard, state.with.clock.monotonic_us());
         }
         state.carry(&myself);
         Ok(())
@@ -351,7 +352,7 @@ impl Actor for ShardActor {
             }
             ShardMessage::Owes => state.carry(&myself),
             ShardMessage::Carried(key, settled) => {
-                state.carrier.carried(key, settled, state.with.clock.monotonic_us());
+                state.transfer_sender.carried(key, settled, state.with.clock.monotonic_us());
                 state.carry(&myself);
             }
             ShardMessage::WakeAgent(agent) => state.start_agent(&myself, agent).await?,
@@ -359,7 +360,7 @@ impl Actor for ShardActor {
             ShardMessage::WakeQueue(queue) => state.start_queue(&myself, queue).await?,
             ShardMessage::Farewell(to, parcel) => {
                 // If its node is gone, so is the session.
-                let _ = state.with.post.send(to, parcel);
+                let _ = state.with.desk_delivery.send(to, parcel);
             }
         }
         Ok(())

@@ -32,11 +32,11 @@ enum Try {
 
 /// What is under way. Bounded by what the domains' outboxes may hold.
 #[derive(Debug, Default)]
-pub(crate) struct Carrier {
+pub(crate) struct TransferSender {
     tries: BTreeMap<Key, Try>,
 }
 
-impl Carrier {
+impl TransferSender {
     /// Takes what may be sent now.
     pub(crate) fn take(&mut self, shard: &ShardRuntime, now_us: u64) -> Vec<Owed> {
         let log_time = LogTime(shard.group.log_time_us());
@@ -194,29 +194,29 @@ mod tests {
     #[test]
     fn one_domain_that_does_not_answer_holds_up_no_other() {
         let shard = sending(&[(2, 3 * AT_ONCE_TO_ONE), (3, 2)]);
-        let mut carrier = Carrier::default();
-        let first = carrier.pick(&shard, LogTime(1), 0);
+        let mut transfer_sender = TransferSender::default();
+        let first = transfer_sender.pick(&shard, LogTime(1), 0);
         assert_eq!((to(&first, 2), to(&first, 3)), (AT_ONCE_TO_ONE, 2));
-        assert!(carrier.pick(&shard, LogTime(1), 1_000).is_empty(), "all that may be is under way");
+        assert!(transfer_sender.pick(&shard, LogTime(1), 1_000).is_empty(), "all that may be is under way");
         // One gave up: its place goes to the next.
-        carrier.carried(key(&first[0]), false, 2_000);
-        let next = carrier.pick(&shard, LogTime(1), 2_000);
+        transfer_sender.carried(key(&first[0]), false, 2_000);
+        let next = transfer_sender.pick(&shard, LogTime(1), 2_000);
         assert_eq!((next.len(), to(&next, 2)), (1, 1));
         assert_ne!(key(&next[0]), key(&first[0]));
-        assert_eq!(carrier.next_us(2_000), Some(2_000 + PAUSE_FIRST_US));
+        assert_eq!(transfer_sender.next_us(2_000), Some(2_000 + PAUSE_FIRST_US));
     }
 
     #[test]
     fn what_was_not_answered_is_sent_again_ever_less_often() {
         let shard = sending(&[(2, 1)]);
-        let mut carrier = Carrier::default();
+        let mut transfer_sender = TransferSender::default();
         let (mut now_us, mut pauses) = (0, Vec::new());
         for _ in 0..9 {
-            let taken = carrier.pick(&shard, LogTime(1), now_us);
+            let taken = transfer_sender.pick(&shard, LogTime(1), now_us);
             assert_eq!(taken.len(), 1);
-            carrier.carried(key(&taken[0]), false, now_us);
-            let next_us = carrier.next_us(now_us).expect("waits");
-            assert!(carrier.pick(&shard, LogTime(1), next_us - 1).is_empty());
+            transfer_sender.carried(key(&taken[0]), false, now_us);
+            let next_us = transfer_sender.next_us(now_us).expect("waits");
+            assert!(transfer_sender.pick(&shard, LogTime(1), next_us - 1).is_empty());
             pauses.push(next_us - now_us);
             now_us = next_us;
         }
@@ -230,17 +230,21 @@ mod tests {
     fn many_that_fail_at_once_keep_their_pauses() {
         let many = 3 * AT_ONCE_TO_ONE;
         let shard = sending(&[(2, many)]);
-        let mut carrier = Carrier::default();
+        let mut transfer_sender = TransferSender::default();
         let mut pause_us = PAUSE_FIRST_US;
         for time_us in [0, 1_000_000, 2_000_000, 3_000_000] {
             // All are due at once, and go in turns.
             for turn in 0..3 {
-                let taken = carrier.pick(&shard, LogTime(1), time_us);
+                let taken = transfer_sender.pick(&shard, LogTime(1), time_us);
                 assert_eq!(taken.len(), AT_ONCE_TO_ONE, "turn {turn} at {time_us}");
-                taken.iter().for_each(|owed| carrier.carried(key(owed), false, time_us));
+                taken.iter().for_each(|owed| transfer_sender.carried(key(owed), false, time_us));
             }
-            assert!(carrier.pick(&shard, LogTime(1), time_us).is_empty(), "each once");
-            assert_eq!(carrier.next_us(time_us), Some(time_us + pause_us), "the shortest pause of all");
+            assert!(transfer_sender.pick(&shard, LogTime(1), time_us).is_empty(), "each once");
+            assert_eq!(
+                transfer_sender.next_us(time_us),
+                Some(time_us + pause_us),
+                "the shortest pause of all"
+            );
             pause_us *= 2;
         }
     }
@@ -248,11 +252,11 @@ mod tests {
     #[test]
     fn what_is_settled_by_somebody_else_leaves_nothing_to_wake_for() {
         let shard = sending(&[(2, 1)]);
-        let mut carrier = Carrier::default();
-        let taken = carrier.pick(&shard, LogTime(1), 0);
-        carrier.carried(key(&taken[0]), false, 0);
+        let mut transfer_sender = TransferSender::default();
+        let taken = transfer_sender.pick(&shard, LogTime(1), 0);
+        transfer_sender.carried(key(&taken[0]), false, 0);
         let empty = sending(&[]);
-        assert!(carrier.pick(&empty, LogTime(1), PAUSE_FIRST_US).is_empty());
-        assert_eq!(carrier.next_us(0), None);
+        assert!(transfer_sender.pick(&empty, LogTime(1), PAUSE_FIRST_US).is_empty());
+        assert_eq!(transfer_sender.next_us(0), None);
     }
 }

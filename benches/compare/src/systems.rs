@@ -1,6 +1,6 @@
 //! The systems, and the programs that they need.
 
-use crate::cluster::{self, Shape, Way};
+use crate::cluster::{self, Shape, Transport};
 use crate::load::Callers;
 use crate::peers::postgres;
 use crate::peers::redis::{self, Setup};
@@ -90,8 +90,8 @@ impl System {
     /// Starts its servers with all agents free, and connects `count` callers.
     pub async fn start(self, program: &Path, servers: &mut Servers, count: usize) -> Result<Callers> {
         let share = (std::thread::available_parallelism()?.get() / 3).max(1);
-        let three = Shape { nodes: 3, threads: Some(share), way: Way::Leader };
-        let spread = Shape { way: Way::Spread, ..three };
+        let three = Shape { nodes: 3, threads: Some(share), way: Transport::Leader };
+        let spread = Shape { way: Transport::Spread, ..three };
         match self {
             Self::RedisReplicas => redis::start(program, servers, count, Setup::Replicas).await,
             Self::RedisPipelined => redis::start(program, servers, count, Setup::Pipelined).await,
@@ -107,7 +107,7 @@ impl System {
                 cluster::start(program, servers, count, Shape { threads: None, ..spread }).await
             }
             Self::ThreeUnary => {
-                cluster::start(program, servers, count, Shape { way: Way::Unary, ..three }).await
+                cluster::start(program, servers, count, Shape { way: Transport::Unary, ..three }).await
             }
             Self::OneNode => {
                 cluster::start(program, servers, count, Shape { nodes: 1, threads: None, ..three }).await

@@ -11,7 +11,7 @@ const PAGE: usize = 256;
 
 /// Prints what a picture of a domain costs.
 #[derive(Debug, Parser)]
-#[command(name = "picture")]
+#[command(name = "domain_snapshot")]
 struct Arguments {
     /// Agents, several sizes separated by commas.
     #[arg(long, value_delimiter = ',', default_values_t = [1_000, 10_000, 100_000])]
@@ -53,7 +53,7 @@ fn main() {
 
 fn measure(shard: &mut Shard) -> [Duration; 4] {
     let began = Instant::now();
-    let copy = shard.picture(DOMAIN, shard.now()).expect("the domain");
+    let copy = shard.domain_snapshot(DOMAIN, shard.now()).expect("the domain");
     let copied = began.elapsed();
     let began = Instant::now();
     let views = shard.view(DOMAIN);

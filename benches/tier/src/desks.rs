@@ -19,7 +19,7 @@ use tokio_tungstenite::{MaybeTlsStream, WebSocketStream};
 const SIGNING_ON_AT_ONCE: usize = 32;
 
 /// A message that has reached a desk.
-pub struct Shown {
+pub struct DeliveredMessage {
     pub message: Value,
     pub at: Instant,
 }
@@ -75,14 +75,14 @@ impl Desk {
         Ok(Self { socket, commands, inbox: site.staff(number).await? })
     }
 
-    async fn run(self, reads: Reads, screens: mpsc::Sender<Shown>) -> Result<()> {
+    async fn run(self, reads: Reads, screens: mpsc::Sender<DeliveredMessage>) -> Result<()> {
         let hints = Arc::clone(&self.socket.hints);
         tokio::try_join!(reads.follow(self.inbox, &hints), work(self.socket, self.commands, screens))?;
         Ok(())
     }
 }
 
-async fn work(mut socket: Socket, mut commands: Http, screens: mpsc::Sender<Shown>) -> Result<()> {
+async fn work(mut socket: Socket, mut commands: Http, screens: mpsc::Sender<DeliveredMessage>) -> Result<()> {
     let state = socket.until(|news| news["offers"][0].is_object()).await?;
     let accept = json!({ "epoch": state["epoch"], "offer": state["offers"][0]["id"] });
     commands.post("/api/AgentDesk/Accept", accept).await?;
@@ -92,7 +92,7 @@ async fn work(mut socket: Socket, mut commands: Http, screens: mpsc::Sender<Show
         let news = socket.until(|news| news["messages"][0].is_object()).await?;
         let messages = news["messages"].as_array().context("no messages")?;
         for message in messages {
-            screens.send(Shown { message: message.clone(), at: Instant::now() }).await?;
+            screens.send(DeliveredMessage { message: message.clone(), at: Instant::now() }).await?;
         }
         let last = &messages[messages.len() - 1]["number"];
         socket.send(json!({ "type": "seen", "conversation": conversation, "number": last })).await?;
@@ -103,8 +103,8 @@ async fn work(mut socket: Socket, mut commands: Http, screens: mpsc::Sender<Show
 pub struct Desks {
     pub reads: Reads,
     running: JoinSet<Result<()>>,
-    screens: mpsc::Sender<Shown>,
-    shown: mpsc::Receiver<Shown>,
+    screens: mpsc::Sender<DeliveredMessage>,
+    shown: mpsc::Receiver<DeliveredMessage>,
 }
 
 impl Desks {
@@ -134,7 +134,7 @@ impl Desks {
         self.running.try_join_next().unwrap_or(Ok(Ok(())))?
     }
 
-    pub async fn next_shown(&mut self) -> Result<Shown> {
+    pub async fn next_shown(&mut self) -> Result<DeliveredMessage> {
         self.check()?;
         timeout(PATIENCE, self.shown.recv()).await.ok().flatten().context("a message never reached its desk")
     }

@@ -22,7 +22,7 @@ pub struct Lost {
 
 /// What became of conversations that went between domains.
 #[derive(Debug, Default, PartialEq, Eq)]
-pub struct Crossed {
+pub struct TransferOutcomes {
     /// All that were acknowledged.
     pub travellers: usize,
     /// Those that are in another domain.
@@ -104,7 +104,11 @@ pub async fn judge(
 ///
 /// # Errors
 /// When no node has them all, or there is a hole.
-pub async fn judge_crossings(client: &Client, nodes: usize, crossing: &Transfers) -> anyhow::Result<Crossed> {
+pub async fn judge_crossings(
+    client: &Client,
+    nodes: usize,
+    crossing: &Transfers,
+) -> anyhow::Result<TransferOutcomes> {
     let until = Instant::now() + SETTLE_MAX;
     loop {
         let mut ledger = Ledger::default();
@@ -116,7 +120,7 @@ pub async fn judge_crossings(client: &Client, nodes: usize, crossing: &Transfers
             let wrong = |one: &crate::loads::transfers::Transfer| {
                 Some((one.conversation.clone(), ledger.judge(one)?))
             };
-            Crossed {
+            TransferOutcomes {
                 travellers: seen.travellers.len(),
                 moved: ledger.moved(),
                 left: seen.travellers.iter().filter(|one| one.left).count(),

@@ -37,7 +37,7 @@ impl Policy {
 
 /// What became of held conversations.
 #[derive(Debug, Default, PartialEq, Eq)]
-pub struct Judged {
+pub struct LeaseOutcomes {
     /// They stayed with their agents.
     pub kept: usize,
     /// They waited again.
@@ -48,9 +48,9 @@ pub struct Judged {
     pub wrong: Vec<String>,
 }
 
-impl Judged {
+impl LeaseOutcomes {
     /// With another domain's.
-    pub fn and(mut self, other: Judged) -> Self {
+    pub fn and(mut self, other: LeaseOutcomes) -> Self {
         self.kept += other.kept;
         self.requeued += other.requeued;
         self.closed += other.closed;
@@ -70,10 +70,10 @@ struct Orphan {
 }
 
 /// Judges a domain by its events, in order.
-pub fn judge(policy: Policy, events: &[v1::Event]) -> Judged {
+pub fn judge(policy: Policy, events: &[v1::Event]) -> LeaseOutcomes {
     let mut owners: BTreeMap<&str, &str> = BTreeMap::new();
     let mut orphans: BTreeMap<&str, Orphan> = BTreeMap::new();
-    let mut judged = Judged::default();
+    let mut judged = LeaseOutcomes::default();
     for event in events {
         let (conversation, agent, at_us) = (event.conversation.as_str(), event.agent.as_str(), event.at_us);
         match event.r#type.as_str() {
@@ -142,7 +142,7 @@ fn grace_us() -> u64 {
     u64::try_from(GRACE.as_micros()).unwrap_or(u64::MAX)
 }
 
-fn settle(policy: Policy, conversation: &str, orphan: &Orphan, judged: &mut Judged) {
+fn settle(policy: Policy, conversation: &str, orphan: &Orphan, judged: &mut LeaseOutcomes) {
     let became = orphan.done.map_or(Policy::Keep, |(_, became)| became);
     if became != policy {
         judged.wrong.push(format!("{conversation} of {}: {became:?}, not {policy:?}", orphan.agent));
@@ -182,7 +182,7 @@ mod tests {
     }
 
     /// An agent has a conversation, its lease is lost at 10 s, then this.
-    fn then(policy: Policy, rest: &[v1::Event]) -> Judged {
+    fn then(policy: Policy, rest: &[v1::Event]) -> LeaseOutcomes {
         let mut events = vec![event(1, "assigned", "c", "a"), event(10, "lease_lost", "", "a")];
         events.extend_from_slice(rest);
         judge(policy, &events)
@@ -192,16 +192,19 @@ mod tests {
     fn each_policy_is_kept() {
         let back = event(30, "session_opened", "", "a");
         let kept = then(Policy::Keep, std::slice::from_ref(&back));
-        assert_eq!(kept, Judged { kept: 1, ..Judged::default() });
+        assert_eq!(kept, LeaseOutcomes { kept: 1, ..LeaseOutcomes::default() });
         let requeued = [
             event(15, "released", "c", "a"),
             event(15, "waiting", "c", ""),
             back.clone(),
             event(31, "assigned", "c", "b"),
         ];
-        assert_eq!(then(Policy::Requeue, &requeued), Judged { requeued: 1, ..Judged::default() });
+        assert_eq!(
+            then(Policy::Requeue, &requeued),
+            LeaseOutcomes { requeued: 1, ..LeaseOutcomes::default() }
+        );
         let closed = [event(15, "ended", "c", "a"), back];
-        assert_eq!(then(Policy::Close, &closed), Judged { closed: 1, ..Judged::default() });
+        assert_eq!(then(Policy::Close, &closed), LeaseOutcomes { closed: 1, ..LeaseOutcomes::default() });
         assert_eq!(then(Policy::Keep, &[]).kept, 1, "it does not come back at all");
     }
 

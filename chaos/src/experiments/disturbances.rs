@@ -4,7 +4,7 @@ use crate::checks::cluster::{settled, state};
 use crate::checks::{acknowledged_work, offer_gaps};
 use crate::connection::{self, Place};
 use crate::experiments::nodes::{self, Nodes};
-use crate::experiments::options::Setting;
+use crate::experiments::options::Options;
 use crate::faults::lag::{self, Behind};
 use crate::faults::members::{self, Joined};
 use crate::faults::moves;
@@ -77,7 +77,7 @@ fn quiet(probe: &Probe, began: Instant, rest: Duration) -> Option<Duration> {
 ///
 /// # Errors
 /// When it could not be tried.
-pub async fn run(setting: &Setting, what: Kind) -> anyhow::Result<bool> {
+pub async fn run(setting: &Options, what: Kind) -> anyhow::Result<bool> {
     let count = usize::try_from(setting.nodes).unwrap_or(usize::MAX);
     let to = nodes::binary(setting.centralita.clone())?;
     let first =

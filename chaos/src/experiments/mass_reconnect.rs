@@ -3,11 +3,11 @@
 
 use crate::checks::acknowledged_work;
 use crate::checks::cluster::settled;
-use crate::checks::lost_leases::{self, GRACE, Judged, Policy};
+use crate::checks::lost_leases::{self, GRACE, LeaseOutcomes, Policy};
 use crate::checks::offer_gaps::{self, percentile};
 use crate::connection::{self, Client, Place};
 use crate::experiments::nodes::Nodes;
-use crate::experiments::options::Setting;
+use crate::experiments::options::Options;
 use crate::loads::domains::{self, Domain};
 use crate::loads::probe::Probe;
 use crate::loads::stop::Stop;
@@ -18,7 +18,7 @@ use indicatif::ProgressBar;
 use proto::v1;
 use proto::v1::agent_desk_client::AgentDeskClient;
 use proto::v1::desk_request::Message as Ask;
-use proto::v1::desk_response::Message as Told;
+use proto::v1::desk_response::Message as DeskMessage;
 use proto::v1::notice::Notice as Kind;
 use proto::v1::routing_client::RoutingClient;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
@@ -147,21 +147,23 @@ impl Desk {
             let Some(told) = told else { return Ok(()) };
             *resume = Some((told.cursor, resume.map_or(0, |(_, epoch)| epoch)));
             match told.message {
-                Some(Told::Welcome(welcome)) => {
+                Some(DeskMessage::Welcome(welcome)) => {
                     *resume = Some((welcome.cursor, welcome.epoch));
                     let held = welcome.agent.as_ref().map_or(0, |agent| agent.holdings.len());
                     self.seen().welcomed = Some((Instant::now(), welcome.epoch, held));
                     until = Instant::now() + OPEN_MAX * 10;
                     to.send(available()).await.map_err(full)?;
                 }
-                Some(Told::Notice(v1::Notice { notice: Some(Kind::Offered(offered)), .. })) => {
+                Some(DeskMessage::Notice(v1::Notice { notice: Some(Kind::Offered(offered)), .. })) => {
                     let accept =
                         v1::AcceptRequest { mutation: mutation(), offer: offered.id, ..Default::default() };
                     to.send(v1::DeskRequest { tag: 1, message: Some(Ask::Accept(accept)) })
                         .await
                         .map_err(full)?;
                 }
-                Some(Told::Reply(v1::Reply { result: Some(v1::reply::Result::Accepted(_)), .. })) => {
+                Some(DeskMessage::Reply(v1::Reply {
+                    result: Some(v1::reply::Result::Accepted(_)), ..
+                })) => {
                     self.seen().accepted += 1;
                 }
                 _ => {}
@@ -182,7 +184,7 @@ fn available() -> v1::DeskRequest {
 ///
 /// # Errors
 /// When it could not be tried.
-pub async fn run(setting: &Setting, crowd: &Crowd) -> anyhow::Result<bool> {
+pub async fn run(setting: &Options, crowd: &Crowd) -> anyhow::Result<bool> {
     let Crowd { desks, holding, cut_off, late } = *crowd;
     ensure!(setting.nodes > 1, "a desk needs another node to go to: at least two");
     ensure!(setting.domains > setting.probed, "the desks are in domains that are not probed: more domains");
@@ -247,7 +249,7 @@ pub async fn run(setting: &Setting, crowd: &Crowd) -> anyhow::Result<bool> {
     nodes.run(0)?;
     settled(&alive, SETTLE_MAX).await.context("the cluster in the end")?;
     // Before they go home: that loses leases too.
-    let mut judged = Judged::default();
+    let mut judged = LeaseOutcomes::default();
     if late {
         for (number, domain) in crowded.iter().enumerate() {
             let events = acknowledged_work::record(&client, count, &domain.id).await?;
@@ -288,8 +290,8 @@ pub async fn run(setting: &Setting, crowd: &Crowd) -> anyhow::Result<bool> {
 }
 
 /// What became of what late agents held.
-fn tell(judged: &Judged) {
-    let Judged { kept, requeued, closed, wrong } = judged;
+fn tell(judged: &LeaseOutcomes) {
+    let LeaseOutcomes { kept, requeued, closed, wrong } = judged;
     println!(
         "of agents who came back too late: {kept} conversations kept, {requeued} queued again, {closed} closed; {} not as \
          their domains say",

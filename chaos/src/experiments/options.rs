@@ -5,7 +5,7 @@ use std::path::PathBuf;
 /// The cluster and its load.
 #[derive(Debug, Clone, clap::Parser)]
 #[command(about = None, long_about = None)]
-pub struct Setting {
+pub struct Options {
     /// The count of nodes.
     #[arg(long, default_value_t = 5, value_parser = clap::value_parser!(u64).range(1..=9))]
     pub nodes: u64,

@@ -2,7 +2,7 @@
 
 use super::duration::Hold;
 use super::mesh::{self, Placement};
-use crate::cleanup::Guard;
+use crate::cleanup::CleanupGuard;
 use crate::kubernetes::{Kubectl, List, Namespace, Object};
 use crate::scenario::{Action, Fault};
 use anyhow::{Context, Result, ensure};
@@ -74,7 +74,7 @@ pub async fn play(namespace: &Namespace, fault: &Fault, hold: &Hold) -> Result<(
 async fn apply(kubectl: &Kubectl, resource: &Value, hold: &Hold) -> Result<()> {
     let text = |pointer| resource.pointer(pointer).and_then(Value::as_str).unwrap_or_default();
     let name = format!("{}.chaos-mesh.org/{}", text("/kind").to_lowercase(), text("/metadata/name"));
-    let guard = Guard::new(&kubectl.command(&["delete", &name]))?;
+    let guard = CleanupGuard::new(&kubectl.command(&["delete", &name]))?;
     let played = async {
         kubectl.send(&["create", "--filename=-"], resource).await?;
         let patience = format!("--timeout={}s", mesh::INJECTION_MAX.as_secs());
@@ -128,7 +128,7 @@ async fn drain(kubectl: &Kubectl, pods: &[Object], hold: &Hold) -> Result<()> {
     let played = async {
         for machine in &machines {
             let undo = ["patch", "node", machine, "--type=json", &guarded_uncordon(&kubectl.namespace)];
-            guards.push(Guard::new(&kubectl.command(&undo))?);
+            guards.push(CleanupGuard::new(&kubectl.command(&undo))?);
             kubectl.run(&["patch", "node", machine, &close]).await?;
         }
         evict_during(kubectl, names(pods), hold).await

@@ -7,7 +7,7 @@ use client::mutation;
 use proto::v1;
 use proto::v1::agent_desk_client::AgentDeskClient;
 use proto::v1::desk_request::Message as Ask;
-use proto::v1::desk_response::Message as Told;
+use proto::v1::desk_response::Message as DeskMessage;
 use proto::v1::notice::Notice as Kind;
 use proto::v1::routing_client::RoutingClient;
 use simulator::centre::Timed;
@@ -196,13 +196,13 @@ impl Probe {
             let epoch = resume.map_or(0, |(_, epoch)| epoch);
             *resume = Some((told.cursor, epoch));
             match told.message {
-                Some(Told::Welcome(welcome)) => {
+                Some(DeskMessage::Welcome(welcome)) => {
                     *resume = Some((welcome.cursor, welcome.epoch));
                     for view in welcome.agent.iter().flat_map(|agent| &agent.offers) {
                         self.offered(&view.id, known);
                     }
                 }
-                Some(Told::Notice(v1::Notice { notice: Some(Kind::Offered(offered)), .. })) => {
+                Some(DeskMessage::Notice(v1::Notice { notice: Some(Kind::Offered(offered)), .. })) => {
                     self.offered(&offered.id, known);
                 }
                 _ => {}

@@ -16,7 +16,7 @@ pub use network::{Effect, Rule};
 
 pub use prometheus::is_shipped;
 
-use crate::cleanup::Guard;
+use crate::cleanup::CleanupGuard;
 use crate::scenario::{Layout, Member, Span};
 use addresses::Addresses;
 use anyhow::{Context, Result};
@@ -54,7 +54,7 @@ pub struct Machine {
     logs: PathBuf,
     folder: TempDir,
     /// Removes the folder after a crash of the kit.
-    _guard: Guard,
+    _guard: CleanupGuard,
 }
 
 impl Machine {

@@ -9,7 +9,7 @@ use super::preload::Controls;
 use super::process::{self, Launch, Process};
 use super::{Host, Machine, prometheus};
 use crate::checks::cluster;
-use crate::cleanup::Guard;
+use crate::cleanup::CleanupGuard;
 use crate::connection::{self, Access};
 use crate::loads::domains;
 use crate::scenario::{Layout, Member};
@@ -66,7 +66,7 @@ impl Machine {
         std::fs::create_dir_all(&logs)?;
         let addresses = Addresses::of_this_process();
         Ok(Self {
-            _guard: Guard::new(std::process::Command::new("rm").arg("-rf").arg(folder.path()))?,
+            _guard: CleanupGuard::new(std::process::Command::new("rm").arg("-rf").arg(folder.path()))?,
             network: Network::new(
                 layout.members().map(|member| (addresses.host(member).into(), member)).collect(),
             ),

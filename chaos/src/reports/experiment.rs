@@ -1,8 +1,8 @@
 //! The figures of an experiment.
 
-use crate::checks::acknowledged_work::{Crossed, Lost};
+use crate::checks::acknowledged_work::{Lost, TransferOutcomes};
 use crate::checks::offer_gaps::percentile;
-use crate::experiments::options::Setting;
+use crate::experiments::options::Options;
 use crate::faults::lag::Behind;
 use crate::faults::members::Joined;
 use crate::loads::probe::Probe;
@@ -46,7 +46,7 @@ pub struct Report {
     connects: u64,
     behind: Option<Behind>,
     joined: Option<Joined>,
-    crossed: Option<Crossed>,
+    crossed: Option<TransferOutcomes>,
     moved: Vec<Duration>,
 }
 
@@ -56,7 +56,7 @@ fn ms(duration: Option<Duration>) -> f64 {
 
 impl Report {
     /// Of these disturbances; domains are added.
-    pub fn new(setting: &Setting, disturbances: Vec<Disturbance>) -> Self {
+    pub fn new(setting: &Options, disturbances: Vec<Disturbance>) -> Self {
         Self {
             nodes: setting.nodes,
             shards: setting.shards,
@@ -95,7 +95,7 @@ impl Report {
     }
 
     /// Adds what went between domains.
-    pub fn crossed(&mut self, crossing: &Transfers, crossed: Crossed) {
+    pub fn crossed(&mut self, crossing: &Transfers, crossed: TransferOutcomes) {
         let seen = crossing.seen();
         self.skipped += seen.skipped;
         for why in &seen.failed {
@@ -126,7 +126,7 @@ impl Report {
     }
 
     /// Nothing lost, no call failed, gaps in their bounds, and something was measured at all.
-    pub fn is_good(&self, setting: &Setting) -> bool {
+    pub fn is_good(&self, setting: &Options) -> bool {
         let led = self.sorted(|one| &one.led_there);
         let within =
             |share: f64, most: Option<f64>| most.is_none_or(|most| ms(percentile(&led, share)) <= most);
@@ -268,7 +268,7 @@ impl Report {
                 ms(self.moved.last().copied())
             );
         }
-        if let Some(Crossed { travellers, moved, left, wrong }) = &self.crossed {
+        if let Some(TransferOutcomes { travellers, moved, left, wrong }) = &self.crossed {
             println!(
                 "{travellers} conversations set out for another domain: {moved} are there, {} are where they were; {left} \
                  customers left; {} are in none, in two, or otherwise wrong",
@@ -296,7 +296,7 @@ mod tests {
 
     /// The verdict of a run whose report is changed so, with a bound of 800 ms at the median.
     fn good(change: impl FnOnce(&mut Report)) -> bool {
-        let setting = Setting::parse_from(["rolling", "--p50-max-ms", "800"]);
+        let setting = Options::parse_from(["rolling", "--p50-max-ms", "800"]);
         let led_there = [100, 700, 900].map(Duration::from_millis).to_vec();
         let one =
             Disturbance { node: 1, shards_led: 3, led_there, elsewhere: Vec::new(), before: Vec::new() };
@@ -314,7 +314,7 @@ mod tests {
         assert!(!good(|report| report.disturbances[0].led_there[1] = Duration::from_millis(801)));
         assert!(!good(|report| report.disturbances.clear()));
         assert!(!good(|report| report.offers = 0));
-        let crossed = |moved, wrong| Some(Crossed { travellers: 9, moved, left: 3, wrong });
+        let crossed = |moved, wrong| Some(TransferOutcomes { travellers: 9, moved, left: 3, wrong });
         assert!(good(|report| report.crossed = crossed(5, Vec::new())));
         assert!(!good(|report| report.crossed = crossed(5, vec![("conv_1_1".to_owned(), Wrong::Lost)])));
         assert!(!good(|report| report.crossed = crossed(0, Vec::new())), "none has moved: nothing was tried");

@@ -31,7 +31,7 @@ pub struct Run {
     #[arg(long, requires = "namespace", help_heading = "Kubernetes")]
     pub context: Option<String>,
     #[command(flatten)]
-    pub installation: Installation,
+    pub installation: InstallationArgs,
 }
 
 #[derive(Debug, clap::Args)]
@@ -46,7 +46,7 @@ pub struct Watch {
     #[arg(long, value_name = "FOLDER")]
     pub report: Option<PathBuf>,
     #[command(flatten)]
-    pub installation: Installation,
+    pub installation: InstallationArgs,
 }
 
 #[derive(Debug, clap::Args)]
@@ -62,7 +62,7 @@ pub struct Clean {
 /// Variables are read by hand, since a run on one machine ignores them, but refuses the flags.
 #[derive(Debug, clap::Args)]
 #[command(about = None, long_about = None, next_help_heading = "Your installation")]
-pub struct Installation {
+pub struct InstallationArgs {
     /// The nodes, as HOST:PORT, separated by commas [env: CENTRALITA_TARGET].
     #[arg(long, value_name = "ADDRESS", value_delimiter = ',')]
     target: Vec<String>,
@@ -94,7 +94,7 @@ fn duration(text: &str) -> Result<Duration, String> {
     (duration <= RUN_MAX).then_some(duration).ok_or_else(|| "must be 6h or less".to_owned())
 }
 
-impl Installation {
+impl InstallationArgs {
     pub fn is_given(&self) -> bool {
         let has_addresses = !(self.target.is_empty() && self.urls.is_empty() && self.public_urls.is_empty());
         has_addresses || self.link.is_some() || self.prometheus.is_some()

@@ -1,6 +1,6 @@
 //! The checks of a verdict.
 
-use super::runner::{Course, Halt};
+use super::runner::{Halt, RunLog};
 use crate::checks::alerts::State;
 use crate::checks::durability::{self, Work};
 use crate::reports::text::{self, seconds};
@@ -21,24 +21,24 @@ fn unread(name: &'static str, error: &anyhow::Error) -> Check {
     Check::of(name, "not judged", vec![format!("the installation has not answered in the end: {error:#}")])
 }
 
-pub fn course(course: &Course) -> Check {
-    let finding = course.halt.as_ref().map(|halt| match halt {
+pub fn run_log(run_log: &RunLog) -> Check {
+    let finding = run_log.halt.as_ref().map(|halt| match halt {
         Halt::Interrupted => "it was interrupted".to_owned(),
         Halt::Aborted(reason) => format!("it was aborted: {reason}"),
         Halt::Failed(reason) => reason.clone(),
     });
     Check::of(
         "the run ends as planned",
-        format!("faults played: {}", course.played.len()),
+        format!("faults played: {}", run_log.injected.len()),
         Vec::from_iter(finding),
     )
 }
 
-pub fn steady_state(course: &Course) -> Check {
+pub fn steady_state(run_log: &RunLog) -> Check {
     const NAME: &str = "the steady state returns";
-    match course.halt {
+    match run_log.halt {
         Some(_) => Check::skipped(NAME, "the run has ended early"),
-        None => Check::of(NAME, "members, offers and messages", Vec::from_iter(course.unsteady.clone())),
+        None => Check::of(NAME, "members, offers and messages", Vec::from_iter(run_log.unsteady.clone())),
     }
 }
 
@@ -126,16 +126,16 @@ pub struct Answers<'a> {
     pub messages: &'a [Timed],
 }
 
-pub fn durability(course: &Course, layout: &Layout, answers: &Answers) -> Check {
+pub fn durability(run_log: &RunLog, layout: &Layout, answers: &Answers) -> Check {
     const NAME: &str = "no answer comes before its sync";
     let (mut judged, mut findings) = (0, Vec::new());
-    for played in &course.played {
-        for (work, delay) in durability::delayed(played.fault, layout) {
+    for injected in &run_log.injected {
+        for (work, delay) in durability::delayed(injected.fault, layout) {
             let (times, noun) = match work {
                 Work::Calls => (answers.calls, "calls"),
                 Work::Messages => (answers.messages, "messages"),
             };
-            let times = durability::within(times, &played.in_force);
+            let times = durability::within(times, &injected.in_force);
             judged += times.len();
             if let Some(quickest) = times.iter().min().filter(|quickest| **quickest < delay) {
                 findings.push(format!(
@@ -143,7 +143,7 @@ pub fn durability(course: &Course, layout: &Layout, answers: &Answers) -> Check 
                     times.iter().filter(|time| **time < delay).count(),
                     times.len(),
                     seconds(quickest.as_secs_f64()),
-                    played.fault,
+                    injected.fault,
                 ));
             }
         }

@@ -1,7 +1,7 @@
 //! The figures of a run: the cost of each fault, and the series of the time line.
 
-use super::installation::Ground;
-use super::runner::Course;
+use super::installation::Installation;
+use super::runner::RunLog;
 use crate::checks::alerts::{Activity, Prometheus, State};
 use crate::checks::timeline::{self, Cause, Timeline};
 use crate::reports::verdict::{Alert, Impact, Response, Sample, Trouble};
@@ -17,8 +17,8 @@ const CLOSE: Duration = Duration::from_millis(100);
 
 pub struct Evidence<'a> {
     pub plan: &'a Plan,
-    pub ground: &'a Ground,
-    pub course: &'a Course<'a>,
+    pub installation: &'a Installation,
+    pub run_log: &'a RunLog<'a>,
     pub timeline: &'a Timeline,
     pub prometheus: Option<&'a Prometheus>,
     pub activity: &'a [Activity],
@@ -37,13 +37,13 @@ struct Episode<'a> {
 
 impl Evidence<'_> {
     fn seconds(&self, moment: Instant) -> f64 {
-        let zero = self.course.zero;
+        let zero = self.run_log.zero;
         rounded(moment - zero) - rounded(zero - moment)
     }
 
     fn episodes(&self) -> Vec<Episode<'_>> {
-        if let Ground::Watched = self.ground {
-            let troubles = self.timeline.troubles(&self.plan.steady, self.course.zero);
+        if let Installation::Watched = self.installation {
+            let troubles = self.timeline.troubles(&self.plan.steady, self.run_log.zero);
             let periods = troubles.into_iter().map(|trouble| trouble.period);
             let episode = |period: Range<Instant>| Episode {
                 title: format!("disturbance at {:.0} s", self.seconds(period.start)),
@@ -55,15 +55,15 @@ impl Evidence<'_> {
             return timeline::merged(periods, self.plan.steady.lasts.0).into_iter().map(episode).collect();
         }
         // Faults that overlap are recovered from together.
-        let periods = self.course.played.iter().map(|played| played.began..played.ended);
+        let periods = self.run_log.injected.iter().map(|injected| injected.began..injected.ended);
         let together = timeline::merged(periods, Duration::ZERO);
         let last_end = |ended: Instant| together.iter().map(|period| period.end).find(|end| *end >= ended);
-        let episodes = self.course.played.iter().map(|played| Episode {
-            title: played.fault.to_string(),
-            period: played.began..played.ended,
-            recovers_from: last_end(played.ended).unwrap_or(played.ended),
-            alerts: if self.ground.times(played.fault) { &played.fault.alerts } else { &[] },
-            in_force: played.in_force.end - played.in_force.start,
+        let episodes = self.run_log.injected.iter().map(|injected| Episode {
+            title: injected.fault.to_string(),
+            period: injected.began..injected.ended,
+            recovers_from: last_end(injected.ended).unwrap_or(injected.ended),
+            alerts: if self.installation.times(injected.fault) { &injected.fault.alerts } else { &[] },
+            in_force: injected.in_force.end - injected.in_force.start,
         });
         episodes.collect()
     }
@@ -118,11 +118,11 @@ impl Evidence<'_> {
 
     /// The time line begins with the steady state's calm.
     fn start(&self) -> Instant {
-        self.timeline.began.max(self.course.zero - self.plan.steady.lasts.0)
+        self.timeline.began.max(self.run_log.zero - self.plan.steady.lasts.0)
     }
 
     pub fn troubles(&self) -> Vec<Trouble> {
-        let all = self.timeline.troubles(&self.plan.steady, self.course.zero);
+        let all = self.timeline.troubles(&self.plan.steady, self.run_log.zero);
         let of_cause = |cause| {
             let periods =
                 all.iter().filter(|trouble| trouble.cause == cause).map(|trouble| trouble.period.clone());
@@ -143,7 +143,7 @@ impl Evidence<'_> {
             began_s: self.seconds(period.start),
             ended_s: self.seconds(period.end),
         };
-        self.activity.iter().filter(|activity| activity.period.end > self.course.zero).map(alert).collect()
+        self.activity.iter().filter(|activity| activity.period.end > self.run_log.zero).map(alert).collect()
     }
 
     pub fn samples(&self) -> Vec<Sample> {

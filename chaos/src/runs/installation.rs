@@ -8,14 +8,14 @@ use crate::scenario::{Action, Fault, Layout};
 use anyhow::{Context, Result, bail};
 use simulator::centre::{ProviderState, Remote};
 
-pub enum Ground {
+pub enum Installation {
     Machine(Box<Machine>),
     Kubernetes(Box<Namespace>),
     /// Its faults come from another tool.
     Watched,
 }
 
-impl Ground {
+impl Installation {
     pub fn layout(&self) -> Layout {
         match self {
             Self::Machine(machine) => machine.layout.clone(),

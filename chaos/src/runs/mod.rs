@@ -16,8 +16,8 @@ use crate::reports::text;
 use crate::scenario::{Centre, Layout, Plan, Scenario};
 use anyhow::{Context, Result, ensure};
 use arguments::{Clean, Run, Watch};
-use installation::Ground;
-use single_run::Trial;
+use installation::Installation;
+use single_run::SingleRun;
 use tokio::signal::unix::{SignalKind, signal};
 use tokio_util::sync::CancellationToken;
 
@@ -56,8 +56,17 @@ async fn on_this_machine(scenario: Scenario, arguments: &Run) -> Result<bool> {
     eprintln!("starting the installation, with its logs in {}", folder.logs().display());
     let started = stop.run_until_cancelled(Machine::start(&program, layout, folder.logs())).await;
     let (machine, access) = started.context("interrupted")??;
-    let ground = Ground::Machine(Box::new(machine));
-    Trial { plan: &plan, ground: &ground, access: &access, folder: &folder, watch: None, stop }.run().await
+    let installation = Installation::Machine(Box::new(machine));
+    SingleRun {
+        plan: &plan,
+        installation: &installation,
+        access: &access,
+        folder: &folder,
+        watch: None,
+        stop,
+    }
+    .run()
+    .await
 }
 
 async fn on_kubernetes(scenario: Scenario, namespace: &str, arguments: &Run) -> Result<bool> {
@@ -80,10 +89,17 @@ async fn on_kubernetes(scenario: Scenario, namespace: &str, arguments: &Run) -> 
     }
     let (access, folder) =
         (arguments.installation.access()?, Folder::prepare(arguments.report.clone(), &plan)?);
-    let ground = Ground::Kubernetes(Box::new(namespace));
-    Trial { plan: &plan, ground: &ground, access: &access, folder: &folder, watch: None, stop: interrupts()? }
-        .run()
-        .await
+    let installation = Installation::Kubernetes(Box::new(namespace));
+    SingleRun {
+        plan: &plan,
+        installation: &installation,
+        access: &access,
+        folder: &folder,
+        watch: None,
+        stop: interrupts()?,
+    }
+    .run()
+    .await
 }
 
 pub async fn watch(arguments: Watch) -> Result<bool> {
@@ -99,9 +115,9 @@ pub async fn watch(arguments: Watch) -> Result<bool> {
     scenario.faults.clear();
     let plan = Plan::new(scenario, &Layout::default())?;
     let (folder, watch) = (Folder::prepare(arguments.report, &plan)?, Some(arguments.duration));
-    Trial {
+    SingleRun {
         plan: &plan,
-        ground: &Ground::Watched,
+        installation: &Installation::Watched,
         access: &access,
         folder: &folder,
         watch,

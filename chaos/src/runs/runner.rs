@@ -1,6 +1,6 @@
 //! The course of a run: the steady state, the faults, and the steady state again.
 
-use super::installation::Ground;
+use super::installation::Installation;
 use crate::checks::alerts::Prometheus;
 use crate::checks::cluster;
 use crate::checks::timeline::{Cause, Timeline};
@@ -33,7 +33,7 @@ pub enum Halt {
 }
 
 /// A fault that has begun.
-pub struct Played<'a> {
+pub struct InjectedFault<'a> {
     pub fault: &'a Fault,
     pub began: Instant,
     /// The time in which it surely had its effect.
@@ -42,18 +42,18 @@ pub struct Played<'a> {
 }
 
 /// The things that happened in a run.
-pub struct Course<'a> {
+pub struct RunLog<'a> {
     /// The moment at which the steady state had held.
     pub zero: Instant,
-    pub played: Vec<Played<'a>>,
+    pub injected: Vec<InjectedFault<'a>>,
     pub halt: Option<Halt>,
     /// The troubles that kept the steady state from returning.
     pub unsteady: Option<String>,
 }
 
-pub struct Conductor<'a> {
+pub struct Runner<'a> {
     pub plan: &'a Plan,
-    pub ground: &'a Ground,
+    pub installation: &'a Installation,
     pub access: &'a Access,
     pub probes: Vec<Arc<Probe>>,
     pub centre: Option<Remote>,
@@ -85,20 +85,20 @@ impl State<'_> {
     }
 }
 
-impl<'a> Conductor<'a> {
+impl<'a> Runner<'a> {
     /// Plays the plan; with `watch`, it waits for that long instead. It fails if the steady state never held.
-    pub async fn conduct(&self, watch: Option<Duration>) -> Result<Course<'a>> {
-        let course = tokio::select! {
-            course = self.script(watch) => course,
+    pub async fn conduct(&self, watch: Option<Duration>) -> Result<RunLog<'a>> {
+        let run_log = tokio::select! {
+            run_log = self.script(watch) => run_log,
             never = self.follow_load() => match never {},
             never = self.follow_members() => match never {},
             never = self.follow_alerts() => match never {},
         };
         self.collect();
-        course
+        run_log
     }
 
-    async fn script(&self, watch: Option<Duration>) -> Result<Course<'a>> {
+    async fn script(&self, watch: Option<Duration>) -> Result<RunLog<'a>> {
         eprintln!("waiting for the steady state");
         match self.stop.run_until_cancelled(self.await_steady()).await {
             Some(None) => {}
@@ -109,7 +109,7 @@ impl<'a> Conductor<'a> {
         }
         let zero = *self.state.zero.get_or_init(Instant::now);
         self.say("the steady state holds");
-        let played = join_all(self.plan.faults.iter().map(|fault| self.play(fault, zero))).await;
+        let injected = join_all(self.plan.faults.iter().map(|fault| self.play(fault, zero))).await;
         if let Some(duration) = watch {
             self.stop.run_until_cancelled(timeout(duration, self.tell_disturbances(zero))).await;
         }
@@ -121,7 +121,7 @@ impl<'a> Conductor<'a> {
         };
         let interrupt = (self.stop.is_cancelled() && !is_over).then_some(Halt::Interrupted);
         let halt = self.state.halt.get().cloned().or(interrupt);
-        Ok(Course { zero, played: played.into_iter().flatten().collect(), halt, unsteady })
+        Ok(RunLog { zero, injected: injected.into_iter().flatten().collect(), halt, unsteady })
     }
 
     /// Says when the steady state is lost, and when it is back.
@@ -172,18 +172,18 @@ impl<'a> Conductor<'a> {
         if words.is_empty() { "no offer or no message has come yet".to_owned() } else { words }
     }
 
-    async fn play(&self, fault: &'a Fault, zero: Instant) -> Option<Played<'a>> {
+    async fn play(&self, fault: &'a Fault, zero: Instant) -> Option<InjectedFault<'a>> {
         self.stop.run_until_cancelled(sleep_until(zero + fault.at.0)).await?;
         self.say(&format!("{fault}, for {}", fault.lasts));
         let (hold, began) = (Hold::new(fault.lasts.0, self.stop.clone()), Instant::now());
         self.state.in_force.borrow_mut().push(fault);
-        let played = self.ground.play(fault, &hold, self.centre.as_ref()).await;
+        let injected = self.installation.play(fault, &hold, self.centre.as_ref()).await;
         self.state.in_force.borrow_mut().retain(|other| !std::ptr::eq(*other, fault));
-        match played {
+        match injected {
             Ok(()) => self.say(&format!("end of the {fault}")),
             Err(error) => self.halt(Halt::Failed(format!("the {fault}: {error:#}"))),
         }
-        Some(Played { fault, began, in_force: hold.period()?, ended: Instant::now() })
+        Some(InjectedFault { fault, began, in_force: hold.period()?, ended: Instant::now() })
     }
 
     /// The first reason counts, and each is printed.
@@ -232,7 +232,7 @@ impl<'a> Conductor<'a> {
     }
 
     fn reason_to_abort(&self) -> Option<String> {
-        if let Some(crash) = self.ground.crash(&self.state.in_force.borrow()) {
+        if let Some(crash) = self.installation.crash(&self.state.in_force.borrow()) {
             return Some(crash);
         }
         let delivery = self.centre.as_ref().map(Remote::delivery).unwrap_or_default();
@@ -256,7 +256,7 @@ impl<'a> Conductor<'a> {
         let nodes = self.access.nodes();
         loop {
             let began = Instant::now();
-            let (cluster, tier) = tokio::join!(cluster::trouble(&nodes), self.ground.trouble());
+            let (cluster, tier) = tokio::join!(cluster::trouble(&nodes), self.installation.trouble());
             if let Some(reason) = cluster.or(tier) {
                 self.state.timeline.borrow_mut().not_whole.push(began..Instant::now() + MEMBERS_EVERY);
                 self.state.missing.replace(reason);

@@ -2,8 +2,8 @@
 
 use super::evaluation::{self, Answers};
 use super::impacts::Evidence;
-use super::installation::Ground;
-use super::runner::{Conductor, Course, Halt, State};
+use super::installation::Installation;
+use super::runner::{Halt, RunLog, Runner, State};
 use crate::checks::alerts::Prometheus;
 use crate::checks::history::Subject;
 use crate::checks::timeline::Timeline;
@@ -20,9 +20,9 @@ use std::time::Duration;
 use tokio::time::Instant;
 use tokio_util::sync::CancellationToken;
 
-pub struct Trial<'a> {
+pub struct SingleRun<'a> {
     pub plan: &'a Plan,
-    pub ground: &'a Ground,
+    pub installation: &'a Installation,
     pub access: &'a Access,
     pub folder: &'a Folder,
     /// The duration of a watch.
@@ -37,14 +37,15 @@ struct Loads {
     subjects: Vec<Subject>,
 }
 
-impl Trial<'_> {
+impl SingleRun<'_> {
     /// Whether it has passed.
     pub async fn run(&self) -> Result<bool> {
         let prometheus = self.prometheus().await?;
         let mut loads = self.stop.run_until_cancelled(self.loads()).await.context("interrupted")??;
         let passed = self.play(&mut loads, prometheus.as_ref()).await;
         loads.probes.close().await;
-        if let Some(centre) = loads.centre.filter(|_| !matches!(self.ground, Ground::Machine(_))) {
+        if let Some(centre) = loads.centre.filter(|_| !matches!(self.installation, Installation::Machine(_)))
+        {
             eprintln!("emptying the centre's account");
             if let Err(error) = centre.remove().await {
                 eprintln!(
@@ -63,8 +64,8 @@ impl Trial<'_> {
             );
             return Ok(None);
         };
-        let namespace = match self.ground {
-            Ground::Kubernetes(namespace) => Some(namespace.kubectl.namespace.as_str()),
+        let namespace = match self.installation {
+            Installation::Kubernetes(namespace) => Some(namespace.kubectl.namespace.as_str()),
             _ => None,
         };
         let prometheus = Prometheus::open(url, namespace).await?;
@@ -115,11 +116,11 @@ impl Trial<'_> {
     }
 
     async fn play(&self, loads: &mut Loads, prometheus: Option<&Prometheus>) -> Result<bool> {
-        let Self { plan, ground, access, .. } = *self;
+        let Self { plan, installation, access, .. } = *self;
         let timeline = Timeline::new(Instant::now(), loads.probes.all.len(), loads.centre.is_some());
         let (probes, centre) = (loads.probes.all.clone(), loads.centre.as_ref().map(Session::remote));
         let (stop, state) = (self.stop.clone(), State::new(timeline));
-        let conductor = Conductor { plan, ground, access, probes, centre, prometheus, stop, state };
+        let runner = Runner { plan, installation, access, probes, centre, prometheus, stop, state };
         loads.probes.start(plan.load.calls);
         let serve = async {
             if let Some(centre) = &mut loads.centre {
@@ -127,8 +128,8 @@ impl Trial<'_> {
             }
             std::future::pending().await
         };
-        let course = tokio::select! {
-            course = conductor.conduct(self.watch) => course?,
+        let run_log = tokio::select! {
+            run_log = runner.conduct(self.watch) => run_log?,
             never = serve => never,
         };
 
@@ -139,14 +140,14 @@ impl Trial<'_> {
             }
         };
         tokio::join!(loads.probes.close(), close_centre);
-        let mut timeline = conductor.state.timeline.into_inner();
-        if let Some(centre) = &conductor.centre {
+        let mut timeline = runner.state.timeline.into_inner();
+        if let Some(centre) = &runner.centre {
             timeline.extend_trace(|trace| centre.extend_trace(trace));
         }
-        let verdict = self.judge(loads, &course, &timeline, prometheus).await;
+        let verdict = self.judge(loads, &run_log, &timeline, prometheus).await;
         println!("{}", text::verdict(&verdict));
         println!("report: {}", self.folder.publish(&verdict)?.display());
-        if let Some(Halt::Failed(reason)) = course.halt {
+        if let Some(Halt::Failed(reason)) = run_log.halt {
             bail!(reason);
         }
         Ok(verdict.passed)
@@ -155,11 +156,11 @@ impl Trial<'_> {
     async fn judge(
         &self,
         loads: &mut Loads,
-        course: &Course<'_>,
+        run_log: &RunLog<'_>,
         timeline: &Timeline,
         prometheus: Option<&Prometheus>,
     ) -> Verdict {
-        let Self { plan, ground, .. } = *self;
+        let Self { plan, installation, .. } = *self;
         let centre = match &mut loads.centre {
             Some(centre) => Some(centre.outcome().await),
             None => None,
@@ -176,19 +177,25 @@ impl Trial<'_> {
 
         let read = activity.as_ref().and_then(|activity| activity.as_deref().ok());
         let prometheus = prometheus.filter(|_| read.is_some());
-        let evidence =
-            Evidence { plan, ground, course, timeline, prometheus, activity: read.unwrap_or_default() };
+        let evidence = Evidence {
+            plan,
+            installation,
+            run_log,
+            timeline,
+            prometheus,
+            activity: read.unwrap_or_default(),
+        };
         let faults = evidence.impacts();
         let checks = vec![
             evaluation::invariants(&history),
             evaluation::messages(&centre),
             evaluation::stuck(&centre),
-            evaluation::durability(course, &ground.layout(), &answers),
+            evaluation::durability(run_log, &installation.layout(), &answers),
             evaluation::requests(&centre, &failed_calls, &plan.bounds),
-            evaluation::bounds(&faults, &plan.bounds, course.halt.as_ref()),
-            evaluation::steady_state(course),
+            evaluation::bounds(&faults, &plan.bounds, run_log.halt.as_ref()),
+            evaluation::steady_state(run_log),
             evaluation::alerts(&faults, activity.as_ref().map(|activity| activity.as_ref().map(drop))),
-            evaluation::course(course),
+            evaluation::run_log(run_log),
         ];
         Verdict {
             name: plan.name.clone(),

@@ -1,6 +1,6 @@
 //! Whether a group is used: what its callers tell the one who lets it rest.
 
-use super::load_meter::Meter;
+use super::load_meter::LoadMeter;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 use tokio::sync::Notify;
@@ -11,7 +11,7 @@ pub struct Activity {
     handing_over: AtomicBool,
     look: Arc<Notify>,
     /// How much work it is.
-    pub meter: Meter,
+    pub meter: LoadMeter,
 }
 
 impl Activity {
@@ -21,7 +21,7 @@ impl Activity {
             used: AtomicBool::new(false),
             handing_over: AtomicBool::new(false),
             look,
-            meter: Meter::default(),
+            meter: LoadMeter::default(),
         }
     }
 

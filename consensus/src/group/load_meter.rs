@@ -19,7 +19,7 @@ const FORGOTTEN: u128 = 400;
 
 /// Counts the commands that a replica applies, and makes a load of them.
 #[derive(Debug, Default)]
-pub struct Meter {
+pub struct LoadMeter {
     commands: AtomicU64,
     smoothed: Mutex<Smoothed>,
 }
@@ -34,7 +34,7 @@ struct Smoothed {
     rate_milli: u64,
 }
 
-impl Meter {
+impl LoadMeter {
     /// So many commands were applied.
     pub fn applied(&self, commands: usize) {
         self.commands.fetch_add(commands as u64, Ordering::Relaxed);
@@ -77,7 +77,7 @@ mod tests {
     use super::*;
 
     /// Loads after each of so many seconds in which so many commands come.
-    fn loads(meter: &Meter, now: &mut Instant, seconds: u64, commands: usize) -> Vec<u64> {
+    fn loads(meter: &LoadMeter, now: &mut Instant, seconds: u64, commands: usize) -> Vec<u64> {
         let second = |_| {
             meter.applied(commands);
             *now += Duration::from_secs(1);
@@ -88,7 +88,7 @@ mod tests {
 
     #[test]
     fn a_load_follows_the_work_slowly_and_goes_back_to_that_of_an_idle_group() {
-        let meter = Meter::default();
+        let meter = LoadMeter::default();
         let mut now = Instant::now();
         meter.applied(1_000_000);
         assert_eq!(meter.load(now), LOAD_IDLE, "what was applied from the log before is no work of now");
@@ -106,7 +106,7 @@ mod tests {
     fn how_often_it_is_asked_says_nothing() {
         for (after_ms, expected) in [(12_000, 270..=285), (48_000, 480..=492), (192_000, 500..=510)] {
             for every_ms in [100, 1_500, 4_000] {
-                let meter = Meter::default();
+                let meter = LoadMeter::default();
                 let begun = Instant::now();
                 let mut load = meter.load(begun);
                 for ms in (every_ms..=after_ms).step_by(every_ms) {
@@ -120,7 +120,7 @@ mod tests {
 
     #[test]
     fn a_long_time_without_a_question_is_no_long_work() {
-        let meter = Meter::default();
+        let meter = LoadMeter::default();
         let mut now = Instant::now();
         meter.load(now);
         loads(&meter, &mut now, 100, 1_000);
@@ -129,7 +129,7 @@ mod tests {
 
     #[test]
     fn a_load_has_a_bound() {
-        let meter = Meter::default();
+        let meter = LoadMeter::default();
         let mut now = Instant::now();
         meter.load(now);
         let loads = loads(&meter, &mut now, 300, usize::MAX >> 10);

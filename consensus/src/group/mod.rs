@@ -21,7 +21,7 @@ pub use handle::{Group, GroupStatus};
 pub(crate) use load_meter::LOAD_IDLE;
 pub(crate) use machine::Machine;
 pub use members::{GroupMember, GroupMembers, MemberChange};
-pub(crate) use quiescence::{Line, Lines, Orders, Push, Quiet, Rules, Timers};
+pub(crate) use quiescence::{Line, Lines, Orders, Push, Quiescence, Rules, Timers};
 pub(crate) use replica::{Started, start};
 pub(crate) use replica_status::Standing;
 pub(crate) use view::View;

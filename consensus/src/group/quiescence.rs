@@ -114,7 +114,7 @@ impl Orders {
 
 /// One group on one node.
 #[derive(Debug)]
-pub struct Quiet {
+pub struct Quiescence {
     node: NodeId,
     group: GroupId,
     rules: Rules,
@@ -139,13 +139,13 @@ pub struct Quiet {
     asked: Option<Instant>,
 }
 
-impl Quiet {
+impl Quiescence {
     /// A group that has just been opened. `floor`: the end of a log that this node once had and has removed,
     /// where it has less now. The members that a shorter log tells of may have been replaced with this node's
     /// own consent, so it does not stand for election by them: where it was once the only one, it would elect
     /// itself.
-    pub fn new(node: NodeId, group: GroupId, rules: Rules, floor: Option<LogId>, now: Instant) -> Quiet {
-        Quiet {
+    pub fn new(node: NodeId, group: GroupId, rules: Rules, floor: Option<LogId>, now: Instant) -> Quiescence {
+        Quiescence {
             node,
             group,
             rules,

@@ -10,7 +10,7 @@ const RULES: Rules = Rules { heartbeat: Duration::from_millis(100), lease: Durat
 struct Fixture {
     start: Instant,
     ms: u64,
-    quiet: Quiet,
+    quiet: Quiescence,
     view: View,
     lines: Lines,
 }
@@ -34,7 +34,7 @@ impl Fixture {
             others: others.clone(),
             ..View::default()
         };
-        let quiet = Quiet::new(ME, GROUP, RULES, None, start);
+        let quiet = Quiescence::new(ME, GROUP, RULES, None, start);
         let mut fixture = Fixture { start, ms: 0, quiet, view, lines: Lines::new() };
         fixture.pass(1);
         for peer in others {
@@ -199,7 +199,7 @@ fn a_lost_link_makes_the_voters_stand_one_after_the_other() {
     // Of four that are left, turned by the group: who stands when, in milliseconds.
     for (group, turn) in [(0u32, 0u64), (1, 3), (2, 2), (3, 1), (4, 0)] {
         let mut fixture = Fixture::new(5, Some(3));
-        fixture.quiet = Quiet::new(ME, GroupId(group), RULES, None, fixture.now());
+        fixture.quiet = Quiescence::new(ME, GroupId(group), RULES, None, fixture.now());
         fixture.look();
         fixture.lose(3);
         let lost = fixture.ms;
@@ -324,7 +324,7 @@ fn who_has_less_than_it_once_had_does_not_stand() {
     ];
     for (last_index, applied, has_all) in cases {
         let mut fixture = Fixture::new(3, Some(2));
-        fixture.quiet = Quiet::new(ME, GROUP, RULES, Some(log(2, 20)), fixture.now());
+        fixture.quiet = Quiescence::new(ME, GROUP, RULES, Some(log(2, 20)), fixture.now());
         (fixture.view.last_index, fixture.view.applied) = (last_index, applied);
         fixture.look();
         fixture.lose(2);

@@ -71,7 +71,7 @@ impl Part {
 
 /// What became of a part.
 #[derive(Debug, PartialEq, Eq)]
-pub enum Came<M> {
+pub enum PartOutcome<M> {
     /// So much is there now, in bytes from the beginning: what comes next begins here.
     Upto(u64),
     /// That was the last one, and all of it is what was meant to be sent.
@@ -129,29 +129,29 @@ impl<M: Clone + PartialEq> Incoming<M> {
     ///
     /// # Errors
     /// The disk's; what has come is given up then.
-    pub async fn part(&mut self, part: Part) -> io::Result<Came<M>> {
-        let Some(partial) = &mut self.partial else { return Ok(Came::Other) };
+    pub async fn part(&mut self, part: Part) -> io::Result<PartOutcome<M>> {
+        let Some(partial) = &mut self.partial else { return Ok(PartOutcome::Other) };
         let Whole { bytes, checksum, .. } = partial.whole;
         if (part.whole_bytes, part.whole_checksum) != (bytes, checksum) {
-            return Ok(Came::Other);
+            return Ok(PartOutcome::Other);
         }
         let sound = part.end() <= bytes && crc32fast::hash(&part.data) == part.checksum;
         if part.offset != partial.have || !sound {
-            return Ok(Came::Upto(partial.have));
+            return Ok(PartOutcome::Upto(partial.have));
         }
         if let Err(error) = partial.write(part).await {
             let _ = self.clear().await;
             return Err(error);
         }
         if partial.have < bytes {
-            return Ok(Came::Upto(partial.have));
+            return Ok(PartOutcome::Upto(partial.have));
         }
         self.finish().await
     }
 
     /// All has come: reads it back, and lets it go if it is not what was meant to be sent.
-    async fn finish(&mut self) -> io::Result<Came<M>> {
-        let Some(partial) = self.partial.take() else { return Ok(Came::Other) };
+    async fn finish(&mut self) -> io::Result<PartOutcome<M>> {
+        let Some(partial) = self.partial.take() else { return Ok(PartOutcome::Other) };
         let read = read_all(partial.file.as_ref()).await;
         // If this fails, the next offer or the next start does it.
         let _ = remove_if_there(&self.disk, &self.path).await;
@@ -159,10 +159,10 @@ impl<M: Clone + PartialEq> Incoming<M> {
         let good =
             data.len() as u64 == partial.whole.bytes && checksum(&data).await == partial.whole.checksum;
         if good {
-            return Ok(Came::Whole(partial.whole.meta, data));
+            return Ok(PartOutcome::Whole(partial.whole.meta, data));
         }
         tracing::warn!(file = %self.path.display(), "a snapshot came whole and is damaged; it begins anew");
-        Ok(Came::Other)
+        Ok(PartOutcome::Other)
     }
 
     /// Lets go what has come.

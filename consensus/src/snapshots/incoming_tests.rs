@@ -1,6 +1,6 @@
 //! Tests of snapshots that come in parts.
 
-use super::{Came, Incoming, Part, SnapshotStore, Whole};
+use super::{Incoming, Part, PartOutcome, SnapshotStore, Whole};
 use crate::api::GroupId;
 use crate::disk::{MemDisk, Operation};
 use bytes::Bytes;
@@ -122,17 +122,17 @@ fn what_comes_is_kept_and_only_what_comes_next_is_taken() {
                         assert_eq!(offered.expect("the disk is well"), *has, "{name}, step {at}");
                         continue;
                     }
-                    Part(number, offset, has) => (of(number, offset), Came::Upto(*has)),
+                    Part(number, offset, has) => (of(number, offset), PartOutcome::Upto(*has)),
                     Damaged(number, offset, has) => {
                         let part = of(number, offset);
                         let mut bytes = part.data.to_vec();
                         bytes[3] ^= 1;
-                        (super::Part { data: bytes.into(), ..part }, Came::Upto(*has))
+                        (super::Part { data: bytes.into(), ..part }, PartOutcome::Upto(*has))
                     }
-                    Refused(number, offset) => (of(number, offset), Came::Other),
+                    Refused(number, offset) => (of(number, offset), PartOutcome::Other),
                     Last(number, offset) => {
                         let (whole, data) = snapshots[*number].clone();
-                        (of(number, offset), Came::Whole(whole.meta, data))
+                        (of(number, offset), PartOutcome::Whole(whole.meta, data))
                     }
                 };
                 assert_eq!(
@@ -154,7 +154,7 @@ fn a_part_that_reaches_beyond_the_whole_is_not_taken() {
         let longer = data(1, 40);
         let part =
             Part { checksum: crc32fast::hash(&longer), data: longer, ..Part::of(&whole, &all, 0, PART) };
-        assert_eq!(incoming.part(part).await.expect("the disk is well"), Came::Upto(0));
+        assert_eq!(incoming.part(part).await.expect("the disk is well"), PartOutcome::Upto(0));
     });
 }
 
@@ -166,13 +166,13 @@ fn a_whole_that_is_not_what_was_offered_goes_and_is_received_anew() {
         let mut incoming = incoming(&MemDisk::new()).await;
         incoming.offer(whole.clone()).await.expect("it is taken");
         let other = Part::of(&whole, &data(9, 20), 0, PART);
-        assert_eq!(incoming.part(other).await.expect("sound"), Came::Upto(10));
-        assert_eq!(incoming.part(Part::of(&whole, &all, 10, PART)).await.expect("sound"), Came::Other);
+        assert_eq!(incoming.part(other).await.expect("sound"), PartOutcome::Upto(10));
+        assert_eq!(incoming.part(Part::of(&whole, &all, 10, PART)).await.expect("sound"), PartOutcome::Other);
         assert!(!incoming.is_begun());
         assert_eq!(incoming.offer(whole.clone()).await.expect("it is taken"), 0);
         incoming.part(Part::of(&whole, &all, 0, PART)).await.expect("sound");
         let last = incoming.part(Part::of(&whole, &all, 10, PART)).await.expect("sound");
-        assert_eq!(last, Came::Whole(1, all));
+        assert_eq!(last, PartOutcome::Whole(1, all));
     });
 }
 
@@ -184,7 +184,10 @@ fn a_snapshot_of_any_length_is_taken() {
         let large = Whole { bytes: 1 << 40, ..whole };
         let mut incoming = incoming(&MemDisk::new()).await;
         assert_eq!(incoming.offer(large.clone()).await.expect("it is taken"), 0);
-        assert_eq!(incoming.part(Part::of(&large, &all, 0, PART)).await.expect("sound"), Came::Upto(10));
+        assert_eq!(
+            incoming.part(Part::of(&large, &all, 0, PART)).await.expect("sound"),
+            PartOutcome::Upto(10)
+        );
     });
 }
 
@@ -204,7 +207,7 @@ fn a_disk_that_fails_costs_what_has_come_and_no_more() {
             incoming.part(Part::of(&whole, &all, offset, PART)).await.expect("sound");
         }
         let last = incoming.part(Part::of(&whole, &all, 30, PART)).await.expect("sound");
-        assert_eq!(last, Came::Whole(1, all));
+        assert_eq!(last, PartOutcome::Whole(1, all));
     });
 }
 
@@ -226,7 +229,10 @@ fn what_a_process_left_goes_at_the_next_start_and_when_the_group_closes() {
         assert_eq!(files().await, [""; 0]);
         assert_eq!(store.load().await.expect("no snapshot is no error"), None);
         // The one of before may still be at work.
-        assert_eq!(before.part(Part::of(&whole, &all, 10, PART)).await.expect("sound"), Came::Upto(20));
+        assert_eq!(
+            before.part(Part::of(&whole, &all, 10, PART)).await.expect("sound"),
+            PartOutcome::Upto(20)
+        );
         before.clear().await.expect("it is gone already");
     });
 }

@@ -16,7 +16,7 @@ mod incoming_tests;
 mod tests;
 
 pub use error::SnapshotError;
-pub use incoming::{Came, Incoming, Part, Whole};
+pub use incoming::{Incoming, Part, PartOutcome, Whole};
 
 use crate::api::GroupId;
 use crate::disk::{DiskFile, OpenMode, SharedDisk};

@@ -4,7 +4,7 @@ use bytes::{Buf, BufMut, Bytes, BytesMut};
 use std::time::Duration;
 
 /// A node tells its peers its wall clock this often.
-pub const TOLD_EVERY: Duration = Duration::from_secs(1);
+pub const REPORT_EVERY: Duration = Duration::from_secs(1);
 
 /// Bytes of a wall time: more than anything else has that stands after the records of a ping, and less than a record
 /// together with that.

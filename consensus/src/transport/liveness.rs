@@ -13,7 +13,9 @@ use crate::api::{GroupId, Leadership, NodeId};
 use crate::balance::Leads;
 use crate::config::Config;
 use crate::env::SharedClock;
-use crate::group::{Activity, LOAD_IDLE, Line, Lines, LogClock, Orders, Push, Quiet, Rules, Timers, View};
+use crate::group::{
+    Activity, LOAD_IDLE, Line, Lines, LogClock, Orders, Push, Quiescence, Rules, Timers, View,
+};
 use crate::start_counts::Starts;
 use crate::type_config::TypeConfig;
 use crate::type_config::types::{LogId, Raft, Vote};
@@ -65,7 +67,7 @@ struct Watched {
     metrics: WatchReceiverOf<TypeConfig, RaftMetrics<TypeConfig>>,
     activity: Arc<Activity>,
     clock: Arc<LogClock>,
-    quiet: Quiet,
+    quiet: Quiescence,
     timers: Timers,
     /// A peer asks for a heartbeat.
     asked: bool,
@@ -115,7 +117,7 @@ impl Watched {
 
 /// What follows from a look at all groups.
 #[derive(Default)]
-struct Looked {
+struct LivenessActions {
     /// The next ping.
     ping: Bytes,
     /// What it says that this node leads.
@@ -154,7 +156,7 @@ impl Liveness {
         Arc::new(Activity::new(Arc::clone(&self.look)))
     }
 
-    /// From now on the group may rest. `floor`: see [`Quiet::new`]. openraft must have been started as one that does
+    /// From now on the group may rest. `floor`: see [`Quiescence::new`]. openraft must have been started as one that does
     /// not stand for election.
     pub fn watch(
         &self,
@@ -164,7 +166,7 @@ impl Liveness {
         floor: Option<LogId>,
     ) {
         let metrics = raft.metrics();
-        let quiet = Quiet::new(self.node, group, self.rules, floor, Instant::now());
+        let quiet = Quiescence::new(self.node, group, self.rules, floor, Instant::now());
         let alone = View::of(&metrics.borrow_watched()).alone;
         let timers = Timers { elect: floor.is_none() && self.starts.may_stand(group, alone), ..Timers::ON };
         raft.runtime_config().elect(timers.elect);
@@ -290,7 +292,7 @@ impl Liveness {
     }
 
     /// The vote to refuse a candidate with, where the leader of its group lives: see
-    /// [`Quiet::refuses`].
+    /// [`Quiescence::refuses`].
     pub fn refuses(&self, group: GroupId, from: NodeId) -> Option<Vote> {
         let state = self.state();
         let watched = state.groups.get(&group)?;
@@ -309,7 +311,7 @@ impl Liveness {
                 next_ping = now + self.rules.heartbeat;
                 let mut ping = looked.ping.clone();
                 if now >= next_clock || looked.greet {
-                    next_clock = now + clocks::TOLD_EVERY;
+                    next_clock = now + clocks::REPORT_EVERY;
                     ping = clocks::join(&ping, self.clock.wall_ms());
                 }
                 for peer in self.peers.all_connected() {
@@ -346,10 +348,10 @@ impl Liveness {
         }
     }
 
-    fn look(&self, now: Instant) -> Looked {
+    fn look(&self, now: Instant) -> LivenessActions {
         let mut state = self.state();
         let State { lines, groups, greet, .. } = &mut *state;
-        let mut looked = Looked { greet: std::mem::take(greet), ..Looked::default() };
+        let mut looked = LivenessActions { greet: std::mem::take(greet), ..LivenessActions::default() };
         let mut ping = BytesMut::with_capacity(LED_BYTES * groups.len());
         for (group, watched) in groups {
             let orders = watched.look(now, lines, &self.starts);

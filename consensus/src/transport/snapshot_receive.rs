@@ -7,7 +7,7 @@ use super::raft_inbound::Replica;
 use super::snapshot_parts::{Offer, PARTS_WINDOW, PartAnswer, read_part};
 use crate::api::GroupId;
 use crate::counters::Figures;
-use crate::snapshots::{Came, Incoming};
+use crate::snapshots::{Incoming, PartOutcome};
 use crate::type_config::types::{Raft, Snapshot, SnapshotMeta, Vote};
 use bytes::Bytes;
 use openraft::rt::WatchReceiver;
@@ -120,9 +120,9 @@ impl Receiver {
         let vote = self.vote?;
         let came = self.incoming.part(read_part(body)?).await;
         Some(match self.said(came)? {
-            Came::Upto(upto) => PartAnswer::Upto(upto),
-            Came::Other => PartAnswer::Other,
-            Came::Whole(meta, snapshot) => {
+            PartOutcome::Upto(upto) => PartAnswer::Upto(upto),
+            PartOutcome::Other => PartAnswer::Other,
+            PartOutcome::Whole(meta, snapshot) => {
                 let installed = self.raft.install_full_snapshot(vote, Snapshot { meta, snapshot }).await;
                 let installed = installed.inspect_err(
                     |error| tracing::warn!(group = %self.group, "a snapshot is not installed: {error}"),

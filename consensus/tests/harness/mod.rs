@@ -61,7 +61,7 @@ impl Entropy for Counter {
 
 /// What a test sees of a replica's state.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
-pub struct Seen {
+pub struct ReplicaView {
     /// Every command applied, in order.
     pub commands: Vec<Vec<u8>>,
     /// The time of every batch, in order.
@@ -77,7 +77,7 @@ pub struct Seen {
 /// Keeps all commands and answers with how many there are.
 #[derive(Clone, Default)]
 pub struct Ledger {
-    pub seen: Arc<Mutex<Seen>>,
+    pub seen: Arc<Mutex<ReplicaView>>,
     pub padding: usize,
 }
 
@@ -116,7 +116,7 @@ impl StateMachine for Ledger {
             codec::decode(picture).map_err(|error| error.to_string())?;
         let mut seen = self.seen.lock().unwrap();
         let restored = seen.restored + 1;
-        *seen = Seen { commands, time_us, restored, ..Seen::default() };
+        *seen = ReplicaView { commands, time_us, restored, ..ReplicaView::default() };
         Ok(())
     }
 
@@ -372,7 +372,7 @@ impl Cluster {
         self.nodes[&id].consensus.group(GroupId(group)).unwrap()
     }
 
-    pub fn seen(&self, id: NodeId, group: u32) -> Seen {
+    pub fn seen(&self, id: NodeId, group: u32) -> ReplicaView {
         self.nodes[&id].ledgers[&GroupId(group)].seen.lock().unwrap().clone()
     }
 

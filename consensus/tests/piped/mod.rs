@@ -25,7 +25,7 @@ const PATIENCE: Duration = Duration::from_secs(1);
 
 /// What becomes of the messages from and to a node.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Weather {
+pub enum LinkCondition {
     /// Connections close and none is made.
     Closed,
     /// Nothing arrives, and nobody is told.
@@ -39,9 +39,9 @@ pub enum Weather {
 #[derive(Default)]
 pub struct Net {
     pub services: Mutex<BTreeMap<String, PeerService>>,
-    pub weather: Mutex<BTreeMap<NodeId, Weather>>,
+    pub condition: Mutex<BTreeMap<NodeId, LinkCondition>>,
     /// From one node to another alone.
-    pub between: Mutex<BTreeMap<(NodeId, NodeId), Weather>>,
+    pub between: Mutex<BTreeMap<(NodeId, NodeId), LinkCondition>>,
     /// Frames sent since the start, by kind.
     pub frames: Mutex<BTreeMap<u8, usize>>,
     pub dialled: Mutex<Vec<(NodeId, NodeId)>>,
@@ -52,23 +52,23 @@ pub struct Net {
 }
 
 impl Net {
-    pub fn weather(&self, a: NodeId, b: NodeId) -> Option<Weather> {
-        let weather = self.weather.lock().unwrap();
+    pub fn condition(&self, a: NodeId, b: NodeId) -> Option<LinkCondition> {
+        let condition = self.condition.lock().unwrap();
         let between = self.between.lock().unwrap();
-        weather.get(&a).or_else(|| weather.get(&b)).or_else(|| between.get(&(a, b))).copied()
+        condition.get(&a).or_else(|| condition.get(&b)).or_else(|| between.get(&(a, b))).copied()
     }
 
-    pub fn set_from(&self, a: NodeId, b: NodeId, weather: Option<Weather>) {
+    pub fn set_from(&self, a: NodeId, b: NodeId, condition: Option<LinkCondition>) {
         let mut all = self.between.lock().unwrap();
-        match weather {
-            Some(weather) => drop(all.insert((a, b), weather)),
+        match condition {
+            Some(condition) => drop(all.insert((a, b), condition)),
             None => drop(all.remove(&(a, b))),
         }
     }
 
-    pub fn set_between(&self, a: NodeId, b: NodeId, weather: Option<Weather>) {
-        self.set_from(a, b, weather);
-        self.set_from(b, a, weather);
+    pub fn set_between(&self, a: NodeId, b: NodeId, condition: Option<LinkCondition>) {
+        self.set_from(a, b, condition);
+        self.set_from(b, a, condition);
     }
 
     /// Counts the frames of a message: after a length of 4 bytes there is the kind. Introductions
@@ -90,10 +90,10 @@ impl Net {
         self.frames.lock().unwrap().get(&kind).copied().unwrap_or_default()
     }
 
-    pub fn set(&self, node: NodeId, weather: Option<Weather>) {
-        let mut all = self.weather.lock().unwrap();
-        match weather {
-            Some(weather) => drop(all.insert(node, weather)),
+    pub fn set(&self, node: NodeId, condition: Option<LinkCondition>) {
+        let mut all = self.condition.lock().unwrap();
+        match condition {
+            Some(condition) => drop(all.insert(node, condition)),
             None => drop(all.remove(&node)),
         }
     }
@@ -111,7 +111,7 @@ impl Net {
                 biased;
                 message = from.recv() => message,
                 () = tokio::time::sleep(Duration::from_millis(10)) => {
-                    if self.weather(a, b) == Some(Weather::Closed) { return }
+                    if self.condition(a, b) == Some(LinkCondition::Closed) { return }
                     continue;
                 }
             };
@@ -125,14 +125,14 @@ impl Net {
                 return;
             }
             self.count(&message);
-            while self.weather(a, b) == Some(Weather::Held) {
+            while self.condition(a, b) == Some(LinkCondition::Held) {
                 tokio::time::sleep(LATENCY).await;
             }
-            let slow = self.weather(a, b) == Some(Weather::Slow);
+            let slow = self.condition(a, b) == Some(LinkCondition::Slow);
             tokio::time::sleep(if slow { 2 * LATENCY } else { LATENCY }).await;
-            match self.weather(a, b) {
-                Some(Weather::Closed) => return,
-                Some(Weather::Silent) => {}
+            match self.condition(a, b) {
+                Some(LinkCondition::Closed) => return,
+                Some(LinkCondition::Silent) => {}
                 _ if to.send(message).await.is_err() => return,
                 _ => {}
             }
@@ -155,7 +155,7 @@ impl Dial for NetDial {
         Some(Box::pin(async move {
             let to = NodeId(address.trim_start_matches("node-").parse().unwrap());
             let service = net.services.lock().unwrap().get(&address).cloned();
-            let service = service.filter(|_| net.weather(from, to).is_none());
+            let service = service.filter(|_| net.condition(from, to).is_none());
             let service = service.ok_or(io::ErrorKind::ConnectionRefused)?;
             net.dialled.lock().unwrap().push((from, to));
             let (near, near_end) = Pipe::pair(16);
@@ -247,7 +247,7 @@ impl Cluster {
 
     /// Stops a node as a crash would: its disk loses what was not flushed.
     pub async fn crash(&mut self, id: NodeId, seed: u64) {
-        self.net.set(id, Some(Weather::Closed));
+        self.net.set(id, Some(LinkCondition::Closed));
         self.disks[&id].crash(seed);
         self.stop(id).await;
         self.net.set(id, None);

@@ -1,6 +1,6 @@
 //! Backups: what is in a folder, how it is read, and how a node begins with it.
 //!
-//! A backup is a place ([`Vault`]) with one chain of files per group (`proto::log_file`) and a list of them.
+//! A backup is a place ([`Storage`]) with one chain of files per group (`proto::log_file`) and a list of them.
 //! The first file of a chain is the group's log from its beginning, or a snapshot and what follows;
 //! each further one goes on from the one before. So every file can be checked by applying it.
 
@@ -9,5 +9,5 @@ mod restored_state;
 mod storage;
 
 pub use manifest::{Chain, Manifest, ManifestError, Part};
-pub use restored_state::{Played, PlayedShard, Until, play};
-pub use storage::{Reader, Vault, VaultError};
+pub use restored_state::{RestoredShard, RestoredState, Until, play};
+pub use storage::{Reader, Storage, StorageError};

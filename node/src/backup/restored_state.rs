@@ -1,7 +1,7 @@
 //! A backup applied: the states it holds.
 
 use super::manifest::{Chain, Manifest, Part};
-use super::storage::{Reader, Vault};
+use super::storage::{Reader, Storage};
 use actors::{MetaReplay, MetaReplayError};
 use routing::Shard;
 use simulator::replay::{Player, ReplayError};
@@ -29,7 +29,7 @@ impl Until {
 
 /// A shard as it was.
 #[derive(Debug)]
-pub struct PlayedShard {
+pub struct RestoredShard {
     /// The state.
     pub shard: Shard,
     /// Its hash, comparable with those in the backup.
@@ -43,16 +43,16 @@ pub struct PlayedShard {
 }
 
 /// The states of a backup.
-pub struct Played {
+pub struct RestoredState {
     /// The cluster's own group.
     pub meta: MetaReplay,
     /// By shard.
-    pub shards: BTreeMap<u32, PlayedShard>,
+    pub shards: BTreeMap<u32, RestoredShard>,
 }
 
 /// Why a backup cannot be applied.
 #[derive(Debug, thiserror::Error)]
-pub enum PlayError {
+pub enum RestoreError {
     /// There is nothing to begin with.
     #[error("group {0}: nothing in the backup goes back to then: take a later time, or an older backup")]
     TooEarly(u32),
@@ -83,51 +83,52 @@ pub enum PlayError {
 /// had. `progress` is told each group that is done. It reads by blocking: in a runtime of several threads.
 ///
 /// # Errors
-/// See [`PlayError`].
+/// See [`RestoreError`].
 pub fn play(
-    vault: &Vault,
+    storage: &Storage,
     manifest: &Manifest,
     until: &Until,
     progress: &mut dyn FnMut(u32),
-) -> Result<Played, PlayError> {
-    let chain = |group| manifest.chain(group, until.at_ms).ok_or(PlayError::TooEarly(group));
-    let meta = meta(vault, chain(META)?, manifest.shards, until)?;
+) -> Result<RestoredState, RestoreError> {
+    let chain = |group| manifest.chain(group, until.at_ms).ok_or(RestoreError::TooEarly(group));
+    let meta = meta(storage, chain(META)?, manifest.shards, until)?;
     check(META, until, chain(META)?, meta.at().map(|(index, _)| index))?;
     progress(META);
     let mut shards = BTreeMap::new();
     for group in 1..=manifest.shards {
         let chain = chain(group)?;
-        let played = shard(vault, group, chain, until)?;
+        let played = shard(storage, group, chain, until)?;
         check(group, until, chain, played.as_ref().map(|played| played.index))?;
         if let Some(played) = played {
             shards.insert(group, played);
         }
         progress(group);
     }
-    Ok(Played { meta, shards })
+    Ok(RestoredState { meta, shards })
 }
 
 /// Whether the index that was asked for was reached.
-fn check(group: u32, until: &Until, chain: &Chain, reached: Option<u64>) -> Result<(), PlayError> {
+fn check(group: u32, until: &Until, chain: &Chain, reached: Option<u64>) -> Result<(), RestoreError> {
     match until.index.get(&group) {
         Some(&wanted) if until.at_ms.is_none() && reached != Some(wanted) => {
             let first = chain.parts.first().map_or(0, |part| part.first);
-            Err(PlayError::NotThere { group, first, last: chain.last().unwrap_or(0), wanted })
+            Err(RestoreError::NotThere { group, first, last: chain.last().unwrap_or(0), wanted })
         }
         _ => Ok(()),
     }
 }
 
-fn open(vault: &Vault, part: &Part) -> Result<Reader, PlayError> {
-    vault.open_part(part).map_err(|error| PlayError::Disk(vault.path(&part.file), error))
+fn open(storage: &Storage, part: &Part) -> Result<Reader, RestoreError> {
+    storage.open_part(part).map_err(|error| RestoreError::Disk(storage.path(&part.file), error))
 }
 
-fn meta(vault: &Vault, chain: &Chain, shards: u32, until: &Until) -> Result<MetaReplay, PlayError> {
+fn meta(storage: &Storage, chain: &Chain, shards: u32, until: &Until) -> Result<MetaReplay, RestoreError> {
     let mut meta = MetaReplay::new(shards);
     for part in &chain.parts {
-        let path = vault.path(&part.file);
+        let path = storage.path(&part.file);
         let goes_on = |index, wall_ms| until.includes(META, index, wall_ms);
-        let whole = meta.apply(open(vault, part)?, goes_on).map_err(|error| PlayError::Meta(path, error))?;
+        let whole =
+            meta.apply(open(storage, part)?, goes_on).map_err(|error| RestoreError::Meta(path, error))?;
         if !whole {
             break;
         }
@@ -136,12 +137,17 @@ fn meta(vault: &Vault, chain: &Chain, shards: u32, until: &Until) -> Result<Meta
 }
 
 /// A group's state; `None` when nothing of its log is before the time asked for.
-fn shard(vault: &Vault, group: u32, chain: &Chain, until: &Until) -> Result<Option<PlayedShard>, PlayError> {
+fn shard(
+    storage: &Storage,
+    group: u32,
+    chain: &Chain,
+    until: &Until,
+) -> Result<Option<RestoredShard>, RestoreError> {
     let mut played: Option<Player<Reader>> = None;
     'parts: for part in &chain.parts {
-        let path = vault.path(&part.file);
-        let failed = |error| PlayError::Shard(path.clone(), error);
-        let from = open(vault, part)?;
+        let path = storage.path(&part.file);
+        let failed = |error| RestoreError::Shard(path.clone(), error);
+        let from = open(storage, part)?;
         let mut player = match played.take() {
             None => Player::open(from).map_err(failed)?,
             Some(before) => before.then(from).map_err(failed)?,
@@ -162,5 +168,5 @@ fn shard(vault: &Vault, group: u32, chain: &Chain, until: &Until) -> Result<Opti
     let Some(player) = played else { return Ok(None) };
     let Some(index) = player.index() else { return Ok(None) };
     let (term, wall_ms) = (player.summary().term, player.summary().wall_ms.map(|(_, last)| last));
-    Ok(Some(PlayedShard { index, term, wall_ms, hash: player.state_hash(), shard: player.into_shard() }))
+    Ok(Some(RestoredShard { index, term, wall_ms, hash: player.state_hash(), shard: player.into_shard() }))
 }

@@ -6,7 +6,7 @@ use crate::failure::{Failure, Kind};
 use crate::terminal;
 use anyhow::Context;
 use simulator::commands::load::{latencies, write, write_calls};
-use simulator::load::{Load, Manners, Options, Outcome};
+use simulator::load::{Load, Misbehaviour, Options, Outcome};
 use simulator::report::table;
 use simulator::trace::Date;
 use std::path::PathBuf;
@@ -95,7 +95,7 @@ pub async fn run(args: Args) -> Result<(), Failure> {
             addresses: children.addresses().to_vec(),
             speed: Some(f64::from(args.speed)),
             seed: args.seed,
-            manners: manners(args.plant.as_deref()),
+            misbehaviour: misbehaviour(args.plant.as_deref()),
             quiet_domains: quiet,
             ..Options::default()
         };
@@ -115,11 +115,11 @@ pub async fn run(args: Args) -> Result<(), Failure> {
 }
 
 /// What desks must do for a planted fault to show.
-fn manners(plant: Option<&str>) -> Manners {
+fn misbehaviour(plant: Option<&str>) -> Misbehaviour {
     match plant {
-        Some("offer-twice") => Manners { fickle: BAD_MANNERS, ..Manners::default() },
-        Some("late-accept") => Manners { late: BAD_MANNERS, ..Manners::default() },
-        _ => Manners::default(),
+        Some("offer-twice") => Misbehaviour { fickle: BAD_MANNERS, ..Misbehaviour::default() },
+        Some("late-accept") => Misbehaviour { late: BAD_MANNERS, ..Misbehaviour::default() },
+        _ => Misbehaviour::default(),
     }
 }
 

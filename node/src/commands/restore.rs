@@ -1,6 +1,6 @@
 //! `restore`: the data folder of a new cluster from a backup.
 
-use crate::backup::{Manifest, Played, Until, Vault, play};
+use crate::backup::{Manifest, RestoredState, Storage, Until, play};
 use crate::commands::serve::{self, Restored};
 use crate::failure::{Failure, Kind};
 use crate::services::name_of;
@@ -9,7 +9,7 @@ use clap::builder::ValueParser;
 use comfy_table::Table;
 use comfy_table::presets::NOTHING;
 use consensus::disk::RealDisk;
-use consensus::{Beginning, Config, Entropy, GroupId, NodeId};
+use consensus::{Config, Entropy, GroupId, InitialState, NodeId};
 use jiff::Timestamp;
 use routing::{ConversationId, DomainId, Shard, ShardId};
 use std::collections::BTreeMap;
@@ -77,8 +77,8 @@ fn at(text: &str) -> Result<(u32, u64), String> {
 /// # Errors
 /// When the backup is damaged, or the folder cannot be used.
 pub async fn run(args: Args) -> Result<(), Failure> {
-    let mut vault = Vault::named(&args.backup)?;
-    let manifest = vault.load().await.map_err(|error| Failure::new(Kind::Data, error))?;
+    let mut storage = Storage::named(&args.backup)?;
+    let manifest = storage.load().await.map_err(|error| Failure::new(Kind::Data, error))?;
     let until = until(&args, &manifest)?;
     let groups = manifest.shards;
     let quiet = args.json;
@@ -87,7 +87,7 @@ pub async fn run(args: Args) -> Result<(), Failure> {
             eprintln!("group {group} of {groups} is applied, every hash in it was the same");
         }
     };
-    let mut played = play(&vault, &manifest, &until, &mut progress).map_err(|error| {
+    let mut played = play(&storage, &manifest, &until, &mut progress).map_err(|error| {
         Failure::new(Kind::Data, error).remedy("nothing was written; take another backup, or another moment")
     })?;
     // As in the backup, before anything is put right.
@@ -143,7 +143,7 @@ async fn write(
     address: &str,
     name: &str,
     manifest: &Manifest,
-    (played, places): (Played, &BTreeMap<DomainId, ShardId>),
+    (played, places): (RestoredState, &BTreeMap<DomainId, ShardId>),
 ) -> Result<(), Failure> {
     let unusable = |error: &dyn std::fmt::Display| {
         let message = format!("the data folder {}: {error}", data.display());
@@ -179,22 +179,26 @@ async fn write(
     fs::remove_file(&marker).and_then(|()| File::open(data)?.sync_all()).map_err(|error| unusable(&error))
 }
 
-fn beginnings(played: Played, address: &str, places: &BTreeMap<DomainId, ShardId>) -> Vec<Beginning> {
-    let Played { meta, shards } = played;
+fn beginnings(
+    played: RestoredState,
+    address: &str,
+    places: &BTreeMap<DomainId, ShardId>,
+) -> Vec<InitialState> {
+    let RestoredState { meta, shards } = played;
     let own = meta.at().map(|(index, term)| {
         let state = Bytes::from(meta.reborn(FOUNDER, address, places));
-        Beginning { group: GroupId::META, index, term, state }
+        InitialState { group: GroupId::META, index, term, state }
     });
     let shards = shards.into_iter().map(|(group, mut played)| {
         played.shard.reborn();
         let state = Bytes::from(played.shard.encode());
-        Beginning { group: GroupId(group), index: played.index, term: played.term, state }
+        InitialState { group: GroupId(group), index: played.index, term: played.term, state }
     });
     own.into_iter().chain(shards).collect()
 }
 
 /// What the backup holds up to there.
-fn facts(manifest: &Manifest, played: &Played) -> serde_json::Value {
+fn facts(manifest: &Manifest, played: &RestoredState) -> serde_json::Value {
     let time = |wall_ms: Option<u64>| {
         let moment = wall_ms.and_then(|ms| Timestamp::from_millisecond(i64::try_from(ms).ok()?).ok());
         moment.map(|moment| moment.to_string())

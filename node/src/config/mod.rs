@@ -15,7 +15,7 @@ pub use file::{from_file, from_text};
 pub(crate) use layer::{EVENTS_BYTES_LEAST, STATE_BYTES_LEAST, address, age_s, member, threads, zone};
 pub use layer::{KEYS, Key, Layer};
 pub use security::SecurityLayer;
-pub use settings::{Said, Settings, resolve};
+pub use settings::{ExplicitSettings, Settings, resolve};
 pub use suggestion::{is_meant, nearest};
 
 /// A setting that cannot be used, with its place and what to do.

@@ -40,7 +40,7 @@ pub struct Settings {
     pub events: EventLimits,
     /// What of number, shards and speed was said, and not filled in: a cluster that exists must
     /// agree with it.
-    pub said: Said,
+    pub said: ExplicitSettings,
     /// `HOST:PORT` of probes and metrics.
     pub health: Option<String>,
     /// Filter of log lines.
@@ -57,7 +57,7 @@ pub struct Settings {
 
 /// What an operator has said of what a cluster knows better.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
-pub struct Said {
+pub struct ExplicitSettings {
     /// This node's number.
     pub node: Option<u64>,
     /// Raft groups.
@@ -72,7 +72,7 @@ pub struct Said {
 /// When the members do not name this node.
 pub fn resolve(layer: Layer) -> Result<Settings, ConfigError> {
     layer.security.check()?;
-    let said = Said { node: layer.node, shards: layer.shards, speed: layer.speed };
+    let said = ExplicitSettings { node: layer.node, shards: layer.shards, speed: layer.speed };
     let members = layer.members.unwrap_or_default();
     let node = layer.node.unwrap_or(1);
     if !members.is_empty() && !members.contains_key(&node) {

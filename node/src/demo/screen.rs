@@ -19,11 +19,11 @@ pub async fn show(watcher: Watcher) {
     if stderr().is_terminal() {
         let mut height = 0;
         loop {
-            let picture = picture(&watcher.progress());
+            let text = render(&watcher.progress());
             // Back up over the former picture, and clear from there.
             let back = if height > 0 { format!("\x1b[{height}A\x1b[J") } else { String::new() };
-            eprintln!("{back}{picture}");
-            height = picture.lines().count();
+            eprintln!("{back}{text}");
+            height = text.lines().count();
             tokio::time::sleep(PICTURE).await;
         }
     }
@@ -64,7 +64,7 @@ fn line(progress: &Progress) -> String {
     )
 }
 
-fn picture(progress: &Progress) -> String {
+fn render(progress: &Progress) -> String {
     let mut table = Table::new();
     table.load_style(presets::UTF8_FULL_CONDENSED);
     table.set_header(["domain", "queue", "arrived", "waiting", "served", "left", "agents busy"]);

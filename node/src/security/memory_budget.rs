@@ -36,19 +36,19 @@ const RETRY: Duration = Duration::from_secs(1);
 
 const _: () = assert!(MESSAGE_BYTES_MAX <= Budget::large_share(CAP_BYTES));
 
-struct Scale {
+struct MemoryBudget {
     budget: Budget,
     proxies: Vec<Network>,
 }
 
 /// Puts the scale in front of a node's routes.
 pub(super) fn weigh(routes: Routes, proxies: &[Network]) -> Routes {
-    let scale = Arc::new(Scale { budget: Budget::new(CAP_BYTES), proxies: proxies.to_vec() });
+    let scale = Arc::new(MemoryBudget { budget: Budget::new(CAP_BYTES), proxies: proxies.to_vec() });
     routes.into_axum_router().layer(map_request_with_state(scale, wrap)).into()
 }
 
 async fn wrap(
-    State(scale): State<Arc<Scale>>,
+    State(scale): State<Arc<MemoryBudget>>,
     Extension(peer): Extension<Peer>,
     request: Request,
 ) -> Request {
@@ -60,7 +60,7 @@ async fn wrap(
     let address = Network::caller(&scale.proxies, peer.address.ip(), request.headers());
     request.map(|body| {
         let weighed =
-            Weighed { body, scale, rule, address, prefix: Vec::new(), missing_bytes: 0, large: None };
+            BudgetedBody { body, scale, rule, address, prefix: Vec::new(), missing_bytes: 0, large: None };
         Body::new(StreamBody::new(try_unfold(weighed, |mut weighed| async move {
             Ok::<_, axum::Error>(weighed.next().await?.map(|frame| (frame, weighed)))
         })))
@@ -68,9 +68,9 @@ async fn wrap(
 }
 
 /// A body whose frames pass as they are, once their messages are known to be harmless.
-struct Weighed {
+struct BudgetedBody {
     body: Body,
-    scale: Arc<Scale>,
+    scale: Arc<MemoryBudget>,
     /// `None`: health and reflection.
     rule: Option<&'static Rule>,
     address: IpAddr,
@@ -96,7 +96,7 @@ fn as_error(problem: Problem) -> axum::Error {
     axum::Error::new(status)
 }
 
-impl Weighed {
+impl BudgetedBody {
     async fn next(&mut self) -> Result<Option<Frame<Bytes>>, axum::Error> {
         let frame = match &self.large {
             Some(large) => timeout_at(large.deadline, self.body.frame())

@@ -3,7 +3,7 @@
 use super::deadline::Deadline;
 use super::ended_conversations::Forgotten;
 use super::limits::{
-    CALLS_MAX, DEADLINE_DEFAULT, EXPORTS_MAX, FOLLOWED_MAX, PICTURES_MAX, SESSIONS_MAX, SUBMITS_MAX,
+    CALLS_MAX, DEADLINE_DEFAULT, EXPORTS_MAX, FOLLOWED_MAX, SESSIONS_MAX, SNAPSHOTS_MAX, SUBMITS_MAX,
     WATCHES_MAX,
 };
 use super::stale_streams::Unreached;
@@ -11,7 +11,7 @@ use crate::problem::Problem;
 use crate::telemetry;
 use ::routing::entry::Request as CoreRequest;
 use ::routing::{DomainId, Done};
-use actors::{Engine, NoPlace, Place, Shares, WatchError};
+use actors::{DomainQuotas, Engine, NoPlace, Place, WatchError};
 use futures::future::BoxFuture;
 use std::cell::RefCell;
 use std::future::Future;
@@ -48,17 +48,17 @@ struct About {
 #[derive(Clone)]
 pub struct Shared {
     pub(crate) engine: Engine,
-    pub(super) sessions: Arc<Shares>,
-    pub(super) submits: Arc<Shares>,
-    pub(super) watches: Arc<Shares>,
-    pub(super) followed: Arc<Shares>,
-    pub(super) exports: Arc<Shares>,
-    pub(super) pictures: Arc<Shares>,
+    pub(super) sessions: Arc<DomainQuotas>,
+    pub(super) submits: Arc<DomainQuotas>,
+    pub(super) watches: Arc<DomainQuotas>,
+    pub(super) followed: Arc<DomainQuotas>,
+    pub(super) exports: Arc<DomainQuotas>,
+    pub(super) pictures: Arc<DomainQuotas>,
     pub(super) forgotten: Forgotten,
     pub(super) stopping: CancellationToken,
     pub(crate) unreached: Unreached,
     pub(super) allow_fault_injection: bool,
-    calls: Arc<Shares>,
+    calls: Arc<DomainQuotas>,
 }
 
 impl Shared {
@@ -68,16 +68,16 @@ impl Shared {
         Self {
             forgotten: Forgotten::new(engine.clone()),
             engine,
-            sessions: Shares::new(SESSIONS_MAX),
-            submits: Shares::new(SUBMITS_MAX),
-            watches: Shares::new(WATCHES_MAX),
-            followed: Shares::new(FOLLOWED_MAX),
-            exports: Shares::new(EXPORTS_MAX),
-            pictures: Shares::new(PICTURES_MAX),
+            sessions: DomainQuotas::new(SESSIONS_MAX),
+            submits: DomainQuotas::new(SUBMITS_MAX),
+            watches: DomainQuotas::new(WATCHES_MAX),
+            followed: DomainQuotas::new(FOLLOWED_MAX),
+            exports: DomainQuotas::new(EXPORTS_MAX),
+            pictures: DomainQuotas::new(SNAPSHOTS_MAX),
             stopping,
             unreached: Unreached::default(),
             allow_fault_injection,
-            calls: Shares::new(CALLS_MAX),
+            calls: DomainQuotas::new(CALLS_MAX),
         }
     }
 
@@ -163,7 +163,7 @@ pub(super) fn about(domain: DomainId) -> Result<(), Problem> {
 }
 
 /// Takes a place for a domain, or for nobody as yet, or refuses with a time to try again.
-pub(super) fn permit(of: &Arc<Shares>, what: &str, domain: Option<DomainId>) -> Result<Place, Problem> {
+pub(super) fn permit(of: &Arc<DomainQuotas>, what: &str, domain: Option<DomainId>) -> Result<Place, Problem> {
     of.take(domain).map_err(|none| no_place(none, what))
 }
 
@@ -211,7 +211,7 @@ mod tests {
     use super::*;
 
     /// How a call ends that names these domains, one after the other.
-    async fn call(calls: &Arc<Shares>, domains: &[DomainId]) -> Result<(), Problem> {
+    async fn call(calls: &Arc<DomainQuotas>, domains: &[DomainId]) -> Result<(), Problem> {
         let place = permit(calls, CALLS, None)?;
         let known = RefCell::new(About { domain: None, place });
         ABOUT.scope(known, async { domains.iter().try_for_each(|domain| about(*domain)) }).await
@@ -219,7 +219,7 @@ mod tests {
 
     #[tokio::test]
     async fn a_call_has_a_place_of_the_first_domain_that_it_names() {
-        let calls = Shares::new(10);
+        let calls = DomainQuotas::new(10);
         let (floods, other) = (DomainId(1), DomainId(2));
         let mut held: Vec<Place> =
             (0..8).map(|_| permit(&calls, CALLS, Some(floods)).expect("free")).collect();

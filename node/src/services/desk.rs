@@ -1,7 +1,7 @@
 //! `AgentDesk`: the desk's stream and its unary twins.
 
 use super::call::{Shared, execute, permit, unexpected};
-use super::session_notices::Told;
+use super::session_notices::NoticeState;
 use super::{Answers, pagination, reads, session};
 use crate::convert::desk::{DeskCall, named_desk, write_accepted};
 use crate::convert::{conversation, ids::id, mutation::receipt, scalar};
@@ -183,9 +183,9 @@ impl AgentDesk for DeskService {
             .unary("centralita.v1.AgentDesk/GetDesk", request, |engine, get, deadline| async move {
                 let agent = id("agent", &get.agent)?;
                 let view = reads::desk(&engine, agent, deadline).await?;
-                let mut told = Told::default();
-                told.anew(&view.agent);
-                Ok(session::write_welcome(&engine, &view, &told, deadline).await)
+                let mut notice_state = NoticeState::default();
+                notice_state.reset(&view.agent);
+                Ok(session::write_welcome(&engine, &view, &notice_state, deadline).await)
             })
             .await
     }

@@ -97,7 +97,7 @@ impl Events for EventsService {
         let permit = permit(&self.0.pictures, "pictures under way", Some(domain))?;
         let incarnation = self.incarnation(request.incarnation)?;
         self.0.engine.catch_up(domain).await;
-        match self.0.engine.picture(domain, Sequence(request.not_before)) {
+        match self.0.engine.domain_snapshot(domain, Sequence(request.not_before)) {
             Ok(taken) => {
                 let stopping = self.0.stopping.clone();
                 Ok(Response::new(snapshot::send(taken, incarnation, stopping, permit)))

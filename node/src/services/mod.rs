@@ -43,7 +43,7 @@ use tonic::Status;
 pub type Answers<T> = Pin<Box<dyn futures::Stream<Item = Result<T, Status>> + Send + 'static>>;
 
 /// Bounds of the services. Everything that can grow has one. Domains share what is bounded for a whole node
-/// ([`Shares`](actors::Shares)): one that takes all it gets has four fifths of it.
+/// ([`DomainQuotas`](actors::Shares)): one that takes all it gets has four fifths of it.
 pub mod limits {
     use super::Duration;
 
@@ -60,9 +60,9 @@ pub mod limits {
     /// Streams of `WatchConversation` open at once at this node: up to 16,384 of one domain.
     pub const FOLLOWED_MAX: usize = 20_480;
     /// Pictures of domains under way at once at this node, each a copy of one: up to four of one domain.
-    pub const PICTURES_MAX: usize = 5;
+    pub const SNAPSHOTS_MAX: usize = 5;
     /// How long a client may not take a batch of a picture that is waiting for it.
-    pub const PICTURE_SLOW_MAX: Duration = Duration::from_secs(10);
+    pub const SNAPSHOT_SLOW_MAX: Duration = Duration::from_secs(10);
     /// Exports of logs under way at once at this node: each may hold a snapshot in memory.
     pub const EXPORTS_MAX: usize = 2;
     /// Searches for the end of a forgotten conversation under way at once at this node: up to four of one domain.

@@ -9,7 +9,7 @@ use super::call::{Shared, give};
 use super::desk::list_inbox;
 use super::limits::{DEADLINE_DEFAULT, DESK_IN_FLIGHT_MAX, DESK_OUT_MAX, DESK_SLOW_MAX, HELLO_MAX};
 use super::session_hello::{check_not_replaced, read_hello};
-use super::session_notices::{Told, dispositions};
+use super::session_notices::{NoticeState, dispositions};
 use super::session_request::{Asked, read};
 use super::stale_streams::{CutOff, Unreached};
 use super::{pagination, reads};
@@ -70,7 +70,7 @@ pub(super) fn start(
 pub(super) async fn write_welcome(
     engine: &Engine,
     view: &DeskView,
-    told: &Told,
+    notice_state: &NoticeState,
     deadline: Duration,
 ) -> v1::Welcome {
     // What is over by now has a notice that says so; it is shown bare until then, and where nobody answers soon: the desk's
@@ -87,7 +87,7 @@ pub(super) async fn write_welcome(
         let Some(found) = found.filter(|found| matches!(found.stage, Stage::Wrapping(_))) else {
             return (None, None);
         };
-        let asked = match told.queue_of(&found) {
+        let asked = match notice_state.queue_of(&found) {
             Some(queue) => dispositions(engine, queue, soon).await,
             None => None,
         };
@@ -130,7 +130,7 @@ struct Desk {
     handle: SessionHandle,
     in_flight: InFlight,
     out: Out,
-    told: Told,
+    notice_state: NoticeState,
     cut_off: CutOff,
 }
 
@@ -163,9 +163,9 @@ impl Desk {
             .map_err(Problem::from)
             .inspect_err(|problem| telemetry::note_stream_problem(&span, problem))?;
         let out = Out { out: out.out.clone(), cursor: 0, at_us: 0 };
-        let (in_flight, told) = (InFlight::new(), Told::default());
+        let (in_flight, notice_state) = (InFlight::new(), NoticeState::default());
         let cut_off = CutOff::new(&engine, unreached, handle.agent().domain);
-        let mut desk = Desk { engine, inbound, messages, handle, in_flight, out, told, cut_off };
+        let mut desk = Desk { engine, inbound, messages, handle, in_flight, out, notice_state, cut_off };
         if desk.welcome(&welcome).await.is_err() || desk.serve().await.is_err() {
             tracing::debug!(agent = %desk.handle.agent(), "the desk is gone; its lease runs on");
         }
@@ -173,8 +173,8 @@ impl Desk {
     }
 
     async fn welcome(&mut self, view: &DeskView) -> Result<(), Gone> {
-        self.told.anew(&view.agent);
-        let welcome = write_welcome(&self.engine, view, &self.told, DEADLINE_DEFAULT).await;
+        self.notice_state.reset(&view.agent);
+        let welcome = write_welcome(&self.engine, view, &self.notice_state, DEADLINE_DEFAULT).await;
         self.out.cursor = welcome.cursor;
         self.out.at_us = welcome.now_us;
         self.out.send(Message::Welcome(welcome)).await
@@ -214,9 +214,9 @@ impl Desk {
                 let _span = telemetry::desk_span(&event, self.handle.agent());
                 self.out.cursor = event.sequence.0;
                 self.out.at_us = event.at.0;
-                self.told.note(&event.kind);
+                self.notice_state.note(&event.kind);
                 if let Some(mut notice) = notice::write(&event) {
-                    self.told.complete(&self.engine, &event.kind, &mut notice).await;
+                    self.notice_state.complete(&self.engine, &event.kind, &mut notice).await;
                     self.out.send(Message::Notice(notice)).await?;
                 }
             }
@@ -237,7 +237,7 @@ impl Desk {
         match read(request, self.handle.agent(), self.handle.epoch()) {
             Ok(Asked::Heartbeat { active }) => {
                 if active {
-                    self.handle.somebody_is_there();
+                    self.handle.note_user_activity();
                 } else {
                     self.handle.heartbeat();
                 }

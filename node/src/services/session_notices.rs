@@ -16,7 +16,7 @@ const ASKED_MAX: Duration = Duration::from_millis(300);
 
 /// What a desk was told before, as far as it counts for what follows.
 #[derive(Debug, Default)]
-pub(super) struct Told {
+pub(super) struct NoticeState {
     /// From which queues it was offered what it has, and what rings there.
     queues: BTreeMap<ConversationId, QueueId>,
     /// What it had before, so that nobody knows here from which queue that was offered.
@@ -25,9 +25,9 @@ pub(super) struct Told {
     contact: Option<String>,
 }
 
-impl Told {
+impl NoticeState {
     /// From now on the desk shows what this agent has, and nothing else.
-    pub(super) fn anew(&mut self, agent: &AgentView) {
+    pub(super) fn reset(&mut self, agent: &AgentView) {
         self.queues.retain(|id, _| {
             agent.offers.iter().any(|offer| offer.conversation == *id)
                 || agent.holdings.iter().any(|held| held.conversation == *id)

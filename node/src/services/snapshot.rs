@@ -4,10 +4,10 @@
 //! nor others for long, since its copy goes when it has not taken a batch in time.
 
 use super::Answers;
-use super::limits::PICTURE_SLOW_MAX;
+use super::limits::SNAPSHOT_SLOW_MAX;
 use crate::convert::{agent, conversation, domain, queue, touchpoint};
 use crate::problem::Problem;
-use ::routing::{AgentId, ConversationId, Picture, TouchpointId};
+use ::routing::{AgentId, ConversationId, DomainSnapshot, TouchpointId};
 use actors::{Place, WatchError};
 use futures::stream;
 use proto::Message;
@@ -36,7 +36,7 @@ enum Reading {
 
 /// Sends a picture as the client takes it.
 pub(super) fn send(
-    picture: Picture,
+    snapshot: DomainSnapshot,
     incarnation: u64,
     stopping: CancellationToken,
     permit: Place,
@@ -47,7 +47,7 @@ pub(super) fn send(
     tokio::spawn(async move {
         let _permit = permit;
         // Whoever reads sees that the channel has closed without an end.
-        let _ = stopping.run_until_cancelled(write(&picture, incarnation, &to)).await;
+        let _ = stopping.run_until_cancelled(write(&snapshot, incarnation, &to)).await;
     });
     let items = stream::try_unfold((from, given_up), |(mut from, given_up)| async move {
         match from.recv().await {
@@ -63,18 +63,18 @@ pub(super) fn send(
 fn too_slow() -> Problem {
     let message = format!(
         "a batch was not taken within {} s and the picture was given up: begin again, and take its batches as they come",
-        PICTURE_SLOW_MAX.as_secs()
+        SNAPSHOT_SLOW_MAX.as_secs()
     );
     Problem::new(Code::Aborted, "TOO_SLOW", message)
 }
 
 /// Ends early when nobody takes it.
-async fn write(picture: &Picture, incarnation: u64, to: &mpsc::Sender<Option<Item>>) -> Option<()> {
+async fn write(snapshot: &DomainSnapshot, incarnation: u64, to: &mpsc::Sender<Option<Item>>) -> Option<()> {
     let mut reading = Reading::Header;
     loop {
-        let (items, next) = read(picture, incarnation, &reading);
+        let (items, next) = read(snapshot, incarnation, &reading);
         for item in items {
-            tokio::time::timeout(PICTURE_SLOW_MAX, to.send(Some(item))).await.ok()?.ok()?;
+            tokio::time::timeout(SNAPSHOT_SLOW_MAX, to.send(Some(item))).await.ok()?.ok()?;
         }
         if matches!(next, Reading::Over) {
             return to.send(None).await.ok();
@@ -84,34 +84,34 @@ async fn write(picture: &Picture, incarnation: u64, to: &mpsc::Sender<Option<Ite
 }
 
 /// The next page as batches, and where it goes on.
-fn read(picture: &Picture, incarnation: u64, reading: &Reading) -> (Vec<Item>, Reading) {
-    let now = picture.now();
+fn read(snapshot: &DomainSnapshot, incarnation: u64, reading: &Reading) -> (Vec<Item>, Reading) {
+    let now = snapshot.now();
     match *reading {
         Reading::Header => {
             let header = v1::PictureHeader {
-                domain: Some(domain::write(picture.domain(), picture.shard())),
+                domain: Some(domain::write(snapshot.domain(), snapshot.shard())),
                 incarnation,
-                sequence: picture.sequence().0,
+                sequence: snapshot.sequence().0,
                 now_us: now.0,
             };
             (vec![Item::Header(header)], Reading::Queues(0))
         }
         Reading::Queues(from) => {
-            let upto = picture.queues().len().min(from + PAGE);
-            let queues = picture.queues()[from..upto].iter().map(|one| queue::write(one, now));
+            let upto = snapshot.queues().len().min(from + PAGE);
+            let queues = snapshot.queues()[from..upto].iter().map(|one| queue::write(one, now));
             let items = batches(queues, |queues| Item::Queues(v1::PictureQueues { queues }));
-            let over = upto == picture.queues().len();
+            let over = upto == snapshot.queues().len();
             (items, if over { Reading::Agents(None) } else { Reading::Queues(upto) })
         }
         Reading::Agents(after) => {
-            let found = picture.agents(after, PAGE);
+            let found = snapshot.agents(after, PAGE);
             let items =
                 batches(found.iter().map(agent::write), |agents| Item::Agents(v1::PictureAgents { agents }));
             let last = found.last().map(|one| Reading::Agents(Some(one.id)));
             (items, last.unwrap_or(Reading::Touchpoints(None)))
         }
         Reading::Touchpoints(after) => {
-            let found = picture.touchpoints(after, PAGE);
+            let found = snapshot.touchpoints(after, PAGE);
             let items = batches(found.iter().map(touchpoint::write), |touchpoints| {
                 Item::Touchpoints(v1::PictureTouchpoints { touchpoints })
             });
@@ -119,7 +119,7 @@ fn read(picture: &Picture, incarnation: u64, reading: &Reading) -> (Vec<Item>, R
             (items, last.unwrap_or(Reading::Conversations(None)))
         }
         Reading::Conversations(after) => {
-            let found = picture.conversations(after, PAGE);
+            let found = snapshot.conversations(after, PAGE);
             let live = found.iter().filter(|one| !one.stage.is_terminal());
             let items = batches(live.map(|one| conversation::write(one, now)), |conversations| {
                 Item::Conversations(v1::PictureConversations { conversations })

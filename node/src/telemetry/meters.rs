@@ -3,7 +3,7 @@
 use super::Settings;
 use super::tls::secured;
 use super::traces::{Destination, destination_of, own_resource};
-use super::warn_once::Patient;
+use super::warn_once::WarnOnce;
 use opentelemetry_otlp::{MetricExporter, WithExportConfig};
 use opentelemetry_sdk::metrics::SdkMeterProvider;
 use prometheus::{Registry, TextEncoder};
@@ -35,7 +35,7 @@ pub(super) fn begin(settings: &Settings, instance: &str) -> Option<SdkMeterProvi
         provider = provider.with_reader(reader.build().expect("the registry is new"));
     }
     if let Some(collector) = collector {
-        provider = provider.with_periodic_exporter(Patient::new(collector));
+        provider = provider.with_periodic_exporter(WarnOnce::new(collector));
     }
     let provider = provider.build();
     opentelemetry::global::set_meter_provider(provider.clone());

@@ -1,7 +1,7 @@
 //! Spans to an OTLP collector, named by this node's settings and OpenTelemetry's own variables (`OTEL_…`).
 
 use super::tls::secured;
-use super::warn_once::Patient;
+use super::warn_once::WarnOnce;
 use super::{SetupError, conversation};
 use opentelemetry::trace::{SpanBuilder, Tracer, TracerProvider};
 use opentelemetry::{Context, Key, KeyValue};
@@ -108,7 +108,7 @@ impl Traces {
     pub(super) fn begin(&mut self, cluster: &str, instance: &str) {
         let Some(exporter) = self.exporter.take() else { return };
         let provider = SdkTracerProvider::builder()
-            .with_batch_exporter(Patient::new(exporter))
+            .with_batch_exporter(WarnOnce::new(exporter))
             .with_id_generator(conversation::Ids::default())
             .with_resource(own_resource(instance))
             .build();

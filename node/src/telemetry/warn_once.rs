@@ -10,12 +10,12 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
 #[derive(Debug)]
-pub(super) struct Patient<E> {
+pub(super) struct WarnOnce<E> {
     exporter: E,
     failing: AtomicBool,
 }
 
-impl<E> Patient<E> {
+impl<E> WarnOnce<E> {
     pub(super) fn new(exporter: E) -> Self {
         Self { exporter, failing: false.into() }
     }
@@ -30,7 +30,7 @@ impl<E> Patient<E> {
     }
 }
 
-impl<E: SpanExporter> SpanExporter for Patient<E> {
+impl<E: SpanExporter> SpanExporter for WarnOnce<E> {
     async fn export(&self, batch: Vec<SpanData>) -> OTelSdkResult {
         self.note("traces", self.exporter.export(batch).await)
     }
@@ -40,7 +40,7 @@ impl<E: SpanExporter> SpanExporter for Patient<E> {
     }
 }
 
-impl<E: PushMetricExporter> PushMetricExporter for Patient<E> {
+impl<E: PushMetricExporter> PushMetricExporter for WarnOnce<E> {
     async fn export(&self, metrics: &ResourceMetrics) -> OTelSdkResult {
         self.note("metrics", self.exporter.export(metrics).await)
     }

@@ -1,6 +1,6 @@
 //! Every cell of the published access table, and every id of every request.
 
-use super::fixture::Stage;
+use super::fixture::Fixture;
 use access::token::Role;
 use client::Token;
 use node::security::RULES;
@@ -11,9 +11,9 @@ const PAGE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../docs/reference/acces
 
 #[tokio::test]
 async fn every_call_is_allowed_or_refused_as_the_page_says() {
-    let stage = Stage::new().await;
-    let anonymous = stage.with_token(Token::default());
-    let callers: Vec<_> = Role::ALL.iter().map(|role| (role, stage.role(*role))).collect();
+    let fixture = Fixture::new().await;
+    let anonymous = fixture.with_token(Token::default());
+    let callers: Vec<_> = Role::ALL.iter().map(|role| (role, fixture.role(*role))).collect();
     let page = std::fs::read_to_string(PAGE).unwrap();
     let page = page.split("<!-- grpc -->").nth(1).unwrap();
     for service in DescriptorPool::decode(proto::DESCRIPTORS).unwrap().services() {
@@ -80,9 +80,9 @@ fn with_each_id(message: &MessageDescriptor, n: u32) -> Vec<Value> {
 
 #[tokio::test]
 async fn an_id_of_another_account_is_refused_like_one_that_does_not_exist() {
-    let stage = Stage::new().await;
+    let fixture = Fixture::new().await;
     for role in [Role::Administrator, Role::Supervisor, Role::Agent, Role::Service] {
-        let caller = stage.role(role);
+        let caller = fixture.role(role);
         for rule in RULES.iter().filter(|rule| rule.admits(role)) {
             let [foreign, unknown] = [2, 99].map(|n| with_each_id(&rule.method.input(), n));
             assert!(!foreign.is_empty(), "no id confines {}", rule.name);

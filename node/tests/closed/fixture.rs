@@ -130,17 +130,17 @@ pub async fn populate(operator: &Caller) {
 }
 
 /// One closed node, populated.
-pub struct Stage {
+pub struct Fixture {
     pub node: Node,
     pub secrets: Secrets,
 }
 
-impl Stage {
+impl Fixture {
     pub async fn new() -> Self {
         let secrets = Secrets::new();
-        let stage = Self { node: secrets.node("data").serve(), secrets };
-        populate(&stage.role(Role::Operator)).await;
-        stage
+        let fixture = Self { node: secrets.node("data").serve(), secrets };
+        populate(&fixture.role(Role::Operator)).await;
+        fixture
     }
 
     pub fn with_token(&self, token: Token) -> Caller {

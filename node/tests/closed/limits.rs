@@ -1,20 +1,20 @@
 //! Limits by client, account and address.
 
 use super::caller::Caller;
-use super::fixture::{Stage, claims};
+use super::fixture::{Fixture, claims};
 use crate::harness::until;
 use access::token::{Claims, Role};
 use serde_json::json;
 use tonic::{Code, Status};
 use tonic_types::StatusExt;
 
-fn restart(stage: Stage, limits: &str, proxies: &str) -> Stage {
-    let start = stage.node.kill().env("CENTRALITA_LIMITS", limits).env("CENTRALITA_PROXIES", proxies);
-    Stage { node: start.serve(), secrets: stage.secrets }
+fn restart(fixture: Fixture, limits: &str, proxies: &str) -> Fixture {
+    let start = fixture.node.kill().env("CENTRALITA_LIMITS", limits).env("CENTRALITA_PROXIES", proxies);
+    Fixture { node: start.serve(), secrets: fixture.secrets }
 }
 
-fn service(stage: &Stage, name: &str, account: u32, address: &str) -> Caller {
-    let mut caller = stage.with(&Claims {
+fn service(fixture: &Fixture, name: &str, account: u32, address: &str) -> Caller {
+    let mut caller = fixture.with(&Claims {
         sub: name.into(),
         account: Some(format!("acct_{account}")),
         ..claims(Role::Service)
@@ -31,9 +31,9 @@ fn limit_of(refusal: &Status) -> String {
 
 #[tokio::test]
 async fn streams_are_counted_by_client_account_and_address() {
-    let stage =
-        restart(Stage::new().await, "client_streams=1,account_streams=2,address_streams=2", "127.0.0.1");
-    stage.role(Role::Operator).must("Admin/ListDomains", json!({})).await;
+    let fixture =
+        restart(Fixture::new().await, "client_streams=1,account_streams=2,address_streams=2", "127.0.0.1");
+    fixture.role(Role::Operator).must("Admin/ListDomains", json!({})).await;
     let mut open = Vec::new();
     for (name, account, address, limit) in [
         ("a", 1, "192.0.2.1", None),
@@ -43,32 +43,35 @@ async fn streams_are_counted_by_client_account_and_address() {
         ("a", 2, "192.0.2.1", Some("address_streams")),
         ("a", 2, "192.0.2.2", None),
     ] {
-        let stream = service(&stage, name, account, address).open("Routing/Submit", &[]).await;
+        let stream = service(&fixture, name, account, address).open("Routing/Submit", &[]).await;
         assert_eq!(stream.as_ref().err().map(limit_of).as_deref(), limit, "{name} {account} {address}");
         open.push(stream);
     }
     // A stream that is refused frees its place, although its caller keeps it open.
-    stage.role(Role::Operator).must("Access/Revoke", json!({ "name": "b" })).await;
-    let waiting = service(&stage, "c", 1, "192.0.2.2");
+    fixture.role(Role::Operator).must("Access/Revoke", json!({ "name": "b" })).await;
+    let waiting = service(&fixture, "c", 1, "192.0.2.2");
     until("a free place", || async { waiting.open("Routing/Submit", &[]).await.ok() }).await;
 }
 
 #[tokio::test]
 async fn calls_sizes_and_connections_are_limited() {
-    let mut stage = Stage::new().await;
+    let mut fixture = Fixture::new().await;
     for limit in ["client_calls", "account_calls", "address_calls"] {
-        stage = restart(stage, &format!("{limit}=1"), "127.0.0.1");
-        let flood = service(&stage, "a", 1, "192.0.2.1");
+        fixture = restart(fixture, &format!("{limit}=1"), "127.0.0.1");
+        let flood = service(&fixture, "a", 1, "192.0.2.1");
         let limited = |status: &Status| status.code() == Code::ResourceExhausted;
         let refusal =
             until(limit, || async { flood.call("Admin/ListDomains", json!({})).await.err().filter(limited) })
                 .await;
         assert_eq!(limit_of(&refusal), limit);
-        assert_eq!(service(&stage, "a", 2, "192.0.2.2").outcome("Admin/ListDomains", json!({})).await, "ok");
+        assert_eq!(
+            service(&fixture, "a", 2, "192.0.2.2").outcome("Admin/ListDomains", json!({})).await,
+            "ok"
+        );
     }
 
-    let stage = restart(stage, "request_bytes=500,address_connections=1", "");
-    let [first, second] = [stage.role(Role::Service), stage.role(Role::Service)];
+    let fixture = restart(fixture, "request_bytes=500,address_connections=1", "");
+    let [first, second] = [fixture.role(Role::Service), fixture.role(Role::Service)];
     first.must("Admin/ListDomains", json!({})).await;
     assert_eq!(
         first.outcome("Routing/Start", json!({ "customer": "x".repeat(500) })).await,

@@ -1,6 +1,6 @@
 //! Bindings within an account, and the names in events.
 
-use super::fixture::{Stage, claims};
+use super::fixture::{Fixture, claims};
 use access::token::{Claims, Role};
 use serde_json::{Value, json};
 
@@ -9,11 +9,11 @@ const FORBIDDEN: &str = "PermissionDenied FORBIDDEN";
 
 #[tokio::test]
 async fn tokens_stay_within_their_domains_queues_and_settings() {
-    let stage = Stage::new().await;
-    let admin = stage.role(Role::Administrator);
-    let of_domain = stage.with(&Claims { domains: vec!["dom_3".into()], ..claims(Role::Administrator) });
+    let fixture = Fixture::new().await;
+    let admin = fixture.role(Role::Administrator);
+    let of_domain = fixture.with(&Claims { domains: vec!["dom_3".into()], ..claims(Role::Administrator) });
     let [lead, service] = [Role::Supervisor, Role::Service]
-        .map(|role| stage.with(&Claims { queues: vec!["queue_1_2".into()], ..claims(role) }));
+        .map(|role| fixture.with(&Claims { queues: vec!["queue_1_2".into()], ..claims(role) }));
     let domain = json!({ "domain": "dom_1" });
     for (caller, call, request, list, ids) in [
         (&admin, "Admin/ListDomains", &json!({}), "domains", "dom_1 dom_3"),
@@ -67,8 +67,8 @@ async fn tokens_stay_within_their_domains_queues_and_settings() {
 
 #[tokio::test]
 async fn an_agent_acts_as_itself_alone() {
-    let stage = Stage::new().await;
-    let agent = stage.role(Role::Agent);
+    let fixture = Fixture::new().await;
+    let agent = fixture.role(Role::Agent);
     for rule in node::security::RULES.iter().filter(|rule| rule.admits(Role::Agent)) {
         let other = json!({ "agent": "agent_1_2" });
         let request = if rule.method.is_client_streaming() { json!({ "hello": other }) } else { other };
@@ -86,8 +86,8 @@ async fn an_agent_acts_as_itself_alone() {
 
 #[tokio::test]
 async fn acts_bear_the_name_of_the_token() {
-    let stage = Stage::new().await;
-    let admin = stage.role(Role::Administrator);
+    let fixture = Fixture::new().await;
+    let admin = fixture.role(Role::Administrator);
     for (call, mut request) in [
         ("Admin/SetDevices", json!({ "domain": "dom_1", "most": 2 })),
         ("Admin/UpdateQueue", json!({ "queue": "queue_1_1", "settings": { "name": "Sales" } })),
@@ -119,7 +119,7 @@ async fn acts_bear_the_name_of_the_token() {
         ),
         (Role::Operator, json!([["the operator", "Admin/CreateAccount"]])),
     ] {
-        let listed = stage.role(role).must("Access/ListAudit", json!({})).await;
+        let listed = fixture.role(role).must("Access/ListAudit", json!({})).await;
         let mut acts: Vec<_> =
             listed["entries"].as_array().unwrap().iter().map(|one| json!([one["by"], one["call"]])).collect();
         // A request that a new cluster could not answer yet is there once for each attempt.

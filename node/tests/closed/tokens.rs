@@ -1,6 +1,6 @@
 //! Tokens that are no good, or cease to be.
 
-use super::fixture::{Secrets, Stage, claims, connect, settled};
+use super::fixture::{Fixture, Secrets, claims, connect, settled};
 use crate::harness::until;
 use access::token::{Claims, Role};
 use client::Token;
@@ -8,8 +8,8 @@ use serde_json::json;
 
 #[tokio::test]
 async fn bad_tokens_are_refused() {
-    let stage = Stage::new().await;
-    let (secrets, operator) = (&stage.secrets, claims(Role::Operator));
+    let fixture = Fixture::new().await;
+    let (secrets, operator) = (&fixture.secrets, claims(Role::Operator));
     let [good, monitor] = [&operator, &claims(Role::Monitor)].map(|claims| secrets.sign(claims));
     let altered = format!("{}.{}", good.rsplit_once('.').unwrap().0, monitor.rsplit_once('.').unwrap().1);
     secrets.run("token key --key tier.key --keys keys.json --role agent,service");
@@ -39,7 +39,7 @@ async fn bad_tokens_are_refused() {
         ),
     ] {
         assert_eq!(
-            stage.with_token(Token::fixed(&token)).outcome("Admin/ListDomains", json!({})).await,
+            fixture.with_token(Token::fixed(&token)).outcome("Admin/ListDomains", json!({})).await,
             outcome,
             "{what}"
         );
@@ -48,19 +48,20 @@ async fn bad_tokens_are_refused() {
 
 #[tokio::test]
 async fn streams_end_with_their_tokens() {
-    let stage = Stage::new().await;
+    let fixture = Fixture::new().await;
     let watch = [json!({ "domain": "dom_1" })];
     let short = Claims { exp: access::now_s() + 6, ..claims(Role::Service) };
-    let expiring = stage.with(&short).open("Events/Watch", &watch).await.unwrap();
+    let expiring = fixture.with(&short).open("Events/Watch", &watch).await.unwrap();
 
-    let kid = stage.secrets.run("token key --key second.key --keys keys.json");
-    let token = stage.secrets.run("token issue --key second.key --role service --name ivr --account acct_1");
-    let retired = stage.with_token(Token::fixed(&token)).open("Events/Watch", &watch).await.unwrap();
-    stage.secrets.run(&format!("token retire --keys keys.json {kid}"));
+    let kid = fixture.secrets.run("token key --key second.key --keys keys.json");
+    let token =
+        fixture.secrets.run("token issue --key second.key --role service --name ivr --account acct_1");
+    let retired = fixture.with_token(Token::fixed(&token)).open("Events/Watch", &watch).await.unwrap();
+    fixture.secrets.run(&format!("token retire --keys keys.json {kid}"));
 
     let hello = [json!({ "hello": { "request_id": uuid::Uuid::now_v7() } })];
-    let revoked = stage.role(Role::Agent).open("AgentDesk/Session", &hello).await.unwrap();
-    stage.role(Role::Administrator).must("Access/Revoke", json!({ "name": "the agent" })).await;
+    let revoked = fixture.role(Role::Agent).open("AgentDesk/Session", &hello).await.unwrap();
+    fixture.role(Role::Administrator).must("Access/Revoke", json!({ "name": "the agent" })).await;
 
     assert_eq!(revoked.end().await, "Unauthenticated TOKEN_REVOKED");
     assert_eq!(retired.end().await, "Unauthenticated BAD_TOKEN");

@@ -3,7 +3,7 @@
 use super::{Client, PATIENCE, mutation};
 use proto::v1;
 use proto::v1::desk_request::Message as Ask;
-use proto::v1::desk_response::Message as Told;
+use proto::v1::desk_response::Message as DeskMessage;
 use proto::v1::notice::Notice as Kind;
 use proto::v1::reply::Result as Outcome;
 use std::collections::{BTreeSet, VecDeque};
@@ -73,7 +73,7 @@ impl Desk {
         let request = tonic::Request::from_parts(headers, Default::default(), ReceiverStream::new(requests));
         let mut from = client.desk().session(request).await?.into_inner();
         let told = from.message().await?.ok_or_else(|| Status::unavailable("the stream ended"))?;
-        let Some(Told::Welcome(welcome)) = told.message else { panic!("no welcome but {told:?}") };
+        let Some(DeskMessage::Welcome(welcome)) = told.message else { panic!("no welcome but {told:?}") };
         let cursor = welcome.cursor;
         let rang = offers_of(&welcome).map(|offer| offer.id.clone()).collect();
         let weak = to.downgrade();
@@ -101,13 +101,13 @@ impl Desk {
     }
 
     /// What it is told next, answers to heartbeats apart.
-    async fn told(&mut self) -> Result<Option<Told>, Status> {
+    async fn told(&mut self) -> Result<Option<DeskMessage>, Status> {
         let until = tokio::time::Instant::now() + PATIENCE;
         loop {
             let told = tokio::time::timeout_at(until, self.from.message()).await;
             let Some(told) = told.expect("the desk is told something")? else { return Ok(None) };
             self.note(&told);
-            if !matches!(told.message, Some(Told::HeartbeatAck(_))) {
+            if !matches!(told.message, Some(DeskMessage::HeartbeatAck(_))) {
                 return Ok(told.message);
             }
         }
@@ -117,10 +117,10 @@ impl Desk {
     fn note(&mut self, told: &v1::DeskResponse) {
         self.cursor = told.cursor;
         match &told.message {
-            Some(Told::Notice(v1::Notice { notice: Some(Kind::Offered(offer)), .. })) => {
+            Some(DeskMessage::Notice(v1::Notice { notice: Some(Kind::Offered(offer)), .. })) => {
                 self.rang.insert(offer.id.clone());
             }
-            Some(Told::Welcome(welcome)) => {
+            Some(DeskMessage::Welcome(welcome)) => {
                 for offer in offers_of(welcome) {
                     if self.rang.insert(offer.id.clone()) {
                         let notice = Some(Kind::Offered(offer.clone()));
@@ -143,7 +143,7 @@ impl Desk {
                 }
             }
             match self.told().await {
-                Ok(Some(Told::Notice(notice))) => self.unread.push_back(notice),
+                Ok(Some(DeskMessage::Notice(notice))) => self.unread.push_back(notice),
                 Ok(Some(_)) => {}
                 other => panic!("waited for {what}, but the stream ended: {other:?}"),
             }
@@ -155,7 +155,7 @@ impl Desk {
         let before = self.welcomes;
         while self.welcomes == before {
             let told = self.told().await.expect("the stream lives").expect("the stream goes on");
-            if let Told::Notice(notice) = told {
+            if let DeskMessage::Notice(notice) = told {
                 self.unread.push_back(notice);
             }
         }
@@ -184,8 +184,10 @@ impl Desk {
         self.send(tag, message).await;
         loop {
             match self.told().await {
-                Ok(Some(Told::Reply(reply))) if reply.tag == tag => return reply.result.expect("a result"),
-                Ok(Some(Told::Notice(notice))) => self.unread.push_back(notice),
+                Ok(Some(DeskMessage::Reply(reply))) if reply.tag == tag => {
+                    return reply.result.expect("a result");
+                }
+                Ok(Some(DeskMessage::Notice(notice))) => self.unread.push_back(notice),
                 Ok(Some(_)) => {}
                 other => panic!("no reply, the stream ended: {other:?}"),
             }

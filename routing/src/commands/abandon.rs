@@ -34,20 +34,20 @@ pub(super) fn apply(domain: &mut Domain, cx: &mut Cx<'_>, id: ConversationId) ->
 mod tests {
     use crate::Command;
     use crate::command::TransferFallback;
-    use crate::table_testing::{Row, Scene, as_it_is, play};
+    use crate::table_testing::{Fixture, Row, as_it_is, play};
 
-    fn abandon(s: &mut Scene) -> Command {
+    fn abandon(s: &mut Fixture) -> Command {
         Command::Abandon { conversation: s.id }
     }
 
     #[test]
     fn table() {
         let rows: &[Row] = &[
-            ("waiting", Scene::waiting, abandon, "done abandoned", "Ended"),
-            ("in an inbox", Scene::in_inbox, abandon, "done abandoned", "Ended"),
-            ("offered", Scene::offered, abandon, "done abandoned", "OfferEnded Ended"),
+            ("waiting", Fixture::waiting, abandon, "done abandoned", "Ended"),
+            ("in an inbox", Fixture::in_inbox, abandon, "done abandoned", "Ended"),
+            ("offered", Fixture::offered, abandon, "done abandoned", "OfferEnded Ended"),
             ("dedicated", |s| _ = s.dedicated(None), abandon, "done abandoned", "Ended"),
-            ("assigned: its contact ends", Scene::assigned, abandon, "done wrapping", "Wrapping"),
+            ("assigned: its contact ends", Fixture::assigned, abandon, "done wrapping", "Wrapping"),
             (
                 "assigned and being moved",
                 |s| s.moving(TransferFallback::LastQueues),
@@ -55,9 +55,9 @@ mod tests {
                 "done wrapping",
                 "OfferEnded Wrapping",
             ),
-            ("wrapping: nothing changes", Scene::wrapping, abandon, "done wrapping", ""),
-            ("abandoned", Scene::abandoned, abandon, "WrongState abandoned", ""),
-            ("closed", Scene::closed, abandon, "WrongState closed", ""),
+            ("wrapping: nothing changes", Fixture::wrapping, abandon, "done wrapping", ""),
+            ("abandoned", Fixture::abandoned, abandon, "WrongState abandoned", ""),
+            ("closed", Fixture::closed, abandon, "WrongState closed", ""),
             ("unknown", as_it_is, abandon, "Unknown", ""),
             (
                 "forgotten",

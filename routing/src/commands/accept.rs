@@ -73,14 +73,14 @@ pub(super) fn live_offer(domain: &Domain, desk: Desk, id: OfferId) -> Result<(Ag
 #[cfg(test)]
 mod tests {
     use crate::command::{By, Desk, TransferFallback};
-    use crate::table_testing::{Row, Scene, play};
+    use crate::table_testing::{Fixture, Row, play};
     use crate::{AgentId, Command, Epoch, OfferId};
 
-    fn accept(s: &mut Scene) -> Command {
+    fn accept(s: &mut Fixture) -> Command {
         Command::Accept { desk: s.a, offer: s.offer }
     }
 
-    fn by_b(s: &mut Scene) -> Command {
+    fn by_b(s: &mut Fixture) -> Command {
         Command::Accept { desk: s.b, offer: s.offer }
     }
 
@@ -89,17 +89,17 @@ mod tests {
         let domain = crate::testing::DOMAIN;
         assert_eq!(domain.0, 1, "ids below name it");
         let rows: &[Row] = &[
-            ("live", Scene::offered, accept, "done assigned", "OfferEnded Assigned"),
-            ("unknown offer", Scene::waiting, accept, "OfferOver queued", ""),
+            ("live", Fixture::offered, accept, "done assigned", "OfferEnded Assigned"),
+            ("unknown offer", Fixture::waiting, accept, "OfferOver queued", ""),
             (
                 "of another domain",
-                Scene::offered,
+                Fixture::offered,
                 |s| Command::Accept { desk: s.a, offer: OfferId::new(crate::DomainId(2), 1) },
                 "OfferOver offered",
                 "",
             ),
-            ("of another agent", Scene::offered, by_b, "OfferOver offered", ""),
-            ("accepted already, by its owner", Scene::assigned, accept, "OfferOver assigned", ""),
+            ("of another agent", Fixture::offered, by_b, "OfferOver offered", ""),
+            ("accepted already, by its owner", Fixture::assigned, accept, "OfferOver assigned", ""),
             (
                 "one moment before its time",
                 |s| {
@@ -132,7 +132,7 @@ mod tests {
             ),
             (
                 "stale desk",
-                Scene::offered,
+                Fixture::offered,
                 |s| Command::Accept { desk: s.stale(), offer: s.offer },
                 "StaleEpoch offered",
                 "",
@@ -159,7 +159,7 @@ mod tests {
             ),
             (
                 "unknown agent",
-                Scene::offered,
+                Fixture::offered,
                 |s| {
                     let desk = Desk { agent: AgentId::new(crate::testing::DOMAIN, 9), epoch: Epoch(1) };
                     Command::Accept { desk, offer: s.offer }
@@ -190,7 +190,7 @@ mod tests {
 
     #[test]
     fn a_draining_source_is_done_when_its_transfer_is_accepted() {
-        let mut s = Scene::new();
+        let mut s = Fixture::new();
         s.moving(TransferFallback::Source);
         s.world.presence(s.a, crate::command::Intent::Draining { next: "home".to_owned() });
         assert_eq!(s.world.events(), ["PresenceChanged"]);

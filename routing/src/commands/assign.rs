@@ -89,23 +89,23 @@ pub(super) fn check_room_for(
 mod tests {
     use crate::command::{Desk, Intent};
     use crate::outcome::DoneWhat;
-    use crate::table_testing::{Row, Scene, play};
+    use crate::table_testing::{Fixture, Row, play};
     use crate::{Channel, Command, Points, Rejected};
 
-    fn pull(desk: Desk, s: &Scene) -> Command {
+    fn pull(desk: Desk, s: &Fixture) -> Command {
         Command::Assign { desk, conversation: s.id }
     }
 
-    fn by_a(s: &mut Scene) -> Command {
+    fn by_a(s: &mut Fixture) -> Command {
         pull(s.a, s)
     }
 
-    fn by_b(s: &mut Scene) -> Command {
+    fn by_b(s: &mut Fixture) -> Command {
         pull(s.b, s)
     }
 
     /// The first desk has 10 points left, mail weighs 20.
-    fn crowded(s: &mut Scene, overdraft: bool) {
+    fn crowded(s: &mut Fixture, overdraft: bool) {
         s.set(|settings| {
             settings.overdraft = overdraft;
             settings.weights[Channel::Email.index()] = Points(90);
@@ -117,16 +117,16 @@ mod tests {
     #[test]
     fn table() {
         let rows: &[Row] = &[
-            ("first", Scene::in_inbox, by_a, "done assigned", "Assigned"),
-            ("own already", Scene::pulled, by_a, "done assigned", ""),
-            ("another was faster", Scene::pulled, by_b, "Taken assigned", ""),
-            ("not in an inbox", Scene::waiting, by_a, "NotAllowed queued", ""),
-            ("offered", Scene::offered, by_a, "NotAllowed offered", ""),
-            ("own wrap-up", Scene::wrapping, by_a, "WrongState wrapping", ""),
-            ("another's wrap-up", Scene::wrapping, by_b, "Taken wrapping", ""),
-            ("ended", Scene::closed, by_a, "WrongState closed", ""),
+            ("first", Fixture::in_inbox, by_a, "done assigned", "Assigned"),
+            ("own already", Fixture::pulled, by_a, "done assigned", ""),
+            ("another was faster", Fixture::pulled, by_b, "Taken assigned", ""),
+            ("not in an inbox", Fixture::waiting, by_a, "NotAllowed queued", ""),
+            ("offered", Fixture::offered, by_a, "NotAllowed offered", ""),
+            ("own wrap-up", Fixture::wrapping, by_a, "WrongState wrapping", ""),
+            ("another's wrap-up", Fixture::wrapping, by_b, "Taken wrapping", ""),
+            ("ended", Fixture::closed, by_a, "WrongState closed", ""),
             ("unknown", |_| (), by_a, "Unknown", ""),
-            ("stale", Scene::in_inbox, |s| pull(s.stale(), s), "StaleEpoch in_inbox", ""),
+            ("stale", Fixture::in_inbox, |s| pull(s.stale(), s), "StaleEpoch in_inbox", ""),
             (
                 "no lease",
                 |s| {
@@ -201,7 +201,7 @@ mod tests {
 
     #[test]
     fn the_slower_one_learns_who_has_it_and_overdraft_is_told() {
-        let mut s = Scene::new();
+        let mut s = Fixture::new();
         crowded(&mut s, true);
         let command = by_a(&mut s);
         let assigned = DoneWhat::Assigned { conversation: s.id, agent: s.a.agent };

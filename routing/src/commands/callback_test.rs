@@ -6,7 +6,7 @@ use crate::event::Ending;
 use crate::outcome::DoneWhat;
 use crate::policy::{Action, Policy, Rule};
 use crate::settings::{DomainSetting, QueueSetting};
-use crate::table_testing::{Row, Scene, names, play, requires};
+use crate::table_testing::{Fixture, Row, names, play, requires};
 use crate::testing::{DOMAIN, supervisor};
 use crate::view::{Gate, Stage};
 use crate::{
@@ -23,35 +23,35 @@ fn settings() -> CallbackSettings {
     }
 }
 
-fn with(s: &mut Scene, callback: CallbackSettings) {
+fn with(s: &mut Fixture, callback: CallbackSettings) {
     s.world.ok(Command::SetLevel { level: feature_level::RELEASED });
     s.world.ok(DomainSetting::Callback(Some(callback)).set(supervisor()));
 }
 
-fn on(s: &mut Scene) {
+fn on(s: &mut Fixture) {
     with(s, settings());
 }
 
-fn request(s: &Scene, seconds: u64) -> Command {
+fn request(s: &Fixture, seconds: u64) -> Command {
     let not_before = (seconds > 0).then(|| Span::seconds(seconds));
     Command::RequestCallback { conversation: s.id, contact: "+34 600".to_owned(), not_before }
 }
 
-fn now_please(s: &mut Scene) -> Command {
+fn now_please(s: &mut Fixture) -> Command {
     request(s, 0)
 }
 
-fn cancel(s: &mut Scene) -> Command {
+fn cancel(s: &mut Fixture) -> Command {
     Command::CancelCallback { conversation: s.id }
 }
 
-fn failed(s: &Scene, desk: Desk) -> Command {
+fn failed(s: &Fixture, desk: Desk) -> Command {
     let offer = s.world.offer_of(s.id).expect("offered").0;
     Command::ConnectFailed { desk, offer, reason: "busy".to_owned() }
 }
 
 /// The scene's conversation waits and is to be called back.
-fn called(s: &mut Scene) {
+fn called(s: &mut Fixture) {
     on(s);
     s.waiting();
     let command = request(s, 0);
@@ -59,7 +59,7 @@ fn called(s: &mut Scene) {
 }
 
 /// The first desk has accepted it, and dials.
-fn dialling(s: &mut Scene) {
+fn dialling(s: &mut Fixture) {
     called(s);
     s.ready(s.a);
     s.offer = s.world.offer_of(s.id).expect("offered").0;
@@ -86,7 +86,7 @@ fn settings_are_checked() {
         ("resumed when it is forgotten", |c| c.resume_within = Span::seconds(301)),
         ("for ever", |c| c.resume_within = Span(u64::MAX)),
     ];
-    let mut s = Scene::new();
+    let mut s = Fixture::new();
     let set = |callback| DomainSetting::Callback(callback).set(supervisor());
     assert_eq!(s.world.refused(set(Some(settings()))), Rejected::Level { level: 1 });
     s.world.ok(Command::SetLevel { level: feature_level::RELEASED });
@@ -160,7 +160,7 @@ fn requests() {
             "NotAllowed queued",
             "",
         ),
-        ("below the level", Scene::waiting, now_please, "Level queued", ""),
+        ("below the level", Fixture::waiting, now_please, "Level queued", ""),
         ("twice", called, now_please, "WrongState queued", ""),
         (
             "in an inbox",
@@ -269,7 +269,7 @@ fn requests() {
 /// A table of docs/integrate/callbacks.md.
 #[test]
 fn a_caller_who_hangs_up() {
-    let mut s = Scene::new();
+    let mut s = Fixture::new();
     on(&mut s);
     let began = s.world.time;
     let rosa = s.world.start(s.voice);
@@ -316,13 +316,13 @@ fn a_caller_who_hangs_up() {
 
 #[test]
 fn the_last_attempt_closes_it_and_silence_is_none() {
-    let mut s = Scene::new();
+    let mut s = Fixture::new();
     dialling(&mut s);
     s.pass(30);
     s.world.tick();
     assert_eq!(s.world.events(), ["OfferEnded", "Waiting"], "no word: a miss");
     let attempts =
-        |s: &Scene| s.world.shard.conversation(s.id).expect("known").callback.expect("stands").attempts;
+        |s: &Fixture| s.world.shard.conversation(s.id).expect("known").callback.expect("stands").attempts;
     assert_eq!((attempts(&s), s.world.shard.agent(s.a.agent).expect("made").misses), (0, 1));
     for _ in 0..2 {
         s.pass(61);
@@ -341,7 +341,7 @@ fn the_last_attempt_closes_it_and_silence_is_none() {
 
 #[test]
 fn a_callback_has_a_limit_of_its_own_which_waits_for_an_offer() {
-    let mut s = Scene::new();
+    let mut s = Fixture::new();
     s.set(|domain| domain.wait_max = Span::seconds(100));
     called(&mut s);
     s.pass(599);
@@ -362,7 +362,7 @@ fn a_callback_has_a_limit_of_its_own_which_waits_for_an_offer() {
 
 #[test]
 fn what_rests_is_in_no_line_and_comes_back_at_its_age() {
-    let mut s = Scene::new();
+    let mut s = Fixture::new();
     on(&mut s);
     s.waiting();
     let first = s.id;
@@ -389,7 +389,7 @@ fn what_rests_is_in_no_line_and_comes_back_at_its_age() {
 
 #[test]
 fn a_rejected_callback_is_offered_to_the_next_and_what_is_under_way_keeps_its_settings() {
-    let mut s = Scene::new();
+    let mut s = Fixture::new();
     called(&mut s);
     s.world.ok(DomainSetting::Callback(None).set(supervisor()));
     s.ready(s.a);
@@ -406,7 +406,7 @@ fn a_rejected_callback_is_offered_to_the_next_and_what_is_under_way_keeps_its_se
 
 #[test]
 fn a_rule_makes_callbacks_and_none_takes_them_away() {
-    let mut s = Scene::new();
+    let mut s = Fixture::new();
     s.world.ok(Command::SetLevel { level: feature_level::RELEASED });
     let rule = |seconds, then| Rule { after: Span::seconds(seconds), when: Vec::new(), then };
     let close = Action::Close { reason: "too long".to_owned() };
@@ -436,7 +436,7 @@ fn a_rule_makes_callbacks_and_none_takes_them_away() {
 
 #[test]
 fn rules_rest_with_it() {
-    let mut s = Scene::new();
+    let mut s = Fixture::new();
     on(&mut s);
     let rules =
         vec![Rule { after: Span::seconds(5), when: Vec::new(), then: Action::Prioritise(Priority(7)) }];
@@ -455,7 +455,7 @@ fn rules_rest_with_it() {
 
 #[test]
 fn what_rests_loses_a_queue_or_an_agent_like_any() {
-    let mut s = Scene::new();
+    let mut s = Fixture::new();
     on(&mut s);
     s.waiting();
     let command = request(&s, 60);
@@ -465,7 +465,7 @@ fn what_rests_loses_a_queue_or_an_agent_like_any() {
     s.world.ok(Command::DeleteQueue { queue: s.queue });
     assert_eq!(s.world.events(), ["QueueDeleted", "Ended"]);
 
-    let mut s = Scene::new();
+    let mut s = Fixture::new();
     on(&mut s);
     let touchpoint = s.dedicated(Some((s.plain, Span::seconds(900))));
     let command = request(&s, 60);
@@ -479,7 +479,7 @@ fn what_rests_loses_a_queue_or_an_agent_like_any() {
     s.world.tick();
     assert_eq!(s.rings(s.id), Some(s.b.agent));
 
-    let mut s = Scene::new();
+    let mut s = Fixture::new();
     on(&mut s);
     s.can(s.b, &[("es", 5)]);
     s.id = s.asking(vec![names(&[s.a], 900), requires(&[("es", 5)], 900)]);
@@ -495,7 +495,7 @@ fn what_rests_loses_a_queue_or_an_agent_like_any() {
 
 #[test]
 fn a_supervisor_may_have_it_called_before() {
-    let mut s = Scene::new();
+    let mut s = Fixture::new();
     on(&mut s);
     s.waiting();
     s.ready(s.b);
@@ -517,7 +517,7 @@ fn a_supervisor_may_have_it_called_before() {
 /// The table on resuming in docs/integrate/callbacks.md.
 #[test]
 fn who_was_cut_off_has_the_place_again() {
-    let mut s = Scene::new();
+    let mut s = Fixture::new();
     on(&mut s);
     let began = s.world.time;
     s.waiting();
@@ -539,7 +539,7 @@ fn who_was_cut_off_has_the_place_again() {
 
 #[test]
 fn a_place_is_kept_for_a_time_by_its_channel_and_only_if_it_was_left() {
-    type Given = fn(&mut Scene);
+    type Given = fn(&mut Fixture);
     let rows: [(&str, Given, bool); 7] = [
         (
             "in time",
@@ -575,8 +575,8 @@ fn a_place_is_kept_for_a_time_by_its_channel_and_only_if_it_was_left() {
             },
             false,
         ),
-        ("it still waits", Scene::waiting, false),
-        ("it was closed", Scene::closed, false),
+        ("it still waits", Fixture::waiting, false),
+        ("it was closed", Fixture::closed, false),
         (
             "by another channel",
             |s| {
@@ -587,13 +587,13 @@ fn a_place_is_kept_for_a_time_by_its_channel_and_only_if_it_was_left() {
         ),
     ];
     for (what, given, resumed) in rows {
-        let mut s = Scene::new();
+        let mut s = Fixture::new();
         on(&mut s);
         given(&mut s);
         let done = s.world.ok(start(s.voice, s.id));
         assert_eq!(matches!(done.what, DoneWhat::Resumed { .. }), resumed, "{what}: {done:?}");
     }
-    let mut s = Scene::new();
+    let mut s = Fixture::new();
     with(&mut s, CallbackSettings { resume_within: Span::ZERO, ..settings() });
     s.abandoned();
     let done = s.world.ok(start(s.voice, s.id));
@@ -602,7 +602,7 @@ fn a_place_is_kept_for_a_time_by_its_channel_and_only_if_it_was_left() {
 
 #[test]
 fn limits_and_rules_count_from_its_own_start() {
-    let mut s = Scene::new();
+    let mut s = Fixture::new();
     s.set(|domain| domain.wait_max = Span::seconds(100));
     on(&mut s);
     let rules =

@@ -4,12 +4,12 @@ use super::checks::invalid;
 use super::domain_settings::look_at_lines;
 use crate::channel_rules::ChannelRule;
 use crate::channel_rules::limits::CHANNEL_RULES_MAX;
-use crate::domain::{AgentNo, Blocks, Domain};
+use crate::domain::{AgentNo, BlockedChannels, Domain};
 use crate::{ChannelSet, Rejected};
 
 /// The rules have changed.
 pub(super) fn follow(domain: &mut Domain) {
-    let after = Blocks::new(&domain.settings.channel_rules);
+    let after = BlockedChannels::new(&domain.settings.channel_rules);
     let before = std::mem::replace(&mut domain.index.0.blocks, after);
     let changed = before.differs_during(after);
     let concerned = domain.agents.iter().filter(|agent| agent.works_on().0 & changed.0 != 0);

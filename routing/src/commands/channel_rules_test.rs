@@ -4,7 +4,7 @@ use crate::channel_rules::limits::CHANNEL_RULES_MAX;
 use crate::channel_rules::{ChannelRule, Effect};
 use crate::command::{By, TransferFallback, TransferTarget};
 use crate::settings::{AcceptMode, DomainSetting, RoutingMode, WrapUpHold};
-use crate::table_testing::{Row, Scene, as_it_is, names, play};
+use crate::table_testing::{Fixture, Row, as_it_is, names, play};
 use crate::testing::{DOMAIN, World, supervisor};
 use crate::view::Gate;
 use crate::{
@@ -30,22 +30,22 @@ fn set(rules: &[ChannelRule]) -> Command {
 }
 
 /// At the level of rules between channels.
-fn raised(s: &mut Scene) {
+fn raised(s: &mut Fixture) {
     s.world.ok(Command::SetLevel { level: feature_level::RELEASED });
 }
 
-fn with(s: &mut Scene, rules: &[ChannelRule]) {
+fn with(s: &mut Fixture, rules: &[ChannelRule]) {
     raised(s);
     s.world.ok(set(rules));
 }
 
 /// A new one by this channel, in the queue; to whom it rings.
-fn comes(s: &mut Scene, channel: Channel) -> ConversationId {
+fn comes(s: &mut Fixture, channel: Channel) -> ConversationId {
     let touchpoint = s.world.touchpoint(channel, &[s.queue]);
     s.world.start(touchpoint)
 }
 
-fn gate(s: &Scene, conversation: ConversationId) -> Gate {
+fn gate(s: &Fixture, conversation: ConversationId) -> Gate {
     let explained = s.world.shard.explain_wait(conversation).expect("known");
     explained.agents.into_iter().find(|(agent, _)| *agent == s.a.agent).expect("of its queue").1
 }
@@ -136,7 +136,7 @@ fn what_is_taken() {
 
 #[test]
 fn expected_versions_speak_of_the_domain() {
-    let mut s = Scene::new();
+    let mut s = Fixture::new();
     raised(&mut s);
     let version = s.world.shard.domain(DOMAIN).expect("made").version;
     let done = s.world.ok(set(&[block(&[Chat], &[Voice])]));
@@ -150,7 +150,7 @@ fn expected_versions_speak_of_the_domain() {
 /// A table of docs/integrate/channel-rules.md.
 #[test]
 fn a_call_and_a_chat() {
-    let mut s = Scene::new();
+    let mut s = Fixture::new();
     let rules =
         [block(&[Chat, Sms, Whatsapp], &[Voice]), allow(&[Sms], &[Voice]), block(&[Voice], &[Chat, Voice])];
     with(&mut s, &rules);
@@ -189,7 +189,7 @@ fn a_wrap_up_that_holds_no_points_blocks_nothing() {
     for (hold, blocked) in
         [(WrapUpHold::All, true), (WrapUpHold::Some(Points(1)), true), (WrapUpHold::None, false)]
     {
-        let mut s = Scene::new();
+        let mut s = Fixture::new();
         s.set(|settings| settings.wrap_up_hold = hold);
         with(&mut s, &[block(&[Chat], &[Voice])]);
         s.assigned();
@@ -207,7 +207,7 @@ fn a_wrap_up_that_holds_no_points_blocks_nothing() {
 /// Of every way in which something is offered by itself.
 #[test]
 fn nobody_is_offered_what_is_blocked() {
-    let mut s = Scene::new();
+    let mut s = Fixture::new();
     with(&mut s, &[block(&[Chat], &[Voice])]);
     s.assigned();
     let queued = comes(&mut s, Chat);
@@ -234,7 +234,7 @@ fn nobody_is_offered_what_is_blocked() {
 
 #[test]
 fn a_channel_may_block_itself() {
-    let mut s = Scene::new();
+    let mut s = Fixture::new();
     with(&mut s, &[block(&[Chat], &[Chat])]);
     s.ready(s.a);
     let [first, second] = [(); 2].map(|()| comes(&mut s, Chat));
@@ -246,7 +246,7 @@ fn a_channel_may_block_itself() {
 
 #[test]
 fn the_gate_is_between_the_cap_and_capacity() {
-    let mut s = Scene::new();
+    let mut s = Fixture::new();
     with(&mut s, &[block(&[Voice], &[Voice])]);
     s.assigned();
     let call = comes(&mut s, Voice);
@@ -257,7 +257,7 @@ fn the_gate_is_between_the_cap_and_capacity() {
 
 #[test]
 fn the_first_channel_that_blocks_is_told() {
-    let mut s = Scene::new();
+    let mut s = Fixture::new();
     with(&mut s, &[block(&[Sms], &[Voice, Chat])]);
     s.ready(s.a);
     let [chat, call] = [Chat, Voice].map(|channel| comes(&mut s, channel));
@@ -272,7 +272,7 @@ fn the_first_channel_that_blocks_is_told() {
 /// What an agent has and what rings is left to it, and settings do not touch the rules.
 #[test]
 fn a_change_takes_nothing_away() {
-    let mut s = Scene::new();
+    let mut s = Fixture::new();
     raised(&mut s);
     s.assigned();
     let chat = comes(&mut s, Chat);
@@ -295,7 +295,7 @@ fn a_human_may_go_beyond_them_where_overdraft_is_allowed() {
     let rules = [block(&[Email, Chat], &[Voice])];
     let blocked = |channel| Rejected::Blocked { channel, by: Voice };
     for overdraft in [false, true] {
-        let mut s = Scene::new();
+        let mut s = Fixture::new();
         s.set(|settings| settings.overdraft = overdraft);
         with(&mut s, &rules);
         s.assigned();
@@ -320,8 +320,8 @@ fn a_human_may_go_beyond_them_where_overdraft_is_allowed() {
 }
 
 /// A call that ranks first needs more room than there is; mail would fit.
-fn beside_a_chat(rules: &[ChannelRule]) -> (Scene, ConversationId, ConversationId) {
-    let mut s = Scene::new();
+fn beside_a_chat(rules: &[ChannelRule]) -> (Fixture, ConversationId, ConversationId) {
+    let mut s = Fixture::new();
     s.set(|settings| settings.weights[Chat.index()] = Points(60));
     with(&mut s, rules);
     s.ready(s.a);
@@ -335,7 +335,7 @@ fn beside_a_chat(rules: &[ChannelRule]) -> (Scene, ConversationId, ConversationI
 #[test]
 fn room_is_not_held_for_what_is_blocked() {
     let (mut s, call, mail) = beside_a_chat(&[]);
-    let held = |s: &Scene| s.world.shard.agent(s.a.agent).expect("made").held_for.map(|held| held.0);
+    let held = |s: &Fixture| s.world.shard.agent(s.a.agent).expect("made").held_for.map(|held| held.0);
     assert_eq!((held(&s), s.rings(mail)), (Some(call), None), "held for the call");
     s.world.ok(set(&[block(&[Voice], &[Chat])]));
     assert_eq!(s.world.events(), ["ChannelRulesChanged", "Offered"]);
@@ -369,7 +369,7 @@ fn stored(shard: &Shard) -> Vec<u8> {
 
 #[test]
 fn rules_are_stored_and_hashed() {
-    let mut s = Scene::new();
+    let mut s = Fixture::new();
     s.assigned();
     let chat = comes(&mut s, Chat);
     raised(&mut s);
@@ -390,7 +390,7 @@ fn rules_are_stored_and_hashed() {
     other.forget_rules(DOMAIN);
     assert_ne!(other.state_hash(), again.state_hash());
 
-    let mut s = Scene { world: World { shard: again, ..s.world }, ..s };
+    let mut s = Fixture { world: World { shard: again, ..s.world }, ..s };
     let chat = comes(&mut s, Chat);
     assert_eq!((s.rings(chat), gate(&s, chat)), (None, Gate::Blocked { by: Voice }));
 }

@@ -49,25 +49,25 @@ pub(super) fn apply(
 mod tests {
     use crate::Command;
     use crate::command::Desk;
-    use crate::table_testing::{Row, Scene, as_it_is, play};
+    use crate::table_testing::{Fixture, Row, as_it_is, play};
 
-    fn complete(desk: Desk, s: &Scene, disposition: Option<&str>) -> Command {
+    fn complete(desk: Desk, s: &Fixture, disposition: Option<&str>) -> Command {
         let disposition = disposition.map(str::to_owned);
         Command::Complete { desk, conversation: s.id, disposition, notes: "n".to_owned() }
     }
 
-    fn plainly(s: &mut Scene) -> Command {
+    fn plainly(s: &mut Fixture) -> Command {
         complete(s.a, s, None)
     }
 
-    fn listed(s: &mut Scene) {
+    fn listed(s: &mut Fixture) {
         let mut settings = s.world.shard.queue(s.queue).expect("made").settings;
         settings.dispositions = vec!["sold".to_owned(), "lost".to_owned()];
         s.world.ok(Command::UpdateQueue { queue: s.queue, settings });
         s.wrapping();
     }
 
-    fn required(s: &mut Scene) {
+    fn required(s: &mut Fixture) {
         let mut settings = s.world.shard.queue(s.queue).expect("made").settings;
         settings.disposition_required = true;
         s.world.ok(Command::UpdateQueue { queue: s.queue, settings });
@@ -77,8 +77,8 @@ mod tests {
     #[test]
     fn table() {
         let rows: &[Row] = &[
-            ("with none", Scene::wrapping, plainly, "done closed", "Ended"),
-            ("free text", Scene::wrapping, |s| complete(s.a, s, Some("any")), "done closed", "Ended"),
+            ("with none", Fixture::wrapping, plainly, "done closed", "Ended"),
+            ("free text", Fixture::wrapping, |s| complete(s.a, s, Some("any")), "done closed", "Ended"),
             ("of the list", listed, |s| complete(s.a, s, Some("sold")), "done closed", "Ended"),
             ("not of the list", listed, |s| complete(s.a, s, Some("any")), "Invalid wrapping", ""),
             ("a list does not require", listed, plainly, "done closed", "Ended"),
@@ -104,15 +104,15 @@ mod tests {
                 "WrongState closed",
                 "Ended",
             ),
-            ("by another", Scene::wrapping, |s| complete(s.b, s, None), "NotAllowed wrapping", ""),
-            ("stale", Scene::wrapping, |s| complete(s.stale(), s, None), "StaleEpoch wrapping", ""),
-            ("assigned", Scene::assigned, plainly, "WrongState assigned", ""),
-            ("waiting", Scene::waiting, plainly, "WrongState queued", ""),
-            ("ended", Scene::closed, plainly, "WrongState closed", ""),
+            ("by another", Fixture::wrapping, |s| complete(s.b, s, None), "NotAllowed wrapping", ""),
+            ("stale", Fixture::wrapping, |s| complete(s.stale(), s, None), "StaleEpoch wrapping", ""),
+            ("assigned", Fixture::assigned, plainly, "WrongState assigned", ""),
+            ("waiting", Fixture::waiting, plainly, "WrongState queued", ""),
+            ("ended", Fixture::closed, plainly, "WrongState closed", ""),
             ("unknown", as_it_is, plainly, "Unknown", ""),
             (
                 "notes too long",
-                Scene::wrapping,
+                Fixture::wrapping,
                 |s| {
                     let notes = "x".repeat(8_193);
                     Command::Complete { desk: s.a, conversation: s.id, disposition: None, notes }

@@ -4,7 +4,7 @@ use crate::settings::{
     AcceptMode, AgentSettings, DomainSettings, LeasePolicy, QueueSettings, RankPolicy, RoutingMode, ToQueue,
     TouchpointSettings,
 };
-use crate::table_testing::{Row, Scene, as_it_is, name, person, play};
+use crate::table_testing::{Fixture, Row, as_it_is, name, person, play};
 use crate::testing::DOMAIN;
 use crate::{AccountId, AgentId, Channel, Command, Points, Priority, QueueId, Span};
 
@@ -12,13 +12,18 @@ use crate::{AccountId, AgentId, Channel, Command, Points, Priority, QueueId, Spa
 type Case<S> = (&'static str, fn(&mut S), &'static str);
 
 /// How the answers of changed settings differ from what they should be.
-fn refused<S>(make: impl Fn() -> (Scene, S), command: impl Fn(&mut Scene, S) -> Command, cases: &[Case<S>]) {
+fn refused<S>(
+    make: impl Fn() -> (Fixture, S),
+    command: impl Fn(&mut Fixture, S) -> Command,
+    cases: &[Case<S>],
+) {
     let mut wrong = Vec::new();
     for (what, change, answer) in cases {
-        let (mut scene, mut settings) = make();
+        let (mut fixture, mut settings) = make();
         change(&mut settings);
-        let command = command(&mut scene, settings);
-        let seen = scene.world.apply(command).map_or_else(|rejected| name(&rejected), |_| "done".to_owned());
+        let command = command(&mut fixture, settings);
+        let seen =
+            fixture.world.apply(command).map_or_else(|rejected| name(&rejected), |_| "done".to_owned());
         if seen != *answer {
             wrong.push(format!("{what}: {seen}, should be {answer}"));
         }
@@ -55,7 +60,7 @@ fn domains() {
         ("a priority's credit twice", |s| s.rank = aging(&[1, 1]), "Invalid"),
         ("credits", |s| s.rank = aging(&[1, 2]), "done"),
     ];
-    refused(|| (Scene::new(), settings()), |_, settings| Command::UpdateDomain { settings }, cases);
+    refused(|| (Fixture::new(), settings()), |_, settings| Command::UpdateDomain { settings }, cases);
 }
 
 fn aging(priorities: &[u8]) -> RankPolicy {
@@ -72,17 +77,17 @@ fn queues() {
         ("an empty disposition", |s| s.dispositions = vec![String::new()], "Invalid"),
         ("257 dispositions", |s| s.dispositions = vec!["x".to_owned(); 257], "Invalid"),
     ];
-    refused(|| (Scene::new(), settings()), |_, settings| Command::CreateQueue { settings }, cases);
-    let update = |s: &mut Scene, settings| Command::UpdateQueue { queue: s.queue, settings };
-    refused(|| (Scene::new(), settings()), update, cases);
+    refused(|| (Fixture::new(), settings()), |_, settings| Command::CreateQueue { settings }, cases);
+    let update = |s: &mut Fixture, settings| Command::UpdateQueue { queue: s.queue, settings };
+    refused(|| (Fixture::new(), settings()), update, cases);
 }
 
 #[test]
 fn agents() {
     let make = || {
-        let scene = Scene::new();
-        let settings = person(&[scene.queue, scene.plain]);
-        (scene, settings)
+        let fixture = Fixture::new();
+        let settings = person(&[fixture.queue, fixture.plain]);
+        (fixture, settings)
     };
     let cases: &[Case<AgentSettings>] = &[
         ("as it is", |_| (), "done"),
@@ -110,9 +115,9 @@ fn touchpoints() {
         settings.mode = stepping(&[QueueId::new(DOMAIN, 1)], accept);
     }
     let make = || {
-        let scene = Scene::new();
-        let mode = stepping(&[scene.queue], AcceptMode::Manual { ring: Span::seconds(20) });
-        (scene, TouchpointSettings { address: "new".to_owned(), channel: Channel::Voice, mode })
+        let fixture = Fixture::new();
+        let mode = stepping(&[fixture.queue], AcceptMode::Manual { ring: Span::seconds(20) });
+        (fixture, TouchpointSettings { address: "new".to_owned(), channel: Channel::Voice, mode })
     };
     let cases: &[Case<TouchpointSettings>] = &[
         ("as it is", |_| (), "done"),
@@ -166,11 +171,11 @@ fn touchpoints() {
         ),
     ];
     refused(make, |_, settings| Command::CreateTouchpoint { settings }, cases);
-    let update = |s: &mut Scene, settings| Command::UpdateTouchpoint { touchpoint: s.voice, settings };
+    let update = |s: &mut Fixture, settings| Command::UpdateTouchpoint { touchpoint: s.voice, settings };
     refused(make, update, cases);
 }
 
-fn touchpoint_like(s: &Scene, channel: Channel) -> TouchpointSettings {
+fn touchpoint_like(s: &Fixture, channel: Channel) -> TouchpointSettings {
     TouchpointSettings { channel, ..s.world.shard.touchpoint(s.voice).expect("made").settings }
 }
 
@@ -213,7 +218,7 @@ fn table() {
         ),
         (
             "deleted: what is under way goes on",
-            Scene::offered,
+            Fixture::offered,
             |s| Command::DeleteTouchpoint { touchpoint: s.voice },
             "done offered",
             "TouchpointDeleted",
@@ -240,14 +245,14 @@ fn table() {
         ),
         (
             "an agent leaves the queue of its offer",
-            Scene::offered,
+            Fixture::offered,
             |s| Command::UpdateAgent { agent: s.a.agent, settings: person(&[s.plain]) },
             "done queued",
             "AgentChanged OfferEnded Waiting",
         ),
         (
             "an agent gives up the channel of its offer",
-            Scene::offered,
+            Fixture::offered,
             |s| {
                 let channels = [Channel::Chat].into_iter().collect();
                 let settings = AgentSettings { channels, ..person(&[s.queue]) };
@@ -258,7 +263,7 @@ fn table() {
         ),
         (
             "a lower capacity revokes nothing",
-            Scene::offered,
+            Fixture::offered,
             |s| {
                 let settings = AgentSettings { capacity: Points(10), ..person(&[s.queue]) };
                 Command::UpdateAgent { agent: s.a.agent, settings }
@@ -268,7 +273,7 @@ fn table() {
         ),
         (
             "work in hand stays",
-            Scene::assigned,
+            Fixture::assigned,
             |s| Command::UpdateAgent { agent: s.a.agent, settings: person(&[]) },
             "done assigned",
             "AgentChanged",
@@ -307,7 +312,7 @@ fn table() {
 
 #[test]
 fn an_offer_keeps_the_weight_it_was_made_with() {
-    let mut s = Scene::new();
+    let mut s = Fixture::new();
     s.voice = s.world.touchpoint(Channel::Chat, &[s.queue]);
     s.offered();
     s.set(|settings| settings.weights[Channel::Chat.index()] = Points(40));
@@ -319,7 +324,7 @@ fn an_offer_keeps_the_weight_it_was_made_with() {
 
 #[test]
 fn expected_versions() {
-    let mut s = Scene::new();
+    let mut s = Fixture::new();
     s.waiting();
     let version = s.world.shard.conversation(s.id).expect("known").version;
     for (expected, answer) in [(version.0 + 1, "VersionMismatch"), (version.0, "done")] {
@@ -333,7 +338,7 @@ fn expected_versions() {
 #[test]
 fn another_rank_policy_reorders_what_waits() {
     for (rank, older_goes) in [(RankPolicy::Priority, false), (aging(&[]), true), (aging(&[9]), false)] {
-        let mut s = Scene::new();
+        let mut s = Fixture::new();
         s.in_inbox();
         let (older, _) = s.world.started(s.voice, None);
         s.pass(59);

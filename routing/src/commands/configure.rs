@@ -21,7 +21,7 @@ pub(super) fn apply(domain: &mut Domain, cx: &mut Cx<'_>, change: &Command, by: 
 mod tests {
     use crate::command::By;
     use crate::event::{EventKind, Subject};
-    use crate::table_testing::{Scene, name};
+    use crate::table_testing::{Fixture, name};
     use crate::testing::{DOMAIN, supervisor};
     use crate::{Command, Effects, RequestId, feature_level};
 
@@ -30,8 +30,8 @@ mod tests {
     }
 
     /// A scene at the level of these commands, and a change that is no change.
-    fn scene() -> (Scene, Command) {
-        let mut s = Scene::new();
+    fn fixture() -> (Fixture, Command) {
+        let mut s = Fixture::new();
         s.world.ok(Command::SetLevel { level: feature_level::RELEASED });
         let settings = s.world.shard.queue(s.queue).expect("made").settings;
         let same = Command::UpdateQueue { queue: s.queue, settings };
@@ -40,7 +40,7 @@ mod tests {
 
     #[test]
     fn who_changes_something_is_told_right_before_the_change() {
-        let (mut s, update) = scene();
+        let (mut s, update) = fixture();
         let settings = s.world.shard.queue(s.queue).expect("made").settings;
         let delete = Command::DeleteAgent { agent: s.b.agent };
         for (change, events) in [
@@ -60,7 +60,7 @@ mod tests {
 
     #[test]
     fn only_supervisors_configure_and_only_configuration() {
-        let (mut s, change) = scene();
+        let (mut s, change) = fixture();
         let pause = Command::PauseQueue { queue: s.queue, paused: true, by: supervisor() };
         for (command, refusal) in [
             (by(change.clone(), By::Customer), "NotAllowed"),
@@ -75,7 +75,7 @@ mod tests {
     /// A client that comes again may reach a node that does not say who it is.
     #[test]
     fn who_asks_is_not_part_of_what_is_asked() {
-        let (mut s, change) = scene();
+        let (mut s, change) = fixture();
         let made_ms = s.world.entry(DOMAIN, Command::Tick, None).wall_ms;
         let id = Some(RequestId(u128::from(made_ms) << 80 | 7));
         let mut ask = |command| {

@@ -2,7 +2,7 @@
 
 use super::checks::{Answered, done, not_allowed};
 use super::consult::to_consult_about;
-use super::start::{Admission, Way, check_room, enter};
+use super::start::{Admission, Placement, check_room, enter};
 use crate::command::By;
 use crate::domain::{Cx, Domain, PlaceKind, State};
 use crate::event::{EventKind, Revoked, Subject};
@@ -52,8 +52,8 @@ pub(super) fn apply(
         enquires: Some(no),
     };
     let accept = conversation.accept;
-    let way = Way { place: PlaceKind::Queues, queues, accept, priority, fallback: None };
-    let enquiry = enter(domain, cx, &admission, channel, way, |enquiry| EventKind::Arrived {
+    let placement = Placement { place: PlaceKind::Queues, queues, accept, priority, fallback: None };
+    let enquiry = enter(domain, cx, &admission, channel, placement, |enquiry| EventKind::Arrived {
         conversation: enquiry,
         touchpoint: touchpoint.id(id.domain),
         channel,

@@ -5,73 +5,73 @@ use crate::event::EventKind;
 use crate::policy::{Action, Policy, Rule};
 use crate::settings::limits::HOPS_MAX;
 use crate::settings::{DomainSetting, LeaseLoss, LeasePolicy, QueueSetting};
-use crate::table_testing::{Row, Scene, play};
+use crate::table_testing::{Fixture, Row, play};
 use crate::testing::{DOMAIN, supervisor, through_bytes};
 use crate::{
     Channel, Command, ConversationId, DomainId, LogTime, Priority, QueueId, Rejected, Span, TouchpointId,
     feature_level,
 };
 
-fn ask(s: &Scene, queue: QueueId, by: By) -> Command {
+fn ask(s: &Fixture, queue: QueueId, by: By) -> Command {
     Command::ConsultQueue { conversation: s.id, queue, by }
 }
 
-fn asks(s: &mut Scene) -> Command {
+fn asks(s: &mut Fixture) -> Command {
     ask(s, s.plain, By::Agent(s.a))
 }
 
-fn end(s: &Scene, by: By) -> Command {
+fn end(s: &Fixture, by: By) -> Command {
     Command::EndConsult { conversation: s.id, by }
 }
 
-fn complete(s: &Scene, by: By) -> Command {
+fn complete(s: &Fixture, by: By) -> Command {
     Command::CompleteConsult { conversation: s.id, by }
 }
 
-fn raised(s: &mut Scene) {
+fn raised(s: &mut Fixture) {
     s.world.ok(Command::SetLevel { level: feature_level::RELEASED });
 }
 
 /// The first desk has a call, and nobody else is there.
-fn alone(s: &mut Scene) {
+fn alone(s: &mut Fixture) {
     raised(s);
     s.assigned();
 }
 
 /// The same, and the second desk is ready.
-fn both(s: &mut Scene) {
+fn both(s: &mut Fixture) {
     alone(s);
     s.ready(s.b);
 }
 
 /// The first desk has consulted the queue, where nobody is.
-fn waits(s: &mut Scene) {
+fn waits(s: &mut Fixture) {
     alone(s);
     let command = asks(s);
     s.world.ok(command);
 }
 
 /// It rings at the second desk.
-fn rings(s: &mut Scene) {
+fn rings(s: &mut Fixture) {
     waits(s);
     s.ready(s.b);
 }
 
 /// The second desk has it.
-fn taken(s: &mut Scene) {
+fn taken(s: &mut Fixture) {
     rings(s);
     s.world.accept(enquiry(s));
 }
 
-fn enquiry(s: &Scene) -> ConversationId {
+fn enquiry(s: &Fixture) -> ConversationId {
     s.world.shard.conversation(s.id).expect("known").enquiry.expect("it is asked about")
 }
 
-fn stage_of(s: &Scene, id: ConversationId) -> &'static str {
+fn stage_of(s: &Fixture, id: ConversationId) -> &'static str {
     s.world.shard.conversation(id).expect("known").stage.name()
 }
 
-fn loads(s: &Scene) -> [u32; 2] {
+fn loads(s: &Fixture) -> [u32; 2] {
     [s.a, s.b].map(|desk| s.world.load(desk))
 }
 
@@ -153,7 +153,7 @@ fn asking() {
             "NotAllowed assigned",
             "",
         ),
-        ("below its level", Scene::assigned, asks, "Level assigned", ""),
+        ("below its level", Fixture::assigned, asks, "Level assigned", ""),
     ];
     play(rows);
 }
@@ -242,7 +242,7 @@ fn its_end() {
 /// An example of docs/integrate/transfers.md.
 #[test]
 fn ana_asks_the_experts() {
-    let mut s = Scene::new();
+    let mut s = Fixture::new();
     waits(&mut s);
     let [ana, ben] = [s.a, s.b];
     let asked = enquiry(&s);
@@ -264,7 +264,7 @@ fn ana_asks_the_experts() {
 /// declines, and not when nobody else is there.
 #[test]
 fn it_never_rings_at_who_asks() {
-    let mut s = Scene::new();
+    let mut s = Fixture::new();
     raised(&mut s);
     let chat = s.world.touchpoint(Channel::Chat, &[s.queue]);
     s.ready(s.a);
@@ -290,7 +290,7 @@ fn it_never_rings_at_who_asks() {
 /// Given to who asks, by hand, it is a conversation like any other.
 #[test]
 fn who_asks_may_be_given_it_back() {
-    let mut s = Scene::new();
+    let mut s = Fixture::new();
     s.set(|settings| settings.overdraft = true);
     taken(&mut s);
     let asked = enquiry(&s);
@@ -311,7 +311,7 @@ fn who_asks_may_be_given_it_back() {
 /// It is not for customers: nobody is called back, and nothing of it leaves the domain.
 #[test]
 fn rules_and_transfers_for_customers_are_not_for_it() {
-    let mut s = Scene::new();
+    let mut s = Fixture::new();
     raised(&mut s);
     let callback = Some(crate::callback::CallbackSettings {
         attempts: 2,
@@ -357,7 +357,7 @@ fn rules_and_transfers_for_customers_are_not_for_it() {
 /// ends the second, while both are taken away.
 #[test]
 fn one_agent_may_have_both_on_offer() {
-    let mut s = Scene::new();
+    let mut s = Fixture::new();
     raised(&mut s);
     let chat = s.world.touchpoint(Channel::Chat, &[s.queue]);
     s.ready(s.a);
@@ -387,7 +387,7 @@ fn one_agent_may_have_both_on_offer() {
 /// Who asks is told that whoever had it has it no more.
 #[test]
 fn who_asks_is_told_when_it_waits_again() {
-    let mut s = Scene::new();
+    let mut s = Fixture::new();
     taken(&mut s);
     s.world.ok(Command::LogOut { agent: s.b.agent, by: supervisor() });
     let told = s.world.effects.events.iter().any(|event| {
@@ -399,7 +399,7 @@ fn who_asks_is_told_when_it_waits_again() {
 /// With nobody to wake for it, an enquiry that waits makes nothing due before its own end.
 #[test]
 fn it_rests_while_it_waits() {
-    let mut s = Scene::new();
+    let mut s = Fixture::new();
     waits(&mut s);
     s.pass(5);
     s.world.tick();
@@ -412,7 +412,7 @@ fn it_rests_while_it_waits() {
 #[test]
 fn who_has_it_takes_over_when_the_grace_time_is_over() {
     for then in [LeaseLoss::Requeue, LeaseLoss::Close] {
-        let mut s = Scene::new();
+        let mut s = Fixture::new();
         let policy = LeasePolicy { grace: Span::seconds(30), then };
         s.set(|settings| settings.lease[Channel::Voice.index()] = policy);
         taken(&mut s);
@@ -425,7 +425,7 @@ fn who_has_it_takes_over_when_the_grace_time_is_over() {
 
 #[test]
 fn the_twelfth_hop_is_refused_here_too() {
-    let mut s = Scene::new();
+    let mut s = Fixture::new();
     both(&mut s);
     for hop in 0..HOPS_MAX {
         let (from, to): (Desk, Desk) = if hop % 2 == 0 { (s.a, s.b) } else { (s.b, s.a) };
@@ -442,8 +442,8 @@ fn the_twelfth_hop_is_refused_here_too() {
 /// A snapshot has it: whoever reads it ends it and hands over as if nothing had been.
 #[test]
 fn it_is_in_the_picture_that_is_stored() {
-    for given in [waits as fn(&mut Scene), taken] {
-        let mut s = Scene::new();
+    for given in [waits as fn(&mut Fixture), taken] {
+        let mut s = Fixture::new();
         given(&mut s);
         let before = s.world.shard.view(DOMAIN);
         s.world.shard = through_bytes(&mut s.world.shard);

@@ -7,58 +7,58 @@ use crate::outcome::DoneWhat;
 use crate::selection_reason::Way;
 use crate::settings::limits::HOPS_MAX;
 use crate::settings::{DomainSetting, LeaseLoss, LeasePolicy};
-use crate::table_testing::{Row, Scene, as_it_is, lunch, play};
+use crate::table_testing::{Fixture, Row, as_it_is, lunch, play};
 use crate::testing::{DOMAIN, supervisor, through_bytes};
 use crate::{AgentId, Channel, Command, LogTime, OfferId, Rejected, Span, feature_level};
 
 const LASTS: Span = Span::seconds(600);
 
-fn raised(s: &mut Scene) {
+fn raised(s: &mut Fixture) {
     s.world.ok(Command::SetLevel { level: feature_level::RELEASED });
 }
 
 /// The first desk has a call, the second one is ready.
-fn both(s: &mut Scene) {
+fn both(s: &mut Fixture) {
     raised(s);
     s.assigned();
     s.ready(s.b);
 }
 
-fn consult(s: &Scene, agent: AgentId, lasts: Span, by: By) -> Command {
+fn consult(s: &Fixture, agent: AgentId, lasts: Span, by: By) -> Command {
     Command::Consult { conversation: s.id, agent, lasts, by }
 }
 
-fn ask(s: &mut Scene) -> Command {
+fn ask(s: &mut Fixture) -> Command {
     consult(s, s.b.agent, LASTS, By::Agent(s.a))
 }
 
-fn end(s: &Scene, by: By) -> Command {
+fn end(s: &Fixture, by: By) -> Command {
     Command::EndConsult { conversation: s.id, by }
 }
 
-fn complete(s: &Scene, by: By) -> Command {
+fn complete(s: &Fixture, by: By) -> Command {
     Command::CompleteConsult { conversation: s.id, by }
 }
 
 /// The second desk is asked.
-fn asked(s: &mut Scene) {
+fn asked(s: &mut Fixture) {
     both(s);
     let command = ask(s);
     s.world.ok(command);
     s.offer = s.world.offer_of(s.id).expect("asked").0;
 }
 
-fn accept(s: &Scene) -> Command {
+fn accept(s: &Fixture) -> Command {
     Command::Accept { desk: s.b, offer: s.offer }
 }
 
 /// The second desk has accepted.
-fn consulting(s: &mut Scene) {
+fn consulting(s: &mut Fixture) {
     asked(s);
     s.world.ok(accept(s));
 }
 
-fn busy(s: &mut Scene, overdraft: bool) {
+fn busy(s: &mut Fixture, overdraft: bool) {
     s.set(|settings| settings.overdraft = overdraft);
     both(s);
     let id = s.id;
@@ -67,16 +67,16 @@ fn busy(s: &mut Scene, overdraft: bool) {
     s.id = id;
 }
 
-fn owner(s: &Scene) -> Option<AgentId> {
+fn owner(s: &Fixture) -> Option<AgentId> {
     s.world.shard.conversation(s.id).expect("known").stage.owner()
 }
 
-fn loads(s: &Scene) -> [u32; 2] {
+fn loads(s: &Fixture) -> [u32; 2] {
     [s.a, s.b].map(|desk| s.world.load(desk))
 }
 
 /// The end of the consultation, as its owner's desk is told.
-fn told(s: &Scene) -> Vec<OfferEnd> {
+fn told(s: &Fixture) -> Vec<OfferEnd> {
     let ended = s.world.effects.events.iter().filter_map(|event| match &event.kind {
         EventKind::ConsultEnded { owner, agent, end, .. } => {
             assert_eq!((*owner, *agent, event.kind.desk()), (s.a.agent, s.b.agent, Some(s.a.agent)));
@@ -132,7 +132,7 @@ fn asking() {
             "done assigned",
             "ConsultStarted Offered Overdrawn",
         ),
-        ("below its level", Scene::assigned, ask, "Level", ""),
+        ("below its level", Fixture::assigned, ask, "Level", ""),
         (
             "about what waits",
             |s| {
@@ -330,7 +330,7 @@ fn once_it_is_accepted() {
 /// An example of docs/integrate/transfers.md.
 #[test]
 fn ana_asks_ben_before_she_hands_over() {
-    let mut s = Scene::new();
+    let mut s = Fixture::new();
     both(&mut s);
     let [ana, ben] = [s.a, s.b];
     // She asks; it rings at Ben, and says that it is for advice.
@@ -358,7 +358,7 @@ fn ana_asks_ben_before_she_hands_over() {
 #[test]
 fn how_it_ended_is_told_and_nobody_missed_anything() {
     let by = By::Agent(Desk { agent: AgentId::new(DOMAIN, 2), epoch: crate::Epoch(1) });
-    type Case = (fn(&mut Scene), fn(&Scene) -> Command, OfferEnd);
+    type Case = (fn(&mut Fixture), fn(&Fixture) -> Command, OfferEnd);
     let cases: [Case; 4] = [
         (consulting, |s| end(s, By::Agent(s.b)), OfferEnd::ConsultOver { by }),
         (consulting, |_| Command::Tick, OfferEnd::ConsultOver { by: By::System }),
@@ -366,7 +366,7 @@ fn how_it_ended_is_told_and_nobody_missed_anything() {
         (consulting, |s| Command::LoseLease { desk: s.b }, OfferEnd::Revoked(Revoked::LeaseLost)),
     ];
     for (given, command, expected) in cases {
-        let mut s = Scene::new();
+        let mut s = Fixture::new();
         given(&mut s);
         let command = command(&s);
         if command == Command::Tick {
@@ -383,7 +383,7 @@ fn how_it_ended_is_told_and_nobody_missed_anything() {
 /// A moment before its time it goes on.
 #[test]
 fn it_lasts_as_long_as_was_said() {
-    let mut s = Scene::new();
+    let mut s = Fixture::new();
     consulting(&mut s);
     s.world.time += LASTS.0 - 1;
     s.world.tick();
@@ -396,7 +396,7 @@ fn it_lasts_as_long_as_was_said() {
 /// With a time to connect an accept has two steps; a consultation has one, and is connected already when it is handed over.
 #[test]
 fn there_is_no_second_step_to_it() {
-    let mut s = Scene::new();
+    let mut s = Fixture::new();
     both(&mut s);
     let mut handling = Handling::default();
     handling.connect[Channel::Voice.index()] = Some(Span::seconds(5));
@@ -422,7 +422,7 @@ fn who_is_consulted_takes_over_when_the_grace_time_is_over() {
         // Kept for its owner, for as long as it takes; the consultation ends at its time.
         (LeaseLoss::Keep, [51, 51]),
     ] {
-        let mut s = Scene::new();
+        let mut s = Fixture::new();
         let policy = LeasePolicy { grace: Span::seconds(30), then };
         s.set(|settings| settings.lease[Channel::Voice.index()] = policy);
         consulting(&mut s);
@@ -439,7 +439,7 @@ fn who_is_consulted_takes_over_when_the_grace_time_is_over() {
 /// After the last of its transfers it can be asked about, not handed over: not by its owner, and not since that one is gone.
 #[test]
 fn the_twelfth_hop_is_refused_here_too() {
-    let mut s = Scene::new();
+    let mut s = Fixture::new();
     both(&mut s);
     for hop in 0..HOPS_MAX {
         let (from, to) = if hop % 2 == 0 { (s.a, s.b) } else { (s.b, s.a) };
@@ -461,7 +461,7 @@ fn the_twelfth_hop_is_refused_here_too() {
 /// Who is consulted drains when that is over.
 #[test]
 fn draining_waits_for_the_end_of_it() {
-    let mut s = Scene::new();
+    let mut s = Fixture::new();
     consulting(&mut s);
     s.world.presence(s.b, Intent::Draining { next: "home".to_owned() });
     assert_eq!(s.world.events(), ["PresenceChanged"]);
@@ -472,8 +472,8 @@ fn draining_waits_for_the_end_of_it() {
 /// A snapshot has it: whoever reads it ends it and hands over as if nothing had been.
 #[test]
 fn it_is_in_the_picture_that_is_stored() {
-    for given in [asked as fn(&mut Scene), consulting] {
-        let mut s = Scene::new();
+    for given in [asked as fn(&mut Fixture), consulting] {
+        let mut s = Fixture::new();
         given(&mut s);
         let before = s.world.shard.view(DOMAIN);
         let mut restored = through_bytes(&mut s.world.shard);
@@ -489,7 +489,7 @@ fn it_is_in_the_picture_that_is_stored() {
 /// What is told of somebody who is asked beside another call, and of who hands one on to such an agent.
 #[test]
 fn who_is_offered_more_than_there_is_room_for_is_overdrawn() {
-    let mut s = Scene::new();
+    let mut s = Fixture::new();
     busy(&mut s, true);
     let command = consult(&s, s.b.agent, Span::seconds(60), By::Agent(s.a));
     s.world.ok(command);

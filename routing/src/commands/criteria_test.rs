@@ -5,23 +5,23 @@ use crate::command::{Arrival, By, TransferFallback, TransferTarget};
 use crate::criteria::limits::CLASSES_MAX;
 use crate::criteria::{Criteria, Step};
 use crate::settings::{RoutingMode, ToQueue, TouchpointSettings};
-use crate::table_testing::{Row, Scene, name, names, play, prefers, requires, skills};
+use crate::table_testing::{Fixture, Row, name, names, play, prefers, requires, skills};
 use crate::testing::{DOMAIN, supervisor};
 use crate::{AgentId, Channel, Command, ConversationId, DomainId, QueueId, Rejected, Span, TouchpointId};
 
 /// The first desk can Spanish and billing, the second some Spanish.
-fn skilled(s: &mut Scene) {
+fn skilled(s: &mut Fixture) {
     s.raised();
     s.can(s.a, &[("es", 80), ("billing", 50)]);
     s.can(s.b, &[("es", 50)]);
 }
 
-fn waiting(s: &mut Scene) {
+fn waiting(s: &mut Fixture) {
     skilled(s);
     s.waiting();
 }
 
-fn assigned(s: &mut Scene) {
+fn assigned(s: &mut Fixture) {
     skilled(s);
     s.assigned();
 }
@@ -34,15 +34,15 @@ fn none() -> Criteria {
     Criteria::default()
 }
 
-fn set(criteria: Criteria, by: By, s: &Scene) -> Command {
+fn set(criteria: Criteria, by: By, s: &Fixture) -> Command {
     Command::SetCriteria { touchpoint: s.voice, criteria, by }
 }
 
-fn at_mail(criteria: Criteria, s: &Scene) -> Command {
+fn at_mail(criteria: Criteria, s: &Fixture) -> Command {
     Command::SetCriteria { touchpoint: s.mail, criteria, by: supervisor() }
 }
 
-fn change(criteria: Criteria, by: By, s: &Scene) -> Command {
+fn change(criteria: Criteria, by: By, s: &Fixture) -> Command {
     Command::ChangeCriteria { conversation: s.id, criteria, by }
 }
 
@@ -52,16 +52,16 @@ fn start(touchpoint: TouchpointId, criteria: Criteria) -> Command {
     Command::Start(Arrival { criteria: Some(criteria), ..arrival })
 }
 
-fn transfer(target: TransferTarget, criteria: Criteria, by: By, s: &Scene) -> Command {
+fn transfer(target: TransferTarget, criteria: Criteria, by: By, s: &Fixture) -> Command {
     let fallback = TransferFallback::Source;
     Command::Transfer { conversation: s.id, target, fallback, criteria: Some(criteria), by }
 }
 
-fn to_plain(criteria: Criteria, by: By, s: &Scene) -> Command {
+fn to_plain(criteria: Criteria, by: By, s: &Fixture) -> Command {
     transfer(TransferTarget::Queue(s.plain), criteria, by, s)
 }
 
-fn to_b(s: &Scene) -> Command {
+fn to_b(s: &Fixture) -> Command {
     transfer(TransferTarget::Agent(s.b.agent), spanish(), supervisor(), s)
 }
 
@@ -114,7 +114,7 @@ fn what_is_no_sound_criteria_is_refused_by_each_command() {
     ];
     let mut wrong = Vec::new();
     for (what, criteria, expected) in table {
-        let mut s = Scene::new();
+        let mut s = Fixture::new();
         waiting(&mut s);
         let commands = [
             set(criteria.clone(), supervisor(), &s),
@@ -162,9 +162,9 @@ fn of_a_touchpoint() {
 
 #[test]
 fn of_a_conversation() {
-    let by_boss = |s: &mut Scene| change(spanish(), supervisor(), s);
+    let by_boss = |s: &mut Fixture| change(spanish(), supervisor(), s);
     let rows: &[Row] = &[
-        ("below the level", Scene::waiting, by_boss, "Level queued", ""),
+        ("below the level", Fixture::waiting, by_boss, "Level queued", ""),
         ("waiting", waiting, by_boss, "done queued", "CriteriaChanged"),
         ("by the system", waiting, |s| change(spanish(), By::System, s), "done queued", "CriteriaChanged"),
         ("by an agent", waiting, |s| change(spanish(), By::Agent(s.a), s), "NotAllowed queued", ""),
@@ -261,7 +261,7 @@ fn of_a_conversation() {
 
 #[test]
 fn of_what_arrives() {
-    let plainly = |s: &mut Scene| match start(s.voice, none()) {
+    let plainly = |s: &mut Fixture| match start(s.voice, none()) {
         Command::Start(arrival) => Command::Start(Arrival { criteria: None, ..arrival }),
         other => other,
     };
@@ -372,7 +372,7 @@ fn of_what_arrives() {
 #[test]
 fn of_what_is_transferred() {
     let rows: &[Row] = &[
-        ("below the level", Scene::assigned, |s| to_plain(none(), By::Agent(s.a), s), "Level assigned", ""),
+        ("below the level", Fixture::assigned, |s| to_plain(none(), By::Agent(s.a), s), "Level assigned", ""),
         (
             "to a queue",
             |s| {
@@ -487,7 +487,7 @@ fn of_what_is_transferred() {
 
 #[test]
 fn sets_of_required_skills_are_bounded_and_free_again_when_conversations_end() {
-    let mut s = Scene::new();
+    let mut s = Fixture::new();
     skilled(&mut s);
     s.can(s.b, &[("es", 50), ("de", 1)]);
     let mut sets = (1..=100u8).flat_map(|es| (1..=100u8).map(move |de| [("es", es), ("de", de)]));

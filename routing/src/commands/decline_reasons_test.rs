@@ -4,13 +4,13 @@ use crate::command::{By, Decline};
 use crate::decline::DeclineReason;
 use crate::settings::DomainSetting;
 use crate::settings::limits::{DECLINE_REASON_BYTES_MAX, DECLINE_REASONS_MAX};
-use crate::table_testing::{Row, Scene, as_it_is, play};
+use crate::table_testing::{Fixture, Row, as_it_is, play};
 use crate::testing::{DOMAIN, supervisor, through_bytes};
 use crate::{Command, LogTime, Span, feature_level};
 
 const MONTH_S: u64 = 30 * 24 * 3_600;
 
-fn raised(s: &mut Scene) {
+fn raised(s: &mut Fixture) {
     s.world.ok(Command::SetLevel { level: feature_level::RELEASED });
 }
 
@@ -37,7 +37,7 @@ fn long(bytes: usize) -> Command {
 /// Who is busy is asked again soon, who lacks the skill is not, and a slip excludes nobody.
 const LISTED: [(&str, u64); 3] = [("busy", 5), ("wrong skill", 3_600), ("by mistake", 0)];
 
-fn listed(s: &mut Scene) {
+fn listed(s: &mut Fixture) {
     raised(s);
     s.world.ok(set(&LISTED, supervisor()));
 }
@@ -77,7 +77,7 @@ fn a_listed_reason_excludes_for_its_time_and_any_other_for_the_domains() {
         ("busy ", Some(60)),
         ("", Some(60)),
     ] {
-        let mut s = Scene::new();
+        let mut s = Fixture::new();
         listed(&mut s);
         let copy = through_bytes(&mut s.world.shard);
         assert_eq!(copy, s.world.shard);

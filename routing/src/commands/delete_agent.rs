@@ -66,15 +66,15 @@ pub(super) fn apply(domain: &mut Domain, cx: &mut Cx<'_>, id: AgentId) -> Answer
 #[cfg(test)]
 mod tests {
     use crate::command::TransferFallback;
-    use crate::table_testing::{Row, Scene, as_it_is, play};
+    use crate::table_testing::{Fixture, Row, as_it_is, play};
     use crate::testing::DOMAIN;
     use crate::{AgentId, Command, Span};
 
-    fn delete(s: &mut Scene) -> Command {
+    fn delete(s: &mut Fixture) -> Command {
         Command::DeleteAgent { agent: s.a.agent }
     }
 
-    fn only_for_a(s: &mut Scene, falls_back: bool) {
+    fn only_for_a(s: &mut Fixture, falls_back: bool) {
         let fallback = falls_back.then_some((s.plain, Span::seconds(60)));
         let touchpoint = s.dedicated(fallback);
         s.world.ok(Command::DeleteTouchpoint { touchpoint });
@@ -86,9 +86,9 @@ mod tests {
             ("idle", as_it_is, delete, "done", "AgentDeleted"),
             ("unknown", as_it_is, |_| Command::DeleteAgent { agent: AgentId::new(DOMAIN, 9) }, "Unknown", ""),
             ("a touchpoint is dedicated to it", |s| _ = s.dedicated(None), delete, "InUse queued", ""),
-            ("offered", Scene::offered, delete, "done queued", "OfferEnded Waiting AgentDeleted"),
-            ("assigned", Scene::assigned, delete, "done queued", "Released Waiting AgentDeleted"),
-            ("wrapping", Scene::wrapping, delete, "done closed", "Ended AgentDeleted"),
+            ("offered", Fixture::offered, delete, "done queued", "OfferEnded Waiting AgentDeleted"),
+            ("assigned", Fixture::assigned, delete, "done queued", "Released Waiting AgentDeleted"),
+            ("wrapping", Fixture::wrapping, delete, "done closed", "Ended AgentDeleted"),
             (
                 "dedicated, with a fallback",
                 |s| only_for_a(s, true),
@@ -121,7 +121,7 @@ mod tests {
     /// The line is gone and its deadline with it: in the queue, an offer rings as long as any other.
     #[test]
     fn the_lines_deadline_goes_with_the_line() {
-        let mut s = Scene::new();
+        let mut s = Fixture::new();
         only_for_a(&mut s, true);
         let command = delete(&mut s);
         s.world.ok(command);
@@ -136,7 +136,7 @@ mod tests {
 
     #[test]
     fn it_is_gone_for_its_desk() {
-        let mut s = Scene::new();
+        let mut s = Fixture::new();
         let command = delete(&mut s);
         s.world.ok(command.clone());
         assert!(s.world.shard.agent(s.a.agent).is_none());

@@ -72,15 +72,15 @@ pub(super) fn apply(domain: &mut Domain, cx: &mut Cx<'_>, id: QueueId) -> Answer
 #[cfg(test)]
 mod tests {
     use crate::Command;
-    use crate::table_testing::{Row, Scene, as_it_is, play};
+    use crate::table_testing::{Fixture, Row, as_it_is, play};
     use crate::testing::DOMAIN;
     use crate::{Channel, QueueId};
 
-    fn delete(s: &mut Scene) -> Command {
+    fn delete(s: &mut Fixture) -> Command {
         Command::DeleteQueue { queue: s.queue }
     }
 
-    fn unrouted(s: &mut Scene) {
+    fn unrouted(s: &mut Fixture) {
         for touchpoint in [s.voice, s.mail] {
             s.world.ok(Command::DeleteTouchpoint { touchpoint });
         }
@@ -171,7 +171,7 @@ mod tests {
 
     #[test]
     fn agents_leave_it_and_work_that_comes_back_ends() {
-        let mut s = Scene::new();
+        let mut s = Fixture::new();
         s.assigned();
         unrouted(&mut s);
         let command = delete(&mut s);

@@ -3,12 +3,12 @@
 use crate::command::{By, Desk, Intent};
 use crate::event::EventKind;
 use crate::settings::DomainSetting;
-use crate::table_testing::{Row, Scene, as_it_is, play};
+use crate::table_testing::{Fixture, Row, as_it_is, play};
 use crate::testing::{DOMAIN, supervisor, through_bytes};
 use crate::view::Lease;
 use crate::{Command, Epoch, Rejected, feature_level};
 
-fn raised(s: &mut Scene) {
+fn raised(s: &mut Fixture) {
     s.world.ok(Command::SetLevel { level: feature_level::RELEASED });
 }
 
@@ -17,7 +17,7 @@ fn set(most: u8, by: By) -> Command {
 }
 
 /// Agents may be on two devices, and the first one is.
-fn on_two(s: &mut Scene) {
+fn on_two(s: &mut Fixture) {
     raised(s);
     s.world.ok(set(2, supervisor()));
     s.offered();
@@ -40,7 +40,7 @@ fn it_is_said() {
     play(rows);
 }
 
-fn accept(desk: Desk, s: &Scene) -> Command {
+fn accept(desk: Desk, s: &Fixture) -> Command {
     Command::Accept { desk, offer: s.offer }
 }
 
@@ -116,13 +116,13 @@ fn each_device_acts_and_leaves_alone() {
 /// One worked example: docs/integrate/agents.md goes through it with the same numbers.
 #[test]
 fn a_browser_and_a_telephone() {
-    let mut s = Scene::new();
+    let mut s = Fixture::new();
     raised(&mut s);
     s.world.ok(set(2, supervisor()));
     let browser = s.a;
     s.ready(browser);
     let phone = s.world.desk(browser.agent);
-    let live = |s: &Scene| s.world.shard.agent(browser.agent).expect("made").devices;
+    let live = |s: &Fixture| s.world.shard.agent(browser.agent).expect("made").devices;
     assert_eq!(live(&s), [Epoch(1), Epoch(2)]);
     s.waiting();
     let offer = s.world.offer_of(s.id).expect("it rings").0;
@@ -147,7 +147,7 @@ fn a_browser_and_a_telephone() {
 
 #[test]
 fn who_is_told_what_of_the_last_one() {
-    let mut s = Scene::new();
+    let mut s = Fixture::new();
     on_two(&mut s);
     s.world.ok(Command::LoseLease { desk: s.b });
     s.world.ok(Command::LoseLease { desk: s.a });
@@ -163,7 +163,7 @@ fn who_is_told_what_of_the_last_one() {
 
 #[test]
 fn a_snapshot_knows_the_devices_and_a_leader_their_leases() {
-    let mut s = Scene::new();
+    let mut s = Fixture::new();
     on_two(&mut s);
     let copy = through_bytes(&mut s.world.shard);
     assert_eq!(copy, s.world.shard);

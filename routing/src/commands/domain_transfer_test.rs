@@ -6,7 +6,7 @@ use crate::outcome::{DoneWhat, Landing, NotTaken};
 use crate::settings::{
     AcceptMode, DomainSettings, QueueSettings, RoutingMode, ToQueue, TouchpointSettings, limits,
 };
-use crate::table_testing::{Scene, person};
+use crate::table_testing::{Fixture, person};
 use crate::testing::{DOMAIN, supervisor};
 use crate::view::Stage;
 use crate::{
@@ -18,7 +18,7 @@ const THERE: DomainId = DomainId(2);
 
 /// Two domains of one account; the second has one queue and two touchpoints.
 struct Two {
-    s: Scene,
+    s: Fixture,
     voice: TouchpointId,
     mail: TouchpointId,
 }
@@ -30,7 +30,7 @@ impl Two {
 
     fn of(account: u32, waiting_max: u64) -> Self {
         let mut two =
-            Self { s: Scene::new(), voice: TouchpointId::new(THERE, 1), mail: TouchpointId::new(THERE, 2) };
+            Self { s: Fixture::new(), voice: TouchpointId::new(THERE, 1), mail: TouchpointId::new(THERE, 2) };
         let settings = DomainSettings { name: "e".to_owned(), ..DomainSettings::default() };
         two.ok(THERE, Command::CreateDomain { account: AccountId(account), settings });
         let settings = QueueSettings { name: "q".to_owned(), waiting_max, ..QueueSettings::default() };

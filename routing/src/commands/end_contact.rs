@@ -26,25 +26,25 @@ mod tests {
     use crate::Command;
     use crate::command::{By, Desk, TransferFallback};
     use crate::settings::WrapUpHold;
-    use crate::table_testing::{Row, Scene, as_it_is, play};
+    use crate::table_testing::{Fixture, Row, as_it_is, play};
     use crate::{Points, Span};
 
-    fn end(by: By, s: &Scene) -> Command {
+    fn end(by: By, s: &Fixture) -> Command {
         Command::EndContact { conversation: s.id, by }
     }
 
-    fn by_owner(s: &mut Scene) -> Command {
+    fn by_owner(s: &mut Fixture) -> Command {
         end(By::Agent(s.a), s)
     }
 
-    fn by_customer(s: &mut Scene) -> Command {
+    fn by_customer(s: &mut Fixture) -> Command {
         end(By::Customer, s)
     }
 
     #[test]
     fn the_record_says_who_ended_it() {
-        let ended_by = |end: &dyn Fn(&mut Scene)| {
-            let mut s = Scene::new();
+        let ended_by = |end: &dyn Fn(&mut Fixture)| {
+            let mut s = Fixture::new();
             s.world.ok(Command::SetLevel { level: crate::feature_level::RELEASED });
             s.set(|settings| settings.assigned_max = Some(Span::seconds(60)));
             s.assigned();
@@ -59,8 +59,8 @@ mod tests {
             assert_eq!(s.stage(), "wrapping");
             told.expect("an event says so")
         };
-        let with = |by: fn(&mut Scene) -> Command| {
-            move |s: &mut Scene| {
+        let with = |by: fn(&mut Fixture) -> Command| {
+            move |s: &mut Fixture| {
                 let command = by(s);
                 s.world.ok(command);
             }
@@ -68,7 +68,7 @@ mod tests {
         assert!(matches!(ended_by(&with(by_owner)), By::Agent(_)));
         assert_eq!(ended_by(&with(by_customer)), By::Customer);
         assert_eq!(ended_by(&with(|s| Command::Abandon { conversation: s.id })), By::Customer);
-        let waits = |s: &mut Scene| {
+        let waits = |s: &mut Fixture| {
             s.world.pass(Span::seconds(61));
             s.world.tick();
         };
@@ -78,21 +78,27 @@ mod tests {
     #[test]
     fn table() {
         let rows: &[Row] = &[
-            ("by its owner", Scene::assigned, by_owner, "done wrapping", "Wrapping"),
-            ("by the customer", Scene::assigned, by_customer, "done wrapping", "Wrapping"),
+            ("by its owner", Fixture::assigned, by_owner, "done wrapping", "Wrapping"),
+            ("by the customer", Fixture::assigned, by_customer, "done wrapping", "Wrapping"),
             (
                 "by a supervisor",
-                Scene::assigned,
+                Fixture::assigned,
                 |s| end(crate::testing::supervisor(), s),
                 "done wrapping",
                 "Wrapping",
             ),
-            ("by another agent", Scene::assigned, |s| end(By::Agent(s.b), s), "NotAllowed assigned", ""),
-            ("by a stale desk", Scene::assigned, |s| end(By::Agent(s.stale()), s), "StaleEpoch assigned", ""),
-            ("waiting", Scene::waiting, by_customer, "WrongState queued", ""),
-            ("offered", Scene::offered, by_customer, "WrongState offered", ""),
-            ("wrapping", Scene::wrapping, by_owner, "WrongState wrapping", ""),
-            ("ended", Scene::closed, by_owner, "WrongState closed", ""),
+            ("by another agent", Fixture::assigned, |s| end(By::Agent(s.b), s), "NotAllowed assigned", ""),
+            (
+                "by a stale desk",
+                Fixture::assigned,
+                |s| end(By::Agent(s.stale()), s),
+                "StaleEpoch assigned",
+                "",
+            ),
+            ("waiting", Fixture::waiting, by_customer, "WrongState queued", ""),
+            ("offered", Fixture::offered, by_customer, "WrongState offered", ""),
+            ("wrapping", Fixture::wrapping, by_owner, "WrongState wrapping", ""),
+            ("ended", Fixture::closed, by_owner, "WrongState closed", ""),
             ("unknown", as_it_is, by_owner, "Unknown", ""),
             (
                 "a live transfer offer goes with it",
@@ -150,7 +156,7 @@ mod tests {
     fn a_wrap_up_holds_what_the_domain_says_and_ends_by_itself() {
         for (hold, load) in [(WrapUpHold::All, 51), (WrapUpHold::Some(Points(10)), 10), (WrapUpHold::None, 0)]
         {
-            let mut s = Scene::new();
+            let mut s = Fixture::new();
             s.set(|settings| settings.wrap_up_hold = hold);
             s.wrapping();
             assert_eq!(s.world.load(s.a), load, "{hold:?}");

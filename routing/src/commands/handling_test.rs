@@ -5,7 +5,7 @@ use crate::event::{EventKind, OfferEnd};
 use crate::handling::Handling;
 use crate::outcome::DoneWhat;
 use crate::settings::{DomainSetting, WrapUpHold};
-use crate::table_testing::{Row, Scene, as_it_is, lunch, play};
+use crate::table_testing::{Fixture, Row, as_it_is, lunch, play};
 use crate::testing::{DOMAIN, supervisor, through_bytes};
 use crate::{Channel, Command, ConversationId, LogTime, OfferId, Points, Rejected, Span, feature_level};
 
@@ -23,57 +23,57 @@ fn set(handling: Handling, by: By) -> Command {
     DomainSetting::Handling(handling).set(by)
 }
 
-fn raised(s: &mut Scene) {
+fn raised(s: &mut Fixture) {
     s.world.ok(Command::SetLevel { level: feature_level::RELEASED });
 }
 
-fn handled(s: &mut Scene) {
+fn handled(s: &mut Fixture) {
     raised(s);
     s.world.ok(set(ways(), supervisor()));
 }
 
 /// Accepted by the first desk, and being connected.
-fn connecting(s: &mut Scene) {
+fn connecting(s: &mut Fixture) {
     handled(s);
     s.offered();
     s.world.accept(s.id);
 }
 
 /// An e-mail of the first desk that waits on its customer.
-fn idle(s: &mut Scene) {
+fn idle(s: &mut Fixture) {
     handled(s);
     s.ready(s.a);
     s.pulled();
     s.world.ok(rest(true, s));
 }
 
-fn wrapping(s: &mut Scene) {
+fn wrapping(s: &mut Fixture) {
     raised(s);
     s.world.ok(set(Handling { extend_max: Span::seconds(60), ..Handling::default() }, supervisor()));
     s.wrapping();
 }
 
-fn accept(s: &mut Scene) -> Command {
+fn accept(s: &mut Fixture) -> Command {
     Command::Accept { desk: s.a, offer: s.offer }
 }
 
-fn connected(s: &mut Scene) -> Command {
+fn connected(s: &mut Fixture) -> Command {
     Command::Connected { desk: s.a, offer: s.offer }
 }
 
-fn failed(s: &mut Scene) -> Command {
+fn failed(s: &mut Fixture) -> Command {
     Command::ConnectFailed { desk: s.a, offer: s.offer, reason: "no dial tone".to_owned() }
 }
 
-fn rest(idle: bool, s: &Scene) -> Command {
+fn rest(idle: bool, s: &Fixture) -> Command {
     Command::SetIdle { conversation: s.id, idle, by: By::Agent(s.a) }
 }
 
-fn extend(seconds: u64, by: By, s: &Scene) -> Command {
+fn extend(seconds: u64, by: By, s: &Fixture) -> Command {
     Command::ExtendWrapUp { conversation: s.id, longer: Span::seconds(seconds), by }
 }
 
-fn gone(s: &mut Scene) {
+fn gone(s: &mut Fixture) {
     s.world.ok(Command::DeleteTouchpoint { touchpoint: s.voice });
     s.world.ok(Command::DeleteTouchpoint { touchpoint: s.mail });
     s.world.ok(Command::DeleteQueue { queue: s.queue });
@@ -88,7 +88,7 @@ fn what_is_taken() {
         change(&mut handling);
         set(handling, supervisor())
     };
-    let mut s = Scene::new();
+    let mut s = Fixture::new();
     let before = s.world.refused(set(ways(), supervisor()));
     assert_eq!(before, Rejected::Level { level: feature_level::FIRST });
     raised(&mut s);
@@ -318,7 +318,7 @@ fn an_accept_in_two_steps() {
 
 #[test]
 fn the_answer_says_until_when() {
-    let mut s = Scene::new();
+    let mut s = Fixture::new();
     handled(&mut s);
     s.offered();
     let offered = s.world.shard.conversation(s.id).expect("known");
@@ -340,14 +340,14 @@ fn the_answer_says_until_when() {
 /// Twice not connected and once not answered: three misses, and the agent is taken out.
 #[test]
 fn what_is_not_connected_is_a_miss() {
-    let mut s = Scene::new();
+    let mut s = Fixture::new();
     handled(&mut s);
     s.set(|settings| {
         settings.miss_limit = 3;
         settings.exclude_missed = Span::seconds(1);
     });
     s.offered();
-    let misses = |s: &Scene| s.world.shard.agent(s.a.agent).expect("made").misses;
+    let misses = |s: &Fixture| s.world.shard.agent(s.a.agent).expect("made").misses;
     s.world.accept(s.id);
     s.pass(10);
     s.world.tick();
@@ -374,7 +374,7 @@ fn what_is_not_connected_is_a_miss() {
 
 #[test]
 fn a_draining_agent_is_done_when_its_connection_comes_to_nothing() {
-    let mut s = Scene::new();
+    let mut s = Fixture::new();
     connecting(&mut s);
     s.world.presence(s.a, Intent::Draining { next: "home".to_owned() });
     assert_eq!(s.world.events(), ["PresenceChanged"]);
@@ -390,7 +390,7 @@ fn a_draining_agent_is_done_when_its_connection_comes_to_nothing() {
 
 #[test]
 fn the_source_of_a_transfer_keeps_it_until_the_other_is_connected() {
-    let mut s = Scene::new();
+    let mut s = Fixture::new();
     handled(&mut s);
     s.offered();
     s.world.accept(s.id);
@@ -416,7 +416,7 @@ fn the_source_of_a_transfer_keeps_it_until_the_other_is_connected() {
 /// need not be waited for.
 #[test]
 fn a_dedicated_line_and_its_fallback() {
-    let dedicated = |s: &mut Scene| {
+    let dedicated = |s: &mut Fixture| {
         handled(s);
         s.ready(s.a);
         s.dedicated(Some((s.plain, Span::seconds(5))));
@@ -432,7 +432,7 @@ fn a_dedicated_line_and_its_fallback() {
         ("it is not", dedicated, failed, "done queued", "OfferEnded Waiting"),
     ];
     play(rows);
-    let mut s = Scene::new();
+    let mut s = Fixture::new();
     dedicated(&mut s);
     let command = failed(&mut s);
     s.world.ok(command);
@@ -525,7 +525,7 @@ fn while_the_customer_is_waited_for() {
 /// One worked example: docs/integrate/conversations.md goes through it with the same numbers.
 #[test]
 fn room_while_the_customer_thinks() {
-    let mut s = Scene::new();
+    let mut s = Fixture::new();
     handled(&mut s);
     s.set(|settings| settings.weights[Channel::Email.index()] = Points(40));
     s.ready(s.a);
@@ -584,7 +584,7 @@ fn a_wrap_up_that_takes_longer() {
     ];
     play(rows);
 
-    let mut s = Scene::new();
+    let mut s = Fixture::new();
     wrapping(&mut s);
     s.pass(29);
     s.world.ok(extend(40, By::Agent(s.a), &s));
@@ -601,7 +601,7 @@ fn a_wrap_up_that_takes_longer() {
     assert_eq!(s.stage(), "closed");
 }
 
-fn as_it_is_raised(s: &mut Scene) {
+fn as_it_is_raised(s: &mut Fixture) {
     as_it_is(s);
     raised(s);
 }
@@ -609,7 +609,7 @@ fn as_it_is_raised(s: &mut Scene) {
 /// What weighs nothing while it rests blocks nothing, and takes part of no wrap-up hold until it is woken.
 #[test]
 fn what_rests_may_weigh_nothing() {
-    let mut s = Scene::new();
+    let mut s = Fixture::new();
     handled(&mut s);
     s.set(|settings| settings.wrap_up_hold = WrapUpHold::Some(Points(10)));
     let touchpoint = s.world.touchpoint(Channel::Whatsapp, &[s.queue]);
@@ -626,7 +626,7 @@ fn what_rests_may_weigh_nothing() {
 
 #[test]
 fn a_snapshot_has_all_of_it_and_goes_on_alike() {
-    let mut s = Scene::new();
+    let mut s = Fixture::new();
     idle(&mut s);
     let mail = s.id;
     s.world.ok(Command::EndContact { conversation: mail, by: supervisor() });

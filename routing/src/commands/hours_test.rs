@@ -6,7 +6,7 @@ use crate::hours::limits::SCHEDULES_MAX;
 use crate::hours::{Closing, Hours, HoursState, OfDate, Offset, Opening, Schedule, Weekday};
 use crate::policy::{Action, Bound, Condition, Measure, Policy, Rule};
 use crate::settings::{DomainSetting, QueueSetting};
-use crate::table_testing::{Row, Scene, as_it_is, play, requires};
+use crate::table_testing::{Fixture, Row, as_it_is, play, requires};
 use crate::testing::{DOMAIN, supervisor, through_bytes};
 use crate::view::Gate;
 use crate::{Channel, Command, Outcome, Points, Priority, QueueId, Span, feature_level};
@@ -39,39 +39,39 @@ fn keep(queue: QueueId, closing: Closing) -> Command {
     QueueSetting::Hours(hours).set(queue, supervisor())
 }
 
-fn raised() -> Scene {
-    let mut s = Scene::new();
+fn raised() -> Fixture {
+    let mut s = Fixture::new();
     up(&mut s);
     s
 }
 
-fn up(s: &mut Scene) {
+fn up(s: &mut Fixture) {
     s.world.ok(Command::SetLevel { level: feature_level::LATEST });
 }
 
 /// A scene whose queue is open at these times.
-fn kept(times: &[(u32, u32)], closing: Closing) -> Scene {
+fn kept(times: &[(u32, u32)], closing: Closing) -> Fixture {
     let mut s = raised();
     hours(&mut s, times, closing);
     s
 }
 
-fn hours(s: &mut Scene, times: &[(u32, u32)], closing: Closing) {
+fn hours(s: &mut Fixture, times: &[(u32, u32)], closing: Closing) {
     s.world.ok(set("office", Some(open(times)), supervisor()));
     let queue = s.queue;
     s.world.ok(keep(queue, closing));
 }
 
-fn shut(s: &mut Scene) {
+fn shut(s: &mut Fixture) {
     up(s);
     hours(s, &[(500, 600)], Closing::Hold);
 }
 
-fn state(s: &Scene) -> HoursState {
+fn state(s: &Fixture) -> HoursState {
     s.world.shard.queue(s.queue).expect("made").hours.expect("kept").state
 }
 
-fn until(s: &Scene) -> Option<u64> {
+fn until(s: &Fixture) -> Option<u64> {
     s.world.shard.queue(s.queue).expect("made").hours.expect("kept").until_ms
 }
 
@@ -80,14 +80,14 @@ fn at(seconds: u32) -> u64 {
     1_000 * u64::from(BEGIN + seconds)
 }
 
-fn tick_at(s: &mut Scene, second: u64) -> Vec<String> {
+fn tick_at(s: &mut Fixture, second: u64) -> Vec<String> {
     s.world.time = second * 1_000_000;
     s.world.tick();
     s.world.events()
 }
 
 /// An entry that comes at this wall time, whatever log time is.
-fn by_wall(s: &mut Scene, command: Command, wall_ms: u64) -> Outcome {
+fn by_wall(s: &mut Fixture, command: Command, wall_ms: u64) -> Outcome {
     let domain = if matches!(command, Command::Tick) { crate::DomainId::SHARD } else { DOMAIN };
     let mut entry = s.world.entry(domain, command, None);
     entry.wall_ms = wall_ms;
@@ -337,7 +337,7 @@ fn after_an_outage_it_is_as_it_is_now_with_one_event() {
 fn a_clock_that_was_wrong_is_put_right_by_the_next_one() {
     let mut s = kept(&[(0, 3_600)], Closing::Hold);
     let presence =
-        |s: &Scene| Command::SetPresence { agent: s.a.agent, intent: Intent::Available, by: supervisor() };
+        |s: &Fixture| Command::SetPresence { agent: s.a.agent, intent: Intent::Available, by: supervisor() };
     let command = presence(&s);
     by_wall(&mut s, command, at(4_000)).expect("done");
     assert_eq!(state(&s), HoursState::Closed, "a leader whose clock is ahead closes too early");
@@ -358,7 +358,7 @@ fn who_changes_places_while_it_closes_changes_nothing() {
     let mut s = kept(&[(0, 10), (30, 40)], Closing::ServeOut);
     s.can(s.b, &[("es", 1)]);
     s.asking(vec![requires(&[("es", 1)], 20)]);
-    let tick = |s: &mut Scene, second: u64, wall: u32| {
+    let tick = |s: &mut Fixture, second: u64, wall: u32| {
         s.world.time = second * 1_000_000;
         by_wall(s, Command::Tick, at(wall)).expect("done");
         s.world.events()
@@ -413,7 +413,7 @@ fn who_asks_is_told_that_it_is_closed_and_until_when() {
     s.ready(s.a);
     s.waiting();
     let closed = Gate::QueueClosed { queue: s.queue, opens_ms: Some(at(30)) };
-    let gate = |s: &Scene| {
+    let gate = |s: &Fixture| {
         let all = s.world.shard.explain_wait(s.id).expect("known").agents;
         all.into_iter().find(|(agent, _)| *agent == s.a.agent).map(|(_, gate)| gate)
     };
@@ -513,7 +513,7 @@ fn a_desk_in_madrid_over_a_weekend_of_summer_time() {
     let hour = 3_600_000;
     assert_eq!((state(&s), until(&s)), (HoursState::Open, Some(friday + hour)));
     // At 17:50 somebody waits; at 18:00 the desk closes for others, and serves that one.
-    let arrival = |s: &Scene| Command::Start(crate::command::Arrival::new(s.voice, "c".to_owned()));
+    let arrival = |s: &Fixture| Command::Start(crate::command::Arrival::new(s.voice, "c".to_owned()));
     let start = arrival(&s);
     by_wall(&mut s, start, friday + hour - 600_000).expect("done");
     s.id = crate::ConversationId::new(DOMAIN, 1);

@@ -3,14 +3,14 @@
 use crate::command::{By, Desk, TransferFallback, TransferTarget};
 use crate::event::EventKind;
 use crate::settings::{AcceptMode, DomainSetting, QueueSetting};
-use crate::table_testing::{Row, Scene, as_it_is, play};
+use crate::table_testing::{Fixture, Row, as_it_is, play};
 use crate::testing::{DOMAIN, supervisor, through_bytes};
 use crate::view::Gate;
 use crate::{
     Channel, ChannelSet, Command, ConversationId, Points, Rejected, Span, TouchpointId, feature_level,
 };
 
-fn raised(s: &mut Scene) {
+fn raised(s: &mut Fixture) {
     s.world.ok(Command::SetLevel { level: feature_level::RELEASED });
 }
 
@@ -19,14 +19,14 @@ fn set(channels: &[Channel], by: By) -> Command {
 }
 
 /// E-mails, which weigh 20, can be interrupted.
-fn mails_wait(s: &mut Scene) {
+fn mails_wait(s: &mut Fixture) {
     raised(s);
     s.world.ok(set(&[Channel::Email], supervisor()));
 }
 
 #[test]
 fn it_is_said() {
-    let odd = |_: &mut Scene| DomainSetting::Interruptible(ChannelSet(0x80)).set(supervisor());
+    let odd = |_: &mut Fixture| DomainSetting::Interruptible(ChannelSet(0x80)).set(supervisor());
     let rows: &[Row] = &[
         (
             "some",
@@ -47,22 +47,22 @@ fn it_is_said() {
 }
 
 /// Conversations of a channel, and whether each rings.
-fn start(s: &mut Scene, touchpoint: TouchpointId, count: usize) -> Vec<ConversationId> {
+fn start(s: &mut Fixture, touchpoint: TouchpointId, count: usize) -> Vec<ConversationId> {
     (0..count).map(|_| s.world.start(touchpoint)).collect()
 }
 
-fn rings(s: &Scene, ids: &[ConversationId]) -> Vec<bool> {
+fn rings(s: &Fixture, ids: &[ConversationId]) -> Vec<bool> {
     ids.iter().map(|id| s.rings(*id).is_some()).collect()
 }
 
-fn close(s: &mut Scene, conversation: ConversationId) {
+fn close(s: &mut Fixture, conversation: ConversationId) {
     s.world.ok(Command::ForceClose { conversation, reason: "r".into(), by: supervisor() });
 }
 
 /// One worked example: docs/integrate/capacity.md goes through it with the same numbers.
 #[test]
 fn letters_and_a_call() {
-    let mut s = Scene::new();
+    let mut s = Fixture::new();
     mails_wait(&mut s);
     let queues = [s.plain];
     let (mails, chats) =
@@ -100,11 +100,11 @@ fn pull(desk: Desk, conversation: ConversationId) -> Command {
 /// What is above the capacity is told as the conversation sees it.
 #[test]
 fn a_call_beside_letters_is_no_overdraft_and_a_letter_beside_a_call_is() {
-    let mut s = Scene::new();
+    let mut s = Fixture::new();
     mails_wait(&mut s);
     let ana = s.a;
     s.change(ana.agent, |settings| settings.capacity = Points(60));
-    let overdraft = |s: &Scene| {
+    let overdraft = |s: &Fixture| {
         s.world.effects.events.iter().find_map(|event| match event.kind {
             EventKind::Assigned { overdraft, .. } => Some(overdraft),
             _ => None,
@@ -139,7 +139,7 @@ fn a_call_beside_letters_is_no_overdraft_and_a_letter_beside_a_call_is() {
 fn what_is_held_for_one_bars_its_like_alone() {
     use Channel::{Chat, Email, Sms, Whatsapp};
     for (heavy, light, other) in [(Chat, Sms, Email), (Email, Whatsapp, Chat)] {
-        let mut s = Scene::new();
+        let mut s = Fixture::new();
         raised(&mut s);
         s.world.ok(set(&[Email, Whatsapp], supervisor()));
         s.set(|settings| {
@@ -167,7 +167,7 @@ fn what_is_held_for_one_bars_its_like_alone() {
 /// A change counts at once for what waits, and takes nothing from anybody.
 #[test]
 fn a_change_frees_and_takes_nothing_away() {
-    let mut s = Scene::new();
+    let mut s = Fixture::new();
     raised(&mut s);
     let ana = s.a;
     let mails = s.world.touchpoint(Channel::Email, &[s.queue]);
@@ -184,7 +184,7 @@ fn a_change_frees_and_takes_nothing_away() {
 
 #[test]
 fn a_snapshot_knows_it_and_what_is_laid_aside() {
-    let mut s = Scene::new();
+    let mut s = Fixture::new();
     mails_wait(&mut s);
     let mails = s.world.touchpoint(Channel::Email, &[s.queue]);
     s.ready(s.a);
@@ -203,7 +203,7 @@ fn a_snapshot_knows_it_and_what_is_laid_aside() {
 /// Who holds room for a call may be the one at whom a letter rings too.
 #[test]
 fn a_letter_rings_at_those_who_hold_room_for_calls() {
-    let mut s = Scene::new();
+    let mut s = Fixture::new();
     mails_wait(&mut s);
     let (queue, ana, ben) = (s.queue, s.a, s.b);
     s.world.ok(QueueSetting::SimultaneousOffers(2).set(queue, supervisor()));
@@ -225,7 +225,7 @@ fn a_letter_rings_at_those_who_hold_room_for_calls() {
 
 #[test]
 fn a_dedicated_letter_looks_at_all_points() {
-    let mut s = Scene::new();
+    let mut s = Fixture::new();
     mails_wait(&mut s);
     let accept = AcceptMode::Automatic { confirm: Span::seconds(5) };
     let mode = crate::settings::RoutingMode::Dedicated { agent: s.a.agent, accept, fallback: None };

@@ -37,16 +37,16 @@ pub(super) fn apply(domain: &mut Domain, cx: &mut Cx<'_>, id: AgentId, by: &By) 
 #[cfg(test)]
 mod tests {
     use crate::command::{By, Intent};
-    use crate::table_testing::{Row, Scene, as_it_is, play};
+    use crate::table_testing::{Fixture, Row, as_it_is, play};
     use crate::testing::{DOMAIN, supervisor};
     use crate::view::Lease;
     use crate::{AgentId, Command};
 
-    fn out(by: By, s: &Scene) -> Command {
+    fn out(by: By, s: &Fixture) -> Command {
         Command::LogOut { agent: s.a.agent, by }
     }
 
-    fn log_out(s: &mut Scene) -> Command {
+    fn log_out(s: &mut Fixture) -> Command {
         out(supervisor(), s)
     }
 
@@ -56,22 +56,22 @@ mod tests {
             ("without work", as_it_is, log_out, "done", "LeaseLost PresenceChanged"),
             (
                 "offered",
-                Scene::offered,
+                Fixture::offered,
                 log_out,
                 "done queued",
                 "LeaseLost OfferEnded Waiting PresenceChanged",
             ),
             (
                 "assigned",
-                Scene::assigned,
+                Fixture::assigned,
                 log_out,
                 "done queued",
                 "LeaseLost Released Waiting PresenceChanged",
             ),
-            ("wrapping", Scene::wrapping, log_out, "done closed", "LeaseLost Ended PresenceChanged"),
+            ("wrapping", Fixture::wrapping, log_out, "done closed", "LeaseLost Ended PresenceChanged"),
             (
                 "pulled: back to its inbox",
-                Scene::pulled,
+                Fixture::pulled,
                 log_out,
                 "done in_inbox",
                 "LeaseLost Released Waiting PresenceChanged",
@@ -111,7 +111,7 @@ mod tests {
 
     #[test]
     fn the_desk_is_stale_after_it() {
-        let mut s = Scene::new();
+        let mut s = Fixture::new();
         let command = log_out(&mut s);
         s.world.ok(command);
         let agent = s.world.shard.agent(s.a.agent).expect("made");

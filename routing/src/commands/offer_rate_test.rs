@@ -3,12 +3,12 @@
 use crate::command::{Arrival, By, Desk, TransferFallback, TransferTarget};
 use crate::offer_rate::Pace;
 use crate::settings::{AcceptMode, DomainSetting, RoutingMode, ToQueue};
-use crate::table_testing::{Row, Scene, as_it_is, play};
+use crate::table_testing::{Fixture, Row, as_it_is, play};
 use crate::testing::{supervisor, through_bytes};
 use crate::view::Gate;
 use crate::{Channel, Command, ConversationId, LogTime, Points, Priority, Rejected, Span, feature_level};
 
-fn raised(s: &mut Scene) {
+fn raised(s: &mut Fixture) {
     s.world.ok(Command::SetLevel { level: feature_level::RELEASED });
 }
 
@@ -20,7 +20,7 @@ fn set(pace: Option<Pace>, by: By) -> Command {
     DomainSetting::OfferRateLimit(pace).set(by)
 }
 
-fn paced(s: &mut Scene) {
+fn paced(s: &mut Fixture) {
     raised(s);
     s.world.ok(set(pace(2, 60), supervisor()));
 }
@@ -52,12 +52,12 @@ fn table() {
 
 /// E-mails that weigh 10 wait; whoever is there first can take ten of them.
 struct Morning {
-    s: Scene,
+    s: Fixture,
     mails: Vec<ConversationId>,
 }
 
 fn backlog(number: usize) -> Morning {
-    let mut s = Scene::new();
+    let mut s = Fixture::new();
     s.set(|settings| settings.weights[Channel::Email.index()] = Points(10));
     let mode = RoutingMode::ToQueue(ToQueue {
         queues: vec![s.queue],

@@ -35,24 +35,24 @@ pub(super) fn apply(domain: &mut Domain, cx: &mut Cx<'_>, id: QueueId, paused: b
 #[cfg(test)]
 mod tests {
     use crate::command::By;
-    use crate::table_testing::{Row, Scene, as_it_is, play};
+    use crate::table_testing::{Fixture, Row, as_it_is, play};
     use crate::testing::{DOMAIN, supervisor};
     use crate::{Channel, Points, QueueId, feature_level};
     use crate::{Command, Shard};
 
-    fn set(s: &Scene, paused: bool, by: By) -> Command {
+    fn set(s: &Fixture, paused: bool, by: By) -> Command {
         Command::PauseQueue { queue: s.queue, paused, by }
     }
 
-    fn pause(s: &mut Scene) -> Command {
+    fn pause(s: &mut Fixture) -> Command {
         set(s, true, supervisor())
     }
 
-    fn resume(s: &mut Scene) -> Command {
+    fn resume(s: &mut Fixture) -> Command {
         set(s, false, supervisor())
     }
 
-    fn paused(s: &mut Scene) {
+    fn paused(s: &mut Fixture) {
         let command = pause(s);
         s.world.ok(command);
     }
@@ -63,12 +63,12 @@ mod tests {
             ("idle", as_it_is, pause, "done", "QueuePaused"),
             (
                 "offers from it are revoked",
-                Scene::offered,
+                Fixture::offered,
                 pause,
                 "done queued",
                 "QueuePaused OfferEnded Waiting",
             ),
-            ("work goes on", Scene::assigned, pause, "done assigned", "QueuePaused"),
+            ("work goes on", Fixture::assigned, pause, "done assigned", "QueuePaused"),
             (
                 "the other queue takes over",
                 |s| {
@@ -106,8 +106,8 @@ mod tests {
     }
 
     /// A call waits in one queue, its agent holds room for it, and letters of the other queue wait for that room.
-    fn room_is_held(level: u32) -> (Scene, crate::ConversationId) {
-        let mut s = Scene::new();
+    fn room_is_held(level: u32) -> (Fixture, crate::ConversationId) {
+        let mut s = Fixture::new();
         s.world.ok(Command::SetLevel { level });
         let (ana, both) = (s.a, vec![s.queue, s.plain]);
         s.change(ana.agent, |settings| (settings.capacity, settings.queues) = (Points(60), both));
@@ -121,7 +121,7 @@ mod tests {
         (s, letter)
     }
 
-    fn held_for(s: &Scene) -> Option<crate::ConversationId> {
+    fn held_for(s: &Fixture) -> Option<crate::ConversationId> {
         s.world.shard.agent(s.a.agent).expect("made").held_for.map(|(held, _)| held)
     }
 
@@ -149,7 +149,7 @@ mod tests {
     /// More offers than one entry revokes: the rest is revoked by later entries, and is over already.
     #[test]
     fn many_offers_are_revoked_by_continue() {
-        let mut s = Scene::new();
+        let mut s = Fixture::new();
         let desks: Vec<_> = (0..600).map(|_| s.world.ready(&[s.queue])).collect();
         let ids: Vec<_> = (0..600).map(|_| s.world.start(s.voice)).collect();
         let (offer, agent) = s.world.offer_of(ids[599]).expect("offered");

@@ -7,7 +7,7 @@ use crate::policy::limits::{CONDITIONS_MAX, MOVES_MAX, REASON_BYTES_MAX, RULES_M
 use crate::policy::{Action, Bound, Condition, Measure, Policy, Rule, Service, Standing, Target};
 use crate::settings::limits::HOPS_MAX;
 use crate::settings::{QueueSetting, RoutingMode, ToQueue};
-use crate::table_testing::{Row, Scene, name, play, requires};
+use crate::table_testing::{Fixture, Row, name, play, requires};
 use crate::testing::{DOMAIN, supervisor};
 use crate::view::{QueueView, Stage};
 use crate::{
@@ -15,7 +15,7 @@ use crate::{
 };
 
 /// At the level of policies.
-fn raised(s: &mut Scene) {
+fn raised(s: &mut Fixture) {
     s.world.ok(Command::SetLevel { level: feature_level::RELEASED });
 }
 
@@ -48,21 +48,21 @@ fn set(queue: QueueId, policy: Policy) -> Command {
 }
 
 /// The voice queue has this policy.
-fn with(s: &mut Scene, policy: impl FnOnce(&Scene) -> Policy) {
+fn with(s: &mut Fixture, policy: impl FnOnce(&Fixture) -> Policy) {
     raised(s);
     let policy = policy(s);
     s.world.ok(set(s.queue, policy));
 }
 
-fn queue(s: &Scene, queue: QueueId) -> QueueView {
+fn queue(s: &Fixture, queue: QueueId) -> QueueView {
     s.world.shard.queue(queue).expect("made")
 }
 
-fn standing(s: &Scene) -> Option<Standing> {
+fn standing(s: &Fixture) -> Option<Standing> {
     s.world.shard.conversation(s.id).expect("known").standing.map(|standing| *standing)
 }
 
-fn place(s: &Scene) -> Option<Place> {
+fn place(s: &Fixture) -> Option<Place> {
     match s.world.shard.conversation(s.id).expect("known").stage {
         Stage::Waiting(place) | Stage::Offered(place) => Some(place),
         _ => None,
@@ -70,14 +70,14 @@ fn place(s: &Scene) -> Option<Place> {
 }
 
 /// After so many seconds, what happened by itself.
-fn later(s: &mut Scene, seconds: u64) -> String {
+fn later(s: &mut Fixture, seconds: u64) -> String {
     s.pass(seconds);
     s.world.tick();
     s.world.events().join(" ")
 }
 
 /// The counts of the last hour.
-fn served(s: &Scene) -> (u64, u64, u64, u64) {
+fn served(s: &Fixture) -> (u64, u64, u64, u64) {
     let view = queue(s, s.queue);
     let Service { within, answered, abandoned, overflowed, .. } = view.policy.last(60, s.world.shard.now());
     (within, answered, abandoned, overflowed)
@@ -85,7 +85,7 @@ fn served(s: &Scene) -> (u64, u64, u64, u64) {
 
 #[test]
 fn what_is_no_sound_policy_is_refused() {
-    let s = Scene::new();
+    let s = Fixture::new();
     let (own, other) = (s.queue, s.plain);
     let nowhere = QueueId::new(DOMAIN, 99);
     let wait = || Action::Prioritise(Priority(1));
@@ -140,7 +140,7 @@ fn what_is_no_sound_policy_is_refused() {
         ("more of a hundred", target(20, 101), "Invalid"),
     ];
     for (what, policy, answer) in table {
-        let mut s = Scene::new();
+        let mut s = Fixture::new();
         raised(&mut s);
         let outcome = s.world.apply(set(s.queue, policy.clone()));
         assert_eq!(outcome.as_ref().map_or_else(name, |_| "done".to_owned()), answer, "{what}: {outcome:?}");
@@ -203,7 +203,7 @@ fn table() {
         ),
     ];
     play(rows);
-    let mut s = Scene::new();
+    let mut s = Fixture::new();
     with(&mut s, |_| busy());
     s.waiting();
     assert_eq!(s.stage(), "queued", "itself is not counted");
@@ -214,7 +214,7 @@ fn table() {
 
 #[test]
 fn rules_that_move_round_are_refused_and_long_ways_too() {
-    let mut s = Scene::new();
+    let mut s = Fixture::new();
     raised(&mut s);
     let queues: Vec<QueueId> = (0..=MOVES_MAX + 1).map(|_| s.world.queue()).collect();
     for pair in queues[..=MOVES_MAX].windows(2) {
@@ -237,7 +237,7 @@ fn rules_that_move_round_are_refused_and_long_ways_too() {
 /// An example of docs/integrate/waiting.md.
 #[test]
 fn a_line_that_overflows() {
-    let mut s = Scene::new();
+    let mut s = Fixture::new();
     let nights = s.world.queue();
     with(&mut s, |s| Policy {
         rules: vec![
@@ -275,7 +275,7 @@ fn a_line_that_overflows() {
 
 #[test]
 fn a_version_is_kept_while_something_stands_under_it() {
-    let mut s = Scene::new();
+    let mut s = Fixture::new();
     with(&mut s, |_| only(rule(50, close("one"))));
     s.waiting();
     let first = s.id;
@@ -305,7 +305,7 @@ fn a_version_is_kept_while_something_stands_under_it() {
 #[test]
 fn while_an_offer_is_live_a_rule_waits_for_its_outcome() {
     for taken in [false, true] {
-        let mut s = Scene::new();
+        let mut s = Fixture::new();
         with(&mut s, |s| only(rule(5, Action::MoveTo(s.plain))));
         s.offered();
         assert_eq!(later(&mut s, 5), "");
@@ -325,7 +325,7 @@ fn while_an_offer_is_live_a_rule_waits_for_its_outcome() {
 
 #[test]
 fn an_outage_is_made_up_for_as_if_all_had_been_on_time() {
-    let mut s = Scene::new();
+    let mut s = Fixture::new();
     let last = s.world.queue();
     with(&mut s, |s| only(rule(10, Action::MoveTo(s.plain))));
     s.world.ok(set(s.plain, only(rule(10, Action::MoveTo(last)))));
@@ -341,8 +341,8 @@ fn an_outage_is_made_up_for_as_if_all_had_been_on_time() {
 
 #[test]
 fn it_waits_there_at_its_age() {
-    let mut s = Scene::new();
-    let arrived = |s: &Scene| s.world.shard.conversation(s.id).expect("known").arrived_at;
+    let mut s = Fixture::new();
+    let arrived = |s: &Fixture| s.world.shard.conversation(s.id).expect("known").arrived_at;
     with(&mut s, |s| only(rule(5, Action::MoveTo(s.plain))));
     s.world.ok(Command::SetSkills {
         agent: s.a.agent,
@@ -359,7 +359,7 @@ fn it_waits_there_at_its_age() {
 
 #[test]
 fn to_an_inbox_and_no_further() {
-    let mut s = Scene::new();
+    let mut s = Fixture::new();
     with(&mut s, |_| {
         rules(vec![when(5, Measure::Waiting, Bound::Below(1), Action::ToInbox), rule(6, close("x"))])
     });
@@ -372,7 +372,7 @@ fn to_an_inbox_and_no_further() {
 
 #[test]
 fn in_the_inbox_nothing_gives_way() {
-    let mut s = Scene::new();
+    let mut s = Fixture::new();
     with(&mut s, |_| only(rule(5, Action::ToInbox)));
     s.world.ok(Command::SetSkills {
         agent: s.a.agent,
@@ -387,7 +387,7 @@ fn in_the_inbox_nothing_gives_way() {
 
 #[test]
 fn to_another_domain_and_when_that_fails_the_next_rule_follows() {
-    let mut s = Scene::new();
+    let mut s = Fixture::new();
     let far = TouchpointId::new(DomainId(7), 1);
     with(&mut s, |_| rules(vec![rule(5, Action::SendTo(far)), rule(6, Action::ToInbox)]));
     s.waiting();
@@ -400,7 +400,7 @@ fn to_another_domain_and_when_that_fails_the_next_rule_follows() {
     assert_eq!(later(&mut s, 1), "RuleApplied Waiting");
     assert_eq!((s.stage(), s.world.shard.conversation(s.id).expect("known").hops), ("in_inbox", 1));
 
-    let mut s = Scene::new();
+    let mut s = Fixture::new();
     s.assigned();
     for hop in 0..HOPS_MAX {
         let target = TransferTarget::Queue(if hop % 2 == 0 { s.plain } else { s.queue });
@@ -421,7 +421,7 @@ fn to_another_domain_and_when_that_fails_the_next_rule_follows() {
 
 #[test]
 fn a_full_queue_and_too_many_queues_are_passed_over() {
-    let mut s = Scene::new();
+    let mut s = Fixture::new();
     let mut settings = queue(&s, s.plain).settings;
     settings.waiting_max = 1;
     s.world.ok(Command::UpdateQueue { queue: s.plain, settings });
@@ -431,7 +431,7 @@ fn a_full_queue_and_too_many_queues_are_passed_over() {
     assert_eq!(later(&mut s, 5), "RuleApplied Waiting", "there was room for one");
     assert_eq!(place(&s), Some(Place::Queues(vec![s.queue])));
 
-    let mut s = Scene::new();
+    let mut s = Fixture::new();
     let others: Vec<QueueId> = (0..8).map(|_| s.world.queue()).collect();
     let all = others.iter().map(|queue| rule(1, Action::AddQueue(*queue))).collect();
     with(&mut s, |_| rules(all));
@@ -441,7 +441,7 @@ fn a_full_queue_and_too_many_queues_are_passed_over() {
 
 #[test]
 fn the_service_is_counted_where_it_stands() {
-    let mut s = Scene::new();
+    let mut s = Fixture::new();
     s.world.ok(Command::UpdateDomain {
         settings: crate::settings::DomainSettings {
             miss_limit: 0,
@@ -485,7 +485,7 @@ fn the_service_is_counted_where_it_stands() {
 
 #[test]
 fn with_its_queue_all_standing_ends() {
-    let mut s = Scene::new();
+    let mut s = Fixture::new();
     let both = RoutingMode::ToQueue(ToQueue {
         queues: vec![s.queue, s.plain],
         priority: Priority(0),
@@ -509,7 +509,7 @@ fn with_its_queue_all_standing_ends() {
 
 #[test]
 fn what_is_stored_says_all() {
-    let mut s = Scene::new();
+    let mut s = Fixture::new();
     with(&mut s, |s| Policy {
         rules: vec![rule(5, Action::AddQueue(s.plain)), rule(50, close("late"))],
         ..target(20, 80)
@@ -532,7 +532,7 @@ fn what_is_stored_says_all() {
 }
 
 /// Four rules that change what is asked, over a call that asks for Spanish.
-fn asking_anew(s: &mut Scene) {
+fn asking_anew(s: &mut Fixture) {
     s.world.ok(Command::SetLevel { level: feature_level::RELEASED });
     s.can(s.a, &[("es", 50), ("billing", 50)]);
     let ask = |steps| Action::Ask(Criteria { steps });
@@ -548,7 +548,7 @@ fn asking_anew(s: &mut Scene) {
 
 #[test]
 fn a_rule_changes_what_is_asked_and_the_next_follows() {
-    let mut s = Scene::new();
+    let mut s = Fixture::new();
     asking_anew(&mut s);
     let arrived = s.world.shard.conversation(s.id).expect("known").arrived_at;
     assert_eq!(later(&mut s, 10), "", "it asks for just that already");
@@ -566,7 +566,7 @@ fn a_rule_changes_what_is_asked_and_the_next_follows() {
 
 #[test]
 fn who_meets_what_a_rule_asks_has_it_at_once() {
-    let mut s = Scene::new();
+    let mut s = Fixture::new();
     asking_anew(&mut s);
     s.can(s.b, &[("billing", 1)]);
     s.ready(s.b);
@@ -577,7 +577,7 @@ fn who_meets_what_a_rule_asks_has_it_at_once() {
 
 #[test]
 fn what_a_rule_asks_is_checked_when_it_is_set() {
-    let mut s = Scene::new();
+    let mut s = Fixture::new();
     let spare = s.world.queue();
     let ask = |step: Step| only(rule(10, Action::Ask(Criteria { steps: vec![step] })));
     let widen = Step { widen: vec![spare], ..Step::default() };
@@ -597,7 +597,7 @@ fn what_a_rule_asks_is_checked_when_it_is_set() {
 
 #[test]
 fn who_looks_at_the_service_level_must_measure_it() {
-    let mut s = Scene::new();
+    let mut s = Fixture::new();
     let low = when(10, Measure::ServiceLevel, Bound::Below(80), Action::Prioritise(Priority(9)));
     raised(&mut s);
     let policy = |target| Policy { rules: vec![low.clone()], target };
@@ -619,7 +619,7 @@ fn who_looks_at_the_service_level_must_measure_it() {
 /// Another queue helps out once somebody of it has room, and not merely somebody who is there.
 #[test]
 fn a_queue_helps_out_when_somebody_is_free() {
-    let mut s = Scene::new();
+    let mut s = Fixture::new();
     let experts = s.world.queue();
     let there = s.world.ready(&[experts]);
     s.world.ok(Command::SetLevel { level: feature_level::RELEASED });

@@ -4,14 +4,14 @@ use crate::command::{By, Decline, Desk, Intent};
 use crate::handling::Handling;
 use crate::presence::{Forced, IDLE};
 use crate::settings::DomainSetting;
-use crate::table_testing::{Row, Scene, as_it_is, play};
+use crate::table_testing::{Fixture, Row, as_it_is, play};
 use crate::testing::{supervisor, through_bytes};
 use crate::{Channel, Command, LogTime, Rejected, Span, feature_level};
 
 /// Something that is done in a scene.
-type Act = fn(&mut Scene);
+type Act = fn(&mut Fixture);
 
-fn raised(s: &mut Scene) {
+fn raised(s: &mut Fixture) {
     s.world.ok(Command::SetLevel { level: feature_level::RELEASED });
 }
 
@@ -24,7 +24,7 @@ fn never(by: By) -> Command {
 }
 
 /// Idle after a minute.
-fn watched(s: &mut Scene) {
+fn watched(s: &mut Fixture) {
     raised(s);
     s.world.ok(after(60, supervisor()));
 }
@@ -33,32 +33,32 @@ fn unavailable(reason: &str) -> Intent {
     Intent::Unavailable { reason: reason.to_owned() }
 }
 
-fn force(s: &Scene, intent: Intent, by: By) -> Command {
+fn force(s: &Fixture, intent: Intent, by: By) -> Command {
     Command::ForcePresence { agent: s.a.agent, intent, by }
 }
 
-fn own(s: &Scene, intent: Intent) -> Command {
+fn own(s: &Fixture, intent: Intent) -> Command {
     Command::SetPresence { agent: s.a.agent, intent, by: By::Agent(s.a) }
 }
 
 /// The first desk's agent is held to a coaching.
-fn coached(s: &mut Scene) {
+fn coached(s: &mut Fixture) {
     raised(s);
     s.ready(s.a);
     let command = force(s, unavailable("coaching"), supervisor());
     s.world.ok(command);
 }
 
-fn intent(s: &Scene, desk: Desk) -> Intent {
+fn intent(s: &Fixture, desk: Desk) -> Intent {
     s.world.shard.agent(desk.agent).expect("made").intent
 }
 
-fn idle_at(s: &Scene, desk: Desk) -> Option<LogTime> {
+fn idle_at(s: &Fixture, desk: Desk) -> Option<LogTime> {
     s.world.shard.agent(desk.agent).expect("made").idle_at
 }
 
 /// Whether the first desk's agent is idle, some seconds later.
-fn is_idle(s: &mut Scene, seconds: u64) -> bool {
+fn is_idle(s: &mut Fixture, seconds: u64) -> bool {
     s.pass(seconds);
     s.world.tick();
     intent(s, s.a) == unavailable(IDLE)
@@ -150,7 +150,7 @@ fn table_of_forced_presence() {
 /// One worked example: docs/integrate/agents.md goes through it with the same numbers.
 #[test]
 fn nobody_is_there() {
-    let mut s = Scene::new();
+    let mut s = Fixture::new();
     let (ana, ben) = (s.a, s.b);
     raised(&mut s);
     s.world.ok(after(300, supervisor()));
@@ -201,7 +201,7 @@ fn what_rings_is_answered_first_and_a_miss_is_no_sign() {
         ),
     ];
     for (what, answer, gone) in answers {
-        let mut s = Scene::new();
+        let mut s = Fixture::new();
         watched(&mut s);
         s.ready(s.a);
         s.pass(50);
@@ -217,7 +217,7 @@ fn what_rings_is_answered_first_and_a_miss_is_no_sign() {
 /// A connection that was not made had been accepted by somebody.
 #[test]
 fn who_accepted_was_there() {
-    let mut s = Scene::new();
+    let mut s = Fixture::new();
     watched(&mut s);
     let mut handling = Handling::default();
     handling.connect[Channel::Voice.index()] = Some(Span::seconds(100));
@@ -250,7 +250,7 @@ fn the_time_counts_from_the_last_sign() {
         }),
     ];
     for (what, sign) in signs {
-        let mut s = Scene::new();
+        let mut s = Fixture::new();
         watched(&mut s);
         s.ready(s.a);
         s.pass(59);
@@ -263,7 +263,7 @@ fn the_time_counts_from_the_last_sign() {
 
 #[test]
 fn without_a_time_out_nobody_is_idle_and_nothing_is_kept() {
-    let mut s = Scene::new();
+    let mut s = Fixture::new();
     watched(&mut s);
     s.ready(s.a);
     s.world.ok(Command::NoteActivity { desk: s.a });
@@ -282,10 +282,10 @@ fn without_a_time_out_nobody_is_idle_and_nothing_is_kept() {
 
 #[test]
 fn only_what_says_more_than_the_log_is_worth_an_entry() {
-    let mut s = Scene::new();
+    let mut s = Fixture::new();
     raised(&mut s);
     s.ready(s.a);
-    let wants = |s: &Scene, desk, seconds| {
+    let wants = |s: &Fixture, desk, seconds| {
         s.world.shard.wants_activity(desk, LogTime(s.world.time) + Span::seconds(seconds))
     };
     assert!(!wants(&s, s.a, 1_000), "no time-out");
@@ -300,7 +300,7 @@ fn only_what_says_more_than_the_log_is_worth_an_entry() {
 /// Held to a presence, an agent comes back to it alone, whatever the system did meanwhile.
 #[test]
 fn a_forced_presence_stays_until_a_supervisor_sets_another() {
-    let mut s = Scene::new();
+    let mut s = Fixture::new();
     coached(&mut s);
     s.world.ok(Command::CloseSession { desk: s.a });
     s.a = s.world.desk(s.a.agent);
@@ -328,7 +328,7 @@ fn a_forced_presence_stays_until_a_supervisor_sets_another() {
 
 #[test]
 fn presence_is_in_snapshots_and_goes_with_its_agent() {
-    let mut s = Scene::new();
+    let mut s = Fixture::new();
     coached(&mut s);
     s.world.ok(after(60, supervisor()));
     s.ready(s.b);

@@ -1,35 +1,35 @@
 //! What an agent hands on to a queue rings at others first.
 
 use crate::command::{By, Decline, TransferFallback, TransferTarget};
-use crate::table_testing::Scene;
+use crate::table_testing::Fixture;
 use crate::testing::supervisor;
 use crate::{AgentId, Command, Span, feature_level};
 
 /// The agent at whose desk it rings.
-fn rings_at(s: &Scene) -> Option<AgentId> {
+fn rings_at(s: &Fixture) -> Option<AgentId> {
     s.world.offer_of(s.id).map(|(_, agent)| agent)
 }
 
 /// The first desk's call, at this level; nobody else is available.
-fn alone(level: u32) -> Scene {
-    let mut s = Scene::new();
+fn alone(level: u32) -> Fixture {
+    let mut s = Fixture::new();
     s.world.ok(Command::SetLevel { level });
     s.assigned();
     s
 }
 
-fn hand_on(s: &mut Scene, target: TransferTarget, fallback: TransferFallback, by: By) {
+fn hand_on(s: &mut Fixture, target: TransferTarget, fallback: TransferFallback, by: By) {
     s.world.ok(Command::Transfer { conversation: s.id, target, fallback, by, criteria: None });
 }
 
-fn to_plain(s: &mut Scene, by: By) {
+fn to_plain(s: &mut Fixture, by: By) {
     hand_on(s, TransferTarget::Queue(s.plain), TransferFallback::Source, by);
 }
 
 #[test]
 fn a_queue_s_next_call_is_not_the_one_that_an_agent_just_handed_on() {
     for by_supervisor in [false, true] {
-        let by = |s: &Scene| if by_supervisor { supervisor() } else { By::Agent(s.a) };
+        let by = |s: &Fixture| if by_supervisor { supervisor() } else { By::Agent(s.a) };
 
         let mut s = alone(feature_level::RELEASED);
         let who = by(&s);

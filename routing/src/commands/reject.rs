@@ -35,22 +35,22 @@ pub(super) fn apply(
 #[cfg(test)]
 mod tests {
     use crate::command::{Decline, TransferFallback};
-    use crate::table_testing::{Row, Scene, play};
+    use crate::table_testing::{Fixture, Row, play};
     use crate::{Command, Span};
 
     fn no(desk: crate::command::Desk, offer: crate::OfferId) -> Command {
         Command::Reject { desk, offer, decline: Decline { reason: "busy".to_owned() } }
     }
 
-    fn reject(s: &mut Scene) -> Command {
+    fn reject(s: &mut Fixture) -> Command {
         no(s.a, s.offer)
     }
 
-    fn by_b(s: &mut Scene) -> Command {
+    fn by_b(s: &mut Fixture) -> Command {
         no(s.b, s.offer)
     }
 
-    fn both(s: &mut Scene) {
+    fn both(s: &mut Fixture) {
         s.offered();
         s.ready(s.b);
     }
@@ -58,7 +58,7 @@ mod tests {
     #[test]
     fn table() {
         let rows: &[Row] = &[
-            ("nobody else: it waits", Scene::offered, reject, "done queued", "OfferEnded Waiting"),
+            ("nobody else: it waits", Fixture::offered, reject, "done queued", "OfferEnded Waiting"),
             ("the next gets it at once", both, reject, "done offered", "OfferEnded Waiting Offered"),
             (
                 "without exclusion it comes back",
@@ -71,7 +71,7 @@ mod tests {
                 "OfferEnded Waiting Offered",
             ),
             ("not its own", both, by_b, "OfferOver offered", ""),
-            ("accepted already", Scene::assigned, reject, "OfferOver assigned", ""),
+            ("accepted already", Fixture::assigned, reject, "OfferOver assigned", ""),
             (
                 "late",
                 |s| {
@@ -82,10 +82,10 @@ mod tests {
                 "OfferOver queued",
                 "OfferEnded Waiting",
             ),
-            ("stale", Scene::offered, |s| no(s.stale(), s.offer), "StaleEpoch offered", ""),
+            ("stale", Fixture::offered, |s| no(s.stale(), s.offer), "StaleEpoch offered", ""),
             (
                 "too long a reason",
-                Scene::offered,
+                Fixture::offered,
                 |s| {
                     let decline = Decline { reason: "x".repeat(1_025) };
                     Command::Reject { desk: s.a, offer: s.offer, decline }
@@ -134,9 +134,9 @@ mod tests {
 
     #[test]
     fn misses_count_rejections_do_not_and_acceptance_forgets_them() {
-        let mut s = Scene::new();
+        let mut s = Fixture::new();
         s.set(|settings| settings.exclude_missed = Span::ZERO);
-        let misses = |s: &Scene| s.world.shard.agent(s.a.agent).expect("made").misses;
+        let misses = |s: &Fixture| s.world.shard.agent(s.a.agent).expect("made").misses;
         s.offered();
         s.pass(20);
         s.world.tick();

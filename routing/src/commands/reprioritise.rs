@@ -40,31 +40,31 @@ pub(super) fn apply(
 #[cfg(test)]
 mod tests {
     use crate::command::By;
-    use crate::table_testing::{Row, Scene, as_it_is, play};
+    use crate::table_testing::{Fixture, Row, as_it_is, play};
     use crate::testing::supervisor;
     use crate::{Command, Priority};
 
-    fn to(priority: u8, by: By, s: &Scene) -> Command {
+    fn to(priority: u8, by: By, s: &Fixture) -> Command {
         Command::Reprioritise { conversation: s.id, priority: Priority(priority), by }
     }
 
-    fn raised(s: &mut Scene) -> Command {
+    fn raised(s: &mut Fixture) -> Command {
         to(9, supervisor(), s)
     }
 
     #[test]
     fn table() {
         let rows: &[Row] = &[
-            ("waiting", Scene::waiting, raised, "done queued", "Reprioritised"),
-            ("in an inbox", Scene::in_inbox, raised, "done in_inbox", "Reprioritised"),
-            ("offered: the offer stays", Scene::offered, raised, "done offered", "Reprioritised"),
-            ("assigned", Scene::assigned, raised, "WrongState assigned", ""),
-            ("wrapping", Scene::wrapping, raised, "WrongState wrapping", ""),
-            ("ended", Scene::abandoned, raised, "WrongState abandoned", ""),
+            ("waiting", Fixture::waiting, raised, "done queued", "Reprioritised"),
+            ("in an inbox", Fixture::in_inbox, raised, "done in_inbox", "Reprioritised"),
+            ("offered: the offer stays", Fixture::offered, raised, "done offered", "Reprioritised"),
+            ("assigned", Fixture::assigned, raised, "WrongState assigned", ""),
+            ("wrapping", Fixture::wrapping, raised, "WrongState wrapping", ""),
+            ("ended", Fixture::abandoned, raised, "WrongState abandoned", ""),
             ("unknown", as_it_is, raised, "Unknown", ""),
-            ("by the system", Scene::waiting, |s| to(1, By::System, s), "done queued", "Reprioritised"),
-            ("by an agent", Scene::waiting, |s| to(1, By::Agent(s.a), s), "NotAllowed queued", ""),
-            ("by the customer", Scene::waiting, |s| to(1, By::Customer, s), "NotAllowed queued", ""),
+            ("by the system", Fixture::waiting, |s| to(1, By::System, s), "done queued", "Reprioritised"),
+            ("by an agent", Fixture::waiting, |s| to(1, By::Agent(s.a), s), "NotAllowed queued", ""),
+            ("by the customer", Fixture::waiting, |s| to(1, By::Customer, s), "NotAllowed queued", ""),
         ];
         play(rows);
     }
@@ -72,7 +72,7 @@ mod tests {
     #[test]
     fn it_goes_before_older_ones_and_back_to_its_age() {
         for (last, first_goes) in [(9, false), (0, true)] {
-            let mut s = Scene::new();
+            let mut s = Fixture::new();
             s.waiting();
             let first = s.id;
             s.pass(1);

@@ -52,27 +52,27 @@ pub(super) fn lose(domain: &mut Domain, cx: &mut Cx<'_>, desk: Desk) -> Answered
 mod tests {
     use crate::command::{Intent, TransferFallback};
     use crate::settings::LeaseLoss;
-    use crate::table_testing::{Row, Scene, as_it_is, play};
+    use crate::table_testing::{Fixture, Row, as_it_is, play};
     use crate::testing::DOMAIN;
     use crate::view::Lease;
     use crate::{AgentId, Channel, Command, Span};
 
-    fn open(s: &mut Scene) -> Command {
+    fn open(s: &mut Fixture) -> Command {
         Command::OpenSession { agent: s.a.agent }
     }
 
-    fn close(s: &mut Scene) -> Command {
+    fn close(s: &mut Fixture) -> Command {
         Command::CloseSession { desk: s.a }
     }
 
-    fn lose(s: &mut Scene) -> Command {
+    fn lose(s: &mut Fixture) -> Command {
         Command::LoseLease { desk: s.a }
     }
 
     #[test]
     fn table() {
         let rows: &[Row] = &[
-            ("a second session: offers stay", Scene::offered, open, "done offered", "SessionOpened"),
+            ("a second session: offers stay", Fixture::offered, open, "done offered", "SessionOpened"),
             (
                 "back and still available: matched",
                 |s| {
@@ -86,23 +86,23 @@ mod tests {
             ("unknown", as_it_is, |_| Command::OpenSession { agent: AgentId::new(DOMAIN, 9) }, "Unknown", ""),
             (
                 "close: offers are revoked",
-                Scene::offered,
+                Fixture::offered,
                 close,
                 "done queued",
                 "LeaseLost OfferEnded Waiting PresenceChanged",
             ),
             (
                 "close keeps work for its grace",
-                Scene::assigned,
+                Fixture::assigned,
                 close,
                 "done assigned",
                 "LeaseLost PresenceChanged",
             ),
             ("close, stale", as_it_is, |s| Command::CloseSession { desk: s.stale() }, "StaleEpoch", ""),
-            ("close, lost already", Scene::lose, close, "NoLease", ""),
-            ("lose: the intent stays", Scene::offered, lose, "done queued", "LeaseLost OfferEnded Waiting"),
+            ("close, lost already", Fixture::lose, close, "NoLease", ""),
+            ("lose: the intent stays", Fixture::offered, lose, "done queued", "LeaseLost OfferEnded Waiting"),
             ("lose, stale", as_it_is, |s| Command::LoseLease { desk: s.stale() }, "StaleEpoch", ""),
-            ("lose, lost already", Scene::lose, lose, "NoLease", ""),
+            ("lose, lost already", Fixture::lose, lose, "NoLease", ""),
             (
                 "lose: a transfer offer to it fails",
                 |s| s.moving(TransferFallback::Source),
@@ -116,7 +116,7 @@ mod tests {
 
     #[test]
     fn an_old_desk_is_stale_from_the_moment_of_a_new_one() {
-        let mut s = Scene::new();
+        let mut s = Fixture::new();
         let old = s.a;
         s.a = s.world.desk(old.agent);
         assert_eq!(s.a.epoch.0, old.epoch.0 + 1);
@@ -138,7 +138,7 @@ mod tests {
         ];
         for (then, wrapping, stage, events) in cases {
             for returns in [false, true] {
-                let mut s = Scene::new();
+                let mut s = Fixture::new();
                 s.set(|settings| {
                     settings.lease[Channel::Voice.index()].then = then;
                     settings.lease[Channel::Voice.index()].grace = Span::seconds(20);
@@ -173,7 +173,7 @@ mod tests {
     #[test]
     fn the_intent_is_signed_out_after_closing_and_kept_after_loss() {
         for closes in [true, false] {
-            let mut s = Scene::new();
+            let mut s = Fixture::new();
             s.ready(s.a);
             let command = if closes { close(&mut s) } else { lose(&mut s) };
             s.world.ok(command);

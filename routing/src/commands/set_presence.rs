@@ -47,23 +47,23 @@ pub(super) fn check_intent(intent: &Intent) -> Result<(), Rejected> {
 #[cfg(test)]
 mod tests {
     use crate::command::{By, Intent, TransferFallback};
-    use crate::table_testing::{Row, Scene, as_it_is, play};
+    use crate::table_testing::{Fixture, Row, as_it_is, play};
     use crate::testing::{DOMAIN, supervisor};
     use crate::{AgentId, Command, Span};
 
-    fn set(intent: Intent, by: By, s: &Scene) -> Command {
+    fn set(intent: Intent, by: By, s: &Fixture) -> Command {
         Command::SetPresence { agent: s.a.agent, intent, by }
     }
 
-    fn available(s: &mut Scene) -> Command {
+    fn available(s: &mut Fixture) -> Command {
         set(Intent::Available, By::Agent(s.a), s)
     }
 
-    fn away(s: &mut Scene) -> Command {
+    fn away(s: &mut Fixture) -> Command {
         set(Intent::Unavailable { reason: "away".to_owned() }, By::Agent(s.a), s)
     }
 
-    fn draining(s: &mut Scene) -> Command {
+    fn draining(s: &mut Fixture) -> Command {
         set(Intent::Draining { next: "home".to_owned() }, By::Agent(s.a), s)
     }
 
@@ -72,28 +72,28 @@ mod tests {
         let rows: &[Row] = &[
             (
                 "available takes what waits",
-                Scene::waiting,
+                Fixture::waiting,
                 available,
                 "done offered",
                 "PresenceChanged Offered",
             ),
-            ("the same again", Scene::offered, available, "done offered", ""),
+            ("the same again", Fixture::offered, available, "done offered", ""),
             (
                 "away: offers are revoked",
-                Scene::offered,
+                Fixture::offered,
                 away,
                 "done queued",
                 "PresenceChanged OfferEnded Waiting",
             ),
-            ("away keeps its work", Scene::assigned, away, "done assigned", "PresenceChanged"),
+            ("away keeps its work", Fixture::assigned, away, "done assigned", "PresenceChanged"),
             (
                 "draining without work is away at once",
-                Scene::offered,
+                Fixture::offered,
                 draining,
                 "done queued",
                 "PresenceChanged OfferEnded Waiting PresenceChanged",
             ),
-            ("draining with work", Scene::assigned, draining, "done assigned", "PresenceChanged"),
+            ("draining with work", Fixture::assigned, draining, "done assigned", "PresenceChanged"),
             (
                 "a transfer offer too",
                 |s| s.moving(TransferFallback::Source),
@@ -149,13 +149,13 @@ mod tests {
         play(rows);
     }
 
-    fn intent(s: &Scene) -> Intent {
+    fn intent(s: &Fixture) -> Intent {
         s.world.shard.agent(s.a.agent).expect("made").intent
     }
 
     #[test]
     fn draining_ends_with_the_last_work() {
-        let mut s = Scene::new();
+        let mut s = Fixture::new();
         s.wrapping();
         let command = draining(&mut s);
         s.world.ok(command);
@@ -170,7 +170,7 @@ mod tests {
     #[test]
     fn misses_make_unavailable_and_return() {
         for (returns, spoke) in [(None, false), (Some(7), false), (Some(7), true)] {
-            let mut s = Scene::new();
+            let mut s = Fixture::new();
             s.set(|settings| {
                 settings.exclude_missed = Span::ZERO;
                 settings.miss_limit = 2;

@@ -5,21 +5,21 @@ use crate::event::{EventKind, OfferEnd, Revoked};
 use crate::handling::Handling;
 use crate::selection_reason::Way;
 use crate::settings::{AcceptMode, DomainSetting, QueueSetting, RoutingMode, ToQueue};
-use crate::table_testing::{Row, Scene, as_it_is, person, play, requires};
+use crate::table_testing::{Fixture, Row, as_it_is, person, play, requires};
 use crate::testing::{supervisor, through_bytes};
 use crate::{
     AgentId, Channel, Command, ConversationId, OfferId, Points, Priority, Rejected, Span, feature_level,
 };
 
-fn raised(s: &mut Scene) {
+fn raised(s: &mut Fixture) {
     s.world.ok(Command::SetLevel { level: feature_level::RELEASED });
 }
 
-fn set(s: &Scene, agents: u8, by: By) -> Command {
+fn set(s: &Fixture, agents: u8, by: By) -> Command {
     QueueSetting::SimultaneousOffers(agents).set(s.queue, by)
 }
 
-fn ringing(s: &mut Scene) {
+fn ringing(s: &mut Fixture) {
     raised(s);
     s.world.ok(set(s, 2, supervisor()));
 }
@@ -53,12 +53,12 @@ fn table() {
 
 /// A queue that rings at so many, with more desks than the two of the scene.
 struct Ring {
-    s: Scene,
+    s: Fixture,
     desks: Vec<Desk>,
 }
 
 fn ring(at: u8, desks: usize) -> Ring {
-    let mut s = Scene::new();
+    let mut s = Fixture::new();
     raised(&mut s);
     s.world.ok(set(&s, at, supervisor()));
     let mut all = vec![s.a, s.b];

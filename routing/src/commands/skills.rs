@@ -54,7 +54,7 @@ pub(super) fn check(skills: &[Skill], most: usize) -> Result<(), String> {
 mod tests {
     use crate::command::By;
     use crate::criteria::Skill;
-    use crate::table_testing::{Row, Scene, as_it_is, play};
+    use crate::table_testing::{Fixture, Row, as_it_is, play};
     use crate::testing::{DOMAIN, supervisor};
     use crate::{AgentId, Command, feature_level};
 
@@ -62,11 +62,11 @@ mod tests {
         all.iter().map(|(name, level)| Skill { name: (*name).to_owned(), level: *level }).collect()
     }
 
-    fn set(all: &[(&str, u8)], by: By, s: &Scene) -> Command {
+    fn set(all: &[(&str, u8)], by: By, s: &Fixture) -> Command {
         Command::SetSkills { agent: s.a.agent, skills: skills(all), by }
     }
 
-    fn raised(s: &mut Scene) {
+    fn raised(s: &mut Fixture) {
         s.world.ok(Command::SetLevel { level: feature_level::RELEASED });
     }
 
@@ -109,12 +109,12 @@ mod tests {
 
     #[test]
     fn a_domain_knows_a_thousand_names_and_a_refusal_teaches_it_none() {
-        let mut s = Scene::new();
+        let mut s = Fixture::new();
         raised(&mut s);
         let batch = |from: usize, count: usize| -> Vec<Skill> {
             (from..from + count).map(|n| Skill { name: format!("s{n}"), level: 1 }).collect()
         };
-        let set = |skills, s: &Scene| Command::SetSkills { agent: s.a.agent, skills, by: supervisor() };
+        let set = |skills, s: &Fixture| Command::SetSkills { agent: s.a.agent, skills, by: supervisor() };
         for from in (0..960).step_by(64) {
             let command = set(batch(from, 64), &s);
             s.world.ok(command);

@@ -39,7 +39,7 @@ pub(super) struct Admission<'a> {
 }
 
 /// Where a conversation that comes in waits, and how it is offered there.
-pub(super) struct Way {
+pub(super) struct Placement {
     pub(super) place: PlaceKind,
     pub(super) queues: Box<[QueueNo]>,
     pub(super) accept: AcceptMode,
@@ -48,7 +48,7 @@ pub(super) struct Way {
     pub(super) fallback: Option<Span>,
 }
 
-impl Way {
+impl Placement {
     /// A touchpoint's channel and routing.
     fn of(domain: &Domain, touchpoint: TouchNo, own_priority: Option<Priority>) -> (Channel, Self) {
         let settings = &domain.touchpoints.get(touchpoint.0).expect("just found").settings;
@@ -107,11 +107,11 @@ pub(super) fn apply(domain: &mut Domain, cx: &mut Cx<'_>, arrival: &Arrival) -> 
         return invalid("continues", "a conversation of another domain");
     }
     let touchpoint = domain.named_touchpoint(arrival.touchpoint)?;
-    let (channel, mut way) = Way::of(domain, touchpoint, arrival.priority);
-    way.follow(domain, arrival)?;
+    let (channel, mut placement) = Placement::of(domain, touchpoint, arrival.priority);
+    placement.follow(domain, arrival)?;
     let mut seeks = match criteria {
         Some(own) => {
-            if way.place == PlaceKind::Inbox && !own.steps.is_empty() {
+            if placement.place == PlaceKind::Inbox && !own.steps.is_empty() {
                 return invalid(
                     "criteria",
                     "what is pulled from an inbox asks for nobody: use a touchpoint that routes",
@@ -127,7 +127,7 @@ pub(super) fn apply(domain: &mut Domain, cx: &mut Cx<'_>, arrival: &Arrival) -> 
     if let Some(owner) = owner {
         assign::check_room_for(domain, owner, channel, weight.unwrap_or(domain.weight(channel)))?;
         // It passes through the agent's own line, so that no queue counts it as answered.
-        (way.place, way.fallback, seeks) = (PlaceKind::Dedicated(owner), None, Box::default());
+        (placement.place, placement.fallback, seeks) = (PlaceKind::Dedicated(owner), None, Box::default());
     }
     let continues = arrival.continues.and_then(|former| ConvNo::of(former, domain.id));
     domain.find_last_agent(&mut seeks, continues);
@@ -145,8 +145,8 @@ pub(super) fn apply(domain: &mut Domain, cx: &mut Cx<'_>, arrival: &Arrival) -> 
         continues: arrival.continues,
         enquires: None,
     };
-    let priority = way.priority;
-    let id = enter(domain, cx, &admission, channel, way, |id| EventKind::Arrived {
+    let priority = placement.priority;
+    let id = enter(domain, cx, &admission, channel, placement, |id| EventKind::Arrived {
         conversation: id,
         touchpoint: arrival.touchpoint,
         channel,
@@ -180,9 +180,9 @@ pub(super) fn admit(
     admission: &Admission<'_>,
     event: impl FnOnce(ConversationId, Channel, Priority) -> EventKind,
 ) -> Result<ConversationId, Rejected> {
-    let (channel, way) = Way::of(domain, admission.touchpoint, admission.priority);
-    let priority = way.priority;
-    enter(domain, cx, admission, channel, way, |id| event(id, channel, priority))
+    let (channel, placement) = Placement::of(domain, admission.touchpoint, admission.priority);
+    let priority = placement.priority;
+    enter(domain, cx, admission, channel, placement, |id| event(id, channel, priority))
 }
 
 /// Takes a conversation in that comes by a channel and waits in this way; what it comes as is told first.
@@ -194,10 +194,10 @@ pub(super) fn enter(
     cx: &mut Cx<'_>,
     admission: &Admission<'_>,
     channel: Channel,
-    way: Way,
+    placement: Placement,
     event: impl FnOnce(ConversationId) -> EventKind,
 ) -> Result<ConversationId, Rejected> {
-    let Way { place, queues, accept, priority, fallback } = way;
+    let Placement { place, queues, accept, priority, fallback } = placement;
     // What is pulled from an inbox asks for nobody.
     let seeks = if place == PlaceKind::Inbox { &[][..] } else { &admission.seeks };
     check_room(domain, place, &queues)?;
@@ -303,7 +303,7 @@ pub(super) fn check_room(domain: &Domain, place: PlaceKind, queues: &[QueueNo]) 
 mod tests {
     use crate::command::Arrival;
     use crate::settings::RoutingMode;
-    use crate::table_testing::{Row, Scene, as_it_is, play};
+    use crate::table_testing::{Fixture, Row, as_it_is, play};
     use crate::testing::{DOMAIN, supervisor};
     use crate::{Channel, Command, ConversationId, DomainId, Points, Priority, Span, TouchpointId};
 
@@ -312,21 +312,21 @@ mod tests {
         Arrival { reference, ..Arrival::new(touchpoint, customer) }
     }
 
-    fn call(s: &mut Scene) -> Command {
+    fn call(s: &mut Fixture) -> Command {
         Command::Start(arrival(s.voice))
     }
 
-    fn mail(s: &mut Scene) -> Command {
+    fn mail(s: &mut Fixture) -> Command {
         Command::Start(arrival(s.mail))
     }
 
-    fn continuing(s: &Scene, domain: DomainId) -> Command {
+    fn continuing(s: &Fixture, domain: DomainId) -> Command {
         let continues = Some(ConversationId::new(domain, 77));
         Command::Start(Arrival { continues, ..arrival(s.voice) })
     }
 
     /// The queue takes one at a time, and one waits there.
-    fn full(s: &mut Scene) {
+    fn full(s: &mut Fixture) {
         let mut settings = s.world.shard.queue(s.queue).expect("made").settings;
         settings.waiting_max = 1;
         s.world.ok(Command::UpdateQueue { queue: s.queue, settings });
@@ -411,7 +411,7 @@ mod tests {
 
     #[test]
     fn priorities() {
-        let mut s = Scene::new();
+        let mut s = Fixture::new();
         let accept = crate::settings::AcceptMode::Manual { ring: Span::seconds(20) };
         let step = crate::settings::ToQueue { queues: vec![s.queue], priority: Priority(5), accept };
         let with = s.world.touchpoint_with(Channel::Voice, RoutingMode::ToQueue(step));
@@ -425,7 +425,7 @@ mod tests {
 
     #[test]
     fn the_agent_takes_highest_priority_then_age_and_wrap_up_room_counts() {
-        let mut s = Scene::new();
+        let mut s = Fixture::new();
         let chat = s.world.touchpoint(Channel::Chat, &[s.queue]);
         let ids: Vec<_> = [0, 9, 0, 9, 0].map(|p| s.world.started(chat, Some(Priority(p))).0).into();
         s.change(s.a.agent, |settings| settings.capacity = Points(99));
@@ -435,7 +435,7 @@ mod tests {
         assert_eq!(s.world.load(s.a), 75);
     }
 
-    fn stage_after(s: &mut Scene, seconds: u64) -> (&'static str, Vec<String>) {
+    fn stage_after(s: &mut Fixture, seconds: u64) -> (&'static str, Vec<String>) {
         s.pass(seconds);
         s.world.tick();
         (s.stage(), s.world.events())
@@ -443,14 +443,14 @@ mod tests {
 
     #[test]
     fn a_dedicated_one_waits_for_its_agent_then_falls_back() {
-        let mut s = Scene::new();
+        let mut s = Fixture::new();
         s.ready(s.b);
         s.dedicated(Some((s.plain, Span::seconds(9))));
         assert_eq!(stage_after(&mut s, 8), ("queued", vec![]), "the other is free and gets nothing");
         assert_eq!(stage_after(&mut s, 1).1, ["Waiting", "Offered"]);
         assert_eq!(s.world.offer_of(s.id).map(|(_, agent)| agent), Some(s.b.agent));
 
-        let mut s = Scene::new();
+        let mut s = Fixture::new();
         s.ready(s.a);
         s.dedicated(Some((s.plain, Span::seconds(9))));
         assert_eq!(s.stage(), "offered");
@@ -460,7 +460,7 @@ mod tests {
             "offered all the same: its time is over"
         );
 
-        let mut s = Scene::new();
+        let mut s = Fixture::new();
         s.ready(s.b);
         s.dedicated(None);
         assert_eq!(stage_after(&mut s, 3_600), ("queued", vec![]));
@@ -474,7 +474,7 @@ mod tests {
     #[test]
     fn the_continued_conversation_is_shown_and_stored_from_its_level_on() {
         for at_level in [crate::feature_level::FIRST, crate::feature_level::RELEASED] {
-            let mut s = Scene::new();
+            let mut s = Fixture::new();
             s.world.ok(Command::SetLevel { level: at_level });
             s.abandoned();
             let former = s.id;
@@ -483,7 +483,7 @@ mod tests {
                 Arrival { reference, continues: Some(former), ..Arrival::new(touchpoint, customer) };
             s.world.ok(Command::Start(arrival));
             let again = crate::ConversationId::new(former.domain, former.number + 1);
-            let shown = |s: &Scene| s.world.shard.conversation(again).expect("known").continues;
+            let shown = |s: &Fixture| s.world.shard.conversation(again).expect("known").continues;
             assert_eq!(shown(&s), (at_level >= crate::feature_level::RELEASED).then_some(former));
             let before = shown(&s);
             s.world.shard = crate::testing::through_bytes(&mut s.world.shard);

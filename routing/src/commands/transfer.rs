@@ -185,37 +185,37 @@ pub(super) fn check_agent(
 mod tests {
     use crate::command::{By, Decline, Intent, TransferFallback, TransferTarget};
     use crate::settings::limits::HOPS_MAX;
-    use crate::table_testing::{Row, Scene, as_it_is, play};
+    use crate::table_testing::{Fixture, Row, as_it_is, play};
     use crate::testing::{DOMAIN, supervisor};
     use crate::{AgentId, Channel, Command, QueueId, Rejected, Span};
 
-    type Given = fn(&mut Scene);
+    type Given = fn(&mut Fixture);
 
     const SOURCE: TransferFallback = TransferFallback::Source;
 
-    fn to(target: TransferTarget, fallback: TransferFallback, by: By, s: &Scene) -> Command {
+    fn to(target: TransferTarget, fallback: TransferFallback, by: By, s: &Fixture) -> Command {
         Command::Transfer { conversation: s.id, target, fallback, by, criteria: None }
     }
 
-    fn to_b(s: &mut Scene) -> Command {
+    fn to_b(s: &mut Fixture) -> Command {
         to(TransferTarget::Agent(s.b.agent), SOURCE, By::Agent(s.a), s)
     }
 
-    fn to_plain(s: &mut Scene) -> Command {
+    fn to_plain(s: &mut Fixture) -> Command {
         to(TransferTarget::Queue(s.plain), SOURCE, By::Agent(s.a), s)
     }
 
-    fn moved_by(by: By, s: &Scene) -> Command {
+    fn moved_by(by: By, s: &Fixture) -> Command {
         to(TransferTarget::Queue(s.plain), SOURCE, by, s)
     }
 
-    fn assigned_b_ready(s: &mut Scene) {
+    fn assigned_b_ready(s: &mut Fixture) {
         s.assigned();
         s.ready(s.b);
     }
 
     /// As before, and the second desk has another call.
-    fn busy(s: &mut Scene, overdraft: bool) {
+    fn busy(s: &mut Fixture, overdraft: bool) {
         s.set(|settings| settings.overdraft = overdraft);
         s.assigned();
         let id = s.id;
@@ -240,35 +240,35 @@ mod tests {
             ),
             (
                 "the source may get it",
-                Scene::assigned,
+                Fixture::assigned,
                 to_plain,
                 "done offered",
                 "TransferStarted Released Waiting Offered",
             ),
             (
                 "to an inbox",
-                Scene::assigned,
+                Fixture::assigned,
                 |s| to(TransferTarget::Inbox(s.plain), SOURCE, By::Agent(s.a), s),
                 "done in_inbox",
                 "TransferStarted Released Waiting",
             ),
             (
                 "waiting, by a supervisor",
-                Scene::waiting,
+                Fixture::waiting,
                 |s| moved_by(supervisor(), s),
                 "done queued",
                 "TransferStarted Waiting",
             ),
             (
                 "waiting, by the system",
-                Scene::waiting,
+                Fixture::waiting,
                 |s| moved_by(By::System, s),
                 "done queued",
                 "TransferStarted Waiting",
             ),
             (
                 "waiting, by an agent",
-                Scene::waiting,
+                Fixture::waiting,
                 |s| moved_by(By::Agent(s.a), s),
                 "NotAllowed queued",
                 "",
@@ -284,21 +284,21 @@ mod tests {
                 "done offered",
                 "OfferEnded TransferStarted Waiting Offered",
             ),
-            ("by the customer", Scene::assigned, |s| moved_by(By::Customer, s), "NotAllowed assigned", ""),
-            ("by another", Scene::assigned, |s| moved_by(By::Agent(s.b), s), "NotAllowed assigned", ""),
+            ("by the customer", Fixture::assigned, |s| moved_by(By::Customer, s), "NotAllowed assigned", ""),
+            ("by another", Fixture::assigned, |s| moved_by(By::Agent(s.b), s), "NotAllowed assigned", ""),
             (
                 "by a stale desk",
-                Scene::assigned,
+                Fixture::assigned,
                 |s| moved_by(By::Agent(s.stale()), s),
                 "StaleEpoch assigned",
                 "",
             ),
-            ("in wrap-up", Scene::wrapping, to_plain, "WrongState wrapping", ""),
-            ("ended", Scene::closed, to_plain, "WrongState closed", ""),
+            ("in wrap-up", Fixture::wrapping, to_plain, "WrongState wrapping", ""),
+            ("ended", Fixture::closed, to_plain, "WrongState closed", ""),
             ("unknown", as_it_is, to_plain, "Unknown", ""),
             (
                 "unknown queue",
-                Scene::assigned,
+                Fixture::assigned,
                 |s| to(TransferTarget::Queue(QueueId::new(DOMAIN, 9)), SOURCE, By::Agent(s.a), s),
                 "Unknown assigned",
                 "",
@@ -330,12 +330,12 @@ mod tests {
             ("free", assigned_b_ready, to_b, "done assigned", "TransferStarted Offered"),
             (
                 "to itself",
-                Scene::assigned,
+                Fixture::assigned,
                 |s| to(TransferTarget::Agent(s.a.agent), SOURCE, By::Agent(s.a), s),
                 "Invalid assigned",
                 "",
             ),
-            ("takes no offers", Scene::assigned, to_b, "NotAllowed assigned", ""),
+            ("takes no offers", Fixture::assigned, to_b, "NotAllowed assigned", ""),
             (
                 "channel not handled",
                 |s| {
@@ -360,7 +360,7 @@ mod tests {
             ("busy, overdraft", |s| busy(s, true), to_b, "done assigned", "TransferStarted Offered"),
             (
                 "unknown",
-                Scene::assigned,
+                Fixture::assigned,
                 |s| to(TransferTarget::Agent(AgentId::new(DOMAIN, 9)), SOURCE, By::Agent(s.a), s),
                 "Unknown assigned",
                 "",
@@ -403,7 +403,7 @@ mod tests {
         ];
         for (how, answer) in answers {
             for fallback in 0..3 {
-                let mut s = Scene::new();
+                let mut s = Fixture::new();
                 let target =
                     [SOURCE, TransferFallback::LastQueues, TransferFallback::Queue(s.plain)][fallback];
                 s.moving(target);
@@ -429,7 +429,7 @@ mod tests {
 
     #[test]
     fn age_survives_and_the_twelfth_hop_is_refused() {
-        let mut s = Scene::new();
+        let mut s = Fixture::new();
         s.waiting();
         let arrived_at = s.world.shard.conversation(s.id).expect("known").arrived_at;
         for hop in 1..=HOPS_MAX {
@@ -451,7 +451,7 @@ mod tests {
 
     #[test]
     fn a_source_that_is_gone_does_not_keep_a_failed_transfer() {
-        let mut s = Scene::new();
+        let mut s = Fixture::new();
         s.moving(SOURCE);
         s.world.ok(Command::LogOut { agent: s.a.agent, by: supervisor() });
         assert_eq!(

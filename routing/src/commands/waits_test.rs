@@ -6,7 +6,7 @@ use crate::event::Ending;
 use crate::hours::{Closing, Hours, Offset, Opening, Schedule, Weekday};
 use crate::policy::{Action, Policy, Rule};
 use crate::settings::{DomainSetting, QueueSetting};
-use crate::table_testing::Scene;
+use crate::table_testing::Fixture;
 use crate::testing::{supervisor, through_bytes};
 use crate::view::Stage;
 use crate::{Channel, Command, ConversationId, LogTime, QueueId, Span, feature_level};
@@ -23,7 +23,7 @@ fn time(day: u64, hour: u64, minute: u64) -> u64 {
 }
 
 /// What happens by itself at a time, and all that was due before it.
-fn at(s: &mut Scene, day: u64, hour: u64, minute: u64) -> Vec<String> {
+fn at(s: &mut Fixture, day: u64, hour: u64, minute: u64) -> Vec<String> {
     let mut all = Vec::new();
     let now = time(day, hour, minute);
     // As the leader does: whenever a deadline or a change of hours has come.
@@ -46,7 +46,7 @@ fn office(days: &[Weekday]) -> Schedule {
     Schedule { zone: "UTC".to_owned(), offsets: vec![Offset { from: 0, east: 0 }], week, dates: Vec::new() }
 }
 
-fn keeps(s: &mut Scene, queue: QueueId, name: &str, days: &[Weekday]) {
+fn keeps(s: &mut Fixture, queue: QueueId, name: &str, days: &[Weekday]) {
     let (name, schedule) = (name.to_owned(), Some(office(days)));
     s.world.ok(DomainSetting::Schedule(name.clone(), schedule).set(supervisor()));
     let hours = Some(Hours { schedule: name, closing: Closing::Hold });
@@ -56,8 +56,8 @@ fn keeps(s: &mut Scene, queue: QueueId, name: &str, days: &[Weekday]) {
 const TO_THURSDAY: &[Weekday] = &[Weekday::Monday, Weekday::Tuesday, Weekday::Wednesday, Weekday::Thursday];
 
 /// A queue that is open from Monday to Thursday; it is Thursday evening.
-fn closed_on_thursday(at_level: u32) -> Scene {
-    let mut s = Scene::new();
+fn closed_on_thursday(at_level: u32) -> Fixture {
+    let mut s = Fixture::new();
     s.world.ok(Command::SetLevel { level: at_level });
     let queue = s.queue;
     keeps(&mut s, queue, "office", TO_THURSDAY);
@@ -65,14 +65,14 @@ fn closed_on_thursday(at_level: u32) -> Scene {
     s
 }
 
-fn expired(s: &Scene, id: ConversationId) -> bool {
+fn expired(s: &Fixture, id: ConversationId) -> bool {
     let stage = s.world.shard.conversation(id).map(|seen| seen.stage);
     // It is known for five minutes.
     stage.is_none_or(|stage| stage == Stage::Ended(Ending::Expired))
 }
 
 /// A call, a letter in the same line, and one in the inbox.
-fn three(s: &mut Scene) -> [ConversationId; 3] {
+fn three(s: &mut Fixture) -> [ConversationId; 3] {
     let letters = s.world.touchpoint(Channel::Email, &[s.queue]);
     [s.voice, letters, s.mail].map(|touchpoint| s.world.start(touchpoint))
 }
@@ -178,7 +178,7 @@ fn a_callback_promised_before_closing_time_is_kept_on_the_next_day() {
     s.world.ok(DomainSetting::Callback(callback).set(supervisor()));
     at(&mut s, MONDAY, 17, 0);
     s.waiting();
-    let request = |s: &Scene| Command::RequestCallback {
+    let request = |s: &Fixture| Command::RequestCallback {
         conversation: s.id,
         contact: String::new(),
         not_before: Some(Span::seconds(1_800)),
@@ -196,7 +196,7 @@ fn a_callback_promised_before_closing_time_is_kept_on_the_next_day() {
     at(&mut s, TUESDAY, 11, 59);
     assert_eq!([first, second].map(|id| s.world.stage(id)), ["queued", "queued"]);
     let ends =
-        |s: &Scene, id| s.world.shard.conversation(id).expect("known").callback.expect("one").expires_at;
+        |s: &Fixture, id| s.world.shard.conversation(id).expect("known").callback.expect("one").expires_at;
     assert_eq!(ends(&s, first), LogTime(time(TUESDAY, 12, 0)), "an hour on Monday, and three today");
     assert_eq!(ends(&s, second), LogTime(time(TUESDAY, 13, 0)));
     at(&mut s, TUESDAY, 12, 0);

@@ -4,7 +4,7 @@ use crate::command::{Arrival, By, Desk, TransferFallback, TransferTarget};
 use crate::handling::Handling;
 use crate::outcome::DoneWhat;
 use crate::settings::DomainSetting;
-use crate::table_testing::{Row, Scene, as_it_is, names, play, requires};
+use crate::table_testing::{Fixture, Row, as_it_is, names, play, requires};
 use crate::testing::{DOMAIN, supervisor, through_bytes};
 use crate::view::Gate;
 use crate::weights::{Bounds, WeightBounds};
@@ -17,12 +17,12 @@ fn bounds(channel: Channel, least: u8, most: u8) -> WeightBounds {
     bounds
 }
 
-fn raised(s: &mut Scene) {
+fn raised(s: &mut Fixture) {
     s.world.ok(Command::SetLevel { level: feature_level::RELEASED });
 }
 
 /// E-mails may weigh 5 to 80.
-fn bounded(s: &mut Scene) {
+fn bounded(s: &mut Fixture) {
     raised(s);
     s.world.ok(set(bounds(Channel::Email, 5, 80), supervisor()));
 }
@@ -37,7 +37,7 @@ fn weighing(touchpoint: TouchpointId, weight: u8, criteria: Option<Criteria>) ->
     Command::Start(Arrival { criteria, weight: Some(Points(weight)), ..arrival })
 }
 
-fn start(s: &mut Scene, touchpoint: TouchpointId, weight: u8) -> ConversationId {
+fn start(s: &mut Fixture, touchpoint: TouchpointId, weight: u8) -> ConversationId {
     match s.world.ok(weighing(touchpoint, weight, None)).what {
         DoneWhat::Conversation { id, .. } => s.id = id,
         other => panic!("{other:?}"),
@@ -45,23 +45,23 @@ fn start(s: &mut Scene, touchpoint: TouchpointId, weight: u8) -> ConversationId 
     s.id
 }
 
-fn change(s: &Scene, weight: Option<u8>, by: By) -> Command {
+fn change(s: &Fixture, weight: Option<u8>, by: By) -> Command {
     Command::ChangeWeight { conversation: s.id, weight: weight.map(Points), by }
 }
 
-fn heavier(s: &mut Scene) -> Command {
+fn heavier(s: &mut Fixture) -> Command {
     change(s, Some(30), supervisor())
 }
 
 /// An e-mail that waits in a queue.
-fn mailed(s: &mut Scene) {
+fn mailed(s: &mut Fixture) {
     bounded(s);
     let mails = s.world.touchpoint(Channel::Email, &[s.queue]);
     s.id = s.world.start(mails);
 }
 
 /// The first desk has an e-mail.
-fn handled(s: &mut Scene) {
+fn handled(s: &mut Fixture) {
     bounded(s);
     s.pulled();
 }
@@ -182,14 +182,14 @@ fn it_gets_another_weight() {
     play(rows);
 }
 
-fn load(s: &Scene, desk: Desk) -> u32 {
+fn load(s: &Fixture, desk: Desk) -> u32 {
     s.world.load(desk)
 }
 
 /// One worked example: docs/integrate/capacity.md goes through it with the same numbers.
 #[test]
 fn a_contract_and_some_questions() {
-    let mut s = Scene::new();
+    let mut s = Fixture::new();
     bounded(&mut s);
     let mails = s.world.touchpoint(Channel::Email, &[s.queue]);
     let contract = start(&mut s, mails, 60);
@@ -216,7 +216,7 @@ fn a_contract_and_some_questions() {
 
 #[test]
 fn more_than_there_is_room_for_is_an_overdraft() {
-    let mut s = Scene::new();
+    let mut s = Fixture::new();
     handled(&mut s);
     s.set(|settings| settings.overdraft = false);
     s.change(s.a.agent, |settings| settings.capacity = Points(60));
@@ -234,7 +234,7 @@ fn more_than_there_is_room_for_is_an_overdraft() {
 
 #[test]
 fn a_live_offer_stays_as_it_was_made_and_the_next_one_is_of_the_new_weight() {
-    let mut s = Scene::new();
+    let mut s = Fixture::new();
     s.ready(s.a);
     mailed(&mut s);
     let command = heavier(&mut s);
@@ -253,12 +253,12 @@ fn a_live_offer_stays_as_it_was_made_and_the_next_one_is_of_the_new_weight() {
 
 #[test]
 fn what_waits_on_its_customer_weighs_no_more_than_that() {
-    let mut s = Scene::new();
+    let mut s = Fixture::new();
     handled(&mut s);
     let mut handling = Handling::default();
     handling.idle[Channel::Email.index()] = Some(Points(10));
     s.world.ok(DomainSetting::Handling(handling).set(supervisor()));
-    let idle = |s: &Scene, idle| Command::SetIdle { conversation: s.id, idle, by: supervisor() };
+    let idle = |s: &Fixture, idle| Command::SetIdle { conversation: s.id, idle, by: supervisor() };
     s.world.ok(idle(&s, true));
     assert_eq!(load(&s, s.a), 10);
     for (weight, held) in [(70, 10), (7, 7), (40, 10)] {
@@ -273,7 +273,7 @@ fn what_waits_on_its_customer_weighs_no_more_than_that() {
 #[test]
 fn what_is_light_passes_what_is_heavy_in_every_line() {
     for way in ["queue", "skilled", "named", "dedicated"] {
-        let mut s = Scene::new();
+        let mut s = Fixture::new();
         bounded(&mut s);
         s.set(|settings| settings.hold_max = Span::ZERO);
         s.can(s.a, &[("es", 9)]);
@@ -314,7 +314,7 @@ fn what_is_light_passes_what_is_heavy_in_every_line() {
 
 #[test]
 fn bounds_that_change_take_no_weight_away_and_a_snapshot_knows_both() {
-    let mut s = Scene::new();
+    let mut s = Fixture::new();
     bounded(&mut s);
     let mail = s.mail;
     start(&mut s, mail, 70);

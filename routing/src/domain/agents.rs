@@ -223,7 +223,7 @@ impl Domain {
 mod tests {
     use crate::command::{Arrival, Intent};
     use crate::settings::{PickPolicy, QueueSettings};
-    use crate::table_testing::Scene;
+    use crate::table_testing::Fixture;
     use crate::testing::{DOMAIN, through_bytes};
     use crate::{Channel, Command};
 
@@ -232,7 +232,7 @@ mod tests {
     #[test]
     fn who_has_moved_is_found_where_it_belongs() {
         for pick in [PickPolicy::LongestIdle, PickPolicy::LeastLoaded, PickPolicy::RoundRobin] {
-            let mut s = Scene::new();
+            let mut s = Fixture::new();
             let queues = [(); 3].map(|()| {
                 s.world.queue_with(QueueSettings { name: "q".to_owned(), pick, ..QueueSettings::default() })
             });

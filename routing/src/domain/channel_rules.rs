@@ -5,9 +5,9 @@ use crate::{Channel, ChannelSet};
 
 /// By the channel that is worked on, the channels that it blocks.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
-pub(crate) struct Blocks([u8; 7]);
+pub(crate) struct BlockedChannels([u8; 7]);
 
-impl Blocks {
+impl BlockedChannels {
     /// Of the rules about a pair of channels the last one decides.
     pub(crate) fn new(rules: &[ChannelRule]) -> Self {
         let mut blocks = Self::default();
@@ -67,7 +67,7 @@ mod tests {
             rule(Effect::Allow, &[Chat], &[Voice, Email]),
             rule(Effect::Block, &[Chat], &[Voice]),
         ];
-        let blocks = Blocks::new(&rules);
+        let blocks = BlockedChannels::new(&rules);
         for channel in Channel::ALL {
             for during in Channel::ALL {
                 let worked_on = ChannelSet::default().with(during);
@@ -83,7 +83,7 @@ mod tests {
         assert_eq!(blocked(Voice, &[Voice]), Some(Voice), "by itself");
         assert_eq!(blocked(Email, &[Voice, Chat]), None, "no rule: allowed");
         assert_eq!(blocks.of(ChannelSet::default()), 0, "who does nothing may have anything");
-        let fewer = Blocks::new(&rules[..3]);
+        let fewer = BlockedChannels::new(&rules[..3]);
         assert_eq!(blocks.differs_during(fewer), ChannelSet::default().with(Voice));
         assert_eq!(blocks.without(fewer), ChannelSet::default().with(Chat));
         assert_eq!(fewer.without(blocks), ChannelSet::default());

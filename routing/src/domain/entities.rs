@@ -2,7 +2,7 @@
 
 use super::callback::Calling;
 use super::capacity_pools::Pools;
-use super::channel_rules::Blocks;
+use super::channel_rules::BlockedChannels;
 use super::domain_transfers::Departure;
 use super::hours::QueueHours;
 use super::line_set::LineSet;
@@ -187,7 +187,7 @@ impl Agent {
     }
 
     /// Channels it handles, whose cap is not reached, and that nothing it works on blocks; none while it is paced.
-    pub(crate) fn open_channels(&self, blocks: Blocks) -> u8 {
+    pub(crate) fn open_channels(&self, blocks: BlockedChannels) -> u8 {
         if self.paced_until().is_some() {
             return 0;
         }
@@ -201,7 +201,7 @@ impl Agent {
         if blocks.is_empty() { open } else { open & !blocks.of(self.works_on()) }
     }
 
-    pub(crate) fn open(&self, blocks: Blocks, pools: Pools) -> Open {
+    pub(crate) fn open(&self, blocks: BlockedChannels, pools: Pools) -> Open {
         let channels = self.open_channels(blocks);
         let able = skills::mask(&self.skills) | Open::handles(self.settings.channels);
         let mut open = Open { free: [0; 8], able };

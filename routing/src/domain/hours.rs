@@ -7,7 +7,7 @@ use super::{Cx, Domain, Queue, QueueNo};
 use crate::deadlines::Due;
 use crate::event::EventKind;
 use crate::hours::limits::BEHIND_MS;
-use crate::hours::{Closing, Hours, HoursState, HoursView, Said};
+use crate::hours::{Closing, Hours, HoursState, HoursView, ScheduleStatus};
 use crate::shard::PlantedBug;
 use crate::{Channel, LogTime, feature_level};
 use serde::{Deserialize, Serialize};
@@ -175,7 +175,7 @@ impl Domain {
         let Some(hours) = queue.hours.as_deref() else { return };
         let said = self.schedules.get(&hours.hours.schedule).map(|schedule| schedule.at(cx.wall_ms));
         // Nobody deletes a schedule that is kept to.
-        let Said { open, until_ms } = said.unwrap_or(Said { open: true, until_ms: None });
+        let ScheduleStatus { open, until_ms } = said.unwrap_or(ScheduleStatus { open: true, until_ms: None });
         let serves_out = hours.hours.closing == Closing::ServeOut && hours.state != HoursState::Closed;
         let state = match open {
             true => HoursState::Open,

@@ -40,7 +40,7 @@ mod weights;
 
 pub(crate) use callback::Calling;
 pub(crate) use capacity_pools::Pool;
-pub(crate) use channel_rules::Blocks;
+pub(crate) use channel_rules::BlockedChannels;
 pub(crate) use entities::{Agent, Conversation, Listed, Offer, PlaceKind, Queue, State, Touchpoint};
 pub(crate) use hours::QueueHours;
 pub(crate) use line_set::LineSet;
@@ -126,7 +126,7 @@ pub(crate) struct DomainIndex {
     /// By free points: the channels whose weight fits.
     pub(crate) fits: [u8; 101],
     /// The rules between channels.
-    pub(crate) blocks: Blocks,
+    pub(crate) blocks: BlockedChannels,
     /// Numbers of skills by name.
     pub(crate) skills: BTreeMap<String, skills::SkillNo>,
     /// What live conversations require.
@@ -155,7 +155,7 @@ impl DomainIndex {
             ranking: Ranking::new(&settings.rank),
             waited_by: Vec::new(),
             fits: [0; 101],
-            blocks: Blocks::new(&settings.channel_rules),
+            blocks: BlockedChannels::new(&settings.channel_rules),
             skills: BTreeMap::new(),
             classes: skills::Classes::default(),
             holders: BTreeSet::new(),
@@ -324,8 +324,8 @@ impl Domain {
     }
 
     /// What blocks what, by the rules between channels.
-    pub(crate) fn blocks(&self) -> Blocks {
-        if self.planted(PlantedBug::BlocksIgnored) { Blocks::default() } else { self.index.0.blocks }
+    pub(crate) fn blocks(&self) -> BlockedChannels {
+        if self.planted(PlantedBug::BlocksIgnored) { BlockedChannels::default() } else { self.index.0.blocks }
     }
 
     /// The points an offer of this channel made now takes, but for conversations with a weight of their own.

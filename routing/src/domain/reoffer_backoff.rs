@@ -59,18 +59,18 @@ mod tests {
     use crate::command::Decline;
     use crate::decline::DeclineReason;
     use crate::settings::DomainSetting;
-    use crate::table_testing::Scene;
+    use crate::table_testing::Fixture;
     use crate::testing::{supervisor, through_bytes};
     use crate::{Command, Span, feature_level};
 
     /// The only agent of a queue declines a call again and again: after how many seconds it rings there each time.
     fn pauses(at_level: u32, reason: &str, times: usize) -> Vec<u64> {
-        let mut s = Scene::new();
+        let mut s = Fixture::new();
         s.world.ok(Command::SetLevel { level: at_level });
         let busy = DeclineReason { reason: "busy".to_owned(), excluded: Span::seconds(30) };
         s.world.ok(DomainSetting::DeclineReasons(vec![busy]).set(supervisor()));
         s.offered();
-        let once = |s: &mut Scene| {
+        let once = |s: &mut Fixture| {
             let (offer, _) = s.world.offer_of(s.id).expect("offered");
             let decline = Decline { reason: reason.to_owned() };
             s.world.ok(Command::Reject { desk: s.a, offer, decline });
@@ -103,7 +103,7 @@ mod tests {
 
     #[test]
     fn a_miss_counts_as_a_refusal_and_who_comes_is_asked_at_once() {
-        let mut s = Scene::new();
+        let mut s = Fixture::new();
         s.world.ok(Command::SetLevel { level: feature_level::PAUSES });
         s.offered();
         for pause in [5, 10] {

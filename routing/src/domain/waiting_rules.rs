@@ -196,7 +196,7 @@ impl Domain {
             Measure::Open => u64::from(there.is_in_hours()),
             Measure::Free => {
                 let conversation = self.conv(no);
-                u64::from(self.somebody_has_room(there, conversation.channel, self.weighs(conversation)))
+                u64::from(self.any_agent_has_room(there, conversation.channel, self.weighs(conversation)))
             }
             Measure::ServiceLevel => there.policies.service_percent(LEVEL_MINUTES, now).unwrap_or(100),
         }

@@ -5,7 +5,7 @@
 //! while an offset counts, local time goes as time does, so the next edge of local time is the next change or
 //! comes after the next offset. The work of one look is bounded by the bounds of a schedule.
 
-use super::{OfDate, Opening, Said, Schedule, Weekday};
+use super::{OfDate, Opening, Schedule, ScheduleStatus, Weekday};
 
 const DAY: i64 = 86_400;
 /// Days of the week after which a week that was covered throughout is covered for ever.
@@ -14,7 +14,7 @@ const COVERED: u32 = 9;
 impl Schedule {
     /// What it says of an instant, given in Unix milliseconds. It changes at whole seconds.
     #[must_use]
-    pub fn at(&self, wall_ms: u64) -> Said {
+    pub fn at(&self, wall_ms: u64) -> ScheduleStatus {
         let mut instant = i64::try_from(wall_ms / 1_000).unwrap_or(i64::MAX / 4);
         let (open, mut segment) = (self.is_open(instant), self.segment(instant));
         loop {
@@ -25,12 +25,12 @@ impl Schedule {
             let next = self.offsets.get(segment + 1).map(|offset| offset.from);
             match (change, next) {
                 (Some(change), next) if next.is_none_or(|next| change < next) => {
-                    return Said { open, until_ms: Some(to_ms(change)) };
+                    return ScheduleStatus { open, until_ms: Some(to_ms(change)) };
                 }
-                (_, None) => return Said { open, until_ms: None },
+                (_, None) => return ScheduleStatus { open, until_ms: None },
                 (_, Some(next)) => {
                     if self.is_open(next) != open {
-                        return Said { open, until_ms: Some(to_ms(next)) };
+                        return ScheduleStatus { open, until_ms: Some(to_ms(next)) };
                     }
                     (instant, segment) = (next, segment + 1);
                 }

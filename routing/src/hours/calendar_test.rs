@@ -1,7 +1,7 @@
 //! What schedules say, against instants that were worked out elsewhere.
 
 use super::limits::DATES_MAX;
-use super::{OfDate, Offset, Opening, Said, Schedule, Weekday};
+use super::{OfDate, Offset, Opening, Schedule, ScheduleStatus, Weekday};
 use Weekday::{Friday, Monday, Saturday, Sunday, Thursday, Tuesday, Wednesday};
 
 const WORKDAYS: [Weekday; 5] = [Monday, Tuesday, Wednesday, Thursday, Friday];
@@ -40,7 +40,7 @@ fn say(schedule: &Schedule, expected: &[(i64, bool, Option<i64>)]) {
     for (instant, open, until) in expected {
         let said = schedule.at(u64::try_from(*instant).expect("after 1970") * 1_000);
         let until_ms = until.map(|until| u64::try_from(until).expect("after 1970") * 1_000);
-        assert_eq!(said, Said { open: *open, until_ms }, "at {instant} by {schedule:?}");
+        assert_eq!(said, ScheduleStatus { open: *open, until_ms }, "at {instant} by {schedule:?}");
     }
 }
 
@@ -61,7 +61,11 @@ fn office_hours_begin_and_end_to_the_second() {
         ],
     );
     let said = office.at(1_799_049_599_999);
-    assert_eq!(said, Said { open: false, until_ms: Some(1_799_049_600_000) }, "a millisecond before");
+    assert_eq!(
+        said,
+        ScheduleStatus { open: false, until_ms: Some(1_799_049_600_000) },
+        "a millisecond before"
+    );
 }
 
 #[test]

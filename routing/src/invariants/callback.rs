@@ -1,6 +1,6 @@
 //! What was told of callbacks and of resumed places, and what follows from it: parts of.
 
-use super::{Ghost, Step};
+use super::{DomainHistory, Step};
 use crate::callback::{Callback, CallbackSettings};
 use crate::event::{Ending, Event, EventKind};
 use crate::view::{ConversationView, Stage};
@@ -9,14 +9,14 @@ use std::collections::{BTreeMap, BTreeSet};
 
 /// The settings, the callbacks that stand, and the places that were resumed.
 #[derive(Debug, Clone, Default)]
-pub struct Told {
+pub struct Recorded {
     /// None: they were never told.
     settings: Option<Option<CallbackSettings>>,
     standing: BTreeMap<ConversationId, Callback>,
     resumed: BTreeSet<ConversationId>,
 }
 
-impl Told {
+impl Recorded {
     /// Takes an event in; an offer that was made before its time is said.
     pub(super) fn take(&mut self, event: &Event) -> Option<String> {
         match &event.kind {
@@ -56,14 +56,14 @@ impl Told {
 }
 
 /// For R-4: offers of this entry that were made too early.
-pub(super) fn too_early(step: &Step<'_>, ghost: &Ghost) -> Vec<String> {
-    let mut told = ghost.calling.clone();
+pub(super) fn too_early(step: &Step<'_>, history: &DomainHistory) -> Vec<String> {
+    let mut told = history.calling.clone();
     step.events.iter().filter_map(|event| told.take(event)).collect()
 }
 
 /// For R-3: what differs from what was told last.
-pub(super) fn kept(step: &Step<'_>, ghost: &Ghost) -> Vec<String> {
-    let mut told = ghost.calling.clone();
+pub(super) fn kept(step: &Step<'_>, history: &DomainHistory) -> Vec<String> {
+    let mut told = history.calling.clone();
     for event in step.events {
         told.take(event);
     }
@@ -95,8 +95,8 @@ fn past(callback: &Callback, now: LogTime) -> Callback {
 }
 
 /// For R-10: places that were resumed by whom they were not for.
-pub(super) fn resumed(step: &Step<'_>, ghost: &Ghost) -> Vec<String> {
-    let mut taken = ghost.calling.resumed.clone();
+pub(super) fn resumed(step: &Step<'_>, history: &DomainHistory) -> Vec<String> {
+    let mut taken = history.calling.resumed.clone();
     let mut broken = Vec::new();
     for event in step.events {
         let EventKind::Resumed { conversation, from, arrived_at } = &event.kind else { continue };

@@ -1,10 +1,10 @@
 //! Pictures that are wrong by hand: what no planted fault brings about, the checks must see all the same.
 
-use super::{Ghost, Step, Violation, check_all};
+use super::{DomainHistory, Step, Violation, check_all};
 use crate::command::{Arrival, Desk, Intent};
 use crate::entry::{Entry, RequestId};
 use crate::settings::{DomainSetting, DomainSettings, QueueSetting, QueueSettings};
-use crate::table_testing::{Scene, lunch, names};
+use crate::table_testing::{Fixture, lunch, names};
 use crate::testing::{DOMAIN, World, supervisor};
 use crate::view::DomainView;
 use crate::{
@@ -12,14 +12,15 @@ use crate::{
 };
 
 /// What was asked for, and what the domain is after it.
-struct Seen {
+struct Observation {
     entry: Entry,
     after: DomainView,
 }
 
 /// What is called, how the scene comes about, the command, what is made wrong of it (with the second desk's agent at hand),
 /// and the promise that this breaks.
-type Row = (&'static str, fn(&mut Scene), fn(&Scene) -> Command, fn(&mut Seen, AgentId), &'static str);
+type Row =
+    (&'static str, fn(&mut Fixture), fn(&Fixture) -> Command, fn(&mut Observation, AgentId), &'static str);
 
 const ROWS: [Row; 5] = [
     (
@@ -82,9 +83,9 @@ const ROWS: [Row; 5] = [
 /// The promises that one more command breaks, as the pictures around it show them.
 fn broken(
     world: &mut World,
-    ghost: &mut Ghost,
+    history: &mut DomainHistory,
     (command, id): (Command, Option<RequestId>),
-    forge: impl Fn(&mut Seen),
+    forge: impl Fn(&mut Observation),
 ) -> (Outcome, Vec<Violation>) {
     let before = world.shard.view(DOMAIN);
     let domain = if command == Command::Tick { DomainId::SHARD } else { DOMAIN };
@@ -92,7 +93,7 @@ fn broken(
     world.effects.clear();
     let outcome = world.shard.apply(&entry, &mut world.effects);
     let after = world.shard.view(DOMAIN).expect("made");
-    let mut seen = Seen { entry, after };
+    let mut seen = Observation { entry, after };
     forge(&mut seen);
     let events = &world.effects.events;
     let step = Step {
@@ -103,18 +104,19 @@ fn broken(
         events,
         touched: None,
     };
-    let broken = check_all(&step, ghost);
+    let broken = check_all(&step, history);
     (outcome, broken)
 }
 
 #[test]
 fn what_is_wrong_in_a_picture_is_seen() {
     for (what, given, command, forge, promise) in ROWS {
-        let seen = |forge: &dyn Fn(&mut Seen, AgentId)| {
-            let mut scene = Scene::new();
-            given(&mut scene);
-            let (command, b) = (command(&scene), scene.b.agent);
-            broken(&mut scene.world, &mut Ghost::default(), (command, None), |seen| forge(seen, b)).1
+        let seen = |forge: &dyn Fn(&mut Observation, AgentId)| {
+            let mut fixture = Fixture::new();
+            given(&mut fixture);
+            let (command, b) = (command(&fixture), fixture.b.agent);
+            broken(&mut fixture.world, &mut DomainHistory::default(), (command, None), |seen| forge(seen, b))
+                .1
         };
         // Other promises are about a history that this ghost has not seen.
         let seen = |forge| seen(forge).iter().any(|violation| violation.id == promise);
@@ -127,16 +129,16 @@ fn what_is_wrong_in_a_picture_is_seen() {
 #[test]
 fn the_first_request_of_a_domain_may_be_too_old() {
     let mut world = World { shard: Shard::new(ShardId(1)), ..World::new() };
-    let mut ghost = Ghost::default();
+    let mut history = DomainHistory::default();
     let settings = DomainSettings { name: "d".to_owned(), ..DomainSettings::default() };
     let window_ms = settings.request_window.0 / 1_000;
     let create = Command::CreateDomain { account: AccountId(1), settings };
-    assert_eq!(broken(&mut world, &mut ghost, (create, None), |_| {}).1, []);
+    assert_eq!(broken(&mut world, &mut history, (create, None), |_| {}).1, []);
     let now_ms = world.entry(DOMAIN, Command::Tick, None).wall_ms;
     let id = RequestId(u128::from(now_ms - window_ms - 1) << 80);
     let queue =
         Command::CreateQueue { settings: QueueSettings { name: "q".to_owned(), ..Default::default() } };
-    let (outcome, seen) = broken(&mut world, &mut ghost, (queue, Some(id)), |_| {});
+    let (outcome, seen) = broken(&mut world, &mut history, (queue, Some(id)), |_| {});
     assert!(matches!(outcome, Err(Rejected::RequestTooOld { .. })), "{outcome:?}");
     assert_eq!(seen, []);
 }

@@ -1,6 +1,6 @@
 //! What several checks ask of a picture: written from the rules, by scanning.
 
-use super::{Ghost, Step, callback};
+use super::{DomainHistory, Step, callback};
 use crate::channel_rules::blocked_by;
 use crate::command::{By, Intent};
 use crate::criteria::Step as Wanted;
@@ -226,10 +226,10 @@ pub fn offers_made<'a>(step: &Step<'a>) -> Vec<(&'a ConversationView, &'a OfferV
 
 /// When work in hand ends by itself, by the last event that said so: wrap-up, or the longest time of a
 /// contact. `None` where no such event was seen.
-pub fn work_ends(step: &Step<'_>, ghost: &Ghost, id: ConversationId) -> Option<Option<LogTime>> {
+pub fn work_ends(step: &Step<'_>, history: &DomainHistory, id: ConversationId) -> Option<Option<LogTime>> {
     let settings = &step.after.summary.settings;
     let told = step.events.iter().rev().find_map(|event| work_ends_by(event, settings, id));
-    told.or_else(|| ghost.work_ends.get(&id).copied())
+    told.or_else(|| history.work_ends.get(&id).copied())
 }
 
 /// The same, as one event says it of this conversation.
@@ -267,25 +267,25 @@ pub fn break_begun(step: &Step<'_>, event: &Event) -> Option<Option<LogTime>> {
 
 /// Whether the entry's request id was answered before, or refused for its age or content: such an
 /// entry must change nothing at all. True long after the window too: then it is refused.
-pub fn is_repeat(step: &Step<'_>, ghost: &Ghost) -> bool {
+pub fn is_repeat(step: &Step<'_>, history: &DomainHistory) -> bool {
     matches!(step.outcome, Err(Rejected::RequestTooOld { .. } | Rejected::RequestIdReused))
         || step.entry.request.id.is_some_and(|id| {
             // An answer that may have been forgotten may also have been kept.
-            ghost.answers.get(&id).is_some_and(|(_, first, _)| {
-                !ghost.ages.is_lost(id) || (first == step.outcome && step.is_unchanged())
+            history.answers.get(&id).is_some_and(|(_, first, _)| {
+                !history.ages.is_lost(id) || (first == step.outcome && step.is_unchanged())
             })
         })
 }
 
 /// Whether the entry was this domain's to work on, so that nothing due may be left in it.
-pub fn concerns(step: &Step<'_>, ghost: &Ghost) -> bool {
+pub fn concerns(step: &Step<'_>, history: &DomainHistory) -> bool {
     let target = step.entry.request.domain;
     let sweeps = matches!(step.entry.request.command, Command::Tick | Command::Continue);
     let ours = target == step.after.summary.id || (target == DomainId::SHARD && sweeps);
-    ours && !is_repeat(step, ghost) && step.after.summary.quarantined.is_none()
+    ours && !is_repeat(step, history) && step.after.summary.quarantined.is_none()
 }
 
 /// Whether the domain has come to rest: in service and nothing left for a `Continue`.
-pub fn settled(step: &Step<'_>, ghost: &Ghost) -> bool {
-    concerns(step, ghost) && !step.after.summary.pending
+pub fn settled(step: &Step<'_>, history: &DomainHistory) -> bool {
+    concerns(step, history) && !step.after.summary.pending
 }

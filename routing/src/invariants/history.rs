@@ -1,6 +1,6 @@
 //! What the checker remembers of a domain's past, apart from the engine's own memory.
 
-use super::offer_rate::Told;
+use super::offer_rate::Recorded;
 use super::request_id_ages::Ages;
 use super::{Step, callback, facts, presence, reoffer_backoff};
 use crate::channel_rules::ChannelRule;
@@ -23,7 +23,7 @@ const WINDOWS_KEPT: u64 = 16;
 
 /// A domain's history as the checker saw it. Grows with the run: for tests and simulations.
 #[derive(Debug, Clone, Default)]
-pub struct Ghost {
+pub struct DomainHistory {
     /// First answers by request id, with the request and the log time from which on the window
     /// counts. Forgotten long after the window.
     pub answers: BTreeMap<RequestId, (Request, Outcome, LogTime)>,
@@ -56,13 +56,13 @@ pub struct Ghost {
     /// How the domain handles contacts, if that was ever told.
     pub handling: Option<Handling>,
     /// The pace of offers, and the offers of agents.
-    pub(super) paced: Told,
+    pub(super) paced: Recorded,
     /// Signs of people, and what agents are held to.
-    pub(super) presence: presence::Told,
+    pub(super) presence: presence::Recorded,
     /// What was told of callbacks.
-    pub(super) calling: callback::Told,
+    pub(super) calling: callback::Recorded,
     /// Who declined or missed what.
-    pub(super) refusals: reoffer_backoff::Told,
+    pub(super) refusals: reoffer_backoff::Recorded,
     /// The schedules that were ever told; `None`: deleted.
     pub schedules: BTreeMap<String, Option<Schedule>>,
     /// What queues keep to, if that was ever told.
@@ -98,7 +98,7 @@ pub struct Ghost {
     pub entries: u64,
 }
 
-impl Ghost {
+impl DomainHistory {
     /// The remembered answer of a request id, if it must still be remembered at this time.
     #[must_use]
     pub fn remembered(&self, id: RequestId, now: LogTime) -> Option<&(Request, Outcome, LogTime)> {

@@ -1,22 +1,22 @@
 //! Opening hours: what queues keep to is what was told last, how they stand follows from it, and no change is late.
 
-use super::{Ghost, Step};
-use crate::hours::{HoursState, Said};
+use super::{DomainHistory, Step};
+use crate::hours::{HoursState, ScheduleStatus};
 use crate::{EventKind, Rejected};
 
 /// For R-3: what differs from the schedules and hours that were told last.
-pub(super) fn kept(step: &Step<'_>, ghost: &Ghost) -> Vec<String> {
+pub(super) fn kept(step: &Step<'_>, history: &DomainHistory) -> Vec<String> {
     let mut broken = Vec::new();
     let names = step.events.iter().filter_map(|event| match &event.kind {
         EventKind::ScheduleChanged { name, .. } => Some(name),
         _ => None,
     });
-    for name in ghost.schedules.keys().chain(names) {
+    for name in history.schedules.keys().chain(names) {
         let told = step.events.iter().rev().find_map(|event| match &event.kind {
             EventKind::ScheduleChanged { name: of, schedule, .. } if of == name => Some(schedule),
             _ => None,
         });
-        let told = told.or_else(|| ghost.schedules.get(name));
+        let told = told.or_else(|| history.schedules.get(name));
         if told.is_some_and(|told| told.as_ref() != step.after.summary.schedules.get(name)) {
             broken.push(format!("the schedule {name} was to be {told:?} and is not"));
         }
@@ -27,7 +27,7 @@ pub(super) fn kept(step: &Step<'_>, ghost: &Ghost) -> Vec<String> {
             _ => None,
         });
         let has = queue.hours.as_ref().map(|view| &view.hours);
-        if let Some(told) = told.or_else(|| ghost.hours.get(&queue.id))
+        if let Some(told) = told.or_else(|| history.hours.get(&queue.id))
             && told.as_ref() != has
         {
             broken.push(format!("{} was to keep to {told:?} and keeps to {has:?}", queue.id));
@@ -57,7 +57,7 @@ pub(super) fn late(step: &Step<'_>) -> Vec<String> {
         });
         let schedule = step.after.summary.schedules.get(&view.hours.schedule);
         let (Some((state, until_ms)), Some(schedule)) = (told, schedule) else { continue };
-        let Said { open, until_ms: next } = schedule.at(wall_ms);
+        let ScheduleStatus { open, until_ms: next } = schedule.at(wall_ms);
         if open != (state == HoursState::Open) || next != until_ms || state != view.state {
             broken.push(format!(
                 "{} was told to be {state:?} until {until_ms:?}, is {:?}, and its schedule says {open} until {next:?}",

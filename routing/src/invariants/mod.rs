@@ -1,7 +1,7 @@
 //! The registry of promises as checks over plain pictures of the state.
 //!
 //! A check sees a domain before and after one entry, the entry, its outcome, its events, and the
-//! [`Ghost`]: history that the checker keeps for itself. Checks scan; they know nothing of the
+//! [`DomainHistory`]: history that the checker keeps for itself. Checks scan; they know nothing of the
 //! engine's indexes. Tests, simulation, the chaos checker and the production metric use the same
 //! ids. With [`Step::touched`] they look at what the entry changed, without it at everything.
 
@@ -43,7 +43,7 @@ mod touched;
 mod waiting_rules;
 mod waits;
 
-pub use history::Ghost;
+pub use history::DomainHistory;
 pub use r14::{Replayed, replay};
 pub use step::Step;
 pub use touched::Touched;
@@ -62,7 +62,7 @@ pub struct Promise {
     /// What goes wrong elsewhere without it.
     pub prevents: &'static str,
     /// Says what is broken, if anything. The ghost is as it was before the entry, but for its clocks.
-    pub check: fn(&Step<'_>, &Ghost) -> Vec<String>,
+    pub check: fn(&Step<'_>, &DomainHistory) -> Vec<String>,
 }
 
 /// A broken promise.
@@ -108,14 +108,14 @@ pub const ALL: [Promise; 20] = [
 const SOURCE: &str = "docs/contribute/invariants.md";
 
 /// Checks every promise for one domain after one entry, then lets the ghost remember the entry.
-pub fn check_all(step: &Step<'_>, ghost: &mut Ghost) -> Vec<Violation> {
-    ghost.meet(step);
+pub fn check_all(step: &Step<'_>, history: &mut DomainHistory) -> Vec<Violation> {
+    history.meet(step);
     let broken = ALL
         .iter()
         .flat_map(|promise| {
-            (promise.check)(step, ghost).into_iter().map(|seen| Violation { id: promise.id, seen })
+            (promise.check)(step, history).into_iter().map(|seen| Violation { id: promise.id, seen })
         })
         .collect();
-    ghost.remember(step);
+    history.remember(step);
     broken
 }

@@ -1,6 +1,6 @@
 //! What was told of the pace and of offers, and what follows from it: parts of.
 
-use super::{Ghost, Step};
+use super::{DomainHistory, Step};
 use crate::event::{Event, EventKind};
 use crate::offer_rate::Pace;
 use crate::{AgentId, LogTime};
@@ -8,13 +8,13 @@ use std::collections::BTreeMap;
 
 /// The pace, and the offers of agents since it is so.
 #[derive(Debug, Clone, Default)]
-pub struct Told {
+pub struct Recorded {
     pace: Option<Pace>,
     since: LogTime,
     offers: BTreeMap<AgentId, Vec<LogTime>>,
 }
 
-impl Told {
+impl Recorded {
     /// Takes an event in; an offer that somebody was routed to beyond the pace is said.
     pub(super) fn take(&mut self, event: &Event) -> Option<String> {
         match &event.kind {
@@ -42,20 +42,20 @@ impl Told {
 }
 
 /// Offers of this entry beyond the pace.
-pub(super) fn too_many(step: &Step<'_>, ghost: &Ghost) -> Vec<String> {
+pub(super) fn too_many(step: &Step<'_>, history: &DomainHistory) -> Vec<String> {
     let changes = |event: &Event| matches!(event.kind, EventKind::PaceChanged { .. });
-    if ghost.paced.pace.is_none() && !step.events.iter().any(changes) {
+    if history.paced.pace.is_none() && !step.events.iter().any(changes) {
         return Vec::new();
     }
-    let mut told = ghost.paced.clone();
+    let mut told = history.paced.clone();
     step.events.iter().filter_map(|event| told.take(event)).collect()
 }
 
 /// Agents that are held back though they had less than the pace allows, or too late; or are not though they had as
 /// much. Where a domain is at rest.
-pub(super) fn unduly(step: &Step<'_>, ghost: &Ghost) -> Vec<String> {
+pub(super) fn unduly(step: &Step<'_>, history: &DomainHistory) -> Vec<String> {
     let view = step.after;
-    let mut told = ghost.paced.clone();
+    let mut told = history.paced.clone();
     for event in step.events {
         told.take(event);
     }

@@ -1,6 +1,6 @@
 //! What was told of people at desks and of forced presence, and what follows from it: parts of.
 
-use super::{Ghost, Step, facts};
+use super::{DomainHistory, Step, facts};
 use crate::command::{By, Intent};
 use crate::event::{Event, EventKind};
 use crate::presence::IDLE;
@@ -9,15 +9,15 @@ use std::collections::BTreeMap;
 
 /// Signs of people, and what agents are held to.
 #[derive(Debug, Clone, Default)]
-pub struct Told {
+pub struct Recorded {
     seen: BTreeMap<AgentId, LogTime>,
     forced: BTreeMap<AgentId, Intent>,
 }
 
-impl Told {
+impl Recorded {
     /// Takes an entry in, which did something if it was carried out `anew`.
     pub(super) fn take(&mut self, step: &Step<'_>, anew: bool) {
-        if let Some(agent) = shows_somebody(step).filter(|_| anew) {
+        if let Some(agent) = shows_activity(step).filter(|_| anew) {
             self.seen.insert(agent, step.after.now);
         }
         for event in step.events {
@@ -37,7 +37,7 @@ impl Told {
 }
 
 /// The agent at whose desk somebody was, by what the entry did.
-fn shows_somebody(step: &Step<'_>) -> Option<AgentId> {
+fn shows_activity(step: &Step<'_>) -> Option<AgentId> {
     let ours = step.entry.request.domain == step.after.summary.id && step.outcome.is_ok();
     match &step.entry.request.command {
         _ if !ours => None,
@@ -60,12 +60,12 @@ fn is_idle(event: &Event) -> Option<AgentId> {
 
 /// For R-8: agents that were taken for gone though somebody showed at their desks, or they had work, less than the
 /// time-out ago.
-pub(super) fn sent_away(step: &Step<'_>, ghost: &Ghost) -> Vec<String> {
+pub(super) fn sent_away(step: &Step<'_>, history: &DomainHistory) -> Vec<String> {
     let Some(before) = step.before else { return Vec::new() };
     let idle = step.events.iter().filter_map(|event| Some((event, is_idle(event)?)));
     let unduly = idle.filter_map(|(event, id)| {
         let agent = before.agents.get(&id)?;
-        let seen = ghost.presence.seen.get(&id).copied().unwrap_or_default().max(agent.idle_since);
+        let seen = history.presence.seen.get(&id).copied().unwrap_or_default().max(agent.idle_since);
         let Some(after) = before.summary.settings.idle_timeout else {
             return Some(format!("{id} is idle, without a time-out"));
         };
@@ -90,14 +90,14 @@ pub(super) fn overdue(step: &Step<'_>) -> impl Iterator<Item = String> {
 }
 
 /// For R-19: agents that left by themselves what a supervisor holds them to.
-pub(super) fn left(step: &Step<'_>, ghost: &Ghost) -> Option<String> {
+pub(super) fn left(step: &Step<'_>, history: &DomainHistory) -> Option<String> {
     let Command::SetPresence { agent, intent, by: By::Agent(_) } = &step.entry.request.command else {
         return None;
     };
-    if step.outcome.is_err() || facts::is_repeat(step, ghost) {
+    if step.outcome.is_err() || facts::is_repeat(step, history) {
         return None;
     }
-    let forced = ghost.presence.forced.get(agent).filter(|forced| *forced != intent)?;
+    let forced = history.presence.forced.get(agent).filter(|forced| *forced != intent)?;
     let was = step.before?.agents.get(agent).map(|before| &before.intent);
     (was != Some(intent))
         .then(|| format!("{agent} is held to {forced:?} and went from {was:?} to {intent:?}"))

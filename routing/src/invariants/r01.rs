@@ -1,6 +1,6 @@
 //! a conversation has at most one owner, and at most one live offer unless its queue offers to several.
 
-use super::{Ghost, Promise, SOURCE, Step};
+use super::{DomainHistory, Promise, SOURCE, Step};
 use super::{consult, facts};
 use crate::settings::limits::RING_AGENTS_MAX;
 use crate::view::{ConversationView, Stage};
@@ -14,7 +14,7 @@ pub const PROMISE: Promise = Promise {
     check,
 };
 
-fn check(step: &Step<'_>, _: &Ghost) -> Vec<String> {
+fn check(step: &Step<'_>, _: &DomainHistory) -> Vec<String> {
     let mut broken = Vec::new();
     for agent in step.agents() {
         for (at, holding) in agent.holdings.iter().enumerate() {

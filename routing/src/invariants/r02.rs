@@ -1,7 +1,7 @@
 //! the weights of an agent's live offers, assignments and wrap-ups are its load, and automatic routing never exceeds its capacity.
 
 use super::facts;
-use super::{Ghost, Promise, SOURCE, Step};
+use super::{DomainHistory, Promise, SOURCE, Step};
 use crate::view::OfferView;
 use crate::{Channel, Command, EventKind};
 
@@ -14,7 +14,7 @@ pub const PROMISE: Promise = Promise {
     check,
 };
 
-fn check(step: &Step<'_>, _: &Ghost) -> Vec<String> {
+fn check(step: &Step<'_>, _: &DomainHistory) -> Vec<String> {
     let mut broken = Vec::new();
     for agent in step.agents() {
         let offered: u32 = agent.offers.iter().map(|offer| u32::from(offer.weight.0)).sum();

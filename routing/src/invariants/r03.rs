@@ -5,7 +5,7 @@
 //! for last, and so are what it can, what a touchpoint and a conversation ask for, a queue's policy and the domain's rules between channels; the domain itself makes an agent available only when the break that it imposed for misses
 //! is over and still stands.
 
-use super::{Ghost, Promise, SOURCE, Step, callback, devices, facts, hours, simultaneous_offers};
+use super::{DomainHistory, Promise, SOURCE, Step, callback, devices, facts, hours, simultaneous_offers};
 use crate::command::{By, Intent};
 use crate::outcome::DoneWhat;
 use crate::view::{AgentView, ConversationView, QueueView, TouchpointView};
@@ -21,20 +21,20 @@ pub const PROMISE: Promise = Promise {
     check,
 };
 
-fn check(step: &Step<'_>, ghost: &Ghost) -> Vec<String> {
-    let mut broken = answered(step, ghost);
+fn check(step: &Step<'_>, history: &DomainHistory) -> Vec<String> {
+    let mut broken = answered(step, history);
     let gone = |kind: &EventKind| step.events.iter().any(|event| event.kind == *kind);
-    for queue in known(&ghost.queues, step.touched.map(|touched| &touched.queues)) {
+    for queue in known(&history.queues, step.touched.map(|touched| &touched.queues)) {
         if !step.after.queues.contains_key(queue) && !gone(&EventKind::QueueDeleted(*queue)) {
             broken.push(format!("{queue} was made and is gone"));
         }
     }
-    for agent in known(&ghost.agents, step.touched.map(|touched| &touched.agents)) {
+    for agent in known(&history.agents, step.touched.map(|touched| &touched.agents)) {
         if !step.after.agents.contains_key(agent) && !gone(&EventKind::AgentDeleted(*agent)) {
             broken.push(format!("{agent} was made and is gone"));
         }
     }
-    for touchpoint in known(&ghost.touchpoints, step.touched.map(|touched| &touched.touchpoints)) {
+    for touchpoint in known(&history.touchpoints, step.touched.map(|touched| &touched.touchpoints)) {
         if !step.after.touchpoints.contains_key(touchpoint)
             && !gone(&EventKind::TouchpointDeleted(*touchpoint))
         {
@@ -52,27 +52,27 @@ fn check(step: &Step<'_>, ghost: &Ghost) -> Vec<String> {
             broken.push(format!("{} was {owner}'s, is {still:?}'s, and no event says why", c.id));
         }
     }
-    broken.extend(step.conversations().filter_map(|c| priority(step, ghost, c)));
-    broken.extend(step.agents().filter_map(|agent| skills(step, ghost, agent)));
-    broken.extend(step.touchpoints().filter_map(|touchpoint| asked_at(step, ghost, touchpoint)));
-    broken.extend(step.conversations().filter_map(|c| asked(step, ghost, c)));
-    broken.extend(step.queues().filter_map(|queue| policy(step, ghost, queue)));
-    broken.extend(channel_rules(step, ghost));
-    broken.extend(interruptible(step, ghost));
-    broken.extend(decline_reasons(step, ghost));
+    broken.extend(step.conversations().filter_map(|c| priority(step, history, c)));
+    broken.extend(step.agents().filter_map(|agent| skills(step, history, agent)));
+    broken.extend(step.touchpoints().filter_map(|touchpoint| asked_at(step, history, touchpoint)));
+    broken.extend(step.conversations().filter_map(|c| asked(step, history, c)));
+    broken.extend(step.queues().filter_map(|queue| policy(step, history, queue)));
+    broken.extend(channel_rules(step, history));
+    broken.extend(interruptible(step, history));
+    broken.extend(decline_reasons(step, history));
     broken.extend(devices::ended_with_another(step));
     broken.extend(devices::too_many(step));
-    broken.extend(handling(step, ghost));
-    broken.extend(hours::kept(step, ghost));
-    broken.extend(callback::kept(step, ghost));
-    broken.extend(simultaneous_offers::kept(step, ghost));
+    broken.extend(handling(step, history));
+    broken.extend(hours::kept(step, history));
+    broken.extend(callback::kept(step, history));
+    broken.extend(simultaneous_offers::kept(step, history));
     broken.extend(step.conversations_before().filter_map(|c| accepted(step, c)));
-    broken.extend(returned(step, ghost));
+    broken.extend(returned(step, history));
     broken
 }
 
 /// Agents that were made available though nobody asked for it and no break was over.
-fn returned(step: &Step<'_>, ghost: &Ghost) -> impl Iterator<Item = String> {
+fn returned(step: &Step<'_>, history: &DomainHistory) -> impl Iterator<Item = String> {
     step.events.iter().enumerate().filter_map(move |(at, event)| {
         let EventKind::PresenceChanged { agent, intent: Intent::Available, by: By::System } = &event.kind
         else {
@@ -86,7 +86,7 @@ fn returned(step: &Step<'_>, ghost: &Ghost) -> impl Iterator<Item = String> {
         );
         let stands = match earlier {
             Some(earlier) => facts::break_begun(step, earlier),
-            None => ghost.breaks.get(agent).copied(),
+            None => history.breaks.get(agent).copied(),
         };
         let over = stands.flatten().is_some_and(|until| until <= event.at);
         (!asked && !over).then(|| {
@@ -96,7 +96,7 @@ fn returned(step: &Step<'_>, ghost: &Ghost) -> impl Iterator<Item = String> {
 }
 
 /// Whether a conversation has another priority than the one that was told last.
-fn priority(step: &Step<'_>, ghost: &Ghost, c: &ConversationView) -> Option<String> {
+fn priority(step: &Step<'_>, history: &DomainHistory, c: &ConversationView) -> Option<String> {
     let told = step.events.iter().rev().find_map(|event| match &event.kind {
         EventKind::Arrived { conversation, priority, .. }
         | EventKind::ArrivedFrom { conversation, priority, .. }
@@ -107,97 +107,97 @@ fn priority(step: &Step<'_>, ghost: &Ghost, c: &ConversationView) -> Option<Stri
         }
         _ => None,
     });
-    let told = told.or_else(|| ghost.priorities.get(&c.id))?;
+    let told = told.or_else(|| history.priorities.get(&c.id))?;
     (*told != c.priority).then(|| format!("{} was given {told:?} and has {:?}", c.id, c.priority))
 }
 
 /// Whether an agent has other skills than were told last.
-fn skills(step: &Step<'_>, ghost: &Ghost, agent: &AgentView) -> Option<String> {
+fn skills(step: &Step<'_>, history: &DomainHistory, agent: &AgentView) -> Option<String> {
     let told = step.events.iter().rev().find_map(|event| match &event.kind {
         EventKind::SkillsChanged { agent: of, skills, .. } if *of == agent.id => Some(skills),
         _ => None,
     });
-    let told = told.or_else(|| ghost.skills.get(&agent.id))?;
+    let told = told.or_else(|| history.skills.get(&agent.id))?;
     (*told != agent.skills).then(|| format!("{} was given {told:?} and has {:?}", agent.id, agent.skills))
 }
 
 /// Whether a touchpoint asks for something else than was told last.
-fn asked_at(step: &Step<'_>, ghost: &Ghost, touchpoint: &TouchpointView) -> Option<String> {
+fn asked_at(step: &Step<'_>, history: &DomainHistory, touchpoint: &TouchpointView) -> Option<String> {
     let told = step.events.iter().rev().find_map(|event| match &event.kind {
         EventKind::TouchpointCriteriaChanged { touchpoint: of, criteria, .. } if *of == touchpoint.id => {
             Some(criteria)
         }
         _ => None,
     });
-    let told = told.or_else(|| ghost.asked_at.get(&touchpoint.id))?;
+    let told = told.or_else(|| history.asked_at.get(&touchpoint.id))?;
     let (id, asks) = (touchpoint.id, &touchpoint.criteria);
     (told != asks).then(|| format!("{id} was to ask for {told:?} and asks for {asks:?}"))
 }
 
 /// The same of a conversation.
-fn asked(step: &Step<'_>, ghost: &Ghost, c: &ConversationView) -> Option<String> {
+fn asked(step: &Step<'_>, history: &DomainHistory, c: &ConversationView) -> Option<String> {
     let told = step.events.iter().rev().find_map(|event| match &event.kind {
         EventKind::CriteriaChanged { conversation: of, criteria, .. } if *of == c.id => Some(criteria),
         _ => None,
     });
-    let told = told.or_else(|| ghost.asked.get(&c.id))?;
+    let told = told.or_else(|| history.asked.get(&c.id))?;
     let asks = c.seeking.as_deref().map(|seeking| &seeking.criteria);
     let same = asks.map_or(told.steps.is_empty(), |asks| asks == told);
     (!same).then(|| format!("{} was to ask for {told:?} and asks for {asks:?}", c.id))
 }
 
 /// Whether a queue has another policy than was told last.
-fn policy(step: &Step<'_>, ghost: &Ghost, queue: &QueueView) -> Option<String> {
+fn policy(step: &Step<'_>, history: &DomainHistory, queue: &QueueView) -> Option<String> {
     let told = step.events.iter().rev().find_map(|event| match &event.kind {
         EventKind::PolicyChanged { queue: of, number, policy, .. } if *of == queue.id => {
             Some((number, policy))
         }
         _ => None,
     });
-    let told = told.or_else(|| ghost.policies.get(&queue.id)?.last_key_value())?;
+    let told = told.or_else(|| history.policies.get(&queue.id)?.last_key_value())?;
     let has = (&queue.policy.number, &queue.policy.policy);
     (told != has).then(|| format!("{} was given the policy {told:?} and has {has:?}", queue.id))
 }
 
 /// Whether the domain has other rules between channels than were told last.
-fn channel_rules(step: &Step<'_>, ghost: &Ghost) -> Option<String> {
+fn channel_rules(step: &Step<'_>, history: &DomainHistory) -> Option<String> {
     let told = step.events.iter().rev().find_map(|event| match &event.kind {
         EventKind::ChannelRulesChanged { rules, .. } => Some(rules),
         _ => None,
     });
-    let told = told.or(ghost.channel_rules.as_ref())?;
+    let told = told.or(history.channel_rules.as_ref())?;
     let has = &step.after.summary.settings.channel_rules;
     (told != has).then(|| format!("the domain was given the rules {told:?} and has {has:?}"))
 }
 
 /// Whether other work can be interrupted than was told last.
-fn interruptible(step: &Step<'_>, ghost: &Ghost) -> Option<String> {
+fn interruptible(step: &Step<'_>, history: &DomainHistory) -> Option<String> {
     let told = step.events.iter().rev().find_map(|event| match &event.kind {
         EventKind::InterruptibleChanged { channels, .. } => Some(*channels),
         _ => None,
     });
-    let (told, has) = (told.or(ghost.interruptible)?, step.after.summary.settings.interruptible);
+    let (told, has) = (told.or(history.interruptible)?, step.after.summary.settings.interruptible);
     (told != has).then(|| format!("{told:?} was said to be interruptible, and {has:?} is"))
 }
 
 /// Whether the domain says something else of reasons for a decline than was told last.
-fn decline_reasons(step: &Step<'_>, ghost: &Ghost) -> Option<String> {
+fn decline_reasons(step: &Step<'_>, history: &DomainHistory) -> Option<String> {
     let told = step.events.iter().rev().find_map(|event| match &event.kind {
         EventKind::DeclineReasonsChanged { reasons, .. } => Some(reasons),
         _ => None,
     });
-    let told = told.or(ghost.decline_reasons.as_ref())?;
+    let told = told.or(history.decline_reasons.as_ref())?;
     let has = &step.after.summary.settings.decline_reasons;
     (told != has).then(|| format!("declines were to exclude by {told:?} and do by {has:?}"))
 }
 
 /// Whether the domain handles contacts in another way than was told last.
-fn handling(step: &Step<'_>, ghost: &Ghost) -> Option<String> {
+fn handling(step: &Step<'_>, history: &DomainHistory) -> Option<String> {
     let told = step.events.iter().rev().find_map(|event| match &event.kind {
         EventKind::HandlingChanged { handling, .. } => Some(handling),
         _ => None,
     });
-    let told = told.or(ghost.handling.as_ref())?;
+    let told = told.or(history.handling.as_ref())?;
     let has = &step.after.summary.settings.handling;
     (told != has).then(|| format!("the domain was to handle contacts by {told:?} and does by {has:?}"))
 }
@@ -221,10 +221,10 @@ fn known<'a, T: Ord>(all: &'a BTreeSet<T>, among: Option<&'a Vec<T>>) -> impl It
 }
 
 /// What this answer itself claims must be so, unless it repeats an earlier one.
-fn answered(step: &Step<'_>, ghost: &Ghost) -> Vec<String> {
+fn answered(step: &Step<'_>, history: &DomainHistory) -> Vec<String> {
     let Ok(done) = step.outcome else { return Vec::new() };
     let after = step.after;
-    let is_repeat = step.entry.request.id.is_some_and(|id| ghost.answers.contains_key(&id));
+    let is_repeat = step.entry.request.id.is_some_and(|id| history.answers.contains_key(&id));
     if step.entry.request.domain != after.summary.id || is_repeat {
         return Vec::new();
     }
@@ -281,7 +281,7 @@ mod tests {
     use crate::handling::Handling;
     use crate::policy::{Policy, Target};
     use crate::settings::{DomainSetting, QueueSetting};
-    use crate::table_testing::Scene;
+    use crate::table_testing::Fixture;
     use crate::testing::{DOMAIN, supervisor};
     use crate::view::DomainView;
     use crate::{Channel, ChannelSet, Span, feature_level};
@@ -298,7 +298,7 @@ mod tests {
 
     #[test]
     fn what_is_connected_does_not_vanish() {
-        let mut s = Scene::new();
+        let mut s = Fixture::new();
         s.world.ok(Command::SetLevel { level: feature_level::RELEASED });
         let mut handling = Handling::default();
         handling.connect[Channel::Voice.index()] = Some(Span::seconds(9));
@@ -311,10 +311,10 @@ mod tests {
         let outcome = s.world.shard.apply(&entry, &mut s.world.effects);
         let sound = s.world.shard.view(DOMAIN).expect("made");
         let events = &s.world.effects.events;
-        let ghost = Ghost::default();
+        let history = DomainHistory::default();
         let look = |after: &_| {
             let (before, entry, outcome) = (Some(&before), &entry, &outcome);
-            check(&Step { before, entry, outcome, after, events, touched: None }, &ghost)
+            check(&Step { before, entry, outcome, after, events, touched: None }, &history)
         };
         assert_eq!(look(&sound), [""; 0]);
 
@@ -332,7 +332,12 @@ mod tests {
     }
 
     /// What the check finds after a command, in a picture that is spoilt; the ghost has seen it then.
-    fn found(s: &mut Scene, ghost: &mut Ghost, command: Command, spoil: fn(&mut DomainView)) -> Vec<String> {
+    fn found(
+        s: &mut Fixture,
+        history: &mut DomainHistory,
+        command: Command,
+        spoil: fn(&mut DomainView),
+    ) -> Vec<String> {
         let before = s.world.shard.view(DOMAIN);
         let entry = s.world.entry(DOMAIN, command, None);
         s.world.effects.clear();
@@ -342,15 +347,15 @@ mod tests {
         let (before, entry, outcome) = (before.as_ref(), &entry, &outcome);
         let step =
             Step { before, entry, outcome, after: &after, events: &s.world.effects.events, touched: None };
-        let broken = check(&step, ghost);
-        ghost.remember(&step);
+        let broken = check(&step, history);
+        history.remember(&step);
         broken
     }
 
     /// It may be long after the change that something is not as it was told.
     #[test]
     fn settings_stay_what_was_told() {
-        type Row = (fn(&Scene) -> Command, fn(&mut DomainView));
+        type Row = (fn(&Fixture) -> Command, fn(&mut DomainView));
         let table: [Row; 8] = [
             (
                 |_| DomainSetting::Callback(Some(CALLBACK)).set(supervisor()),
@@ -402,13 +407,13 @@ mod tests {
             ),
         ];
         for (set, spoil) in table {
-            let (mut s, mut ghost) = (Scene::new(), Ghost::default());
+            let (mut s, mut history) = (Fixture::new(), DomainHistory::default());
             s.world.ok(Command::SetLevel { level: feature_level::LATEST });
             let command = set(&s);
             let what = format!("{command:?}");
-            assert_eq!(found(&mut s, &mut ghost, command, |_| {}), [""; 0], "{what}");
-            assert_eq!(found(&mut s, &mut ghost, Command::Tick, |_| {}), [""; 0], "{what}");
-            assert_eq!(found(&mut s, &mut ghost, Command::Tick, spoil).len(), 1, "{what}");
+            assert_eq!(found(&mut s, &mut history, command, |_| {}), [""; 0], "{what}");
+            assert_eq!(found(&mut s, &mut history, Command::Tick, |_| {}), [""; 0], "{what}");
+            assert_eq!(found(&mut s, &mut history, Command::Tick, spoil).len(), 1, "{what}");
         }
     }
 

@@ -1,6 +1,6 @@
 //! every offer has a deadline and an agent who is available, leased and eligible when it is made.
 
-use super::{Ghost, Promise, SOURCE, Step, callback, facts, offer_rate, reoffer_backoff};
+use super::{DomainHistory, Promise, SOURCE, Step, callback, facts, offer_rate, reoffer_backoff};
 use crate::view::OfferView;
 
 /// The promise with its check.
@@ -12,7 +12,7 @@ pub const PROMISE: Promise = Promise {
     check,
 };
 
-fn check(step: &Step<'_>, ghost: &Ghost) -> Vec<String> {
+fn check(step: &Step<'_>, history: &DomainHistory) -> Vec<String> {
     let mut broken = Vec::new();
     let view = step.after;
     for c in step.conversations() {
@@ -26,9 +26,9 @@ fn check(step: &Step<'_>, ghost: &Ghost) -> Vec<String> {
             }
         }
     }
-    broken.extend(offer_rate::too_many(step, ghost));
-    broken.extend(callback::too_early(step, ghost));
-    broken.extend(reoffer_backoff::too_soon(step, ghost));
+    broken.extend(offer_rate::too_many(step, history));
+    broken.extend(callback::too_early(step, history));
+    broken.extend(reoffer_backoff::too_soon(step, history));
     for (c, offer) in facts::offers_made(step) {
         let Some(agent) = view.agents.get(&offer.agent) else {
             broken.push(format!("{} was made to {}, who does not exist", offer.id, offer.agent));
@@ -77,7 +77,7 @@ fn check(step: &Step<'_>, ghost: &Ghost) -> Vec<String> {
                 facts::wanted(c)
             ));
         }
-        if ghost.offers_seen.contains(&offer.id) {
+        if history.offers_seen.contains(&offer.id) {
             broken.push(format!("{} was used before", offer.id));
         }
     }

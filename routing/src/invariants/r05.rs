@@ -1,6 +1,6 @@
 //! busy and reserved are derived: what agents and queues show is what the conversations say.
 
-use super::{Ghost, Promise, SOURCE, Step, callback};
+use super::{DomainHistory, Promise, SOURCE, Step, callback};
 use crate::AgentId;
 use crate::event::Place;
 use crate::view::{AgentView, ConversationView, DomainView, QueueView, Stage};
@@ -14,7 +14,7 @@ pub const PROMISE: Promise = Promise {
     check,
 };
 
-fn check(step: &Step<'_>, _: &Ghost) -> Vec<String> {
+fn check(step: &Step<'_>, _: &DomainHistory) -> Vec<String> {
     let view = step.after;
     let mut broken = Vec::new();
     for agent in step.agents() {

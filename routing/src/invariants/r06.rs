@@ -1,6 +1,6 @@
 //! terminal is final.
 
-use super::{Ghost, Promise, SOURCE, Step};
+use super::{DomainHistory, Promise, SOURCE, Step};
 use crate::event::Subject;
 
 /// The promise with its check.
@@ -12,10 +12,10 @@ pub const PROMISE: Promise = Promise {
     check,
 };
 
-fn check(step: &Step<'_>, ghost: &Ghost) -> Vec<String> {
+fn check(step: &Step<'_>, history: &DomainHistory) -> Vec<String> {
     let mut broken = Vec::new();
     for c in step.conversations() {
-        if let Some(last) = ghost.ended.get(&c.id)
+        if let Some(last) = history.ended.get(&c.id)
             && c.stage != *last
         {
             broken.push(format!("{} had ended as {last:?} and is {}", c.id, c.stage.name()));
@@ -23,7 +23,7 @@ fn check(step: &Step<'_>, ghost: &Ghost) -> Vec<String> {
     }
     for event in step.events {
         if let Subject::Conversation(id) = event.kind.subject(event.domain)
-            && ghost.ended.contains_key(&id)
+            && history.ended.contains_key(&id)
         {
             broken.push(format!("{id} had ended, and then {:?}", event.kind));
         }

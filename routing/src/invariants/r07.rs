@@ -1,6 +1,6 @@
 //! ending or moving a conversation releases everything in the same entry.
 
-use super::{Ghost, Promise, SOURCE, Step, consult};
+use super::{DomainHistory, Promise, SOURCE, Step, consult};
 use crate::EventKind;
 
 /// The promise with its check.
@@ -12,7 +12,7 @@ pub const PROMISE: Promise = Promise {
     check,
 };
 
-fn check(step: &Step<'_>, ghost: &Ghost) -> Vec<String> {
+fn check(step: &Step<'_>, history: &DomainHistory) -> Vec<String> {
     let mut broken = Vec::new();
     let ended_now: Vec<_> = step
         .events
@@ -26,7 +26,7 @@ fn check(step: &Step<'_>, ghost: &Ghost) -> Vec<String> {
         for offer in &agent.offers {
             let over =
                 step.after.conversations.get(&offer.conversation).is_none_or(|c| c.stage.is_terminal());
-            if over || ended_now.contains(&offer.id) || ghost.offers_ended.contains(&offer.id) {
+            if over || ended_now.contains(&offer.id) || history.offers_ended.contains(&offer.id) {
                 broken.push(format!(
                     "{} of {} is over and still at {}",
                     offer.id, offer.conversation, agent.id

@@ -1,6 +1,6 @@
 //! work conservation: no available eligible agent with room while a conversation waits, room held for a bounded time excepted.
 
-use super::{Ghost, Promise, SOURCE, Step, facts, offer_rate, presence};
+use super::{DomainHistory, Promise, SOURCE, Step, facts, offer_rate, presence};
 use crate::Span;
 use crate::domain::HELD_LONGER;
 
@@ -13,25 +13,25 @@ pub const PROMISE: Promise = Promise {
     check,
 };
 
-fn check(step: &Step<'_>, ghost: &Ghost) -> Vec<String> {
+fn check(step: &Step<'_>, history: &DomainHistory) -> Vec<String> {
     let view = step.after;
-    let mut broken = presence::sent_away(step, ghost);
+    let mut broken = presence::sent_away(step, history);
     for agent in view.agents.values() {
         let Some((held, until)) = agent.held_for else { continue };
-        let since = ghost.holds.get(&(agent.id, held)).copied().unwrap_or(view.now);
+        let since = history.holds.get(&(agent.id, held)).copied().unwrap_or(view.now);
         // What the first time was not enough for has longer ones.
-        let longest = Span(ghost.hold_max.max(view.summary.settings.hold_max).0 * HELD_LONGER);
-        if until > since + longest && !ghost.holds.contains_key(&(agent.id, held)) {
+        let longest = Span(history.hold_max.max(view.summary.settings.hold_max).0 * HELD_LONGER);
+        if until > since + longest && !history.holds.contains_key(&(agent.id, held)) {
             broken.push(format!("{} holds room for {held} until {until:?}, from {since:?}", agent.id));
         }
         if !view.conversations.get(&held).is_some_and(facts::waits) {
             broken.push(format!("{} holds room for {held}, which does not wait", agent.id));
         }
     }
-    if !facts::settled(step, ghost) {
+    if !facts::settled(step, history) {
         return broken;
     }
-    broken.extend(offer_rate::unduly(step, ghost));
+    broken.extend(offer_rate::unduly(step, history));
     for c in facts::waiting(view) {
         let room = match step.touched {
             // An agent that did not change and a conversation that did not are no closer than before.

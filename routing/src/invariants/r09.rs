@@ -1,6 +1,6 @@
 //! no conversation is offered while a better-ranked one that fits the same agent waits.
 
-use super::{Ghost, Promise, SOURCE, Step, facts};
+use super::{DomainHistory, Promise, SOURCE, Step, facts};
 use crate::view::OfferView;
 
 /// The promise with its check.
@@ -12,9 +12,9 @@ pub const PROMISE: Promise = Promise {
     check,
 };
 
-fn check(step: &Step<'_>, ghost: &Ghost) -> Vec<String> {
+fn check(step: &Step<'_>, history: &DomainHistory) -> Vec<String> {
     let view = step.after;
-    if !facts::settled(step, ghost) {
+    if !facts::settled(step, history) {
         return Vec::new();
     }
     let made: Vec<_> =
@@ -54,7 +54,7 @@ mod tests {
     use super::*;
     use crate::offer_rate::Pace;
     use crate::settings::DomainSetting;
-    use crate::table_testing::Scene;
+    use crate::table_testing::Fixture;
     use crate::testing::{DOMAIN, supervisor};
     use crate::{Channel, ChannelSet, Command, Points, Span, feature_level};
 
@@ -62,7 +62,7 @@ mod tests {
     /// letter, which can be interrupted; with the letter it has as many offers as the pace allows, and holds nothing.
     #[test]
     fn what_was_held_back_until_the_pace_was_reached_is_not_passed_over() {
-        let mut s = Scene::new();
+        let mut s = Fixture::new();
         s.world.ok(Command::SetLevel { level: feature_level::RELEASED });
         let channels = ChannelSet::default().with(Channel::Email);
         s.world.ok(DomainSetting::Interruptible(channels).set(supervisor()));
@@ -95,7 +95,7 @@ mod tests {
         let look = |before: &_, after: &_| {
             let step =
                 Step { before: Some(before), entry: &entry, outcome: &outcome, after, events, touched: None };
-            check(&step, &Ghost::default())
+            check(&step, &DomainHistory::default())
         };
         assert_eq!(look(&before, &after), [""; 0]);
 

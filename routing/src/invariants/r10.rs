@@ -3,7 +3,7 @@
 //! It is the age that is kept, and with it the place in line: whatever a conversation asks for gives way, its
 //! arrival stays (and its priority, which is R-3).
 
-use super::{Ghost, Promise, SOURCE, Step, callback};
+use super::{DomainHistory, Promise, SOURCE, Step, callback};
 
 /// The promise with its check.
 pub const PROMISE: Promise = Promise {
@@ -14,11 +14,11 @@ pub const PROMISE: Promise = Promise {
     check,
 };
 
-fn check(step: &Step<'_>, ghost: &Ghost) -> Vec<String> {
+fn check(step: &Step<'_>, history: &DomainHistory) -> Vec<String> {
     let aged = step.conversations().filter_map(|c| {
-        let arrived = ghost.arrived.get(&c.id)?;
+        let arrived = history.arrived.get(&c.id)?;
         (*arrived != c.arrived_at)
             .then(|| format!("{} arrived at {arrived:?} and now counts from {:?}", c.id, c.arrived_at))
     });
-    aged.chain(callback::resumed(step, ghost)).collect()
+    aged.chain(callback::resumed(step, history)).collect()
 }

@@ -1,7 +1,7 @@
 //! bounded wait: under aging nobody who arrived later than (its arrival + their credit - its credit) is offered to an agent who could take it first.
 
 use super::facts;
-use super::{Ghost, Promise, SOURCE, Step};
+use super::{DomainHistory, Promise, SOURCE, Step};
 use crate::settings::RankPolicy;
 use crate::view::{AgentView, ConversationView, OfferView};
 
@@ -14,15 +14,15 @@ pub const PROMISE: Promise = Promise {
     check,
 };
 
-fn check(step: &Step<'_>, ghost: &Ghost) -> Vec<String> {
+fn check(step: &Step<'_>, history: &DomainHistory) -> Vec<String> {
     let view = step.after;
     let RankPolicy::Aging { credits } = &view.summary.settings.rank else { return Vec::new() };
-    if !facts::settled(step, ghost) {
+    if !facts::settled(step, history) {
         return Vec::new();
     }
     // Arrivals as the checker saw them, so that an age lost by the engine does not excuse it.
     let score = |c: &ConversationView| {
-        let arrived = ghost.arrived.get(&c.id).unwrap_or(&c.arrived_at);
+        let arrived = history.arrived.get(&c.id).unwrap_or(&c.arrived_at);
         let credit =
             credits.iter().find(|(priority, _)| *priority == c.priority).map_or(0, |(_, span)| span.0);
         i128::from(arrived.0) - i128::from(credit)

@@ -1,7 +1,7 @@
 //! exclusions expire.
 
 use super::facts;
-use super::{Ghost, Promise, SOURCE, Step, consult};
+use super::{DomainHistory, Promise, SOURCE, Step, consult};
 use crate::view::DomainSummary;
 use crate::{EventKind, Span};
 
@@ -14,9 +14,9 @@ pub const PROMISE: Promise = Promise {
     check,
 };
 
-fn check(step: &Step<'_>, ghost: &Ghost) -> Vec<String> {
+fn check(step: &Step<'_>, history: &DomainHistory) -> Vec<String> {
     let view = step.after;
-    let settled = facts::settled(step, ghost);
+    let settled = facts::settled(step, history);
     let old = step.before.map_or(&view.summary, |before| &before.summary);
     let longest = excludes_at_most(old).max(excludes_at_most(&view.summary));
     let mut broken = Vec::new();

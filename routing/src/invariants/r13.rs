@@ -1,6 +1,6 @@
 //! what was acknowledged ends in exactly one terminal state.
 
-use super::{Ghost, Promise, SOURCE, Step};
+use super::{DomainHistory, Promise, SOURCE, Step};
 use crate::{ConversationId, EventKind};
 use std::collections::BTreeSet;
 
@@ -13,26 +13,26 @@ pub const PROMISE: Promise = Promise {
     check,
 };
 
-fn check(step: &Step<'_>, ghost: &Ghost) -> Vec<String> {
+fn check(step: &Step<'_>, history: &DomainHistory) -> Vec<String> {
     let mut broken = Vec::new();
     let mut ended = BTreeSet::new();
     for event in step.events {
         if let EventKind::Ended { conversation, .. } = &event.kind
-            && (ghost.ended.contains_key(conversation) || !ended.insert(*conversation))
+            && (history.ended.contains_key(conversation) || !ended.insert(*conversation))
         {
             broken.push(format!("{conversation} ended twice"));
         }
     }
-    let over = |id: &ConversationId| ghost.ended.contains_key(id) || ended.contains(id);
+    let over = |id: &ConversationId| history.ended.contains_key(id) || ended.contains(id);
     let gone = |id: &&ConversationId| !step.after.conversations.contains_key(id) && !over(id);
     let lost: Vec<_> = match step.touched {
-        None => ghost.live.iter().filter(gone).collect(),
+        None => history.live.iter().filter(gone).collect(),
         Some(touched) => {
-            touched.conversations.iter().filter(|id| ghost.live.contains(id)).filter(gone).collect()
+            touched.conversations.iter().filter(|id| history.live.contains(id)).filter(gone).collect()
         }
     };
     broken.extend(lost.into_iter().map(|id| format!("{id} is gone and never ended")));
-    for c in step.conversations().filter(|c| ghost.arrived.contains_key(&c.id)) {
+    for c in step.conversations().filter(|c| history.arrived.contains_key(&c.id)) {
         if c.stage.is_terminal() != over(&c.id) {
             broken.push(format!("{} is over without an event, or lives after one", c.id));
         }

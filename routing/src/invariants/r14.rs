@@ -1,6 +1,6 @@
 //! same log, same decisions, on every replica and in every replay.
 
-use super::{Ghost, Promise, SOURCE, Step};
+use super::{DomainHistory, Promise, SOURCE, Step};
 use crate::{Effects, Entry, Event, Outcome, Shard};
 
 /// The promise with its check.
@@ -15,7 +15,7 @@ pub const PROMISE: Promise = Promise {
     check,
 };
 
-fn check(step: &Step<'_>, _: &Ghost) -> Vec<String> {
+fn check(step: &Step<'_>, _: &DomainHistory) -> Vec<String> {
     match step.before {
         Some(before) if step.after.now < before.now => {
             vec![format!("log time went back from {:?} to {:?}", before.now, step.after.now)]

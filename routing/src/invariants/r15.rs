@@ -1,6 +1,6 @@
 //! a domain's events carry a dense sequence of their own, and each entity's version only grows, by one with each event about it.
 
-use super::{Ghost, Promise, SOURCE, Step};
+use super::{DomainHistory, Promise, SOURCE, Step};
 use crate::event::Subject;
 use crate::{Sequence, Version};
 use std::collections::BTreeMap;
@@ -14,7 +14,7 @@ pub const PROMISE: Promise = Promise {
     check,
 };
 
-fn check(step: &Step<'_>, ghost: &Ghost) -> Vec<String> {
+fn check(step: &Step<'_>, history: &DomainHistory) -> Vec<String> {
     let mut broken = Vec::new();
     let mut sequence = step.before.map_or(Sequence(0), |before| before.summary.sequence);
     let mut versions = BTreeMap::new();
@@ -31,7 +31,7 @@ fn check(step: &Step<'_>, ghost: &Ghost) -> Vec<String> {
         sequence = event.sequence;
         let subject = event.kind.subject(event.domain);
         let last =
-            versions.get(&subject).or_else(|| ghost.versions.get(&subject)).copied().unwrap_or_default();
+            versions.get(&subject).or_else(|| history.versions.get(&subject)).copied().unwrap_or_default();
         if event.version != Version(last.0 + 1) {
             broken.push(format!("{subject} went from {last:?} to {:?}", event.version));
         }
@@ -45,7 +45,7 @@ fn check(step: &Step<'_>, ghost: &Ghost) -> Vec<String> {
     }
     let mut shown = |subject: Subject, version: Version| {
         let last =
-            versions.get(&subject).or_else(|| ghost.versions.get(&subject)).copied().unwrap_or_default();
+            versions.get(&subject).or_else(|| history.versions.get(&subject)).copied().unwrap_or_default();
         if version != last {
             broken.push(format!("{subject} shows {version:?}, its events say {last:?}"));
         }

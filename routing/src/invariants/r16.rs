@@ -1,7 +1,7 @@
 //! a retried request id changes nothing and gets the first answer, refusals included, within its window.
 
 use super::facts;
-use super::{Ghost, Promise, SOURCE, Step};
+use super::{DomainHistory, Promise, SOURCE, Step};
 use crate::Rejected;
 
 /// The promise with its check.
@@ -13,7 +13,7 @@ pub const PROMISE: Promise = Promise {
     check,
 };
 
-fn check(step: &Step<'_>, ghost: &Ghost) -> Vec<String> {
+fn check(step: &Step<'_>, history: &DomainHistory) -> Vec<String> {
     let request = &step.entry.request;
     let (Some(id), Some(before)) = (request.id, step.before) else { return Vec::new() };
     if request.domain != step.after.summary.id || before.summary.quarantined.is_some() {
@@ -21,12 +21,12 @@ fn check(step: &Step<'_>, ghost: &Ghost) -> Vec<String> {
     }
     let mut broken = Vec::new();
     let refused = matches!(step.outcome, Err(Rejected::RequestTooOld { .. }));
-    let is_over = ghost.ages.is_over(id, step.entry.wall_ms, ghost.window_us);
-    let may_be_over = ghost.ages.may_be_over(id, step.entry.wall_ms, ghost.window_us);
-    if let Some((first, answer, _)) = ghost.answers.get(&id).filter(|_| !ghost.ages.is_lost(id)) {
+    let is_over = history.ages.is_over(id, step.entry.wall_ms, history.window_us);
+    let may_be_over = history.ages.may_be_over(id, step.entry.wall_ms, history.window_us);
+    if let Some((first, answer, _)) = history.answers.get(&id).filter(|_| !history.ages.is_lost(id)) {
         // Out of its window it may be refused, but never carried out again.
-        let refusable = ghost.remembered(id, step.after.now).is_none()
-            && (may_be_over || ghost.ages.may_be_forgotten(id));
+        let refusable = history.remembered(id, step.after.now).is_none()
+            && (may_be_over || history.ages.may_be_forgotten(id));
         let right = if first.content() == request.content() {
             step.outcome == answer
         } else {
@@ -35,15 +35,15 @@ fn check(step: &Step<'_>, ghost: &Ghost) -> Vec<String> {
         if !(right || refused && refusable) {
             broken.push(format!("{id:?} was answered {answer:?}, and again {:?}", step.outcome));
         }
-    } else if is_over && !refused && !ghost.ages.is_lost(id) {
+    } else if is_over && !refused && !history.ages.is_lost(id) {
         broken.push(format!("{id:?} is older than the window and got {:?}", step.outcome));
-    } else if refused && !may_be_over && !ghost.ages.may_be_forgotten(id) {
+    } else if refused && !may_be_over && !history.ages.may_be_forgotten(id) {
         broken.push(format!(
             "{id:?} is not older than the window and not among the forgotten: {:?}",
             step.outcome
         ));
     }
-    if facts::is_repeat(step, ghost) && (!step.events.is_empty() || !step.is_unchanged()) {
+    if facts::is_repeat(step, history) && (!step.events.is_empty() || !step.is_unchanged()) {
         broken.push(format!("{id:?} came again and changed something: {:?}", step.events));
     }
     broken

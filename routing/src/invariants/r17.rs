@@ -4,7 +4,7 @@
 //! only from its way, and what comes from another domain comes once. That both domains say the same
 //! is looked at from outside, where both are seen (simulator).
 
-use super::{Ghost, Promise, SOURCE, Step};
+use super::{DomainHistory, Promise, SOURCE, Step};
 use crate::Command;
 use crate::event::{Ending, EventKind};
 use crate::view::Stage;
@@ -18,7 +18,7 @@ pub const PROMISE: Promise = Promise {
     check,
 };
 
-fn check(step: &Step<'_>, ghost: &Ghost) -> Vec<String> {
+fn check(step: &Step<'_>, history: &DomainHistory) -> Vec<String> {
     let mut broken = Vec::new();
     for c in step.conversations() {
         if (c.stage == Stage::Transferring) != c.departure.is_some() {
@@ -44,7 +44,7 @@ fn check(step: &Step<'_>, ghost: &Ghost) -> Vec<String> {
                     }
                     _ => None,
                 });
-                if let Some(first) = earlier.or_else(|| ghost.landed.get(&(*from, *hop))) {
+                if let Some(first) = earlier.or_else(|| history.landed.get(&(*from, *hop))) {
                     broken.push(format!("{from} came as {first}, and again as {conversation}"));
                 }
             }

@@ -4,7 +4,7 @@
 //! active step runs, if the step has an end, and no other clock does. Steps follow one another, each told;
 //! only a transfer, a rule that moves it, or a change of the criteria begins with the first one again.
 
-use super::{Ghost, Promise, SOURCE, Step, consult, facts, hours, presence, waiting_rules, waits};
+use super::{DomainHistory, Promise, SOURCE, Step, consult, facts, hours, presence, waiting_rules, waits};
 use crate::command::TransferTarget;
 use crate::event::{EventKind, Place};
 use crate::policy::Action;
@@ -19,7 +19,7 @@ pub const PROMISE: Promise = Promise {
     check,
 };
 
-fn check(step: &Step<'_>, ghost: &Ghost) -> Vec<String> {
+fn check(step: &Step<'_>, history: &DomainHistory) -> Vec<String> {
     let view = step.after;
     let mut broken = Vec::new();
     for c in step.conversations() {
@@ -50,10 +50,10 @@ fn check(step: &Step<'_>, ghost: &Ghost) -> Vec<String> {
     }
     broken.extend(step.conversations().filter_map(clock));
     broken.extend(step.conversations().filter_map(|c| passed(step, c)));
-    broken.extend(waiting_rules::check(step, ghost));
+    broken.extend(waiting_rules::check(step, history));
     broken.extend(waits::ended_while_closed(step));
     broken.extend(consult::left_alone(step));
-    if !facts::settled(step, ghost) {
+    if !facts::settled(step, history) {
         return broken;
     }
     broken.extend(hours::late(step));
@@ -132,12 +132,12 @@ mod tests {
     use super::*;
     use crate::Command;
     use crate::command::{By, Decline, TransferFallback};
-    use crate::table_testing::{Scene, names};
+    use crate::table_testing::{Fixture, names};
     use crate::testing::DOMAIN;
 
     /// A conversation of a queue that is deleted while a supervisor's transfer holds it out to an agent.
-    fn held_out() -> Scene {
-        let mut s = Scene::new();
+    fn held_out() -> Fixture {
+        let mut s = Fixture::new();
         s.waiting();
         let target = TransferTarget::Agent(s.b.agent);
         let by = By::Supervisor("s".to_owned());
@@ -153,8 +153,8 @@ mod tests {
     }
 
     /// The same where the conversation names the agent.
-    fn named() -> Scene {
-        let mut s = Scene::new();
+    fn named() -> Fixture {
+        let mut s = Fixture::new();
         s.raised();
         s.ready(s.b);
         s.id = s.asking(vec![names(&[s.b], 100)]);
@@ -169,7 +169,7 @@ mod tests {
         deleted_under(named());
     }
 
-    fn deleted_under(mut s: Scene) {
+    fn deleted_under(mut s: Fixture) {
         let before = s.world.shard.view(DOMAIN).expect("made");
         let entry = s.world.entry(DOMAIN, Command::DeleteQueue { queue: s.queue }, None);
         s.world.effects.clear();
@@ -185,7 +185,7 @@ mod tests {
                 events,
                 touched: None,
             };
-            check(&step, &Ghost::default())
+            check(&step, &DomainHistory::default())
         };
         assert_eq!(after.conversations[&s.id].stage, Stage::Offered(Place::Queues(Vec::new())));
         assert_eq!(look(&after), [""; 0]);
@@ -196,7 +196,7 @@ mod tests {
 
     #[test]
     fn when_that_offer_fails_it_ends() {
-        type Fail = fn(&Scene) -> Option<Command>;
+        type Fail = fn(&Fixture) -> Option<Command>;
         let fails: [(&str, Fail); 3] = [
             ("rejected", |s| {
                 let offer = s.world.offer_of(s.id)?.0;
@@ -205,11 +205,11 @@ mod tests {
             ("timed out", |_| None),
             ("the agent is gone", |s| Some(Command::LogOut { agent: s.b.agent, by: By::System })),
         ];
-        let scenes: [fn() -> Scene; 2] = [held_out, named];
-        for (what, fail, scene) in
-            fails.iter().flat_map(|(what, fail)| scenes.map(|scene| (what, fail, scene)))
+        let fixtures: [fn() -> Fixture; 2] = [held_out, named];
+        for (what, fail, fixture) in
+            fails.iter().flat_map(|(what, fail)| fixtures.map(|fixture| (what, fail, fixture)))
         {
-            let mut s = scene();
+            let mut s = fixture();
             s.world.ok(Command::DeleteQueue { queue: s.queue });
             match fail(&s) {
                 Some(command) => drop(s.world.ok(command)),
@@ -220,8 +220,8 @@ mod tests {
             }
             assert_eq!(s.stage(), "closed", "{what}");
         }
-        for scene in scenes {
-            let mut s = scene();
+        for fixture in fixtures {
+            let mut s = fixture();
             s.world.ok(Command::DeleteQueue { queue: s.queue });
             s.world.accept(s.id);
             assert_eq!(s.stage(), "assigned");

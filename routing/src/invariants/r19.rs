@@ -4,7 +4,7 @@
 //! one, no grace runs any more, and none takes work away ("After the grace time held work is kept,
 //! requeued or closed": of an agent that did not come back).
 
-use super::{Ghost, Promise, SOURCE, Step};
+use super::{DomainHistory, Promise, SOURCE, Step};
 use super::{facts, presence};
 use crate::command::{By, Desk};
 use crate::event::{Ending, EventKind, Requeued};
@@ -20,11 +20,11 @@ pub const PROMISE: Promise = Promise {
     check,
 };
 
-fn check(step: &Step<'_>, ghost: &Ghost) -> Vec<String> {
-    let mut broken = acted(step, ghost);
+fn check(step: &Step<'_>, history: &DomainHistory) -> Vec<String> {
+    let mut broken = acted(step, history);
     broken.extend(grace_acted(step));
-    broken.extend(presence::left(step, ghost));
-    broken.extend(step.conversations().filter_map(|c| grace_runs(step, ghost, c)));
+    broken.extend(presence::left(step, history));
+    broken.extend(step.conversations().filter_map(|c| grace_runs(step, history, c)));
     broken
 }
 
@@ -47,9 +47,9 @@ fn grace_acted(step: &Step<'_>) -> impl Iterator<Item = String> {
 }
 
 /// Work of an agent with a live lease that something is to end before its own time is over.
-fn grace_runs(step: &Step<'_>, ghost: &Ghost, c: &ConversationView) -> Option<String> {
+fn grace_runs(step: &Step<'_>, history: &DomainHistory, c: &ConversationView) -> Option<String> {
     let owner = step.after.agents.get(&c.stage.owner()?).filter(|owner| owner.lease == Lease::Live)?;
-    let own = facts::work_ends(step, ghost, c.id)?;
+    let own = facts::work_ends(step, history, c.id)?;
     let offer = c.offer.as_ref().map(|offer| offer.deadline);
     let first = own.into_iter().chain(offer).min();
     (c.deadline != first).then(|| {
@@ -60,11 +60,11 @@ fn grace_runs(step: &Step<'_>, ghost: &Ghost, c: &ConversationView) -> Option<St
     })
 }
 
-fn acted(step: &Step<'_>, ghost: &Ghost) -> Vec<String> {
+fn acted(step: &Step<'_>, history: &DomainHistory) -> Vec<String> {
     let Some(before) = step.before else { return Vec::new() };
     if step.entry.request.domain != before.summary.id
         || step.outcome.is_err()
-        || facts::is_repeat(step, ghost)
+        || facts::is_repeat(step, history)
     {
         return Vec::new();
     }

@@ -1,6 +1,6 @@
 //! nothing crosses accounts, and one domain's load or fault bounds its own service only.
 
-use super::{Ghost, Promise, SOURCE, Step};
+use super::{DomainHistory, Promise, SOURCE, Step};
 use crate::DomainId;
 use crate::event::Subject;
 use std::fmt;
@@ -14,7 +14,7 @@ pub const PROMISE: Promise = Promise {
     check,
 };
 
-fn check(step: &Step<'_>, _: &Ghost) -> Vec<String> {
+fn check(step: &Step<'_>, _: &DomainHistory) -> Vec<String> {
     let view = step.after;
     let domain = view.summary.id;
     let mut broken = Vec::new();

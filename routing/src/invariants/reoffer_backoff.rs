@@ -1,6 +1,6 @@
 //! Who declined or missed a conversation is left alone with it for a time, even if nobody else is left: a part of R-4.
 
-use super::{Ghost, Step};
+use super::{DomainHistory, Step};
 use crate::command::TransferTarget;
 use crate::event::{Event, EventKind, OfferEnd};
 use crate::settings::limits::EXCLUSIONS_PER_CONVERSATION_MAX;
@@ -12,7 +12,7 @@ type Refused = BTreeMap<AgentId, (u32, LogTime)>;
 
 /// What was told of refusals.
 #[derive(Debug, Clone, Default)]
-pub struct Told(BTreeMap<ConversationId, Refused>);
+pub struct Recorded(BTreeMap<ConversationId, Refused>);
 
 /// The conversation of which all refusals are forgotten by an event.
 fn begins_anew(event: &Event) -> Option<ConversationId> {
@@ -27,7 +27,7 @@ fn begins_anew(event: &Event) -> Option<ConversationId> {
     }
 }
 
-impl Told {
+impl Recorded {
     /// Takes the events of an entry in.
     pub(super) fn take(&mut self, step: &Step<'_>) {
         for event in step.events {
@@ -70,7 +70,7 @@ impl Told {
 }
 
 /// Offers of this entry that somebody was routed to too soon after declining or missing the conversation.
-pub(super) fn too_soon(step: &Step<'_>, ghost: &Ghost) -> Vec<String> {
+pub(super) fn too_soon(step: &Step<'_>, history: &DomainHistory) -> Vec<String> {
     let mut anew = Vec::new();
     let mut broken = Vec::new();
     for event in step.events {
@@ -79,7 +79,7 @@ pub(super) fn too_soon(step: &Step<'_>, ghost: &Ghost) -> Vec<String> {
         if picked.way.is_by_hand() || anew.contains(&offered.conversation) {
             continue;
         }
-        let refused = ghost.refusals.0.get(&offered.conversation);
+        let refused = history.refusals.0.get(&offered.conversation);
         let known = refused.and_then(|refused| refused.get(&offered.agent));
         if let Some((times, not_before)) = known.filter(|(_, not_before)| *not_before > event.at) {
             broken.push(format!(

@@ -1,21 +1,21 @@
 //! What R-18 asks of policies: rules are decided in their time, and carried out when they are to be.
 
-use super::{Ghost, Step, callback, facts};
+use super::{DomainHistory, Step, callback, facts};
 use crate::EventKind;
 use crate::event::Place;
 use crate::policy::{Action, Policy, Rule};
 use crate::view::{ConversationView, Stage};
 
 /// What is wrong with how conversations stand under policies.
-pub(super) fn check(step: &Step<'_>, ghost: &Ghost) -> Vec<String> {
-    let standing = step.conversations().filter_map(|c| stands(step, ghost, c));
+pub(super) fn check(step: &Step<'_>, history: &DomainHistory) -> Vec<String> {
+    let standing = step.conversations().filter_map(|c| stands(step, history, c));
     let begun = step.conversations().filter_map(|c| begins(step, c));
-    standing.chain(begun).chain(applied(step, ghost)).collect()
+    standing.chain(begun).chain(applied(step, history)).collect()
 }
 
 fn version<'a>(
     step: &'a Step<'_>,
-    ghost: &'a Ghost,
+    history: &'a DomainHistory,
     queue: crate::QueueId,
     number: u32,
 ) -> Option<&'a Policy> {
@@ -27,11 +27,11 @@ fn version<'a>(
         }
         _ => None,
     });
-    told.or_else(|| ghost.policies.get(&queue)?.get(&number))
+    told.or_else(|| history.policies.get(&queue)?.get(&number))
 }
 
 /// Whether a conversation stands under a policy that it should not, or whose next rule has not its time.
-fn stands(step: &Step<'_>, ghost: &Ghost, c: &ConversationView) -> Option<String> {
+fn stands(step: &Step<'_>, history: &DomainHistory, c: &ConversationView) -> Option<String> {
     let standing = *c.standing.as_deref()?;
     let wrong = |what: &str| Some(format!("{} is {:?} and stands under {standing:?}: {what}", c.id, c.stage));
     if !facts::is_in_queues(c) && c.stage != Stage::Transferring {
@@ -42,7 +42,7 @@ fn stands(step: &Step<'_>, ghost: &Ghost, c: &ConversationView) -> Option<String
         return wrong("that version is gone");
     }
     // What the checker did not see from the beginning it cannot judge.
-    let policy = version(step, ghost, standing.queue, standing.number)?;
+    let policy = version(step, history, standing.queue, standing.number)?;
     let decided = usize::from(standing.decided);
     let ends =
         |rule: &Rule| rule.when.is_empty() && matches!(rule.then, Action::ToInbox | Action::Close { .. });
@@ -77,14 +77,14 @@ fn begins(step: &Step<'_>, c: &ConversationView) -> Option<String> {
 }
 
 /// Rules that were carried out before their time, twice, or otherwise than they say.
-fn applied(step: &Step<'_>, ghost: &Ghost) -> impl Iterator<Item = String> {
+fn applied(step: &Step<'_>, history: &DomainHistory) -> impl Iterator<Item = String> {
     step.events.iter().filter_map(move |event| {
         let EventKind::RuleApplied { conversation, queue, number, rule, action } = &event.kind else {
             return None;
         };
         let wrong =
             |what: &str| Some(format!("rule {rule} of {queue} was applied to {conversation}: {what}"));
-        let policy = version(step, ghost, *queue, *number)?;
+        let policy = version(step, history, *queue, *number)?;
         let Some(says) = usize::from(*rule).checked_sub(1).and_then(|at| policy.rules.get(at)) else {
             return wrong("there is no such rule");
         };

@@ -1,6 +1,6 @@
 //! The agent for a conversation: paths in the pick orders of its queues.
 
-use super::proficient::Standing;
+use super::proficient::ProficiencyRank;
 use crate::domain::skills::{Level, mask};
 use crate::domain::sort_keys::{HoldKey, Open, PickKey, RankKey};
 use crate::domain::{AgentNo, ConvNo, Conversation, Cx, Domain, PlaceKind, Queue, QueueNo};
@@ -31,7 +31,7 @@ pub(super) enum How {
     /// In a queue, with so many of the preferred skills and the highest levels of all that was asked for, in all.
     Proficient {
         queue: QueueNo,
-        standing: Standing,
+        standing: ProficiencyRank,
         preferred: usize,
     },
     /// In a queue, among those who hold their room.

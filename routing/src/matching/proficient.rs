@@ -16,7 +16,7 @@ use std::cmp::Reverse;
 
 /// Where an agent stands for a conversation, smallest first.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) struct Standing {
+pub(super) struct ProficiencyRank {
     /// Levels of what is asked for, in all.
     pub(super) total: Reverse<u32>,
     pub(super) place: PickKey,
@@ -26,13 +26,13 @@ pub(super) struct Standing {
 #[derive(Debug, Default)]
 pub(super) struct Met {
     /// Who could have it.
-    pub(super) could: Vec<Standing>,
+    pub(super) could: Vec<ProficiencyRank>,
     /// Who has room and the skills, but is excluded, or lacks a level.
-    pub(super) could_not: Vec<Standing>,
+    pub(super) could_not: Vec<ProficiencyRank>,
 }
 
 impl Met {
-    fn note(&mut self, standing: Standing, could: bool) {
+    fn note(&mut self, standing: ProficiencyRank, could: bool) {
         let list = if could { &mut self.could } else { &mut self.could_not };
         if let Err(at) = list.binary_search(&standing) {
             list.insert(at, standing);
@@ -79,7 +79,7 @@ impl Search<'_> {
             let Some(next) = next else { break };
             reader.at = Some(next);
             if let Some(total) = self.total(next.place.agent, &asked) {
-                let standing = Standing { total: Reverse(total), place: next.place };
+                let standing = ProficiencyRank { total: Reverse(total), place: next.place };
                 met.note(standing, self.may(next.place.agent, skills));
             }
         }

@@ -5,32 +5,32 @@ use crate::criteria::Skill;
 use crate::selection_reason::{Candidate, Order, Picked, Way};
 use crate::settings::limits::PULLS_MAX;
 use crate::settings::{PickPolicy, QueueSettings};
-use crate::table_testing::{Scene, prefers, requires};
+use crate::table_testing::{Fixture, prefers, requires};
 use crate::testing::through_bytes;
 use crate::view::Gate;
 use crate::{Command, LogTime, Rejected, feature_level};
 
-fn scene() -> Scene {
-    let mut s = Scene::new();
+fn fixture() -> Fixture {
+    let mut s = Fixture::new();
     s.world.ok(Command::SetLevel { level: feature_level::RELEASED });
     change(&mut s, PickPolicy::MostProficient);
     s
 }
 
-fn change(s: &mut Scene, pick: PickPolicy) {
+fn change(s: &mut Fixture, pick: PickPolicy) {
     let queue = s.queue;
     let settings = QueueSettings { pick, ..s.world.shard.queue(queue).expect("made").settings };
     s.world.ok(Command::UpdateQueue { queue, settings });
 }
 
 /// Of the only offer in the events of the last command: to whom, and why.
-fn last(s: &Scene) -> (crate::AgentId, Picked) {
+fn last(s: &Fixture) -> (crate::AgentId, Picked) {
     let made: Vec<_> = s.world.effects.events.iter().filter_map(|event| event.kind.offered()).collect();
     let [(offered, Some(picked))] = made[..] else { panic!("{made:?}") };
     (offered.agent, picked.clone())
 }
 
-fn another(s: &mut Scene, can: &[(&str, u8)]) -> Desk {
+fn another(s: &mut Fixture, can: &[(&str, u8)]) -> Desk {
     let agent = s.world.agent(&[s.queue]);
     let desk = s.world.desk(agent);
     s.can(desk, can);
@@ -40,7 +40,7 @@ fn another(s: &mut Scene, can: &[(&str, u8)]) -> Desk {
 /// One worked example: docs/integrate/skills.md goes through it with the same numbers.
 #[test]
 fn the_one_who_knows_most_of_it() {
-    let mut s = scene();
+    let mut s = fixture();
     let (lola, pau) = (s.a, s.b);
     s.can(lola, &[("es", 90), ("billing", 40)]);
     s.can(pau, &[("es", 60), ("billing", 80)]);
@@ -82,7 +82,7 @@ fn the_one_who_knows_most_of_it() {
 
 #[test]
 fn what_is_required_comes_first_and_without_skills_it_is_the_longest_idle() {
-    let mut s = scene();
+    let mut s = fixture();
     s.can(s.a, &[("es", 100), ("billing", 20)]);
     s.can(s.b, &[("es", 10), ("billing", 60)]);
     for desk in [s.b, s.a] {
@@ -112,10 +112,10 @@ fn what_is_required_comes_first_and_without_skills_it_is_the_longest_idle() {
 
 #[test]
 fn what_somebody_learns_counts_at_once_and_so_does_another_order() {
-    let mut s = scene();
+    let mut s = fixture();
     s.can(s.a, &[("es", 50)]);
     s.can(s.b, &[("es", 40)]);
-    let picks = |s: &mut Scene| {
+    let picks = |s: &mut Fixture| {
         let id = s.asking(vec![requires(&[("es", 1)], 0)]);
         let to = s.rings(id);
         s.world.ok(Command::Abandon { conversation: id });
@@ -142,7 +142,7 @@ fn what_somebody_learns_counts_at_once_and_so_does_another_order() {
 /// When the best one met has as much as anybody unmet could have, somebody unmet may have as much and be idle for longer.
 #[test]
 fn who_is_as_good_and_idle_for_longer_is_found_behind_others() {
-    let mut s = scene();
+    let mut s = fixture();
     let early = another(&mut s, &[("es", 80), ("fr", 1)]);
     let other = another(&mut s, &[("es", 1), ("fr", 70)]);
     let longer = another(&mut s, &[("es", 80), ("fr", 70)]);
@@ -161,7 +161,7 @@ fn who_is_as_good_and_idle_for_longer_is_found_behind_others() {
 /// both, and is the best. Nobody met early says so: the search ends all the same, with one of the best it met.
 #[test]
 fn a_search_among_opposites_is_bounded() {
-    let mut s = scene();
+    let mut s = fixture();
     for number in 0..400u32 {
         let few = u8::try_from(number % 40).expect("small") + 1;
         let skills = if number % 2 == 0 { [("es", 100), ("fr", few)] } else { [("es", few), ("fr", 100)] };
@@ -184,7 +184,7 @@ fn a_search_among_opposites_is_bounded() {
 
 #[test]
 fn below_its_level_it_is_refused() {
-    let mut s = Scene::new();
+    let mut s = Fixture::new();
     let at = feature_level::FIRST;
     s.world.ok(Command::SetLevel { level: at });
     let settings = QueueSettings { pick: PickPolicy::MostProficient, ..QueueSettings::default() };

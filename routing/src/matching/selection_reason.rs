@@ -1,7 +1,7 @@
 //! Why the agent that was found is the one: looked up once an offer is made, and kept with its event.
 
 use super::pick_agent::{Found, How, Search};
-use super::proficient::Standing;
+use super::proficient::ProficiencyRank;
 use crate::AgentId;
 use crate::domain::skills::Level;
 use crate::domain::sort_keys::PickKey;
@@ -11,7 +11,7 @@ use crate::view::Gate;
 use std::ops::ControlFlow;
 
 /// Where somebody stands, as it is shown.
-fn levels(standing: Standing) -> Order {
+fn levels(standing: ProficiencyRank) -> Order {
     Order::Proficiency(standing.total.0, standing.place.idle_since())
 }
 

@@ -3,13 +3,13 @@
 use crate::command::{Decline, Desk, TransferFallback, TransferTarget};
 use crate::selection_reason::{Candidate, Order, Picked, Way};
 use crate::settings::{PickPolicy, QueueSettings, RoutingMode};
-use crate::table_testing::{Scene, names, prefers, requires};
+use crate::table_testing::{Fixture, names, prefers, requires};
 use crate::testing::supervisor;
 use crate::view::Gate;
 use crate::{Channel, Command, EventKind, LogTime, Points, Priority, Rejected, feature_level};
 
-fn raised(policy: PickPolicy) -> Scene {
-    let mut s = Scene::new();
+fn raised(policy: PickPolicy) -> Fixture {
+    let mut s = Fixture::new();
     s.world.ok(Command::SetLevel { level: feature_level::RELEASED });
     let queue = s.queue;
     let settings = QueueSettings { pick: policy, ..s.world.shard.queue(queue).expect("made").settings };
@@ -18,13 +18,13 @@ fn raised(policy: PickPolicy) -> Scene {
 }
 
 /// Of the only offer in the events of the last command: to whom, and why.
-fn last(s: &Scene) -> (crate::AgentId, Picked) {
+fn last(s: &Fixture) -> (crate::AgentId, Picked) {
     let made: Vec<_> = s.world.effects.events.iter().filter_map(|event| event.kind.offered()).collect();
     let [(offered, Some(picked))] = made[..] else { panic!("{made:?}") };
     (offered.agent, picked.clone())
 }
 
-fn another(s: &mut Scene) -> Desk {
+fn another(s: &mut Fixture) -> Desk {
     let agent = s.world.agent(&[s.queue]);
     s.world.desk(agent)
 }
@@ -77,7 +77,7 @@ fn why_pau_and_not_lola() {
 
 #[test]
 fn below_its_level_offers_say_nothing_and_the_order_is_refused() {
-    let mut s = Scene::new();
+    let mut s = Fixture::new();
     s.world.ok(Command::SetLevel { level: feature_level::FIRST });
     let (queue, settings) =
         (s.queue, QueueSettings { pick: PickPolicy::LeastFlexible, ..QueueSettings::default() });

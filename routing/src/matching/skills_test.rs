@@ -4,19 +4,19 @@ use crate::command::{Arrival, By, Decline, TransferFallback, TransferTarget};
 use crate::criteria::{Criteria, LAST_AGENT, Step, StepStatus};
 use crate::event::{EventKind, Place};
 use crate::outcome::DoneWhat;
-use crate::table_testing::{Scene, lunch, names, prefers, requires};
+use crate::table_testing::{Fixture, lunch, names, prefers, requires};
 use crate::testing::{DOMAIN, supervisor, through_bytes};
 use crate::view::{Gate, Stage};
 use crate::{Command, ConversationId, LogTime, QueueId, Span, feature_level};
 
-fn raised() -> Scene {
-    let mut s = Scene::new();
+fn raised() -> Fixture {
+    let mut s = Fixture::new();
     s.raised();
     s
 }
 
 /// Both desks with skills, neither available.
-fn skilled(a: &[(&str, u8)], b: &[(&str, u8)]) -> Scene {
+fn skilled(a: &[(&str, u8)], b: &[(&str, u8)]) -> Fixture {
     let mut s = raised();
     s.can(s.a, a);
     s.can(s.b, b);
@@ -28,15 +28,15 @@ fn widening(mut step: Step, queues: &[QueueId]) -> Step {
     step
 }
 
-fn pause(s: &mut Scene, queue: QueueId, paused: bool) {
+fn pause(s: &mut Fixture, queue: QueueId, paused: bool) {
     s.world.ok(Command::PauseQueue { queue, paused, by: supervisor() });
 }
 
-fn queues(s: &Scene) -> Vec<QueueId> {
+fn queues(s: &Fixture) -> Vec<QueueId> {
     s.world.shard.conversation(s.id).expect("known").queues
 }
 
-fn tick_after(s: &mut Scene, seconds: u64) -> Vec<String> {
+fn tick_after(s: &mut Fixture, seconds: u64) -> Vec<String> {
     s.pass(seconds);
     s.world.tick();
     s.world.events()
@@ -63,7 +63,7 @@ fn a_spanish_billing_caller() {
     let began = s.world.time;
     let until = |seconds: u64| Some(LogTime(began + seconds * 1_000_000));
     assert_eq!((s.rings(call), s.seeking().at, s.seeking().until), (None, 0, until(20)));
-    let gate = |s: &Scene, desk: crate::command::Desk| {
+    let gate = |s: &Fixture, desk: crate::command::Desk| {
         let all = s.world.shard.explain_wait(call).expect("known").agents;
         all.into_iter().find(|(agent, _)| *agent == desk.agent).map(|(_, gate)| gate)
     };
@@ -404,7 +404,7 @@ fn who_is_excluded_from_a_classs_head_gets_the_next() {
 }
 
 /// All kinds of what is stored of skills and criteria, somewhere on their way.
-fn at_work() -> Scene {
+fn at_work() -> Fixture {
     let mut s = skilled(&[("es", 80), ("billing", 50)], &[("billing", 70), ("de", 1)]);
     let criteria = Criteria { steps: vec![requires(&[("de", 90)], 30), prefers(&[("es", 1)], 0)] };
     s.world.ok(Command::SetCriteria { touchpoint: s.voice, criteria, by: supervisor() });
@@ -428,7 +428,7 @@ fn a_snapshot_has_all_of_it_and_goes_on_alike() {
     assert_eq!(seen.touchpoints[&s.voice].criteria.steps.len(), 2);
     assert_eq!(s.seeking().at, 1);
     // It relaxes at the same time, and knows the same names.
-    let mut other = Scene::new();
+    let mut other = Fixture::new();
     std::mem::swap(&mut other.world, &mut s.world);
     let (time, index) = (other.world.time, other.world.index);
     let events = [other.world.shard, again].map(|shard| {
@@ -453,7 +453,7 @@ fn a_snapshot_has_all_of_it_and_goes_on_alike() {
 /// What differs in skills or criteria alone differs in the hash.
 #[test]
 fn the_hash_tells_skills_and_criteria_apart() {
-    type Change = fn(&mut Scene);
+    type Change = fn(&mut Fixture);
     let changes: [Change; 4] = [
         |s| s.can(s.b, &[("billing", 70), ("de", 2)]),
         |s| s.can(s.b, &[("billing", 70), ("fr", 1)]),
@@ -480,8 +480,8 @@ fn the_hash_tells_skills_and_criteria_apart() {
 
 /// A call that continues another one and is for the last agent for 20 s, after one that the first desk has ended; and
 /// what the touchpoint asks of all others.
-fn calls_again(continues: impl Fn(&Scene) -> Option<ConversationId>) -> Scene {
-    let mut s = Scene::new();
+fn calls_again(continues: impl Fn(&Fixture) -> Option<ConversationId>) -> Fixture {
+    let mut s = Fixture::new();
     s.world.ok(Command::SetLevel { level: feature_level::RELEASED });
     let last = Step { agents: vec![LAST_AGENT], lasts: Some(Span::seconds(20)), ..Step::default() };
     let criteria = Criteria { steps: vec![last] };

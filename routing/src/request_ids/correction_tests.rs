@@ -1,6 +1,6 @@
 //! A reference clock that is ahead, from birth or since, and what becomes of ids around its correction.
 
-use super::{Floor, Requests, Seen};
+use super::{Floor, RequestStatus, Requests};
 use crate::{LogTime, RequestId, Span, feature_level};
 
 type Table = Requests<u8, u32, 1_000>;
@@ -30,18 +30,18 @@ impl Fixture {
         RequestId(u128::from(made_ms) << 80 | self.ids)
     }
 
-    fn send(&mut self, id: RequestId) -> Seen<u32> {
+    fn send(&mut self, id: RequestId) -> RequestStatus<u32> {
         let now = LogTime(self.now_ms * 1_000);
         let wall_ms = (START_MS + self.now_ms).saturating_add_signed(self.leader_off_ms);
         let seen = self.table.meet(id, &0, now, wall_ms, WINDOW, self.level);
-        if seen == Seen::New {
+        if seen == RequestStatus::New {
             self.table.remember(id, 0, now, 7);
         }
         seen
     }
 
     /// A request of a client whose clock is off by this much.
-    fn ask(&mut self, off_ms: i64) -> Seen<u32> {
+    fn ask(&mut self, off_ms: i64) -> RequestStatus<u32> {
         let id = self.id(off_ms);
         self.send(id)
     }
@@ -64,10 +64,10 @@ fn a_table_that_begins_on_a_clock_ahead_takes_honest_ids_once_leaders_are_right(
     for (wrong_s, waits_s) in [(10, 0), (290, 0), (600, 30), (7_200, 30), (90_000, 30)] {
         let mut fixture = Fixture::new(feature_level::CLOCKS);
         fixture.run_ahead(HOUR, wrong_s);
-        assert_eq!(fixture.ask(0), Seen::TooOld, "wrong for {wrong_s} s: the leader is still ahead");
+        assert_eq!(fixture.ask(0), RequestStatus::TooOld, "wrong for {wrong_s} s: the leader is still ahead");
         fixture.leader_off_ms = 0;
         let mut waited_s = 0;
-        while fixture.ask(0) != Seen::New {
+        while fixture.ask(0) != RequestStatus::New {
             fixture.now_ms += 1_000;
             waited_s += 1;
             assert!(waited_s <= waits_s, "wrong for {wrong_s} s, refused for {waited_s} s");
@@ -75,7 +75,7 @@ fn a_table_that_begins_on_a_clock_ahead_takes_honest_ids_once_leaders_are_right(
         assert_eq!(waited_s, waits_s, "wrong for {wrong_s} s");
         for _ in 0..1_000 {
             fixture.now_ms += 10_000;
-            assert_eq!(fixture.ask(0), Seen::New, "wrong for {wrong_s} s, at {} ms", fixture.now_ms);
+            assert_eq!(fixture.ask(0), RequestStatus::New, "wrong for {wrong_s} s, at {} ms", fixture.now_ms);
         }
     }
 }
@@ -86,7 +86,7 @@ fn below_the_level_nothing_changes() {
     fixture.run_ahead(HOUR, 10);
     fixture.leader_off_ms = 0;
     for _ in 0..100 {
-        assert_eq!(fixture.ask(0), Seen::TooOld);
+        assert_eq!(fixture.ask(0), RequestStatus::TooOld);
         fixture.now_ms += 10_000;
     }
     assert!(!matches!(fixture.table.clock_and_floor().1, Floor::Corrected(..)));
@@ -100,7 +100,7 @@ fn what_was_answered_before_the_correction_is_not_carried_out_again() {
         let mut sent = Vec::new();
         for _ in 0..wrong_s / 10 {
             let id = fixture.id(HOUR);
-            assert_eq!(fixture.send(id), Seen::New);
+            assert_eq!(fixture.send(id), RequestStatus::New);
             sent.push(id);
             fixture.now_ms += 10_000;
         }
@@ -109,7 +109,7 @@ fn what_was_answered_before_the_correction_is_not_carried_out_again() {
         while fixture.now_ms < HOUR_MS - 60_000 {
             fixture.ask(0);
             for id in &sent {
-                assert_ne!(fixture.send(*id), Seen::New, "{id:?} at {} ms", fixture.now_ms);
+                assert_ne!(fixture.send(*id), RequestStatus::New, "{id:?} at {} ms", fixture.now_ms);
             }
             fixture.now_ms += 10_000;
         }
@@ -122,7 +122,7 @@ fn honest_ids_from_before_the_correction_are_not_carried_out_again_either() {
     let honest: Vec<RequestId> = (0..40)
         .map(|_| {
             let id = fixture.id(0);
-            assert_eq!(fixture.send(id), Seen::New);
+            assert_eq!(fixture.send(id), RequestStatus::New);
             fixture.now_ms += 10_000;
             id
         })
@@ -133,11 +133,11 @@ fn honest_ids_from_before_the_correction_are_not_carried_out_again_either() {
     for _ in 0..400 {
         fixture.ask(0);
         for id in &honest {
-            assert_ne!(fixture.send(*id), Seen::New);
+            assert_ne!(fixture.send(*id), RequestStatus::New);
         }
         fixture.now_ms += 1_000;
     }
-    assert_eq!(fixture.ask(0), Seen::New, "and others are taken");
+    assert_eq!(fixture.ask(0), RequestStatus::New, "and others are taken");
 }
 
 #[test]
@@ -145,7 +145,7 @@ fn a_leader_that_is_behind_for_seconds_sets_nothing_back() {
     for behind_ms in [400_000, HOUR] {
         let mut fixture = Fixture::new(feature_level::CLOCKS);
         let old = fixture.id(0);
-        assert_eq!(fixture.send(old), Seen::New);
+        assert_eq!(fixture.send(old), RequestStatus::New);
         for _ in 0..100 {
             fixture.now_ms += 10_000;
             fixture.ask(0);
@@ -154,14 +154,14 @@ fn a_leader_that_is_behind_for_seconds_sets_nothing_back() {
         fixture.leader_off_ms = -behind_ms;
         for _ in 0..25 {
             // A client on the same machine, and a request of long ago.
-            assert_eq!(fixture.ask(-behind_ms), Seen::TooOld);
-            assert_eq!(fixture.send(old), Seen::TooOld);
-            assert_eq!(fixture.ask(0), Seen::New);
+            assert_eq!(fixture.ask(-behind_ms), RequestStatus::TooOld);
+            assert_eq!(fixture.send(old), RequestStatus::TooOld);
+            assert_eq!(fixture.ask(0), RequestStatus::New);
             fixture.now_ms += 1_000;
         }
         assert_eq!(fixture.table.reference_ms(), reference_ms);
         fixture.leader_off_ms = 0;
-        assert_eq!(fixture.ask(0), Seen::New);
+        assert_eq!(fixture.ask(0), RequestStatus::New);
         assert!(matches!(fixture.table.clock_and_floor().1, Floor::At(_)), "and the doubt is over");
     }
 }
@@ -194,5 +194,5 @@ fn after_a_restore_ids_are_taken_though_the_former_cluster_was_ahead() {
     fixture.run_ahead(HOUR, 1_200);
     fixture.table.forget_clock();
     fixture.leader_off_ms = 0;
-    assert_eq!(fixture.ask(0), Seen::New);
+    assert_eq!(fixture.ask(0), RequestStatus::New);
 }

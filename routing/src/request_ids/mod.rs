@@ -34,7 +34,7 @@ const AHEAD_PART: usize = 4;
 
 /// What is known of a request id.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum Seen<A> {
+pub enum RequestStatus<A> {
     /// Nothing: carry it out.
     New,
     /// It had this answer.
@@ -144,7 +144,7 @@ impl<C: PartialEq + Clone, A: Clone, const MAX: usize> Requests<C, A, MAX> {
         wall_ms: u64,
         window: Span,
         level: u32,
-    ) -> Seen<A> {
+    ) -> RequestStatus<A> {
         let made_ms = id.made_at_ms();
         let good_until_ms = made_ms.saturating_add(window.0 / 1_000);
         let reference_ms = match &mut self.clock {
@@ -156,7 +156,7 @@ impl<C: PartialEq + Clone, A: Clone, const MAX: usize> Requests<C, A, MAX> {
                 clock.ms()
             }
             // An id refused here leaves no trace: the leader may be the one that is wrong.
-            None if good_until_ms < wall_ms => return Seen::TooOld,
+            None if good_until_ms < wall_ms => return RequestStatus::TooOld,
             // Two clocks are known of, and one that is behind does less harm.
             None => {
                 let started_ms = self.clock.insert(ReferenceClock::start(wall_ms.min(made_ms), now)).ms();
@@ -170,14 +170,14 @@ impl<C: PartialEq + Clone, A: Clone, const MAX: usize> Requests<C, A, MAX> {
         };
         self.forget(now, reference_ms, window, level);
         match self.known(id.0) {
-            Some(known) if known.content == *content => Seen::Answered(known.answer.clone()),
-            Some(_) => Seen::Reused,
-            None if good_until_ms < reference_ms => Seen::TooOld,
-            None if self.floor_ms.is_some_and(|floor_ms| made_ms <= floor_ms) => Seen::TooOld,
+            Some(known) if known.content == *content => RequestStatus::Answered(known.answer.clone()),
+            Some(_) => RequestStatus::Reused,
+            None if good_until_ms < reference_ms => RequestStatus::TooOld,
+            None if self.floor_ms.is_some_and(|floor_ms| made_ms <= floor_ms) => RequestStatus::TooOld,
             None if self.correction.may_be_forgotten(made_ms, reference_ms + tolerance_ms(window)) => {
-                Seen::TooOld
+                RequestStatus::TooOld
             }
-            None => Seen::New,
+            None => RequestStatus::New,
         }
     }
 

@@ -1,6 +1,6 @@
 //! What the limits do, and what is stored.
 
-use super::{ReferenceClock, Requests, SLACK_MS, Seen};
+use super::{ReferenceClock, RequestStatus, Requests, SLACK_MS};
 use crate::{LogTime, RequestId, Span, feature_level};
 
 type Small = Requests<u8, u32, 8>;
@@ -14,10 +14,10 @@ fn made_at(ms: u64, number: u32) -> RequestId {
 }
 
 /// Meets an id under an honest leader, and remembers its number as the answer if it is new.
-fn meet(requests: &mut Small, now_ms: u64, id: RequestId) -> Seen<u32> {
+fn meet(requests: &mut Small, now_ms: u64, id: RequestId) -> RequestStatus<u32> {
     let now = LogTime(now_ms * 1_000);
     let seen = requests.meet(id, &0, now, START_MS + now_ms, WINDOW, feature_level::CLOCKS);
-    if seen == Seen::New {
+    if seen == RequestStatus::New {
         requests.remember(id, 0, now, u32::try_from(id.0 & 0xffff).expect("small"));
     }
     seen
@@ -43,15 +43,15 @@ fn the_clock_follows_but_does_not_leap_and_never_goes_back() {
 fn clocks_far_ahead_do_not_push_out_the_answers_of_others() {
     let mut requests = Small::default();
     for number in 0..4 {
-        assert_eq!(meet(&mut requests, 1_000, made_at(1_000, number)), Seen::New);
+        assert_eq!(meet(&mut requests, 1_000, made_at(1_000, number)), RequestStatus::New);
     }
     for number in 10..100 {
-        assert_eq!(meet(&mut requests, 2_000, made_at(9 * HOUR_MS, number)), Seen::New);
+        assert_eq!(meet(&mut requests, 2_000, made_at(9 * HOUR_MS, number)), RequestStatus::New);
     }
     for number in 0..4 {
-        assert_eq!(meet(&mut requests, 3_000, made_at(1_000, number)), Seen::Answered(number));
+        assert_eq!(meet(&mut requests, 3_000, made_at(1_000, number)), RequestStatus::Answered(number));
     }
-    assert_eq!(meet(&mut requests, 3_000, made_at(500, 5)), Seen::New, "and shut nobody out");
+    assert_eq!(meet(&mut requests, 3_000, made_at(500, 5)), RequestStatus::New, "and shut nobody out");
     assert_eq!(requests.places.len(), 8);
     assert_eq!(requests.order.len() + requests.ahead.len(), 8);
 }
@@ -61,10 +61,10 @@ fn when_all_room_is_taken_the_oldest_goes_and_is_too_old() {
     let mut requests = Small::default();
     for number in 0..9 {
         let now_ms = 1_000 + u64::from(number);
-        assert_eq!(meet(&mut requests, now_ms, made_at(now_ms, number)), Seen::New);
+        assert_eq!(meet(&mut requests, now_ms, made_at(now_ms, number)), RequestStatus::New);
     }
-    assert_eq!(meet(&mut requests, 1_010, made_at(1_000, 0)), Seen::TooOld);
-    assert_eq!(meet(&mut requests, 1_010, made_at(1_001, 1)), Seen::Answered(1));
+    assert_eq!(meet(&mut requests, 1_010, made_at(1_000, 0)), RequestStatus::TooOld);
+    assert_eq!(meet(&mut requests, 1_010, made_at(1_001, 1)), RequestStatus::Answered(1));
 }
 
 #[test]
@@ -73,11 +73,11 @@ fn an_id_ahead_is_known_until_its_own_time_has_had_its_window() {
         let mut requests = Small::default();
         meet(&mut requests, 0, made_at(0, 1));
         let id = made_at(ahead_ms, 2);
-        assert_eq!(meet(&mut requests, 0, id), Seen::New);
+        assert_eq!(meet(&mut requests, 0, id), RequestStatus::New);
         let known_ms = if ahead_ms > SLACK_MS { 300_000 + ahead_ms } else { 300_000 };
         // Steps that the clock can follow without losing any.
-        assert_eq!(meet(&mut requests, known_ms - 1, id), Seen::Answered(2), "{ahead_ms}");
-        assert_eq!(meet(&mut requests, known_ms, id), Seen::TooOld, "{ahead_ms}");
+        assert_eq!(meet(&mut requests, known_ms - 1, id), RequestStatus::Answered(2), "{ahead_ms}");
+        assert_eq!(meet(&mut requests, known_ms, id), RequestStatus::TooOld, "{ahead_ms}");
         assert_eq!(requests.floor_ms, Some(START_MS + ahead_ms));
     }
 }
@@ -89,13 +89,13 @@ fn a_wall_clock_that_stands_still_makes_no_duplicate_for_an_hour() {
         let id = made_at(ahead_ms, 1);
         let mut at = |ms: u64| {
             let seen = requests.meet(id, &0, LogTime(ms * 1_000), START_MS, WINDOW, feature_level::CLOCKS);
-            if seen == Seen::New {
+            if seen == RequestStatus::New {
                 requests.remember(id, 0, LogTime(ms * 1_000), 1);
             }
             seen
         };
-        assert_eq!(at(0), Seen::New);
-        assert_eq!(at(300_000 + HOUR_MS - 1), Seen::Answered(1));
+        assert_eq!(at(0), RequestStatus::New);
+        assert_eq!(at(300_000 + HOUR_MS - 1), RequestStatus::Answered(1));
     }
 }
 
@@ -105,13 +105,13 @@ fn a_first_id_that_is_refused_starts_no_clock() {
     let honest = made_at(0, 1);
     assert_eq!(
         requests.meet(honest, &0, LogTime(0), START_MS + HOUR_MS, WINDOW, feature_level::CLOCKS),
-        Seen::TooOld
+        RequestStatus::TooOld
     );
     assert_eq!(requests, Small::default());
     let late = made_at(1_000, 2);
     assert_eq!(
         requests.meet(late, &0, LogTime(0), START_MS + 200_000, WINDOW, feature_level::CLOCKS),
-        Seen::New
+        RequestStatus::New
     );
     assert_eq!(requests.clock.map(|clock| clock.ms()), Some(START_MS + 1_000), "the earlier of the two");
 }

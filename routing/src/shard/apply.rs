@@ -7,7 +7,7 @@ use crate::effects::Alarm;
 use crate::entry::Request;
 use crate::event::{EventKind, Subject};
 use crate::outcome::{Done, DoneWhat};
-use crate::request_ids::Seen;
+use crate::request_ids::RequestStatus;
 use crate::settings::DomainSettings;
 use crate::settings::limits::{EXPIRIES_PER_ENTRY_MAX, MATCHES_PER_ENTRY_MAX};
 use crate::{
@@ -136,16 +136,20 @@ impl Shard {
             content = content_of(entry, cx.level, &mut self.index.0.scratch);
             let window = domain.settings.request_window;
             match domain.requests.meet(request_id, &content, cx.now, entry.wall_ms, window, cx.level) {
-                Seen::New => {}
-                Seen::Answered(outcome) if !cx.planted(PlantedBug::RequestsForgotten) => return outcome,
-                Seen::Answered(_) => {}
-                Seen::Reused => {
+                RequestStatus::New => {}
+                RequestStatus::Answered(outcome) if !cx.planted(PlantedBug::RequestsForgotten) => {
+                    return outcome;
+                }
+                RequestStatus::Answered(_) => {}
+                RequestStatus::Reused => {
                     // The first attempt may have come before the level rose.
                     let first = released::request_hash(request)
                         .and_then(|hash| domain.requests.answer(request_id, &hash));
                     return first.unwrap_or(Err(Rejected::RequestIdReused));
                 }
-                Seen::TooOld => return Err(Rejected::RequestTooOld { window_s: window.0 / 1_000_000 }),
+                RequestStatus::TooOld => {
+                    return Err(Rejected::RequestTooOld { window_s: window.0 / 1_000_000 });
+                }
             }
         }
         let outcome =
@@ -179,7 +183,7 @@ impl Shard {
         let mut domain = Domain::new(entry.request.domain, account, settings.clone());
         let content = content_of(entry, self.level, &mut self.index.0.scratch);
         if let Some(id) = entry.request.id
-            && let Seen::TooOld =
+            && let RequestStatus::TooOld =
                 domain.requests.meet(id, &content, self.now, entry.wall_ms, window, self.level)
         {
             return Err(Rejected::RequestTooOld { window_s: window.0 / 1_000_000 });

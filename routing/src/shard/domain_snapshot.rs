@@ -4,10 +4,10 @@ use super::Shard;
 use crate::view::{AgentView, ConversationView, DomainSummary, QueueView, TouchpointView};
 use crate::{AgentId, ConversationId, DomainId, LogTime, Sequence, ShardId, TouchpointId};
 
-/// A domain as it was when the picture was taken ([`Shard::picture`]). It shares its memory with the
+/// A domain as it was when the picture was taken ([`Shard::domain_snapshot`]). It shares its memory with the
 /// shard; what the shard changes meanwhile is in memory twice.
 #[derive(Debug)]
-pub struct Picture {
+pub struct DomainSnapshot {
     summary: DomainSummary,
     /// Their figures are kept in indexes, which a copy has not.
     queues: Vec<QueueView>,
@@ -20,18 +20,18 @@ impl Shard {
     /// there are queues, and pages of agents, conversations and answers; not as much as there are agents and
     /// conversations.
     #[must_use]
-    pub fn picture(&mut self, id: DomainId, now: LogTime) -> Option<Picture> {
+    pub fn domain_snapshot(&mut self, id: DomainId, now: LogTime) -> Option<DomainSnapshot> {
         self.check_here(id).ok()?;
         let summary = self.domain(id)?;
         let (now, level) = (self.at(now).now_of(id), self.level);
         let domain = self.domains.get_mut(&id)?;
         let queues = domain.queues.iter().map(|queue| domain.queue_view(queue)).collect();
         let copy = Self { now, level, domains: [(id, domain.frozen())].into(), ..Self::new(self.id) };
-        Some(Picture { summary, queues, copy })
+        Some(DomainSnapshot { summary, queues, copy })
     }
 }
 
-impl Picture {
+impl DomainSnapshot {
     /// The domain at a glance.
     #[must_use]
     pub fn domain(&self) -> &DomainSummary {

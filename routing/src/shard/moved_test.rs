@@ -6,7 +6,7 @@ use crate::domain::MovePiece;
 use crate::entry::{Entry, Position, Request};
 use crate::outcome::DoneWhat;
 use crate::settings::{DomainSetting, DomainSettings, QueueSetting};
-use crate::table_testing::Scene;
+use crate::table_testing::Fixture;
 use crate::testing::DOMAIN;
 use crate::{AccountId, Command, DomainId, Effects, Event, LogTime, Rejected, ShardId, Span, feature_level};
 
@@ -45,11 +45,11 @@ fn empty(level: u32) -> Shard {
 }
 
 /// A shard with a domain at work, where domains move; and an empty one.
-fn two() -> (Scene, Shard) {
-    let mut scene = Scene::new();
-    scene.offered();
-    scene.world.ok(Command::SetLevel { level: feature_level::RELEASED });
-    (scene, empty(feature_level::RELEASED))
+fn two() -> (Fixture, Shard) {
+    let mut fixture = Fixture::new();
+    fixture.offered();
+    fixture.world.ok(Command::SetLevel { level: feature_level::RELEASED });
+    (fixture, empty(feature_level::RELEASED))
 }
 
 /// The shard's log time goes on by so many microseconds.
@@ -81,8 +81,8 @@ fn invalid(outcome: &Result<DoneWhat, Rejected>) -> bool {
 
 #[test]
 fn a_domain_rests_goes_and_is_known_to_be_gone() {
-    let (mut scene, mut there) = two();
-    let here = &mut scene.world.shard;
+    let (mut fixture, mut there) = two();
+    let here = &mut fixture.world.shard;
     let before = here.view(DOMAIN).expect("here");
     assert_eq!(ask(here, OTHER, freeze(5)), Err(Rejected::UnknownDomain));
     assert!(invalid(&ask(here, DOMAIN, MovePart::Freeze { number: 5, to: ShardId(1) })), "where it is");
@@ -127,8 +127,8 @@ fn a_domain_rests_goes_and_is_known_to_be_gone() {
 
 #[test]
 fn what_was_given_up_stays_where_it_was_and_what_comes_late_is_refused() {
-    let (mut scene, mut there) = two();
-    let here = &mut scene.world.shard;
+    let (mut fixture, mut there) = two();
+    let here = &mut fixture.world.shard;
     let before = here.view(DOMAIN).expect("here");
     ask(here, DOMAIN, freeze(5)).expect("rests");
     pass(here, 3_600_000_000);
@@ -156,12 +156,12 @@ fn pieces_of(shard: &mut Shard, number: u64) -> Vec<MovePiece> {
 
 #[test]
 fn the_record_comes_along_dense_and_not_beyond_the_domain() {
-    let (mut scene, mut there) = two();
-    let events = scene.world.effects.events.clone();
+    let (mut fixture, mut there) = two();
+    let events = fixture.world.effects.events.clone();
     assert!(events.is_empty(), "of the raised level");
-    scene.world.desk(scene.a.agent);
-    let events = scene.world.effects.events.clone();
-    let here = &mut scene.world.shard;
+    fixture.world.desk(fixture.a.agent);
+    let events = fixture.world.effects.events.clone();
+    let here = &mut fixture.world.shard;
     let all = pieces_of(here, 5);
     let record = |events: &[Event]| MovePart::Record { number: 5, events: events.to_vec() };
     assert!(invalid(&ask(&mut there, DOMAIN, record(&events))), "before the domain");
@@ -179,20 +179,20 @@ fn the_record_comes_along_dense_and_not_beyond_the_domain() {
 
 #[test]
 fn nothing_moves_below_the_level_nor_what_is_quarantined() {
-    let (mut scene, _) = two();
+    let (mut fixture, _) = two();
     let mut low = empty(feature_level::FIRST);
     let refused = Err(Rejected::Level { level: feature_level::FIRST });
     assert_eq!(ask(&mut low, DOMAIN, freeze(5)), refused);
     assert_eq!(ask(&mut low, DOMAIN, MovePart::End { number: 5, placed: false }), refused);
-    scene.world.apply(Command::Panic { message: "on purpose".to_owned() }).expect_err("quarantined");
-    assert_eq!(ask(&mut scene.world.shard, DOMAIN, freeze(5)), Err(Rejected::Quarantined));
+    fixture.world.apply(Command::Panic { message: "on purpose".to_owned() }).expect_err("quarantined");
+    assert_eq!(ask(&mut fixture.world.shard, DOMAIN, freeze(5)), Err(Rejected::Quarantined));
 }
 
 /// What matching has still to look at comes along, however much of it there is.
 #[test]
 fn all_that_is_stored_of_a_domain_is_in_its_pieces() {
-    let (mut scene, mut there) = two();
-    let here = &mut scene.world.shard;
+    let (mut fixture, mut there) = two();
+    let here = &mut fixture.world.shard;
     let domain = here.domains.get_mut(&DOMAIN).expect("here");
     let agents: Vec<_> = domain.agents.iter().map(|agent| agent.no).collect();
     let queues: Vec<_> = domain.queues.iter().map(|queue| queue.no).collect();
@@ -212,8 +212,8 @@ fn all_that_is_stored_of_a_domain_is_in_its_pieces() {
 /// The states of two shards at each moment of a move, taken apart from each other.
 #[test]
 fn shards_of_any_two_moments_have_it_once_or_say_that_it_is_lost() {
-    let (mut scene, mut there) = two();
-    let mut here = scene.world.shard.clone();
+    let (mut fixture, mut there) = two();
+    let mut here = fixture.world.shard.clone();
     let before = here.view(DOMAIN).expect("here");
     let (mut heres, mut theres) = (vec![here.clone()], vec![there.clone()]);
     let all = pieces_of(&mut here, 5);
@@ -247,7 +247,7 @@ fn shards_of_any_two_moments_have_it_once_or_say_that_it_is_lost() {
             }
         }
     }
-    scene.world.ok(Command::Tick);
+    fixture.world.ok(Command::Tick);
 }
 
 /// Moves the domain piece by piece; what has arrived is stored and loaded after each.
@@ -270,22 +270,22 @@ fn move_encoded(here: &mut Shard, there: &mut Shard) {
 #[test]
 fn skills_and_criteria_come_along() {
     use crate::table_testing::{names, requires};
-    let mut scene = Scene::new();
-    scene.raised();
-    scene.can(scene.a, &[("es", 80), ("billing", 50)]);
-    scene.can(scene.b, &[("es", 50)]);
+    let mut fixture = Fixture::new();
+    fixture.raised();
+    fixture.can(fixture.a, &[("es", 80), ("billing", 50)]);
+    fixture.can(fixture.b, &[("es", 50)]);
     let criteria = crate::criteria::Criteria { steps: vec![requires(&[("billing", 1)], 0)] };
     let by = crate::testing::supervisor();
-    scene.world.ok(Command::SetCriteria { touchpoint: scene.voice, criteria, by });
-    scene.asking(vec![names(&[scene.a], 5), requires(&[("es", 60)], 20), requires(&[("es", 50)], 20)]);
-    scene.world.start(scene.voice);
-    scene.ready(scene.b);
-    scene.pass(6);
-    scene.world.tick();
+    fixture.world.ok(Command::SetCriteria { touchpoint: fixture.voice, criteria, by });
+    fixture.asking(vec![names(&[fixture.a], 5), requires(&[("es", 60)], 20), requires(&[("es", 50)], 20)]);
+    fixture.world.start(fixture.voice);
+    fixture.ready(fixture.b);
+    fixture.pass(6);
+    fixture.world.tick();
     let mut there = empty(feature_level::RELEASED);
-    let here = &mut scene.world.shard;
+    let here = &mut fixture.world.shard;
     let before = here.view(DOMAIN).expect("here");
-    let asks = before.conversations[&scene.id].seeking.clone().expect("it asks for something");
+    let asks = before.conversations[&fixture.id].seeking.clone().expect("it asks for something");
     assert_eq!(asks.at, 1, "somewhere on its way");
     move_encoded(here, &mut there);
     assert_eq!(there.view(DOMAIN), Some(before));
@@ -293,7 +293,7 @@ fn skills_and_criteria_come_along() {
     let before_it = LogTime(there.now().0 + 18_999_999);
     let mut effects = Effects::default();
     there.apply(&entry(before_it, DomainId::SHARD, Command::Tick), &mut effects).expect("ticks");
-    let stage = |there: &Shard| there.conversation(scene.id).expect("known").stage.name();
+    let stage = |there: &Shard| there.conversation(fixture.id).expect("known").stage.name();
     assert_eq!(stage(&there), "queued");
     there
         .apply(&entry(LogTime(before_it.0 + 1), DomainId::SHARD, Command::Tick), &mut effects)
@@ -306,9 +306,9 @@ fn skills_and_criteria_come_along() {
 fn policies_come_along() {
     use crate::Span;
     use crate::policy::{Action, Policy, Rule, Target};
-    let mut scene = Scene::new();
-    scene.world.ok(Command::SetLevel { level: feature_level::RELEASED });
-    let (queue, by) = (scene.queue, crate::testing::supervisor());
+    let mut fixture = Fixture::new();
+    fixture.world.ok(Command::SetLevel { level: feature_level::RELEASED });
+    let (queue, by) = (fixture.queue, crate::testing::supervisor());
     let closes = |after| Rule {
         after: Span::seconds(after),
         when: Vec::new(),
@@ -316,20 +316,20 @@ fn policies_come_along() {
     };
     let target = Some(Target { within: Span::seconds(20), percent: 80 });
     let first = Policy { rules: vec![closes(20)], target };
-    scene.world.ok(QueueSetting::Policy(first).set(queue, by.clone()));
-    scene.abandoned();
-    scene.waiting();
-    scene.world.ok(QueueSetting::Policy(Policy { rules: vec![closes(90)], target }).set(queue, by));
-    scene.pass(6);
-    scene.world.tick();
+    fixture.world.ok(QueueSetting::Policy(first).set(queue, by.clone()));
+    fixture.abandoned();
+    fixture.waiting();
+    fixture.world.ok(QueueSetting::Policy(Policy { rules: vec![closes(90)], target }).set(queue, by));
+    fixture.pass(6);
+    fixture.world.tick();
     let mut there = empty(feature_level::RELEASED);
-    let here = &mut scene.world.shard;
+    let here = &mut fixture.world.shard;
     let before = here.view(DOMAIN).expect("here");
     let policy = &before.queues[&queue].policy;
     assert_eq!((policy.number, &policy.older[..], policy.minutes.len()), (2, &[1][..], 1));
     move_encoded(here, &mut there);
     assert_eq!(there.view(DOMAIN), Some(before));
-    let stage = |there: &Shard| there.conversation(scene.id).expect("known").stage.name();
+    let stage = |there: &Shard| there.conversation(fixture.id).expect("known").stage.name();
     let mut effects = Effects::default();
     for (micros, expected) in [(13_999_999, "queued"), (1, "closed")] {
         let now = LogTime(there.now().0 + micros);
@@ -351,15 +351,15 @@ fn channel_rules_come_along() {
     let set = |channel| crate::ChannelSet::default().with(channel);
     let rule =
         ChannelRule { effect: Effect::Block, channels: set(Channel::Chat), during: set(Channel::Voice) };
-    let mut scene = Scene::new();
-    scene.world.ok(Command::SetLevel { level: feature_level::RELEASED });
+    let mut fixture = Fixture::new();
+    fixture.world.ok(Command::SetLevel { level: feature_level::RELEASED });
     let by = crate::testing::supervisor();
-    scene.world.ok(DomainSetting::ChannelRules(vec![rule]).set(by));
-    scene.assigned();
-    let touchpoint = scene.world.touchpoint(Channel::Chat, &[scene.queue]);
-    let chat = scene.world.start(touchpoint);
+    fixture.world.ok(DomainSetting::ChannelRules(vec![rule]).set(by));
+    fixture.assigned();
+    let touchpoint = fixture.world.touchpoint(Channel::Chat, &[fixture.queue]);
+    let chat = fixture.world.start(touchpoint);
     let mut there = empty(feature_level::RELEASED);
-    let here = &mut scene.world.shard;
+    let here = &mut fixture.world.shard;
     let before = here.view(DOMAIN).expect("here");
     assert_eq!(before.summary.settings.channel_rules, [rule]);
     move_encoded(here, &mut there);
@@ -369,7 +369,7 @@ fn channel_rules_come_along() {
     let mut effects = Effects::default();
     let (conversation, priority, by) = (chat, crate::Priority(9), crate::testing::supervisor());
     let first = Command::Reprioritise { conversation, priority, by: by.clone() };
-    let over = Command::ForceClose { conversation: scene.id, reason: String::new(), by };
+    let over = Command::ForceClose { conversation: fixture.id, reason: String::new(), by };
     for (command, expected) in [(first, false), (over, true)] {
         there.apply(&entry(there.now(), DOMAIN, command), &mut effects).expect("done");
         assert_eq!(rings(&there), expected, "once the call is over nothing blocks it");
@@ -382,21 +382,21 @@ fn handling_comes_along() {
     use crate::Channel;
     use crate::command::By;
     use crate::handling::Handling;
-    let mut scene = Scene::new();
-    scene.world.ok(Command::SetLevel { level: feature_level::RELEASED });
+    let mut fixture = Fixture::new();
+    fixture.world.ok(Command::SetLevel { level: feature_level::RELEASED });
     let mut handling = Handling { extend_max: Span::seconds(60), ..Handling::default() };
     handling.connect[Channel::Voice.index()] = Some(Span::seconds(9));
     handling.idle[Channel::Email.index()] = Some(crate::Points(3));
     let by = crate::testing::supervisor();
-    scene.world.ok(DomainSetting::Handling(handling).set(by.clone()));
-    scene.pulled();
-    let mail = scene.id;
-    scene.world.ok(Command::SetIdle { conversation: mail, idle: true, by: by.clone() });
-    scene.offered();
-    let (call, offer) = (scene.id, scene.offer);
-    scene.world.accept(call);
+    fixture.world.ok(DomainSetting::Handling(handling).set(by.clone()));
+    fixture.pulled();
+    let mail = fixture.id;
+    fixture.world.ok(Command::SetIdle { conversation: mail, idle: true, by: by.clone() });
+    fixture.offered();
+    let (call, offer) = (fixture.id, fixture.offer);
+    fixture.world.accept(call);
     let mut there = empty(feature_level::RELEASED);
-    let here = &mut scene.world.shard;
+    let here = &mut fixture.world.shard;
     let before = here.view(DOMAIN).expect("here");
     assert!(before.conversations[&call].offer.as_ref().is_some_and(|offer| offer.connecting));
     assert!(
@@ -405,7 +405,7 @@ fn handling_comes_along() {
     move_encoded(here, &mut there);
     assert_eq!(there.view(DOMAIN), Some(before));
     let mut effects = Effects::default();
-    let desk = scene.a;
+    let desk = fixture.a;
     for command in [
         Command::Connected { desk, offer },
         Command::SetIdle { conversation: mail, idle: false, by: By::Customer },
@@ -418,26 +418,26 @@ fn handling_comes_along() {
 /// What rings at several goes on ringing there, and the first who accepts has it.
 #[test]
 fn what_rings_at_several_comes_along() {
-    let mut scene = Scene::new();
-    scene.world.ok(Command::SetLevel { level: feature_level::RELEASED });
-    let (queue, by) = (scene.queue, crate::testing::supervisor());
-    scene.world.ok(QueueSetting::SimultaneousOffers(2).set(queue, by));
-    scene.ready(scene.b);
-    scene.offered();
+    let mut fixture = Fixture::new();
+    fixture.world.ok(Command::SetLevel { level: feature_level::RELEASED });
+    let (queue, by) = (fixture.queue, crate::testing::supervisor());
+    fixture.world.ok(QueueSetting::SimultaneousOffers(2).set(queue, by));
+    fixture.ready(fixture.b);
+    fixture.offered();
     let mut there = empty(feature_level::RELEASED);
-    let here = &mut scene.world.shard;
+    let here = &mut fixture.world.shard;
     let before = here.view(DOMAIN).expect("here");
     assert_eq!(
         (
-            before.conversations[&scene.id].offers().count(),
+            before.conversations[&fixture.id].offers().count(),
             before.queues[&queue].settings.simultaneous_offers
         ),
         (2, 2)
     );
-    let second = before.conversations[&scene.id].also[0].clone();
+    let second = before.conversations[&fixture.id].also[0].clone();
     move_encoded(here, &mut there);
     assert_eq!(there.view(DOMAIN), Some(before));
-    let desk = if second.agent == scene.a.agent { scene.a } else { scene.b };
+    let desk = if second.agent == fixture.a.agent { fixture.a } else { fixture.b };
     let accept = entry(there.now(), DOMAIN, Command::Accept { desk, offer: second.id });
     there.apply(&accept, &mut Effects::default()).expect("live");
     let offers: usize = there.view(DOMAIN).expect("there").agents.values().map(|a| a.offers.len()).sum();
@@ -449,24 +449,24 @@ fn what_rings_at_several_comes_along() {
 fn pace_and_opening_hours_come_along() {
     use crate::hours::{Closing, Hours, Offset, Opening, Schedule, Weekday};
     use crate::offer_rate::Pace;
-    let mut scene = Scene::new();
-    scene.world.ok(Command::SetLevel { level: feature_level::RELEASED.max(feature_level::RELEASED) });
+    let mut fixture = Fixture::new();
+    fixture.world.ok(Command::SetLevel { level: feature_level::RELEASED.max(feature_level::RELEASED) });
     let by = crate::testing::supervisor();
     let pace = Some(Pace { offers: 1, per: Span::seconds(60) });
-    scene.world.ok(DomainSetting::OfferRateLimit(pace).set(by.clone()));
+    fixture.world.ok(DomainSetting::OfferRateLimit(pace).set(by.clone()));
     let week = Weekday::ALL.map(|day| (day, Opening { from: 0, to: 86_400 })).to_vec();
     let offsets = vec![Offset { from: 0, east: 0 }];
     let schedule = Some(Schedule { zone: "UTC".to_owned(), offsets, week, dates: Vec::new() });
-    scene.world.ok(DomainSetting::Schedule("always".to_owned(), schedule).set(by.clone()));
+    fixture.world.ok(DomainSetting::Schedule("always".to_owned(), schedule).set(by.clone()));
     let hours = Some(Hours { schedule: "always".to_owned(), closing: Closing::ServeOut });
-    scene.world.ok(QueueSetting::Hours(hours).set(scene.plain, by));
-    scene.offered();
-    let agent = scene.a.agent;
+    fixture.world.ok(QueueSetting::Hours(hours).set(fixture.plain, by));
+    fixture.offered();
+    let agent = fixture.a.agent;
     let mut there = empty(feature_level::RELEASED.max(feature_level::RELEASED));
-    let here = &mut scene.world.shard;
+    let here = &mut fixture.world.shard;
     let before = here.view(DOMAIN).expect("here");
     let until = before.agents[&agent].paced_until.expect("it had its one");
-    assert!(before.queues[&scene.plain].hours.is_some() && before.summary.schedules.len() == 1);
+    assert!(before.queues[&fixture.plain].hours.is_some() && before.summary.schedules.len() == 1);
     move_encoded(here, &mut there);
     assert_eq!(there.view(DOMAIN), Some(before));
     // It ends there in its time, however far the clocks of the two are apart.
@@ -483,8 +483,8 @@ fn pace_and_opening_hours_come_along() {
 fn callbacks_come_along() {
     use crate::callback::CallbackSettings;
     use crate::command::Arrival;
-    let mut scene = Scene::new();
-    scene.world.ok(Command::SetLevel { level: feature_level::RELEASED });
+    let mut fixture = Fixture::new();
+    fixture.world.ok(Command::SetLevel { level: feature_level::RELEASED });
     let callback = Some(CallbackSettings {
         attempts: 3,
         retry_after: Span::seconds(60),
@@ -492,21 +492,21 @@ fn callbacks_come_along() {
         expires_after: Span::seconds(600),
         resume_within: Span::seconds(60),
     });
-    scene.world.ok(DomainSetting::Callback(callback).set(crate::testing::supervisor()));
-    scene.abandoned();
-    let left = scene.id;
+    fixture.world.ok(DomainSetting::Callback(callback).set(crate::testing::supervisor()));
+    fixture.abandoned();
+    let left = fixture.id;
     let again = |touchpoint| {
         let (customer, reference) = ("c".to_owned(), String::new());
         Command::Start(Arrival { reference, continues: Some(left), ..Arrival::new(touchpoint, customer) })
     };
-    let voice = scene.voice;
-    let resumed = scene.world.ok(again(voice));
+    let voice = fixture.voice;
+    let resumed = fixture.world.ok(again(voice));
     assert!(matches!(resumed.what, DoneWhat::Resumed { .. }));
-    let rests = scene.world.start(voice);
+    let rests = fixture.world.start(voice);
     let not_before = Some(Span::seconds(50));
-    scene.world.ok(Command::RequestCallback { conversation: rests, contact: "9".to_owned(), not_before });
+    fixture.world.ok(Command::RequestCallback { conversation: rests, contact: "9".to_owned(), not_before });
     let mut there = empty(feature_level::RELEASED);
-    let here = &mut scene.world.shard;
+    let here = &mut fixture.world.shard;
     let before = here.view(DOMAIN).expect("here");
     assert!(
         before.conversations[&rests].callback.as_ref().is_some_and(|callback| callback.not_before.is_some())
@@ -517,7 +517,7 @@ fn callbacks_come_along() {
     let twice = there.apply(&entry(there.now(), DOMAIN, again(voice)), &mut effects).map(|done| done.what);
     assert!(matches!(twice, Ok(DoneWhat::Conversation { .. })), "{twice:?}");
     // It stands in line again in its time, however far the clocks of the two are apart.
-    let waiting = |there: &Shard| there.queue(scene.queue).expect("made").waiting;
+    let waiting = |there: &Shard| there.queue(fixture.queue).expect("made").waiting;
     let in_line = waiting(&there);
     for (seconds, more) in [(49, 0), (1, 1)] {
         let mut tick = entry(there.now(), DomainId::SHARD, Command::Tick);

@@ -3,14 +3,14 @@
 use crate::command::Desk;
 use crate::expected_wait::{InQueue, Way};
 use crate::settings::RoutingMode;
-use crate::table_testing::Scene;
+use crate::table_testing::Fixture;
 use crate::testing::DOMAIN;
 use crate::view::Gate;
 use crate::{Channel, Command, LogTime, Priority, Span, feature_level};
 
 #[test]
 fn what_is_due_next_is_known_of_each_domain() {
-    let mut s = Scene::new();
+    let mut s = Fixture::new();
     assert_eq!(s.world.shard.next_deadline_of(DOMAIN), None);
     s.offered();
     let made_at = s.world.shard.now();
@@ -19,7 +19,7 @@ fn what_is_due_next_is_known_of_each_domain() {
 
 #[test]
 fn a_desk_is_shown_its_agent_and_where_to_go_on() {
-    let mut s = Scene::new();
+    let mut s = Fixture::new();
     s.offered();
     let last = s.world.effects.events.last().expect("it was offered").sequence;
     let seen = s.world.shard.desk(s.a.agent).expect("made");
@@ -30,7 +30,7 @@ fn a_desk_is_shown_its_agent_and_where_to_go_on() {
 /// Nothing happens for two minutes, and the log has no entry of it: who reads brings the time along.
 #[test]
 fn a_wait_is_as_long_as_it_is_when_somebody_looks() {
-    let mut s = Scene::new();
+    let mut s = Fixture::new();
     s.waiting();
     let arrived_at = s.world.shard.now();
     let before = s.world.shard.clone();
@@ -46,8 +46,11 @@ fn a_wait_is_as_long_as_it_is_when_somebody_looks() {
         let longest_since = s.world.shard.queue(s.queue).and_then(|queue| queue.longest_since);
         assert_eq!(longest_since.map(|since| seen.now_of(DOMAIN).since(since)), Some(waited));
         assert_eq!(seen.desk(s.a.agent).map(|desk| desk.now), Some(now));
-        let picture = s.world.shard.clone().picture(DOMAIN, now).expect("made");
-        assert_eq!((picture.now(), picture.sequence()), (now, seen.desk(s.a.agent).expect("made").sequence));
+        let domain_snapshot = s.world.shard.clone().domain_snapshot(DOMAIN, now).expect("made");
+        assert_eq!(
+            (domain_snapshot.now(), domain_snapshot.sequence()),
+            (now, seen.desk(s.a.agent).expect("made").sequence)
+        );
     }
     assert_eq!(s.world.shard.at(LogTime(0)).now_of(DOMAIN), arrived_at, "not before the last entry");
     assert!(s.world.shard == before);
@@ -56,7 +59,7 @@ fn a_wait_is_as_long_as_it_is_when_somebody_looks() {
 /// Who stands first has waited two minutes by now: so long it takes who comes, too.
 #[test]
 fn an_estimate_goes_by_the_wait_at_the_time_of_the_question() {
-    let mut s = Scene::new();
+    let mut s = Fixture::new();
     s.assigned();
     s.world.start(s.voice);
     let now = s.world.shard.now() + Span::seconds(120);
@@ -68,7 +71,7 @@ fn an_estimate_goes_by_the_wait_at_the_time_of_the_question() {
 /// In the inbox of everybody who has one of its queues, once, until somebody pulls it.
 #[test]
 fn an_inbox_shows_what_waits_in_any_of_an_agents_queues() {
-    let mut s = Scene::new();
+    let mut s = Fixture::new();
     s.world.ok(Command::SetLevel { level: feature_level::RELEASED });
     let mode = RoutingMode::Simplified { queues: vec![s.queue, s.plain] };
     let mail = s.world.touchpoint_with(Channel::Email, mode);
@@ -76,7 +79,7 @@ fn an_inbox_shows_what_waits_in_any_of_an_agents_queues() {
     let other = s.world.queue();
     let [first, second, both, neither] = [vec![s.queue], vec![s.plain], vec![s.plain, s.queue], vec![other]]
         .map(|queues| s.world.ready(&queues));
-    let sees = |s: &Scene, desk: Desk| {
+    let sees = |s: &Fixture, desk: Desk| {
         s.world.shard.inbox(desk.agent, 9).into_iter().map(|one| one.id).collect::<Vec<_>>()
     };
     for desk in [first, second, both] {
@@ -95,17 +98,17 @@ fn an_inbox_shows_what_waits_in_any_of_an_agents_queues() {
 /// Only of what waits it is said who might have it.
 #[test]
 fn nobody_is_said_to_get_what_does_not_wait() {
-    type Row = (fn(&mut Scene), bool);
+    type Row = (fn(&mut Fixture), bool);
     let stages: [Row; 6] = [
-        (Scene::waiting, true),
-        (Scene::offered, false),
-        (Scene::assigned, false),
-        (Scene::wrapping, false),
-        (Scene::closed, false),
-        (Scene::abandoned, false),
+        (Fixture::waiting, true),
+        (Fixture::offered, false),
+        (Fixture::assigned, false),
+        (Fixture::wrapping, false),
+        (Fixture::closed, false),
+        (Fixture::abandoned, false),
     ];
     for (given, waits) in stages {
-        let mut s = Scene::new();
+        let mut s = Fixture::new();
         given(&mut s);
         let why = s.world.shard.explain_wait(s.id).expect("known");
         assert_eq!((why.position > 0, !why.agents.is_empty()), (waits, waits), "{}", s.stage());

@@ -38,33 +38,33 @@ fn reborn(domain: &mut Domain) {
 #[cfg(test)]
 mod tests {
     use crate::settings::QueueSettings;
-    use crate::table_testing::Scene;
+    use crate::table_testing::Fixture;
     use crate::testing::DOMAIN;
     use crate::{Command, Rejected, RequestId};
 
     #[test]
     fn a_restored_state_goes_on_and_knows_no_desk_of_before() {
-        let mut scene = Scene::new();
-        scene.offered();
-        let before = scene.world.shard.clone();
-        let offer = scene.offer;
-        scene.world.shard.reborn();
-        assert_ne!(before.state_hash(), scene.world.shard.state_hash());
+        let mut fixture = Fixture::new();
+        fixture.offered();
+        let before = fixture.world.shard.clone();
+        let offer = fixture.offer;
+        fixture.world.shard.reborn();
+        assert_ne!(before.state_hash(), fixture.world.shard.state_hash());
         // The desk of before is stale, and so is any that the former cluster may have opened since.
-        let stale = Command::Accept { desk: scene.a, offer };
-        assert!(matches!(scene.world.refused(stale), Rejected::StaleEpoch { .. }));
-        let former = scene.a.epoch;
-        let desk = scene.world.desk(scene.a.agent);
+        let stale = Command::Accept { desk: fixture.a, offer };
+        assert!(matches!(fixture.world.refused(stale), Rejected::StaleEpoch { .. }));
+        let former = fixture.a.epoch;
+        let desk = fixture.world.desk(fixture.a.agent);
         assert!(desk.epoch.0 > former.0 + 1_000, "{desk:?}");
         // What it was offered is still its offer.
-        scene.world.ok(Command::Accept { desk, offer });
-        assert_eq!(scene.world.stage(scene.id), "assigned");
-        let again = scene.world.start(scene.voice);
+        fixture.world.ok(Command::Accept { desk, offer });
+        assert_eq!(fixture.world.stage(fixture.id), "assigned");
+        let again = fixture.world.start(fixture.voice);
         assert!(again.number > 1_000_000, "{again}");
-        let agent = scene.world.agent(&[scene.plain]);
+        let agent = fixture.world.agent(&[fixture.plain]);
         assert!((1_000..2_000).contains(&agent.number), "{agent}");
         let queue =
-            scene.world.queue_with(QueueSettings { name: "new".to_owned(), ..QueueSettings::default() });
+            fixture.world.queue_with(QueueSettings { name: "new".to_owned(), ..QueueSettings::default() });
         assert!((1_000..2_000).contains(&queue.number), "{queue}");
     }
 
@@ -73,20 +73,20 @@ mod tests {
     #[test]
     fn the_age_of_request_ids_counts_from_the_clock_of_today() {
         const DAY_MS: u64 = 86_400_000;
-        let mut scene = Scene::new();
-        scene.waiting();
-        let ask = |scene: &mut Scene, made_ms: u64, wall_ms: u64| {
+        let mut fixture = Fixture::new();
+        fixture.waiting();
+        let ask = |fixture: &mut Fixture, made_ms: u64, wall_ms: u64| {
             let id = RequestId(u128::from(made_ms) << 80);
-            let command = Command::Abandon { conversation: scene.id };
-            let mut entry = scene.world.entry(DOMAIN, command, Some(id));
+            let command = Command::Abandon { conversation: fixture.id };
+            let mut entry = fixture.world.entry(DOMAIN, command, Some(id));
             entry.wall_ms = wall_ms;
-            scene.world.shard.apply(&entry, &mut crate::Effects::default())
+            fixture.world.shard.apply(&entry, &mut crate::Effects::default())
         };
-        ask(&mut scene, 1_000, 1_000).expect("abandoned");
-        scene.world.shard.reborn();
+        ask(&mut fixture, 1_000, 1_000).expect("abandoned");
+        fixture.world.shard.reborn();
         let over = |outcome| matches!(outcome, Err(Rejected::WrongState { .. }));
-        assert!(over(ask(&mut scene, DAY_MS, DAY_MS)));
-        let late = ask(&mut scene, DAY_MS - 600_000, DAY_MS);
+        assert!(over(ask(&mut fixture, DAY_MS, DAY_MS)));
+        let late = ask(&mut fixture, DAY_MS - 600_000, DAY_MS);
         assert!(matches!(late, Err(Rejected::RequestTooOld { .. })), "{late:?}");
     }
 }

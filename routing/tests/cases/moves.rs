@@ -2,7 +2,7 @@
 //! shards: same outcomes, same events with one dense record, same pictures, and every promise kept.
 
 use crate::support::run::{Tally, run_seed_on};
-use crate::support::two_shards::Split;
+use crate::support::two_shards::TwoShards;
 use routing::PlantedBug;
 use std::panic::catch_unwind;
 
@@ -10,7 +10,7 @@ use std::panic::catch_unwind;
 fn a_domain_that_moves_is_as_one_that_stays() {
     let (mut total, mut moves) = (Tally::default(), 0);
     for seed in 0..12 {
-        let (tally, split) = run_seed_on(&Split::new, seed, 600);
+        let (tally, split) = run_seed_on(&TwoShards::new, seed, 600);
         total.add(&tally);
         moves += split.moves();
     }
@@ -21,7 +21,7 @@ fn a_domain_that_moves_is_as_one_that_stays() {
 
 #[test]
 fn a_move_that_forgets_the_answers_of_requests_is_seen() {
-    let planted = || Split::new().planted(PlantedBug::MovedWithoutRequests);
+    let planted = || TwoShards::new().planted(PlantedBug::MovedWithoutRequests);
     let seen = (0..12).any(|seed| catch_unwind(|| run_seed_on(&planted, seed, 600)).is_err());
     assert!(seen, "no request was repeated across a move");
 }

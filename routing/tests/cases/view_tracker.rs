@@ -4,9 +4,9 @@
 use crate::model::Model;
 use crate::support::generator::Generator;
 use crate::support::machine::{Engine, Machine};
-use routing::invariants::{Ghost, Step, check_all};
+use routing::invariants::{DomainHistory, Step, check_all};
 use routing::view::DomainView;
-use routing::{DomainId, Look, Pictures, Shard};
+use routing::{DomainId, Look, Shard, ViewTracker};
 use std::collections::BTreeMap;
 
 #[test]
@@ -14,8 +14,8 @@ fn following_shows_what_a_new_picture_shows() {
     for seed in 0..12 {
         let mut generator = Generator::new(seed);
         let (mut engine, mut model) = (Engine::new(), Model::default());
-        let mut pictures = BTreeMap::<DomainId, Pictures>::new();
-        let mut ghosts = BTreeMap::<DomainId, Ghost>::new();
+        let mut tracker = BTreeMap::<DomainId, ViewTracker>::new();
+        let mut ghosts = BTreeMap::<DomainId, DomainHistory>::new();
         let mut last = BTreeMap::<DomainId, DomainView>::new();
         for step in 0..600 {
             let entry = generator.next(&model);
@@ -25,9 +25,9 @@ fn following_shows_what_a_new_picture_shows() {
             for (domain, view) in &views {
                 let at = format!("seed {seed}, step {step}, {domain}: {entry:?}");
                 let events: Vec<_> = events.iter().filter(|event| event.domain == *domain).cloned().collect();
-                let followed = pictures
-                    .entry(*domain)
-                    .or_insert_with(|| Pictures::first(&engine.shard, *domain).expect("the domain is there"));
+                let followed = tracker.entry(*domain).or_insert_with(|| {
+                    ViewTracker::first(&engine.shard, *domain).expect("the domain is there")
+                });
                 if last.contains_key(domain) {
                     followed.follow(&engine.shard, &events, Look::Live);
                 }
@@ -37,7 +37,7 @@ fn following_shows_what_a_new_picture_shows() {
                 if step % 16 == 0 {
                     assert_nothing_differs(followed.clone(), &engine.shard, &at);
                 }
-                let ghost = ghosts.entry(*domain).or_default();
+                let history = ghosts.entry(*domain).or_default();
                 let touched = Some(followed.touched()).filter(|_| step % 16 != 0);
                 let step = Step {
                     before: followed.before(),
@@ -47,7 +47,7 @@ fn following_shows_what_a_new_picture_shows() {
                     events: &events,
                     touched,
                 };
-                assert_eq!(check_all(&step, ghost), [], "{at}");
+                assert_eq!(check_all(&step, history), [], "{at}");
             }
             last = views;
         }
@@ -55,8 +55,8 @@ fn following_shows_what_a_new_picture_shows() {
 }
 
 /// Where nothing happened, nothing may seem to have changed: it would be looked at again after every entry.
-fn assert_nothing_differs(mut pictures: Pictures, shard: &Shard, at: &str) {
-    pictures.follow(shard, &[], Look::Everything);
-    assert_eq!(pictures.touched().names(), [""; 0], "{at}");
-    assert_eq!(pictures.silent(), [], "{at}");
+fn assert_nothing_differs(mut tracker: ViewTracker, shard: &Shard, at: &str) {
+    tracker.follow(shard, &[], Look::Everything);
+    assert_eq!(tracker.touched().names(), [""; 0], "{at}");
+    assert_eq!(tracker.silent(), [], "{at}");
 }

@@ -1,7 +1,7 @@
 //! Sessions and presence, from "Agents" of the rules.
 
 use super::Did;
-use super::state::{Dom, not_allowed};
+use super::state::{ModelDomain, not_allowed};
 use routing::command::{By, Desk, Intent};
 use routing::event::{OfferEnd, Requeued, Revoked, Subject};
 use routing::outcome::DoneWhat;
@@ -9,7 +9,7 @@ use routing::settings::LeaseLoss;
 use routing::view::{Lease, Stage};
 use routing::{AgentId, EventKind};
 
-impl Dom {
+impl ModelDomain {
     pub fn open_session(&mut self, agent: AgentId) -> Did {
         self.person(agent)?;
         let (now, most) = (self.now, usize::from(self.settings.devices));

@@ -2,7 +2,7 @@
 
 use super::Did;
 use super::config::check_accept;
-use super::state::{Dom, invalid, not_allowed};
+use super::state::{ModelDomain, invalid, not_allowed};
 use routing::command::{Arrival, Desk};
 use routing::criteria::Criteria;
 use routing::event::{How, Subject};
@@ -10,7 +10,7 @@ use routing::outcome::DoneWhat;
 use routing::settings::{AcceptMode, RoutingMode, ToQueue};
 use routing::{Priority, Span};
 
-impl Dom {
+impl ModelDomain {
     pub fn start_as_named(&mut self, arrival: Arrival) -> Did {
         if let Some(desk) = arrival.owner {
             return self.start_owned(desk, arrival);

@@ -1,7 +1,7 @@
 //! Callbacks and resumed places: "Callbacks" of the rules.
 
 use super::Did;
-use super::state::{Conv, Dom, invalid, not_allowed, wrong_state};
+use super::state::{ModelConversation, ModelDomain, invalid, not_allowed, wrong_state};
 use routing::callback::{Callback, CallbackSettings};
 use routing::command::By;
 use routing::event::{Ending, OfferEnd, Place, Requeued, Revoked, Subject};
@@ -28,7 +28,7 @@ fn within(span: Span, least_s: u64, most_s: u64) -> bool {
     (least_s * 1_000_000..=most_s * 1_000_000).contains(&span.0)
 }
 
-impl Conv {
+impl ModelConversation {
     /// Nobody is to be offered it yet.
     pub fn rests(&self) -> bool {
         self.calling.as_ref().is_some_and(|calling| calling.shown.not_before.is_some())
@@ -43,7 +43,7 @@ impl Conv {
     }
 }
 
-impl Dom {
+impl ModelDomain {
     pub fn set_callback(&mut self, callback: Option<CallbackSettings>, by: By) -> Did {
         if let By::Agent(desk) = &by {
             self.check_desk(*desk)?;

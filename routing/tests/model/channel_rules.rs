@@ -1,14 +1,14 @@
 //! What agents are not offered while they work on something else: "Rules between channels" of the rules.
 
 use super::Did;
-use super::state::{Dom, invalid, not_allowed};
+use super::state::{ModelDomain, invalid, not_allowed};
 use routing::channel_rules::{ChannelRule, Effect};
 use routing::command::By;
 use routing::event::Subject;
 use routing::outcome::DoneWhat;
 use routing::{AgentId, Channel, EventKind};
 
-impl Dom {
+impl ModelDomain {
     pub fn set_channel_rules(&mut self, rules: Vec<ChannelRule>, by: By) -> Did {
         if let By::Agent(desk) = &by {
             self.check_desk(*desk)?;

@@ -1,7 +1,7 @@
 //! Configuration, from "Configuration" of the rules.
 
 use super::Did;
-use super::state::{Conv, Dom, Line, Mint, Person, invalid, not_allowed, unknown};
+use super::state::{Line, Mint, ModelConversation, ModelDomain, Person, invalid, not_allowed, unknown};
 use routing::command::{By, Intent};
 use routing::event::{Ending, OfferEnd, Place, Requeued, Revoked, Subject};
 use routing::outcome::DoneWhat;
@@ -58,7 +58,7 @@ pub fn check_accept(accept: AcceptMode) -> Result<(), Rejected> {
     if accept.deadline() < least || accept.deadline() > most { Err(invalid("accept")) } else { Ok(()) }
 }
 
-impl Dom {
+impl ModelDomain {
     fn check_queues(&self, queues: &[QueueId], least: usize, most: usize) -> Result<(), Rejected> {
         let once: BTreeSet<_> = queues.iter().collect();
         if queues.len() < least || queues.len() > most || once.len() != queues.len() {
@@ -201,8 +201,7 @@ impl Dom {
         }
         // As at a pause, offers made from it end; conversations lose it; those that wait with none end.
         self.revoke_from_queue(id);
-        let waits_there =
-            |c: &&Conv| matches!(&c.stage, Stage::Waiting(Place::Queues(queues)) if queues.contains(&id));
+        let waits_there = |c: &&ModelConversation| matches!(&c.stage, Stage::Waiting(Place::Queues(queues)) if queues.contains(&id));
         let left: Vec<_> = self.convs.values().filter(waits_there).map(|c| c.id).collect();
         for conversation in left {
             // It leaves a line of its place, which may be the one through which somebody holds for it.

@@ -1,7 +1,7 @@
 //! Consultations: "Transfers with consultation" of the rules.
 
 use super::Did;
-use super::state::{Conv, Dom, invalid, not_allowed, wrong_state};
+use super::state::{ModelConversation, ModelDomain, invalid, not_allowed, wrong_state};
 use routing::command::{By, TransferFallback, TransferTarget};
 use routing::event::{OfferEnd, Revoked, Subject};
 use routing::feature_level::RELEASED;
@@ -21,13 +21,13 @@ pub fn advises(offer: &OfferView) -> bool {
     matches!(offer.transfer, Some(TransferFallback::Advice { .. }))
 }
 
-impl Conv {
+impl ModelConversation {
     pub fn is_consulting(&self) -> bool {
         self.offer.as_ref().is_some_and(|offer| advises(offer) && offer.connecting)
     }
 }
 
-impl Dom {
+impl ModelDomain {
     /// What was offered by hand is more than there was room for.
     pub fn tell_overdraft(&mut self, id: ConversationId, agent: AgentId) {
         let overdraft = self.overdraft(agent, self.convs[&id].channel);

@@ -2,7 +2,7 @@
 
 use super::Did;
 use super::consult::may_say;
-use super::state::{Dom, not_allowed, unknown, wrong_state};
+use super::state::{ModelDomain, not_allowed, unknown, wrong_state};
 use routing::command::{By, TransferFallback, TransferTarget};
 use routing::criteria::Criteria;
 use routing::event::{Ending, How, Place, Revoked, Subject};
@@ -11,7 +11,7 @@ use routing::settings::limits;
 use routing::view::{Lease, Stage};
 use routing::{AgentId, ConversationId, EventKind, Points, QueueId, Rejected, Span};
 
-impl Dom {
+impl ModelDomain {
     pub fn consult_queue(&mut self, id: ConversationId, queue: QueueId, by: By) -> Did {
         if let By::Agent(desk) = &by {
             self.check_desk(*desk)?;

@@ -1,7 +1,7 @@
 //! Arrivals, contacts and endings: "Conversations" of the rules.
 
 use super::Did;
-use super::state::{Conv, Dom, Mint, invalid, not_allowed, unknown, wrong_state};
+use super::state::{Mint, ModelConversation, ModelDomain, invalid, not_allowed, unknown, wrong_state};
 use routing::command::{Arrival, By, Desk, Incoming, Recall};
 use routing::criteria::Criteria;
 use routing::event::{Ending, Place, Revoked, Subject};
@@ -22,7 +22,7 @@ fn is_boss(by: &By) -> bool {
     matches!(by, By::Supervisor(_) | By::System)
 }
 
-impl Dom {
+impl ModelDomain {
     pub fn start(&mut self, arrival: Arrival, own: Option<Criteria>, weight: Option<Points>) -> Did {
         text("customer", &arrival.customer, limits::TEXT_BYTES_MAX)?;
         text("reference", &arrival.reference, limits::TEXT_BYTES_MAX)?;
@@ -91,7 +91,7 @@ impl Dom {
 
     pub fn admit(
         &mut self,
-        c: Conv,
+        c: ModelConversation,
         event: EventKind,
         criteria: Criteria,
         resumes: Option<ConversationId>,
@@ -115,7 +115,11 @@ impl Dom {
     }
 
     /// A conversation as this touchpoint routes it.
-    fn newcomer(&mut self, reached: TouchpointId, priority: Option<Priority>) -> Result<Conv, Rejected> {
+    fn newcomer(
+        &mut self,
+        reached: TouchpointId,
+        priority: Option<Priority>,
+    ) -> Result<ModelConversation, Rejected> {
         let touchpoint = self.touchpoints[&reached].clone();
         let thirty = AcceptMode::Manual { ring: Span::seconds(30) };
         let (place, queues, accept, default, goes_on) = match touchpoint.mode {
@@ -150,9 +154,9 @@ impl Dom {
         place: Place,
         queues: Vec<QueueId>,
         accept: AcceptMode,
-    ) -> Conv {
+    ) -> ModelConversation {
         let now = self.now;
-        Conv {
+        ModelConversation {
             id: ConversationId::new(self.id, self.mint(Mint::Conversation)),
             stage: Stage::Waiting(place.clone()),
             channel,

@@ -2,7 +2,7 @@
 
 use super::Did;
 use super::config::MONTH;
-use super::state::{Dom, invalid, not_allowed};
+use super::state::{ModelDomain, invalid, not_allowed};
 use routing::command::By;
 use routing::decline::DeclineReason;
 use routing::event::Subject;
@@ -10,7 +10,7 @@ use routing::outcome::DoneWhat;
 use routing::{EventKind, Span};
 use std::collections::BTreeSet;
 
-impl Dom {
+impl ModelDomain {
     pub fn set_decline_reasons(&mut self, reasons: Vec<DeclineReason>, by: By) -> Did {
         if let By::Agent(desk) = &by {
             self.check_desk(*desk)?;

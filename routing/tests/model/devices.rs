@@ -1,7 +1,7 @@
 //! Agents on several devices: "Several devices" of the rules.
 
 use super::Did;
-use super::state::{Dom, Person, invalid, not_allowed};
+use super::state::{ModelDomain, Person, invalid, not_allowed};
 use routing::command::{By, Desk};
 use routing::event::Subject;
 use routing::outcome::DoneWhat;
@@ -19,7 +19,7 @@ impl Person {
     }
 }
 
-impl Dom {
+impl ModelDomain {
     pub fn set_devices(&mut self, most: u8, by: By) -> Did {
         if let By::Agent(desk) = &by {
             self.check_desk(*desk)?;

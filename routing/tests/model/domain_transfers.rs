@@ -1,7 +1,7 @@
 //! Transfers between domains, both sides: "Between domains" of the rules.
 
 use super::Did;
-use super::state::{Dom, unknown, wrong_state};
+use super::state::{ModelDomain, unknown, wrong_state};
 use routing::command::{By, Crossing, Incoming, Recall, TransferFallback};
 use routing::event::{Ending, Place, Requeued, Revoked, Subject, TransferFailure};
 use routing::outcome::{DoneWhat, Landing, NotTaken};
@@ -23,7 +23,7 @@ pub type Route = (u64, BTreeMap<u64, ConversationId>);
 /// From one domain: what is settled over there, and what was answered.
 pub type Origin = (u64, BTreeMap<u64, Landing>);
 
-impl Dom {
+impl ModelDomain {
     pub fn depart(&mut self, id: ConversationId, to: TouchpointId, fallback: TransferFallback) {
         let source = self.convs[&id].stage.owner();
         if let Some(agent) = source {

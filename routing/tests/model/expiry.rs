@@ -1,6 +1,6 @@
 //! Deadlines: found by scanning, done in the order of the rules.
 
-use super::state::Dom;
+use super::state::ModelDomain;
 use routing::command::{By, Intent, Recall};
 use routing::event::{Ending, OfferEnd, Place, Requeued, Revoked};
 use routing::feature_level::{PAUSES, RELEASED};
@@ -39,7 +39,7 @@ pub struct Due {
     pub kind: Kind,
 }
 
-impl Dom {
+impl ModelDomain {
     pub fn all_deadlines(&self) -> Vec<Due> {
         let mut all = Vec::new();
         let mut add = |at: Option<LogTime>, kind| all.extend(at.map(|at| Due { at, kind }));

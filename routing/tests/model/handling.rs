@@ -2,7 +2,7 @@
 
 use super::Did;
 use super::consult::{advises, consulting};
-use super::state::{Conv, Dom, invalid, not_allowed, wrong_state};
+use super::state::{ModelConversation, ModelDomain, invalid, not_allowed, wrong_state};
 use routing::command::{By, Desk};
 use routing::event::{OfferEnd, Requeued, Subject};
 use routing::handling::Handling;
@@ -15,7 +15,7 @@ pub fn connecting() -> Rejected {
     Rejected::WrongState { state: "connecting".to_owned(), needed: String::new() }
 }
 
-impl Conv {
+impl ModelConversation {
     pub fn is_connecting(&self) -> bool {
         self.offer.as_ref().is_some_and(|offer| offer.connecting)
     }
@@ -27,7 +27,7 @@ impl Conv {
     }
 }
 
-impl Dom {
+impl ModelDomain {
     pub fn set_handling(&mut self, handling: Handling, by: By) -> Did {
         if let By::Agent(desk) = &by {
             self.check_desk(*desk)?;

@@ -2,7 +2,7 @@
 //! could have under any offset is tried.
 
 use super::Did;
-use super::state::{Dom, Line, invalid, not_allowed, unknown};
+use super::state::{Line, ModelDomain, invalid, not_allowed, unknown};
 use routing::command::By;
 use routing::event::Subject;
 use routing::hours::{Closing, Hours, HoursState, HoursView, Opening, Schedule, Weekday};
@@ -103,7 +103,7 @@ impl Line {
     }
 }
 
-impl Dom {
+impl ModelDomain {
     pub fn set_schedule(&mut self, name: String, schedule: Option<Schedule>, by: By) -> Did {
         if let By::Agent(desk) = &by {
             self.check_desk(*desk)?;

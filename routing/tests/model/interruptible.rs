@@ -1,13 +1,13 @@
 //! Work that can be interrupted: "Work that can be interrupted" of the rules.
 
 use super::Did;
-use super::state::{Conv, Dom, invalid, not_allowed};
+use super::state::{ModelConversation, ModelDomain, invalid, not_allowed};
 use routing::command::By;
 use routing::event::Subject;
 use routing::outcome::DoneWhat;
 use routing::{AgentId, Channel, ChannelSet, ConversationId, EventKind};
 
-impl Dom {
+impl ModelDomain {
     pub fn set_interruptible(&mut self, channels: ChannelSet, by: By) -> Did {
         if let By::Agent(desk) = &by {
             self.check_desk(*desk)?;
@@ -37,8 +37,8 @@ impl Dom {
     /// alone; of what can be interrupted, everything.
     pub fn in_the_way(&self, agent: AgentId, channel: Channel) -> u32 {
         let all = self.settings.interruptible.contains(channel);
-        let counts = |c: &&Conv| all || !self.settings.interruptible.contains(c.channel);
-        let points = |c: &Conv| {
+        let counts = |c: &&ModelConversation| all || !self.settings.interruptible.contains(c.channel);
+        let points = |c: &ModelConversation| {
             let held = if c.stage.owner() == Some(agent) { u32::from(c.weight.0) } else { 0 };
             held + c.offer_to(agent).map_or(0, |offer| u32::from(offer.weight.0))
         };
@@ -56,7 +56,7 @@ impl Dom {
     }
 
     /// For what an agent holds those of its points that this conversation would take.
-    pub fn holds_from(&self, agent: AgentId, c: &Conv) -> Option<ConversationId> {
+    pub fn holds_from(&self, agent: AgentId, c: &ModelConversation) -> Option<ConversationId> {
         let (held, _) = self.people[&agent].holds?;
         self.alike(self.convs[&held].channel, c.channel).then_some(held)
     }

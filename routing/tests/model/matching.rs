@@ -1,7 +1,7 @@
 //! Eligibility, rank, the walk, holds and waivers: "Rank and pick" and "Order" of the rules.
 
 use super::skill_relaxation::has_all;
-use super::state::{Conv, Dom, Mint};
+use super::state::{Mint, ModelConversation, ModelDomain};
 use routing::event::Place;
 use routing::feature_level::{HANDED_ON, PAUSES, RELEASED};
 use routing::selection_reason::{Offered, Picked};
@@ -10,8 +10,8 @@ use routing::view::{OfferView, Stage};
 use routing::{AgentId, ConversationId, EventKind, LogTime, OfferId, QueueId, Span};
 use std::cmp::Reverse;
 
-impl Dom {
-    pub fn rank(&self, c: &Conv) -> (i128, LogTime, ConversationId) {
+impl ModelDomain {
+    pub fn rank(&self, c: &ModelConversation) -> (i128, LogTime, ConversationId) {
         let key = match &self.settings.rank {
             RankPolicy::Priority => 255 - i128::from(c.priority.0),
             RankPolicy::Aging { credits } => {
@@ -40,7 +40,7 @@ impl Dom {
     }
 
     /// Every gate but capacity and room held, through this queue (or as the dedicated agent).
-    pub fn passes(&self, agent: AgentId, c: &Conv, queue: Option<QueueId>) -> bool {
+    pub fn passes(&self, agent: AgentId, c: &ModelConversation, queue: Option<QueueId>) -> bool {
         let person = &self.people[&agent];
         let capped = person.settings.caps[c.channel.index()]
             .is_some_and(|cap| self.by_channel(agent, c.channel) >= usize::from(cap));
@@ -54,14 +54,14 @@ impl Dom {
             && !c.excluded.contains_key(&agent)
     }
 
-    pub fn fits(&self, agent: AgentId, c: &Conv) -> bool {
+    pub fn fits(&self, agent: AgentId, c: &ModelConversation) -> bool {
         let held_for_another = self
             .holds_from(agent, c)
             .is_some_and(|held| held != c.id && self.rank(&self.convs[&held]) < self.rank(c));
         !held_for_another && u32::from(self.weighs(c).0) <= self.free(agent, c.channel)
     }
 
-    fn ways(&self, c: &Conv) -> Vec<(Option<QueueId>, Vec<AgentId>)> {
+    fn ways(&self, c: &ModelConversation) -> Vec<(Option<QueueId>, Vec<AgentId>)> {
         let named = c.asks().map_or(&[][..], |step| &step.agents);
         if !named.is_empty() && matches!(c.stage, Stage::Waiting(_)) {
             let there = named.iter().copied().filter(|agent| self.people.contains_key(agent));
@@ -96,13 +96,13 @@ impl Dom {
     }
 
     /// How many of the preferred skills, from the first on, somebody has.
-    pub fn liking(&self, c: &Conv, id: AgentId) -> usize {
+    pub fn liking(&self, c: &ModelConversation, id: AgentId) -> usize {
         let preferred = c.asks().map_or(&[][..], |step| &step.preferred);
         let skills = &self.people[&id].skills;
         preferred.iter().take_while(|skill| has_all(skills, std::slice::from_ref(skill))).count()
     }
 
-    pub fn pick(&self, c: &Conv, queue: Option<QueueId>, agents: &[AgentId]) -> Option<AgentId> {
+    pub fn pick(&self, c: &ModelConversation, queue: Option<QueueId>, agents: &[AgentId]) -> Option<AgentId> {
         // The dedicated agent, or those named, in their order.
         let Some(queue) = queue else { return agents.first().copied() };
         let held = |id: &AgentId| self.holds_from(*id, c).map(|held| self.rank(&self.convs[&held]));
@@ -164,7 +164,7 @@ impl Dom {
 
     /// The end of the time, of those in which room is held for it, that it is now: from when to when they are, in lengths of
     /// the first, and from the last on every 32.
-    fn held_until(&self, c: &Conv) -> Option<LogTime> {
+    fn held_until(&self, c: &ModelConversation) -> Option<LogTime> {
         const TIMES: [(u64, u64); 5] = [(0, 1), (2, 4), (6, 10), (14, 22), (30, 46)];
         let (now, one) = (self.now.0, self.settings.hold_max.0);
         let Some(LogTime(first)) = c.hold_until else { return Some(LogTime(now + one)) };
@@ -190,8 +190,7 @@ impl Dom {
         if self.level < RELEASED {
             return;
         }
-        let waits_there =
-            |c: &&Conv| matches!(&c.stage, Stage::Waiting(Place::Queues(queues)) if queues.contains(&queue));
+        let waits_there = |c: &&ModelConversation| matches!(&c.stage, Stage::Waiting(Place::Queues(queues)) if queues.contains(&queue));
         let there: Vec<_> = self.convs.values().filter(waits_there).map(|c| c.id).collect();
         for id in there {
             self.end_hold_for(id);
@@ -255,7 +254,7 @@ impl Dom {
     // ----- waivers -----
 
     /// Whether every agent that could be asked is excluded; true also when there is none.
-    pub fn nobody_is_left(&self, c: &Conv) -> bool {
+    pub fn nobody_is_left(&self, c: &ModelConversation) -> bool {
         let (Stage::Waiting(place) | Stage::Offered(place)) = &c.stage else { return false };
         self.people
             .values()

@@ -33,7 +33,7 @@ mod views;
 mod waits;
 mod weights;
 
-pub use state::{Conv, Dom, Person};
+pub use state::{ModelConversation, ModelDomain, Person};
 
 use routing::command::By;
 use routing::entry::Request;
@@ -57,7 +57,7 @@ pub struct Model {
     /// How far the level was raised above the first.
     pub raised: u32,
     /// Domains by id.
-    pub domains: BTreeMap<DomainId, Dom>,
+    pub domains: BTreeMap<DomainId, ModelDomain>,
 }
 
 /// What one entry brought about.
@@ -182,7 +182,7 @@ impl Model {
         if request.expected_version.is_some_and(|expected| expected != Version(0)) {
             return Err(Rejected::VersionMismatch { current: Version(0) });
         }
-        let mut dom = Dom::new(request.domain, *account, settings.clone());
+        let mut dom = ModelDomain::new(request.domain, *account, settings.clone());
         dom.now = self.now;
         if request.id.is_some_and(|id| !dom.meet_id(id, entry.wall_ms)) {
             return Err(Rejected::RequestTooOld { window_s: settings.request_window.0 / 1_000_000 });
@@ -203,7 +203,7 @@ fn bare(request: &Request) -> Request {
     }
 }
 
-impl Dom {
+impl ModelDomain {
     /// Steps 3 to 5 of the rules.
     fn work_on(&mut self, command: &Command, expected: Option<Version>) -> Outcome {
         self.clock_was_wrong();

@@ -1,14 +1,14 @@
 //! The pace of offers: "Pace" of the rules.
 
 use super::Did;
-use super::state::{Dom, invalid, not_allowed};
+use super::state::{ModelDomain, invalid, not_allowed};
 use routing::command::By;
 use routing::event::Subject;
 use routing::offer_rate::Pace;
 use routing::outcome::DoneWhat;
 use routing::{AgentId, EventKind};
 
-impl Dom {
+impl ModelDomain {
     pub fn set_pace(&mut self, pace: Option<Pace>, by: By) -> Did {
         if let By::Agent(desk) = &by {
             self.check_desk(*desk)?;

@@ -3,7 +3,7 @@
 use super::Did;
 use super::consult::consulting;
 use super::handling::connecting;
-use super::state::{Conv, Dom, not_allowed, wrong_state};
+use super::state::{ModelConversation, ModelDomain, not_allowed, wrong_state};
 use routing::command::{By, Decline, Desk, TransferFallback};
 use routing::criteria::Criteria;
 use routing::event::{Ending, How, OfferEnd, Place, Requeued, Revoked, Subject, TransferFailure};
@@ -13,7 +13,7 @@ use routing::settings::WrapUpHold;
 use routing::view::{OfferView, Stage};
 use routing::{AgentId, ConversationId, EventKind, OfferId, Points, Rejected, Span};
 
-impl Dom {
+impl ModelDomain {
     /// Ends a live offer without assignment, with what follows.
     pub fn fail_offer(&mut self, id: ConversationId, end: OfferEnd, cause: Requeued) {
         let (exclusion, listed) = match &end {
@@ -284,7 +284,7 @@ impl Dom {
     /// The conversation of a live offer to this desk's agent.
     pub fn live_offer(&self, desk: Desk, offer: OfferId) -> Result<ConversationId, Rejected> {
         self.check_desk(desk)?;
-        let own = |c: &&Conv| c.offer_to(desk.agent).is_some_and(|own| own.id == offer);
+        let own = |c: &&ModelConversation| c.offer_to(desk.agent).is_some_and(|own| own.id == offer);
         Ok(self.offered(offer).filter(own).ok_or(Rejected::OfferOver { offer })?.id)
     }
 

@@ -2,7 +2,7 @@
 
 use super::Did;
 use super::skill_relaxation::{in_order, names_last_agent};
-use super::state::{Conv, Dom, Line, Person, invalid, not_allowed, unknown};
+use super::state::{Line, ModelConversation, ModelDomain, Person, invalid, not_allowed, unknown};
 use routing::command::{By, TransferFallback, TransferTarget};
 use routing::event::{Ending, Place, Requeued, Revoked, Subject};
 use routing::feature_level::RELEASED;
@@ -85,7 +85,7 @@ impl Line {
     }
 }
 
-impl Conv {
+impl ModelConversation {
     /// When the next rule is due.
     pub fn rule_due_at(&self) -> Option<LogTime> {
         self.standing.and_then(|standing| standing.due)
@@ -101,7 +101,7 @@ impl Conv {
     }
 }
 
-impl Dom {
+impl ModelDomain {
     pub fn set_policy(&mut self, queue: QueueId, policy: Policy, by: By) -> Did {
         if let By::Agent(desk) = &by {
             self.check_desk(*desk)?;
@@ -324,7 +324,8 @@ impl Dom {
             Measure::SignedOn => members.filter(|p| p.lease == Lease::Live).count() as u64,
             Measure::Available => members.filter(|p| p.takes_offers()).count() as u64,
             Measure::Waiting => {
-                let here = |c: &&Conv| c.waits_for_an_offer_in(queue) || c.waits_in_the_inbox_of(queue);
+                let here =
+                    |c: &&ModelConversation| c.waits_for_an_offer_in(queue) || c.waits_in_the_inbox_of(queue);
                 self.convs.values().filter(|other| other.id != id).filter(here).count() as u64
             }
             Measure::Position => {

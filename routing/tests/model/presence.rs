@@ -1,14 +1,14 @@
 //! Idle time-outs and forced presence: "Idle time-out" and "Forced presence" of the rules.
 
 use super::Did;
-use super::state::{Dom, Person, invalid, not_allowed};
+use super::state::{ModelDomain, Person, invalid, not_allowed};
 use routing::command::{By, Desk, Intent};
 use routing::event::Subject;
 use routing::outcome::DoneWhat;
 use routing::presence::Forced;
 use routing::{AgentId, EventKind, LogTime, Span};
 
-impl Dom {
+impl ModelDomain {
     /// When an agent that waits for work is idle.
     pub fn idle_at(&self, person: &Person) -> Option<LogTime> {
         let (after, set_at) = self.idle_timeout?;

@@ -1,7 +1,7 @@
 //! Why an agent was picked, and the level that brings it: "Rank and pick" of the rules.
 
 use super::skill_relaxation::has_all;
-use super::state::{Conv, Dom};
+use super::state::{ModelConversation, ModelDomain};
 use routing::command::Intent;
 use routing::event::Place;
 use routing::selection_reason::{Candidate, Order, Picked, Way};
@@ -11,9 +11,15 @@ use routing::{AgentId, LogTime, QueueId};
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
-impl Dom {
+impl ModelDomain {
     /// Why this agent, of those who are eligible, gets a conversation that waits.
-    pub fn why(&self, c: &Conv, queue: Option<QueueId>, agent: AgentId, eligible: &[AgentId]) -> Picked {
+    pub fn why(
+        &self,
+        c: &ModelConversation,
+        queue: Option<QueueId>,
+        agent: AgentId,
+        eligible: &[AgentId],
+    ) -> Picked {
         let mut picked = Picked::by(Way::Dedicated, c.priority, c.arrived_at);
         let Some(queue) = queue else {
             if let Stage::Waiting(Place::Dedicated(_)) = c.stage {
@@ -74,7 +80,7 @@ impl Dom {
     }
 
     /// The names of what a conversation requires, and of so many skills that it prefers.
-    fn wanted(&self, c: &Conv, liking: usize) -> BTreeSet<String> {
+    fn wanted(&self, c: &ModelConversation, liking: usize) -> BTreeSet<String> {
         let Some(step) = c.asks() else { return BTreeSet::new() };
         step.required.iter().chain(&step.preferred[..liking]).map(|skill| skill.name.clone()).collect()
     }
@@ -86,13 +92,13 @@ impl Dom {
     }
 
     /// What somebody is picked by where the most proficient go first: the larger, the sooner.
-    pub fn proficiency(&self, c: &Conv, agent: AgentId) -> u32 {
+    pub fn proficiency(&self, c: &ModelConversation, agent: AgentId) -> u32 {
         self.levels(agent, &self.wanted(c, self.liking(c, agent))).unwrap_or(0)
     }
 
     fn why_proficient(
         &self,
-        c: &Conv,
+        c: &ModelConversation,
         queue: QueueId,
         agent: AgentId,
         eligible: &[AgentId],
@@ -117,7 +123,7 @@ impl Dom {
     }
 
     /// The first of the gates channel, cap, block and points that fails.
-    fn gate_of_room(&self, agent: AgentId, c: &Conv) -> Gate {
+    fn gate_of_room(&self, agent: AgentId, c: &ModelConversation) -> Gate {
         let settings = &self.people[&agent].settings;
         if !settings.channels.contains(c.channel) {
             return Gate::Channel;
@@ -135,7 +141,7 @@ impl Dom {
     }
 
     /// The first gate that fails for an agent that may be asked: one of the queue, or one that is named.
-    fn gate(&self, agent: AgentId, c: &Conv) -> Gate {
+    fn gate(&self, agent: AgentId, c: &ModelConversation) -> Gate {
         let person = &self.people[&agent];
         if person.lease != Lease::Live {
             return Gate::Lease;

@@ -1,14 +1,14 @@
 //! Changes of settings: one after the other on a copy, which counts only if none is refused.
 
 use super::Did;
-use super::state::{Dom, invalid, not_allowed, unknown};
+use super::state::{ModelDomain, invalid, not_allowed, unknown};
 use routing::command::By;
 use routing::event::Subject;
 use routing::outcome::DoneWhat;
 use routing::settings::{DomainSetting, DomainSettings, QueueSetting, QueueSettings};
 use routing::{EventKind, QueueId, feature_level};
 
-impl Dom {
+impl ModelDomain {
     pub fn change_domain(&mut self, settings: Vec<DomainSetting>, by: By) -> Did {
         let supervises = self.caller(&by)?;
         let mut names: Vec<&str> = settings.iter().map(DomainSetting::name).collect();

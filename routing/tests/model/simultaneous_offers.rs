@@ -1,7 +1,7 @@
 //! Offers to several agents at once: "Offers to several" of the rules.
 
 use super::Did;
-use super::state::{Conv, Dom, invalid, not_allowed, unknown};
+use super::state::{ModelConversation, ModelDomain, invalid, not_allowed, unknown};
 use routing::command::By;
 use routing::event::{OfferEnd, Revoked, Subject};
 use routing::outcome::DoneWhat;
@@ -9,7 +9,7 @@ use routing::settings::AcceptMode;
 use routing::view::OfferView;
 use routing::{AgentId, ConversationId, EventKind, OfferId, QueueId};
 
-impl Conv {
+impl ModelConversation {
     /// Its live offers, by number.
     pub fn offers(&self) -> impl Iterator<Item = &OfferView> {
         self.offer.iter().chain(&self.also)
@@ -20,7 +20,7 @@ impl Conv {
     }
 }
 
-impl Dom {
+impl ModelDomain {
     pub fn set_ring(&mut self, queue: QueueId, agents: u8, by: By) -> Did {
         if let By::Agent(desk) = &by {
             self.check_desk(*desk)?;
@@ -89,7 +89,7 @@ impl Dom {
         }
     }
 
-    fn may_ring(&self, agent: AgentId, c: &Conv, queue: QueueId) -> bool {
+    fn may_ring(&self, agent: AgentId, c: &ModelConversation, queue: QueueId) -> bool {
         self.passes(agent, c, Some(queue))
             && self.fits(agent, c)
             && self.holds_from(agent, c).is_none()
@@ -97,7 +97,7 @@ impl Dom {
     }
 
     /// The number of a live offer says which conversation it is of.
-    pub fn offered(&self, offer: OfferId) -> Option<&Conv> {
+    pub fn offered(&self, offer: OfferId) -> Option<&ModelConversation> {
         self.convs.values().find(|c| c.offers().any(|live| live.id == offer))
     }
 }

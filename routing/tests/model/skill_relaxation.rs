@@ -1,7 +1,7 @@
 //! Skills, criteria and their steps: "Skills and criteria" of the rules.
 
 use super::Did;
-use super::state::{Conv, Dom, invalid, not_allowed, unknown, wrong_state};
+use super::state::{ModelConversation, ModelDomain, invalid, not_allowed, unknown, wrong_state};
 use routing::command::By;
 use routing::criteria::{Criteria, LAST_AGENT, Seeking, Skill, Step};
 use routing::event::{Place, Subject};
@@ -13,7 +13,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 /// What a conversation asks for, and how far that has given way.
 #[derive(Debug, Clone)]
-pub struct Wish {
+pub struct Requirements {
     pub criteria: Criteria,
     /// The active step, counted from 0.
     pub step: usize,
@@ -52,7 +52,7 @@ pub fn has_all(skills: &BTreeMap<String, u8>, asked: &[Skill]) -> bool {
     asked.iter().all(|skill| skills.get(&skill.name).is_some_and(|level| *level >= skill.level))
 }
 
-impl Conv {
+impl ModelConversation {
     /// The active step, where it matters: its place is its queues.
     pub fn asks(&self) -> Option<&Step> {
         let (Stage::Waiting(Place::Queues(_)) | Stage::Offered(Place::Queues(_))) = &self.stage else {
@@ -80,7 +80,7 @@ impl Conv {
     }
 }
 
-impl Dom {
+impl ModelDomain {
     pub fn caller(&self, by: &By) -> Result<bool, Rejected> {
         if let By::Agent(desk) = by {
             self.check_desk(*desk)?;
@@ -258,7 +258,7 @@ impl Dom {
     /// Gives a conversation other criteria, from their first step, and says so.
     pub fn ask(&mut self, id: ConversationId, criteria: Criteria, by: By) {
         let criteria = in_order(criteria);
-        let wish = Wish { criteria: criteria.clone(), step: 0, until: None };
+        let wish = Requirements { criteria: criteria.clone(), step: 0, until: None };
         self.c(id).wish = (!wish.criteria.steps.is_empty()).then_some(wish);
         self.emit(EventKind::CriteriaChanged { conversation: id, criteria, by });
     }
@@ -279,7 +279,7 @@ impl Dom {
         }
     }
 
-    fn all_named_are_gone(&self, c: &Conv) -> bool {
+    fn all_named_are_gone(&self, c: &ModelConversation) -> bool {
         let named = c.asks().map_or(&[][..], |step| &step.agents);
         let served = c.last_agent.is_some() && named.contains(&LAST_AGENT);
         !named.is_empty() && (served || !named.iter().any(|agent| self.people.contains_key(agent)))
@@ -323,7 +323,7 @@ impl Dom {
     /// An agent was deleted: those that waited for it by name look who is left.
     pub fn miss_named(&mut self, agent: AgentId) {
         let waiting = self.convs.values().filter(|c| matches!(c.stage, Stage::Waiting(_)));
-        let for_it = |c: &&Conv| c.asks().is_some_and(|step| step.agents.contains(&agent));
+        let for_it = |c: &&ModelConversation| c.asks().is_some_and(|step| step.agents.contains(&agent));
         let all: Vec<_> = waiting.filter(for_it).map(|c| c.id).collect();
         for id in all {
             self.end_hold_for(id);

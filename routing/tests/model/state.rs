@@ -2,7 +2,7 @@
 
 use super::callback::Calling;
 use super::domain_transfers::{Origin, Route, Way};
-use super::skill_relaxation::Wish;
+use super::skill_relaxation::Requirements;
 use routing::command::{By, Desk, Intent};
 use routing::criteria::{Criteria, Skill};
 use routing::entry::Request;
@@ -21,7 +21,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 /// One domain.
 #[derive(Debug, Clone)]
-pub struct Dom {
+pub struct ModelDomain {
     pub id: DomainId,
     /// Who changes configuration, until that is told.
     pub by: Option<By>,
@@ -57,7 +57,7 @@ pub struct Dom {
     pub criteria: BTreeMap<TouchpointId, Criteria>,
     /// Every name that somebody ever had.
     pub known_skills: BTreeSet<String>,
-    pub convs: BTreeMap<ConversationId, Conv>,
+    pub convs: BTreeMap<ConversationId, ModelConversation>,
     pub minted: [u64; 5],
     pub routes: BTreeMap<DomainId, Route>,
     pub origins: BTreeMap<DomainId, Origin>,
@@ -130,7 +130,7 @@ impl Person {
 
 /// A conversation.
 #[derive(Debug, Clone)]
-pub struct Conv {
+pub struct ModelConversation {
     pub id: ConversationId,
     pub stage: Stage,
     pub channel: Channel,
@@ -173,7 +173,7 @@ pub struct Conv {
     /// End of wrap-up or of the longest assignment.
     pub owner_deadline: Option<LogTime>,
     pub grace: Option<LogTime>,
-    pub wish: Option<Wish>,
+    pub wish: Option<Requirements>,
     /// The policy that it stands under.
     pub standing: Option<Standing>,
     /// It waits on its customer; what it weighs when it does not.
@@ -203,7 +203,7 @@ pub enum Mint {
     Offer,
 }
 
-impl Dom {
+impl ModelDomain {
     pub fn new(id: DomainId, account: AccountId, settings: DomainSettings) -> Self {
         Self {
             id,
@@ -270,7 +270,7 @@ impl Dom {
 
     // ----- reading -----
 
-    pub fn conv(&self, id: ConversationId) -> Result<&Conv, Rejected> {
+    pub fn conv(&self, id: ConversationId) -> Result<&ModelConversation, Rejected> {
         self.convs.get(&id).ok_or_else(|| unknown("conversation", id))
     }
 
@@ -278,7 +278,7 @@ impl Dom {
         self.people.get(&id).ok_or_else(|| unknown("agent", id))
     }
 
-    pub fn c(&mut self, id: ConversationId) -> &mut Conv {
+    pub fn c(&mut self, id: ConversationId) -> &mut ModelConversation {
         self.convs.get_mut(&id).expect("a known conversation")
     }
 
@@ -299,7 +299,7 @@ impl Dom {
     }
 
     /// What an offer of it made now takes.
-    pub fn weighs(&self, c: &Conv) -> Points {
+    pub fn weighs(&self, c: &ModelConversation) -> Points {
         c.own_weight.unwrap_or(self.settings.weights[c.channel.index()])
     }
 
@@ -540,7 +540,7 @@ pub fn not_allowed() -> Rejected {
     Rejected::NotAllowed { why: String::new() }
 }
 
-pub fn wrong_state(c: &Conv) -> Rejected {
+pub fn wrong_state(c: &ModelConversation) -> Rejected {
     let connecting = c.is_connecting() && c.stage.owner().is_none();
     let state = if connecting { "connecting" } else { c.stage.name() };
     Rejected::WrongState { state: state.to_owned(), needed: String::new() }

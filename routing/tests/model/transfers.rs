@@ -1,7 +1,7 @@
 //! Transfers.
 
 use super::Did;
-use super::state::{Dom, invalid, not_allowed, unknown, wrong_state};
+use super::state::{ModelDomain, invalid, not_allowed, unknown, wrong_state};
 use routing::command::{By, TransferFallback, TransferTarget};
 use routing::criteria::Criteria;
 use routing::event::{Place, Requeued, Revoked, Subject};
@@ -11,7 +11,7 @@ use routing::settings::limits;
 use routing::view::Stage;
 use routing::{Command, ConversationId, EventKind, Rejected};
 
-impl Dom {
+impl ModelDomain {
     /// A command is done, whose events begin at `first`: it may have ended a transfer, or an attempt of a callback.
     pub fn time_for_notes(&mut self, command: &Command, first: usize) {
         let mut kinds = self.events[first..].iter().map(|event| &event.kind);

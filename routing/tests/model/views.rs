@@ -1,6 +1,6 @@
 //! The model's state as the plain pictures of the core.
 
-use super::state::{Conv, Dom, Person};
+use super::state::{ModelConversation, ModelDomain, Person};
 use routing::event::{Place, Subject};
 use routing::view::{
     AgentView, ConversationView, DomainSummary, DomainView, HoldingView, OfferView, QueueView, Stage,
@@ -8,7 +8,7 @@ use routing::view::{
 };
 use routing::{LogTime, QueueId};
 
-impl Dom {
+impl ModelDomain {
     pub fn view(&self, now: LogTime) -> DomainView {
         DomainView {
             summary: DomainSummary {
@@ -113,7 +113,7 @@ impl Dom {
         }
     }
 
-    fn conversation_view(&self, c: &Conv) -> ConversationView {
+    fn conversation_view(&self, c: &ModelConversation) -> ConversationView {
         let weight = match (&c.stage, &c.offer) {
             (Stage::Offered(_), Some(offer)) => offer.weight,
             (Stage::Waiting(_) | Stage::Transferring, _) => self.weighs(c),

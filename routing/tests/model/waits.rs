@@ -1,6 +1,6 @@
 //! For how long something may wait: `wait_max` and "Clocks of waits" of the rules.
 
-use super::state::{Conv, Dom};
+use super::state::{ModelConversation, ModelDomain};
 use routing::event::Place;
 use routing::feature_level::WAITS;
 use routing::hours::HoursState;
@@ -10,7 +10,7 @@ use routing::{Channel, LogTime, QueueId, Span};
 const DAY: Span = Span::seconds(86_400);
 const WEEK: Span = Span::seconds(7 * 86_400);
 
-impl Dom {
+impl ModelDomain {
     /// The longest wait by this channel, by the settings of now.
     pub fn wait_max(&self, channel: Channel) -> Span {
         let letter = !matches!(channel, Channel::Voice | Channel::Chat);
@@ -27,7 +27,7 @@ impl Dom {
         hours.is_some_and(|hours| hours.state == HoursState::Closed && hours.until_ms.is_some())
     }
 
-    fn stands_still(&self, c: &Conv) -> bool {
+    fn stands_still(&self, c: &ModelConversation) -> bool {
         let Stage::Waiting(Place::Queues(queues) | Place::Inbox(queues)) = &c.stage else { return false };
         let ends = if c.calling.is_some() { c.callback_ends() } else { Some(c.wait_ends) };
         let is_over = c.stands.is_none() && ends.is_some_and(|ends| ends <= self.now);
@@ -55,7 +55,7 @@ impl Dom {
     }
 }
 
-impl Conv {
+impl ModelConversation {
     /// Its clock runs again, if it stood still: all that it waits for comes later by that time.
     pub fn runs_from(&mut self, now: LogTime) {
         let Some(since) = self.stands.take() else { return };

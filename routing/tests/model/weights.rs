@@ -1,7 +1,7 @@
 //! Weights of conversations' own: "Weights of their own" of the rules.
 
 use super::Did;
-use super::state::{Dom, invalid, not_allowed, wrong_state};
+use super::state::{ModelDomain, invalid, not_allowed, wrong_state};
 use routing::command::By;
 use routing::event::Subject;
 use routing::outcome::DoneWhat;
@@ -9,7 +9,7 @@ use routing::view::Stage;
 use routing::weights::WeightBounds;
 use routing::{Channel, ConversationId, EventKind, Points, Rejected};
 
-impl Dom {
+impl ModelDomain {
     pub fn set_weight_bounds(&mut self, bounds: WeightBounds, by: By) -> Did {
         if let By::Agent(desk) = &by {
             self.check_desk(*desk)?;

@@ -1,12 +1,12 @@
 //! Who acts.
 
 use super::random::Draw;
-use crate::model::Dom;
+use crate::model::ModelDomain;
 use routing::command::{By, Desk};
 use routing::{Command, Epoch, feature_level};
 
 /// Somebody who may do what supervisors do, as a rule.
-pub fn by(draw: &mut Draw, dom: &Dom) -> By {
+pub fn by(draw: &mut Draw, dom: &ModelDomain) -> By {
     match draw.number(1, 20) {
         1 => By::Customer,
         2 => {
@@ -22,17 +22,17 @@ pub fn by(draw: &mut Draw, dom: &Dom) -> By {
 }
 
 /// Says who changes configuration, now and then: with draws of its own, so that all others are as without it.
-pub struct Signing {
+pub struct AttributionGenerator {
     draw: Draw,
 }
 
-impl Signing {
+impl AttributionGenerator {
     pub fn new(seed: u64) -> Self {
         Self { draw: Draw::new(seed ^ 0x0005_19ed) }
     }
 
     /// The same command, of somebody.
-    pub fn signed(&mut self, command: Command, dom: &Dom) -> Command {
+    pub fn signed(&mut self, command: Command, dom: &ModelDomain) -> Command {
         let known = dom.level >= feature_level::RELEASED || self.draw.chance(1);
         let percent = if command.is_configuration() { 50 } else { 1 };
         if !known || !self.draw.chance(percent) {

@@ -2,7 +2,7 @@
 
 use super::attribution::by;
 use super::random::Draw;
-use crate::model::{Conv, Dom};
+use crate::model::{ModelConversation, ModelDomain};
 use routing::callback::CallbackSettings;
 use routing::command::{Arrival, By, Desk};
 use routing::event::Ending;
@@ -11,7 +11,7 @@ use routing::view::Stage;
 use routing::{Command, Span, feature_level};
 
 /// Draws of its own, so that the rest of a run is as without it.
-pub struct Calling {
+pub struct CallbackGenerator {
     draw: Draw,
     /// Domains call back from the beginning.
     begins: bool,
@@ -21,7 +21,7 @@ pub struct Calling {
     percent: u64,
 }
 
-impl Calling {
+impl CallbackGenerator {
     pub fn new(seed: u64) -> Self {
         let mut draw = Draw::new(seed ^ 0xca11_bacc);
         let (begins, permille) = (draw.chance(60), draw.among([3, 8, 20]));
@@ -36,7 +36,7 @@ impl Calling {
     }
 
     /// A command about them, if it is time for one.
-    pub fn command(&mut self, dom: &Dom) -> Option<Command> {
+    pub fn command(&mut self, dom: &ModelDomain) -> Option<Command> {
         if self.draw.number(1, 1_000) <= self.permille {
             let callback = match self.draw.number(1, 12) {
                 1 => dom.settings.callback,
@@ -64,16 +64,21 @@ impl Calling {
         }
     }
 
-    fn one(&mut self, dom: &Dom, wanted: impl Fn(&Conv) -> bool) -> Option<Conv> {
+    fn one(
+        &mut self,
+        dom: &ModelDomain,
+        wanted: impl Fn(&ModelConversation) -> bool,
+    ) -> Option<ModelConversation> {
         let all: Vec<_> = dom.convs.values().filter(|c| wanted(c)).collect();
         self.draw.one(&all).cloned()
     }
 
     /// Mostly of what waits or rings.
-    fn request(&mut self, dom: &Dom) -> Option<Command> {
+    fn request(&mut self, dom: &ModelDomain) -> Option<Command> {
         let any = self.draw.chance(8);
-        let waits =
-            |c: &Conv| matches!(c.stage, Stage::Waiting(_) | Stage::Offered(_)) && c.calling.is_none();
+        let waits = |c: &ModelConversation| {
+            matches!(c.stage, Stage::Waiting(_) | Stage::Offered(_)) && c.calling.is_none()
+        };
         let conversation = self.one(dom, |c| any || waits(c))?.id;
         let contact = self.draw.among(["", "+34 600", &"9".repeat(64), &"9".repeat(65)]).to_owned();
         let not_before =
@@ -82,7 +87,7 @@ impl Calling {
     }
 
     /// Whoever was offered one takes it, reaches the customer, or does not.
-    fn second_step(&mut self, dom: &Dom) -> Option<Command> {
+    fn second_step(&mut self, dom: &ModelDomain) -> Option<Command> {
         let offer = self.one(dom, |c| c.calling.is_some() && c.offer.is_some())?.offer?;
         let desk = Desk { agent: offer.agent, epoch: dom.people.get(&offer.agent)?.present() };
         let (offer, connecting) = (offer.id, offer.connecting);
@@ -93,25 +98,25 @@ impl Calling {
         })
     }
 
-    fn cancel(&mut self, dom: &Dom) -> Option<Command> {
+    fn cancel(&mut self, dom: &ModelDomain) -> Option<Command> {
         let any = self.draw.chance(15);
         let conversation = self.one(dom, |c| any || c.calling.is_some())?.id;
         Some(Command::CancelCallback { conversation })
     }
 
-    fn hang_up(&mut self, dom: &Dom) -> Option<Command> {
+    fn hang_up(&mut self, dom: &ModelDomain) -> Option<Command> {
         let conversation = self.one(dom, |c| c.calling.is_some())?.id;
         Some(Command::Abandon { conversation })
     }
 
-    fn leave(&mut self, dom: &Dom) -> Option<Command> {
-        let waits = |c: &Conv| matches!(c.stage, Stage::Waiting(_)) && c.calling.is_none();
+    fn leave(&mut self, dom: &ModelDomain) -> Option<Command> {
+        let waits = |c: &ModelConversation| matches!(c.stage, Stage::Waiting(_)) && c.calling.is_none();
         let conversation = self.one(dom, waits)?.id;
         Some(Command::Abandon { conversation })
     }
 
     /// Mostly of a place that somebody left.
-    fn resume(&mut self, dom: &Dom) -> Option<Command> {
+    fn resume(&mut self, dom: &ModelDomain) -> Option<Command> {
         let any = self.draw.chance(15);
         let left = self.one(dom, |c| any || c.stage == Stage::Ended(Ending::Abandoned))?;
         let others: Vec<_> = dom.touchpoints.keys().copied().collect();

@@ -2,14 +2,14 @@
 
 use super::attribution::by;
 use super::random::Draw;
-use crate::model::Dom;
+use crate::model::ModelDomain;
 use routing::channel_rules::{ChannelRule, Effect};
 use routing::command::By;
 use routing::settings::DomainSetting;
 use routing::{Channel, ChannelSet, Command, feature_level};
 
 /// Draws of its own, so that the rest of a run is as without it.
-pub struct Blocking {
+pub struct ChannelRuleGenerator {
     draw: Draw,
     /// Domains have rules from the beginning.
     begins: bool,
@@ -17,7 +17,7 @@ pub struct Blocking {
     permille: u64,
 }
 
-impl Blocking {
+impl ChannelRuleGenerator {
     pub fn new(seed: u64) -> Self {
         let mut draw = Draw::new(seed ^ 0x0b10_c4ed);
         let (begins, permille) = (draw.chance(75), draw.among([5, 20, 50]));
@@ -31,7 +31,7 @@ impl Blocking {
     }
 
     /// A command about them, if it is time for one.
-    pub fn command(&mut self, dom: &Dom) -> Option<Command> {
+    pub fn command(&mut self, dom: &ModelDomain) -> Option<Command> {
         if self.draw.number(1, 1_000) > self.permille {
             return None;
         }

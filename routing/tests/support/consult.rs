@@ -2,13 +2,13 @@
 
 use super::attribution::by;
 use super::random::Draw;
-use crate::model::{Conv, Dom};
+use crate::model::{ModelConversation, ModelDomain};
 use routing::command::{By, Decline, Desk, TransferFallback};
 use routing::view::{OfferView, Stage};
 use routing::{AgentId, Command, Span};
 
 /// Draws of its own, so that the rest of a run is as without it.
-pub struct Consulting {
+pub struct ConsultGenerator {
     draw: Draw,
     /// How many in a thousand commands begin one.
     permille: u64,
@@ -16,12 +16,12 @@ pub struct Consulting {
     percent: u64,
 }
 
-fn advice(c: &Conv) -> Option<&OfferView> {
+fn advice(c: &ModelConversation) -> Option<&OfferView> {
     let advises = |offer: &&OfferView| matches!(offer.transfer, Some(TransferFallback::Advice { .. }));
     c.offer.as_ref().filter(advises)
 }
 
-impl Consulting {
+impl ConsultGenerator {
     pub fn new(seed: u64) -> Self {
         let mut draw = Draw::new(seed ^ 0xad_71ce);
         let (permille, percent) = (draw.among([2, 100, 400, 400]), draw.among([20, 70]));
@@ -29,7 +29,7 @@ impl Consulting {
     }
 
     /// A command about it, if it is time for one.
-    pub fn command(&mut self, dom: &Dom) -> Option<Command> {
+    pub fn command(&mut self, dom: &ModelDomain) -> Option<Command> {
         let any = dom.convs.values().any(|c| advice(c).is_some());
         if any && self.draw.number(1, 100) <= self.percent {
             return match self.draw.number(1, 10) {
@@ -49,17 +49,21 @@ impl Consulting {
         }
     }
 
-    fn one(&mut self, dom: &Dom, wanted: impl Fn(&Conv) -> bool) -> Option<Conv> {
+    fn one(
+        &mut self,
+        dom: &ModelDomain,
+        wanted: impl Fn(&ModelConversation) -> bool,
+    ) -> Option<ModelConversation> {
         let all: Vec<_> = dom.convs.values().filter(|c| wanted(c)).collect();
         self.draw.one(&all).cloned()
     }
 
-    fn desk(&self, dom: &Dom, agent: AgentId) -> Option<Desk> {
+    fn desk(&self, dom: &ModelDomain, agent: AgentId) -> Option<Desk> {
         Some(Desk { agent, epoch: dom.people.get(&agent)?.present() })
     }
 
     /// Mostly this agent.
-    fn by(&mut self, dom: &Dom, agent: Option<AgentId>) -> By {
+    fn by(&mut self, dom: &ModelDomain, agent: Option<AgentId>) -> By {
         let desk = agent.and_then(|agent| self.desk(dom, agent));
         match desk {
             Some(desk) if self.draw.chance(80) => By::Agent(desk),
@@ -67,7 +71,7 @@ impl Consulting {
         }
     }
 
-    fn begin(&mut self, dom: &Dom) -> Option<Command> {
+    fn begin(&mut self, dom: &ModelDomain) -> Option<Command> {
         let any = self.draw.chance(5);
         let c = self.one(dom, |c| any || matches!(c.stage, Stage::Assigned(_)))?;
         let room = |id: &AgentId| dom.free(*id, c.channel) >= u32::from(dom.weighs(&c).0);
@@ -88,7 +92,7 @@ impl Consulting {
         Some(Command::Consult { conversation: c.id, agent, lasts: Span(lasts), by })
     }
 
-    fn answer(&mut self, dom: &Dom) -> Option<Command> {
+    fn answer(&mut self, dom: &ModelDomain) -> Option<Command> {
         let any = self.draw.chance(15);
         let c = self.one(dom, |c| advice(c).is_some_and(|offer| any || !offer.connecting))?;
         let offer = advice(&c)?.clone();
@@ -102,7 +106,7 @@ impl Consulting {
     }
 
     /// Who consults somebody is logged out, or loses its lease.
-    fn owner_goes(&mut self, dom: &Dom) -> Option<Command> {
+    fn owner_goes(&mut self, dom: &ModelDomain) -> Option<Command> {
         let owner = self.one(dom, |c| advice(c).is_some_and(|offer| offer.connecting))?.stage.owner()?;
         Some(match self.draw.number(1, 3) {
             1 => Command::LoseLease { desk: self.desk(dom, owner)? },
@@ -110,7 +114,7 @@ impl Consulting {
         })
     }
 
-    fn end(&mut self, dom: &Dom) -> Option<Command> {
+    fn end(&mut self, dom: &ModelDomain) -> Option<Command> {
         let any = self.draw.chance(5);
         let c = self.one(dom, |c| any || advice(c).is_some())?;
         let asked = advice(&c).map(|offer| offer.agent);
@@ -118,7 +122,7 @@ impl Consulting {
         Some(Command::EndConsult { conversation: c.id, by: self.by(dom, who) })
     }
 
-    fn complete(&mut self, dom: &Dom) -> Option<Command> {
+    fn complete(&mut self, dom: &ModelDomain) -> Option<Command> {
         let any = self.draw.chance(20);
         let c = self.one(dom, |c| any || advice(c).is_some_and(|offer| offer.connecting))?;
         let asked = advice(&c).map(|offer| offer.agent);

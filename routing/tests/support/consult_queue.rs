@@ -2,13 +2,13 @@
 
 use super::attribution::by;
 use super::random::Draw;
-use crate::model::{Conv, Dom};
+use crate::model::{ModelConversation, ModelDomain};
 use routing::command::{By, Desk};
 use routing::view::Stage;
 use routing::{AgentId, Command, QueueId};
 
 /// Draws of its own, so that the rest of a run is as without it.
-pub struct Enquiring {
+pub struct ConsultQueueGenerator {
     draw: Draw,
     /// How many in a thousand commands begin one.
     permille: u64,
@@ -16,7 +16,7 @@ pub struct Enquiring {
     goes_on: u64,
 }
 
-impl Enquiring {
+impl ConsultQueueGenerator {
     pub fn new(seed: u64) -> Self {
         let mut draw = Draw::new(seed ^ 0xe9_01e5);
         let (permille, goes_on) = (draw.among([0, 5, 60, 150]), draw.among([200, 500]));
@@ -24,8 +24,8 @@ impl Enquiring {
     }
 
     /// A command about it, if it is time for one.
-    pub fn command(&mut self, dom: &Dom) -> Option<Command> {
-        let asking: Vec<&Conv> = dom.convs.values().filter(|c| c.enquiry.is_some()).collect();
+    pub fn command(&mut self, dom: &ModelDomain) -> Option<Command> {
+        let asking: Vec<&ModelConversation> = dom.convs.values().filter(|c| c.enquiry.is_some()).collect();
         let drawn = self.draw.number(1, 1_000);
         if let Some(c) = self.draw.one(&asking)
             && drawn <= self.goes_on
@@ -36,7 +36,7 @@ impl Enquiring {
             return None;
         }
         let any = self.draw.chance(5);
-        let all: Vec<&Conv> =
+        let all: Vec<&ModelConversation> =
             dom.convs.values().filter(|c| any || matches!(c.stage, Stage::Assigned(_))).collect();
         let c = self.draw.one(&all)?;
         let (owner, weight) = (c.stage.owner(), u32::from(dom.weighs(c).0));
@@ -53,7 +53,7 @@ impl Enquiring {
         Some(Command::ConsultQueue { conversation: c.id, queue, by: self.by(dom, c.stage.owner()) })
     }
 
-    fn go_on(&mut self, dom: &Dom, c: &Conv) -> Option<Command> {
+    fn go_on(&mut self, dom: &ModelDomain, c: &ModelConversation) -> Option<Command> {
         let conversation = c.id;
         let owner = c.stage.owner();
         let enquiry = c.enquiry.and_then(|enquiry| dom.convs.get(&enquiry))?;
@@ -86,7 +86,7 @@ impl Enquiring {
     }
 
     /// Mostly this agent.
-    fn by(&mut self, dom: &Dom, agent: Option<AgentId>) -> By {
+    fn by(&mut self, dom: &ModelDomain, agent: Option<AgentId>) -> By {
         let desk = agent.and_then(|agent| Some(Desk { agent, epoch: dom.people.get(&agent)?.present() }));
         match desk {
             Some(desk) if self.draw.chance(90) => By::Agent(desk),

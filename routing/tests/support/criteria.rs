@@ -1,7 +1,7 @@
 //! What agents can and what conversations ask for, drawn: mostly sound, some of it not.
 
 use super::random::Draw;
-use crate::model::{Conv, Dom};
+use crate::model::{ModelConversation, ModelDomain};
 use routing::command::{Arrival, By, TransferFallback, TransferTarget};
 use routing::criteria::{Criteria, LAST_AGENT, Skill, Step};
 use routing::event::Place;
@@ -13,7 +13,7 @@ const NAMES: [&str; 5] = ["es", "billing", "de", "vip", "ct"];
 const LEVELS: [u8; 4] = [1, 40, 70, 100];
 
 /// Draws of its own, so that the rest of a run is as without it.
-pub struct Asking {
+pub struct CriteriaGenerator {
     draw: Draw,
     /// The level to which the script raises the shard; none: it stays where it began, for a time at least.
     raised: Option<u32>,
@@ -25,7 +25,7 @@ pub struct Asking {
     last: Draw,
 }
 
-impl Asking {
+impl CriteriaGenerator {
     pub fn new(seed: u64) -> Self {
         let mut draw = Draw::new(seed ^ 0x0a5c_1175);
         let raised = match draw.number(1, 10) {
@@ -80,7 +80,7 @@ impl Asking {
     }
 
     /// A command about skills and criteria, if it is time for one.
-    pub fn command(&mut self, dom: &Dom) -> Option<Command> {
+    pub fn command(&mut self, dom: &ModelDomain) -> Option<Command> {
         if !self.draw.chance(self.percent) {
             return None;
         }
@@ -102,7 +102,7 @@ impl Asking {
             }
             _ => {
                 let odd = self.draw.chance(self.unsound_percent);
-                let asks = |c: &&Conv| {
+                let asks = |c: &&ModelConversation| {
                     let (Stage::Waiting(place) | Stage::Offered(place)) = &c.stage else { return odd };
                     odd || !matches!(place, Place::Inbox(_))
                 };
@@ -114,7 +114,7 @@ impl Asking {
     }
 
     /// The same command with criteria of its own, now and then.
-    pub fn with_criteria(&mut self, command: Command, dom: &Dom) -> Command {
+    pub fn with_criteria(&mut self, command: Command, dom: &ModelDomain) -> Command {
         if !self.draw.chance(2 * self.percent) {
             return command;
         }
@@ -149,7 +149,7 @@ impl Asking {
     }
 
     /// What somebody may arrive with: now and then for the agent that it had last.
-    fn arriving(&mut self, dom: &Dom) -> Criteria {
+    fn arriving(&mut self, dom: &ModelDomain) -> Criteria {
         let mut criteria = self.criteria(dom);
         if dom.level < feature_level::RELEASED && !self.last.chance(1) {
             return criteria;
@@ -163,7 +163,7 @@ impl Asking {
         criteria
     }
 
-    fn criteria(&mut self, dom: &Dom) -> Criteria {
+    fn criteria(&mut self, dom: &ModelDomain) -> Criteria {
         if self.draw.chance(8) {
             return Criteria::default();
         }

@@ -2,7 +2,7 @@
 
 use super::attribution::by;
 use super::random::Draw;
-use crate::model::Dom;
+use crate::model::ModelDomain;
 use routing::command::By;
 use routing::decline::DeclineReason;
 use routing::settings::DomainSetting;
@@ -12,7 +12,7 @@ use routing::{Command, Span, feature_level};
 pub const REASONS: [&str; 4] = ["busy", "Busy", "wrong skill", "not mine"];
 
 /// Draws of its own, so that the rest of a run is as without it.
-pub struct Declining {
+pub struct DeclineGenerator {
     draw: Draw,
     /// Domains list some from the beginning.
     begins: bool,
@@ -20,7 +20,7 @@ pub struct Declining {
     permille: u64,
 }
 
-impl Declining {
+impl DeclineGenerator {
     pub fn new(seed: u64) -> Self {
         let mut draw = Draw::new(seed ^ 0x0dec_11e5);
         let (begins, permille) = (draw.chance(60), draw.among([2, 5, 10]));
@@ -34,7 +34,7 @@ impl Declining {
     }
 
     /// A command about them, if it is time for one.
-    pub fn command(&mut self, dom: &Dom) -> Option<Command> {
+    pub fn command(&mut self, dom: &ModelDomain) -> Option<Command> {
         if self.draw.number(1, 1_000) > self.permille {
             return None;
         }
@@ -48,7 +48,7 @@ impl Declining {
     }
 
     /// A decline may be for a reason that its domain lists.
-    pub fn with_reason(&mut self, mut command: Command, dom: &Dom) -> Command {
+    pub fn with_reason(&mut self, mut command: Command, dom: &ModelDomain) -> Command {
         if let Command::Reject { decline, .. } = &mut command
             && self.draw.chance(50)
             && let Some(listed) = self.draw.one(&dom.settings.decline_reasons)

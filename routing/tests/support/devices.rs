@@ -2,7 +2,7 @@
 
 use super::attribution::by;
 use super::random::Draw;
-use crate::model::Dom;
+use crate::model::ModelDomain;
 use routing::command::{By, Desk};
 use routing::settings::DomainSetting;
 use routing::{Command, feature_level};
@@ -30,7 +30,7 @@ impl Devices {
     }
 
     /// A command about them, if it is time for one: mostly of agents who come and go on some device.
-    pub fn command(&mut self, dom: &Dom) -> Option<Command> {
+    pub fn command(&mut self, dom: &ModelDomain) -> Option<Command> {
         if self.draw.number(1, 1_000) > self.permille {
             return None;
         }

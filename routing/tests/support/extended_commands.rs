@@ -6,9 +6,9 @@ use routing::command::{Arrival, By};
 use routing::settings::{AcceptMode, DomainSetting, QueueSetting};
 use routing::{Command, Priority, QueueId, Span, TouchpointId};
 
-pub struct Widening(Draw);
+pub struct ExtendedCommandGenerator(Draw);
 
-impl Widening {
+impl ExtendedCommandGenerator {
     pub fn new(seed: u64) -> Self {
         Self(Draw::new(seed ^ 0x05e7_7195))
     }

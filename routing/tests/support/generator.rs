@@ -1,27 +1,27 @@
 //! Draws commands of all kinds, mostly sensible in the present state, some hostile.
 
-use super::attribution::Signing;
-use super::callback::Calling;
-use super::channel_rules::Blocking;
+use super::attribution::AttributionGenerator;
+use super::callback::CallbackGenerator;
+use super::channel_rules::ChannelRuleGenerator;
 use super::clocks::Clocks;
-use super::consult::Consulting;
-use super::consult_queue::Enquiring;
-use super::criteria::Asking;
-use super::decline_reasons::Declining;
+use super::consult::ConsultGenerator;
+use super::consult_queue::ConsultQueueGenerator;
+use super::criteria::CriteriaGenerator;
+use super::decline_reasons::DeclineGenerator;
 use super::devices::Devices;
-use super::extended_commands::Widening;
-use super::handling::Ways;
+use super::extended_commands::ExtendedCommandGenerator;
+use super::handling::HandlingGenerator;
 use super::hours::Opening;
-use super::interruptible::Interrupting;
-use super::offer_rate::Pacing;
-use super::policies::Policing;
+use super::interruptible::InterruptibleGenerator;
+use super::offer_rate::OfferRateGenerator;
+use super::policies::PolicyGenerator;
 use super::presence::Presence;
-use super::queue_pauses::Stopping;
+use super::queue_pauses::QueuePauseGenerator;
 use super::random::Draw;
 use super::random_settings;
-use super::simultaneous_offers::Ringing;
-use super::weights::Weighing;
-use crate::model::{Conv, Dom, Model, Person};
+use super::simultaneous_offers::SimultaneousOfferGenerator;
+use super::weights::WeightGenerator;
+use crate::model::{Model, ModelConversation, ModelDomain, Person};
 use routing::command::{Arrival, By, Decline, Desk, Intent, TransferFallback, TransferTarget};
 use routing::entry::Request;
 use routing::event::{Place, Subject};
@@ -53,35 +53,35 @@ pub struct Generator {
     /// How many in a hundred act in the name of an old session or of somebody else.
     hostile_percent: u64,
     clocks: Clocks,
-    asking: Asking,
-    policing: Policing,
-    blocking: Blocking,
-    ways: Ways,
-    pacing: Pacing,
-    widening: Widening,
-    ringing: Ringing,
+    asking: CriteriaGenerator,
+    policing: PolicyGenerator,
+    blocking: ChannelRuleGenerator,
+    ways: HandlingGenerator,
+    pacing: OfferRateGenerator,
+    widening: ExtendedCommandGenerator,
+    ringing: SimultaneousOfferGenerator,
     opening: Opening,
-    calling: Calling,
-    consulting: Consulting,
-    enquiring: Enquiring,
-    weighing: Weighing,
+    calling: CallbackGenerator,
+    consulting: ConsultGenerator,
+    enquiring: ConsultQueueGenerator,
+    weighing: WeightGenerator,
     presence: Presence,
-    interrupting: Interrupting,
-    declining: Declining,
+    interrupting: InterruptibleGenerator,
+    declining: DeclineGenerator,
     devices: Devices,
-    stopping: Stopping,
-    signing: Signing,
+    stopping: QueuePauseGenerator,
+    signing: AttributionGenerator,
 }
 
 fn boss() -> By {
     By::Supervisor("sue".to_owned())
 }
 
-fn live(c: &Conv) -> bool {
+fn live(c: &ModelConversation) -> bool {
     !c.stage.is_terminal()
 }
 
-fn in_talk_or_waiting(c: &Conv) -> bool {
+fn in_talk_or_waiting(c: &ModelConversation) -> bool {
     live(c) && !matches!(c.stage, Stage::Wrapping(_))
 }
 
@@ -105,24 +105,24 @@ impl Generator {
             pace_us,
             hostile_percent,
             clocks: Clocks::new(seed),
-            asking: Asking::new(seed),
-            policing: Policing::new(seed),
-            blocking: Blocking::new(seed),
-            ways: Ways::new(seed),
-            pacing: Pacing::new(seed),
-            widening: Widening::new(seed),
-            ringing: Ringing::new(seed),
+            asking: CriteriaGenerator::new(seed),
+            policing: PolicyGenerator::new(seed),
+            blocking: ChannelRuleGenerator::new(seed),
+            ways: HandlingGenerator::new(seed),
+            pacing: OfferRateGenerator::new(seed),
+            widening: ExtendedCommandGenerator::new(seed),
+            ringing: SimultaneousOfferGenerator::new(seed),
             opening: Opening::new(seed),
-            calling: Calling::new(seed),
-            consulting: Consulting::new(seed),
-            enquiring: Enquiring::new(seed),
-            weighing: Weighing::new(seed),
+            calling: CallbackGenerator::new(seed),
+            consulting: ConsultGenerator::new(seed),
+            enquiring: ConsultQueueGenerator::new(seed),
+            weighing: WeightGenerator::new(seed),
             presence: Presence::new(seed),
-            interrupting: Interrupting::new(seed),
-            declining: Declining::new(seed),
+            interrupting: InterruptibleGenerator::new(seed),
+            declining: DeclineGenerator::new(seed),
             devices: Devices::new(seed),
-            stopping: Stopping::new(seed),
-            signing: Signing::new(seed),
+            stopping: QueuePauseGenerator::new(seed),
+            signing: AttributionGenerator::new(seed),
         };
         generator.set_up();
         generator
@@ -372,19 +372,19 @@ impl Generator {
         Desk { agent: person.id, epoch }
     }
 
-    fn somebody(&mut self, dom: &Dom) -> Option<Person> {
+    fn somebody(&mut self, dom: &ModelDomain) -> Option<Person> {
         let all: Vec<_> = dom.people.values().collect();
         self.draw.one(&all).cloned()
     }
 
     /// The desk of this agent, now and then of another one.
-    fn desk_of(&mut self, dom: &Dom, agent: AgentId) -> Option<Desk> {
+    fn desk_of(&mut self, dom: &ModelDomain, agent: AgentId) -> Option<Desk> {
         let wrong = self.draw.chance(self.hostile_percent);
         let person = if wrong { self.somebody(dom)? } else { dom.people.get(&agent)?.clone() };
         Some(self.desk(&person))
     }
 
-    fn by(&mut self, dom: &Dom, owner: Option<AgentId>) -> By {
+    fn by(&mut self, dom: &ModelDomain, owner: Option<AgentId>) -> By {
         match (self.draw.number(1, 10), owner) {
             (1, _) => By::Customer,
             (2, _) => By::System,
@@ -397,13 +397,17 @@ impl Generator {
         }
     }
 
-    fn conv(&mut self, dom: &Dom, wanted: impl Fn(&Conv) -> bool) -> Option<Conv> {
+    fn conv(
+        &mut self,
+        dom: &ModelDomain,
+        wanted: impl Fn(&ModelConversation) -> bool,
+    ) -> Option<ModelConversation> {
         let all: Vec<_> = dom.convs.values().filter(|c| wanted(c)).collect();
         self.draw.one(&all).cloned()
     }
 
     /// Offers, contacts, wrap-ups and pulls.
-    fn about_work(&mut self, dom: &Dom) -> Option<Command> {
+    fn about_work(&mut self, dom: &ModelDomain) -> Option<Command> {
         match self.draw.number(1, 100) {
             1..=45 => {
                 let conv = self.conv(dom, |c| c.offer.is_some())?;
@@ -443,7 +447,7 @@ impl Generator {
         }
     }
 
-    fn about_a_session(&mut self, dom: &Dom) -> Option<Command> {
+    fn about_a_session(&mut self, dom: &ModelDomain) -> Option<Command> {
         let person = self.somebody(dom)?;
         let agent = person.id;
         let desk = self.desk(&person);
@@ -469,7 +473,7 @@ impl Generator {
         }
     }
 
-    fn about_a_conversation(&mut self, dom: &Dom) -> Option<Command> {
+    fn about_a_conversation(&mut self, dom: &ModelDomain) -> Option<Command> {
         match self.draw.number(1, 100) {
             1..=17 => Some(Command::Abandon { conversation: self.conv(dom, in_talk_or_waiting)?.id }),
             18..=20 => Some(Command::Abandon { conversation: self.conv(dom, |c| !live(c))?.id }),
@@ -510,7 +514,7 @@ impl Generator {
         }
     }
 
-    fn transfer(&mut self, dom: &Dom) -> Option<Command> {
+    fn transfer(&mut self, dom: &ModelDomain) -> Option<Command> {
         let c = self.conv(dom, in_talk_or_waiting)?;
         let queues: Vec<_> = dom.queues.keys().copied().collect();
         let agents: Vec<_> = dom.people.values().filter(|p| p.takes_offers()).map(|p| p.id).collect();
@@ -532,7 +536,7 @@ impl Generator {
     }
 
     /// A touchpoint of another domain, as a rule.
-    fn far(&mut self, c: &Conv) -> TransferTarget {
+    fn far(&mut self, c: &ModelConversation) -> TransferTarget {
         let (near, any) = (self.draw.chance(2), self.draw.chance(10));
         let fits = |(there, channel): &&(TouchpointId, Channel)| {
             (near || there.domain != c.id.domain) && (any || *channel == c.channel)
@@ -574,7 +578,7 @@ impl Generator {
         }
     }
 
-    fn about_configuration(&mut self, dom: &Dom) -> Option<Command> {
+    fn about_configuration(&mut self, dom: &ModelDomain) -> Option<Command> {
         let queues: Vec<_> = dom.queues.keys().copied().collect();
         let agents: Vec<_> = dom.people.keys().copied().collect();
         let touchpoints: Vec<_> = dom.touchpoints.keys().copied().collect();

@@ -2,7 +2,7 @@
 
 use super::attribution::by;
 use super::random::Draw;
-use crate::model::{Conv, Dom};
+use crate::model::{ModelConversation, ModelDomain};
 use routing::command::{By, Desk};
 use routing::handling::Handling;
 use routing::settings::DomainSetting;
@@ -10,7 +10,7 @@ use routing::view::Stage;
 use routing::{AgentId, Channel, Command, Epoch, OfferId, Points, Span, feature_level};
 
 /// Draws of its own, so that the rest of a run is as without it.
-pub struct Ways {
+pub struct HandlingGenerator {
     draw: Draw,
     /// Domains have ways from the beginning.
     begins: bool,
@@ -20,7 +20,7 @@ pub struct Ways {
     percent: u64,
 }
 
-impl Ways {
+impl HandlingGenerator {
     pub fn new(seed: u64) -> Self {
         let mut draw = Draw::new(seed ^ 0x4a2d_1e55);
         let (begins, permille) = (draw.chance(75), draw.among([5, 20, 40]));
@@ -35,7 +35,7 @@ impl Ways {
     }
 
     /// A command about them, if it is time for one.
-    pub fn command(&mut self, dom: &Dom) -> Option<Command> {
+    pub fn command(&mut self, dom: &ModelDomain) -> Option<Command> {
         if self.draw.number(1, 1_000) <= self.permille {
             let handling = match self.draw.number(1, 12) {
                 1 => dom.settings.handling.clone(),
@@ -55,19 +55,23 @@ impl Ways {
         }
     }
 
-    fn one(&mut self, dom: &Dom, wanted: impl Fn(&Conv) -> bool) -> Option<Conv> {
+    fn one(
+        &mut self,
+        dom: &ModelDomain,
+        wanted: impl Fn(&ModelConversation) -> bool,
+    ) -> Option<ModelConversation> {
         let all: Vec<_> = dom.convs.values().filter(|c| wanted(c)).collect();
         self.draw.one(&all).cloned()
     }
 
-    fn desk(&mut self, dom: &Dom, agent: AgentId) -> Option<Desk> {
+    fn desk(&mut self, dom: &ModelDomain, agent: AgentId) -> Option<Desk> {
         let epoch = dom.people.get(&agent)?.present();
         let epoch = if self.draw.chance(4) { Epoch(epoch.0.saturating_sub(1)) } else { epoch };
         Some(Desk { agent, epoch })
     }
 
     /// Mostly of what was accepted.
-    fn second_step(&mut self, dom: &Dom) -> Option<Command> {
+    fn second_step(&mut self, dom: &ModelDomain) -> Option<Command> {
         let any = self.draw.chance(8);
         let conv = self.one(dom, |c| c.is_connecting() || (any && c.offer.is_some()))?;
         // The last of those that ring: whoever is refused must not change which one is the first.
@@ -87,7 +91,7 @@ impl Ways {
         })
     }
 
-    fn somebody(&mut self, dom: &Dom, c: &Conv) -> By {
+    fn somebody(&mut self, dom: &ModelDomain, c: &ModelConversation) -> By {
         match (self.draw.number(1, 10), c.stage.owner()) {
             (1..=7, Some(owner)) => self.desk(dom, owner).map_or(By::System, By::Agent),
             (8, _) => By::Customer,
@@ -95,14 +99,14 @@ impl Ways {
         }
     }
 
-    fn rest(&mut self, dom: &Dom) -> Option<Command> {
+    fn rest(&mut self, dom: &ModelDomain) -> Option<Command> {
         let any = self.draw.chance(4);
         let c = self.one(dom, |c| any || matches!(c.stage, Stage::Assigned(_)))?;
         let idle = if self.draw.chance(10) { c.full.is_some() } else { c.full.is_none() };
         Some(Command::SetIdle { conversation: c.id, idle, by: self.somebody(dom, &c) })
     }
 
-    fn extend(&mut self, dom: &Dom) -> Option<Command> {
+    fn extend(&mut self, dom: &ModelDomain) -> Option<Command> {
         let any = self.draw.chance(4);
         let c = self.one(dom, |c| any || matches!(c.stage, Stage::Wrapping(_)))?;
         let longer = Span(self.draw.among([999_999, 1_000_000, 1_500_000, 5_000_000, 9_000_000, 60_000_000]));

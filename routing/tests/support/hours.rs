@@ -2,7 +2,7 @@
 
 use super::attribution::by;
 use super::random::Draw;
-use crate::model::Dom;
+use crate::model::ModelDomain;
 use routing::command::By;
 use routing::hours::{Closing, Hours, OfDate, Offset, Opening as Time, Schedule, Weekday};
 use routing::settings::{DomainSetting, DomainSettings, QueueSetting, WAIT_MAX};
@@ -54,7 +54,7 @@ impl Opening {
     }
 
     /// A command about them, if it is time for one.
-    pub fn command(&mut self, dom: &Dom, wall_ms: u64) -> Option<Command> {
+    pub fn command(&mut self, dom: &ModelDomain, wall_ms: u64) -> Option<Command> {
         if self.draw.number(1, 1_000) > self.permille {
             return None;
         }

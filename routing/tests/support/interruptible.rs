@@ -2,13 +2,13 @@
 
 use super::attribution::by;
 use super::random::Draw;
-use crate::model::Dom;
+use crate::model::ModelDomain;
 use routing::command::By;
 use routing::settings::DomainSetting;
 use routing::{Channel, ChannelSet, Command, feature_level};
 
 /// Draws of its own, so that the rest of a run is as without it.
-pub struct Interrupting {
+pub struct InterruptibleGenerator {
     draw: Draw,
     /// Domains say so from the beginning.
     begins: bool,
@@ -16,7 +16,7 @@ pub struct Interrupting {
     permille: u64,
 }
 
-impl Interrupting {
+impl InterruptibleGenerator {
     pub fn new(seed: u64) -> Self {
         let mut draw = Draw::new(seed ^ 0x1a1d_a51d);
         let (begins, permille) = (draw.chance(60), draw.among([2, 10, 20]));
@@ -30,7 +30,7 @@ impl Interrupting {
     }
 
     /// A command about it, if it is time for one.
-    pub fn command(&mut self, dom: &Dom) -> Option<Command> {
+    pub fn command(&mut self, dom: &ModelDomain) -> Option<Command> {
         if self.draw.number(1, 1_000) > self.permille {
             return None;
         }

@@ -2,14 +2,14 @@
 
 use super::attribution::by;
 use super::random::Draw;
-use crate::model::Dom;
+use crate::model::ModelDomain;
 use routing::command::By;
 use routing::offer_rate::Pace;
 use routing::settings::DomainSetting;
 use routing::{Command, Span, feature_level};
 
 /// Draws of its own, so that the rest of a run is as without it.
-pub struct Pacing {
+pub struct OfferRateGenerator {
     draw: Draw,
     /// Domains have one from the beginning.
     begins: bool,
@@ -17,7 +17,7 @@ pub struct Pacing {
     permille: u64,
 }
 
-impl Pacing {
+impl OfferRateGenerator {
     pub fn new(seed: u64) -> Self {
         let mut draw = Draw::new(seed ^ 0x0ace_0ace);
         let (begins, permille) = (draw.chance(30), draw.among([3, 6, 12]));
@@ -31,7 +31,7 @@ impl Pacing {
     }
 
     /// A command about it, if it is time for one.
-    pub fn command(&mut self, dom: &Dom) -> Option<Command> {
+    pub fn command(&mut self, dom: &ModelDomain) -> Option<Command> {
         if self.draw.number(1, 1_000) > self.permille {
             return None;
         }

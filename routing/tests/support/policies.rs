@@ -2,7 +2,7 @@
 
 use super::attribution::by;
 use super::random::Draw;
-use crate::model::Dom;
+use crate::model::ModelDomain;
 use routing::command::By;
 use routing::criteria::{Criteria, LAST_AGENT, Skill, Step};
 use routing::policy::{Action, Bound, Condition, Measure, Policy, Rule, Target};
@@ -14,7 +14,7 @@ const HOUR: Span = Span::seconds(3_600);
 const CHAIN: u64 = 10;
 
 /// Draws of its own, so that the rest of a run is as without it.
-pub struct Policing {
+pub struct PolicyGenerator {
     draw: Draw,
     /// Queues have policies from the beginning.
     begins: bool,
@@ -60,7 +60,7 @@ impl Around<'_> {
     }
 }
 
-impl Policing {
+impl PolicyGenerator {
     pub fn new(seed: u64) -> Self {
         let mut draw = Draw::new(seed ^ 0x0b01_1c1e);
         let (begins, chained) = (draw.chance(50), draw.chance(15));
@@ -111,7 +111,7 @@ impl Policing {
     }
 
     /// A command about policies, if it is time for one.
-    pub fn command(&mut self, dom: &Dom, touchpoints: &[TouchpointId]) -> Option<Command> {
+    pub fn command(&mut self, dom: &ModelDomain, touchpoints: &[TouchpointId]) -> Option<Command> {
         if self.doomed.is_some_and(|queue| queue.domain == dom.id) && self.draw.chance(50) {
             return self.doom(dom);
         }
@@ -144,7 +144,7 @@ impl Policing {
     }
 
     /// The next thing to do so that the doomed queue can go, and its going: what names it names another one.
-    fn doom(&mut self, dom: &Dom) -> Option<Command> {
+    fn doom(&mut self, dom: &ModelDomain) -> Option<Command> {
         let doomed = self.doomed.filter(|queue| dom.queues.contains_key(queue))?;
         if let Some((queue, policy)) = naming_policy(dom, doomed) {
             let rules = policy.rules.into_iter().filter(|rule| !names(rule, doomed)).collect();
@@ -164,7 +164,7 @@ impl Policing {
     }
 
     /// A queue under whose policy somebody stands, if there is one.
-    fn find_doomed(&mut self, dom: &Dom) -> Option<QueueId> {
+    fn find_doomed(&mut self, dom: &ModelDomain) -> Option<QueueId> {
         let standing = dom.convs.values().filter_map(|c| c.standing);
         let queues: Vec<_> = standing.map(|standing| standing.queue).collect();
         self.draw.one(&queues).filter(|_| dom.queues.len() > 3)
@@ -375,7 +375,7 @@ fn names(rule: &Rule, queue: QueueId) -> bool {
 }
 
 /// Another queue whose present policy names this one.
-fn naming_policy(dom: &Dom, queue: QueueId) -> Option<(QueueId, Policy)> {
+fn naming_policy(dom: &ModelDomain, queue: QueueId) -> Option<(QueueId, Policy)> {
     let others = dom.queues.keys().filter(|other| **other != queue);
     let mut policies = others.map(|other| (*other, dom.policy_view(*other).policy));
     policies.find(|(_, policy)| policy.rules.iter().any(|rule| names(rule, queue)))

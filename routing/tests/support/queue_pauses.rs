@@ -1,14 +1,14 @@
 //! Queues paused just when agents hold room for what waits in them, drawn.
 
 use super::random::Draw;
-use crate::model::Dom;
+use crate::model::ModelDomain;
 use routing::command::By;
 use routing::event::Place;
 use routing::view::Stage;
 use routing::{Command, QueueId};
 
 /// Draws of its own, so that the rest of a run is as without it.
-pub struct Stopping {
+pub struct QueuePauseGenerator {
     draw: Draw,
     /// How many in a thousand commands pause a queue for whose work somebody holds room, while there is one.
     permille: u64,
@@ -16,7 +16,7 @@ pub struct Stopping {
     paused: Vec<QueueId>,
 }
 
-impl Stopping {
+impl QueuePauseGenerator {
     pub fn new(seed: u64) -> Self {
         let mut draw = Draw::new(seed ^ 0x5709_5709);
         let permille = draw.among([0, 50, 200]);
@@ -24,7 +24,7 @@ impl Stopping {
     }
 
     /// A pause, or the end of one.
-    pub fn command(&mut self, dom: &Dom) -> Option<Command> {
+    pub fn command(&mut self, dom: &ModelDomain) -> Option<Command> {
         let by = By::Supervisor("sue".to_owned());
         if self.draw.number(1, 1_000) <= 20
             && let Some(at) = self.paused.iter().position(|queue| dom.queues.contains_key(queue))

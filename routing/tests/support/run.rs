@@ -7,7 +7,7 @@ use super::presence::idle;
 use crate::model::Model;
 use routing::command::{By, TransferTarget};
 use routing::event::{Ending, How, OfferEnd, Revoked};
-use routing::invariants::{Ghost, Step, check_all};
+use routing::invariants::{DomainHistory, Step, check_all};
 use routing::policy::Action;
 use routing::selection_reason::{Order, Picked, Way};
 use routing::settings::PickPolicy;
@@ -20,7 +20,7 @@ use std::fmt::Debug;
 #[derive(Default)]
 pub struct Watch {
     before: BTreeMap<DomainId, DomainView>,
-    ghosts: BTreeMap<DomainId, Ghost>,
+    ghosts: BTreeMap<DomainId, DomainHistory>,
 }
 
 impl Watch {
@@ -44,8 +44,8 @@ impl Watch {
                 events: &events,
                 touched: None,
             };
-            let ghost = self.ghosts.entry(*domain).or_default();
-            broken.extend(check_all(&step, ghost).into_iter().map(|v| (v.id, v.seen)));
+            let history = self.ghosts.entry(*domain).or_default();
+            broken.extend(check_all(&step, history).into_iter().map(|v| (v.id, v.seen)));
         }
         self.before = after;
         broken

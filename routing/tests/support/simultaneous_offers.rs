@@ -2,13 +2,13 @@
 
 use super::attribution::by;
 use super::random::Draw;
-use crate::model::Dom;
+use crate::model::ModelDomain;
 use routing::command::By;
 use routing::settings::QueueSetting;
 use routing::{Command, QueueId, feature_level};
 
 /// Draws of its own, so that the rest of a run is as without it.
-pub struct Ringing {
+pub struct SimultaneousOfferGenerator {
     draw: Draw,
     /// How many queues in a hundred do it from the beginning.
     begins: u64,
@@ -16,7 +16,7 @@ pub struct Ringing {
     permille: u64,
 }
 
-impl Ringing {
+impl SimultaneousOfferGenerator {
     pub fn new(seed: u64) -> Self {
         let mut draw = Draw::new(seed ^ 0x417_9417);
         let (begins, permille) = (draw.among([0, 40, 100, 100]), draw.among([1, 3, 6]));
@@ -36,7 +36,7 @@ impl Ringing {
     }
 
     /// A command about it, if it is time for one.
-    pub fn command(&mut self, dom: &Dom) -> Option<Command> {
+    pub fn command(&mut self, dom: &ModelDomain) -> Option<Command> {
         if self.draw.number(1, 1_000) > self.permille {
             return None;
         }

@@ -21,7 +21,7 @@ const AT_ONCE: usize = 7;
 const NOBODY: DomainId = DomainId(4_000_000_000);
 
 /// Two shards.
-pub struct Split {
+pub struct TwoShards {
     shards: [Engine; 2],
     home: BTreeMap<DomainId, usize>,
     now: LogTime,
@@ -40,7 +40,7 @@ fn restored(shard: &mut Shard) -> Shard {
     again
 }
 
-impl Split {
+impl TwoShards {
     /// Two empty shards, at the level at which domains move.
     pub fn new() -> Self {
         let shards = [1, 2].map(|id| Engine::of(Shard::new(ShardId(id))));
@@ -137,7 +137,7 @@ impl Split {
     }
 }
 
-impl Machine for Split {
+impl Machine for TwoShards {
     fn apply(&mut self, entry: &Entry) -> (Outcome, Vec<Event>) {
         let index = entry.position.index;
         let movable = self.home.keys().copied().nth(usize::try_from(index / 5 % 3).expect("small"));

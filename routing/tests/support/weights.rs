@@ -2,7 +2,7 @@
 
 use super::attribution::by;
 use super::random::Draw;
-use crate::model::{Conv, Dom};
+use crate::model::{ModelConversation, ModelDomain};
 use routing::command::{Arrival, By, Desk};
 use routing::settings::DomainSetting;
 use routing::view::Stage;
@@ -10,7 +10,7 @@ use routing::weights::{Bounds, WeightBounds};
 use routing::{Channel, Command, Points, feature_level};
 
 /// Draws of its own, so that the rest of a run is as without it.
-pub struct Weighing {
+pub struct WeightGenerator {
     draw: Draw,
     /// Domains have bounds from the beginning.
     begins: bool,
@@ -18,7 +18,7 @@ pub struct Weighing {
     percent: u64,
 }
 
-impl Weighing {
+impl WeightGenerator {
     pub fn new(seed: u64) -> Self {
         let mut draw = Draw::new(seed ^ 0x3e16_4700);
         let (begins, percent) = (draw.chance(70), draw.among([2, 4, 6]));
@@ -32,7 +32,7 @@ impl Weighing {
     }
 
     /// A command about weights, if it is time for one.
-    pub fn command(&mut self, dom: &Dom) -> Option<Command> {
+    pub fn command(&mut self, dom: &ModelDomain) -> Option<Command> {
         if !self.draw.chance(self.percent) {
             return None;
         }
@@ -46,8 +46,8 @@ impl Weighing {
             return Some(DomainSetting::WeightBounds(bounds).set(by(&mut self.draw, dom)));
         }
         let (any, owned) = (self.draw.chance(5), self.draw.chance(60));
-        let bounded = |c: &&Conv| dom.settings.weight_bounds.own[c.channel.index()].is_some();
-        let fits = |c: &&Conv| {
+        let bounded = |c: &&ModelConversation| dom.settings.weight_bounds.own[c.channel.index()].is_some();
+        let fits = |c: &&ModelConversation| {
             any || bounded(c)
                 && match c.stage {
                     Stage::Waiting(_) | Stage::Offered(_) => !owned,
@@ -68,7 +68,7 @@ impl Weighing {
     }
 
     /// What arrives has a weight of its own now and then, as a rule one that it may have.
-    pub fn with_weight(&mut self, command: Command, dom: &Dom) -> Command {
+    pub fn with_weight(&mut self, command: Command, dom: &ModelDomain) -> Command {
         let bounded = |arrival: &Arrival| {
             let reached = dom.touchpoints.get(&arrival.touchpoint)?;
             dom.settings.weight_bounds.own[reached.channel.index()].map(|_| reached.channel)
@@ -95,7 +95,7 @@ impl Weighing {
         bounds
     }
 
-    fn weight(&mut self, dom: &Dom, channel: Channel) -> Points {
+    fn weight(&mut self, dom: &ModelDomain, channel: Channel) -> Points {
         match dom.settings.weight_bounds.own[channel.index()] {
             Some(Bounds { least, most }) if !self.draw.chance(4) => Points(self.draw.small(least.0, most.0)),
             _ => Points(self.draw.among([0, 1, 51, 100, 101])),

@@ -81,7 +81,7 @@ pub trait World {
     /// Nothing passes from one place to the other any more, until mended.
     fn cut(&mut self, from: Place, to: Place);
     /// Undoes a cut.
-    fn mend(&mut self, from: Place, to: Place);
+    fn repair(&mut self, from: Place, to: Place);
     /// What passes between two places takes this much longer than usual; zero undoes it.
     fn delay(&mut self, a: Place, b: Place, extra: Duration);
     /// Messages that one place sends to the other from now on arrive this much later, each of them; zero undoes it. One

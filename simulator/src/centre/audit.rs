@@ -1,10 +1,10 @@
 //! The comparison of the ledger with the store, at the end of a run.
 
 use super::http::{Caller, Fault};
-use super::message_marker::{Mark, Side};
+use super::message_marker::{Marker, Side};
 use super::responses::{Kind, Live, Message, Page, Row};
 use super::socket::Socket;
-use super::stage::Street;
+use super::stage::CustomerTraffic;
 use serde_json::{Value, json};
 use std::time::Duration;
 
@@ -40,16 +40,16 @@ impl Reader {
 }
 
 /// Looks for the messages that no desk has shown: those of conversations that still wait.
-pub(super) async fn read_back(street: &Street, admin: &Caller) -> Result<(), Fault> {
-    let ledger = &street.scene.ledger;
+pub(super) async fn read_back(traffic: &CustomerTraffic, admin: &Caller) -> Result<(), Fault> {
+    let ledger = &traffic.shared.ledger;
     if ledger.delivery().missing == 0 {
         return Ok(());
     }
-    let rows = live(street, admin).await?;
+    let rows = live(traffic, admin).await?;
     let mut reader = Reader::open(admin).await?;
     for row in rows {
         for message in reader.messages(&row).await? {
-            if let Some(mark) = Mark::find(&message.text).filter(|mark| mark.side == Side::Customer) {
+            if let Some(mark) = Marker::find(&message.text).filter(|mark| mark.side == Side::Customer) {
                 ledger.arrive(mark, Some(message.number));
             }
         }
@@ -58,16 +58,16 @@ pub(super) async fn read_back(street: &Street, admin: &Caller) -> Result<(), Fau
 }
 
 /// Counts the acknowledged messages that the store lacks. A failover can lose one after it has arrived.
-pub(super) async fn count_unstored(street: &Street, admin: &Caller) -> Result<usize, Fault> {
-    let ledger = &street.scene.ledger;
+pub(super) async fn count_unstored(traffic: &CustomerTraffic, admin: &Caller) -> Result<usize, Fault> {
+    let ledger = &traffic.shared.ledger;
     // The live ones come first, so that one which ends meanwhile is in the history.
-    let mut rows = live(street, admin).await?;
+    let mut rows = live(traffic, admin).await?;
     let mut reader = Reader::open(admin).await?;
     let mut next_page = Some(Value::Null);
     loop {
         for row in &rows {
             let messages = reader.messages(row).await?;
-            let marks = messages.iter().filter_map(|message| Mark::find(&message.text));
+            let marks = messages.iter().filter_map(|message| Marker::find(&message.text));
             marks.for_each(|mark| ledger.note_stored(mark));
         }
         let unstored = ledger.unstored_count();
@@ -79,10 +79,10 @@ pub(super) async fn count_unstored(street: &Street, admin: &Caller) -> Result<us
 }
 
 /// The conversations at the street's touchpoints that have not ended.
-pub(super) async fn live(street: &Street, admin: &Caller) -> Result<Vec<Row>, Fault> {
+pub(super) async fn live(traffic: &CustomerTraffic, admin: &Caller) -> Result<Vec<Row>, Fault> {
     let mut rows = Vec::new();
-    for door in &street.doors {
-        rows.extend(live_at(admin, door.touchpoint()).await?);
+    for touchpoint_load in &traffic.touchpoint_loads {
+        rows.extend(live_at(admin, touchpoint_load.touchpoint()).await?);
     }
     Ok(rows)
 }

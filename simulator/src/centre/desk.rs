@@ -4,9 +4,9 @@ use super::handling::{Agent, Handling};
 use super::http::{Fault, PAUSE};
 use super::inbox::Inbox;
 use super::layout::Person;
-use super::message_marker::{Mark, Side};
+use super::message_marker::{Marker, Side};
 use super::responses::{Kind, News, Row};
-use super::shared::Scene;
+use super::shared::Shared;
 use super::socket::Socket;
 use rand::SeedableRng;
 use rand_chacha::ChaCha8Rng;
@@ -26,7 +26,7 @@ struct Watch {
     /// The last number and change that the desk has.
     after: i64,
     change: i64,
-    last: watch::Sender<Option<Mark>>,
+    last: watch::Sender<Option<Marker>>,
 }
 
 impl Watch {
@@ -53,10 +53,10 @@ pub(super) struct Desk {
 }
 
 impl Desk {
-    pub(super) fn new(scene: &Arc<Scene>, person: Person, seed: u64, ready: oneshot::Sender<()>) -> Self {
+    pub(super) fn new(shared: &Arc<Shared>, person: Person, seed: u64, ready: oneshot::Sender<()>) -> Self {
         let (sender, orders) = mpsc::channel(ORDERS_MAX);
         let agent = Agent {
-            scene: Arc::clone(scene),
+            shared: Arc::clone(shared),
             caller: person.caller,
             epoch: watch::Sender::new(0),
             orders: sender,
@@ -89,7 +89,7 @@ impl Desk {
     pub(super) async fn run(mut self) {
         loop {
             let Err(fault) = self.listen().await;
-            self.agent.scene.meter.note_retry(fault);
+            self.agent.shared.meter.note_retry(fault);
             tokio::time::sleep(PAUSE).await;
         }
     }
@@ -137,7 +137,7 @@ impl Desk {
                 agent.attempt("Accept", accept).await;
             });
         }
-        let has_room = offers.len() + work.len() < self.agent.scene.profile.staff.conversations_each;
+        let has_room = offers.len() + work.len() < self.agent.shared.profile.staff.conversations_each;
         self.has_room.send_if_modified(|former| std::mem::replace(former, has_room) != has_room);
         self.answered = offers.into_iter().map(|offer| offer.id).collect();
 
@@ -157,7 +157,7 @@ impl Desk {
         self.tasks.spawn(async move {
             match agent.command("SetPresence", json!({ "intent": { "available": {} } })).await {
                 Ok(()) => drop(ready.map(|ready| ready.send(()))),
-                Err(fault) => agent.scene.meter.note_failure(fault),
+                Err(fault) => agent.shared.meter.note_failure(fault),
             }
         });
     }
@@ -176,19 +176,19 @@ impl Desk {
 
     /// Gives the order that marks the customer's new messages as seen.
     fn follow_thread(&mut self, news: &News) -> Option<Value> {
-        let (scene, watch) = (&self.agent.scene, self.watches.get_mut(&news.tag)?);
+        let (shared, watch) = (&self.agent.shared, self.watches.get_mut(&news.tag)?);
         watch.change = watch.change.max(news.change);
         let (mut last, mut has_unseen) = (None, false);
         for message in &news.messages {
             if message.number <= watch.after {
-                scene.ledger.note_repetition(&message.text);
+                shared.ledger.note_repetition(&message.text);
                 continue;
             }
             watch.after = message.number;
-            let Some(mark) = Mark::find(&message.text) else { continue };
+            let Some(mark) = Marker::find(&message.text) else { continue };
             last = Some(mark);
             if mark.side == Side::Customer {
-                scene.arrive(mark, Some(message.number));
+                shared.arrive(mark, Some(message.number));
                 has_unseen = true;
             }
         }

@@ -3,9 +3,9 @@
 use super::figures::Measure;
 use super::http::{ATTEMPT_MAX, Caller, Fault};
 use super::ledger::Timing;
-use super::message_marker::{Cue, Mark, Side};
+use super::message_marker::{Cue, Marker, Side};
 use super::responses::Row;
-use super::shared::{Scene, type_until};
+use super::shared::{Shared, type_until};
 use rand_chacha::ChaCha8Rng;
 use serde_json::{Value, json};
 use std::sync::Arc;
@@ -20,7 +20,7 @@ const WRAP_UPS_MAX: usize = 10;
 
 /// The parts of a desk that its tasks share.
 pub(super) struct Agent {
-    pub(super) scene: Arc<Scene>,
+    pub(super) shared: Arc<Shared>,
     pub(super) caller: Caller,
     /// The epoch of the desk's session.
     pub(super) epoch: watch::Sender<u64>,
@@ -46,9 +46,9 @@ impl Agent {
     pub(super) async fn attempt(&self, method: &str, input: Value) -> Option<Fault> {
         let fault = self.command(method, input).await.err()?;
         if fault.is_final() {
-            self.scene.meter.note_late(method);
+            self.shared.meter.note_late(method);
         } else {
-            self.scene.meter.note_failure(&fault);
+            self.shared.meter.note_failure(&fault);
         }
         Some(fault)
     }
@@ -58,13 +58,13 @@ pub(super) struct Handling {
     pub(super) agent: Arc<Agent>,
     pub(super) conversation: Row,
     /// The last mark that the desk shows. It closes when the conversation leaves the desk.
-    pub(super) last: watch::Receiver<Option<Mark>>,
+    pub(super) last: watch::Receiver<Option<Marker>>,
     pub(super) random: ChaCha8Rng,
 }
 
 impl Handling {
     pub(super) async fn run(mut self) {
-        let scene = Arc::clone(&self.agent.scene);
+        let shared = Arc::clone(&self.agent.shared);
         let mut answered = None;
         loop {
             if matches!(timeout(LOOK_EVERY, self.last.changed()).await, Ok(Err(_))) {
@@ -77,7 +77,7 @@ impl Handling {
                     answered = Some(mark);
                     self.answer(mark).await
                 }
-                _ => scene.ledger.has_left(mark.customer),
+                _ => shared.ledger.has_left(mark.customer),
             };
             if is_over {
                 return self.wrap_up(mark).await;
@@ -86,29 +86,29 @@ impl Handling {
     }
 
     /// True if the conversation is over with that.
-    async fn answer(&mut self, question: Mark) -> bool {
-        let Agent { scene, caller, orders, .. } = &*self.agent;
+    async fn answer(&mut self, question: Marker) -> bool {
+        let Agent { shared, caller, orders, .. } = &*self.agent;
         let conversation = &self.conversation.id;
-        let due = scene.after(scene.profile.conversations.agent_typing, &mut self.random);
+        let due = shared.after(shared.profile.conversations.agent_typing, &mut self.random);
         type_until(due, || drop(orders.try_send(json!({ "type": "typing", "conversation": conversation }))))
             .await;
         if self.last.has_changed().is_err() {
             return false;
         }
         let timing = Timing { measure: Measure::ToCustomer, since: due };
-        let mark = scene.ledger.write(question.customer, Side::Agent, question.cue, Some(timing));
+        let mark = shared.ledger.write(question.customer, Side::Agent, question.cue, Some(timing));
         let message =
             json!({ "conversation": conversation, "id": uuid::Uuid::now_v7(), "text": mark.text() });
-        let Err(fault) = scene.send(mark, due, caller.post("/api/conversations/send", message)).await else {
+        let Err(fault) = shared.send(mark, due, caller.post("/api/conversations/send", message)).await else {
             return mark.cue == Cue::Bye;
         };
-        scene.meter.note_failure(fault);
-        scene.ledger.leave(question.customer);
+        shared.meter.note_failure(fault);
+        shared.ledger.leave(question.customer);
         true
     }
 
-    async fn wrap_up(mut self, last: Mark) {
-        let (agent, scene) = (&self.agent, &self.agent.scene);
+    async fn wrap_up(mut self, last: Marker) {
+        let (agent, shared) = (&self.agent, &self.agent.shared);
         let about = json!({ "conversation": self.conversation.routing });
         for _ in 0..WRAP_UPS_MAX {
             let refusal = agent.attempt("EndContact", about.clone()).await;
@@ -116,11 +116,11 @@ impl Handling {
             if refusal.is_some_and(|refusal| refusal.has_reason("NOT_OWNER")) {
                 return;
             }
-            sleep_until(scene.after(scene.profile.conversations.wrap_up, &mut self.random)).await;
+            sleep_until(shared.after(shared.profile.conversations.wrap_up, &mut self.random)).await;
             // A repetition after a lost answer is refused too, but then the conversation leaves the desk.
             let is_refused = agent.attempt("Complete", about.clone()).await.is_some();
             if !is_refused || timeout(LOOK_EVERY, self.last.wait_for(|_| false)).await.is_ok() {
-                return scene.ledger.complete(last.customer);
+                return shared.ledger.complete(last.customer);
             }
         }
     }

@@ -36,7 +36,7 @@ impl Inbox {
                 outcome => outcome,
             };
             if let Err(fault) = outcome {
-                self.agent.scene.meter.note_failure(fault);
+                self.agent.shared.meter.note_failure(fault);
             }
         }
     }
@@ -45,7 +45,7 @@ impl Inbox {
         let began = Instant::now();
         let mut page: Page =
             self.agent.caller.call("/api/conversations/inbox", json!({ "filter": filter })).await?;
-        self.agent.scene.meter.record(Measure::Inbox, began);
+        self.agent.shared.meter.record(Measure::Inbox, began);
         page.rows.retain(|row| self.queues.contains(&row.queue));
         page.rows.truncate(CHOICE);
         Ok(page)

@@ -20,7 +20,7 @@ const WRAP_UP_MAX_MS: u64 = 3_600_000;
 
 /// The way on which a queue's conversations reach an agent.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(super) enum Way {
+pub(super) enum Assignment {
     Offers,
     Inbox,
     /// The flow with this id asks a question first, and offers follow.
@@ -31,7 +31,7 @@ pub(super) enum Way {
 pub(super) struct Queue {
     pub(super) id: String,
     pub(super) name: String,
-    pub(super) way: Way,
+    pub(super) way: Assignment,
 }
 
 /// A user who has signed in.
@@ -77,7 +77,7 @@ pub(super) async fn configure_domain(account: &Account, profile: &Profile) -> Re
     account.admin.post("/api/settings/save", json!({ "settings": retention })).await
 }
 
-pub(super) async fn add_queue(admin: &Caller, name: String, way: Way) -> Result<Queue, Fault> {
+pub(super) async fn add_queue(admin: &Caller, name: String, way: Assignment) -> Result<Queue, Fault> {
     let id = create(admin, "Queue", json!({ "name": name, "wrap_up_max_ms": WRAP_UP_MAX_MS })).await?;
     Ok(Queue { id, name, way })
 }
@@ -86,10 +86,10 @@ pub(super) async fn add_queues(admin: &Caller, profile: &Profile, share: &Share)
     let counts = &profile.queues;
     each(0..counts.count(), async |index| {
         let name = format!("Queue {}", share.number(index as u64) + 1);
-        let way = if index < counts.inbox { Way::Inbox } else { Way::Offers };
+        let way = if index < counts.inbox { Assignment::Inbox } else { Assignment::Offers };
         let mut queue = add_queue(admin, name, way).await?;
         if index >= counts.inbox + counts.offers {
-            queue.way = Way::Flow(publish_flow(admin, &queue).await?);
+            queue.way = Assignment::Flow(publish_flow(admin, &queue).await?);
         }
         Ok(queue)
     })
@@ -158,7 +158,8 @@ impl<'a> Hiring<'a> {
             let number = self.share.number(index as u64) + 1;
             let settings = json!({ "name": format!("agent {number}"), "queues": ids });
             let agent = create(&self.account.admin, "Agent", settings).await?;
-            let inboxes = own.iter().filter(|queue| queue.way == Way::Inbox).map(|queue| queue.id.clone());
+            let inboxes =
+                own.iter().filter(|queue| queue.way == Assignment::Inbox).map(|queue| queue.id.clone());
             Ok(Person { inboxes: inboxes.collect(), ..self.user("agent", number, &agent).await? })
         })
         .await

@@ -1,7 +1,7 @@
 //! The check that every acknowledged message arrives once and in order.
 
 use super::figures::{Delivery, Measure};
-use super::message_marker::{Cue, Customer, Mark, Side};
+use super::message_marker::{Cue, Customer, Marker, Side};
 use std::collections::BTreeMap;
 use std::sync::{Mutex, MutexGuard, PoisonError};
 use tokio::sync::mpsc;
@@ -24,7 +24,7 @@ pub struct Examples {
     pub out_of_order: Vec<String>,
 }
 
-fn keep_first(examples: &mut Vec<String>, marks: impl IntoIterator<Item = Mark>) {
+fn keep_first(examples: &mut Vec<String>, marks: impl IntoIterator<Item = Marker>) {
     let room = EXAMPLES_MAX - examples.len();
     examples.extend(marks.into_iter().take(room).map(|mark| mark.to_string()));
 }
@@ -41,13 +41,13 @@ pub(super) type Place = Option<i64>;
 
 /// A message for which a customer waits.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Heard {
+pub(super) enum Received {
     Question,
     Answer(Cue),
 }
 
 struct Entry {
-    mark: Mark,
+    mark: Marker,
     timing: Option<Timing>,
     is_acknowledged: bool,
     arrival: Option<Place>,
@@ -59,7 +59,7 @@ struct Conversation {
     /// By side.
     messages: [Vec<Entry>; 2],
     /// `None` once the customer has left.
-    ear: Option<mpsc::UnboundedSender<Heard>>,
+    ear: Option<mpsc::UnboundedSender<Received>>,
     is_completed: bool,
 }
 
@@ -68,7 +68,7 @@ impl Conversation {
         self.messages.iter().flatten().filter(|entry| entry.is_acknowledged)
     }
 
-    fn outstanding(&self) -> impl Iterator<Item = Mark> {
+    fn outstanding(&self) -> impl Iterator<Item = Marker> {
         self.acknowledged().filter(|entry| entry.arrival.is_none()).map(|entry| entry.mark)
     }
 
@@ -78,7 +78,7 @@ impl Conversation {
 }
 
 #[derive(Default)]
-struct Books {
+struct Records {
     /// A conversation leaves when it is over and all its messages have arrived.
     open: BTreeMap<Customer, Conversation>,
     /// The latest of those. A desk may still get one whose completion has failed, and read it again.
@@ -88,17 +88,17 @@ struct Books {
     examples: Examples,
 }
 
-impl Books {
-    fn note_repetition(&mut self, mark: Option<Mark>) {
+impl Records {
+    fn note_repetition(&mut self, mark: Option<Marker>) {
         self.delivery.repeated += 1;
         keep_first(&mut self.examples.repeated, mark);
     }
 
-    fn missing(&self) -> impl Iterator<Item = Mark> {
+    fn missing(&self) -> impl Iterator<Item = Marker> {
         self.open.values().flat_map(Conversation::outstanding)
     }
 
-    fn unstored(&self) -> impl Iterator<Item = Mark> {
+    fn unstored(&self) -> impl Iterator<Item = Marker> {
         let entries = self.closed.values().chain(self.open.values()).flat_map(Conversation::acknowledged);
         entries.filter(|entry| !entry.is_stored).map(|entry| entry.mark)
     }
@@ -116,28 +116,28 @@ impl Books {
 }
 
 #[derive(Default)]
-pub(super) struct Ledger(Mutex<Books>);
+pub(super) struct Ledger(Mutex<Records>);
 
 impl Ledger {
-    fn books(&self) -> MutexGuard<'_, Books> {
+    fn records(&self) -> MutexGuard<'_, Records> {
         self.0.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
     /// A new customer, and all that it hears. The channel holds at most a conversation's answers.
-    pub(super) fn begin(&self) -> (Customer, mpsc::UnboundedReceiver<Heard>) {
+    pub(super) fn begin(&self) -> (Customer, mpsc::UnboundedReceiver<Received>) {
         let (ear, heard) = mpsc::unbounded_channel();
-        let mut books = self.books();
-        books.last_customer += 1;
-        let customer = books.last_customer;
+        let mut records = self.records();
+        records.last_customer += 1;
+        let customer = records.last_customer;
         let conversation = Conversation { messages: Default::default(), ear: Some(ear), is_completed: false };
-        books.open.insert(customer, conversation);
+        records.open.insert(customer, conversation);
         (customer, heard)
     }
 
     /// The mark of a side's next message.
-    pub(super) fn write(&self, customer: Customer, side: Side, cue: Cue, timing: Option<Timing>) -> Mark {
-        let mut mark = Mark { side, customer, index: 0, cue };
-        self.books().change(customer, |conversation| {
+    pub(super) fn write(&self, customer: Customer, side: Side, cue: Cue, timing: Option<Timing>) -> Marker {
+        let mut mark = Marker { side, customer, index: 0, cue };
+        self.records().change(customer, |conversation| {
             let messages = &mut conversation.messages[side as usize];
             mark.index = messages.len();
             messages.push(Entry { mark, timing, is_acknowledged: false, arrival: None, is_stored: false });
@@ -145,10 +145,10 @@ impl Ledger {
         mark
     }
 
-    pub(super) fn acknowledge(&self, mark: Mark) {
-        let mut books = self.books();
-        books.delivery.acknowledged += 1;
-        books.change(mark.customer, |conversation| {
+    pub(super) fn acknowledge(&self, mark: Marker) {
+        let mut records = self.records();
+        records.delivery.acknowledged += 1;
+        records.change(mark.customer, |conversation| {
             conversation.messages[mark.side as usize][mark.index].is_acknowledged = true;
         });
     }
@@ -156,18 +156,18 @@ impl Ledger {
     /// Notes a message at the other side, and gives its timing if it is new there.
     ///
     /// A desk that takes a conversation over reads it from its start, so the same place again is no repetition.
-    pub(super) fn arrive(&self, mark: Mark, place: Place) -> Option<Timing> {
-        let mut books = self.books();
-        let Books { open, closed, delivery, examples, .. } = &mut *books;
+    pub(super) fn arrive(&self, mark: Marker, place: Place) -> Option<Timing> {
+        let mut records = self.records();
+        let Records { open, closed, delivery, examples, .. } = &mut *records;
         let conversation = open.get_mut(&mark.customer).or_else(|| closed.get_mut(&mark.customer));
         let messages = conversation.map(|one| &mut one.messages[mark.side as usize]);
         let Some(messages) = messages.filter(|messages| mark.index < messages.len()) else {
-            books.note_repetition(Some(mark));
+            records.note_repetition(Some(mark));
             return None;
         };
         if let Some(former) = messages[mark.index].arrival {
             if place.is_none() || place != former {
-                books.note_repetition(Some(mark));
+                records.note_repetition(Some(mark));
             }
             return None;
         }
@@ -178,9 +178,9 @@ impl Ledger {
         }
         messages[mark.index].arrival = Some(place);
         let timing = messages[mark.index].timing;
-        books.change(mark.customer, |conversation| {
+        records.change(mark.customer, |conversation| {
             if let (Side::Agent, Some(ear)) = (mark.side, &conversation.ear) {
-                let _ = ear.send(Heard::Answer(mark.cue));
+                let _ = ear.send(Received::Answer(mark.cue));
             }
         });
         timing
@@ -188,12 +188,12 @@ impl Ledger {
 
     /// Counts a message that one connection has brought twice.
     pub(super) fn note_repetition(&self, text: &str) {
-        self.books().note_repetition(Mark::find(text));
+        self.records().note_repetition(Marker::find(text));
     }
 
-    pub(super) fn note_stored(&self, mark: Mark) {
-        let mut books = self.books();
-        let Books { open, closed, .. } = &mut *books;
+    pub(super) fn note_stored(&self, mark: Marker) {
+        let mut records = self.records();
+        let Records { open, closed, .. } = &mut *records;
         let conversation = open.get_mut(&mark.customer).or_else(|| closed.get_mut(&mark.customer));
         if let Some(entry) = conversation.and_then(|one| one.messages[mark.side as usize].get_mut(mark.index))
         {
@@ -203,18 +203,18 @@ impl Ledger {
 
     /// The count of acknowledged messages that were not found in the store, in the conversations that it remembers.
     pub(super) fn unstored_count(&self) -> usize {
-        self.books().unstored().count()
+        self.records().unstored().count()
     }
 
     pub(super) fn note_question(&self, customer: Customer) {
-        if let Some(ear) = self.books().open.get(&customer).and_then(|one| one.ear.as_ref()) {
-            let _ = ear.send(Heard::Question);
+        if let Some(ear) = self.records().open.get(&customer).and_then(|one| one.ear.as_ref()) {
+            let _ = ear.send(Received::Question);
         }
     }
 
     /// The customer writes and hears nothing more.
     pub(super) fn leave(&self, customer: Customer) {
-        self.books().change(customer, |conversation| {
+        self.records().change(customer, |conversation| {
             conversation.ear = None;
             // No agent will see a conversation of which nothing was taken.
             let is_empty = conversation.acknowledged().next().is_none();
@@ -223,30 +223,30 @@ impl Ledger {
     }
 
     pub(super) fn has_left(&self, customer: Customer) -> bool {
-        self.books().open.get(&customer).is_none_or(|conversation| conversation.ear.is_none())
+        self.records().open.get(&customer).is_none_or(|conversation| conversation.ear.is_none())
     }
 
     /// Its agent has wrapped it up.
     pub(super) fn complete(&self, customer: Customer) {
-        self.books().change(customer, |conversation| conversation.is_completed = true);
+        self.records().change(customer, |conversation| conversation.is_completed = true);
     }
 
     /// The count of conversations that are not over, or lack a message.
     pub(super) fn open_count(&self) -> usize {
-        self.books().open.len()
+        self.records().open.len()
     }
 
     /// Messages that have not arrived so far count as missing.
     pub(super) fn delivery(&self) -> Delivery {
-        let books = self.books();
-        Delivery { missing: books.missing().count() as u64, ..books.delivery }
+        let records = self.records();
+        Delivery { missing: records.missing().count() as u64, ..records.delivery }
     }
 
     pub(super) fn examples(&self) -> Examples {
-        let books = self.books();
-        let mut examples = books.examples.clone();
-        keep_first(&mut examples.missing, books.missing());
-        keep_first(&mut examples.unstored, books.unstored());
+        let records = self.records();
+        let mut examples = records.examples.clone();
+        keep_first(&mut examples.missing, records.missing());
+        keep_first(&mut examples.unstored, records.unstored());
         examples
     }
 }

@@ -30,7 +30,7 @@ const CUES: [(Cue, &str); 3] = [(Cue::More, "more"), (Cue::Over, "over"), (Cue::
 pub(super) type Customer = u64;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) struct Mark {
+pub(super) struct Marker {
     pub(super) side: Side,
     pub(super) customer: Customer,
     /// Its place among its side's messages, from 0.
@@ -38,7 +38,7 @@ pub(super) struct Mark {
     pub(super) cue: Cue,
 }
 
-impl Mark {
+impl Marker {
     /// The first mark in a text.
     pub(super) fn find(text: &str) -> Option<Self> {
         text.split('[').skip(1).find_map(|rest| Self::read(rest.split_once(']')?.0))
@@ -60,7 +60,7 @@ impl Mark {
     }
 }
 
-impl fmt::Display for Mark {
+impl fmt::Display for Marker {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let (side, cue) = (SIDES[self.side as usize].1, CUES[self.cue as usize].1);
         write!(f, "[{side} {} {} {cue}]", self.customer, self.index)
@@ -75,12 +75,12 @@ mod tests {
     fn a_mark_is_found_in_its_text_and_in_no_other() {
         for (side, _) in SIDES {
             for (cue, _) in CUES {
-                let mark = Mark { side, customer: 17, index: 3, cue };
-                assert_eq!(Mark::find(&format!("Re: [#12] {}", mark.text())), Some(mark));
+                let mark = Marker { side, customer: 17, index: 3, cue };
+                assert_eq!(Marker::find(&format!("Re: [#12] {}", mark.text())), Some(mark));
             }
         }
         for text in ["", "[", "[agent 1 2]", "[agent 1 -2 over]", "[bot 1 2 over]", "agent 1 2 over]"] {
-            assert_eq!(Mark::find(text), None, "{text}");
+            assert_eq!(Marker::find(text), None, "{text}");
         }
     }
 }

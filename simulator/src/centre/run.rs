@@ -8,8 +8,8 @@ use super::max_rate::Search;
 use super::options::Options;
 use super::profile::Profile;
 use super::set_up::SetUp;
-use super::shared::Scene;
-use super::stage::Street;
+use super::shared::Shared;
+use super::stage::CustomerTraffic;
 use super::{audit, cleanup, threshold};
 use anyhow::{Context, Result, bail};
 use std::sync::Arc;
@@ -40,12 +40,12 @@ pub async fn run(
     publish: impl FnOnce(&Report) -> Result<()>,
 ) -> Result<Report> {
     let (share, ports) = (&options.share, Arc::new(options.ports()?));
-    let scene = Arc::new(Scene::new(share.of(profile)?, Arc::clone(&ports.meter)));
+    let shared = Arc::new(Shared::new(share.of(profile)?, Arc::clone(&ports.meter)));
     let account = Account::enter(&ports, &options.link, share.is_first()).await?;
 
     let interrupts = Interrupts::listen()?;
     let run =
-        Run { options, account: &account, interrupts: &interrupts, scene, ports, tasks: JoinSet::new() };
+        Run { options, account: &account, interrupts: &interrupts, shared, ports, tasks: JoinSet::new() };
     let outcome = run.measure().await.and_then(|report| publish(&report).map(|()| report));
     let is_whole = outcome.as_ref().is_ok_and(|report| !report.is_interrupted);
     let cleaned = interrupts.before_next(clean_up(options, &account, is_whole)).await;
@@ -78,7 +78,7 @@ struct Run<'a> {
     options: &'a Options,
     account: &'a Account,
     interrupts: &'a Interrupts,
-    scene: Arc<Scene>,
+    shared: Arc<Shared>,
     ports: Arc<Ports>,
     /// Desks, supervisors and providers. They end with the run.
     tasks: JoinSet<()>,
@@ -87,10 +87,10 @@ struct Run<'a> {
 impl Run<'_> {
     async fn measure(mut self) -> Result<Report> {
         let interrupts = self.interrupts;
-        let Self { options, account, scene, ports, tasks, .. } = &mut self;
-        let set_up = SetUp { options, account, scene, ports, tasks };
-        let mut street = interrupts.before_first(set_up.street()).await.context("interrupted")??;
-        let (share, profile) = (&self.options.share, &self.scene.profile);
+        let Self { options, account, shared, ports, tasks, .. } = &mut self;
+        let set_up = SetUp { options, account, shared, ports, tasks };
+        let mut traffic = interrupts.before_first(set_up.traffic()).await.context("interrupted")??;
+        let (share, profile) = (&self.options.share, &self.shared.profile);
         let mut report = Report {
             run: share.run.clone(),
             generators: vec![share.index],
@@ -101,20 +101,20 @@ impl Run<'_> {
             is_search: self.options.finds_limit,
             ..Report::default()
         };
-        self.play(&mut street, &mut report).await?;
+        self.play(&mut traffic, &mut report).await?;
 
-        street.customers.shutdown().await;
-        let read = interrupts.before_next(audit::read_back(&street, &self.account.admin)).await;
+        traffic.customers.shutdown().await;
+        let read = interrupts.before_next(audit::read_back(&traffic, &self.account.admin)).await;
         if let Err(error) = read.context("interrupted").and_then(|read| Ok(read?)) {
             eprintln!(
                 "the messages of waiting conversations count as missing, since they were not read: {error}"
             );
         }
-        report.delivery = self.scene.ledger.delivery();
+        report.delivery = self.shared.ledger.delivery();
         Ok(report)
     }
 
-    async fn play(&self, street: &mut Street, report: &mut Report) -> Result<()> {
+    async fn play(&self, traffic: &mut CustomerTraffic, report: &mut Report) -> Result<()> {
         let Options { thresholds, finds_limit, .. } = self.options;
         let (mut search, mut next) = (Search::default(), Some(self.options.speed));
         while let Some(speed) = next.take() {
@@ -124,8 +124,8 @@ impl Run<'_> {
                 break;
             }
             eprintln!("stage {number}, at {speed:.2} times the profile's speed");
-            report.is_interrupted = self.interrupts.before_first(street.run(speed)).await.is_none();
-            let mut stage = street.figures();
+            report.is_interrupted = self.interrupts.before_first(traffic.run(speed)).await.is_none();
+            let mut stage = traffic.figures();
             stage.breaches = match report.is_interrupted {
                 true => vec!["its stage was cut short".to_owned()],
                 false => threshold::breaches(&stage, thresholds),

@@ -10,8 +10,8 @@ use super::options::Options;
 use super::profile::Profile;
 use super::responses::Row;
 use super::set_up::SetUp;
-use super::shared::Scene;
-use super::stage::{self, Street};
+use super::shared::Shared;
+use super::stage::{self, CustomerTraffic};
 use super::{audit, cleanup};
 use anyhow::Result;
 use std::collections::BTreeMap;
@@ -25,7 +25,7 @@ const SETTLING_MAX: Duration = Duration::from_secs(60);
 /// A centre whose agents are at their desks.
 pub struct Session {
     account: Account,
-    street: Street,
+    traffic: CustomerTraffic,
     /// Desks, supervisors and providers.
     tasks: JoinSet<()>,
 }
@@ -54,13 +54,13 @@ impl Session {
     /// The tier cannot be reached, or refuses the set-up.
     pub async fn open(options: &Options, profile: Profile) -> Result<Self> {
         let ports = Arc::new(options.ports()?);
-        let scene = Arc::new(Scene::new(profile, Arc::clone(&ports.meter)));
+        let shared = Arc::new(Shared::new(profile, Arc::clone(&ports.meter)));
         let account = Account::enter(&ports, &options.link, true).await?;
         let mut tasks = JoinSet::new();
-        let set_up = SetUp { options, account: &account, scene: &scene, ports: &ports, tasks: &mut tasks };
-        let street = set_up.street().await?;
-        scene.meter.begin_stage();
-        Ok(Self { account, street, tasks })
+        let set_up = SetUp { options, account: &account, shared: &shared, ports: &ports, tasks: &mut tasks };
+        let traffic = set_up.traffic().await?;
+        shared.meter.begin_stage();
+        Ok(Self { account, traffic, tasks })
     }
 
     /// The id of its domain.
@@ -72,17 +72,17 @@ impl Session {
     /// A handle for the time in which customers arrive.
     #[must_use]
     pub fn remote(&self) -> Remote {
-        Remote(Arc::clone(&self.street.scene))
+        Remote(Arc::clone(&self.traffic.shared))
     }
 
     /// Lets customers arrive until the profile's duration is over, or the future is dropped.
     pub async fn serve(&mut self) {
-        self.street.arrive(1.0).await;
+        self.traffic.arrive(1.0).await;
     }
 
     /// Waits for the last conversations, until none has ended for a minute.
     pub async fn close(&self) {
-        stage::close(&self.street.scene).await;
+        stage::close(&self.traffic.shared).await;
     }
 
     /// Sends the remaining customers away, and counts.
@@ -90,17 +90,17 @@ impl Session {
     /// # Errors
     /// The tier does not list its conversations.
     pub async fn outcome(&mut self) -> Result<Outcome> {
-        let scene = Arc::clone(&self.street.scene);
-        let unfinished = scene.ledger.open_count();
+        let shared = Arc::clone(&self.traffic.shared);
+        let unfinished = shared.ledger.open_count();
         let mut live = BTreeMap::<_, Vec<_>>::new();
         for row in self.remaining().await? {
             live.entry(row.stage).or_default().push(row.id);
         }
-        self.street.customers.shutdown().await;
-        audit::read_back(&self.street, &self.account.admin).await?;
-        let unstored = audit::count_unstored(&self.street, &self.account.admin).await?;
-        let (delivery, stage) = (scene.ledger.delivery(), scene.meter.end_stage());
-        let examples = scene.ledger.examples();
+        self.traffic.customers.shutdown().await;
+        audit::read_back(&self.traffic, &self.account.admin).await?;
+        let unstored = audit::count_unstored(&self.traffic, &self.account.admin).await?;
+        let (delivery, stage) = (shared.ledger.delivery(), shared.meter.end_stage());
+        let examples = shared.ledger.examples();
         Ok(Outcome { delivery, unstored, examples, unfinished, live, failures: stage.failures })
     }
 
@@ -108,8 +108,8 @@ impl Session {
     async fn remaining(&self) -> Result<Vec<Row>> {
         let began = Instant::now();
         loop {
-            let rows = audit::live(&self.street, &self.account.admin).await?;
-            let has_waited = self.street.scene.ledger.open_count() > 0 || began.elapsed() > SETTLING_MAX;
+            let rows = audit::live(&self.traffic, &self.account.admin).await?;
+            let has_waited = self.traffic.shared.ledger.open_count() > 0 || began.elapsed() > SETTLING_MAX;
             if rows.is_empty() || has_waited {
                 return Ok(rows);
             }
@@ -122,7 +122,7 @@ impl Session {
     /// # Errors
     /// The tier refuses, or does not answer.
     pub async fn remove(mut self) -> Result<()> {
-        self.street.customers.shutdown().await;
+        self.traffic.customers.shutdown().await;
         self.tasks.shutdown().await;
         cleanup::empty(&self.account.admin).await
     }
@@ -130,7 +130,7 @@ impl Session {
 
 /// Watches and steers a [`Session`].
 #[derive(Clone)]
-pub struct Remote(Arc<Scene>);
+pub struct Remote(Arc<Shared>);
 
 impl Remote {
     /// Appends the times since the last call. The first call starts their recording.

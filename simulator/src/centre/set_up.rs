@@ -1,13 +1,13 @@
 //! The making of a centre in a run's account: queues, touchpoints, people and their desks.
 
 use super::account::{Account, Ports};
-use super::customer::Door;
+use super::customer::TouchpointLoad;
 use super::desk::Desk;
 use super::generators::State;
-use super::layout::{self, Hiring, Person, Way};
+use super::layout::{self, Assignment, Hiring, Person};
 use super::options::Options;
-use super::shared::Scene;
-use super::stage::Street;
+use super::shared::Shared;
+use super::stage::CustomerTraffic;
 use super::table::counted;
 use super::{cleanup, supervisor, touchpoints};
 use anyhow::{Result, bail, ensure};
@@ -26,7 +26,7 @@ const SIGN_ON_MAX: Duration = Duration::from_secs(120);
 pub(super) struct SetUp<'a> {
     pub(super) options: &'a Options,
     pub(super) account: &'a Account,
-    pub(super) scene: &'a Arc<Scene>,
+    pub(super) shared: &'a Arc<Shared>,
     pub(super) ports: &'a Arc<Ports>,
     /// Takes desks, supervisors and providers.
     pub(super) tasks: &'a mut JoinSet<()>,
@@ -34,14 +34,14 @@ pub(super) struct SetUp<'a> {
 
 impl SetUp<'_> {
     /// A centre that is ready for its customers.
-    pub(super) async fn street(mut self) -> Result<Street> {
-        let doors = self.doors().await?;
+    pub(super) async fn traffic(mut self) -> Result<CustomerTraffic> {
+        let touchpoint_loads = self.touchpoint_loads().await?;
         let Options { share, seed, .. } = self.options;
-        Ok(Street {
-            scene: Arc::clone(self.scene),
+        Ok(CustomerTraffic {
+            shared: Arc::clone(self.shared),
             ports: Arc::clone(self.ports),
             share: Arc::new(share.clone()),
-            doors: doors.into_iter().map(Arc::new).collect(),
+            touchpoint_loads: touchpoint_loads.into_iter().map(Arc::new).collect(),
             random: ChaCha8Rng::seed_from_u64(share.number(*seed)),
             customers: JoinSet::new(),
             arrivals: 0,
@@ -49,22 +49,23 @@ impl SetUp<'_> {
         })
     }
 
-    async fn doors(&mut self) -> Result<Vec<Door>> {
+    async fn touchpoint_loads(&mut self) -> Result<Vec<TouchpointLoad>> {
         let (Options { share, own_address, .. }, admin) = (self.options, &self.account.admin);
-        let (scene, ports) = (self.scene, self.ports);
-        let profile = &scene.profile;
+        let (shared, ports) = (self.shared, self.ports);
+        let profile = &shared.profile;
         self.prepare_account().await?;
 
         eprintln!("making {}, with touchpoints", counted(profile.queues.count(), "queue"));
         let queues = layout::add_queues(admin, profile, share).await?;
         let tasks = &mut *self.tasks;
         let mut builder =
-            touchpoints::Builder { scene, admin, ports, share, own_address: *own_address, tasks };
-        let doors = builder.doors(&queues).await?;
+            touchpoints::Builder { shared, admin, ports, share, own_address: *own_address, tasks };
+        let touchpoint_loads = builder.touchpoint_loads(&queues).await?;
         let mut backlog = None;
         if profile.queues.backlog > 0 {
             eprintln!("making a backlog of {}", profile.queues.backlog);
-            let queue = layout::add_queue(admin, format!("Backlog {}", share.index + 1), Way::Inbox).await?;
+            let queue =
+                layout::add_queue(admin, format!("Backlog {}", share.index + 1), Assignment::Inbox).await?;
             builder.backlog(backlog.insert(queue)).await?;
         }
 
@@ -80,7 +81,7 @@ impl SetUp<'_> {
             self.tasks.spawn(supervisor::run(person.caller));
         }
         self.meet("ready").await?;
-        Ok(doors)
+        Ok(touchpoint_loads)
     }
 
     /// The first generator clears what an earlier run has left.
@@ -93,7 +94,7 @@ impl SetUp<'_> {
         }
         self.account.check_proxy().await?;
         cleanup::empty(admin).await?;
-        layout::configure_domain(self.account, &self.scene.profile).await?;
+        layout::configure_domain(self.account, &self.shared.profile).await?;
         share.tell(admin, "clear", State::Well).await
     }
 
@@ -108,11 +109,11 @@ impl SetUp<'_> {
             let mut signs = Vec::new();
             for person in agents.drain(agents.len().saturating_sub(DESKS_AT_ONCE)..) {
                 let (ready, sign) = oneshot::channel();
-                self.tasks.spawn(Desk::new(self.scene, person, self.options.seed, ready).run());
+                self.tasks.spawn(Desk::new(self.shared, person, self.options.seed, ready).run());
                 signs.push(sign);
             }
             if !matches!(timeout(SIGN_ON_MAX, futures::future::try_join_all(signs)).await, Ok(Ok(_))) {
-                let tried = self.scene.meter.end_stage();
+                let tried = self.shared.meter.end_stage();
                 let causes: Vec<String> =
                     tried.failures.into_keys().chain(tried.retries.into_keys()).collect();
                 bail!("a desk could not sign on: {}", causes.join("; "));

@@ -4,7 +4,7 @@ use super::channels::sms::ProviderState;
 use super::figures::Measure;
 use super::http::Fault;
 use super::ledger::{Ledger, Place, Timing};
-use super::message_marker::{Customer, Mark, Side};
+use super::message_marker::{Customer, Marker, Side};
 use super::meter::Meter;
 use super::profile::Profile;
 use rand::RngExt;
@@ -27,7 +27,7 @@ pub(super) struct Pace {
     pub(super) is_closing: bool,
 }
 
-pub(super) struct Scene {
+pub(super) struct Shared {
     pub(super) profile: Profile,
     pub(super) ledger: Ledger,
     pub(super) meter: Arc<Meter>,
@@ -35,7 +35,7 @@ pub(super) struct Scene {
     pub(super) provider: watch::Sender<ProviderState>,
 }
 
-impl Scene {
+impl Shared {
     pub(super) fn new(profile: Profile, meter: Arc<Meter>) -> Self {
         let pace = watch::Sender::new(Pace { speed: 1.0, is_closing: false });
         let provider = watch::Sender::new(ProviderState::Well);
@@ -50,7 +50,7 @@ impl Scene {
     /// Sends a message that is due, and notes its acknowledgement or its failure.
     pub(super) async fn send(
         &self,
-        mark: Mark,
+        mark: Marker,
         due: Instant,
         sending: impl Future<Output = Result<(), Fault>>,
     ) -> Result<(), Fault> {
@@ -60,7 +60,7 @@ impl Scene {
         Ok(())
     }
 
-    pub(super) fn arrive(&self, mark: Mark, place: Place) {
+    pub(super) fn arrive(&self, mark: Marker, place: Place) {
         if let Some(Timing { measure, since }) = self.ledger.arrive(mark, place) {
             self.meter.record(measure, since);
         }
@@ -68,7 +68,7 @@ impl Scene {
 
     /// Takes a text that has reached a customer.
     pub(super) fn hear(&self, customer: Customer, text: &str, place: Place) {
-        match Mark::find(text) {
+        match Marker::find(text) {
             Some(mark) if mark.customer != customer => {
                 self.meter.note_failure("a message reached another customer")
             }

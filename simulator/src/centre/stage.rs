@@ -1,10 +1,10 @@
 //! One stage: customers arrive for the profile's duration, and then all conversations come to their end.
 
 use super::account::Ports;
-use super::customer::{Conversation, Door};
+use super::customer::{Conversation, TouchpointLoad};
 use super::figures::{Measure, Sample, Stage};
 use super::generators::Share;
-use super::shared::{Pace, Scene};
+use super::shared::{Pace, Shared};
 use rand::SeedableRng;
 use rand::distr::Distribution;
 use rand::distr::weighted::WeightedIndex;
@@ -24,11 +24,11 @@ const LOOK_EVERY: Duration = Duration::from_millis(100);
 /// Further arrivals count as failures, so that a stalled installation does not exhaust the generator.
 const OPEN_MAX: usize = 200_000;
 
-pub(super) struct Street {
-    pub(super) scene: Arc<Scene>,
+pub(super) struct CustomerTraffic {
+    pub(super) shared: Arc<Shared>,
     pub(super) ports: Arc<Ports>,
     pub(super) share: Arc<Share>,
-    pub(super) doors: Vec<Arc<Door>>,
+    pub(super) touchpoint_loads: Vec<Arc<TouchpointLoad>>,
     pub(super) random: ChaCha8Rng,
     pub(super) customers: JoinSet<()>,
     /// Arrivals of the stage under way.
@@ -36,34 +36,34 @@ pub(super) struct Street {
     pub(super) began: Instant,
 }
 
-impl Street {
+impl CustomerTraffic {
     pub(super) async fn run(&mut self, speed: f64) {
-        let scene = Arc::clone(&self.scene);
+        let shared = Arc::clone(&self.shared);
         (self.arrivals, self.began) = (0, Instant::now());
-        scene.pace.send_replace(Pace { speed, is_closing: false });
-        scene.meter.begin_stage();
+        shared.pace.send_replace(Pace { speed, is_closing: false });
+        shared.meter.begin_stage();
         let play = async {
             self.arrive(speed).await;
-            close(&scene).await;
+            close(&shared).await;
         };
         tokio::select! {
             () = play => {}
-            never = sample(&scene) => match never {},
+            never = sample(&shared) => match never {},
         }
     }
 
     /// The figures of the last stage, also of one that was interrupted.
     pub(super) fn figures(&self) -> Stage {
-        let stage = self.scene.meter.end_stage();
-        let duration_s = self.scene.profile.duration.min(self.began.elapsed()).as_secs_f64();
+        let stage = self.shared.meter.end_stage();
+        let duration_s = self.shared.profile.duration.min(self.began.elapsed()).as_secs_f64();
         let is_steady = |sample: &&Sample| sample.at_s > duration_s / 2.0 && sample.at_s < duration_s + 0.5;
         let rates: Vec<f64> =
             stage.samples.iter().filter(is_steady).map(|sample| sample.messages_per_s).collect();
         Stage {
-            speed: self.scene.pace.borrow().speed,
+            speed: self.shared.pace.borrow().speed,
             duration_s,
             conversations: self.arrivals,
-            unfinished: self.scene.ledger.open_count() as u64,
+            unfinished: self.shared.ledger.open_count() as u64,
             messages_per_s: rates.iter().fold(0.0, |sum, rate| sum + rate) / rates.len().max(1) as f64,
             ..stage
         }
@@ -71,8 +71,9 @@ impl Street {
 
     /// A Poisson process. The schedule of arrivals does not depend on the answers.
     pub(super) async fn arrive(&mut self, speed: f64) {
-        let rates = || self.doors.iter().map(|door| door.arrivals_per_s * speed);
-        let end = Instant::now() + self.scene.profile.duration;
+        let rates =
+            || self.touchpoint_loads.iter().map(|touchpoint_load| touchpoint_load.arrivals_per_s * speed);
+        let end = Instant::now() + self.shared.profile.duration;
         let (Ok(choice), Ok(gaps)) = (WeightedIndex::new(rates()), Exp::new(rates().sum::<f64>())) else {
             return sleep_until(end).await;
         };
@@ -83,15 +84,15 @@ impl Street {
             if due >= end {
                 return;
             }
-            self.scene.meter.record(Measure::Lateness, due);
+            self.shared.meter.record(Measure::Lateness, due);
             while self.customers.try_join_next().is_some() {}
             if self.customers.len() >= OPEN_MAX {
-                self.scene.meter.note_failure("the generator has too many open conversations");
+                self.shared.meter.note_failure("the generator has too many open conversations");
                 continue;
             }
-            let door = &self.doors[choice.sample(&mut self.random)];
+            let touchpoint_load = &self.touchpoint_loads[choice.sample(&mut self.random)];
             let conversation =
-                Conversation::new(&self.scene, door, due, ChaCha8Rng::from_rng(&mut self.random));
+                Conversation::new(&self.shared, touchpoint_load, due, ChaCha8Rng::from_rng(&mut self.random));
             self.customers.spawn(conversation.run(Arc::clone(&self.ports), Arc::clone(&self.share)));
             self.arrivals += 1;
         }
@@ -99,33 +100,33 @@ impl Street {
 }
 
 /// Makes each customer's next turn the last, and waits for the conversations to end.
-pub(super) async fn close(scene: &Scene) {
-    scene.pace.send_modify(|pace| pace.is_closing = true);
-    let speed = scene.pace.borrow().speed;
-    let habits = &scene.profile.conversations;
+pub(super) async fn close(shared: &Shared) {
+    shared.pace.send_modify(|pace| pace.is_closing = true);
+    let speed = shared.pace.borrow().speed;
+    let habits = &shared.profile.conversations;
     let last_turn = (habits.customer_typing + habits.agent_typing * 2 + habits.wrap_up).mul_f64(1.5 / speed);
-    let (mut open, mut since) = (scene.ledger.open_count(), Instant::now());
+    let (mut open, mut since) = (shared.ledger.open_count(), Instant::now());
     while open > 0 && since.elapsed() < last_turn + STALL_MAX {
         sleep(LOOK_EVERY).await;
-        let now_open = scene.ledger.open_count();
+        let now_open = shared.ledger.open_count();
         if now_open < open {
             (open, since) = (now_open, Instant::now());
         }
     }
 }
 
-async fn sample(scene: &Scene) -> Infallible {
-    let every = (scene.profile.duration / SAMPLES).max(Duration::from_secs(1));
+async fn sample(shared: &Shared) -> Infallible {
+    let every = (shared.profile.duration / SAMPLES).max(Duration::from_secs(1));
     let mut ticks = interval_at(Instant::now() + every, every);
     ticks.set_missed_tick_behavior(MissedTickBehavior::Skip);
     let mut shown_at_s = 0.0;
     loop {
         ticks.tick().await;
-        let sample = scene.meter.sample(scene.ledger.open_count());
+        let sample = shared.meter.sample(shared.ledger.open_count());
         if sample.at_s.round() >= shown_at_s + PROGRESS_EVERY_S {
             shown_at_s = sample.at_s.round();
-            let trouble = scene.meter.take_trouble().map(|cause| format!("; {cause}")).unwrap_or_default();
-            eprintln!("{}{trouble}", progress(&sample, scene.profile.duration));
+            let trouble = shared.meter.take_trouble().map(|cause| format!("; {cause}")).unwrap_or_default();
+            eprintln!("{}{trouble}", progress(&sample, shared.profile.duration));
         }
     }
 }

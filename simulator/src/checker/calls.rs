@@ -1,6 +1,6 @@
 //! Judges what clients and desks were told against the record.
 
-use super::model::{Answer, Asked, Call, History, Kind, Notice, Outcome, Said};
+use super::model::{Answer, Asked, Call, History, Kind, Notice, NoticeKind, Outcome};
 use super::replay::Replay;
 use super::violation::Promise;
 use routing::{AgentId, ConversationId, OfferId};
@@ -234,8 +234,8 @@ fn notices(notices: &[Notice], record: &Record, replay: &mut Replay<'_>) {
             checked: 0,
         });
         match &notice.said {
-            Said::Welcome => desk.base = desk.base.max(notice.cursor),
-            Said::Offered(offer, conversation) => {
+            NoticeKind::Welcome => desk.base = desk.base.max(notice.cursor),
+            NoticeKind::Offered(offer, conversation) => {
                 desk.shown.insert(*offer);
                 let there =
                     record.offered.get(offer).is_some_and(|(_, of, to)| of == conversation && *to == agent);
@@ -244,7 +244,7 @@ fn notices(notices: &[Notice], record: &Record, replay: &mut Replay<'_>) {
                     replay.broken(Promise::R3, &who, "shown at the desk, not in the record".to_owned());
                 }
             }
-            Said::Assigned(_) | Said::Other => {}
+            NoticeKind::Assigned(_) | NoticeKind::Other => {}
         }
         if notice.cursor < desk.cursor {
             let what = format!("the desk's cursor goes from {} back to {}", desk.cursor, notice.cursor);

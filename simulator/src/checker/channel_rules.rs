@@ -6,7 +6,7 @@ use routing::Channel;
 
 /// The rules of a domain.
 #[derive(Debug)]
-pub(super) struct Blocks {
+pub(super) struct BlockedChannels {
     /// Absent until they are told, where the history began late.
     rules: Option<Vec<ChannelRule>>,
     /// The event that told them last.
@@ -24,7 +24,7 @@ pub(super) enum Gate {
     ShutSince,
 }
 
-impl Blocks {
+impl BlockedChannels {
     /// Before anything is told: none, if the history is whole.
     pub(super) fn new(whole: bool) -> Self {
         Self { rules: whole.then(Vec::new), told: 0 }

@@ -74,7 +74,7 @@ pub(super) struct Calling {
 
 /// Whom an owner asks for advice, between two events of an entry.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
-pub(super) struct Advice {
+pub(super) struct Consultation {
     /// An offer to this agent is to follow.
     pub(super) asks: Option<AgentId>,
     /// An offer to this agent is over, and whether the agent had accepted it; the owner is to be told.
@@ -110,7 +110,7 @@ pub(super) struct Conversation {
     /// The entry in which the last one began, or failed.
     pub(super) transfer_in: Option<(u64, u32)>,
     /// What is known of whom its owner asks.
-    pub(super) advice: Advice,
+    pub(super) advice: Consultation,
     /// The enquiry about it, while its owner consults a queue.
     pub(super) asks_by: Option<ConversationId>,
     /// That it is an enquiry itself.

@@ -5,12 +5,12 @@ use routing::Channel;
 
 /// The channels of that work in a domain.
 #[derive(Debug)]
-pub(super) struct Aside {
+pub(super) struct InterruptibleWork {
     /// Absent until they are told, where the history began late.
     channels: Option<Vec<Channel>>,
 }
 
-impl Aside {
+impl InterruptibleWork {
     /// Before anything is told: none, if the history is whole.
     pub(super) fn new(whole: bool) -> Self {
         Self { channels: whole.then(Vec::new) }

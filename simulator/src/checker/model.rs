@@ -3,7 +3,7 @@
 
 mod clients;
 
-pub use clients::{Answer, Asked, Call, Notice, Outcome, Said};
+pub use clients::{Answer, Asked, Call, Notice, NoticeKind, Outcome};
 
 use routing::{AgentId, Channel, ConversationId, DomainId, OfferId, QueueId, TouchpointId};
 use std::collections::{BTreeMap, BTreeSet};

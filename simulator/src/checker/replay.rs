@@ -11,17 +11,17 @@ mod offers;
 mod simultaneous_offers;
 mod work_conservation;
 
-use self::consult_queue::EnquiryTold;
+use self::consult_queue::EnquiryEvent;
 use self::idle::Idling;
-use self::offer_rate::Paces;
-use self::offers::OfferTold;
-use super::channel_rules::{Blocks, Gate};
+use self::offer_rate::OfferRates;
+use self::offers::OfferEvent;
+use super::channel_rules::{BlockedChannels, Gate};
 use super::entities::{Agent, Conversation, Policies};
-use super::interruptible::Aside;
+use super::interruptible::InterruptibleWork;
 use super::model::{Event, Facts, History, Kind, Place};
 use super::violation::{Promise, Verdict, Violation};
 use super::waiting_lines::{Key, Line, Lines, key};
-use super::waiting_rules::Told;
+use super::waiting_rules::RuleEvent;
 use routing::{AgentId, ConversationId, OfferId, QueueId};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -50,9 +50,9 @@ pub(super) struct Replay<'a> {
     pub(super) whole: bool,
     quarantined: bool,
     pub(super) policies: Policies,
-    blocks: Blocks,
-    aside: Aside,
-    paces: Paces,
+    blocks: BlockedChannels,
+    aside: InterruptibleWork,
+    paces: OfferRates,
     idling: Idling,
     pub(super) conversations: BTreeMap<ConversationId, Conversation>,
     pub(super) agents: BTreeMap<AgentId, Agent>,
@@ -100,9 +100,9 @@ impl<'a> Replay<'a> {
             whole: history.first_sequence == 1,
             quarantined: false,
             policies: Policies::default(),
-            blocks: Blocks::new(history.first_sequence == 1),
-            aside: Aside::new(history.first_sequence == 1),
-            paces: Paces::default(),
+            blocks: BlockedChannels::new(history.first_sequence == 1),
+            aside: InterruptibleWork::new(history.first_sequence == 1),
+            paces: OfferRates::default(),
             idling: Idling::default(),
             conversations: BTreeMap::new(),
             agents,
@@ -273,7 +273,7 @@ impl<'a> Replay<'a> {
                 self.stand(*conversation);
             }
             Kind::Offered { conversation, offer, agent, weight, deadline_us, consult } => {
-                let told = OfferTold { offer: *offer, agent: *agent, weight: *weight, consult: *consult };
+                let told = OfferEvent { offer: *offer, agent: *agent, weight: *weight, consult: *consult };
                 self.offered(event, *conversation, told, *deadline_us);
             }
             Kind::OfferEnded { conversation, offer, end } => {
@@ -346,7 +346,7 @@ impl<'a> Replay<'a> {
             }
             Kind::PolicyChanged { queue, number, policy } => self.policy_changed(*queue, *number, policy),
             Kind::RuleApplied { conversation, queue, number, rule, action } => {
-                let told = Told { queue: *queue, number: *number, rule: *rule, action };
+                let told = RuleEvent { queue: *queue, number: *number, rule: *rule, action };
                 self.rule_applied(event, *conversation, told);
             }
             Kind::Departed { conversation } => {
@@ -407,13 +407,13 @@ impl<'a> Replay<'a> {
                 self.consult_ended(*conversation, *owner, *agent, *end, *leaves);
             }
             Kind::EnquiryStarted { conversation, owner, enquiry } => {
-                self.enquiry_started(EnquiryTold::of(*conversation, *owner, *enquiry));
+                self.enquiry_started(EnquiryEvent::of(*conversation, *owner, *enquiry));
             }
             Kind::EnquiryTaken { conversation, owner, enquiry, agent } => {
-                self.enquiry_taken(EnquiryTold::of(*conversation, *owner, *enquiry), *agent);
+                self.enquiry_taken(EnquiryEvent::of(*conversation, *owner, *enquiry), *agent);
             }
             Kind::EnquiryEnded { conversation, owner, enquiry, follows } => {
-                self.enquiry_ended(EnquiryTold::of(*conversation, *owner, *enquiry), *follows);
+                self.enquiry_ended(EnquiryEvent::of(*conversation, *owner, *enquiry), *follows);
             }
             Kind::IdleChanged { conversation, agent, weight, overdraft } => {
                 self.holds_now(*conversation, *agent, *weight, *overdraft);

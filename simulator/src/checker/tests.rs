@@ -1,8 +1,8 @@
 //! A good history passes; for each promise, a bad one is caught.
 
 use super::model::{
-    Action, AgentFacts, Answer, Asked, Call, Event, Facts, History, Kind, Notice, OfferEnd, Outcome, Place,
-    Policy, Rank, Rule, Said, Step, Why,
+    Action, AgentFacts, Answer, Asked, Call, Event, Facts, History, Kind, Notice, NoticeKind, OfferEnd,
+    Outcome, Place, Policy, Rank, Rule, Step, Why,
 };
 use super::{Promise, Verdict, check, from_wire};
 use routing::{AgentId, Channel, ConversationId, DomainId, OfferId, QueueId, TouchpointId};
@@ -171,10 +171,10 @@ fn good() -> History {
     ];
     let notice = |cursor, said| Notice { agent: agent(2), epoch: 1, cursor, said };
     history.notices = vec![
-        notice(4, Said::Welcome),
-        notice(12, Said::Offered(offer(2), conv(2))),
-        notice(17, Said::Offered(offer(3), conv(3))),
-        notice(19, Said::Assigned(conv(3))),
+        notice(4, NoticeKind::Welcome),
+        notice(12, NoticeKind::Offered(offer(2), conv(2))),
+        notice(17, NoticeKind::Offered(offer(3), conv(3))),
+        notice(19, NoticeKind::Assigned(conv(3))),
     ];
     history.live = Some(BTreeSet::from([conv(2)]));
     history

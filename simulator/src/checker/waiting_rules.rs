@@ -8,7 +8,7 @@ use routing::{ConversationId, QueueId};
 
 /// What is told of a rule.
 #[derive(Clone, Copy)]
-pub(super) struct Told<'a> {
+pub(super) struct RuleEvent<'a> {
     pub(super) queue: QueueId,
     pub(super) number: u32,
     pub(super) rule: u8,
@@ -67,8 +67,8 @@ impl Replay<'_> {
     }
 
     /// a rule is carried out that is to be.
-    pub(super) fn rule_applied(&mut self, event: &Event, id: ConversationId, told: Told<'_>) {
-        let Told { queue, number, rule, action } = told;
+    pub(super) fn rule_applied(&mut self, event: &Event, id: ConversationId, told: RuleEvent<'_>) {
+        let RuleEvent { queue, number, rule, action } = told;
         let known = self.conversations.entry(id).or_default();
         let waits = known.in_line() && matches!(known.place, Some(Place::Queues(_)));
         let seen = known.arrived_at.is_some() && self.whole;
@@ -111,15 +111,15 @@ impl Replay<'_> {
     }
 
     /// When a rule is due, and what is done then.
-    fn says(&self, told: Told<'_>) -> Option<(u64, &Action)> {
+    fn says(&self, told: RuleEvent<'_>) -> Option<(u64, &Action)> {
         let policy = self.policies.version(told.queue, told.number)?;
         let rule = policy.rules.get(usize::from(told.rule).checked_sub(1)?)?;
         Some((rule.after_us, &rule.then))
     }
 
     /// Whether this rule may be carried out now where a conversation stands.
-    fn is_due(&self, standing: Option<Stand>, told: Told<'_>, at_us: u64) -> Result<(), String> {
-        let Told { queue, number, rule, action } = told;
+    fn is_due(&self, standing: Option<Stand>, told: RuleEvent<'_>, at_us: u64) -> Result<(), String> {
+        let RuleEvent { queue, number, rule, action } = told;
         let Some((after_us, says)) = self.says(told) else {
             return Err("no such rule was ever told".to_owned());
         };
@@ -142,8 +142,8 @@ impl Replay<'_> {
         Ok(())
     }
 
-    fn wrong_rule(&mut self, id: ConversationId, told: Told<'_>, what: &str) {
-        let Told { queue, number, rule, action } = told;
+    fn wrong_rule(&mut self, id: ConversationId, told: RuleEvent<'_>, what: &str) {
+        let RuleEvent { queue, number, rule, action } = told;
         let what = format!("rule {rule} of policy {number} is carried out, {action:?}, but {what}");
         self.broken(Promise::R18, &[id.to_string(), queue.to_string()], what);
     }

@@ -1,7 +1,7 @@
 //! `centralita-sim load`: drives a running cluster through gRPC.
 
 use super::day::read_profile;
-use crate::load::{Load, Manners, Options, Outcome, Synthetic, Watcher};
+use crate::load::{Load, Misbehaviour, Options, Outcome, Synthetic, Watcher};
 use crate::report::{CallEnd, LatencyMs, Page, page, table};
 use crate::trace::{self, Date};
 use crate::workload::{Imputer, Workload, span_of};
@@ -144,7 +144,7 @@ async fn drive(args: &Args) -> anyhow::Result<()> {
         seed: args.seed,
         threshold: span_of(args.threshold_s),
         patience: Duration::from_secs(args.deadline_s),
-        manners: Manners { reject: args.reject_share, ..Manners::default() },
+        misbehaviour: Misbehaviour { reject: args.reject_share, ..Misbehaviour::default() },
         ..Options::default()
     };
     let workloads = workloads(args)?;

@@ -1,6 +1,6 @@
 //! `centralita-sim replay`: an exported log applied again, offline.
 
-use crate::replay::{Checker, Player, ReplayError, Seen, Shown, Subject};
+use crate::replay::{Checker, Player, ReplayError, ReplayStep, Subject, SubjectEvents};
 use crate::report::facts;
 use anyhow::{Context, anyhow, ensure};
 use routing::{Shard, ShardId};
@@ -61,7 +61,7 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
     let file = File::open(&args.log).with_context(named)?;
     let mut run = Run {
         player: Player::open(BufReader::new(file)).with_context(named)?,
-        shown: subjects.into_iter().map(|subject| Shown::new(subject, args.last)).collect(),
+        shown: subjects.into_iter().map(|subject| SubjectEvents::new(subject, args.last)).collect(),
         wanted: args.hash_at.iter().copied().collect(),
         hashes: Vec::new(),
         checker: None,
@@ -82,7 +82,7 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
 
 struct Run {
     player: Player<BufReader<File>>,
-    shown: Vec<Shown>,
+    shown: Vec<SubjectEvents>,
     wanted: BTreeSet<u64>,
     hashes: Vec<(u64, u64)>,
     checker: Option<Checker>,
@@ -107,8 +107,8 @@ impl Run {
         while end.is_none() || end != self.player.index() || self.player.hash_follows()? {
             let (shown, checker) = (&mut self.shown, &mut self.checker);
             let before = self.player.index();
-            let mut seen = |seen: &Seen<'_>| {
-                if let Seen::Applied { events, .. } = seen {
+            let mut seen = |seen: &ReplayStep<'_>| {
+                if let ReplayStep::Applied { events, .. } = seen {
                     shown.iter_mut().for_each(|one| one.take(events));
                 }
                 if let Some(checker) = checker {

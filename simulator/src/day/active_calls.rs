@@ -1,6 +1,6 @@
 //! Calls that are not over.
 
-use crate::report::Said;
+use crate::report::WaitEstimates;
 use crate::workload::Call;
 use routing::Span;
 use std::collections::VecDeque;
@@ -28,7 +28,7 @@ pub(super) struct Live {
     /// Whether its patience ended while it rang.
     pub(super) overdue: bool,
     /// What it was said to expect, if it waited and that is of interest.
-    pub(super) said: Option<Said>,
+    pub(super) said: Option<WaitEstimates>,
 }
 
 /// Live calls by their number in the core. Numbers ascend, so they sit in a window that moves on.

@@ -1,12 +1,12 @@
 //! A shard of one domain, fed with entries at virtual times.
 
-use crate::report::{PLAIN_MINUTES, Said};
+use crate::report::{PLAIN_MINUTES, WaitEstimates};
 use crate::workload::Workload;
 use routing::command::{By, Command, Desk, Intent};
 use routing::criteria::{self, Criteria};
 use routing::entry::Request;
 use routing::expected_wait::ExpectedWait;
-use routing::invariants::{Ghost, Step, check_all};
+use routing::invariants::{DomainHistory, Step, check_all};
 use routing::outcome::DoneWhat;
 use routing::policy::{Policy, Target};
 use routing::settings::{
@@ -50,7 +50,7 @@ pub enum Fault {
 /// Checks every promise after every entry: as costly as the domain is big.
 #[derive(Debug, Default)]
 struct Checker {
-    ghost: Ghost,
+    domain_history: DomainHistory,
     before: Option<DomainView>,
     broken: u64,
     seen: Vec<String>,
@@ -110,7 +110,7 @@ impl Core {
                 events: &self.effects.events,
                 touched: None,
             };
-            for violation in check_all(&step, &mut checker.ghost) {
+            for violation in check_all(&step, &mut checker.domain_history) {
                 checker.broken += 1;
                 if checker.seen.len() < 10 {
                     checker.seen.push(violation.to_string());
@@ -131,12 +131,14 @@ impl Core {
     }
 
     /// What a call that begins to wait may expect.
-    pub(super) fn expected(&self, conversation: ConversationId) -> Said {
+    pub(super) fn expected(&self, conversation: ConversationId) -> WaitEstimates {
         let expected = self.shard.expected_wait(conversation);
-        let Some(best) = expected.as_ref().and_then(ExpectedWait::best) else { return Said::default() };
+        let Some(best) = expected.as_ref().and_then(ExpectedWait::best) else {
+            return WaitEstimates::default();
+        };
         let now = self.shard.now_of(DOMAIN);
         let lately = self.shard.queue(best.queue).map(|queue| queue.policy.last(PLAIN_MINUTES, now));
-        Said::of(best, &lately.unwrap_or_default())
+        WaitEstimates::of(best, &lately.unwrap_or_default())
     }
 
     /// Events of the last entry.

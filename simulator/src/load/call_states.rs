@@ -2,7 +2,7 @@
 //! figures shown live.
 
 use super::latency::Latency;
-use super::offer_gaps::Pulse;
+use super::offer_gaps::OfferGaps;
 use crate::workload::Workload;
 use routing::ConversationId;
 use std::collections::HashMap;
@@ -73,13 +73,13 @@ struct State {
     calls: Vec<Call>,
     by_conversation: HashMap<ConversationId, usize>,
     desks: Vec<Desk>,
-    pulse: Pulse,
+    offer_gaps: OfferGaps,
     figures: Figures,
     points: Vec<(usize, Duration)>,
 }
 
 /// The board of one domain.
-pub struct Board {
+pub struct CallStates {
     state: Mutex<State>,
     queue_of_call: Vec<u32>,
     queues_of_desk: Vec<Vec<u32>>,
@@ -91,7 +91,7 @@ pub struct Board {
     pub accept_latency: Latency,
 }
 
-impl Board {
+impl CallStates {
     /// Nothing has begun.
     #[must_use]
     pub fn new(workload: &Workload, now: Instant) -> Self {
@@ -103,7 +103,7 @@ impl Board {
             calls: workload.calls.iter().map(call).collect(),
             by_conversation: HashMap::new(),
             desks: vec![Desk::default(); workload.agents.len()],
-            pulse: Pulse::new(workload.queues.len(), now),
+            offer_gaps: OfferGaps::new(workload.queues.len(), now),
             figures: Figures { queues: queues.collect(), on_duty: 0, busy: 0 },
             points: Vec::new(),
         };
@@ -136,7 +136,7 @@ impl Board {
             entry.intended = Some(intended);
             entry.told = Some(told);
             state.figures.queues[queue as usize].arrivals += 1;
-            state.pulse.waits(queue, true, Instant::now());
+            state.offer_gaps.waits(queue, true, Instant::now());
         });
         follows
     }
@@ -178,7 +178,7 @@ impl Board {
         let now = Instant::now();
         self.with(|state| {
             state.by_conversation.insert(conversation, call);
-            state.pulse.offer(now);
+            state.offer_gaps.offer(now);
             state.calls[call].noticed.get_or_insert(now);
         });
         self.moves(call, Stage::Ringing);
@@ -209,7 +209,7 @@ impl Board {
                 entry.told = None;
             }
             if (from == Stage::Waiting) != (to == Stage::Waiting) {
-                state.pulse.waits(queue, to == Stage::Waiting, now);
+                state.offer_gaps.waits(queue, to == Stage::Waiting, now);
             }
             let figures = &mut state.figures.queues[queue as usize];
             match (from, to) {
@@ -237,7 +237,7 @@ impl Board {
             step(&mut state.figures.on_duty, was.on_duty || was.work > 0, on_duty || work > 0);
             step(&mut state.figures.busy, was.work > 0, work > 0);
             if was.free != free {
-                state.pulse.free(&self.queues_of_desk[desk], free, now);
+                state.offer_gaps.free(&self.queues_of_desk[desk], free, now);
             }
         });
     }
@@ -254,7 +254,7 @@ impl Board {
         self.with(|state| {
             let mut figures = state.figures.clone();
             for (queue, index) in figures.queues.iter_mut().zip(0..) {
-                queue.waiting = u64::from(state.pulse.waiting(index));
+                queue.waiting = u64::from(state.offer_gaps.waiting(index));
             }
             figures
         })
@@ -270,8 +270,8 @@ impl Board {
     #[must_use]
     pub fn longest_gap(&self) -> Duration {
         self.with(|state| {
-            state.pulse.end(Instant::now());
-            state.pulse.longest()
+            state.offer_gaps.end(Instant::now());
+            state.offer_gaps.longest()
         })
     }
 }

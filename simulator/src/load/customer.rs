@@ -21,7 +21,7 @@ fn mutation(request: Uuid) -> Option<v1::Mutation> {
 /// customer leaves. `repeat`: sends the same request once more after the answer, which must not
 /// change anything.
 pub(super) async fn run(target: Arc<Target>, site: Arc<Site>, call: usize, intended: Instant, repeat: bool) {
-    let follows = site.board.arrives(call, intended);
+    let follows = site.call_states.arrives(call, intended);
     let plan = site.workload.calls[call];
     let reference = site.customer(call);
     let request = Uuid::now_v7();
@@ -44,7 +44,7 @@ pub(super) async fn run(target: Arc<Target>, site: Arc<Site>, call: usize, inten
     let deadline = Instant::now() + site.patience;
     let Ok(started) = settle(&target, &site.recorder, &asked, request, deadline, start).await else {
         // Refused or unknown: the record says so, and the report counts it.
-        site.board.moves(call, Stage::Over);
+        site.call_states.moves(call, Stage::Over);
         return;
     };
     let now = Instant::now();
@@ -54,7 +54,7 @@ pub(super) async fn run(target: Arc<Target>, site: Arc<Site>, call: usize, inten
     }
     let Some(conversation) = started.answer.answer().conversation else { return };
     let at_once = !started.answer.offer.is_empty();
-    site.board.started(call, conversation, at_once);
+    site.call_states.started(call, conversation, at_once);
     if repeat {
         let _ = settle(&target, &site.recorder, &asked, request, deadline, start).await;
     }
@@ -108,6 +108,6 @@ async fn abandon(
         if let (Some(due_us), Some(_)) = (due_us, left.sent) {
             site.leave_lead.learn(due_us, left.answer.at_us(), site.clock.speed());
         }
-        site.board.moves(call, Stage::Over);
+        site.call_states.moves(call, Stage::Over);
     }
 }

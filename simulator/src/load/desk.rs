@@ -7,10 +7,10 @@ use super::desk_link::{Link, connect};
 use super::desk_requests::{Intent, Pending, Requests};
 use super::domain::Site;
 use super::target::Target;
-use crate::checker::model::{Answer, Notice, Outcome, Said};
+use crate::checker::model::{Answer, Notice, NoticeKind, Outcome};
 use proto::v1;
 use proto::v1::desk_response::Message;
-use proto::v1::notice::Notice as Told;
+use proto::v1::notice::Notice as NoticeBody;
 use routing::{AgentId, ConversationId, OfferId};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -292,15 +292,15 @@ impl Desk {
             }
             Some(Message::HeartbeatAck(_)) | None => {}
         }
-        self.saw(Said::Other);
-        self.tell_board();
+        self.saw(NoticeKind::Other);
+        self.update_call_states();
         Ok(())
     }
 
     /// For the checker; something that is nothing but a cursor is written down when it moved.
-    fn saw(&mut self, said: Said) {
+    fn saw(&mut self, said: NoticeKind) {
         let cursor = self.state.cursor;
-        if said == Said::Other && cursor == self.state.recorded_cursor {
+        if said == NoticeKind::Other && cursor == self.state.recorded_cursor {
             return;
         }
         self.state.recorded_cursor = cursor;
@@ -308,16 +308,16 @@ impl Desk {
         self.site.recorder.notice(Notice { agent: self.agent(), epoch, cursor, said });
     }
 
-    fn tell_board(&self) {
+    fn update_call_states(&self) {
         let work = self.state.offers.len() + self.state.holdings.len();
-        self.site.board.desk(self.index, self.state.on_duty, work);
+        self.site.call_states.desk(self.index, self.state.on_duty, work);
     }
 
     /// Everything anew: what is shown beyond it is over.
     async fn welcome(&mut self, welcome: v1::Welcome, link: &Link, now: Instant) -> Result<(), ()> {
         self.state.epoch = Some(welcome.epoch);
         self.state.cursor = welcome.cursor;
-        self.saw(Said::Welcome);
+        self.saw(NoticeKind::Welcome);
         self.site.clock.observe(welcome.now_us, None, now);
         if let Some(connected) = self.connected.take() {
             let _ = connected.send(());
@@ -386,7 +386,10 @@ impl Desk {
         }
         match pending.intent {
             Intent::Accept(offer) => {
-                self.site.board.accept_latency.record(now.saturating_duration_since(pending.first_sent));
+                self.site
+                    .call_states
+                    .accept_latency
+                    .record(now.saturating_duration_since(pending.first_sent));
                 self.state.offers.remove(&offer);
                 if let Some(conversation) = conversation {
                     self.assigned(conversation, receipt.at_us);
@@ -407,14 +410,14 @@ impl Desk {
         if self.state.holdings.contains_key(&conversation) {
             return;
         }
-        let call = self.site.board.call_of(conversation);
+        let call = self.site.call_states.call_of(conversation);
         let service = call.map_or(0, |call| self.site.workload.calls[call].service.0);
         let began_us = self.state.rang.remove(&conversation).unwrap_or(at_us).min(at_us);
         let ends_us = began_us.saturating_add(service).max(at_us);
         self.state.holdings.insert(conversation, ends_us);
         self.state.plan(ends_us, Due::End(conversation));
         if let Some(call) = call {
-            self.site.board.moves(call, Stage::Taken);
+            self.site.call_states.moves(call, Stage::Taken);
         }
     }
 
@@ -422,12 +425,12 @@ impl Desk {
         let (Ok(id), Ok(conversation)) = (offer.id.parse::<OfferId>(), offer.conversation.parse()) else {
             return Ok(());
         };
-        self.saw(Said::Offered(id, conversation));
+        self.saw(NoticeKind::Offered(id, conversation));
         self.state.offers.insert(id);
         self.state.rang.insert(conversation, offer.made_at_us);
-        let call = self.site.call_of(&offer.customer).or_else(|| self.site.board.call_of(conversation));
+        let call = self.site.call_of(&offer.customer).or_else(|| self.site.call_states.call_of(conversation));
         if let Some(call) = call {
-            self.site.board.rings(call, conversation);
+            self.site.call_states.rings(call, conversation);
         }
         if !self.state.accepted.insert(id) {
             // Shown again after a reconnection; asked for already, and asked again there.
@@ -435,14 +438,14 @@ impl Desk {
                 return Ok(());
             }
         }
-        let manners = self.site.manners;
+        let misbehaviour = self.site.misbehaviour;
         let luck = luck(id);
-        if luck < manners.reject {
+        if luck < misbehaviour.reject {
             self.ask(link, Intent::Reject(id)).await
-        } else if luck < manners.reject + manners.fickle {
+        } else if luck < misbehaviour.reject + misbehaviour.fickle {
             self.ask(link, Intent::Reject(id)).await?;
             self.ask(link, Intent::Accept(id)).await
-        } else if luck < manners.reject + manners.fickle + manners.late {
+        } else if luck < misbehaviour.reject + misbehaviour.fickle + misbehaviour.late {
             let past = Duration::from_millis(50).mul_f64(self.site.clock.speed());
             let past_us = u64::try_from(past.as_micros()).unwrap_or(u64::MAX);
             self.state.plan(offer.deadline_us.saturating_add(past_us), Due::AcceptLate(id));
@@ -462,8 +465,8 @@ impl Desk {
         self.state.cursor = cursor;
         self.site.clock.observe(notice.at_us, None, now);
         match notice.notice {
-            Some(Told::Offered(offer)) => self.offered(&offer, link).await.map_err(|()| End::Lost)?,
-            Some(Told::OfferEnded(ended)) => {
+            Some(NoticeBody::Offered(offer)) => self.offered(&offer, link).await.map_err(|()| End::Lost)?,
+            Some(NoticeBody::OfferEnded(ended)) => {
                 if let Ok(offer) = ended.offer.parse() {
                     self.state.offers.remove(&offer);
                 }
@@ -471,56 +474,56 @@ impl Desk {
                 if let Some(id) = conversation.filter(|_| ended.end != "accepted") {
                     self.state.rang.remove(&id);
                 }
-                let call = conversation.and_then(|id| self.site.board.call_of(id));
+                let call = conversation.and_then(|id| self.site.call_states.call_of(id));
                 if let Some(call) = call.filter(|_| ended.end != "accepted") {
                     let over = matches!(ended.why.as_str(), "abandoned" | "closed" | "expired");
-                    self.site.board.moves(call, if over { Stage::Over } else { Stage::Waiting });
+                    self.site.call_states.moves(call, if over { Stage::Over } else { Stage::Waiting });
                 }
             }
-            Some(Told::Assigned(assigned)) => {
+            Some(NoticeBody::Assigned(assigned)) => {
                 if let Ok(conversation) = assigned.conversation.parse() {
                     if let Ok(offer) = assigned.offer.parse() {
                         self.state.offers.remove(&offer);
                     }
-                    self.saw(Said::Assigned(conversation));
+                    self.saw(NoticeKind::Assigned(conversation));
                     self.assigned(conversation, notice.at_us);
                 }
             }
-            Some(Told::Released(released)) => {
+            Some(NoticeBody::Released(released)) => {
                 if let Ok(conversation) = released.conversation.parse() {
                     self.state.holdings.remove(&conversation);
                 }
             }
-            Some(Told::Ended(ended)) => {
+            Some(NoticeBody::Ended(ended)) => {
                 if let Ok(conversation) = ended.conversation.parse() {
                     self.state.holdings.remove(&conversation);
-                    if let Some(call) = self.site.board.call_of(conversation) {
-                        self.site.board.moves(call, Stage::Over);
+                    if let Some(call) = self.site.call_states.call_of(conversation) {
+                        self.site.call_states.moves(call, Stage::Over);
                     }
                 }
             }
-            Some(Told::Presence(intent)) => self.state.on_duty = is_available(Some(&intent)),
-            Some(Told::SessionEnded(ended)) => {
+            Some(NoticeBody::Presence(intent)) => self.state.on_duty = is_available(Some(&intent)),
+            Some(NoticeBody::SessionEnded(ended)) => {
                 let may_resume = matches!(ended.reason.as_str(), "too_slow" | "unreachable" | "stopping");
                 return Err(if may_resume { End::Lost } else { End::Stale });
             }
             // The customer of a load is on the line as soon as the agent is.
-            Some(Told::Connecting(connecting)) => {
+            Some(NoticeBody::Connecting(connecting)) => {
                 if let Ok(offer) = connecting.offer.parse() {
                     self.ask(link, Intent::Connect(offer)).await.map_err(|()| End::Lost)?;
                 }
             }
             // The desks of a load ask nobody for advice.
             Some(
-                Told::Wrapping(_)
-                | Told::InboxChanged(_)
-                | Told::IdleChanged(_)
-                | Told::WeightChanged(_)
-                | Told::Consulting(_)
-                | Told::ConsultEnded(_)
-                | Told::ConsultQueued(_)
-                | Told::PresenceForced(_)
-                | Told::TransferFailed(_),
+                NoticeBody::Wrapping(_)
+                | NoticeBody::InboxChanged(_)
+                | NoticeBody::IdleChanged(_)
+                | NoticeBody::WeightChanged(_)
+                | NoticeBody::Consulting(_)
+                | NoticeBody::ConsultEnded(_)
+                | NoticeBody::ConsultQueued(_)
+                | NoticeBody::PresenceForced(_)
+                | NoticeBody::TransferFailed(_),
             )
             | None => {}
         }

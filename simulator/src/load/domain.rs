@@ -1,6 +1,6 @@
 //! One domain under load: its workload, its ids, its clock and its record.
 
-use super::call_states::Board;
+use super::call_states::CallStates;
 use super::clock::{Lead, LogClock};
 use super::recorder::Recorder;
 use crate::checker::Facts;
@@ -11,7 +11,7 @@ use std::time::{Duration, Instant};
 
 /// How desks misbehave, to show that the cluster withstands it. Shares of offers, 0 to 1.
 #[derive(Debug, Clone, Copy, Default, PartialEq)]
-pub struct Manners {
+pub struct Misbehaviour {
     /// Declines.
     pub reject: f64,
     /// Declines, and then accepts what was declined.
@@ -39,13 +39,13 @@ pub struct Site {
     /// The same for customers who leave.
     pub leave_lead: Lead,
     /// Calls and desks.
-    pub board: Board,
+    pub call_states: CallStates,
     /// For the checker.
     pub recorder: Recorder,
     /// Names of this run's customers begin with it.
     pub run: String,
     /// How desks behave.
-    pub manners: Manners,
+    pub misbehaviour: Misbehaviour,
     /// Time for one intent to be answered.
     pub patience: Duration,
     /// Log time of the workload's start, microseconds; may lie before the log's own start.

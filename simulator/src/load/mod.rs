@@ -29,7 +29,7 @@ mod synthetic;
 mod target;
 
 pub use call_states::{Figures, QueueFigures};
-pub use domain::Manners;
+pub use domain::Misbehaviour;
 pub use outcome::{Outcome, SiteOutcome};
 pub use run::{Load, Options, Progress, Watcher};
 pub use synthetic::Synthetic;

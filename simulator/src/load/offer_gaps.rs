@@ -5,7 +5,7 @@ use std::time::{Duration, Instant};
 
 /// Watches one domain.
 #[derive(Debug)]
-pub struct Pulse {
+pub struct OfferGaps {
     /// Per queue: work waiting, agents free.
     queues: Vec<(u32, u32)>,
     /// Queues with both.
@@ -17,7 +17,7 @@ pub struct Pulse {
     ended: bool,
 }
 
-impl Pulse {
+impl OfferGaps {
     /// Nothing waits, nobody is free.
     #[must_use]
     pub fn new(queues: usize, now: Instant) -> Self {
@@ -110,17 +110,17 @@ mod tests {
     fn only_time_with_work_and_agents_and_without_offers_counts() {
         let start = Instant::now();
         let at = |ms| start + Duration::from_millis(ms);
-        let mut pulse = Pulse::new(2, start);
-        pulse.waits(0, true, at(100));
-        pulse.free(&[1], true, at(200));
-        assert_eq!(pulse.longest(), Duration::ZERO);
-        pulse.free(&[0, 1], true, at(300));
-        pulse.offer(at(310));
-        pulse.waits(0, false, at(350));
+        let mut offer_gaps = OfferGaps::new(2, start);
+        offer_gaps.waits(0, true, at(100));
+        offer_gaps.free(&[1], true, at(200));
+        assert_eq!(offer_gaps.longest(), Duration::ZERO);
+        offer_gaps.free(&[0, 1], true, at(300));
+        offer_gaps.offer(at(310));
+        offer_gaps.waits(0, false, at(350));
         // 10 ms to the offer, 40 ms from it until nothing waited.
-        assert_eq!(pulse.longest(), Duration::from_millis(40));
-        pulse.waits(1, true, at(1_000));
-        pulse.end(at(1_500));
-        assert_eq!(pulse.longest(), Duration::from_millis(500));
+        assert_eq!(offer_gaps.longest(), Duration::from_millis(40));
+        offer_gaps.waits(1, true, at(1_000));
+        offer_gaps.end(at(1_500));
+        assert_eq!(offer_gaps.longest(), Duration::from_millis(500));
     }
 }

@@ -167,10 +167,10 @@ pub(super) fn judge(
         let batches = tally.into_batches();
         let own = check(&history);
         let counts = site.recorder.settled_counts();
-        let longest = site.board.longest_gap();
+        let longest = site.call_states.longest_gap();
         let mut figures = report(source, &site.workload.name, &batches, threshold, CONFIDENCE);
         observed(&mut figures, &own, counts, longest);
-        figures.offer_latency_ms = site.board.offer_latency.figures();
+        figures.offer_latency_ms = site.call_states.offer_latency.figures();
         figures.notes.clone_from(&site.workload.notes);
         acknowledged += counts.0;
         unknown += counts.2;
@@ -196,8 +196,8 @@ pub(super) fn judge(
         }
         sum.figures()
     };
-    whole.offer_latency_ms = merged(|site| &site.board.offer_latency);
-    whole.accept_latency_ms = merged(|site| &site.board.accept_latency);
+    whole.offer_latency_ms = merged(|site| &site.call_states.offer_latency);
+    whole.accept_latency_ms = merged(|site| &site.call_states.accept_latency);
     if let Some(first) = outcomes.first() {
         whole.notes.clone_from(&first.report.notes);
     }
@@ -213,7 +213,7 @@ pub(super) fn judge(
         latencies: latencies(sites),
         sites: outcomes,
         verdict,
-        start_latency_ms: merged(|site| &site.board.start_latency),
+        start_latency_ms: merged(|site| &site.call_states.start_latency),
     }
 }
 
@@ -269,7 +269,7 @@ fn together(sites: &[&Site], outcomes: &[SiteOutcome]) -> Vec<CallRecord> {
 fn latencies(sites: &[&Site]) -> Vec<(Span, f64)> {
     let of = |site: &&Site| {
         let calls = &site.workload.calls;
-        let points = site.board.points().into_iter();
+        let points = site.call_states.points().into_iter();
         points.map(|(call, latency)| (calls[call].at, latency.as_secs_f64() * 1e3)).collect::<Vec<_>>()
     };
     let mut all: Vec<(Span, f64)> = sites.iter().flat_map(of).collect();

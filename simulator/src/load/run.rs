@@ -2,7 +2,7 @@
 
 use super::call_states::Figures;
 use super::desk::{Desk, Phase};
-use super::domain::{Manners, Site};
+use super::domain::{Misbehaviour, Site};
 use super::outcome::{Outcome, judge};
 use super::setup::{Common, account, cluster, domain, site};
 use super::target::Target;
@@ -44,7 +44,7 @@ pub struct Options {
     /// Share of starts that are sent once more after the answer, 0 to 1.
     pub repeat_share: f64,
     /// How desks behave.
-    pub manners: Manners,
+    pub misbehaviour: Misbehaviour,
     /// Domains made beside those under load, so that every node leads some.
     pub quiet_domains: u32,
 }
@@ -60,7 +60,7 @@ impl Default for Options {
             threshold: Span::seconds(20),
             patience: Duration::from_secs(30),
             repeat_share: 0.01,
-            manners: Manners::default(),
+            misbehaviour: Misbehaviour::default(),
             quiet_domains: 0,
         }
     }
@@ -105,7 +105,11 @@ impl Watcher {
             now,
             from: self.from,
             length: self.sites.iter().map(|site| site.workload.length).max().unwrap_or_default(),
-            sites: self.sites.iter().map(|site| (site.workload.name.clone(), site.board.figures())).collect(),
+            sites: self
+                .sites
+                .iter()
+                .map(|site| (site.workload.name.clone(), site.call_states.figures()))
+                .collect(),
         }
     }
 }
@@ -133,7 +137,7 @@ impl Load {
             account: account.clone(),
             speed,
             base: Instant::now(),
-            manners: options.manners,
+            misbehaviour: options.misbehaviour,
             patience: options.patience,
         };
         let mut sites = Vec::new();
@@ -245,7 +249,7 @@ async fn day(target: Arc<Target>, site: Arc<Site>, seed: u64, repeat_share: f64)
     let quiet = async {
         while customers.join_next().await.is_some() {}
         loop {
-            if site.board.all_over() {
+            if site.call_states.all_over() {
                 return;
             }
             tokio::time::sleep(Duration::from_millis(50)).await;
@@ -256,7 +260,7 @@ async fn day(target: Arc<Target>, site: Arc<Site>, seed: u64, repeat_share: f64)
         // Let answers under way come in; what they change lies after the day's end.
         tokio::time::sleep(Duration::from_millis(300)).await;
     }
-    let _ = site.board.longest_gap();
+    let _ = site.call_states.longest_gap();
     customers.abort_all();
     while customers.join_next().await.is_some() {}
 }

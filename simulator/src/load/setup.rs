@@ -1,9 +1,9 @@
 //! Makes what a workload needs: a domain with its queues, touchpoints and agents.
 
-use super::call_states::Board;
+use super::call_states::CallStates;
 use super::caller::{is_unknown, reason};
 use super::clock::{Lead, LogClock};
-use super::domain::{Manners, Site};
+use super::domain::{Misbehaviour, Site};
 use super::recorder::Recorder;
 use super::target::Target;
 use crate::checker::model::{AgentFacts, Facts, Rank};
@@ -156,7 +156,7 @@ pub struct Common {
     /// Start of the run's clocks.
     pub base: Instant,
     /// How desks behave.
-    pub manners: Manners,
+    pub misbehaviour: Misbehaviour,
     /// Time for one intent to be answered.
     pub patience: Duration,
 }
@@ -280,10 +280,10 @@ pub async fn site(target: &Target, common: &Common, workload: Workload) -> anyho
     Ok(Site {
         domain: parse(domain)?,
         touchpoints: ids(&touchpoints)?,
-        board: Board::new(&workload, common.base),
+        call_states: CallStates::new(&workload, common.base),
         recorder: Recorder::new(common.base),
         run: Uuid::now_v7().simple().to_string(),
-        manners: common.manners,
+        misbehaviour: common.misbehaviour,
         patience: common.patience,
         origin_us: std::sync::OnceLock::new(),
         end_lead: Lead::default(),

@@ -1,13 +1,13 @@
 //! Every promise at every entry of a replay.
 
-use super::Seen;
-use crate::replica_checker::{self, Broken, Options, Witness};
+use super::ReplayStep;
+use crate::replica_checker::{self, Broken, Options, ReplicaChecker};
 use routing::ShardId;
 
 /// Checks a log from its beginning, as the simulator checks replicas while they apply.
 #[derive(Debug)]
 pub struct Checker {
-    witness: Witness,
+    replica_checker: ReplicaChecker,
     node: u64,
 }
 
@@ -15,19 +15,19 @@ impl Checker {
     /// For the log of a shard that this node exported.
     #[must_use]
     pub fn new(node: u64, shard: ShardId) -> Self {
-        let mut witness = Witness::new(Options::default());
-        witness.began(node, shard);
-        Self { witness, node }
+        let mut replica_checker = ReplicaChecker::new(Options::default());
+        replica_checker.began(node, shard);
+        Self { replica_checker, node }
     }
 
     /// Checks one command or index. All of them from the log's beginning must come by: what a
     /// promise says about history is judged by what was seen here.
-    pub fn take(&mut self, seen: &Seen<'_>) {
+    pub fn take(&mut self, seen: &ReplayStep<'_>) {
         match *seen {
-            Seen::Passed { index, shard } => self.witness.passed(self.node, shard, index),
-            Seen::Applied { entry, outcome, events, shard, last_of_index } => {
+            ReplayStep::Passed { index, shard } => self.replica_checker.passed(self.node, shard, index),
+            ReplayStep::Applied { entry, outcome, events, shard, last_of_index } => {
                 let node = self.node;
-                self.witness.applied(&replica_checker::Applied {
+                self.replica_checker.applied(&replica_checker::Applied {
                     node,
                     entry,
                     outcome,
@@ -42,13 +42,13 @@ impl Checker {
     /// How many promises were broken.
     #[must_use]
     pub fn count(&self) -> u64 {
-        self.witness.figures().broken
+        self.replica_checker.figures().broken
     }
 
     /// The first of them.
     #[must_use]
     pub fn broken(&self) -> &[Broken] {
-        self.witness.broken()
+        self.replica_checker.broken()
     }
 }
 
@@ -71,7 +71,7 @@ mod tests {
             Command::CreateQueue { settings: queue },
         ];
         let mut checker = Checker::new(1, ShardId(1));
-        checker.take(&Seen::Passed { index: 0, shard: &shard });
+        checker.take(&ReplayStep::Passed { index: 0, shard: &shard });
         for (index, command) in (1..).zip(commands) {
             let request = Request { id: None, domain: DomainId(1), expected_version: None, command };
             let position = Position { index, ordinal: 0 };
@@ -80,7 +80,7 @@ mod tests {
             let outcome = shard.apply(&entry, &mut effects);
             let events = &effects.events;
             let (entry, outcome, shard) = (&entry, &outcome, &shard);
-            checker.take(&Seen::Applied { entry, outcome, events, shard, last_of_index: true });
+            checker.take(&ReplayStep::Applied { entry, outcome, events, shard, last_of_index: true });
         }
         checker
     }

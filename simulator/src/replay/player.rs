@@ -65,7 +65,7 @@ pub enum ReplayError {
 
 /// What a replay has just done.
 #[derive(Debug, Clone, Copy)]
-pub enum Seen<'a> {
+pub enum ReplayStep<'a> {
     /// A command was applied.
     Applied {
         /// The entry.
@@ -262,7 +262,7 @@ impl<R: Read> Player<R> {
     ///
     /// # Errors
     /// See [`ReplayError`].
-    pub fn step(&mut self, seen: &mut impl FnMut(&Seen<'_>)) -> Result<bool, ReplayError> {
+    pub fn step(&mut self, seen: &mut impl FnMut(&ReplayStep<'_>)) -> Result<bool, ReplayError> {
         let next = match self.ahead.take() {
             Some(item) => Some(item),
             None => self.reader.next_item()?,
@@ -271,7 +271,7 @@ impl<R: Read> Player<R> {
             None => return Ok(false),
             Some(Item::Passed { index, term }) => {
                 self.passed(index, term);
-                seen(&Seen::Passed { index, shard: &self.shard });
+                seen(&ReplayStep::Passed { index, shard: &self.shard });
             }
             Some(Item::Batch(batch)) => self.batch(&batch, seen)?,
             Some(Item::StateHash { index, hash, last }) => {
@@ -288,7 +288,11 @@ impl<R: Read> Player<R> {
         self.summary.last = Some(index);
     }
 
-    fn batch(&mut self, batch: &LoggedBatch, seen: &mut impl FnMut(&Seen<'_>)) -> Result<(), ReplayError> {
+    fn batch(
+        &mut self,
+        batch: &LoggedBatch,
+        seen: &mut impl FnMut(&ReplayStep<'_>),
+    ) -> Result<(), ReplayError> {
         let (time, wall_ms) = (LogTime(batch.time_us), batch.wall_ms);
         let first_wall_ms = self.summary.wall_ms.map_or(wall_ms, |(first, _)| first);
         self.summary.wall_ms = Some((first_wall_ms, wall_ms));
@@ -308,7 +312,7 @@ impl<R: Read> Player<R> {
             self.effects.clear();
             let outcome = self.shard.apply(&entry, &mut self.effects);
             self.summary.commands += 1;
-            seen(&Seen::Applied {
+            seen(&ReplayStep::Applied {
                 entry: &entry,
                 outcome: &outcome,
                 events: &self.effects.events,
@@ -317,7 +321,7 @@ impl<R: Read> Player<R> {
             });
         }
         if batch.commands.is_empty() {
-            seen(&Seen::Passed { index: batch.index, shard: &self.shard });
+            seen(&ReplayStep::Passed { index: batch.index, shard: &self.shard });
         }
         self.passed(batch.index, batch.term);
         Ok(())

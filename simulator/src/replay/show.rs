@@ -55,7 +55,7 @@ impl Subject {
 
     /// Its picture in a state; null if it is not there (not yet, or not any more).
     #[must_use]
-    pub fn picture(self, shard: &Shard) -> Value {
+    pub fn view(self, shard: &Shard) -> Value {
         let json = match self {
             Self::Conversation(id) => to_json(&shard.conversation(id)),
             Self::Agent(id) => to_json(&shard.agent(id)),
@@ -81,7 +81,7 @@ impl fmt::Display for Subject {
 
 /// The last events that name a subject.
 #[derive(Debug)]
-pub struct Shown {
+pub struct SubjectEvents {
     subject: Subject,
     name: String,
     events_max: usize,
@@ -89,7 +89,7 @@ pub struct Shown {
     left_out: u64,
 }
 
-impl Shown {
+impl SubjectEvents {
     /// Keeps the last so many events.
     #[must_use]
     pub fn new(subject: Subject, events_max: usize) -> Self {
@@ -122,7 +122,7 @@ impl Shown {
     pub fn json(&self, shard: &Shard) -> Value {
         json!({
             "id": self.name,
-            "state": self.subject.picture(shard),
+            "state": self.subject.view(shard),
             "events": self.events,
             "events_left_out": self.left_out,
         })
@@ -131,11 +131,11 @@ impl Shown {
     /// The same for people.
     #[must_use]
     pub fn text(&self, shard: &Shard) -> String {
-        let picture = match self.subject.picture(shard) {
+        let view = match self.subject.view(shard) {
             Value::Null => "is not known here: not yet, or not any more".to_owned(),
-            picture => format!("{picture:#}"),
+            view => format!("{view:#}"),
         };
-        let mut text = format!("{} {picture}\n", self.name);
+        let mut text = format!("{} {view}\n", self.name);
         if self.left_out > 0 {
             text += &format!("{} earlier events left out: see --last\n", self.left_out);
         }

@@ -2,8 +2,8 @@
 
 use super::{Applied, Figures, Options};
 use routing::event::Subject;
-use routing::invariants::{Ghost, Step, check_all};
-use routing::{Command, DomainId, Event, EventKind, LogTime, Look, Pictures, Position, Shard};
+use routing::invariants::{DomainHistory, Step, check_all};
+use routing::{Command, DomainId, Event, EventKind, LogTime, Look, Position, Shard, ViewTracker};
 use std::borrow::Cow;
 use std::collections::{BTreeSet, VecDeque};
 
@@ -19,13 +19,13 @@ pub(super) struct Verdict {
 
 /// A domain as the frontier left it.
 #[derive(Debug)]
-pub(super) struct Scene {
+pub(super) struct DomainState {
     domain: DomainId,
     options: Options,
-    pictures: Pictures,
+    tracker: ViewTracker,
     /// Whether the pictures are the first, taken after the entry that made the domain.
     new: bool,
-    ghost: Ghost,
+    domain_history: DomainHistory,
     events: VecDeque<Event>,
     /// When something is due at the latest, by what the engine says.
     due: Option<LogTime>,
@@ -35,15 +35,15 @@ pub(super) struct Scene {
     rests_at: Option<LogTime>,
 }
 
-impl Scene {
+impl DomainState {
     /// The scene of a domain that the present entry made; `None` if it did not.
     pub(super) fn new(shard: &Shard, domain: DomainId, options: Options) -> Option<Self> {
         Some(Self {
             domain,
             options,
-            pictures: Pictures::first(shard, domain)?,
+            tracker: ViewTracker::first(shard, domain)?,
             new: true,
-            ghost: Ghost::default(),
+            domain_history: DomainHistory::default(),
             events: VecDeque::new(),
             due: None,
             since_whole: 0,
@@ -52,21 +52,20 @@ impl Scene {
     }
 
     pub(super) fn size(&self) -> u64 {
-        let view = self.pictures.after();
-        (view.conversations.len() + view.agents.len() + self.ghost.answers.len()) as u64
+        let view = self.tracker.after();
+        (view.conversations.len() + view.agents.len() + self.domain_history.answers.len()) as u64
     }
 
     /// Whether an entry that is not of this domain may have changed it all the same: a tick with
     /// something due, or a fault of the engine.
     pub(super) fn is_concerned(&self, seen: &Applied<'_>) -> bool {
-        let due =
-            self.due.is_some_and(|due| due <= seen.shard.now()) || self.pictures.after().summary.pending;
+        let due = self.due.is_some_and(|due| due <= seen.shard.now()) || self.tracker.after().summary.pending;
         let sweeps = seen.entry.request.domain == DomainId::SHARD;
         // What is shown of agents depends on the level, and no event says so.
         matches!(seen.entry.request.command, Command::SetLevel { .. })
             || (sweeps && due)
             || seen.events.iter().any(|event| event.domain == self.domain)
-            || !self.pictures.is_still(seen.shard)
+            || !self.tracker.is_still(seen.shard)
     }
 
     /// Checks every promise around one entry.
@@ -86,18 +85,16 @@ impl Scene {
             figures.other_domains_checked += 1;
         }
         if seen.entry.request.domain == self.domain
-            && seen
-                .entry
-                .request
-                .id
-                .is_some_and(|id| self.ghost.remembered(id, seen.shard.now_of(self.domain)).is_some())
+            && seen.entry.request.id.is_some_and(|id| {
+                self.domain_history.remembered(id, seen.shard.now_of(self.domain)).is_some()
+            })
         {
             figures.repeats += 1;
         }
         self.keep(&events);
         let mut broken = Vec::new();
         let was_quarantined =
-            self.pictures.before().is_some_and(|before| before.summary.quarantined.is_some());
+            self.tracker.before().is_some_and(|before| before.summary.quarantined.is_some());
         if let Some(EventKind::Quarantined { reason }) = events.last().map(|event| &event.kind) {
             // What it was doing is torn, and what had expired before it in the same entry too: nothing else can be
             // said of it.
@@ -107,16 +104,16 @@ impl Scene {
             }
         } else if !was_quarantined {
             let step = Step {
-                before: self.pictures.before(),
+                before: self.tracker.before(),
                 entry: seen.entry,
                 outcome: seen.outcome,
-                after: self.pictures.after(),
+                after: self.tracker.after(),
                 events: &events,
-                touched: (!whole).then(|| self.pictures.touched()),
+                touched: (!whole).then(|| self.tracker.touched()),
             };
-            let violations = check_all(&step, &mut self.ghost);
+            let violations = check_all(&step, &mut self.domain_history);
             broken.extend(violations.into_iter().map(|v| Verdict { promise: v.id, seen: v.seen }));
-            broken.extend(self.pictures.silent().iter().map(|id| Verdict {
+            broken.extend(self.tracker.silent().iter().map(|id| Verdict {
                 promise: "R-6",
                 seen: format!("{id} had ended and changed without an event"),
             }));
@@ -138,10 +135,10 @@ impl Scene {
         let whole = self.since_whole >= self.options.everything_every
             || events.len() > self.options.events_of_a_plain_entry_max
             // What an unsettled entry left may be said of nothing that the next one changes.
-            || self.pictures.after().summary.pending
+            || self.tracker.after().summary.pending
             || events.iter().any(configured);
         let look = if whole { Look::Everything } else { Look::Live };
-        self.pictures.follow(seen.shard, events, look);
+        self.tracker.follow(seen.shard, events, look);
         if whole {
             self.since_whole = 0;
         }
@@ -179,14 +176,14 @@ impl Scene {
     /// what is due at that entry stays due while it rests. What else has changed is wrong.
     pub(super) fn rests(&mut self, shard: &Shard) -> Vec<String> {
         self.rests_at = Some(shard.now_of(self.domain));
-        let was = self.pictures.after().summary.pending;
-        self.pictures.follow(shard, &[], Look::Everything);
-        let mut other = self.pictures.touched().names();
-        let mut before = self.pictures.before().map(|before| before.summary.clone());
+        let was = self.tracker.after().summary.pending;
+        self.tracker.follow(shard, &[], Look::Everything);
+        let mut other = self.tracker.touched().names();
+        let mut before = self.tracker.before().map(|before| before.summary.clone());
         if let Some(before) = &mut before {
-            before.pending |= !was && self.pictures.after().summary.pending;
+            before.pending |= !was && self.tracker.after().summary.pending;
         }
-        if before.as_ref() != Some(&self.pictures.after().summary) {
+        if before.as_ref() != Some(&self.tracker.after().summary) {
             other.push(self.domain.to_string());
         }
         other
@@ -200,7 +197,7 @@ impl Scene {
         if was != Some(is) {
             other.push(format!("log time ({was:?} when it was stopped, {is:?} now)"));
         }
-        self.pictures.follow(shard, &[], Look::Everything);
+        self.tracker.follow(shard, &[], Look::Everything);
         self.due = shard.next_deadline_of(self.domain);
         other
     }
@@ -214,7 +211,7 @@ impl Scene {
 
     /// What a shard shows otherwise than the last picture.
     pub(super) fn differences(&self, shard: &Shard) -> Vec<String> {
-        let mut theirs = self.pictures.clone();
+        let mut theirs = self.tracker.clone();
         if shard.domain(self.domain).is_none() {
             return vec![self.domain.to_string()];
         }

@@ -17,7 +17,7 @@ type Key = (ConversationId, DomainId, u64);
 
 /// All transfers between domains of a run.
 #[derive(Debug, Default)]
-pub(super) struct Crossings {
+pub(super) struct DomainTransfers {
     /// What is on its way, as its own domain says.
     open: BTreeMap<ConversationId, (DomainId, u64)>,
     /// What the domain that it goes to said first.
@@ -26,7 +26,7 @@ pub(super) struct Crossings {
     back: BTreeSet<Key>,
 }
 
-impl Crossings {
+impl DomainTransfers {
     /// Takes the next entry of a shard in; says what is broken.
     pub(super) fn follow(&mut self, seen: &Applied<'_>, figures: &mut Figures) -> Vec<String> {
         let mut broken = Vec::new();

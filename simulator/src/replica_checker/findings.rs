@@ -1,27 +1,27 @@
 //! Where a witness writes down what it finds.
 
-use super::domain_transfers::Crossings;
+use super::domain_transfers::DomainTransfers;
 use super::moves::Moves;
 use super::{Broken, Figures};
 
 /// Broken promises and figures.
 #[derive(Debug)]
-pub(super) struct Ledger {
+pub(super) struct Findings {
     pub(super) broken: Vec<Broken>,
     pub(super) figures: Figures,
     /// Of all shards.
-    pub(super) crossings: Crossings,
+    pub(super) crossings: DomainTransfers,
     /// Of all shards.
     pub(super) moves: Moves,
     kept: usize,
 }
 
-impl Ledger {
+impl Findings {
     pub(super) fn new(kept: usize) -> Self {
         Self {
             broken: Vec::new(),
             figures: Figures::default(),
-            crossings: Crossings::default(),
+            crossings: DomainTransfers::default(),
             moves: Moves::default(),
             kept,
         }

@@ -1,7 +1,7 @@
 //! The first replica to come to a position: all promises are checked there.
 
-use super::domain_state::{Scene, Verdict};
-use super::findings::Ledger;
+use super::domain_state::{DomainState, Verdict};
+use super::findings::Findings;
 use super::moves::{Turn, changed};
 use super::{Applied, Broken, Options};
 use routing::command::MovePart;
@@ -10,9 +10,9 @@ use std::collections::{BTreeMap, VecDeque};
 
 /// The frontier of a shard: a scene per domain, and what was applied last.
 #[derive(Debug)]
-pub(super) struct Frontier {
+pub(super) struct FirstReplica {
     options: Options,
-    scenes: BTreeMap<DomainId, Scene>,
+    domain_states: BTreeMap<DomainId, DomainState>,
     entries: VecDeque<(Entry, Outcome)>,
     checked: u64,
     now: LogTime,
@@ -20,11 +20,11 @@ pub(super) struct Frontier {
     blind: bool,
 }
 
-impl Frontier {
+impl FirstReplica {
     pub(super) fn new(options: Options) -> Self {
         Self {
             options,
-            scenes: BTreeMap::new(),
+            domain_states: BTreeMap::new(),
             entries: VecDeque::new(),
             checked: 0,
             now: LogTime::default(),
@@ -43,14 +43,14 @@ impl Frontier {
 
     /// Entities and remembered answers, about: what hashing the state walks over.
     pub(super) fn size(&self) -> u64 {
-        self.scenes.values().map(Scene::size).sum()
+        self.domain_states.values().map(DomainState::size).sum()
     }
 
     /// Checks every promise around one entry.
-    pub(super) fn check(&mut self, seen: &Applied<'_>, ledger: &mut Ledger) {
+    pub(super) fn check(&mut self, seen: &Applied<'_>, findings: &mut Findings) {
         self.now = seen.shard.now();
-        ledger.figures.entries_checked += 1;
-        ledger.figures.refused += u64::from(seen.outcome.is_err());
+        findings.figures.entries_checked += 1;
+        findings.figures.refused += u64::from(seen.outcome.is_err());
         self.checked += 1;
         if self.entries.len() == self.options.entries_kept {
             self.entries.pop_front();
@@ -63,78 +63,85 @@ impl Frontier {
         };
         // What comes along with a move happened elsewhere.
         if part.is_none() {
-            seen.events.iter().for_each(|event| ledger.figures.count(event));
+            seen.events.iter().for_each(|event| findings.figures.count(event));
         }
         if self.blind {
             return;
         }
         if let Some(part) = part {
-            let found = self.step_of_a_move(seen, part, ledger);
-            found.into_iter().for_each(|verdict| self.report(seen, target, verdict, ledger));
+            let found = self.step_of_a_move(seen, part, findings);
+            found.into_iter().for_each(|verdict| self.report(seen, target, verdict, findings));
             return;
         }
-        let crossings = ledger.crossings.follow(seen, &mut ledger.figures);
-        if !self.scenes.contains_key(&target)
+        let crossings = findings.crossings.follow(seen, &mut findings.figures);
+        if !self.domain_states.contains_key(&target)
             && seen.shard.whereabouts(target) == Whereabouts::Here
-            && let Some(scene) = Scene::new(seen.shard, target, self.options)
+            && let Some(domain_state) = DomainState::new(seen.shard, target, self.options)
         {
-            match ledger.moves.is_new(target, seen.shard.id()) {
-                Ok(()) => drop(self.scenes.insert(target, scene)),
-                Err(verdict) => self.report(seen, target, verdict, ledger),
+            match findings.moves.is_new(target, seen.shard.id()) {
+                Ok(()) => drop(self.domain_states.insert(target, domain_state)),
+                Err(verdict) => self.report(seen, target, verdict, findings),
             }
         }
         // In turn, so that each domain is looked at though nobody has business in it.
         let every = u64::from(self.options.others_every.max(1));
         let turn = self.checked.is_multiple_of(every).then(|| {
-            let at = (self.checked / every) % (self.scenes.len() as u64).max(1);
+            let at = (self.checked / every) % (self.domain_states.len() as u64).max(1);
             usize::try_from(at).unwrap_or_default()
         });
         let mut verdicts = Vec::new();
-        for (place, (domain, scene)) in self.scenes.iter_mut().enumerate() {
+        for (place, (domain, domain_state)) in self.domain_states.iter_mut().enumerate() {
             let own = *domain == target;
-            if own || scene.is_concerned(seen) || turn == Some(place) {
-                verdicts.extend(scene.check(seen, &mut ledger.figures).map(|verdict| (*domain, verdict)));
+            if own || domain_state.is_concerned(seen) || turn == Some(place) {
+                verdicts.extend(
+                    domain_state.check(seen, &mut findings.figures).map(|verdict| (*domain, verdict)),
+                );
             }
         }
         for what in crossings {
-            self.report(seen, target, Verdict { promise: "R-17", seen: what }, ledger);
+            self.report(seen, target, Verdict { promise: "R-17", seen: what }, findings);
         }
         for (domain, verdict) in verdicts {
-            self.report(seen, domain, verdict, ledger);
+            self.report(seen, domain, verdict, findings);
         }
     }
 
     /// A domain comes or goes, or is about to. Nothing else happens in such an entry.
-    fn step_of_a_move(&mut self, seen: &Applied<'_>, part: &MovePart, ledger: &mut Ledger) -> Vec<Verdict> {
+    fn step_of_a_move(
+        &mut self,
+        seen: &Applied<'_>,
+        part: &MovePart,
+        findings: &mut Findings,
+    ) -> Vec<Verdict> {
         if seen.outcome.is_err() {
             return Vec::new();
         }
         let domain = seen.entry.request.domain;
-        let here = self.scenes.contains_key(&domain);
-        let (turn, mut found) = ledger.moves.follow(seen, part, here, &mut ledger.figures);
+        let here = self.domain_states.contains_key(&domain);
+        let (turn, mut found) = findings.moves.follow(seen, part, here, &mut findings.figures);
         match turn {
             Turn::None => {}
             Turn::Blind => self.blind(),
-            Turn::Arrived(scene) => drop(self.scenes.insert(domain, *scene)),
+            Turn::Arrived(domain_state) => drop(self.domain_states.insert(domain, *domain_state)),
             Turn::Rests => {
-                let mut scene = self.scenes.remove(&domain).expect("it is here");
-                found.extend(changed("rests", domain, &scene.rests(seen.shard)));
-                ledger.moves.rests(domain, scene, &mut ledger.figures);
+                let mut domain_state = self.domain_states.remove(&domain).expect("it is here");
+                found.extend(changed("rests", domain, &domain_state.rests(seen.shard)));
+                findings.moves.rests(domain, domain_state, &mut findings.figures);
             }
         }
         found
     }
 
-    fn report(&self, seen: &Applied<'_>, domain: DomainId, verdict: Verdict, ledger: &mut Ledger) {
+    fn report(&self, seen: &Applied<'_>, domain: DomainId, verdict: Verdict, findings: &mut Findings) {
         let Verdict { promise, seen: what } = verdict;
         let (mut text, mut events) = (what, Vec::new());
-        if ledger.has_room() {
-            if let Some(scene) = self.scenes.get(&domain) {
-                events = scene.events_about(&text);
+        if findings.has_room() {
+            if let Some(domain_state) = self.domain_states.get(&domain) {
+                events = domain_state.events_about(&text);
             }
             text = format!("{text}\n  entry {:?} answered {:?}", seen.entry, seen.outcome);
         }
-        ledger.add(Broken {
+        findings.add(Broken {
             promise,
             shard: seen.shard.id(),
             position: seen.entry.position,
@@ -147,7 +154,7 @@ impl Frontier {
 
     /// The last events of the entities that a text names.
     pub(super) fn events_about(&self, text: &str) -> Vec<Event> {
-        self.scenes.values().flat_map(|scene| scene.events_about(text)).collect()
+        self.domain_states.values().flat_map(|domain_state| domain_state.events_about(text)).collect()
     }
 
     /// What was applied at a position, as far as it is still known.
@@ -156,7 +163,8 @@ impl Frontier {
         let Some((entry, outcome)) = found.ok().and_then(|at| self.entries.get(at)) else {
             return "too long ago to be known in full".to_owned();
         };
-        let events: Vec<_> = self.scenes.values().flat_map(|scene| scene.events_at(position)).collect();
+        let events: Vec<_> =
+            self.domain_states.values().flat_map(|domain_state| domain_state.events_at(position)).collect();
         format!("{entry:?} answered {outcome:?} with {events:?}")
     }
 
@@ -166,7 +174,8 @@ impl Frontier {
         if !here || self.blind {
             return String::new();
         }
-        let names: Vec<_> = self.scenes.values().flat_map(|scene| scene.differences(shard)).collect();
+        let names: Vec<_> =
+            self.domain_states.values().flat_map(|domain_state| domain_state.differences(shard)).collect();
         if names.is_empty() {
             ", in nothing that a picture shows".to_owned()
         } else {

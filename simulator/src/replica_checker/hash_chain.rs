@@ -37,14 +37,14 @@ impl Link {
 
 /// The last positions in order, each with a running number, from 0.
 #[derive(Debug)]
-pub(super) struct Chain {
+pub(super) struct HashChain {
     /// The number of the first that is kept.
     first: u64,
     links: VecDeque<Link>,
     kept: usize,
 }
 
-impl Chain {
+impl HashChain {
     pub(super) fn new(kept: usize) -> Self {
         Self { first: 0, links: VecDeque::new(), kept }
     }

@@ -1,6 +1,6 @@
 //! Checks all promises from inside, while replicas of shards apply their logs.
 //!
-//! A [`Witness`] is told what every replica applies. The first replica to come to a position is the
+//! A [`ReplicaChecker`] is told what every replica applies. The first replica to come to a position is the
 //! *frontier* there: every promise is checked once, against pictures and a history of the witness's
 //! own. All other replicas, and the same one when it replays after a restart, are *compared*: same
 //! position, entry, outcome, events, and now and then same state. It knows nothing of the network,
@@ -25,9 +25,9 @@ pub use figures::Figures;
 pub use options::Options;
 pub use violation::Broken;
 
-use findings::Ledger;
+use findings::Findings;
 use routing::{Entry, Event, Outcome, Position, Shard, ShardId};
-use shard_progress::Track;
+use shard_progress::ShardProgress;
 use std::collections::BTreeMap;
 
 /// One command that a replica has just applied.
@@ -49,40 +49,40 @@ pub struct Applied<'a> {
 
 /// Watches all replicas of all shards of one cluster.
 ///
-/// Of one replica it must be told in the order of its log: [`Witness::began`], then for every index
-/// its commands ([`Witness::applied`]) or that it has none ([`Witness::passed`]); after
-/// [`Witness::restored`] the indexes go on behind the snapshot's.
+/// Of one replica it must be told in the order of its log: [`ReplicaChecker::began`], then for every index
+/// its commands ([`ReplicaChecker::applied`]) or that it has none ([`ReplicaChecker::passed`]); after
+/// [`ReplicaChecker::restored`] the indexes go on behind the snapshot's.
 #[derive(Debug)]
-pub struct Witness {
+pub struct ReplicaChecker {
     options: Options,
-    shards: BTreeMap<ShardId, Track>,
-    ledger: Ledger,
+    shards: BTreeMap<ShardId, ShardProgress>,
+    findings: Findings,
 }
 
-impl Witness {
+impl ReplicaChecker {
     /// A witness that has seen nothing.
     #[must_use]
     pub fn new(options: Options) -> Self {
-        Self { ledger: Ledger::new(options.broken_kept), options, shards: BTreeMap::new() }
+        Self { findings: Findings::new(options.broken_kept), options, shards: BTreeMap::new() }
     }
 
-    fn track(&mut self, shard: ShardId) -> (&mut Track, &mut Ledger) {
-        let track = self.shards.entry(shard).or_insert_with(|| Track::new(shard, self.options));
-        (track, &mut self.ledger)
+    fn progress(&mut self, shard: ShardId) -> (&mut ShardProgress, &mut Findings) {
+        let progress = self.shards.entry(shard).or_insert_with(|| ShardProgress::new(shard, self.options));
+        (progress, &mut self.findings)
     }
 
     /// A replica starts, empty: for the first time, or because its node lost its memory. It comes to
     /// the log's beginning again, unless a snapshot follows.
     pub fn began(&mut self, node: u64, shard: ShardId) {
-        let (track, ledger) = self.track(shard);
-        ledger.figures.replicas_begun += 1;
-        track.began(node);
+        let (progress, findings) = self.progress(shard);
+        findings.figures.replicas_begun += 1;
+        progress.began(node);
     }
 
     /// A replica applied a command.
     pub fn applied(&mut self, seen: &Applied<'_>) {
-        let (track, ledger) = self.track(seen.shard.id());
-        track.applied(seen, ledger);
+        let (progress, findings) = self.progress(seen.shard.id());
+        progress.applied(seen, findings);
     }
 
     /// A replica came to a command that it cannot read. That breaks agreement by itself: what one
@@ -95,39 +95,39 @@ impl Witness {
         last_of_index: bool,
         why: &str,
     ) {
-        let (track, ledger) = self.track(shard);
-        track.unreadable(node, position, last_of_index, why, ledger);
+        let (progress, findings) = self.progress(shard);
+        progress.unreadable(node, position, last_of_index, why, findings);
     }
 
     /// A replica came to an index without commands.
     pub fn passed(&mut self, node: u64, shard: &Shard, index: u64) {
-        let (track, ledger) = self.track(shard.id());
-        track.passed(node, shard, index, ledger);
+        let (progress, findings) = self.progress(shard.id());
+        progress.passed(node, shard, index, findings);
     }
 
     /// This is a replica's state after the whole of this index: to be equal to every other's. For
     /// snapshots that are taken, and for the end of a run.
     pub fn state(&mut self, node: u64, shard: &Shard, index: u64) {
-        let (track, ledger) = self.track(shard.id());
-        track.state(node, shard, index, ledger);
+        let (progress, findings) = self.progress(shard.id());
+        progress.state(node, shard, index, findings);
     }
 
     /// A replica's state was replaced by the snapshot of this index.
     pub fn restored(&mut self, node: u64, shard: &Shard, index: u64) {
-        let (track, ledger) = self.track(shard.id());
-        ledger.figures.snapshots_restored += 1;
-        track.restored(node, shard, index, ledger);
+        let (progress, findings) = self.progress(shard.id());
+        findings.figures.snapshots_restored += 1;
+        progress.restored(node, shard, index, findings);
     }
 
     /// What is broken, in the order in which it was seen; the first [`Options::broken_kept`].
     #[must_use]
     pub fn broken(&self) -> &[Broken] {
-        &self.ledger.broken
+        &self.findings.broken
     }
 
     /// What was seen and done, for coverage.
     #[must_use]
     pub fn figures(&self) -> Figures {
-        self.ledger.figures
+        self.findings.figures
     }
 }

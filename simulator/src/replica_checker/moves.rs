@@ -4,7 +4,7 @@
 //! replicas apply, a domain rests before it comes, and is in service there before it is gone here.
 
 use super::Applied;
-use super::domain_state::{Scene, Verdict};
+use super::domain_state::{DomainState, Verdict};
 use super::figures::Figures;
 use routing::command::MovePart;
 use routing::{DomainId, Event, ShardId, Whereabouts};
@@ -16,7 +16,7 @@ pub(super) struct Moves {
     /// In whose service each is, or was before it rested.
     homes: BTreeMap<DomainId, ShardId>,
     /// Domains that rest, as they were then.
-    resting: BTreeMap<DomainId, Scene>,
+    resting: BTreeMap<DomainId, DomainState>,
 }
 
 /// What a step of a move means for the scenes of a shard.
@@ -28,7 +28,7 @@ pub(super) enum Turn {
     /// The domain is in service here, and nothing was seen of it before.
     Blind,
     /// The domain is in service here from now on.
-    Arrived(Box<Scene>),
+    Arrived(Box<DomainState>),
 }
 
 impl Moves {
@@ -42,9 +42,9 @@ impl Moves {
     }
 
     /// The domain rests.
-    pub(super) fn rests(&mut self, domain: DomainId, scene: Scene, figures: &mut Figures) {
+    pub(super) fn rests(&mut self, domain: DomainId, domain_state: DomainState, figures: &mut Figures) {
         figures.moves_begun += 1;
-        self.resting.insert(domain, scene);
+        self.resting.insert(domain, domain_state);
     }
 
     /// Takes the next step of a move in that was done; says what is broken.
@@ -61,7 +61,7 @@ impl Moves {
             (MovePart::Freeze { .. }, _) if is_here => (Turn::Rests, Vec::new()),
             (MovePart::Record { events, .. }, _) => (Turn::None, self.record(domain, seen.events, events)),
             (MovePart::End { .. }, Whereabouts::Here) if !is_here => {
-                let Some(mut scene) = self.resting.remove(&domain) else {
+                let Some(mut domain_state) = self.resting.remove(&domain) else {
                     return match self.homes.get(&domain) {
                         None => (Turn::Blind, Vec::new()),
                         Some(home) => (Turn::None, vec![twice(domain, shard, *home)]),
@@ -70,8 +70,9 @@ impl Moves {
                 let home = self.homes.insert(domain, shard);
                 figures.moves_done += u64::from(home != Some(shard));
                 figures.moves_given_up += u64::from(home == Some(shard));
-                let found = changed("is in service after its rest", domain, &scene.arrives(seen.shard));
-                (Turn::Arrived(Box::new(scene)), found.into_iter().collect())
+                let found =
+                    changed("is in service after its rest", domain, &domain_state.arrives(seen.shard));
+                (Turn::Arrived(Box::new(domain_state)), found.into_iter().collect())
             }
             _ => (Turn::None, Vec::new()),
         }
@@ -79,13 +80,13 @@ impl Moves {
 
     /// What comes along of the record is what it was.
     fn record(&self, domain: DomainId, emitted: &[Event], sent: &[Event]) -> Vec<Verdict> {
-        let Some(scene) = self.resting.get(&domain) else { return Vec::new() };
+        let Some(domain_state) = self.resting.get(&domain) else { return Vec::new() };
         let broken = |what: String| Verdict { promise: "R-15", seen: what };
         let mut found = Vec::new();
         if emitted != sent {
             found.push(broken(format!("events of {domain} were sent along and others were emitted")));
         }
-        let other = sent.iter().find(|event| !scene.may_have_been(event));
+        let other = sent.iter().find(|event| !domain_state.may_have_been(event));
         found.extend(other.map(|event| broken(format!("{event:?} was never an event of {domain}"))));
         found
     }

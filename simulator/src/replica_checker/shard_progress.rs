@@ -1,8 +1,8 @@
 //! One shard: where its replicas are, and whether they agree.
 
-use super::findings::Ledger;
-use super::first_replica::Frontier;
-use super::hash_chain::{Chain, Link};
+use super::findings::Findings;
+use super::first_replica::FirstReplica;
+use super::hash_chain::{HashChain, Link};
 use super::states::States;
 use super::{Applied, Broken, Options};
 use routing::{Position, Shard, ShardId, fingerprint};
@@ -21,34 +21,34 @@ enum Cursor {
 
 /// A shard with all its replicas.
 #[derive(Debug)]
-pub(super) struct Track {
+pub(super) struct ShardProgress {
     shard: ShardId,
     options: Options,
-    chain: Chain,
+    chain: HashChain,
     replicas: BTreeMap<u64, Cursor>,
     states: States,
-    frontier: Frontier,
+    first_replica: FirstReplica,
 }
 
 /// Where a position stands.
-enum Standing {
+enum PositionStatus {
     /// The first replica to come to it.
-    Frontier,
+    FirstReplica,
     /// Behind the frontier: to be compared with this.
     Behind(Link),
     /// Not to be looked at.
     Skip,
 }
 
-impl Track {
+impl ShardProgress {
     pub(super) fn new(shard: ShardId, options: Options) -> Self {
         Self {
             shard,
             options,
-            chain: Chain::new(options.positions_kept),
+            chain: HashChain::new(options.positions_kept),
             replicas: BTreeMap::new(),
             states: States::default(),
-            frontier: Frontier::new(options),
+            first_replica: FirstReplica::new(options),
         }
     }
 
@@ -56,7 +56,7 @@ impl Track {
         self.replicas.insert(node, Cursor::Before(0));
     }
 
-    pub(super) fn applied(&mut self, seen: &Applied<'_>, ledger: &mut Ledger) {
+    pub(super) fn applied(&mut self, seen: &Applied<'_>, findings: &mut Findings) {
         let position = seen.entry.position;
         let link = Link {
             position,
@@ -65,22 +65,22 @@ impl Track {
             outcome: fingerprint(seen.outcome),
             events: fingerprint(seen.events),
         };
-        match self.stand(seen.node, position, ledger) {
-            Standing::Skip => return,
-            Standing::Frontier => {
+        match self.stand(seen.node, position, findings) {
+            PositionStatus::Skip => return,
+            PositionStatus::FirstReplica => {
                 self.chain.push(link);
-                self.frontier.check(seen, ledger);
+                self.first_replica.check(seen, findings);
             }
-            Standing::Behind(known) => {
-                ledger.figures.entries_compared += 1;
+            PositionStatus::Behind(known) => {
+                findings.figures.entries_compared += 1;
                 if known != link {
-                    self.disagree(seen, &link, &known, ledger);
+                    self.disagree(seen, &link, &known, findings);
                     return;
                 }
             }
         }
         if seen.last_of_index {
-            self.index_ended(seen.node, seen.shard, position.index, ledger);
+            self.index_ended(seen.node, seen.shard, position.index, findings);
         }
     }
 
@@ -90,45 +90,45 @@ impl Track {
         position: Position,
         last: bool,
         why: &str,
-        ledger: &mut Ledger,
+        findings: &mut Findings,
     ) {
         let link = Link { position, last, entry: 0, outcome: 0, events: 0 };
-        match self.stand(node, position, ledger) {
-            Standing::Frontier => self.chain.push(link),
-            Standing::Behind(known) if known != link => {
+        match self.stand(node, position, findings) {
+            PositionStatus::FirstReplica => self.chain.push(link),
+            PositionStatus::Behind(known) if known != link => {
                 self.replicas.insert(node, Cursor::Lost);
             }
             _ => {}
         }
-        self.report("R-14", node, position, format!("a command that cannot be read: {why}"), ledger);
+        self.report("R-14", node, position, format!("a command that cannot be read: {why}"), findings);
     }
 
-    pub(super) fn passed(&mut self, node: u64, shard: &Shard, index: u64, ledger: &mut Ledger) {
+    pub(super) fn passed(&mut self, node: u64, shard: &Shard, index: u64, findings: &mut Findings) {
         let link = Link::empty(index);
-        match self.stand(node, link.position, ledger) {
-            Standing::Skip => return,
-            Standing::Frontier => {
-                ledger.figures.indexes_passed += 1;
+        match self.stand(node, link.position, findings) {
+            PositionStatus::Skip => return,
+            PositionStatus::FirstReplica => {
+                findings.figures.indexes_passed += 1;
                 self.chain.push(link);
             }
             // A different length shows in the position already.
-            Standing::Behind(_) => {}
+            PositionStatus::Behind(_) => {}
         }
-        self.index_ended(node, shard, index, ledger);
+        self.index_ended(node, shard, index, findings);
     }
 
     /// Where a replica's next position stands, and moves the replica there.
-    fn stand(&mut self, node: u64, position: Position, ledger: &mut Ledger) -> Standing {
+    fn stand(&mut self, node: u64, position: Position, findings: &mut Findings) -> PositionStatus {
         let number = match self.replicas.get(&node).copied().unwrap_or(Cursor::Unknown) {
-            Cursor::Lost => return Standing::Skip,
+            Cursor::Lost => return PositionStatus::Skip,
             Cursor::Before(number) => number,
             Cursor::Unknown => match self.chain.find(position) {
                 Some(number) => number,
                 // A first replica that was never announced, or one that goes on at the head.
                 None if self.chain.head().is_none_or(|head| head.leads_to(position)) => self.chain.next(),
                 None => {
-                    ledger.figures.entries_too_old += 1;
-                    return Standing::Skip;
+                    findings.figures.entries_too_old += 1;
+                    return PositionStatus::Skip;
                 }
             },
         };
@@ -136,16 +136,16 @@ impl Track {
             self.replicas.insert(node, Cursor::Before(number + 1));
             if let Some(head) = self.chain.head().copied().filter(|head| !head.leads_to(position)) {
                 let text = format!("after {} came {}", shown(head.position), shown(position));
-                self.report("R-14", node, position, text, ledger);
-                self.frontier.blind();
+                self.report("R-14", node, position, text, findings);
+                self.first_replica.blind();
             }
-            return Standing::Frontier;
+            return PositionStatus::FirstReplica;
         }
         let Some(known) = self.chain.get(number).copied() else {
             // Too far behind to be compared: it may catch up with what is kept.
             self.replicas.insert(node, Cursor::Unknown);
-            ledger.figures.entries_too_old += 1;
-            return Standing::Skip;
+            findings.figures.entries_too_old += 1;
+            return PositionStatus::Skip;
         };
         if known.position != position {
             let text = format!(
@@ -153,17 +153,17 @@ impl Track {
                 shown(position),
                 shown(known.position)
             );
-            self.report("R-14", node, position, text, ledger);
+            self.report("R-14", node, position, text, findings);
             self.replicas.insert(node, Cursor::Lost);
-            return Standing::Skip;
+            return PositionStatus::Skip;
         }
         self.replicas.insert(node, Cursor::Before(number + 1));
-        Standing::Behind(known)
+        PositionStatus::Behind(known)
     }
 
     /// A replica applied something else, or something else came of it. Once per life of a replica:
     /// all that follows differs too.
-    fn disagree(&mut self, seen: &Applied<'_>, link: &Link, known: &Link, ledger: &mut Ledger) {
+    fn disagree(&mut self, seen: &Applied<'_>, link: &Link, known: &Link, findings: &mut Findings) {
         self.replicas.insert(seen.node, Cursor::Lost);
         let what = if known.entry != link.entry {
             "another entry"
@@ -181,40 +181,40 @@ impl Track {
             seen.entry,
             seen.outcome,
             seen.events.iter().map(|event| &event.kind).collect::<Vec<_>>(),
-            self.frontier.describe(seen.entry.position)
+            self.first_replica.describe(seen.entry.position)
         );
-        self.report("R-14", seen.node, seen.entry.position, text, ledger);
+        self.report("R-14", seen.node, seen.entry.position, text, findings);
     }
 
     /// Hashes the state now and then; where the frontier did, all do.
-    fn index_ended(&mut self, node: u64, shard: &Shard, index: u64, ledger: &mut Ledger) {
+    fn index_ended(&mut self, node: u64, shard: &Shard, index: u64, findings: &mut Findings) {
         let at_head = self.chain.head().is_some_and(|head| head.position.index == index);
         if at_head && self.states.is_due(index) {
-            self.states.taken(index, self.options.hash_every, self.frontier.size());
-            self.state(node, shard, index, ledger);
+            self.states.taken(index, self.options.hash_every, self.first_replica.size());
+            self.state(node, shard, index, findings);
         } else if self.states.is_known(index) {
-            self.state(node, shard, index, ledger);
+            self.state(node, shard, index, findings);
         }
     }
 
-    pub(super) fn state(&mut self, node: u64, shard: &Shard, index: u64, ledger: &mut Ledger) {
+    pub(super) fn state(&mut self, node: u64, shard: &Shard, index: u64, findings: &mut Findings) {
         if self.replicas.get(&node) == Some(&Cursor::Lost) {
             return;
         }
-        ledger.figures.hashes_taken += 1;
-        ledger.figures.hashes_compared += u64::from(self.states.is_known(index));
+        findings.figures.hashes_taken += 1;
+        findings.figures.hashes_compared += u64::from(self.states.is_known(index));
         if let Some((_, other)) = self.states.note(index, node, shard.state_hash()) {
             let text = format!(
                 "the states of nodes {node} and {other} differ after index {index}{}",
-                self.frontier.differences(shard, index)
+                self.first_replica.differences(shard, index)
             );
             let position = Position { index, ordinal: 0 };
-            self.report("R-14", node, position, text, ledger);
+            self.report("R-14", node, position, text, findings);
             self.replicas.insert(node, Cursor::Lost);
         }
     }
 
-    pub(super) fn restored(&mut self, node: u64, shard: &Shard, index: u64, ledger: &mut Ledger) {
+    pub(super) fn restored(&mut self, node: u64, shard: &Shard, index: u64, findings: &mut Findings) {
         let head = self.chain.head().map(|head| head.position.index);
         if head.is_none_or(|head| head < index) {
             // Nobody can have taken this snapshot.
@@ -224,12 +224,12 @@ impl Track {
             };
             let position = Position { index, ordinal: 0 };
             let text = format!("{text}: from here on only agreement is checked");
-            self.report("witness", node, position, text, ledger);
-            self.frontier.blind();
+            self.report("witness", node, position, text, findings);
+            self.first_replica.blind();
             self.chain.push(Link::empty(index));
         }
         self.replicas.insert(node, Cursor::Before(self.chain.behind(index)));
-        self.state(node, shard, index, ledger);
+        self.state(node, shard, index, findings);
     }
 
     fn report(
@@ -238,11 +238,11 @@ impl Track {
         node: u64,
         position: Position,
         text: String,
-        ledger: &mut Ledger,
+        findings: &mut Findings,
     ) {
-        let events = if ledger.has_room() { self.frontier.events_about(&text) } else { Vec::new() };
-        let at = self.frontier.now();
-        ledger.add(Broken { promise, shard: self.shard, position, at, node, text, events });
+        let events = if findings.has_room() { self.first_replica.events_about(&text) } else { Vec::new() };
+        let at = self.first_replica.now();
+        findings.add(Broken { promise, shard: self.shard, position, at, node, text, events });
     }
 }
 

@@ -31,4 +31,4 @@ pub use table::table;
 #[cfg(feature = "tools")]
 pub use tally::{Batch, Tally, queue_figures, report};
 #[cfg(feature = "tools")]
-pub use waits::{ExpectedWaits, PLAIN_MINUTES, Said, WaitErrors, WaitTally};
+pub use waits::{ExpectedWaits, PLAIN_MINUTES, WaitErrors, WaitEstimates, WaitTally};

@@ -23,7 +23,7 @@ const WAYS: [&str; 7] = [
 
 /// What was said to one call that began to wait, by each way; nothing where that way knew nothing.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
-pub struct Said {
+pub struct WaitEstimates {
     /// What the API answers.
     pub answer: Option<Span>,
     /// By the length of the line and the exits.
@@ -36,7 +36,7 @@ pub struct Said {
     pub mean_wait: Option<Span>,
 }
 
-impl Said {
+impl WaitEstimates {
     /// From an estimate, and how the queue's service went in the last [15 minutes](PLAIN_MINUTES).
     #[must_use]
     pub fn of(expected: &InQueue, lately: &Service) -> Self {
@@ -139,7 +139,7 @@ pub struct WaitTally {
 
 impl WaitTally {
     /// A call that waited was answered: it was offered after so long to the agent who took it.
-    pub fn answered(&mut self, said: Said, wait: Span) {
+    pub fn answered(&mut self, said: WaitEstimates, wait: Span) {
         self.answered += 1;
         self.unknown += u64::from(said.answer.is_none());
         for (sums, said) in self.ways.iter_mut().zip(said.all()) {
@@ -225,10 +225,10 @@ pub struct WaitErrors {
 mod tests {
     use super::*;
 
-    fn said(answer: u64, length: Option<u64>, head: Option<u64>) -> Said {
+    fn said(answer: u64, length: Option<u64>, head: Option<u64>) -> WaitEstimates {
         let span = |seconds: Option<u64>| seconds.map(Span::seconds);
         let (answer, queue_length, head_of_line) = (span(Some(answer)), span(length), span(head));
-        Said { answer, queue_length, head_of_line, ..Said::default() }
+        WaitEstimates { answer, queue_length, head_of_line, ..WaitEstimates::default() }
     }
 
     #[test]
@@ -237,7 +237,7 @@ mod tests {
         tally.answered(said(40, Some(40), Some(10)), Span::seconds(100));
         tally.abandoned();
         other.answered(said(120, Some(120), None), Span::seconds(100));
-        other.answered(Said::default(), Span::seconds(7));
+        other.answered(WaitEstimates::default(), Span::seconds(7));
         other.unserved();
         tally.merge(&other);
         let figures = tally.figures();

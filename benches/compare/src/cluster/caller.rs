@@ -1,6 +1,6 @@
 //! A lifecycle at the cluster. The customer's side starts and ends the contact; the desk accepts and completes it.
 
-use super::streams::{Heard, Inbox, Streams};
+use super::streams::{Inbox, Received, Streams};
 use crate::load::Caller;
 use anyhow::{Context, Result, bail};
 use async_trait::async_trait;
@@ -26,14 +26,14 @@ pub struct ClusterCaller {
 }
 
 impl ClusterCaller {
-    async fn hear(&mut self) -> Result<Heard> {
+    async fn hear(&mut self) -> Result<Received> {
         self.inbox.recv().await.context("the streams have ended")?
     }
 
     async fn answered(&mut self) -> Result<()> {
         match self.hear().await? {
-            Heard::Answer => Ok(()),
-            Heard::Offer { offer, .. } => bail!("{} was offered twice", offer.conversation),
+            Received::Answer => Ok(()),
+            Received::Offer { offer, .. } => bail!("{} was offered twice", offer.conversation),
         }
     }
 
@@ -52,7 +52,7 @@ impl ClusterCaller {
     }
 
     /// Waits for the answer and the offer, which come in any order; returns the offer.
-    async fn start(&mut self) -> Result<Heard> {
+    async fn start(&mut self) -> Result<Received> {
         let (touchpoint, customer) = (self.touchpoint.clone(), self.tag.to_string());
         let start = v1::StartRequest { mutation: mutation(), touchpoint, customer, ..Default::default() };
         if let Some(node) = self.unary.clone() {
@@ -61,8 +61,8 @@ impl ClusterCaller {
         }
         self.submit(Command::Start(start)).await?;
         match self.hear().await? {
-            Heard::Answer => self.hear().await,
-            offer @ Heard::Offer { .. } => self.answered().await.map(|()| offer),
+            Received::Answer => self.hear().await,
+            offer @ Received::Offer { .. } => self.answered().await.map(|()| offer),
         }
     }
 }
@@ -71,7 +71,7 @@ impl ClusterCaller {
 impl Caller for ClusterCaller {
     async fn lifecycle(&mut self) -> Result<Duration> {
         let start = Instant::now();
-        let Heard::Offer { desk, offer, at } = self.start().await? else {
+        let Received::Offer { desk, offer, at } = self.start().await? else {
             bail!("a start was answered twice")
         };
         let v1::Offer { id, agent, conversation, .. } = *offer;

@@ -23,7 +23,7 @@ const SETUP_CALLS: usize = 100;
 
 /// How commands reach the cluster.
 #[derive(Clone, Copy, PartialEq)]
-pub enum Way {
+pub enum Transport {
     Leader,
     Spread,
     Unary,
@@ -33,7 +33,7 @@ pub enum Way {
 pub struct Shape {
     pub nodes: usize,
     pub threads: Option<usize>,
-    pub way: Way,
+    pub way: Transport,
 }
 
 /// Creates an entity, and gives its id.
@@ -85,14 +85,14 @@ pub async fn start(program: &Path, servers: &mut Servers, count: usize, shape: S
     let client = Client::new(&addresses)?;
     let (touchpoint, agents) = create_company(&client).await?;
     let connections = match way {
-        Way::Spread => (0..nodes).map(|node| client.at(node)).collect(),
-        Way::Leader | Way::Unary => {
+        Transport::Spread => (0..nodes).map(|node| client.at(node)).collect(),
+        Transport::Leader | Transport::Unary => {
             client.leader_of(&touchpoint).context("no answer has named the leader")?;
             vec![client.channel(&touchpoint)]
         }
     };
     let (streams, inboxes) = Streams::open(&connections, agents, count).await?;
-    let (streams, unary) = (Rc::new(streams), (way == Way::Unary).then(|| connections[0].clone()));
+    let (streams, unary) = (Rc::new(streams), (way == Transport::Unary).then(|| connections[0].clone()));
     let caller = |(inbox, tag)| ClusterCaller {
         tag,
         inbox,

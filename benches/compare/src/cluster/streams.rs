@@ -20,19 +20,19 @@ use tonic::transport::Channel;
 const HEARTBEAT_TURNS: usize = 30;
 const HEARTBEAT_TURN: Duration = Duration::from_millis(100);
 
-pub enum Heard {
+pub enum Received {
     Answer,
     Offer { desk: usize, offer: Box<v1::Offer>, at: Instant },
 }
 
-pub type Inbox = Receiver<Result<Heard>>;
+pub type Inbox = Receiver<Result<Received>>;
 
 /// The callers' inboxes. A caller's number, from 1, is the tag of its commands and the name of its customers.
 #[derive(Clone)]
-struct Inboxes(Arc<[Sender<Result<Heard>>]>);
+struct Inboxes(Arc<[Sender<Result<Received>>]>);
 
 impl Inboxes {
-    async fn deliver(&self, caller: u64, heard: Heard) -> Result<()> {
+    async fn deliver(&self, caller: u64, heard: Received) -> Result<()> {
         self.0[caller as usize - 1].send(Ok(heard)).await.ok().context("the caller has ended")
     }
 
@@ -114,7 +114,7 @@ async fn read_submit(mut answers: Streaming<v1::SubmitResponse>, inboxes: Inboxe
         if let Some(submit_response::Result::Failure(failure)) = answer.result {
             bail!(failure.message);
         }
-        inboxes.deliver(answer.tag, Heard::Answer).await?;
+        inboxes.deliver(answer.tag, Received::Answer).await?;
     }
     Ok(())
 }
@@ -125,11 +125,11 @@ async fn read_desk(mut responses: Streaming<v1::DeskResponse>, desk: usize, inbo
             Some(Response::Reply(v1::Reply { result: Some(reply::Result::Failure(failure)), .. })) => {
                 bail!(failure.message)
             }
-            Some(Response::Reply(reply)) => inboxes.deliver(reply.tag, Heard::Answer).await?,
+            Some(Response::Reply(reply)) => inboxes.deliver(reply.tag, Received::Answer).await?,
             Some(Response::Notice(v1::Notice { notice: Some(notice::Notice::Offered(offer)), .. })) => {
                 let caller = offer.customer.parse()?;
                 inboxes
-                    .deliver(caller, Heard::Offer { desk, offer: offer.into(), at: Instant::now() })
+                    .deliver(caller, Received::Offer { desk, offer: offer.into(), at: Instant::now() })
                     .await?;
             }
             Some(Response::Welcome(_)) => bail!("the leader has changed: measure on a quiet machine"),

@@ -5,7 +5,7 @@
 
 use super::super::manifest::{Manifest, ManifestError};
 use super::remote::Remote;
-use super::{Reader, VaultError};
+use super::{Reader, StorageError};
 use object_store::aws::AmazonS3Builder;
 use object_store::azure::MicrosoftAzureBuilder;
 use object_store::gcp::GoogleCloudStorageBuilder;
@@ -64,9 +64,9 @@ impl Bucket {
     ///
     /// # Errors
     /// When it names none, or the variables do not say how to reach it.
-    pub fn named(place: &str) -> Result<Self, VaultError> {
+    pub fn named(place: &str) -> Result<Self, StorageError> {
         const KINDS: &str = "name a folder, s3://BUCKET/PREFIX, gs://BUCKET/PREFIX or az://CONTAINER/PREFIX";
-        let unknown = || VaultError::new(format!("{place} is no place for a backup"), KINDS);
+        let unknown = || StorageError::new(format!("{place} is no place for a backup"), KINDS);
         let url: Url = place.parse().map_err(|_| unknown())?;
         let (scheme, prefix) = ObjectStoreScheme::parse(&url).map_err(|_| unknown())?;
         // The HTTP client takes the process's provider. An error only says that it is installed already.
@@ -85,7 +85,7 @@ impl Bucket {
             _ => return Err(unknown()),
         };
         let store = store.map_err(|error| {
-            VaultError::new(
+            StorageError::new(
                 format!("{place}: {error}"),
                 "set the variables of the store (docs/operate/backup.md)",
             )
@@ -102,7 +102,7 @@ impl Bucket {
         self.prefix.clone().join(name)
     }
 
-    fn failed(&self, what: &str, error: &Error) -> VaultError {
+    fn failed(&self, what: &str, error: &Error) -> StorageError {
         let remedy = match error {
             Error::PermissionDenied { .. } | Error::Unauthenticated { .. } => {
                 "the credentials must allow to read and write there (docs/operate/backup.md)"
@@ -110,7 +110,7 @@ impl Bucket {
             Error::NotImplemented { .. } => "the store must know conditional writes: name another one",
             _ => "try again; what was there before is whole",
         };
-        VaultError::new(format!("{}: {what}: {error}", self.name), remedy)
+        StorageError::new(format!("{}: {what}: {error}", self.name), remedy)
     }
 
     async fn put(&self, name: &str, text: String, mode: PutMode) -> Result<UpdateVersion, Error> {
@@ -125,9 +125,9 @@ impl Bucket {
         Ok((got.bytes().await?, version))
     }
 
-    pub async fn lock(&mut self) -> Result<(), VaultError> {
+    pub async fn lock(&mut self) -> Result<(), StorageError> {
         let staging = TempDir::new().map_err(|error| {
-            VaultError::new(
+            StorageError::new(
                 format!("no temporary folder: {error}"),
                 "set TMPDIR to one that can be written to",
             )
@@ -151,7 +151,7 @@ impl Bucket {
     }
 
     /// Takes the place of a writer that is done, or of which nothing comes any more.
-    async fn take_over(&self) -> Result<UpdateVersion, VaultError> {
+    async fn take_over(&self) -> Result<UpdateVersion, StorageError> {
         let (text, version) = self.get(LOCK).await.map_err(|error| self.failed("the lock", &error))?;
         // One that cannot be read is of nobody that goes on.
         let until_ms = serde_json::from_slice::<Held>(&text).map_or(0, |held| held.until_ms);
@@ -159,11 +159,11 @@ impl Bucket {
         if left_s > 0 {
             let remedy =
                 format!("wait for it; if it was interrupted, for {left_s} s, or remove the file {LOCK}");
-            return Err(VaultError::new(format!("another backup into {self} is under way"), &remedy));
+            return Err(StorageError::new(format!("another backup into {self} is under way"), &remedy));
         }
         match self.put(LOCK, self.held(wall_ms()), PutMode::Update(version)).await {
             Ok(lock) => Ok(lock),
-            Err(Error::Precondition { .. }) => Err(VaultError::new(
+            Err(Error::Precondition { .. }) => Err(StorageError::new(
                 format!("another backup into {self} has just begun"),
                 "wait for it, or choose another place",
             )),
@@ -172,14 +172,14 @@ impl Bucket {
     }
 
     /// Says that this writer goes on.
-    async fn renew(&mut self) -> Result<(), VaultError> {
+    async fn renew(&mut self) -> Result<(), StorageError> {
         let Some(lock) = self.lock.take() else { return Ok(()) };
         match self.put(LOCK, self.held(wall_ms()), PutMode::Update(lock)).await {
             Ok(lock) => {
                 self.lock = Some(lock);
                 Ok(())
             }
-            Err(Error::Precondition { .. }) => Err(VaultError::new(
+            Err(Error::Precondition { .. }) => Err(StorageError::new(
                 format!("another backup into {self} took over, since this one took too long"),
                 "let one be made at a time",
             )),
@@ -210,17 +210,17 @@ impl Bucket {
         Ok(manifest)
     }
 
-    pub async fn save(&mut self, manifest: &Manifest) -> Result<(), VaultError> {
+    pub async fn save(&mut self, manifest: &Manifest) -> Result<(), StorageError> {
         let mode = self.list.clone().map_or(PutMode::Create, PutMode::Update);
         let text = manifest.write().map_err(|error| {
-            VaultError::new(format!("{self}: {error}"), "report this; what was there before is whole")
+            StorageError::new(format!("{self}: {error}"), "report this; what was there before is whole")
         })?;
         match self.put(LIST, text, mode).await {
             Ok(list) => {
                 self.list = Some(list);
                 Ok(())
             }
-            Err(Error::Precondition { .. } | Error::AlreadyExists { .. }) => Err(VaultError::new(
+            Err(Error::Precondition { .. } | Error::AlreadyExists { .. }) => Err(StorageError::new(
                 format!("{self}: another backup was made meanwhile, and counts; nothing of this one does"),
                 "let one be made at a time",
             )),
@@ -233,12 +233,12 @@ impl Bucket {
         folder.join(name)
     }
 
-    pub async fn keep(&mut self, name: String, staged: &std::path::Path) -> Result<String, VaultError> {
+    pub async fn keep(&mut self, name: String, staged: &std::path::Path) -> Result<String, StorageError> {
         self.renew().await?;
         let name = format!("{}.{}.log", name.trim_end_matches(".log"), self.draw);
         self.send(&name, staged).await.map_err(|error| {
             let message = format!("{self}: {name} is not written: {error}");
-            VaultError::new(message, "try again; what was there before is whole")
+            StorageError::new(message, "try again; what was there before is whole")
         })?;
         if let Err(error) = std::fs::remove_file(staged) {
             tracing::debug!("{}: {error}", staged.display());

@@ -1,7 +1,7 @@
 //! A backup in a folder.
 
 use super::super::manifest::{Manifest, ManifestError};
-use super::{Reader, VaultError};
+use super::{Reader, StorageError};
 use std::fmt;
 use std::fs::{self, File, TryLockError};
 use std::io::{self, BufReader};
@@ -20,9 +20,12 @@ impl Folder {
         Self { path: path.into(), lock: None }
     }
 
-    pub async fn lock(&mut self) -> Result<(), VaultError> {
+    pub async fn lock(&mut self) -> Result<(), StorageError> {
         let failed = |path: &Path, error: &dyn fmt::Display| {
-            VaultError::new(format!("{}: {error}", path.display()), "choose a folder that can be written to")
+            StorageError::new(
+                format!("{}: {error}", path.display()),
+                "choose a folder that can be written to",
+            )
         };
         fs::create_dir_all(&self.path).map_err(|error| failed(&self.path, &error))?;
         let path = self.path.join("lock");
@@ -32,7 +35,7 @@ impl Folder {
                 self.lock = Some(file);
                 Ok(())
             }
-            Err(TryLockError::WouldBlock) => Err(VaultError::new(
+            Err(TryLockError::WouldBlock) => Err(StorageError::new(
                 format!("another backup into {self} is under way"),
                 "wait for it, or choose another folder",
             )),
@@ -48,9 +51,9 @@ impl Folder {
         Manifest::load(&self.path)
     }
 
-    pub async fn save(&self, manifest: &Manifest) -> Result<(), VaultError> {
+    pub async fn save(&self, manifest: &Manifest) -> Result<(), StorageError> {
         let failed =
-            |error: io::Error| VaultError::new(format!("{self}: {error}"), "the former list is there");
+            |error: io::Error| StorageError::new(format!("{self}: {error}"), "the former list is there");
         manifest.save(&self.path).map_err(failed)
     }
 
@@ -58,7 +61,7 @@ impl Folder {
         self.path.join(name)
     }
 
-    pub async fn keep(&self, name: String, _staged: &Path) -> Result<String, VaultError> {
+    pub async fn keep(&self, name: String, _staged: &Path) -> Result<String, StorageError> {
         Ok(name)
     }
 

@@ -20,14 +20,14 @@ pub type Reader = Box<dyn Read + Send>;
 /// Why a place cannot be used.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[error("{message}")]
-pub struct VaultError {
+pub struct StorageError {
     /// What is wrong.
     pub message: String,
     /// What to do.
     pub remedy: String,
 }
 
-impl VaultError {
+impl StorageError {
     fn new(message: impl fmt::Display, remedy: &str) -> Self {
         Self { message: message.to_string(), remedy: remedy.to_owned() }
     }
@@ -36,7 +36,7 @@ impl VaultError {
 /// A place of a backup. In both kinds `backup.json` is written last, so that what it names is whole, and
 /// one writer at a time is let in. The files are the same: one kind can be copied to the other.
 #[derive(Debug)]
-pub struct Vault(Kind);
+pub struct Storage(Kind);
 
 #[derive(Debug)]
 enum Kind {
@@ -46,8 +46,8 @@ enum Kind {
 }
 
 macro_rules! either {
-    ($vault:expr, $one:ident => $done:expr) => {
-        match $vault {
+    ($storage:expr, $one:ident => $done:expr) => {
+        match $storage {
             Kind::Folder($one) => $done,
             #[cfg(feature = "object-store")]
             Kind::Bucket($one) => $done,
@@ -55,36 +55,36 @@ macro_rules! either {
     };
 }
 
-impl Vault {
+impl Storage {
     /// The place of this name: `DIR`, `file:///DIR`, or in an object store `s3://BUCKET/PREFIX`,
     /// `gs://BUCKET/PREFIX`, `az://CONTAINER/PREFIX`, with credentials from the usual variables of these.
     /// Nothing is read or written yet.
     ///
     /// # Errors
     /// When there is no such kind of place, or what is needed to reach it is not set.
-    pub fn named(place: &str) -> Result<Self, VaultError> {
+    pub fn named(place: &str) -> Result<Self, StorageError> {
         match place.split_once("://") {
             None => Ok(Self(Kind::Folder(Folder::new(place)))),
             Some(("file", path)) if path.starts_with('/') => Ok(Self(Kind::Folder(Folder::new(path)))),
-            Some(("file", _)) => Err(VaultError::new(
+            Some(("file", _)) => Err(StorageError::new(
                 format!("{place} names another computer"),
                 "write it with three slashes: file:///DIR",
             )),
             #[cfg(feature = "object-store")]
             Some(_) => Ok(Self(Kind::Bucket(Bucket::named(place)?))),
             #[cfg(not(feature = "object-store"))]
-            Some(_) => Err(VaultError::new(
+            Some(_) => Err(StorageError::new(
                 format!("{place}: this build knows no object stores"),
                 "use a build with the feature object-store, or a folder",
             )),
         }
     }
 
-    /// Lets one writer in, until [`Vault::unlock`]; a folder is made if there is none.
+    /// Lets one writer in, until [`Storage::unlock`]; a folder is made if there is none.
     ///
     /// # Errors
     /// When another one is in, or nothing can be written there.
-    pub async fn lock(&mut self) -> Result<(), VaultError> {
+    pub async fn lock(&mut self) -> Result<(), StorageError> {
         either!(&mut self.0, place => place.lock().await)
     }
 
@@ -107,11 +107,11 @@ impl Vault {
     /// # Errors
     /// When it cannot, or somebody else has written it since it was loaded; the former list is then still
     /// there.
-    pub async fn save(&mut self, manifest: &Manifest) -> Result<(), VaultError> {
+    pub async fn save(&mut self, manifest: &Manifest) -> Result<(), StorageError> {
         either!(&mut self.0, place => place.save(manifest).await)
     }
 
-    /// Where a file of this name is made, whole, before [`Vault::keep`].
+    /// Where a file of this name is made, whole, before [`Storage::keep`].
     #[must_use]
     pub fn stage(&self, name: &str) -> PathBuf {
         either!(&self.0, place => place.stage(name))
@@ -121,7 +121,7 @@ impl Vault {
     ///
     /// # Errors
     /// When it cannot be written.
-    pub async fn keep(&mut self, name: String, staged: &Path) -> Result<String, VaultError> {
+    pub async fn keep(&mut self, name: String, staged: &Path) -> Result<String, StorageError> {
         either!(&mut self.0, place => place.keep(name, staged).await)
     }
 
@@ -149,7 +149,7 @@ impl Vault {
     }
 }
 
-impl fmt::Display for Vault {
+impl fmt::Display for Storage {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         either!(&self.0, place => fmt::Display::fmt(place, f))
     }
@@ -162,11 +162,11 @@ mod tests {
     #[test]
     fn places_are_told_apart() {
         for folder in ["backup", "/var/backup", "file:///var/backup"] {
-            assert!(matches!(Vault::named(folder).expect(folder).0, Kind::Folder(_)), "{folder}");
+            assert!(matches!(Storage::named(folder).expect(folder).0, Kind::Folder(_)), "{folder}");
         }
-        assert_eq!(Vault::named("file:///var/backup").expect("a folder").to_string(), "/var/backup");
+        assert_eq!(Storage::named("file:///var/backup").expect("a folder").to_string(), "/var/backup");
         for other in ["file://host/var", "ftp://host/path", "s3://", "http://host/path"] {
-            let refused = Vault::named(other).expect_err(other);
+            let refused = Storage::named(other).expect_err(other);
             assert!(!refused.remedy.is_empty(), "{refused}");
         }
     }

@@ -3,7 +3,7 @@
 use super::client::Client;
 use super::fetch::{Written, at, check, fetch};
 use super::output::{Output, note, show, table};
-use crate::backup::{Chain, Manifest, ManifestError, Part, Vault};
+use crate::backup::{Chain, Manifest, ManifestError, Part, Storage};
 use crate::failure::{Failure, Kind};
 use proto::v1;
 use proto::v1::cluster_client::ClusterClient;
@@ -68,11 +68,11 @@ impl Added {
 
 impl Backup {
     pub(super) async fn run(self, client: &Client, out: Output) -> Result<(), Failure> {
-        let mut vault = Vault::named(&self.place)?;
+        let mut storage = Storage::named(&self.place)?;
         let state = cluster(client).await?;
-        vault.lock().await?;
-        let made = self.make(client, state, &mut vault, out).await;
-        vault.unlock().await;
+        storage.lock().await?;
+        let made = self.make(client, state, &mut storage, out).await;
+        storage.unlock().await;
         made
     }
 
@@ -80,10 +80,10 @@ impl Backup {
         &self,
         client: &Client,
         state: v1::ClusterState,
-        vault: &mut Vault,
+        storage: &mut Storage,
         out: Output,
     ) -> Result<(), Failure> {
-        let mut manifest = manifest(&state, vault).await?;
+        let mut manifest = manifest(&state, storage).await?;
         let behind = caught_up(client, &state).await?;
         let mut all: BTreeMap<u32, Added> = BTreeMap::new();
         let mut begun = (!state.moves.is_empty(), state.moves_begun);
@@ -91,7 +91,7 @@ impl Backup {
         for round in 0..ROUNDS {
             for group in 0..=manifest.shards {
                 let chains = manifest.groups.entry(group).or_default();
-                let added = self.add(client, group, chains, vault).await?;
+                let added = self.add(client, group, chains, storage).await?;
                 if !out.json {
                     let again = if round > 0 { ", again" } else { "" };
                     note(format_args!("group {group} of {}{again}", manifest.shards));
@@ -115,8 +115,8 @@ impl Backup {
         let all: Vec<Added> = all.into_values().collect();
         manifest.made_ms = wall_ms();
         env!("CARGO_PKG_VERSION").clone_into(&mut manifest.version);
-        vault.save(&manifest).await?;
-        say(vault, &manifest, &all, (behind, torn), out);
+        storage.save(&manifest).await?;
+        say(storage, &manifest, &all, (behind, torn), out);
         Ok(())
     }
 
@@ -126,13 +126,13 @@ impl Backup {
         client: &Client,
         group: u32,
         chains: &mut Vec<Chain>,
-        vault: &mut Vault,
+        storage: &mut Storage,
     ) -> Result<Added, Failure> {
         let last = chains.last().and_then(Chain::last).filter(|_| !self.full);
         if let Some(after) = last {
             let request = v1::ExportLogRequest { shard: group, from_snapshot: false, after: Some(after) };
             let name = format!("group-{group}.{:04}.{:012}.log", chains.len(), after + 1);
-            let staged = vault.stage(&name);
+            let staged = storage.stage(&name);
             match fetch(client, request, &staged).await {
                 Ok(written) if written.last <= after => {
                     std::fs::remove_file(&staged).map_err(|error| at(&staged, &error))?;
@@ -140,7 +140,7 @@ impl Backup {
                 }
                 Ok(written) => {
                     let chain = chains.last_mut().ok_or_else(|| Failure::new(Kind::Other, "no chain"))?;
-                    chain.parts.push(keep(vault, name, &written).await?);
+                    chain.parts.push(keep(storage, name, &written).await?);
                     return Ok(Added { group, written: Some(written), whole: false });
                 }
                 // What came since is in a snapshot alone: everything is copied.
@@ -150,16 +150,16 @@ impl Backup {
         }
         let request = v1::ExportLogRequest { shard: group, from_snapshot: last.is_some(), after: None };
         let name = format!("group-{group}.{:04}.whole.log", chains.len() + 1);
-        let written = fetch(client, request, &vault.stage(&name)).await?;
-        chains.push(Chain { parts: vec![keep(vault, name, &written).await?] });
+        let written = fetch(client, request, &storage.stage(&name)).await?;
+        chains.push(Chain { parts: vec![keep(storage, name, &written).await?] });
         Ok(Added { group, written: Some(written), whole: true })
     }
 }
 
 /// The list of what is there, or an empty one.
-async fn manifest(state: &v1::ClusterState, vault: &mut Vault) -> Result<Manifest, Failure> {
+async fn manifest(state: &v1::ClusterState, storage: &mut Storage) -> Result<Manifest, Failure> {
     let shards = state.shards.iter().map(|shard| shard.id).max().unwrap_or(0);
-    let manifest = match vault.load().await {
+    let manifest = match storage.load().await {
         Ok(manifest) => manifest,
         #[expect(
             clippy::cast_possible_truncation,
@@ -171,13 +171,13 @@ async fn manifest(state: &v1::ClusterState, vault: &mut Vault) -> Result<Manifes
     };
     if manifest.cluster != state.cluster_id {
         let message =
-            format!("{vault} is a backup of cluster '{}', not of '{}'", manifest.cluster, state.cluster_id);
+            format!("{storage} is a backup of cluster '{}', not of '{}'", manifest.cluster, state.cluster_id);
         return Err(Failure::new(Kind::Data, message).remedy("choose another place, or another --target"));
     }
     Ok(manifest)
 }
 
-fn say(vault: &Vault, manifest: &Manifest, all: &[Added], (behind, torn): (bool, bool), out: Output) {
+fn say(storage: &Storage, manifest: &Manifest, all: &[Added], (behind, torn): (bool, bool), out: Output) {
     let bytes: u64 = all.iter().filter_map(|added| added.written.as_ref()).map(|written| written.bytes).sum();
     if out.json {
         let group = |added: &Added| {
@@ -193,7 +193,7 @@ fn say(vault: &Vault, manifest: &Manifest, all: &[Added], (behind, torn): (bool,
         };
         let groups: Vec<serde_json::Value> = all.iter().map(group).collect();
         let facts = serde_json::json!({
-            "folder": vault.to_string(), "cluster": manifest.cluster, "bytes": bytes, "behind": behind, "torn": torn, "groups": groups,
+            "folder": storage.to_string(), "cluster": manifest.cluster, "bytes": bytes, "behind": behind, "torn": torn, "groups": groups,
         });
         show(format_args!("{facts:#}"));
         return;
@@ -218,23 +218,23 @@ fn say(vault: &Vault, manifest: &Manifest, all: &[Added], (behind, torn): (bool,
         };
     }
     show(rows);
-    show(format_args!("{vault}: {bytes} bytes added"));
+    show(format_args!("{storage}: {bytes} bytes added"));
     if behind {
         note("warning: the node is behind the others; their later changes will be in the next backup");
     }
     if torn {
         note("warning: domains kept moving, so one may be missing: make another backup");
     }
-    show(format_args!("look at it: centralita restore {vault} --dry-run"));
+    show(format_args!("look at it: centralita restore {storage} --dry-run"));
 }
 
 /// Has what was fetched be a file of the backup. It counts once it was read again there.
-async fn keep(vault: &mut Vault, name: String, written: &Written) -> Result<Part, Failure> {
-    let staged = vault.stage(&name);
-    let name = vault.keep(name, &staged).await?;
-    let path = vault.path(&name);
+async fn keep(storage: &mut Storage, name: String, written: &Written) -> Result<Part, Failure> {
+    let staged = storage.stage(&name);
+    let name = storage.keep(name, &staged).await?;
+    let path = storage.path(&name);
     let unread = |error: std::io::Error| Failure::new(Kind::Data, format!("{path}: {error}"));
-    let there = check(vault.open(&name, written.bytes).map_err(unread)?, written.bytes)?;
+    let there = check(storage.open(&name, written.bytes).map_err(unread)?, written.bytes)?;
     if there != *written {
         let message = format!("{path} differs from the received log");
         return Err(Failure::new(Kind::Data, message).remedy("check the disk or the store"));

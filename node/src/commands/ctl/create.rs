@@ -24,7 +24,7 @@ pub(super) enum Pick {
 
 /// A touchpoint's routing mode.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
-pub(super) enum Way {
+pub(super) enum RoutingChoice {
     /// Wait in the queues for an offer.
     ToQueue,
     /// Show in the inbox of the queues' agents.
@@ -104,7 +104,7 @@ pub(super) enum What {
         channel: v1::Channel,
         /// Routing of new conversations.
         #[arg(long, default_value = "to-queue")]
-        mode: Way,
+        mode: RoutingChoice,
         /// A target queue (id or name), in order of preference. Repeatable.
         #[arg(long = "queue", value_name = "QUEUE")]
         queues: Vec<String>,
@@ -255,14 +255,14 @@ impl What {
         else {
             return Err(missing("bug: not a touchpoint"));
         };
-        if mode != Way::Dedicated && queues.is_empty() {
+        if mode != RoutingChoice::Dedicated && queues.is_empty() {
             return Err(missing("a touchpoint leads to a queue: name it with --queue queue_1_1"));
         }
         let accept = accept(ring, automatic);
         let mode = match mode {
-            Way::ToQueue => Mode::ToQueue(ToQueue { queues, priority, accept }),
-            Way::Simplified => Mode::Simplified(Simplified { queues }),
-            Way::Dedicated => Mode::Dedicated(Dedicated {
+            RoutingChoice::ToQueue => Mode::ToQueue(ToQueue { queues, priority, accept }),
+            RoutingChoice::Simplified => Mode::Simplified(Simplified { queues }),
+            RoutingChoice::Dedicated => Mode::Dedicated(Dedicated {
                 agent: agent.ok_or_else(|| missing("a dedicated touchpoint needs --agent agent_1_1"))?,
                 accept,
                 fallback_after_ms: if queues.is_empty() { 0 } else { fallback_after },

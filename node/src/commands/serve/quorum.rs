@@ -29,8 +29,8 @@ pub(super) fn watch(engine: Engine, unreached: Unreached) -> watch::Receiver<boo
                 let silent = silent(&engine, &state).await;
                 for said in lost.look(Instant::now(), &state, &silent) {
                     match said {
-                        Said::Lost(what) => tracing::warn!("{what}"),
-                        Said::Back => tracing::info!("every group has its quorum again"),
+                        QuorumNotice::Lost(what) => tracing::warn!("{what}"),
+                        QuorumNotice::Back => tracing::info!("every group has its quorum again"),
                     }
                 }
                 let groups = lost.silent_for(STREAMS_GRACE, Instant::now());
@@ -49,16 +49,16 @@ pub(super) fn watch(engine: Engine, unreached: Unreached) -> watch::Receiver<boo
 }
 
 /// What decides whether a group answers: who leads it, and who votes. Groups that are alike in it have the same fate.
-type Fate = (Option<NodeId>, Vec<NodeId>);
+type LeaderAndVoters = (Option<NodeId>, Vec<NodeId>);
 
-fn fate(shard: &ShardState) -> Fate {
+fn fate(shard: &ShardState) -> LeaderAndVoters {
     let voters = shard.replicas.iter().filter(|replica| replica.voter).map(|replica| replica.node);
     (shard.leader, voters.collect())
 }
 
 /// Groups that do not answer. Only those are asked of which this node has reason to doubt it, and of those alike only one.
 async fn silent(engine: &Engine, state: &ClusterState) -> BTreeSet<GroupId> {
-    let mut alike: BTreeMap<Fate, Vec<GroupId>> = BTreeMap::new();
+    let mut alike: BTreeMap<LeaderAndVoters, Vec<GroupId>> = BTreeMap::new();
     for shard in state.shards.iter().filter(|shard| doubtful(state, shard)) {
         alike.entry(fate(shard)).or_default().push(shard.group);
     }
@@ -83,7 +83,7 @@ fn doubtful(state: &ClusterState, shard: &ShardState) -> bool {
 
 /// What is to be logged.
 #[derive(Debug, PartialEq, Eq)]
-enum Said {
+enum QuorumNotice {
     /// Groups have lost their quorum; with what to do.
     Lost(String),
     /// All are back.
@@ -111,7 +111,7 @@ impl Lost {
     }
 
     /// Takes note of which groups are silent now. All that are silent are said at once, when the first has been so for too long.
-    fn look(&mut self, now: Instant, state: &ClusterState, silent: &BTreeSet<GroupId>) -> Vec<Said> {
+    fn look(&mut self, now: Instant, state: &ClusterState, silent: &BTreeSet<GroupId>) -> Vec<QuorumNotice> {
         self.since.retain(|group, _| silent.contains(group));
         for group in silent {
             self.since.entry(*group).or_insert(now);
@@ -122,11 +122,11 @@ impl Lost {
         let fresh = silent.iter().any(|group| over(group) && !self.said.contains(group));
         if fresh {
             self.said.extend(silent);
-            return vec![Said::Lost(what_to_do(state, silent))];
+            return vec![QuorumNotice::Lost(what_to_do(state, silent))];
         }
         if silent.is_empty() && !self.said.is_empty() {
             self.said.clear();
-            return vec![Said::Back];
+            return vec![QuorumNotice::Back];
         }
         Vec::new()
     }
@@ -230,14 +230,14 @@ mod tests {
         );
         assert_eq!(lost.look(begun + GRACE, &state, &silent), []);
         let said = lost.look(begun + GRACE * 2, &state, &silent);
-        let [Said::Lost(what)] = &said[..] else { panic!("{said:?}") };
+        let [QuorumNotice::Lost(what)] = &said[..] else { panic!("{said:?}") };
         assert!(
             what.contains("shards 2 cannot") && what.contains("node_4 (10.0.0.4:7400) and node_5"),
             "{what}"
         );
         assert!(lost.serves, "the other shard is there");
         assert_eq!(lost.look(begun + GRACE * 3, &state, &silent), [], "it was said");
-        assert_eq!(lost.look(begun + GRACE * 4, &state, &BTreeSet::new()), [Said::Back]);
+        assert_eq!(lost.look(begun + GRACE * 4, &state, &BTreeSet::new()), [QuorumNotice::Back]);
         assert_eq!(lost.look(begun + GRACE * 5, &state, &BTreeSet::new()), []);
     }
 

@@ -18,7 +18,7 @@ const REQUEST_BYTES_MAX: usize = 64 << 10;
 
 impl Security {
     /// Guards a node that has no cluster yet, and so answers nothing but the nodes' calls.
-    pub(crate) fn guard_meeting(&self, routes: Routes) -> Routes {
+    pub(crate) fn guard_discovery(&self, routes: Routes) -> Routes {
         let pass = |State(security): State<Self>,
                     Extension(peer): Extension<Peer>,
                     request: Request,

@@ -7,7 +7,7 @@ use crate::convert::event::ending_name;
 use crate::problem::Problem;
 use ::routing::event::Ending;
 use ::routing::{ConversationId, Event, EventKind, Sequence};
-use actors::{Engine, Shares};
+use actors::{DomainQuotas, Engine};
 use futures::future::BoxFuture;
 use jiff::Timestamp;
 use std::sync::Arc;
@@ -21,12 +21,12 @@ const SEARCH_TIME_MAX: Duration = Duration::from_secs(1);
 #[derive(Clone)]
 pub(super) struct Forgotten {
     engine: Engine,
-    searches: Arc<Shares>,
+    searches: Arc<DomainQuotas>,
 }
 
 impl Forgotten {
     pub(super) fn new(engine: Engine) -> Self {
-        Self { engine, searches: Shares::new(SEARCHES_MAX) }
+        Self { engine, searches: DomainQuotas::new(SEARCHES_MAX) }
     }
 
     /// Adds the conversation's end to an `UNKNOWN_CONVERSATION`. The problem is unchanged if it has another reason, if

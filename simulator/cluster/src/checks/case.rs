@@ -1,6 +1,6 @@
 //! One domain before the judge.
 
-use super::domain_history::Tale;
+use super::domain_history::DomainHistory;
 use crate::report::Broken;
 use routing::{AgentId, ConversationId, OfferId};
 use simulator::checker::model::{Event, Kind};
@@ -36,18 +36,18 @@ impl Who {
 
 /// One domain, and what is broken in it.
 pub(super) struct Case<'a> {
-    pub(super) tale: &'a Tale,
+    pub(super) domain_history: &'a DomainHistory,
     pub(super) found: Vec<Broken>,
 }
 
 impl<'a> Case<'a> {
-    pub(super) fn new(tale: &'a Tale) -> Self {
-        Self { tale, found: Vec::new() }
+    pub(super) fn new(domain_history: &'a DomainHistory) -> Self {
+        Self { domain_history, found: Vec::new() }
     }
 
     /// The first event of the record with at least this sequence.
     pub(super) fn place(&self, sequence: u64) -> usize {
-        self.tale.events.partition_point(|event| event.sequence < sequence)
+        self.domain_history.events.partition_point(|event| event.sequence < sequence)
     }
 
     /// Notes a broken promise. `sequence`: what happened up to it matters; 0: everything.
@@ -56,18 +56,23 @@ impl<'a> Case<'a> {
             return;
         }
         let end = match sequence {
-            0 => self.tale.events.len(),
-            _ => (self.place(sequence + 1) + TRAIL_MAX / 2).min(self.tale.events.len()),
+            0 => self.domain_history.events.len(),
+            _ => (self.place(sequence + 1) + TRAIL_MAX / 2).min(self.domain_history.events.len()),
         };
         let concerned = |event: &&Event| who.iter().any(|who| who.is_in(&event.kind));
-        let mut before: Vec<String> =
-            self.tale.events[..end].iter().rev().filter(concerned).take(TRAIL_MAX).map(line).collect();
+        let mut before: Vec<String> = self.domain_history.events[..end]
+            .iter()
+            .rev()
+            .filter(concerned)
+            .take(TRAIL_MAX)
+            .map(line)
+            .collect();
         before.reverse();
         let at_ms = match (at_ms, sequence) {
-            (0, 1..) => self.tale.seen_ms.get(self.place(sequence)).copied().unwrap_or(0),
+            (0, 1..) => self.domain_history.seen_ms.get(self.place(sequence)).copied().unwrap_or(0),
             _ => at_ms,
         };
-        let seen = format!("{}: {seen}", self.tale.domain);
+        let seen = format!("{}: {seen}", self.domain_history.domain);
         self.found.push(Broken { promise: promise.to_owned(), at_ms, seen, before });
     }
 }

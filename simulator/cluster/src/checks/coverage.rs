@@ -1,7 +1,7 @@
 //! Situations that a swarm must have been in, as the record tells them: rare moments at which a mistake
 //! would show.
 
-use super::domain_history::Tale;
+use super::domain_history::DomainHistory;
 use simulator::checker::model::{Kind, Why};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -19,11 +19,11 @@ pub(super) struct Situations {
 }
 
 impl Situations {
-    pub(super) fn of(tale: &Tale) -> Self {
+    pub(super) fn of(domain_history: &DomainHistory) -> Self {
         let mut all = Self::default();
         let (mut lost, mut missed, mut offered) = (BTreeSet::new(), BTreeSet::new(), BTreeSet::new());
         let (mut owners, mut consulted) = (BTreeMap::new(), BTreeSet::new());
-        for event in &tale.events {
+        for event in &domain_history.events {
             if let Kind::Assigned { offer: Some(offer), .. } = &event.kind {
                 all.consults_completed += u64::from(consulted.remove(offer));
             }

@@ -4,7 +4,7 @@ use routing::{AgentId, ConversationId, OfferId};
 
 /// An offer as a desk is shown it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct Shown {
+pub struct ShownOffer {
     /// Which.
     pub offer: OfferId,
     /// Of which conversation.
@@ -23,7 +23,7 @@ pub struct Shown {
 
 /// An agent as a read or a welcome shows it.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct AgentSeen {
+pub struct AgentSnapshot {
     /// Who.
     pub agent: AgentId,
     /// Version.
@@ -42,11 +42,11 @@ pub struct AgentSeen {
 
 /// What a desk was told.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum Said {
+pub enum NoticeKind {
     /// Everything, at this cursor.
-    Welcome(Box<AgentSeen>, Vec<Shown>),
+    Welcome(Box<AgentSnapshot>, Vec<ShownOffer>),
     /// An offer.
-    Offered(Shown),
+    Offered(ShownOffer),
     /// An offer is over; accepted or not.
     OfferEnded(OfferId, bool),
     /// A conversation is this desk's.
@@ -67,7 +67,7 @@ pub enum Said {
 
 /// One message of a desk's stream.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Sight {
+pub struct DeskNotice {
     /// Whose desk.
     pub agent: AgentId,
     /// The desk's epoch.
@@ -81,5 +81,5 @@ pub struct Sight {
     /// The domain's event sequence up to which the desk has been told.
     pub cursor: u64,
     /// What it said.
-    pub said: Said,
+    pub said: NoticeKind,
 }

@@ -1,7 +1,7 @@
 //! Everything that was seen of one domain.
 
 use super::call::{Asked, Call, Outcome};
-use super::desk_notices::Sight;
+use super::desk_notices::DeskNotice;
 use super::read::{Audit, Read, Stage};
 use proto::v1;
 use routing::{Channel, ConversationId, DomainId, OfferId, QueueId};
@@ -16,7 +16,7 @@ const AHEAD_MAX: usize = 100_000;
 
 /// Everything that was seen of one domain.
 #[derive(Debug)]
-pub struct Tale {
+pub struct DomainHistory {
     /// Which.
     pub domain: DomainId,
     /// Whether it is meant to be quarantined.
@@ -32,7 +32,7 @@ pub struct Tale {
     /// Attempts in the order of their return.
     pub calls: Vec<Call>,
     /// Messages to desks, per stream in order.
-    pub sights: Vec<Sight>,
+    pub desk_notices: Vec<DeskNotice>,
     /// Reads of single conversations, in the order of their return.
     pub reads: Vec<Read>,
     /// The last picture of all.
@@ -55,7 +55,7 @@ pub struct Tale {
 
 /// What an event was to the record.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum Entered {
+pub enum InsertOutcome {
     /// New; true when work moved on by it.
     New(bool),
     /// Seen before, the same.
@@ -64,7 +64,7 @@ pub enum Entered {
     Wrong(String),
 }
 
-impl Tale {
+impl DomainHistory {
     /// Nothing seen yet.
     #[must_use]
     pub fn new(domain: DomainId, poisoned: bool) -> Self {
@@ -76,7 +76,7 @@ impl Tale {
             seen_ms: Vec::new(),
             holes: 0,
             calls: Vec::new(),
-            sights: Vec::new(),
+            desk_notices: Vec::new(),
             reads: Vec::new(),
             audit: None,
             quarantined: false,
@@ -131,14 +131,14 @@ impl Tale {
     }
 
     /// Takes an event of any watcher at any node.
-    pub fn event(&mut self, event: &v1::Event, now_ms: u64) -> Entered {
+    pub fn event(&mut self, event: &v1::Event, now_ms: u64) -> InsertOutcome {
         let content = content(event);
         if let Some(known) = self.contents.get(&event.sequence) {
             if *known == content {
-                return Entered::Again;
+                return InsertOutcome::Again;
             }
             let first = self.events.iter().find(|first| first.sequence == event.sequence);
-            return Entered::Wrong(format!(
+            return InsertOutcome::Wrong(format!(
                 "sequence {} was {first:?}, and is now shown as {} of version {} in entry {}: {}",
                 event.sequence, event.r#type, event.version, event.index, event.json
             ));
@@ -148,19 +148,19 @@ impl Tale {
             if self.ahead.len() < AHEAD_MAX {
                 self.ahead.insert(event.sequence, event.clone());
             }
-            return Entered::New(false);
+            return InsertOutcome::New(false);
         }
         let mut moved = match self.enter(event, now_ms) {
             Ok(moved) => moved,
-            Err(what) => return Entered::Wrong(what),
+            Err(what) => return InsertOutcome::Wrong(what),
         };
         while let Some(event) = self.ahead.remove(&self.next) {
             match self.enter(&event, now_ms) {
                 Ok(more) => moved |= more,
-                Err(what) => return Entered::Wrong(what),
+                Err(what) => return InsertOutcome::Wrong(what),
             }
         }
-        Entered::New(moved)
+        InsertOutcome::New(moved)
     }
 
     /// No node can fill the hole before this sequence any more.

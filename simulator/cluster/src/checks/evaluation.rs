@@ -3,17 +3,17 @@
 use super::call::Call;
 use super::case::Case;
 use super::coverage::Situations;
-use super::desk_notices::Said;
-use super::domain_history::Tale;
+use super::desk_notices::NoticeKind;
+use super::domain_history::DomainHistory;
 use super::{r01, r03, r04, r06, r10, r13, r16, r19, record, state};
 use crate::report::Broken;
 use simulator::checker::model::{Action, Kind, OfferEnd, Why};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Judges a domain.
-pub(super) fn tale(tale: &Tale, broken: &mut Vec<Broken>) {
-    let mut case = Case::new(tale);
-    if tale.quarantined && !tale.poisoned {
+pub(super) fn domain_history(domain_history: &DomainHistory, broken: &mut Vec<Broken>) {
+    let mut case = Case::new(domain_history);
+    if domain_history.quarantined && !domain_history.poisoned {
         let seen = "is in quarantine, although nobody made it panic".to_owned();
         case.broken("R-20", 0, 0, seen, &[]);
     }
@@ -23,7 +23,7 @@ pub(super) fn tale(tale: &Tale, broken: &mut Vec<Broken>) {
     r06::check(&mut case);
     r10::check(&mut case);
     r13::check(&mut case);
-    for (first, again) in r16::differing(&tale.calls) {
+    for (first, again) in r16::differing(&domain_history.calls) {
         case.broken("R-16", again.returned_us / 1_000, 0, r16::describe(first, again), &[]);
     }
     r19::check(&mut case);
@@ -56,14 +56,14 @@ fn rule(action: &Action) -> &'static str {
 }
 
 /// What the record and the streams say of how much happened.
-pub(super) fn counts<'a>(tales: impl Iterator<Item = &'a Tale>, counts: &mut BTreeMap<String, u64>) {
+pub(super) fn counts<'a>(tales: impl Iterator<Item = &'a DomainHistory>, counts: &mut BTreeMap<String, u64>) {
     let mut add = |name: &str, by: u64| *counts.entry(name.to_owned()).or_insert(0) += by;
-    for tale in tales {
+    for domain_history in tales {
         add("domains", 1);
-        add("quarantines", u64::from(tale.quarantined));
-        add("audits", u64::from(tale.audit.is_some()));
-        add("watch.holes", tale.holes);
-        for event in &tale.events {
+        add("quarantines", u64::from(domain_history.quarantined));
+        add("audits", u64::from(domain_history.audit.is_some()));
+        add("watch.holes", domain_history.holes);
+        for event in &domain_history.events {
             let name = match &event.kind {
                 Kind::Arrived { .. } => "conversations",
                 Kind::Offered { .. } => "offers",
@@ -128,25 +128,25 @@ pub(super) fn counts<'a>(tales: impl Iterator<Item = &'a Tale>, counts: &mut BTr
             add(name, 1);
         }
         let Situations { returns_with_work, offers_reprioritised, breaks_of_its_own, consults_completed } =
-            Situations::of(tale);
+            Situations::of(domain_history);
         add("returns_with_work", returns_with_work);
         add("offers_reprioritised", offers_reprioritised);
         add("breaks_of_its_own", breaks_of_its_own);
         add("consult_completed", consults_completed);
         let mut shown = BTreeSet::new();
-        for sight in &tale.sights {
-            match &sight.said {
-                Said::Welcome(_, offers) => {
+        for desk_notice in &domain_history.desk_notices {
+            match &desk_notice.said {
+                NoticeKind::Welcome(_, offers) => {
                     let again = offers.iter().filter(|offer| !shown.insert(offer.offer)).count();
                     add("redeliveries", again as u64);
                 }
-                Said::Offered(offer) => add("redeliveries", u64::from(!shown.insert(offer.offer))),
-                Said::SessionEnded(reason) => add(&format!("session_ended.{reason}"), 1),
+                NoticeKind::Offered(offer) => add("redeliveries", u64::from(!shown.insert(offer.offer))),
+                NoticeKind::SessionEnded(reason) => add(&format!("session_ended.{reason}"), 1),
                 _ => {}
             }
         }
         let mut requests = BTreeSet::new();
-        let again = tale.calls.iter().filter(|call| !requests.insert(call.request)).count();
+        let again = domain_history.calls.iter().filter(|call| !requests.insert(call.request)).count();
         add("requests_sent_again", again as u64);
     }
 }

@@ -1,7 +1,7 @@
 //! A domain's state as its events alone tell it.
 
-use super::desk_notices::AgentSeen;
-use super::read::{ConversationSeen, Stage};
+use super::desk_notices::AgentSnapshot;
+use super::read::{ConversationSnapshot, Stage};
 use routing::{AgentId, ConversationId, OfferId};
 use simulator::checker::model::{Event, Kind, Place};
 use std::collections::{BTreeMap, BTreeSet};
@@ -49,12 +49,12 @@ pub(super) struct Agent {
 
 /// Everybody.
 #[derive(Debug, Default)]
-pub(super) struct Picture {
+pub(super) struct EventState {
     pub(super) conversations: BTreeMap<ConversationId, Conversation>,
     pub(super) agents: BTreeMap<AgentId, Agent>,
 }
 
-impl Picture {
+impl EventState {
     /// Takes the next event in.
     pub(super) fn apply(&mut self, event: &Event) {
         if let Some(id) = event.kind.conversation() {
@@ -163,7 +163,7 @@ impl Picture {
     }
 
     /// How an agent as seen differs from the record, if it does.
-    pub(super) fn differs_agent(&self, seen: &AgentSeen) -> Option<String> {
+    pub(super) fn differs_agent(&self, seen: &AgentSnapshot) -> Option<String> {
         let Some(known) = self.agents.get(&seen.agent) else {
             return Some(format!("{} is shown, the record has no such agent", seen.agent));
         };
@@ -202,7 +202,7 @@ impl Picture {
     }
 
     /// How a conversation as seen differs from the record, if it does.
-    pub(super) fn differs_conversation(&self, seen: &ConversationSeen) -> Option<String> {
+    pub(super) fn differs_conversation(&self, seen: &ConversationSnapshot) -> Option<String> {
         let Some(known) = self.conversations.get(&seen.id) else {
             return Some(format!("{} is shown, the record has no such conversation", seen.id));
         };

@@ -1,8 +1,8 @@
 //! What clients did and saw.
 
 use super::call::{Asked, Call, Outcome};
-use super::desk_notices::{Said, Sight};
-use super::domain_history::{Entered, Tale};
+use super::desk_notices::{DeskNotice, NoticeKind};
+use super::domain_history::{DomainHistory, InsertOutcome};
 use super::evaluation;
 use super::read::{Audit, Read, Stage};
 use crate::determinism::elapsed;
@@ -23,14 +23,14 @@ const FOUND_MAX: usize = 50;
 /// Everything clients did and saw, in the order of simulated time.
 #[derive(Debug, Default)]
 pub struct History {
-    book: Mutex<Book>,
+    book: Mutex<Records>,
     /// The account that most domains belong to, once somebody has made it.
     pub account: OnceCell<String>,
 }
 
 #[derive(Debug, Default)]
-struct Book {
-    tales: BTreeMap<DomainId, Tale>,
+struct Records {
+    tales: BTreeMap<DomainId, DomainHistory>,
     /// Calls before the domain had an id.
     calls: Vec<Call>,
     counts: BTreeMap<(&'static str, &'static str), u64>,
@@ -99,7 +99,7 @@ pub(crate) fn now_us() -> u64 {
 }
 
 impl History {
-    fn book(&self) -> MutexGuard<'_, Book> {
+    fn book(&self) -> MutexGuard<'_, Records> {
         self.book.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
@@ -139,13 +139,13 @@ impl History {
 
     /// A domain has an id.
     pub fn domain(&self, domain: DomainId, poisoned: bool) {
-        self.book().tales.entry(domain).or_insert_with(|| Tale::new(domain, poisoned));
+        self.book().tales.entry(domain).or_insert_with(|| DomainHistory::new(domain, poisoned));
     }
 
     /// A domain is set up.
     pub fn facts(&self, facts: Facts) {
-        if let Some(tale) = self.book().tales.get_mut(&facts.domain) {
-            tale.facts = Some(facts);
+        if let Some(domain_history) = self.book().tales.get_mut(&facts.domain) {
+            domain_history.facts = Some(facts);
         }
     }
 
@@ -185,8 +185,8 @@ impl History {
 
     /// An attempt is sent.
     pub fn sent(&self, domain: DomainId, asked: &Asked) {
-        if let Some(tale) = self.book().tales.get_mut(&domain) {
-            tale.sent(asked);
+        if let Some(domain_history) = self.book().tales.get_mut(&domain) {
+            domain_history.sent(asked);
         }
     }
 
@@ -209,7 +209,7 @@ impl History {
         book.digest.add(&request);
         book.digest.add(&[call.node.0, call.sent_us, call.returned_us, answered]);
         match call.domain.and_then(|domain| book.tales.get_mut(&domain)) {
-            Some(tale) => tale.call(call),
+            Some(domain_history) => domain_history.call(call),
             None => {
                 // Setting up goes on.
                 book.progress += u64::from(matches!(call.outcome, Outcome::Done(_)));
@@ -219,25 +219,31 @@ impl History {
     }
 
     /// Writes down what a desk was told.
-    pub fn sight(&self, sight: Sight) {
-        tracing::trace!(?sight, "sight");
+    pub fn desk_notice(&self, desk_notice: DeskNotice) {
+        tracing::trace!(?desk_notice, "sight");
         let mut book = self.book();
-        let name = match &sight.said {
-            Said::Welcome(..) => "welcome",
-            Said::Offered(_) => "offered",
-            Said::OfferEnded(..) => "offer_ended",
-            Said::Assigned(_) => "assigned",
-            Said::Wrapping(_) => "wrapping",
-            Said::Released(_) => "released",
-            Said::Ended(_) => "ended",
-            Said::Presence(_) => "presence",
-            Said::SessionEnded(_) => "session_ended",
-            Said::Other => "other",
+        let name = match &desk_notice.said {
+            NoticeKind::Welcome(..) => "welcome",
+            NoticeKind::Offered(_) => "offered",
+            NoticeKind::OfferEnded(..) => "offer_ended",
+            NoticeKind::Assigned(_) => "assigned",
+            NoticeKind::Wrapping(_) => "wrapping",
+            NoticeKind::Released(_) => "released",
+            NoticeKind::Ended(_) => "ended",
+            NoticeKind::Presence(_) => "presence",
+            NoticeKind::SessionEnded(_) => "session_ended",
+            NoticeKind::Other => "other",
         };
         *book.counts.entry(("desk", name)).or_insert(0) += 1;
-        book.digest.add(&[sight.agent.number, sight.epoch, sight.stream, sight.at_us, sight.cursor]);
-        if let Some(tale) = book.tales.get_mut(&sight.agent.domain) {
-            tale.sights.push(sight);
+        book.digest.add(&[
+            desk_notice.agent.number,
+            desk_notice.epoch,
+            desk_notice.stream,
+            desk_notice.at_us,
+            desk_notice.cursor,
+        ]);
+        if let Some(domain_history) = book.tales.get_mut(&desk_notice.agent.domain) {
+            domain_history.desk_notices.push(desk_notice);
         }
     }
 
@@ -245,17 +251,17 @@ impl History {
     pub fn event(&self, domain: DomainId, event: &v1::Event, from: &str) {
         let now_ms = now_ms();
         let mut book = self.book();
-        let Some(tale) = book.tales.get_mut(&domain) else { return };
-        let entered = tale.event(event, now_ms);
+        let Some(domain_history) = book.tales.get_mut(&domain) else { return };
+        let entered = domain_history.event(event, now_ms);
         match entered {
-            Entered::New(moved) => {
+            InsertOutcome::New(moved) => {
                 tracing::trace!(?event, from, "event");
                 book.digest.add(&[super::domain_history::content(event), now_ms]);
                 book.progress += u64::from(moved);
                 *book.counts.entry(("watch", "events")).or_insert(0) += 1;
             }
-            Entered::Again => *book.counts.entry(("watch", "compared")).or_insert(0) += 1,
-            Entered::Wrong(what) => {
+            InsertOutcome::Again => *book.counts.entry(("watch", "compared")).or_insert(0) += 1,
+            InsertOutcome::Wrong(what) => {
                 drop(book);
                 self.found("R-15", format!("{domain} at {from}: {what}"));
             }
@@ -264,15 +270,15 @@ impl History {
 
     /// No node can show what is before this sequence any more.
     pub fn skip_to(&self, domain: DomainId, sequence: u64) {
-        if let Some(tale) = self.book().tales.get_mut(&domain) {
-            tale.skip_to(sequence, now_ms());
+        if let Some(domain_history) = self.book().tales.get_mut(&domain) {
+            domain_history.skip_to(sequence, now_ms());
         }
     }
 
     /// Writes down a read of one conversation.
     pub fn read(&self, read: Read) {
-        if let Some(tale) = self.book().tales.get_mut(&read.seen.id.domain) {
-            tale.reads.push(read);
+        if let Some(domain_history) = self.book().tales.get_mut(&read.seen.id.domain) {
+            domain_history.reads.push(read);
         }
     }
 
@@ -280,8 +286,8 @@ impl History {
     pub fn audit(&self, domain: DomainId, audit: Audit) {
         let mut book = self.book();
         book.progress += 1;
-        if let Some(tale) = book.tales.get_mut(&domain) {
-            tale.audit = Some(audit);
+        if let Some(domain_history) = book.tales.get_mut(&domain) {
+            domain_history.audit = Some(audit);
         }
     }
 
@@ -294,27 +300,27 @@ impl History {
         }
     }
 
-    fn of<T>(&self, domain: DomainId, work: impl FnOnce(&Tale) -> T) -> Option<T> {
+    fn of<T>(&self, domain: DomainId, work: impl FnOnce(&DomainHistory) -> T) -> Option<T> {
         self.book().tales.get(&domain).map(work)
     }
 
     /// Whether a domain was seen in quarantine.
     #[must_use]
     pub fn is_quarantined(&self, domain: DomainId) -> bool {
-        self.of(domain, |tale| tale.quarantined).unwrap_or(false)
+        self.of(domain, |domain_history| domain_history.quarantined).unwrap_or(false)
     }
 
     /// Where a conversation is, as far as watchers saw.
     #[must_use]
     pub fn stage(&self, id: ConversationId) -> Option<Stage> {
-        self.of(id.domain, |tale| tale.stage(id)).flatten()
+        self.of(id.domain, |domain_history| domain_history.stage(id)).flatten()
     }
 
     /// One of a domain's live conversations, as `pick` says.
     #[must_use]
     pub fn some_live(&self, domain: DomainId, pick: u64) -> Option<(ConversationId, Stage)> {
-        self.of(domain, |tale| {
-            let live = tale.live();
+        self.of(domain, |domain_history| {
+            let live = domain_history.live();
             let place = usize::try_from(pick.checked_rem(live.len() as u64)?).ok()?;
             live.iter().nth(place).map(|(id, stage)| (*id, *stage))
         })
@@ -325,8 +331,9 @@ impl History {
     #[must_use]
     pub fn waiting_in(&self, domain: DomainId) -> Vec<ConversationId> {
         let waits = |stage: Stage| matches!(stage, Stage::Waiting | Stage::Inbox | Stage::Offered);
-        let of =
-            |tale: &Tale| tale.live().iter().filter(|(_, stage)| waits(**stage)).map(|(id, _)| *id).collect();
+        let of = |domain_history: &DomainHistory| {
+            domain_history.live().iter().filter(|(_, stage)| waits(**stage)).map(|(id, _)| *id).collect()
+        };
         self.of(domain, of).unwrap_or_default()
     }
 
@@ -339,8 +346,8 @@ impl History {
     /// One of a domain's conversations at a stage, as `pick` says.
     #[must_use]
     pub fn some_at(&self, domain: DomainId, wanted: Stage, pick: u64) -> Option<ConversationId> {
-        self.of(domain, |tale| {
-            let there = || tale.live().iter().filter(|(_, stage)| **stage == wanted);
+        self.of(domain, |domain_history| {
+            let there = || domain_history.live().iter().filter(|(_, stage)| **stage == wanted);
             let place = usize::try_from(pick.checked_rem(there().count() as u64)?).ok()?;
             there().nth(place).map(|(id, _)| *id)
         })
@@ -350,19 +357,20 @@ impl History {
     /// Queues of a domain that are paused.
     #[must_use]
     pub fn paused(&self, domain: DomainId) -> Vec<QueueId> {
-        self.of(domain, |tale| tale.paused().iter().copied().collect()).unwrap_or_default()
+        self.of(domain, |domain_history| domain_history.paused().iter().copied().collect())
+            .unwrap_or_default()
     }
 
     /// Conversations of a domain that are acknowledged or seen, and not finished.
     #[must_use]
     pub fn unfinished_of(&self, domain: DomainId) -> u64 {
-        self.of(domain, Tale::unfinished).unwrap_or(0)
+        self.of(domain, DomainHistory::unfinished).unwrap_or(0)
     }
 
     /// The last sequence up to which everything of a domain was seen.
     #[must_use]
     pub fn reached(&self, domain: DomainId) -> u64 {
-        self.of(domain, Tale::reached).unwrap_or(0)
+        self.of(domain, DomainHistory::reached).unwrap_or(0)
     }
 
     /// Acknowledged work that is not finished, as far as clients know: what the liveness phase
@@ -370,7 +378,7 @@ impl History {
     #[must_use]
     pub fn unfinished(&self) -> u64 {
         let book = self.book();
-        book.tales.values().map(Tale::unfinished).sum::<u64>() + book.open.values().sum::<u64>()
+        book.tales.values().map(DomainHistory::unfinished).sum::<u64>() + book.open.values().sum::<u64>()
     }
 
     /// What is not finished, for people.
@@ -380,11 +388,18 @@ impl History {
         let book = self.book();
         let mut parts: Vec<String> =
             book.open.iter().map(|(name, count)| format!("{count} × {name}")).collect();
-        for tale in book.tales.values().filter(|tale| tale.unfinished() > 0) {
-            let live = tale.live().iter().take(SHOWN_MAX).map(|(id, stage)| format!("{id} {stage:?}"));
-            let awaited = tale.awaited().iter().take(SHOWN_MAX).map(|id| format!("{id} not in the record"));
+        for domain_history in book.tales.values().filter(|domain_history| domain_history.unfinished() > 0) {
+            let live =
+                domain_history.live().iter().take(SHOWN_MAX).map(|(id, stage)| format!("{id} {stage:?}"));
+            let awaited =
+                domain_history.awaited().iter().take(SHOWN_MAX).map(|id| format!("{id} not in the record"));
             let shown: Vec<String> = live.chain(awaited).collect();
-            parts.push(format!("{}: {} ({})", tale.domain, tale.unfinished(), shown.join(", ")));
+            parts.push(format!(
+                "{}: {} ({})",
+                domain_history.domain,
+                domain_history.unfinished(),
+                shown.join(", ")
+            ));
         }
         parts.join("; ")
     }
@@ -402,8 +417,8 @@ impl History {
         let book = self.book();
         let mut broken = book.found.clone();
         evaluation::unplaced(&book.calls, &mut broken);
-        for tale in book.tales.values() {
-            evaluation::tale(tale, &mut broken);
+        for domain_history in book.tales.values() {
+            evaluation::domain_history(domain_history, &mut broken);
         }
         broken
     }

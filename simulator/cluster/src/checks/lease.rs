@@ -13,7 +13,7 @@ const SHORTER_MAX: u32 = 3;
 
 /// An entry that a replica came to.
 #[derive(Debug, Clone, Copy)]
-pub(super) struct Seen<'a> {
+pub(super) struct AppliedEntry<'a> {
     pub(super) shard: ShardId,
     pub(super) term: u64,
     pub(super) position: Position,
@@ -43,8 +43,8 @@ impl Leases {
 
     /// A replica came to an entry: what is wrong about a lease that was lost by it. The first replica is the
     /// leader, or comes later; one that starts comes to entries of long ago.
-    pub(super) fn see(&mut self, seen: Seen<'_>, now: Duration) -> Option<String> {
-        let Seen { shard, term, position, domain, command, outcome } = seen;
+    pub(super) fn see(&mut self, seen: AppliedEntry<'_>, now: Duration) -> Option<String> {
+        let AppliedEntry { shard, term, position, domain, command, outcome } = seen;
         let began = self.term(shard, term, now);
         if outcome.is_err() {
             return None;
@@ -110,7 +110,7 @@ mod tests {
         outcome: &Outcome,
     ) -> bool {
         let position = Position { index, ordinal: 0 };
-        leases.see(Seen { shard: S, term, position, domain: D, command, outcome }, at(now)).is_some()
+        leases.see(AppliedEntry { shard: S, term, position, domain: D, command, outcome }, at(now)).is_some()
     }
 
     #[test]

@@ -27,9 +27,9 @@ mod stores;
 mod tests;
 
 pub use call::{Answer, Asked, Call, Outcome, Seat};
-pub use desk_notices::{AgentSeen, Said, Shown, Sight};
-pub use domain_history::{Entered, Tale};
+pub use desk_notices::{AgentSnapshot, DeskNotice, NoticeKind, ShownOffer};
+pub use domain_history::{DomainHistory, InsertOutcome};
 pub use history::{History, Opened};
 pub(crate) use history::{now_ms, now_us};
-pub use read::{Audit, ConversationSeen, Read, Stage};
-pub use replicas::Inside;
+pub use read::{Audit, ConversationSnapshot, Read, Stage};
+pub use replicas::ReplicaChecks;

@@ -5,7 +5,7 @@
 //! which nothing can have been missed.
 
 use super::case::{Case, Who};
-use super::desk_notices::{Said, Shown, Sight};
+use super::desk_notices::{DeskNotice, NoticeKind, ShownOffer};
 use routing::{AgentId, ConversationId, OfferId};
 use std::collections::BTreeMap;
 
@@ -22,29 +22,33 @@ pub(super) fn check(case: &mut Case) {
     let mut present: BTreeMap<(u64, ConversationId), Owned> = BTreeMap::new();
     let mut cursors: BTreeMap<u64, u64> = BTreeMap::new();
     let mut shown: BTreeMap<OfferId, AgentId> = BTreeMap::new();
-    for sight in &case.tale.sights {
-        let last = cursors.insert(sight.stream, sight.cursor).unwrap_or(sight.cursor);
+    for desk_notice in &case.domain_history.desk_notices {
+        let last = cursors.insert(desk_notice.stream, desk_notice.cursor).unwrap_or(desk_notice.cursor);
         let mut over = |present: &mut BTreeMap<_, Owned>, id: ConversationId, to: u64| {
-            if let Some(one) = present.remove(&(sight.stream, id)) {
+            if let Some(one) = present.remove(&(desk_notice.stream, id)) {
                 owned.entry(id).or_default().push(Owned { to, ..one });
             }
         };
-        match &sight.said {
-            Said::Welcome(agent, offers) => {
-                let held: Vec<ConversationId> = of_stream(&present, sight.stream);
+        match &desk_notice.said {
+            NoticeKind::Welcome(agent, offers) => {
+                let held: Vec<ConversationId> = of_stream(&present, desk_notice.stream);
                 for id in held {
                     over(&mut present, id, last);
                 }
                 for (id, _) in &agent.holdings {
-                    present.insert((sight.stream, *id), begins(sight));
+                    present.insert((desk_notice.stream, *id), begins(desk_notice));
                 }
-                offers.iter().for_each(|offer| see(case.tale.domain, offer, &mut shown, &mut case.found));
+                offers
+                    .iter()
+                    .for_each(|offer| see(case.domain_history.domain, offer, &mut shown, &mut case.found));
             }
-            Said::Assigned(id) => {
-                present.entry((sight.stream, *id)).or_insert_with(|| begins(sight));
+            NoticeKind::Assigned(id) => {
+                present.entry((desk_notice.stream, *id)).or_insert_with(|| begins(desk_notice));
             }
-            Said::Released(id) | Said::Ended(id) => over(&mut present, *id, sight.cursor.saturating_sub(1)),
-            Said::Offered(offer) => see(case.tale.domain, offer, &mut shown, &mut case.found),
+            NoticeKind::Released(id) | NoticeKind::Ended(id) => {
+                over(&mut present, *id, desk_notice.cursor.saturating_sub(1))
+            }
+            NoticeKind::Offered(offer) => see(case.domain_history.domain, offer, &mut shown, &mut case.found),
             _ => {}
         }
     }
@@ -68,8 +72,8 @@ pub(super) fn check(case: &mut Case) {
     }
 }
 
-fn begins(sight: &Sight) -> Owned {
-    Owned { agent: sight.agent, from: sight.cursor, to: sight.cursor }
+fn begins(desk_notice: &DeskNotice) -> Owned {
+    Owned { agent: desk_notice.agent, from: desk_notice.cursor, to: desk_notice.cursor }
 }
 
 fn of_stream(present: &BTreeMap<(u64, ConversationId), Owned>, stream: u64) -> Vec<ConversationId> {
@@ -79,7 +83,7 @@ fn of_stream(present: &BTreeMap<(u64, ConversationId), Owned>, stream: u64) -> V
 
 fn see(
     domain: routing::DomainId,
-    offer: &Shown,
+    offer: &ShownOffer,
     shown: &mut BTreeMap<OfferId, AgentId>,
     found: &mut Vec<crate::report::Broken>,
 ) {

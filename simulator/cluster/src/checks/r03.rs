@@ -46,12 +46,12 @@ struct Index {
 impl Index {
     fn of(case: &Case) -> Self {
         let mut index = Self::default();
-        let begun = case.tale.events.iter().filter_map(|event| match &event.kind {
+        let begun = case.domain_history.events.iter().filter_map(|event| match &event.kind {
             Kind::EnquiryStarted { enquiry, .. } => Some(*enquiry),
             _ => None,
         });
         let enquiries: BTreeSet<ConversationId> = begun.collect();
-        for event in &case.tale.events {
+        for event in &case.domain_history.events {
             let at = event.sequence;
             match &event.kind {
                 Kind::Ended { conversation, .. } => {
@@ -136,11 +136,11 @@ fn last<T: Copy>(values: Option<&Vec<(u64, T)>>, by: u64) -> Option<T> {
 }
 
 pub(super) fn check(case: &mut Case) {
-    if case.tale.holes > 0 {
+    if case.domain_history.holes > 0 {
         return;
     }
     let index = Index::of(case);
-    for call in &case.tale.calls {
+    for call in &case.domain_history.calls {
         if let Outcome::Done(answer) = &call.outcome
             && let Some((what, who)) = missing(&index, call, answer.sequence)
         {
@@ -163,7 +163,7 @@ pub(super) fn check(case: &mut Case) {
 /// misses: they came back, or left, by their own or a supervisor's wish.
 fn returned(case: &mut Case) {
     let mut last: BTreeMap<AgentId, (u64, Why)> = BTreeMap::new();
-    for event in &case.tale.events {
+    for event in &case.domain_history.events {
         let Kind::Presence { agent, available, why } = &event.kind else { continue };
         let before = last.insert(*agent, (event.sequence, *why));
         if *available && *why == Why::Itself && before.is_none_or(|(_, why)| why != Why::Missed) {
@@ -177,14 +177,15 @@ fn returned(case: &mut Case) {
 
 /// Reads that show another priority than the record had given by the version that they show.
 fn priorities(case: &mut Case, index: &Index) {
-    let tale = case.tale;
-    let versions: BTreeMap<(ConversationId, u64), u64> = tale
+    let domain_history = case.domain_history;
+    let versions: BTreeMap<(ConversationId, u64), u64> = domain_history
         .events
         .iter()
         .filter_map(|event| Some(((event.kind.conversation()?, event.version), event.sequence)))
         .collect();
-    let read = tale.reads.iter().map(|read| (read.returned_us / 1_000, &read.seen));
-    let last_of_all = tale.audit.iter().flat_map(|audit| &audit.conversations).map(|seen| (0, seen));
+    let read = domain_history.reads.iter().map(|read| (read.returned_us / 1_000, &read.seen));
+    let last_of_all =
+        domain_history.audit.iter().flat_map(|audit| &audit.conversations).map(|seen| (0, seen));
     for (at_ms, seen) in read.chain(last_of_all) {
         let Some(at) = versions.get(&(seen.id, seen.version)).copied() else { continue };
         let given = last(index.priority.get(&seen.id), at).map(|given| given.priority);
@@ -282,7 +283,7 @@ fn refused(case: &mut Case, index: &Index) {
     let mut accepts: BTreeMap<OfferId, Vec<&Call>> = BTreeMap::new();
     let mut connects: BTreeMap<OfferId, Vec<&Call>> = BTreeMap::new();
     let mut starts: BTreeMap<&str, Vec<&Call>> = BTreeMap::new();
-    for call in &case.tale.calls {
+    for call in &case.domain_history.calls {
         match &call.asked {
             Asked::Accept(_, offer) => accepts.entry(*offer).or_default().push(call),
             Asked::Connected(_, offer) => connects.entry(*offer).or_default().push(call),
@@ -293,7 +294,7 @@ fn refused(case: &mut Case, index: &Index) {
     // Of those in two steps the second one made it the agent's.
     let in_two = index.taken.iter().filter(|(offer, _)| index.connecting.contains_key(offer));
     for (offer, at) in in_two {
-        if !case.tale.is_under_way(&connection(*offer)) && never(case, connects.get(offer), *at) {
+        if !case.domain_history.is_under_way(&connection(*offer)) && never(case, connects.get(offer), *at) {
             let seen = format!("{offer} was taken, but nobody can have said that it was connected");
             case.broken("R-3", 0, *at, seen, &[Who::Offer(*offer)]);
         }
@@ -303,7 +304,7 @@ fn refused(case: &mut Case, index: &Index) {
         |offer: &OfferId| index.connecting.contains_key(offer) || index.consulting.contains_key(offer);
     let in_one = index.taken.iter().filter(|(offer, _)| !accepted_first(offer));
     for (offer, at) in in_one.chain(&index.connecting).chain(&index.consulting) {
-        if !case.tale.is_under_way(&offer.to_string()) && never(case, accepts.get(offer), *at) {
+        if !case.domain_history.is_under_way(&offer.to_string()) && never(case, accepts.get(offer), *at) {
             let seen = format!(
                 "{offer} was taken, but every accept of it until then was refused, or there was none"
             );
@@ -311,11 +312,15 @@ fn refused(case: &mut Case, index: &Index) {
         }
     }
     for (reference, at) in &index.references {
-        if !case.tale.is_under_way(reference) && never(case, starts.get(reference.as_str()), *at) {
+        if !case.domain_history.is_under_way(reference) && never(case, starts.get(reference.as_str()), *at) {
             let seen = format!(
                 "'{reference}' arrived, but every start of it until then was refused, or there was none"
             );
-            let who = match case.tale.events.get(case.place(*at)).and_then(|event| event.kind.conversation())
+            let who = match case
+                .domain_history
+                .events
+                .get(case.place(*at))
+                .and_then(|event| event.kind.conversation())
             {
                 Some(id) => vec![Who::Conversation(id)],
                 None => Vec::new(),
@@ -327,7 +332,8 @@ fn refused(case: &mut Case, index: &Index) {
 
 /// Whether none of these attempts can have done what a watcher saw at this sequence.
 fn never(case: &Case, attempts: Option<&Vec<&Call>>, at: u64) -> bool {
-    let seen_us = case.tale.seen_ms.get(case.place(at)).map_or(u64::MAX, |seen_ms| (seen_ms + 1) * 1_000);
+    let seen_us =
+        case.domain_history.seen_ms.get(case.place(at)).map_or(u64::MAX, |seen_ms| (seen_ms + 1) * 1_000);
     let before = attempts.into_iter().flatten().filter(|call| call.sent_us < seen_us);
     before.into_iter().all(|call| is_undone(&call.outcome))
 }

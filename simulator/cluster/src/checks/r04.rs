@@ -2,34 +2,34 @@
 //! not while the desk knows itself unavailable.
 
 use super::case::{Case, Who};
-use super::desk_notices::{Said, Shown, Sight};
+use super::desk_notices::{DeskNotice, NoticeKind, ShownOffer};
 use std::collections::BTreeMap;
 
 pub(super) fn check(case: &mut Case) {
     // Per stream: whether the desk was told that it is available, last.
     let mut available: BTreeMap<u64, bool> = BTreeMap::new();
-    for sight in &case.tale.sights {
-        match &sight.said {
-            Said::Welcome(agent, offers) => {
-                available.insert(sight.stream, agent.available);
+    for desk_notice in &case.domain_history.desk_notices {
+        match &desk_notice.said {
+            NoticeKind::Welcome(agent, offers) => {
+                available.insert(desk_notice.stream, agent.available);
                 for offer in offers {
-                    shown(case, sight, offer, agent.available);
+                    shown(case, desk_notice, offer, agent.available);
                 }
             }
-            Said::Presence(now) => {
-                available.insert(sight.stream, *now);
+            NoticeKind::Presence(now) => {
+                available.insert(desk_notice.stream, *now);
             }
-            Said::Offered(offer) => {
-                let now = available.get(&sight.stream).copied().unwrap_or(true);
-                shown(case, sight, offer, now);
+            NoticeKind::Offered(offer) => {
+                let now = available.get(&desk_notice.stream).copied().unwrap_or(true);
+                shown(case, desk_notice, offer, now);
             }
             _ => {}
         }
     }
 }
 
-fn shown(case: &mut Case, sight: &Sight, offer: &Shown, available: bool) {
-    let what = if offer.agent != sight.agent {
+fn shown(case: &mut Case, desk_notice: &DeskNotice, offer: &ShownOffer, available: bool) {
+    let what = if offer.agent != desk_notice.agent {
         format!("is made to {}", offer.agent)
     } else if offer.deadline_us <= offer.made_at_us {
         format!("has deadline {} and was made at {}", offer.deadline_us, offer.made_at_us)
@@ -38,7 +38,7 @@ fn shown(case: &mut Case, sight: &Sight, offer: &Shown, available: bool) {
     } else {
         return;
     };
-    let seen = format!("{} at the desk of {} {what}", offer.offer, sight.agent);
-    let who = [Who::Offer(offer.offer), Who::Agent(sight.agent)];
-    case.broken("R-4", sight.at_us / 1_000, sight.cursor, seen, &who);
+    let seen = format!("{} at the desk of {} {what}", offer.offer, desk_notice.agent);
+    let who = [Who::Offer(offer.offer), Who::Agent(desk_notice.agent)];
+    case.broken("R-4", desk_notice.at_us / 1_000, desk_notice.cursor, seen, &who);
 }

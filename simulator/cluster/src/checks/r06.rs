@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 
 pub(super) fn check(case: &mut Case) {
     let mut known: BTreeMap<ConversationId, Vec<&Read>> = BTreeMap::new();
-    for read in &case.tale.reads {
+    for read in &case.domain_history.reads {
         let id = read.seen.id;
         let before = known.entry(id).or_default();
         // In the order of their return: the last that had returned when this was asked.

@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 
 pub(super) fn check(case: &mut Case) {
     let arrivals: BTreeMap<_, u64> = case
-        .tale
+        .domain_history
         .events
         .iter()
         .filter_map(|event| match &event.kind {
@@ -19,8 +19,8 @@ pub(super) fn check(case: &mut Case) {
             _ => None,
         })
         .collect();
-    let reads = case.tale.reads.iter().map(|read| &read.seen);
-    for seen in reads.chain(case.tale.audit.iter().flat_map(|audit| &audit.conversations)) {
+    let reads = case.domain_history.reads.iter().map(|read| &read.seen);
+    for seen in reads.chain(case.domain_history.audit.iter().flat_map(|audit| &audit.conversations)) {
         if let Some(arrived) = arrivals.get(&seen.id).filter(|arrived| **arrived != seen.arrived_at_us) {
             let what =
                 format!("{} is shown to have arrived at {} µs, not {arrived}", seen.id, seen.arrived_at_us);

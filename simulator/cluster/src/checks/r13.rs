@@ -7,9 +7,9 @@ use simulator::checker::model::Kind;
 use std::collections::{BTreeMap, BTreeSet};
 
 pub(super) fn check(case: &mut Case) {
-    let tale = case.tale;
+    let domain_history = case.domain_history;
     let mut ends: BTreeMap<_, u32> = BTreeMap::new();
-    for event in &tale.events {
+    for event in &domain_history.events {
         if let Kind::Ended { conversation, .. } = &event.kind {
             *ends.entry(*conversation).or_insert(0) += 1;
         }
@@ -17,10 +17,10 @@ pub(super) fn check(case: &mut Case) {
     for (id, count) in ends.iter().filter(|(_, count)| **count > 1) {
         case.broken("R-13", 0, 0, format!("{id} ends {count} times"), &[Who::Conversation(*id)]);
     }
-    if tale.audit.is_none() || tale.quarantined || tale.holes > 0 {
+    if domain_history.audit.is_none() || domain_history.quarantined || domain_history.holes > 0 {
         return;
     }
-    let acknowledged: BTreeSet<_> = tale
+    let acknowledged: BTreeSet<_> = domain_history
         .calls
         .iter()
         .filter_map(|call| match (&call.asked, &call.outcome) {

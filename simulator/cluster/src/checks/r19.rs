@@ -3,19 +3,19 @@
 
 use super::call::Outcome;
 use super::case::{Case, Who};
-use super::desk_notices::Said;
+use super::desk_notices::NoticeKind;
 use routing::{AgentId, ConversationId};
 use simulator::checker::model::Kind;
 use std::collections::BTreeMap;
 
 pub(super) fn check(case: &mut Case) {
     let mut opened: BTreeMap<_, Vec<(u64, u64, Vec<u64>)>> = BTreeMap::new();
-    for event in &case.tale.events {
+    for event in &case.domain_history.events {
         if let Kind::SessionOpened { agent, epoch, live } = &event.kind {
             opened.entry(*agent).or_default().push((event.sequence, *epoch, live.clone()));
         }
     }
-    for call in &case.tale.calls {
+    for call in &case.domain_history.calls {
         let (Some(seat), Outcome::Done(answer)) = (call.asked.seat(), &call.outcome) else { continue };
         let newer = opened.get(&seat.agent).and_then(|opened| {
             // What is in the record when the call is done was there before it.
@@ -36,7 +36,7 @@ pub(super) fn check(case: &mut Case) {
         }
     }
     one_desk_each(case);
-    if case.tale.holes == 0 {
+    if case.domain_history.holes == 0 {
         graces(case);
     }
 }
@@ -44,18 +44,26 @@ pub(super) fn check(case: &mut Case) {
 /// Sessions that were given to two desks. One that names a session which is not live gets a new one.
 fn one_desk_each(case: &mut Case) {
     let mut given: BTreeMap<(AgentId, u64), u64> = BTreeMap::new();
-    for sight in &case.tale.sights {
-        if !matches!(sight.said, Said::Welcome(..)) || sight.claimed == Some(sight.epoch) {
+    for desk_notice in &case.domain_history.desk_notices {
+        if !matches!(desk_notice.said, NoticeKind::Welcome(..))
+            || desk_notice.claimed == Some(desk_notice.epoch)
+        {
             continue;
         }
-        let first = *given.entry((sight.agent, sight.epoch)).or_insert(sight.stream);
-        if first != sight.stream {
-            let named = sight.claimed.map_or("none".to_owned(), |epoch| epoch.to_string());
+        let first = *given.entry((desk_notice.agent, desk_notice.epoch)).or_insert(desk_notice.stream);
+        if first != desk_notice.stream {
+            let named = desk_notice.claimed.map_or("none".to_owned(), |epoch| epoch.to_string());
             let seen = format!(
                 "a desk of {} that named session {named} was let into session {}, which was another's",
-                sight.agent, sight.epoch
+                desk_notice.agent, desk_notice.epoch
             );
-            case.broken("R-19", sight.at_us / 1_000, sight.cursor, seen, &[Who::Agent(sight.agent)]);
+            case.broken(
+                "R-19",
+                desk_notice.at_us / 1_000,
+                desk_notice.cursor,
+                seen,
+                &[Who::Agent(desk_notice.agent)],
+            );
         }
     }
 }
@@ -64,7 +72,7 @@ fn one_desk_each(case: &mut Case) {
 fn graces(case: &mut Case) {
     let mut back: BTreeMap<AgentId, u64> = BTreeMap::new();
     let mut owners: BTreeMap<ConversationId, AgentId> = BTreeMap::new();
-    for event in &case.tale.events {
+    for event in &case.domain_history.events {
         match &event.kind {
             Kind::SessionOpened { agent, .. } => drop(back.insert(*agent, event.sequence)),
             Kind::LeaseLost { agent } => drop(back.remove(agent)),

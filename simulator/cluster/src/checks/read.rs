@@ -1,6 +1,6 @@
 //! What reads showed.
 
-use super::desk_notices::AgentSeen;
+use super::desk_notices::AgentSnapshot;
 use routing::{AgentId, ConversationId};
 
 /// Where a conversation is.
@@ -27,7 +27,7 @@ pub enum Stage {
 
 /// A conversation as a read shows it.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct ConversationSeen {
+pub struct ConversationSnapshot {
     /// Which.
     pub id: ConversationId,
     /// Version.
@@ -52,7 +52,7 @@ pub struct Read {
     /// When it was answered.
     pub returned_us: u64,
     /// What it showed.
-    pub seen: ConversationSeen,
+    pub seen: ConversationSnapshot,
 }
 
 /// Everything of a domain read at one sequence, when the cluster was at rest.
@@ -61,7 +61,7 @@ pub struct Audit {
     /// The domain's event sequence, the same before and after.
     pub sequence: u64,
     /// All conversations that the core still knows.
-    pub conversations: Vec<ConversationSeen>,
+    pub conversations: Vec<ConversationSnapshot>,
     /// All agents.
-    pub agents: Vec<AgentSeen>,
+    pub agents: Vec<AgentSnapshot>,
 }

@@ -2,47 +2,52 @@
 
 use super::call::{Asked, Call, Outcome};
 use super::case::Case;
-use super::desk_notices::Said;
+use super::desk_notices::NoticeKind;
 use super::read::Stage;
 use simulator::checker::{check as check_history, model};
 
 /// The history checker derives who could take what from settings as they were in the beginning. Here
 /// agents, queues and weights change under way, so are the witness's, which sees the state.
-const OF_THE_WITNESS: [&str; 2] = ["R-8", "R-9"];
+const OF_THE_REPLICA_CHECKER: [&str; 2] = ["R-8", "R-9"];
 
 pub(super) fn check(case: &mut Case) {
-    let tale = case.tale;
-    let Some(facts) = tale.facts.clone().filter(|_| tale.holes == 0) else { return };
-    let live = tale.audit.as_ref().map(|audit| {
+    let domain_history = case.domain_history;
+    let Some(facts) = domain_history.facts.clone().filter(|_| domain_history.holes == 0) else { return };
+    let live = domain_history.audit.as_ref().map(|audit| {
         let live = audit.conversations.iter().filter(|seen| !matches!(seen.stage, Stage::Ended { .. }));
         live.map(|seen| seen.id).collect()
     });
-    let notices = tale
-        .sights
+    let notices = domain_history
+        .desk_notices
         .iter()
-        .filter_map(|sight| {
-            let said = match &sight.said {
-                Said::Welcome(..) => model::Said::Welcome,
-                Said::Offered(offer) => model::Said::Offered(offer.offer, offer.conversation),
-                Said::Assigned(id) => model::Said::Assigned(*id),
+        .filter_map(|desk_notice| {
+            let said = match &desk_notice.said {
+                NoticeKind::Welcome(..) => model::NoticeKind::Welcome,
+                NoticeKind::Offered(offer) => model::NoticeKind::Offered(offer.offer, offer.conversation),
+                NoticeKind::Assigned(id) => model::NoticeKind::Assigned(*id),
                 // The last word of a session is the front node's own and tells no news.
-                Said::SessionEnded(_) => return None,
-                _ => model::Said::Other,
+                NoticeKind::SessionEnded(_) => return None,
+                _ => model::NoticeKind::Other,
             };
-            Some(model::Notice { agent: sight.agent, epoch: sight.epoch, cursor: sight.cursor, said })
+            Some(model::Notice {
+                agent: desk_notice.agent,
+                epoch: desk_notice.epoch,
+                cursor: desk_notice.cursor,
+                said,
+            })
         })
         .collect();
     let history = model::History {
         facts,
-        events: tale.events.clone(),
+        events: domain_history.events.clone(),
         first_sequence: 1,
-        calls: tale.calls.iter().filter_map(call).collect(),
+        calls: domain_history.calls.iter().filter_map(call).collect(),
         notices,
         live,
     };
     for violation in check_history(&history).violations {
         let seen = format!("{} [{}]", violation.what, violation.entities.join(", "));
-        if OF_THE_WITNESS.contains(&violation.promise.id()) {
+        if OF_THE_REPLICA_CHECKER.contains(&violation.promise.id()) {
             continue;
         }
         let found = case.found.len();

@@ -7,21 +7,21 @@ use super::stores::Stores;
 use crate::determinism::elapsed;
 use crate::machine::Life;
 use crate::report::Broken;
-use actors::{Applied, EngineConfig, Probe, Spot};
+use actors::{Applied, EngineConfig, Observer, ReplicaPosition};
 use consensus::NodeId;
 use routing::{AgentId, Command, DomainId, Position, Sequence, Shard, ShardId};
-use simulator::replica_checker::{self, Options, Witness};
+use simulator::replica_checker::{self, Options, ReplicaChecker};
 use std::collections::BTreeMap;
 use std::fmt;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
 /// The witness of all replicas of all shards, with what only a cluster has.
-pub struct Inside {
+pub struct ReplicaChecks {
     state: Mutex<State>,
 }
 
 struct State {
-    witness: Witness,
+    replica_checker: ReplicaChecker,
     leases: Leases,
     silent: Silent,
     stores: Stores,
@@ -36,17 +36,17 @@ struct State {
     hash: u64,
 }
 
-impl Default for Inside {
+impl Default for ReplicaChecks {
     /// A witness that has seen nothing.
     fn default() -> Self {
         Self::with(Options::default())
     }
 }
 
-impl Inside {
+impl ReplicaChecks {
     fn with(options: Options) -> Self {
         let state = State {
-            witness: Witness::new(options),
+            replica_checker: ReplicaChecker::new(options),
             // As machines do: with the lease of a plain node.
             leases: Leases::new(EngineConfig::default().lease),
             silent: Silent::default(),
@@ -68,8 +68,8 @@ impl Inside {
 
     /// The probe of one life of a node; it is blind when that life is over.
     #[must_use]
-    pub fn probe(self: &Arc<Self>, life: Life) -> Arc<dyn Probe> {
-        Arc::new(LifeProbe { inside: Arc::clone(self), life })
+    pub fn observer(self: &Arc<Self>, life: Life) -> Arc<dyn Observer> {
+        Arc::new(ProcessObserver { replica_checks: Arc::clone(self), life })
     }
 
     /// Whether anything was broken.
@@ -87,7 +87,7 @@ impl Inside {
     /// Entries applied by the first replica to do so.
     #[must_use]
     pub fn commits(&self) -> u64 {
-        self.state().witness.figures().entries_checked
+        self.state().replica_checker.figures().entries_checked
     }
 
     /// Commands applied that were not the passing of time: moves as long as work gets done.
@@ -100,7 +100,7 @@ impl Inside {
     #[must_use]
     pub fn counts(&self) -> BTreeMap<String, u64> {
         let state = self.state();
-        let figures = serde_json::to_value(state.witness.figures()).unwrap_or_default();
+        let figures = serde_json::to_value(state.replica_checker.figures()).unwrap_or_default();
         let mut counts: BTreeMap<String, u64> = serde_json::from_value(figures).unwrap_or_default();
         counts.insert("snapshots_taken".to_owned(), state.snapshots);
         counts.insert("reads_compared".to_owned(), state.reads);
@@ -160,7 +160,7 @@ impl State {
     /// Looks at leases that a new leader takes away.
     fn lease(&mut self, seen: &Applied<'_>) {
         let entry = seen.entry;
-        let at = lease::Seen {
+        let at = lease::AppliedEntry {
             shard: seen.shard.id(),
             term: seen.term,
             position: entry.position,
@@ -180,7 +180,7 @@ impl State {
 
     /// Takes over what the witness found.
     fn collect(&mut self) {
-        let found = self.witness.broken();
+        let found = self.replica_checker.broken();
         if found.len() == self.seen {
             return;
         }
@@ -210,33 +210,33 @@ fn line_of(event: &routing::Event) -> String {
     format!("{at:.3} s  {}.{}  {:?}", event.position.index, event.position.ordinal, event.kind)
 }
 
-struct LifeProbe {
-    inside: Arc<Inside>,
+struct ProcessObserver {
+    replica_checks: Arc<ReplicaChecks>,
     life: Life,
 }
 
-impl fmt::Debug for LifeProbe {
+impl fmt::Debug for ProcessObserver {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str("LifeProbe")
     }
 }
 
-impl LifeProbe {
+impl ProcessObserver {
     /// Looks, if this life goes on.
     fn look(&self, work: impl FnOnce(&mut State)) {
         if self.life.is_present() {
-            let mut state = self.inside.state();
+            let mut state = self.replica_checks.state();
             work(&mut state);
             state.collect();
         }
     }
 }
 
-impl Probe for LifeProbe {
+impl Observer for ProcessObserver {
     fn began(&self, node: NodeId, shard: &Shard) {
         self.look(|state| {
             state.stores.began(node, shard.id());
-            state.witness.began(node.0, shard.id());
+            state.replica_checker.began(node.0, shard.id());
         });
     }
 
@@ -269,7 +269,7 @@ impl Probe for LifeProbe {
                 hash = format_args!("{:016x}", state.hash),
                 "applied"
             );
-            state.witness.applied(&replica_checker::Applied {
+            state.replica_checker.applied(&replica_checker::Applied {
                 node: seen.node.0,
                 entry: seen.entry,
                 outcome: seen.outcome,
@@ -280,26 +280,32 @@ impl Probe for LifeProbe {
         });
     }
 
-    fn undecodable(&self, spot: Spot, ordinal: u32, error: &str) {
+    fn undecodable(&self, spot: ReplicaPosition, ordinal: u32, error: &str) {
         self.look(|state| {
             let position = Position { index: spot.index, ordinal };
-            state.witness.unreadable(spot.node.0, routing::ShardId(spot.shard.0), position, false, error);
+            state.replica_checker.unreadable(
+                spot.node.0,
+                routing::ShardId(spot.shard.0),
+                position,
+                false,
+                error,
+            );
         });
     }
 
-    fn passed(&self, spot: Spot, shard: &Shard) {
+    fn passed(&self, spot: ReplicaPosition, shard: &Shard) {
         self.look(|state| {
             state.leases.term(shard.id(), spot.term, elapsed());
             state.stores.entered(spot.node, shard.id());
-            state.witness.passed(spot.node.0, shard, spot.index);
+            state.replica_checker.passed(spot.node.0, shard, spot.index);
         });
     }
 
-    fn snapshot(&self, spot: Spot, shard: &Shard) {
+    fn snapshot(&self, spot: ReplicaPosition, shard: &Shard) {
         self.look(|state| {
             state.snapshots += 1;
             state.stores.took(spot, shard.id());
-            state.witness.state(spot.node.0, shard, spot.index);
+            state.replica_checker.state(spot.node.0, shard, spot.index);
         });
     }
 
@@ -311,11 +317,11 @@ impl Probe for LifeProbe {
         });
     }
 
-    fn restored(&self, spot: Spot, shard: &Shard) {
+    fn restored(&self, spot: ReplicaPosition, shard: &Shard) {
         self.look(|state| {
             let domains = shard.domains().into_iter().map(|domain| (domain.id, domain.sequence));
             state.stores.restored(spot, shard.id(), domains);
-            state.witness.restored(spot.node.0, shard, spot.index);
+            state.replica_checker.restored(spot.node.0, shard, spot.index);
         });
     }
 }

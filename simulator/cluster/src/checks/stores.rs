@@ -1,6 +1,6 @@
 //! R-15 in a node's event store: a snapshot that a node took of itself covers no event that its store can still lose.
 
-use actors::{Applied, Spot};
+use actors::{Applied, ReplicaPosition};
 use consensus::NodeId;
 use routing::command::MovePart;
 use routing::{Command, DomainId, Sequence, ShardId, Whereabouts};
@@ -45,7 +45,7 @@ impl Stores {
     }
 
     /// A replica takes a snapshot of itself.
-    pub(super) fn took(&mut self, spot: Spot, shard: ShardId) {
+    pub(super) fn took(&mut self, spot: ReplicaPosition, shard: ShardId) {
         self.replica(spot.node, shard).took.insert(spot.index);
     }
 
@@ -53,7 +53,7 @@ impl Stores {
     /// from a leader; so does the first one of a node that has just joined.
     pub(super) fn restored(
         &mut self,
-        spot: Spot,
+        spot: ReplicaPosition,
         shard: ShardId,
         domains: impl IntoIterator<Item = (DomainId, Sequence)>,
     ) {
@@ -124,8 +124,8 @@ mod tests {
     const N: NodeId = NodeId(1);
     const S: ShardId = ShardId(1);
 
-    fn at(index: u64) -> Spot {
-        Spot { node: N, shard: S, index, term: 1 }
+    fn at(index: u64) -> ReplicaPosition {
+        ReplicaPosition { node: N, shard: S, index, term: 1 }
     }
 
     fn lacking(stores: &mut Stores) -> bool {

@@ -1,8 +1,8 @@
 //! Callbacks and resumed places, and somebody who sets how that goes and makes use of it: with draws of its own, so that
 //! all others are as without it.
 
-use super::caller::{Caller, Manner, Settled, Tries, change, timed};
-use super::domain::Realm;
+use super::caller::{Caller, RetryPolicy, Settled, Tries, change, timed};
+use super::domain::Domain;
 use super::request::{mutation, request_id};
 use crate::checks::{Asked, Stage};
 use crate::determinism::Draw;
@@ -21,42 +21,42 @@ const CALLS: f64 = 0.5;
 const EVERY: Duration = Duration::from_secs(3);
 
 /// Acts until everybody is to finish. Desks dial what was asked for by then.
-pub(super) async fn run(realm: Arc<Realm>, mut caller: Caller) {
+pub(super) async fn run(client_domain: Arc<Domain>, mut caller: Caller) {
     if !caller.draw.chance(CALLS) {
         return;
     }
     let mut tries = Tries::default();
-    while tries.another(&mut caller).await && !set(&realm, &mut caller).await {}
+    while tries.another(&mut caller).await && !set(&client_domain, &mut caller).await {}
     let mut asked = Vec::new();
     let mut comes_back = 0;
-    while caller.acts_again(&realm, EVERY).await {
+    while caller.acts_again(&client_domain, EVERY).await {
         match caller.draw.range(0, 9) {
-            0 => drop(set(&realm, &mut caller).await),
-            1..=5 => asked.extend(request(&realm, &mut caller).await),
+            0 => drop(set(&client_domain, &mut caller).await),
+            1..=5 => asked.extend(request(&client_domain, &mut caller).await),
             6 => cancel(&mut caller, &asked).await,
             _ => {
                 comes_back += 1;
-                leave_and_come_back(&realm, &mut caller, comes_back).await;
+                leave_and_come_back(&client_domain, &mut caller, comes_back).await;
             }
         }
     }
 }
 
 /// Lets the domain call back in another way; whether it does.
-async fn set(realm: &Realm, caller: &mut Caller) -> bool {
+async fn set(client_domain: &Domain, caller: &mut Caller) -> bool {
     let request = v1::SetCallbackRequest {
         mutation: None,
         supervisor: NAME.to_owned(),
-        domain: realm.domain.to_string(),
+        domain: client_domain.domain.to_string(),
         callback: settings(&mut caller.draw),
     };
     change!(caller, "set_callback", AdminClient, set_callback, request)
 }
 
 /// Somebody who waits, or whom it rings for, wants to be called back.
-async fn request(realm: &Realm, caller: &mut Caller) -> Option<ConversationId> {
+async fn request(client_domain: &Domain, caller: &mut Caller) -> Option<ConversationId> {
     let stage = if caller.draw.chance(0.8) { Stage::Waiting } else { Stage::Offered };
-    let conversation = realm.history.some_at(realm.domain, stage, caller.draw.bits())?;
+    let conversation = client_domain.history.some_at(client_domain.domain, stage, caller.draw.bits())?;
     let request = v1::RequestCallbackRequest {
         mutation: None,
         conversation: conversation.to_string(),
@@ -77,12 +77,15 @@ async fn cancel(caller: &mut Caller, asked: &[ConversationId]) {
 }
 
 /// Somebody who waits is cut off, and comes back for the place.
-async fn leave_and_come_back(realm: &Realm, caller: &mut Caller, number: u64) {
-    let Some(left) = realm.history.some_at(realm.domain, Stage::Waiting, caller.draw.bits()) else { return };
+async fn leave_and_come_back(client_domain: &Domain, caller: &mut Caller, number: u64) {
+    let Some(left) = client_domain.history.some_at(client_domain.domain, Stage::Waiting, caller.draw.bits())
+    else {
+        return;
+    };
     let id = request_id(&mut caller.draw);
     let abandon = v1::AbandonRequest { mutation: mutation(id), conversation: left.to_string() };
     let settled = caller
-        .settle(&Asked::Abandon(left), id, Manner::ORDINARY, |line, deadline| {
+        .settle(&Asked::Abandon(left), id, RetryPolicy::ORDINARY, |line, deadline| {
             let abandon = abandon.clone();
             async move { RoutingClient::new(line).abandon(timed(abandon, deadline)).await }
         })
@@ -92,11 +95,11 @@ async fn leave_and_come_back(realm: &Realm, caller: &mut Caller, number: u64) {
     }
     // Whoever was cut off may dial twice: the place is there once.
     let calls = if caller.draw.chance(0.5) { 2 } else { 1 };
-    let touchpoint = caller.draw.pick(&realm.touchpoints).to_string();
+    let touchpoint = caller.draw.pick(&client_domain.touchpoints).to_string();
     for call in 1..=calls {
         let pause = caller.draw.millis(0, 3_000 / calls);
         caller.sleep(pause).await;
-        let reference = format!("back {number}, call {call}, of {}", realm.domain);
+        let reference = format!("back {number}, call {call}, of {}", client_domain.domain);
         come_back(caller, left, touchpoint.clone(), reference).await;
     }
 }
@@ -116,7 +119,7 @@ async fn come_back(caller: &mut Caller, left: ConversationId, touchpoint: String
         ..Default::default()
     };
     caller
-        .settle(&Asked::Start(reference), id, Manner::ORDINARY, |line, deadline| {
+        .settle(&Asked::Start(reference), id, RetryPolicy::ORDINARY, |line, deadline| {
             let start = start.clone();
             async move { RoutingClient::new(line).start(timed(start, deadline)).await }
         })

@@ -2,10 +2,10 @@
 //! an answer or the patience is over. Every attempt is written down.
 
 use super::Phase;
-use super::connections::Lines;
-use super::domain::Realm;
+use super::connections::Connections;
+use super::domain::Domain;
 use super::responses::Answered;
-use super::typed_channel::Way;
+use super::typed_channel::TypedChannel;
 use crate::checks::{Answer, Asked, Call, History, Outcome, now_us};
 use crate::determinism::Draw;
 use consensus::NodeId;
@@ -26,7 +26,7 @@ const LAST_WORD: Duration = Duration::from_millis(150);
 
 /// How long somebody goes on trying.
 #[derive(Debug, Clone, Copy)]
-pub(super) struct Manner {
+pub(super) struct RetryPolicy {
     /// Deadline of one attempt.
     pub(super) attempt: Duration,
     /// Attempts at most.
@@ -35,15 +35,21 @@ pub(super) struct Manner {
     pub(super) patience: Duration,
 }
 
-impl Manner {
+impl RetryPolicy {
     /// What ordinary clients do.
-    pub(super) const ORDINARY: Manner =
-        Manner { attempt: Duration::from_millis(2_500), attempts_max: 12, patience: Duration::from_secs(20) };
+    pub(super) const ORDINARY: RetryPolicy = RetryPolicy {
+        attempt: Duration::from_millis(2_500),
+        attempts_max: 12,
+        patience: Duration::from_secs(20),
+    };
     /// Once, and then never again.
-    pub(super) const ONCE: Manner =
-        Manner { attempt: Duration::from_millis(1_500), attempts_max: 1, patience: Duration::from_secs(2) };
+    pub(super) const ONCE: RetryPolicy = RetryPolicy {
+        attempt: Duration::from_millis(1_500),
+        attempts_max: 1,
+        patience: Duration::from_secs(2),
+    };
     /// Until it is done.
-    pub(super) const FOR_EVER: Manner = Manner {
+    pub(super) const FOR_EVER: RetryPolicy = RetryPolicy {
         attempt: Duration::from_secs(3),
         attempts_max: u32::MAX,
         patience: Duration::from_secs(86_400),
@@ -78,7 +84,7 @@ pub(super) enum Settled<T> {
 
 /// Somebody who calls.
 pub(super) struct Caller {
-    pub(super) lines: Arc<Lines>,
+    pub(super) lines: Arc<Connections>,
     pub(super) history: Arc<History>,
     pub(super) draw: Draw,
     pub(super) phase: watch::Receiver<Phase>,
@@ -88,7 +94,7 @@ pub(super) struct Caller {
 
 impl Caller {
     pub(super) fn new(
-        lines: Arc<Lines>,
+        lines: Arc<Connections>,
         history: Arc<History>,
         draw: Draw,
         phase: watch::Receiver<Phase>,
@@ -119,24 +125,24 @@ impl Caller {
         &mut self,
         asked: &Asked,
         request: u128,
-        manner: Manner,
-        call: impl Fn(Way, Duration) -> F,
+        retry_policy: RetryPolicy,
+        call: impl Fn(TypedChannel, Duration) -> F,
     ) -> Settled<T>
     where
         T: Answered,
         F: Future<Output = Result<Response<T>, Status>>,
     {
-        let until = Instant::now() + manner.patience;
+        let until = Instant::now() + retry_policy.patience;
         let mut pause = PAUSE;
         let mut unknown = false;
-        for attempt in 1..=manner.attempts_max {
+        for attempt in 1..=retry_policy.attempts_max {
             let (node, line) = self.lines.draw(&mut self.draw, self.last.filter(|_| attempt > 1));
             self.last = Some(node);
             let sent_us = now_us();
             if let Some(domain) = self.domain {
                 self.history.sent(domain, asked);
             }
-            let result = timeout(manner.attempt + LAST_WORD, call(line, manner.attempt)).await;
+            let result = timeout(retry_policy.attempt + LAST_WORD, call(line, retry_policy.attempt)).await;
             let (outcome, answer) = match result {
                 Ok(Ok(response)) => {
                     let response = response.into_inner();
@@ -177,17 +183,17 @@ impl Caller {
     /// Reads until there is an answer, a refusal (`Err(Some(reason))`) or the end of patience.
     pub(super) async fn read<T, F>(
         &mut self,
-        manner: Manner,
-        call: impl Fn(Way, Duration) -> F,
+        retry_policy: RetryPolicy,
+        call: impl Fn(TypedChannel, Duration) -> F,
     ) -> Result<T, Option<String>>
     where
         F: Future<Output = Result<Response<T>, Status>>,
     {
         let mut pause = PAUSE;
-        for attempt in 1..=manner.attempts_max {
+        for attempt in 1..=retry_policy.attempts_max {
             let (node, line) = self.lines.draw(&mut self.draw, self.last.filter(|_| attempt > 1));
             self.last = Some(node);
-            match timeout(manner.attempt + LAST_WORD, call(line, manner.attempt)).await {
+            match timeout(retry_policy.attempt + LAST_WORD, call(line, retry_policy.attempt)).await {
                 Ok(Ok(response)) => {
                     self.history.count("read", "ok");
                     return Ok(response.into_inner());
@@ -212,8 +218,8 @@ impl Caller {
 
     /// Waits until it may act once more, after a time drawn around this mean; false once it is to finish, or its
     /// domain is out of service.
-    pub(super) async fn acts_again(&mut self, realm: &Realm, every: Duration) -> bool {
-        while self.plays() && !realm.is_quarantined() {
+    pub(super) async fn acts_again(&mut self, client_domain: &Domain, every: Duration) -> bool {
+        while self.plays() && !client_domain.is_quarantined() {
             let pause = self.draw.exponential(every);
             if !self.sleep(pause).await {
                 return true;
@@ -281,13 +287,13 @@ pub(super) fn outcome(history: &History, node: NodeId, code: Code, reason: Strin
 /// Calls with a client until done or refused; true when done. The request's mutation is filled in.
 macro_rules! change {
     ($caller:ident, $name:literal, $client:ident, $method:ident, $request:expr) => {{
-        use $crate::clients::caller::{Manner, Settled, timed};
+        use $crate::clients::caller::{RetryPolicy, Settled, timed};
         let id = $crate::clients::request::request_id(&mut $caller.draw);
         let mut request = $request;
         request.mutation = $crate::clients::request::mutation(id);
         let asked = $crate::checks::Asked::Configure($name);
         let settled = $caller
-            .settle(&asked, id, Manner::ORDINARY, |line, deadline| {
+            .settle(&asked, id, RetryPolicy::ORDINARY, |line, deadline| {
                 let request = request.clone();
                 async move { $client::new(line).$method(timed(request, deadline)).await }
             })

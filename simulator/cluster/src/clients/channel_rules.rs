@@ -1,7 +1,7 @@
 //! Rules between channels, and somebody who sets them: with draws of its own, so that all others are as without it.
 
-use super::caller::{Caller, Manner, Settled, Tries, timed};
-use super::domain::Realm;
+use super::caller::{Caller, RetryPolicy, Settled, Tries, timed};
+use super::domain::Domain;
 use super::request::{mutation, request_id};
 use crate::checks::Asked;
 use crate::determinism::Draw;
@@ -22,29 +22,29 @@ const EVERY: Duration = Duration::from_secs(15);
 const CHANNELS: [Channel; 3] = [Channel::Voice, Channel::Chat, Channel::Email];
 
 /// Sets rules until everybody is to finish. They stay then, and go on.
-pub(super) async fn run(realm: Arc<Realm>, mut caller: Caller) {
+pub(super) async fn run(client_domain: Arc<Domain>, mut caller: Caller) {
     if !caller.draw.chance(RULED) {
         return;
     }
     let mut tries = Tries::default();
-    while tries.another(&mut caller).await && !set(&realm, &mut caller).await {}
-    while caller.acts_again(&realm, EVERY).await {
-        set(&realm, &mut caller).await;
+    while tries.another(&mut caller).await && !set(&client_domain, &mut caller).await {}
+    while caller.acts_again(&client_domain, EVERY).await {
+        set(&client_domain, &mut caller).await;
     }
 }
 
 /// Gives the domain other rules; whether it has them.
-async fn set(realm: &Realm, caller: &mut Caller) -> bool {
+async fn set(client_domain: &Domain, caller: &mut Caller) -> bool {
     let rules = rules(&mut caller.draw);
     let id = request_id(&mut caller.draw);
     let request = v1::SetChannelRulesRequest {
         mutation: mutation(id),
         supervisor: NAME.to_owned(),
-        domain: realm.domain.to_string(),
+        domain: client_domain.domain.to_string(),
         rules: Some(v1::ChannelRules { rules }),
     };
     let settled = caller
-        .settle(&Asked::Configure("set_channel_rules"), id, Manner::ORDINARY, |line, deadline| {
+        .settle(&Asked::Configure("set_channel_rules"), id, RetryPolicy::ORDINARY, |line, deadline| {
             let request = request.clone();
             async move { AdminClient::new(line).set_channel_rules(timed(request, deadline)).await }
         })

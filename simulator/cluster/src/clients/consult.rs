@@ -1,8 +1,8 @@
 //! Supervisors who have others asked, and say what comes of it: with draws of their own, so that all others are as without
 //! them. What owners do by themselves is at their desks.
 
-use super::caller::{Caller, Manner, change, timed};
-use super::domain::Realm;
+use super::caller::{Caller, RetryPolicy, change, timed};
+use super::domain::Domain;
 use crate::checks::Stage;
 use proto::v1;
 use proto::v1::routing_client::RoutingClient;
@@ -23,14 +23,16 @@ const OF_A_QUEUE: f64 = 0.4;
 const THEN_MS: (u64, u64) = (100, 2_500);
 
 /// Acts until everybody is to finish.
-pub(super) async fn run(realm: Arc<Realm>, mut caller: Caller) {
+pub(super) async fn run(client_domain: Arc<Domain>, mut caller: Caller) {
     if !caller.draw.chance(ACTS) {
         return;
     }
-    while caller.acts_again(&realm, EVERY).await {
+    while caller.acts_again(&client_domain, EVERY).await {
         let drawn = caller.draw.bits();
-        let Some(id) = realm.history.some_at(realm.domain, Stage::Assigned, drawn) else { continue };
-        if !begin(&realm, &mut caller, id).await {
+        let Some(id) = client_domain.history.some_at(client_domain.domain, Stage::Assigned, drawn) else {
+            continue;
+        };
+        if !begin(&client_domain, &mut caller, id).await {
             continue;
         }
         let pause = caller.draw.millis(THEN_MS.0, THEN_MS.1);
@@ -49,17 +51,17 @@ pub(super) async fn run(realm: Arc<Realm>, mut caller: Caller) {
 }
 
 /// Has somebody asked, or whoever of a queue is next; whether the question stands.
-async fn begin(realm: &Realm, caller: &mut Caller, id: ConversationId) -> bool {
+async fn begin(client_domain: &Domain, caller: &mut Caller, id: ConversationId) -> bool {
     let mut request = v1::SupervisorConsultRequest {
         supervisor: NAME.to_owned(),
         conversation: id.to_string(),
         ..Default::default()
     };
     if caller.draw.chance(OF_A_QUEUE) {
-        request.queue = caller.draw.pick(&realm.queues).0.to_string();
+        request.queue = caller.draw.pick(&client_domain.queues).0.to_string();
         return change!(caller, "consult_queue", SupervisorClient, consult, request);
     }
-    request.asked = caller.draw.pick(&realm.agents).id.to_string();
+    request.asked = caller.draw.pick(&client_domain.agents).id.to_string();
     request.lasts_ms = *caller.draw.pick(&[1_000, 2_000, 5_000]);
     change!(caller, "consult", SupervisorClient, consult, request)
 }
@@ -78,7 +80,7 @@ async fn complete(caller: &mut Caller, id: ConversationId) {
 
 async fn log_owner_out(caller: &mut Caller, id: ConversationId) {
     let found = caller
-        .read(Manner::ONCE, |line, deadline| {
+        .read(RetryPolicy::ONCE, |line, deadline| {
             let request = v1::GetConversationRequest { conversation: id.to_string() };
             async move { RoutingClient::new(line).get_conversation(timed(request, deadline)).await }
         })

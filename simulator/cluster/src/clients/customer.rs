@@ -1,8 +1,8 @@
 //! One customer: comes, waits, perhaps leaves, perhaps ends the contact, perhaps is never heard of
 //! again.
 
-use super::caller::{Caller, Manner, Settled, timed};
-use super::domain::Realm;
+use super::caller::{Caller, RetryPolicy, Settled, timed};
+use super::domain::Domain;
 use super::request::{mutation, request_id};
 use super::submit::Job;
 use crate::checks::{Answer, Asked, Outcome, Read, Stage, now_us};
@@ -27,7 +27,7 @@ const VANISH: f64 = 0.2;
 const HANGS_UP: f64 = 0.3;
 
 pub(super) struct Customer {
-    pub(super) realm: Arc<Realm>,
+    pub(super) client_domain: Arc<Domain>,
     pub(super) caller: Caller,
     pub(super) load: LoadPlan,
     pub(super) number: u64,
@@ -37,12 +37,12 @@ pub(super) struct Customer {
 
 impl Customer {
     pub(super) async fn run(mut self) {
-        let _open = self.realm.history.open(format!("customers of {}", self.realm.domain));
+        let _open = self.client_domain.history.open(format!("customers of {}", self.client_domain.domain));
         let draw = &mut self.caller.draw;
-        let touchpoint = *draw.pick(&self.realm.touchpoints);
+        let touchpoint = *draw.pick(&self.client_domain.touchpoints);
         let request = request_id(draw);
-        let reference = format!("customer {} of {}", self.number, self.realm.domain);
-        let former = self.realm.changes().called.map(|id| id.to_string()).unwrap_or_default();
+        let reference = format!("customer {} of {}", self.number, self.client_domain.domain);
+        let former = self.client_domain.changes().called.map(|id| id.to_string()).unwrap_or_default();
         let start = v1::StartRequest {
             mutation: mutation(request),
             touchpoint: touchpoint.to_string(),
@@ -50,7 +50,7 @@ impl Customer {
             reference: reference.clone(),
             priority: draw.chance(0.3).then(|| u32::try_from(draw.range(0, 3)).unwrap_or(0)),
             continues: if draw.chance(AGAIN) { former } else { String::new() },
-            criteria: draw.chance(ASKS).then(|| self.realm.criteria_on_arrival(draw)),
+            criteria: draw.chance(ASKS).then(|| self.client_domain.criteria_on_arrival(draw)),
             weight: None,
             ..Default::default()
         };
@@ -59,18 +59,18 @@ impl Customer {
         let patience = draw.exponential(self.load.patience);
         let repeats = draw.chance(self.load.repeat);
         let asked = Asked::Start(reference);
-        let manner = if impatient { Manner::ONCE } else { Manner::ORDINARY };
-        let answer = match self.start(&asked, request, &start, manner).await {
+        let retry_policy = if impatient { RetryPolicy::ONCE } else { RetryPolicy::ORDINARY };
+        let answer = match self.start(&asked, request, &start, retry_policy).await {
             Some(answer) => answer,
             None => return,
         };
         let Some(id) = answer.conversation else { return };
-        self.realm.changes().called = Some(id);
+        self.client_domain.changes().called = Some(id);
         if repeats {
             self.caller.history.count("mischief", "start_repeated");
             let pause = self.caller.draw.millis(0, 2_000);
             self.caller.sleep(pause).await;
-            self.unary(&asked, request, &start, Manner::ORDINARY).await;
+            self.unary(&asked, request, &start, RetryPolicy::ORDINARY).await;
         }
         if vanishes {
             self.caller.history.count("mischief", "customer_vanished");
@@ -90,7 +90,7 @@ impl Customer {
         asked: &Asked,
         request: u128,
         start: &v1::StartRequest,
-        manner: Manner,
+        retry_policy: RetryPolicy,
     ) -> Option<Answer> {
         if let Some(submit) = self.submit.take() {
             let (told, outcome) = oneshot::channel();
@@ -105,7 +105,7 @@ impl Customer {
                 }
             }
         }
-        self.unary(asked, request, start, manner).await
+        self.unary(asked, request, start, retry_policy).await
     }
 
     async fn unary(
@@ -113,11 +113,11 @@ impl Customer {
         asked: &Asked,
         request: u128,
         start: &v1::StartRequest,
-        manner: Manner,
+        retry_policy: RetryPolicy,
     ) -> Option<Answer> {
         let settled = self
             .caller
-            .settle(asked, request, manner, |line, deadline| {
+            .settle(asked, request, retry_policy, |line, deadline| {
                 let start = start.clone();
                 async move { RoutingClient::new(line).start(timed(start, deadline)).await }
             })
@@ -130,7 +130,7 @@ impl Customer {
 
     /// Patience is over.
     async fn leave(&mut self, id: ConversationId) {
-        let history = Arc::clone(&self.realm.history);
+        let history = Arc::clone(&self.client_domain.history);
         match history.stage(id) {
             Some(Stage::Ended { .. } | Stage::Wrapping) => {
                 if self.caller.draw.chance(0.2) {
@@ -143,7 +143,7 @@ impl Customer {
                     let end =
                         v1::EndContactRequest { mutation: mutation(request), conversation: id.to_string() };
                     self.caller
-                        .settle(&Asked::CustomerEnds(id), request, Manner::ORDINARY, |line, deadline| {
+                        .settle(&Asked::CustomerEnds(id), request, RetryPolicy::ORDINARY, |line, deadline| {
                             let end = end.clone();
                             async move { RoutingClient::new(line).end_contact(timed(end, deadline)).await }
                         })
@@ -158,7 +158,7 @@ impl Customer {
                     reason: "solved elsewhere".to_owned(),
                 };
                 self.caller
-                    .settle(&Asked::Close(id), request, Manner::ORDINARY, |line, deadline| {
+                    .settle(&Asked::Close(id), request, RetryPolicy::ORDINARY, |line, deadline| {
                         let close = close.clone();
                         async move { RoutingClient::new(line).close(timed(close, deadline)).await }
                     })
@@ -170,7 +170,7 @@ impl Customer {
                     v1::AbandonRequest { mutation: mutation(request), conversation: id.to_string() };
                 let settled = self
                     .caller
-                    .settle(&Asked::Abandon(id), request, Manner::ORDINARY, |line, deadline| {
+                    .settle(&Asked::Abandon(id), request, RetryPolicy::ORDINARY, |line, deadline| {
                         let abandon = abandon.clone();
                         async move { RoutingClient::new(line).abandon(timed(abandon, deadline)).await }
                     })
@@ -195,7 +195,7 @@ pub(super) async fn look(caller: &mut Caller, id: ConversationId) {
     let sent_us = now_us();
     let get = || v1::GetConversationRequest { conversation: id.to_string() };
     let found = caller
-        .read(Manner::ONCE, |line, deadline| {
+        .read(RetryPolicy::ONCE, |line, deadline| {
             let get = get();
             async move { RoutingClient::new(line).get_conversation(timed(get, deadline)).await }
         })

@@ -2,7 +2,7 @@
 //! it.
 
 use super::caller::{Caller, Tries, change};
-use super::domain::Realm;
+use super::domain::Domain;
 use crate::determinism::Draw;
 use proto::v1;
 use proto::v1::admin_client::AdminClient;
@@ -17,23 +17,23 @@ const LISTING: f64 = 0.5;
 const EVERY: Duration = Duration::from_secs(10);
 
 /// Acts until everybody is to finish. What was set stays then: it excludes nobody for long.
-pub(super) async fn run(realm: Arc<Realm>, mut caller: Caller) {
+pub(super) async fn run(client_domain: Arc<Domain>, mut caller: Caller) {
     if !caller.draw.chance(LISTING) {
         return;
     }
     let mut tries = Tries::default();
-    while tries.another(&mut caller).await && !set(&realm, &mut caller).await {}
-    while caller.acts_again(&realm, EVERY).await {
-        set(&realm, &mut caller).await;
+    while tries.another(&mut caller).await && !set(&client_domain, &mut caller).await {}
+    while caller.acts_again(&client_domain, EVERY).await {
+        set(&client_domain, &mut caller).await;
     }
 }
 
 /// Lists other reasons; whether the domain has them.
-async fn set(realm: &Realm, caller: &mut Caller) -> bool {
+async fn set(client_domain: &Domain, caller: &mut Caller) -> bool {
     let request = v1::SetDeclineReasonsRequest {
         mutation: None,
         supervisor: NAME.to_owned(),
-        domain: realm.domain.to_string(),
+        domain: client_domain.domain.to_string(),
         reasons: reasons(&mut caller.draw),
     };
     change!(caller, "set_decline_reasons", AdminClient, set_decline_reasons, request)

@@ -22,7 +22,7 @@ pub(super) struct Changes {
     pub(super) queues: BTreeSet<QueueId>,
     pub(super) agents: BTreeSet<AgentId>,
     pub(super) touchpoints: BTreeSet<TouchpointId>,
-    /// Agents whose settings were changed, as places in `Realm::agents`.
+    /// Agents whose settings were changed, as places in `Domain::agents`.
     pub(super) agents_changed: BTreeSet<usize>,
     pub(super) settings_changed: bool,
     /// The last one who called, for somebody to go on with.
@@ -30,7 +30,7 @@ pub(super) struct Changes {
 }
 
 /// A domain.
-pub(super) struct Realm {
+pub(super) struct Domain {
     pub(super) domain: DomainId,
     pub(super) settings: v1::DomainSettings,
     pub(super) queues: Vec<(QueueId, v1::QueueSettings)>,
@@ -40,7 +40,7 @@ pub(super) struct Realm {
     changes: Mutex<Changes>,
 }
 
-impl Realm {
+impl Domain {
     pub(super) fn new(
         domain: DomainId,
         settings: v1::DomainSettings,

@@ -1,8 +1,8 @@
 //! The last picture of a domain, when all work is finished.
 
-use super::caller::{Caller, Manner, timed};
+use super::caller::{Caller, RetryPolicy, timed};
 use super::observations;
-use crate::checks::{AgentSeen, Audit, ConversationSeen, Opened};
+use crate::checks::{AgentSnapshot, Audit, ConversationSnapshot, Opened};
 use proto::v1;
 use proto::v1::admin_client::AdminClient;
 use proto::v1::supervisor_client::SupervisorClient;
@@ -14,8 +14,8 @@ const PAUSE: Duration = Duration::from_millis(300);
 /// Size of a page: some domains need several.
 const PAGE: u32 = 500;
 /// For each of its calls.
-const MANNER: Manner =
-    Manner { attempt: Duration::from_secs(2), attempts_max: 10, patience: Duration::from_secs(20) };
+const MANNER: RetryPolicy =
+    RetryPolicy { attempt: Duration::from_secs(2), attempts_max: 10, patience: Duration::from_secs(20) };
 
 /// Takes the picture; `open` ends with it.
 pub(super) async fn run(domain: DomainId, mut caller: Caller, open: Opened) {
@@ -28,7 +28,7 @@ pub(super) async fn run(domain: DomainId, mut caller: Caller, open: Opened) {
             && history.opened(&format!("customers of {domain}")) == 0
             && history.opened(&format!("clean-up of {domain}")) == 0;
         if quiet
-            && let Some(audit) = picture(&mut caller, domain).await
+            && let Some(audit) = read_state(&mut caller, domain).await
             && caller.history.reached(domain) >= audit.sequence
         {
             caller.history.audit(domain, audit);
@@ -40,7 +40,7 @@ pub(super) async fn run(domain: DomainId, mut caller: Caller, open: Opened) {
 }
 
 /// Everything, if nothing happened meanwhile.
-async fn picture(caller: &mut Caller, domain: DomainId) -> Option<Audit> {
+async fn read_state(caller: &mut Caller, domain: DomainId) -> Option<Audit> {
     let before = sequence(caller, domain).await?;
     let conversations = conversations(caller, domain).await?;
     let agents = agents(caller, domain).await?;
@@ -58,7 +58,7 @@ async fn sequence(caller: &mut Caller, domain: DomainId) -> Option<u64> {
     Some(found.ok()?.sequence)
 }
 
-async fn conversations(caller: &mut Caller, domain: DomainId) -> Option<Vec<ConversationSeen>> {
+async fn conversations(caller: &mut Caller, domain: DomainId) -> Option<Vec<ConversationSnapshot>> {
     let mut all = Vec::new();
     let mut after = String::new();
     loop {
@@ -84,8 +84,8 @@ async fn conversations(caller: &mut Caller, domain: DomainId) -> Option<Vec<Conv
     }
 }
 
-async fn agents(caller: &mut Caller, domain: DomainId) -> Option<Vec<AgentSeen>> {
-    let mut all: Vec<AgentSeen> = Vec::new();
+async fn agents(caller: &mut Caller, domain: DomainId) -> Option<Vec<AgentSnapshot>> {
+    let mut all: Vec<AgentSnapshot> = Vec::new();
     loop {
         let page = caller
             .read(MANNER, |line, deadline| {

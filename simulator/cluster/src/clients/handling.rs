@@ -2,7 +2,7 @@
 //! are as without it.
 
 use super::caller::{Caller, Tries, change};
-use super::domain::Realm;
+use super::domain::Domain;
 use crate::checks::Stage;
 use crate::determinism::Draw;
 use proto::v1;
@@ -22,40 +22,40 @@ const HANDLED: f64 = 0.5;
 const EVERY: Duration = Duration::from_secs(3);
 
 /// Acts until everybody is to finish. What was set stays then, and goes on.
-pub(super) async fn run(realm: Arc<Realm>, mut caller: Caller) {
+pub(super) async fn run(client_domain: Arc<Domain>, mut caller: Caller) {
     if !caller.draw.chance(HANDLED) {
         return;
     }
     let mut tries = Tries::default();
-    while tries.another(&mut caller).await && !set(&realm, &mut caller).await {}
-    while caller.acts_again(&realm, EVERY).await {
+    while tries.another(&mut caller).await && !set(&client_domain, &mut caller).await {}
+    while caller.acts_again(&client_domain, EVERY).await {
         match caller.draw.range(0, 9) {
-            0 => drop(set(&realm, &mut caller).await),
-            1..=4 => rest(&realm, &mut caller).await,
-            5..=6 => wake(&realm, &mut caller).await,
-            _ => extend(&realm, &mut caller).await,
+            0 => drop(set(&client_domain, &mut caller).await),
+            1..=4 => rest(&client_domain, &mut caller).await,
+            5..=6 => wake(&client_domain, &mut caller).await,
+            _ => extend(&client_domain, &mut caller).await,
         }
     }
 }
 
 /// Gives the domain another handling; whether it has it.
-async fn set(realm: &Realm, caller: &mut Caller) -> bool {
+async fn set(client_domain: &Domain, caller: &mut Caller) -> bool {
     let request = v1::SetHandlingRequest {
         mutation: None,
         supervisor: NAME.to_owned(),
-        domain: realm.domain.to_string(),
+        domain: client_domain.domain.to_string(),
         handling: Some(handling(&mut caller.draw)),
     };
     change!(caller, "set_handling", AdminClient, set_handling, request)
 }
 
 /// One of those that are at this stage by the record.
-fn one(realm: &Realm, draw: &mut Draw, stage: Stage) -> Option<ConversationId> {
-    realm.history.some_at(realm.domain, stage, draw.bits())
+fn one(client_domain: &Domain, draw: &mut Draw, stage: Stage) -> Option<ConversationId> {
+    client_domain.history.some_at(client_domain.domain, stage, draw.bits())
 }
 
-async fn rest(realm: &Realm, caller: &mut Caller) {
-    let Some(conversation) = one(realm, &mut caller.draw, Stage::Assigned) else { return };
+async fn rest(client_domain: &Domain, caller: &mut Caller) {
+    let Some(conversation) = one(client_domain, &mut caller.draw, Stage::Assigned) else { return };
     let request = v1::SupervisorSetIdleRequest {
         mutation: None,
         supervisor: NAME.to_owned(),
@@ -66,14 +66,14 @@ async fn rest(realm: &Realm, caller: &mut Caller) {
 }
 
 /// A customer does something, which mostly wakes nothing.
-async fn wake(realm: &Realm, caller: &mut Caller) {
-    let Some(conversation) = one(realm, &mut caller.draw, Stage::Assigned) else { return };
+async fn wake(client_domain: &Domain, caller: &mut Caller) {
+    let Some(conversation) = one(client_domain, &mut caller.draw, Stage::Assigned) else { return };
     let request = v1::WakeRequest { mutation: None, conversation: conversation.to_string() };
     change!(caller, "wake", RoutingClient, wake, request);
 }
 
-async fn extend(realm: &Realm, caller: &mut Caller) {
-    let Some(conversation) = one(realm, &mut caller.draw, Stage::Wrapping) else { return };
+async fn extend(client_domain: &Domain, caller: &mut Caller) {
+    let Some(conversation) = one(client_domain, &mut caller.draw, Stage::Wrapping) else { return };
     let request = v1::SupervisorExtendWrapUpRequest {
         mutation: None,
         supervisor: NAME.to_owned(),

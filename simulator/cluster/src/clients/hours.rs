@@ -1,8 +1,8 @@
 //! Opening hours, and somebody who sets them: with draws of its own, so that all others are as without it. In some
 //! domains alone, and closed for seconds: who waits meanwhile is to be served.
 
-use super::caller::{Caller, Manner, Settled, Tries, timed};
-use super::domain::Realm;
+use super::caller::{Caller, RetryPolicy, Settled, Tries, timed};
+use super::domain::Domain;
 use super::request::{EPOCH_MS, mutation, request_id};
 use crate::checks::{Asked, Opened, now_ms};
 use crate::determinism::Draw;
@@ -37,32 +37,33 @@ const DAYS: [v1::Weekday; 7] = [
 ];
 
 /// Acts until everybody is to finish; then every queue is open for good, and `open` ends.
-pub(super) async fn run(realm: Arc<Realm>, mut caller: Caller, open: Opened) {
+pub(super) async fn run(client_domain: Arc<Domain>, mut caller: Caller, open: Opened) {
     if !caller.draw.chance(WITH_HOURS) {
         return;
     }
     let mut tries = Tries::default();
-    while tries.another(&mut caller).await && !set(&realm, &mut caller).await {}
+    while tries.another(&mut caller).await && !set(&client_domain, &mut caller).await {}
     let mut kept: BTreeSet<QueueId> = BTreeSet::new();
-    for place in 0..realm.queues.len() {
+    for place in 0..client_domain.queues.len() {
         if caller.draw.chance(0.5) {
-            keep(&realm, &mut caller, place, &mut kept).await;
+            keep(&client_domain, &mut caller, place, &mut kept).await;
         }
     }
-    while caller.acts_again(&realm, EVERY).await {
+    while caller.acts_again(&client_domain, EVERY).await {
         if caller.draw.chance(0.5) {
-            set(&realm, &mut caller).await;
+            set(&client_domain, &mut caller).await;
         } else {
-            let place = usize::try_from(caller.draw.range(0, realm.queues.len() as u64 - 1)).unwrap_or(0);
-            keep(&realm, &mut caller, place, &mut kept).await;
+            let place =
+                usize::try_from(caller.draw.range(0, client_domain.queues.len() as u64 - 1)).unwrap_or(0);
+            keep(&client_domain, &mut caller, place, &mut kept).await;
         }
     }
     // A late command may bring hours back, so it is looked after until the end.
     let mut open = Some(open);
-    while !caller.is_over() && !realm.is_quarantined() {
+    while !caller.is_over() && !client_domain.is_quarantined() {
         let mut all = true;
         for queue in &kept {
-            all &= hours(&mut caller, *queue, None, Manner::FOR_EVER).await;
+            all &= hours(&mut caller, *queue, None, RetryPolicy::FOR_EVER).await;
         }
         if all {
             open = None;
@@ -76,18 +77,18 @@ pub(super) async fn run(realm: Arc<Realm>, mut caller: Caller, open: Opened) {
 }
 
 /// Gives the domain another schedule; whether it has it.
-async fn set(realm: &Realm, caller: &mut Caller) -> bool {
+async fn set(client_domain: &Domain, caller: &mut Caller) -> bool {
     let wanted = schedule(&mut caller.draw, (EPOCH_MS + now_ms()) / 1_000);
     let id = request_id(&mut caller.draw);
     let request = v1::SetScheduleRequest {
         mutation: mutation(id),
         supervisor: NAME.to_owned(),
-        domain: realm.domain.to_string(),
+        domain: client_domain.domain.to_string(),
         name: SCHEDULE.to_owned(),
         schedule: Some(wanted),
     };
     let settled = caller
-        .settle(&Asked::Configure("set_schedule"), id, Manner::ORDINARY, |line, deadline| {
+        .settle(&Asked::Configure("set_schedule"), id, RetryPolicy::ORDINARY, |line, deadline| {
             let request = request.clone();
             async move { AdminClient::new(line).set_schedule(timed(request, deadline)).await }
         })
@@ -96,23 +97,28 @@ async fn set(realm: &Realm, caller: &mut Caller) -> bool {
 }
 
 /// Lets a queue keep to it, or to none.
-async fn keep(realm: &Realm, caller: &mut Caller, place: usize, kept: &mut BTreeSet<QueueId>) {
-    let queue = realm.queues[place].0;
+async fn keep(client_domain: &Domain, caller: &mut Caller, place: usize, kept: &mut BTreeSet<QueueId>) {
+    let queue = client_domain.queues[place].0;
     let closing = if caller.draw.chance(0.5) { Closing::ServeOut } else { Closing::Hold };
     let wanted = v1::Hours { schedule: SCHEDULE.to_owned(), closing: closing.into() };
     let wanted = Some(wanted).filter(|_| caller.draw.chance(0.8));
     // Whatever becomes of it.
     kept.insert(queue);
-    hours(caller, queue, wanted, Manner::ORDINARY).await;
+    hours(caller, queue, wanted, RetryPolicy::ORDINARY).await;
 }
 
 /// Sets a queue's hours; whether they are set.
-async fn hours(caller: &mut Caller, queue: QueueId, hours: Option<v1::Hours>, manner: Manner) -> bool {
+async fn hours(
+    caller: &mut Caller,
+    queue: QueueId,
+    hours: Option<v1::Hours>,
+    retry_policy: RetryPolicy,
+) -> bool {
     let id = request_id(&mut caller.draw);
     let (supervisor, queue) = (NAME.to_owned(), queue.to_string());
     let request = v1::SetHoursRequest { mutation: mutation(id), supervisor, queue, hours };
     let settled = caller
-        .settle(&Asked::Configure("set_hours"), id, manner, |line, deadline| {
+        .settle(&Asked::Configure("set_hours"), id, retry_policy, |line, deadline| {
             let request = request.clone();
             async move { SupervisorClient::new(line).set_hours(timed(request, deadline)).await }
         })

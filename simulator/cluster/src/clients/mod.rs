@@ -32,7 +32,7 @@ mod typed_channel;
 mod watcher;
 mod weights;
 
-pub use connection::{Line, Reach};
+pub use connection::{Connection, Connector};
 pub use site::Site;
 
 /// What clients are meant to do now.

@@ -1,10 +1,10 @@
 //! From messages to what the checks look at.
 
-use crate::checks::{AgentSeen, ConversationSeen, Shown, Stage};
+use crate::checks::{AgentSnapshot, ConversationSnapshot, ShownOffer, Stage};
 use proto::v1;
 
 /// A conversation; `None` when its ids or its stage cannot be read.
-pub(super) fn conversation(wire: &v1::Conversation) -> Option<ConversationSeen> {
+pub(super) fn conversation(wire: &v1::Conversation) -> Option<ConversationSnapshot> {
     let stage = match v1::Stage::try_from(wire.stage).ok()? {
         v1::Stage::Queued => Stage::Waiting,
         v1::Stage::InInbox => Stage::Inbox,
@@ -18,7 +18,7 @@ pub(super) fn conversation(wire: &v1::Conversation) -> Option<ConversationSeen> 
     };
     // Of one that waits on a line of its own it is the agent who is waited for.
     let owned = matches!(stage, Stage::Assigned | Stage::Wrapping);
-    Some(ConversationSeen {
+    Some(ConversationSnapshot {
         id: wire.id.parse().ok()?,
         version: wire.version,
         stage,
@@ -30,13 +30,13 @@ pub(super) fn conversation(wire: &v1::Conversation) -> Option<ConversationSeen> 
 }
 
 /// An agent; `None` when an id cannot be read.
-pub(super) fn agent(wire: &v1::Agent) -> Option<AgentSeen> {
+pub(super) fn agent(wire: &v1::Agent) -> Option<AgentSnapshot> {
     let mut offers: Vec<_> = wire.offers.iter().map(|offer| offer.id.parse().ok()).collect::<Option<_>>()?;
     offers.sort_unstable();
     let held = |holding: &v1::Holding| Some((holding.conversation.parse().ok()?, holding.wrapping));
     let mut holdings: Vec<_> = wire.holdings.iter().map(held).collect::<Option<_>>()?;
     holdings.sort_unstable();
-    Some(AgentSeen {
+    Some(AgentSnapshot {
         agent: wire.id.parse().ok()?,
         version: wire.version,
         epoch: wire.epoch,
@@ -48,8 +48,8 @@ pub(super) fn agent(wire: &v1::Agent) -> Option<AgentSeen> {
 }
 
 /// An offer; `None` when an id cannot be read.
-pub(super) fn offer(wire: &v1::Offer) -> Option<Shown> {
-    Some(Shown {
+pub(super) fn offer(wire: &v1::Offer) -> Option<ShownOffer> {
+    Some(ShownOffer {
         offer: wire.id.parse().ok()?,
         conversation: wire.conversation.parse().ok()?,
         agent: wire.agent.parse().ok()?,

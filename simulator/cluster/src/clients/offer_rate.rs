@@ -1,7 +1,7 @@
 //! The pace of offers, and somebody who sets it: with draws of its own, so that all others are as without it.
 
-use super::caller::{Caller, Manner, Settled, Tries, timed};
-use super::domain::Realm;
+use super::caller::{Caller, RetryPolicy, Settled, Tries, timed};
+use super::domain::Domain;
 use super::request::{mutation, request_id};
 use crate::checks::Asked;
 use crate::determinism::Draw;
@@ -18,29 +18,29 @@ const PACED: f64 = 0.4;
 const EVERY: Duration = Duration::from_secs(10);
 
 /// Acts until everybody is to finish. The last pace stays then: it holds nobody back for long.
-pub(super) async fn run(realm: Arc<Realm>, mut caller: Caller) {
+pub(super) async fn run(client_domain: Arc<Domain>, mut caller: Caller) {
     if !caller.draw.chance(PACED) {
         return;
     }
     let mut tries = Tries::default();
-    while tries.another(&mut caller).await && !set(&realm, &mut caller).await {}
-    while caller.acts_again(&realm, EVERY).await {
-        set(&realm, &mut caller).await;
+    while tries.another(&mut caller).await && !set(&client_domain, &mut caller).await {}
+    while caller.acts_again(&client_domain, EVERY).await {
+        set(&client_domain, &mut caller).await;
     }
 }
 
 /// Gives the domain another pace; whether it has it.
-async fn set(realm: &Realm, caller: &mut Caller) -> bool {
+async fn set(client_domain: &Domain, caller: &mut Caller) -> bool {
     let id = request_id(&mut caller.draw);
     let request = v1::SetPaceRequest {
         mutation: mutation(id),
         supervisor: NAME.to_owned(),
-        domain: realm.domain.to_string(),
+        domain: client_domain.domain.to_string(),
         pace: pace(&mut caller.draw),
     };
     let asked = Asked::Configure("set_pace");
     let settled = caller
-        .settle(&asked, id, Manner::ORDINARY, |line, deadline| {
+        .settle(&asked, id, RetryPolicy::ORDINARY, |line, deadline| {
             let request = request.clone();
             async move { AdminClient::new(line).set_pace(timed(request, deadline)).await }
         })

@@ -1,7 +1,7 @@
 //! Policies of queues, and another supervisor who sets them: with draws of its own, so that all others are as without it.
 
-use super::caller::{Caller, Manner, Settled, Tries, timed};
-use super::domain::Realm;
+use super::caller::{Caller, RetryPolicy, Settled, Tries, timed};
+use super::domain::Domain;
 use super::request::{mutation, request_id};
 use crate::checks::Asked;
 use crate::determinism::Draw;
@@ -44,39 +44,46 @@ impl Around {
 }
 
 /// Sets policies until everybody is to finish. They stay then, and go on.
-pub(super) async fn run(realm: Arc<Realm>, mut caller: Caller) {
+pub(super) async fn run(client_domain: Arc<Domain>, mut caller: Caller) {
     if !caller.draw.chance(POLICED) {
         return;
     }
-    for place in 0..realm.queues.len() {
+    for place in 0..client_domain.queues.len() {
         if caller.draw.chance(0.25) {
             continue;
         }
         let mut tries = Tries::default();
-        while tries.another(&mut caller).await && !set(&realm, &mut caller, realm.queues[place].0).await {}
+        while tries.another(&mut caller).await
+            && !set(&client_domain, &mut caller, client_domain.queues[place].0).await
+        {}
     }
-    while caller.acts_again(&realm, EVERY).await {
-        let extra: Vec<QueueId> = realm.changes().queues.iter().copied().collect();
+    while caller.acts_again(&client_domain, EVERY).await {
+        let extra: Vec<QueueId> = client_domain.changes().queues.iter().copied().collect();
         let queue = if !extra.is_empty() && caller.draw.chance(0.2) {
             *caller.draw.pick(&extra)
         } else {
-            caller.draw.pick(&realm.queues).0
+            caller.draw.pick(&client_domain.queues).0
         };
-        set(&realm, &mut caller, queue).await;
+        set(&client_domain, &mut caller, queue).await;
     }
 }
 
 /// Gives a queue another policy; whether it has it.
-async fn set(realm: &Realm, caller: &mut Caller, queue: QueueId) -> bool {
+async fn set(client_domain: &Domain, caller: &mut Caller, queue: QueueId) -> bool {
     let around = Around {
         own: queue,
         // Those made besides are deleted again, and what a policy names is not.
-        queues: realm.queues.iter().map(|(id, _)| *id).collect(),
-        far: realm.history.touchpoints_beyond(realm.domain).iter().map(ToString::to_string).collect(),
+        queues: client_domain.queues.iter().map(|(id, _)| *id).collect(),
+        far: client_domain
+            .history
+            .touchpoints_beyond(client_domain.domain)
+            .iter()
+            .map(ToString::to_string)
+            .collect(),
         asked: if caller.draw.chance(0.3) {
             v1::Criteria::default()
         } else {
-            realm.criteria(&mut caller.draw)
+            client_domain.criteria(&mut caller.draw)
         },
     };
     let wanted = policy(&mut caller.draw, &around);
@@ -88,7 +95,7 @@ async fn set(realm: &Realm, caller: &mut Caller, queue: QueueId) -> bool {
         policy: Some(wanted),
     };
     let settled = caller
-        .settle(&Asked::Configure("set_policy"), id, Manner::ORDINARY, |line, deadline| {
+        .settle(&Asked::Configure("set_policy"), id, RetryPolicy::ORDINARY, |line, deadline| {
             let request = request.clone();
             async move { SupervisorClient::new(line).set_policy(timed(request, deadline)).await }
         })

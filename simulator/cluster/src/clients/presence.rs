@@ -1,8 +1,8 @@
 //! Idle time-outs, and a supervisor who holds agents to a presence: with draws of its own, so that all others are as
 //! without it.
 
-use super::caller::{Caller, Manner, Settled, Tries, change, timed};
-use super::domain::Realm;
+use super::caller::{Caller, RetryPolicy, Settled, Tries, change, timed};
+use super::domain::Domain;
 use super::request::{mutation, request_id};
 use crate::checks::{Asked, Opened};
 use crate::determinism::Draw;
@@ -26,32 +26,32 @@ const TIDY: Duration = Duration::from_millis(1_000);
 
 /// Acts until everybody is to finish; then no agent is held to anything for good, and `free` ends. The last time-out
 /// stays: desks say that somebody is there.
-pub(super) async fn run(realm: Arc<Realm>, mut caller: Caller, free: Opened) {
+pub(super) async fn run(client_domain: Arc<Domain>, mut caller: Caller, free: Opened) {
     if !caller.draw.chance(WATCHED) {
         return;
     }
     let mut tries = Tries::default();
-    while tries.another(&mut caller).await && !time_out(&realm, &mut caller).await {}
+    while tries.another(&mut caller).await && !time_out(&client_domain, &mut caller).await {}
     let mut held: BTreeSet<AgentId> = BTreeSet::new();
-    while caller.acts_again(&realm, EVERY).await {
+    while caller.acts_again(&client_domain, EVERY).await {
         if caller.draw.chance(0.4) {
-            time_out(&realm, &mut caller).await;
+            time_out(&client_domain, &mut caller).await;
             continue;
         }
-        let agent = caller.draw.pick(&realm.agents).id;
+        let agent = caller.draw.pick(&client_domain.agents).id;
         // Whatever becomes of it.
         held.insert(agent);
-        presence(&mut caller, agent, true, Manner::ORDINARY).await;
+        presence(&mut caller, agent, true, RetryPolicy::ORDINARY).await;
         let wait = caller.draw.millis(500, 5_000);
         caller.sleep(wait).await;
-        presence(&mut caller, agent, false, Manner::ORDINARY).await;
+        presence(&mut caller, agent, false, RetryPolicy::ORDINARY).await;
     }
     // A late command may hold somebody again, so it is looked after until the end.
     let mut free = Some(free);
-    while !held.is_empty() && !caller.is_over() && !realm.is_quarantined() {
+    while !held.is_empty() && !caller.is_over() && !client_domain.is_quarantined() {
         let mut all = true;
         for agent in &held {
-            all &= presence(&mut caller, *agent, false, Manner::FOR_EVER).await;
+            all &= presence(&mut caller, *agent, false, RetryPolicy::FOR_EVER).await;
         }
         if all {
             free = None;
@@ -62,7 +62,7 @@ pub(super) async fn run(realm: Arc<Realm>, mut caller: Caller, free: Opened) {
 }
 
 /// Gives the domain another time-out; whether it has it.
-async fn time_out(realm: &Realm, caller: &mut Caller) -> bool {
+async fn time_out(client_domain: &Domain, caller: &mut Caller) -> bool {
     change!(
         caller,
         "set_idle_timeout",
@@ -71,14 +71,14 @@ async fn time_out(realm: &Realm, caller: &mut Caller) -> bool {
         v1::SetIdleTimeoutRequest {
             mutation: None,
             supervisor: NAME.to_owned(),
-            domain: realm.domain.to_string(),
+            domain: client_domain.domain.to_string(),
             after_ms: after_ms(&mut caller.draw),
         }
     )
 }
 
 /// Holds an agent to a coaching, or lets it go and work; whether that is so, or there is no such agent any more.
-async fn presence(caller: &mut Caller, agent: AgentId, force: bool, manner: Manner) -> bool {
+async fn presence(caller: &mut Caller, agent: AgentId, force: bool, retry_policy: RetryPolicy) -> bool {
     let intent = match force {
         true => Intent::Unavailable(Unavailable { reason: "coaching".to_owned() }),
         false => Intent::Available(Available {}),
@@ -92,7 +92,7 @@ async fn presence(caller: &mut Caller, agent: AgentId, force: bool, manner: Mann
         force,
     };
     let settled = caller
-        .settle(&Asked::Presence(agent, !force), id, manner, |line, deadline| {
+        .settle(&Asked::Presence(agent, !force), id, retry_policy, |line, deadline| {
             let request = request.clone();
             async move { SupervisorClient::new(line).set_presence(timed(request, deadline)).await }
         })

@@ -173,18 +173,18 @@ pub(super) fn channel(code: i32) -> Option<routing::Channel> {
 }
 
 /// What the history checker is told of a domain as it was set up.
-pub(super) fn facts(realm: &super::domain::Realm) -> Facts {
+pub(super) fn facts(client_domain: &super::domain::Domain) -> Facts {
     let defaults = DomainSettings::default();
     let mut weights: BTreeMap<routing::Channel, u32> = routing::Channel::ALL
         .into_iter()
         .map(|channel| (channel, u32::from(defaults.weights[channel.index()].0)))
         .collect();
-    for weight in &realm.settings.weights {
+    for weight in &client_domain.settings.weights {
         if let Some(channel) = channel(weight.channel) {
             weights.insert(channel, weight.points);
         }
     }
-    let rank = match &realm.settings.rank {
+    let rank = match &client_domain.settings.rank {
         Some(Rank::ByAging(aging)) => {
             let credit = |credit: &v1::AgingCredit| {
                 (u8::try_from(credit.priority).unwrap_or(u8::MAX), credit.credit_ms * 1_000)
@@ -205,11 +205,11 @@ pub(super) fn facts(realm: &super::domain::Realm) -> Facts {
         (member.id, facts)
     };
     Facts {
-        domain: realm.domain,
+        domain: client_domain.domain,
         rank,
         weights,
-        wrap_up_hold: realm.settings.wrap_up_hold_points,
-        agents: realm.agents.iter().map(agent).collect(),
+        wrap_up_hold: client_domain.settings.wrap_up_hold_points,
+        agents: client_domain.agents.iter().map(agent).collect(),
     }
 }
 

@@ -1,11 +1,11 @@
 //! Makes a domain with everything in it, however long it takes.
 
-use super::caller::{Caller, Manner, Settled, timed};
-use super::domain::{Member, Realm};
+use super::caller::{Caller, RetryPolicy, Settled, timed};
+use super::domain::{Domain, Member};
 use super::request::{mutation, request_id};
 use super::responses::Answered;
 use super::settings;
-use super::typed_channel::Way;
+use super::typed_channel::TypedChannel;
 use crate::checks::Asked;
 use crate::plan::LoadPlan;
 use futures::future::join_all;
@@ -30,7 +30,7 @@ const CLOCKS: Duration = Duration::from_millis(500);
 pub(super) async fn step<T, F>(
     caller: &mut Caller,
     asked: Asked,
-    call: impl Fn(u128, u32, Way, Duration) -> F,
+    call: impl Fn(u128, u32, TypedChannel, Duration) -> F,
 ) -> Option<T>
 where
     T: Answered,
@@ -41,8 +41,8 @@ where
             return None;
         }
         let id = request_id(&mut caller.draw);
-        let done =
-            caller.settle(&asked, id, Manner::FOR_EVER, |line, deadline| call(id, round, line, deadline));
+        let done = caller
+            .settle(&asked, id, RetryPolicy::FOR_EVER, |line, deadline| call(id, round, line, deadline));
         match done.await {
             Settled::Done(answer, _) => return Some(answer),
             Settled::Refused(reason) if reason == "REQUEST_TOO_OLD" => tokio::time::sleep(CLOCKS).await,
@@ -73,7 +73,7 @@ pub(super) async fn domain(
     load: &LoadPlan,
     number: u8,
     poisoned: bool,
-) -> Option<Arc<Realm>> {
+) -> Option<Arc<Domain>> {
     let account = if !poisoned && caller.draw.chance(SHARED_ACCOUNT) {
         let history = Arc::clone(&caller.history);
         let made = async { account(caller, "shared".to_owned()).await.ok_or(()) };
@@ -130,9 +130,9 @@ pub(super) async fn domain(
         caller.history.reachable(&reachable);
     }
     let history = Arc::clone(&caller.history);
-    let realm = Realm::new(domain, domain_settings, queues, agents, touchpoints, history);
-    caller.history.facts(settings::facts(&realm));
-    Some(realm)
+    let client_domain = Domain::new(domain, domain_settings, queues, agents, touchpoints, history);
+    caller.history.facts(settings::facts(&client_domain));
+    Some(client_domain)
 }
 
 /// Makes a queue.

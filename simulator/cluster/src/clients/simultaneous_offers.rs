@@ -2,7 +2,7 @@
 //! without it.
 
 use super::caller::{Caller, Tries, change};
-use super::domain::Realm;
+use super::domain::Domain;
 use crate::determinism::Draw;
 use proto::v1;
 use proto::v1::supervisor_client::SupervisorClient;
@@ -18,16 +18,16 @@ const RINGS: f64 = 0.4;
 const EVERY: Duration = Duration::from_secs(10);
 
 /// Acts until everybody is to finish. What queues do then they do to the end.
-pub(super) async fn run(realm: Arc<Realm>, mut caller: Caller) {
+pub(super) async fn run(client_domain: Arc<Domain>, mut caller: Caller) {
     if !caller.draw.chance(RINGS) {
         return;
     }
-    for (queue, _) in &realm.queues {
+    for (queue, _) in &client_domain.queues {
         let mut tries = Tries::default();
         while tries.another(&mut caller).await && !set(&mut caller, *queue).await {}
     }
-    while caller.acts_again(&realm, EVERY).await {
-        let queue = caller.draw.pick(&realm.queues).0;
+    while caller.acts_again(&client_domain, EVERY).await {
+        let queue = caller.draw.pick(&client_domain.queues).0;
         set(&mut caller, queue).await;
     }
 }

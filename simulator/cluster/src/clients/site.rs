@@ -1,14 +1,14 @@
 //! A place where clients are.
 
-use super::caller::{Caller, Manner, Settled, timed};
-use super::connections::Lines;
+use super::caller::{Caller, RetryPolicy, Settled, timed};
+use super::connections::Connections;
 use super::customer::Customer;
 use super::desk::Desk;
-use super::domain::Realm;
+use super::domain::Domain;
 use super::request::{mutation, request_id};
 use super::supervisor::Supervisor;
 use super::{
-    Phase, Reach, callback, channel_rules, consult, declines, devices, final_state, handling, hours,
+    Connector, Phase, callback, channel_rules, consult, declines, devices, final_state, handling, hours,
     offer_rate, policies, presence, setup, simultaneous_offers, submit, watcher, weights,
 };
 use crate::checks::{Asked, History, Opened};
@@ -38,7 +38,7 @@ pub struct Site {
     /// Machines of the cluster, those too whose nodes join later.
     pub machines: Vec<Machine>,
     /// The way to the nodes.
-    pub reach: Arc<dyn Reach>,
+    pub reach: Arc<dyn Connector>,
     /// Randomness of this place.
     pub draw: Draw,
     /// Where everything that clients do and see is written down.
@@ -50,7 +50,7 @@ pub struct Site {
 /// One domain's part of a place.
 struct Part {
     plan: Arc<Plan>,
-    pools: Vec<Arc<Lines>>,
+    pools: Vec<Arc<Connections>>,
     draw: Draw,
     history: Arc<History>,
     phase: watch::Receiver<Phase>,
@@ -67,7 +67,7 @@ struct Ends {
 impl Site {
     /// Sets the domains up, then plays everybody until the run is over.
     pub async fn run(self) {
-        let pools: Vec<_> = (0..POOLS).map(|_| Lines::new(&self.machines, &*self.reach)).collect();
+        let pools: Vec<_> = (0..POOLS).map(|_| Connections::new(&self.machines, &*self.reach)).collect();
         let load = &self.plan.load;
         let own = (0..load.domains).filter(|number| number % load.sites == self.id - 1);
         let poisoned = (load.poison && self.id == 1).then_some(load.domains);
@@ -94,13 +94,13 @@ impl Site {
 }
 
 impl Part {
-    fn caller(&self, realm: Option<&Realm>, pool: usize, name: &str) -> Caller {
+    fn caller(&self, client_domain: Option<&Domain>, pool: usize, name: &str) -> Caller {
         Caller::new(
             Arc::clone(&self.pools[pool % self.pools.len()]),
             Arc::clone(&self.history),
             self.draw.child(name),
             self.phase.clone(),
-            realm.map(|realm| realm.domain),
+            client_domain.map(|client_domain| client_domain.domain),
         )
     }
 
@@ -108,82 +108,84 @@ impl Part {
         let Ends { set_up, picture } = ends;
         let load = self.plan.load.clone();
         let mut caller = self.caller(None, 0, "set-up");
-        let Some(realm) = setup::domain(&mut caller, &load, self.number, self.poisoned).await else { return };
-        let domain = realm.domain;
+        let Some(client_domain) = setup::domain(&mut caller, &load, self.number, self.poisoned).await else {
+            return;
+        };
+        let domain = client_domain.domain;
         let clean_up = self.history.open(format!("clean-up of {domain}"));
         for number in 0..load.watchers {
-            let caller = self.caller(Some(&realm), usize::from(number), &format!("watcher {number}"));
+            let caller = self.caller(Some(&client_domain), usize::from(number), &format!("watcher {number}"));
             tokio::spawn(watcher::run(domain, caller));
         }
-        for (place, member) in realm.agents.iter().enumerate() {
-            let caller = self.caller(Some(&realm), place, &format!("desk {place}"));
-            tokio::spawn(Desk::new(Arc::clone(&realm), member.id, caller, load.clone()).run());
+        for (place, member) in client_domain.agents.iter().enumerate() {
+            let caller = self.caller(Some(&client_domain), place, &format!("desk {place}"));
+            tokio::spawn(Desk::new(Arc::clone(&client_domain), member.id, caller, load.clone()).run());
         }
-        let caller = self.caller(Some(&realm), 1, "supervisor");
+        let caller = self.caller(Some(&client_domain), 1, "supervisor");
         let supervisor = Supervisor {
-            realm: Arc::clone(&realm),
+            client_domain: Arc::clone(&client_domain),
             caller,
             load: load.clone(),
             left_behind: BTreeMap::new(),
         };
         tokio::spawn(supervisor.run(clean_up));
-        let caller = self.caller(Some(&realm), 2, "policies");
-        tokio::spawn(policies::run(Arc::clone(&realm), caller));
-        let caller = self.caller(Some(&realm), 3, "channel rules");
-        tokio::spawn(channel_rules::run(Arc::clone(&realm), caller));
-        let caller = self.caller(Some(&realm), 3, "handling");
-        tokio::spawn(handling::run(Arc::clone(&realm), caller));
-        let caller = self.caller(Some(&realm), 2, "pace");
-        tokio::spawn(offer_rate::run(Arc::clone(&realm), caller));
-        let caller = self.caller(Some(&realm), 2, "callback");
-        tokio::spawn(callback::run(Arc::clone(&realm), caller));
-        let caller = self.caller(Some(&realm), 2, "ring");
-        tokio::spawn(simultaneous_offers::run(Arc::clone(&realm), caller));
-        let caller = self.caller(Some(&realm), 2, "consult");
-        tokio::spawn(consult::run(Arc::clone(&realm), caller));
-        let caller = self.caller(Some(&realm), 2, "weights");
-        tokio::spawn(weights::run(Arc::clone(&realm), caller));
-        let caller = self.caller(Some(&realm), 2, "devices");
-        tokio::spawn(devices::run(Arc::clone(&realm), caller));
-        let caller = self.caller(Some(&realm), 2, "declines");
-        tokio::spawn(declines::run(Arc::clone(&realm), caller));
-        let caller = self.caller(Some(&realm), 2, "hours");
+        let caller = self.caller(Some(&client_domain), 2, "policies");
+        tokio::spawn(policies::run(Arc::clone(&client_domain), caller));
+        let caller = self.caller(Some(&client_domain), 3, "channel rules");
+        tokio::spawn(channel_rules::run(Arc::clone(&client_domain), caller));
+        let caller = self.caller(Some(&client_domain), 3, "handling");
+        tokio::spawn(handling::run(Arc::clone(&client_domain), caller));
+        let caller = self.caller(Some(&client_domain), 2, "pace");
+        tokio::spawn(offer_rate::run(Arc::clone(&client_domain), caller));
+        let caller = self.caller(Some(&client_domain), 2, "callback");
+        tokio::spawn(callback::run(Arc::clone(&client_domain), caller));
+        let caller = self.caller(Some(&client_domain), 2, "ring");
+        tokio::spawn(simultaneous_offers::run(Arc::clone(&client_domain), caller));
+        let caller = self.caller(Some(&client_domain), 2, "consult");
+        tokio::spawn(consult::run(Arc::clone(&client_domain), caller));
+        let caller = self.caller(Some(&client_domain), 2, "weights");
+        tokio::spawn(weights::run(Arc::clone(&client_domain), caller));
+        let caller = self.caller(Some(&client_domain), 2, "devices");
+        tokio::spawn(devices::run(Arc::clone(&client_domain), caller));
+        let caller = self.caller(Some(&client_domain), 2, "declines");
+        tokio::spawn(declines::run(Arc::clone(&client_domain), caller));
+        let caller = self.caller(Some(&client_domain), 2, "hours");
         let until_open = self.history.open(format!("hours of {domain}"));
-        tokio::spawn(hours::run(Arc::clone(&realm), caller, until_open));
-        let caller = self.caller(Some(&realm), 2, "presence");
+        tokio::spawn(hours::run(Arc::clone(&client_domain), caller, until_open));
+        let caller = self.caller(Some(&client_domain), 2, "presence");
         let until_free = self.history.open(format!("presence of {domain}"));
-        tokio::spawn(presence::run(Arc::clone(&realm), caller, until_free));
-        let caller = self.caller(Some(&realm), 2, "auditor");
+        tokio::spawn(presence::run(Arc::clone(&client_domain), caller, until_free));
+        let caller = self.caller(Some(&client_domain), 2, "auditor");
         tokio::spawn(final_state::run(domain, caller, picture));
         drop(set_up);
         if self.poisoned {
-            let caller = self.caller(Some(&realm), 3, "poison");
-            tokio::spawn(poison(Arc::clone(&realm), caller, self.plan.safety));
+            let caller = self.caller(Some(&client_domain), 3, "poison");
+            tokio::spawn(poison(Arc::clone(&client_domain), caller, self.plan.safety));
         }
-        self.arrivals(&realm).await;
+        self.arrivals(&client_domain).await;
     }
 
     /// Customers come, whether or not the cluster keeps up.
-    async fn arrivals(self, realm: &Arc<Realm>) {
+    async fn arrivals(self, client_domain: &Arc<Domain>) {
         let load = &self.plan.load;
         let rate = if self.poisoned { POISONED_RATE } else { load.rate / f64::from(load.domains) };
         let every = Duration::from_secs_f64(1.0 / rate);
         let (jobs, waiting) = mpsc::channel(JOBS_MAX);
         if load.submit > 0.0 {
-            tokio::spawn(submit::run(self.caller(Some(realm), 0, "submit"), waiting));
+            tokio::spawn(submit::run(self.caller(Some(client_domain), 0, "submit"), waiting));
         }
-        let mut caller = self.caller(Some(realm), 0, "arrivals");
+        let mut caller = self.caller(Some(client_domain), 0, "arrivals");
         let mut number = 0;
-        while caller.plays() && !realm.is_quarantined() {
+        while caller.plays() && !client_domain.is_quarantined() {
             let pause = caller.draw.exponential(every);
             if caller.sleep(pause).await {
                 continue;
             }
             number += 1;
             let customer = Customer {
-                realm: Arc::clone(realm),
+                client_domain: Arc::clone(client_domain),
                 caller: self.caller(
-                    Some(realm),
+                    Some(client_domain),
                     usize::try_from(number).unwrap_or(0),
                     &format!("customer {number}"),
                 ),
@@ -197,7 +199,7 @@ impl Part {
 }
 
 /// Makes the domain panic, in the midst of it all.
-async fn poison(realm: Arc<Realm>, mut caller: Caller, safety: Duration) {
+async fn poison(client_domain: Arc<Domain>, mut caller: Caller, safety: Duration) {
     let after = safety.mul_f64(0.2 + 0.4 * caller.draw.unit());
     if caller.sleep(after).await {
         return;
@@ -205,11 +207,11 @@ async fn poison(realm: Arc<Realm>, mut caller: Caller, safety: Duration) {
     let id = request_id(&mut caller.draw);
     let request = v1::PanicDomainRequest {
         mutation: mutation(id),
-        domain: realm.domain.to_string(),
+        domain: client_domain.domain.to_string(),
         message: "made to panic".to_owned(),
     };
     let settled = caller
-        .settle(&Asked::Configure("panic_domain"), id, Manner::ORDINARY, |line, deadline| {
+        .settle(&Asked::Configure("panic_domain"), id, RetryPolicy::ORDINARY, |line, deadline| {
             let request = request.clone();
             async move { AdminClient::new(line).panic_domain(timed(request, deadline)).await }
         })

@@ -1,10 +1,10 @@
 //! Supervisors and administrators: they move, close, pause, force and change things while it all
 //! runs, and put right what they changed in the end.
 
-use super::caller::{Caller, Manner, Settled, Tries, timed};
+use super::caller::{Caller, RetryPolicy, Settled, Tries, timed};
 use super::customer::look;
 use super::desk::Desk;
-use super::domain::Realm;
+use super::domain::Domain;
 use super::request::{mutation, request_id};
 use super::{criteria, settings, setup};
 use crate::checks::{Asked, Opened};
@@ -30,7 +30,7 @@ const WAITING_TIDIES: u32 = 15;
 const EXTRA_MAX: usize = 3;
 
 pub(super) struct Supervisor {
-    pub(super) realm: Arc<Realm>,
+    pub(super) client_domain: Arc<Domain>,
     pub(super) caller: Caller,
     pub(super) load: LoadPlan,
     /// How often work was found at agents who never come back.
@@ -39,13 +39,13 @@ pub(super) struct Supervisor {
 
 /// Calls until done or refused; true when done.
 macro_rules! change {
-    ($self:ident, $manner:expr, $asked:expr, $client:ident, $method:ident, $request:expr) => {{
+    ($self:ident, $retry_policy:expr, $asked:expr, $client:ident, $method:ident, $request:expr) => {{
         let id = request_id(&mut $self.caller.draw);
         let mut request = $request;
         request.mutation = mutation(id);
         let settled = $self
             .caller
-            .settle(&$asked, id, $manner, |line, deadline| {
+            .settle(&$asked, id, $retry_policy, |line, deadline| {
                 let request = request.clone();
                 async move { $client::new(line).$method(timed(request, deadline)).await }
             })
@@ -65,7 +65,7 @@ macro_rules! insist {
             request.mutation = mutation(id);
             let settled = $self
                 .caller
-                .settle(&$asked, id, Manner::FOR_EVER, |line, deadline| {
+                .settle(&$asked, id, RetryPolicy::FOR_EVER, |line, deadline| {
                     let request = request.clone();
                     async move { $client::new(line).$method(timed(request, deadline)).await }
                 })
@@ -87,7 +87,7 @@ impl Supervisor {
     /// Until the run is over; `open` ends when everything is put right.
     pub(super) async fn run(mut self, open: Opened) {
         self.teach_all().await;
-        while self.caller.plays() && !self.realm.is_quarantined() {
+        while self.caller.plays() && !self.client_domain.is_quarantined() {
             let pause = if self.load.supervision > 0.0 {
                 self.caller.draw.exponential(Duration::from_secs_f64(1.0 / self.load.supervision))
             } else {
@@ -98,7 +98,7 @@ impl Supervisor {
             }
         }
         let mut open = Some(open);
-        while !self.caller.is_over() && !self.realm.is_quarantined() {
+        while !self.caller.is_over() && !self.client_domain.is_quarantined() {
             self.tidy().await;
             open = None;
             self.caller.sleep(TIDY).await;
@@ -130,8 +130,8 @@ impl Supervisor {
 
     /// Gives every agent skills, as soon as the cluster's level allows it.
     async fn teach_all(&mut self) {
-        for place in 0..self.realm.agents.len() {
-            let agent = self.realm.agents[place].id;
+        for place in 0..self.client_domain.agents.len() {
+            let agent = self.client_domain.agents[place].id;
             let mut tries = Tries::default();
             while tries.another(&mut self.caller).await && !self.set_skills(agent).await {}
         }
@@ -151,45 +151,45 @@ impl Supervisor {
         let (supervisor, agent) = (NAME.to_owned(), agent.to_string());
         let request = v1::SetSkillsRequest { mutation: None, supervisor, agent, skills };
         let asked = Asked::Configure("set_skills");
-        change!(self, Manner::ORDINARY, asked, SupervisorClient, set_skills, request)
+        change!(self, RetryPolicy::ORDINARY, asked, SupervisorClient, set_skills, request)
     }
 
     async fn set_criteria(&mut self) {
-        let touchpoint = self.caller.draw.pick(&self.realm.touchpoints).to_string();
-        let criteria = Some(self.realm.criteria_on_arrival(&mut self.caller.draw));
+        let touchpoint = self.caller.draw.pick(&self.client_domain.touchpoints).to_string();
+        let criteria = Some(self.client_domain.criteria_on_arrival(&mut self.caller.draw));
         let request =
             v1::SetCriteriaRequest { mutation: None, touchpoint, criteria, supervisor: NAME.to_owned() };
         let asked = Asked::Configure("set_criteria");
-        change!(self, Manner::ORDINARY, asked, AdminClient, set_criteria, request);
+        change!(self, RetryPolicy::ORDINARY, asked, AdminClient, set_criteria, request);
     }
 
     async fn change_criteria(&mut self) {
         let Some(id) = self.some_live() else { return };
         let (supervisor, conversation) = (NAME.to_owned(), id.to_string());
-        let criteria = Some(self.realm.criteria(&mut self.caller.draw));
+        let criteria = Some(self.client_domain.criteria(&mut self.caller.draw));
         let request = v1::ChangeCriteriaRequest { mutation: None, supervisor, conversation, criteria };
         let asked = Asked::Configure("change_criteria");
-        change!(self, Manner::ORDINARY, asked, SupervisorClient, change_criteria, request);
+        change!(self, RetryPolicy::ORDINARY, asked, SupervisorClient, change_criteria, request);
         look(&mut self.caller, id).await;
     }
 
     fn some_agent(&mut self) -> AgentId {
-        self.caller.draw.pick(&self.realm.agents).id
+        self.caller.draw.pick(&self.client_domain.agents).id
     }
 
     pub(super) fn some_queue(&mut self) -> QueueId {
-        self.caller.draw.pick(&self.realm.queues).0
+        self.caller.draw.pick(&self.client_domain.queues).0
     }
 
     pub(super) fn some_live(&mut self) -> Option<ConversationId> {
         let pick = self.caller.draw.bits();
-        Some(self.realm.history.some_live(self.realm.domain, pick)?.0)
+        Some(self.client_domain.history.some_live(self.client_domain.domain, pick)?.0)
     }
 
     /// As often as not one that rings at a desk: it has no place in line that would show its rank.
     async fn reprioritise(&mut self) {
         let pick = self.caller.draw.bits();
-        let offered = self.realm.history.some_offered(self.realm.domain, pick);
+        let offered = self.client_domain.history.some_offered(self.client_domain.domain, pick);
         let Some(id) = offered.filter(|_| self.caller.draw.chance(0.5)).or_else(|| self.some_live()) else {
             return;
         };
@@ -201,14 +201,14 @@ impl Supervisor {
             priority: u32::from(priority),
         };
         let asked = Asked::Reprioritise(id, priority);
-        change!(self, Manner::ORDINARY, asked, SupervisorClient, reprioritise, request);
+        change!(self, RetryPolicy::ORDINARY, asked, SupervisorClient, reprioritise, request);
         look(&mut self.caller, id).await;
     }
 
     async fn transfer(&mut self) {
         let Some(id) = self.some_live() else { return };
         let pick = self.caller.draw.bits();
-        let far = self.realm.history.some_touchpoint(id, pick);
+        let far = self.client_domain.history.some_touchpoint(id, pick);
         let (target, to) = match (self.caller.draw.range(0, 5), far) {
             (4..=5, Some(far)) => (Target::Touchpoint(far.to_string()), None),
             (0, _) => (Target::Queue(self.some_queue().to_string()), None),
@@ -229,7 +229,7 @@ impl Supervisor {
             target: Some(v1::TransferTarget { target: Some(target) }),
             fallback: fallback.into(),
             fallback_queue,
-            criteria: asks.then(|| self.realm.criteria(&mut self.caller.draw)),
+            criteria: asks.then(|| self.client_domain.criteria(&mut self.caller.draw)),
         };
         let leaves =
             matches!(&request.target, Some(v1::TransferTarget { target: Some(Target::Touchpoint(_)) }));
@@ -238,13 +238,13 @@ impl Supervisor {
             let other = self.caller.child("who closes what leaves");
             tokio::spawn(close_soon(other, id));
         }
-        change!(self, Manner::ORDINARY, Asked::Transfer(id, to), SupervisorClient, transfer, request);
+        change!(self, RetryPolicy::ORDINARY, Asked::Transfer(id, to), SupervisorClient, transfer, request);
     }
 
     async fn force_close(&mut self) {
         let Some(id) = self.some_live() else { return };
         let request = Self::closing(id);
-        change!(self, Manner::ORDINARY, Asked::ForceClose(id), SupervisorClient, force_close, request);
+        change!(self, RetryPolicy::ORDINARY, Asked::ForceClose(id), SupervisorClient, force_close, request);
         look(&mut self.caller, id).await;
     }
 
@@ -277,14 +277,14 @@ impl Supervisor {
             force: false,
         };
         let asked = Asked::Presence(agent, available);
-        change!(self, Manner::ORDINARY, asked, SupervisorClient, set_presence, request);
+        change!(self, RetryPolicy::ORDINARY, asked, SupervisorClient, set_presence, request);
     }
 
     async fn log_out(&mut self) {
         let agent = self.some_agent();
         let request =
             v1::LogOutRequest { mutation: None, supervisor: NAME.to_owned(), agent: agent.to_string() };
-        change!(self, Manner::ORDINARY, Asked::LogOut(agent), SupervisorClient, log_out, request);
+        change!(self, RetryPolicy::ORDINARY, Asked::LogOut(agent), SupervisorClient, log_out, request);
     }
 
     fn pausing(queue: QueueId, paused: bool) -> v1::PauseQueueRequest {
@@ -295,17 +295,31 @@ impl Supervisor {
     async fn pause(&mut self) {
         let queue = self.some_queue();
         let asked = Asked::Pause(queue, true);
-        change!(self, Manner::ORDINARY, asked, SupervisorClient, pause_queue, Self::pausing(queue, true));
+        change!(
+            self,
+            RetryPolicy::ORDINARY,
+            asked,
+            SupervisorClient,
+            pause_queue,
+            Self::pausing(queue, true)
+        );
         let wait = self.caller.draw.millis(200, 4_000);
         self.caller.sleep(wait).await;
         let asked = Asked::Pause(queue, false);
-        change!(self, Manner::ORDINARY, asked, SupervisorClient, pause_queue, Self::pausing(queue, false));
+        change!(
+            self,
+            RetryPolicy::ORDINARY,
+            asked,
+            SupervisorClient,
+            pause_queue,
+            Self::pausing(queue, false)
+        );
     }
 
     async fn update_agent(&mut self) {
-        let place =
-            usize::try_from(self.caller.draw.range(0, self.realm.agents.len() as u64 - 1)).unwrap_or(0);
-        let member = self.realm.agents[place].clone();
+        let place = usize::try_from(self.caller.draw.range(0, self.client_domain.agents.len() as u64 - 1))
+            .unwrap_or(0);
+        let member = self.client_domain.agents[place].clone();
         let mut wanted = member.settings.clone();
         match self.caller.draw.range(0, 2) {
             0 => wanted.capacity = Some(*self.caller.draw.pick(&[30, 60, 100])),
@@ -319,7 +333,7 @@ impl Supervisor {
             }
             _ => wanted.channels = vec![v1::Channel::Chat.into(), v1::Channel::Email.into()],
         }
-        self.realm.changes().agents_changed.insert(place);
+        self.client_domain.changes().agents_changed.insert(place);
         let request = v1::UpdateAgentRequest {
             mutation: None,
             agent: member.id.to_string(),
@@ -327,11 +341,11 @@ impl Supervisor {
             supervisor: NAME.to_owned(),
         };
         let asked = Asked::Configure("update_agent");
-        change!(self, Manner::ORDINARY, asked, AdminClient, update_agent, request);
+        change!(self, RetryPolicy::ORDINARY, asked, AdminClient, update_agent, request);
     }
 
     async fn update_domain(&mut self) {
-        let mut wanted = self.realm.settings.clone();
+        let mut wanted = self.client_domain.settings.clone();
         let points = *self.caller.draw.pick(&[5, 15, 35]);
         for weight in &mut wanted.weights {
             if weight.channel == i32::from(v1::Channel::Chat) {
@@ -341,8 +355,8 @@ impl Supervisor {
         if self.caller.draw.chance(0.5) {
             wanted.rank = settings::domain(&mut self.caller.draw, String::new()).rank;
         }
-        self.realm.changes().settings_changed = true;
-        let domain = self.realm.domain.to_string();
+        self.client_domain.changes().settings_changed = true;
+        let domain = self.client_domain.domain.to_string();
         let request = v1::UpdateDomainRequest {
             mutation: None,
             domain,
@@ -350,11 +364,11 @@ impl Supervisor {
             supervisor: NAME.to_owned(),
         };
         let asked = Asked::Configure("update_domain");
-        change!(self, Manner::ORDINARY, asked, AdminClient, update_domain, request);
+        change!(self, RetryPolicy::ORDINARY, asked, AdminClient, update_domain, request);
     }
 
     async fn update_queue(&mut self) {
-        let (queue, mut wanted) = self.caller.draw.pick(&self.realm.queues).clone();
+        let (queue, mut wanted) = self.caller.draw.pick(&self.client_domain.queues).clone();
         use v1::PickPolicy::{LeastFlexible, LeastLoaded, LongestIdle, MostProficient, RoundRobin};
         // Below their levels the last two are refused.
         let all = [LongestIdle, LeastLoaded, RoundRobin, LeastFlexible, MostProficient];
@@ -366,17 +380,17 @@ impl Supervisor {
             supervisor: NAME.to_owned(),
         };
         let asked = Asked::Configure("update_queue");
-        change!(self, Manner::ORDINARY, asked, AdminClient, update_queue, request);
+        change!(self, RetryPolicy::ORDINARY, asked, AdminClient, update_queue, request);
     }
 
     /// Makes a queue, or deletes one that was made.
     async fn queues(&mut self) {
-        let extra: Vec<QueueId> = self.realm.changes().queues.iter().copied().collect();
+        let extra: Vec<QueueId> = self.client_domain.changes().queues.iter().copied().collect();
         if extra.len() < EXTRA_MAX && (extra.is_empty() || self.caller.draw.chance(0.4)) {
             let wanted = settings::queue(&mut self.caller.draw, format!("extra {}", extra.len()));
             let made = setup::create_queue(&mut self.caller, wanted).await;
             if let Some(Ok(queue)) = made.map(|id| id.parse()) {
-                self.realm.changes().queues.insert(queue);
+                self.client_domain.changes().queues.insert(queue);
             }
             return;
         }
@@ -384,29 +398,30 @@ impl Supervisor {
         let request =
             v1::DeleteRequest { mutation: None, id: queue.to_string(), supervisor: NAME.to_owned() };
         let asked = Asked::DeleteQueue(queue);
-        if change!(self, Manner::ORDINARY, asked, AdminClient, delete_queue, request) {
-            self.realm.changes().queues.remove(&queue);
+        if change!(self, RetryPolicy::ORDINARY, asked, AdminClient, delete_queue, request) {
+            self.client_domain.changes().queues.remove(&queue);
         }
     }
 
     /// Hires an agent, or deletes one that was hired.
     async fn agents(&mut self) {
-        let extra: Vec<AgentId> = self.realm.changes().agents.iter().copied().collect();
+        let extra: Vec<AgentId> = self.client_domain.changes().agents.iter().copied().collect();
         if extra.len() < EXTRA_MAX && (extra.is_empty() || self.caller.draw.chance(0.5)) {
-            let mut queues: Vec<String> = self.realm.queues.iter().map(|(id, _)| id.to_string()).collect();
-            queues.extend(self.realm.changes().queues.iter().map(ToString::to_string));
+            let mut queues: Vec<String> =
+                self.client_domain.queues.iter().map(|(id, _)| id.to_string()).collect();
+            queues.extend(self.client_domain.changes().queues.iter().map(ToString::to_string));
             let wanted = v1::AgentSettings { name: "extra".to_owned(), queues, ..Default::default() };
             let id = request_id(&mut self.caller.draw);
             let request = v1::CreateAgentRequest {
                 mutation: mutation(id),
-                domain: self.realm.domain.to_string(),
+                domain: self.client_domain.domain.to_string(),
                 settings: Some(wanted),
                 supervisor: NAME.to_owned(),
             };
             // A queue may be gone meanwhile: then it is refused.
             let settled = self
                 .caller
-                .settle(&Asked::Configure("create_agent"), id, Manner::ORDINARY, |line, deadline| {
+                .settle(&Asked::Configure("create_agent"), id, RetryPolicy::ORDINARY, |line, deadline| {
                     let request = request.clone();
                     async move { AdminClient::new(line).create_agent(timed(request, deadline)).await }
                 })
@@ -414,9 +429,11 @@ impl Supervisor {
             if let Settled::Done(made, _) = settled
                 && let Ok(agent) = made.id.parse::<AgentId>()
             {
-                self.realm.changes().agents.insert(agent);
+                self.client_domain.changes().agents.insert(agent);
                 let caller = self.caller.child(&format!("desk {agent}"));
-                tokio::spawn(Desk::new(Arc::clone(&self.realm), agent, caller, self.load.clone()).run());
+                tokio::spawn(
+                    Desk::new(Arc::clone(&self.client_domain), agent, caller, self.load.clone()).run(),
+                );
             }
             return;
         }
@@ -424,14 +441,14 @@ impl Supervisor {
         let request =
             v1::DeleteRequest { mutation: None, id: agent.to_string(), supervisor: NAME.to_owned() };
         let asked = Asked::DeleteAgent(agent);
-        if change!(self, Manner::ORDINARY, asked, AdminClient, delete_agent, request) {
-            self.realm.changes().agents.remove(&agent);
+        if change!(self, RetryPolicy::ORDINARY, asked, AdminClient, delete_agent, request) {
+            self.client_domain.changes().agents.remove(&agent);
         }
     }
 
     /// Makes a touchpoint, or deletes one that was made.
     async fn touchpoints(&mut self) {
-        let extra: Vec<_> = self.realm.changes().touchpoints.iter().copied().collect();
+        let extra: Vec<_> = self.client_domain.changes().touchpoints.iter().copied().collect();
         if extra.is_empty() {
             let queues = vec![self.some_queue().to_string()];
             let address = format!("extra {}", self.caller.draw.bits());
@@ -443,7 +460,7 @@ impl Supervisor {
             };
             let made = setup::create_touchpoint(&mut self.caller, wanted).await;
             if let Some(Ok(touchpoint)) = made.map(|id| id.parse()) {
-                self.realm.changes().touchpoints.insert(touchpoint);
+                self.client_domain.changes().touchpoints.insert(touchpoint);
             }
             return;
         }
@@ -451,8 +468,8 @@ impl Supervisor {
         let request =
             v1::DeleteRequest { mutation: None, id: touchpoint.to_string(), supervisor: NAME.to_owned() };
         let asked = Asked::Configure("delete_touchpoint");
-        if change!(self, Manner::ORDINARY, asked, AdminClient, delete_touchpoint, request) {
-            self.realm.changes().touchpoints.remove(&touchpoint);
+        if change!(self, RetryPolicy::ORDINARY, asked, AdminClient, delete_touchpoint, request) {
+            self.client_domain.changes().touchpoints.remove(&touchpoint);
         }
     }
 
@@ -460,7 +477,7 @@ impl Supervisor {
     async fn watch_queues(&mut self) {
         let (_, line) = self.caller.lines.draw(&mut self.caller.draw, None);
         let request = v1::WatchQueuesRequest {
-            domain: self.realm.domain.to_string(),
+            domain: self.client_domain.domain.to_string(),
             min_interval_ms: 100,
             ..Default::default()
         };
@@ -471,12 +488,12 @@ impl Supervisor {
                 if update.sequence < last {
                     let what = format!(
                         "{}: the figures of the queues go from sequence {last} back to {}",
-                        self.realm.domain, update.sequence
+                        self.client_domain.domain, update.sequence
                     );
-                    self.realm.history.found("R-15", what);
+                    self.client_domain.history.found("R-15", what);
                 }
                 last = update.sequence;
-                self.realm.history.count("watch", "queues");
+                self.client_domain.history.count("watch", "queues");
             }
             Ok::<_, tonic::Status>(())
         };
@@ -486,28 +503,28 @@ impl Supervisor {
 
     /// Puts right what was changed, and what a late command may have changed once more.
     async fn tidy(&mut self) {
-        for queue in self.realm.history.paused(self.realm.domain) {
+        for queue in self.client_domain.history.paused(self.client_domain.domain) {
             let asked = Asked::Pause(queue, false);
             insist!(self, asked, SupervisorClient, pause_queue, Self::pausing(queue, false));
         }
-        if self.realm.changes().settings_changed {
-            let domain = self.realm.domain.to_string();
-            let settings = Some(self.realm.settings.clone());
+        if self.client_domain.changes().settings_changed {
+            let domain = self.client_domain.domain.to_string();
+            let settings = Some(self.client_domain.settings.clone());
             let request =
                 v1::UpdateDomainRequest { mutation: None, domain, settings, supervisor: NAME.to_owned() };
             insist!(self, Asked::Configure("update_domain"), AdminClient, update_domain, request);
-            self.realm.changes().settings_changed = false;
+            self.client_domain.changes().settings_changed = false;
         }
         loop {
-            let Some(place) = self.realm.changes().agents_changed.pop_first() else { break };
-            let member = self.realm.agents[place].clone();
+            let Some(place) = self.client_domain.changes().agents_changed.pop_first() else { break };
+            let member = self.client_domain.agents[place].clone();
             let (agent, settings) = (member.id.to_string(), Some(member.settings));
             let request =
                 v1::UpdateAgentRequest { mutation: None, agent, settings, supervisor: NAME.to_owned() };
             insist!(self, Asked::Configure("update_agent"), AdminClient, update_agent, request);
         }
         loop {
-            let Some(queue) = self.realm.changes().queues.pop_first() else { break };
+            let Some(queue) = self.client_domain.changes().queues.pop_first() else { break };
             let request =
                 v1::DeleteRequest { mutation: None, id: queue.to_string(), supervisor: NAME.to_owned() };
             insist!(self, Asked::DeleteQueue(queue), AdminClient, delete_queue, request);
@@ -520,11 +537,14 @@ impl Supervisor {
 
     /// The domain's agents, up to a page that cannot be read.
     async fn all_agents(&mut self) -> Vec<v1::Agent> {
-        let mut list =
-            v1::ListRequest { domain: self.realm.domain.to_string(), limit: 1_000, ..Default::default() };
+        let mut list = v1::ListRequest {
+            domain: self.client_domain.domain.to_string(),
+            limit: 1_000,
+            ..Default::default()
+        };
         let mut agents = Vec::new();
         loop {
-            let page = self.caller.read(Manner::ORDINARY, |line, deadline| {
+            let page = self.caller.read(RetryPolicy::ORDINARY, |line, deadline| {
                 let list = list.clone();
                 async move { AdminClient::new(line).list_agents(timed(list, deadline)).await }
             });
@@ -539,8 +559,8 @@ impl Supervisor {
 
     /// Work that stays, as settings want it, with agents who never come back, and work that waits for them alone.
     async fn left_behind(&mut self) -> Vec<ConversationId> {
-        let domain = self.realm.domain;
-        let gone: BTreeSet<AgentId> = self.realm.history.vanished_since(0).into_iter().collect();
+        let domain = self.client_domain.domain;
+        let gone: BTreeSet<AgentId> = self.client_domain.history.vanished_since(0).into_iter().collect();
         if !gone.iter().any(|agent| agent.domain == domain) {
             return Vec::new();
         }
@@ -550,7 +570,7 @@ impl Supervisor {
             .flat_map(|agent| agent.holdings)
             .filter_map(|held| held.conversation.parse().ok())
             .collect();
-        let waiting = self.realm.history.waiting_in(domain);
+        let waiting = self.client_domain.history.waiting_in(domain);
         let looks = held.into_iter().map(|id| (id, GRACE_TIDIES));
         let looks = looks.chain(waiting.into_iter().map(|id| (id, WAITING_TIDIES)));
         let mut over = |(id, most): &(ConversationId, u32)| {
@@ -570,7 +590,7 @@ async fn close_soon(mut caller: Caller, id: ConversationId) {
     let mut close = Supervisor::closing(id);
     close.mutation = mutation(request);
     caller
-        .settle(&Asked::ForceClose(id), request, Manner::ORDINARY, |line, deadline| {
+        .settle(&Asked::ForceClose(id), request, RetryPolicy::ORDINARY, |line, deadline| {
             let close = close.clone();
             async move { SupervisorClient::new(line).force_close(timed(close, deadline)).await }
         })

@@ -1,7 +1,7 @@
 //! A line whose failures are of a type of their own: generated clients over a boxed error make no
 //! futures that can be spawned.
 
-use super::Line;
+use super::Connection;
 use futures::TryFutureExt;
 use futures::future::MapErr;
 use std::fmt;
@@ -11,7 +11,7 @@ use tower::Service;
 
 /// What clients call over.
 #[derive(Clone)]
-pub(super) struct Way(pub(super) Line);
+pub(super) struct TypedChannel(pub(super) Connection);
 
 /// Why a line failed.
 #[derive(Debug)]
@@ -29,9 +29,9 @@ impl std::error::Error for Failed {
     }
 }
 
-type Inner = <Line as Service<http::Request<Body>>>::Future;
+type Inner = <Connection as Service<http::Request<Body>>>::Future;
 
-impl Service<http::Request<Body>> for Way {
+impl Service<http::Request<Body>> for TypedChannel {
     type Response = http::Response<Body>;
     type Error = Failed;
     type Future = MapErr<Inner, fn(Box<dyn std::error::Error + Send + Sync>) -> Failed>;

@@ -1,8 +1,8 @@
 //! Weights of conversations' own, and what of them does not stand in the way of other work, and somebody who sets all that:
 //! with draws of its own, so that all others are as without it.
 
-use super::caller::{Caller, Manner, Tries, change, timed};
-use super::domain::Realm;
+use super::caller::{Caller, RetryPolicy, Tries, change, timed};
+use super::domain::Domain;
 use super::request::{mutation, request_id};
 use crate::checks::{Asked, Stage};
 use crate::determinism::Draw;
@@ -22,65 +22,65 @@ const WEIGHING: f64 = 0.5;
 const EVERY: Duration = Duration::from_secs(3);
 
 /// Acts until everybody is to finish. What was set stays then.
-pub(super) async fn run(realm: Arc<Realm>, mut caller: Caller) {
+pub(super) async fn run(client_domain: Arc<Domain>, mut caller: Caller) {
     if !caller.draw.chance(WEIGHING) {
         return;
     }
     let mut tries = Tries::default();
-    while tries.another(&mut caller).await && !set(&realm, &mut caller).await {}
+    while tries.another(&mut caller).await && !set(&client_domain, &mut caller).await {}
     let mut tries = Tries::default();
-    while tries.another(&mut caller).await && !interrupt(&realm, &mut caller).await {}
+    while tries.another(&mut caller).await && !interrupt(&client_domain, &mut caller).await {}
     let mut number = 0;
-    while caller.acts_again(&realm, EVERY).await {
+    while caller.acts_again(&client_domain, EVERY).await {
         match caller.draw.range(0, 10) {
-            0 => drop(set(&realm, &mut caller).await),
-            10 => drop(interrupt(&realm, &mut caller).await),
+            0 => drop(set(&client_domain, &mut caller).await),
+            10 => drop(interrupt(&client_domain, &mut caller).await),
             1..=3 => {
                 number += 1;
-                arrive(&realm, &mut caller, number).await;
+                arrive(&client_domain, &mut caller, number).await;
             }
-            4..=6 => reweigh(&realm, &mut caller, Stage::Assigned).await,
-            _ => reweigh(&realm, &mut caller, Stage::Waiting).await,
+            4..=6 => reweigh(&client_domain, &mut caller, Stage::Assigned).await,
+            _ => reweigh(&client_domain, &mut caller, Stage::Waiting).await,
         }
     }
 }
 
 /// Gives the domain other bounds; whether it has them.
-async fn set(realm: &Realm, caller: &mut Caller) -> bool {
+async fn set(client_domain: &Domain, caller: &mut Caller) -> bool {
     let request = v1::SetWeightBoundsRequest {
         mutation: None,
         supervisor: NAME.to_owned(),
-        domain: realm.domain.to_string(),
+        domain: client_domain.domain.to_string(),
         bounds: Some(bounds(&mut caller.draw)),
     };
     change!(caller, "set_weight_bounds", AdminClient, set_weight_bounds, request)
 }
 
 /// Says which work can be interrupted from now on; whether that is so.
-async fn interrupt(realm: &Realm, caller: &mut Caller) -> bool {
+async fn interrupt(client_domain: &Domain, caller: &mut Caller) -> bool {
     let request = v1::SetInterruptibleRequest {
         mutation: None,
         supervisor: NAME.to_owned(),
-        domain: realm.domain.to_string(),
+        domain: client_domain.domain.to_string(),
         channels: interruptible(&mut caller.draw).into_iter().map(Into::into).collect(),
     };
     change!(caller, "set_interruptible", AdminClient, set_interruptible, request)
 }
 
 /// Somebody comes with a weight. What comes by voice is refused.
-async fn arrive(realm: &Realm, caller: &mut Caller, number: u32) {
+async fn arrive(client_domain: &Domain, caller: &mut Caller, number: u32) {
     let id = request_id(&mut caller.draw);
-    let reference = format!("weighed {number} of {}", realm.domain);
+    let reference = format!("weighed {number} of {}", client_domain.domain);
     let start = v1::StartRequest {
         mutation: mutation(id),
-        touchpoint: caller.draw.pick(&realm.touchpoints).to_string(),
+        touchpoint: caller.draw.pick(&client_domain.touchpoints).to_string(),
         customer: "weighed".to_owned(),
         reference: reference.clone(),
         weight: weight(&mut caller.draw),
         ..Default::default()
     };
     caller
-        .settle(&Asked::Start(reference), id, Manner::ORDINARY, |line, deadline| {
+        .settle(&Asked::Start(reference), id, RetryPolicy::ORDINARY, |line, deadline| {
             let start = start.clone();
             async move { RoutingClient::new(line).start(timed(start, deadline)).await }
         })
@@ -88,8 +88,8 @@ async fn arrive(realm: &Realm, caller: &mut Caller, number: u32) {
 }
 
 /// One of those that are at this stage by the record has another weight.
-async fn reweigh(realm: &Realm, caller: &mut Caller, stage: Stage) {
-    let found = realm.history.some_at(realm.domain, stage, caller.draw.bits());
+async fn reweigh(client_domain: &Domain, caller: &mut Caller, stage: Stage) {
+    let found = client_domain.history.some_at(client_domain.domain, stage, caller.draw.bits());
     let Some(conversation) = found else { return };
     let request = v1::SupervisorChangeWeightRequest {
         mutation: None,

@@ -1,6 +1,6 @@
 //! Every node loses power at the same instant; they come back one by one.
 
-use super::{Begun, Fault, Stage};
+use super::{Begun, Context, Fault};
 use consensus::NodeId;
 use std::time::Duration;
 
@@ -9,30 +9,30 @@ pub(super) struct Blackout {
     down: Vec<(NodeId, Duration)>,
 }
 
-pub(super) fn begin(stage: &mut Stage<'_>, lasts: Duration) -> Begun {
-    if stage.up().is_empty() {
+pub(super) fn begin(context: &mut Context<'_>, lasts: Duration) -> Begun {
+    if context.up().is_empty() {
         return None;
     }
     // At times the power comes back for all at the same instant, too.
-    let together = stage.draw.chance(0.3);
-    let all = stage.now() + lasts;
+    let together = context.draw.chance(0.3);
+    let all = context.now() + lasts;
     let mut down = Vec::new();
-    for node in stage.world.nodes() {
-        stage.crash(node);
-        let until = if together { all } else { stage.after(lasts) };
+    for node in context.world.nodes() {
+        context.crash(node);
+        let until = if together { all } else { context.after(lasts) };
         down.push((node, until));
     }
-    stage.done("every node loses power");
+    context.done("every node loses power");
     Some(Box::new(Blackout { down }))
 }
 
 impl Fault for Blackout {
-    fn step(&mut self, stage: &mut Stage<'_>) -> bool {
-        let now = stage.now();
+    fn step(&mut self, context: &mut Context<'_>) -> bool {
+        let now = context.now();
         self.down.retain(|(node, until)| {
             let down = now < *until;
             if !down {
-                stage.release(*node);
+                context.release(*node);
             }
             down
         });

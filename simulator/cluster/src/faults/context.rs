@@ -3,7 +3,7 @@
 use super::clocks::Clocks;
 use super::disks::Disks;
 use super::links::Links;
-use super::log::Notes;
+use super::log::FaultLog;
 use super::outages::Outages;
 use crate::determinism::Draw;
 use crate::plan::FaultKind;
@@ -20,7 +20,7 @@ pub(super) struct Shared {
     pub(super) outages: Outages,
     pub(super) disks: Disks,
     pub(super) clocks: Clocks,
-    pub(super) notes: Notes,
+    pub(super) notes: FaultLog,
     /// A spare machine whose node has asked to join.
     pub(super) asking: Option<NodeId>,
     /// Whether members come and go in this run.
@@ -32,7 +32,7 @@ pub(super) struct Shared {
 }
 
 /// The world in the hands of one fault.
-pub(super) struct Stage<'a> {
+pub(super) struct Context<'a> {
     pub(super) world: &'a mut dyn World,
     pub(super) shared: &'a mut Shared,
     /// The fault's own draws.
@@ -40,7 +40,7 @@ pub(super) struct Stage<'a> {
     pub(super) kind: FaultKind,
 }
 
-impl Stage<'_> {
+impl Context<'_> {
     pub(super) fn now(&self) -> Duration {
         self.world.now()
     }
@@ -110,8 +110,8 @@ impl Stage<'_> {
 
     /// A drawn group and who leads it, as a drawn node sees it.
     pub(super) fn leader(&mut self) -> Option<(GroupId, NodeId)> {
-        let witness = self.up_node()?;
-        let seen = self.world.seen_by(witness)?;
+        let replica_checker = self.up_node()?;
+        let seen = self.world.seen_by(replica_checker)?;
         let led: Vec<(GroupId, NodeId)> =
             seen.shards.iter().filter_map(|shard| Some((shard.group, shard.leader?))).collect();
         self.pick(&led)
@@ -128,7 +128,7 @@ impl Stage<'_> {
         self.up_node()
     }
 
-    /// Power off; the node stays down until [`Stage::release`].
+    /// Power off; the node stays down until [`Context::release`].
     pub(super) fn crash(&mut self, node: NodeId) {
         self.shared.outages.hold(node);
         self.world.crash(node);
@@ -136,7 +136,7 @@ impl Stage<'_> {
         self.shared.disks.show(self.world, node);
     }
 
-    /// The process is killed; the node stays down until [`Stage::release`].
+    /// The process is killed; the node stays down until [`Context::release`].
     pub(super) fn kill(&mut self, node: NodeId) {
         self.shared.outages.hold(node);
         self.world.kill(node);
@@ -148,7 +148,7 @@ impl Stage<'_> {
         self.shared.disks.show(self.world, node);
     }
 
-    /// Tells a node to stop; it stays down until [`Stage::release`].
+    /// Tells a node to stop; it stays down until [`Context::release`].
     pub(super) fn stop(&mut self, node: NodeId) {
         self.shared.outages.hold(node);
         self.shared.outages.stopping(node);
@@ -164,8 +164,8 @@ impl Stage<'_> {
         self.shared.links.cut(self.world, from, to);
     }
 
-    pub(super) fn mend(&mut self, from: Place, to: Place) {
-        self.shared.links.mend(self.world, from, to);
+    pub(super) fn repair(&mut self, from: Place, to: Place) {
+        self.shared.links.repair(self.world, from, to);
     }
 
     pub(super) fn delay(&mut self, a: Place, b: Place, extra: Duration) {
@@ -181,7 +181,7 @@ impl Stage<'_> {
     }
 
     /// A node's disk, with a fault that excuses its node from now on until its next start after
-    /// [`Stage::disk_recovers`].
+    /// [`Context::disk_recovers`].
     pub(super) fn hurt_disk(&mut self, node: NodeId) -> MemDisk {
         self.shared.outages.excuse(node);
         self.world.disk(node)

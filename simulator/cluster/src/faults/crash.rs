@@ -1,6 +1,6 @@
 //! A node loses power, or its process is killed, and comes back soon.
 
-use super::{Begun, Fault, Stage};
+use super::{Begun, Context, Fault};
 use consensus::NodeId;
 use std::time::Duration;
 
@@ -24,38 +24,38 @@ enum Phase {
     Starting(Duration),
 }
 
-pub(super) fn begin(stage: &mut Stage<'_>, lasts: Duration) -> Begun {
-    let node = stage.victim()?;
-    if stage.draw.chance(KILLED) {
-        stage.kill(node);
-        stage.done(&format!("{node} is killed"));
-        stage.count("killed");
+pub(super) fn begin(context: &mut Context<'_>, lasts: Duration) -> Begun {
+    let node = context.victim()?;
+    if context.draw.chance(KILLED) {
+        context.kill(node);
+        context.done(&format!("{node} is killed"));
+        context.count("killed");
     } else {
-        stage.crash(node);
-        stage.done(&format!("{node} loses power"));
+        context.crash(node);
+        context.done(&format!("{node} loses power"));
     }
-    Some(Box::new(Crash { node, phase: Phase::Down(stage.now() + lasts) }))
+    Some(Box::new(Crash { node, phase: Phase::Down(context.now() + lasts) }))
 }
 
 impl Fault for Crash {
-    fn step(&mut self, stage: &mut Stage<'_>) -> bool {
-        let now = stage.now();
+    fn step(&mut self, context: &mut Context<'_>) -> bool {
+        let now = context.now();
         match self.phase {
             Phase::Down(until) if now >= until => {
-                stage.release(self.node);
-                if !stage.draw.chance(AGAIN) {
+                context.release(self.node);
+                if !context.draw.chance(AGAIN) {
                     return true;
                 }
-                self.phase = Phase::Starting(now + stage.draw.millis(1, 300));
+                self.phase = Phase::Starting(now + context.draw.millis(1, 300));
             }
             Phase::Starting(until) if now >= until => {
-                if !stage.world.is_up(self.node) {
+                if !context.world.is_up(self.node) {
                     return true;
                 }
-                stage.crash(self.node);
-                stage.count("while-starting");
-                stage.note(&format!("{} loses power while it starts", self.node));
-                self.phase = Phase::Down(now + stage.draw.millis(1, 2_000));
+                context.crash(self.node);
+                context.count("while-starting");
+                context.note(&format!("{} loses power while it starts", self.node));
+                self.phase = Phase::Down(now + context.draw.millis(1, 2_000));
             }
             Phase::Down(_) | Phase::Starting(_) => {}
         }

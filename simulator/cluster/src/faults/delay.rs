@@ -2,7 +2,7 @@
 //! overtake it.
 
 use super::loss::pair;
-use super::{Begun, Fault, Stage};
+use super::{Begun, Context, Fault};
 use crate::world::Place;
 use std::time::Duration;
 
@@ -13,32 +13,32 @@ pub(super) struct Delay {
     until: Duration,
 }
 
-pub(super) fn begin(stage: &mut Stage<'_>, lasts: Duration) -> Begun {
-    let most = *stage.draw.pick(&[30, 100, 250, 500]);
-    let extra = stage.draw.millis(10, most);
-    let pairs = if stage.draw.chance(0.6) {
-        vec![pair(stage)?]
+pub(super) fn begin(context: &mut Context<'_>, lasts: Duration) -> Begun {
+    let most = *context.draw.pick(&[30, 100, 250, 500]);
+    let extra = context.draw.millis(10, most);
+    let pairs = if context.draw.chance(0.6) {
+        vec![pair(context)?]
     } else {
-        let one = Place::Node(stage.victim()?);
-        stage.node_places().into_iter().filter(|other| *other != one).map(|other| (one, other)).collect()
+        let one = Place::Node(context.victim()?);
+        context.node_places().into_iter().filter(|other| *other != one).map(|other| (one, other)).collect()
     };
     for (a, b) in &pairs {
-        stage.delay(*a, *b, extra);
+        context.delay(*a, *b, extra);
     }
     let between: Vec<String> = pairs.iter().map(|(a, b)| format!("{a} and {b}")).collect();
-    stage.done(&format!("{extra:?} more between {}", between.join(", ")));
-    Some(Box::new(Delay { pairs, extra, until: stage.now() + lasts }))
+    context.done(&format!("{extra:?} more between {}", between.join(", ")));
+    Some(Box::new(Delay { pairs, extra, until: context.now() + lasts }))
 }
 
 impl Fault for Delay {
-    fn step(&mut self, stage: &mut Stage<'_>) -> bool {
-        if stage.now() < self.until {
+    fn step(&mut self, context: &mut Context<'_>) -> bool {
+        if context.now() < self.until {
             return false;
         }
         for (a, b) in self.pairs.drain(..) {
-            stage.undelay(a, b, self.extra);
+            context.undelay(a, b, self.extra);
         }
-        stage.note("as fast as before");
+        context.note("as fast as before");
         true
     }
 }

@@ -1,6 +1,6 @@
 //! An operation of a disk that is going to fail, whichever.
 
-use super::{Begun, Fault, Stage};
+use super::{Begun, Context, Fault};
 use consensus::NodeId;
 use consensus::disk::{Area, Operation};
 use std::time::Duration;
@@ -25,58 +25,58 @@ enum Phase {
 
 impl DiskFailure {
     pub(super) fn begin(
-        stage: &mut Stage<'_>,
+        context: &mut Context<'_>,
         lasts: Duration,
         operation: Operation,
         area: Option<Area>,
     ) -> Begun {
-        let node = stage.victim()?;
-        stage.hurt_disk(node).fail_next(operation, area);
+        let node = context.victim()?;
+        context.hurt_disk(node).fail_next(operation, area);
         let of = area.map_or_else(String::new, |area| format!(" of its {area}"));
-        stage.done(&format!("{node}: the next {operation}{of} fails"));
-        let phase = Phase::Armed(stage.now() + TIME);
+        context.done(&format!("{node}: the next {operation}{of} fails"));
+        let phase = Phase::Armed(context.now() + TIME);
         Some(Box::new(DiskFailure { node, phase, lasts }))
     }
 
-    fn over(&self, stage: &mut Stage<'_>) -> bool {
-        stage.disk_recovers(self.node);
+    fn over(&self, context: &mut Context<'_>) -> bool {
+        context.disk_recovers(self.node);
         true
     }
 }
 
 impl Fault for DiskFailure {
-    fn step(&mut self, stage: &mut Stage<'_>) -> bool {
-        let now = stage.now();
+    fn step(&mut self, context: &mut Context<'_>) -> bool {
+        let now = context.now();
         match self.phase {
-            Phase::Armed(_) if stage.world.failure(self.node).is_some() => {
-                stage.count("stopped");
-                stage.world.disk(self.node).cancel_failures();
+            Phase::Armed(_) if context.world.failure(self.node).is_some() => {
+                context.count("stopped");
+                context.world.disk(self.node).cancel_failures();
                 // The process starts again on what it wrote; or the machine loses power, too.
-                if stage.draw.chance(0.5) {
-                    stage.crash(self.node);
-                    stage.note(&format!("{} loses power, too", self.node));
-                    self.phase = Phase::Down(stage.after(self.lasts));
+                if context.draw.chance(0.5) {
+                    context.crash(self.node);
+                    context.note(&format!("{} loses power, too", self.node));
+                    self.phase = Phase::Down(context.after(self.lasts));
                     return false;
                 }
-                self.over(stage)
+                self.over(context)
             }
             // Another fault has crashed it, and with the power the failure to come is gone; or it was stopped in
             // good order, and must find a sound disk when it starts.
-            Phase::Armed(_) if !stage.world.is_up(self.node) => {
-                stage.world.disk(self.node).cancel_failures();
-                self.over(stage)
+            Phase::Armed(_) if !context.world.is_up(self.node) => {
+                context.world.disk(self.node).cancel_failures();
+                self.over(context)
             }
             Phase::Armed(until) if now >= until => {
-                stage.count("went-on");
-                stage.world.disk(self.node).cancel_failures();
-                stage.crash(self.node);
-                stage.note(&format!("{} runs on and loses power", self.node));
-                self.phase = Phase::Down(stage.after(self.lasts));
+                context.count("went-on");
+                context.world.disk(self.node).cancel_failures();
+                context.crash(self.node);
+                context.note(&format!("{} runs on and loses power", self.node));
+                self.phase = Phase::Down(context.after(self.lasts));
                 false
             }
             Phase::Down(until) if now >= until => {
-                stage.release(self.node);
-                self.over(stage)
+                context.release(self.node);
+                self.over(context)
             }
             Phase::Armed(_) | Phase::Down(_) => false,
         }

@@ -2,16 +2,16 @@
 //! must not go on as if it were safe.
 
 use super::disk_failure::DiskFailure;
-use super::{Begun, Stage};
+use super::{Begun, Context};
 use consensus::disk::{Area, Operation};
 use std::time::Duration;
 
-pub(super) fn begin(stage: &mut Stage<'_>, lasts: Duration) -> Begun {
-    let (operation, area) = match stage.draw.range(0, 9) {
+pub(super) fn begin(context: &mut Context<'_>, lasts: Duration) -> Begun {
+    let (operation, area) = match context.draw.range(0, 9) {
         0 => (Operation::Sync, Area::Snapshots),
         1 => (Operation::SyncDir, Area::Snapshots),
         2 => (Operation::Sync, Area::Events),
         _ => (Operation::Sync, Area::Log),
     };
-    DiskFailure::begin(stage, lasts, operation, Some(area))
+    DiskFailure::begin(context, lasts, operation, Some(area))
 }

@@ -1,6 +1,6 @@
 //! A disk is full. Its node stops by itself, or refuses; when there is space again it starts anew.
 
-use super::{Begun, Fault, Stage};
+use super::{Begun, Context, Fault};
 use consensus::NodeId;
 use std::time::Duration;
 
@@ -11,30 +11,30 @@ pub(super) struct DiskFull {
     stopped: bool,
 }
 
-pub(super) fn begin(stage: &mut Stage<'_>, lasts: Duration) -> Begun {
-    let node = stage.victim()?;
-    stage.hurt_disk(node);
-    stage.shared.disks.fill(stage.world, node);
-    stage.done(&format!("{node}'s disk is full"));
-    Some(Box::new(DiskFull { node, until: stage.now() + lasts, stopped: false }))
+pub(super) fn begin(context: &mut Context<'_>, lasts: Duration) -> Begun {
+    let node = context.victim()?;
+    context.hurt_disk(node);
+    context.shared.disks.fill(context.world, node);
+    context.done(&format!("{node}'s disk is full"));
+    Some(Box::new(DiskFull { node, until: context.now() + lasts, stopped: false }))
 }
 
 impl Fault for DiskFull {
-    fn step(&mut self, stage: &mut Stage<'_>) -> bool {
-        if !self.stopped && stage.world.failure(self.node).is_some() {
+    fn step(&mut self, context: &mut Context<'_>) -> bool {
+        if !self.stopped && context.world.failure(self.node).is_some() {
             self.stopped = true;
-            stage.count("stopped");
+            context.count("stopped");
         }
-        if stage.now() < self.until {
+        if context.now() < self.until {
             return false;
         }
-        stage.shared.disks.free(stage.world, self.node);
-        stage.disk_recovers(self.node);
-        stage.note(&format!("{}'s disk has space again", self.node));
+        context.shared.disks.free(context.world, self.node);
+        context.disk_recovers(self.node);
+        context.note(&format!("{}'s disk has space again", self.node));
         // One that still runs may go on, or start anew as the others do.
-        if stage.is_up(self.node) && stage.draw.chance(0.5) {
-            stage.crash(self.node);
-            stage.release(self.node);
+        if context.is_up(self.node) && context.draw.chance(0.5) {
+            context.crash(self.node);
+            context.release(self.node);
         }
         true
     }

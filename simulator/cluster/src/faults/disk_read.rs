@@ -1,6 +1,6 @@
 //! A read fails: in a running node, or in one that starts, which then starts again.
 
-use super::{Begun, Fault, Stage};
+use super::{Begun, Context, Fault};
 use consensus::NodeId;
 use std::time::Duration;
 
@@ -20,40 +20,40 @@ enum Phase {
     Waiting(Duration),
 }
 
-pub(super) fn begin(stage: &mut Stage<'_>, lasts: Duration) -> Begun {
-    let node = stage.victim()?;
-    let now = stage.now();
-    let disk = stage.hurt_disk(node);
+pub(super) fn begin(context: &mut Context<'_>, lasts: Duration) -> Begun {
+    let node = context.victim()?;
+    let now = context.now();
+    let disk = context.hurt_disk(node);
     // A node that runs seldom reads: what it needs is in memory.
-    let phase = if stage.draw.chance(0.7) {
-        stage.crash(node);
-        stage.done(&format!("{node} loses power, and the first read of its next start fails"));
+    let phase = if context.draw.chance(0.7) {
+        context.crash(node);
+        context.done(&format!("{node} loses power, and the first read of its next start fails"));
         Phase::Down(now + lasts)
     } else {
         disk.fail_next_read();
-        stage.done(&format!("the next read of {node} fails"));
+        context.done(&format!("the next read of {node} fails"));
         Phase::Waiting(now + TIME)
     };
     Some(Box::new(DiskRead { node, phase }))
 }
 
 impl Fault for DiskRead {
-    fn step(&mut self, stage: &mut Stage<'_>) -> bool {
-        let now = stage.now();
+    fn step(&mut self, context: &mut Context<'_>) -> bool {
+        let now = context.now();
         match self.phase {
             Phase::Down(until) if now >= until => {
-                stage.world.disk(self.node).fail_next_read();
-                stage.release(self.node);
+                context.world.disk(self.node).fail_next_read();
+                context.release(self.node);
                 self.phase = Phase::Waiting(now + TIME);
             }
             Phase::Waiting(until) => {
-                let failed = stage.world.failure(self.node).is_some();
+                let failed = context.world.failure(self.node).is_some();
                 if failed || now >= until {
                     if failed {
-                        stage.count("stopped");
+                        context.count("stopped");
                     }
-                    stage.world.disk(self.node).cancel_failures();
-                    stage.disk_recovers(self.node);
+                    context.world.disk(self.node).cancel_failures();
+                    context.disk_recovers(self.node);
                     return true;
                 }
             }

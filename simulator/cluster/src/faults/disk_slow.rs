@@ -1,6 +1,6 @@
 //! A disk is slow: every operation takes long.
 
-use super::{Begun, Fault, Stage};
+use super::{Begun, Context, Fault};
 use consensus::NodeId;
 use std::time::Duration;
 
@@ -11,22 +11,22 @@ pub(super) struct DiskSlow {
     until: Duration,
 }
 
-pub(super) fn begin(stage: &mut Stage<'_>, lasts: Duration) -> Begun {
-    let node = stage.victim()?;
-    let most = *stage.draw.pick(&[5, 20, 60, 200]);
-    let longest = stage.draw.millis(1, most);
-    let delay = (longest, stage.draw.bits());
-    stage.shared.disks.slow(stage.world, node, delay);
-    stage.done(&format!("{node}'s disk takes up to {longest:?} for everything"));
-    Some(Box::new(DiskSlow { node, delay, until: stage.now() + lasts }))
+pub(super) fn begin(context: &mut Context<'_>, lasts: Duration) -> Begun {
+    let node = context.victim()?;
+    let most = *context.draw.pick(&[5, 20, 60, 200]);
+    let longest = context.draw.millis(1, most);
+    let delay = (longest, context.draw.bits());
+    context.shared.disks.slow(context.world, node, delay);
+    context.done(&format!("{node}'s disk takes up to {longest:?} for everything"));
+    Some(Box::new(DiskSlow { node, delay, until: context.now() + lasts }))
 }
 
 impl Fault for DiskSlow {
-    fn step(&mut self, stage: &mut Stage<'_>) -> bool {
-        let over = stage.now() >= self.until;
+    fn step(&mut self, context: &mut Context<'_>) -> bool {
+        let over = context.now() >= self.until;
         if over {
-            stage.shared.disks.unslow(stage.world, self.node, self.delay);
-            stage.note(&format!("{}'s disk is as fast as before", self.node));
+            context.shared.disks.unslow(context.world, self.node, self.delay);
+            context.note(&format!("{}'s disk is as fast as before", self.node));
         }
         over
     }

@@ -1,6 +1,6 @@
 //! Power is lost inside a step of the disk: before it, or after it and before anybody heard of it.
 
-use super::{Begun, Fault, Stage};
+use super::{Begun, Context, Fault};
 use consensus::NodeId;
 use consensus::disk::{Area, HaltPoint, Moment, Operation};
 use std::time::Duration;
@@ -92,23 +92,23 @@ enum Phase {
     Down(Duration),
 }
 
-pub(super) fn begin(stage: &mut Stage<'_>, lasts: Duration) -> Begun {
-    let node = stage.victim()?;
-    if !stage.shared.disks.armed.insert(node) {
+pub(super) fn begin(context: &mut Context<'_>, lasts: Duration) -> Begun {
+    let node = context.victim()?;
+    if !context.shared.disks.armed.insert(node) {
         return None;
     }
-    stage.hurt_disk(node);
-    let point = draw_point(stage);
-    let mut fault = DiskStep { node, point, tries: TRIES, lasts, phase: Phase::Before(stage.now()) };
-    fault.prepare(stage);
+    context.hurt_disk(node);
+    let point = draw_point(context);
+    let mut fault = DiskStep { node, point, tries: TRIES, lasts, phase: Phase::Before(context.now()) };
+    fault.prepare(context);
     Some(Box::new(fault))
 }
 
-fn draw_point(stage: &mut Stage<'_>) -> HaltPoint {
+fn draw_point(context: &mut Context<'_>) -> HaltPoint {
     let points: Vec<HaltPoint> = points().map(|(point, _)| point).collect();
-    let mut point = *stage.draw.pick(&points);
-    let most = *stage.draw.pick(&[0, 0, 3, 30]);
-    point.skip = u32::try_from(stage.draw.range(0, most)).unwrap_or(0);
+    let mut point = *context.draw.pick(&points);
+    let most = *context.draw.pick(&[0, 0, 3, 30]);
+    point.skip = u32::try_from(context.draw.range(0, most)).unwrap_or(0);
     if is_rare(point) {
         point.skip = point.skip.min(1);
     }
@@ -129,84 +129,84 @@ fn is_of_starts(point: HaltPoint) -> bool {
 
 impl DiskStep {
     /// Arms the disk; at times before a start.
-    fn prepare(&mut self, stage: &mut Stage<'_>) {
-        if self.point.operation == Operation::Truncate && stage.world.is_up(self.node) {
-            let skip = u32::try_from(stage.draw.range(0, 5)).unwrap_or(0);
+    fn prepare(&mut self, context: &mut Context<'_>) {
+        if self.point.operation == Operation::Truncate && context.world.is_up(self.node) {
+            let skip = u32::try_from(context.draw.range(0, 5)).unwrap_or(0);
             let torn = HaltPoint { operation: Operation::Write, moment: Moment::After, skip, ..self.point };
-            stage.world.disk(self.node).halt_at(torn);
-            self.phase = Phase::Tearing(stage.now() + PATIENCE);
-        } else if is_of_starts(self.point) && stage.world.is_up(self.node) && stage.draw.chance(0.6) {
-            stage.crash(self.node);
-            stage.note(&format!("{} loses power, to meet a step of its start", self.node));
-            self.phase = Phase::Before(stage.now() + stage.draw.millis(10, 2_000));
+            context.world.disk(self.node).halt_at(torn);
+            self.phase = Phase::Tearing(context.now() + PATIENCE);
+        } else if is_of_starts(self.point) && context.world.is_up(self.node) && context.draw.chance(0.6) {
+            context.crash(self.node);
+            context.note(&format!("{} loses power, to meet a step of its start", self.node));
+            self.phase = Phase::Before(context.now() + context.draw.millis(10, 2_000));
         } else {
-            self.arm(stage);
+            self.arm(context);
         }
     }
 
-    fn arm(&mut self, stage: &mut Stage<'_>) {
-        stage.world.disk(self.node).halt_at(self.point);
-        self.phase = Phase::Armed(stage.now() + PATIENCE, false);
+    fn arm(&mut self, context: &mut Context<'_>) {
+        context.world.disk(self.node).halt_at(self.point);
+        self.phase = Phase::Armed(context.now() + PATIENCE, false);
     }
 
-    fn over(&self, stage: &mut Stage<'_>) -> bool {
-        stage.world.disk(self.node).cancel_halt();
-        stage.shared.disks.armed.remove(&self.node);
-        stage.disk_recovers(self.node);
+    fn over(&self, context: &mut Context<'_>) -> bool {
+        context.world.disk(self.node).cancel_halt();
+        context.shared.disks.armed.remove(&self.node);
+        context.disk_recovers(self.node);
         true
     }
 }
 
 impl Fault for DiskStep {
-    fn step(&mut self, stage: &mut Stage<'_>) -> bool {
-        let now = stage.now();
+    fn step(&mut self, context: &mut Context<'_>) -> bool {
+        let now = context.now();
         match self.phase {
             Phase::Tearing(until) => {
-                if stage.world.disk(self.node).halted().is_some() {
-                    stage.crash(self.node);
-                    stage.note(&format!("{} loses power between a write and its flush", self.node));
-                    self.phase = Phase::Before(now + stage.draw.millis(10, 2_000));
-                } else if now >= until || !stage.world.is_up(self.node) {
-                    stage.world.disk(self.node).cancel_halt();
-                    self.arm(stage);
+                if context.world.disk(self.node).halted().is_some() {
+                    context.crash(self.node);
+                    context.note(&format!("{} loses power between a write and its flush", self.node));
+                    self.phase = Phase::Before(now + context.draw.millis(10, 2_000));
+                } else if now >= until || !context.world.is_up(self.node) {
+                    context.world.disk(self.node).cancel_halt();
+                    self.arm(context);
                 }
             }
             Phase::Before(until) if now >= until => {
-                self.arm(stage);
-                stage.release(self.node);
+                self.arm(context);
+                context.release(self.node);
             }
             Phase::Armed(until, was_down) => {
-                if stage.world.disk(self.node).halted().is_some() {
-                    stage.done(&format!("{}'s disk stands still {}", self.node, self.point));
-                    stage.count(&name(self.point));
+                if context.world.disk(self.node).halted().is_some() {
+                    context.done(&format!("{}'s disk stands still {}", self.node, self.point));
+                    context.count(&name(self.point));
                     // Mostly the power is gone at once. A disk that hangs for longer is found out, too.
-                    let most = if stage.draw.chance(0.8) { 20 } else { 5_000 };
-                    self.phase = Phase::Standing(now + stage.draw.millis(0, most));
-                } else if !stage.world.is_up(self.node) {
+                    let most = if context.draw.chance(0.8) { 20 } else { 5_000 };
+                    self.phase = Phase::Standing(now + context.draw.millis(0, most));
+                } else if !context.world.is_up(self.node) {
                     self.phase = Phase::Armed(until, true);
                 } else if was_down {
                     // The power took the plan with it.
-                    stage.world.disk(self.node).halt_at(self.point);
+                    context.world.disk(self.node).halt_at(self.point);
                     self.phase = Phase::Armed(until, false);
                 } else if now >= until {
-                    stage.count("given-up");
-                    stage.world.disk(self.node).cancel_halt();
+                    context.count("given-up");
+                    context.world.disk(self.node).cancel_halt();
                     self.tries -= 1;
                     if self.tries == 0 {
-                        return self.over(stage);
+                        return self.over(context);
                     }
-                    self.point = draw_point(stage);
-                    self.prepare(stage);
+                    self.point = draw_point(context);
+                    self.prepare(context);
                 }
             }
             Phase::Standing(until) if now >= until => {
-                stage.crash(self.node);
-                stage.note(&format!("{} loses power", self.node));
+                context.crash(self.node);
+                context.note(&format!("{} loses power", self.node));
                 self.phase = Phase::Down(now + self.lasts);
             }
             Phase::Down(until) if now >= until => {
-                stage.release(self.node);
-                return self.over(stage);
+                context.release(self.node);
+                return self.over(context);
             }
             Phase::Before(_) | Phase::Standing(_) | Phase::Down(_) => {}
         }

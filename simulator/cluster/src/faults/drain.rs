@@ -2,7 +2,7 @@
 //! is stopped meanwhile.
 
 use super::restart::Restart;
-use super::{Begun, Fault, Stage};
+use super::{Begun, Context, Fault};
 use crate::world::Order;
 use consensus::NodeId;
 use std::time::Duration;
@@ -25,42 +25,42 @@ struct Drained {
     look: Option<Duration>,
 }
 
-pub(super) fn begin(stage: &mut Stage<'_>, lasts: Duration) -> Begun {
-    let node = stage.victim()?;
-    let asked = stage.up_node()?;
-    let leads = leads(stage, node)?;
-    stage.world.order(asked, Order::Drain(node, true));
-    stage.done(&format!("{node}, which leads {leads} groups, asked for at {asked}"));
-    let until = stage.after(lasts);
-    let now = stage.now();
+pub(super) fn begin(context: &mut Context<'_>, lasts: Duration) -> Begun {
+    let node = context.victim()?;
+    let asked = context.up_node()?;
+    let leads = leads(context, node)?;
+    context.world.order(asked, Order::Drain(node, true));
+    context.done(&format!("{node}, which leads {leads} groups, asked for at {asked}"));
+    let until = context.after(lasts);
+    let now = context.now();
     let away = (until - now) / 2;
-    let stops = stage.draw.chance(STOPPED).then(|| (now + away, away));
+    let stops = context.draw.chance(STOPPED).then(|| (now + away, away));
     let look = (leads > 0).then(|| now + LOOKS);
     Some(Box::new(Drained { node, until, stops, process: None, look }))
 }
 
 /// How many groups a node leads, as it says itself; `None` while it does not run.
-fn leads(stage: &Stage<'_>, node: NodeId) -> Option<usize> {
-    let seen = stage.world.seen_by(node)?;
+fn leads(context: &Context<'_>, node: NodeId) -> Option<usize> {
+    let seen = context.world.seen_by(node)?;
     Some(seen.shards.iter().filter(|shard| shard.leading).count())
 }
 
 impl Fault for Drained {
-    fn step(&mut self, stage: &mut Stage<'_>) -> bool {
-        let now = stage.now();
+    fn step(&mut self, context: &mut Context<'_>) -> bool {
+        let now = context.now();
         if self.look.is_some_and(|at| now >= at) {
             self.look = Some(now + LOOKS);
-            if stage.is_up(self.node) && leads(stage, self.node) == Some(0) {
+            if context.is_up(self.node) && leads(context, self.node) == Some(0) {
                 self.look = None;
-                stage.count("rested");
+                context.count("rested");
             }
         }
         if let Some((_, away)) = self.stops.take_if(|(at, _)| now >= *at) {
-            stage.count("stopped");
-            self.process = Some(Restart::once(stage, self.node, away));
+            context.count("stopped");
+            self.process = Some(Restart::once(context, self.node, away));
         }
         if let Some(process) = &mut self.process {
-            if !process.step(stage) {
+            if !process.step(context) {
                 return false;
             }
             self.process = None;
@@ -69,9 +69,9 @@ impl Fault for Drained {
             return false;
         }
         // Whoever works on the machine says so again until a node runs that can be told.
-        let Some(asked) = stage.up_node() else { return false };
-        stage.world.order(asked, Order::Drain(self.node, false));
-        stage.note(&format!("{} may lead again, asked for at {asked}", self.node));
+        let Some(asked) = context.up_node() else { return false };
+        context.world.order(asked, Order::Drain(self.node, false));
+        context.note(&format!("{} may lead again, asked for at {asked}", self.node));
         true
     }
 }

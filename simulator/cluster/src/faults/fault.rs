@@ -1,13 +1,13 @@
 //! A fault that is under way.
 
-use super::Stage;
+use super::Context;
 use std::time::Duration;
 
 /// What a kind of fault is once it began. It holds what it must undo.
 pub(super) trait Fault {
     /// Called at every step after the one in which it began. True when it is over and has undone
     /// everything that it did.
-    fn step(&mut self, stage: &mut Stage<'_>) -> bool;
+    fn step(&mut self, context: &mut Context<'_>) -> bool;
 }
 
 /// What `begin` of every kind answers: `None` when the cluster is in no state for it now, so that
@@ -18,10 +18,10 @@ pub(super) type Begun = Option<Box<dyn Fault>>;
 pub(super) struct Over;
 
 impl Fault for Over {
-    fn step(&mut self, _stage: &mut Stage<'_>) -> bool {
+    fn step(&mut self, _stage: &mut Context<'_>) -> bool {
         true
     }
 }
 
 /// Begins one fault of a kind that lasts about so long.
-pub(super) type Begin = fn(&mut Stage<'_>, Duration) -> Begun;
+pub(super) type Begin = fn(&mut Context<'_>, Duration) -> Begun;

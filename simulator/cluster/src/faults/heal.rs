@@ -1,6 +1,6 @@
 //! The end of the faults.
 
-use super::Director;
+use super::Scheduler;
 use crate::world::{Place, World};
 use consensus::NodeId;
 use std::time::Duration;
@@ -23,7 +23,7 @@ enum Outside {
     Dead,
 }
 
-impl Director {
+impl Scheduler {
     /// Ends all faults but those that a minority may keep: a core that can make progress is up and
     /// connected, its disks and clocks are sound.
     pub fn heal(&mut self, world: &mut dyn World) {

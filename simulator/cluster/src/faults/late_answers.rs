@@ -4,7 +4,7 @@
 //! and elect another. The old answers arrive before the news of that, and the former leader is asked for its state.
 
 use super::partitions::list;
-use super::{Begun, Fault, Stage};
+use super::{Begun, Context, Fault};
 use crate::world::{Order, Place};
 use consensus::NodeId;
 use std::time::Duration;
@@ -32,45 +32,45 @@ enum Phase {
     Unheard(Duration),
 }
 
-pub(super) fn begin(stage: &mut Stage<'_>, _lasts: Duration) -> Begun {
-    let (_, leader) = stage.leader()?;
-    if stage.shared.links.lags() || !stage.is_up(leader) {
+pub(super) fn begin(context: &mut Context<'_>, _lasts: Duration) -> Begun {
+    let (_, leader) = context.leader()?;
+    if context.shared.links.lags() || !context.is_up(leader) {
         return None;
     }
     let place = Place::Node(leader);
-    let mut followers = stage.node_places();
+    let mut followers = context.node_places();
     followers.retain(|follower| *follower != place);
-    let lag = stage.draw.millis(LAG_MS.0, LAG_MS.1);
+    let lag = context.draw.millis(LAG_MS.0, LAG_MS.1);
     for follower in &followers {
-        stage.lag(*follower, place, lag);
+        context.lag(*follower, place, lag);
     }
-    stage.done(&format!("{} reach {place} after {lag:?}", list(&followers)));
-    let now = stage.now();
+    context.done(&format!("{} reach {place} after {lag:?}", list(&followers)));
+    let now = context.now();
     Some(Box::new(LateAnswers { leader, followers, arrival: now + lag, phase: Phase::Heard(now + LEASE) }))
 }
 
 impl Fault for LateAnswers {
-    fn step(&mut self, stage: &mut Stage<'_>) -> bool {
-        let (now, leader) = (stage.now(), Place::Node(self.leader));
+    fn step(&mut self, context: &mut Context<'_>) -> bool {
+        let (now, leader) = (context.now(), Place::Node(self.leader));
         match self.phase {
             Phase::Heard(until) if now >= until => {
                 for follower in &self.followers {
-                    stage.cut(leader, *follower);
+                    context.cut(leader, *follower);
                 }
-                stage.note(&format!("{leader} is not heard"));
+                context.note(&format!("{leader} is not heard"));
                 // The last answer arrives a lease after the first, and would renew it.
                 self.phase = Phase::Unheard(self.arrival + 2 * LEASE);
             }
             Phase::Unheard(until) if now >= until => {
                 for follower in self.followers.drain(..) {
-                    stage.mend(leader, follower);
-                    stage.lag(follower, leader, Duration::ZERO);
+                    context.repair(leader, follower);
+                    context.lag(follower, leader, Duration::ZERO);
                 }
-                stage.note("mended");
+                context.note("mended");
                 return true;
             }
-            Phase::Unheard(_) if now >= self.arrival && stage.draw.chance(ASKED) => {
-                stage.world.order(self.leader, Order::Read);
+            Phase::Unheard(_) if now >= self.arrival && context.draw.chance(ASKED) => {
+                context.world.order(self.leader, Order::Read);
             }
             Phase::Heard(_) | Phase::Unheard(_) => {}
         }

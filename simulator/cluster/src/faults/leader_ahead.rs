@@ -1,6 +1,6 @@
 //! A leader's wall clock is an hour ahead, then leadership moves: time must not go back.
 
-use super::{Begun, Fault, Stage};
+use super::{Begun, Context, Fault};
 use crate::world::Order;
 use consensus::{GroupId, NodeId};
 use std::time::Duration;
@@ -17,33 +17,33 @@ pub(super) struct LeaderAhead {
     until: Duration,
 }
 
-pub(super) fn begin(stage: &mut Stage<'_>, lasts: Duration) -> Begun {
-    let (group, leader) = stage.leader()?;
-    if !stage.is_up(leader) {
+pub(super) fn begin(context: &mut Context<'_>, lasts: Duration) -> Begun {
+    let (group, leader) = context.leader()?;
+    if !context.is_up(leader) {
         return None;
     }
-    stage.world.clock(leader).jump(AHEAD_MS);
-    stage.done(&format!("{leader}, which leads {group}, is an hour ahead"));
-    let now = stage.now();
-    let move_at = now + stage.draw.millis(200, 3_000);
+    context.world.clock(leader).jump(AHEAD_MS);
+    context.done(&format!("{leader}, which leads {group}, is an hour ahead"));
+    let now = context.now();
+    let move_at = now + context.draw.millis(200, 3_000);
     Some(Box::new(LeaderAhead { group, leader, move_at: Some(move_at), until: move_at + lasts }))
 }
 
 impl Fault for LeaderAhead {
-    fn step(&mut self, stage: &mut Stage<'_>) -> bool {
-        let now = stage.now();
+    fn step(&mut self, context: &mut Context<'_>) -> bool {
+        let now = context.now();
         if self.move_at.is_some_and(|at| now >= at) {
             self.move_at = None;
-            let others: Vec<_> = stage.up().into_iter().filter(|node| *node != self.leader).collect();
-            if let Some(to) = stage.pick(&others).filter(|_| stage.is_up(self.leader)) {
-                stage.world.order(self.leader, Order::Transfer(self.group, to));
-                stage.note(&format!("{} is to lead {} from now on", to, self.group));
+            let others: Vec<_> = context.up().into_iter().filter(|node| *node != self.leader).collect();
+            if let Some(to) = context.pick(&others).filter(|_| context.is_up(self.leader)) {
+                context.world.order(self.leader, Order::Transfer(self.group, to));
+                context.note(&format!("{} is to lead {} from now on", to, self.group));
             }
         }
         let over = now >= self.until;
         if over {
-            stage.world.clock(self.leader).jump(-AHEAD_MS);
-            stage.note(&format!("{} is right again", self.leader));
+            context.world.clock(self.leader).jump(-AHEAD_MS);
+            context.note(&format!("{} is right again", self.leader));
         }
         over
     }

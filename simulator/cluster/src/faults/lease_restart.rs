@@ -4,7 +4,7 @@
 //! while, and need one vote: that of the voter, which may have forgotten whom it follows.
 
 use super::partitions::{between, list};
-use super::{Begun, Fault, Stage};
+use super::{Begun, Context, Fault};
 use crate::world::{Order, Place};
 use consensus::NodeId;
 use std::time::Duration;
@@ -34,59 +34,59 @@ enum Phase {
     Alone(Duration),
 }
 
-pub(super) fn begin(stage: &mut Stage<'_>, lasts: Duration) -> Begun {
-    let (group, leader) = stage.leader()?;
-    let seen = stage.world.seen_by(leader)?;
+pub(super) fn begin(context: &mut Context<'_>, lasts: Duration) -> Begun {
+    let (group, leader) = context.leader()?;
+    let seen = context.world.seen_by(leader)?;
     let shard = seen.shards.iter().find(|shard| shard.group == group && shard.leading)?;
     let voters: Vec<NodeId> =
         shard.replicas.iter().filter(|replica| replica.voter).map(|replica| replica.node).collect();
     let others: Vec<NodeId> =
-        voters.iter().copied().filter(|node| *node != leader && stage.is_up(*node)).collect();
+        voters.iter().copied().filter(|node| *node != leader && context.is_up(*node)).collect();
     // With two voters nobody else can be elected; with all others down neither.
     if voters.len() < 3 || others.len() + 1 < voters.len() {
         return None;
     }
-    let followers = stage.some(&others, voters.len() / 2);
+    let followers = context.some(&others, voters.len() / 2);
     let voter = *followers.first()?;
     let followers: Vec<Place> = followers.into_iter().map(Place::Node).collect();
     let one = Place::Node(leader);
-    let mut away = stage.node_places();
+    let mut away = context.node_places();
     away.retain(|place| *place != one && !followers.contains(place));
     let cuts = between(&[one], &away);
     for (from, to) in &cuts {
-        stage.cut(*from, *to);
+        context.cut(*from, *to);
     }
-    stage.note(&format!("{one} leads {group} with {} alone", list(&followers)));
-    let phase = Phase::Leading(stage.now() + stage.draw.millis(500, 1_500));
+    context.note(&format!("{one} leads {group} with {} alone", list(&followers)));
+    let phase = Phase::Leading(context.now() + context.draw.millis(500, 1_500));
     let lease_until = Duration::ZERO;
     Some(Box::new(LeaseRestart { leader, voter, followers, cuts, lasts, lease_until, phase }))
 }
 
 impl Fault for LeaseRestart {
-    fn step(&mut self, stage: &mut Stage<'_>) -> bool {
-        let now = stage.now();
+    fn step(&mut self, context: &mut Context<'_>) -> bool {
+        let now = context.now();
         match self.phase {
             Phase::Leading(until) if now >= until => {
                 let more = between(&[Place::Node(self.leader)], &self.followers);
                 for (from, to) in &more {
-                    stage.cut(*from, *to);
+                    context.cut(*from, *to);
                 }
                 self.cuts.extend(more);
-                stage.kill(self.voter);
-                stage.release(self.voter);
-                stage.done(&format!("{} is killed and starts, {} is cut off", self.voter, self.leader));
+                context.kill(self.voter);
+                context.release(self.voter);
+                context.done(&format!("{} is killed and starts, {} is cut off", self.voter, self.leader));
                 self.lease_until = now + LEASE;
                 self.phase = Phase::Alone(now + self.lasts);
             }
             Phase::Alone(until) if now >= until => {
                 for (from, to) in self.cuts.drain(..) {
-                    stage.mend(from, to);
+                    context.repair(from, to);
                 }
-                stage.note("mended");
+                context.note("mended");
                 return true;
             }
-            Phase::Alone(_) if now < self.lease_until && stage.draw.chance(ASKED) => {
-                stage.world.order(self.leader, Order::Read);
+            Phase::Alone(_) if now < self.lease_until && context.draw.chance(ASKED) => {
+                context.world.order(self.leader, Order::Read);
             }
             Phase::Leading(_) | Phase::Alone(_) => {}
         }

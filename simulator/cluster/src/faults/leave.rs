@@ -1,7 +1,7 @@
 //! A node is removed, whether it runs or not; asked for again at another node while it has not left.
 
 use super::fault::Over;
-use super::{Begun, Stage};
+use super::{Begun, Context};
 use crate::world::Order;
 use consensus::NodeId;
 use std::time::Duration;
@@ -9,23 +9,23 @@ use std::time::Duration;
 /// Nodes that always stay.
 const STAY: usize = 2;
 
-pub(super) fn begin(stage: &mut Stage<'_>, _lasts: Duration) -> Begun {
-    let nodes = stage.world.nodes();
+pub(super) fn begin(context: &mut Context<'_>, _lasts: Duration) -> Begun {
+    let nodes = context.world.nodes();
     let leaving: Vec<NodeId> =
-        nodes.iter().copied().filter(|node| stage.shared.outages.is_leaving(*node)).collect();
+        nodes.iter().copied().filter(|node| context.shared.outages.is_leaving(*node)).collect();
     let node = match leaving.first() {
         Some(node) => *node,
         None if nodes.len() > STAY => {
             // Clients know the founders alone; two of them stay.
             let may_go = &nodes[STAY..];
-            *stage.draw.pick(may_go)
+            *context.draw.pick(may_go)
         }
         None => return None,
     };
-    let asked = stage.up_node()?;
-    stage.world.seen_by(asked)?;
-    stage.shared.outages.leaves(node);
-    stage.world.order(asked, Order::Remove(node));
-    stage.done(&format!("{node}, asked for at {asked}"));
+    let asked = context.up_node()?;
+    context.world.seen_by(asked)?;
+    context.shared.outages.leaves(node);
+    context.world.order(asked, Order::Remove(node));
+    context.done(&format!("{node}, asked for at {asked}"));
     Some(Box::new(Over))
 }

@@ -23,12 +23,12 @@ impl Links {
         }
     }
 
-    pub(super) fn mend(&mut self, world: &mut dyn World, from: Place, to: Place) {
+    pub(super) fn repair(&mut self, world: &mut dyn World, from: Place, to: Place) {
         let Some(wanted) = self.cuts.get_mut(&(from, to)) else { return };
         *wanted -= 1;
         if *wanted == 0 {
             self.cuts.remove(&(from, to));
-            world.mend(from, to);
+            world.repair(from, to);
         }
     }
 
@@ -78,7 +78,7 @@ impl Links {
     /// Mends everything.
     pub(super) fn heal(&mut self, world: &mut dyn World) {
         for (from, to) in std::mem::take(&mut self.cuts).into_keys() {
-            world.mend(from, to);
+            world.repair(from, to);
         }
         for (a, b) in std::mem::take(&mut self.delays).into_keys() {
             world.delay(a, b, Duration::ZERO);

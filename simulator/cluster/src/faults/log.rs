@@ -9,13 +9,13 @@ const HISTORY_MAX: usize = 200;
 
 /// What was done, for reports and for coverage.
 #[derive(Debug, Default)]
-pub(super) struct Notes {
+pub(super) struct FaultLog {
     pub(super) history: VecDeque<(Duration, String)>,
     pub(super) counts: BTreeMap<String, u64>,
     pub(super) kinds: BTreeSet<FaultKind>,
 }
 
-impl Notes {
+impl FaultLog {
     /// Adds a line.
     pub(super) fn add(&mut self, at: Duration, text: String) {
         tracing::info!(fault = %text);

@@ -1,6 +1,6 @@
 //! A node stays away for so long that the others may have thrown its next entries away.
 
-use super::{Begun, Fault, Stage};
+use super::{Begun, Context, Fault};
 use consensus::NodeId;
 use std::time::Duration;
 
@@ -10,18 +10,18 @@ pub(super) struct LongCrash {
     until: Duration,
 }
 
-pub(super) fn begin(stage: &mut Stage<'_>, lasts: Duration) -> Begun {
-    let node = stage.up_node()?;
-    stage.crash(node);
-    stage.done(&format!("{node} loses power for {:.1} s", lasts.as_secs_f64()));
-    Some(Box::new(LongCrash { node, until: stage.now() + lasts }))
+pub(super) fn begin(context: &mut Context<'_>, lasts: Duration) -> Begun {
+    let node = context.up_node()?;
+    context.crash(node);
+    context.done(&format!("{node} loses power for {:.1} s", lasts.as_secs_f64()));
+    Some(Box::new(LongCrash { node, until: context.now() + lasts }))
 }
 
 impl Fault for LongCrash {
-    fn step(&mut self, stage: &mut Stage<'_>) -> bool {
-        let over = stage.now() >= self.until;
+    fn step(&mut self, context: &mut Context<'_>) -> bool {
+        let over = context.now() >= self.until;
         if over {
-            stage.release(self.node);
+            context.release(self.node);
         }
         over
     }

@@ -1,7 +1,7 @@
 //! Messages are lost between two places. Connections carry them, so they stall for as long as
 //! sending again takes, or break.
 
-use super::{Begun, Fault, Stage};
+use super::{Begun, Context, Fault};
 use crate::world::Place;
 use std::time::Duration;
 
@@ -22,51 +22,51 @@ pub(super) struct Loss {
     stalled: Option<(Place, Place, Duration)>,
 }
 
-pub(super) fn begin(stage: &mut Stage<'_>, lasts: Duration) -> Begun {
-    let (a, b) = pair(stage)?;
-    stage.done(&format!("messages between {a} and {b} are lost"));
-    let now = stage.now();
+pub(super) fn begin(context: &mut Context<'_>, lasts: Duration) -> Begun {
+    let (a, b) = pair(context)?;
+    context.done(&format!("messages between {a} and {b} are lost"));
+    let now = context.now();
     Some(Box::new(Loss { a, b, until: now + lasts, next: now, stalled: None }))
 }
 
 /// Two nodes, or at times a node and a place of clients.
-pub(super) fn pair(stage: &mut Stage<'_>) -> Option<(Place, Place)> {
-    let nodes = stage.node_places();
-    let sites = stage.site_places();
-    let a = stage.pick(&nodes)?;
-    let b = if nodes.len() < 2 || (!sites.is_empty() && stage.draw.chance(0.3)) {
-        stage.pick(&sites)?
+pub(super) fn pair(context: &mut Context<'_>) -> Option<(Place, Place)> {
+    let nodes = context.node_places();
+    let sites = context.site_places();
+    let a = context.pick(&nodes)?;
+    let b = if nodes.len() < 2 || (!sites.is_empty() && context.draw.chance(0.3)) {
+        context.pick(&sites)?
     } else {
         let others: Vec<_> = nodes.into_iter().filter(|node| *node != a).collect();
-        stage.pick(&others)?
+        context.pick(&others)?
     };
     Some((a, b))
 }
 
 impl Fault for Loss {
-    fn step(&mut self, stage: &mut Stage<'_>) -> bool {
-        let now = stage.now();
+    fn step(&mut self, context: &mut Context<'_>) -> bool {
+        let now = context.now();
         if let Some((from, to, until)) = self.stalled {
             if now < until && now < self.until {
                 return false;
             }
-            stage.mend(from, to);
+            context.repair(from, to);
             self.stalled = None;
         }
         if now >= self.until {
-            stage.note("messages pass again");
+            context.note("messages pass again");
             return true;
         }
         if now >= self.next {
-            self.next = stage.after(EVERY);
-            if stage.draw.chance(BREAKS) {
-                stage.world.drop_connections(self.a, self.b);
-                stage.count("broken");
+            self.next = context.after(EVERY);
+            if context.draw.chance(BREAKS) {
+                context.world.drop_connections(self.a, self.b);
+                context.count("broken");
             } else {
-                let (from, to) = if stage.draw.chance(0.5) { (self.a, self.b) } else { (self.b, self.a) };
-                stage.cut(from, to);
-                stage.count("stalled");
-                self.stalled = Some((from, to, now + stage.draw.millis(5, STALL_MS_MAX)));
+                let (from, to) = if context.draw.chance(0.5) { (self.a, self.b) } else { (self.b, self.a) };
+                context.cut(from, to);
+                context.count("stalled");
+                self.stalled = Some((from, to, now + context.draw.millis(5, STALL_MS_MAX)));
             }
         }
         false

@@ -1,7 +1,7 @@
 //! What goes wrong: one file per kind of fault.
 //!
 //! A kind's file has a function `begin`, which does the fault to the world that it finds on its
-//! [`Stage`](stage::Stage) and returns what undoes it in time. [`Director`] calls them, when the
+//! [`Context`] and returns what undoes it in time. [`Scheduler`] calls them, when the
 //! plan says so. What several faults may want at once (a node down, a direction cut, a disk full)
 //! they ask of parts that they share, so that the last one undoes it. How to add one:
 //! docs/contribute/simulator.md.
@@ -54,9 +54,9 @@ mod upgrade;
 #[cfg(test)]
 mod tests;
 
-use context::{Shared, Stage};
+use context::{Context, Shared};
 use fault::{Begin, Begun, Fault};
-pub use scheduler::Director;
+pub use scheduler::Scheduler;
 
 use crate::plan::FaultKind;
 use clap::ValueEnum;
@@ -100,7 +100,7 @@ fn begin_of(kind: FaultKind) -> Begin {
     }
 }
 
-/// Names in [`Director::counts`] that a large swarm must all have: every kind, and every step of
+/// Names in [`Scheduler::counts`] that a large swarm must all have: every kind, and every step of
 /// the disk.
 #[must_use]
 pub fn names() -> Vec<String> {

@@ -2,32 +2,32 @@
 //! that does not run.
 
 use super::fault::Over;
-use super::{Begun, Stage};
+use super::{Begun, Context};
 use crate::world::Order;
 use consensus::NodeId;
 use std::time::Duration;
 
-pub(super) fn begin(stage: &mut Stage<'_>, _lasts: Duration) -> Begun {
-    let (group, leader) = stage.leader()?;
-    if !stage.is_up(leader) {
+pub(super) fn begin(context: &mut Context<'_>, _lasts: Duration) -> Begun {
+    let (group, leader) = context.leader()?;
+    if !context.is_up(leader) {
         return None;
     }
-    let others: Vec<NodeId> = stage.world.nodes().into_iter().filter(|node| *node != leader).collect();
-    let groups = if stage.draw.chance(0.7) {
+    let others: Vec<NodeId> = context.world.nodes().into_iter().filter(|node| *node != leader).collect();
+    let groups = if context.draw.chance(0.7) {
         vec![group]
     } else {
-        let seen = stage.world.seen_by(leader)?;
+        let seen = context.world.seen_by(leader)?;
         seen.shards.iter().filter(|shard| shard.leading).map(|shard| shard.group).collect()
     };
     let mut moved = Vec::new();
     for group in groups {
-        let to = stage.pick(&others)?;
-        stage.world.order(leader, Order::Transfer(group, to));
+        let to = context.pick(&others)?;
+        context.world.order(leader, Order::Transfer(group, to));
         moved.push(format!("{group} to {to}"));
     }
     if moved.is_empty() {
         return None;
     }
-    stage.done(&format!("from {leader}: {}", moved.join(", ")));
+    context.done(&format!("from {leader}: {}", moved.join(", ")));
     Some(Box::new(Over))
 }

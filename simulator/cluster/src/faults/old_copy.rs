@@ -5,7 +5,7 @@
 //! come and go it could be the only replica of a shard, so there it does not happen.
 
 use super::partitions::list;
-use super::{Begun, Fault, Shared, Stage};
+use super::{Begun, Context, Fault, Shared};
 use crate::plan::COUNT_START;
 use crate::world::Place;
 use consensus::NodeId;
@@ -54,32 +54,32 @@ enum Phase {
     Back,
 }
 
-pub(super) fn begin(stage: &mut Stage<'_>, lasts: Duration) -> Begun {
-    let node = choose(stage)?;
-    let copy = if stage.draw.chance(EMPTIED) { MemDisk::new() } else { stage.world.disk(node).fork() };
-    stage.note(&format!("{node}'s disk is copied, and the node killed"));
-    stage.kill(node);
-    let phase = Phase::Restarting(stage.now() + stage.draw.millis(10, 1_000));
+pub(super) fn begin(context: &mut Context<'_>, lasts: Duration) -> Begun {
+    let node = choose(context)?;
+    let copy = if context.draw.chance(EMPTIED) { MemDisk::new() } else { context.world.disk(node).fork() };
+    context.note(&format!("{node}'s disk is copied, and the node killed"));
+    context.kill(node);
+    let phase = Phase::Restarting(context.now() + context.draw.millis(10, 1_000));
     Some(Box::new(OldCopy::new(node, copy, lasts, phase)))
 }
 
 /// The node whose disk is copied now, if the cluster is in a state for that.
-pub(super) fn choose(stage: &mut Stage<'_>) -> Option<NodeId> {
-    if stage.shared.members_change || stage.shared.copied {
+pub(super) fn choose(context: &mut Context<'_>) -> Option<NodeId> {
+    if context.shared.members_change || context.shared.copied {
         return None;
     }
-    let node = stage.victim()?;
-    if !all_see_each_other(stage) {
+    let node = context.victim()?;
+    if !all_see_each_other(context) {
         return None;
     }
-    stage.shared.copied = true;
+    context.shared.copied = true;
     Some(node)
 }
 
-fn all_see_each_other(stage: &Stage<'_>) -> bool {
-    stage.world.nodes().into_iter().all(|node| {
-        stage.is_up(node)
-            && stage.world.seen_by(node).is_some_and(|seen| seen.nodes.iter().all(|other| other.reachable))
+fn all_see_each_other(context: &Context<'_>) -> bool {
+    context.world.nodes().into_iter().all(|node| {
+        context.is_up(node)
+            && context.world.seen_by(node).is_some_and(|seen| seen.nodes.iter().all(|other| other.reachable))
     })
 }
 
@@ -93,29 +93,29 @@ impl OldCopy {
         Self::new(node, copy, lasts, Phase::Counting(now + PATIENCE))
     }
 
-    fn later_start_is_known(&mut self, stage: &Stage<'_>) -> bool {
+    fn later_start_is_known(&mut self, context: &Context<'_>) -> bool {
         if matches!(self.phase, Phase::Counting(_)) {
-            self.has_counted(stage)
+            self.has_counted(context)
         } else {
-            self.is_settled(stage)
+            self.is_settled(context)
         }
     }
 
     /// Whether no fault has kept a counted start from a disk or from a peer for long enough.
-    fn has_counted(&mut self, stage: &Stage<'_>) -> bool {
-        let Shared { links, disks, outages, .. } = &*stage.shared;
+    fn has_counted(&mut self, context: &Context<'_>) -> bool {
+        let Shared { links, disks, outages, .. } = &*context.shared;
         let is_calm = links.are_sound_between_nodes() && disks.are_sound() && !outages.has_disk_faults();
-        if !is_calm || !all_see_each_other(stage) {
+        if !is_calm || !all_see_each_other(context) {
             self.settled = None;
             return false;
         }
-        stage.now() >= *self.settled.get_or_insert(stage.now()) + COUNTED
+        context.now() >= *self.settled.get_or_insert(context.now()) + COUNTED
     }
 
     /// Whether all nodes have seen each other for a while.
-    fn is_settled(&mut self, stage: &Stage<'_>) -> bool {
-        let now = stage.now();
-        if !all_see_each_other(stage) {
+    fn is_settled(&mut self, context: &Context<'_>) -> bool {
+        let now = context.now();
+        if !all_see_each_other(context) {
             self.settled = None;
             return false;
         }
@@ -123,105 +123,105 @@ impl OldCopy {
     }
 
     /// Takes nodes down, beside others that faults may want down.
-    fn take_down(&mut self, stage: &mut Stage<'_>, nodes: Vec<NodeId>) {
+    fn take_down(&mut self, context: &mut Context<'_>, nodes: Vec<NodeId>) {
         for node in &nodes {
-            stage.crash(*node);
+            context.crash(*node);
         }
         self.down = nodes;
     }
 
-    fn let_up(&mut self, stage: &mut Stage<'_>) {
+    fn let_up(&mut self, context: &mut Context<'_>) {
         for node in self.down.drain(..) {
-            stage.release(node);
+            context.release(node);
         }
     }
 
     /// All others know of a start that the copy lacks: it is put back now, or after work that a minority misses.
-    fn use_copy(&mut self, stage: &mut Stage<'_>) {
-        if !stage.draw.chance(TEMPTED) {
-            self.put_back(stage);
+    fn use_copy(&mut self, context: &mut Context<'_>) {
+        if !context.draw.chance(TEMPTED) {
+            self.put_back(context);
             self.phase = Phase::Back;
             return;
         }
-        let mut others = stage.world.nodes();
+        let mut others = context.world.nodes();
         others.retain(|node| *node != self.node);
-        let away = stage.some(&others, others.len() / 2);
-        self.take_down(stage, away);
-        self.phase = Phase::Alone(stage.now() + stage.draw.millis(1_000, 4_000));
+        let away = context.some(&others, others.len() / 2);
+        self.take_down(context, away);
+        self.phase = Phase::Alone(context.now() + context.draw.millis(1_000, 4_000));
     }
 
-    fn put_back(&mut self, stage: &mut Stage<'_>) {
-        stage.crash(self.node);
+    fn put_back(&mut self, context: &mut Context<'_>) {
+        context.crash(self.node);
         let copy = std::mem::take(&mut self.copy);
         let emptied = copy.bytes() == 0;
-        stage.replace_disk(self.node, copy);
-        stage.shared.put_back = true;
+        context.replace_disk(self.node, copy);
+        context.shared.put_back = true;
         if emptied {
-            stage.count("emptied");
-            stage.done(&format!("{}'s disk is empty", self.node));
+            context.count("emptied");
+            context.done(&format!("{}'s disk is empty", self.node));
         } else {
-            stage.done(&format!("{} has an older copy of its disk", self.node));
+            context.done(&format!("{} has an older copy of its disk", self.node));
         }
-        stage.release(self.node);
+        context.release(self.node);
         self.settled = None;
     }
 
     /// Whether the node says that it may have less than it had confirmed.
-    fn is_reduced(&self, stage: &Stage<'_>) -> bool {
-        let seen = stage.world.seen_by(self.node);
+    fn is_reduced(&self, context: &Context<'_>) -> bool {
+        let seen = context.world.seen_by(self.node);
         seen.is_some_and(|seen| seen.alarms.iter().any(|alarm| alarm.text.contains(REDUCED)))
     }
 
-    fn over(stage: &mut Stage<'_>) -> bool {
-        stage.shared.copied = false;
-        stage.shared.put_back = false;
+    fn over(context: &mut Context<'_>) -> bool {
+        context.shared.copied = false;
+        context.shared.put_back = false;
         true
     }
 }
 
 impl Fault for OldCopy {
-    fn step(&mut self, stage: &mut Stage<'_>) -> bool {
-        let now = stage.now();
+    fn step(&mut self, context: &mut Context<'_>) -> bool {
+        let now = context.now();
         match self.phase {
             Phase::Restarting(until) if now >= until => {
-                stage.release(self.node);
+                context.release(self.node);
                 self.phase = Phase::Known(now + PATIENCE);
             }
             Phase::Known(until) | Phase::Counting(until) => {
-                if self.later_start_is_known(stage) {
-                    self.use_copy(stage);
+                if self.later_start_is_known(context) {
+                    self.use_copy(context);
                 } else if now >= until {
-                    stage.count("given-up");
-                    return Self::over(stage);
+                    context.count("given-up");
+                    return Self::over(context);
                 }
             }
             Phase::Alone(until) if now >= until => {
-                let mut rest = stage.world.nodes();
+                let mut rest = context.world.nodes();
                 rest.retain(|node| *node != self.node && !self.down.contains(node));
                 let away = std::mem::take(&mut self.down);
-                self.take_down(stage, rest);
-                self.put_back(stage);
+                self.take_down(context, rest);
+                self.put_back(context);
                 for node in away {
-                    stage.release(node);
+                    context.release(node);
                 }
                 let down: Vec<Place> = self.down.iter().copied().map(Place::Node).collect();
-                stage.count("tempted");
-                stage.note(&format!("{} lose power, and have what it lacks", list(&down)));
+                context.count("tempted");
+                context.note(&format!("{} lose power, and have what it lacks", list(&down)));
                 self.phase = Phase::Tempted(now + self.lasts.max(SETTLED));
             }
             Phase::Tempted(until) if now >= until => {
-                self.let_up(stage);
+                self.let_up(context);
                 self.phase = Phase::Back;
             }
             Phase::Back => {
-                let reduced = self.is_reduced(stage);
+                let reduced = self.is_reduced(context);
                 if reduced && !self.noticed {
                     self.noticed = true;
-                    stage.count("noticed");
+                    context.count("noticed");
                 }
-                if self.is_settled(stage) && !reduced {
-                    stage.note(&format!("{} has all again", self.node));
-                    return Self::over(stage);
+                if self.is_settled(context) && !reduced {
+                    context.note(&format!("{} has all again", self.node));
+                    return Self::over(context);
                 }
             }
             Phase::Restarting(_) | Phase::Alone(_) | Phase::Tempted(_) => {}

@@ -1,6 +1,6 @@
 //! Which nodes are meant to run, and what becomes of those that stop by themselves.
 
-use super::log::Notes;
+use super::log::FaultLog;
 use crate::determinism::Draw;
 use crate::report::Broken;
 use crate::world::World;
@@ -72,7 +72,7 @@ impl Outages {
     }
 
     /// Switches nodes off that say that they were removed, if they were to be.
-    fn retire(&self, world: &mut dyn World, notes: &mut Notes) {
+    fn retire(&self, world: &mut dyn World, notes: &mut FaultLog) {
         for node in world.nodes() {
             let removed = world.failure(node).is_some_and(|why| why.contains(REMOVED));
             if removed && self.leaving.contains(&node) {
@@ -129,7 +129,7 @@ impl Outages {
         &mut self,
         world: &mut dyn World,
         draw: &mut Draw,
-        notes: &mut Notes,
+        notes: &mut FaultLog,
         only: Option<&BTreeSet<NodeId>>,
     ) {
         let now = world.now();
@@ -164,7 +164,7 @@ impl Outages {
     }
 
     /// Looks at a node that has stopped or failed, once.
-    pub(super) fn judge(&mut self, world: &mut dyn World, notes: &mut Notes, node: NodeId) {
+    pub(super) fn judge(&mut self, world: &mut dyn World, notes: &mut FaultLog, node: NodeId) {
         let now = world.now();
         let failure = world.failure(node);
         let up = world.is_up(node);

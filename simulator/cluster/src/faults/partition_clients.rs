@@ -1,17 +1,17 @@
 //! A place of clients loses its network: to all nodes at once, or to all but one.
 
 use super::partitions::{Cuts, between, list};
-use super::{Begun, Stage};
+use super::{Begun, Context};
 use std::time::Duration;
 
-pub(super) fn begin(stage: &mut Stage<'_>, lasts: Duration) -> Begun {
-    let sites = stage.site_places();
-    let site = stage.pick(&sites)?;
-    let mut nodes = stage.node_places();
-    if nodes.len() > 1 && stage.draw.chance(0.4) {
-        let spared = stage.pick(&nodes)?;
+pub(super) fn begin(context: &mut Context<'_>, lasts: Duration) -> Begun {
+    let sites = context.site_places();
+    let site = context.pick(&sites)?;
+    let mut nodes = context.node_places();
+    if nodes.len() > 1 && context.draw.chance(0.4) {
+        let spared = context.pick(&nodes)?;
         nodes.retain(|node| *node != spared);
     }
-    stage.done(&format!("{site} | {}", list(&nodes)));
-    Cuts::begin(stage, lasts, between(&[site], &nodes))
+    context.done(&format!("{site} | {}", list(&nodes)));
+    Cuts::begin(context, lasts, between(&[site], &nodes))
 }

@@ -1,6 +1,6 @@
 //! What all partitions are made of: directions that are cut for a time.
 
-use super::{Begun, Fault, Stage};
+use super::{Begun, Context, Fault};
 use crate::world::Place;
 use std::time::Duration;
 
@@ -12,23 +12,23 @@ pub(super) struct Cuts {
 
 impl Cuts {
     /// Cuts these directions for so long.
-    pub(super) fn begin(stage: &mut Stage<'_>, lasts: Duration, cuts: Vec<(Place, Place)>) -> Begun {
+    pub(super) fn begin(context: &mut Context<'_>, lasts: Duration, cuts: Vec<(Place, Place)>) -> Begun {
         for (from, to) in &cuts {
-            stage.cut(*from, *to);
+            context.cut(*from, *to);
         }
-        Some(Box::new(Cuts { until: stage.now() + lasts, cuts }))
+        Some(Box::new(Cuts { until: context.now() + lasts, cuts }))
     }
 }
 
 impl Fault for Cuts {
-    fn step(&mut self, stage: &mut Stage<'_>) -> bool {
-        if stage.now() < self.until {
+    fn step(&mut self, context: &mut Context<'_>) -> bool {
+        if context.now() < self.until {
             return false;
         }
         for (from, to) in self.cuts.drain(..) {
-            stage.mend(from, to);
+            context.repair(from, to);
         }
-        stage.note("mended");
+        context.note("mended");
         true
     }
 }

@@ -1,7 +1,7 @@
 //! A node stops in good order and comes back; at times all of them, one after the other, as in an
 //! upgrade.
 
-use super::{Begun, Fault, Stage};
+use super::{Begun, Context, Fault};
 use consensus::NodeId;
 use routing::feature_level;
 use std::time::Duration;
@@ -30,81 +30,81 @@ enum Phase {
     Between(Duration),
 }
 
-pub(super) fn begin(stage: &mut Stage<'_>, lasts: Duration) -> Begun {
+pub(super) fn begin(context: &mut Context<'_>, lasts: Duration) -> Begun {
     let mut next = Vec::new();
-    let node = if stage.draw.chance(ROLLING) {
-        let up = stage.up();
-        next = stage.some(&up, up.len());
+    let node = if context.draw.chance(ROLLING) {
+        let up = context.up();
+        next = context.some(&up, up.len());
         next.pop()?
     } else {
-        stage.victim()?
+        context.victim()?
     };
     // One that still starts cannot be told anything.
-    stage.world.seen_by(node)?;
+    context.world.seen_by(node)?;
     if !next.is_empty() {
-        stage.count("rolling");
+        context.count("rolling");
     }
-    stage.stop(node);
-    stage.done(&format!("{node} is told to stop"));
-    let phase = Phase::Stopping(stage.now() + GRACE);
+    context.stop(node);
+    context.done(&format!("{node} is told to stop"));
+    let phase = Phase::Stopping(context.now() + GRACE);
     Some(Box::new(Restart { node, next, lasts, phase, upgrades: false }))
 }
 
 impl Restart {
     /// Of all these, one after the other, to come back with the next release.
-    pub(super) fn upgrade(stage: &Stage<'_>, next: Vec<NodeId>, lasts: Duration) -> Restart {
+    pub(super) fn upgrade(context: &Context<'_>, next: Vec<NodeId>, lasts: Duration) -> Restart {
         let node = next[0];
-        Restart { node, next, lasts, phase: Phase::Between(stage.now()), upgrades: true }
+        Restart { node, next, lasts, phase: Phase::Between(context.now()), upgrades: true }
     }
 
     /// Of one node, now, as far as it runs.
-    pub(super) fn once(stage: &Stage<'_>, node: NodeId, lasts: Duration) -> Restart {
-        Restart { node, next: vec![node], lasts, phase: Phase::Between(stage.now()), upgrades: false }
+    pub(super) fn once(context: &Context<'_>, node: NodeId, lasts: Duration) -> Restart {
+        Restart { node, next: vec![node], lasts, phase: Phase::Between(context.now()), upgrades: false }
     }
 
     /// The node does not run: it may be given another release.
-    fn install(&self, stage: &mut Stage<'_>) {
+    fn install(&self, context: &mut Context<'_>) {
         if self.upgrades {
-            stage.world.install(self.node, feature_level::REHEARSAL);
-            stage.done(&format!("{} has the next release", self.node));
+            context.world.install(self.node, feature_level::REHEARSAL);
+            context.done(&format!("{} has the next release", self.node));
         }
     }
 }
 
 impl Fault for Restart {
-    fn step(&mut self, stage: &mut Stage<'_>) -> bool {
-        let now = stage.now();
+    fn step(&mut self, context: &mut Context<'_>) -> bool {
+        let now = context.now();
         match self.phase {
-            Phase::Stopping(_) if !stage.world.is_up(self.node) => {
-                stage.note(&format!("{} has stopped", self.node));
-                self.install(stage);
-                self.phase = Phase::Down(stage.after(self.lasts));
+            Phase::Stopping(_) if !context.world.is_up(self.node) => {
+                context.note(&format!("{} has stopped", self.node));
+                self.install(context);
+                self.phase = Phase::Down(context.after(self.lasts));
             }
             Phase::Stopping(until) if now >= until => {
-                stage.count("killed");
-                stage.note(&format!("{} does not stop and is killed", self.node));
-                stage.crash(self.node);
+                context.count("killed");
+                context.note(&format!("{} does not stop and is killed", self.node));
+                context.crash(self.node);
                 // Held once by the order to stop, once by the crash.
-                stage.release(self.node);
-                self.install(stage);
-                self.phase = Phase::Down(stage.after(self.lasts));
+                context.release(self.node);
+                self.install(context);
+                self.phase = Phase::Down(context.after(self.lasts));
             }
             Phase::Down(until) if now >= until => {
-                stage.release(self.node);
+                context.release(self.node);
                 if self.next.is_empty() {
                     return true;
                 }
-                self.phase = Phase::Between(now + stage.draw.millis(500, 4_000));
+                self.phase = Phase::Between(now + context.draw.millis(500, 4_000));
             }
             Phase::Between(until) if now >= until => {
                 let Some(node) = self.next.pop() else { return true };
                 self.node = node;
-                if stage.is_up(node) {
-                    stage.stop(node);
-                    stage.note(&format!("{node} is told to stop"));
+                if context.is_up(node) {
+                    context.stop(node);
+                    context.note(&format!("{node} is told to stop"));
                     self.phase = Phase::Stopping(now + GRACE);
                 } else {
-                    self.install(stage);
+                    self.install(context);
                 }
             }
             Phase::Stopping(_) | Phase::Down(_) | Phase::Between(_) => {}

@@ -4,12 +4,12 @@
 //! [old copy](super::old_copy).
 
 use super::old_copy::{self, OldCopy};
-use super::{Begun, Stage};
+use super::{Begun, Context};
 use std::time::Duration;
 
-pub(super) fn begin(stage: &mut Stage<'_>, lasts: Duration) -> Begun {
-    let node = old_copy::choose(stage)?;
-    let copy = stage.world.disk(node).fork();
-    stage.note(&format!("{node}'s disk is copied while it runs"));
-    Some(Box::new(OldCopy::of_running(node, copy, lasts, stage.now())))
+pub(super) fn begin(context: &mut Context<'_>, lasts: Duration) -> Begun {
+    let node = old_copy::choose(context)?;
+    let copy = context.world.disk(node).fork();
+    context.note(&format!("{node}'s disk is copied while it runs"));
+    Some(Box::new(OldCopy::of_running(node, copy, lasts, context.now())))
 }

@@ -1,6 +1,6 @@
 //! When faults begin.
 
-use super::{Fault, Shared, Stage, begin_of};
+use super::{Context, Fault, Shared, begin_of};
 use crate::determinism::Draw;
 use crate::plan::{CLOCKS_AT_BIRTH, ClocksAtBirth, FaultKind, FaultPlan, Plan};
 use crate::report::Broken;
@@ -10,14 +10,14 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
 /// Nothing happens before this moment: the cluster is born.
-const BIRTH: Duration = Duration::from_secs(3);
+const BOOTSTRAP_TIME: Duration = Duration::from_secs(3);
 /// Mean time until a fault that was not possible is tried again.
 const RETRY: Duration = Duration::from_millis(700);
 /// A node that has asked to join asks again.
 const ASK_EVERY: Duration = Duration::from_secs(2);
 
 /// Does the planned faults to a world, and undoes them.
-pub struct Director {
+pub struct Scheduler {
     pub(super) kinds: Vec<Kind>,
     pub(super) running: Vec<Running>,
     pub(super) shared: Shared,
@@ -51,7 +51,7 @@ pub(super) struct Running {
     fault: Box<dyn Fault>,
 }
 
-impl Director {
+impl Scheduler {
     /// A director of this plan.
     #[must_use]
     pub fn new(plan: &Plan) -> Self {
@@ -59,7 +59,7 @@ impl Director {
         let kind = |(place, fault): (usize, &FaultPlan)| {
             let same = plan.faults[..place].iter().filter(|other| other.kind == fault.kind).count();
             let mut draw = draw.child(fault.kind.name()).child(&same.to_string());
-            let next = BIRTH + draw.exponential(fault.every);
+            let next = BOOTSTRAP_TIME + draw.exponential(fault.every);
             Kind { plan: *fault, draw, next, begun: 0 }
         };
         let members: Vec<NodeId> = plan.members().collect();
@@ -86,8 +86,8 @@ impl Director {
         }
         let Self { kinds, running, shared, draw, .. } = self;
         running.retain_mut(|one| {
-            let mut stage = Stage { world, shared, draw: &mut one.draw, kind: one.kind };
-            !one.fault.step(&mut stage)
+            let mut context = Context { world, shared, draw: &mut one.draw, kind: one.kind };
+            !one.fault.step(&mut context)
         });
         for kind in kinds {
             let now = world.now();
@@ -98,8 +98,8 @@ impl Director {
             let mut draw = kind.draw.child(&format!("fault {}", kind.begun));
             kind.begun += 1;
             let lasts = draw.exponential(kind.plan.lasts).max(Duration::from_millis(1));
-            let mut stage = Stage { world, shared, draw: &mut draw, kind: kind.plan.kind };
-            if let Some(fault) = (begin_of(kind.plan.kind))(&mut stage, lasts) {
+            let mut context = Context { world, shared, draw: &mut draw, kind: kind.plan.kind };
+            if let Some(fault) = (begin_of(kind.plan.kind))(&mut context, lasts) {
                 kind.next = now + kind.draw.exponential(kind.plan.every);
                 running.push(Running { kind: kind.plan.kind, draw, fault });
             } else {
@@ -123,7 +123,7 @@ impl Director {
         );
     }
 
-    /// Called instead of [`Director::step`] once healed: keeps the core running.
+    /// Called instead of [`Scheduler::step`] once healed: keeps the core running.
     pub fn keep(&mut self, world: &mut dyn World) {
         if self.whole {
             self.core = world.nodes();

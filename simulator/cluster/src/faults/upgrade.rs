@@ -2,15 +2,15 @@
 //! Meanwhile the cluster is of two releases. What joins from now on runs the next one.
 
 use super::restart::Restart;
-use super::{Begun, Stage};
+use super::{Begun, Context};
 use routing::feature_level;
 use std::time::Duration;
 
-pub(super) fn begin(stage: &mut Stage<'_>, lasts: Duration) -> Begun {
-    for spare in stage.world.spares() {
-        stage.world.install(spare, feature_level::REHEARSAL);
+pub(super) fn begin(context: &mut Context<'_>, lasts: Duration) -> Begun {
+    for spare in context.world.spares() {
+        context.world.install(spare, feature_level::REHEARSAL);
     }
-    let nodes = stage.world.nodes();
-    let next = stage.some(&nodes, nodes.len());
-    Some(Box::new(Restart::upgrade(stage, next, lasts)))
+    let nodes = context.world.nodes();
+    let next = context.some(&nodes, nodes.len());
+    Some(Box::new(Restart::upgrade(context, next, lasts)))
 }

@@ -26,12 +26,12 @@ pub struct Machine {
     /// The highest feature level that the release on it knows.
     knows: Arc<AtomicU32>,
     state: Arc<Mutex<State>>,
-    birth: Arc<Mutex<Birth>>,
+    bootstrap: Arc<Mutex<Bootstrap>>,
 }
 
 /// How a machine's node belongs to the cluster; a real node has it in its folder.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum Birth {
+pub enum Bootstrap {
     /// It is among the founders.
     Founder,
     /// It has not joined yet.
@@ -80,10 +80,10 @@ impl Machine {
         let mut draw = Draw::new(plan.seed, "machine").child(&node.to_string());
         let clock = Arc::new(SimClock::new(draw.range(1, 1 << 40)));
         clock.jump(plan.clocks_at_birth.map_or(0, |wrong| wrong.off_ms(node)));
-        let birth = if node.0 <= plan.nodes { Birth::Founder } else { Birth::Spare };
-        let birth = Arc::new(Mutex::new(birth));
+        let bootstrap = if node.0 <= plan.nodes { Bootstrap::Founder } else { Bootstrap::Spare };
+        let bootstrap = Arc::new(Mutex::new(bootstrap));
         let knows = Arc::new(AtomicU32::new(feature_level::LATEST));
-        Self { node, disk: Arc::default(), clock, draw, knows, state: Arc::default(), birth }
+        Self { node, disk: Arc::default(), clock, draw, knows, state: Arc::default(), bootstrap }
     }
 
     /// The disk in it.
@@ -99,15 +99,15 @@ impl Machine {
 
     /// How its node belongs to the cluster.
     #[must_use]
-    pub fn birth(&self) -> Birth {
-        self.birth.lock().unwrap_or_else(PoisonError::into_inner).clone()
+    pub fn bootstrap(&self) -> Bootstrap {
+        self.bootstrap.lock().unwrap_or_else(PoisonError::into_inner).clone()
     }
 
     /// Its node has joined, unless it has before.
     pub fn joined(&self, joined: Joined) {
-        let mut birth = self.birth.lock().unwrap_or_else(PoisonError::into_inner);
-        if *birth == Birth::Spare {
-            *birth = Birth::Joined(joined);
+        let mut bootstrap = self.bootstrap.lock().unwrap_or_else(PoisonError::into_inner);
+        if *bootstrap == Bootstrap::Spare {
+            *bootstrap = Bootstrap::Joined(joined);
         }
     }
 
@@ -124,13 +124,13 @@ impl Machine {
 
     /// Its node was removed.
     pub fn retire(&self) {
-        *self.birth.lock().unwrap_or_else(PoisonError::into_inner) = Birth::Retired;
+        *self.bootstrap.lock().unwrap_or_else(PoisonError::into_inner) = Bootstrap::Retired;
     }
 
     /// Whether its node is of the cluster now.
     #[must_use]
     pub fn is_member(&self) -> bool {
-        matches!(self.birth(), Birth::Founder | Birth::Joined(_))
+        matches!(self.bootstrap(), Bootstrap::Founder | Bootstrap::Joined(_))
     }
 
     /// What is known of its process.

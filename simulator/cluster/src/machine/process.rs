@@ -1,7 +1,7 @@
 //! The process on a machine: the real engine and the real services, over simulated parts.
 
-use super::{Birth, Life, Machine, SeededEntropy};
-use crate::checks::Inside;
+use super::{Bootstrap, Life, Machine, SeededEntropy};
+use crate::checks::ReplicaChecks;
 use crate::plan::{COUNT_START, FaultKind};
 use crate::run::Parts;
 use crate::world::Order;
@@ -49,7 +49,7 @@ pub struct Served {
     pub stopping: CancellationToken,
     orders: mpsc::Receiver<Order>,
     life: Life,
-    inside: Arc<Inside>,
+    replica_checks: Arc<ReplicaChecks>,
     machines: BTreeMap<NodeId, Machine>,
 }
 
@@ -61,12 +61,14 @@ pub async fn boot(parts: &Parts, machine: &Machine, life: &Life, dial: SharedDia
     let plan = &parts.plan;
     let founders: BTreeMap<NodeId, String> = plan.members().map(|id| (id, address(id))).collect();
     let founding = Config::new(machine.node, "simulated", founders, plan.shards, DATA);
-    let mut config = match machine.birth() {
-        Birth::Founder => founding,
-        Birth::Joined(told) => {
+    let mut config = match machine.bootstrap() {
+        Bootstrap::Founder => founding,
+        Bootstrap::Joined(told) => {
             Config { founding: false, members: told.members, shards: told.shards, ..founding }
         }
-        Birth::Spare | Birth::Retired => return Err("a machine without a node was started".to_owned()),
+        Bootstrap::Spare | Bootstrap::Retired => {
+            return Err("a machine without a node was started".to_owned());
+        }
     };
     config.figures = Arc::clone(&parts.figures);
     config.limits.snapshot_entries = plan.snapshot_entries;
@@ -75,10 +77,10 @@ pub async fn boot(parts: &Parts, machine: &Machine, life: &Life, dial: SharedDia
     if plan.has(FaultKind::RunningCopy) {
         config.timing.count_start_ms = u64::try_from(COUNT_START.as_millis()).unwrap_or(u64::MAX);
     }
-    let probe = parts.inside.probe(life.clone());
+    let observer = parts.replica_checks.observer(life.clone());
     let (level, zone) = (machine.knows(), plan.zone(machine.node));
     let mut engine =
-        EngineConfig { allow_panic: true, probe: Some(probe), level, zone, ..EngineConfig::default() };
+        EngineConfig { allow_panic: true, observer: Some(observer), level, zone, ..EngineConfig::default() };
     engine.events.segment_bytes = plan.event_segment_bytes;
     if let Some(bug) = plan.bug {
         bug.plant(&mut config, &mut engine);
@@ -95,20 +97,21 @@ pub async fn boot(parts: &Parts, machine: &Machine, life: &Life, dial: SharedDia
     let routes = node::server::routes(&shared);
     let (order, orders) = mpsc::channel(ORDERS_MAX);
     life.started(engine.clone(), order);
-    let (life, inside, machines) = (life.clone(), Arc::clone(&parts.inside), parts.machines.clone());
-    Ok(Served { engine, routes, stopping, orders, life, inside, machines })
+    let (life, replica_checks, machines) =
+        (life.clone(), Arc::clone(&parts.replica_checks), parts.machines.clone());
+    Ok(Served { engine, routes, stopping, orders, life, replica_checks, machines })
 }
 
 /// Reads all domains, and compares each with what any replica had applied before.
-async fn read(engine: Engine, life: Life, inside: Arc<Inside>) {
+async fn read(engine: Engine, life: Life, replica_checks: Arc<ReplicaChecks>) {
     for placed in engine.domains() {
         let domain = placed.domain;
-        let before = inside.applied_of(domain);
+        let before = replica_checks.applied_of(domain);
         let answer = engine.query(Query::Domain(domain), READ_MAX).await;
         if let Ok(Answer { found: Found::Domain(seen), .. }) = answer
             && life.is_present()
         {
-            inside.was_read(domain, before, seen.sequence);
+            replica_checks.was_read(domain, before, seen.sequence);
         }
     }
 }
@@ -147,7 +150,7 @@ impl Served {
                         tokio::spawn(async move { engine.transfer_leadership(group, to).await });
                     }
                     Some(Order::Read) => {
-                        let read = read(self.engine.clone(), self.life.clone(), Arc::clone(&self.inside));
+                        let read = read(self.engine.clone(), self.life.clone(), Arc::clone(&self.replica_checks));
                         tokio::spawn(read);
                     }
                     Some(Order::Join(spare)) => {

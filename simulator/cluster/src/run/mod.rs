@@ -5,7 +5,7 @@ mod parts;
 mod phases;
 
 pub use parts::Parts;
-pub use phases::Course;
+pub use phases::Phases;
 
 use crate::plan::{Plan, StackKind};
 use crate::report::Report;

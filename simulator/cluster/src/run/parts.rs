@@ -1,9 +1,9 @@
 //! What a run is made of, whichever stack it runs on.
 
-use crate::checks::{History, Inside};
-use crate::clients::{Phase, Reach, Site};
+use crate::checks::{History, ReplicaChecks};
+use crate::clients::{Connector, Phase, Site};
 use crate::determinism::Draw;
-use crate::machine::{Birth, Machine};
+use crate::machine::{Bootstrap, Machine};
 use crate::plan::Plan;
 use consensus::{Figures, NodeId};
 use std::collections::BTreeMap;
@@ -18,7 +18,7 @@ pub struct Parts {
     /// The machines, with what outlives crashes.
     pub machines: BTreeMap<NodeId, Machine>,
     /// Checks from inside.
-    pub inside: Arc<Inside>,
+    pub replica_checks: Arc<ReplicaChecks>,
     /// What happened in the replication of all nodes, whatever becomes of their processes.
     pub figures: Arc<Figures>,
     /// What clients do and see.
@@ -35,7 +35,7 @@ impl Parts {
             plan.members().chain(plan.spares()).map(|node| (node, Machine::new(&plan, node))).collect();
         Self {
             machines,
-            inside: Arc::new(Inside::default()),
+            replica_checks: Arc::new(ReplicaChecks::default()),
             figures: Arc::default(),
             history: Arc::default(),
             phase: watch::Sender::new(Phase::Safety),
@@ -52,7 +52,7 @@ impl Parts {
     /// Spare machines whose nodes have not joined.
     #[must_use]
     pub fn spares(&self) -> Vec<NodeId> {
-        let spare = |machine: &&Machine| machine.birth() == Birth::Spare;
+        let spare = |machine: &&Machine| machine.bootstrap() == Bootstrap::Spare;
         self.machines.values().filter(spare).map(|machine| machine.node).collect()
     }
 
@@ -63,7 +63,7 @@ impl Parts {
 
     /// The clients of a place.
     #[must_use]
-    pub fn site(&self, id: u8, reach: Arc<dyn Reach>) -> Site {
+    pub fn site(&self, id: u8, reach: Arc<dyn Connector>) -> Site {
         Site {
             id,
             plan: Arc::clone(&self.plan),

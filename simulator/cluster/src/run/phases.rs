@@ -2,7 +2,7 @@
 
 use super::Parts;
 use crate::clients::Phase;
-use crate::faults::Director;
+use crate::faults::Scheduler;
 use crate::plan::Plan;
 use crate::report::{Broken, Report};
 use crate::world::World;
@@ -81,9 +81,9 @@ fn members_settled(plan: &Plan, core: &[NodeId], states: &[ClusterState]) -> boo
 }
 
 /// Leads a run through its phases; the stack calls it every few simulated milliseconds.
-pub struct Course {
+pub struct Phases {
     parts: Parts,
-    director: Director,
+    scheduler: Scheduler,
     phase: Phase,
     over_at: Option<Duration>,
     next_look: Duration,
@@ -102,13 +102,13 @@ pub struct Course {
     broken: Vec<Broken>,
 }
 
-impl Course {
+impl Phases {
     /// A course from the beginning.
     #[must_use]
     pub fn new(parts: &Parts) -> Self {
         Self {
             parts: parts.clone(),
-            director: Director::new(&parts.plan),
+            scheduler: Scheduler::new(&parts.plan),
             phase: Phase::Safety,
             over_at: None,
             next_look: Duration::ZERO,
@@ -133,17 +133,17 @@ impl Course {
         }
         match self.phase {
             Phase::Safety if now >= self.parts.plan.safety => {
-                self.director.heal(world);
+                self.scheduler.heal(world);
                 self.enter(Phase::Liveness);
                 self.progress_at = now;
                 self.healed_at = now;
             }
-            Phase::Safety => self.director.step(world),
-            Phase::Liveness | Phase::Over => self.director.keep(world),
+            Phase::Safety => self.scheduler.step(world),
+            Phase::Liveness | Phase::Over => self.scheduler.keep(world),
         }
         if now >= self.next_look {
             self.next_look = now + LOOK_EVERY;
-            self.parts.inside.follow_silent(&self.parts.history);
+            self.parts.replica_checks.follow_silent(&self.parts.history);
             self.look(world);
         }
         false
@@ -203,7 +203,7 @@ impl Course {
             }
             states.push(state);
         }
-        if self.parts.inside.is_broken() || !self.director.broken().is_empty() {
+        if self.parts.replica_checks.is_broken() || !self.scheduler.broken().is_empty() {
             self.end(world);
             return;
         }
@@ -211,14 +211,17 @@ impl Course {
             return;
         }
         let now = world.now();
-        let progress =
-            (self.parts.history.unfinished(), self.parts.history.progress(), self.parts.inside.real_work());
+        let progress = (
+            self.parts.history.unfinished(),
+            self.parts.history.progress(),
+            self.parts.replica_checks.real_work(),
+        );
         if progress != self.progress {
             self.progress = progress;
             self.progress_at = now;
         }
         // Of the core alone: what is outside of it may be dead or cut off.
-        let core = self.director.core();
+        let core = self.scheduler.core();
         let behind = |group: GroupId| {
             let mut applied = BTreeSet::new();
             for id in core {
@@ -232,7 +235,7 @@ impl Course {
             }
             applied.len() != 1 || applied.contains(&None)
         };
-        let silent = self.parts.inside.leased_of(&self.parts.history);
+        let silent = self.parts.replica_checks.leased_of(&self.parts.history);
         let equal = !(0..=self.parts.plan.shards).map(GroupId).any(behind);
         let settled = !self.parts.plan.changes_members() || members_settled(&self.parts.plan, core, &states);
         if self.parts.history.unfinished() == 0 && silent.is_empty() && equal && settled {
@@ -274,20 +277,20 @@ impl Course {
     pub fn report(self, now: Duration) -> Report {
         let mut report = Report::new(&self.parts.plan);
         report.virtual_s = now.as_secs_f64();
-        report.commits = self.parts.inside.commits();
-        report.counts.clone_from(self.director.counts());
+        report.commits = self.parts.replica_checks.commits();
+        report.counts.clone_from(self.scheduler.counts());
         report.counts.extend(self.seen);
         report.counts.insert("elections".to_owned(), self.terms.len() as u64);
         report.counts.insert("snapshots_resumed".to_owned(), self.parts.figures.snapshots_resumed());
         report.counts.insert("leaders_balanced".to_owned(), self.parts.figures.leaders_balanced());
-        report.counts.extend(self.parts.inside.counts());
+        report.counts.extend(self.parts.replica_checks.counts());
         report.counts.extend(self.parts.history.counts());
         report.broken = self.broken;
-        report.broken.extend(self.parts.inside.broken());
-        report.broken.extend_from_slice(self.director.broken());
+        report.broken.extend(self.parts.replica_checks.broken());
+        report.broken.extend_from_slice(self.scheduler.broken());
         report.broken.extend(self.parts.history.judge());
         let faults: Vec<String> = self
-            .director
+            .scheduler
             .history()
             .into_iter()
             .rev()
@@ -297,7 +300,7 @@ impl Course {
         for broken in &mut report.broken {
             broken.before.extend(faults.iter().rev().map(|fault| format!("fault: {fault}")));
         }
-        report.hash = format!("{:016x}{:016x}", self.parts.inside.hash(), self.parts.history.hash());
+        report.hash = format!("{:016x}{:016x}", self.parts.replica_checks.hash(), self.parts.history.hash());
         report
     }
 }

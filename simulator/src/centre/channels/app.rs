@@ -3,14 +3,14 @@
 use super::{Kind, Visit, add_touchpoint, id_of};
 use crate::centre::http::{Caller, Fault, PAUSE};
 use crate::centre::layout::Queue;
-use crate::centre::message_marker::{Customer, Mark};
+use crate::centre::message_marker::{Customer, Marker};
 use crate::centre::responses::{Identified, Message};
-use crate::centre::shared::Scene;
+use crate::centre::shared::Shared;
 use serde::Deserialize;
 use serde_json::json;
 use std::sync::Arc;
 
-pub(in crate::centre) struct Entrance {
+pub(in crate::centre) struct ChannelClient {
     pub(in crate::centre) touchpoint: String,
     app: Caller,
 }
@@ -32,7 +32,7 @@ struct Update {
     message: Message,
 }
 
-impl Entrance {
+impl ChannelClient {
     pub(in crate::centre) async fn add(
         admin: &Caller,
         queue: &Queue,
@@ -54,7 +54,7 @@ impl Entrance {
     }
 
     /// Brings the customers their answers, for ever.
-    pub(in crate::centre) fn poll(&self, scene: Arc<Scene>) -> impl Future<Output = ()> + use<> {
+    pub(in crate::centre) fn poll(&self, shared: Arc<Shared>) -> impl Future<Output = ()> + use<> {
         let app = self.app.clone().polling();
         async move {
             let mut after = 0;
@@ -63,11 +63,11 @@ impl Entrance {
                     Ok(Updates { updates }) => {
                         for Update { cursor, interaction_id, message } in updates {
                             after = cursor;
-                            scene.hear(interaction_id.parse().unwrap_or_default(), &message.text, None);
+                            shared.hear(interaction_id.parse().unwrap_or_default(), &message.text, None);
                         }
                     }
                     Err(fault) => {
-                        scene.meter.note_failure(fault);
+                        shared.meter.note_failure(fault);
                         tokio::time::sleep(PAUSE).await;
                     }
                 }
@@ -88,7 +88,7 @@ impl Thread {
 }
 
 impl Visit for Thread {
-    async fn send(&self, mark: Mark) -> Result<(), Fault> {
+    async fn send(&self, mark: Marker) -> Result<(), Fault> {
         self.write(&id_of(mark), &mark.text()).await
     }
 }

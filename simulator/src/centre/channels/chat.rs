@@ -3,9 +3,9 @@
 use super::{Kind, Visit, add_touchpoint, id_of};
 use crate::centre::http::{Caller, Fault, PAUSE};
 use crate::centre::layout::Queue;
-use crate::centre::message_marker::{Customer, Mark};
+use crate::centre::message_marker::{Customer, Marker};
 use crate::centre::responses::{self, Message};
-use crate::centre::shared::Scene;
+use crate::centre::shared::Shared;
 use crate::centre::socket::Socket;
 use serde::Deserialize;
 use serde_json::json;
@@ -17,7 +17,7 @@ use tokio_util::task::AbortOnDropHandle;
 /// The touchpoint's own limit must not be the one that is found.
 const CHATS_PER_MINUTE: u32 = 1_000_000;
 
-pub(in crate::centre) struct Entrance {
+pub(in crate::centre) struct ChannelClient {
     pub(in crate::centre) touchpoint: String,
     path: String,
 }
@@ -27,7 +27,7 @@ struct Session {
     ticket: String,
 }
 
-impl Entrance {
+impl ChannelClient {
     pub(in crate::centre) async fn add(admin: &Caller, queue: &Queue) -> Result<Self, Fault> {
         let settings = json!({ "chats_per_minute": CHATS_PER_MINUTE });
         let kind = Kind { channel: "chat", has_inbox: false, settings, credentials: json!({}) };
@@ -37,7 +37,7 @@ impl Entrance {
 
     pub(in crate::centre) async fn visit(
         &self,
-        scene: &Arc<Scene>,
+        shared: &Arc<Shared>,
         stranger: Caller,
         customer: Customer,
     ) -> Result<Visitor, Fault> {
@@ -45,7 +45,7 @@ impl Entrance {
         let Session { ticket } = stranger.call(&format!("{}/session", self.path), secret).await?;
         let (caller, path, typing) = (stranger.bearing(&ticket), self.path.clone(), Arc::new(Notify::new()));
         let widget = Widget {
-            scene: Arc::clone(scene),
+            shared: Arc::clone(shared),
             caller: caller.clone(),
             path: path.clone(),
             typing: Arc::clone(&typing),
@@ -66,7 +66,7 @@ pub(in crate::centre) struct Visitor {
 }
 
 impl Visit for Visitor {
-    async fn send(&self, mark: Mark) -> Result<(), Fault> {
+    async fn send(&self, mark: Marker) -> Result<(), Fault> {
         self.caller
             .post(&format!("{}/send", self.path), json!({ "id": id_of(mark), "text": mark.text() }))
             .await
@@ -79,7 +79,7 @@ impl Visit for Visitor {
 
 /// The side that listens.
 struct Widget {
-    scene: Arc<Scene>,
+    shared: Arc<Shared>,
     caller: Caller,
     path: String,
     typing: Arc<Notify>,
@@ -94,7 +94,7 @@ impl Widget {
     async fn run(mut self) {
         loop {
             let Err(fault) = self.listen().await;
-            self.scene.meter.note_retry(fault);
+            self.shared.meter.note_retry(fault);
             tokio::time::sleep(PAUSE).await;
         }
     }
@@ -119,10 +119,10 @@ impl Widget {
 
     fn show(&mut self, Message { number, author, text }: &Message) {
         if *number <= self.after {
-            return self.scene.ledger.note_repetition(text);
+            return self.shared.ledger.note_repetition(text);
         }
         self.after = *number;
-        self.scene.hear(self.customer, text, Some(*number));
+        self.shared.hear(self.customer, text, Some(*number));
         if author == "agent" {
             let (caller, path) = (self.caller.clone(), format!("{}/received", self.path));
             let receipt = json!({ "number": number, "read": true });

@@ -2,10 +2,10 @@
 
 use super::{Kind, Visit, add_touchpoint};
 use crate::centre::http::{ATTEMPT_MAX, Caller, Fault};
-use crate::centre::layout::{Queue, Way};
-use crate::centre::message_marker::Mark;
+use crate::centre::layout::{Assignment, Queue};
+use crate::centre::message_marker::Marker;
 use crate::centre::profile::Mail;
-use crate::centre::shared::Scene;
+use crate::centre::shared::Shared;
 use lettre::address::Envelope;
 use lettre::{AsyncSmtpTransport, AsyncTransport, Tokio1Executor};
 use serde_json::json;
@@ -18,7 +18,7 @@ use tokio::task::JoinSet;
 /// A session of the tier that has brought this much is closed.
 const SESSION_BYTES_MAX: u64 = 16 << 20;
 
-pub(in crate::centre) struct Entrance {
+pub(in crate::centre) struct ChannelClient {
     pub(in crate::centre) touchpoint: String,
     mailbox: String,
     server: AsyncSmtpTransport<Tokio1Executor>,
@@ -26,7 +26,7 @@ pub(in crate::centre) struct Entrance {
     site: String,
 }
 
-impl Entrance {
+impl ChannelClient {
     /// Mail passes a queue's flow by.
     pub(in crate::centre) async fn add(
         admin: &Caller,
@@ -35,7 +35,7 @@ impl Entrance {
         password: &str,
         replies: SocketAddr,
     ) -> Result<Self, Fault> {
-        let way = if queue.way == Way::Inbox { Way::Inbox } else { Way::Offers };
+        let way = if queue.way == Assignment::Inbox { Assignment::Inbox } else { Assignment::Offers };
         let settings = json!({
             "address": mail.address,
             "imap_host": mail.imap_host,
@@ -59,8 +59,8 @@ impl Entrance {
     }
 }
 
-impl Visit for Entrance {
-    async fn send(&self, mark: Mark) -> Result<(), Fault> {
+impl Visit for ChannelClient {
+    async fn send(&self, mark: Marker) -> Result<(), Fault> {
         let Self { mailbox, site, .. } = self;
         let from = format!("customer{}@{site}", mark.customer);
         let (id, text) = (uuid::Uuid::now_v7(), mark.text());
@@ -76,15 +76,15 @@ impl Visit for Entrance {
 }
 
 /// Takes the agents' replies, for ever.
-pub(in crate::centre) async fn serve(scene: Arc<Scene>, listener: TcpListener) {
+pub(in crate::centre) async fn serve(shared: Arc<Shared>, listener: TcpListener) {
     let mut sessions = JoinSet::new();
     while let Ok((stream, _)) = listener.accept().await {
         while sessions.try_join_next().is_some() {}
-        sessions.spawn(take_replies(Arc::clone(&scene), stream));
+        sessions.spawn(take_replies(Arc::clone(&shared), stream));
     }
 }
 
-async fn take_replies(scene: Arc<Scene>, stream: TcpStream) -> std::io::Result<()> {
+async fn take_replies(shared: Arc<Shared>, stream: TcpStream) -> std::io::Result<()> {
     let (input, mut output) = stream.into_split();
     let mut lines = BufReader::new(input.take(SESSION_BYTES_MAX)).lines();
     output.write_all(b"220 load generator\r\n").await?;
@@ -98,9 +98,9 @@ async fn take_replies(scene: Arc<Scene>, stream: TcpStream) -> std::io::Result<(
                 let mut first = None;
                 // The reply stands above its quote, and its text before its HTML.
                 while let Some(line) = lines.next_line().await?.filter(|line| line != ".") {
-                    first = first.or_else(|| Mark::find(&line));
+                    first = first.or_else(|| Marker::find(&line));
                 }
-                first.inspect(|mark| scene.hear(mark.customer, &mark.to_string(), None));
+                first.inspect(|mark| shared.hear(mark.customer, &mark.to_string(), None));
                 "250 taken\r\n"
             }
             _ => "250 ok\r\n",

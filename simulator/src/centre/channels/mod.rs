@@ -7,17 +7,17 @@ pub(super) mod sms;
 
 use super::account::create;
 use super::http::{Caller, Fault};
-use super::layout::{Queue, Way};
-use super::message_marker::Mark;
+use super::layout::{Assignment, Queue};
+use super::message_marker::Marker;
 use serde::Deserialize;
 use serde_json::{Value, json};
 
 const RING_MS: u64 = 30_000;
 
-/// One customer's way to write. Answers come to [`super::shared::Scene::hear`].
+/// One customer's way to write. Answers come to [`super::shared::Shared::hear`].
 pub(super) trait Visit: Sync {
     /// It may be repeated with the same mark.
-    fn send(&self, mark: Mark) -> impl Future<Output = Result<(), Fault>> + Send;
+    fn send(&self, mark: Marker) -> impl Future<Output = Result<(), Fault>> + Send;
 
     fn show_typing(&self) {}
 }
@@ -47,21 +47,21 @@ async fn add_touchpoint(admin: &Caller, queue: &Queue, kind: Kind) -> Result<Tou
         "channel": format!("CHANNEL_{}", channel.to_uppercase()),
     });
     match &queue.way {
-        Way::Inbox if has_inbox => routed["simplified"] = json!({ "queues": [queue.id] }),
+        Assignment::Inbox if has_inbox => routed["simplified"] = json!({ "queues": [queue.id] }),
         _ => {
             routed["to_queue"] =
                 json!({ "queues": [queue.id], "accept": { "manual": { "ring_ms": RING_MS } } })
         }
     }
-    if let Way::Flow(flow) = &queue.way {
+    if let Assignment::Flow(flow) = &queue.way {
         settings["flow"] = json!(flow);
     }
     let touchpoint = create(admin, "Touchpoint", routed).await?;
-    let entrance = json!({ "touchpoint": touchpoint, "channel": channel, "settings": settings, "credentials": credentials });
-    admin.call("/api/entrances/save", entrance).await
+    let client = json!({ "touchpoint": touchpoint, "channel": channel, "settings": settings, "credentials": credentials });
+    admin.call("/api/entrances/save", client).await
 }
 
 /// The sender's id of a message.
-fn id_of(mark: Mark) -> String {
+fn id_of(mark: Marker) -> String {
     format!("message-{}", mark.index)
 }

@@ -3,8 +3,8 @@
 use super::{Kind, Visit, add_touchpoint};
 use crate::centre::http::{Caller, Fault};
 use crate::centre::layout::Queue;
-use crate::centre::message_marker::{Customer, Mark};
-use crate::centre::shared::Scene;
+use crate::centre::message_marker::{Customer, Marker};
+use crate::centre::shared::Shared;
 use axum::extract::State;
 use axum::http::{HeaderMap, HeaderName, StatusCode, Uri, header};
 use base64::prelude::{BASE64_STANDARD, Engine};
@@ -37,7 +37,7 @@ pub enum ProviderState {
 }
 
 pub(in crate::centre) struct Provider {
-    scene: Arc<Scene>,
+    shared: Arc<Shared>,
     /// The way to the tier's webhooks.
     caller: Caller,
     address: SocketAddr,
@@ -48,13 +48,13 @@ pub(in crate::centre) struct Provider {
 
 impl Provider {
     pub(in crate::centre) fn new(
-        scene: &Arc<Scene>,
+        shared: &Arc<Shared>,
         caller: Caller,
         address: SocketAddr,
         first_number: u64,
     ) -> Self {
         let token = Uuid::now_v7().simple().to_string();
-        Self { scene: Arc::clone(scene), caller, address, token, first_number }
+        Self { shared: Arc::clone(shared), caller, address, token, first_number }
     }
 
     pub(in crate::centre) async fn serve(self: Arc<Self>, listener: TcpListener) {
@@ -91,14 +91,14 @@ async fn take_answer(
     if headers.get(header::AUTHORIZATION).is_none_or(|given| *given != *credentials) {
         return (StatusCode::UNAUTHORIZED, String::new());
     }
-    let mut state = provider.scene.provider.subscribe();
+    let mut state = provider.shared.provider.subscribe();
     if *state.borrow() == ProviderState::Fails {
         return (StatusCode::SERVICE_UNAVAILABLE, String::new());
     }
     let form: BTreeMap<_, _> = form_urlencoded::parse(body.as_bytes()).collect();
     let [to, text, callback] = ["To", "Body", "StatusCallback"]
         .map(|name| form.get(name).map(ToString::to_string).unwrap_or_default());
-    provider.scene.hear(provider.customer_at(&to).unwrap_or_default(), &text, None);
+    provider.shared.hear(provider.customer_at(&to).unwrap_or_default(), &text, None);
     state.wait_for(|state| *state != ProviderState::Hangs).await.ok();
 
     let sid = format!("SM{}", Uuid::now_v7().simple());
@@ -109,14 +109,14 @@ async fn take_answer(
     (StatusCode::CREATED, json!({ "sid": sid, "status": "queued" }).to_string())
 }
 
-pub(in crate::centre) struct Entrance {
+pub(in crate::centre) struct ChannelClient {
     pub(in crate::centre) touchpoint: String,
     provider: Arc<Provider>,
     number: String,
     hook_address: String,
 }
 
-impl Entrance {
+impl ChannelClient {
     pub(in crate::centre) async fn add(
         admin: &Caller,
         queue: &Queue,
@@ -138,8 +138,8 @@ impl Entrance {
     }
 }
 
-impl Visit for Entrance {
-    async fn send(&self, mark: Mark) -> Result<(), Fault> {
+impl Visit for ChannelClient {
+    async fn send(&self, mark: Marker) -> Result<(), Fault> {
         let from = format!("{CUSTOMER_PREFIX}{:08}", self.provider.first_number + mark.customer);
         let fields = Fields::from([
             ("MessageSid", format!("SM{}", Uuid::now_v7().simple())),

@@ -104,12 +104,12 @@ pub struct Notice {
     /// Cursor after it.
     pub cursor: u64,
     /// What it said.
-    pub said: Said,
+    pub said: NoticeKind,
 }
 
 /// What a notice said.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum Said {
+pub enum NoticeKind {
     /// Everything before this cursor was shown anew.
     Welcome,
     /// An offer.

@@ -10,7 +10,7 @@ pub(super) const TRANSFERS_MAX: u32 = 11;
 
 /// The end of an offer, which may be one of a part in a consultation.
 #[derive(Debug, Clone, Copy)]
-pub(super) struct AdviceOver {
+pub(super) struct ConsultationEnd {
     pub(super) offer: OfferId,
     pub(super) agent: AgentId,
     pub(super) end: OfferEnd,
@@ -61,8 +61,8 @@ impl Replay<'_> {
 
     /// who was asked has the conversation only if it was transferred, and after its own consent. R-19: what was
     /// accepted ends as a consultation, and nothing else does.
-    pub(super) fn advice_over(&mut self, event: &Event, id: ConversationId, over: AdviceOver) {
-        let AdviceOver { offer, agent, end, consult, accepted } = over;
+    pub(super) fn advice_over(&mut self, event: &Event, id: ConversationId, over: ConsultationEnd) {
+        let ConsultationEnd { offer, agent, end, consult, accepted } = over;
         let who = [id.to_string(), agent.to_string(), offer.to_string()];
         if !consult {
             if end == OfferEnd::ConsultOver {

@@ -10,7 +10,7 @@ use routing::{AgentId, ConversationId, OfferId};
 
 /// What every event of an enquiry tells.
 #[derive(Debug, Clone, Copy)]
-pub(super) struct EnquiryTold {
+pub(super) struct EnquiryEvent {
     /// What it is about.
     conversation: ConversationId,
     /// Whose that is said to be.
@@ -18,7 +18,7 @@ pub(super) struct EnquiryTold {
     enquiry: ConversationId,
 }
 
-impl EnquiryTold {
+impl EnquiryEvent {
     pub(super) fn of(conversation: ConversationId, owner: AgentId, enquiry: ConversationId) -> Self {
         Self { conversation, owner, enquiry }
     }
@@ -30,7 +30,7 @@ impl EnquiryTold {
 
 impl Replay<'_> {
     /// whatever becomes of an enquiry, what it is about is of who asks.
-    fn asker_owns(&mut self, told: EnquiryTold) {
+    fn asker_owns(&mut self, told: EnquiryEvent) {
         let own = self.known_owner(told.conversation).filter(|own| *own != Some(told.owner));
         if let Some(own) = own {
             let what = format!("{} is said to ask about it, while {own:?} owns it", told.owner);
@@ -39,7 +39,7 @@ impl Replay<'_> {
     }
 
     /// who asks anew has ended what it asked by before.
-    pub(super) fn enquiry_started(&mut self, told: EnquiryTold) {
+    pub(super) fn enquiry_started(&mut self, told: EnquiryEvent) {
         self.asker_owns(told);
         let known = self.conversations.entry(told.conversation).or_default();
         // Whatever else was under way was dropped for it.
@@ -54,7 +54,7 @@ impl Replay<'_> {
     }
 
     /// who is said to have an enquiry has it, and where nobody is, nobody has.
-    pub(super) fn enquiry_taken(&mut self, told: EnquiryTold, agent: Option<AgentId>) {
+    pub(super) fn enquiry_taken(&mut self, told: EnquiryEvent, agent: Option<AgentId>) {
         self.asker_owns(told);
         let has = self.known_owner(told.enquiry).filter(|has| *has != agent);
         if let Some(has) = has {
@@ -68,7 +68,7 @@ impl Replay<'_> {
     }
 
     /// what is said to be over was under way.
-    pub(super) fn enquiry_ended(&mut self, told: EnquiryTold, follows: bool) {
+    pub(super) fn enquiry_ended(&mut self, told: EnquiryEvent, follows: bool) {
         self.asker_owns(told);
         let has = self.conversations.get(&told.enquiry).and_then(|known| known.owner);
         let is_there = |agent: AgentId| self.agents.get(&agent).is_some_and(|known| known.live);

@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 
 /// The pace, and the offers of agents since it is so.
 #[derive(Debug, Clone, Default)]
-pub(super) struct Paces {
+pub(super) struct OfferRates {
     /// Offers, and within how many microseconds.
     pace: Option<(u32, u64)>,
     /// When it changed last.
@@ -16,7 +16,7 @@ pub(super) struct Paces {
     offers: BTreeMap<AgentId, Vec<u64>>,
 }
 
-impl Paces {
+impl OfferRates {
     /// Another pace.
     pub(super) fn tell(&mut self, pace: Option<(u32, u64)>, at_us: u64) {
         *self = Self { pace, since_us: at_us, offers: BTreeMap::new() };

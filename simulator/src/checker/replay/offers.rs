@@ -1,6 +1,6 @@
 //! Offers and what comes of them, as told.
 
-use super::consult::AdviceOver;
+use super::consult::ConsultationEnd;
 use super::{OfferFacts, Replay};
 use crate::checker::entities::Work;
 use crate::checker::model::{Event, OfferEnd};
@@ -9,7 +9,7 @@ use routing::{AgentId, ConversationId, OfferId};
 
 /// An offer as told.
 #[derive(Debug, Clone, Copy)]
-pub(super) struct OfferTold {
+pub(super) struct OfferEvent {
     pub(super) offer: OfferId,
     pub(super) agent: AgentId,
     pub(super) weight: u32,
@@ -17,8 +17,8 @@ pub(super) struct OfferTold {
 }
 
 impl Replay<'_> {
-    pub(super) fn offered(&mut self, event: &Event, id: ConversationId, told: OfferTold, deadline_us: u64) {
-        let OfferTold { offer, agent, weight, consult } = told;
+    pub(super) fn offered(&mut self, event: &Event, id: ConversationId, told: OfferEvent, deadline_us: u64) {
+        let OfferEvent { offer, agent, weight, consult } = told;
         let who = [id.to_string(), agent.to_string(), offer.to_string()];
         let (live, accepted_in, connecting) = (true, None, false);
         let facts = OfferFacts { agent, deadline_us, live, accepted_in, connecting, consult, made: self.now };
@@ -112,7 +112,7 @@ impl Replay<'_> {
         if end == OfferEnd::NotConnected && !connecting {
             self.broken(Promise::R19, &who, "not connected, but it was never accepted".to_owned());
         }
-        self.advice_over(event, id, AdviceOver { offer, agent, end, consult, accepted: connecting });
+        self.advice_over(event, id, ConsultationEnd { offer, agent, end, consult, accepted: connecting });
         self.drop_offer(id, offer, agent);
         if matches!(end, OfferEnd::Rejected | OfferEnd::TimedOut | OfferEnd::NotConnected) {
             let known = self.conversations.entry(id).or_default();

@@ -182,11 +182,11 @@ fn what_rules_there_are_is_not_known_of_a_history_that_begins_late() {
 
 #[test]
 fn rules_are_read_as_the_core_and_the_api_tell_them() {
-    use routing::channel_rules::{ChannelRule as Told, Effect};
+    use routing::channel_rules::{ChannelRule as CoreRule, Effect};
     let set = |some: &[Channel]| some.iter().copied().collect();
     let rules = [(Effect::Block, &[Chat, Channel::DigitalConnect][..]), (Effect::Allow, &[Sms][..])];
     let rules =
-        rules.map(|(effect, channels)| Told { effect, channels: set(channels), during: set(&[Voice]) });
+        rules.map(|(effect, channels)| CoreRule { effect, channels: set(channels), during: set(&[Voice]) });
     let kind =
         routing::EventKind::ChannelRulesChanged { rules: rules.to_vec(), by: routing::command::By::System };
     let event = routing::Event {

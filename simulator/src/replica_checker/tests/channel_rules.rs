@@ -5,11 +5,11 @@ use rand_chacha::ChaCha8Rng;
 use routing::channel_rules::{ChannelRule, Effect};
 use routing::{Channel, ChannelSet};
 
-pub struct Blocks {
+pub struct ChannelRuleGenerator {
     rng: ChaCha8Rng,
 }
 
-impl Blocks {
+impl ChannelRuleGenerator {
     pub fn new(seed: u64) -> Self {
         Self { rng: ChaCha8Rng::seed_from_u64(seed ^ 0x0b10_c4ed) }
     }

@@ -1,6 +1,6 @@
 //! Transfers between domains of two shards: sound ones are silent, and what does not fit is seen.
 
-use super::super::{Applied, Broken, Options, Witness};
+use super::super::{Applied, Broken, Options, ReplicaChecker};
 use routing::command::{Arrival, By, Recall, TransferFallback, TransferTarget};
 use routing::entry::Request;
 use routing::outcome::{DoneWhat, Landing, NotTaken};
@@ -17,22 +17,22 @@ const FAR: DomainId = DomainId(2);
 
 /// Two shards with a domain each, and one replica of both.
 struct Pair {
-    witness: Witness,
+    replica_checker: ReplicaChecker,
     shards: [Shard; 2],
     indexes: [u64; 2],
 }
 
 impl Pair {
     fn new(bug: Option<PlantedBug>) -> Self {
-        let mut witness = Witness::new(Options::default());
+        let mut replica_checker = ReplicaChecker::new(Options::default());
         let mut shards = [Shard::new(ShardId(1)), Shard::new(ShardId(2))];
         for shard in &mut shards {
-            witness.began(1, shard.id());
+            replica_checker.began(1, shard.id());
             if let Some(bug) = bug {
                 shard.plant(bug);
             }
         }
-        let mut pair = Self { witness, shards, indexes: [0; 2] };
+        let mut pair = Self { replica_checker, shards, indexes: [0; 2] };
         for domain in [HOME, FAR] {
             let settings = DomainSettings { name: "d".to_owned(), ..DomainSettings::default() };
             pair.apply(domain, Command::CreateDomain { account: AccountId(1), settings });
@@ -57,7 +57,7 @@ impl Pair {
         let mut effects = Effects::default();
         let shard = &mut self.shards[at];
         let outcome = shard.apply(&entry, &mut effects);
-        self.witness.applied(&Applied {
+        self.replica_checker.applied(&Applied {
             node: 1,
             entry: &entry,
             outcome: &outcome,
@@ -99,7 +99,7 @@ impl Pair {
     }
 
     fn broken(&self) -> Vec<&'static str> {
-        self.witness.broken().iter().map(|Broken { promise, .. }| *promise).collect()
+        self.replica_checker.broken().iter().map(|Broken { promise, .. }| *promise).collect()
     }
 }
 
@@ -116,8 +116,8 @@ fn sound_ones_are_silent_and_counted() {
     assert_eq!(recall.recall, Some(Recall::Abandoned));
     let landing = pair.deliver(&recall);
     pair.settle(&recall, landing);
-    assert_eq!(pair.broken(), [""; 0], "{:?}", pair.witness.broken());
-    let figures = pair.witness.figures();
+    assert_eq!(pair.broken(), [""; 0], "{:?}", pair.replica_checker.broken());
+    let figures = pair.replica_checker.figures();
     assert_eq!(
         (figures.crossings_left, figures.crossings_arrived, figures.crossings_repeated),
         (2, 1, 1),

@@ -1,18 +1,18 @@
 //! Entries drawn from a seed with a look at the shard: mostly sensible, some hostile, some repeated.
 
 use super::callback::Calls;
-use super::channel_rules::Blocks;
+use super::channel_rules::ChannelRuleGenerator;
 use super::consult::Consults;
 use super::consult_queue::Enquiries;
 use super::declines::Declines;
 use super::devices::Devices;
-use super::handling::Ways;
-use super::hours::Opens;
-use super::idle::Idlers;
-use super::offer_rate::Paces;
+use super::handling::HandlingGenerator;
+use super::hours::HoursGenerator;
+use super::idle::IdleGenerator;
+use super::offer_rate::OfferRateGenerator;
 use super::policies::Policies;
-use super::simultaneous_offers::Rings;
-use super::weights::Weighers;
+use super::simultaneous_offers::SimultaneousOfferGenerator;
+use super::weights::WeightGenerator;
 use rand::{RngExt, SeedableRng};
 use rand_chacha::ChaCha8Rng;
 use routing::command::{Arrival, By, Decline, Desk, Intent, TransferFallback, TransferTarget};
@@ -59,18 +59,18 @@ impl Size {
 pub struct Feed {
     rng: ChaCha8Rng,
     policies: Policies,
-    blocks: Blocks,
-    ways: Ways,
-    paces: Paces,
-    idlers: Idlers,
+    blocks: ChannelRuleGenerator,
+    ways: HandlingGenerator,
+    paces: OfferRateGenerator,
+    idlers: IdleGenerator,
     calls: Calls,
-    rings: Rings,
+    rings: SimultaneousOfferGenerator,
     consults: Consults,
     enquiries: Enquiries,
-    weighers: Weighers,
+    weighers: WeightGenerator,
     devices: Devices,
     declines: Declines,
-    opens: Opens,
+    opens: HoursGenerator,
     size: Size,
     script: Vec<(DomainId, Command)>,
     sent: Vec<Request>,
@@ -86,18 +86,18 @@ impl Feed {
         let mut feed = Self {
             rng: ChaCha8Rng::seed_from_u64(seed),
             policies: Policies::new(seed),
-            blocks: Blocks::new(seed),
-            ways: Ways::new(seed),
-            paces: Paces::new(seed),
-            idlers: Idlers::new(seed),
+            blocks: ChannelRuleGenerator::new(seed),
+            ways: HandlingGenerator::new(seed),
+            paces: OfferRateGenerator::new(seed),
+            idlers: IdleGenerator::new(seed),
             calls: Calls::new(seed),
-            rings: Rings::new(seed),
+            rings: SimultaneousOfferGenerator::new(seed),
             consults: Consults::new(seed),
             enquiries: Enquiries::new(seed),
-            weighers: Weighers::new(seed),
+            weighers: WeightGenerator::new(seed),
             devices: Devices::new(seed),
             declines: Declines::new(seed),
-            opens: Opens::new(seed),
+            opens: HoursGenerator::new(seed),
             size,
             script: Vec::new(),
             sent: Vec::new(),
@@ -157,7 +157,7 @@ impl Feed {
                 self.script.push((domain, command));
             }
             if self.weighers.chance(60) {
-                self.script.push((domain, Weighers::allow(boss())));
+                self.script.push((domain, WeightGenerator::allow(boss())));
             }
             if self.weighers.chance(50) {
                 let command = self.weighers.aside(boss());

@@ -7,11 +7,11 @@ use routing::handling::Handling;
 use routing::view::{ConversationView, DomainView, Stage};
 use routing::{AgentId, Channel, Command, Points, Span};
 
-pub struct Ways {
+pub struct HandlingGenerator {
     rng: ChaCha8Rng,
 }
 
-impl Ways {
+impl HandlingGenerator {
     pub fn new(seed: u64) -> Self {
         Self { rng: ChaCha8Rng::seed_from_u64(seed ^ 0x4a2d_1e55) }
     }

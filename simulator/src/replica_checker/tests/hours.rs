@@ -9,11 +9,11 @@ use routing::{Command, QueueId};
 
 const NAMES: [&str; 2] = ["office", "late"];
 
-pub struct Opens {
+pub struct HoursGenerator {
     rng: ChaCha8Rng,
 }
 
-impl Opens {
+impl HoursGenerator {
     pub fn new(seed: u64) -> Self {
         Self { rng: ChaCha8Rng::seed_from_u64(seed ^ 0x0be5_0001) }
     }

@@ -7,11 +7,11 @@ use routing::settings::DomainSetting;
 use routing::view::DomainView;
 use routing::{Command, Span};
 
-pub struct Idlers {
+pub struct IdleGenerator {
     rng: ChaCha8Rng,
 }
 
-impl Idlers {
+impl IdleGenerator {
     pub fn new(seed: u64) -> Self {
         Self { rng: ChaCha8Rng::seed_from_u64(seed ^ 0x1d1e_1d1e) }
     }

@@ -22,7 +22,7 @@ mod replicas;
 mod simultaneous_offers;
 mod weights;
 
-use super::{Broken, Options, Witness};
+use super::{Broken, Options, ReplicaChecker};
 use feed::Size;
 use replicas::{Replica, SHARD, log_of, run};
 use routing::entry::Request;
@@ -94,9 +94,9 @@ fn an_entry_that_panics_after_work_expired_in_it_is_judged_by_nothing() {
 /// entries that is seen.
 fn seen_after(meddle: impl Fn(&mut Shard)) -> usize {
     let mut log = log_of(7, Size::SMALL, 600);
-    let mut witness = Witness::new(Options::default());
-    let mut replica = Replica::new(1, None, &mut witness);
-    replica.follow(&log, 600, &mut witness);
+    let mut replica_checker = ReplicaChecker::new(Options::default());
+    let mut replica = Replica::new(1, None, &mut replica_checker);
+    replica.follow(&log, 600, &mut replica_checker);
     for count in 1..=100 {
         let (mut entry, _) = log.last().expect("a log").clone();
         entry.position = Position { index: entry.position.index + 1, ordinal: 0 };
@@ -104,17 +104,17 @@ fn seen_after(meddle: impl Fn(&mut Shard)) -> usize {
         let command = Command::Continue;
         entry.request = Request { id: None, domain: DomainId(1), expected_version: None, command };
         log.push((entry, true));
-        replica.next_falsified(&log, &mut witness, |shown| {
+        replica.next_falsified(&log, &mut replica_checker, |shown| {
             if count == 1 {
                 meddle(&mut shown.shard);
             }
         });
         let seen = |broken: &&Broken| broken.promise == "R-20" && broken.text.contains("changed dom_2");
-        if witness.broken().iter().any(|broken| seen(&broken)) {
+        if replica_checker.broken().iter().any(|broken| seen(&broken)) {
             return count;
         }
     }
-    panic!("not seen: {:?}", witness.broken());
+    panic!("not seen: {:?}", replica_checker.broken());
 }
 
 #[test]
@@ -140,25 +140,25 @@ fn a_silent_change_of_another_domain_is_seen_when_its_turn_comes() {
 #[test]
 fn a_snapshot_from_nowhere_is_reported_and_agreement_is_checked_on() {
     let log = log_of(3, Size::SMALL, 300);
-    let mut witness = Witness::new(Options::default());
-    let mut ahead = Replica::new(9, None, &mut Witness::new(Options::default()));
-    ahead.follow(&log, 100, &mut Witness::new(Options::default()));
-    ahead.finish_index(&log, &mut Witness::new(Options::default()));
+    let mut replica_checker = ReplicaChecker::new(Options::default());
+    let mut ahead = Replica::new(9, None, &mut ReplicaChecker::new(Options::default()));
+    ahead.follow(&log, 100, &mut ReplicaChecker::new(Options::default()));
+    ahead.finish_index(&log, &mut ReplicaChecker::new(Options::default()));
     let index = ahead.index(&log);
-    let mut replicas: Vec<_> = (1..=2).map(|node| Replica::new(node, None, &mut witness)).collect();
+    let mut replicas: Vec<_> = (1..=2).map(|node| Replica::new(node, None, &mut replica_checker)).collect();
     for replica in &mut replicas {
         replica.shard = ahead.shard.clone();
         replica.applied = ahead.applied;
-        witness.restored(replica.node, &replica.shard, index);
+        replica_checker.restored(replica.node, &replica.shard, index);
     }
-    assert_eq!(witness.broken().len(), 1);
-    let broken = &witness.broken()[0];
+    assert_eq!(replica_checker.broken().len(), 1);
+    let broken = &replica_checker.broken()[0];
     assert_eq!((broken.promise, broken.position), ("witness", Position { index, ordinal: 0 }));
-    replicas[0].follow(&log, 200, &mut witness);
-    replicas[1].follow(&log, 150, &mut witness);
-    assert_eq!(witness.broken().len(), 1);
-    replicas[1].next_falsified(&log, &mut witness, |shown| shown.entry.wall_ms += 1);
-    assert_eq!(witness.broken().len(), 2, "agreement is checked on");
+    replicas[0].follow(&log, 200, &mut replica_checker);
+    replicas[1].follow(&log, 150, &mut replica_checker);
+    assert_eq!(replica_checker.broken().len(), 1);
+    replicas[1].next_falsified(&log, &mut replica_checker, |shown| shown.entry.wall_ms += 1);
+    assert_eq!(replica_checker.broken().len(), 2, "agreement is checked on");
 }
 
 #[test]

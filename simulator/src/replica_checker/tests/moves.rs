@@ -1,6 +1,6 @@
 //! Domains that move between two shards: sound moves are silent, and what a move breaks is seen.
 
-use super::super::{Applied, Options, Witness};
+use super::super::{Applied, Options, ReplicaChecker};
 use routing::command::{Arrival, MovePart};
 use routing::entry::Request;
 use routing::outcome::DoneWhat;
@@ -16,7 +16,7 @@ const HOME: DomainId = DomainId(1);
 
 /// Two shards, the second one's time far ahead, and one replica of both.
 struct Pair {
-    witness: Witness,
+    replica_checker: ReplicaChecker,
     shards: [Shard; 2],
     indexes: [u64; 2],
     events: Vec<Event>,
@@ -26,10 +26,10 @@ struct Pair {
 impl Pair {
     /// With a domain on the first shard: an agent, a queue, a call that waits.
     fn new(bug: Option<PlantedBug>) -> Self {
-        let mut witness = Witness::new(Options::default());
+        let mut replica_checker = ReplicaChecker::new(Options::default());
         let shards = [Shard::new(ShardId(1)), Shard::new(ShardId(2))];
-        shards.iter().for_each(|shard| witness.began(1, shard.id()));
-        let mut pair = Self { witness, shards, indexes: [0; 2], events: Vec::new(), moves: 0 };
+        shards.iter().for_each(|shard| replica_checker.began(1, shard.id()));
+        let mut pair = Self { replica_checker, shards, indexes: [0; 2], events: Vec::new(), moves: 0 };
         if let Some(bug) = bug {
             pair.shards.iter_mut().for_each(|shard| shard.plant(bug));
         }
@@ -62,7 +62,7 @@ impl Pair {
         let mut effects = Effects::default();
         let shard = &mut self.shards[place];
         let outcome = shard.apply(&entry, &mut effects);
-        self.witness.applied(&Applied {
+        self.replica_checker.applied(&Applied {
             node: 1,
             entry: &entry,
             outcome: &outcome,
@@ -103,7 +103,7 @@ impl Pair {
     }
 
     fn promises(&self) -> Vec<&'static str> {
-        self.witness.broken().iter().map(|broken| broken.promise).collect()
+        self.replica_checker.broken().iter().map(|broken| broken.promise).collect()
     }
 }
 
@@ -121,8 +121,8 @@ fn a_sound_move_is_silent_and_promises_go_on_over_it() {
     pair.part(1, MovePart::Freeze { number, to });
     pair.part(1, MovePart::End { number, placed: false });
     pair.call(1, 99);
-    assert_eq!(pair.promises(), [""; 0], "{:?}", pair.witness.broken());
-    let figures = pair.witness.figures();
+    assert_eq!(pair.promises(), [""; 0], "{:?}", pair.replica_checker.broken());
+    let figures = pair.replica_checker.figures();
     assert_eq!((figures.moves_begun, figures.moves_done, figures.moves_given_up), (4, 3, 1), "{figures:?}");
 }
 
@@ -145,7 +145,7 @@ fn a_domain_that_arrives_otherwise_than_it_left_is_seen() {
         let mut pair = Pair::new(None);
         pair.moves(0, meddle);
         pair.call(1, 1);
-        assert!(pair.promises().contains(&promise), "{what}: {:?}", pair.witness.broken());
+        assert!(pair.promises().contains(&promise), "{what}: {:?}", pair.replica_checker.broken());
     }
 }
 
@@ -155,6 +155,6 @@ fn planted_faults_of_moves_are_seen() {
         let mut pair = Pair::new(Some(bug));
         pair.moves(0, |_, _| {});
         pair.call(1, 1);
-        assert!(pair.promises().contains(&promise), "{}: {:?}", bug.name(), pair.witness.broken());
+        assert!(pair.promises().contains(&promise), "{}: {:?}", bug.name(), pair.replica_checker.broken());
     }
 }

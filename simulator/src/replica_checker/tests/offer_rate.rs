@@ -5,11 +5,11 @@ use rand_chacha::ChaCha8Rng;
 use routing::Span;
 use routing::offer_rate::Pace;
 
-pub struct Paces {
+pub struct OfferRateGenerator {
     rng: ChaCha8Rng,
 }
 
-impl Paces {
+impl OfferRateGenerator {
     pub fn new(seed: u64) -> Self {
         Self { rng: ChaCha8Rng::seed_from_u64(seed ^ 0x0ace_0ace) }
     }

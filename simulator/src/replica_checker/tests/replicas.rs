@@ -1,7 +1,7 @@
 //! A log applied by replicas under a witness's eyes.
 
 use super::feed::{Feed, Size};
-use crate::replica_checker::{Applied, Broken, Figures, Options, Witness};
+use crate::replica_checker::{Applied, Broken, Figures, Options, ReplicaChecker};
 use routing::{Effects, Entry, Event, Outcome, PlantedBug, Shard, ShardId};
 
 pub const SHARD: ShardId = ShardId(1);
@@ -43,17 +43,17 @@ pub struct Replica {
 }
 
 impl Replica {
-    pub fn new(node: u64, bug: Option<PlantedBug>, witness: &mut Witness) -> Self {
+    pub fn new(node: u64, bug: Option<PlantedBug>, replica_checker: &mut ReplicaChecker) -> Self {
         let mut replica = Self { node, shard: Shard::new(SHARD), applied: 0, bug };
-        replica.restart(witness);
+        replica.restart(replica_checker);
         replica
     }
 
-    pub fn restart(&mut self, witness: &mut Witness) {
+    pub fn restart(&mut self, replica_checker: &mut ReplicaChecker) {
         self.shard = Shard::new(SHARD);
         self.plant();
         self.applied = 0;
-        witness.began(self.node, SHARD);
+        replica_checker.began(self.node, SHARD);
     }
 
     fn plant(&mut self) {
@@ -63,11 +63,16 @@ impl Replica {
     }
 
     /// Applies and shows the next entry of the log.
-    pub fn next(&mut self, log: &[Logged], witness: &mut Witness) {
-        self.next_falsified(log, witness, |_| {});
+    pub fn next(&mut self, log: &[Logged], replica_checker: &mut ReplicaChecker) {
+        self.next_falsified(log, replica_checker, |_| {});
     }
 
-    pub fn next_falsified(&mut self, log: &[Logged], witness: &mut Witness, falsify: impl Fn(&mut Shown)) {
+    pub fn next_falsified(
+        &mut self,
+        log: &[Logged],
+        replica_checker: &mut ReplicaChecker,
+        falsify: impl Fn(&mut Shown),
+    ) {
         let (entry, last_of_index) = log[self.applied].clone();
         let mut effects = Effects::default();
         let outcome = self.shard.apply(&entry, &mut effects);
@@ -75,7 +80,7 @@ impl Replica {
         let shard = std::mem::replace(&mut self.shard, Shard::new(SHARD));
         let mut shown = Shown { entry, outcome, events: effects.events, shard, last_of_index };
         falsify(&mut shown);
-        witness.applied(&Applied {
+        replica_checker.applied(&Applied {
             node: self.node,
             entry: &shown.entry,
             outcome: &shown.outcome,
@@ -86,16 +91,16 @@ impl Replica {
         self.shard = shown.shard;
     }
 
-    pub fn follow(&mut self, log: &[Logged], to: usize, witness: &mut Witness) {
+    pub fn follow(&mut self, log: &[Logged], to: usize, replica_checker: &mut ReplicaChecker) {
         while self.applied < to {
-            self.next(log, witness);
+            self.next(log, replica_checker);
         }
     }
 
     /// Goes on to the end of the present index, so that a snapshot can be taken.
-    pub fn finish_index(&mut self, log: &[Logged], witness: &mut Witness) {
+    pub fn finish_index(&mut self, log: &[Logged], replica_checker: &mut ReplicaChecker) {
         while self.applied > 0 && !log[self.applied - 1].1 {
-            self.next(log, witness);
+            self.next(log, replica_checker);
         }
     }
 
@@ -104,13 +109,13 @@ impl Replica {
     }
 
     /// Takes another's state by a snapshot, which that one takes now.
-    pub fn restore(&mut self, from: &Replica, log: &[Logged], witness: &mut Witness) {
+    pub fn restore(&mut self, from: &Replica, log: &[Logged], replica_checker: &mut ReplicaChecker) {
         let index = from.index(log);
-        witness.state(from.node, &from.shard, index);
+        replica_checker.state(from.node, &from.shard, index);
         self.shard = through_a_snapshot(&from.shard);
         self.plant();
         self.applied = from.applied;
-        witness.restored(self.node, &self.shard, index);
+        replica_checker.restored(self.node, &self.shard, index);
     }
 }
 
@@ -121,35 +126,36 @@ pub fn through_a_snapshot(shard: &Shard) -> Shard {
 
 /// Three replicas at different paces, with a restart and two snapshots on the way.
 pub fn run(log: &[Logged], bug: Option<PlantedBug>, options: Options) -> (Vec<Broken>, Figures) {
-    let mut witness = Witness::new(options);
+    let mut replica_checker = ReplicaChecker::new(options);
     // Of a release ahead of the others there is one replica: alone they would agree.
     let on = |node| bug.filter(|bug| *bug != PlantedBug::AheadOfLevel || node == 1);
-    let mut replicas: Vec<_> = (1..=3).map(|node| Replica::new(node, on(node), &mut witness)).collect();
+    let mut replicas: Vec<_> =
+        (1..=3).map(|node| Replica::new(node, on(node), &mut replica_checker)).collect();
     for step in 1..=log.len() {
         // The frontier is now one's, now the other's.
-        replicas[step / 50 % 2].follow(log, step, &mut witness);
+        replicas[step / 50 % 2].follow(log, step, &mut replica_checker);
         if step % 7 == 0 {
-            replicas[1 - step / 50 % 2].follow(log, step, &mut witness);
+            replicas[1 - step / 50 % 2].follow(log, step, &mut replica_checker);
         }
         if step == log.len() / 3 {
-            replicas[2].follow(log, step, &mut witness);
-            replicas[2].restart(&mut witness);
+            replicas[2].follow(log, step, &mut replica_checker);
+            replicas[2].restart(&mut replica_checker);
         }
         if step == log.len() / 2 || step == log.len() * 3 / 4 {
             let (sound, late) = replicas.split_at_mut(2);
-            sound[0].follow(log, step, &mut witness);
-            sound[0].finish_index(log, &mut witness);
-            late[0].restore(&sound[0], log, &mut witness);
+            sound[0].follow(log, step, &mut replica_checker);
+            sound[0].finish_index(log, &mut replica_checker);
+            late[0].restore(&sound[0], log, &mut replica_checker);
         }
-        if !witness.broken().is_empty() {
+        if !replica_checker.broken().is_empty() {
             break;
         }
     }
-    if witness.broken().is_empty() {
+    if replica_checker.broken().is_empty() {
         for replica in &mut replicas {
-            replica.follow(log, log.len(), &mut witness);
-            witness.state(replica.node, &replica.shard, replica.index(log));
+            replica.follow(log, log.len(), &mut replica_checker);
+            replica_checker.state(replica.node, &replica.shard, replica.index(log));
         }
     }
-    (witness.broken().to_vec(), witness.figures())
+    (replica_checker.broken().to_vec(), replica_checker.figures())
 }

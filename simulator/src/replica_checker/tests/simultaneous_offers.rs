@@ -6,11 +6,11 @@ use routing::command::By;
 use routing::settings::QueueSetting;
 use routing::{Command, QueueId};
 
-pub struct Rings {
+pub struct SimultaneousOfferGenerator {
     rng: ChaCha8Rng,
 }
 
-impl Rings {
+impl SimultaneousOfferGenerator {
     pub fn new(seed: u64) -> Self {
         Self { rng: ChaCha8Rng::seed_from_u64(seed ^ 0x0417_9417) }
     }

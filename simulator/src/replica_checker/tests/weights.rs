@@ -13,11 +13,11 @@ const LEAST: Points = Points(5);
 const MOST: Points = Points(60);
 
 /// Draws them.
-pub struct Weighers {
+pub struct WeightGenerator {
     rng: ChaCha8Rng,
 }
 
-impl Weighers {
+impl WeightGenerator {
     pub fn new(seed: u64) -> Self {
         Self { rng: ChaCha8Rng::seed_from_u64(seed ^ 0x3e16_4ed5) }
     }

@@ -40,7 +40,7 @@ struct Other {
 
 /// The nodes without a cluster that this one knows. Clones are the same meeting.
 #[derive(Clone)]
-pub(super) struct Meeting {
+pub(super) struct Discovery {
     cluster: String,
     nonce: u128,
     address: String,
@@ -51,7 +51,7 @@ fn read(nonce: &[u8]) -> Option<u128> {
     nonce.try_into().ok().map(u128::from_be_bytes)
 }
 
-impl Meeting {
+impl Discovery {
     pub(super) fn new(cluster: &str, nonce: u128, address: &str) -> Self {
         Self { cluster: cluster.to_owned(), nonce, address: address.to_owned(), others: Arc::default() }
     }
@@ -119,7 +119,7 @@ impl Meeting {
             clone().map_err(|error| Failure::new(Kind::Listen, format!("the listener: {error}")))?;
         let stop = CancellationToken::new();
         let server = Server::builder()
-            .add_routes(security.guard_meeting(Routes::new(ClusterServer::new(self.clone()))))
+            .add_routes(security.guard_discovery(Routes::new(ClusterServer::new(self.clone()))))
             .serve_with_incoming_shutdown(security.incoming(listener), stop.clone().cancelled_owned());
         Ok(Serving { task: tokio::spawn(server), stop })
     }
@@ -147,7 +147,7 @@ impl Serving {
 }
 
 #[tonic::async_trait]
-impl Cluster for Meeting {
+impl Cluster for Discovery {
     type ExportLogStream = Answers<v1::ExportLogChunk>;
 
     async fn meet(&self, request: Request<v1::MeetRequest>) -> Result<Response<v1::MeetResponse>, Status> {
@@ -223,14 +223,14 @@ impl Cluster for Meeting {
 mod tests {
     use super::*;
 
-    fn tell(to: &Meeting, from: &Meeting) {
+    fn tell(to: &Discovery, from: &Discovery) {
         to.met(&from.seen());
     }
 
     #[tokio::test]
     async fn the_smallest_founds_once_all_know_the_same() {
-        let all: Vec<Meeting> =
-            [30, 10, 20].map(|nonce| Meeting::new("acme", nonce, &format!("host:{nonce}"))).into();
+        let all: Vec<Discovery> =
+            [30, 10, 20].map(|nonce| Discovery::new("acme", nonce, &format!("host:{nonce}"))).into();
         let mine = |expect| all.iter().map(|one| one.is_mine_to_found(expect)).collect::<Vec<_>>();
         assert_eq!(mine(1), [true; 3], "nobody knows of anybody");
         assert_eq!(mine(3), [false; 3]);
@@ -246,7 +246,7 @@ mod tests {
         assert_eq!(mine(3), [false, true, false]);
         assert_eq!(mine(4), [false; 3], "more are expected");
         // One more comes, with a smaller number: nobody founds before all know of it.
-        let late = Meeting::new("acme", 5, "host:5");
+        let late = Discovery::new("acme", 5, "host:5");
         all[1].heard(&late.seen()[0], None);
         assert_eq!(mine(3), [false; 3]);
         for one in &all {
@@ -260,7 +260,7 @@ mod tests {
 
     #[tokio::test(start_paused = true)]
     async fn who_is_silent_is_not_waited_for() {
-        let (one, two) = (Meeting::new("acme", 1, "a:1"), Meeting::new("acme", 2, "b:1"));
+        let (one, two) = (Discovery::new("acme", 1, "a:1"), Discovery::new("acme", 2, "b:1"));
         two.heard(&one.seen()[0], None);
         tell(&one, &two);
         assert!(one.is_mine_to_found(2));

@@ -9,12 +9,12 @@ mod restored;
 pub(super) use record::Belongs;
 pub(in crate::commands) use restored::{Restored, UNFINISHED};
 
-use crate::config::{Said, Settings};
+use crate::config::{ExplicitSettings, Settings};
 use crate::failure::{Failure, Kind};
 use crate::security::Security;
 use crate::system_env::SystemEntropy;
 use consensus::{Entropy, NODES_MAX, NodeId};
-use discovery::Meeting;
+use discovery::Discovery;
 use join_request::Asked;
 use record::Record;
 use std::collections::BTreeMap;
@@ -102,7 +102,7 @@ fn agree(settings: &Settings, belongs: &Belongs) -> Result<(), Failure> {
         let remedy = "leave it out: the cluster knows it; or choose another --data";
         Err(Failure::new(Kind::Data, message).remedy(remedy))
     };
-    let Said { node, shards, speed } = settings.said;
+    let ExplicitSettings { node, shards, speed } = settings.said;
     match (node, shards, speed) {
         (Some(node), ..) if node != belongs.node.0 => {
             let folder = settings.data.display();
@@ -139,19 +139,19 @@ async fn wait(
     listener: &TcpListener,
     level: u32,
 ) -> Result<Belongs, Failure> {
-    let meeting = Meeting::new(&settings.cluster, record.nonce, &record.address);
-    let server = meeting.serve(listener, security)?;
+    let discovery = Discovery::new(&settings.cluster, record.nonce, &record.address);
+    let server = discovery.serve(listener, security)?;
     let mut round = 0;
     let belongs = loop {
         let mut joined = None;
-        for target in targets(settings, &meeting, &record.address) {
+        for target in targets(settings, &discovery, &record.address) {
             let founding = settings.bootstrap_expect.is_some();
             match join_request::once(&target, security, &settings.cluster, record, founding, level).await {
                 Ok(Asked::Joined(belongs)) => {
                     joined = Some(belongs);
                     break;
                 }
-                Ok(Asked::Met(seen)) => meeting.met(&seen),
+                Ok(Asked::Met(seen)) => discovery.met(&seen),
                 Err(join_request::Error::Again(why)) if round % SAY_EVERY == 0 => {
                     tracing::info!(target, why, "not yet")
                 }
@@ -166,12 +166,12 @@ async fn wait(
             break belongs;
         }
         if let Some(expect) = settings.bootstrap_expect
-            && meeting.is_mine_to_found(expect as usize)
+            && discovery.is_mine_to_found(expect as usize)
         {
             break found(settings, &record.address);
         }
         if round % SAY_EVERY == 0 {
-            say(settings, &meeting);
+            say(settings, &discovery);
         }
         round += 1;
         tokio::time::sleep(ROUND).await;
@@ -181,9 +181,9 @@ async fn wait(
 }
 
 /// Whom to ask: the addresses given, and who was met.
-fn targets(settings: &Settings, meeting: &Meeting, own: &str) -> Vec<String> {
+fn targets(settings: &Settings, discovery: &Discovery, own: &str) -> Vec<String> {
     let mut targets = settings.join.clone();
-    targets.extend(meeting.addresses());
+    targets.extend(discovery.addresses());
     targets.sort();
     targets.dedup();
     targets.retain(|target| target != own);
@@ -191,12 +191,12 @@ fn targets(settings: &Settings, meeting: &Meeting, own: &str) -> Vec<String> {
     targets
 }
 
-fn say(settings: &Settings, meeting: &Meeting) {
+fn say(settings: &Settings, discovery: &Discovery) {
     let at = settings.join.join(", ");
     match settings.bootstrap_expect {
         Some(expect) => tracing::info!(
             "waiting for a cluster at {at}, or for {expect} nodes to found one: {} here, this one included",
-            meeting.len()
+            discovery.len()
         ),
         None => tracing::info!("waiting for a cluster to join at {at}"),
     }

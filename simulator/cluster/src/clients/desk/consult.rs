@@ -41,9 +41,9 @@ impl Desk {
             Step::Begin => {
                 self.look_at(id, now + WHILE_ASKED);
                 let intent = if self.consults.chance(ASKS_A_QUEUE) {
-                    Intent::ConsultQueue(id, self.consults.pick(&self.realm.queues).0)
+                    Intent::ConsultQueue(id, self.consults.pick(&self.client_domain.queues).0)
                 } else {
-                    let asked = self.consults.pick(&self.realm.agents).id;
+                    let asked = self.consults.pick(&self.client_domain.agents).id;
                     Intent::Consult(id, asked, *self.consults.pick(&LASTS_MS))
                 };
                 // Now and then it thinks better of it before anybody can have accepted.

@@ -2,15 +2,15 @@
 
 use super::intent::{Intent, Presence};
 use super::link::{Link, Lost};
-use super::state::{Due, Fate, Held, Line};
+use super::state::{Due, Held, Line, OfferDecision};
 use super::{BEAT, Desk, End, SOON_MS};
-use crate::checks::{Outcome, Said, Shown};
+use crate::checks::{NoticeKind, Outcome, ShownOffer};
 use crate::clients::caller::outcome;
 use crate::clients::observations;
 use crate::clients::responses::Answered;
 use proto::v1;
 use proto::v1::desk_response::Message;
-use proto::v1::notice::Notice as Told;
+use proto::v1::notice::Notice as NoticeBody;
 use proto::v1::reply::Result as Reply;
 use routing::{ConversationId, OfferId};
 use std::collections::BTreeMap;
@@ -38,7 +38,7 @@ impl Desk {
             Some(Message::HeartbeatAck(_)) | None => {}
         }
         if self.state.cursor != self.state.written_cursor {
-            self.sight(link, Said::Other);
+            self.desk_notice(link, NoticeKind::Other);
         }
         Ok(())
     }
@@ -48,15 +48,15 @@ impl Desk {
         let now = Instant::now();
         let agent = welcome.agent.unwrap_or_default();
         let Some(known) = observations::agent(&agent) else {
-            self.realm.history.found("alarm", format!("a welcome cannot be read: {agent:?}"));
+            self.client_domain.history.found("alarm", format!("a welcome cannot be read: {agent:?}"));
             return Err(End::Lost);
         };
-        let offers: Vec<Shown> = agent.offers.iter().filter_map(observations::offer).collect();
+        let offers: Vec<ShownOffer> = agent.offers.iter().filter_map(observations::offer).collect();
         self.state.hello = None;
         self.state.epoch = Some(welcome.epoch);
         self.state.available = known.available;
         let holdings: BTreeMap<ConversationId, bool> = known.holdings.iter().copied().collect();
-        self.sight(link, Said::Welcome(Box::new(known), offers.clone()));
+        self.desk_notice(link, NoticeKind::Welcome(Box::new(known), offers.clone()));
         self.state.held.retain(|id, _| holdings.contains_key(id));
         for (id, wrapping) in holdings {
             self.hold(id, wrapping);
@@ -110,13 +110,18 @@ impl Desk {
                 accepted.answer()
             }
             Some(Reply::Inbox(inbox)) => {
-                self.realm.history.count("inbox", "ok");
+                self.client_domain.history.count("inbox", "ok");
                 return self.pull(&inbox, link);
             }
             Some(Reply::Failure(failure)) => {
                 let code = Code::from_i32(failure.code);
-                let outcome =
-                    outcome(&self.realm.history, link.node, code, failure.reason.clone(), &failure.message);
+                let outcome = outcome(
+                    &self.client_domain.history,
+                    link.node,
+                    code,
+                    failure.reason.clone(),
+                    &failure.message,
+                );
                 self.written(&pending, outcome.clone());
                 return self.failed(pending, outcome, failure);
             }
@@ -128,7 +133,7 @@ impl Desk {
             && pending.attempts == 1
             && draw.chance(self.load.repeat);
         if repeats {
-            self.realm.history.count("mischief", "desk_repeated");
+            self.client_domain.history.count("mischief", "desk_repeated");
             // The same once more; its answer must be the same.
             pending.attempts = super::ATTEMPTS_MAX - 1;
             self.send(link, pending)?;
@@ -215,7 +220,7 @@ impl Desk {
     }
 
     /// An offer is shown, perhaps not for the first time.
-    fn offered(&mut self, offer: Shown) {
+    fn offered(&mut self, offer: ShownOffer) {
         self.state.offers.insert(offer.offer, offer);
         if !self.state.decided.insert(offer.offer) {
             return;
@@ -224,17 +229,23 @@ impl Desk {
         let ring = Duration::from_micros(offer.deadline_us.saturating_sub(offer.made_at_us));
         let draw = &mut self.caller.draw;
         let fate = if *self.caller.phase.borrow() != crate::clients::Phase::Safety {
-            Fate::Accept
+            OfferDecision::Accept
         } else if draw.chance(self.load.refuse) {
-            *draw.pick(&[Fate::Reject, Fate::Reject, Fate::Fickle, Fate::Ignore, Fate::Late])
+            *draw.pick(&[
+                OfferDecision::Reject,
+                OfferDecision::Reject,
+                OfferDecision::Fickle,
+                OfferDecision::Ignore,
+                OfferDecision::Late,
+            ])
         } else if draw.chance(self.load.repeat / 2.0) {
-            Fate::AcceptTwice
+            OfferDecision::AcceptTwice
         } else {
-            Fate::Accept
+            OfferDecision::Accept
         };
         let after = match fate {
             _ if *self.caller.phase.borrow() != crate::clients::Phase::Safety => draw.millis(5, 100),
-            Fate::Late => ring + draw.millis(20, 500),
+            OfferDecision::Late => ring + draw.millis(20, 500),
             // Now and then so slow that it is a race with the deadline.
             _ if draw.chance(0.03) => ring.saturating_sub(draw.millis(0, 40)),
             _ => draw.millis(20, 800).min(ring / 2),
@@ -268,59 +279,59 @@ impl Desk {
     fn notice(&mut self, notice: v1::Notice, link: &Link) -> Result<(), End> {
         let now = Instant::now();
         match notice.notice {
-            Some(Told::Offered(offer)) => {
+            Some(NoticeBody::Offered(offer)) => {
                 if let Some(offer) = observations::offer(&offer) {
-                    self.sight(link, Said::Offered(offer));
+                    self.desk_notice(link, NoticeKind::Offered(offer));
                     self.offered(offer);
                 }
             }
-            Some(Told::OfferEnded(ended)) => {
+            Some(NoticeBody::OfferEnded(ended)) => {
                 if let Ok(offer) = ended.offer.parse() {
-                    self.sight(link, Said::OfferEnded(offer, ended.end == "accepted"));
+                    self.desk_notice(link, NoticeKind::OfferEnded(offer, ended.end == "accepted"));
                     self.state.offers.remove(&offer);
                     self.state.connecting.remove(&offer);
                     self.state.advising.remove(&offer);
                 }
             }
-            Some(Told::Consulting(consulting)) => {
+            Some(NoticeBody::Consulting(consulting)) => {
                 if let Ok(id) = consulting.conversation.parse() {
                     let within = Duration::from_micros(consulting.deadline_us.saturating_sub(notice.at_us));
                     self.is_consulting(id, within);
                 }
             }
-            Some(Told::Connecting(connecting)) => {
+            Some(NoticeBody::Connecting(connecting)) => {
                 if let Ok(offer) = connecting.offer.parse() {
                     let within = Duration::from_micros(connecting.deadline_us.saturating_sub(notice.at_us));
                     self.connecting(offer, within);
                 }
             }
-            Some(Told::Assigned(assigned)) => {
+            Some(NoticeBody::Assigned(assigned)) => {
                 if let Ok(id) = assigned.conversation.parse() {
-                    self.sight(link, Said::Assigned(id));
+                    self.desk_notice(link, NoticeKind::Assigned(id));
                     self.hold(id, false);
                 }
             }
-            Some(Told::Wrapping(wrapping)) => {
+            Some(NoticeBody::Wrapping(wrapping)) => {
                 if let Ok(id) = wrapping.conversation.parse() {
-                    self.sight(link, Said::Wrapping(id));
+                    self.desk_notice(link, NoticeKind::Wrapping(id));
                     self.hold(id, true);
                 }
             }
-            Some(Told::Released(released)) => {
+            Some(NoticeBody::Released(released)) => {
                 if let Ok(id) = released.conversation.parse() {
-                    self.sight(link, Said::Released(id));
+                    self.desk_notice(link, NoticeKind::Released(id));
                     self.state.held.remove(&id);
                 }
             }
-            Some(Told::Ended(ended)) => {
+            Some(NoticeBody::Ended(ended)) => {
                 if let Ok(id) = ended.conversation.parse() {
-                    self.sight(link, Said::Ended(id));
+                    self.desk_notice(link, NoticeKind::Ended(id));
                     self.state.held.remove(&id);
                 }
             }
-            Some(Told::Presence(intent)) => {
+            Some(NoticeBody::Presence(intent)) => {
                 self.state.available = observations::is_available(Some(&intent));
-                self.sight(link, Said::Presence(self.state.available));
+                self.desk_notice(link, NoticeKind::Presence(self.state.available));
                 if observations::is_missed(&intent) && self.plays() && self.caller.draw.chance(0.5) {
                     // It makes the break its own, and longer than the domain would have it.
                     let after = self.caller.draw.millis(50, 1_500);
@@ -332,24 +343,24 @@ impl Desk {
                     self.state.plan(now + after, Due::Presence(Presence::Available));
                 }
             }
-            Some(Told::SessionEnded(ended)) => {
-                self.sight(link, Said::SessionEnded(ended.reason.clone()));
+            Some(NoticeBody::SessionEnded(ended)) => {
+                self.desk_notice(link, NoticeKind::SessionEnded(ended.reason.clone()));
                 return Err(End::Over(ended.reason));
             }
-            Some(Told::InboxChanged(_)) if !self.state.due.values().any(|due| *due == Due::Inbox) => {
+            Some(NoticeBody::InboxChanged(_)) if !self.state.due.values().any(|due| *due == Due::Inbox) => {
                 // The more desks look at an inbox, the more seldom each of them does.
-                let desks = self.realm.agents.len() as u64;
+                let desks = self.client_domain.agents.len() as u64;
                 let after = self.caller.draw.millis(20, 800 + 100 * desks);
                 self.state.plan(now + after, Due::Inbox);
             }
             Some(
-                Told::InboxChanged(_)
-                | Told::IdleChanged(_)
-                | Told::WeightChanged(_)
-                | Told::ConsultQueued(_)
-                | Told::ConsultEnded(_)
-                | Told::PresenceForced(_)
-                | Told::TransferFailed(_),
+                NoticeBody::InboxChanged(_)
+                | NoticeBody::IdleChanged(_)
+                | NoticeBody::WeightChanged(_)
+                | NoticeBody::ConsultQueued(_)
+                | NoticeBody::ConsultEnded(_)
+                | NoticeBody::PresenceForced(_)
+                | NoticeBody::TransferFailed(_),
             )
             | None => {}
         }

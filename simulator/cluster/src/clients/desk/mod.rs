@@ -8,10 +8,10 @@ mod second_tab;
 mod state;
 
 use super::Phase;
-use super::caller::{Caller, Manner, Settled, timed};
-use super::domain::Realm;
+use super::caller::{Caller, RetryPolicy, Settled, timed};
+use super::domain::Domain;
 use super::request::{request_id, text};
-use crate::checks::{Asked, Call, Outcome, Said, Sight, now_us};
+use crate::checks::{Asked, Call, DeskNotice, NoticeKind, Outcome, now_us};
 use crate::determinism::Draw;
 use crate::plan::LoadPlan;
 use intent::{Intent, Pending, Presence};
@@ -21,7 +21,7 @@ use proto::v1::agent_desk_client::AgentDeskClient;
 use proto::v1::desk_request::Message;
 use proto::v1::transfer_target::Target;
 use routing::{AgentId, ConversationId, OfferId};
-use state::{Due, Fate, Line, State};
+use state::{Due, Line, OfferDecision, State};
 use std::sync::Arc;
 use std::time::Duration;
 use tokio::time::{Instant, sleep_until};
@@ -60,7 +60,7 @@ enum End {
 }
 
 pub(super) struct Desk {
-    realm: Arc<Realm>,
+    client_domain: Arc<Domain>,
     agent: AgentId,
     caller: Caller,
     load: LoadPlan,
@@ -74,11 +74,21 @@ pub(super) struct Desk {
 }
 
 impl Desk {
-    pub(super) fn new(realm: Arc<Realm>, agent: AgentId, caller: Caller, load: LoadPlan) -> Self {
+    pub(super) fn new(client_domain: Arc<Domain>, agent: AgentId, caller: Caller, load: LoadPlan) -> Self {
         let heard = Instant::now();
         let consults = caller.draw.child("consults");
         let shows = caller.draw.child("people").chance(0.75);
-        Self { realm, agent, caller, load, consults, shows, state: State::default(), heard, spawned: 0 }
+        Self {
+            client_domain,
+            agent,
+            caller,
+            load,
+            consults,
+            shows,
+            state: State::default(),
+            heard,
+            spawned: 0,
+        }
     }
 
     fn phase(&self) -> Phase {
@@ -91,7 +101,7 @@ impl Desk {
     }
 
     fn count(&self, name: &'static str) {
-        self.realm.history.count("desk_did", name);
+        self.client_domain.history.count("desk_did", name);
     }
 
     /// Until the run is over or the agent is deleted.
@@ -101,11 +111,11 @@ impl Desk {
         self.plan_mischief();
         let mut pause = PAUSE;
         let mut node = None;
-        while self.phase() != Phase::Over && !self.realm.is_quarantined() {
+        while self.phase() != Phase::Over && !self.client_domain.is_quarantined() {
             let (at, line) = self.caller.lines.draw(&mut self.caller.draw, node);
             node = Some(at);
             let hello = self.hello();
-            let number = self.realm.history.stream();
+            let number = self.client_domain.history.stream();
             let resumed = self.state.epoch;
             let end = match Link::open(at, line, number, hello).await {
                 Some(link) => self.serve(link).await,
@@ -194,19 +204,19 @@ impl Desk {
             (None, Some(id)) => Intent::End(id),
             (None, None) => Intent::Presence(Presence::Available),
         };
-        self.unary(intent, epoch, Manner::ORDINARY);
+        self.unary(intent, epoch, RetryPolicy::ORDINARY);
     }
 
     /// Calls by the unary twin, beside the stream.
-    fn unary(&mut self, intent: Intent, epoch: u64, manner: Manner) {
+    fn unary(&mut self, intent: Intent, epoch: u64, retry_policy: RetryPolicy) {
         self.spawned += 1;
         let request = request_id(&mut self.caller.draw);
         let mut caller = self.caller.child(&format!("unary {}", self.spawned));
         let agent = self.agent;
-        self.realm.history.count("desk_did", "unary");
+        self.client_domain.history.count("desk_did", "unary");
         tokio::spawn(async move {
             let Some(asked) = intent.asked(agent, epoch) else { return };
-            unary(&mut caller, &asked, intent.message(agent, epoch, request), request, manner).await;
+            unary(&mut caller, &asked, intent.message(agent, epoch, request), request, retry_policy).await;
         });
     }
 
@@ -283,8 +293,11 @@ impl Desk {
         for offer in self.unanswered_offers() {
             let after = self.soon();
             let accepted = self.state.connecting.contains(&offer);
-            let due =
-                if accepted { Due::Connect(offer, Line::Made) } else { Due::Offer(offer, Fate::Accept) };
+            let due = if accepted {
+                Due::Connect(offer, Line::Made)
+            } else {
+                Due::Offer(offer, OfferDecision::Accept)
+            };
             self.state.plan(now + after, due);
         }
         for id in self.state.held.keys().copied().collect::<Vec<_>>() {
@@ -357,7 +370,7 @@ impl Desk {
                 }
                 Due::Vanish => {
                     if self.plays() {
-                        self.realm.history.vanished(self.agent);
+                        self.client_domain.history.vanished(self.agent);
                         return Ok(Some(End::Run));
                     }
                 }
@@ -438,9 +451,9 @@ impl Desk {
         }
     }
 
-    fn decide(&mut self, link: &Link, offer: OfferId, fate: Fate) -> Result<(), Lost> {
+    fn decide(&mut self, link: &Link, offer: OfferId, fate: OfferDecision) -> Result<(), Lost> {
         let live = self.state.offers.contains_key(&offer);
-        if !live && !matches!(fate, Fate::Late) {
+        if !live && !matches!(fate, OfferDecision::Late) {
             if self.plays() && self.caller.draw.chance(0.1) {
                 self.count("accepted_stale");
                 return self.ask(link, Intent::Accept(offer));
@@ -453,29 +466,29 @@ impl Desk {
             self.ask(link, Intent::Connect(offer))?;
         }
         match fate {
-            Fate::Accept | Fate::Late => {
-                if fate == Fate::Late {
+            OfferDecision::Accept | OfferDecision::Late => {
+                if fate == OfferDecision::Late {
                     self.count("accepted_late");
                 }
                 if self.plays() && self.caller.draw.chance(self.load.unary) {
                     let epoch = self.state.epoch.unwrap_or(0);
-                    self.unary(Intent::Accept(offer), epoch, Manner::ORDINARY);
+                    self.unary(Intent::Accept(offer), epoch, RetryPolicy::ORDINARY);
                     return Ok(());
                 }
                 self.ask(link, Intent::Accept(offer))
             }
-            Fate::AcceptTwice => {
+            OfferDecision::AcceptTwice => {
                 self.count("accepted_twice");
                 self.ask(link, Intent::Accept(offer))?;
                 self.ask(link, Intent::Accept(offer))
             }
-            Fate::Reject => self.ask(link, Intent::Reject(offer)),
-            Fate::Fickle => {
+            OfferDecision::Reject => self.ask(link, Intent::Reject(offer)),
+            OfferDecision::Fickle => {
                 self.count("fickle");
                 self.ask(link, Intent::Reject(offer))?;
                 self.ask(link, Intent::Accept(offer))
             }
-            Fate::Ignore => Ok(()),
+            OfferDecision::Ignore => Ok(()),
         }
     }
 
@@ -498,7 +511,7 @@ impl Desk {
         let intent = if transfers { self.transfer(id) } else { Intent::End(id) };
         if self.plays() && self.caller.draw.chance(self.load.unary) {
             let epoch = self.state.epoch.unwrap_or(0);
-            self.unary(intent, epoch, Manner::ORDINARY);
+            self.unary(intent, epoch, RetryPolicy::ORDINARY);
             return Ok(());
         }
         self.ask(link, intent)
@@ -506,16 +519,16 @@ impl Desk {
 
     fn transfer(&mut self, id: ConversationId) -> Intent {
         let draw = &mut self.caller.draw;
-        let extra: Vec<_> = self.realm.changes().queues.iter().copied().collect();
-        let far = self.realm.history.some_touchpoint(id, draw.bits());
+        let extra: Vec<_> = self.client_domain.changes().queues.iter().copied().collect();
+        let far = self.client_domain.history.some_touchpoint(id, draw.bits());
         let target = match (draw.range(0, 7), far) {
             (6..=7, Some(far)) => {
                 return Intent::Transfer(id, Target::Touchpoint(far.to_string()), fallback(draw));
             }
-            (0..=1, _) => Target::Agent(draw.pick(&self.realm.agents).id.to_string()),
+            (0..=1, _) => Target::Agent(draw.pick(&self.client_domain.agents).id.to_string()),
             (2, _) if !extra.is_empty() => Target::Queue(draw.pick(&extra).to_string()),
-            (5, _) => Target::Inbox(draw.pick(&self.realm.queues).0.to_string()),
-            _ => Target::Queue(draw.pick(&self.realm.queues).0.to_string()),
+            (5, _) => Target::Inbox(draw.pick(&self.client_domain.queues).0.to_string()),
+            _ => Target::Queue(draw.pick(&self.client_domain.queues).0.to_string()),
         };
         Intent::Transfer(id, target, fallback(draw))
     }
@@ -566,7 +579,7 @@ impl Desk {
         self.state.tags += 1;
         let tag = self.state.tags;
         if let Some(asked) = pending.intent.asked(self.agent, pending.epoch) {
-            self.realm.history.sent(self.realm.domain, &asked);
+            self.client_domain.history.sent(self.client_domain.domain, &asked);
         }
         self.state.pending.insert(tag, pending);
         link.send(tag, message)
@@ -578,11 +591,11 @@ impl Desk {
             return;
         }
         let Some(asked) = pending.intent.asked(self.agent, pending.epoch) else {
-            self.realm.history.count("inbox", outcome.name());
+            self.client_domain.history.count("inbox", outcome.name());
             return;
         };
-        self.realm.history.call(Call {
-            domain: Some(self.realm.domain),
+        self.client_domain.history.call(Call {
+            domain: Some(self.client_domain.domain),
             request: pending.request,
             asked,
             node: pending.node,
@@ -603,9 +616,9 @@ impl Desk {
         }
     }
 
-    fn sight(&mut self, link: &Link, said: Said) {
+    fn desk_notice(&mut self, link: &Link, said: NoticeKind) {
         self.state.written_cursor = self.state.cursor;
-        self.realm.history.sight(Sight {
+        self.client_domain.history.desk_notice(DeskNotice {
             agent: self.agent,
             epoch: self.state.epoch.unwrap_or(0),
             stream: link.number,
@@ -623,13 +636,13 @@ pub(super) async fn unary(
     asked: &Asked,
     message: Message,
     request: u128,
-    manner: Manner,
+    retry_policy: RetryPolicy,
 ) -> Settled<()> {
     macro_rules! twin {
         ($call:expr, $method:ident) => {{
             let call = $call;
             let settled = caller
-                .settle(asked, request, manner, |line, deadline| {
+                .settle(asked, request, retry_policy, |line, deadline| {
                     let call = call.clone();
                     async move { AgentDeskClient::new(line).$method(timed(call, deadline)).await }
                 })

@@ -1,13 +1,13 @@
 //! A second tab: the same agent says hello somewhere else, stays a while, and is gone.
 
 use super::link::Link;
-use crate::checks::{Said, Shown, Sight, now_us};
+use crate::checks::{DeskNotice, NoticeKind, ShownOffer, now_us};
 use crate::clients::caller::Caller;
 use crate::clients::observations;
 use crate::clients::request::{request_id, text};
 use proto::v1;
 use proto::v1::desk_response::Message;
-use proto::v1::notice::Notice as Told;
+use proto::v1::notice::Notice as NoticeBody;
 use routing::AgentId;
 use tokio::time::{Instant, timeout_at};
 
@@ -29,35 +29,45 @@ pub(super) async fn run(agent: AgentId, mut caller: Caller) {
             Some(Message::Welcome(welcome)) => {
                 epoch = welcome.epoch;
                 let shown = welcome.agent.unwrap_or_default();
-                let offers: Vec<Shown> = shown.offers.iter().filter_map(observations::offer).collect();
+                let offers: Vec<ShownOffer> = shown.offers.iter().filter_map(observations::offer).collect();
                 let Some(known) = observations::agent(&shown) else { return };
                 caller.history.count("desk_did", "tab_welcomed");
-                Said::Welcome(Box::new(known), offers)
+                NoticeKind::Welcome(Box::new(known), offers)
             }
             Some(Message::Notice(notice)) => match notice.notice {
-                Some(Told::Offered(offer)) => match observations::offer(&offer) {
-                    Some(offer) => Said::Offered(offer),
+                Some(NoticeBody::Offered(offer)) => match observations::offer(&offer) {
+                    Some(offer) => NoticeKind::Offered(offer),
                     None => continue,
                 },
-                Some(Told::Presence(intent)) => Said::Presence(observations::is_available(Some(&intent))),
-                Some(Told::Assigned(assigned)) => match assigned.conversation.parse() {
-                    Ok(id) => Said::Assigned(id),
+                Some(NoticeBody::Presence(intent)) => {
+                    NoticeKind::Presence(observations::is_available(Some(&intent)))
+                }
+                Some(NoticeBody::Assigned(assigned)) => match assigned.conversation.parse() {
+                    Ok(id) => NoticeKind::Assigned(id),
                     Err(_) => continue,
                 },
-                Some(Told::Released(released)) => match released.conversation.parse() {
-                    Ok(id) => Said::Released(id),
+                Some(NoticeBody::Released(released)) => match released.conversation.parse() {
+                    Ok(id) => NoticeKind::Released(id),
                     Err(_) => continue,
                 },
-                Some(Told::Ended(ended)) => match ended.conversation.parse() {
-                    Ok(id) => Said::Ended(id),
+                Some(NoticeBody::Ended(ended)) => match ended.conversation.parse() {
+                    Ok(id) => NoticeKind::Ended(id),
                     Err(_) => continue,
                 },
-                Some(Told::SessionEnded(ended)) => Said::SessionEnded(ended.reason),
+                Some(NoticeBody::SessionEnded(ended)) => NoticeKind::SessionEnded(ended.reason),
                 _ => continue,
             },
             _ => continue,
         };
         let (cursor, stream) = (response.cursor, link.number);
-        caller.history.sight(Sight { agent, epoch, stream, claimed: None, at_us: now_us(), cursor, said });
+        caller.history.desk_notice(DeskNotice {
+            agent,
+            epoch,
+            stream,
+            claimed: None,
+            at_us: now_us(),
+            cursor,
+            said,
+        });
     }
 }

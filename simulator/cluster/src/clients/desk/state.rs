@@ -1,7 +1,7 @@
 //! What a desk shows, and what it will do when.
 
 use super::intent::{Intent, Pending, Presence};
-use crate::checks::Shown;
+use crate::checks::ShownOffer;
 use routing::{ConversationId, OfferId};
 use std::collections::{BTreeMap, BTreeSet};
 use tokio::time::Instant;
@@ -12,7 +12,7 @@ pub(super) enum Due {
     /// Says that it is there, and tidies up.
     Beat,
     /// Does as it decided about an offer.
-    Offer(OfferId, Fate),
+    Offer(OfferId, OfferDecision),
     /// Does as it decided about a connection.
     Connect(OfferId, Line),
     /// Looks at a conversation that it holds.
@@ -39,7 +39,7 @@ pub(super) enum Due {
 
 /// What becomes of an offer, as the agent decided.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Fate {
+pub(super) enum OfferDecision {
     Accept,
     /// Accepts with two request ids.
     AcceptTwice,
@@ -91,7 +91,7 @@ pub(super) struct State {
     pub(super) cursor: u64,
     pub(super) written_cursor: u64,
     pub(super) available: bool,
-    pub(super) offers: BTreeMap<OfferId, Shown>,
+    pub(super) offers: BTreeMap<OfferId, ShownOffer>,
     /// Those of them that were accepted and are being connected.
     pub(super) connecting: BTreeSet<OfferId>,
     /// Those that were accepted and are about consultations, and what each is about.

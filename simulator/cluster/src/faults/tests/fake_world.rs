@@ -19,7 +19,7 @@ const STOPS_IN: Duration = Duration::from_millis(200);
 const STANDS_STILL: Duration = Duration::from_secs(30);
 
 /// The double, and what was done to it.
-pub(super) struct Double {
+pub(super) struct FakeWorld {
     pub(super) now: Duration,
     pub(super) record: Vec<String>,
     pub(super) cuts: BTreeSet<(Place, Place)>,
@@ -36,7 +36,7 @@ pub(super) struct Double {
     runtime: Runtime,
 }
 
-impl Double {
+impl FakeWorld {
     pub(super) fn new(nodes: u64) -> Self {
         let ids: Vec<NodeId> = (1..=nodes).map(NodeId).collect();
         let runtime = tokio::runtime::Builder::new_current_thread().enable_time().start_paused(true).build();
@@ -147,7 +147,7 @@ async fn work(disk: &SharedDisk) -> io::Result<()> {
     disk.sync_dir(folder).await
 }
 
-impl World for Double {
+impl World for FakeWorld {
     fn now(&self) -> Duration {
         self.now
     }
@@ -205,7 +205,7 @@ impl World for Double {
         assert!(self.cuts.insert((from, to)), "{from} and {to} are cut already");
     }
 
-    fn mend(&mut self, from: Place, to: Place) {
+    fn repair(&mut self, from: Place, to: Place) {
         self.note(format!("mend {from} {to}"));
         assert!(self.cuts.remove(&(from, to)), "{from} and {to} are not cut");
     }

@@ -3,9 +3,9 @@ mod healing;
 mod kinds;
 mod outages;
 
-use super::Director;
+use super::Scheduler;
 use crate::plan::{FaultKind, FaultPlan, Plan, StackKind};
-use fake_world::Double;
+use fake_world::FakeWorld;
 use std::time::Duration;
 
 /// Between two steps of the director.
@@ -20,13 +20,13 @@ fn plan(seed: u64, kinds: &[FaultKind]) -> Plan {
     Plan { faults, nodes: 3, clocks_at_birth: None, ..Plan::draw(seed, StackKind::Fast) }
 }
 
-fn run(director: &mut Director, world: &mut Double, time: Duration) {
+fn run(scheduler: &mut Scheduler, world: &mut FakeWorld, time: Duration) {
     let steps = u32::try_from(time.as_millis() / STEP.as_millis()).unwrap();
     for step in 0..steps {
         world.advance(STEP);
         if step % WORK_EVERY == 0 {
             world.work();
         }
-        director.step(world);
+        scheduler.step(world);
     }
 }

@@ -1,8 +1,8 @@
 //! How clients reach nodes: the node's routes, with the fabric between.
 
 use super::delivery::{Ended, carry};
-use super::network::{Fabric, Ticket, Way};
-use crate::clients::{Line, Reach};
+use super::network::{Direction, Network, Ticket};
+use crate::clients::{Connection, Connector};
 use crate::world::Place;
 use bytes::Bytes;
 use consensus::NodeId;
@@ -28,22 +28,22 @@ const WAITING_MAX: usize = 64;
 const SILENCE: Duration = Duration::from_secs(4);
 
 /// Through the fabric, from one place.
-pub(super) struct FabricReach {
-    fabric: Arc<Fabric>,
+pub(super) struct NetworkConnector {
+    network: Arc<Network>,
     from: Place,
 }
 
-impl FabricReach {
-    pub(super) fn new(fabric: Arc<Fabric>, site: u8) -> Self {
-        Self { fabric, from: Place::Site(site) }
+impl NetworkConnector {
+    pub(super) fn new(network: Arc<Network>, site: u8) -> Self {
+        Self { network, from: Place::Site(site) }
     }
 }
 
-impl Reach for FabricReach {
-    fn line(&self, node: NodeId) -> Line {
-        let (fabric, from) = (Arc::clone(&self.fabric), self.from);
+impl Connector for NetworkConnector {
+    fn line(&self, node: NodeId) -> Connection {
+        let (network, from) = (Arc::clone(&self.network), self.from);
         BoxCloneSyncService::new(tower::service_fn(move |request| {
-            let call = Call { fabric: Arc::clone(&fabric), from, node };
+            let call = Call { network: Arc::clone(&network), from, node };
             async move {
                 let answer = call.call(request);
                 answer.await.map_err(|status| Box::new(status) as Failure)
@@ -54,7 +54,7 @@ impl Reach for FabricReach {
 
 /// One request.
 struct Call {
-    fabric: Arc<Fabric>,
+    network: Arc<Network>,
     from: Place,
     node: NodeId,
 }
@@ -71,12 +71,12 @@ impl Call {
     }
 
     async fn exchange(self, request: Request<Body>) -> Result<Response<Body>, Status> {
-        let there = Way { from: self.from, to: Place::Node(self.node) };
+        let there = Direction { from: self.from, to: Place::Node(self.node) };
         let refused = || Status::unavailable(format!("{} does not listen", there.to));
-        let (ticket, mut door) = self.fabric.connect(self.from, self.node).ok_or_else(refused)?;
+        let (ticket, mut endpoint) = self.network.connect(self.from, self.node).ok_or_else(refused)?;
         self.pass(there, ticket).await?;
         let request = request.map(|body| self.carried(there, ticket, body));
-        let answer = door.routes.call(request);
+        let answer = endpoint.routes.call(request);
         let response = tokio::select! {
             biased;
             () = self.broken(ticket) => return Err(lost()),
@@ -87,28 +87,28 @@ impl Call {
     }
 
     /// A message passes, or does not in time.
-    async fn pass(&self, way: Way, ticket: Ticket) -> Result<(), Status> {
-        tokio::time::sleep(self.fabric.latency(way)).await;
-        let mut changes = self.fabric.changes();
+    async fn pass(&self, way: Direction, ticket: Ticket) -> Result<(), Status> {
+        tokio::time::sleep(self.network.latency(way)).await;
+        let mut changes = self.network.changes();
         let passed = async {
-            while !self.fabric.is_open(way) && self.fabric.holds(ticket) {
+            while !self.network.is_open(way) && self.network.holds(ticket) {
                 let _ = changes.changed().await;
             }
         };
         let in_time = tokio::time::timeout(SILENCE, passed).await.is_ok();
-        if in_time && self.fabric.holds(ticket) { Ok(()) } else { Err(lost()) }
+        if in_time && self.network.holds(ticket) { Ok(()) } else { Err(lost()) }
     }
 
     async fn broken(&self, ticket: Ticket) {
-        let mut changes = self.fabric.changes();
-        while self.fabric.holds(ticket) {
+        let mut changes = self.network.changes();
+        while self.network.holds(ticket) {
             let _ = changes.changed().await;
         }
     }
 
     /// A body on its way: what is there already comes with the request or the answer itself, the rest by and by,
     /// and breaks with the connection.
-    fn carried(&self, way: Way, ticket: Ticket, body: Body) -> Body {
+    fn carried(&self, way: Direction, ticket: Ticket, body: Body) -> Body {
         let mut frames = BodyStream::new(body);
         let mut ready = Vec::new();
         while ready.len() < WAITING_MAX {
@@ -119,14 +119,14 @@ impl Call {
             }
         }
         let (sink, arrived) = mpsc::channel::<Result<Frame<Bytes>, Status>>(WAITING_MAX);
-        let fabric = Arc::clone(&self.fabric);
+        let network = Arc::clone(&self.network);
         tokio::spawn(async move {
             let frames = frames.map(|frame| frame.map_err(|error| Status::from_error(error.into())));
-            let silent = silence(Arc::clone(&fabric), way, ticket);
+            let silent = silence(Arc::clone(&network), way, ticket);
             let ended = tokio::select! {
                 biased;
                 () = silent => Ended::Broken,
-                ended = carry(fabric, way, ticket, frames, sink.clone()) => ended,
+                ended = carry(network, way, ticket, frames, sink.clone()) => ended,
             };
             if ended == Ended::Broken {
                 let _ = sink.send(Err(lost())).await;
@@ -137,22 +137,22 @@ impl Call {
 }
 
 /// Resolves when a way has been cut for so long that pings would have failed.
-async fn silence(fabric: Arc<Fabric>, way: Way, ticket: Ticket) {
-    let mut changes = fabric.changes();
+async fn silence(network: Arc<Network>, way: Direction, ticket: Ticket) {
+    let mut changes = network.changes();
     loop {
-        if fabric.is_open(way) && fabric.is_open(way.back()) {
+        if network.is_open(way) && network.is_open(way.back()) {
             let _ = changes.changed().await;
             continue;
         }
-        let mended = async {
-            while fabric.holds(ticket) && !(fabric.is_open(way) && fabric.is_open(way.back())) {
+        let repaired = async {
+            while network.holds(ticket) && !(network.is_open(way) && network.is_open(way.back())) {
                 let _ = changes.changed().await;
             }
         };
-        if tokio::time::timeout(SILENCE, mended).await.is_err() {
+        if tokio::time::timeout(SILENCE, repaired).await.is_err() {
             return;
         }
-        if !fabric.holds(ticket) {
+        if !network.holds(ticket) {
             // Whoever carries notices at once.
             std::future::pending::<()>().await;
         }

@@ -1,6 +1,6 @@
 //! Messages on their way.
 
-use super::network::{Fabric, Ticket, Way};
+use super::network::{Direction, Network, Ticket};
 use futures::{Stream, StreamExt};
 use std::collections::VecDeque;
 use std::sync::Arc;
@@ -24,8 +24,8 @@ pub(super) enum Ended {
 /// Carries messages, in order, each with its latency, as long as the connection holds. What meets
 /// a cut waits, as it does with TCP.
 pub(super) async fn carry<T>(
-    fabric: Arc<Fabric>,
-    way: Way,
+    network: Arc<Network>,
+    way: Direction,
     ticket: Ticket,
     source: impl Stream<Item = T>,
     sink: mpsc::Sender<T>,
@@ -33,20 +33,20 @@ pub(super) async fn carry<T>(
     // What is waited for is registered once, not for every message.
     let unwanted = sink.clone();
     let unwanted = unwanted.closed();
-    let changed = next_change(fabric.changes());
+    let changed = next_change(network.changes());
     let arrives = tokio::time::sleep_until(Instant::now());
     tokio::pin!(source, unwanted, changed, arrives);
     let mut under_way: VecDeque<(Instant, T)> = VecDeque::new();
     let mut last = Instant::now();
     let mut over = false;
     loop {
-        if !fabric.holds(ticket) {
+        if !network.holds(ticket) {
             return Ended::Broken;
         }
         if over && under_way.is_empty() {
             return Ended::Done;
         }
-        let waits = !under_way.is_empty() && fabric.is_open(way);
+        let waits = !under_way.is_empty() && network.is_open(way);
         if let Some((at, _)) = under_way.front().filter(|(at, _)| *at != arrives.deadline()) {
             arrives.as_mut().reset(*at);
         }
@@ -70,7 +70,7 @@ pub(super) async fn carry<T>(
             }
             message = source.next(), if !over && under_way.len() < UNDER_WAY_MAX => match message {
                 Some(message) => {
-                    last = last.max(Instant::now() + fabric.latency(way));
+                    last = last.max(Instant::now() + network.latency(way));
                     under_way.push_back((last, message));
                 }
                 None => over = true,

@@ -5,7 +5,7 @@ use tonic::service::Routes;
 
 /// The way into a running node.
 #[derive(Clone)]
-pub(super) struct Door {
+pub(super) struct Endpoint {
     /// For clients.
     pub(super) routes: Routes,
     /// For peers.

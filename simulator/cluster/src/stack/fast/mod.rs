@@ -9,10 +9,10 @@ mod world;
 
 use crate::determinism::set_origin;
 use crate::report::Report;
-use crate::run::{Course, Parts};
+use crate::run::{Parts, Phases};
 use crate::world::World;
-use client_connection::FabricReach;
-use network::Fabric;
+use client_connection::NetworkConnector;
+use network::Network;
 use std::sync::Arc;
 use std::time::Duration;
 use tokio::runtime::{Builder, RngSeed};
@@ -41,20 +41,20 @@ pub fn run(parts: &Parts) -> Report {
 
 async fn simulate(parts: &Parts) -> Report {
     set_origin();
-    let fabric = Arc::new(Fabric::new(&parts.plan));
-    let mut world = FastWorld::new(parts, Arc::clone(&fabric));
+    let network = Arc::new(Network::new(&parts.plan));
+    let mut world = FastWorld::new(parts, Arc::clone(&network));
     for node in world.nodes() {
         world.start(node);
     }
     for site in parts.sites() {
-        let reach = Arc::new(FabricReach::new(Arc::clone(&fabric), site));
+        let reach = Arc::new(NetworkConnector::new(Arc::clone(&network), site));
         tokio::spawn(parts.site(site, reach).run());
     }
-    let mut course = Course::new(parts);
+    let mut phases = Phases::new(parts);
     loop {
         tokio::time::sleep(STEP).await;
-        if course.step(&mut world) {
-            return course.report(world.now());
+        if phases.step(&mut world) {
+            return phases.report(world.now());
         }
     }
 }

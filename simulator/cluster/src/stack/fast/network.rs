@@ -1,6 +1,6 @@
 //! The network between places: latency, cuts, broken connections.
 
-use super::endpoint::Door;
+use super::endpoint::Endpoint;
 use crate::determinism::Draw;
 use crate::plan::{NetPlan, Plan};
 use crate::world::Place;
@@ -11,7 +11,7 @@ use std::time::Duration;
 use tokio::sync::watch;
 
 /// The network.
-pub(super) struct Fabric {
+pub(super) struct Network {
     state: Mutex<State>,
     /// Moves with every change that what is under way must notice.
     changed: watch::Sender<u64>,
@@ -27,7 +27,7 @@ struct State {
     /// How often the connections of a pair were broken.
     breaks: BTreeMap<(Place, Place), u64>,
     /// How often a node's door was opened or closed, and the door.
-    doors: BTreeMap<NodeId, (u64, Option<Door>)>,
+    endpoints: BTreeMap<NodeId, (u64, Option<Endpoint>)>,
 }
 
 fn pair(a: Place, b: Place) -> (Place, Place) {
@@ -36,14 +36,14 @@ fn pair(a: Place, b: Place) -> (Place, Place) {
 
 /// A direction.
 #[derive(Debug, Clone, Copy)]
-pub(super) struct Way {
+pub(super) struct Direction {
     pub(super) from: Place,
     pub(super) to: Place,
 }
 
-impl Way {
-    pub(super) fn back(self) -> Way {
-        Way { from: self.to, to: self.from }
+impl Direction {
+    pub(super) fn back(self) -> Direction {
+        Direction { from: self.to, to: self.from }
     }
 }
 
@@ -55,7 +55,7 @@ pub(super) struct Ticket {
     lives: (u64, u64),
 }
 
-impl Fabric {
+impl Network {
     pub(super) fn new(plan: &Plan) -> Self {
         let state = State {
             net: plan.net,
@@ -64,7 +64,7 @@ impl Fabric {
             extra: BTreeMap::new(),
             lags: BTreeMap::new(),
             breaks: BTreeMap::new(),
-            doors: BTreeMap::new(),
+            endpoints: BTreeMap::new(),
         };
         Self { state: Mutex::new(state), changed: watch::Sender::new(0) }
     }
@@ -84,14 +84,14 @@ impl Fabric {
     }
 
     /// A node answers from now on; or, without a door, no more. Its connections break.
-    pub(super) fn set_door(&self, node: NodeId, door: Option<Door>) {
+    pub(super) fn set_endpoint(&self, node: NodeId, endpoint: Option<Endpoint>) {
         self.change(|state| {
-            let entry = state.doors.entry(node).or_default();
+            let entry = state.endpoints.entry(node).or_default();
             // Connections that a starting node dialled before it answered are its own still.
-            if door.is_none() {
+            if endpoint.is_none() {
                 entry.0 += 1;
             }
-            entry.1 = door;
+            entry.1 = endpoint;
         });
     }
 
@@ -101,7 +101,7 @@ impl Fabric {
         });
     }
 
-    pub(super) fn mend(&self, from: Place, to: Place) {
+    pub(super) fn repair(&self, from: Place, to: Place) {
         self.change(|state| {
             state.cuts.remove(&(from, to));
         });
@@ -125,10 +125,10 @@ impl Fabric {
     }
 
     /// Connects, as far as that is known at the connecting end: the node runs.
-    pub(super) fn connect(&self, from: Place, to: NodeId) -> Option<(Ticket, Door)> {
+    pub(super) fn connect(&self, from: Place, to: NodeId) -> Option<(Ticket, Endpoint)> {
         let state = self.state();
-        let door = state.doors.get(&to)?.1.clone()?;
-        Some((state.ticket(from, Place::Node(to)), door))
+        let endpoint = state.endpoints.get(&to)?.1.clone()?;
+        Some((state.ticket(from, Place::Node(to)), endpoint))
     }
 
     /// Whether a connection is still there.
@@ -138,12 +138,12 @@ impl Fabric {
     }
 
     /// Whether anything passes.
-    pub(super) fn is_open(&self, way: Way) -> bool {
+    pub(super) fn is_open(&self, way: Direction) -> bool {
         !self.state().cuts.contains(&(way.from, way.to))
     }
 
     /// How long the next message takes.
-    pub(super) fn latency(&self, way: Way) -> Duration {
+    pub(super) fn latency(&self, way: Direction) -> Duration {
         let mut state = self.state();
         let (low, high) = (state.net.latency_min, state.net.latency_max);
         let extra = state.extra.get(&pair(way.from, way.to)).copied().unwrap_or_default();
@@ -158,7 +158,7 @@ impl Fabric {
 impl State {
     fn life(&self, place: Place) -> u64 {
         match place {
-            Place::Node(node) => self.doors.get(&node).map_or(0, |door| door.0),
+            Place::Node(node) => self.endpoints.get(&node).map_or(0, |endpoint| endpoint.0),
             Place::Site(_) => 0,
         }
     }

@@ -1,7 +1,7 @@
 //! How nodes reach each other: pipes with the fabric between.
 
 use super::delivery::carry;
-use super::network::{Fabric, Way};
+use super::network::{Direction, Network};
 use crate::machine::{Life, peer_of};
 use crate::world::Place;
 use consensus::{Dial, NodeId, Pipe, Wire};
@@ -15,32 +15,32 @@ use tokio_stream::wrappers::ReceiverStream;
 const WAITING_MAX: usize = 64;
 
 /// Dials through the fabric, for one life of a node.
-pub(super) struct FabricDial {
-    pub(super) fabric: Arc<Fabric>,
+pub(super) struct NetworkDial {
+    pub(super) network: Arc<Network>,
     pub(super) node: NodeId,
     pub(super) life: Life,
 }
 
-impl Dial for FabricDial {
+impl Dial for NetworkDial {
     fn dial(&self, _: String) -> BoxFuture<'static, io::Result<Box<dyn Wire>>> {
         Box::pin(async { Err(io::ErrorKind::Unsupported.into()) })
     }
 
     fn pipe(&self, address: String) -> Option<BoxFuture<'static, io::Result<Pipe>>> {
-        let (fabric, from, life) = (Arc::clone(&self.fabric), Place::Node(self.node), self.life.clone());
+        let (network, from, life) = (Arc::clone(&self.network), Place::Node(self.node), self.life.clone());
         Some(Box::pin(async move {
             if !life.is_present() {
                 return Err(io::ErrorKind::NotConnected.into());
             }
             let to = peer_of(&address).ok_or(io::ErrorKind::InvalidInput)?;
-            let (ticket, door) = fabric.connect(from, to).ok_or(io::ErrorKind::ConnectionRefused)?;
-            let there = Way { from, to: Place::Node(to) };
+            let (ticket, endpoint) = network.connect(from, to).ok_or(io::ErrorKind::ConnectionRefused)?;
+            let there = Direction { from, to: Place::Node(to) };
             let (near, near_end) = ends();
             let (far, far_end) = ends();
-            tokio::spawn(carry(Arc::clone(&fabric), there, ticket, near_end.1, far_end.0));
-            tokio::spawn(carry(fabric, there.back(), ticket, far_end.1, near_end.0));
+            tokio::spawn(carry(Arc::clone(&network), there, ticket, near_end.1, far_end.0));
+            tokio::spawn(carry(network, there.back(), ticket, far_end.1, near_end.0));
             tokio::spawn(async move {
-                if let Err(why) = door.peers.accept_pipe(far).await {
+                if let Err(why) = endpoint.peers.accept_pipe(far).await {
                     tracing::debug!(%from, to = to.0, why, "a pipe was refused");
                 }
             });

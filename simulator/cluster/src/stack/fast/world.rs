@@ -1,8 +1,8 @@
 //! Faults, done to tasks of one runtime.
 
-use super::endpoint::Door;
-use super::network::Fabric;
-use super::peers::FabricDial;
+use super::endpoint::Endpoint;
+use super::network::Network;
+use super::peers::NetworkDial;
 use crate::determinism::elapsed;
 use crate::machine::{Life, Machine, SimClock, boot};
 use crate::run::Parts;
@@ -18,14 +18,14 @@ use tokio::task::JoinHandle;
 /// The nodes' tasks, the fabric between them, and what is known about them.
 pub(super) struct FastWorld {
     parts: Parts,
-    fabric: Arc<Fabric>,
+    network: Arc<Network>,
     running: BTreeMap<NodeId, JoinHandle<()>>,
     crashes: u64,
 }
 
 impl FastWorld {
-    pub(super) fn new(parts: &Parts, fabric: Arc<Fabric>) -> Self {
-        Self { parts: parts.clone(), fabric, running: BTreeMap::new(), crashes: 0 }
+    pub(super) fn new(parts: &Parts, network: Arc<Network>) -> Self {
+        Self { parts: parts.clone(), network, running: BTreeMap::new(), crashes: 0 }
     }
 
     fn machine(&self, node: NodeId) -> &Machine {
@@ -34,7 +34,7 @@ impl FastWorld {
 
     /// Ends what is left of a process that is gone.
     fn bury(&mut self, node: NodeId, engine: Option<Engine>) {
-        self.fabric.set_door(node, None);
+        self.network.set_endpoint(node, None);
         if let Some(process) = self.running.remove(&node) {
             process.abort();
         }
@@ -46,18 +46,19 @@ impl FastWorld {
 }
 
 /// A process from its start to its end, unless it is crashed.
-async fn live(parts: Parts, machine: Machine, life: Life, fabric: Arc<Fabric>) {
+async fn live(parts: Parts, machine: Machine, life: Life, network: Arc<Network>) {
     let node = machine.node;
-    let dial = FabricDial { fabric: Arc::clone(&fabric), node, life: life.clone() };
+    let dial = NetworkDial { network: Arc::clone(&network), node, life: life.clone() };
     let why = match boot(&parts, &machine, &life, Arc::new(dial)).await {
         Ok(served) => {
-            let door = Door { routes: served.routes.clone(), peers: served.engine.transport_service() };
-            fabric.set_door(node, Some(door));
+            let endpoint =
+                Endpoint { routes: served.routes.clone(), peers: served.engine.transport_service() };
+            network.set_endpoint(node, Some(endpoint));
             served.run(std::future::pending::<Result<(), String>>()).await
         }
         Err(why) => Some(why),
     };
-    fabric.set_door(node, None);
+    network.set_endpoint(node, None);
     life.end(why);
 }
 
@@ -110,7 +111,7 @@ impl World for FastWorld {
         }
         let machine = self.machine(node).clone();
         let life = machine.begin();
-        let process = live(self.parts.clone(), machine, life, Arc::clone(&self.fabric));
+        let process = live(self.parts.clone(), machine, life, Arc::clone(&self.network));
         self.running.insert(node, tokio::spawn(process));
     }
 
@@ -127,23 +128,23 @@ impl World for FastWorld {
     }
 
     fn cut(&mut self, from: Place, to: Place) {
-        self.fabric.cut(from, to);
+        self.network.cut(from, to);
     }
 
-    fn mend(&mut self, from: Place, to: Place) {
-        self.fabric.mend(from, to);
+    fn repair(&mut self, from: Place, to: Place) {
+        self.network.repair(from, to);
     }
 
     fn delay(&mut self, a: Place, b: Place, extra: Duration) {
-        self.fabric.delay(a, b, extra);
+        self.network.delay(a, b, extra);
     }
 
     fn lag(&mut self, from: Place, to: Place, lag: Duration) {
-        self.fabric.lag(from, to, lag);
+        self.network.lag(from, to, lag);
     }
 
     fn drop_connections(&mut self, a: Place, b: Place) {
-        self.fabric.break_connections(a, b);
+        self.network.break_connections(a, b);
     }
 
     fn seen_by(&self, node: NodeId) -> Option<ClusterState> {

@@ -1,7 +1,7 @@
 //! How clients reach nodes: tonic's channels.
 
 use super::connections::Connections;
-use crate::clients::{Line, Reach};
+use crate::clients::{Connection, Connector};
 use crate::machine::address;
 use crate::world::Place;
 use consensus::NodeId;
@@ -19,13 +19,13 @@ const CONNECT: Duration = Duration::from_millis(1_500);
 const PING: Duration = Duration::from_secs(2);
 
 /// Over turmoil's TCP.
-pub(super) struct TurmoilReach {
+pub(super) struct TurmoilConnector {
     pub(super) from: Place,
     pub(super) connections: Arc<Connections>,
 }
 
-impl Reach for TurmoilReach {
-    fn line(&self, node: NodeId) -> Line {
+impl Connector for TurmoilConnector {
+    fn line(&self, node: NodeId) -> Connection {
         let address = address(node);
         let endpoint = Endpoint::from_shared(format!("http://{address}"))
             .expect("a node's address makes a URI")

@@ -1,6 +1,6 @@
 //! The hosts: nodes and places of clients.
 
-use super::client_connection::TurmoilReach;
+use super::client_connection::TurmoilConnector;
 use super::connections::Connections;
 use super::dial::TurmoilDial;
 use crate::machine::{Machine, PORT, boot};
@@ -33,7 +33,7 @@ pub(super) fn add_site(sim: &mut Sim<'_>, parts: &Parts, id: u8, connections: &A
     let (parts, connections) = (parts.clone(), Arc::clone(connections));
     let place = Place::Site(id);
     sim.host(place.to_string(), move || {
-        let reach = Arc::new(TurmoilReach { from: place, connections: Arc::clone(&connections) });
+        let reach = Arc::new(TurmoilConnector { from: place, connections: Arc::clone(&connections) });
         let site = parts.site(id, reach);
         async move {
             site.run().await;

@@ -7,7 +7,7 @@ mod host;
 mod world;
 
 use crate::report::Report;
-use crate::run::{Course, Parts};
+use crate::run::{Parts, Phases};
 use connections::Connections;
 use std::sync::Arc;
 use std::time::{Duration, SystemTime};
@@ -46,16 +46,16 @@ pub fn run(parts: &Parts) -> Report {
         host::add_site(&mut sim, parts, site, &connections);
     }
     let mut world = FullWorld::new(sim, parts, connections);
-    let mut course = Course::new(parts);
+    let mut phases = Phases::new(parts);
     loop {
         for _ in 0..STEP_TICKS {
             world.tick();
         }
-        if course.step(&mut world) {
+        if phases.step(&mut world) {
             break;
         }
     }
-    let report = course.report(world.elapsed());
+    let report = phases.report(world.elapsed());
     world.end();
     report
 }

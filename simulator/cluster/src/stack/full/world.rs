@@ -161,7 +161,7 @@ impl World for FullWorld<'_> {
         self.sim.partition_oneway(from.to_string(), to.to_string());
     }
 
-    fn mend(&mut self, from: Place, to: Place) {
+    fn repair(&mut self, from: Place, to: Place) {
         self.sim.repair_oneway(from.to_string(), to.to_string());
     }
 
