@@ -1,4 +1,4 @@
-//! One cap on the bytes of all bodies in flight, of which each client and each account gets a share.
+//! A memory budget for all request bodies in flight, with a share for each client and account.
 //!
 //! Large bodies leave a part of the cap to small ones, and a client's large ones do not count against its small ones.
 

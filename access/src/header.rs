@@ -1,4 +1,4 @@
-//! Values within the headers of a request.
+//! Parses values in request headers.
 
 /// The first cookie of this name in the `Cookie` lines, or the empty text.
 pub fn cookie<'a>(lines: impl Iterator<Item = &'a str>, name: &str) -> &'a str {

@@ -1,4 +1,5 @@
-//! JSON from outside. A tree takes up to a hundred times the bytes of its text, so its values are counted as it grows.
+//! Parses untrusted JSON. A parsed tree can be a hundred times larger than its text, so values are counted during
+//! parsing.
 
 use serde::de::{DeserializeSeed, Deserializer, Error as _, MapAccess, SeqAccess, Visitor};
 use serde_json::{Map, Value};

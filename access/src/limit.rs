@@ -1,4 +1,4 @@
-//! Limits of one process on rates and on things held at once, by key, in bounded memory.
+//! Rate limits and concurrency limits by key, within one process and in bounded memory.
 
 use crate::lock;
 use std::collections::HashMap;

@@ -1,4 +1,5 @@
-//! Protobuf from outside. Two bytes can decode to a whole struct, so a message's fields are counted before it is decoded.
+//! Checks untrusted protobuf. Two bytes can decode to a whole struct, so a message's fields are counted before it is
+//! decoded.
 
 use prost::encoding::{WireType, decode_key, decode_varint};
 use prost_reflect::{Kind, MessageDescriptor};

@@ -1,4 +1,4 @@
-//! A value that follows its files.
+//! A value that is reloaded when its files change.
 
 use crate::{Error, lock};
 use std::io::Read;

@@ -1,4 +1,4 @@
-//! Conditions a person must look at: kept, bounded, and written to the log at ERROR.
+//! Conditions that need an operator's attention. They are kept in a bounded list and logged at ERROR.
 
 use crate::AlarmNote;
 use consensus::env::SharedClock;

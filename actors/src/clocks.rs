@@ -1,4 +1,4 @@
-//! Wall clocks that are wrong: which node's, and by how much.
+//! Detects which nodes' wall clocks are wrong, and by how much.
 
 use crate::alarms::Alarms;
 use crate::meta::SharedMeta;

@@ -1,4 +1,4 @@
-//! The cluster as one node sees it.
+//! Collects the cluster's status as this node sees it.
 
 use crate::engine::Inner;
 use crate::meta::{DomainMove, MetaState, MoveStage};

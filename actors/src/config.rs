@@ -1,4 +1,4 @@
-//! How an engine works.
+//! The engine's configuration.
 
 use crate::{EventLimits, Observer};
 use routing::{PlantedBug, feature_level};
@@ -22,7 +22,7 @@ pub struct EngineConfig {
     pub zone: String,
     /// How often the replicas of a shard compare their states, in log time at speed 1.
     pub states_compared_every: Duration,
-    /// How a shard's events are kept.
+    /// The storage limits for a shard's events.
     pub events: EventLimits,
     /// Messages that may wait for one desk before its session ends as too slow, 1 to 65,536.
     pub session_messages_max: usize,

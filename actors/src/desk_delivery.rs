@@ -1,4 +1,4 @@
-//! Sends parcels to the nodes where desks are connected.
+//! Sends messages for desks to the nodes that those desks are connected to.
 
 use crate::desk_sessions::DeskSessions;
 use crate::wire::{Parcel, PeerCast};

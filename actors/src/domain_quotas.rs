@@ -1,4 +1,4 @@
-//! Room that domains share: however much one of them has under way, others get in.
+//! Concurrency quotas that keep a busy domain from starving the others.
 
 use routing::DomainId;
 use std::collections::BTreeMap;
@@ -11,8 +11,8 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 /// on Networking 6(2), 1998, where it is called alpha.
 const PER_FREE_PLACE: usize = 4;
 
-/// Places for what is under way at once. None is kept for anybody: the more are free, the more a domain may hold, and one
-/// that holds none gets in as long as any is free. Of fewer than five places, one domain may have all.
+/// Slots for concurrent work. None is reserved. The more slots are free, the more a domain may hold, and a domain that
+/// holds none gets one as long as any is free. With fewer than five slots, one domain may take all.
 #[derive(Debug)]
 pub struct DomainQuotas {
     places: usize,

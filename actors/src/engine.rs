@@ -1,4 +1,4 @@
-//! The engine: what the node's services call.
+//! The engine, which is the entry point for the node's gRPC services.
 
 mod access;
 mod catch_up;
@@ -38,7 +38,7 @@ use std::time::Duration;
 use tokio::sync::{mpsc, oneshot, watch};
 use tokio_util::sync::CancellationToken;
 
-/// Clients over the bound are told to try again after this many milliseconds.
+/// Clients over the bound are asked to try again after this many milliseconds.
 pub(crate) const RETRY_AFTER_MS: u64 = 50;
 /// Conversations of one shard that may be watched one by one at this node.
 const CONVERSATIONS_WATCHED_MAX: usize = 100_000;
@@ -118,7 +118,7 @@ impl Engine {
         self.ask(Some(query.domain()), query, deadline)
     }
 
-    /// As [`Engine::query`], for who looks at all domains: whatever one of them has under way, this is not refused for it.
+    /// Like [`Engine::query`], for callers that read all domains. It is not subject to the domain's quota.
     ///
     /// # Errors
     /// As of [`Engine::query`].
@@ -263,7 +263,7 @@ impl Engine {
             let inner = &self.inner;
             let shard = inner.router.place(hello.agent.domain, deadline).await?.shard;
             let Opened { session, mut messages } = inner.desk_sessions.register(hello.agent, shard);
-            // From here on whatever ends this call takes the session off this node.
+            // From here on, the session is removed from this node however this call ends.
             let early = inner.known_desk(shard, &hello);
             let call = |shard| {
                 inner.desk_sessions.rehome(&session, shard);
@@ -345,9 +345,8 @@ impl Engine {
         })
     }
 
-    /// A domain as this node's replica has it, to go on from: a watch from the event after it, here or at
-    /// another node, misses nothing and repeats nothing. It may be behind the leader's; where somebody has
-    /// seen event `not_before`, it must not be behind that.
+    /// A snapshot of a domain from this node's replica. A watch from the next event, at any node, misses nothing and
+    /// repeats nothing. The snapshot may lag behind the leader, but not behind event `not_before`.
     ///
     /// The replica is held for a copy that shares its memory, and not for what is read of it.
     ///
@@ -370,9 +369,9 @@ impl Engine {
         shard.replica.domain_snapshot(domain, shard.read_time()).ok_or_else(unknown)
     }
 
-    /// Watches one conversation from now on: its events, in order, on this node's replica. The
-    /// stream ends after the conversation has ended, and for a watcher that does not keep up; it
-    /// then watches again. Whatever is not in a state read after this call comes as an event.
+    /// Watches one conversation from now on: its events, in order, on this node's replica. The stream ends after the
+    /// conversation has ended, and for a watcher that does not keep up; it then watches again. Any change that is not
+    /// in a state read after this call comes as an event.
     ///
     /// # Errors
     /// See [`CallError`]; `Overloaded` when too many are watched here.
@@ -394,7 +393,8 @@ impl Engine {
             let watching = NodeMessage::Watch(shard.id, conversation, Watcher { events: watcher, ready });
             let _ = self.inner.node.cast(watching);
             told.await.map_err(|_| overloaded)?;
-            // First the watch, then the state: whatever is not in it comes as an event. This replica may be behind.
+            // Subscribe before reading, so that any change missing from the state arrives as an event. This replica may
+            // lag.
             let known = self.query(Query::Conversation(conversation), crate::remote_reads::PATIENCE).await;
             if let Err(refused) = known.and_then(|known| refuse_ended(conversation, &known)) {
                 drop(events);
@@ -405,8 +405,8 @@ impl Engine {
         })
     }
 
-    /// Tells that a domain changed on this node's replica, or at the leader where there is none here: the
-    /// value is its last event. Changes in quick succession are told as one.
+    /// Signals changes of a domain on this node's replica, or at the leader if there is no replica here. The value is
+    /// the domain's last event. Changes in quick succession are merged.
     ///
     /// # Errors
     /// See [`WatchError`].
@@ -509,7 +509,7 @@ impl Engine {
         self.inner.consensus.has_left()
     }
 
-    /// Stops at once, as a crash would as far as that is possible: nobody is told.
+    /// Stops immediately without notifying anyone, as much like a crash as possible.
     #[doc(hidden)]
     pub fn kill(&self) -> BoxFuture<'_, ()> {
         Box::pin(async move {
@@ -673,7 +673,7 @@ impl Inner {
             Some(async move {
                 let mut leadership = group.leadership();
                 if group.transfer_leadership(heir).await.is_ok() {
-                    // Not only until this node has let go: whatever is under way here goes to the heir from here.
+                    // Stepping down is not enough, because this node forwards its calls in flight to the new leader.
                     let taken = |now: &Leadership| now.leader.is_some_and(|leader| leader != this);
                     let _ = leadership.wait_for(taken).await;
                 }

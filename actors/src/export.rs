@@ -1,5 +1,5 @@
-//! A group's log as a file: the snapshot if it is needed, the entries, and hashes of the state by
-//! which whoever applies it again can tell that it came out the same.
+//! Exports a group's log as a file: a snapshot if needed, the entries, and state hashes with which a replay can verify
+//! its result.
 
 use crate::Engine;
 use crate::meta::MetaState;

@@ -1,4 +1,4 @@
-//! What this node does with messages of the others.
+//! Handles messages from other nodes.
 
 use crate::engine::Inner;
 use crate::wire::{PeerAnswer, PeerCall, PeerCast};

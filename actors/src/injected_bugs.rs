@@ -1,6 +1,5 @@
-//! Mistakes on purpose around the core, each one that a good engineer could make, to prove that
-//! the cluster simulator sees them. Built by the feature `seeded-bugs` alone: without it every
-//! question whether one is on is answered by the compiler.
+//! Realistic bugs that can be injected into the actors, to show that the cluster simulator detects them. They are
+//! compiled only with the feature `seeded-bugs`.
 
 use crate::EngineConfig;
 
@@ -48,7 +47,7 @@ pub enum SeededBug {
     OutboxForgotten,
     /// The level is raised when a majority of nodes know the next.
     LevelByMajority,
-    /// A cluster that was founded on clocks that were ahead refuses requests for good.
+    /// A cluster that was founded on clocks that were ahead refuses requests permanently.
     ClockNeverSetBack,
 }
 

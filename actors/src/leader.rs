@@ -1,4 +1,4 @@
-//! What the leader of a group does for calls from any node.
+//! Executes calls from any node on a group's leader.
 
 use crate::alarms::Alarms;
 use crate::injected_bugs::{Seeded, SeededBug};
@@ -102,7 +102,7 @@ async fn check_level(shard: &ShardRuntime, command: &Command) -> Result<(), Peer
     if command.level() <= level() {
         return Ok(());
     }
-    // Who has just begun to lead may not have applied yet that it rose.
+    // Who has just started to lead may not have applied yet that it rose.
     shard.group.read_barrier().await.map_err(not_proposed)?;
     let level = level();
     if command.level() <= level { Ok(()) } else { Err(rejected(Rejected::Level { level })) }
@@ -116,7 +116,7 @@ fn admit(shard: &ShardRuntime, request: &Request) -> Result<Option<Place>, PeerA
     }
     let place = shard.commands.take(Some(request.domain));
     place.map(Some).map_err(|none| {
-        // Whoever leads now may have room.
+        // The new leader may have capacity.
         if let Err(elsewhere) = shard.group.check_leads() {
             return not_proposed(elsewhere);
         }
@@ -158,7 +158,7 @@ impl Leader {
                 Ok(shard) => PeerAnswer::NotLeader(shard.group.status().leader),
                 Err(answer) => answer,
             },
-            // Whoever answers for this node as a whole does that.
+            // The handler for the whole node does that.
             PeerCall::OpenReplica { .. } | PeerCall::CloseReplica { .. } | PeerCall::Look => {
                 bug("a call to a node came to a leader")
             }
@@ -314,8 +314,8 @@ impl Leader {
     }
 
     async fn attach_all(&self, shard: &ShardRuntime, from: NodeId, seats: &[(Seat, Epoch)]) -> PeerAnswer {
-        // A desk's first picture is a read: one who was deposed and has not heard of it must not show what it
-        // had, to a desk that has seen more already.
+        // A desk's first snapshot is a read: one who was deposed and has not heard of it must not show what it had, to
+        // a desk that has seen more already.
         if let Err(error) = shard.group.read_barrier().await {
             return not_proposed(error);
         }

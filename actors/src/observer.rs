@@ -1,7 +1,7 @@
-//! An onlooker's view of what every replica of a shard applies, for checkers and simulators.
+//! A hook through which checkers and simulators observe the entries that each replica applies.
 //!
-//! A probe looks and never acts: it is told while the replica is held, from the task that applies,
-//! so it must be quick and must not call back into the engine. A node in production has none.
+//! An observer only reads. It is called from the applying task while the replica is locked, so it must be quick and
+//! must not call back into the engine. A node in production has none.
 
 use consensus::NodeId;
 use routing::{DomainId, Entry, Event, Outcome, Sequence, Shard, ShardId};
@@ -28,7 +28,7 @@ pub struct Applied<'a> {
     pub last_of_batch: bool,
 }
 
-/// Where something other than a command happened to a replica.
+/// The position of a replica at a step that is not a command.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct ReplicaPosition {
     /// Whose replica.
@@ -41,19 +41,18 @@ pub struct ReplicaPosition {
     pub term: u64,
 }
 
-/// Looks on while shards are replicated. Told by every replica of every shard of a node.
+/// Observes replication. Every replica of every shard on a node calls it.
 ///
-/// Of one replica the calls come in the order of its log, each index once: [`Observer::began`], then
-/// for every index either one [`Observer::applied`] per command of its batch or one
-/// [`Observer::passed`]; after [`Observer::restored`] the indexes go on behind the snapshot's. A node
-/// that starts again begins again.
+/// Of one replica the calls come in the order of its log, each index once: [`Observer::began`], then for every index
+/// either one [`Observer::applied`] per command of its batch or one [`Observer::passed`]; after [`Observer::restored`]
+/// the indexes go on behind the snapshot's. A node that starts again starts again.
 pub trait Observer: Send + Sync + Debug {
     /// A replica was made, empty. Its snapshot, if it has one, follows as restored.
     fn began(&self, node: NodeId, shard: &Shard) {
         let _ = (node, shard);
     }
 
-    /// A node has closed its replica and has nothing of it any more. It may begin again, with nothing.
+    /// A node has closed its replica and has nothing of it any more. It may start again, with nothing.
     fn closed(&self, node: NodeId, shard: ShardId) {
         let _ = (node, shard);
     }

@@ -1,4 +1,4 @@
-//! Groups that can decide nothing, since too few of their voters are reached.
+//! Finds groups that have lost their quorum.
 
 use crate::router::Router;
 use crate::wire::PeerCall;

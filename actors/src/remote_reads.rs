@@ -1,4 +1,4 @@
-//! Reading what this node has no replica of, at a node that has one.
+//! Reads from another node when this node has no replica of a shard.
 
 use crate::api::{Watch, WatchError};
 use crate::router::Router;
@@ -10,7 +10,7 @@ use std::sync::Arc;
 use std::time::Duration;
 use tokio::sync::{mpsc, watch};
 
-/// How long somebody is looked for who has a replica.
+/// How long to search for a node that has a replica.
 pub(crate) const PATIENCE: Duration = Duration::from_secs(10);
 /// For how long the other node waits for news before it says that there is none; below what the
 /// router gives one try.
@@ -68,7 +68,7 @@ impl Engine {
         conversation: ConversationId,
         room: usize,
     ) -> Result<mpsc::Receiver<Arc<Event>>, CallError> {
-        // First the watch, then the state: whatever is not in it comes as an event.
+        // Subscribe before reading, so that any change missing from the state arrives as an event.
         let far = self.watch(conversation.domain, Sequence(0)).await.map_err(|error| {
             CallError::Unavailable { why: error.to_string(), retry_after_ms: crate::engine::RETRY_AFTER_MS }
         })?;

@@ -1,4 +1,4 @@
-//! The cluster's own group made again from a backup, offline.
+//! Rebuilds the meta group's state from a backup, offline.
 
 use crate::export::META;
 use crate::injected_bugs::Seeded;

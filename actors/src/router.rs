@@ -1,4 +1,4 @@
-//! Finds the leader and tries again inside the caller's deadline, where that is safe.
+//! Routes a call to the leader, and retries it within the caller's deadline where that is safe.
 
 use crate::injected_bugs::SeededBug;
 use crate::leader::Leader;
@@ -20,10 +20,10 @@ const WAIT_MAX: Duration = Duration::from_millis(320);
 /// Wait for a domain that is on its way between shards: first, and at most.
 const WAIT_MOVING_FIRST: Duration = Duration::from_millis(5);
 const WAIT_MOVING_MAX: Duration = Duration::from_millis(40);
-/// How long a group may be without a majority before its callers are told, who would wait in vain otherwise: elections and
-/// new links take less.
+/// How long a group may lack a majority before its callers get an error instead of waiting. Elections and reconnections
+/// take less.
 const GIVE_UP_AFTER_US: u64 = 2_000_000;
-/// Callers without an answer are told to try again after this many milliseconds.
+/// Callers without an answer are asked to try again after this many milliseconds.
 const RETRY_AFTER_MS: u64 = 200;
 
 /// Cheap to clone.
@@ -48,7 +48,7 @@ fn may_repeat(request: &Request) -> bool {
     request.id.is_some() || is_of_cluster(&request.command)
 }
 
-/// How a try ended.
+/// The outcome of one attempt.
 enum Tried {
     Answered(PeerAnswer),
     /// Certainly not done.

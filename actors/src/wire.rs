@@ -1,4 +1,4 @@
-//! What nodes say to each other above consensus, and what the groups' logs hold.
+//! The messages between nodes above the consensus layer, and the contents of the groups' logs.
 
 use crate::meta::{MetaDone, MetaRequest};
 use crate::{
@@ -12,11 +12,11 @@ use serde::{Deserialize, Serialize};
 /// A shard's answer to a command of its log; the error is a bug's description.
 pub(crate) type ShardAnswer = Result<Outcome, String>;
 
-/// Where the messages of a desk go: one attachment of one session.
+/// The destination of a desk's messages: one attachment of one session.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Seat {
     pub(crate) agent: AgentId,
-    /// Names the session at its front node.
+    /// Identifies the session on the desk's node.
     pub(crate) session: u64,
     /// Grows with each attachment, so that what a former leader still sends is recognised.
     pub(crate) attempt: u32,
@@ -108,7 +108,7 @@ pub(crate) struct EventsPart {
     pub(crate) present: Sequence,
 }
 
-/// What became of one seat.
+/// The outcome of attaching one seat.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) enum Attached {
     Yes,
@@ -128,7 +128,7 @@ pub(crate) enum PeerCast {
     Deliver(Parcel),
     /// These sessions are no longer at the sender.
     Detach { shard: ShardId, seats: Vec<Seat> },
-    /// Desks at which somebody was since the sender's last beat.
+    /// Desks with user activity since the sender's last heartbeat.
     People { shard: ShardId, desks: Vec<(AgentId, Epoch)> },
     /// What the sender's replica of a shard is like.
     StateHash(StateHash),
@@ -142,13 +142,13 @@ pub(crate) struct StateHash {
     pub(crate) hash: u64,
 }
 
-/// Who counts the parcels of an attachment. A call that attaches may be carried out by two leaders, one after the
-/// other, if it is sent again: each counts from 0.
+/// The leader that numbers an attachment's parcels. A retried attach call may be executed by two successive leaders,
+/// and each counts from 0.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Source {
     /// Raft term in which the desk was attached.
     pub(crate) term: u64,
-    /// Another number each time that a process begins to lead.
+    /// Another number each time that a process starts to lead.
     pub(crate) life: u64,
 }
 

@@ -1,4 +1,4 @@
-//! Wall clocks that are wrong: of all nodes since the cluster was founded, of one node, and of callers.
+//! Tests with wrong wall clocks: on all nodes since bootstrap, on one node, and on callers.
 
 use crate::harness;
 
@@ -78,7 +78,7 @@ async fn a_desk_whose_clock_is_behind_learns_the_time() {
     assert!(text.contains("made 6 min 0 s ago") && text.contains("the caller's clock is behind"), "{text}");
     let right = harness::clock_ms(&RealClock::default());
     assert!(old.wall_ms.abs_diff(right) < 60_000, "{old:?}");
-    // The same clock, corrected by what it was told.
+    // The same clock, corrected by the response.
     let corrected = RequestId(u128::from(old.wall_ms) << 80 | 77);
     engine.open_session(SessionHello { request_id: corrected, ..late }, LONG).await.expect("a session");
     cluster.stop_all().await;

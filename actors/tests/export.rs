@@ -145,7 +145,7 @@ async fn an_exported_log_makes_the_same_state_with_and_without_a_snapshot() {
     cluster.stop_all().await;
 }
 
-/// Lets things happen until the log no longer begins at its beginning; that log.
+/// Lets things happen until the log no longer starts at its beginning; that log.
 async fn eventually_purged(engine: &Engine, shard: ShardId, mut act: impl AsyncFnMut()) -> Vec<u8> {
     for _ in 0..2_000 {
         act().await;

@@ -1,4 +1,4 @@
-//! Nodes in one process. One binary: several would each be linked with all of the crate.
+//! Integration tests with several nodes in one process. They share one binary to save linking time.
 #![allow(missing_docs, reason = "tests are read where they are")]
 
 mod clocks;

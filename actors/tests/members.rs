@@ -1,4 +1,4 @@
-//! Nodes that join and leave while calls go on.
+//! Nodes join and leave under load.
 
 use crate::harness;
 

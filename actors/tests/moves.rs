@@ -1,4 +1,4 @@
-//! A domain that moves to another shard while it works: sessions, calls, retries and watches go on.
+//! Sessions, calls, retries and watches continue while a domain moves to another shard.
 
 use crate::harness;
 

@@ -1,4 +1,4 @@
-//! A probe sees what every replica applies: every index once, alike everywhere.
+//! An observer sees every index once, with the same entry on every replica.
 
 use crate::harness;
 

@@ -1,4 +1,4 @@
-//! One node: a conversation's whole way, restarts, deadlines, leases, bounds.
+//! Tests on one node: a conversation's lifecycle, restarts, deadlines, leases and limits.
 
 use crate::harness;
 
@@ -105,7 +105,7 @@ async fn a_session_resumes_with_its_epoch_and_a_newer_one_replaces_it() {
     let refused = run(engine, site.domain, stale).await;
     assert_eq!(refused, Err(CallError::Rejected(Rejected::StaleEpoch { current: newer.epoch })));
 
-    // A desk that saw more than the log holds: somebody must look.
+    // A desk has seen more than the log holds, which needs an operator's attention.
     assert!(engine.cluster().alarms.is_empty());
     let ahead = SessionHello { agent, request_id: id(), cursor: Some(Sequence(1_000_000)), epoch: None };
     engine.open_session(ahead, LONG).await.unwrap();
@@ -113,7 +113,7 @@ async fn a_session_resumes_with_its_epoch_and_a_newer_one_replaces_it() {
     cluster.stop_all().await;
 }
 
-/// Commands would go on, but whoever watches would wait for ever for what came after.
+/// Commands would continue, but watchers would wait forever for later events.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_node_whose_events_cannot_be_written_must_stop() {
     let cluster = Cluster::start(1).await;

@@ -1,4 +1,4 @@
-//! Policies between nodes: in answers of the leader, and carried out by whoever leads.
+//! Queue policies in a cluster: the leader returns them, and any new leader applies them.
 
 use crate::harness;
 use routing::settings::QueueSetting;

@@ -1,4 +1,4 @@
-//! Shards that are on some of the nodes only: every node serves them all the same.
+//! Every node serves every shard, even without a replica of it.
 
 use crate::harness;
 

@@ -1,4 +1,4 @@
-//! The ring that carries the core's figures, in every interleaving and with every stale read that loom knows.
+//! Checks the metrics ring buffer under every interleaving and stale read that loom can produce.
 
 #[path = "../src/metrics/ring_buffer.rs"]
 mod source;

@@ -1,4 +1,4 @@
-//! Skills and criteria between nodes: in answers of the leader.
+//! Skills and criteria are included in the leader's responses to other nodes.
 
 use crate::harness;
 

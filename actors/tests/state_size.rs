@@ -1,4 +1,4 @@
-//! How large a shard's state and an answer may become. The limits are lowered here.
+//! Tests of the size limits for a shard's state and for responses, with lowered limits.
 
 use crate::harness;
 

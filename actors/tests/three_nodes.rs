@@ -1,4 +1,4 @@
-//! Three nodes: calls and sessions at any of them, and leaders that go.
+//! Tests on three nodes: calls and sessions at any node, and leader failures.
 
 use crate::harness;
 
@@ -116,7 +116,7 @@ async fn a_node_that_has_handed_over_knows_who_leads_and_goes_on_answering() {
     })
     .await;
     engine.hand_over().await;
-    // At once: a caller who is told that nobody leads waits for nothing.
+    // Immediately: a caller does not wait once it learns that there is no leader.
     for shard in engine.cluster().shards {
         assert!(shard.leader.is_some_and(|now| now != leader), "{shard:?}");
     }

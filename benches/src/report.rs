@@ -1,4 +1,4 @@
-//! Figures of several sizes side by side, as a table and as JSON.
+//! Prints the results for several sizes side by side, as a table and as JSON.
 
 use crate::traffic::{Sample, Samples};
 use comfy_table::{Cell, CellAlignment, Table};
@@ -49,7 +49,7 @@ pub struct Size {
     pub agents: usize,
     /// Queues.
     pub queues: usize,
-    /// Conversations that waited when the measurement began.
+    /// Conversations that waited when the measurement started.
     pub waiting: u64,
     /// Bytes the shard keeps per agent, its session and memberships included.
     pub bytes_per_agent: u64,

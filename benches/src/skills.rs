@@ -1,4 +1,4 @@
-//! A population with skills: what its agents can, and what its conversations ask for.
+//! Generates agents' skills and conversations' skill requirements.
 //!
 //! Agents speak the common language and one or two of 29 others, and know two to four of ten products. Every
 //! agent has one of two more skills and nobody has both, so that what asks for both looks at everybody in

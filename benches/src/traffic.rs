@@ -1,4 +1,4 @@
-//! Lifecycles through a world, each command measured as it is applied.
+//! Runs conversation lifecycles and measures each command as it is applied.
 
 use crate::world::{World, is_expected};
 use rand::RngExt;
@@ -7,7 +7,7 @@ use routing::{AgentId, Command, ConversationId, Effects, Entry, Outcome, Shard};
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::Instant;
 
-/// What was measured of one kind of command.
+/// The measurements for one kind of command.
 #[derive(Debug, Default, Clone)]
 pub struct Sample {
     /// Nanoseconds of each apply.

@@ -30,7 +30,7 @@ const QUEUES_PER_AGENT: usize = 5;
 /// Best-ranked conversations that one agent has declined, on the hostile population.
 const EXCLUDED_HEADS: usize = 10_000;
 
-/// What to build.
+/// The parameters of the domain to build.
 #[derive(Debug, Clone, Copy)]
 pub struct Plan {
     /// Agents, each in 5 queues.
@@ -330,8 +330,8 @@ impl World {
         }
     }
 
-    /// Whether exclusions leave anybody is looked at a second after they were made. Here that is one moment for all of them,
-    /// which no day has: it passes before anything is measured.
+    /// A second after an exclusion, the core checks whether any agent is left. Here all those checks coincide, which is
+    /// unrealistic, so they run before the measurement.
     pub fn pass_the_first_second(&mut self) {
         self.now.0 += 1_500_000;
         self.must(Command::Tick);

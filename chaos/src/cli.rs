@@ -21,7 +21,7 @@ The commands from `kill` on are fixed experiments on an open cluster that they s
 
 Exit code: 0 passed; 1 something was lost, has failed or is out of bounds; 2 it could not be tried.";
 
-/// Breaks an installation under load, and judges the effect on customers.
+/// Breaks an installation under load, and checks the effect on customers.
 #[derive(Debug, Parser)]
 #[command(name = "centralita-chaos", version, after_help = EXAMPLES)]
 pub struct Cli {
@@ -33,7 +33,7 @@ pub struct Cli {
 enum Command {
     /// Plays a scenario on an installation that it starts on this machine, or on one in a Kubernetes namespace.
     Run(Box<arguments::Run>),
-    /// Loads and judges an installation whose faults come from another tool.
+    /// Loads and checks an installation whose faults come from another tool.
     Watch(Box<arguments::Watch>),
     /// Undoes the faults that runs have left in a namespace.
     Clean(arguments::Clean),
@@ -66,11 +66,11 @@ enum Command {
         #[command(flatten)]
         setting: Options,
     },
-    /// Begins with another binary, and upgrades all nodes to this one, one after the other.
+    /// Starts with another binary, and upgrades all nodes to this one, one after the other.
     Upgrade {
         #[command(flatten)]
         setting: Options,
-        /// The binary `centralita` that the nodes begin with.
+        /// The binary `centralita` that the nodes start with.
         #[arg(long, value_name = "FILE")]
         from: PathBuf,
     },

@@ -1,4 +1,4 @@
-//! The ways into an installation.
+//! The addresses and credentials for connecting to an installation.
 
 use access::tls::Trust;
 use anyhow::{Result, ensure};

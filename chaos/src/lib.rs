@@ -1,4 +1,4 @@
-//! The chaos kit: it loads an installation, breaks it, and judges the effect on customers.
+//! The chaos kit. It puts an installation under load, injects faults, and checks the effect on customers.
 //!
 //! A `scenario` becomes a plan. `runs` plays its `faults` on a `machine` or on `kubernetes` under `loads`;
 //! `checks` and `reports` give the verdict. `experiments` are fixed trials of an open cluster.

@@ -1,4 +1,4 @@
-//! Request ids by the cluster's clock, where this machine's is wrong.
+//! Generates request ids, using the cluster's clock if the local one is wrong.
 //!
 //! A request id bears the time at which it was made, and a cluster refuses ids that are older than some minutes. A machine whose clock is
 //! behind by more than that would have nothing done. What a refusal or a welcome says of the time corrects all ids that this process
@@ -22,7 +22,7 @@ fn own_ms() -> u64 {
     u64::try_from(since.as_millis()).unwrap_or(u64::MAX)
 }
 
-/// A fresh request id: whoever sends it again asks for the same thing, once.
+/// A fresh request id. A request that is repeated with the same id is executed only once.
 #[must_use]
 pub fn mutation() -> Option<Mutation> {
     Some(Mutation { request_id: request_id(), ..Default::default() })

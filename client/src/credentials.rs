@@ -109,7 +109,7 @@ impl Credentials {
         Ok(self.token.on(channel))
     }
 
-    /// The same, with the system's authorities if none are given and an address begins with `https://`. Nodes that
+    /// The same, with the system's authorities if none are given and an address starts with `https://`. Nodes that
     /// answers name have no scheme, and must not be called in plain text then.
     #[must_use]
     pub fn for_addresses(mut self, addresses: &[impl AsRef<str>]) -> Self {

@@ -1,4 +1,4 @@
-//! A domain's events, over as many streams as it takes.
+//! Streams a domain's events, and reconnects when a stream breaks.
 
 use crate::{Client, Link, retry};
 use proto::v1;
@@ -49,7 +49,8 @@ impl Events {
                     self.stream = None;
                     self.wait_after(Status::unavailable("the stream ended")).await?;
                 }
-                // The token may have been renewed since the stream began. If not, the next one is refused at its start.
+                // The token may have been renewed since the stream started. If not, the next one is refused at its
+                // start.
                 Err(status) if status.code() == Code::Unauthenticated => self.stream = None,
                 Err(status) => {
                     self.stream = None;

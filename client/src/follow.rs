@@ -1,4 +1,4 @@
-//! A domain for as long as it takes: a picture where the record does not reach back, events after it.
+//! Follows a domain indefinitely. If the required events are no longer stored, it continues from a snapshot.
 
 use crate::{Client, Events, Link, Picture, retry};
 use proto::v1;
@@ -9,30 +9,29 @@ use tonic_types::StatusExt;
 /// Pauses between attempts grow up to this.
 const PAUSE_MAX: Duration = Duration::from_secs(1);
 
-/// What [`Follow::next`] tells.
+/// An item returned by [`Follow::next`].
 #[derive(Debug, Clone, PartialEq)]
 pub enum Followed {
-    /// The domain as of one event: it takes the place of everything told before.
+    /// A snapshot of the domain as of one event. It replaces everything received before.
     Picture(Box<Picture>),
     /// The next event, without a gap.
     Event(Box<v1::Event>),
 }
 
-/// Follows a domain, whatever comes between: nodes that die, a record that no longer reaches back as far
-/// as is wanted, a cluster that was restored from a backup.
+/// Follows a domain across node failures, expired events, and a restore of the cluster from a backup.
 pub struct Follow {
     client: Client<Link>,
     domain: String,
     events: Events,
-    /// A picture is wanted, not before this event of this incarnation.
+    /// A snapshot is wanted, not before this event of this incarnation.
     wanted: Option<(u64, u64)>,
     attempt: usize,
     pause: Duration,
 }
 
 impl<C> Client<C> {
-    /// Follows a domain from a place in its record on: incarnation and sequence of the next event, as
-    /// [`Follow::place`] says. Zeros begin with a picture.
+    /// Follows a domain from a place in its record on: incarnation and sequence of the next event, as [`Follow::place`]
+    /// says. Zeros start with a snapshot.
     #[must_use]
     pub fn follow(&self, domain: &str, (incarnation, next): (u64, u64)) -> Follow {
         Follow {
@@ -47,12 +46,11 @@ impl<C> Client<C> {
 }
 
 impl Follow {
-    /// What comes next. Waits for it as long as it takes. Safe to drop while it waits; a picture that is
-    /// under way begins again then.
+    /// What comes next. Waits for it as long as it takes. Safe to drop while it waits; a snapshot that is under way
+    /// starts again then.
     ///
     /// # Errors
-    /// What neither waiting nor a picture can help: the domain does not exist; `DATA_LOSS`, a node's record
-    /// has a gap.
+    /// What neither waiting nor a snapshot can help: the domain does not exist; `DATA_LOSS`, a node's record has a gap.
     pub async fn next(&mut self) -> Result<Followed, Status> {
         loop {
             if let Some(seen) = self.wanted {
@@ -69,7 +67,7 @@ impl Follow {
         }
     }
 
-    /// Where it stands: the incarnation and the sequence of the next event; zeros before the first picture.
+    /// Where it stands: the incarnation and the sequence of the next event; zeros before the first snapshot.
     #[must_use]
     pub fn place(&self) -> (u64, u64) {
         self.events.place()
@@ -93,8 +91,8 @@ impl Follow {
     }
 }
 
-/// Whether a picture is the way on: what it must not be before. One that is older than the oldest event
-/// kept would lead back here.
+/// Whether a snapshot is the way on: what it must not be before. One that is older than the oldest event kept would
+/// lead back here.
 fn picture_helps(status: &Status, (incarnation, next): (u64, u64)) -> Option<(u64, u64)> {
     let info = status.get_details_error_info()?;
     match info.reason.as_str() {

@@ -1,10 +1,10 @@
 //! A client of a Centralita cluster.
 //!
-//! Any node answers any call, by carrying it to the leader of the domain's shard. [`Client`] saves that way: answers
-//! say who leads, and it goes there next time. It tries again, at another node, whatever was certainly not done or
-//! may be repeated because it bears a request id, until the call's time is over; it resumes streams of events
-//! without a gap, and where the record no longer reaches back it goes on from a picture ([`Client::follow`]).
-//! Frequent commands share a stream ([`Client::submit`]).
+//! Any node accepts any call and forwards it to the leader of the domain's shard. [`Client`] saves that hop: responses
+//! name the leader, and the next call goes there. Until a call's deadline, it retries at another node if the call
+//! certainly was not executed or has a request id. It resumes event streams without a gap, and continues from a
+//! snapshot if the events are no longer stored ([`Client::follow`]). Frequent commands share a stream
+//! ([`Client::submit`]).
 //!
 //! ```no_run
 //! # async fn example() -> Result<(), Box<dyn std::error::Error>> {

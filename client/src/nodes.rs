@@ -1,4 +1,4 @@
-//! Connections to nodes, and who leads what.
+//! Connections to nodes, and a cache of each domain's leader.
 
 use crate::{AddressError, Credentials};
 use std::collections::HashMap;
@@ -6,7 +6,7 @@ use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 use tonic::transport::{Channel, Endpoint};
 
-/// Domains of which the leader is remembered; above it, all are forgotten and learned anew.
+/// Domains of which the leader is remembered; above it, all are forgotten and learned again.
 const LEADERS_MAX: usize = 100_000;
 /// Nodes beside the first ones that are remembered.
 const LEARNED_MAX: usize = 64;
@@ -106,7 +106,7 @@ impl Nodes {
         state.leaders.insert(domain, leader.to_owned());
     }
 
-    /// A node did not answer: whoever was thought to be led by it may be led by another.
+    /// A node did not respond, so the domains that it led may have another leader.
     pub(crate) fn failed(&self, domain: Option<u32>, address: &str) {
         let mut state = self.state();
         if let Some(domain) = domain

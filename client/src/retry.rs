@@ -1,4 +1,4 @@
-//! What may be tried again.
+//! Decides which errors can be retried.
 
 use std::time::Duration;
 use tonic::{Code, Status};

@@ -1,4 +1,4 @@
-//! A domain as of one event.
+//! Fetches a snapshot of a domain as of one event.
 
 use crate::{Client, retry};
 use proto::v1;
@@ -42,9 +42,8 @@ impl Picture {
 }
 
 impl<C> Client<C> {
-    /// A domain as of one event, from any node; a picture that breaks off begins again at another one.
-    /// `seen` is the incarnation and the sequence of the last event seen, which it must not be before;
-    /// zeros for any.
+    /// A domain as of one event, from any node; a snapshot that breaks off starts again at another one. `seen` is the
+    /// incarnation and the sequence of the last event seen, which it must not be before; zeros for any.
     ///
     /// # Errors
     /// A refusal at once; the last failure when time is over.

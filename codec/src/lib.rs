@@ -1,8 +1,8 @@
 //! The binary encoding of everything stored or sent between nodes (docs/contribute/formats.md).
 //!
-//! A record is a version (1 byte), the CRC-32 of version and body (4 bytes, little endian), and the body. Values in the body
-//! are bincode's, with one difference that lets formats grow: a structure with named fields begins with its length, and
-//! fields at its end that are zero (`0`, `false`, `None`, empty, the first variant) are left out. So
+//! A record is a version (1 byte), the CRC-32 of version and body (4 bytes, little endian), and the body. Values in the
+//! body are bincode's, with one difference that lets formats grow: a structure with named fields starts with its
+//! length, and fields at its end that are zero (`0`, `false`, `None`, empty, the first variant) are left out. So
 //!
 //! - a reader skips the fields that it does not know;
 //! - a field that a record lacks reads as zero;

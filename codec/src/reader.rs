@@ -325,7 +325,7 @@ struct Elements<'a, 'de> {
 /// Which elements the record has. The others read as zero.
 enum Stored {
     All,
-    /// Those that begin before the structure ends.
+    /// Those that start before the structure ends.
     UntilEnd,
     /// So many more.
     Fields(usize),

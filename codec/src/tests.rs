@@ -1,4 +1,4 @@
-//! The codec: fixed bytes, damage, and that whatever is written can be read.
+//! Tests of the codec: golden bytes, corruption and round trips.
 
 use super::*;
 use serde::Deserialize;

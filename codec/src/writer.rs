@@ -118,7 +118,7 @@ pub struct Fields<'a> {
 
 #[derive(Debug)]
 enum Layout {
-    /// The fields begin at `start`, after one byte for their length; the last that is not zero ends at `kept`.
+    /// The fields start at `start`, after one byte for their length; the last that is not zero ends at `kept`.
     Sized {
         start: usize,
         kept: usize,

@@ -1,5 +1,5 @@
-//! Prints what the shared log does on this machine's disk: appends per second and their latency
-//! with many groups that each have one append under way, reads, and the time to reopen.
+//! Measures the shared log on this machine's disk: append rate and latency with one append in flight per group, reads,
+//! and the time to reopen.
 //!
 //! `cargo run --release -p centralita-consensus --example wal_figures -- [FOLDER] [SECONDS]`
 

@@ -1,4 +1,4 @@
-//! What the layers above use: groups that replicate commands, and calls between nodes.
+//! The crate's public interface: groups that replicate commands, and calls between nodes.
 
 use bytes::Bytes;
 use futures::future::BoxFuture;
@@ -42,7 +42,7 @@ pub struct Leadership {
     pub leading: bool,
 }
 
-/// Where a batch stands.
+/// A batch's position in the log.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct BatchPosition {
     /// The group.
@@ -65,7 +65,7 @@ pub struct Batch {
     pub commands: Vec<Vec<u8>>,
 }
 
-/// What a group replicates into. Calls come from one task, in log order.
+/// A group's replicated state machine. Calls come from one task, in log order.
 pub trait StateMachine: Send + 'static {
     /// Waits until the machine can take another batch (what it stores beside the log may be
     /// behind). Awaited before each [`StateMachine::apply`], so that nothing queues without bound.
@@ -86,9 +86,9 @@ pub trait StateMachine: Send + 'static {
         let _ = at;
     }
 
-    /// A picture of the state after the last applied batch, in two steps: now, what must happen
-    /// while apply is held; the future, encoding and whatever else may take its time. Whatever the
-    /// machine stores beside the log (events) must be durable when the future ends.
+    /// Takes a snapshot of the state after the last applied batch. The call does the work that must block applying, and
+    /// the returned future does slow work such as encoding. Any data that the machine stores beside the log (events)
+    /// must be durable when the future completes.
     fn snapshot(&mut self) -> BoxFuture<'static, std::io::Result<Vec<u8>>>;
 
     /// Replaces the state by a snapshot's, taken after the entry at this position.
@@ -134,13 +134,12 @@ pub enum PeerError {
     NoAnswer(NodeId, String),
 }
 
-/// What a node does with messages of the layers above that other nodes send it over the shared
-/// stream between the two.
+/// Handles messages that the upper layers of other nodes send over the shared stream.
 pub trait PeerHandler: Send + Sync + 'static {
     /// Answers a call. Dropped when the caller's deadline has passed.
     fn call(&self, from: NodeId, message: Bytes) -> BoxFuture<'static, Bytes>;
     /// Takes a one-way message; must not block. Order per sender is kept, delivery is at most once.
     fn cast(&self, from: NodeId, message: Bytes);
-    /// The stream with this node was lost or came back: whatever was tied to it must be redone.
+    /// The stream with this node was lost or came back: anything tied to it must be redone.
     fn peer_changed(&self, peer: NodeId, connected: bool);
 }

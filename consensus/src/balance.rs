@@ -1,6 +1,5 @@
-//! Who should lead less: leadership goes from the node that has most to do as a leader to one that has less, a
-//! group at a time, so that the work is spread after nodes came, went, or failed, and after it moved between
-//! groups.
+//! Balances leadership. Groups move one at a time from the busiest leader to a less busy node, which spreads the load
+//! after nodes join, leave or fail, and after load shifts between groups.
 
 use crate::api::{GroupId, NodeId};
 use crate::consensus::Consensus;
@@ -22,7 +21,7 @@ const BEHIND_MAX: u64 = 100;
 /// A hand-over must gain so much of the commands that the giver is measured to carry out: an eighth.
 const MARGIN_PART: u64 = 8;
 
-/// What a node does as a leader.
+/// A node's load as a leader.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub struct Leads {
     /// How many groups it leads.
@@ -87,7 +86,7 @@ impl Patience {
     }
 }
 
-/// What was seen of the voters of the groups led here, to know whose log grows.
+/// The observed progress of the voters in the groups that this node leads.
 #[derive(Default)]
 struct Watched {
     had: BTreeMap<(GroupId, NodeId), u64>,

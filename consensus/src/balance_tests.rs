@@ -1,4 +1,4 @@
-//! Tests of who gives which group to whom.
+//! Tests of leadership balancing.
 
 use super::*;
 use proptest::prelude::*;

@@ -1,4 +1,4 @@
-//! How a group comes to be, and who should lead it first.
+//! Initialises a new group and chooses its first leader.
 
 use crate::api::GroupId;
 use crate::config::Config;

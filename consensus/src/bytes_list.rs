@@ -1,5 +1,5 @@
-//! Serde for lists of byte strings as such, not as lists of numbers: the same bytes in the log,
-//! many times faster.
+//! Serialises lists of byte strings as bytes instead of as lists of numbers. The output is the same, and it is many
+//! times faster.
 
 use serde::de::{Deserializer, Error, SeqAccess, Visitor};
 use serde::ser::{SerializeSeq, Serializer};

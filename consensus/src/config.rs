@@ -1,4 +1,4 @@
-//! How a node takes part.
+//! A node's consensus configuration.
 
 use crate::api::{GroupId, NodeId};
 use crate::counters::Figures;
@@ -26,7 +26,7 @@ pub const ZONE_BYTES_MAX: usize = 100;
 /// Most nodes of a cluster.
 pub const NODES_MAX: usize = 64;
 
-/// What a node says of itself when it introduces itself.
+/// The information that a node sends in its handshake.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct About {
     /// The highest feature level that its build knows, from [`LEVEL_FIRST`].
@@ -49,22 +49,22 @@ pub fn is_zone(text: &str) -> bool {
     text.len() <= ZONE_BYTES_MAX && text.bytes().all(good)
 }
 
-/// What a node is told about the cluster and itself.
+/// A node's configuration for the cluster and itself.
 #[derive(Debug, Clone)]
 pub struct Config {
     /// This node, from 1; must be among the members.
     pub node: NodeId,
     /// Any text that differs between clusters. Nodes and data of another cluster are refused.
     pub cluster_id: String,
-    /// The members this node is told of at its start, with the address (`host:port`) their peers
-    /// reach them at. Who they are later is in the groups' logs, which go before this.
+    /// The initial members, with the address (`host:port`) at which their peers reach them. Later membership is in the
+    /// groups' logs, which take precedence.
     pub members: BTreeMap<NodeId, String>,
     /// Whether these members found the cluster: then this list is the same on all of them, and
     /// they vote in every group at first. A node that joins a cluster founds nothing and waits
     /// until the others have taken it in.
     pub founding: bool,
-    /// Shards, 1 to [`SHARDS_MAX`]: groups 1 to this number, besides the meta group. The same on
-    /// every node, fixed when the cluster is born.
+    /// Shards, 1 to [`SHARDS_MAX`]: groups 1 to this number, besides the meta group. The same on every node, fixed when
+    /// the cluster is created.
     pub shards: u32,
     /// Folder of this node's log and snapshots.
     pub data: PathBuf,
@@ -73,7 +73,7 @@ pub struct Config {
     /// Log time per real time, 1 to [`SPEED_MAX`]; the same on every node. Above 1 only for
     /// demonstrations and load tests: log time then leaves the wall clock.
     pub speed: u32,
-    /// What peers are told of this node.
+    /// The information about this node that is sent to peers.
     pub about: About,
     /// Bounds.
     pub limits: Limits,
@@ -221,7 +221,7 @@ pub struct Limits {
     /// Entries of a group between two snapshots. Each group adds up to half of it at random, so
     /// that they do not all write at once.
     pub snapshot_entries: u64,
-    /// Bytes after which the log begins a new file, up to 1 GiB. Files go when all entries in them are in snapshots.
+    /// Bytes after which the log starts a new file, up to 1 GiB. Files go when all entries in them are in snapshots.
     pub log_segment_bytes: u64,
     /// Calls from one peer that are being answered; more are refused as unreachable. Best above what a node's clients may
     /// have under way and watch: there it is known whose they are, here it is not.
@@ -274,7 +274,7 @@ impl Limits {
     }
 }
 
-/// What a node is built on.
+/// A node's injected dependencies.
 #[derive(Clone)]
 pub struct World {
     /// Time.

@@ -48,11 +48,11 @@ type Machines<'a> = Box<dyn FnMut(GroupId) -> Box<dyn StateMachine> + Send + 'a>
 type MachineOf<'a> = Box<dyn FnOnce() -> Box<dyn StateMachine> + Send + 'a>;
 
 impl Consensus {
-    /// Opens the data folder, restores the machine of every group that this node has a replica of from
-    /// its snapshot and its log, and starts taking part. `machines` makes the state machine of each
-    /// such group, the meta group's first. A founder begins with all groups, a node that joins with the
-    /// meta group; [`Consensus::open`] and [`Consensus::close`] change that. Members with a higher id are
-    /// dialled from now on; those with a lower one reach this node through [`Consensus::transport_service`].
+    /// Opens the data folder, restores the machine of every group that this node has a replica of from its snapshot and
+    /// its log, and starts taking part. `machines` makes the state machine of each such group, the meta group's first.
+    /// A founder starts with all groups, a node that joins with the meta group; [`Consensus::open`] and
+    /// [`Consensus::close`] change that. Members with a higher id are dialled from now on; those with a lower one reach
+    /// this node through [`Consensus::transport_service`].
     ///
     /// # Errors
     /// See [`StartError`]; each says what to do.
@@ -72,7 +72,7 @@ impl Consensus {
         Box::pin(async move {
             let began = tokio::time::Instant::now();
             config.check()?;
-            // The number of shards is fixed at birth: domains were placed by it.
+            // The number of shards is fixed at bootstrap: domains were placed by it.
             let cluster = format!("{} of {} shards", config.cluster_id, config.shards);
             let identity = Identity { cluster, node: config.node };
             let folder = DataFolder::open(&world.disk, &config.data, &identity, world.entropy.as_ref());
@@ -144,9 +144,9 @@ impl Consensus {
         })
     }
 
-    /// From now on this node has a replica of a group, which begins with nothing: the group's leader
-    /// says so before it admits the node as a member. `at`: the index of the change of members by which
-    /// the leader knows that it is none yet. Where there is one already, nothing changes.
+    /// From now on this node has a replica of a group, which starts with nothing: the group's leader says so before it
+    /// admits the node as a member. `at`: the index of the change of members by which the leader knows that it is none
+    /// yet. Where there is one already, nothing changes.
     ///
     /// # Errors
     /// See [`StartError`].
@@ -233,7 +233,7 @@ impl Consensus {
             }
             let failed = |error: io::Error| data_error(&self.config, error);
             let end = LogStore::new(&self.wal, id).get_log_state().await.map_err(failed)?.last_log_id;
-            // A founder's replica has no standing, so only its log shows that there is one.
+            // A founder's replica has no stored status, so only its log shows that there is one.
             if !was_running && said.is_none() && end.is_none() {
                 return Ok(true);
             }
@@ -431,7 +431,7 @@ impl Consensus {
         self.failed.subscribe()
     }
 
-    /// Whether this node stops because it was removed from the cluster while it ran, as it was told to.
+    /// Whether this node is stopping because it was removed from the cluster while running.
     #[must_use]
     pub fn has_left(&self) -> bool {
         self.hub.has_left()
@@ -448,7 +448,7 @@ impl Consensus {
     pub fn stop(&self) -> BoxFuture<'_, ()> {
         Box::pin(async move {
             self.stop.cancel();
-            // Whoever opens or closes a group comes to its end first.
+            // Any opening or closing of a group finishes first.
             let _one_at_a_time = self.changing.lock().await;
             self.shutdown().await;
             self.hub.stop();

@@ -1,4 +1,4 @@
-//! What happened in a node's replication, counted for those who look: tests, the simulator.
+//! Replication counters for tests and the simulator.
 
 use std::sync::atomic::{AtomicU64, Ordering};
 

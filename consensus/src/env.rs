@@ -1,5 +1,4 @@
-//! The world as seen from below: everything nondeterministic comes in through these, at
-//! construction. (`Disk` is in its own module, beside the log that needs it.)
+//! The clock and entropy traits, through which all nondeterminism is injected. `Disk` has its own module.
 
 use std::sync::Arc;
 

@@ -1,6 +1,5 @@
-//! Mistakes on purpose in the replication, each one that a good engineer could make, to prove that
-//! the cluster simulator sees them. Built by the feature `seeded-bugs` alone: without it every
-//! question whether one is on is answered by the compiler.
+//! Realistic bugs that can be injected into replication, to show that the cluster simulator detects them. They are
+//! compiled only with the feature `seeded-bugs`.
 
 use crate::config::Config;
 

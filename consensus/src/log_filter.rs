@@ -1,4 +1,4 @@
-//! What is logged of the library beneath.
+//! Filters openraft's log output.
 
 /// A filter of log lines without openraft, whose news is for its own developers: it has an ERROR for a peer that stops as it
 /// should, and dozens for one disk that is full. What operators must know, this crate says. A filter that names openraft is

@@ -1,4 +1,4 @@
-//! Whom this node keeps links with: the members that the meta group's log names.
+//! Keeps this node's links in step with the members in the meta group's log.
 
 use crate::api::{GroupId, NodeId};
 use crate::config::Config;

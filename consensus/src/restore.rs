@@ -1,4 +1,4 @@
-//! The data folder of a cluster that begins with states that another one left.
+//! Creates the data folder of a new cluster from restored states.
 
 use crate::api::{GroupId, NodeId};
 use crate::config::{Config, StartError};
@@ -16,7 +16,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::error::Error;
 use std::io;
 
-/// The state a group begins with.
+/// The state a group starts with.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct InitialState {
     /// The group.
@@ -29,9 +29,9 @@ pub struct InitialState {
     pub state: Bytes,
 }
 
-/// Writes the data folder of the only node of a new cluster, whose groups begin with these states
-/// as after a snapshot; other groups begin empty. Everything is durable when it returns. What
-/// begins like that is a group like any other: nodes may join it.
+/// Writes the data folder of the only node of a new cluster, whose groups start with these states as after a snapshot;
+/// other groups start empty. Everything is durable when it returns. What starts like that is a group like any other:
+/// nodes may join it.
 ///
 /// # Errors
 /// A configuration with other members, a folder that is used, or the disk's. The folder is then to

@@ -18,7 +18,7 @@ thread_local! {
     static STATE: Cell<Option<u64>> = const { Cell::new(None) };
 }
 
-/// Seeds this thread's generator, which draws openraft's election time-outs.
+/// Seeds this thread's generator, which draws openraft's election timeouts.
 pub fn seed_thread(seed: u64) {
     STATE.set(Some(seed));
 }

@@ -5,7 +5,7 @@ use crate::runtime::Runtime;
 use serde::{Deserialize, Serialize};
 use std::fmt;
 
-/// What membership entries say about a node.
+/// A node's details in membership entries.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Member {
     /// Where its peers reach it, `host:port`.

@@ -1,4 +1,4 @@
-//! The messages and entries that commands cost, in paused time. A round trip takes 2 ms.
+//! Counts the messages and entries that commands need, in paused time. A round trip takes 2 ms.
 
 use crate::piped::LinkCondition;
 use crate::quiescence::{APPEND, others, resting};

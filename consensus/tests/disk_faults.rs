@@ -1,5 +1,5 @@
-//! Disks that fail under a running or a starting node: it stops with the reason, acknowledges
-//! nothing that may be lost, and the others go on.
+//! When a node's disk fails, the node stops with the reason and acknowledges nothing that could be lost. The other
+//! nodes continue.
 
 use crate::harness;
 use crate::piped;
@@ -191,7 +191,7 @@ async fn a_crash_inside_any_step_loses_nothing_acknowledged() {
             assert_eq!((point.moment, step.operation, step.area), (moment, operation, area));
             cluster.crash(id, u64::from(proposed)).await;
             cluster.run(id).await.unwrap();
-            // Perhaps it is there already, though nobody was told.
+            // It may already be there, although it was never acknowledged.
             cluster.propose_again(&number(proposed)).await;
             proposed += 1;
         }

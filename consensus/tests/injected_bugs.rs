@@ -1,5 +1,5 @@
-//! Groups with mistakes on purpose: each does harm that can be seen from outside, or it would prove
-//! nothing. The mistakes of the log are in its own tests.
+//! Checks that each bug that can be injected into a group causes visible harm. The log's injected bugs have their own
+//! tests.
 
 use crate::late_responses::late_answers_let_a_read_through;
 use crate::rejoin::{A_WHILE, RESTARTS, elected_by_who_lacks, reads_are_stale};

@@ -1,4 +1,4 @@
-//! Answers to appends that reach a leader long after they were given.
+//! Tests with append responses that reach the leader very late.
 
 use crate::harness::logged;
 use crate::piped::{Cluster, LinkCondition};

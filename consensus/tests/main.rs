@@ -1,4 +1,4 @@
-//! Groups of replicas. One binary: several would each be linked with all of the crate.
+//! Integration tests of replicated groups. They share one binary to save linking time.
 #![allow(missing_docs, reason = "tests are read where they are")]
 
 mod appends;

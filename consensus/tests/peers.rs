@@ -1,4 +1,4 @@
-//! Calls, casts and who may connect.
+//! Tests of requests and one-way messages between nodes, and of which peers may connect.
 
 use crate::harness;
 

@@ -77,7 +77,7 @@ async fn strangers_are_refused_with_the_reason() {
     assert!(cluster.net.dialled.lock().unwrap().len() > 5, "it goes on trying");
     assert!(!cluster.connected(one, two) && !cluster.connected(two, one));
 
-    // Whoever says nothing is not waited for, nor is one that stops in the middle.
+    // A peer that sends nothing, or stops in the middle, is not waited for.
     let service = cluster.nodes[&one].consensus.transport_service();
     let (silent, end) = Pipe::pair(1);
     assert!(service.accept_pipe(end).await.unwrap_err().contains("no introduction"));

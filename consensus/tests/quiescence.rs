@@ -1,4 +1,4 @@
-//! Groups that rest, over pipes within the process, in paused time.
+//! Tests of quiescence, over in-process pipes and in paused time.
 
 use crate::harness;
 use crate::piped;

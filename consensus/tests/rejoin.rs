@@ -1,4 +1,4 @@
-//! Members that come back with less than they had confirmed, and voters that come back at once.
+//! Tests of members that return without entries that they had acknowledged, and of voters that restart immediately.
 
 use crate::harness;
 use crate::piped;
@@ -166,8 +166,8 @@ async fn a_member_with_less_elects_nobody_who_lacks_what_it_had_confirmed() {
     }
 }
 
-/// A leader's lease rests on what a voter said before it was restarted: as long as it lasts, reads are served without
-/// asking anybody, so nobody else may be elected. Whether a former leader serves what it had.
+/// A leader's lease depends on a voter's acknowledgement from before its restart. During the lease, reads are served
+/// locally, so no other leader may be elected. Returns whether a former leader serves stale data.
 pub async fn reads_are_stale(adjust: fn(&mut Config), seed: u64) -> bool {
     seed_thread(seed);
     let mut cluster = Cluster::start(adjust).await;

@@ -140,7 +140,7 @@ async fn who_has_removed_its_log_votes_for_nobody_with_less() {
     let group = cluster.group(NodeId(2), GROUP);
     let peers = cluster.nodes[&NodeId(2)].consensus.peers();
     eventually("two and three to be connected", || peers.connected(NodeId(3)).then_some(())).await;
-    // Several election time-outs.
+    // Several election timeouts.
     for _ in 0..40 {
         assert!(!group.status().leading, "elected by one that has forgotten what it confirmed");
         tokio::time::sleep(Duration::from_millis(100)).await;
@@ -155,9 +155,9 @@ async fn who_has_removed_its_log_votes_for_nobody_with_less() {
     cluster.stop_all().await;
 }
 
-/// One, the only founder, hands the group over to two, removes its log, and is opened again. Of what two
-/// sends it anew it gets only the beginning, by which it is still the only member: if it stood for election
-/// like any node, it would elect itself at once, and there would be two leaders.
+/// One, the only founder, hands the group over to two, removes its log, and is opened again. Of what two sends it again
+/// it gets only the beginning, by which it is still the only member: if it stood for election like any node, it would
+/// elect itself at once, and there would be two leaders.
 #[tokio::test(flavor = "multi_thread")]
 async fn who_has_removed_its_log_does_not_stand_with_less() {
     const COMMANDS: usize = 1_000;

@@ -1,4 +1,4 @@
-//! A cluster that begins with the states another one left.
+//! Tests of a cluster that starts from restored states.
 
 use crate::harness;
 

@@ -25,7 +25,7 @@ pub struct PutBack {
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum End {
     Leading,
-    /// The witness leads the next term, which the copy does not know and uses again.
+    /// The replica checker leads the next term, which the copy does not know and uses again.
     HandingOver,
 }
 
@@ -114,7 +114,7 @@ async fn counting_costs_no_link_and_no_election_and_accuses_no_node() {
 #[tokio::test(start_paused = true)]
 async fn a_member_stops_when_its_leader_lacks_committed_entries() {
     logged();
-    // The new leader's log ends before the commit mark of the witness, or behind it.
+    // The new leader's log ends before the commit mark of the replica checker, or behind it.
     for (later, end) in [(1, End::Leading), (40, End::Leading), (1, End::HandingOver), (40, End::HandingOver)]
     {
         seed_thread(4);

@@ -45,7 +45,7 @@ async fn behind(adjust: fn(&mut Config)) -> (Cluster, NodeId) {
     (cluster, behind)
 }
 
-/// No connection carries half of it, so a snapshot that began anew with every connection would never come.
+/// No connection carries half of it, so a snapshot that started again with every connection would never come.
 #[tokio::test(start_paused = true)]
 async fn a_snapshot_comes_through_links_that_break_in_the_middle_of_it() {
     logged();

@@ -1,4 +1,4 @@
-//! When two addresses are the same one, however they are written.
+//! Compares addresses regardless of their notation.
 //!
 //! Addresses are stored and shown as they were typed. They are compared here, where calls come in, and not in the core: what counts
 //! as the same may change with a release, and replicas must not differ by it.
@@ -9,7 +9,7 @@ use std::ops::RangeInclusive;
 /// Digits of the shortest number that is compared in other notations. Shorter ones are extensions and emergency numbers.
 const NUMBER_DIGITS_MIN: usize = 7;
 
-/// Digits of a country's code; none where somebody has left out the plus.
+/// The digits of a country code, or none if the plus sign was left out.
 const COUNTRY_DIGITS: RangeInclusive<usize> = 0..=3;
 
 /// Whether a touchpoint with one address is reached by the other.
@@ -55,7 +55,7 @@ fn is_same_number(one: &str, other: &str) -> bool {
 struct Number {
     /// Without what is dialled before the country's code.
     digits: String,
-    /// It begins with the country's code.
+    /// It starts with the country's code.
     international: bool,
 }
 
@@ -75,8 +75,8 @@ impl Number {
         is_number.then_some(Self { digits, international: after_prefix.is_some() })
     }
 
-    /// Whether an international number is this one with its country's code. Nobody knows the country of a number without one;
-    /// that a domain has two that differ by it alone is less likely than that somebody has left it out.
+    /// Whether an international number is this number with a country code. The country of a national number is unknown,
+    /// but an omitted code is more likely than two numbers in one domain that differ only by it.
     fn is_end_of(&self, international: &Self) -> bool {
         // Inside most countries a zero is dialled first.
         let without_zero = self.digits.strip_prefix('0').unwrap_or(&self.digits);

@@ -1,4 +1,4 @@
-//! Output into a pipe whose reader has gone, as with `| head`.
+//! Handles output to a closed pipe, as with `| head`.
 
 /// Exit code of a command whose reader has gone: as of one that SIGPIPE ended (128 + 13).
 pub const READER_GONE: i32 = 141;

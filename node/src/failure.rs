@@ -1,4 +1,4 @@
-//! Why a command of the binary fails: an exit code, a sentence, and a remedy.
+//! The error of a command, with an exit code, a message and a remedy.
 
 use crate::backup::StorageError;
 use crate::config::ConfigError;
@@ -69,7 +69,7 @@ impl Failure {
     /// Prints it to stderr and gives the exit code.
     #[must_use]
     pub fn report(&self) -> ExitCode {
-        // Both may quote what somebody else has written.
+        // Both may quote untrusted text.
         eprintln!("error: {}", terminal::lines(&self.message));
         if let Some(remedy) = &self.remedy {
             eprintln!("remedy: {}", terminal::lines(remedy));

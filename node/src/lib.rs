@@ -1,4 +1,4 @@
-//! One node as the world sees it: services over the engine, configuration, telemetry, commands.
+//! A node: the gRPC services on top of the engine, configuration, telemetry and the command line.
 
 pub mod address_normalisation;
 #[cfg(feature = "binary")]

@@ -1,4 +1,4 @@
-//! The gRPC services of a node with their bounds, over whatever connections there are.
+//! Assembles a node's gRPC services and their limits, independently of the transport.
 
 use crate::services::limits::MESSAGE_BYTES_MAX;
 use crate::services::{

@@ -1,4 +1,4 @@
-//! The real world: the clock and the entropy that the layers below are given.
+//! The system clock and entropy that are injected into the layers below.
 
 use consensus::{Clock, Entropy};
 use std::time::{Instant, SystemTime, UNIX_EPOCH};

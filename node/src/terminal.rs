@@ -1,4 +1,4 @@
-//! Text from elsewhere on a terminal: characters that would steer it are shown as JSON escapes them.
+//! Escapes control characters in untrusted text, as JSON does, before it is printed to a terminal.
 
 use std::borrow::Cow;
 use std::fmt::Write;

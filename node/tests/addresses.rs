@@ -1,4 +1,4 @@
-//! Addresses and customers in several notations, and the time that desks are told.
+//! Tests of addresses and customers in several notations, and of the time that is sent to desks.
 
 use crate::harness;
 
@@ -44,7 +44,7 @@ async fn an_address_is_one_touchpoint_s_however_it_is_written() {
         .await
         .expect("another channel");
 
-    // Its own address may be written anew, and is shown as typed.
+    // Its own address may be given in another notation, and is shown as typed.
     let settings = touchpoint(&tenant.queue, v1::Channel::Voice, "+34 900 123 456");
     let (mutation, touchpoint) = (mutation(), tenant.touchpoint.clone());
     let update = v1::UpdateTouchpointRequest { mutation, touchpoint, settings, supervisor: String::new() };

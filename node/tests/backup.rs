@@ -130,7 +130,7 @@ async fn a_cluster_begins_again_from_a_backup_made_under_load() {
     assert_eq!(client.conversation(&waiting).await.agent, "");
     assert_eq!(client.conversation(&last).await.id, last);
 
-    // The desk of before does not exist here; its agent signs in anew and goes on.
+    // The desk of before does not exist here; its agent signs in again and goes on.
     let resumed = Desk::try_open(&client, desk.resume()).await;
     let epoch = match resumed {
         Ok(desk) => desk.welcome.epoch,
@@ -142,7 +142,7 @@ async fn a_cluster_begins_again_from_a_backup_made_under_load() {
     let offered = second_desk.offer().await;
     assert_eq!(offered.conversation, waiting, "who waited is served");
 
-    // Events: another incarnation, and readers are told.
+    // The events have a new incarnation, and readers are notified.
     let status = watch(&client, &tenant.domain, incarnation).await.expect_err("another record");
     assert_eq!(reason(&status), "RESTORED");
     let compacted = watch(&client, &tenant.domain, 0).await.expect_err("the former events are not here");

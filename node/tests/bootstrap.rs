@@ -1,4 +1,4 @@
-//! Clusters that are born and grow as real processes.
+//! Bootstraps and grows clusters of real processes.
 
 use crate::harness;
 
@@ -123,7 +123,7 @@ async fn three_nodes_found_a_cluster_together_in_any_order() {
     assert!(ids.iter().all(|(_, cluster)| *cluster == ids[0].1), "one cluster: {ids:?}");
     let tenant = Tenant::make(&Client::of(&nodes[0]), 1).await;
     Client::of(&nodes[2]).start(&tenant.call()).await;
-    // Another that looks for a cluster of another name is told so.
+    // A node that looks for a cluster with another name gets an error.
     let stranger = Start::new(&data.path().join("stranger")).arg("--cluster").arg("other");
     let refused = stranger.arg("--join").arg(&addresses[0]).refuse();
     assert_eq!(refused.code, Some(6), "{}", refused.errors);

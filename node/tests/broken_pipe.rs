@@ -1,4 +1,4 @@
-//! Commands whose reader has gone.
+//! Tests of commands whose output pipe is closed.
 
 use std::process::{Command, Stdio};
 

@@ -72,7 +72,7 @@ async fn who_is_to_be_called_back_keeps_the_place() {
     node.ctl(&["call-back", &first, "--cancel"]).expect("no longer");
     assert_eq!(client.conversation(&first).await.stage(), v1::Stage::Abandoned);
 
-    // Whoever left has the place again, once.
+    // A customer who left can resume the position once.
     let again = v1::StartRequest { continues: first.clone(), ..tenant.call() };
     let resumed = client.start(&again).await;
     assert!(resumed.resumed);

@@ -1,5 +1,4 @@
-//! Rules between channels over the API and from the command line: what is not offered by them, who may go beyond them,
-//! and what is shown.
+//! Tests of channel rules over the API and the command line: blocked offers, overrides and output.
 
 use crate::harness;
 

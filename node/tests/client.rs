@@ -43,14 +43,14 @@ async fn it_goes_to_the_leader_and_outlives_it() {
     let again = start(&client, &request).await.expect("the same one");
     assert_eq!(conversation, again);
     let now = until("another leader", || async {
-        // Whoever answers may name the former one until it has heard of the next.
+        // The responding node may name the former leader until it learns of the new one.
         start(&client, &request).await.ok()?;
         client.leader_of(&tenant.domain).filter(|leader| *leader != addresses[led_by - 1])
     })
     .await;
     assert!(addresses.contains(&now));
 
-    // A refusal is told at once.
+    // A refusal is returned immediately.
     let unknown = v1::StartRequest { touchpoint: "touch_1_999".to_owned(), ..tenant.call() };
     let refused = start(&client, &unknown).await.expect_err("no such touchpoint");
     assert_eq!(refused.code(), tonic::Code::NotFound, "{refused}");

@@ -11,7 +11,7 @@ use serde_json::Value;
 use tempfile::TempDir;
 use tonic::Code;
 
-/// An owner with a call, and somebody whom it can ask.
+/// An owner with a call, and an agent to consult.
 struct Pair {
     client: Client,
     tenant: Tenant,
@@ -304,7 +304,7 @@ async fn an_owner_asks_a_queue_and_hands_over_to_who_answers() {
     assert_eq!((shown.agent, shown.enquiry, shown.hops), (second, String::new(), 1));
     assert_eq!(pair.client.conversation(&queued.enquiry).await.stage(), v1::Stage::Closed);
 
-    // From the command line, and taken back: who is asked is free of it, and the owner is told.
+    // Started from the command line and cancelled. The consulted agent is released, and the owner is notified.
     let node = &pair.node;
     node.ctl(&["consult", &call, "--queue", &queue]).expect("asked");
     let offer = pair.owner.offer().await;

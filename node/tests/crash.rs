@@ -1,5 +1,5 @@
-//! Nodes are killed as a crash would, under load; afterwards everything that was answered must hold,
-//! judged by the checker from what the clients and desks saw.
+//! Kills nodes under load. The history checker then verifies, from what clients and desks saw, that nothing
+//! acknowledged was lost.
 
 use crate::harness;
 
@@ -47,7 +47,7 @@ fn assert_nothing_lost(outcome: &Outcome) {
 
 /// Kills and restarts a single durable node three times under load.
 ///
-/// `faults` begin after the set-up: a disk that loses the domain leaves no record to judge.
+/// `faults` start after the set-up: a disk that loses the domain leaves no record to judge.
 async fn single_node(data: &Path, faults: &[&str], seed: u64) -> (Outcome, Node) {
     let sound = Start::new(data).faults().serve();
     let load = prepare(vec![sound.address.clone()], seed).await;

@@ -1,4 +1,4 @@
-//! The command line: what it leaves as it is, what it shows of others' text, nodes that hang, and hints that run.
+//! Tests of `ctl`: partial updates, escaping of untrusted text, hanging nodes, and the commands in its hints.
 
 use crate::harness;
 

@@ -223,7 +223,8 @@ fn core_alone(planned: &Workload, seen: &[CallOutcome], draw: u32) -> Figures {
     assert_eq!(planned.calls.len(), seen.len(), "a line for each call");
     let longest = Span(RING_MAX.0 - 1);
     let mut workload = planned.clone();
-    // A shift begins with a contact of the trace, so that an agent who is late misses a call that would not have waited.
+    // A shift starts with a contact of the trace, so that an agent who is late misses a call that would not have
+    // waited.
     let late = Span(seen.iter().map(|call| call.late.0).sum::<u64>() / seen.len() as u64);
     for shift in workload.agents.iter_mut().flat_map(|agent| &mut agent.shifts) {
         (shift.from.0, shift.to.0) = (shift.from.0 + late.0, shift.to.0 + late.0);

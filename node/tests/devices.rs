@@ -41,7 +41,7 @@ async fn a_call_rings_on_both_devices() {
     let (there, here) = (browser.offer().await, phone.offer().await);
     assert_eq!((&there.id, &here.id), (&call.offer, &call.offer));
     assert!(matches!(phone.accept(&here.id).await, Outcome::Accepted(_)));
-    // The browser is told who has it, and is too late.
+    // The browser learns who has it, and is too late.
     let taken = browser
         .notice("whose it is", |told| match told {
             NoticeBody::Assigned(assigned) => Some(assigned.conversation.clone()),
@@ -50,7 +50,7 @@ async fn a_call_rings_on_both_devices() {
         .await;
     assert_eq!(taken, call.conversation);
     assert!(matches!(browser.accept(&there.id).await, Outcome::Failure(_)));
-    // What one began the other one ends, also when the first is gone.
+    // What one started the other one ends, also when the first is gone.
     phone.send(0, Message::Bye(v1::Bye {})).await;
     assert_eq!(ended(&mut phone).await, "closed");
     assert!(matches!(browser.end_contact(&call.conversation).await, Outcome::Done(_)));

@@ -1,4 +1,4 @@
-//! One domain takes all that it gets of a node, and the others do not notice.
+//! One domain uses its whole quota on a node without affecting the others.
 
 use crate::harness;
 

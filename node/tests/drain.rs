@@ -1,4 +1,4 @@
-//! Nodes that are taken out of service, for good or for a while, as real processes.
+//! Drains real nodes, permanently and temporarily.
 
 use crate::harness;
 
@@ -83,7 +83,7 @@ async fn a_node_is_drained_for_good_and_ends_well() {
     let tenant = Tenant::make(&Client::of(cluster.node(1)), 1).await;
     tenant.works(&Client::of(cluster.node(3))).await;
 
-    // Below a quorum it is refused, and nothing has begun.
+    // Below a quorum it is refused, and nothing has started.
     let second = cluster.take(2).kill();
     until("the loss to be seen", || async {
         let state = cluster.state(1).await;
@@ -167,7 +167,7 @@ async fn a_drained_node_that_is_kept_leads_nothing_until_it_is_undrained() {
     let state = cluster.state(3).await;
     assert_eq!((stage(&state, 1), led(&state, 1).len()), (Some(Stage::Drained), 0));
 
-    // Somebody must lead.
+    // At least one node must be able to lead.
     done(cluster.node(1), &["drain", "2", "--keep"]);
     let last = ctl(cluster.node(1), &["drain", "3", "--keep"]);
     assert_eq!(last.status.code(), Some(6));

@@ -108,7 +108,7 @@ async fn who_waits_is_told_its_place_and_what_to_expect() {
     let said = node.ctl(&["expected-wait", &tenant.agents[0]]).expect_err("an agent");
     assert!(said.contains("name a conversation that waits"), "{said}");
 
-    // A pause is no wait that could be told.
+    // A paused queue has no expected wait.
     let request = v1::PauseQueueRequest {
         mutation: mutation(),
         supervisor: "sol".into(),

@@ -1,5 +1,5 @@
-//! Accepting in two steps, weights while the customer is waited for and longer wrap-ups: over the API, at desks, and from
-//! the command line.
+//! Tests of two-step accepts, weights while waiting for the customer, and extended wrap-ups: over the API, at desks,
+//! and from the command line.
 
 use crate::harness;
 

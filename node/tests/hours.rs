@@ -76,7 +76,7 @@ async fn a_queue_opens_by_itself_and_turns_callers_away_before() {
     assert!(said.contains("closed") && said.contains("opens at") && said.contains("holds"), "{said}");
     let said = node.ctl(&["expected-wait", &call]).expect("asked");
     assert!(said.contains("is closed"), "{said}");
-    // Who comes later is told at once.
+    // A later arrival is informed immediately.
     node.ctl(&["policy", queue, "--rule", "0s when open < 1 then close \"we are closed\""]).expect("set");
     let late = client.start(&tenant.call()).await.conversation;
     assert_eq!(client.conversation(&late).await.stage(), v1::Stage::Closed);

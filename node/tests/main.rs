@@ -1,4 +1,4 @@
-//! Real nodes as processes. One binary: two dozen would each be linked with all of the product.
+//! Integration tests with real node processes. They share one binary to save linking time.
 #![allow(missing_docs, reason = "tests are read where they are")]
 
 mod addresses;

@@ -1,4 +1,4 @@
-//! A domain goes to another shard while it works, as real processes: calls, desks, retries, the record, restarts.
+//! Moves a running domain to another shard, and checks calls, desks, retries, events and restarts.
 
 use crate::harness;
 

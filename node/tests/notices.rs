@@ -1,4 +1,4 @@
-//! What desks, and whoever brought a customer in, are told of one conversation.
+//! Tests of the notices that desks and channel integrations receive about one conversation.
 
 use crate::harness;
 
@@ -73,7 +73,7 @@ async fn who_hands_on_in_vain_is_told_and_the_customers_side_sees_it_all() {
     assert_eq!((&asked.queue, asked.required), (&tenant.queue, false));
     node.ctl(&["close", &call]).expect("closed");
 
-    // Whoever brought the customer in has seen all of it, and the stream is over with the conversation.
+    // The integration has received every event, and the stream ends with the conversation.
     let mut seen = Vec::new();
     while let Some(event) = events.next().await {
         seen.push(event.expect("an event").r#type);
@@ -111,7 +111,8 @@ async fn what_is_dedicated_says_so_and_is_assigned_by_itself() {
     node.assert_no_errors();
 }
 
-/// What a wrap-up asks is told with it: by the queue that Ana was offered the call from, which is not its first one.
+/// The notice includes the wrap-up requirements of the queue that offered Ana the call, which is not the call's first
+/// queue.
 #[tokio::test]
 async fn a_wrap_up_says_what_may_be_chosen() {
     let folder = TempDir::new().expect("a folder");
@@ -146,7 +147,7 @@ async fn a_wrap_up_says_what_may_be_chosen() {
     node.assert_no_errors();
 }
 
-/// How a conversation ended is told by it: what Ana chose, and why she closed the next one at once.
+/// A conversation shows how it ended: what Ana chose, and why she closed the next one immediately.
 #[tokio::test]
 async fn how_it_ended_is_told_and_by_whom() {
     let folder = TempDir::new().expect("a folder");
@@ -237,7 +238,7 @@ async fn a_customer_is_found_and_followed_from_the_command_line() {
             let _ = said.send(line);
         }
     });
-    // It tells what happens from when it has begun.
+    // It tells what happens from when it has started.
     let begun = (1..=200_u8).any(|priority| {
         node.ctl(&["reprioritise", &call, &priority.to_string()]).expect("changed");
         lines.try_recv().is_ok()

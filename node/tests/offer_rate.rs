@@ -1,4 +1,4 @@
-//! The pace of offers, the most proficient first, and for how long declines exclude: over the API, at desks, and from the
+//! Tests of the offer rate limit, most-proficient selection and decline reasons: over the API, at desks, and from the
 //! command line.
 
 use crate::harness;
@@ -40,7 +40,7 @@ async fn who_had_as_many_as_the_pace_allows_is_offered_no_more_and_it_is_said() 
         serde_json::from_str(&node.ctl(&["--json", "get", agent]).expect("known")).expect("JSON");
     assert!(shown["paced_until_us"].is_u64(), "{shown}");
 
-    // Without a pace it rings at once.
+    // Without an offer rate limit it rings at once.
     node.ctl(&["pace", own, "--none"]).expect("taken away");
     assert_eq!(desk.offer().await.conversation, second);
     let record = client.record(own).await;

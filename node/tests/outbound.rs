@@ -1,4 +1,4 @@
-//! Conversations that an agent begins, and arrivals that name their routing.
+//! Tests of conversations that an agent starts, and of arrivals that specify their routing.
 
 use crate::harness::{Client, Desk, Start, Tenant, mutation, reason};
 use proto::v1;

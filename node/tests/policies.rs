@@ -1,5 +1,4 @@
-//! Policies over the API and from the command line: what rules do by themselves, what is counted, and what is
-//! shown of it.
+//! Tests of queue policies over the API and the command line: waiting rules, service counts and output.
 
 use crate::harness;
 

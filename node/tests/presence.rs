@@ -1,4 +1,4 @@
-//! Idle time-outs and forced presence: over the API, at desks, and from the command line.
+//! Idle timeouts and forced presence: over the API, at desks, and from the command line.
 
 use crate::harness;
 
@@ -16,7 +16,7 @@ fn as_json(text: &str) -> Value {
     serde_json::from_str(text).expect("JSON")
 }
 
-/// The next presence that a desk is told.
+/// The next status that a desk receives.
 async fn presence(desk: &mut Desk) -> Intent {
     let told = |kind: &Notice| match kind {
         Notice::Presence(intent) => intent.intent.clone(),
@@ -25,7 +25,7 @@ async fn presence(desk: &mut Desk) -> Intent {
     desk.notice("a presence", told).await
 }
 
-/// Of two who wait for work the one stays available at whose desk somebody is.
+/// Of two idle agents, only the one with user activity stays available.
 #[tokio::test]
 async fn nobody_at_the_desk_is_idle_and_somebody_is_not() {
     let folder = TempDir::new().expect("a folder");

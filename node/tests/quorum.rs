@@ -1,4 +1,4 @@
-//! Two of three nodes are gone: whoever calls the third hears why, and so does who looks after it.
+//! When two of three nodes are down, the third explains the lost quorum to its callers and its operator.
 
 use crate::harness;
 

@@ -1,4 +1,4 @@
-//! Streams that begin at a follower include the caller's last command.
+//! Streams opened at a follower include the caller's last command.
 
 use crate::harness::{Client, Cluster, Tenant, until};
 use proto::v1;

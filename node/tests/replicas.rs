@@ -64,7 +64,7 @@ async fn a_node_serves_shards_that_others_have() {
         assert_eq!(spread(node, 1).await, held);
         serves_all(node, &tenant, data.path()).await;
     }
-    // A node begins again with what it had, and with no more.
+    // A node starts again with what it had, and with no more.
     let (status, third) = third.stop();
     assert!(status.success());
     let third = third.serve();

@@ -1,4 +1,4 @@
-//! Lists and refusals that are larger than what clients take by default.
+//! Tests of lists and errors that exceed gRPC clients' default size limits.
 
 use crate::harness;
 

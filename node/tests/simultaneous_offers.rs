@@ -8,7 +8,7 @@ use proto::v1::reply::Result as Outcome;
 use serde_json::Value;
 use tempfile::TempDir;
 
-/// Two desks ring; the one who is first has it, the other one's stops, and whoever clicks too late is told so.
+/// Two desks ring. The first to accept gets the conversation, the other stops ringing, and a late accept is refused.
 #[tokio::test]
 async fn two_desks_ring_and_the_first_has_it() {
     let folder = TempDir::new().expect("a folder");

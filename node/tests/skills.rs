@@ -1,5 +1,4 @@
-//! Skills and criteria over the API: who gets an offer, how what is asked for gives way, and what is
-//! shown of it.
+//! Tests of skills and criteria over the API: agent selection, relaxation and output.
 
 use crate::harness;
 
@@ -154,7 +153,7 @@ async fn a_touchpoint_asks_for_what_arrives_there_and_a_supervisor_for_something
     let shown = String::from_utf8_lossy(&shown.stdout).into_owned();
     assert!(shown.contains("step 1 of 2") && shown.contains("inactive"), "{shown}");
 
-    // In place; then, by time alone, anybody.
+    // Changed in place, and then relaxed by time to any agent.
     let change = v1::ChangeCriteriaRequest {
         mutation: mutation(),
         supervisor: "sol".into(),
@@ -172,7 +171,7 @@ async fn a_touchpoint_asks_for_what_arrives_there_and_a_supervisor_for_something
     let kept = fields(&record, "touchpoint_criteria_changed", &tenant.touchpoint);
     assert_eq!(kept["criteria"]["steps"][0]["lasts_ms"], HOUR_MS);
 
-    // Without steps: not what the touchpoint asks for. A transfer may ask anew.
+    // Without steps: not what the touchpoint asks for. A transfer may ask again.
     let plain = v1::StartRequest { criteria: Some(v1::Criteria::default()), ..tenant.call() };
     let plain = client.start(&plain).await.conversation;
     assert_eq!(client.conversation(&plain).await.seeking, None);
@@ -261,7 +260,7 @@ async fn who_calls_again_reaches_the_last_agent_or_after_a_time_anybody() {
     ctl(&["policy", &tenant.queue, "--rule", rule]);
     assert!(ctl(&["policy", &tenant.queue]).contains(rule));
 
-    // The first call continues nothing: it is for whoever is there.
+    // The first call continues no conversation, so any agent may take it.
     let mut knows = Desk::open(&client, known).await;
     knows.available().await;
     let first = client.start(&tenant.call()).await.conversation;

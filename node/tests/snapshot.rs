@@ -1,5 +1,5 @@
-//! A consumer whose place in the record is gone: a picture of the domain under running traffic, events on
-//! top of it, and what comes of that is what a later picture shows.
+//! A consumer whose events are no longer stored takes a domain snapshot under load and applies later events to it. The
+//! result must equal a later snapshot.
 
 use crate::harness;
 
@@ -18,7 +18,7 @@ use tonic::{Code, Status};
 /// Bytes of events per shard: the least there may be.
 const TINY: &str = "16384";
 
-/// What events say of a domain: as much of a picture as follows from them.
+/// What events say of a domain: as much of a snapshot as follows from them.
 #[derive(Debug, Clone, Default, PartialEq)]
 struct Known {
     sequence: u64,
@@ -99,8 +99,7 @@ impl Known {
         known
     }
 
-    /// Each event is one version of its subject: one that is in the picture already, or one that is
-    /// missing before it, is told by that.
+    /// Each event is one version of its subject, which reveals duplicates of the snapshot's content and gaps.
     fn apply(&mut self, event: &v1::Event) -> Result<(), String> {
         let version = self.versions.entry(event.subject.clone()).or_default();
         if event.version != *version + 1 {
@@ -206,13 +205,13 @@ impl Known {
     }
 }
 
-/// Calls come and end, agents take them and go, queues are paused, until it is told to stop.
+/// Calls come and end, agents take them and go, queues are paused, until it is asked to stop.
 struct Traffic {
     over: Arc<AtomicBool>,
     tasks: Vec<JoinHandle<()>>,
 }
 
-/// Calls to a queue that nobody works in, so that there are some in every picture.
+/// Calls to a queue that nobody works in, so that there are some in every snapshot.
 async fn backlog(client: &Client, tenant: &Tenant) {
     let settings = Some(v1::QueueSettings { name: "Nobody".into(), ..Default::default() });
     let request = v1::CreateQueueRequest {
@@ -279,7 +278,7 @@ async fn callers(client: Client, tenant: Tenant, over: Arc<AtomicBool>) {
         if waiting.len() > 20 {
             let conversation = waiting.remove(number as usize % waiting.len());
             let request = v1::AbandonRequest { mutation: mutation(), conversation };
-            // It may be somebody's by now, or over.
+            // It may be assigned or ended by now.
             let _ = client.retry(|| async { client.routing().abandon(request.clone()).await }).await;
         }
         if number % 4 == 0 {
@@ -358,9 +357,9 @@ async fn compacted(client: &Client, domain: &str) -> Status {
     .await
 }
 
-/// A picture, by following from the beginning of the record, which is gone; the events after it, at least
-/// so many; and a later picture, not after the last of them. Each as another client has it. `None` when
-/// traffic was faster and cut the record in between.
+/// A snapshot, by following from the beginning of the record, which is gone; the events after it, at least so many; and
+/// a later snapshot, not after the last of them. Each as another client has it. `None` when traffic was faster and cut
+/// the record in between.
 async fn round(
     [first, second, third]: [&Following; 3],
     domain: &str,
@@ -395,7 +394,7 @@ fn check(picture: &Picture, events: &[v1::Event], later: &Picture) {
     let wanted = Known::of(later);
     assert_eq!(Known::after(picture, events).as_ref(), Ok(&wanted));
     assert!(picture.conversations.len() >= 10 && picture.queues.len() == 2, "there is something to see");
-    // As if the picture were as of an event later, and of one earlier, than it says.
+    // As if the snapshot were as of an event later, and of one earlier, than it says.
     assert_ne!(Known::after(picture, &events[1..]).as_ref(), Ok(&wanted));
     assert_ne!(Known::after(picture, events[..1].iter().chain(events)).as_ref(), Ok(&wanted));
 }

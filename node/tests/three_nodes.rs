@@ -161,7 +161,7 @@ async fn a_node_is_ready_when_it_has_what_the_others_have() {
     for id in 1..=3 {
         cluster.kill(id);
     }
-    // Alone it serves whoever comes, who is told to try again, and is not ready.
+    // Alone, the node is not ready, and asks all callers to retry.
     cluster.restart(1);
     for _ in 0..20 {
         assert!(!cluster.client(1).serves("").await);
@@ -229,7 +229,7 @@ async fn a_conversation_goes_to_another_domain_and_is_in_one_of_them() {
     let there = client.conversation(&offer.conversation).await;
     assert_eq!((there.hops, &there.continues), (1, &started.conversation));
 
-    // Whoever brought the customer in knows it by its first id, and is told under which one it has gone on.
+    // The integration knows the conversation by its first id, and learns its new one.
     let abandon = |conversation: &str| v1::AbandonRequest {
         mutation: mutation(),
         conversation: conversation.to_owned(),

@@ -1,4 +1,4 @@
-//! Traces at a collector: what a node is called there, and by which settings they come.
+//! Tests of trace export: a node's name at the collector, and the settings that enable it.
 
 use crate::harness;
 

@@ -1,5 +1,4 @@
-//! A cluster goes to the next release, node by node, as real processes. The next release is this one,
-//! told to know the level after its own.
+//! A rolling upgrade of real processes. This build stands in for the next release by enabling the next feature level.
 
 use crate::harness;
 

@@ -1,4 +1,4 @@
-//! One caller waits and nothing else happens: every wait that is shown goes on all the same.
+//! Reported waiting times keep growing while nothing else happens.
 
 use crate::harness;
 
@@ -12,7 +12,7 @@ use tokio::time::timeout;
 use tokio_stream::StreamExt;
 use tonic::Streaming;
 
-/// Longer than the pause between two updates while somebody waits.
+/// Longer than the pause between two updates while a customer waits.
 const QUIET: Duration = Duration::from_secs(3);
 
 async fn watch(client: &Client, domain: &str) -> Streaming<v1::QueuesUpdate> {
@@ -33,7 +33,7 @@ async fn listed(client: &Client, domain: &str) -> u64 {
     list.expect("a list").queues[0].longest_wait_us.expect("somebody waits")
 }
 
-/// The longest wait, and the conversation's age, in a picture of the domain.
+/// The longest wait, and the conversation's age, in a snapshot of the domain.
 async fn pictured(client: &Client, domain: &str) -> [u64; 2] {
     let request = v1::PictureRequest { domain: domain.to_owned(), ..Default::default() };
     let mut items = client.events().picture(request).await.expect("a picture").into_inner();

@@ -1,4 +1,4 @@
-//! Weights of conversations' own: over the API, at desks, and from the command line.
+//! Tests of per-conversation weights: over the API, at desks, and from the command line.
 
 use crate::harness;
 

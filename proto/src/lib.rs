@@ -1,4 +1,4 @@
-//! The wire: the public API `centralita.v1`, and the file format of exported logs.
+//! The public API `centralita.v1`, and the file format of exported logs.
 
 mod event_json;
 pub mod log_file;
@@ -10,7 +10,7 @@ pub mod v1 {
     tonic::include_proto!("centralita.v1");
 }
 
-/// What every message of the API can do, for whoever needs its size or bytes.
+/// The trait of all API messages, for callers that need their size or bytes.
 pub use prost::Message;
 
 /// The compiled descriptors, for gRPC reflection.

@@ -1,4 +1,4 @@
-//! Calling customers back, and resuming the place of one who left (docs/integrate/callbacks.md).
+//! Callbacks, and resuming the queue position of a customer who left (docs/integrate/callbacks.md).
 
 use crate::{LogTime, Span};
 use serde::{Deserialize, Serialize};

@@ -1,5 +1,5 @@
-//! Rules between channels: what an agent is not offered while it works on something else. A value of the
-//! domain. docs/integrate/channel-rules.md has an example; docs/contribute/rules.md is exact.
+//! Channel rules, a domain setting that blocks offers on some channels while an agent works on others.
+//! docs/integrate/channel-rules.md has an example, and docs/contribute/rules.md the specification.
 
 use crate::{Channel, ChannelSet};
 use serde::{Deserialize, Serialize};
@@ -15,14 +15,14 @@ pub mod limits {
 pub enum Effect {
     /// The channels are blocked.
     Block,
-    /// They are not, whatever rules before it say.
+    /// They are not blocked, regardless of earlier rules.
     Allow,
 }
 
 /// One rule: while an agent works on something of `during`, what comes by `channels` is blocked or allowed.
 ///
-/// Of the rules for a channel and one that is worked on the last one decides; where there is none it is allowed. An
-/// agent works on what it is offered, what it has, and what it wraps up while that holds points.
+/// A rule for offering a channel while an agent works on another. The last matching rule decides, and without one the
+/// offer is allowed. An agent's work includes offers, assignments, and wrap-ups that hold points.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct ChannelRule {
     /// What it does.
@@ -33,7 +33,7 @@ pub struct ChannelRule {
     pub during: ChannelSet,
 }
 
-/// The first channel worked on that blocks another by these rules: read naively, for pictures and checks.
+/// The first channel worked on that blocks another by these rules: read naively, for views and checks.
 #[must_use]
 pub fn blocked_by(
     rules: &[ChannelRule],

@@ -1,4 +1,4 @@
-//! What can be asked of the core. One file per command under `commands/` carries it out.
+//! The commands of the routing core. Each is implemented by a file in `commands/`.
 
 mod level;
 mod transfer;
@@ -23,7 +23,7 @@ pub struct Desk {
     pub epoch: Epoch,
 }
 
-/// Who did something.
+/// The author of an action.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub enum By {
     /// The core itself: a deadline, a rule.
@@ -82,7 +82,7 @@ pub struct Arrival {
     pub queues: Vec<QueueId>,
     /// Overrides the touchpoint's accept mode. At an inbox touchpoint the conversation is offered instead.
     pub accept: Option<AcceptMode>,
-    /// The agent that begins it, and owns it at once. Its queues count for the wrap-up, and if that agent is lost.
+    /// The agent that starts it, and owns it at once. Its queues count for the wrap-up, and if that agent is lost.
     pub owner: Option<Desk>,
 }
 
@@ -136,7 +136,7 @@ pub enum Command {
     },
     /// Replaces a domain's [basic](DomainSetting::is_basic) settings; the others stay.
     UpdateDomain {
-        /// All settings anew.
+        /// The complete new settings.
         settings: DomainSettings,
     },
     /// Makes a queue.
@@ -157,7 +157,7 @@ pub enum Command {
     UpdateQueue {
         /// Which.
         queue: QueueId,
-        /// All settings anew.
+        /// The complete new settings.
         settings: QueueSettings,
     },
     /// Stops offers from a queue, or lets them go on.
@@ -184,7 +184,7 @@ pub enum Command {
     UpdateAgent {
         /// Which.
         agent: AgentId,
-        /// All settings anew.
+        /// The complete new settings.
         settings: AgentSettings,
     },
     /// Deletes an agent; its work waits again in its queues at its original age. Refused while a
@@ -202,7 +202,7 @@ pub enum Command {
     UpdateTouchpoint {
         /// Which.
         touchpoint: TouchpointId,
-        /// All settings anew; the channel must stay.
+        /// The complete new settings; the channel must stay.
         settings: TouchpointSettings,
     },
     /// Deletes a touchpoint; conversations under way go on.
@@ -276,7 +276,7 @@ pub enum Command {
         /// Which.
         conversation: ConversationId,
     },
-    /// The contact is over; wrap-up begins, or the conversation closes where there is none.
+    /// The contact is over; wrap-up starts, or the conversation closes where there is none.
     EndContact {
         /// Which.
         conversation: ConversationId,
@@ -307,8 +307,8 @@ pub enum Command {
         /// Replaces its criteria; without steps it has none from now on.
         criteria: Option<Criteria>,
     },
-    /// Closes a conversation in any live state that the caller may close: its owner, or anybody
-    /// but agents while nobody owns it.
+    /// Closes a conversation in any live state. Its owner may do so; while it has no owner, any caller except an agent
+    /// may.
     Close {
         /// Which.
         conversation: ConversationId,
@@ -387,8 +387,8 @@ pub enum Command {
         /// Who did it.
         by: By,
     },
-    /// Replaces the criteria of a waiting conversation in place, to begin with their first step; its age
-    /// stays. By a supervisor.
+    /// Replaces the criteria of a waiting conversation in place, to start with their first step; its age stays. By a
+    /// supervisor.
     ChangeCriteria {
         /// Which.
         conversation: ConversationId,
@@ -465,7 +465,7 @@ pub enum Command {
         /// Who did it.
         by: By,
     },
-    /// The consultation is over, or is not to begin; the owner keeps the conversation. By the owner, a supervisor, or
+    /// The consultation is over, or is not to start; the owner keeps the conversation. By the owner, a supervisor, or
     /// the agent who was asked and has accepted.
     EndConsult {
         /// Which.
@@ -494,7 +494,7 @@ pub enum Command {
     },
 
     // ----- presence -----
-    /// Somebody is at the desk.
+    /// Reports user activity at the desk.
     NoteActivity {
         /// The desk.
         desk: Desk,
@@ -514,13 +514,13 @@ pub enum Command {
     Configure {
         /// Makes, changes or deletes a queue, an agent or a touchpoint, or changes the domain.
         change: Box<Command>,
-        /// Who does it. It is no part of the request's content: a repetition may name somebody else.
+        /// The author. It is not part of the request's content, so a retry may name another author.
         by: By,
     },
 
     // ----- enquiries -----
-    /// The owner consults a queue: whoever of its agents is next is offered an enquiry, a conversation of its own that
-    /// waits there like any other and ends with this one. [`Command::EndConsult`] ends it; once an agent has it,
+    /// The owner consults a queue: its next available agent is offered an enquiry, a conversation of its own that waits
+    /// there like any other and ends with this one. [`Command::EndConsult`] ends it; once an agent has it,
     /// [`Command::CompleteConsult`] gives that agent this conversation. By the owner or a supervisor.
     ConsultQueue {
         /// Which; it is assigned, and no enquiry itself.

@@ -1,4 +1,4 @@
-//! What a conversation asks of agents, step by step (docs/integrate/skills.md).
+//! The criteria that an agent must meet for a conversation, as a list of steps (docs/integrate/skills.md).
 
 use crate::{AgentId, DomainId, LogTime, QueueId, Span};
 use serde::{Deserialize, Serialize};
@@ -36,15 +36,15 @@ pub struct Skill {
     pub level: u8,
 }
 
-/// Marks a step for the last agent: whoever had the conversation last that this one continues. When one arrives that agent is
-/// named right after the mark, if it is known and not named before. The step is over once the conversation has had an agent
-/// of its own.
+/// Marks a step for the last agent: the last owner of the conversation that this one continues. When one arrives that
+/// agent is named right after the mark, if it is known and not named before. The step is over once the conversation has
+/// had an agent of its own.
 pub const LAST_AGENT: AgentId = AgentId::new(DomainId::SHARD, 0);
 
-/// What is asked for during one stretch of waiting.
+/// The criteria for one period of waiting.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Step {
-    /// Only these, the first of the list that can take it, whatever their queues are. Not together with
+    /// Only these agents, regardless of their queues; the first who can take it is chosen. It cannot be combined with
     /// skills. One of them may be the [`LAST_AGENT`].
     pub agents: Vec<AgentId>,
     /// What an agent must have, each name once.
@@ -54,12 +54,11 @@ pub struct Step {
     pub preferred: Vec<Skill>,
     /// Queues that it waits in too, from this step on; 8 in all at most, what is beyond is left out.
     pub widen: Vec<QueueId>,
-    /// How long, 1 s to 24 h; `None`, in the last step alone: for ever.
+    /// How long, 1 s to 24 h; `None`, in the last step alone: forever.
     pub lasts: Option<Span>,
 }
 
-/// Steps, one after the other; after the last one anybody in its queues may have the conversation.
-/// Without steps: anybody from the beginning.
+/// The steps, in order. After the last step, or if there are none, any agent of its queues may take the conversation.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Criteria {
     /// In their order.
@@ -74,7 +73,7 @@ impl Criteria {
     }
 }
 
-/// How a step stands.
+/// The status of a criteria step.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub enum StepStatus {
     /// Its turn has not come.

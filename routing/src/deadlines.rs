@@ -1,11 +1,11 @@
-//! What a domain has to do at a time, in the order in which it is done.
+//! A domain's deadlines, in the order in which they are processed.
 
 use crate::LogTime;
 use crate::domain::{AgentNo, ConvNo, QueueNo};
 use crate::timeline::Timeline;
 use std::cmp::Ordering;
 
-/// What is due. The order of the variants is the order in which equal times expire.
+/// The kind of a deadline. The order of the variants is the order in which equal times expire.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Due {
     /// The oldest offer of a paused queue is revoked. Always due at time zero, before all else.
@@ -209,7 +209,7 @@ pub(crate) struct Deadlines {
     firsts: [u64; KINDS],
     /// The first of these, and its kind: of equal ones the first kind.
     first: (u64, usize),
-    /// Conversations whose deadlines changed: they are listed anew before any deadline is looked at.
+    /// Conversations whose deadlines changed: they are listed again before any deadline is looked at.
     retimed: Vec<ConvNo>,
 }
 
@@ -340,7 +340,7 @@ mod tests {
         }
     }
 
-    /// As one set of all, whatever is added and taken away.
+    /// It behaves as a single set under any insertions and removals.
     #[test]
     fn they_are_due_in_one_order() {
         let (mut deadlines, mut plain) = (Deadlines::default(), BTreeSet::new());

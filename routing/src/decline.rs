@@ -1,10 +1,10 @@
-//! For how long an agent who declines a conversation is not offered it again, by the reason that it gives. A value of
-//! the domain. docs/contribute/rules.md is exact.
+//! Decline reasons, a domain setting. Each sets how long a declined conversation is not offered to that agent again.
+//! docs/contribute/rules.md has the specification.
 
 use crate::Span;
 use serde::{Deserialize, Serialize};
 
-/// What a domain says of one reason. A decline for a reason that it says nothing of excludes for
+/// The setting for one decline reason. An unlisted reason excludes for
 /// [`exclude_rejected`](crate::settings::DomainSettings::exclude_rejected).
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct DeclineReason {

@@ -1,4 +1,4 @@
-//! What applying an entry asks of the world.
+//! The side effects of applying an entry, which the caller executes.
 //!
 //! An event names the desk it concerns ([`crate::Event::desk`]); the leader delivers such events
 //! to that desk, every replica stores all events. So an offer is written down once, not once as

@@ -1,10 +1,10 @@
-//! What the log holds, as the core sees it.
+//! Log entries, which are the core's input.
 
 use crate::{Command, DomainId, LogTime, Version, released};
 use serde::{Deserialize, Serialize};
 use std::borrow::Cow;
 
-/// Where an entry stands in its shard's log: Raft index, then the place in that entry's batch.
+/// An entry's position in its shard's log: the Raft index, then the position within that batch.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct Position {
     /// Raft log index.
@@ -39,7 +39,7 @@ pub struct Entry {
     pub request: Request,
 }
 
-/// What a caller asks for: the part of an entry that is made before it has a place in the log.
+/// A caller's request: the part of an entry that exists before it is appended to the log.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Request {
     /// Absent only for entries the cluster makes itself (tick, continue, lease lost, level).

@@ -1,4 +1,4 @@
-//! What happened: a dense sequence per domain.
+//! Events. Each domain numbers its events without gaps.
 
 mod lifecycle;
 mod subject;
@@ -70,7 +70,7 @@ impl fmt::Display for Subject {
     }
 }
 
-/// What happened. Variants only grow at the end: they are in event stores.
+/// The type and data of an event. Add variants only at the end, because they are stored.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub enum EventKind {
     /// The domain was made.
@@ -184,7 +184,7 @@ pub enum EventKind {
         /// Points above the agent's capacity after it; more than 0 only by a human.
         overdraft: u32,
     },
-    /// The contact ended and wrap-up began.
+    /// The contact ended and wrap-up started.
     Wrapping {
         /// Which.
         conversation: ConversationId,
@@ -229,7 +229,7 @@ pub enum EventKind {
         /// Who did it.
         by: By,
     },
-    /// A conversation ended, for good.
+    /// A conversation ended. This is final.
     Ended {
         /// Which.
         conversation: ConversationId,
@@ -293,7 +293,7 @@ pub enum EventKind {
         /// Who did it.
         by: By,
     },
-    /// A conversation has criteria, or others than before; it begins with their first step.
+    /// A conversation has criteria, or others than before; it starts with their first step.
     CriteriaChanged {
         /// Which.
         conversation: ConversationId,
@@ -580,7 +580,7 @@ pub enum EventKind {
         /// Who ended it; the system: it lasted as long as the domain allows.
         by: By,
     },
-    /// Somebody is offered more than there is room for: by hand, which alone may do so. Told after the offer.
+    /// An offer exceeds the agent's capacity, which only a manual offer can. It follows the offer's event.
     Overdrawn {
         /// What.
         conversation: ConversationId,
@@ -609,7 +609,7 @@ pub enum EventKind {
         /// Who did it.
         by: By,
     },
-    /// An agent has an enquiry, and is consulted from now on; or whoever had it has it no more, and it goes on.
+    /// An agent took an enquiry and is now consulted, or the agent lost it and the enquiry continues.
     EnquiryTaken {
         /// About which.
         conversation: ConversationId,

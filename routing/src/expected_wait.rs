@@ -1,5 +1,5 @@
-//! How long somebody may expect to wait for an agent: what is said of it, and by which way it was estimated
-//! (docs/integrate/expected-wait.md). Read from state and stored nowhere.
+//! Expected waits and the methods that estimate them (docs/integrate/expected-wait.md). They are computed from the state and
+//! never stored.
 
 use crate::{ConversationId, LogTime, QueueId, Span};
 use serde::{Deserialize, Serialize};
@@ -52,7 +52,7 @@ pub enum Unknown {
     NotWaiting,
     /// It waits in an inbox, to be pulled: no line is worked off there.
     ToBePulled,
-    /// It waits for certain agents, not for whoever of a queue is next.
+    /// It waits for specific agents, not for a queue's next agent.
     ForCertainAgents,
     /// The queue is paused.
     Paused,
@@ -66,7 +66,7 @@ pub enum Unknown {
     Rests(LogTime),
 }
 
-/// What may be expected in one queue.
+/// The expected wait in one queue.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct InQueue {
     /// Which.
@@ -93,10 +93,10 @@ impl InQueue {
     }
 }
 
-/// How long somebody may expect to wait.
+/// A customer's expected wait.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ExpectedWait {
-    /// Who; none: somebody who would arrive now.
+    /// The conversation, or none for a customer who would arrive now.
     pub conversation: Option<ConversationId>,
     /// Log time of the state that was looked at.
     pub now: LogTime,

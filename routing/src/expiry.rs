@@ -1,4 +1,4 @@
-//! What deadlines do. Every entry first expires what is due at its time.
+//! Processes deadlines. Before an entry is applied, every deadline that is due at its time expires.
 
 use crate::command::{By, Intent, Recall};
 use crate::deadlines::Due;

@@ -1,4 +1,4 @@
-//! Why a conversation waits: the first gate that fails, for each agent of its queues.
+//! Explains why a conversation is waiting, with the first failed eligibility check for each agent of its queues.
 
 use crate::command::Intent;
 use crate::domain::{Agent, AgentNo, ConvNo, Domain, LineSet, PlaceKind, QueueNo, State};
@@ -13,7 +13,7 @@ impl Domain {
         let queues: Vec<QueueNo> = self.present_queues(&conversation.queues);
         let waits = conversation.state == State::Waiting;
         let (candidates, better): (BTreeSet<AgentNo>, u64) = match conversation.place {
-            // Nobody is asked: it is somebody's, rings at somebody, is on its way to another domain, or has ended.
+            // No agent is checked, because it is assigned, offered, being transferred to another domain, or ended.
             _ if !waits => (BTreeSet::new(), 0),
             PlaceKind::Dedicated(agent) => {
                 let dedicated = self.agents.get(agent.0);

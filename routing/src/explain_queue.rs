@@ -1,4 +1,4 @@
-//! Why nobody of a queue gets work: its agents by the first gate that fails.
+//! Explains why a queue's agents get no work, grouped by their first failed eligibility check.
 
 use crate::LogTime;
 use crate::command::Intent;
@@ -48,7 +48,7 @@ impl Domain {
     }
 }
 
-/// The first gate for whatever may come.
+/// The first failed check that would apply to any conversation.
 fn gate_alone(agent: &Agent, roomiest: Pool) -> Gate {
     if agent.lease != Lease::Live {
         Gate::Lease

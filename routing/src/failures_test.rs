@@ -1,6 +1,5 @@
-//! What goes wrong elsewhere, one scenario each, by the name that the contract gives the failure
-//! (the last column of its invariants). The cluster's own share of them, what survives crashes and failovers,
-//! is in the simulator's swarm and in `node/tests`: docs/contribute/test-map.md says where.
+//! One scenario for each well-known routing failure, named as in the last column of the table of invariants. Crashes
+//! and failovers are covered by the simulator's swarm and `node/tests`; see docs/contribute/test-map.md.
 
 use crate::command::{Arrival, By, Decline, Desk, Intent, TransferFallback, TransferTarget};
 use crate::entry::RequestId;
@@ -59,7 +58,7 @@ fn two_agents_answer_one_customer() {
     s.world.ok(Command::Accept { desk: s.b, offer: second });
     assert_eq!(s.world.refused(Command::Accept { desk: first, offer }), Rejected::OfferOver { offer });
 
-    // And from an inbox: the first one has it, the other one is told who.
+    // From an inbox too: the first agent gets it, and the second learns who did.
     s.in_inbox();
     let conversation = s.id;
     s.world.ok(Command::Assign { desk: s.b, conversation });
@@ -78,7 +77,7 @@ fn three_instances_each_read_under_limit() {
     let mut world = World::new();
     let (queue, voice, chat) = lines(&mut world);
     let desk = world.ready(&[queue]);
-    // Whoever asks, and however often: one log says what fits. 51 + 25 leave no room for another 25.
+    // One log decides what fits, for any callers and retries. 51 + 25 leave no room for another 25.
     for touchpoint in [voice, chat, chat, voice, chat] {
         world.start(touchpoint);
     }
@@ -255,7 +254,7 @@ fn back_of_the_line_after_a_transfer() {
     assert_eq!((s.rings(transferred), s.rings(younger)), (Some(s.b.agent), None));
 }
 
-/// a priority is worth a stated time, so nobody waits for ever behind a stream of better ones.
+/// a priority is worth a stated time, so nobody waits forever behind a stream of better ones.
 #[test]
 fn starved_queues() {
     let credits = vec![(Priority(2), Span::seconds(90))];
@@ -346,7 +345,7 @@ fn divergence() {
     let entries = script();
     let (hash, events) = play(Shard::new(crate::ShardId(1)), 0);
     assert_eq!(play(Shard::new(crate::ShardId(1)), 0), (hash, events), "on another replica");
-    // And on one that begins with a snapshot from the middle.
+    // And on one that starts with a snapshot from the middle.
     let half = entries.len() / 2;
     let mut world = World::of(Shard::new(crate::ShardId(1)), 0, 0);
     for entry in &entries[..half] {
@@ -399,7 +398,7 @@ fn lossy_unordered_webhooks() {
     let mut s = Fixture::new();
     let mut last = None;
     let mut versions = std::collections::BTreeMap::new();
-    // Entry by entry in one domain: dense, whatever happened.
+    // Within one domain, the sequence has no gaps after any entry.
     for _ in 0..5 {
         for command in [
             Command::SetPresence { agent: s.a.agent, intent: Intent::Available, by: supervisor() },
@@ -438,7 +437,8 @@ fn duplicate_conversations() {
     assert_eq!(s.world.shard.conversations(DOMAIN, None, 9).len(), 1);
 }
 
-/// told twice that it arrived, there is one, and none here. (Asked twice to arrive: `what_is_sent_again_arrives_once`; crashes: the swarm.)
+/// notified twice that it arrived, there is one, and none here. (Asked twice to arrive:
+/// `what_is_sent_again_arrives_once`; crashes: the swarm.)
 #[test]
 fn lost_or_doubled_in_transfer() {
     let mut s = Fixture::new();

@@ -6,7 +6,7 @@
 
 use crate::Command;
 
-/// The level at which every log begins, until all founders of its cluster are linked.
+/// The level at which every log starts, until all founders of its cluster are linked.
 pub const FIRST: u32 = 1;
 
 /// The level of release 2d9a98c. Levels between [`FIRST`] and this one were never released, and are refused.
@@ -32,9 +32,8 @@ pub const ARRIVALS: u32 = 18;
 /// A transfer reports a queue that is not served, and the cause of its failure.
 pub const TRANSFER_REPORTS: u32 = 18;
 
-/// The next build's level, for rehearsals: a node that is told to know it behaves as that build would,
-/// which differs in one thing, how a pick among agents that tie goes. Simulators and tests upgrade
-/// clusters with it; nothing else should know it.
+/// The next build's level, for rehearsing upgrades. A node that enables it behaves as that build would, which differs
+/// only in how ties between agents are broken. Only simulators and tests should enable it.
 pub const REHEARSAL: u32 = LATEST + 1;
 
 /// A log or a snapshot is of a level that its reader does not know.

@@ -1,5 +1,5 @@
-//! Random commands in hostile order: nothing panics, a restored shard decides alike, and no
-//! agent with room is left beside work that fits it.
+//! Applies random commands in adversarial order. Nothing may panic, a restored shard must make the same decisions, and
+//! no agent with spare capacity may be left idle beside suitable work.
 
 use crate::command::{Arrival, By, Decline, Desk, Intent, TransferFallback, TransferTarget};
 use crate::settings::{
@@ -324,7 +324,7 @@ fn run(seed: u64, steps: u32) {
     assert!(done * 2 > all, "seed {seed}: only {done} of {all} accepted");
 }
 
-/// A picture shows what was to be seen when it was taken, whatever came after; some of them go.
+/// A snapshot is unaffected by later entries. Some snapshots are dropped.
 fn check_views(domain_snapshots: &mut Vec<(DomainSnapshot, DomainView)>, seed: u64, step: u32) {
     for (at, (domain_snapshot, view)) in domain_snapshots.iter().enumerate() {
         let (mut agents, mut touchpoints, mut conversations) = (vec![], vec![], vec![]);
@@ -363,7 +363,7 @@ fn check_views(domain_snapshots: &mut Vec<(DomainSnapshot, DomainView)>, seed: u
     domain_snapshots.retain(|(domain_snapshot, _)| domain_snapshot.sequence().0 % 3 != 0);
 }
 
-/// What was frozen is as it was, whatever came after; some of it goes.
+/// A frozen state is unaffected by later entries. Some are dropped.
 fn check_frozen(frozen: &mut Vec<(Frozen, Vec<u8>)>, seed: u64, step: u32) {
     for (at, (frozen, bytes)) in frozen.iter().enumerate() {
         assert!(in_pieces(frozen) == *bytes, "seed {seed} step {step}: the copy {at} is not as it was");

@@ -1,5 +1,5 @@
-//! How contacts are handled once an agent has said yes: connected first, resting while the customer is
-//! waited for, wrapped up for longer (docs/integrate/conversations.md).
+//! Settings for accepted contacts: two-step accepts, weights while waiting for the customer, and extended wrap-ups
+//! (docs/integrate/conversations.md).
 
 use crate::{Channel, Points, Span};
 use serde::{Deserialize, Serialize};
@@ -18,8 +18,8 @@ pub mod limits {
     pub const REASON_BYTES_MAX: usize = 256;
 }
 
-/// How a domain handles contacts. Without any of it: an accept assigns, what waits on the customer weighs what
-/// it weighed, and wrap-ups end in their time.
+/// A domain's handling settings. By default, an accept assigns immediately, a conversation keeps its weight while
+/// waiting for the customer, and wrap-ups cannot be extended.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Handling {
     /// By [`Channel::index`]: how long a connection may take after an offer was accepted, 1 s to 5 min. `None`:

@@ -1,4 +1,4 @@
-//! When queues are open: schedules, and how queues keep to them (docs/integrate/hours.md).
+//! Schedules and the opening hours of queues (docs/integrate/hours.md).
 //!
 //! The core knows no time zones: a schedule carries the offsets of its zone. It knows no clock either: an entry's
 //! wall time is what it goes by, since log time stands still while a cluster is down.
@@ -27,12 +27,12 @@ pub mod limits {
     pub const DATES_MAX: usize = 366;
     /// Openings of such a date.
     pub const DAY_MAX: usize = 16;
-    /// Latest end of an opening, in seconds from the midnight that its day begins with.
+    /// Latest end of an opening, in seconds from the midnight that its day starts with.
     pub const TO_MAX_S: u32 = 48 * 3_600;
     /// The last date that is known, 9999-12-31.
     pub const DATE_MAX: i32 = 2_932_896;
-    /// By how much wall time must be behind what it was when hours were told last, in milliseconds, for all to be
-    /// looked at anew: a clock was wrong then, or is now.
+    /// How far wall time must fall behind the last hours event, in milliseconds, before all hours are re-evaluated.
+    /// Such a jump means that a clock was or is wrong.
     pub const BEHIND_MS: u64 = 60_000;
 }
 
@@ -82,11 +82,11 @@ pub struct Opening {
 pub struct OfDate {
     /// Days since 1970-01-01.
     pub date: i32,
-    /// What begins on it, instead of what the week says; nothing: it is closed.
+    /// What starts on it, instead of what the week says; nothing: it is closed.
     pub openings: Vec<Opening>,
 }
 
-/// How far local clocks are from UTC.
+/// A UTC offset.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct Offset {
     /// From when on, in seconds since 1970-01-01 UTC. The first one counts for all time before it too.
@@ -102,13 +102,13 @@ pub struct Schedule {
     pub zone: String,
     /// What its clocks read, in the order of time; at least one.
     pub offsets: Vec<Offset>,
-    /// What begins on which day of the week, in any order. Those that overlap or touch are one.
+    /// What starts on which day of the week, in any order. Those that overlap or touch are one.
     pub week: Vec<(Weekday, Opening)>,
     /// Dates that have openings of their own, in order, each once.
     pub dates: Vec<OfDate>,
 }
 
-/// What a schedule says of an instant.
+/// A schedule's status at an instant.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct ScheduleStatus {
     /// Whether it is open.
@@ -117,7 +117,7 @@ pub struct ScheduleStatus {
     pub until_ms: Option<u64>,
 }
 
-/// What becomes of those who wait when the hours of their queue end.
+/// What happens to waiting conversations when their queue closes.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub enum Closing {
     /// They wait on, at their age, for the queue to open.
@@ -127,7 +127,7 @@ pub enum Closing {
     ServeOut,
 }
 
-/// How a queue keeps to a schedule.
+/// A queue's settings for following a schedule.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Hours {
     /// The schedule's name.
@@ -136,7 +136,7 @@ pub struct Hours {
     pub closing: Closing,
 }
 
-/// How a queue with hours stands.
+/// The current status of a queue with opening hours.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub enum HoursState {
     /// It makes offers.

@@ -1,4 +1,4 @@
-//! Worked examples of pages in `docs/integrate`, with the same people and numbers: what agents do, and what they miss.
+//! Tests the examples about agents in `docs/integrate`, with the same names and numbers.
 
 use crate::command::{By, Decline, Desk, Intent};
 use crate::decline::DeclineReason;

@@ -1,4 +1,4 @@
-//! Worked examples of pages in `docs/integrate`, with the same people and numbers.
+//! Tests the examples in `docs/integrate`, with the same names and numbers.
 
 use crate::command::{By, Decline, Desk, Intent, TransferFallback, TransferTarget};
 use crate::criteria::Criteria;

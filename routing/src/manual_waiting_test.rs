@@ -1,4 +1,4 @@
-//! Worked examples of pages in `docs/integrate`, with the same people and numbers: what becomes of those who wait.
+//! Tests the examples about waiting in `docs/integrate`, with the same names and numbers.
 
 use crate::command::{Arrival, Desk, Intent};
 use crate::criteria::{Criteria, LAST_AGENT, Skill, Step};

@@ -1,17 +1,17 @@
-//! How many conversations an agent is offered within a time, at most (docs/integrate/who-is-next.md).
+//! The offer rate limit: the most offers that an agent may get per period (docs/integrate/who-is-next.md).
 
 use crate::Span;
 use serde::{Deserialize, Serialize};
 
-/// Bounds of a pace.
+/// Bounds of an offer rate limit.
 pub mod limits {
     use crate::Span;
 
-    /// Most offers of a pace.
+    /// The largest number of offers in a limit.
     pub const OFFERS_MAX: u8 = 20;
-    /// Shortest time of a pace.
+    /// The shortest period of a limit.
     pub const PER_MIN: Span = Span::seconds(1);
-    /// Longest time of a pace.
+    /// The longest period of a limit.
     pub const PER_MAX: Span = Span::seconds(3_600);
 }
 

@@ -1,4 +1,4 @@
-//! Answers: done, or rejected for a reason that is itself deterministic.
+//! The outcome of a command: success, or a rejection with a deterministic reason.
 
 use crate::{AgentId, ConversationId, Epoch, LogTime, OfferId, QueueId, Sequence, TouchpointId, Version};
 use serde::{Deserialize, Serialize};
@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 /// The answer to one command.
 pub type Outcome = Result<Done, Rejected>;
 
-/// What a successful command answers.
+/// The result of a successful command.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Done {
     /// What the command made or changed.
@@ -98,7 +98,7 @@ pub enum Unserved {
     Unstaffed,
 }
 
-/// What became of a conversation from another domain. Once said it stays so.
+/// The outcome of a transfer from another domain. Once reported, it never changes.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Landing {
     /// It is here, as this conversation.

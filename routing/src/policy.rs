@@ -1,4 +1,4 @@
-//! What a queue does with those that wait too long, and what it wants to be measured by (docs/integrate/waiting.md).
+//! A queue's policy: rules for conversations that wait too long, and a service target (docs/integrate/waiting.md).
 
 use crate::criteria::Criteria;
 use crate::{LogTime, Priority, QueueId, Span, TouchpointId};
@@ -31,7 +31,7 @@ pub mod limits {
     pub const LEVEL_MINUTES: u64 = 15;
 }
 
-/// What a queue does with what waits in it. Without rules and target: nothing.
+/// A queue's waiting rules and service target. An empty policy has no effect.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Policy {
     /// In the order in which they are decided; no rule is earlier than the one before it.
@@ -48,7 +48,7 @@ impl Policy {
     }
 }
 
-/// What is decided once about a conversation that waits.
+/// A rule that is evaluated once for a waiting conversation.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Rule {
     /// After how long in the queue, up to 24 h; zero: on the way in.
@@ -71,7 +71,7 @@ impl Rule {
     }
 }
 
-/// What must hold of a queue.
+/// A condition on a queue.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Condition {
     /// Of which queue; `None`: the policy's own. Of one that is deleted nothing holds.
@@ -85,7 +85,7 @@ pub struct Condition {
 /// A figure of a queue. Variants only grow at the end.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub enum Measure {
-    /// Agents that belong to it and have a live session, whatever they mean to do.
+    /// Its agents with a live session, regardless of their status.
     SignedOn,
     /// Those of them that take offers.
     Available,
@@ -142,7 +142,7 @@ pub enum Action {
     },
     /// It is to be called back, and keeps its place. Passed over where the domain calls nobody back, or it is so already.
     CallBack,
-    /// It asks this of agents from now on, to begin with the first step; its age stays. Passed over where it asks just
+    /// It asks this of agents from now on, to start with the first step; its age stays. Passed over where it asks just
     /// that already, or the domain has no room for another set of skills.
     Ask(Criteria),
 }
@@ -177,7 +177,7 @@ impl fmt::Display for Action {
 /// So many answered within so long.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Target {
-    /// From when a conversation begins to wait in the queue to when it is an agent's, 1 s to 24 h.
+    /// From when a conversation starts to wait in the queue to when it is an agent's, 1 s to 24 h.
     pub within: Span,
     /// How many of a hundred, 1 to 100. For people and colours; nothing is decided by it.
     pub percent: u8,
@@ -205,7 +205,7 @@ pub struct Standing {
 pub struct PolicyView {
     /// Its number: how many changes there were; 0: it never had one.
     pub number: u32,
-    /// What counts for those who begin to wait.
+    /// What counts for those who start to wait.
     pub policy: Policy,
     /// Older versions that conversations stand under.
     pub older: Vec<u32>,

@@ -1,4 +1,4 @@
-//! When an agent is taken for gone, and what a supervisor holds an agent to (docs/integrate/agents.md).
+//! The idle timeout, and statuses forced by a supervisor (docs/integrate/agents.md).
 
 use crate::command::{By, Intent};
 use serde::{Deserialize, Serialize};
@@ -7,7 +7,7 @@ use std::fmt;
 /// The reason of an agent who is unavailable since nobody was at its desk.
 pub const IDLE: &str = "idle";
 
-/// Bounds of an idle time-out.
+/// Bounds of an idle timeout.
 pub mod limits {
     use crate::Span;
 
@@ -17,7 +17,7 @@ pub mod limits {
     pub const IDLE_MAX: Span = Span::seconds(86_400);
 }
 
-/// What an agent must keep to until a supervisor sets its presence again.
+/// A status that an agent must keep until a supervisor sets another.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Forced {
     /// The only intent that its desk may set.

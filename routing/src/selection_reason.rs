@@ -1,4 +1,4 @@
-//! Why an offer went to its agent: what the core looked at when it decided, kept with the offer's event.
+//! The reason why an agent was selected for an offer, which is stored in the offer's event.
 
 use crate::settings::PickPolicy;
 use crate::view::Gate;
@@ -32,7 +32,7 @@ impl Picked {
     /// Agents looked at for those who are next.
     pub const LOOKS_MAX: usize = 4;
 
-    /// Without anybody else looked at.
+    /// A reason with no other candidates.
     #[must_use]
     pub fn by(way: Way, priority: Priority, arrived_at: LogTime) -> Self {
         let (passed_over, next) = (Vec::new(), Vec::new());
@@ -40,7 +40,7 @@ impl Picked {
     }
 }
 
-/// How an agent came to be the one.
+/// The method by which an agent was selected.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Way {
     /// The first of the queue's order, of those with the most preferred skills.
@@ -51,21 +51,21 @@ pub enum Way {
     Named(u8),
     /// The conversation is for it alone.
     Dedicated,
-    /// Somebody chose it: a transfer.
+    /// A person chose the agent for a transfer.
     Transfer,
-    /// Somebody chose it, to ask for advice: the conversation stays its owner's.
+    /// A person chose the agent for a consultation. The conversation keeps its owner.
     Consult,
 }
 
 impl Way {
-    /// Whether somebody chose the agent: what routing must not do of itself, a human may.
+    /// Whether a person chose the agent. A person may override the limits of automatic routing.
     #[must_use]
     pub fn is_by_hand(self) -> bool {
         matches!(self, Self::Transfer | Self::Consult)
     }
 }
 
-/// Where an agent stands in a queue's order; the smaller, the sooner, but for proficiency.
+/// An agent's sort value in a queue. Smaller values go first, except for proficiency.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Order {
     /// Idle since then.

@@ -77,7 +77,7 @@ pub mod limits {
 
 /// The longest wait where a domain sets none.
 pub const WAIT_MAX: Span = Span::seconds(24 * 3_600);
-/// The same for letters and messages, from feature level [`WAITS`](crate::level::WAITS) on.
+/// The same for letters and messages, from feature level [`WAITS`](crate::feature_level::WAITS) on.
 pub const WAIT_MAX_WRITTEN: Span = Span::seconds(7 * 24 * 3_600);
 
 /// How waiting conversations of a domain are ordered for an agent. Ties: longest waiting, then

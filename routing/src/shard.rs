@@ -48,7 +48,7 @@ pub struct Shard {
     index: Derived<ShardIndex>,
 }
 
-/// What follows from the domains.
+/// The indexes that are derived from the shard's domains.
 #[derive(Debug, Clone, Default)]
 struct ShardIndex {
     /// The next deadline of each domain.

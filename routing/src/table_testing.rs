@@ -1,4 +1,4 @@
-//! Tables of commands: a given state, one command, its answer, its events.
+//! Support for table tests. Each row has a state, a command, and the expected outcome and events.
 
 use crate::command::{Arrival, By, Desk, Intent};
 use crate::criteria::{Criteria, Seeking, Skill, Step};
@@ -10,10 +10,10 @@ use crate::{
     TouchpointId, feature_level,
 };
 
-/// What is called, how the scene comes about, the command, its answer and its events.
+/// A row's name, its setup, the command, and the expected outcome and events.
 ///
-/// The answer is `done` or the refusal's name, and then, if it matters, the state in which it
-/// leaves the scene's conversation.
+/// The answer is `done` or the refusal's name, and then, if it matters, the state in which it leaves the fixture's
+/// conversation.
 pub(crate) type Row =
     (&'static str, fn(&mut Fixture), fn(&mut Fixture) -> Command, &'static str, &'static str);
 
@@ -189,7 +189,7 @@ pub(crate) fn lunch(desk: Desk) -> Command {
     Command::SetPresence { agent: desk.agent, intent, by: By::Agent(desk) }
 }
 
-/// Settings of somebody who handles all but Messenger.
+/// Settings of an agent who handles all but Messenger.
 pub(crate) fn person(queues: &[QueueId]) -> AgentSettings {
     let all = Channel::ALL.into_iter().filter(|channel| *channel != Channel::Messenger);
     AgentSettings {
@@ -210,7 +210,7 @@ fn lasting(seconds: u64) -> Option<Span> {
     (seconds > 0).then_some(Span::seconds(seconds))
 }
 
-/// A step that requires these, for so many seconds; 0: for ever.
+/// A step that requires these, for so many seconds; 0: forever.
 pub(crate) fn requires(all: &[(&str, u8)], seconds: u64) -> Step {
     Step { required: skills(all), lasts: lasting(seconds), ..Step::default() }
 }
@@ -235,7 +235,7 @@ pub(crate) fn name(rejected: &Rejected) -> String {
     text.split([' ', '(']).next().unwrap_or_default().to_owned()
 }
 
-/// Plays every row in a scene of its own and says which differ.
+/// Runs each row on a fresh fixture, and reports those that differ.
 pub(crate) fn play(rows: &[Row]) {
     let mut wrong = Vec::new();
     for (what, given, command, answer, events) in rows {

@@ -1,4 +1,4 @@
-//! A small desk-side of a shard for this crate's own tests.
+//! A small harness that drives a shard in this crate's tests.
 
 use crate::command::{Arrival, By, Desk, Intent};
 use crate::domain::{AgentNo, ConvNo, QueueNo, TouchNo};
@@ -244,7 +244,7 @@ impl World {
     }
 }
 
-/// Somebody who may do everything.
+/// A caller with all permissions.
 pub(crate) fn supervisor() -> By {
     By::Supervisor("s".to_owned())
 }

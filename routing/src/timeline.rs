@@ -1,4 +1,4 @@
-//! An ordered map for keys that mostly come in their order: times, and what is made of them.
+//! An ordered map for keys that mostly arrive in order, such as times.
 //!
 //! Nearly all that is added comes last, or close to it. So entries are side by side in pages, and one more is written behind
 //! the last one, where memory is at hand. What is taken out from among many is not: that costs one page, which is read
@@ -16,7 +16,7 @@ const PAGES_FEW: usize = 16;
 /// The map; without values it is a set. The first page has an entry, unless there is none at all.
 #[derive(Debug, Clone)]
 pub(crate) struct Timeline<K, V = ()> {
-    /// Where each page begins: it has no entry before this, and none from where the next one begins.
+    /// Where each page starts: it has no entry before this, and none from where the next one starts.
     from: VecDeque<K>,
     /// Entries in their order.
     pages: VecDeque<Vec<(K, V)>>,
@@ -116,7 +116,7 @@ impl<K: Ord + Copy, V> Timeline<K, V> {
         Some(first)
     }
 
-    /// The page that has a key, if any has: the last that does not begin after it.
+    /// The page that has a key, if any has: the last that does not start after it.
     fn page_of(&self, key: &K) -> usize {
         match self.from.back() {
             Some(last) if last <= key => self.from.len() - 1,

@@ -1,4 +1,4 @@
-//! An ordered set with order statistics and a summary of what is below: a B+ tree.
+//! A B+ tree: an ordered set with order statistics and a summary of each subtree.
 //!
 //! Most sets here are small, and are one block of keys side by side in memory; in a large one a search goes through
 //! a block per level, of which 100,000 keys have four. The smallest key is kept at hand.
@@ -10,7 +10,7 @@ const BLOCK_MAX: usize = 32;
 /// A block with fewer entries than this joins a neighbour, if there is room for both and some more.
 const BLOCK_FEW: usize = BLOCK_MAX / 4;
 
-/// What is known of some members together, whatever their order, and however often one of them is counted in.
+/// A summary of some members that does not depend on their order or on duplicates.
 pub(crate) trait Summary: Copy + PartialEq {
     /// Of both.
     #[must_use]
@@ -136,8 +136,8 @@ impl<K: Ord + Copy, S: Summary> Tree<K, S> {
         found
     }
 
-    /// Shows the keys after `after` that pass, in order, until told to stop: what [`Tree::find`] finds
-    /// one by one, for the price of the first.
+    /// Shows the keys after `after` that pass, in order, until asked to stop: what [`Tree::find`] finds one by one, for
+    /// the price of the first.
     pub(crate) fn walk(
         &self,
         after: Option<&K>,
@@ -159,7 +159,7 @@ impl<K: Ord + Copy, S: Summary> Tree<K, S> {
     }
 }
 
-/// Which of a block's parts has a key, if any has: the last that does not begin after it.
+/// Which of a block's parts has a key, if any has: the last that does not start after it.
 fn part_of<K: Ord, S>(parts: &[Part<K, S>], key: &K) -> usize {
     parts.partition_point(|part| part.first <= *key).saturating_sub(1)
 }

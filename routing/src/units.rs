@@ -5,7 +5,7 @@ use std::fmt;
 use std::ops::{Add, Sub};
 use std::str::FromStr;
 
-/// Log time in microseconds since the shard's log began: a clock that only entries move.
+/// Log time in microseconds since the shard's log started: a clock that only entries move.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct LogTime(pub u64);
 

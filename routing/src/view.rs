@@ -1,5 +1,5 @@
-//! Plain pictures of the state, for reads, invariants, the naive model and tests. Nothing here
-//! is stored: each is made from state when asked for.
+//! Plain views of the state, for reads, invariants, the naive model and tests. They are built on demand and never
+//! stored.
 
 use crate::callback::Callback;
 use crate::command::{By, Intent, Recall, TransferFallback};
@@ -247,7 +247,7 @@ pub struct AgentView {
     pub held_for: Option<(ConversationId, LogTime)>,
     /// What it can, in the order of names.
     pub skills: Vec<Skill>,
-    /// It is offered nothing until then: it had as much as the domain's pace allows.
+    /// The agent has reached the offer rate limit, and gets no offers until this time.
     pub paced_until: Option<LogTime>,
     /// It is unavailable as `idle` then, if it waits for work until then and nobody shows at its desk.
     pub idle_at: Option<LogTime>,
@@ -356,12 +356,12 @@ pub struct DomainView {
     pub conversations: BTreeMap<ConversationId, ConversationView>,
 }
 
-/// What is owed to an agent's desk: everything it must show after a (re)connection.
+/// Everything that an agent's desk must show after it connects or reconnects.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct DeskView {
     /// The agent, with its live offers and what it holds.
     pub agent: AgentView,
-    /// The domain's sequence at which this picture was taken: the desk's cursor.
+    /// The domain's sequence at which this view was taken: the desk's cursor.
     pub sequence: Sequence,
     /// Log time at which it was taken.
     pub now: LogTime,
@@ -414,7 +414,7 @@ pub enum Gate {
         /// The first such channel.
         by: Channel,
     },
-    /// It had as many offers as the domain's pace allows.
+    /// The agent has reached the domain's offer rate limit.
     Paced {
         /// It may be offered something again.
         until: LogTime,

@@ -1,6 +1,6 @@
-//! Whether a picture still shows an entity as it is: compared in place, nothing is made.
+//! Checks whether a view still matches its entity, without building a new view.
 //!
-//! Each picture is taken apart field by field, so that a new field cannot be forgotten here.
+//! Each view is taken apart field by field, so that a new field cannot be forgotten here.
 
 use crate::LogTime;
 use crate::criteria::Skill;

@@ -1,4 +1,4 @@
-//! Pictures of a domain before and after its last entry, kept up to date entry by entry.
+//! Keeps views of a domain before and after its last entry, and updates them incrementally.
 
 use crate::domain::{ConvNo, Domain};
 use crate::event::{Event, Subject};
@@ -8,7 +8,7 @@ use crate::{ConversationId, DomainId, LogTime, Shard};
 use std::collections::btree_map::Entry;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// How much of a domain is compared with its picture.
+/// How much of a domain is compared with its view.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Look {
     /// What can change by the rules: the domain, all queues, agents and touchpoints, all live
@@ -39,7 +39,7 @@ pub struct ViewTracker {
 }
 
 impl ViewTracker {
-    /// The first picture of a domain: there is none before.
+    /// The first view of a domain: there is none before.
     #[must_use]
     pub fn first(shard: &Shard, domain: DomainId) -> Option<Self> {
         let now = shard.now_of(domain);
@@ -92,8 +92,8 @@ impl ViewTracker {
         &self.silent
     }
 
-    /// Whether the domain's own facts are still as they were, whatever time it is: its version,
-    /// its sequence, its account, its settings, and whether it is in service. Quick.
+    /// Whether the domain's own facts are still as they were, apart from the time: its version, its sequence, its
+    /// account, its settings, and whether it is in service. Quick.
     #[must_use]
     pub fn is_still(&self, shard: &Shard) -> bool {
         shard.of(self.after.summary.id).is_some_and(|domain| domain.is_still(&self.after.summary))
@@ -230,7 +230,7 @@ impl ViewTracker {
             }
             return;
         };
-        // In place where it can be: pictures are big to move.
+        // In place where it can be: views are big to move.
         match self.after.conversations.entry(id) {
             Entry::Occupied(mut there) => {
                 let old = there.get_mut();
@@ -300,8 +300,8 @@ fn carry<K: Ord + Copy, V: Clone>(from: &BTreeMap<K, V>, to: &mut BTreeMap<K, V>
     }
 }
 
-/// Brings the pictures of entities, which come in the order of their ids, up to date, and notes the
-/// ids of those that changed, came or went.
+/// Brings the views of entities, which come in the order of their ids, up to date, and notes the ids of those that
+/// changed, came or went.
 fn side_by_side<'a, K: Ord + Copy, V, E: 'a>(
     entities: impl Iterator<Item = (K, &'a E)>,
     (view, changed): (&mut BTreeMap<K, V>, &mut Vec<K>),

@@ -1,4 +1,4 @@
-//! Plain pictures of a domain's entities.
+//! Builds the views of a domain's entities.
 
 mod conversation;
 

@@ -1,5 +1,5 @@
-//! Expected waits, from what stands in line and from what left it lately. Looks at heads, ranks and at most an hour
-//! of minutes; never along a line.
+//! Estimates waits from the current lines and recent departures. It reads only heads, ranks and at most an hour of
+//! per-minute counts, and never scans a line.
 
 use crate::domain::skills::ClassNo;
 use crate::domain::sort_keys::{Open, RankKey};
@@ -9,7 +9,7 @@ use crate::expected_wait::{Estimate, ExpectedWait, InQueue, Unknown, Way};
 use crate::{Channel, LogTime, Points, Priority, Span};
 use std::ops::ControlFlow;
 
-/// Who asks.
+/// The subject of a wait estimate.
 struct WaitQuery {
     key: RankKey,
     channel: Channel,
@@ -53,7 +53,8 @@ impl Domain {
         Some(expected)
     }
 
-    /// What somebody may expect who arrives now at a queue and requires nothing; none: there is no such queue.
+    /// The expected wait of a customer without skill requirements who arrives at a queue now, or none for an unknown
+    /// queue.
     pub(crate) fn expected_on_arrival(
         &self,
         no: QueueNo,
@@ -73,7 +74,8 @@ impl Domain {
         InQueue { queue: no.id(self.id), position, estimates: Vec::new(), unknown: Some(why) }
     }
 
-    /// Whether somebody of a queue could take one more by a channel. Its orders may be behind its agents.
+    /// Whether an agent of the queue could take another conversation on this channel. The queue's indexes may be out of
+    /// date.
     pub(crate) fn any_agent_has_room(&self, queue: &Queue, channel: Channel, weight: Points) -> bool {
         let has_room = |open: &Open| open.free[channel.index()] >= weight.0;
         let is_free = |agent: AgentNo| {
@@ -105,7 +107,7 @@ impl Domain {
             return self.nothing_expected(no, asks, why);
         }
         let mut expected = self.nothing_expected(no, asks, Unknown::NothingToGoBy);
-        // Whoever waits already could not have this agent, or would have been offered to it.
+        // No waiting conversation can use this agent, or it would already have been offered.
         if asks.arrives && self.any_agent_has_room(queue, asks.channel, self.weight(asks.channel)) {
             expected.estimates.push(Estimate { way: Way::AtOnce, wait: Span::ZERO });
         } else {

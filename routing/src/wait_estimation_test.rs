@@ -1,4 +1,4 @@
-//! What is said of waits that are to come.
+//! Tests of wait estimation.
 
 use crate::command::{Arrival, By, Decline, Desk, Intent};
 use crate::domain::QueueNo;

@@ -1,4 +1,4 @@
-//! Weights of conversations' own: a long e-mail, a quick question (docs/integrate/capacity.md).
+//! Per-conversation weights, such as for a long e-mail or a quick question (docs/integrate/capacity.md).
 
 use crate::{Channel, Points};
 use serde::{Deserialize, Serialize};

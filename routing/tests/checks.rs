@@ -1,4 +1,4 @@
-//! The core checked from outside: against a naive model, by its promises, and with planted faults.
+//! Black-box tests of the core, with a naive model, the invariants and injected bugs.
 
 mod cases;
 mod model;

@@ -1,4 +1,4 @@
-//! Keeps relocations in the binary, without which `cargo sim tune` cannot lay its code out anew.
+//! Keeps relocations in the binary, which `cargo sim tune` needs to reorder its code.
 
 fn main() {
     println!("cargo::rerun-if-changed=build.rs");

@@ -1,4 +1,4 @@
-//! Durations as people type them: the one parser of all command lines.
+//! The duration parser that all command lines share.
 
 use jiff::SpanRelativeTo;
 use jiff::fmt::friendly::SpanParser;

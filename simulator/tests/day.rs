@@ -1,4 +1,4 @@
-//! `day` as a whole: the same seed the same report, planted faults seen, ends in order.
+//! End-to-end tests of `day`: reproducible reports, detection of injected bugs, and orderly endings.
 
 use routing::{PlantedBug, Priority, Span};
 use simulator::day::{Day, Options, Settings, Simulated, days, run, textbook};
@@ -110,7 +110,7 @@ fn estimates_of_waits_change_no_decision() {
     assert_eq!(with.report, without.report);
     let ExpectedWaits { answered, abandoned, unserved, unknown, ways } = &expected;
     assert_eq!(errors(&expected, "answer").waits + unknown, *answered);
-    // Whoever could not be answered at once, and nobody else.
+    // Exactly the calls that could not be answered immediately.
     let waited =
         without.records.iter().filter(|call| call.waited || !matches!(call.end, CallEnd::Served { .. }));
     assert_eq!(answered + abandoned + unserved, waited.count() as u64);

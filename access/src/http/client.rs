@@ -1,4 +1,5 @@
-//! The one client of outgoing requests. It connects to the very addresses that it has checked, and follows redirects only for a download.
+//! The HTTP client for all outgoing requests. It connects only to addresses that it has checked, and follows redirects
+//! only for downloads.
 
 use super::redirect;
 use super::route::{self, Failure, Proxy, Reach, Route};

@@ -1,4 +1,4 @@
-//! The target of a redirect.
+//! Resolves the target of a redirect.
 
 use super::route;
 use hyper::header::LOCATION;

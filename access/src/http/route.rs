@@ -1,4 +1,4 @@
-//! The way to a server: the check of its addresses, and the choice of a proxy.
+//! Checks a server's addresses and chooses the proxy for a request.
 
 use crate::Network;
 use hyper::Uri;
@@ -25,7 +25,7 @@ pub enum Failure {
     /// The server has a private address that is not listed.
     #[error("the address is private")]
     Private,
-    /// The server is on the internet, and the address begins with `http://`.
+    /// The server is on the internet, and the address starts with `http://`.
     #[error("an address on the internet needs https://")]
     Insecure,
     /// The connection failed, so the server has not seen the request.

@@ -65,7 +65,7 @@ async fn handshake(
     encrypt(tcp(address).await?, address, trust, own, protocols).await
 }
 
-/// Begins TLS with the server `HOST:PORT` on a stream that leads to it.
+/// Starts TLS with the server `HOST:PORT` on a stream that leads to it.
 pub(crate) async fn encrypt(
     stream: TcpStream,
     address: &str,

@@ -1,4 +1,4 @@
-//! The claims of a token, and the combinations that make sense.
+//! A token's claims and their validation.
 
 use crate::{Error, now_s};
 use serde::{Deserialize, Serialize};

@@ -29,7 +29,7 @@ pub struct Keys {
 }
 
 impl Keys {
-    /// Reads JWKS files, and begins to fetch from addresses: a provider that is down does not prevent a start.
+    /// Reads JWKS files, and starts to fetch from addresses: a provider that is down does not prevent a start.
     ///
     /// # Errors
     /// When a file is no JWKS, or an address is not https.

@@ -1,3 +1,5 @@
+//! Tests of signing and verifying tokens.
+
 use super::*;
 use base64::Engine;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD as BASE64;

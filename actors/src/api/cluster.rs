@@ -1,4 +1,4 @@
-//! The cluster as one node sees it.
+//! Types that describe the cluster's status as one node sees it.
 
 use consensus::{GroupId, Leads, NodeId};
 use routing::{AccountId, DomainId, LogTime, ShardId};
@@ -14,7 +14,7 @@ pub struct Account {
     pub name: String,
 }
 
-/// Where a domain lives.
+/// A domain and the shard that holds it.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PlacedDomain {
     /// The domain.
@@ -44,7 +44,7 @@ pub struct NodeState {
     pub leads: Option<Leads>,
 }
 
-/// How far a node belongs to the cluster.
+/// A node's membership stage.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum NodeStage {
     /// It is not a member of the meta group yet, or of a shard that every node has a replica of.
@@ -57,10 +57,10 @@ pub enum NodeStage {
     Drained,
 }
 
-/// What a node is told that joins.
+/// The response to a node that joins.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Joined {
-    /// Its id, for ever.
+    /// Its id, forever.
     pub node: NodeId,
     /// The cluster's id.
     pub cluster: String,
@@ -120,7 +120,7 @@ pub struct MoveState {
     pub progress: MoveProgress,
 }
 
-/// How far a move of a domain has come.
+/// The progress of a domain move.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum MoveProgress {
     /// It rests, or will in a moment, and is sent.
@@ -140,7 +140,7 @@ pub struct AlarmNote {
     pub text: String,
 }
 
-/// What this node carries now.
+/// This node's current load.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub struct Figures {
     /// Desks connected at this node.
@@ -180,7 +180,7 @@ pub struct ClusterState {
     pub level_held: bool,
     /// Domains on their way to other shards.
     pub moves: Vec<MoveState>,
-    /// How many such moves have begun since the cluster did.
+    /// How many such moves have started since the cluster did.
     pub moves_begun: u64,
     /// Faults planted for tests.
     pub planted: Option<String>,

@@ -97,25 +97,25 @@ pub enum StartError {
     Consensus(#[from] consensus::StartError),
 }
 
-/// Why a watch ends or cannot begin.
+/// Why a watch ends or cannot start.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
 pub enum WatchError {
     /// This node knows no such domain.
     #[error("unknown domain: {0}")]
     UnknownDomain(DomainId),
-    /// The store no longer reaches back so far: take a picture, then watch from the event after it.
+    /// The store no longer reaches back so far: take a snapshot, then watch from the event after it.
     #[error("COMPACTED: the oldest event kept is {}", oldest.0)]
     Compacted {
         /// The oldest sequence that can be read, or the next one to come.
         oldest: Sequence,
     },
-    /// This node's replica has not come so far yet, for a picture that must not be older.
+    /// This node's replica has not come so far yet, for a snapshot that must not be older.
     #[error("this node has come to event {} of the domain only", at.0)]
     Behind {
         /// The last event it has.
         at: Sequence,
     },
-    /// This node has no replica of the domain's shard, and a picture is taken where there is one.
+    /// This node has no replica of the domain's shard, and a snapshot is taken where there is one.
     #[error("NOT_HERE: this node has no replica of the domain's shard, {} has", ask.as_deref().unwrap_or("another node"))]
     NotHere {
         /// The address of a node that has one.
@@ -127,7 +127,7 @@ pub enum WatchError {
     /// The store cannot be read; a person must look.
     #[error("event store: {0}")]
     Damaged(String),
-    /// The domain has gone to another shard: what comes after the last event is told there.
+    /// The domain has moved to another shard, which serves its later events.
     #[error("the domain has moved to another shard: watch it again, from the event after the last one")]
     Moved,
 }

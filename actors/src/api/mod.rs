@@ -1,4 +1,4 @@
-//! What the node's services use.
+//! The engine's interface for the node's gRPC services.
 
 mod access;
 mod cluster;

@@ -1,4 +1,4 @@
-//! Reads: one enum, so that they travel between nodes as they are.
+//! Queries and their results. Each is one enum, so that it can be forwarded between nodes unchanged.
 
 use routing::expected_wait::ExpectedWait;
 use routing::view::{
@@ -8,7 +8,7 @@ use routing::view::{
 use routing::{AgentId, Channel, ConversationId, DomainId, LogTime, Priority, QueueId, TouchpointId};
 use serde::{Deserialize, Serialize};
 
-/// What can be read. Lists are in the order of ids, after `after`, at most `limit`.
+/// A read request. Lists are ordered by id, start after `after`, and have at most `limit` items.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Query {
     /// A domain at a glance.
@@ -72,7 +72,7 @@ pub enum Query {
     ExplainQueue(QueueId),
     /// How long a conversation may expect to wait.
     ExpectedWait(ConversationId),
-    /// How long somebody may expect to wait who would arrive at a queue now. From that level on too.
+    /// The expected wait of a customer who would arrive at a queue now. It needs the same feature level.
     ExpectedOnArrival {
         /// Where.
         queue: QueueId,
@@ -117,7 +117,7 @@ pub struct Answer {
     pub found: Found,
 }
 
-/// What a query found; each variant belongs to the query of its name.
+/// A query's result. Each variant belongs to the query of the same name.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Found {
     /// For [`Query::Domain`].

@@ -1,4 +1,4 @@
-//! A desk's session, as the node at which the desk is connected holds it.
+//! The handle and messages of a desk session, on the node that the desk is connected to.
 
 use crate::desk_sessions::DeskSession;
 use crate::{CallError, Engine};
@@ -11,7 +11,7 @@ use std::sync::Arc;
 use std::time::Duration;
 use tokio::sync::mpsc;
 
-/// How a desk asks for a session.
+/// A desk's request for a session.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct SessionHello {
     /// Which agent.
@@ -24,7 +24,7 @@ pub struct SessionHello {
     pub epoch: Option<Epoch>,
 }
 
-/// What a desk is told.
+/// A message to a desk.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub enum SessionMessage {
     /// Everything the desk must show, again (after a leader change); what it shows beyond that
@@ -33,8 +33,8 @@ pub enum SessionMessage {
     /// Something happened that concerns this desk. In order, each once, all after the last
     /// welcome's cursor. Before the offer of a callback the request for it is said again: no offer says whom to call.
     Event(Box<Event>),
-    /// The inbox of one of the agent's queues changed; list it again if it is shown. Told at most
-    /// once until the desk has taken it, whatever number of changes there were.
+    /// The inbox of one of the agent's queues changed, so the desk should list it again if it is shown. Further changes
+    /// are merged into this message until the desk has received it.
     InboxChanged,
     /// The session is over; nothing follows.
     Ended(SessionEnd),
@@ -126,8 +126,8 @@ impl SessionHandle {
         self.seated.engine.heard(&self.seated.session);
     }
 
-    /// As a heartbeat, and somebody is at the desk: an agent that waits for work stays available where its domain has an
-    /// idle time-out. May be said as often as it is so: the log has it at most four times in that time.
+    /// A heartbeat that also reports user activity, which keeps an idle agent available in a domain with an idle
+    /// timeout. It may be called at any rate: at most four entries are logged per timeout.
     pub fn note_user_activity(&self) {
         self.seated.session.show();
         self.heartbeat();

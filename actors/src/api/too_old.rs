@@ -1,4 +1,4 @@
-//! A request refused for its age, with what the clocks show.
+//! The error for a request id that is too old, with the clock readings that explain it.
 
 use crate::clocks::Words;
 use consensus::NodeId;

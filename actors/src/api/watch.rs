@@ -1,4 +1,4 @@
-//! Events of a domain, from a sequence on, then live.
+//! Streams a domain's events: first the stored ones from a given sequence number, then live ones.
 
 use crate::events::EventStore;
 use crate::router::Router;
@@ -64,7 +64,7 @@ impl Watch {
         self.next
     }
 
-    /// Last sequence stored when the watch began, for readers that end at the present.
+    /// Last sequence stored when the watch started, for readers that end at the present.
     #[must_use]
     pub fn present(&self) -> Sequence {
         self.present

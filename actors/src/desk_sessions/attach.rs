@@ -1,4 +1,4 @@
-//! Attaches sessions to whichever node leads their shard, again and again.
+//! Keeps each desk session attached to its shard's current leader.
 
 use super::{DeskSession, DeskSessions};
 use crate::SessionEnd;

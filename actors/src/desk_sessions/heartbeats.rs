@@ -1,4 +1,4 @@
-//! Signs of life of this node's sessions travel together, one message per shard and beat.
+//! Batches the heartbeats of this node's sessions into one message per shard and interval.
 
 use super::{DeskSession, DeskSessions};
 use crate::router::Router;
@@ -13,7 +13,7 @@ use std::time::Duration;
 /// Desks in one message.
 const BEAT_DESKS_MAX: usize = 2_000;
 
-/// Tells the leaders of shards at which desks somebody was.
+/// Reports user activity at desks to the shards' leaders.
 fn tell_people(router: &Router, shards: &ShardTable, people: BTreeMap<ShardId, Vec<(AgentId, Epoch)>>) {
     for (id, desks) in people {
         let leader = router.consensus.leader(GroupId(id.0)).and_then(|told| told.borrow().leader);

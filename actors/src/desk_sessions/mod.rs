@@ -1,5 +1,5 @@
-//! Sessions of the desks that are connected at this node: where their messages arrive, and how
-//! they are attached to whichever node leads their shard.
+//! The sessions of desks that are connected to this node. Receives their messages and attaches them to their shard's
+//! leader.
 
 mod attach;
 mod heartbeats;

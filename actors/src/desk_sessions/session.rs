@@ -1,4 +1,4 @@
-//! One session at this node.
+//! One desk session on this node.
 
 use super::is_welcome;
 use crate::wire::{Parcel, Seat, Source};
@@ -8,7 +8,7 @@ use std::sync::atomic::{AtomicBool, AtomicU32, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use tokio::sync::mpsc;
 
-/// Where the messages of one desk arrive.
+/// The receiving end for one desk's messages.
 #[derive(Debug)]
 pub(crate) struct DeskSession {
     pub(crate) number: u64,
@@ -16,7 +16,7 @@ pub(crate) struct DeskSession {
     /// The number of its agent's shard; another one when the domain moves.
     shard: AtomicU32,
     pub(super) heard: AtomicBool,
-    /// Somebody was at the desk since the last beat.
+    /// Whether there was user activity since the last heartbeat.
     busy: AtomicBool,
     line: Mutex<Line>,
 }
@@ -41,7 +41,7 @@ pub(crate) struct Opened {
     pub(crate) messages: mpsc::Receiver<SessionMessage>,
 }
 
-/// What became of a parcel.
+/// The outcome of delivering a parcel.
 #[derive(Debug, PartialEq, Eq)]
 pub(super) enum Taken {
     /// Handed on, or not for the present attachment.
@@ -96,7 +96,7 @@ impl DeskSession {
         Some((self.seat_at(line.attempt), line.epoch?))
     }
 
-    /// The seat for opening, anew for each try.
+    /// The seat for opening, again for each try.
     pub(crate) fn opening_seat(&self) -> Seat {
         let mut line = self.line();
         line.begin_anew();
@@ -162,7 +162,7 @@ impl DeskSession {
         Taken::Yes
     }
 
-    /// Hands events on, whoever they come from.
+    /// Forwards events from any source.
     pub(super) fn pass_on(&self, parcel: Parcel) {
         let line = self.line();
         let Some(to_desk) = &line.to_desk else { return };
@@ -184,12 +184,12 @@ impl DeskSession {
         !self.heard.swap(true, Ordering::AcqRel)
     }
 
-    /// Notes that somebody is at the desk, for the next beat.
+    /// Records user activity for the next heartbeat.
     pub(crate) fn show(&self) {
         self.busy.store(true, Ordering::Release);
     }
 
-    /// For a beat: the session's epoch, and whether somebody was at the desk; both count anew.
+    /// Returns the session's epoch and whether there was user activity, and resets both for the next heartbeat.
     pub(super) fn beat(&self) -> Option<((AgentId, Epoch), bool)> {
         self.heard.store(false, Ordering::Release);
         let epoch = self.line().epoch?;

@@ -1,4 +1,5 @@
-//! A follower learns of a commit up to 5 ms after the command's caller (docs/contribute/decisions/0048-light-load.md).
+//! Waits for this node's replica to catch up. A follower learns of a commit up to 5 ms after the command's caller does
+//! (docs/contribute/decisions/0048-light-load.md).
 
 use super::Engine;
 use crate::remote_reads;

@@ -1,4 +1,4 @@
-//! Where commands have conversations go.
+//! Checks the destinations to which commands send conversations.
 
 use routing::command::TransferTarget;
 use routing::policy::{Action, Rule};

@@ -1,4 +1,4 @@
-//! Who belongs to the cluster, where domains are, how many replicas and which level: decided by the meta group.
+//! Changes to membership, domain placement, replica count and feature level. The meta group decides all of them.
 
 use super::{Engine, FOUNDING_LOOK};
 use crate::meta::{MetaCommand, MetaDone};
@@ -42,9 +42,8 @@ impl Engine {
         })
     }
 
-    /// Has a node leave all groups: others lead and vote in its place, then it is no member any more
-    /// and stops. Returns when that is decided; [`Engine::cluster`] shows how far it is. A node that
-    /// is dead for good leaves the same way. Again: the same.
+    /// Removes a node from all groups. Other nodes take over its leadership and votes, and then it stops. Returns once
+    /// the removal is decided; [`Engine::cluster`] shows the progress. It works for dead nodes too, and is idempotent.
     ///
     /// # Errors
     /// See [`CallError`]; `Rejected` for an unknown node, and for the last one.

@@ -1,4 +1,4 @@
-//! An offer's event, found in the record by its number.
+//! Finds an offer's event in the event store by the offer's number.
 
 use crate::{Engine, WatchError};
 use futures::future::BoxFuture;

@@ -1,11 +1,11 @@
-//! What is known of one domain's events.
+//! The in-memory index of one domain's events.
 
 use routing::{Event, Sequence};
 use std::collections::VecDeque;
 use std::sync::Arc;
 use tokio::sync::watch;
 
-/// Where a frame begins that holds this sequence.
+/// Where a frame starts that holds this sequence.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) struct Mark {
     pub(super) sequence: u64,

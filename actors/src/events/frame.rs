@@ -1,5 +1,5 @@
-//! How events lie in a file: frames of a length (4 bytes, little endian) and a record of the
-//! codec that holds the events of some entries, in order.
+//! The format of event files. Each frame is a length (4 bytes, little endian) and a codec record with the events of
+//! consecutive entries.
 
 use super::segment::Segment;
 use consensus::disk::DiskFile;
@@ -25,7 +25,7 @@ pub(super) fn encode(events: &[Arc<Event>]) -> Vec<u8> {
 /// Reads frames one after another.
 pub(super) struct FrameReader {
     file: Arc<dyn DiskFile>,
-    /// Where `buffer` begins in the file.
+    /// Where `buffer` starts in the file.
     offset: u64,
     end: u64,
     buffer: Vec<u8>,
@@ -38,7 +38,7 @@ impl FrameReader {
         Self { file, offset, end, buffer: Vec::new(), used: 0 }
     }
 
-    /// Where the next frame begins.
+    /// Where the next frame starts.
     pub(super) fn position(&self) -> u64 {
         self.offset + self.used as u64
     }
@@ -55,7 +55,7 @@ impl FrameReader {
         self.fill(LEN_BYTES).await?;
         let head = &self.buffer[self.used..];
         let len = u32::from_le_bytes([head[0], head[1], head[2], head[3]]) as usize;
-        // Whatever was written is read; a length that is damaged claims no memory.
+        // Any frame that was written can be read, but a corrupt length allocates no memory.
         if len as u64 > self.end - at {
             return Err(damage(at, "it is cut off"));
         }

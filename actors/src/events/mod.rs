@@ -1,16 +1,15 @@
-//! The event store: every replica's record of what happened, per shard, beside the log.
+//! The event store. Every replica of a shard keeps the shard's events beside the Raft log.
 //!
-//! Events are written without a sync and made durable before a snapshot: whatever a crash takes
-//! was written after the last snapshot, and replaying the log makes the same events again. What
-//! is stored already is recognised by its sequence. So the store costs no sync of its own on the
-//! way of a command.
+//! Events are written without a sync and made durable before a snapshot: anything lost in a crash was written after the
+//! last snapshot, and replaying the log makes the same events again. What is stored already is recognised by its
+//! sequence. So the store costs no sync of its own on a command's path.
 //!
-//! Readers pull: from memory near the present, from the files before that. A slow reader costs
-//! nothing but its own delay, and one that falls behind the retention is told so.
+//! Readers pull: from memory near the present, from the files before that. A slow reader costs nothing but its own
+//! delay, and one that falls behind the retention gets an error.
 //!
-//! Retention is by size and by age, whole segments at a time and never the newest. Age is measured
-//! in log time, by the newest event of the shard: it needs no clock, is the same in every replay, and
-//! a shard in which nothing happens keeps what it has, so that whoever was away meanwhile goes on.
+//! Retention is by size and by age, whole segments at a time and never the newest. Age is measured in log time, by the
+//! newest event of the shard: it needs no clock, is the same in every replay, and a shard in which nothing happens
+//! keeps what it has, so that a reader that was away can continue.
 
 mod domain;
 mod frame;
@@ -35,14 +34,14 @@ use std::sync::{Arc, Mutex, MutexGuard};
 use table::Table;
 use tokio::sync::{Notify, watch};
 
-/// How a shard's events are kept.
+/// The storage limits for a shard's events.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct EventLimits {
     /// Bytes on disk, per shard; the oldest segments go first.
     pub retained_bytes_max: u64,
     /// Log time after which an event may go, by the newest one of its shard; `None`: at any age it stays.
     pub retained_age_max: Option<Span>,
-    /// Bytes after which a new segment begins.
+    /// Bytes after which a new segment starts.
     pub segment_bytes: u64,
     /// Events kept in memory for readers near the present, per shard.
     pub memory_events_max: usize,
@@ -136,7 +135,7 @@ impl EventStore {
         }
     }
 
-    /// Waits until the store cannot be written any more: why, with the remedy. For ever, if it is closed before.
+    /// Waits until the store cannot be written any more: why, with the remedy. Forever, if it is closed before.
     pub(crate) async fn failed(&self) -> String {
         let mut written = self.shared.written.subscribe();
         loop {
@@ -150,8 +149,8 @@ impl EventStore {
         }
     }
 
-    /// What the files lacked at opening although the state at the start had it, for good: of a domain, from and to
-    /// which sequence. Nothing before [`EventStore::opened`].
+    /// The events that the initial state covers but the files have permanently lost, as a range of sequence numbers per
+    /// domain. Empty before [`EventStore::opened`].
     pub(crate) fn lacking(&self) -> Vec<(DomainId, Sequence, Sequence)> {
         self.table().lacking.clone()
     }
@@ -176,7 +175,7 @@ impl EventStore {
         }
     }
 
-    /// The state was replaced by a snapshot's: what the store lacks up to it is gone for good.
+    /// The state was replaced by a snapshot. Earlier events that the store lacks are permanently lost.
     pub(crate) fn restored(&self, domains: &[DomainSummary]) {
         let mut table = self.table();
         for summary in domains {
@@ -191,7 +190,7 @@ impl EventStore {
         self.table().end_watches(|other| other == domain);
     }
 
-    /// Waits until a domain may be watched: makes its entry, so that the first event is told.
+    /// Waits until a domain may be watched: makes its entry, so that watchers are notified of the first event.
     pub(crate) fn changes(&self, domain: DomainId) -> watch::Receiver<Sequence> {
         self.table().subscribe(domain)
     }
@@ -235,7 +234,7 @@ impl EventStore {
         }
     }
 
-    /// Begins to watch; `from` 0 means only what is new.
+    /// Starts to watch; `from` 0 means only what is new.
     pub(crate) fn watch(&self, domain: DomainId, from: Sequence) -> Result<crate::Watch, WatchError> {
         let changes = self.changes(domain);
         let table = self.table();

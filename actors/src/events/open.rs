@@ -1,4 +1,4 @@
-//! Opening a store: what the files hold, the torn end cut off.
+//! Opens an event store: indexes its files and truncates a torn write at the end.
 
 use super::domain::Mark;
 use super::frame::FrameReader;
@@ -18,9 +18,8 @@ use tokio::sync::{Notify, watch};
 /// Bytes that are written again at a time.
 const PART_BYTES: usize = 1 << 20;
 
-/// What the index file of a full segment holds, so that opening need not read the segment. It knows every
-/// domain, and that of the last segment that was removed is kept: so a domain all of whose events have gone
-/// by retention is known to have had them.
+/// The index file of a full segment, which saves reading the segment at startup. It lists every domain. The index of
+/// the last removed segment is kept, so a domain whose events have all expired is still known to have had them.
 #[derive(Debug, Serialize, Deserialize)]
 pub(super) struct SegmentIndex {
     /// Bytes of the segment.

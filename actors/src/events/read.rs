@@ -1,4 +1,4 @@
-//! Reading from any sequence on.
+//! Reads events from a given sequence number.
 
 use super::EventStore;
 use super::frame::FrameReader;

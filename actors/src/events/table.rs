@@ -1,5 +1,4 @@
-//! A shard's events in memory: what is near the present, what is yet to be written, and where
-//! the rest is.
+//! A shard's events in memory: the recent ones, the unwritten ones, and an index of those on disk.
 
 use super::EventLimits;
 use super::domain::{DomainLog, Mark};
@@ -32,7 +31,7 @@ pub(super) struct Table {
     pub(super) lacking: Vec<(DomainId, Sequence, Sequence)>,
 }
 
-/// What a reader finds in the table.
+/// The result of a lookup in the table.
 pub(super) enum Lookup {
     /// These, from memory.
     Memory(Vec<Arc<Event>>),
@@ -137,7 +136,7 @@ impl Table {
     pub(super) fn wrote(&mut self, events: &[Arc<Event>], segment: u64, offset: u64, memory_max: usize) {
         let mut seen = BTreeSet::new();
         for event in events {
-            // A frame may begin with events that a gap has since dropped.
+            // A frame may start with events that a gap has since dropped.
             if let Some(log) = self.domains.get_mut(&event.domain)
                 && event.sequence.0 >= log.oldest
                 && seen.insert(event.domain)
@@ -146,7 +145,7 @@ impl Table {
             }
         }
         self.written += events.len() as u64;
-        // What is not written yet stays, whatever the bound: it is nowhere else.
+        // Unwritten events are kept even above the limit, since there is no other copy.
         while self.order.len() > memory_max.max(self.pending.len()) {
             let Some(domain) = self.order.pop_front() else { break };
             if let Some(log) = self.domains.get_mut(&domain) {
@@ -192,7 +191,7 @@ impl Table {
         }
     }
 
-    /// Where a domain's events of a segment begin, as (sequence, offset).
+    /// Where a domain's events of a segment start, as (sequence, offset).
     pub(super) fn marks_in(&self, segment: u64, domain: DomainId) -> Vec<(u64, u64)> {
         let Some(log) = self.domains.get(&domain) else { return Vec::new() };
         let here = log.marks.iter().filter(|mark| mark.segment == segment);
@@ -224,7 +223,7 @@ impl Table {
         Some(segment)
     }
 
-    /// Whoever watches these domains watches them elsewhere.
+    /// The watchers of these domains continue elsewhere.
     pub(super) fn end_watches(&mut self, of: impl Fn(DomainId) -> bool) {
         for (_, log) in self.domains.iter_mut().filter(|(domain, _)| of(**domain)) {
             log.close();

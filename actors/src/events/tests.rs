@@ -1,4 +1,4 @@
-//! The store over a disk in memory.
+//! Tests of the event store on an in-memory disk.
 
 use super::open::SegmentIndex;
 use super::segment::index_path;

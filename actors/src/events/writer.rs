@@ -120,7 +120,7 @@ async fn sync(shared: &Shared, upto: u64) -> io::Result<()> {
     Ok(())
 }
 
-/// Ends a segment, durably with its index, and begins the next.
+/// Ends a segment, durably with its index, and starts the next.
 async fn roll(
     shared: &Shared,
     full: &Segment,

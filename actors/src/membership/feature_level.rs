@@ -1,5 +1,5 @@
-//! The cluster's feature level rises when all its nodes know the next: first that of the meta group's
-//! state, then that of every shard, each by an entry of its own log (docs/contribute/decisions/0019).
+//! Raises the cluster's feature level once all nodes support the next one. The meta group goes first, then each shard,
+//! each with an entry in its own log (docs/contribute/decisions/0019).
 
 use super::Reconciler;
 use super::reconcile::STEP_MAX;

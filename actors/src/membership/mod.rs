@@ -1,8 +1,8 @@
-//! Who is in the cluster, and how its groups come to have the members they should.
+//! Cluster membership: brings each Raft group to its desired set of members.
 //!
-//! What should be is in the meta group's state; what is, in each group's own log. The leader of a
-//! group compares the two and takes the next single step ([`plan`]); whoever leads after it reads
-//! the same two and goes on, so nothing is lost with a leader.
+//! The desired membership is in the meta group's state, and the actual one is in each group's log. A group's leader
+//! compares the two and takes a single step ([`plan`]). The next leader reads the same data and continues, so a leader
+//! change loses nothing.
 
 mod feature_level;
 mod moves;

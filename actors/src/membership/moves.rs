@@ -1,6 +1,5 @@
-//! Carries out the moves of domains from shards that this node leads (docs/contribute/decisions/0021). Every step may be
-//! taken twice, by anybody: what was decided is in the meta group, what rests and what has come is in the
-//! shards, and nothing is kept here.
+//! Moves domains out of the shards that this node leads (docs/contribute/decisions/0021). Any node may repeat any step,
+//! because decisions are stored in the meta group and progress in the shards. This module keeps no state.
 
 use crate::engine::new_request_id;
 use crate::meta::{DomainMove, MetaCommand, MetaRequest, MoveStage, SharedMeta};
@@ -20,7 +19,7 @@ use std::time::Duration;
 
 /// Encoded bytes of a part. It is one entry of a log, and no entry may hold a shard up.
 const PART_BYTES: usize = 64 << 10;
-/// Events of before that come along. Whoever is further behind takes a picture.
+/// How many earlier events move with a domain. A reader that is further behind takes a snapshot.
 const RECORD_EVENTS_MAX: u64 = 4_096;
 /// Of these in one entry.
 const RECORD_AT_ONCE: usize = 256;
@@ -31,7 +30,7 @@ const GIVE_UP: Duration = Duration::from_secs(10);
 /// Wait before a step is taken again.
 const PAUSE: Duration = Duration::from_millis(20);
 
-/// What moves domains.
+/// The task that moves domains.
 #[derive(Clone)]
 pub(crate) struct Mover {
     pub(crate) router: Router,

@@ -1,4 +1,4 @@
-//! The next step of a group towards the members it should have.
+//! Plans a group's next membership change.
 
 use super::zones::spread;
 use crate::meta::Member;
@@ -17,7 +17,7 @@ pub(crate) enum Step {
     HandOver(NodeId),
 }
 
-/// What a group's leader knows.
+/// The leader's input for planning a membership change.
 #[derive(Debug, Clone, Copy)]
 pub(crate) struct Situation<'a> {
     /// The group.
@@ -162,8 +162,8 @@ fn target(situation: &Situation<'_>, wanted: &BTreeSet<NodeId>) -> BTreeSet<Node
     with_a_leader(situation, &able, count)
 }
 
-/// So many of these nodes, [spread] over zones, and one of them may lead if any of all may. Were all of them drained, they
-/// would hand over to whom they are to replace, and that one to them, for ever.
+/// So many of these nodes, [spread] over zones, and one of them may lead if any of all may. Were all of them drained,
+/// they would hand over to whom they are to replace, and that one to them, forever.
 fn with_a_leader<C: Ord + Copy>(
     situation: &Situation<'_>,
     nodes: &[(NodeId, C, u64)],

@@ -1,3 +1,5 @@
+//! Tests of membership planning.
+
 use super::*;
 use consensus::GroupMember;
 
@@ -296,7 +298,7 @@ fn a_replica_of_who_is_lost_is_made_elsewhere() {
     world.settle();
     assert_eq!((world.now.members.len(), world.now.voters().len()), (3, 3));
     assert!(!world.now.members.contains_key(&lost));
-    // Whoever is not reached is not admitted, and holds nothing else up.
+    // An unreachable node is not admitted, and does not block other steps.
     let mut world = World::of(&[1, 2, 3]);
     world.join(4).down(4);
     assert_eq!(world.next(), None);
@@ -313,8 +315,7 @@ fn an_address_is_changed() {
     assert_eq!(world.settle().next(), None);
 }
 
-/// Whatever comes and goes, in any order, with nodes down now and then: every step can be taken,
-/// and when all are there it ends as it should.
+/// Nodes join, leave and fail in any order. Every step is valid, and once all nodes are up the group converges.
 #[test]
 fn any_course_ends_as_it_should() {
     for seed in 0..2_000u64 {
@@ -391,7 +392,7 @@ fn any_course_ends_as_it_should() {
     }
 }
 
-/// Whether no zone has more of the chosen than it must have, whoever of all had been chosen.
+/// Whether the chosen nodes are spread over the zones as evenly as any choice could be.
 fn even(zones: &BTreeMap<NodeId, String>, chosen: &BTreeSet<NodeId>, all: &BTreeSet<NodeId>) -> bool {
     let count = |of: &BTreeSet<NodeId>| {
         let mut counts: BTreeMap<&str, usize> = BTreeMap::new();

@@ -1,4 +1,4 @@
-//! Takes the steps of the groups that this node leads, one each at a time.
+//! Applies membership changes to the groups that this node leads, one change per group at a time.
 
 use super::moves::Mover;
 use super::plan::{Situation, Step, next};

@@ -1,9 +1,9 @@
-//! Which nodes are members of shards: those that are to leave leave the shards first, then the meta group.
+//! Finds out which nodes are members of shards. A departing node leaves the shards first, then the meta group.
 
 use consensus::NodeId;
 use std::collections::BTreeSet;
 
-/// What a shard's leader says of its members.
+/// A shard's members, as reported by its leader.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(super) enum MembersReport {
     /// It was not asked: no node is to leave, or another one decides.
@@ -23,8 +23,8 @@ pub(super) struct KnownMembers {
     pub said: MembersReport,
 }
 
-/// The members of all these shards. Where a leader says nothing, all that are to leave may be its members,
-/// whatever the log here names.
+/// The members of these shards. If a leader does not respond, all departing nodes count as its members, regardless of
+/// the local log.
 pub(super) fn in_shards(shards: &[KnownMembers], leaving: &BTreeSet<NodeId>) -> BTreeSet<NodeId> {
     let of = |shard: &KnownMembers| {
         let mut all = shard.named.clone();

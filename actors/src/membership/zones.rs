@@ -1,5 +1,5 @@
-//! Zones: what nodes share their fate with. Each says its own; the meta group keeps what was said, so
-//! that replicas are spread in the same way whoever leads, and while a node is away.
+//! Availability zones. Each node reports its zone and the meta group stores it, so that replica placement does not
+//! depend on the leader or on which nodes are up.
 
 use super::Reconciler;
 use crate::meta::{Member, MetaCommand};

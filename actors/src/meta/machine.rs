@@ -1,4 +1,4 @@
-//! The meta group's place in replication.
+//! Connects the meta group's state to Raft as a state machine.
 
 use super::state::{MetaCommand, MetaOutcome, MetaRequest, MetaState};
 use crate::injected_bugs::Seeded;

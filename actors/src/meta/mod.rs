@@ -1,4 +1,4 @@
-//! The meta group: nodes, accounts, domains and where they are.
+//! The meta group, which stores nodes, accounts, domains and domain placement.
 
 mod access;
 mod machine;

@@ -1,12 +1,12 @@
-//! Domains on their way from one shard to another, as the cluster decides them (docs/contribute/decisions/0021). The entry that
-//! gives a domain its new place is the moment of the move: before it the move can be given up, after it not.
+//! The meta group's record of domains that move between shards (docs/contribute/decisions/0021). A move can be
+//! cancelled until the entry that assigns the domain to its new shard.
 
 use super::state::{MetaDone, MetaOutcome, MetaState, SKIPPED};
 use routing::{DomainId, Rejected, ShardId};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
-/// How far a move has come.
+/// The stage of a domain move.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) enum MoveStage {
     /// It is decided; the domain is where it was.
@@ -36,7 +36,7 @@ pub(crate) struct Moves {
 }
 
 impl Moves {
-    /// The former cluster may have begun others since, and what is under way is where it is.
+    /// The former cluster may have started others since, and what is under way is where it is.
     pub(super) fn reborn(&mut self) {
         self.under_way.clear();
         if self.last > 0 {
@@ -51,7 +51,7 @@ impl MetaState {
         &self.moves.under_way
     }
 
-    /// How many have begun.
+    /// How many have started.
     pub(crate) fn moves_begun(&self) -> u64 {
         self.moves.last
     }

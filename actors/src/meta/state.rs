@@ -1,4 +1,4 @@
-//! The meta group's state: a small pure machine of its own.
+//! The meta group's state, a small pure state machine.
 
 use super::access::Access;
 use super::moves::Moves;
@@ -36,7 +36,7 @@ pub(crate) fn hash_of(encoded: &[u8]) -> u64 {
     twox_hash::XxHash3_64::oneshot(encoded)
 }
 
-/// What the meta group can be asked. Variants only grow at the end: they are in logs.
+/// A command for the meta group. Add variants only at the end, because they are stored in logs.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) enum MetaCommand {
     CreateAccount {
@@ -183,7 +183,7 @@ struct Placed {
     confirmed: bool,
 }
 
-/// What can be set for the whole cluster.
+/// Cluster-wide settings.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) struct Settings {
     /// Replicas of every shard, as far as there are nodes.

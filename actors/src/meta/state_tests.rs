@@ -1,4 +1,4 @@
-//! What the meta group's state does, command by command.
+//! Tests of each command of the meta group.
 
 use super::*;
 

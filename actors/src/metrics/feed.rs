@@ -1,4 +1,4 @@
-//! The reading end of a shard's figures.
+//! The reading end of a shard's metrics.
 
 use super::Report;
 use super::recorder::REPORTS_MAX;
@@ -56,7 +56,7 @@ impl Feed {
         self.outlet.dropped.swap(0, Relaxed)
     }
 
-    /// Whether the state has changed since the last census began.
+    /// Whether the state has changed since the last census started.
     #[must_use]
     pub fn changed(&self) -> bool {
         self.outlet.changed.load(Relaxed)

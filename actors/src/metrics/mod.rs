@@ -1,4 +1,4 @@
-//! The core's figures, on their way from the task that applies a shard's log to metrics and traces.
+//! Passes the core's measurements from the task that applies a shard's log to metrics and traces.
 //!
 //! That task writes [`Report`]s into a ring, and a [`Feed`] reads them. The two share no lock, so a slow reader loses
 //! reports and never delays a decision.
@@ -14,7 +14,7 @@ pub(crate) use feed::Outlet;
 pub(crate) use recorder::Recorder;
 pub use step::{Step, StepKind};
 
-/// The primitives of the ring. `tests/ring.rs` gives it loom's instead.
+/// The primitives of the ring. `tests/ring_buffer.rs` gives it loom's instead.
 mod sync {
     pub(super) use crossbeam_utils::atomic::AtomicCell;
     pub(super) use std::sync::atomic::AtomicUsize;

@@ -1,4 +1,4 @@
-//! The writing end of a shard's figures, owned by the task that applies its log.
+//! The writing end of a shard's metrics, owned by the task that applies its log.
 
 use super::ring_buffer::{Writer, ring};
 use super::{Outlet, Report, Step};

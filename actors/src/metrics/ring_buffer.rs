@@ -1,6 +1,6 @@
 //! A bounded queue from one writer to one reader, neither of which ever waits.
 //!
-//! Crossbeam's own queues may spin on a preempted thread, and loom cannot look into them. `tests/ring.rs` runs this file
+//! Crossbeam's own queues may spin on a preempted thread, and loom cannot look into them. `tests/ring_buffer.rs` runs this file
 //! under loom.
 
 use super::sync::{AtomicCell, AtomicUsize};

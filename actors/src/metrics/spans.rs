@@ -1,4 +1,4 @@
-//! Spans of a command's way. The field `conversation` puts a span into that conversation's trace.
+//! Tracing spans for a command. The field `conversation` puts a span into that conversation's trace.
 
 use routing::entry::Request;
 use routing::outcome::DoneWhat;

@@ -28,7 +28,7 @@ pub struct Step {
 pub enum StepKind {
     /// It arrived in the domain.
     Arrived,
-    /// It began to wait.
+    /// It started to wait.
     Waiting,
     /// It was offered.
     Offered,
@@ -38,9 +38,9 @@ pub enum StepKind {
     Answered,
     /// It was assigned again.
     Reassigned,
-    /// A transfer began.
+    /// A transfer started.
     Transferred,
-    /// Its wrap-up began.
+    /// Its wrap-up started.
     Wrapping,
     /// It ended, with this outcome.
     Ended(&'static str),

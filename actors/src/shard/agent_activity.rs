@@ -1,4 +1,4 @@
-//! Signs of people at desks, on their way into the log: only those that say more than the log has.
+//! Writes user activity at desks to the log, skipping reports that would add nothing.
 
 use super::ShardRuntime;
 use futures::StreamExt;
@@ -11,8 +11,8 @@ use std::sync::Arc;
 const SIGNS_AT_ONCE: usize = 32;
 
 impl ShardRuntime {
-    /// Somebody is at these desks, this node heard. Where it leads the shard, it proposes what is worth an entry; what
-    /// is lost on the way is said again as long as somebody is there.
+    /// Handles reports of user activity at these desks. If this node leads the shard, it proposes those that need an
+    /// entry. A lost report is repeated for as long as the activity continues.
     pub(crate) fn people_at(self: &Arc<Self>, desks: &[(AgentId, Epoch)]) {
         if !self.desks.leading() {
             return;

@@ -1,4 +1,4 @@
-//! Replicas compare their states now and then: equal logs must make equal states.
+//! Compares the replicas' state hashes periodically, since equal logs must produce equal states.
 //!
 //! Every replica takes the hash of its state after the same entry, the first one of each hour of log time, from a
 //! copy that shares its pages with the state. The nodes tell each other, and each raises an alarm when two differ.
@@ -20,7 +20,7 @@ const NODES_MAX: usize = 256;
 /// A state whose hash is to be taken, and after which entry it was so.
 pub(crate) type Taken = (ShardId, u64, Frozen);
 
-/// What the replicas of every shard say of their states.
+/// The state hashes that each shard's replicas have reported.
 pub(crate) struct StateHashes {
     node: NodeId,
     every_us: u64,
@@ -59,7 +59,7 @@ impl StateHashes {
             self.heard(self.node, said);
             let peers = consensus.peers();
             for peer in consensus.leads().into_keys() {
-                // Who misses it is told the next one.
+                // A replica that misses this one receives the next.
                 let _ = peers.cast(peer, codec::encode(&PeerCast::StateHash(said)).into());
             }
         }

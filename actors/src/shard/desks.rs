@@ -1,5 +1,4 @@
-//! What a leading node owes the desks of a shard: bounded, and rebuilt from the state whenever the
-//! bound is met.
+//! The leader's pending messages for a shard's desks. They are bounded, and rebuilt from the state on overflow.
 //!
 //! Applying puts events into outlets and wakes the agent's actor, at most once until that actor
 //! has taken everything; so mailboxes hold at most one wake-up per actor. An outlet that is full
@@ -21,7 +20,7 @@ use std::sync::{Mutex, MutexGuard, PoisonError};
 /// Events that wait for one desk; more, and it gets a new welcome instead.
 const OUTLET_EVENTS_MAX: usize = 256;
 
-/// What waits for one desk of an agent, and where that desk is.
+/// The pending messages for one of an agent's desks, and that desk's location.
 struct Outlet {
     epoch: Epoch,
     desk_sessions: NodeId,
@@ -69,7 +68,7 @@ struct Table {
     outbox_told: bool,
 }
 
-/// What an agent's actor sends on.
+/// The messages that an agent's actor forwards.
 pub(crate) enum Outgoing {
     /// Everything was taken.
     Nothing,
@@ -77,7 +76,7 @@ pub(crate) enum Outgoing {
     Parcel { to: NodeId, parcel: Parcel, last: bool },
 }
 
-/// What the state has for a desk.
+/// A desk's data in the replicated state.
 pub(crate) enum DeskFound {
     Yes(Box<DeskView>),
     Deleted,
@@ -145,7 +144,7 @@ impl Desks {
         }
     }
 
-    /// The shard's actor is about to look at the deadlines; whatever is applied from now on tells it.
+    /// The shard's actor is about to check the deadlines. Any entry applied from now on notifies it again.
     pub(crate) fn paced(&self) {
         let mut table = self.table();
         table.pace_told = false;
@@ -166,7 +165,7 @@ impl Desks {
         }
     }
 
-    /// The shard's actor is about to look at what is owed; whatever is applied from now on tells it.
+    /// The shard's actor is about to check the pending transfers. Any entry applied from now on notifies it again.
     pub(crate) fn sees_outbox(&self) {
         self.table().outbox_told = false;
     }
@@ -201,7 +200,7 @@ impl Desks {
                 return true;
             }
             let former = agent.outlets.remove(at);
-            // The same attachment asked for twice: its front node counts on from what it has.
+            // A repeated attachment. The desk's node continues from its current count.
             if same && (former.seat, former.source) == (seat, outlet.source) {
                 outlet.number = former.number;
             }
@@ -220,14 +219,14 @@ impl Desks {
         true
     }
 
-    /// A front node gave a session up; the lease goes on.
+    /// The desk's node dropped a session. The lease continues.
     pub(crate) fn detach(&self, seat: Seat, desk_sessions: NodeId) {
         let any = self.seeded.has(SeededBug::LateDetachTakesNewSession);
         self.table().remove(seat.agent, |outlet| any || outlet.is_of(seat, desk_sessions));
     }
 
-    /// A domain has gone to another shard. Its desks are told of a hole in what they were sent, so that
-    /// they attach again, and learn where.
+    /// A domain has moved to another shard. Its desks are notified of a gap in their messages, so that they reattach
+    /// and find the new shard.
     pub(super) fn depart(&self, domain: DomainId) {
         let mut table = self.table();
         let gone = table.agents.keys().copied().filter(|agent| agent.domain == domain);
@@ -246,7 +245,7 @@ impl Desks {
         }
     }
 
-    /// The stream with a front node is lost: it attaches its sessions again when it is back.
+    /// The stream to a node with desks is lost. That node reattaches its sessions when it reconnects.
     pub(crate) fn detach_all(&self, desk_sessions: NodeId) {
         let mut table = self.table();
         let there =
@@ -331,7 +330,7 @@ impl Desks {
         }
     }
 
-    /// Wakes whoever delivers to this agent.
+    /// Wakes the actor that delivers to this agent.
     pub(crate) fn rouse(&self, agent: AgentId) {
         let mut table = self.table();
         if let Some(seat) = table.agents.get_mut(&agent) {
@@ -398,7 +397,7 @@ impl Desks {
         }
     }
 
-    /// This actor of a queue ended, for whatever reason.
+    /// This queue actor has stopped, for any reason.
     pub(crate) fn queue_ended(&self, queue: QueueId, id: ActorId) {
         if let Some(seat) = self.table().queues.get_mut(&queue)
             && seat.actor.as_ref().is_some_and(|actor| actor.get_id() == id)
@@ -434,8 +433,8 @@ impl Outlet {
         self.welcome_owed = true;
     }
 
-    /// What waits for the desk, and the queues to watch from now on if those are others; `None` while its domain is
-    /// elsewhere: it is told in a moment to attach there.
+    /// The desk's pending messages, and the queues to watch if they have changed. `None` while the domain is on another
+    /// shard, to which the desk is about to be redirected.
     fn take(
         &mut self,
         agent: AgentId,

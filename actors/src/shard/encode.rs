@@ -1,4 +1,5 @@
-//! A shard's snapshot, made part by part with turns for other tasks: a large one takes a quarter of a second and more.
+//! Encodes a shard's snapshot in parts and yields between them, because a large one takes a quarter of a second or
+//! more.
 
 use routing::Frozen;
 

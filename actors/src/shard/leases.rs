@@ -1,4 +1,4 @@
-//! Leases of desks, watched over by the shard's leader in real time.
+//! Desk leases, which the shard's leader monitors in real time.
 //!
 //! Hearing of a desk only notes the time; the order of expiries is put right when one is looked
 //! at. So a heartbeat costs one look-up, and each lease is looked at once per lease time.
@@ -35,7 +35,7 @@ struct Table {
     leases: BTreeMap<Desk, Lease>,
     /// When to look at a lease; one entry per lease.
     looks: BTreeSet<(u64, Desk)>,
-    /// When the present wave of losses began, and how many it may still have.
+    /// When the present wave of losses started, and how many it may still have.
     wave: Option<(u64, usize)>,
 }
 

@@ -1,4 +1,4 @@
-//! A shard's place in replication.
+//! Connects a shard's state to Raft as a state machine.
 
 use super::compare::StateHashes;
 use super::desks::Desks;

@@ -19,7 +19,7 @@ use std::sync::Arc;
 use tokio::sync::Mutex;
 use tokio_util::sync::CancellationToken;
 
-/// What a replica is made of.
+/// The components needed to open a replica.
 pub(crate) struct Replicas {
     pub(crate) node: NodeId,
     pub(crate) config: EngineConfig,
@@ -115,8 +115,8 @@ impl Replicas {
         Ok(())
     }
 
-    /// This node is about to be a member of a shard's group: it has a replica from now on, which begins
-    /// with nothing. See [`Consensus::open`].
+    /// This node is about to be a member of a shard's group: it has a replica from now on, which starts with nothing.
+    /// See [`Consensus::open`].
     ///
     /// # Errors
     /// See [`StartError`].
@@ -189,7 +189,7 @@ impl Replicas {
     }
 }
 
-/// A node that stores no events would go on, and those who watch at it would wait for ever.
+/// A node that stores no events would go on, and those who watch at it would wait forever.
 async fn stop_without_events(events: EventStore, consensus: Arc<Consensus>) {
     consensus.fail(events.failed().await);
 }

@@ -1,4 +1,4 @@
-//! Everything of one shard on this node, in one place.
+//! Holds all components of one shard on this node.
 
 use super::reads::read_at;
 use super::{Counting, Desks, Leases, SharedReplica, Subscribers};

@@ -1,8 +1,9 @@
-//! How much a shard's state takes when it is stored, and what is refused when that is too much.
+//! Tracks the stored size of a shard's state, and decides which commands are refused when it is too large.
 //!
-//! Every snapshot is written, sent and read as a whole, so a node needs memory for some copies of its largest shard. The
-//! state is counted with each snapshot; until the next one, what commands bring counts as if all of it stayed. Only where
-//! that seems too much the state is counted anew. What is refused is refused before it is proposed: replicas need not agree.
+//! Every snapshot is written, sent and read as a whole, so a node needs memory for some copies of its largest shard.
+//! The state is counted with each snapshot; until the next one, what commands bring counts as if all of it stayed. Only
+//! where that seems too much the state is counted again. What is refused is refused before it is proposed: replicas
+//! need not agree.
 
 use super::encode::encoded_bytes;
 use super::machine::SharedReplica;
@@ -24,7 +25,7 @@ enum Adds {
     Little,
     /// A conversation, which goes again.
     Work,
-    /// What stays until somebody removes it.
+    /// Data that stays until it is deleted.
     Settings,
 }
 
@@ -46,7 +47,7 @@ impl Adds {
     }
 }
 
-/// What is known of a state's size; all in bytes.
+/// The known size of a state, in bytes.
 #[derive(Debug, Clone, Copy)]
 pub(crate) struct StateSize {
     /// What it may be.

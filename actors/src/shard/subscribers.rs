@@ -1,4 +1,4 @@
-//! Conversations of a shard that somebody at this node watches, one by one.
+//! This node's subscriptions to individual conversations of a shard.
 
 use crate::tree::ConversationMessage;
 use ractor::{ActorId, ActorRef};
@@ -7,7 +7,7 @@ use routing::{ConversationId, DomainId, Event};
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
-/// Events of one conversation that wait for its actor; more, and its watchers must begin again.
+/// Events of one conversation that wait for its actor; more, and its watchers must start again.
 const EVENTS_MAX: usize = 256;
 
 struct Watched {
@@ -17,11 +17,11 @@ struct Watched {
     skipped: bool,
 }
 
-/// What a conversation's actor takes.
+/// An update for a conversation's actor.
 pub(crate) enum WatchUpdate {
     /// These happened, in order.
     Events(Vec<Arc<Event>>),
-    /// Too much happened, or a snapshot took its place: nothing can be told without a gap.
+    /// The events cannot be delivered without a gap, because there were too many or a snapshot replaced them.
     TooMuch,
 }
 
@@ -73,7 +73,7 @@ impl Subscribers {
         }
     }
 
-    /// The state was replaced by a snapshot's, which comes without events: every watcher must begin again.
+    /// The state was replaced by a snapshot's, which comes without events: every watcher must start again.
     pub(super) fn skipped(&self) {
         for watched in self.watched().values_mut() {
             watched.skipped = true;

@@ -1,4 +1,4 @@
-//! The shards that this node has replicas of, as they come and go.
+//! The table of shards that currently have a replica on this node.
 
 use super::ShardRuntime;
 use routing::ShardId;

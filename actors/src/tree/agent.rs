@@ -1,4 +1,4 @@
-//! An agent: the other end of its desk's session, for as long as there is something to deliver.
+//! The agent actor. It delivers messages to the agent's desk, and runs only while there are any.
 
 use crate::desk_delivery::{DeskDelivery, Unsent};
 use crate::shard::{DeskFound, Outgoing, ShardRuntime};
@@ -116,7 +116,7 @@ impl AgentState {
             not_before: callback.not_before,
             expires_at: callback.expires_at,
         };
-        // Whoever resumes from here has not seen the offer yet.
+        // A desk that resumes from here has not seen the offer yet.
         let sequence = Sequence(event.sequence.0.saturating_sub(1));
         Some(Event { sequence, kind, ..**event })
     }

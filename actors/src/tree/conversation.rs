@@ -1,5 +1,4 @@
-//! A conversation that somebody watches: tells its watchers what happens to it, until it ends or
-//! nobody watches any more.
+//! The conversation actor. It sends events to watchers until the conversation ends or the last watcher leaves.
 
 use crate::shard::{ShardRuntime, WatchUpdate};
 use ractor::{Actor, ActorProcessingErr, ActorRef};
@@ -11,21 +10,21 @@ use tokio::sync::{mpsc, oneshot};
 /// Watchers of one conversation.
 const WATCHERS_MAX: usize = 1_000;
 
-/// Somebody who watches.
+/// A subscriber to the conversation.
 #[derive(Debug)]
 pub(crate) struct Watcher {
     pub(crate) events: mpsc::Sender<Arc<Event>>,
-    /// Told when events go to it; dropped when there are too many watchers.
+    /// Notified once events flow to the watcher. Dropped if there are too many watchers.
     pub(crate) ready: oneshot::Sender<()>,
 }
 
 #[derive(Debug)]
 pub(crate) enum ConversationMessage {
-    /// Somebody watches from now on.
+    /// Adds a watcher.
     Watch(Watcher),
     /// There are events to take.
     Happened,
-    /// Somebody may have left.
+    /// A watcher may have left.
     Left,
 }
 
@@ -44,7 +43,7 @@ impl Drop for ConversationState {
 }
 
 impl ConversationState {
-    /// Tells everybody; who does not keep up ends and begins again. False when it is all over.
+    /// Tells everybody; who does not keep up ends and starts again. False when it is all over.
     fn tell(&mut self) -> bool {
         let WatchUpdate::Events(events) = self.shard.subscribers.take(self.conversation) else {
             return false;

@@ -1,6 +1,5 @@
-//! The tree of actors: the node supervises the shards it leads and the conversations somebody
-//! watches here; a shard supervises its agents and queues. All but the node and its shards are
-//! started on first need and stopped when idle.
+//! The supervision tree. The node supervises the shards that it leads and the conversations that are watched here. A
+//! shard supervises its agents and queues. Agents, queues and conversations start on demand and stop when idle.
 //!
 //! Mailboxes have no bound of their own, so none is filled by the outside: what wakes an actor is
 //! a flag that is set once until the actor has looked ([`crate::shard::Desks`]). No actor has a

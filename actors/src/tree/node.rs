@@ -1,5 +1,4 @@
-//! The node: keeps one actor for each shard it leads, and one for each conversation that somebody
-//! watches here.
+//! The node actor. It runs one actor for each shard that it leads and for each conversation that is watched here.
 
 use super::conversation::{ConversationActor, ConversationMessage, Watcher};
 use super::restarts::Restarts;
@@ -24,9 +23,9 @@ pub(crate) enum NodeMessage {
     Leads(ShardId, Option<u64>),
     /// Start the shard's actor again, if this node still leads it.
     Restart(ShardId),
-    /// Somebody watches a conversation of a shard from now on.
+    /// Adds a watcher to a conversation of a shard.
     Watch(ShardId, ConversationId, Watcher),
-    /// Somebody may watch a conversation no more.
+    /// A conversation's watcher may have left.
     Left(ConversationId),
 }
 
@@ -97,7 +96,7 @@ impl NodeState {
                 actor
             }
         };
-        // If it ends meanwhile, the watcher's stream ends and it begins again.
+        // If it ends meanwhile, the watcher's stream ends and it starts again.
         let _ = actor.cast(ConversationMessage::Watch(watcher));
         Ok(())
     }
@@ -161,7 +160,7 @@ impl Actor for NodeActor {
         match message {
             NodeMessage::Leads(shard, term) => {
                 state.led.entry(shard).or_default().term = term;
-                // A later term begins anew: what its actors knew is of the former one.
+                // A later term starts again: what its actors knew is of the former one.
                 if term.is_some() || !state.goes_on(shard) {
                     state.stop(shard);
                 }

@@ -1,4 +1,4 @@
-//! A queue: tells the desks of its agents that its inbox changed.
+//! The queue actor. It notifies its agents' desks when the inbox changes.
 
 use crate::shard::ShardRuntime;
 use ractor::{Actor, ActorProcessingErr, ActorRef};

@@ -1,4 +1,4 @@
-//! How often something may fail before its supervisor gives up on it, and how long to wait.
+//! Restart limits and backoff for supervised actors.
 
 use std::collections::VecDeque;
 use std::time::Duration;

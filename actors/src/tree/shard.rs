@@ -1,5 +1,5 @@
-//! A shard that this node leads: proposes what time asks for, watches over leases, and supervises
-//! the agents and queues that are awake. It decides nothing about routing.
+//! The actor of a shard that this node leads. It proposes entries when deadlines are due, monitors leases, and
+//! supervises agent and queue actors. It makes no routing decisions.
 
 use super::agent::{AgentActor, AgentArguments};
 use super::queue::QueueActor;
@@ -118,7 +118,7 @@ fn own(domain: DomainId, command: Command) -> Vec<u8> {
 impl ShardState {
     fn pace(&mut self, myself: &ActorRef<ShardMessage>) {
         let shard = &self.with.shard;
-        // First: whatever is applied from here on tells again.
+        // This comes first, so that any entry applied from here on notifies the actor again.
         shard.desks.paced();
         if self.proposing {
             return;
@@ -185,7 +185,7 @@ impl ShardState {
     /// Sends what is owed to other domains, and wakes again for what has to wait.
     fn carry(&mut self, myself: &ActorRef<ShardMessage>) {
         let shard = &self.with.shard;
-        // First: whatever is applied from here on tells again.
+        // This comes first, so that any entry applied from here on notifies the actor again.
         shard.desks.sees_outbox();
         if !shard.replica.read().shard.owes() {
             self.transfer_sender = TransferSender::default();

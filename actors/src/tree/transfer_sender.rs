@@ -1,5 +1,5 @@
-//! Carries what a shard owes to other domains: conversations on their way, and recalls. What is owed
-//! is in the state alone (docs/contribute/decisions/0014); here is only what this leader has under way.
+//! Sends a shard's pending transfers and recalls to other domains. The replicated state lists them
+//! (docs/contribute/decisions/0014); this module tracks only the current leader's attempts.
 
 use crate::router::Router;
 use crate::shard::ShardRuntime;
@@ -30,7 +30,7 @@ enum Try {
     Waits { until_us: u64, pause_us: u64 },
 }
 
-/// What is under way. Bounded by what the domains' outboxes may hold.
+/// The transfers in flight, which are bounded by the size of the domains' outboxes.
 #[derive(Debug, Default)]
 pub(crate) struct TransferSender {
     tries: BTreeMap<Key, Try>,
@@ -81,7 +81,7 @@ impl TransferSender {
         owed
     }
 
-    /// Takes what is owed for under way for ever.
+    /// Takes what is owed for under way forever.
     pub(crate) fn forget(&mut self, shard: &ShardRuntime, now_us: u64) {
         self.take(shard, now_us);
     }

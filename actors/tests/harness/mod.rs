@@ -176,7 +176,7 @@ impl Cluster {
         let _ = node.server.await;
     }
 
-    /// Stops a node as a crash would: its disk loses what was not flushed, nobody is told.
+    /// Stops a node as a crash would: its disk loses what was not flushed, no peer is notified.
     pub async fn crash(&mut self, id: NodeId, seed: u64) {
         self.disks[&id].crash(seed);
         let node = self.nodes.remove(&id).unwrap();

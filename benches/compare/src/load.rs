@@ -1,4 +1,4 @@
-//! The work, which is the same for all systems.
+//! The workload, which is the same for all systems.
 
 use crate::report::quantile;
 use crate::servers::Servers;
@@ -13,7 +13,7 @@ use tokio::time::{Instant, sleep_until, timeout};
 
 pub const AGENTS: usize = 1_000;
 const COMMANDS_PER_LIFECYCLE: f64 = 4.0;
-/// Callers that take turns at a paced load, so that a slow lifecycle does not delay the next.
+/// Callers that take turns at a fixed rate, so that a slow lifecycle does not delay the next.
 const PACED_CALLERS: u32 = 256;
 const ANSWER_MAX: Duration = Duration::from_secs(30);
 

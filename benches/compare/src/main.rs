@@ -25,10 +25,10 @@ struct Args {
     /// A `centralita` program; repeat it to compare builds [default: the one in this program's folder].
     #[arg(long)]
     program: Vec<PathBuf>,
-    /// Lifecycles in flight (16), or begun each second (300/s).
+    /// Lifecycles in flight (16), or started each second (300/s).
     #[arg(long, value_delimiter = ',', default_value = "1,300/s,16,64,256")]
     loads: Vec<Load>,
-    /// Rounds. Each starts every system anew.
+    /// The number of rounds. Each restarts every system.
     #[arg(long, default_value_t = 5, value_parser = clap::value_parser!(u8).range(1..))]
     rounds: u8,
     /// Milliseconds of each load, after a quarter as many to warm up.

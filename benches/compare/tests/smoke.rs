@@ -1,4 +1,4 @@
-//! The comparison runs. No figure is judged.
+//! Checks that the comparison runs, without asserting on its results.
 
 use std::process::Command;
 

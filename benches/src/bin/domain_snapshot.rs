@@ -1,5 +1,5 @@
-//! What a picture of a domain costs: how long the shard is held for the copy, against how long it would
-//! be held if all were read under the hold, and what reading from the copy takes.
+//! Measures a domain snapshot: how long copying locks the shard, compared with reading everything under the lock, and
+//! how long reading the copy takes.
 
 use benches::world::{DOMAIN, Plan, World};
 use clap::Parser;
@@ -9,7 +9,7 @@ use std::time::{Duration, Instant};
 /// Entries of a page.
 const PAGE: usize = 256;
 
-/// Prints what a picture of a domain costs.
+/// Prints what a snapshot of a domain costs.
 #[derive(Debug, Parser)]
 #[command(name = "domain_snapshot")]
 struct Arguments {

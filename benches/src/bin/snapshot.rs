@@ -1,4 +1,4 @@
-//! What a snapshot costs the shard that goes on meanwhile.
+//! Measures how much taking a snapshot slows a running shard.
 
 use benches::report::Figures;
 use benches::traffic::Traffic;

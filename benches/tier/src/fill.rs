@@ -1,5 +1,5 @@
-//! A store of release 126654f with a past, written in bulk. Contacts, their index and waiting messages are real; old
-//! messages are filler of a sealed text's size, unless their words are wanted.
+//! Fills a store of release 126654f with history, in bulk. Contacts, their index and waiting messages are real. Old
+//! messages are filler of the size of an encrypted text, unless the search benchmark needs their words.
 
 use crate::message_search;
 use crate::people::{Person, person};
@@ -17,7 +17,7 @@ use store::{Keys, Location, args, new_id};
 /// The only schema that every measured program can open.
 const SCHEMA: usize = 1;
 const MESSAGES_EACH: i64 = 10;
-/// A text of 80 characters, sealed.
+/// An encrypted text of 80 characters.
 pub const BODY_BYTES: usize = 119;
 const PER_STATEMENT: usize = 250;
 const PER_TRANSACTION: u64 = 100_000;

@@ -1,4 +1,4 @@
-//! Calls on one kept connection.
+//! HTTP requests over one keep-alive connection.
 
 use crate::PATIENCE;
 use anyhow::{Context, Result, bail};

@@ -1,4 +1,4 @@
-//! The inbox: its readers, and its new conversations.
+//! Measures inbox reads and the arrival of new conversations.
 
 use crate::PATIENCE;
 use crate::http::Http;
@@ -63,7 +63,7 @@ impl Reads {
     }
 }
 
-/// Begins evenly spaced conversations in the inbox, each with a message.
+/// Starts evenly spaced conversations in the inbox, each with a message.
 pub async fn trickle(site: &Site, per_minute: u32, span: std::ops::Range<Instant>) -> Result<()> {
     let Some(pause) = Duration::from_secs(60).checked_div(per_minute) else { return Ok(()) };
     let mut app = site.inbox_app().await?;

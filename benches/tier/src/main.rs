@@ -71,7 +71,7 @@ struct Args {
     /// Days of that year; fewer make a short trial.
     #[arg(long, default_value_t = 365, value_parser = value_parser!(u64).range(7..=365))]
     days: u64,
-    /// Seconds after which plain SQL begins no further tile of a dashboard.
+    /// Seconds after which plain SQL starts no further tile of a dashboard.
     #[arg(long, default_value_t = 8)]
     sql_seconds: u64,
     /// The parts to run.

@@ -1,4 +1,4 @@
-//! The measures that any build can have. Each checks its results.
+//! The measurements that work with any build. Each checks its results.
 
 use crate::desks::Desks;
 use crate::figures::{Figures, Times};

@@ -1,4 +1,4 @@
-//! The search for words in messages.
+//! Measures full-text search in messages.
 
 use crate::figures::{Figures, Times};
 use crate::site::Site;

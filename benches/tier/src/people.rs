@@ -1,4 +1,4 @@
-//! Made-up contacts.
+//! Generates contacts.
 
 pub struct Person {
     pub name: String,

@@ -1,4 +1,4 @@
-//! An app's messages.
+//! Sends messages through the app channel.
 
 use crate::http::Http;
 use crate::site::{Site, text};

@@ -1,4 +1,4 @@
-//! The company in an instance. It is set up by calls and statements that every measured program understands.
+//! Sets up the test company, using only requests and statements that every measured build supports.
 
 use crate::fill::insert;
 use crate::http::{Credential, Http};

@@ -110,7 +110,7 @@ impl Stores {
     }
 }
 
-/// Gives a store the upkeep that it would have had over time. A SQLite store is then one file.
+/// Gives a store the maintenance that it would have had over time. A SQLite store is then one file.
 pub async fn settle(location: &Location) -> Result<()> {
     let database = location.connect(Purpose::Maintain).await?;
     match database.dialect() {

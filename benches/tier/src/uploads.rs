@@ -1,4 +1,4 @@
-//! Ordinary sends alone, and while visitors upload large files.
+//! Measures message sending, with and without concurrent large uploads.
 
 use crate::figures::{Figures, Times};
 use crate::http::Credential;

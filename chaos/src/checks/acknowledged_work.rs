@@ -1,4 +1,4 @@
-//! Whether everything that was acknowledged is in the record, and what went between domains in one of them.
+//! Checks that all acknowledged work is in the event record, and that transferred conversations are in one domain.
 
 use crate::checks::transfers::{Ledger, Wrong};
 use crate::connection::Client;
@@ -11,7 +11,7 @@ use std::collections::BTreeSet;
 use std::time::Duration;
 use tokio::time::Instant;
 
-/// What a domain's record lacks.
+/// Acknowledged work that is missing from a domain's events.
 #[derive(Debug, Default, PartialEq, Eq)]
 pub struct Lost {
     /// Acknowledged conversations that are not in it.
@@ -20,7 +20,7 @@ pub struct Lost {
     pub events: u64,
 }
 
-/// What became of conversations that went between domains.
+/// The outcomes of transfers between domains.
 #[derive(Debug, Default, PartialEq, Eq)]
 pub struct TransferOutcomes {
     /// All that were acknowledged.
@@ -40,8 +40,8 @@ const CATCH_UP_MAX: Duration = Duration::from_secs(10);
 /// Pause between two looks.
 const LOOK: Duration = Duration::from_millis(250);
 
-/// What has been read of a domain's record so far. A shard where a domain comes to has only its last events,
-/// so what goes to another one is read before it does.
+/// The events read from a domain so far. Only its latest events move with it to another shard, so they are read before
+/// a move.
 #[derive(Debug, Default)]
 pub struct Record {
     /// The last event.

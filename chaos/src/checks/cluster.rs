@@ -1,4 +1,4 @@
-//! When a cluster is whole: every node there, every group led, no replica far behind.
+//! Checks that a cluster is healthy: all nodes are up, every group has a leader, and no replica lags far behind.
 
 use crate::connection::Place;
 use anyhow::bail;

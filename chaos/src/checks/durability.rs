@@ -1,4 +1,4 @@
-//! Answers that came before their sync.
+//! Detects requests that were acknowledged before they were synced to disk.
 //!
 //! A killed process loses nothing that it has written, synced or not. But while every sync takes a known time, a quicker
 //! answer cannot have waited for one.
@@ -27,7 +27,7 @@ pub fn delayed(fault: &Fault, layout: &Layout) -> Vec<(Work, Duration)> {
     calls.into_iter().chain(messages).map(|work| (work, delay.0)).collect()
 }
 
-/// The times of the requests that began and ended within a period.
+/// The times of the requests that started and ended within a period.
 pub fn within(times: &[Timed], period: &Range<Instant>) -> Vec<Duration> {
     let inside = times.iter().filter(|timed| period.contains(&timed.since) && period.contains(&timed.until));
     inside.map(|timed| timed.until - timed.since).collect()

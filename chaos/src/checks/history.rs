@@ -1,4 +1,4 @@
-//! The routing invariants, on a domain's recorded events and on the answers that its callers got.
+//! Checks the routing invariants against a domain's events and the responses that its callers received.
 
 use super::acknowledged_work;
 use crate::connection::Client;
@@ -13,7 +13,7 @@ use std::str::FromStr;
 use std::time::Duration;
 use tokio::time::{Instant, sleep, timeout};
 
-/// A longer past, of earlier runs, is left out. The checker then judges less at first.
+/// A longer past, of earlier runs, is left out. The checker then checks less at first.
 const PAST_MAX: u64 = 100_000;
 /// Time for some node to give all events.
 const READ_MAX: Duration = Duration::from_secs(120);

@@ -1,4 +1,4 @@
-//! Agents who come back too late: what became of what they held, by their domain's policy, as the record says.
+//! Checks that the conversations of agents who lost their lease were handled according to the domain's policy.
 
 use proto::v1;
 use std::collections::BTreeMap;
@@ -35,7 +35,7 @@ impl Policy {
     }
 }
 
-/// What became of held conversations.
+/// The outcomes of conversations whose owners lost their lease.
 #[derive(Debug, Default, PartialEq, Eq)]
 pub struct LeaseOutcomes {
     /// They stayed with their agents.
@@ -69,7 +69,7 @@ struct Orphan {
     waits: bool,
 }
 
-/// Judges a domain by its events, in order.
+/// Checks a domain by its events, in order.
 pub fn judge(policy: Policy, events: &[v1::Event]) -> LeaseOutcomes {
     let mut owners: BTreeMap<&str, &str> = BTreeMap::new();
     let mut orphans: BTreeMap<&str, Orphan> = BTreeMap::new();
@@ -90,7 +90,7 @@ pub fn judge(policy: Policy, events: &[v1::Event]) -> LeaseOutcomes {
                     orphans.insert(conversation, orphan);
                 }
             }
-            // Back: whatever is still the agent's stays so.
+            // The agent is back, and keeps the conversations that are still assigned.
             "session_opened" => {
                 let back: Vec<&str> = orphans
                     .iter()

@@ -1,4 +1,4 @@
-//! The judges of a run.
+//! The checks that decide whether a run passes.
 
 pub mod acknowledged_work;
 pub mod alerts;

@@ -1,4 +1,4 @@
-//! Times without offers.
+//! Finds periods in which no offers were made.
 
 use std::time::Duration;
 use tokio::time::Instant;

@@ -1,10 +1,10 @@
-//! Whether every conversation that went between domains is in exactly one of them in the end.
+//! Checks that every conversation transferred between domains ends up in exactly one of them.
 
 use crate::loads::transfers::Transfer;
 use proto::v1;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// What the records of all domains say.
+/// The combined event records of all domains.
 #[derive(Debug, Default)]
 pub struct Ledger {
     /// By conversation, how each of its lives ended: one end is what there is at most.

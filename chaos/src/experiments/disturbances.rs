@@ -1,4 +1,4 @@
-//! An experiment from its beginning to its verdict.
+//! Runs an experiment that disturbs nodes, and evaluates it.
 
 use crate::checks::cluster::{settled, state};
 use crate::checks::{acknowledged_work, offer_gaps};
@@ -49,11 +49,11 @@ pub enum Kind {
     },
     /// One more joins.
     Grow,
-    /// One dies for good and leaves, another joins.
+    /// One node dies and is removed, and another joins.
     Replace,
-    /// All restarted in good order, with another binary than they began with.
+    /// All restarted in good order, with another binary than they started with.
     Upgrade {
-        /// What they begin with.
+        /// What they start with.
         from: PathBuf,
     },
     /// Probed domains go to other shards, each in its turn, so often; the nodes are left alone.
@@ -73,7 +73,7 @@ fn quiet(probe: &Probe, began: Instant, rest: Duration) -> Option<Duration> {
     offer_gaps::longest(&probe.seen().offers, began.checked_sub(rest)?, began)
 }
 
-/// Starts a cluster and its load, disturbs it, and judges; whether all was well.
+/// Starts a cluster and its load, disturbs it, and checks; whether all was well.
 ///
 /// # Errors
 /// When it could not be tried.

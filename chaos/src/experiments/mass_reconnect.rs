@@ -1,5 +1,5 @@
-//! Many desks at one node, which is killed or cut off: how long they take to be back at work elsewhere, and what the
-//! others notice.
+//! Kills or isolates a node with many desks, and measures how long they take to reconnect and how other desks are
+//! affected.
 
 use crate::checks::acknowledged_work;
 use crate::checks::cluster::settled;
@@ -42,7 +42,7 @@ const WELCOME_MAX: Duration = Duration::from_secs(5);
 /// First pause of a desk before it tries again, doubled up to [`PAUSE_MAX`], with jitter.
 const PAUSE: Duration = Duration::from_millis(100);
 const PAUSE_MAX: Duration = Duration::from_secs(2);
-/// Time for the leases of a node's desks to be lost, at a bounded pace, and some more.
+/// Enough time for the leases of a node's desks to expire at their limited rate, plus a margin.
 const LEASES_LOST: Duration = Duration::from_secs(30);
 /// Desks that share connections, as those of an office would.
 const OFFICE: usize = 100;
@@ -363,7 +363,7 @@ async fn wait(
     }
 }
 
-/// What became of the desks.
+/// The results for all desks.
 #[derive(Debug)]
 struct Outcome {
     desks: usize,

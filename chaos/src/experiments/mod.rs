@@ -1,4 +1,4 @@
-//! Fixed trials of an open cluster: each is a command of its own.
+//! Predefined experiments on an open cluster, each with its own command.
 
 pub mod disturbances;
 pub mod mass_reconnect;

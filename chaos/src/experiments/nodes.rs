@@ -145,7 +145,7 @@ impl Nodes {
         Ok(())
     }
 
-    /// Stops a node's process where it is: nobody is told anything, as if it were cut off. It can be killed.
+    /// Suspends a node's process, which looks like a partition to the others. It can still be killed.
     ///
     /// # Errors
     /// When it does not run.

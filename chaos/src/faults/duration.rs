@@ -1,4 +1,4 @@
-//! The time for which a fault is in force.
+//! Controls how long a fault lasts.
 
 use std::cell::Cell;
 use std::time::Duration;

@@ -1,4 +1,4 @@
-//! Faults in a namespace. Each that lasts has a guard, which undoes it if the kit dies.
+//! Injects faults into a Kubernetes namespace. Each lasting fault has a guard that undoes it if the kit dies.
 
 use super::duration::Hold;
 use super::mesh::{self, Placement};

@@ -1,4 +1,4 @@
-//! A node that was away while much happened: how far it fell behind, and how it caught up.
+//! Measures how far a node fell behind during an outage, and how it caught up.
 
 use crate::connection::Client;
 use anyhow::Context;
@@ -11,7 +11,7 @@ use tokio::time::{Instant, timeout};
 
 /// Pause between two looks.
 const LOOK: Duration = Duration::from_millis(500);
-/// What is read of a log to know where it begins.
+/// What is read of a log to know where it starts.
 const HEAD_BYTES: usize = 64 << 10;
 const CALL_MAX: Duration = Duration::from_secs(5);
 
@@ -75,7 +75,7 @@ pub async fn wait(
     }
 }
 
-/// Whether the node's log of a shard begins after this index: then it was sent a snapshot.
+/// Whether the node's log of a shard starts after this index: then it was sent a snapshot.
 ///
 /// # Errors
 /// When it does not say.

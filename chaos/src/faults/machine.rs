@@ -65,7 +65,7 @@ pub async fn play(machine: &Machine, fault: &Fault, hold: &Hold) -> Result<()> {
                 |valid| fault.target.members().map(move |member: Member| machine.certify(member, valid));
             try_join_all(certify(LAST_VALIDITY)).await?;
             sleep(LAST_VALIDITY.0 + Duration::from_secs(1)).await;
-            // Open connections are not checked again, so in real life the trouble begins with the next one.
+            // Open connections are not checked again, so in real life the trouble starts with the next one.
             fault.target.members().for_each(|member| machine.network.reset(member));
             hold.wait().await;
             try_join_all(certify(YEAR)).await?;

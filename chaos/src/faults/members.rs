@@ -1,4 +1,4 @@
-//! A node that joins, and one that never comes back: how long the cluster takes over it.
+//! Adds a node or removes a dead one, and measures how long the cluster takes.
 
 use crate::checks::cluster;
 use crate::connection::{Client, Place};
@@ -17,7 +17,7 @@ const LOOK: Duration = Duration::from_millis(500);
 /// A share counts as taken when it has been the same for so long: leaders move some seconds apart.
 const STEADY: Duration = Duration::from_secs(20);
 
-/// What became of a node that joined.
+/// The measurements of a node's join.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Joined {
     /// Its number.
@@ -32,7 +32,7 @@ pub struct Joined {
     pub instead_of: Option<(u64, Duration)>,
 }
 
-/// Has a node that is dead for good leave the cluster, and waits until no group has it; how long that took.
+/// Removes a dead node from the cluster, waits until it is in no group, and returns the time taken.
 ///
 /// # Errors
 /// When it is refused, or takes longer than `most`.

@@ -1,4 +1,4 @@
-//! The ways to break an installation.
+//! Fault injection.
 
 pub mod duration;
 pub mod kubernetes;

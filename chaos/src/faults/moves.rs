@@ -1,4 +1,4 @@
-//! A domain that goes to another shard under load.
+//! Moves a domain to another shard under load.
 
 use crate::checks::cluster;
 use crate::connection::{Client, Place};

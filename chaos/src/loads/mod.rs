@@ -1,4 +1,4 @@
-//! The work that an installation does while it is broken.
+//! The workloads that run while faults are injected.
 
 pub mod domains;
 pub mod probe;

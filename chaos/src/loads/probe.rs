@@ -146,7 +146,7 @@ impl Probe {
         }
     }
 
-    /// The desk knows of an offer. Their numbers grow within a domain, and it may be told of one twice.
+    /// Records an offer at the desk. Offer numbers increase within a domain, and one may be delivered twice.
     fn offered(&self, offer: &str, known: &mut Option<u64>) {
         let number = offer.rsplit('_').next().and_then(|number| number.parse().ok());
         if number > *known {

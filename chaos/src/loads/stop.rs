@@ -1,4 +1,4 @@
-//! When everything is to end.
+//! The signal that stops all workloads.
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};

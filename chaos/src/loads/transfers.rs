@@ -1,5 +1,5 @@
-//! Conversations that go from one domain to another while nodes are disturbed: some customers leave on the way,
-//! some once they are there, some wait to the end.
+//! A workload of transfers between domains. Some customers leave during the transfer, some after it, and some wait to
+//! the end.
 
 use crate::connection::Client;
 use crate::loads::domains::Domain;
@@ -32,7 +32,7 @@ pub struct Transfer {
     pub left: bool,
 }
 
-/// What travellers have seen.
+/// The observations of the transferred customers.
 #[derive(Debug, Default)]
 pub struct Observations {
     /// All that were acknowledged.

@@ -1,4 +1,4 @@
-//! The members' places on one machine: zones, and loopback addresses.
+//! Assigns zones and loopback addresses to the members on one machine.
 
 use crate::scenario::{Layout, Member, Scenario};
 use std::net::{Ipv4Addr, SocketAddr};

@@ -116,7 +116,7 @@ impl Process {
         Ok(())
     }
 
-    /// Its status, if it has ended without being told to.
+    /// Its exit status, if it has ended unexpectedly.
     pub fn crash(&self) -> Option<ExitStatus> {
         self.child().as_mut()?.try_wait().ok()?
     }

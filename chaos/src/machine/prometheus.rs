@@ -1,4 +1,4 @@
-//! A Prometheus with the shipped alerts, which looks every second.
+//! Runs Prometheus with the shipped alerts and an interval of one second.
 
 use super::keys::Keys;
 use super::process::{self, Launch};

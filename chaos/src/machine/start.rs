@@ -1,4 +1,4 @@
-//! The start of an installation on this machine.
+//! Starts an installation on this machine.
 
 use super::addresses::Addresses;
 use super::balancer::{self, Backend, Balancer};

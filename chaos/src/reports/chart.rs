@@ -1,4 +1,4 @@
-//! The time line as SVG: faults, rates, troubles and alerts, on one axis.
+//! Draws the timeline as SVG, with faults, rates, problems and alerts on one axis.
 
 use super::text;
 use super::verdict::{Sample, Verdict};

@@ -1,4 +1,4 @@
-//! The verdict as one HTML page that needs nothing else.
+//! The verdict as a self-contained HTML page.
 
 use super::verdict::{Check, Impact, Status, Verdict};
 use super::{chart, text};

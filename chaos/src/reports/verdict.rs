@@ -43,7 +43,7 @@ impl Status {
 pub struct Check {
     pub name: &'static str,
     pub status: Status,
-    /// The things that it judged, or the reason why it did not.
+    /// The things that it checked, or the reason why it did not.
     pub summary: String,
     pub findings: Vec<String>,
 }

@@ -1,4 +1,4 @@
-//! The checks of a verdict.
+//! Runs the checks that make up a verdict.
 
 use super::runner::{Halt, RunLog};
 use crate::checks::alerts::State;

@@ -1,4 +1,4 @@
-//! The figures of a run: the cost of each fault, and the series of the time line.
+//! Computes the impact of each fault and the series of the timeline.
 
 use super::installation::Installation;
 use super::runner::RunLog;
@@ -93,7 +93,7 @@ impl Evidence<'_> {
         episodes.iter().map(impact).collect()
     }
 
-    /// Of the alerts that should have noticed an episode, and those that began with it.
+    /// Of the alerts that should have noticed an episode, and those that started with it.
     fn responses(&self, episode: &Episode, felt: &Range<Instant>) -> Vec<Response> {
         let Some(prometheus) = self.prometheus else { return Vec::new() };
         let mut states: BTreeMap<&String, State> =
@@ -116,7 +116,7 @@ impl Evidence<'_> {
         states.into_iter().map(response).collect()
     }
 
-    /// The time line begins with the steady state's calm.
+    /// The time line starts with the steady state's calm.
     fn start(&self) -> Instant {
         self.timeline.began.max(self.run_log.zero - self.plan.steady.lasts.0)
     }

@@ -1,4 +1,4 @@
-//! The installation of a run.
+//! The installation that a run targets.
 
 use crate::faults::duration::Hold;
 use crate::faults::{kubernetes, machine};

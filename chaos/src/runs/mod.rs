@@ -1,4 +1,4 @@
-//! The commands `run`, `watch` and `clean`. Each tells whether it has passed.
+//! The commands `run`, `watch` and `clean`. Each returns whether it passed.
 
 pub mod arguments;
 mod evaluation;

@@ -1,4 +1,4 @@
-//! The course of a run: the steady state, the faults, and the steady state again.
+//! Runs a plan: verifies the steady state, injects the faults, and verifies the steady state again.
 
 use super::installation::Installation;
 use crate::checks::alerts::Prometheus;
@@ -32,7 +32,7 @@ pub enum Halt {
     Failed(String),
 }
 
-/// A fault that has begun.
+/// A fault that has started.
 pub struct InjectedFault<'a> {
     pub fault: &'a Fault,
     pub began: Instant,

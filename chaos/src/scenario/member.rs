@@ -1,4 +1,4 @@
-//! The parts of an installation, and the words that choose among them.
+//! The members of an installation, and the selectors that choose among them.
 
 use anyhow::{Result, ensure};
 use rand::seq::{IndexedRandom, SliceRandom};

@@ -1,4 +1,4 @@
-//! A scenario whose choices are made.
+//! A plan is a scenario with all its random choices resolved.
 
 use super::fault::Resource;
 use super::{Action, Fault, Layout, Member, Scenario, Targets};

@@ -1,3 +1,5 @@
+//! Tests of scenario parsing and planning.
+
 use super::*;
 use crate::machine;
 use std::collections::BTreeSet;

@@ -1,4 +1,4 @@
-//! Times as a scenario writes them.
+//! Durations and clock offsets in scenario files.
 
 use serde::{Deserialize, Serialize};
 use std::fmt;

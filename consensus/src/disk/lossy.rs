@@ -1,4 +1,4 @@
-//! Real files that forget what was not flushed.
+//! A disk of real files that loses unflushed writes, for crash tests.
 
 use super::model::{Change, FileId, Model, NameChange};
 use super::{Disk, DiskFile, FolderLock, OpenMode, RealDisk};

@@ -1,8 +1,8 @@
-//! Files as the log and the snapshots need them, and nothing more.
+//! The minimal file system interface that the log and snapshots need.
 //!
-//! The logic above is the same everywhere; only what is beneath differs: [`RealDisk`] (a thread of
-//! its own), [`LossyDisk`] (real files that lose whatever was not flushed, for crash tests of the
-//! real binary) and [`MemDisk`] (in memory, with crashes and faults, for tests and simulation).
+//! The logic above is the same everywhere; only what is beneath differs: [`RealDisk`] (a thread of its own),
+//! [`LossyDisk`] (real files that lose unflushed writes, for crash tests of the real binary) and [`MemDisk`] (in
+//! memory, with crashes and faults, for tests and simulation).
 //!
 //! What every implementation promises, and no more:
 //! - Written bytes survive a crash once [`DiskFile::sync_data`] has returned Ok. Before that, any
@@ -44,7 +44,7 @@ pub enum OpenMode {
 /// Folders and names.
 #[async_trait]
 pub trait Disk: Send + Sync + 'static {
-    /// Creates a folder and whatever is missing above it, durably.
+    /// Creates a folder and any missing parents, durably.
     async fn create_dir_all(&self, path: &Path) -> io::Result<()>;
 
     /// Names (without path) of the files in a folder, sorted; folders are left out.

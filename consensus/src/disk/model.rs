@@ -1,4 +1,4 @@
-//! What a disk may forget: the difference between what was written and what was flushed.
+//! Tracks unflushed changes, which a crash may lose.
 
 use bytes::Bytes;
 use rand_chacha::ChaCha8Rng;

@@ -10,7 +10,7 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use tokio::sync::{mpsc, oneshot};
 
-/// Requests that wait for the thread; whoever comes after waits before sending.
+/// How many requests may wait for the thread. Further callers wait before sending.
 const REQUESTS_MAX: usize = 1024;
 
 type Job = Box<dyn FnOnce() + Send>;

@@ -1,4 +1,4 @@
-//! Whether a group is used: what its callers tell the one who lets it rest.
+//! Tracks whether a group is in use, which decides whether it may quiesce.
 
 use super::load_meter::LoadMeter;
 use std::sync::Arc;
@@ -15,7 +15,7 @@ pub struct Activity {
 }
 
 impl Activity {
-    /// A group that is not used; `look` is told of what cannot wait for the next look.
+    /// An idle group. `look` is notified of changes that cannot wait for the next periodic check.
     pub fn new(look: Arc<Notify>) -> Activity {
         Activity {
             used: AtomicBool::new(false),
@@ -25,8 +25,8 @@ impl Activity {
         }
     }
 
-    /// There is something to write or to read: the group does not rest from the next look on. Until
-    /// then whoever writes or reads has the lease renewed that it needs.
+    /// Records a read or write, which wakes the group at the next check. Until then, the reader or writer renews the
+    /// lease that it needs.
     pub fn used(&self) {
         self.used.store(true, Ordering::Relaxed);
     }

@@ -1,4 +1,4 @@
-//! Collects commands into batches while the batches before are on their way.
+//! Collects commands into a batch while earlier batches are in flight.
 
 use super::activity::Activity;
 use super::clock::LogClock;

@@ -1,4 +1,4 @@
-//! Log time.
+//! The clock that gives log entries their time.
 
 use crate::env::SharedClock;
 use crate::injected_bugs::{Seeded, SeededBug};

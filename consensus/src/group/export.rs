@@ -1,4 +1,4 @@
-//! Reading what a group has on this node's disk, for a copy that is applied again elsewhere.
+//! Reads a group's snapshot and log from disk, for replay elsewhere.
 
 use crate::api::{Batch, BatchPosition, GroupId};
 use crate::snapshots::SnapshotStore;

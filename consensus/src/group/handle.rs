@@ -1,4 +1,4 @@
-//! What the layers above hold of a group.
+//! The public handle of a group.
 
 use super::clock::LogClock;
 use super::export::Export;
@@ -9,7 +9,7 @@ use std::any::Any;
 use std::sync::Arc;
 use tokio::sync::{OwnedSemaphorePermit, Semaphore, mpsc, oneshot, watch};
 
-/// Overloaded callers are told to try again after this many milliseconds.
+/// Overloaded callers are asked to try again after this many milliseconds.
 const RETRY_AFTER_MS: u64 = 50;
 
 /// How a proposal ends.
@@ -38,7 +38,7 @@ impl Proposal {
 /// What a caller holds for a proposal.
 type Held = Box<dyn Any + Send>;
 
-/// What a group's consensus does for its handle.
+/// The consensus operations behind a group's handle.
 pub(crate) trait Replica: Send + Sync + 'static {
     fn read_barrier(&self) -> BoxFuture<'_, Result<(), ProposeError>>;
     fn transfer_leadership(&self, to: NodeId) -> BoxFuture<'_, Result<(), String>>;
@@ -48,7 +48,7 @@ pub(crate) trait Replica: Send + Sync + 'static {
     fn change_members(&self, at: u64, change: MemberChange) -> BoxFuture<'_, Result<(), String>>;
 }
 
-/// How a group stands on this node.
+/// A group's status on this node.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct GroupStatus {
     /// Raft term.
@@ -100,7 +100,7 @@ impl Group {
     /// outcome as unknown.
     ///
     /// # Errors
-    /// See [`ProposeError`]; a command above the largest size is `Overloaded` for ever.
+    /// See [`ProposeError`]; a command above the largest size is `Overloaded` forever.
     pub async fn propose(&self, command: Vec<u8>) -> Result<Vec<u8>, ProposeError> {
         self.propose_in(None, command, None).await
     }
@@ -179,8 +179,8 @@ impl Group {
         self.shared.clock.now_us()
     }
 
-    /// Log time in microseconds for a read now, by which waits and ages are shown: the present one on every member, as
-    /// far as that knows that somebody leads. Nothing may be decided by it.
+    /// The current log time in microseconds, for displaying waits and ages. It advances on every member that knows of a
+    /// leader. No decision may depend on it.
     #[must_use]
     pub fn read_time_us(&self) -> u64 {
         self.shared.clock.read_us()
@@ -222,8 +222,8 @@ impl Group {
     /// Asks another voter to take over; returns before it has. Watch [`Group::leadership`].
     ///
     /// # Errors
-    /// Why it was not asked: this node does not lead, or the other does not vote. One that asks takes no
-    /// more commands, so whoever is asked must be able to follow.
+    /// Why it was not asked: this node does not lead, or the other does not vote. A leader that asks accepts no more
+    /// commands, so the target must be able to take over.
     pub async fn transfer_leadership(&self, to: NodeId) -> Result<(), String> {
         self.shared.replica.transfer_leadership(to).await
     }

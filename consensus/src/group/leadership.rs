@@ -1,4 +1,4 @@
-//! Who leads, told only when it is safe to act on.
+//! Publishes a group's leadership once it is safe to act on.
 
 use super::clock::LogClock;
 use super::machine::Applied;
@@ -10,7 +10,7 @@ use openraft::rt::WatchReceiver;
 use std::sync::Arc;
 use tokio::sync::watch;
 
-/// What openraft says of itself.
+/// The leadership that openraft reports.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 struct Claim {
     term: u64,

@@ -1,4 +1,4 @@
-//! How much work a group is: the same figure on every replica that keeps up.
+//! Measures a group's load. The result is the same on every replica that is up to date.
 
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Mutex, PoisonError};
@@ -101,7 +101,7 @@ mod tests {
         assert_eq!(idle.last(), Some(&LOAD_IDLE));
     }
 
-    /// On the way, too: a leader is asked ten times a second, and whoever looks at a follower asks now and then.
+    /// Intermediate values agree too, although a leader is sampled ten times a second and a follower only occasionally.
     #[test]
     fn how_often_it_is_asked_says_nothing() {
         for (after_ms, expected) in [(12_000, 270..=285), (48_000, 480..=492), (192_000, 500..=510)] {

@@ -1,4 +1,4 @@
-//! Who is a member of a group, and changes of that.
+//! A group's members and membership changes.
 
 use crate::api::NodeId;
 use crate::type_config::types::Raft;

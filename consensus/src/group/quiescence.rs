@@ -1,5 +1,5 @@
-//! When a group rests: it has had nothing to do for a while, and the links between its members say
-//! that they live, so nobody needs its heartbeats and election timers.
+//! Quiescence. When a group is idle and the links between its members are healthy, its heartbeats and election timers
+//! are suspended.
 //!
 //! Nothing here is Raft: votes, terms, logs and leases are openraft's. This decides when its timers
 //! run and when a follower asks for votes at once; a wrong guess costs an election or a little time.
@@ -65,7 +65,7 @@ impl Rules {
 pub struct Timers {
     /// A leader sends heartbeats.
     pub heartbeat: bool,
-    /// A follower stands for election when its time-out has passed.
+    /// A follower stands for election when its timeout has passed.
     pub elect: bool,
     /// The clock of both.
     pub tick: bool,
@@ -80,7 +80,7 @@ impl Timers {
     pub const FOLLOW: Timers = Timers { heartbeat: true, elect: false, tick: false };
 }
 
-/// What openraft is to do now.
+/// An immediate action for openraft.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Push {
     /// One round of heartbeats.
@@ -91,7 +91,7 @@ pub enum Push {
     HandOver(NodeId),
 }
 
-/// What follows from a look.
+/// The actions that result from a check.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Orders {
     /// The timers from now on.
@@ -230,7 +230,7 @@ impl Quiescence {
         let came = |peer: &NodeId| {
             lines.get(peer).and_then(|line| line.up).is_some_and(|since| since >= self.looked)
         };
-        // Whoever came does not know yet who leads.
+        // The new arrival does not know the leader yet.
         let came = view.others.iter().any(came);
         let heir = self.heir(now, view, lines);
         if heir.is_some() {
@@ -244,7 +244,7 @@ impl Quiescence {
         self.last_index = view.last_index;
         let rested = std::mem::replace(&mut self.rests, now >= self.busy_until);
         let confirmed = view.confirmed_ago.is_some_and(|ago| ago <= self.rules.lease);
-        // Whoever used it has had the lease renewed.
+        // The caller that used the group has renewed the lease.
         let stale = rested && !self.rests && !confirmed;
         let heartbeat = (came || stale).then_some(Push::Heartbeat);
         Orders {
@@ -299,10 +299,9 @@ impl Quiescence {
         view.leader == Some(peer) && line.leads.get(&self.group) == Some(&view.term)
     }
 
-    /// The leader seems to be gone: the voters stand for election one after the other, so that
-    /// votes do not split. Where the link is lost they ask at once, again and again while others
-    /// may still be bound by the leader's lease; then, and where it is merely silent, openraft's
-    /// own time-outs do it.
+    /// The leader seems to be gone: the voters stand for election one after the other, so that votes do not split.
+    /// Where the link is lost they ask at once, again and again while others may still be bound by the leader's lease;
+    /// then, and where it is merely silent, openraft's own timeouts do it.
     fn stand(&mut self, now: Instant, view: &View, leader: NodeId, lost: bool) -> Orders {
         let (since, certain) = *self.orphan.get_or_insert((now, lost));
         if lost && !certain {
@@ -334,9 +333,9 @@ impl Quiescence {
         Orders { push, due, ..Orders::new(Timers::ON) }
     }
 
-    /// Whether a vote asked for by `from` must be refused, since whoever leads lives: a follower's
-    /// lease runs out while its leader rests, and a node that alone has lost its link with the
-    /// leader must not depose it. Not for a vote by which leadership is handed over.
+    /// Whether a vote asked for by `from` must be refused, since the leader is alive: a follower's lease runs out while
+    /// its leader rests, and a node that alone has lost its link with the leader must not depose it. Not for a vote by
+    /// which leadership is handed over.
     pub fn refuses(&self, now: Instant, view: &View, lines: &Lines, from: NodeId) -> bool {
         if view.failed {
             return false;

@@ -1,4 +1,4 @@
-//! Tables of looks: what a group on node 1 of three (or five) does as its links and its leader change.
+//! Table tests of quiescence: how a group on node 1 of three or five reacts to changes of its links and leader.
 
 use super::*;
 use crate::type_config::types::CommittedLeaderId;
@@ -271,7 +271,7 @@ fn a_replica_that_does_not_know_the_leader_asks_it_and_stands_by_itself_until_it
     );
     let orders = fixture.look();
     assert_eq!((orders.timers, orders.ask), (Timers::ON, Some(NodeId(2))));
-    // An older term than the one it follows: whoever says so must learn it.
+    // The sender's term is older than the current one, and the sender must learn that.
     fixture.view.leader = Some(NodeId(3));
     fixture.view.term = 4;
     assert_eq!(fixture.look().ask, Some(NodeId(2)));
@@ -335,7 +335,7 @@ fn who_has_less_than_it_once_had_does_not_stand() {
             fixture.pass(10);
         }
         assert_eq!(stood, has_all, "{last_index} {applied:?}");
-        // Nobody is known to lead: openraft's own time-outs are all there is.
+        // Nobody is known to lead: openraft's own timeouts are all there is.
         fixture.view.leader = None;
         assert_eq!(
             fixture.look().timers,

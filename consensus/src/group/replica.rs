@@ -1,4 +1,4 @@
-//! Starts one group on this node and answers for it.
+//! Starts one group's replica on this node and handles its requests.
 
 use super::activity::Activity;
 use super::batcher::Batcher;

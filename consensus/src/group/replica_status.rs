@@ -1,4 +1,4 @@
-//! How this node's replica of a group stands: what the log keeps of a group besides Raft's own.
+//! The status of this node's replica of a group, which the log stores beside Raft's own data.
 
 use crate::store::LogStore;
 use crate::type_config::types::LogId;

@@ -1,4 +1,4 @@
-//! What a look at one group sees: the little of openraft's metrics that quietness goes by.
+//! The subset of openraft's metrics that quiescence depends on.
 
 use crate::api::NodeId;
 use crate::type_config::TypeConfig;

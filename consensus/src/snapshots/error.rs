@@ -1,4 +1,4 @@
-//! Why a snapshot cannot be used.
+//! Errors of snapshot files.
 
 use crate::start_counts::REMEDY;
 use std::io;

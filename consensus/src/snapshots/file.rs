@@ -1,4 +1,4 @@
-//! Bytes of a snapshot file's header.
+//! The format of a snapshot file's header.
 
 use super::error::SnapshotError;
 use std::path::Path;

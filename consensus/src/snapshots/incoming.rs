@@ -1,4 +1,4 @@
-//! What has come of a snapshot that a leader sends in parts: kept over broken links.
+//! Stores the parts of an incoming snapshot, so that the transfer can resume after a link breaks.
 
 use super::CHUNK_BYTES;
 use super::{read_all, remove_if_there};
@@ -10,8 +10,8 @@ use std::io;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
-/// Which snapshot of a group: where this is the same, the bytes are the same, whoever sends them. The log
-/// position in `M` alone says so for nodes of one release, which write the same state as the same bytes.
+/// Identifies a group's snapshot. Equal values mean equal bytes, from any sender. Within one release the log position
+/// in `M` is enough, since its nodes encode equal states identically.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Whole<M> {
     /// What it covers.
@@ -46,7 +46,7 @@ pub struct Part {
     pub whole_bytes: u64,
     /// Checksum of the whole, for the same.
     pub whole_checksum: u32,
-    /// Where it begins.
+    /// Where it starts.
     pub offset: u64,
     /// CRC-32 of its data.
     pub checksum: u32,
@@ -55,7 +55,7 @@ pub struct Part {
 }
 
 impl Part {
-    /// The part of a whole that begins at an offset and has up to `most` bytes.
+    /// The part of a whole that starts at an offset and has up to `most` bytes.
     pub fn of<M>(whole: &Whole<M>, data: &Bytes, offset: u64, most: usize) -> Part {
         let from = usize::try_from(offset).unwrap_or(usize::MAX).min(data.len());
         let data = data.slice(from..from.saturating_add(most).min(data.len()));
@@ -63,16 +63,16 @@ impl Part {
         Part { whole_bytes: whole.bytes, whole_checksum: whole.checksum, offset, checksum, data }
     }
 
-    /// Where the next one begins.
+    /// Where the next one starts.
     pub fn end(&self) -> u64 {
         self.offset + self.data.len() as u64
     }
 }
 
-/// What became of a part.
+/// The outcome of receiving a part.
 #[derive(Debug, PartialEq, Eq)]
 pub enum PartOutcome<M> {
-    /// So much is there now, in bytes from the beginning: what comes next begins here.
+    /// So much is there now, in bytes from the beginning: what comes next starts here.
     Upto(u64),
     /// That was the last one, and all of it is what was meant to be sent.
     Whole(M, Bytes),
@@ -80,7 +80,7 @@ pub enum PartOutcome<M> {
     Other,
 }
 
-/// What has come of one group's snapshot; of one at a time, in a file beside the snapshots. It does not
+/// The received parts of one group's snapshot, in a file beside the snapshots. There is one at a time, and it does not
 /// outlive the process.
 pub struct Incoming<M> {
     disk: SharedDisk,

@@ -176,7 +176,7 @@ fn a_whole_that_is_not_what_was_offered_goes_and_is_received_anew() {
     });
 }
 
-/// Its length is that of the group's state: to refuse it would leave the follower behind for ever.
+/// Its length is that of the group's state: to refuse it would leave the follower behind forever.
 #[test]
 fn a_snapshot_of_any_length_is_taken() {
     run(async {

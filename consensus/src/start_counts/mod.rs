@@ -1,4 +1,5 @@
-//! How often a node was started, what its peers remember of that, and what follows for its votes.
+//! Start counts. Peers remember how often a node has started, which reveals an outdated data folder and restricts the
+//! node's votes.
 //!
 //! Raft rests on members that keep what they confirmed. One that comes back with less (an old copy of its folder, an
 //! emptied folder, a disk that lost what it had flushed) could vote for a leader that lacks acknowledged entries. So
@@ -41,7 +42,7 @@ const MARGIN: u32 = 10;
 /// A member that was made whole is named for this long: its disk may lose data again.
 const NAMED_FOR: Duration = Duration::from_secs(600);
 
-/// What the two sides of a new link tell each other of their starts.
+/// The start counts that the two sides of a new link exchange.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Introduction {
     /// The sender's present start; none of a release that does not count them.
@@ -172,16 +173,16 @@ impl Starts {
         self.flush().await
     }
 
-    /// What a peer is told over a new link.
+    /// The introduction that is sent to a peer over a new link.
     pub fn introduce(&self, peer: NodeId) -> Introduction {
         let state = self.state();
         Introduction { present: state.durable, known: state.record.peer(peer), hears_starts: true }
     }
 
-    /// Judges this node's own folder by what a peer knows of its starts.
+    /// Checks this node's own folder by what a peer knows of its starts.
     ///
     /// # Errors
-    /// When starts are missing: the node has counted on, is reduced in all groups, and must introduce itself anew to
+    /// When starts are missing: the node has counted on, is reduced in all groups, and must introduce itself again to
     /// everybody. Or the disk's.
     pub async fn judge(&self, peer: NodeId, known: Option<Start>) -> Result<(), String> {
         {

@@ -1,4 +1,4 @@
-//! What a node keeps about its own starts and those of its peers: pure, and stored whole.
+//! The stored record of a node's own starts and those of its peers. It does no I/O and is written as a whole.
 
 use crate::api::{GroupId, NodeId};
 use serde::{Deserialize, Serialize};
@@ -15,7 +15,7 @@ pub const PEERS_MAX: usize = 256;
 pub struct Start {
     /// Counts from 1.
     pub number: u64,
-    /// Drawn when the process began. The starts that it counts while it runs keep the mark.
+    /// Drawn when the process started. The starts that it counts while it runs keep the mark.
     pub mark: u64,
 }
 

@@ -20,7 +20,7 @@ const IDENTITY_BYTES_MAX: usize = 64 << 10;
 /// Version of the folder's layout; a folder of another one is refused.
 const LAYOUT_VERSION: u32 = 1;
 
-/// Whose data a folder holds.
+/// Identifies the owner of a data folder.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Identity {
     /// The cluster's id: any text that differs between clusters.

@@ -1,4 +1,4 @@
-//! One group's view of the shared log, as openraft wants it.
+//! Implements openraft's log storage for one group on the shared log.
 
 use crate::api::GroupId;
 use crate::type_config::TypeConfig;
@@ -89,7 +89,7 @@ impl LogStore {
         self.wal.purged(self.group).map(|body| self.decode("purged log id", &body)).transpose()
     }
 
-    /// The next entries of a range, which then begins after them; at the end of the log, none.
+    /// The next entries of a range, which then starts after them; at the end of the log, none.
     async fn next_part(&self, range: &mut Range<u64>) -> io::Result<Vec<Entry>> {
         let part = self.read(range.clone(), READ_BYTES).await?;
         range.start = part.last().map_or(range.end, |entry| entry.index() + 1);

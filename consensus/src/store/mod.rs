@@ -1,4 +1,4 @@
-//! What openraft sees of the shared log, and the folder a node keeps its data in.
+//! Storage for openraft on the shared log, and the node's data folder.
 
 #[cfg(test)]
 mod bytes_tests;

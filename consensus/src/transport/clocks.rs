@@ -1,4 +1,4 @@
-//! What pings say of wall clocks.
+//! Estimates the peers' wall clock offsets from pings.
 
 use bytes::{Buf, BufMut, Bytes, BytesMut};
 use std::time::Duration;

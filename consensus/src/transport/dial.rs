@@ -1,4 +1,4 @@
-//! How a connection to a peer is made.
+//! Opens connections to peers.
 
 use super::pipe::Pipe;
 use futures::future::BoxFuture;
@@ -16,8 +16,8 @@ pub trait Dial: Send + Sync + 'static {
     /// Connects to `host:port`. The caller sets the deadline.
     fn dial(&self, address: String) -> BoxFuture<'static, io::Result<Box<dyn Wire>>>;
 
-    /// Connects to `host:port` within the process, without gRPC. `None`, always or never: this
-    /// dials real connections. The other end of the pipe belongs to whoever answers at the address:
+    /// Connects to `host:port` within the process, without gRPC. `None`, always or never: this dials real connections.
+    /// The other end of the pipe belongs to the node that listens at the address:
     /// [`PeerService::accept_pipe`](crate::PeerService::accept_pipe). The caller sets the deadline.
     fn pipe(&self, address: String) -> Option<BoxFuture<'static, io::Result<Pipe>>> {
         let _ = address;

@@ -1,4 +1,4 @@
-//! What travels on the stream between two nodes: frames, several to a gRPC message.
+//! The frames on a stream between two nodes. One gRPC message carries several.
 //!
 //! Layout of a frame: length of the rest (4 bytes), kind (1), more (1), group (4), id (8), body;
 //! integers little endian. A body larger than [`FRAGMENT_BYTES`] is cut; all parts but the last
@@ -11,7 +11,7 @@ use bytes::{Buf, BufMut, Bytes};
 pub const FRAGMENT_BYTES: usize = 128 << 10;
 const HEADER_BYTES: usize = 14;
 
-/// What a frame is.
+/// The type of a frame.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 #[repr(u8)]
 pub enum Kind {

@@ -1,4 +1,4 @@
-//! Who is at the other end: sent with the call that opens a stream, before any frame.
+//! The handshake that identifies a peer. It is sent with the call that opens a stream, before any frame.
 
 use crate::api::NodeId;
 use crate::config::{About, LEVEL_FIRST, is_zone};

@@ -1,4 +1,4 @@
-//! All links of a node: who is connected, dialling, accepting, reading.
+//! Manages all links of a node: dials, accepts and reads them.
 
 use super::codec::{FrameCodec, METHOD};
 use super::dial::SharedDial;
@@ -42,7 +42,7 @@ const BACKOFF_MAX_MS: u64 = 400;
 const RELUCTANCE: Duration = Duration::from_secs(3);
 /// Peers that a node keeps a place for: members, and those that its log does not name yet.
 const PEERS_MAX: usize = 4 * NODES_MAX;
-/// How a node that was removed is told so.
+/// The message that informs a node of its removal.
 const REMOVED: &str = "was removed from the cluster";
 /// Frames are packed into messages of about this many bytes.
 const MESSAGE_BYTES: usize = 2 * FRAGMENT_BYTES;
@@ -64,7 +64,7 @@ pub struct Hub {
     pub(crate) starts: Arc<Starts>,
     dial: SharedDial,
     entropy: SharedEntropy,
-    /// Held while a slot changes and the handler is told, so that it is told in order.
+    /// Held while a slot changes and the handler is notified, so that notifications are in order.
     changing: Mutex<()>,
     members: Mutex<Members>,
     /// The feature level that the cluster runs at, as far as this node has heard.
@@ -76,7 +76,7 @@ pub struct Hub {
     stop: CancellationToken,
 }
 
-/// Who is dialled, and who must not come back.
+/// The peers to dial, and the removed ones to refuse.
 #[derive(Default)]
 struct Members {
     dialled: BTreeMap<NodeId, Dialled>,
@@ -163,7 +163,7 @@ impl Hub {
         }
     }
 
-    /// These are members no more and never again: they are refused, and told why.
+    /// These nodes were permanently removed. Their connections are refused with that reason.
     pub fn set_removed(&self, removed: BTreeSet<NodeId>) {
         let mut members = self.members();
         let fresh: Vec<NodeId> = removed.difference(&members.removed).copied().collect();
@@ -216,16 +216,16 @@ impl Hub {
     /// A peer remembers this start of this node.
     ///
     /// # Errors
-    /// When the node's own folder is older: then it introduces itself anew to all.
+    /// When the node's own folder is older: then it introduces itself again to all.
     pub(super) async fn judge(&self, peer: NodeId, known: Option<Start>) -> Result<(), String> {
         let (starts, peers) = (Arc::clone(&self.starts), self.peers.clone());
-        // Not given up half-way when the connection is: the other links must be made anew too.
+        // Not given up half-way when the connection is: the other links must be made again too.
         let judged =
             tokio::spawn(async move { starts.judge(peer, known).await.inspect_err(|_| peers.renew_all()) });
         judged.await.unwrap_or_else(|error| Err(error.to_string()))
     }
 
-    /// A peer that has judged itself says this start of itself.
+    /// A peer that has checked itself says this start of itself.
     ///
     /// # Errors
     /// The disk's.
@@ -410,8 +410,8 @@ impl Hub {
         Ok(response)
     }
 
-    /// Reads a link that the peer dialled until it ends. Its first message shows that it has judged itself by what
-    /// is remembered of it, so only then is its start remembered, and before any of what it says counts.
+    /// Reads a link that the peer dialled until it ends. Its first message shows that it has checked itself by what is
+    /// remembered of it, so only then is its start remembered, and before any of what it says counts.
     pub(super) async fn serve_dialler(
         self: &Arc<Self>,
         link: Arc<Link>,
@@ -421,7 +421,7 @@ impl Hub {
         link.introduced(starts);
         let (hub, dialler) = (Arc::clone(self), Arc::clone(&link));
         let noted = futures::stream::once(async move {
-            // A dialler that has to introduce itself anew ends the stream before its first message.
+            // A dialler that has to introduce itself again ends the stream before its first message.
             let mut incoming = incoming.fuse();
             let first = incoming.next().await;
             let noted = hub.remember(&dialler, starts).await;

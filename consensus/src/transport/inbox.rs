@@ -1,4 +1,4 @@
-//! What arrives on a link, handed to the groups and to the layers above.
+//! Dispatches incoming frames to the groups and to the layers above.
 
 use super::frame::{Frame, Kind};
 use super::link::{Lane, Link, Reply};

@@ -1,16 +1,16 @@
-//! Who leads which group, as this node knows it, whether it has a replica of the group or not.
+//! Tracks each group's leader, including groups with no replica on this node.
 
 use crate::api::{GroupId, Leadership};
 use crate::group::Lines;
 use std::collections::BTreeMap;
 use tokio::sync::watch;
 
-/// Of every group: what the own replica says, where there is one, and otherwise what the peers' pings say.
+/// Each group's leader, according to the local replica if there is one, and otherwise to the peers' pings.
 pub struct Leaders {
     told: BTreeMap<GroupId, watch::Sender<Leadership>>,
     own: BTreeMap<GroupId, Leadership>,
-    /// The latest term of each group in which somebody is known to have led. Terms in which somebody only stood
-    /// for election are not meant: a leader of an earlier one may never hear of them.
+    /// The latest term of each group that is known to have had a leader. Terms with only candidates are left out, since
+    /// an earlier leader may never hear of them.
     latest: BTreeMap<GroupId, u64>,
 }
 
@@ -52,8 +52,8 @@ impl Leaders {
             (*latest).max(claimed.term).max(own.filter(|own| own.leader.is_some()).map_or(0, |own| own.term));
         let now = match own {
             Some(own) => own,
-            // Who led an earlier term does not lead any more, whatever it still believes: a quorum has voted since.
-            // It would show what it had then as if it were now.
+            // The leader of an earlier term is deposed even if it does not know yet, because a quorum has voted since.
+            // It would serve stale data.
             None if claimed.term < *latest => Leadership { term: *latest, leader: None, leading: false },
             None => claimed,
         };

@@ -1,4 +1,4 @@
-//! The time with which openraft credits an answer to an append, and so renews the leader's lease.
+//! Determines the time from which a response to an append renews the leader's lease in openraft.
 //!
 //! openraft finds an answer's append by the end of the log. An append without entries has the same end as the one
 //! before it, so the answer to the earlier one is credited with the time of the later one. A very late answer would
@@ -45,7 +45,7 @@ impl Credit {
         self.unanswered.push_back(Taken { end, at: now });
     }
 
-    /// Judges the answer to an append that was sent at `sent`.
+    /// Checks the answer to an append that was sent at `sent`.
     pub fn answered(&mut self, matching: Option<LogId>, sent: Instant) -> Credited {
         let mut covered = self.unanswered.iter().take_while(|taken| taken.end <= matching);
         let upto = match covered.find(|taken| taken.at > sent + self.error_max) {

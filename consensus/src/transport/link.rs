@@ -1,4 +1,4 @@
-//! One live stream with a peer: three bounded queues out, answers matched in.
+//! One stream to a peer. It has three bounded send queues, and matches responses to requests.
 
 use super::frame::{Frame, Kind};
 use crate::api::{GroupId, NodeId};
@@ -144,7 +144,7 @@ impl Link {
         self.peer
     }
 
-    /// Ends the link: whoever waits on it is told.
+    /// Closes the link and notifies all waiting callers.
     pub fn close(&self) {
         self.lost.cancel();
         let mut waiting = self.waiting();
@@ -265,7 +265,7 @@ impl Link {
         self.waiting().appends.remove(&id).is_some()
     }
 
-    /// Hands an incoming answer to whoever waits; nobody may, when the deadline has passed.
+    /// Passes a response to its caller, which may have gone if the deadline has passed.
     pub fn answered(&self, kind: Kind, id: u64, reply: Reply) {
         let waiter = self.waiting().calls.remove(&(kind, id));
         if let Some(waiter) = waiter {

@@ -1,4 +1,4 @@
-//! Who lives: one ping for all groups on every link, and what the groups make of it.
+//! Failure detection, with one ping per link that all groups share.
 //!
 //! A ping says which groups its sender leads, in which terms. So a follower knows without a
 //! heartbeat that its leader lives and still leads, and one look at all groups of a node costs as
@@ -32,7 +32,7 @@ use tokio_util::sync::CancellationToken;
 /// Bytes in a ping for one group: its id, and the term.
 const LED_BYTES: usize = 12;
 
-/// Who lives, and which groups of this node rest for it.
+/// Tracks which peers are alive, and which of this node's groups are therefore quiescent.
 pub struct Liveness {
     node: NodeId,
     rules: Rules,
@@ -58,7 +58,7 @@ struct State {
     own: Leads,
     groups: BTreeMap<GroupId, Watched>,
     leaders: Leaders,
-    /// A link came up: the peer is told at once what this node leads.
+    /// A link came up. Sends the peer the groups that this node leads.
     greet: bool,
 }
 
@@ -115,7 +115,7 @@ impl Watched {
     }
 }
 
-/// What follows from a look at all groups.
+/// The actions that result from checking all groups.
 #[derive(Default)]
 struct LivenessActions {
     /// The next ping.

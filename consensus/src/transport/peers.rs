@@ -1,4 +1,4 @@
-//! Calls and casts of the layers above to other nodes.
+//! Requests and one-way messages from the layers above to other nodes.
 
 use super::frame::Kind;
 use super::link::{Lane, Link, Reply};

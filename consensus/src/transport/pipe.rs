@@ -1,5 +1,5 @@
-//! A connection within the process, for simulations: the same introductions, checks, messages and
-//! time-outs as over gRPC, without sockets and HTTP/2.
+//! A connection within the process, for simulations: the same introductions, checks, messages and timeouts as over
+//! gRPC, without sockets and HTTP/2.
 
 use super::frame::Frame;
 use super::handshake::Hello;
@@ -76,7 +76,7 @@ impl Hub {
     /// The accepting side of a pipe.
     ///
     /// # Errors
-    /// Strangers are refused with what is wrong, which they are told too.
+    /// An unknown peer is refused, and is sent the reason too.
     pub(super) async fn accept_pipe(self: &Arc<Self>, mut pipe: Pipe) -> Result<NodeId, String> {
         let introduced = tokio::time::timeout(CONNECT, async {
             let (theirs, about, starts) = pipe.receive::<Introduction>().await?;

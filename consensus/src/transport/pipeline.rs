@@ -79,7 +79,7 @@ pub struct Pipeline<S> {
     seeded: Seeded,
     /// The follower has accepted an append of this stream.
     accepted: bool,
-    /// Appends in flight, the last ones, that openraft was told to be accepted already.
+    /// The last appends in flight, which were already reported to openraft as accepted.
     presumed: usize,
 }
 

@@ -19,7 +19,7 @@ use tokio::sync::mpsc;
 /// Appends of one stream that are on their way or being written, at most.
 pub const APPEND_WINDOW: usize = 64;
 
-/// What a node has of a group that is open there.
+/// A group's open replica on this node.
 #[derive(Clone)]
 pub struct Replica {
     /// openraft.

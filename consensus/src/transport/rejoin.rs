@@ -1,10 +1,10 @@
-//! A member that is back: what its leader asks before it sends anything.
+//! The check that a leader makes before it replicates to a returning member.
 //!
 //! The leader names the last entry that the member has confirmed to it. One that lacks it, or is known to lack
-//! something, is reduced ([`Starts`]). Its vote may be forgotten too, so its word for this leader proves nothing:
-//! first so many others must confirm the leader that no majority is left without one of them. No later leader can
-//! have been elected then, so this one has all that was ever committed, and the member may be brought up to date
-//! from it: openraft is told to let the member's log go back, once.
+//! something, is reduced ([`Starts`]). Its vote may be forgotten too, so its word for this leader proves nothing: first
+//! so many others must confirm the leader that no majority is left without one of them. No later leader can have been
+//! elected then, so this one has all that was ever committed, and the member may be brought up to date from it:
+//! openraft is asked to let the member's log go back, once.
 
 use super::frame::Kind;
 use super::link::{Lane, Link, Reply};
@@ -34,7 +34,7 @@ const LOOK_MAX: Duration = Duration::from_secs(1);
 /// Longest time that a message waits for the member to be ready; then it counts as not sent.
 const PATIENCE: Duration = Duration::from_secs(1);
 
-/// What a leader asks a member over a new link.
+/// A leader's request to a member over a new link.
 #[derive(Debug, Serialize, Deserialize)]
 pub struct Rejoin {
     /// The leader's vote.

@@ -28,13 +28,12 @@ impl PeerService {
         PeerService { hub }
     }
 
-    /// Accepts a peer's connection within the process: see [`Dial::pipe`](crate::Dial::pipe). The
-    /// same checks and time-outs as over gRPC; returns who it is when the introductions are
-    /// through, which takes a second and a half at most. From then on the link lives on tasks of
-    /// the present runtime.
+    /// Accepts a peer's connection within the process: see [`Dial::pipe`](crate::Dial::pipe). The same checks and
+    /// timeouts as over gRPC; returns who it is when the introductions are through, which takes a second and a half at
+    /// most. From then on the link lives on tasks of the present runtime.
     ///
     /// # Errors
-    /// Strangers are refused with what is wrong, which they are told too.
+    /// An unknown peer is refused, and is sent the reason too.
     pub async fn accept_pipe(&self, pipe: Pipe) -> Result<NodeId, String> {
         self.hub.accept_pipe(pipe).await
     }

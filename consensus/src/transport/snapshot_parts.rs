@@ -1,4 +1,4 @@
-//! A snapshot in parts, as bytes on a link.
+//! The wire format of a snapshot's parts.
 //!
 //! The sender offers it ([`Kind::SnapshotOffer`](super::frame::Kind)): its vote and which one it is. The receiver
 //! answers how much of it is here, and the sender goes on from there: parts of up to a frame, some of them
@@ -27,7 +27,7 @@ pub struct Offer {
     pub whole: Whole<SnapshotMeta>,
 }
 
-/// What a receiver says to an offer and to a part.
+/// A receiver's response to an offer or a part.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub enum PartAnswer {
     /// So much is here, in bytes from the beginning.

@@ -1,4 +1,4 @@
-//! A follower's side of a snapshot in parts.
+//! Receives a snapshot in parts, on a follower.
 
 use super::commit_mark::CommitMark;
 use super::frame::Kind;

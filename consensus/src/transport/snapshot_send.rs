@@ -1,4 +1,4 @@
-//! A leader's side of a snapshot in parts.
+//! Sends a snapshot in parts, from a leader.
 
 use super::frame::Kind;
 use super::link::{Expected, Lane, Link, Lost, Reply};

@@ -1,7 +1,7 @@
 //! A running node counts a new start every minute, and its peers remember it.
 //!
 //! So a copy of its folder that was taken while it ran soon lacks a start that the peers know, as the copy of a stopped
-//! node does ([`Starts`](crate::starts::Starts)).
+//! node does ([`Starts`](crate::start_counts::Starts)).
 
 use super::frame::Kind;
 use super::hub::Hub;
@@ -32,7 +32,7 @@ pub async fn run(hub: Arc<Hub>, every: Duration) {
 }
 
 async fn announce(hub: &Hub, peer: NodeId, start: Start) {
-    // The next link begins with the start.
+    // The next link starts with the start.
     let Some(link) = hub.peers.link(peer) else { return };
     if link.hears_starts() {
         let body = Bytes::from(codec::encode(&start));

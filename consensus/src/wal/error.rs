@@ -1,4 +1,4 @@
-//! Why a log cannot be opened.
+//! Errors from opening the log.
 
 use crate::start_counts::REMEDY;
 use std::io;

@@ -1,4 +1,4 @@
-//! Bytes of the log.
+//! The log's on-disk format.
 //!
 //! A segment is a header, then frames. A frame is what one write and one sync put there: a header
 //! with a number that counts up without gaps, then records. Frame N + 1 is written only after the
@@ -25,7 +25,7 @@ pub(super) const FRAME_HEADER_BYTES: usize = 4 + 8 + 4 + 4 + 4;
 /// Bytes of the body, checksum, kind, group, index.
 pub(super) const RECORD_HEADER_BYTES: usize = 4 + 4 + 1 + 4 + 8;
 
-/// What a record says.
+/// The type of a record.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[repr(u8)]
 pub(super) enum Kind {
@@ -144,7 +144,7 @@ impl FrameHeader {
     }
 }
 
-/// Where the header of a frame with a number above this one begins, at or after an offset.
+/// Where the header of a frame with a number above this one starts, at or after an offset.
 pub(super) fn find_later_frame(salt: u64, bytes: &[u8], from: usize, above: u64) -> Option<usize> {
     let magic_at = |at: &usize| bytes[*at..].starts_with(&FRAME_MAGIC);
     (from..bytes.len())

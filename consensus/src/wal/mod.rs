@@ -1,8 +1,8 @@
 //! The write-ahead log that all groups of a node share.
 //!
-//! Whatever groups append while a sync is under way is written together, as one frame: one write,
-//! one sync, then the callbacks. One task does that; it lives on the runtime that opened the log,
-//! also in simulation. Bodies are opaque here.
+//! Everything that groups append while a sync is under way is written together, as one frame: one write, one sync, then
+//! the callbacks. One task does that; it lives on the runtime that opened the log, also in simulation. Bodies are
+//! opaque here.
 
 mod error;
 mod format;
@@ -53,7 +53,7 @@ impl Default for WalOptions {
     }
 }
 
-/// What the log holds now.
+/// The log's current statistics.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct WalFigures {
     /// Segments on disk.
@@ -64,7 +64,7 @@ pub struct WalFigures {
     pub live_bytes: u64,
     /// Encoded entries in memory, in bytes.
     pub cached_bytes: usize,
-    /// Frames made durable since the log was born: one sync each.
+    /// Frames made durable since the log was created: one sync each.
     pub frames: u64,
 }
 
@@ -109,7 +109,7 @@ impl Inner {
     fn fail(&self, error: &io::Error) -> Arc<str> {
         let message: Arc<str> =
             format!("the log in {} failed and the node must stop: {error}", self.folder.display()).into();
-        // Whoever owns the log says it: it is why the node stops.
+        // The log's owner reports this as the reason why the node stops.
         tracing::debug!(%message);
         let waiting = {
             let mut state = self.state();
@@ -200,9 +200,9 @@ impl Wal {
         }
     }
 
-    /// Appends consecutive entries, readable when this returns and durable when `done` is called.
-    /// The first follows the group's last entry; a log without entries of which nothing was purged
-    /// may begin anywhere. Waits while too much waits for the disk.
+    /// Appends consecutive entries, readable when this returns and durable when `done` is called. The first follows the
+    /// group's last entry; a log without entries of which nothing was purged may start anywhere. Waits while too much
+    /// waits for the disk.
     ///
     /// # Errors
     /// When the log has failed, or an entry does not follow.
@@ -240,7 +240,7 @@ impl Wal {
         Ok(())
     }
 
-    /// Only a log that never had an entry removed may begin anywhere.
+    /// Only a log that never had an entry removed may start anywhere.
     fn check_follows(log: &state::Group, group: GroupId, entries: &[(u64, Vec<u8>)]) -> io::Result<()> {
         let Some((first, _)) = entries.first() else { return Ok(()) };
         let begins = log.slots.is_empty() && log.purged.is_none();
@@ -275,7 +275,7 @@ impl Wal {
     fn when_durable(state: &mut State) -> oneshot::Receiver<io::Result<()>> {
         let (saved, is_saved) = oneshot::channel();
         state.pending.callbacks.push(Box::new(move |result| {
-            // Whoever asked may have stopped waiting.
+            // The caller may have stopped waiting.
             let _ = saved.send(result);
         }));
         is_saved
@@ -368,8 +368,8 @@ impl Wal {
         saved.await.unwrap_or_else(|_| Err(io::Error::other("the log's task has ended")))
     }
 
-    /// Removes all that the log holds of a group except for its vote, and says how the node's replica of
-    /// it stands from now on: both or neither, durable when this returns. Entries may begin anywhere then.
+    /// Removes all that the log holds of a group except for its vote, and says how the node's replica of it stands from
+    /// now on: both or neither, durable when this returns. Entries may start anywhere then.
     ///
     /// # Errors
     /// When the log has failed.
@@ -382,7 +382,7 @@ impl Wal {
             }
             state.cached_bytes -= log.cache.iter().map(|(body, _)| body.len()).sum::<usize>();
             state.committed_unwritten.remove(&group);
-            // A new segment begins with all that is known of each group: so this first.
+            // A new segment starts with all that is known of each group: so this first.
             let standing = Bytes::from(standing);
             let left = state.group(group);
             (left.vote, left.standing) = (log.vote, Some(standing.clone()));
@@ -423,7 +423,7 @@ impl Wal {
         stopped.wait_for(|stopped| *stopped).await.map(drop).map_err(io::Error::other)
     }
 
-    /// What the log holds now.
+    /// The log's current statistics.
     #[must_use]
     pub fn figures(&self) -> WalFigures {
         let state = self.inner().state();

@@ -1,4 +1,4 @@
-//! Reading: from memory what is recent, from the disk what is not.
+//! Reads entries: recent ones from memory, older ones from disk.
 
 use super::Wal;
 use super::state::Slot;
@@ -32,8 +32,8 @@ impl Source {
 }
 
 impl Wal {
-    /// A group's entries in a range, as far as they exist, each with its index; as of now, whatever
-    /// happens while the disk is read. After the first entry no more than `bytes_max` are returned.
+    /// A group's entries in a range, as far as they exist, each with its index; as of now, regardless of changes while
+    /// the disk is read. After the first entry no more than `bytes_max` are returned.
     ///
     /// # Errors
     /// Damage, or the disk's.

@@ -1,5 +1,5 @@
-//! Opening a log: what was acknowledged comes back, what was torn is cut, what is damaged is refused.
-//! Whatever comes back is durable.
+//! Recovers the log at startup. Acknowledged entries are kept, a torn write is truncated, and corruption is an error.
+//! Everything recovered is durable.
 
 use super::WalOptions;
 use super::error::WalError;
@@ -91,7 +91,7 @@ impl Draft {
     }
 }
 
-/// What was read so far.
+/// The progress of the recovery scan.
 struct Scan<'a> {
     disk: &'a SharedDisk,
     folder: &'a Path,
@@ -101,7 +101,7 @@ struct Scan<'a> {
     segments: BTreeMap<u32, Segment>,
     /// The last frame read; None before the first segment.
     frame: Option<u64>,
-    /// Where it begins in its segment; 0, if it is the segment's first.
+    /// Where it starts in its segment; 0, if it is the segment's first.
     frame_at: usize,
 }
 

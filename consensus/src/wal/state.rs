@@ -1,4 +1,4 @@
-//! What the log knows in memory: where each entry is, and what waits for the disk.
+//! The log's in-memory state: the location of each entry, and the pending writes.
 
 use super::format::{
     FRAME_HEADER_BYTES, FrameHeader, Kind, RECORD_HEADER_BYTES, SegmentHeader, VERSION, encode_record,
@@ -10,7 +10,7 @@ use bytes::Bytes;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::sync::Arc;
 
-/// Where a record is.
+/// A record's location.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) struct Slot {
     pub segment: u32,
@@ -34,7 +34,7 @@ pub(super) struct Group {
     /// The last entries' bodies, each with its frame's number: as many as memory allows, and all
     /// that are not written yet.
     pub cache: VecDeque<(Bytes, u64)>,
-    /// Where the log began, while nothing is purged.
+    /// Where the log started, while nothing is purged.
     pub start: u64,
     pub vote: Option<Bytes>,
     pub purged: Option<(u64, Bytes)>,
@@ -76,7 +76,7 @@ pub(super) struct Pending {
     pub segment: u32,
     /// Where the buffer goes in the segment; 0 when the segment is new.
     pub offset: u64,
-    /// Where the frame begins in the buffer.
+    /// Where the frame starts in the buffer.
     frame_start: usize,
     pub buffer: Vec<u8>,
     pub number: u64,
@@ -107,8 +107,8 @@ pub(super) struct State {
     pub failure: Option<Arc<str>>,
     pub closing: bool,
     pub salt: u64,
-    /// A segment is closed when it has reached this: the configured size, or more when what every
-    /// segment must begin with is large. Otherwise copying out of old segments could never gain.
+    /// A segment is closed when it has reached this: the configured size, or more when what every segment must start
+    /// with is large. Otherwise copying out of old segments could never gain.
     pub segment_limit: u64,
     segment_bytes: u64,
 }
@@ -147,8 +147,8 @@ impl State {
         state
     }
 
-    /// Prepares an empty next frame. A new segment begins with all that its predecessors said
-    /// about each group except for entries, so that those can be deleted.
+    /// Prepares an empty next frame. A new segment starts with all that its predecessors said about each group except
+    /// for entries, so that those can be deleted.
     fn begin_frame(&mut self, number: u64) {
         let last = self.segments.last_key_value().map(|(number, segment)| (*number, segment.bytes));
         let (segment, offset, buffer) = match last {
@@ -230,7 +230,7 @@ impl State {
         segment.live_bytes -= slot.record_bytes();
     }
 
-    /// Takes the next frame for writing and begins the one after it.
+    /// Takes the next frame for writing and starts the one after it.
     pub(super) fn take_batch(&mut self) -> Batch {
         if self.pending.records == 0 && self.pending.offset == 0 {
             self.push_checkpoint();

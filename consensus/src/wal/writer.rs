@@ -68,8 +68,8 @@ pub(super) async fn run(inner: Arc<Inner>) {
         for done in batch.callbacks {
             done(Ok(()));
         }
-        // Whoever was told may append again at once: their appends then share the next sync,
-        // instead of the first of them taking it alone.
+        // The notified callers may append again at once: their appends then share the next sync, instead of the first
+        // of them taking it alone.
         tokio::task::yield_now().await;
         delete_dead(&inner, batch.dead_segments).await;
         match copy_forward(&inner).await {
@@ -147,7 +147,7 @@ async fn delete_dead(inner: &Inner, dead: Vec<u32>) {
 
 fn apply_move(state: &mut State, entry: Moved) {
     let group = state.group(entry.group);
-    // Truncated or purged since, and perhaps appended anew.
+    // Truncated or purged since, and perhaps appended again.
     if group.slot(entry.index) != Some(entry.from) {
         return;
     }

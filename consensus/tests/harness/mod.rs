@@ -167,8 +167,8 @@ impl Dial for TestDial {
     }
 }
 
-/// Carries bytes both ways until either node is cut off; then nothing arrives any more, as on a
-/// real network, and nobody is told.
+/// Carries bytes both ways until either node is cut off; then nothing arrives any more, as on a real network, and no
+/// peer is notified.
 async fn relay(
     near: tokio::io::DuplexStream,
     far: Box<dyn Wire>,
@@ -331,7 +331,7 @@ impl Cluster {
         node.ledgers.insert(GroupId(group), ledger);
     }
 
-    /// Makes a change of a group's members at whoever leads, until it is done.
+    /// Changes a group's members at the current leader, and retries until that succeeds.
     pub async fn change(&self, group: u32, change: &MemberChange) {
         for _ in 0..200 {
             let leader = self.group(self.leader(group).await, group);
@@ -395,7 +395,7 @@ impl Cluster {
         self.leader_without(group, None).await
     }
 
-    /// Proposes to whoever leads until there is an answer; how often the outcome was unknown.
+    /// Proposes to the current leader until it responds. Returns how often the outcome was unknown.
     pub async fn propose(&self, group: u32, command: &[u8]) -> usize {
         self.propose_without(group, command, None).await
     }

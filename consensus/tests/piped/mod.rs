@@ -28,7 +28,7 @@ const PATIENCE: Duration = Duration::from_secs(1);
 pub enum LinkCondition {
     /// Connections close and none is made.
     Closed,
-    /// Nothing arrives, and nobody is told.
+    /// Messages are dropped silently.
     Silent,
     /// Messages take twice as long.
     Slow,
@@ -275,15 +275,15 @@ impl Cluster {
         .await
     }
 
-    /// Waits until whoever leads has only a snapshot for a node whose log ends with `last`. It keeps entries that
-    /// it is trying to send, until the attempt has failed.
+    /// Waits until the leader has only a snapshot for a node whose log ends with `last`. It keeps entries that it is
+    /// trying to send, until the attempt has failed.
     pub async fn forgets(&self, last: u64) {
         let log = self.group(self.leader_without(None).await).export();
         eventually("a log without what is missing", || (log.first_index().unwrap() > last + 1).then_some(()))
             .await;
     }
 
-    /// Proposes to whoever leads until it is refused no more.
+    /// Proposes to the leader until it is refused no more.
     pub async fn propose(&self, command: &[u8], without: Option<NodeId>) {
         loop {
             let leader = self.leader_without(without).await;

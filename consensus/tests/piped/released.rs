@@ -1,4 +1,4 @@
-//! An introduction with the fields that release 126654f has, and no others.
+//! A handshake with exactly the fields of release 126654f.
 
 use bytes::Bytes;
 use consensus::{About, NodeId};

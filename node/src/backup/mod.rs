@@ -1,4 +1,4 @@
-//! Backups: what is in a folder, how it is read, and how a node begins with it.
+//! Backups: their contents, reading them, and starting a node from one.
 //!
 //! A backup is a place ([`Storage`]) with one chain of files per group (`proto::log_file`) and a list of them.
 //! The first file of a chain is the group's log from its beginning, or a snapshot and what follows;

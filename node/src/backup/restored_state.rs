@@ -1,4 +1,4 @@
-//! A backup applied: the states it holds.
+//! Replays a backup to obtain the states in it.
 
 use super::manifest::{Chain, Manifest, Part};
 use super::storage::{Reader, Storage};
@@ -53,7 +53,7 @@ pub struct RestoredState {
 /// Why a backup cannot be applied.
 #[derive(Debug, thiserror::Error)]
 pub enum RestoreError {
-    /// There is nothing to begin with.
+    /// There is nothing to start with.
     #[error("group {0}: nothing in the backup goes back to then: take a later time, or an older backup")]
     TooEarly(u32),
     /// An index that is not in it.
@@ -79,8 +79,8 @@ pub enum RestoreError {
     Meta(String, MetaReplayError),
 }
 
-/// Applies a backup's files. Every hash in them is compared, so what comes out is what the nodes
-/// had. `progress` is told each group that is done. It reads by blocking: in a runtime of several threads.
+/// Replays a backup's files and verifies every hash in them, so the result is the state that the nodes had. `progress`
+/// is called for each finished group. Reads block, so it needs a multi-threaded runtime.
 ///
 /// # Errors
 /// See [`RestoreError`].

@@ -1,4 +1,4 @@
-//! `config check`: reads a file as `serve` would, and says what a node would run with.
+//! `config check`: reads a file as `serve` would, and prints the resulting settings.
 
 use crate::config::{KEYS, from_file, resolve};
 use crate::failure::Failure;

@@ -15,7 +15,7 @@ use std::path::PathBuf;
 const BAD_MANNERS: f64 = 0.05;
 /// The shipped day has few calls before seven.
 const WAKING_HOURS: Hours = Hours { from: 7.0, to: 24.0 };
-/// Broken promises shown in full.
+/// Violated invariants shown in full.
 const SHOWN_MAX: usize = 10;
 
 /// Options of the demo.
@@ -69,7 +69,7 @@ fn hours(text: &str) -> Result<Hours, String> {
 /// Runs the command.
 ///
 /// # Errors
-/// Unreadable input, a node that fails, a signal, or broken promises.
+/// Unreadable input, a node that fails, a signal, or violated invariants.
 pub async fn run(args: Args) -> Result<(), Failure> {
     let hours = args.hours.or(args.trace.is_none().then_some(WAKING_HOURS));
     let input = Input { trace: args.trace.clone().zip(args.date), hours, seed: args.seed };
@@ -114,7 +114,7 @@ pub async fn run(args: Args) -> Result<(), Failure> {
     finish(&args, outcome).map_err(|error| Failure::new(Kind::Other, format!("{error:#}")))
 }
 
-/// What desks must do for a planted fault to show.
+/// What desks must do for an injected bug to show.
 fn misbehaviour(plant: Option<&str>) -> Misbehaviour {
     match plant {
         Some("offer-twice") => Misbehaviour { fickle: BAD_MANNERS, ..Misbehaviour::default() },
@@ -177,7 +177,7 @@ fn finish(args: &Args, mut outcome: Outcome) -> anyhow::Result<()> {
         "{broken} broken promises in {} events and {} calls",
         outcome.verdict.events, outcome.verdict.calls
     );
-    // A planted fault is meant to be seen.
+    // An injected bug is meant to be seen.
     anyhow::ensure!(broken == 0 || args.plant.is_some(), "promises were broken: please report this");
     Ok(())
 }

@@ -1,4 +1,4 @@
-//! Files of keys and certificates. They appear whole, since running nodes read them.
+//! Writes key and certificate files atomically, because running nodes read them.
 
 use crate::failure::{Failure, Kind};
 use std::io::{self, Write};

@@ -1,4 +1,4 @@
-//! `restore`: the data folder of a new cluster from a backup.
+//! `restore`: creates the data folder of a new cluster from a backup.
 
 use crate::backup::{Manifest, RestoredState, Storage, Until, play};
 use crate::commands::serve::{self, Restored};
@@ -137,7 +137,7 @@ fn until(args: &Args, manifest: &Manifest) -> Result<Until, Failure> {
     Ok(Until { at_ms, index })
 }
 
-/// Writes everything; a folder in which this was interrupted says so to whoever starts on it.
+/// Writes everything. If this is interrupted, a node that starts on the folder reports that.
 async fn write(
     data: &Path,
     address: &str,

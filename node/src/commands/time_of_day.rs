@@ -1,4 +1,4 @@
-//! Times of day as people type them.
+//! Parses times of day on the command line.
 
 /// Seconds of a day.
 pub(super) const DAY_S: u32 = 86_400;

@@ -16,8 +16,7 @@ const OTHERS: &[&str] = &[
     "CENTRALITA_MAIL_PASSWORD",
 ];
 
-/// Reads variables. Names that look like a misspelt key are refused; others with the prefix are
-/// somebody else's.
+/// Reads variables. Names that look like a misspelt key are refused; others with the prefix belong to other programs.
 ///
 /// # Errors
 /// When a value is bad or a name is probably a slip.

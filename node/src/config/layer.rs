@@ -137,7 +137,7 @@ pub(crate) const EVENTS_BYTES_LEAST: u64 = 16 << 10;
 /// The highest limit of age that is not none: a hundred years.
 const AGE_S_MOST: u64 = 100 * 365 * 24 * 60 * 60;
 
-/// What one source says.
+/// The settings from one source.
 #[derive(Debug, Clone, Default, PartialEq)]
 pub struct Layer {
     /// Folder of this node's data.

@@ -1,4 +1,4 @@
-//! What a node runs with, once all layers are put together.
+//! A node's effective settings, after all layers are merged.
 
 use super::{ConfigError, Layer, SecurityLayer, WebLayer};
 use crate::telemetry::Format;
@@ -28,7 +28,7 @@ pub struct Settings {
     pub cluster: String,
     /// All members; empty means this node alone, at the address it listens at.
     pub members: BTreeMap<u64, String>,
-    /// Raft groups, fixed when the cluster is born.
+    /// Raft groups, fixed when the cluster is created.
     pub shards: u32,
     /// Log time per real time.
     pub speed: u32,
@@ -36,7 +36,7 @@ pub struct Settings {
     pub state_bytes_max: Option<u64>,
     /// Worker threads; by default one per core.
     pub threads: Option<usize>,
-    /// How a shard's events are kept.
+    /// The storage limits for a shard's events.
     pub events: EventLimits,
     /// What of number, shards and speed was said, and not filled in: a cluster that exists must
     /// agree with it.
@@ -55,7 +55,7 @@ pub struct Settings {
     pub tier: WebLayer,
 }
 
-/// What an operator has said of what a cluster knows better.
+/// Settings that the operator gave explicitly, but for which the cluster's values take precedence.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub struct ExplicitSettings {
     /// This node's number.

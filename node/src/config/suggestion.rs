@@ -1,4 +1,4 @@
-//! The known name that was probably meant.
+//! Suggests the closest known name for a misspelt one.
 
 /// How alike two names must be before one is suggested for the other, 0 to 1.
 const LIKENESS_MIN: f64 = 0.72;

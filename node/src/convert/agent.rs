@@ -1,4 +1,4 @@
-//! Agents.
+//! Converts agents between the API and the core.
 
 use super::criteria::write_skills;
 use super::event::by_text;
@@ -114,7 +114,7 @@ fn write_holding(holding: &HoldingView) -> v1::Holding {
     }
 }
 
-/// Writes a live offer; what it holds out is told where the picture at hand has it.
+/// Converts a live offer, with details of its conversation if the given view has them.
 #[must_use]
 pub fn write_offer(offer: &OfferView, about: Option<&ConversationView>) -> v1::Offer {
     let came_to_it = |about: &ConversationView| matches!(about.stage, Stage::Offered(Place::Dedicated(_)));

@@ -1,4 +1,4 @@
-//! Callbacks: their settings both ways, their pictures, and in events.
+//! Converts callbacks and their settings between the API and the core.
 
 use super::Read;
 use super::scalar::{millis, span};

@@ -1,4 +1,4 @@
-//! Rules between channels: both ways, and in events.
+//! Converts channel rules between the API and the core.
 
 use super::Read;
 use super::scalar::{channel, channel_code};

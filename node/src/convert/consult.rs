@@ -1,4 +1,4 @@
-//! Consultations: about what, whom, and for how long.
+//! Reads consultation requests from the API.
 
 use super::Read;
 use super::ids::id;

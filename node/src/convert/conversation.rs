@@ -1,4 +1,4 @@
-//! Conversations: their arrival and their pictures.
+//! Converts arrivals and conversation views between the API and the core.
 
 use super::agent::write_offer;
 use super::ids::{id, optional_id};

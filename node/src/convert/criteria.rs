@@ -1,4 +1,4 @@
-//! Skills, and what is asked of agents.
+//! Converts skills and criteria between the API and the core.
 
 use super::Read;
 use super::ids::ids;

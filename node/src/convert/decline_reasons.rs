@@ -1,4 +1,4 @@
-//! For how long declines exclude, by their reasons: both ways, and in events.
+//! Converts decline reasons between the API and the core.
 
 use super::Read;
 use super::scalar::{millis, span};

@@ -1,4 +1,4 @@
-//! What a desk asks for, alike in its stream and in the unary twins.
+//! Reads a desk's requests, from its stream or from the equivalent unary calls.
 
 use super::consult::{Consult, read_consult};
 use super::ids::{id, ids, optional_id};

@@ -1,4 +1,4 @@
-//! Domains. Settings that are not given keep the core's defaults.
+//! Converts domains between the API and the core. Omitted settings keep the core's defaults.
 
 use super::scalar::{channel, channel_code, millis, optional_span, points, priority, required, span};
 use super::{Read, callback, channel_rules, decline_reasons, handling, offer_rate, weights};

@@ -1,4 +1,4 @@
-//! Events, and the names of what is in them.
+//! Converts events, and the names of their values, for the API.
 
 use super::event_kind;
 use proto::v1;

@@ -1,4 +1,4 @@
-//! How long somebody may expect to wait.
+//! Converts expected waits for the API.
 
 use super::ids::id;
 use super::{Read, hours, scalar};

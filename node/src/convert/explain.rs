@@ -1,4 +1,4 @@
-//! Why a conversation waits, for people.
+//! Explains in words why a conversation is waiting.
 
 use super::conversation::write_stage;
 use super::hours;

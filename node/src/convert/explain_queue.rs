@@ -1,4 +1,4 @@
-//! Why nobody of a queue gets work, for people.
+//! Explains in words why a queue's agents get no work.
 
 use super::explain::write_gate;
 use proto::v1;

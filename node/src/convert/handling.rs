@@ -1,4 +1,4 @@
-//! How a domain handles contacts: both ways, and in events.
+//! Converts the `handling` setting between the API and the core.
 
 use super::Read;
 use super::scalar::{channel, channel_code, millis, optional_span, span};

@@ -1,4 +1,4 @@
-//! Opening hours: schedules both ways, with their time zones resolved, and how queues keep to them.
+//! Converts schedules and opening hours between the API and the core, and resolves their time zones.
 
 use super::Read;
 use super::scalar::required;

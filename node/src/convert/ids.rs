@@ -1,4 +1,4 @@
-//! Ids as text.
+//! Parses and formats ids.
 
 use super::Read;
 use crate::problem::Problem;

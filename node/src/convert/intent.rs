@@ -1,4 +1,4 @@
-//! An agent's intent.
+//! Converts an agent's intent between the API and the core.
 
 use super::Read;
 use super::scalar::required;

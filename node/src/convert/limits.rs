@@ -1,4 +1,4 @@
-//! Bounds of requests that are not the core's.
+//! Request limits in addition to those of the core.
 
 /// Longest span a request may name, in milliseconds: 30 days.
 pub const SPAN_MS_MAX: u64 = 30 * 24 * 3_600 * 1_000;

@@ -1,5 +1,5 @@
-//! Between the wire and the core's types, one file per area. What is not a value of the core's
-//! types is refused here, with the field's name and an example; what is one is judged by the core.
+//! Conversions between the API's types and the core's, one file per area. A value that cannot be converted is refused
+//! here, with the field's name and an example. The core validates the rest.
 
 pub mod agent;
 pub mod callback;

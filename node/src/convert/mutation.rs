@@ -1,4 +1,4 @@
-//! What every change carries, and what it gets back.
+//! The fields that all mutating requests and their responses share.
 
 use super::Read;
 use super::scalar::required;

@@ -1,4 +1,4 @@
-//! What a desk is told: events that concern it.
+//! Converts events into notices for a desk.
 
 use super::event::{by_text, end_name, ending_name, revoked_name};
 use super::{intent, scalar::channel_code};

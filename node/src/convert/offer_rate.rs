@@ -1,4 +1,4 @@
-//! The pace of offers: both ways, and in events.
+//! Converts the offer rate limit between the API and the core.
 
 use super::Read;
 use super::scalar::{millis, span};
@@ -6,7 +6,7 @@ use crate::problem::Problem;
 use proto::v1;
 use routing::offer_rate::Pace;
 
-/// Reads a pace; absent: none.
+/// Reads an offer rate limit. An absent one means no limit.
 ///
 /// # Errors
 /// `INVALID_ARGUMENT` that names the field.
@@ -18,7 +18,7 @@ pub fn read(pace: Option<v1::Pace>) -> Read<Option<Pace>> {
     Ok(Some(Pace { offers, per: span("pace.per_ms", wire.per_ms)? }))
 }
 
-/// Writes a pace.
+/// Writes an offer rate limit.
 #[must_use]
 pub fn write(pace: Pace) -> v1::Pace {
     v1::Pace { offers: pace.offers.into(), per_ms: millis(pace.per) }

@@ -1,4 +1,4 @@
-//! Policies of queues: both ways, and how they stand.
+//! Converts queue policies and their status between the API and the core.
 
 use super::Read;
 use super::criteria;

@@ -1,4 +1,4 @@
-//! Queues.
+//! Converts queues between the API and the core.
 
 use super::scalar::{millis, span};
 use super::{Read, hours, policy};

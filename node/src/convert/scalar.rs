@@ -1,4 +1,4 @@
-//! Numbers, times and channels.
+//! Converts numbers, times and channels.
 
 use super::Read;
 use super::limits::{PAGE_DEFAULT, PAGE_MAX, SPAN_MS_MAX};

@@ -1,4 +1,4 @@
-//! Why an offer went to its agent: as fields of its event, and in words.
+//! Converts the reason why an agent was selected into event fields and text.
 
 use super::explain::write_gate;
 use super::queue::write_pick;

@@ -1,4 +1,4 @@
-//! Touchpoints.
+//! Converts touchpoints between the API and the core.
 
 use super::Read;
 use super::criteria;

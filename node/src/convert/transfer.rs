@@ -1,4 +1,4 @@
-//! Transfers: where to, and what if that fails.
+//! Converts a transfer's target and fallback.
 
 use super::ids::id;
 use super::{Read, criteria};

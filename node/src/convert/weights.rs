@@ -1,4 +1,4 @@
-//! Weights of conversations' own: their bounds both ways, and in events.
+//! Converts the limits of per-conversation weights between the API and the core.
 
 use super::Read;
 use super::scalar::{channel, channel_code, points};

@@ -1,4 +1,4 @@
-//! Which time zone was meant by a name that is none.
+//! Suggests a time zone for an unknown name.
 
 use jiff::Timestamp;
 use jiff::civil::Date;
@@ -92,7 +92,7 @@ fn by_abbreviation(given: &str, year: i16) -> Vec<String> {
     cities(year, |clocks| clocks.abbreviation.eq_ignore_ascii_case(given))
 }
 
-/// What clocks read at some time of a year.
+/// A time zone's clock reading at one time of year.
 struct Clocks {
     east_s: i32,
     summer: bool,

@@ -1,4 +1,4 @@
-//! What runs through the demonstration.
+//! The demonstration's workload.
 
 use anyhow::ensure;
 use routing::Span;

@@ -1,9 +1,8 @@
 //! A whole cluster in one process tree, with a day of calls through it.
 //!
-//! The parent starts the nodes as children, drives them as any client would, and shows what
-//! happens. Whatever ends the parent ends the children: it closes their standard input, which they
-//! watch, and what it leaves to itself (an end, an error, a signal, a panic) also removes the
-//! folder with their data.
+//! The parent starts the nodes as child processes, drives them as any client would, and shows what happens. However the
+//! parent ends, the children's standard input closes and they stop. On a normal end, an error, a signal or a panic, it
+//! also removes their data folder.
 
 mod children;
 mod input;

@@ -1,4 +1,4 @@
-//! When a cluster that was just started can be used.
+//! Waits until a newly started cluster is usable.
 
 use super::Children;
 use anyhow::bail;

@@ -1,4 +1,4 @@
-//! What happens, while it happens: a table drawn anew on a terminal, a line now and then elsewhere.
+//! Shows live progress: a redrawn table on a terminal, and an occasional line otherwise.
 
 use crate::terminal;
 use comfy_table::{Cell, CellAlignment, Table, presets};

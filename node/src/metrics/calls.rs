@@ -1,4 +1,4 @@
-//! Calls and refusals.
+//! Metrics for gRPC calls and refusals.
 
 use super::{LATENCY_BOUNDS_S, meter, seconds};
 use axum::extract::Request;

@@ -1,4 +1,4 @@
-//! Peers, replication and sessions, as this node sees them.
+//! Metrics for peers, replication and sessions.
 
 use super::gauges::{Gauge, Gauges};
 use actors::{ClusterState, Engine, NodeStage, ShardState};

@@ -1,4 +1,4 @@
-//! The bound on queues with series of their own.
+//! Limits the number of queues that get their own metric series.
 
 use opentelemetry::KeyValue;
 use routing::{DomainId, QueueId};

@@ -1,4 +1,4 @@
-//! Disk space and certificates.
+//! Metrics for disk space and certificates.
 
 use super::gauges::{Gauge, Gauges};
 use crate::security::Security;

@@ -1,4 +1,4 @@
-//! Refusals that every client takes.
+//! Truncates errors to a size that every gRPC client accepts.
 //!
 //! A status goes out as headers, and clients take 8 KiB of them in all (Java's default, the smallest): a longer one arrives as
 //! RESOURCE_EXHAUSTED, and is taken for overload. What a refusal says is there two or three times, some of it with three bytes

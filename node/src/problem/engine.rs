@@ -1,4 +1,4 @@
-//! The engine's failures as problems.
+//! Converts the engine's errors into API errors.
 
 use super::Problem;
 use actors::{CallError, WatchError};

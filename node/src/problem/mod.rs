@@ -1,6 +1,6 @@
-//! Refusals and failures as callers see them: a standard gRPC code, a machine-readable reason, and
-//! a sentence that says what to do. Unary calls get a status with details, streams a `Failure`
-//! with the same content. Both are cut here to what clients take.
+//! API errors. Each has a standard gRPC code, a machine-readable reason, and a message that says what to do. Unary
+//! calls get a status with details, and streams get a `Failure` with the same content. Both are truncated to a size
+//! that clients accept.
 
 mod bounds;
 mod engine;

@@ -1,11 +1,11 @@
-//! The core's refusals as problems.
+//! Converts the core's rejections into API errors.
 
 use super::Problem;
 use routing::Rejected;
 use std::time::Duration;
 use tonic::Code;
 
-/// A full collection empties at the pace of people: sooner retries only add load.
+/// A full collection empties at human speed, so earlier retries only add load.
 const FULL_RETRY_AFTER: Duration = Duration::from_secs(1);
 
 impl From<Rejected> for Problem {
@@ -47,7 +47,7 @@ impl From<Rejected> for Problem {
             }
             Rejected::RequestIdReused => of(Code::AlreadyExists, "REQUEST_ID_REUSED"),
             Rejected::InUse { .. } => of(Code::FailedPrecondition, "IN_USE"),
-            // Callers are told before that it is unavailable for a moment.
+            // Callers get a temporary "unavailable" error before this point.
             Rejected::Moving | Rejected::Moved { .. } => of(Code::Unavailable, "MOVING"),
             Rejected::Blocked { channel, by } => {
                 of(Code::FailedPrecondition, "BLOCKED").with("channel", channel).with("by", by)

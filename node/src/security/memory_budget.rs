@@ -1,5 +1,5 @@
-//! The memory that the API's requests take, on open nodes too. Small messages pass untouched. A large one needs room
-//! under the node's cap while it arrives, and its fields are counted before a service decodes it.
+//! Limits the memory that API requests use, on open nodes too. Small messages pass unchecked. A large one reserves part
+//! of the node's budget while it arrives, and its fields are counted before a service decodes it.
 
 use super::gate::refusal::{limited, malformed, too_large};
 use super::gate::table::Rule;
@@ -41,7 +41,7 @@ struct MemoryBudget {
     proxies: Vec<Network>,
 }
 
-/// Puts the scale in front of a node's routes.
+/// Puts the memory budget in front of a node's routes.
 pub(super) fn weigh(routes: Routes, proxies: &[Network]) -> Routes {
     let scale = Arc::new(MemoryBudget { budget: Budget::new(CAP_BYTES), proxies: proxies.to_vec() });
     routes.into_axum_router().layer(map_request_with_state(scale, wrap)).into()

@@ -75,7 +75,7 @@ fn listed<M: proto::Message>(
     Ok(pagination::page(found, more, Paging::of(list.follows_next), id))
 }
 
-/// Who asks for a change of configuration, and by which request.
+/// The author and the request of a configuration change.
 struct Asked {
     mutation: Option<v1::Mutation>,
     /// Empty: nobody is named.

@@ -1,4 +1,4 @@
-//! Accounts and domains: what the meta group holds.
+//! The `Admin` calls for accounts and domains, which the meta group stores.
 
 use super::pagination::{self, Page};
 use super::reads;

@@ -1,4 +1,4 @@
-//! What every service shares: the engine, the bounds, and how a unary call runs.
+//! Code that all services share: the engine, the limits, and the execution of a unary call.
 
 use super::deadline::Deadline;
 use super::ended_conversations::Forgotten;
@@ -144,7 +144,7 @@ impl Shared {
 }
 
 impl Shared {
-    /// The address of whoever leads a domain's shard, for clients that would rather go there at once.
+    /// The address of the leader of a domain's shard, for clients that want to call it directly.
     fn leader_of(&self, domain: DomainId) -> Option<MetadataValue<Ascii>> {
         self.engine.leader_of(domain)?.parse().ok()
     }

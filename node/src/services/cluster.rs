@@ -167,7 +167,7 @@ impl Cluster for ClusterService {
     }
 }
 
-/// A cluster's name: its id without what was drawn at its birth.
+/// A cluster's name, which is its id without the random part.
 pub fn name_of(cluster_id: &str) -> &str {
     cluster_id.split_once('/').map_or(cluster_id, |(name, _)| name)
 }

@@ -1,7 +1,7 @@
-//! How long a caller waits: `grpc-timeout`, or the default.
+//! A call's deadline, from `grpc-timeout` or the default.
 //!
-//! A caller is answered a little before it gives up: what arrives later says nothing to anybody, and the library beneath, which
-//! watches the same header, would answer CANCELLED.
+//! The response is sent shortly before the caller's deadline. A later one would be useless, and the gRPC library, which
+//! reads the same header, would return CANCELLED.
 
 use super::limits::{DEADLINE_DEFAULT, DEADLINE_MAX};
 use crate::problem::Problem;

@@ -1,4 +1,4 @@
-//! `AgentDesk`: the desk's stream and its unary twins.
+//! `AgentDesk`: the desk's stream and the equivalent unary calls.
 
 use super::call::{Shared, execute, permit, unexpected};
 use super::session_notices::NoticeState;

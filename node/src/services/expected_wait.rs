@@ -1,4 +1,4 @@
-//! How long somebody may expect to wait: asked by supervisors, and by whatever brings customers in.
+//! Expected wait queries, for supervisors and channel integrations.
 
 use super::reads;
 use crate::convert::expected_wait;

@@ -59,9 +59,9 @@ pub mod limits {
     pub const WATCHES_MAX: usize = 1_280;
     /// Streams of `WatchConversation` open at once at this node: up to 16,384 of one domain.
     pub const FOLLOWED_MAX: usize = 20_480;
-    /// Pictures of domains under way at once at this node, each a copy of one: up to four of one domain.
+    /// Snapshots of domains under way at once at this node, each a copy of one: up to four of one domain.
     pub const SNAPSHOTS_MAX: usize = 5;
-    /// How long a client may not take a batch of a picture that is waiting for it.
+    /// How long a client may not take a batch of a snapshot that is waiting for it.
     pub const SNAPSHOT_SLOW_MAX: Duration = Duration::from_secs(10);
     /// Exports of logs under way at once at this node: each may hold a snapshot in memory.
     pub const EXPORTS_MAX: usize = 2;

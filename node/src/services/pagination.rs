@@ -1,4 +1,4 @@
-//! Answers that every client takes: by default gRPC's clients refuse messages above 4 MiB.
+//! Splits responses into pages, because gRPC clients refuse messages above 4 MiB by default.
 
 use crate::convert::scalar;
 use crate::problem::Problem;
@@ -72,7 +72,7 @@ pub(super) fn fitting<M: Message>(entries: &[M]) -> usize {
     entries.iter().take_while(|entry| room.takes(*entry)).count()
 }
 
-/// What is left of an answer.
+/// The remaining space in a response.
 #[derive(Debug, Default)]
 pub(super) struct Room {
     bytes: usize,

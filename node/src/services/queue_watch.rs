@@ -1,5 +1,4 @@
-//! Live figures of a domain's queues: read from this node's replica when something changed, and now and then while time
-//! alone changes them.
+//! Streams live queue statistics from this node's replica, after each change and periodically while waits grow.
 
 use super::limits::DEADLINE_DEFAULT;
 use crate::convert::{Read, queue};
@@ -17,7 +16,7 @@ use tonic::{Code, Status};
 const INTERVAL_DEFAULT_MS: u64 = 250;
 const INTERVAL_MS_MAX: u64 = 60_000;
 const INTERVAL_MS_MIN: u64 = 20;
-/// Time between two updates while somebody waits and nothing else happens.
+/// Time between two updates while a customer waits and nothing else happens.
 const WAITING: Duration = Duration::from_secs(1);
 /// Time between two updates while nobody waits, and the service of the last hour still drops out of its figures.
 const FADING: Duration = Duration::from_secs(60);

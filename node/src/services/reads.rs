@@ -1,4 +1,4 @@
-//! Reads through the engine, each with the answer of its own kind.
+//! Typed wrappers for the engine's queries.
 
 use super::call::{about, unexpected};
 use crate::problem::Problem;
@@ -48,7 +48,7 @@ pub(super) async fn domain(
     Ok(one_domain(engine, Query::Domain(domain), deadline).await?.0)
 }
 
-/// A conversation and the log time of its picture.
+/// A conversation and the log time of its snapshot.
 pub(super) async fn conversation(
     engine: &Engine,
     conversation: ConversationId,

@@ -1,4 +1,4 @@
-//! `Routing`: conversations, for whatever brings customers in.
+//! `Routing`: the conversation calls for channel integrations.
 
 use super::call::{Shared, execute, permit, unexpected};
 use super::deadline::Deadline;

@@ -1,4 +1,4 @@
-//! Whether a touchpoint's address is another's, written in another way.
+//! Detects touchpoint addresses that differ only in notation.
 
 use super::reads;
 use crate::address_normalisation::is_same_address;
@@ -9,8 +9,9 @@ use ::routing::{DomainId, Rejected, TouchpointId};
 use actors::{Engine, Query};
 use std::time::Duration;
 
-/// Refuses an address that another touchpoint of the channel has in another notation. The same text is left to the core: it knows the
-/// answers of requests that are sent again. `own`: the touchpoint that is changed; it may keep its address, whoever else has it.
+/// Refuses an address that another touchpoint of the channel has in another notation. The same text is left to the
+/// core: it knows the answers of requests that are sent again. `own`: the touchpoint that is changed; it may keep its
+/// address, even if another one has it too.
 pub(super) async fn refuse_same(
     engine: &Engine,
     domain: DomainId,

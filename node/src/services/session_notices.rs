@@ -1,4 +1,4 @@
-//! What a desk is told that no event of its own says: whom to call back, and what a wrap-up asks.
+//! Adds details to desk notices that their events lack: the callback contact and the wrap-up requirements.
 
 use super::reads;
 use ::routing::event::OfferEnd;
@@ -14,7 +14,7 @@ use tokio::time::timeout;
 /// How long a notice may wait for what it says of a wrap-up: what the desk sends waits meanwhile.
 const ASKED_MAX: Duration = Duration::from_millis(300);
 
-/// What a desk was told before, as far as it counts for what follows.
+/// The details of earlier notices that later ones depend on.
 #[derive(Debug, Default)]
 pub(super) struct NoticeState {
     /// From which queues it was offered what it has, and what rings there.
@@ -37,7 +37,7 @@ impl NoticeState {
         self.earlier = held.filter(|held| !self.queues.contains_key(held)).collect();
     }
 
-    /// Takes note of an event that the desk is told, or that is said for the one after it.
+    /// Records an event that is sent to the desk, or that only supplies details for the next one.
     pub(super) fn note(&mut self, event: &EventKind) {
         match event {
             EventKind::CallbackRequested { contact, .. } => self.contact = Some(contact.clone()),
@@ -86,7 +86,7 @@ impl NoticeState {
     }
 }
 
-/// What a queue asks of wrap-ups. Its settings are read near: `Complete` is judged by the leader in any case.
+/// What a queue asks of wrap-ups. Its settings are read near: `Complete` is checked by the leader in any case.
 pub(super) async fn dispositions(
     engine: &Engine,
     queue: QueueId,

@@ -1,4 +1,4 @@
-//! What a desk's further messages ask for.
+//! Reads the requests that a desk sends after its hello.
 
 use crate::convert::Read;
 use crate::convert::desk::DeskCall;
@@ -10,11 +10,11 @@ use proto::v1;
 use proto::v1::desk_request::Message;
 use tonic::Code;
 
-/// What a message asks for.
+/// The request in a desk's message.
 pub(super) enum Asked {
     /// Nothing: it is there.
     Heartbeat {
-        /// And somebody is at it.
+        /// A heartbeat with user activity.
         active: bool,
     },
     /// To leave.

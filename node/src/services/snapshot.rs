@@ -1,4 +1,4 @@
-//! A domain as of one event, in batches.
+//! Streams a domain snapshot in batches.
 //!
 //! It is read from a copy, by a task of its own: a client that is slow to read holds up neither the shard
 //! nor others for long, since its copy goes when it has not taken a batch in time.
@@ -24,7 +24,7 @@ const BATCH_BYTES_MAX: usize = 512 << 10;
 /// Batches that wait for the client.
 const BATCHES_AHEAD: usize = 2;
 
-/// What has been read so far, one kind after the other.
+/// The read position, which advances through one kind of entity after another.
 enum Reading {
     Header,
     Queues(usize),
@@ -34,19 +34,19 @@ enum Reading {
     Over,
 }
 
-/// Sends a picture as the client takes it.
+/// Sends a snapshot as the client takes it.
 pub(super) fn send(
     snapshot: DomainSnapshot,
     incarnation: u64,
     stopping: CancellationToken,
     permit: Place,
 ) -> Answers<v1::PictureItem> {
-    // `None` is the end: without it, whoever reads would take a picture that was given up for a whole one.
+    // `None` marks the end. Without it, the reader would mistake an aborted snapshot for a complete one.
     let (to, from) = mpsc::channel::<Option<Item>>(BATCHES_AHEAD);
     let given_up = stopping.clone();
     tokio::spawn(async move {
         let _permit = permit;
-        // Whoever reads sees that the channel has closed without an end.
+        // The reader sees that the channel closed without an end marker.
         let _ = stopping.run_until_cancelled(write(&snapshot, incarnation, &to)).await;
     });
     let items = stream::try_unfold((from, given_up), |(mut from, given_up)| async move {

@@ -1,4 +1,5 @@
-//! The end of streams at a node that no longer hears of their shard. They would stay silent, while other nodes may serve.
+//! Ends streams when this node loses contact with their shard. Otherwise they would stay silent while other nodes could
+//! serve them.
 
 use crate::problem::Problem;
 use ::routing::DomainId;
@@ -11,7 +12,7 @@ use tonic::Code;
 /// The groups that have not answered this node for some seconds. They are sent again for as long as that lasts.
 pub type Unreached = watch::Sender<BTreeSet<GroupId>>;
 
-/// Heeds only what is sent after its making, so a stream that begins after a partition is not ended for it.
+/// Heeds only what is sent after its making, so a stream that starts after a partition is not ended for it.
 pub(super) struct CutOff {
     engine: Engine,
     domain: DomainId,

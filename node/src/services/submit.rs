@@ -1,4 +1,4 @@
-//! The heavy path: many commands on one stream, answered as they are done.
+//! The high-throughput path: many commands on one stream, each with a response when it completes.
 
 use super::call::{Shared, execute, give, unexpected};
 use super::ended_conversations::Forgotten;

@@ -56,7 +56,7 @@ struct Wanted {
     queue: Option<QueueId>,
     agent: Option<AgentId>,
     channels: ChannelSet,
-    /// Empty: anybody's.
+    /// Empty means any owner.
     customer: String,
     /// Empty: any.
     reference: String,

@@ -1,4 +1,4 @@
-//! What customers do about a conversation that has gone on in another domain, where it has another id.
+//! Handles customer commands for a conversation that was transferred to another domain, where it has a different id.
 
 use super::call::execute;
 use super::reads;

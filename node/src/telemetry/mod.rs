@@ -1,7 +1,7 @@
-//! Spans of calls, and where logs and traces go.
+//! Tracing spans for calls, and the export of logs and traces.
 //!
-//! Levels: ERROR means that a person must look; WARN that something was bent and mended itself;
-//! INFO is the life of the node; a call that was refused is DEBUG, since it is the caller's news.
+//! Log levels: ERROR needs an operator's attention, WARN is a problem that fixed itself, and INFO is the node's
+//! lifecycle. A refused call is DEBUG, since it concerns the caller.
 
 #[cfg(feature = "binary")]
 pub(crate) mod conversation;

@@ -1,4 +1,4 @@
-//! Where logs and traces go: stderr always, an OTLP collector if one is named.
+//! Sets up logs and traces. They always go to stderr, and also to an OTLP collector if one is configured.
 
 use super::traces::Traces;
 use opentelemetry_sdk::metrics::SdkMeterProvider;
@@ -67,8 +67,8 @@ pub struct Telemetry {
 }
 
 impl Telemetry {
-    /// Begins to export traces and metrics, if they go anywhere. `instance`: what this node is called in them; of two nodes that run at the
-    /// same time no two may have the same.
+    /// Starts to export traces and metrics, if they go anywhere. `instance`: what this node is called in them; of two
+    /// nodes that run at the same time no two may have the same.
     pub fn export_as(&mut self, instance: &str) {
         if let Some(traces) = &mut self.traces {
             traces.begin(&self.settings.cluster, instance);

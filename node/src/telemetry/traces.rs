@@ -10,7 +10,7 @@ use opentelemetry_sdk::Resource;
 use opentelemetry_sdk::trace::{Sampler, SdkTracer, SdkTracerProvider, Span};
 use std::sync::{Arc, OnceLock};
 
-/// Whatever makes spans here.
+/// The source of spans in this process.
 const SCOPE: &str = "centralita";
 /// What OpenTelemetry calls a service that does not say its name.
 const NAMELESS: &str = "unknown_service";

@@ -1,4 +1,4 @@
-//! Any call of the API, from JSON.
+//! Makes any API call from JSON.
 
 use crate::harness::{PATIENCE, reason, until};
 use bytes::{Buf, BufMut, Bytes};

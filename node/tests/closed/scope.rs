@@ -1,4 +1,4 @@
-//! Bindings within an account, and the names in events.
+//! Tests of token scopes within an account, and of the caller names in events.
 
 use super::fixture::{Fixture, claims};
 use access::token::{Claims, Role};

@@ -1,4 +1,4 @@
-//! Tokens that are no good, or cease to be.
+//! Tests of invalid tokens, and of tokens that become invalid.
 
 use super::fixture::{Fixture, Secrets, claims, connect, settled};
 use crate::harness::until;

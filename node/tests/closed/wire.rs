@@ -1,4 +1,4 @@
-//! Bytes on the wire, and the certificates of nodes.
+//! Tests of encryption on the wire and of node certificates.
 
 use super::caller::{Caller, outcome};
 use super::fixture::{Secrets, connect, populate, settled};

@@ -1,4 +1,4 @@
-//! Typed events: they agree with their JSON, and that is as released.
+//! Typed events agree with their JSON, and the JSON is unchanged since its release.
 
 mod samples;
 

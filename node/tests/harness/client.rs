@@ -30,7 +30,7 @@ pub fn reason(status: &Status) -> String {
 /// A client of one node.
 #[derive(Clone)]
 pub struct Client {
-    /// Its connection, which is made anew when it breaks.
+    /// Its connection, which is made again when it breaks.
     pub channel: Channel,
 }
 

@@ -5,8 +5,8 @@ use std::net::TcpListener;
 use std::sync::atomic::{AtomicU32, Ordering};
 use tempfile::TempDir;
 
-/// Free addresses of loopback, below the ports that a system gives to whoever asks for any: those may be somebody
-/// else's before a node has bound them, or while it is down.
+/// Free loopback addresses below the ephemeral port range. Another process could take an ephemeral port before a node
+/// binds it, or while the node is down.
 pub fn free_addresses(count: usize) -> Vec<String> {
     static NEXT: AtomicU32 = AtomicU32::new(0);
     let next = || {

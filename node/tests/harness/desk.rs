@@ -27,7 +27,7 @@ pub struct Desk {
     from: Streaming<v1::DeskResponse>,
     tag: u64,
     unread: VecDeque<v1::Notice>,
-    /// Offers it was told of, by notices and welcomes.
+    /// The offers received in notices and welcomes.
     rang: BTreeSet<String>,
     /// The last welcome.
     pub welcome: v1::Welcome,
@@ -100,7 +100,7 @@ impl Desk {
         }
     }
 
-    /// What it is told next, answers to heartbeats apart.
+    /// The next message, skipping heartbeat responses.
     async fn told(&mut self) -> Result<Option<DeskMessage>, Status> {
         let until = tokio::time::Instant::now() + PATIENCE;
         loop {

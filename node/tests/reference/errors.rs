@@ -50,14 +50,14 @@ fn source(path: &Path) -> String {
     text.split("#[cfg(test)]modtests{").next().unwrap_or_default().to_owned()
 }
 
-/// The reason in the string literal with which a text begins.
+/// The reason in the string literal with which a text starts.
 fn literal(text: &str) -> Option<&str> {
     let (name, _) = text.strip_prefix('"')?.split_once('"')?;
     let upper = |letter: char| letter.is_ascii_uppercase() || letter.is_ascii_digit() || letter == '_';
     (!name.is_empty() && name.chars().all(upper)).then_some(name)
 }
 
-/// Reason and code of a text that begins like `NotFound,"GONE"`.
+/// Reason and code of a text that starts like `NotFound,"GONE"`.
 fn pair(text: &str) -> Option<(&str, String)> {
     let (code, rest) = text.split_once(',').filter(|(code, _)| code.chars().all(char::is_alphabetic))?;
     Some((literal(rest)?, code.to_owned()))

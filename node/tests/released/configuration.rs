@@ -1,4 +1,4 @@
-//! The keys of a node's configuration: what a node runs with, by what is written.
+//! Compares the settings that each configuration key produces with those of each release.
 
 use super::Release;
 use node::config::{KEYS, Layer, Settings, from_environment, from_text, resolve};

@@ -1,4 +1,4 @@
-//! Folders and backups that a released binary wrote under load: this version opens them whole and works on.
+//! This version opens the data folders and backups that a released binary wrote under load, and continues from them.
 //!
 //! `RELEASE/` has a folder for each kind: `young` was never snapshotted, `grown` has snapshots and the log after
 //! them. Each holds a node's `data`, a `backup`, and what the release itself said of them (`expected.json`), every file
@@ -26,7 +26,7 @@ use tonic_types::StatusExt;
 /// Where the nodes say they can be reached. Each is alone when it is opened again.
 const ADVERTISED: &str = "127.0.0.1:7400";
 const SHARDS: u64 = 2;
-/// Events that are kept as they were told; of the others, that there are none missing.
+/// The events that are kept verbatim. The others are only checked for gaps.
 const TOLD_MAX: usize = 2_000;
 
 fn text(path: &Path) -> &str {
@@ -260,7 +260,7 @@ async fn oldest(client: &Client, domain: &str) -> u64 {
     }
 }
 
-/// One node from its birth, without a snapshot.
+/// One node since its bootstrap, without a snapshot.
 async fn young(binary: &Path, folder: &Path) {
     let place = TempDir::new().expect("a folder");
     let data = place.path().join("data");
@@ -393,7 +393,7 @@ fn has_all(node: &Node, expected: &Value) {
     }
 }
 
-/// All that a folder holds is there: states to the bit, lists, and events as they were told.
+/// The folder's whole content is intact: bit-identical states, lists and the original events.
 fn is_whole(release: &Release, node: &Node, expected: &Value, place: &Path) {
     let binary = Path::new(BINARY);
     has_all(node, expected);

@@ -1,20 +1,20 @@
-//! Why an exported log cannot be read.
+//! Errors from reading an exported log.
 
 use super::MAGIC;
 use codec::CodecError;
 use std::io;
 
-/// What is wrong, and where.
+/// An error in an exported log, with its location.
 #[derive(Debug, thiserror::Error)]
 #[error("at byte {offset}: {fault}")]
 pub struct LogFileError {
-    /// Where the record begins.
+    /// Where the record starts.
     pub offset: u64,
     /// What is wrong with it.
     pub fault: Fault,
 }
 
-/// What can be wrong.
+/// The kinds of error in an exported log.
 #[derive(Debug, thiserror::Error)]
 pub enum Fault {
     /// Another kind of file.

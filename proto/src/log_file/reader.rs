@@ -1,4 +1,4 @@
-//! Reading the file, with everything in it checked that can be checked without applying it.
+//! Reads an exported log, and checks everything that can be checked without applying it.
 
 use super::{Fault, Header, LogFileError, LoggedBatch, MAGIC, RECORD_BYTES_MAX, Record, SnapshotHead};
 use std::io::{ErrorKind, Read};
@@ -12,7 +12,7 @@ pub struct Snapshot {
     pub data: Vec<u8>,
 }
 
-/// What follows the header and the snapshot.
+/// A record after the header and the snapshot.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Item {
     /// The next entry.
@@ -41,7 +41,7 @@ pub enum Item {
 pub struct LogReader<R> {
     from: R,
     offset: u64,
-    /// Where the last record began.
+    /// Where the last record started.
     record_at: u64,
     header: Header,
     snapshot: Option<Snapshot>,
@@ -109,7 +109,7 @@ impl<R: Read> LogReader<R> {
         Ok(Self::headed(from)?.header.first)
     }
 
-    /// Whose log it is.
+    /// Identifies the source of the log.
     pub fn header(&self) -> &Header {
         &self.header
     }

@@ -1,4 +1,4 @@
-//! What an exported log is made of.
+//! The records of an exported log.
 
 use bytes::Bytes;
 use serde::{Deserialize, Serialize};
@@ -42,7 +42,7 @@ pub enum Record {
     },
 }
 
-/// Whose log it is.
+/// Identifies the source of the log.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Header {
     /// The cluster's id.

@@ -1,4 +1,4 @@
-//! Writing the file: bytes are appended to a buffer, whoever has it sends or stores them.
+//! Encodes an exported log into a buffer, which the caller sends or stores.
 
 use super::{MAGIC, Record};
 

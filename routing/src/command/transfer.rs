@@ -1,4 +1,4 @@
-//! Where a transfer goes, and how a conversation and a whole domain reach another shard.
+//! Transfer targets, and the messages that carry a conversation or a whole domain to another shard.
 
 use super::By;
 use crate::{
@@ -38,7 +38,7 @@ pub enum Recall {
     },
 }
 
-/// Names one transfer between two domains, for ever: who retries it names it again.
+/// Names one transfer between two domains, forever: who retries it names it again.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct Crossing {
     /// The conversation that leaves.
@@ -72,8 +72,8 @@ pub struct Incoming {
     pub hop: u32,
 }
 
-/// What a shard is told of a domain that moves. `number` is the move's, given by the meta group: larger
-/// than that of any move of the shard before.
+/// A message to a shard about a moving domain. `number` is the move's, given by the meta group: larger than that of any
+/// move of the shard before.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub enum MovePart {
     /// To the shard that has it: the domain rests until the move ends.
@@ -111,7 +111,7 @@ pub enum MovePart {
     },
 }
 
-/// What becomes of a transfer to an agent that is refused, times out or is lost.
+/// The fallback for a transfer to an agent that is refused, times out or is lost.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub enum TransferFallback {
     /// The source keeps it. If the source is gone, it waits in its last queues.

@@ -1,4 +1,4 @@
-//! `Arrive`: a conversation comes from another domain, once however often it is sent.
+//! `Arrive`: receives a conversation from another domain. Duplicates have no effect.
 
 use super::checks::{Answered, done};
 use super::start::{Admission, admit};

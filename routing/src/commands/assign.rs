@@ -55,7 +55,7 @@ pub(super) fn check_room(domain: &Domain, agent: AgentNo, no: ConvNo) -> Result<
     check_room_for(domain, agent, domain.conv(no).channel, domain.weighs(domain.conv(no)))
 }
 
-/// The same for a conversation that is still to begin.
+/// The same for a conversation that is still to start.
 pub(super) fn check_room_for(
     domain: &Domain,
     agent: AgentNo,

@@ -1,4 +1,4 @@
-//! Ranges of the setting `callback`.
+//! Validates the setting `callback`.
 
 use super::checks::invalid;
 use crate::Rejected;

@@ -50,7 +50,7 @@ fn failed(s: &Fixture, desk: Desk) -> Command {
     Command::ConnectFailed { desk, offer, reason: "busy".to_owned() }
 }
 
-/// The scene's conversation waits and is to be called back.
+/// The fixture's conversation waits and is to be called back.
 fn called(s: &mut Fixture) {
     on(s);
     s.waiting();

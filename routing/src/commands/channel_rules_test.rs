@@ -1,4 +1,4 @@
-//! Which rules between channels are taken, and what agents are not offered by them.
+//! Tests of the validation of channel rules, and of the offers that they block.
 
 use crate::channel_rules::limits::CHANNEL_RULES_MAX;
 use crate::channel_rules::{ChannelRule, Effect};

@@ -9,13 +9,13 @@ use crate::view::Lease;
 use crate::{Rejected, Version, event::Subject};
 use std::collections::BTreeSet;
 
-/// What a command that was carried out answers, before matching.
+/// The result of an executed command, before matching.
 pub(crate) struct Answer {
     pub(crate) what: DoneWhat,
     pub(crate) about: About,
 }
 
-/// What the answer's version speaks of.
+/// The entity whose version the result carries.
 pub(crate) enum About {
     /// An entity, as it is after the whole entry.
     Entity(Subject),

@@ -1,4 +1,4 @@
-//! Ranges of configuration, and what changed settings do.
+//! Tests of the validation of settings, and of the effects of changing them.
 
 use crate::settings::{
     AcceptMode, AgentSettings, DomainSettings, LeasePolicy, QueueSettings, RankPolicy, RoutingMode, ToQueue,

@@ -1,4 +1,4 @@
-//! `Configure`: a change of configuration with who makes it.
+//! `Configure`: a configuration change together with its author.
 
 use super::checks::{Answered, invalid, supervisors_only};
 use crate::Command;
@@ -29,7 +29,7 @@ mod tests {
         Command::Configure { change: Box::new(change), by }
     }
 
-    /// A scene at the level of these commands, and a change that is no change.
+    /// A fixture at the level of these commands, and a change that is no change.
     fn fixture() -> (Fixture, Command) {
         let mut s = Fixture::new();
         s.world.ok(Command::SetLevel { level: feature_level::RELEASED });

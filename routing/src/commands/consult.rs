@@ -1,4 +1,5 @@
-//! `Consult`, `EndConsult` and `CompleteConsult`: a transfer with consultation. `ConsultQueue` is in `enquire.rs`.
+//! `Consult`, `EndConsult` and `CompleteConsult`: a transfer with consultation. `ConsultQueue` is in
+//! `consult_queue.rs`.
 
 use super::checks::{Answered, done, invalid, not_allowed, supervises};
 use super::transfer::check_agent;
@@ -72,7 +73,7 @@ pub(super) fn complete(domain: &mut Domain, cx: &mut Cx<'_>, id: ConversationId,
     done(DoneWhat::Ok, Subject::Conversation(id))
 }
 
-/// The conversation about which somebody is to be consulted, and whose it is; the caller may say so.
+/// The conversation to consult about and its owner, if the caller is authorised.
 pub(super) fn to_consult_about(
     domain: &Domain,
     id: ConversationId,
@@ -87,7 +88,7 @@ pub(super) fn to_consult_about(
     Ok((no, owner))
 }
 
-/// Who asks, about which conversation, and whose it is; somebody is consulted about it, or is asked to be.
+/// The caller, the conversation and its owner, for a consultation that is active or requested.
 fn named(
     domain: &Domain,
     id: ConversationId,

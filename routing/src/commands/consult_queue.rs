@@ -1,4 +1,4 @@
-//! `ConsultQueue`: the owner of a conversation consults whoever of a queue is next.
+//! `ConsultQueue`: a conversation's owner consults the next available agent of a queue.
 
 use super::checks::{Answered, done, not_allowed};
 use super::consult::to_consult_about;

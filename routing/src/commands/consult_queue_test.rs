@@ -1,4 +1,4 @@
-//! Enquiries: who is asked, who has what, and how it ends.
+//! Tests of consulting a queue: agent selection, ownership and endings.
 
 use crate::command::{By, Decline, Desk, Intent, TransferFallback, TransferTarget};
 use crate::event::EventKind;
@@ -260,8 +260,8 @@ fn ana_asks_the_experts() {
     assert_eq!((stage_of(&s, asked), loads(&s)), ("closed", [0, 51]));
 }
 
-/// An owner who belongs to the queue and has room is not asked by itself: not at once, not when whoever was asked
-/// declines, and not when nobody else is there.
+/// An owner who is in the queue and has capacity is never offered their own enquiry, even after a decline or when no
+/// other agent is available.
 #[test]
 fn it_never_rings_at_who_asks() {
     let mut s = Fixture::new();
@@ -384,7 +384,7 @@ fn one_agent_may_have_both_on_offer() {
     assert_eq!((s.stage(), stage_of(&s, asked), loads(&s)), ("queued", "closed", [0, 0]));
 }
 
-/// Who asks is told that whoever had it has it no more.
+/// The owner is notified that the consulted agent no longer has the enquiry.
 #[test]
 fn who_asks_is_told_when_it_waits_again() {
     let mut s = Fixture::new();
@@ -408,7 +408,7 @@ fn it_rests_while_it_waits() {
     assert!(next >= LogTime(s.world.time) + wait_max - Span::seconds(6), "{next:?}");
 }
 
-/// Who has the enquiry takes over when the grace time is over, whatever becomes of what nobody is there for.
+/// The agent with the enquiry takes over after the grace period, regardless of the policy for lost leases.
 #[test]
 fn who_has_it_takes_over_when_the_grace_time_is_over() {
     for then in [LeaseLoss::Requeue, LeaseLoss::Close] {
@@ -439,7 +439,7 @@ fn the_twelfth_hop_is_refused_here_too() {
     assert!(matches!(s.world.refused(complete(&s, By::Agent(s.b))), Rejected::HopLimit { .. }));
 }
 
-/// A snapshot has it: whoever reads it ends it and hands over as if nothing had been.
+/// The enquiry survives a snapshot: the restored shard ends it and hands over as usual.
 #[test]
 fn it_is_in_the_picture_that_is_stored() {
     for given in [waits as fn(&mut Fixture), taken] {

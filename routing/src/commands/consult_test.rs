@@ -1,4 +1,4 @@
-//! Consultations: who is asked, who has it, and how it ends.
+//! Tests of consulting an agent: offers, ownership and endings.
 
 use crate::command::{By, Decline, Desk, Intent, TransferFallback, TransferTarget};
 use crate::event::{EventKind, OfferEnd, Revoked};
@@ -75,7 +75,7 @@ fn loads(s: &Fixture) -> [u32; 2] {
     [s.a, s.b].map(|desk| s.world.load(desk))
 }
 
-/// The end of the consultation, as its owner's desk is told.
+/// The end of the consultation, as sent to the owner's desk.
 fn told(s: &Fixture) -> Vec<OfferEnd> {
     let ended = s.world.effects.events.iter().filter_map(|event| match &event.kind {
         EventKind::ConsultEnded { owner, agent, end, .. } => {
@@ -340,7 +340,7 @@ fn ana_asks_ben_before_she_hands_over() {
     let offered = s.world.effects.events.iter().find_map(|event| event.kind.offered());
     assert_eq!(offered.and_then(|(_, picked)| picked).map(|picked| picked.way), Some(Way::Consult));
     assert_eq!((owner(&s), loads(&s)), (Some(ana.agent), [51, 51]));
-    // He accepts: she has it still, and is told; it may last ten minutes.
+    // He accepts. She remains the owner and is notified. It may last ten minutes.
     let done = s.world.ok(accept(&s));
     let deadline = LogTime(s.world.time + LASTS.0);
     let answer = DoneWhat::Consulting { conversation: s.id, agent: ben.agent, deadline };
@@ -412,8 +412,8 @@ fn there_is_no_second_step_to_it() {
     assert_eq!(owner(&s), Some(s.b.agent));
 }
 
-/// Grace runs while the owner's session is lost; when it is over, whoever is consulted has it, whatever becomes of
-/// what nobody is there for.
+/// The grace period runs while the owner's session is lost. Then the consulted agent takes over, regardless of the
+/// policy for lost leases.
 #[test]
 fn who_is_consulted_takes_over_when_the_grace_time_is_over() {
     for (then, left) in [
@@ -469,7 +469,7 @@ fn draining_waits_for_the_end_of_it() {
     assert_eq!(s.world.events(), ["OfferEnded", "PresenceChanged", "ConsultEnded"]);
 }
 
-/// A snapshot has it: whoever reads it ends it and hands over as if nothing had been.
+/// The consultation survives a snapshot: the restored shard ends it and hands over as usual.
 #[test]
 fn it_is_in_the_picture_that_is_stored() {
     for given in [asked as fn(&mut Fixture), consulting] {
@@ -486,7 +486,7 @@ fn it_is_in_the_picture_that_is_stored() {
     }
 }
 
-/// What is told of somebody who is asked beside another call, and of who hands one on to such an agent.
+/// The events for an agent who is consulted during another call, and for a handover to such an agent.
 #[test]
 fn who_is_offered_more_than_there_is_room_for_is_overdrawn() {
     let mut s = Fixture::new();

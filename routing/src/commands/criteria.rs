@@ -1,4 +1,4 @@
-//! `SetCriteria` and `ChangeCriteria`: what is asked of agents.
+//! `SetCriteria` and `ChangeCriteria`: set the criteria that agents must meet.
 
 use super::checks::{Answered, done, invalid, supervisors_only};
 use super::{skills, wrong_state};

@@ -1,4 +1,4 @@
-//! Tables of the commands that bring criteria.
+//! Table tests of the commands that carry criteria.
 
 use super::STEPS_MAX;
 use crate::command::{Arrival, By, TransferFallback, TransferTarget};

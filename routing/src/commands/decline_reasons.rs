@@ -1,4 +1,4 @@
-//! Ranges of the setting `decline_reasons`.
+//! Validates the setting `decline_reasons`.
 
 use super::checks::{invalid, text};
 use super::validate::span;

@@ -1,4 +1,4 @@
-//! For how long declines exclude, by their reasons.
+//! Tests of exclusion times by decline reason.
 
 use crate::command::{By, Decline};
 use crate::decline::DeclineReason;

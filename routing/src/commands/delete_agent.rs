@@ -1,4 +1,4 @@
-//! `DeleteAgent`: what it had goes on without it.
+//! `DeleteAgent`: deletes an agent and releases their work.
 
 use super::checks::{About, Answer, Answered};
 use crate::domain::{ConvNo, Cx, Domain, PlaceKind};

@@ -1,4 +1,4 @@
-//! `DeleteQueue`: agents leave it, conversations lose it; those left with no place end.
+//! `DeleteQueue`: removes a queue from its agents and conversations. Conversations with nowhere else to wait end.
 
 use super::checks::{About, Answer, Answered};
 use crate::domain::{ConvNo, Cx, Domain, LineSet, PlaceKind};

@@ -128,7 +128,7 @@ fn a_browser_and_a_telephone() {
     let offer = s.world.offer_of(s.id).expect("it rings").0;
     s.world.ok(Command::Accept { desk: phone, offer });
     assert_eq!(s.world.refused(Command::Accept { desk: browser, offer }), Rejected::OfferOver { offer });
-    // What one of them began the other one ends.
+    // What one of them started the other one ends.
     s.world.ok(Command::CloseSession { desk: phone });
     assert_eq!((live(&s), s.stage()), (vec![Epoch(1)], "assigned"));
     s.world.ok(Command::EndContact { conversation: s.id, by: By::Agent(browser) });

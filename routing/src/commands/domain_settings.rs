@@ -1,4 +1,4 @@
-//! `ChangeDomain` and `UpdateDomain`: other settings, which count from now on.
+//! `ChangeDomain` and `UpdateDomain`: change a domain's settings with immediate effect.
 
 use super::checks::{Answered, done, each_once, supervisors_only};
 use super::{callback, channel_rules, schedule, validate};
@@ -129,7 +129,7 @@ fn follow_interruptible(domain: &mut Domain) {
     }
 }
 
-/// What waits by this channel weighs less, or is blocked less, and may fit somebody.
+/// Waiting conversations on this channel now weigh less or are blocked less, and may fit an agent.
 pub(super) fn look_at_lines(domain: &mut Domain, channel: u8) {
     let lines: Vec<QueueNo> = domain
         .queues

@@ -295,7 +295,7 @@ fn a_customer_who_leaves_on_the_way_has_left_in_whichever_domain_it_is() {
     assert_eq!(two.s.stage(), "transferring", "that answer knows nothing of the recall");
     assert_eq!(two.carry(), Landing::Arrived(id));
     assert_eq!((two.s.stage(), two.stage_of(id)), ("closed", "abandoned"));
-    // Refused, which is certain whatever was sent: it ends at home.
+    // A refusal is definite regardless of what was sent, so it ends in its original domain.
     let mut two = Two::of(2, 10);
     two.left(two.voice, TransferFallback::Source);
     let first = two.message();
@@ -333,7 +333,7 @@ fn a_close_on_the_way_closes_in_whichever_domain_it_is() {
             } else {
                 Command::Close { conversation, reason, by }
             });
-            // Whoever comes second changes nothing.
+            // The second message changes nothing.
             two.s.world.ok(Command::Abandon { conversation });
             assert_eq!(two.events(), "");
             two.carry();

@@ -1,4 +1,4 @@
-//! `EndContact`: the contact is over; wrap-up begins, or the conversation closes.
+//! `EndContact`: the contact is over; wrap-up starts, or the conversation closes.
 
 use super::checks::{Answered, done, not_allowed};
 use super::wrong_state;

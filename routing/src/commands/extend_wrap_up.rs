@@ -1,4 +1,4 @@
-//! `ExtendWrapUp`: a wrap-up lasts longer.
+//! `ExtendWrapUp`: extends the wrap-up time.
 
 use super::checks::{Answered, done, invalid, not_allowed};
 use super::wrong_state;

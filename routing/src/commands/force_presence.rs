@@ -1,4 +1,4 @@
-//! `ForcePresence`: a supervisor sets what an agent means to do, and the agent keeps to it.
+//! `ForcePresence`: a supervisor sets an agent's status and locks it.
 
 use super::checks::{Answered, done, supervisors_only};
 use super::set_presence::check_intent;

@@ -1,4 +1,4 @@
-//! Ranges of the setting `handling`.
+//! Validates the setting `handling`.
 
 use super::checks::invalid;
 use crate::handling::{Handling, limits};

@@ -1,4 +1,4 @@
-//! Accepting in two steps, weights while the customer is waited for, longer wrap-ups.
+//! Tests of two-step accepts, weights while waiting for the customer, and extended wrap-ups.
 
 use crate::command::{By, Decline, Desk, Intent, TransferFallback, TransferTarget};
 use crate::event::{EventKind, OfferEnd};
@@ -540,7 +540,7 @@ fn room_while_the_customer_thinks() {
     s.id = mails[0];
     s.world.ok(rest(true, &s));
     assert_eq!((s.world.load(s.a), s.rings(call)), (45 + 51, Some(s.a.agent)), "5 and 40: 55 were free");
-    // The customer writes: it is woken, whatever else the agent has.
+    // The customer writes, which wakes the conversation regardless of the agent's other work.
     s.world.accept(call);
     s.world.ok(Command::SetIdle { conversation: mails[0], idle: false, by: By::Customer });
     let woken = &s.world.effects.events[0].kind;

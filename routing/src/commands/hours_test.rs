@@ -1,4 +1,4 @@
-//! Opening hours: schedules set and kept to, what closes and opens, and when.
+//! Tests of schedules, and of when queues open and close.
 
 use crate::command::{By, Decline, Intent};
 use crate::event::EventKind;
@@ -11,13 +11,13 @@ use crate::testing::{DOMAIN, supervisor, through_bytes};
 use crate::view::Gate;
 use crate::{Channel, Command, Outcome, Points, Priority, QueueId, Span, feature_level};
 
-/// Wall time at the beginning of a scene, in seconds: Tuesday 2023-11-14, 22:13:20 UTC.
+/// Wall time at the beginning of a fixture, in seconds: Tuesday 2023-11-14, 22:13:20 UTC.
 const BEGIN: u32 = 1_700_000_000;
 /// Days since 1970 and seconds of that day.
 const DATE: i32 = 19_675;
 const SECOND: u32 = 80_000;
 
-/// Open from one second to another, on that day alone; time zero of a scene is second 1.
+/// Open from one second to another, on that day alone; time zero of a fixture is second 1.
 fn open(times: &[(u32, u32)]) -> Schedule {
     let opening = |(from, to): &(u32, u32)| Opening { from: SECOND + from, to: SECOND + to };
     let openings = times.iter().map(opening).collect();
@@ -49,7 +49,7 @@ fn up(s: &mut Fixture) {
     s.world.ok(Command::SetLevel { level: feature_level::LATEST });
 }
 
-/// A scene whose queue is open at these times.
+/// A fixture whose queue is open at these times.
 fn kept(times: &[(u32, u32)], closing: Closing) -> Fixture {
     let mut s = raised();
     hours(&mut s, times, closing);
@@ -86,7 +86,7 @@ fn tick_at(s: &mut Fixture, second: u64) -> Vec<String> {
     s.world.events()
 }
 
-/// An entry that comes at this wall time, whatever log time is.
+/// An entry at this wall time, regardless of log time.
 fn by_wall(s: &mut Fixture, command: Command, wall_ms: u64) -> Outcome {
     let domain = if matches!(command, Command::Tick) { crate::DomainId::SHARD } else { DOMAIN };
     let mut entry = s.world.entry(domain, command, None);
@@ -196,7 +196,7 @@ fn table() {
     play(rows);
 }
 
-/// Whoever comes is turned away at once where the queue is open by this bound.
+/// A new arrival is turned away at once where the queue is open by this bound.
 fn turns_away(is: Bound) -> Policy {
     let when = vec![Condition { of: None, measure: Measure::Open, is }];
     let then = Action::Close { reason: "closed".to_owned() };
@@ -512,7 +512,7 @@ fn a_desk_in_madrid_over_a_weekend_of_summer_time() {
     by_wall(&mut s, command, friday).expect("done");
     let hour = 3_600_000;
     assert_eq!((state(&s), until(&s)), (HoursState::Open, Some(friday + hour)));
-    // At 17:50 somebody waits; at 18:00 the desk closes for others, and serves that one.
+    // At 17:50 a customer waits; at 18:00 the desk closes for others, and serves that one.
     let arrival = |s: &Fixture| Command::Start(crate::command::Arrival::new(s.voice, "c".to_owned()));
     let start = arrival(&s);
     by_wall(&mut s, start, friday + hour - 600_000).expect("done");

@@ -97,7 +97,7 @@ fn pull(desk: Desk, conversation: ConversationId) -> Command {
     Command::Assign { desk, conversation }
 }
 
-/// What is above the capacity is told as the conversation sees it.
+/// The load above capacity is reported for the conversation's own pool.
 #[test]
 fn a_call_beside_letters_is_no_overdraft_and_a_letter_beside_a_call_is() {
     let mut s = Fixture::new();
@@ -164,7 +164,7 @@ fn what_is_held_for_one_bars_its_like_alone() {
     }
 }
 
-/// A change counts at once for what waits, and takes nothing from anybody.
+/// A change applies immediately to waiting conversations, and takes no work from any agent.
 #[test]
 fn a_change_frees_and_takes_nothing_away() {
     let mut s = Fixture::new();

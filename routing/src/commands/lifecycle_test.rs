@@ -1,4 +1,4 @@
-//! The ordinary way of a contact, and restoring in the middle of it.
+//! Tests of a contact's normal lifecycle, including a restore in the middle of it.
 
 use crate::command::{Decline, Intent};
 use crate::settings::QueueSettings;

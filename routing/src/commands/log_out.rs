@@ -1,4 +1,4 @@
-//! `LogOut`: a supervisor ends an agent's session; its work goes on without it.
+//! `LogOut`: a supervisor ends an agent's session, which releases the agent's work.
 
 use super::checks::{Answered, done, supervisors_only};
 use crate::AgentId;

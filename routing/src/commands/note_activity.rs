@@ -1,4 +1,4 @@
-//! `NoteActivity`: somebody is at an agent's desk.
+//! `NoteActivity`: records user activity at an agent's desk.
 
 use super::checks::{Answered, done};
 use crate::command::Desk;

@@ -1,4 +1,4 @@
-//! The pace of offers.
+//! Tests of the offer rate limit.
 
 use crate::command::{Arrival, By, Desk, TransferFallback, TransferTarget};
 use crate::offer_rate::Pace;
@@ -50,7 +50,7 @@ fn table() {
     play(rows);
 }
 
-/// E-mails that weigh 10 wait; whoever is there first can take ten of them.
+/// E-mails with weight 10 are waiting, so the first agent can take ten of them.
 struct Morning {
     s: Fixture,
     mails: Vec<ConversationId>,
@@ -116,7 +116,7 @@ fn the_first_in_the_morning() {
     assert_eq!((m.offered(ana), m.offered(ben)), (10, 2));
 }
 
-/// The window slides: it is not begun anew by the first offer after it.
+/// The window slides: it is not started again by the first offer after it.
 #[test]
 fn the_window_slides() {
     let mut m = backlog(0);
@@ -198,7 +198,7 @@ fn another_pace_counts_at_once_from_what_is_known() {
     assert_eq!(m.until(ana), None);
 }
 
-/// Who is paced holds no room: another may hold it for the same call.
+/// A rate-limited agent reserves no capacity, so another agent may reserve it for the same call.
 #[test]
 fn who_is_paced_holds_no_room() {
     let mut m = backlog(0);

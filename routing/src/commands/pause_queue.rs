@@ -1,4 +1,4 @@
-//! `PauseQueue`: a queue stops making offers, or goes on.
+//! `PauseQueue`: pauses or resumes a queue's offers.
 
 use super::checks::{Answered, done, supervisors_only};
 use crate::command::By;

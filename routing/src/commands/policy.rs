@@ -184,7 +184,7 @@ fn check_moves(domain: &Domain, own: QueueNo, policy: &Policy) -> Result<(), Rej
     Ok(())
 }
 
-/// Where rules move what waits, by the present policies and a new one.
+/// The moves between queues that the current policies and a new one can make.
 struct Moves<'a> {
     domain: &'a Domain,
     own: QueueNo,

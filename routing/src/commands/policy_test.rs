@@ -1,4 +1,4 @@
-//! What policies are taken, and what their rules do.
+//! Tests of the validation of policies, and of their waiting rules.
 
 use crate::command::{By, Decline, TransferFallback, TransferTarget};
 use crate::criteria::{Criteria, LAST_AGENT, Step};
@@ -616,7 +616,7 @@ fn who_looks_at_the_service_level_must_measure_it() {
     s.world.ok(set(s.queue, of_other(s.plain)));
 }
 
-/// Another queue helps out once somebody of it has room, and not merely somebody who is there.
+/// Another queue helps once one of its agents has spare capacity. Being signed on is not enough.
 #[test]
 fn a_queue_helps_out_when_somebody_is_free() {
     let mut s = Fixture::new();

@@ -1,4 +1,4 @@
-//! The idle time-out, and presence that a supervisor holds an agent to.
+//! Tests of the idle timeout, and of a status forced by a supervisor.
 
 use crate::command::{By, Decline, Desk, Intent};
 use crate::handling::Handling;
@@ -8,7 +8,7 @@ use crate::table_testing::{Fixture, Row, as_it_is, play};
 use crate::testing::{supervisor, through_bytes};
 use crate::{Channel, Command, LogTime, Rejected, Span, feature_level};
 
-/// Something that is done in a scene.
+/// An action on a fixture.
 type Act = fn(&mut Fixture);
 
 fn raised(s: &mut Fixture) {
@@ -214,7 +214,7 @@ fn what_rings_is_answered_first_and_a_miss_is_no_sign() {
     }
 }
 
-/// A connection that was not made had been accepted by somebody.
+/// A failed connection still shows that a person accepted the offer.
 #[test]
 fn who_accepted_was_there() {
     let mut s = Fixture::new();
@@ -297,7 +297,7 @@ fn only_what_says_more_than_the_log_is_worth_an_entry() {
     assert!(!wants(&s, s.a, 59), "it has something in hand");
 }
 
-/// Held to a presence, an agent comes back to it alone, whatever the system did meanwhile.
+/// An agent with a forced status can return only to that status, even after the system changed it.
 #[test]
 fn a_forced_presence_stays_until_a_supervisor_sets_another() {
     let mut s = Fixture::new();

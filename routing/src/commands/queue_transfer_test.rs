@@ -1,4 +1,4 @@
-//! What an agent hands on to a queue rings at others first.
+//! A conversation that an agent transfers to a queue is offered to other agents first.
 
 use crate::command::{By, Decline, TransferFallback, TransferTarget};
 use crate::table_testing::Fixture;

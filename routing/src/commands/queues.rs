@@ -111,7 +111,7 @@ pub(super) fn update(
     done(DoneWhat::Ok, Subject::Queue(id))
 }
 
-/// Stores settings, and orders the queue's agents anew if they are picked in another way.
+/// Stores settings, and orders the queue's agents again if they are picked in another way.
 fn replace(domain: &mut Domain, cx: &mut Cx<'_>, no: QueueNo, settings: QueueSettings) {
     let repick = domain.queue(no).settings.pick != settings.pick;
     domain.settle_order(no);

@@ -1,4 +1,4 @@
-//! `Reprioritise`: another priority in place; the age stays.
+//! `Reprioritise`: changes a conversation's priority and keeps its waiting age.
 
 use super::checks::{Answered, done, supervisors_only};
 use super::wrong_state;

@@ -1,4 +1,4 @@
-//! `RequestCallback` and `CancelCallback`: what waits is to be called back, or no longer.
+//! `RequestCallback` and `CancelCallback`: turn a waiting conversation into a callback, and cancel that.
 
 use super::checks::{Answered, done, invalid, not_allowed, text};
 use super::wrong_state;

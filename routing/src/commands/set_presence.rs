@@ -1,4 +1,4 @@
-//! `SetPresence`: what an agent means to do.
+//! `SetPresence`: sets the status that an agent has chosen.
 
 use super::checks::{Answered, done, not_allowed, text};
 use crate::command::{By, Intent};

@@ -1,4 +1,4 @@
-//! `Settle`: what became of a conversation on its way to another domain.
+//! `Settle`: records the outcome of a transfer to another domain.
 
 use super::checks::{Answered, done};
 use super::wrong_state;
@@ -21,7 +21,8 @@ pub(super) fn apply(
     else {
         return wrong_state(domain, no, "only one that is on this way can be settled");
     };
-    // What arrived ends as the recall says, and it was not told of a later one: it is asked again.
+    // The other domain ends the conversation according to the recall that it received. It missed the later one, so that
+    // is sent again.
     let told = matches!(departure.recall, None | Some(Recall::TimedOut)) || departure.recall.as_ref() == sent;
     if told || !matches!(landing, Landing::Arrived(_)) {
         domain.settle(cx, no, landing.clone());

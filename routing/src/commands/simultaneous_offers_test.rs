@@ -51,7 +51,7 @@ fn table() {
     play(rows);
 }
 
-/// A queue that rings at so many, with more desks than the two of the scene.
+/// A queue that offers to this many agents at once, with more desks than the fixture's two.
 struct Ring {
     s: Fixture,
     desks: Vec<Desk>,
@@ -170,7 +170,7 @@ fn only_those_ring_whom_nothing_that_waits_could_have() {
     assert_eq!((r.at(calls[0]), r.at(calls[1])), (vec![2], vec![]));
     r.s.ready(r.desks[1]);
     assert_eq!((r.at(calls[0]), r.at(calls[1])), (vec![2], vec![1]));
-    // Whoever comes later does not join what rings.
+    // An agent who becomes available later does not join a ringing offer.
     r.s.ready(r.desks[0]);
     assert_eq!((r.at(calls[0]), r.at(calls[1])), (vec![2], vec![1]));
     let third = r.s.world.start(r.s.voice);
@@ -350,7 +350,7 @@ fn an_agent_that_goes_stops_ringing_alone() {
     assert_eq!(r.at(call), [0; 0]);
 }
 
-/// With a pace each offer counts, and who had as many as it allows does not ring.
+/// Each offer counts towards the rate limit, and an agent at the limit gets none.
 #[test]
 fn the_pace_counts_what_rings() {
     let mut r = ring(2, 2);

@@ -1,4 +1,4 @@
-//! `SetSkills`: what an agent can.
+//! `SetSkills`: sets an agent's skills.
 
 use super::checks::{Answered, done, invalid, supervisors_only};
 use crate::AgentId;

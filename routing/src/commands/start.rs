@@ -185,7 +185,7 @@ pub(super) fn admit(
     enter(domain, cx, admission, channel, placement, |id| event(id, channel, priority))
 }
 
-/// Takes a conversation in that comes by a channel and waits in this way; what it comes as is told first.
+/// Admits a conversation with this channel and placement. Its arrival event is emitted first.
 ///
 /// # Errors
 /// As of [`admit`].

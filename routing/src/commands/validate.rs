@@ -1,4 +1,4 @@
-//! Ranges of configuration.
+//! Validates settings.
 
 use super::checks::{invalid, named, text};
 use super::{channel_rules, decline_reasons, handling, weights};

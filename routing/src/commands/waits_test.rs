@@ -1,4 +1,4 @@
-//! For how long something may wait: clocks that stand still while queues are closed, and who may wait for longer.
+//! Tests of maximum waits: clocks that pause while queues are closed, and conversations that may wait longer.
 
 use crate::callback::CallbackSettings;
 use crate::command::By;
@@ -11,7 +11,7 @@ use crate::testing::{supervisor, through_bytes};
 use crate::view::Stage;
 use crate::{Channel, Command, ConversationId, LogTime, QueueId, Span, feature_level};
 
-/// Days of November 2023: what happens on each is in seconds after the beginning of a scene, on the 14th at 22:13:20.
+/// Days of November 2023: what happens on each is in seconds after the beginning of a fixture, on the 14th at 22:13:20.
 const THURSDAY: u64 = 16;
 const FRIDAY: u64 = 17;
 const MONDAY: u64 = 20;

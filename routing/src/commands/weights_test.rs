@@ -1,4 +1,4 @@
-//! Weights of conversations' own.
+//! Tests of per-conversation weights.
 
 use crate::command::{Arrival, By, Desk, TransferFallback, TransferTarget};
 use crate::handling::Handling;
@@ -269,7 +269,8 @@ fn what_waits_on_its_customer_weighs_no_more_than_that() {
     assert_eq!(load(&s, s.a), 40);
 }
 
-/// Somebody with little room is found by what weighs little, wherever it waits, and whatever stands before it.
+/// A light conversation finds an agent with little spare capacity, regardless of where it waits and what is ahead of
+/// it.
 #[test]
 fn what_is_light_passes_what_is_heavy_in_every_line() {
     for way in ["queue", "skilled", "named", "dedicated"] {

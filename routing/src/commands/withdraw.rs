@@ -1,4 +1,4 @@
-//! `Withdraw`: another domain calls a conversation back.
+//! `Withdraw`: another domain recalls a transferred conversation.
 
 use super::checks::{Answered, done};
 use super::{abandon, arrive, close};

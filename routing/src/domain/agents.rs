@@ -1,4 +1,4 @@
-//! How agents stand in their queues.
+//! Maintains agents' positions in their queues' indexes.
 
 use super::sort_keys::{AbleKey, HoldKey, Open, PickKey, Place};
 use super::{Agent, AgentNo, Domain, Listed, QueueNo};
@@ -9,8 +9,8 @@ use crate::tree::Tree;
 use crate::view::Lease;
 use std::cmp::Reverse;
 
-/// So many agents may have moved in a queue before its orders are brought up to date, whoever reads them: 16 to 47. Queues
-/// differ in it, since those that share agents would all come to it with the same command.
+/// How many agents may change position in a queue before its indexes are updated even without a read: 16 to 47. The
+/// number varies by queue, so that queues that share agents do not all update in the same command.
 fn moved_max(queue: QueueNo) -> usize {
     16 + queue.0 as usize % 32
 }

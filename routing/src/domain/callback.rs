@@ -57,7 +57,7 @@ impl Domain {
             self.leave_lines(no);
         }
         self.clear_wait(no);
-        // Its time begins now, whether its clock stands still or not.
+        // Its time starts now, whether its clock stands still or not.
         self.run_clock(cx.now, no);
         self.note_clock_of(no);
         let expires_at = cx.now + terms.expires_after;

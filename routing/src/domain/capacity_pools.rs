@@ -1,5 +1,5 @@
-//! Capacity pools: work that can be interrupted, and all other work, do not take each other's points.
-//! docs/contribute/rules.md is exact.
+//! Capacity pools. Interruptible work and other work are counted separately. docs/contribute/rules.md has the
+//! specification.
 
 use super::{Agent, Domain};
 use crate::shard::PlantedBug;

@@ -1,4 +1,4 @@
-//! A domain's rules between channels, made quick: for each channel that is worked on, what it blocks.
+//! A lookup table for channel rules: for each channel that an agent works on, the channels that it blocks.
 
 use crate::channel_rules::{ChannelRule, Effect};
 use crate::{Channel, ChannelSet};
@@ -28,7 +28,7 @@ impl BlockedChannels {
         self == Self::default()
     }
 
-    /// What is blocked for somebody who works on these channels.
+    /// The channels that are blocked for an agent who works on these.
     pub(crate) fn of(self, worked_on: ChannelSet) -> u8 {
         worked_on.iter().fold(0, |blocked, during| blocked | self.0[during.index()])
     }

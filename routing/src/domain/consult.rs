@@ -1,5 +1,5 @@
-//! Consultations: an owner asks another agent. To the core it is an offer whose fallback is that nothing changes; once
-//! accepted it lives on like one that is being connected, and its end is the owner's to say.
+//! Consultations between an owner and another agent. The core models one as an offer that changes nothing if it fails.
+//! Once accepted, the offer stays live, like one that is connecting, until the owner ends it.
 
 use super::{ConvNo, Conversation, Cx, Domain, Offer, State};
 use crate::Span;
@@ -19,7 +19,7 @@ impl Offer {
 }
 
 impl Conversation {
-    /// Whether its owner consults somebody who has accepted.
+    /// Whether its owner is consulting an agent who has accepted.
     pub(crate) fn is_consulting(&self) -> bool {
         self.offer.as_ref().is_some_and(|offer| offer.connecting && offer.advises().is_some())
     }
@@ -50,8 +50,8 @@ impl Domain {
         self.take_over(cx, no);
     }
 
-    /// The owner of a contact is gone: whoever it consults has the customer on the line, and takes over. Whether
-    /// somebody does.
+    /// The owner is gone, so the consulted agent, who has the customer on the line, takes over. Returns whether there
+    /// was one.
     pub(super) fn hand_to_adviser(&mut self, cx: &mut Cx<'_>, no: ConvNo) -> bool {
         let conversation = self.conv(no);
         let assigned = matches!(conversation.state, State::Assigned(_));

@@ -1,5 +1,5 @@
-//! Enquiries: an owner consults a queue. An enquiry is a conversation of its own, so that every rule of waiting holds for
-//! it, and it ends with the one that it is about.
+//! Consulting a queue. This creates an enquiry: a separate conversation to which all waiting rules apply, and which
+//! ends with the original conversation.
 
 use super::{AgentNo, ConvNo, Cx, Domain, State};
 use crate::command::{By, TransferFallback, TransferTarget};
@@ -8,7 +8,7 @@ use crate::shard::PlantedBug;
 use crate::view::Lease;
 use crate::{Points, Span};
 
-/// For how long an enquiry does not ring at who asks: longer than anything waits, and than anybody else is excluded.
+/// How long an enquiry excludes the agent who made it: longer than any wait and any other exclusion.
 const ASKER_EXCLUDED: Span = Span::seconds(31 * 24 * 3_600);
 
 impl Domain {
@@ -39,7 +39,7 @@ impl Domain {
         }
     }
 
-    /// A conversation is an agent's, or nobody's any more and goes on: who asks is told, if it is an enquiry.
+    /// A conversation was assigned or released. If it is an enquiry, this notifies the agent who made it.
     pub(super) fn enquiry_is_with(&mut self, cx: &mut Cx<'_>, no: ConvNo, agent: Option<AgentNo>) {
         let Some(about) = self.enquires_about(no) else { return };
         let Some(owner) = self.conv(about).owner() else { return };
@@ -92,7 +92,7 @@ impl Domain {
         Some(enquiry)
     }
 
-    /// Whoever has the enquiry about a conversation has the conversation instead, at the same points.
+    /// The agent with the enquiry gets the original conversation instead, at the same points.
     pub(crate) fn hand_over_to_enquired(&mut self, cx: &mut Cx<'_>, no: ConvNo, by: By) {
         let (Some(agent), Some(enquiry)) = (self.enquired(no), self.conv(no).enquiry.as_deref().copied())
         else {

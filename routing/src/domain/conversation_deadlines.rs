@@ -1,4 +1,4 @@
-//! When something happens to a conversation by itself.
+//! The deadlines of a conversation.
 
 use super::table::Derived;
 use super::{ConvNo, Conversation, Domain, State};
@@ -69,7 +69,7 @@ impl Domain {
         }
     }
 
-    /// The next that is due at `now`. Whoever is asked to do it changes what made it due.
+    /// The next deadline that is due at `now`. The caller must change the state that made it due.
     pub(crate) fn pop_due(&mut self, now: LogTime) -> Option<Due> {
         self.settle_deadlines();
         let (_, due) = self.index.0.deadlines.pop_due(now)?;

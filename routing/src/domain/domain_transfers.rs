@@ -1,5 +1,5 @@
-//! Conversations on their way between domains: what a domain keeps of those that leave it, and of
-//! those that come. Both sides are state, so that any leader can go on (docs/contribute/decisions/0014).
+//! The state of outgoing and incoming transfers between domains. Both sides are replicated, so that any leader can
+//! continue a transfer (docs/contribute/decisions/0014).
 
 use super::{AgentNo, ConvNo, Domain};
 use crate::command::{Command, Crossing, Incoming, Recall, TransferFallback};
@@ -16,7 +16,7 @@ pub(crate) struct Departure {
     pub(crate) to: TouchpointId,
     pub(crate) number: u64,
     pub(crate) fallback: TransferFallback,
-    /// Who owned it, if somebody did.
+    /// Its previous owner, if any.
     pub(crate) source: Option<AgentNo>,
     /// When it is called back; none once it was.
     pub(crate) deadline: Option<LogTime>,
@@ -63,7 +63,7 @@ pub(crate) struct Crossings {
     origins: BTreeMap<DomainId, Origin>,
 }
 
-/// What is known of a transfer that comes.
+/// The known status of an incoming transfer.
 pub(crate) enum Known {
     /// Nothing yet.
     New,

@@ -43,7 +43,7 @@ pub(crate) struct Queue {
     pub(crate) index: Derived<QueueIndex>,
 }
 
-/// Who and what is in a queue. Derived.
+/// A derived index of a queue's agents and conversations.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct QueueIndex {
     /// All agents that belong to it.
@@ -97,9 +97,9 @@ pub(crate) struct Agent {
     pub(crate) last_offer: u64,
     pub(crate) hold: Option<(ConvNo, LogTime)>,
     pub(crate) skills: Levels,
-    /// Its last offers, while the domain has a pace.
+    /// Its last offers, while the domain has an offer rate limit.
     pub(crate) paced: Option<Box<Paced>>,
-    /// When somebody was last seen at its desk, while the domain has an idle time-out.
+    /// The time of the last user activity, if the domain has an idle timeout.
     pub(crate) seen: Option<LogTime>,
     /// Its live sessions, the oldest first, where they are not the latest one alone.
     #[expect(clippy::box_collection, reason = "next to no agent has any: eight bytes instead of 24")]
@@ -110,7 +110,7 @@ pub(crate) struct Agent {
     pub(crate) index: Derived<AgentIndex>,
 }
 
-/// What the matching knows of an agent. Derived.
+/// Derived data about an agent, for matching.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct AgentIndex {
     /// Its queues.
@@ -186,7 +186,8 @@ impl Agent {
         Channel::ALL.into_iter().filter(|channel| self.index.0.busy[channel.index()] > 0).collect()
     }
 
-    /// Channels it handles, whose cap is not reached, and that nothing it works on blocks; none while it is paced.
+    /// Channels it handles, whose cap is not reached, and that nothing it works on blocks; none while it is
+    /// rate-limited.
     pub(crate) fn open_channels(&self, blocks: BlockedChannels) -> u8 {
         if self.paced_until().is_some() {
             return 0;

@@ -8,7 +8,7 @@ use crate::settings::limits::EXCLUSIONS_PER_CONVERSATION_MAX;
 use crate::shard::PlantedBug;
 use crate::{ChannelSet, LogTime, Span, feature_level};
 
-/// How long after an exclusion it is looked at whether anybody is left.
+/// The delay after an exclusion before checking whether any agent is left.
 pub(crate) const WAIVE_AFTER: Span = Span::seconds(1);
 /// How long after that it is looked again, as long as there are exclusions.
 const WAIVE_AGAIN: Span = Span::seconds(5);
@@ -16,7 +16,7 @@ const WAIVE_AGAIN: Span = Span::seconds(5);
 const WAIVE_SELDOM: u64 = 10;
 /// and not more than this.
 const WAIVE_AGAIN_MAX: Span = Span::seconds(60);
-/// Agents looked at for one conversation; among more, somebody is taken to be left.
+/// The most agents to check for one conversation. With more, one is assumed to be left.
 const LOOKS_MAX: usize = 1_000;
 /// Looks that count as an expiry more, so that one entry has a bound for them too.
 const LOOKS_PER_EXPIRY: usize = 64;
@@ -35,7 +35,7 @@ impl Domain {
         self.retime(no);
     }
 
-    /// The same, whoever is left.
+    /// The same, even if no other agent is left.
     pub(super) fn exclude_until(&mut self, no: ConvNo, agent: AgentNo, until: LogTime) {
         self.include(no, agent);
         if self.conv(no).excluded.len() >= EXCLUSIONS_PER_CONVERSATION_MAX
@@ -164,8 +164,8 @@ impl Domain {
         }
     }
 
-    /// Notes when it is looked again whether anybody is left, as long as there are exclusions that may end before their time:
-    /// at the latest when the next pause ends.
+    /// Schedules the next check for remaining agents, while any exclusion may end early. It is no later than the end of
+    /// the next backoff.
     fn waive_later(&mut self, now: LogTime, no: ConvNo) {
         let (asker, conversation) = (self.asker(no), self.conv(no));
         let others = conversation.excluded.iter().filter(|(agent, _)| Some(*agent) != asker);

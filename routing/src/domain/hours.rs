@@ -1,4 +1,4 @@
-//! How queues keep to schedules: what makes a look at their hours due, and the look.
+//! Applies schedules to queues, and tracks when their opening hours must be checked next.
 //!
 //! Hours are wall time, and entries bring it. A change that has come, a schedule that was replaced, a line that was
 //! served out: each makes a look at one queue due at once, and looks are expiries, within an entry's bound.
@@ -12,7 +12,7 @@ use crate::shard::PlantedBug;
 use crate::{Channel, LogTime, feature_level};
 use serde::{Deserialize, Serialize};
 
-/// What a queue keeps to, and how it stands.
+/// A queue's opening hours and their current status.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct QueueHours {
     pub(crate) hours: Hours,
@@ -167,7 +167,7 @@ impl Domain {
         }
     }
 
-    /// Looks whether a queue is open now. Tells it if that changed, or is to be told.
+    /// Checks whether a queue is open now. Emits an event if that has changed, or if one is required anyway.
     pub(crate) fn look_at_hours(&mut self, cx: &mut Cx<'_>, no: QueueNo, tell: bool) {
         let queue = self.queue(no);
         let (id, served, opened_again) = (no.id(self.id), self.serves(queue), queue.opens_again());

@@ -8,7 +8,7 @@ use crate::presence::IDLE;
 use crate::shard::PlantedBug;
 
 impl Domain {
-    /// Another idle time-out, or none: everybody has the whole of it from now on.
+    /// Another idle timeout, or none: everybody has the whole of it from now on.
     pub(crate) fn follow_new_idle_timeout(&mut self, now: LogTime) {
         let after = self.settings.idle_timeout;
         self.idle_timeout_since = after.map_or(LogTime(0), |_| now);
@@ -21,7 +21,7 @@ impl Domain {
         }
     }
 
-    /// Somebody is at an agent's desk.
+    /// Records user activity at an agent's desk.
     pub(crate) fn note_person(&mut self, cx: &Cx<'_>, no: AgentNo) {
         if self.settings.idle_timeout.is_some() && !cx.planted(PlantedBug::PeopleUnseen) {
             self.agent_mut(no).seen = Some(cx.now);

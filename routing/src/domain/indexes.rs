@@ -96,8 +96,8 @@ impl Domain {
         }
     }
 
-    /// Changes the ranking and makes all lines anew. Nobody holds points meanwhile. Who can take
-    /// what is as before, so matching has nothing to look at.
+    /// Changes the ranking and makes all lines again. Nobody holds points meanwhile. Who can take what is as before, so
+    /// matching has nothing to look at.
     pub(crate) fn rerank(&mut self, change: impl FnOnce(&mut Self)) {
         let waiting = self.conversations.values().filter(|conversation| conversation.state == State::Waiting);
         let waiting: Vec<ConvNo> = waiting.map(|conversation| conversation.no).collect();

@@ -1,4 +1,4 @@
-//! What waits in a queue by one channel: a line per class of what is required, and the best of each.
+//! A queue's waiting conversations on one channel: one line per class of requirements, and the head of each line.
 
 use super::skills::ClassNo;
 use super::sort_keys::{Line, RankKey};

@@ -1,4 +1,4 @@
-//! Ids within their domain: what the core stores and compares.
+//! Ids that are local to a domain, which is the form that the core stores and compares.
 
 use crate::paged::Slot;
 use crate::{AgentId, ConversationId, DomainId, QueueId, TouchpointId};

@@ -74,7 +74,7 @@ use sort_keys::Ranking;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-/// What applying one entry knows and collects.
+/// The context for applying one entry: its inputs and the collected effects.
 pub(crate) struct Cx<'a> {
     pub(crate) now: LogTime,
     pub(crate) wall_ms: u64,
@@ -87,7 +87,7 @@ pub(crate) struct Cx<'a> {
     pub(crate) expiries_left: usize,
     /// Offers that the entry may still make.
     pub(crate) matches_left: usize,
-    /// Who changes configuration, until it is told.
+    /// The author of a configuration change, until its event is emitted.
     pub(crate) by: Option<By>,
     /// Enquiries that are about nothing any more, and who ended them: they end once what is under way is done.
     pub(crate) left_over: Vec<(ConvNo, By)>,
@@ -109,7 +109,7 @@ pub(crate) struct Counters {
     pub(crate) offer: u64,
 }
 
-/// What follows from the stored part of a domain.
+/// The indexes that are derived from a domain's stored state.
 #[derive(Debug, Clone)]
 pub(crate) struct DomainIndex {
     pub(crate) deadlines: Deadlines,
@@ -120,8 +120,8 @@ pub(crate) struct DomainIndex {
     /// Conversations that are not terminal.
     pub(crate) live: u64,
     pub(crate) ranking: Ranking,
-    /// By queue: the channels by which somebody waits there whom any agent may have. Side by side, since who becomes free
-    /// asks it of all its queues, and mostly nobody waits.
+    /// For each queue, the channels with a waiting conversation that any agent may take. They are stored contiguously,
+    /// because an agent who becomes free checks all their queues, and most are empty.
     pub(crate) waited_by: Vec<u8>,
     /// By free points: the channels whose weight fits.
     pub(crate) fits: [u8; 101],
@@ -169,12 +169,12 @@ impl DomainIndex {
         index
     }
 
-    /// The channels by which somebody waits in a queue whom any agent may have, a bit each.
+    /// A bit for each channel on which the queue has a waiting conversation that any agent may take.
     pub(crate) fn waited_by(&self, queue: QueueNo) -> u8 {
         self.waited_by.get(queue.0 as usize).copied().unwrap_or(0)
     }
 
-    /// Notes whether somebody waits so.
+    /// Records whether such a conversation is waiting.
     pub(crate) fn note_waiting(&mut self, queue: QueueNo, channel: Channel, waits: bool) {
         let place = queue.0 as usize;
         if self.waited_by.len() <= place {
@@ -220,9 +220,9 @@ pub(crate) struct Domain {
     pub(crate) crossings: domain_transfers::Crossings,
     /// What matching has still to look at.
     pub(crate) dirty: Dirty,
-    /// Schedules by name. Shared with copies that are to be stored and with pictures.
+    /// Schedules by name. Shared with copies that are to be stored and with views.
     pub(crate) schedules: Arc<BTreeMap<String, Schedule>>,
-    /// Wall time by which a queue's hours were told last, Unix milliseconds.
+    /// The wall time of the last event about a queue's hours, in Unix milliseconds.
     pub(crate) looked_ms: u64,
     /// When the idle timeout was set: it counts from then at the earliest.
     pub(crate) idle_timeout_since: LogTime,

@@ -10,14 +10,14 @@ use serde::{Deserialize, Serialize};
 /// An agent's last offers.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Paced {
-    /// When they were made, the oldest first: as many as the pace allows, at most.
+    /// When they were made, the oldest first: as many as the offer rate limit allows, at most.
     offers: Vec<LogTime>,
     /// It is offered nothing more until then.
     until: Option<LogTime>,
 }
 
 impl Agent {
-    /// Until when it is offered nothing, for it had as much as the pace allows.
+    /// The time until which the agent gets no offers, having reached the limit.
     pub(crate) fn paced_until(&self) -> Option<LogTime> {
         self.paced.as_ref()?.until
     }
@@ -33,7 +33,7 @@ impl Domain {
         self.follow_pace(no, cx.now);
     }
 
-    /// Brings an agent up to date with the pace, and what follows from whether it is paced.
+    /// Updates whether an agent is rate-limited, and the state that depends on it.
     fn follow_pace(&mut self, no: AgentNo, now: LogTime) {
         let pace = self.settings.offer_rate_limit;
         let agent = self.agent_mut(no);
@@ -78,7 +78,7 @@ impl Domain {
         self.dirty.agent(no);
     }
 
-    /// Another pace: it counts at once, from the last offers that are known.
+    /// Applies a new limit immediately, counting the recent offers that are known.
     pub(crate) fn follow_new_pace(&mut self, now: LogTime) {
         let known: Vec<AgentNo> =
             self.agents.iter().filter(|agent| agent.paced.is_some()).map(|agent| agent.no).collect();

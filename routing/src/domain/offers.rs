@@ -1,4 +1,4 @@
-//! Offers: made, ended, and what follows.
+//! Makes and ends offers.
 
 use super::{AgentNo, ConvNo, Cx, Domain, Offer, PlaceKind, QueueNo, State};
 use crate::command::TransferFallback;
@@ -19,7 +19,7 @@ impl Domain {
         }
     }
 
-    /// Holds a conversation out to an agent, who was picked by this; `None`: somebody chose it.
+    /// Offers a conversation to an agent, with the selection reason. `None` means that a person chose the agent.
     pub(crate) fn make_offer(
         &mut self,
         cx: &mut Cx<'_>,

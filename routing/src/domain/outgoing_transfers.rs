@@ -1,5 +1,5 @@
-//! The way of a conversation to another domain, as its own domain sees it: it leaves, is called back,
-//! and is settled. The other side is in `commands/arrive.rs` and `commands/withdraw.rs`.
+//! The sending side of a transfer to another domain: departure, recall and settlement. The receiving side is in
+//! `commands/arrive.rs` and `commands/withdraw.rs`.
 
 use super::domain_transfers::Departure;
 use super::{AgentNo, ConvNo, Cx, Domain, PlaceKind, QueueNo, State};
@@ -51,7 +51,7 @@ impl Domain {
         }
     }
 
-    /// The other domain has answered for good.
+    /// The other domain has given its final response.
     pub(crate) fn settle(&mut self, cx: &mut Cx<'_>, no: ConvNo, landing: Landing) {
         let departure = self.conv_mut(no).departure.take().expect("on its way");
         self.retime(no);

@@ -1,4 +1,4 @@
-//! Owners: assignment, wrap-up, release, and what happens when an owner goes.
+//! Ownership of conversations: assignment, wrap-up, release, and the loss of an owner.
 
 use super::reoffer_backoff::Exclusion;
 use super::{AgentNo, ConvNo, Cx, Domain, Handled, QueueNo, State};
@@ -43,7 +43,7 @@ impl Domain {
         self.enquiry_is_with(cx, no, Some(to));
     }
 
-    /// The conversation of an accepted offer becomes its agent's, and whoever owned it loses it. To whom.
+    /// Assigns an accepted offer's conversation to its agent, taking it from any previous owner. Returns the new owner.
     pub(crate) fn take_over(&mut self, cx: &mut Cx<'_>, no: ConvNo) -> AgentNo {
         let offer = self.take_offer(cx, no, OfferEnd::Accepted);
         self.agent_mut(offer.agent).misses = 0;

@@ -1,4 +1,4 @@
-//! A queue's policy in its versions, and its service counts.
+//! The versions of a queue's policy, and its service level counts.
 
 use crate::expected_wait::limits::BUSY_WAIT;
 use crate::policy::limits::MINUTES_MAX;
@@ -6,11 +6,11 @@ use crate::policy::{Minute, Policy, PolicyView, Service, minute_of};
 use crate::{LogTime, Span};
 use serde::{Deserialize, Serialize};
 
-/// What a queue has of policies.
+/// The versions of a queue's policy.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Policies {
-    /// By ascending number; the last one counts for who begins to wait, the others are kept while
-    /// conversations stand under them.
+    /// By ascending number; the last one counts for who starts to wait, the others are kept while conversations stand
+    /// under them.
     kept: Vec<(u32, Policy)>,
     /// Minutes in which something was counted, the oldest first.
     minutes: Vec<Minute>,
@@ -22,7 +22,7 @@ impl Policies {
         self.kept.last().map_or(0, |(number, _)| *number)
     }
 
-    /// What counts for who begins to wait; none: there never was anything.
+    /// What counts for who starts to wait; none: there never was anything.
     pub(crate) fn present(&self) -> Option<&Policy> {
         self.kept.last().map(|(_, policy)| policy)
     }

@@ -19,7 +19,7 @@ pub(crate) struct Exclusion {
     pub(crate) kept: bool,
 }
 
-/// What an agent made of a conversation since that was last an agent's.
+/// An agent's declines and misses of a conversation since it was last assigned.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Refusal {
     agent: AgentNo,

@@ -1,4 +1,5 @@
-//! Room that agents hold for a conversation that is bigger than what they have free: docs/contribute/rules.md, "Holding room".
+//! Capacity that agents reserve for a conversation that needs more than they have free: docs/contribute/rules.md,
+//! "Holding room".
 
 use super::{AgentNo, ConvNo, Conversation, Domain, PlaceKind, QueueNo};
 use crate::deadlines::Due;

@@ -57,7 +57,7 @@ impl Domain {
         self.conv_mut(no).bring_forward(|offer| offer.number == number);
     }
 
-    /// Somebody has it: everybody else stops ringing. The first offer is the one that stays.
+    /// One agent has accepted, so all other offers are withdrawn. The first offer is the one that stays.
     pub(crate) fn withdraw_others(&mut self, cx: &mut Cx<'_>, no: ConvNo) {
         if cx.planted(PlantedBug::RingsOn) {
             return;

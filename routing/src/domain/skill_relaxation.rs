@@ -1,4 +1,4 @@
-//! What a conversation asks of agents while it waits in queues, and how that gives way with time.
+//! Relaxes a waiting conversation's criteria over time.
 
 use super::skills::{Level, Levels, SkillNo};
 use super::{AgentNo, ConvNo, Conversation, Cx, Domain, PlaceKind, QueueNo, State};
@@ -77,8 +77,8 @@ impl Domain {
         if agent == AgentNo::LAST { LAST_AGENT } else { agent.id(self.id) }
     }
 
-    /// Names the agent who had a conversation last after each [`AgentNo::LAST`], unless it is named before. Where there is
-    /// none the mark stands for nobody, as a number of somebody who is deleted.
+    /// Inserts the conversation's last agent after each [`AgentNo::LAST`], unless already listed. Without a last agent
+    /// the marker matches no agent, like the number of a deleted one.
     pub(crate) fn find_last_agent(&self, steps: &mut [Asked], continues: Option<ConvNo>) {
         let former = continues.and_then(|former| self.conversations.get(&former));
         let Some(last) = former.and_then(|former| former.last_agent) else { return };
@@ -127,8 +127,8 @@ impl Domain {
         }
     }
 
-    /// Gives a conversation that stands in no line other criteria, to begin with their first step; without
-    /// steps it asks for nothing.
+    /// Gives a conversation that stands in no line other criteria, to start with their first step; without steps it
+    /// asks for nothing.
     pub(crate) fn seek(&mut self, no: ConvNo, steps: Box<[Asked]>) {
         self.stop_step(no);
         self.count_classes(no, false);
@@ -153,7 +153,7 @@ impl Domain {
         }
     }
 
-    /// Begins a conversation's search anew, with the first step.
+    /// Starts a conversation's search again, with the first step.
     pub(crate) fn seek_anew(&mut self, no: ConvNo) {
         self.stop_step(no);
         if let Some(seeking) = &mut self.conv_mut(no).seeking {
@@ -174,8 +174,8 @@ impl Domain {
         }
     }
 
-    /// A conversation begins to wait, or waits again, in its queues: the clock of its step runs from now on if
-    /// it does not already. Steps that name agents of whom none is left are passed over. It stands in no line.
+    /// A conversation starts to wait, or waits again, in its queues: the clock of its step runs from now on if it does
+    /// not already. Steps that name agents of whom none is left are passed over. It stands in no line.
     pub(crate) fn start_step(&mut self, cx: &mut Cx<'_>, no: ConvNo) {
         let conversation = self.conv_mut(no);
         let Some(seeking) = &mut conversation.seeking else { return };
@@ -194,7 +194,7 @@ impl Domain {
         }
     }
 
-    /// The clock of a conversation's step stands still, and will start anew.
+    /// The clock of a conversation's step stands still, and will start again.
     pub(crate) fn stop_step(&mut self, no: ConvNo) {
         if let Some(seeking) = &mut self.conv_mut(no).seeking {
             seeking.until = None;
@@ -219,8 +219,8 @@ impl Domain {
         }
     }
 
-    /// Goes on to the next step that somebody could meet; its clock runs from `since` on. The conversation
-    /// stands in no line.
+    /// Goes on to the next step that an agent could meet; its clock runs from `since` on. The conversation stands in no
+    /// line.
     fn next_step(&mut self, cx: &mut Cx<'_>, no: ConvNo, since: LogTime) {
         self.stop_step(no);
         loop {

@@ -1,4 +1,4 @@
-//! Skills by number, the sets of them that conversations require, and who meets what.
+//! Numbers skills and the sets of them that conversations require, and checks which agents meet them.
 
 use super::{Agent, Asked, Domain};
 use crate::criteria::Skill;
@@ -25,7 +25,7 @@ pub(crate) fn mask(levels: &[Level]) -> u64 {
     levels.iter().fold(0, |mask, (skill, _)| mask | 1 << (skill.0 % SKILL_BITS))
 }
 
-/// Whether somebody who has these meets what is required.
+/// Whether an agent who has these meets what is required.
 pub(crate) fn meets(has: &[Level], required: &[Level]) -> bool {
     required.iter().all(|(skill, least)| {
         has.binary_search_by_key(skill, |(skill, _)| *skill).is_ok_and(|place| has[place].1 >= *least)
@@ -51,7 +51,7 @@ struct Class {
     users: usize,
 }
 
-/// What live conversations require in one of their steps, and weigh of their own. Derived.
+/// The distinct combinations of required skills and weight in the steps of live conversations. Derived.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Classes {
     /// By their own weight, then by what they require.
@@ -75,12 +75,12 @@ impl Classes {
         self.numbers.get(&weight)?.get(required).copied()
     }
 
-    /// Whether somebody requires these with this weight already.
+    /// Whether a conversation already requires these skills with this weight.
     pub(crate) fn is_known(&self, required: &[Level], weight: Option<Points>) -> bool {
         required.is_empty() && weight.is_none() || self.find(required, weight).is_some()
     }
 
-    /// The number of what somebody requires, with this weight of its own.
+    /// The class number for these requirements and this per-conversation weight.
     pub(crate) fn of(&self, required: &[Level], weight: Option<Points>) -> ClassNo {
         if required.is_empty() && weight.is_none() {
             return ClassNo::PLAIN;
@@ -104,8 +104,8 @@ impl Classes {
         }
     }
 
-    /// Whether somebody whose skills have this [`mask`] lacks one that a class requires. Without touching what either
-    /// has: an agent that looks for work passes many classes that are not for it.
+    /// Whether an agent with this skill [`mask`] lacks a skill that the class requires. It reads neither skill list,
+    /// because an agent who looks for work passes many unsuitable classes.
     pub(crate) fn lack(&self, class: ClassNo, able: u64) -> bool {
         match class {
             ClassNo::PLAIN => false,
@@ -159,12 +159,12 @@ impl Agent {
 }
 
 impl Domain {
-    /// The number of a skill that somebody has or had.
+    /// The number of a skill that an agent has or had.
     pub(crate) fn skill(&self, name: &str) -> Option<SkillNo> {
         self.index.0.skills.get(name).copied()
     }
 
-    /// Makes the index of names anew.
+    /// Makes the index of names again.
     pub(super) fn index_skills(&mut self) {
         let numbered = self.skills.iter().zip(0..);
         self.index.0.skills = numbered.map(|(name, number)| (name.clone(), SkillNo(number))).collect();
@@ -248,7 +248,7 @@ mod tests {
         ] {
             let required = levels(required);
             assert_eq!(meets(&has, &required), expected, "{required:?}");
-            // The bits never leave anybody out who meets it.
+            // The mask never excludes an agent who meets the requirements.
             assert!(!expected || mask(&has) & mask(&required) == mask(&required));
         }
     }

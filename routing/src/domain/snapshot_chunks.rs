@@ -63,7 +63,7 @@ pub(crate) struct Head {
 }
 
 impl Piece<'_> {
-    /// The domain that begins with this piece, if it is a first one, and the log time at which it was stopped.
+    /// The domain that starts with this piece, if it is a first one, and the log time at which it was stopped.
     pub(crate) fn begins(&self) -> Option<(Domain, LogTime)> {
         let Self::Head(head) = self else { return None };
         let Head {
@@ -219,7 +219,7 @@ impl Domain {
     /// Puts a piece in its place. [`Domain::index_anew`] follows the last one.
     pub(crate) fn put(&mut self, piece: Piece<'_>) {
         match piece {
-            // The domain began with it.
+            // The domain started with it.
             Piece::Head(_) => {}
             Piece::Schedule(name, schedule) => {
                 Arc::make_mut(&mut self.schedules).insert(name.into_owned(), schedule.into_owned());

@@ -1,4 +1,4 @@
-//! Orders: among waiting conversations, among ready agents, among holders.
+//! Sort keys for waiting conversations, ready agents, and agents who reserve capacity.
 
 use super::local_ids::{AgentNo, ConvNo};
 use super::skills::SKILL_BITS;
@@ -73,9 +73,9 @@ impl Ranking {
         RankKey { score, arrived_at: arrived_at.0, conversation }
     }
 
-    /// How much later than the head of a line somebody is there who stands behind it; none: nobody stands before.
-    /// By priority, the head is the first of the same priority: others say little of how long this one's take.
-    /// By aging it is the first of all, and credit counts as if it had been waited.
+    /// How much later than the head of its line a conversation arrived, or none if nothing is ahead of it. With
+    /// priority ranking, the head is the first of the same priority, since other priorities predict little. With aging,
+    /// it is the first of all, and credit counts as waiting time.
     pub(crate) fn behind_head(&self, key: &RankKey, line: &Line) -> Option<Span> {
         let head = match self {
             Ranking::Priority => {
@@ -113,7 +113,7 @@ impl Place {
     }
 }
 
-/// What pick orders look at.
+/// The agent data that selection orders depend on.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) struct PickFacts {
     pub(crate) agent: AgentNo,
@@ -177,7 +177,7 @@ pub(crate) struct HoldKey {
     pub(crate) agent: AgentNo,
 }
 
-/// What a subtree of agents could take.
+/// A summary of the work that a subtree of agents could take.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub(crate) struct Open {
     /// Most free points by channel; 0 where the channel is closed.

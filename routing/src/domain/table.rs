@@ -126,7 +126,7 @@ impl<'de, T: Numbered + Clone + Deserialize<'de>> Deserialize<'de> for Table<T> 
     }
 }
 
-/// Something that follows from the rest: never stored, never compared.
+/// A value that is derived from the rest of the state, and is never stored or compared.
 #[derive(Debug, Clone, Copy, Default)]
 pub(crate) struct Derived<T>(pub(crate) T);
 

@@ -1,4 +1,4 @@
-//! Time for notes on a conversation that an agent no longer has (the setting `transfer_wrap_up`).
+//! Wrap-up time for an agent who has transferred a conversation (the setting `transfer_wrap_up`).
 
 use super::{Cx, Domain};
 use crate::command::{By, Intent};
@@ -6,7 +6,7 @@ use crate::deadlines::Due;
 use crate::{Command, EventKind, Span};
 
 impl Domain {
-    /// Gives that time to the agent who has earned it by a command, whose events begin at `first_event`.
+    /// Gives that time to the agent who has earned it by a command, whose events start at `first_event`.
     pub(crate) fn wrap_up_transfer(&mut self, cx: &mut Cx<'_>, command: &Command, first_event: usize) {
         if self.settings.transfer_wrap_up == Span::ZERO {
             return;

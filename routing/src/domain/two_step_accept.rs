@@ -7,7 +7,7 @@ use crate::shard::PlantedBug;
 use crate::{LogTime, Points, Span};
 use serde::{Deserialize, Serialize};
 
-/// How an owned conversation stands. Gone with its owner.
+/// The handling status of an assigned conversation. It is cleared when the owner leaves.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Handled {
     /// It waits on its customer; the points that it takes again after it.
@@ -24,8 +24,8 @@ impl Conversation {
 }
 
 impl Domain {
-    /// The first step of an accept: the offer lives on until agent and customer are connected, whatever becomes of
-    /// the queue it came from.
+    /// The first step of an accept: the offer lives on until agent and customer are connected, regardless of what
+    /// happens to the queue it came from.
     pub(crate) fn connect(&mut self, cx: &mut Cx<'_>, no: ConvNo, within: Span) -> LogTime {
         let domain = self.id;
         let deadline = cx.now + within;
@@ -70,7 +70,7 @@ impl Domain {
         }
     }
 
-    /// Whether an agent is being connected with somebody.
+    /// Whether an agent is being connected with a customer.
     pub(crate) fn is_connecting(&self, agent: AgentNo) -> bool {
         self.agent(agent).offers.iter().any(|no| self.conv(*no).is_connecting())
     }

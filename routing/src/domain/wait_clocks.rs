@@ -1,5 +1,5 @@
-//! The clock of a wait: it stands still while all queues that a conversation waits in are closed and open again by
-//! themselves. docs/contribute/rules.md is exact.
+//! A conversation's wait clock. It pauses while all of its queues are closed and scheduled to reopen.
+//! docs/contribute/rules.md has the specification.
 
 use super::{ConvNo, Conversation, Cx, Domain, LineSet, PlaceKind, Queue, QueueNo, State};
 use crate::shard::PlantedBug;

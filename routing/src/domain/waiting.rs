@@ -1,4 +1,4 @@
-//! Entering and leaving waiting places, and ending.
+//! Adds conversations to waiting places, removes them, and ends them.
 
 use super::{ConvNo, Cx, Domain, PlaceKind, State};
 use crate::command::By;
@@ -88,7 +88,7 @@ impl Domain {
         self.end_callback(no);
     }
 
-    /// Ends a live conversation for good and frees everything it held.
+    /// Ends a live conversation permanently and frees everything it held.
     pub(crate) fn end(&mut self, cx: &mut Cx<'_>, no: ConvNo, ending: Ending, notes: String, why: Revoked) {
         self.end_enquiry(cx, no, By::System);
         if self.conv(no).offer.is_some() && !self.planted(PlantedBug::ZombieOffer) {
@@ -123,7 +123,7 @@ impl Domain {
         }
         self.stand_no_more(no);
         self.conv_mut(no).state = State::Ended(Box::new(ending.clone()));
-        // What somebody had does not wait for anything.
+        // A conversation that had an owner is not waiting.
         if owner.is_none() {
             self.clear_waiting_deadlines(no);
         }

@@ -1,4 +1,4 @@
-//! Waiting lines: where a conversation stands while it waits, and the exclusions that matter there.
+//! Maintains a conversation's position in waiting lines, and the exclusions that apply there.
 
 use super::skills::ClassNo;
 use super::sort_keys::RankKey;

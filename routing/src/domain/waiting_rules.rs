@@ -1,4 +1,4 @@
-//! Under which policy a conversation stands while it waits, and what the policy's rules do with it.
+//! Tracks which policy applies to a waiting conversation, and runs that policy's rules.
 
 use super::{ConvNo, Conversation, Cx, Domain, PlaceKind, QueueNo, State};
 use crate::command::{By, TransferFallback, TransferTarget};
@@ -56,7 +56,7 @@ impl Domain {
         }
     }
 
-    /// A conversation begins to stand under a queue's present policy, if that says anything.
+    /// A conversation starts to stand under a queue's present policy, if that says anything.
     fn begin_standing(&mut self, no: ConvNo, queue: QueueNo, since: LogTime) {
         let policies = &self.queue(queue).policies;
         if policies.present().is_none_or(crate::policy::Policy::is_empty) {
@@ -85,7 +85,7 @@ impl Domain {
         }
     }
 
-    /// A queue is about to go, and all standing under its policies with it.
+    /// A queue is about to be deleted, so its policies stop applying to conversations.
     pub(crate) fn nobody_stands_under(&mut self, queue: QueueNo) {
         if self.queue(queue).index.0.standing.is_empty() {
             return;

@@ -1,4 +1,4 @@
-//! A conversation's own weight.
+//! Per-conversation weights.
 
 use super::{ConvNo, Conversation, Cx, Domain, State};
 use crate::Points;

@@ -1,4 +1,4 @@
-//! Where conversations wait and whose they become, and how offers and conversations end.
+//! Event fields for waiting places, assignments, and the reasons why offers and conversations end.
 
 use crate::command::By;
 use crate::{AgentId, ConversationId, OfferId, QueueId};
@@ -110,7 +110,7 @@ pub enum Ending {
     },
     /// The customer left before assignment.
     Abandoned,
-    /// Closed by somebody.
+    /// Closed explicitly.
     Closed {
         /// Why.
         reason: String,

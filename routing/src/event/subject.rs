@@ -1,4 +1,4 @@
-//! What an event is about, and which desk it is for.
+//! Finds an event's subject and the desk to notify.
 
 use super::{EventKind, Subject};
 use crate::selection_reason::{Offered, Picked};
@@ -110,7 +110,7 @@ impl EventKind {
         }
     }
 
-    /// The agent whose desk is told, if any.
+    /// The agent whose desk is notified, if any.
     #[must_use]
     pub fn desk(&self) -> Option<AgentId> {
         match self {
@@ -139,7 +139,7 @@ impl EventKind {
             Self::Ended { agent, .. } => *agent,
 Self::TransferFailed { report, .. } => report.as_ref().map(|(source, _)| *source),
             Self::WeightChanged { held, .. } => held.map(|(agent, _)| agent),
-            // Each by name, so that whoever adds an event says whether a desk is told.
+            // Every variant is listed, so that each new event needs a decision about notifying a desk.
             Self::DomainCreated
             | Self::DomainChanged
             | Self::Quarantined { .. }
@@ -182,7 +182,7 @@ Self::TransferFailed { report, .. } => report.as_ref().map(|(source, _)| *source
             | Self::DevicesChanged { .. }
             | Self::DeclineReasonsChanged { .. }
             | Self::SettingsChanged { .. }
-            // The desk is told what follows.
+            // The desk is notified of the events that follow.
             | Self::ChangedBy { .. }
             | Self::Overdrawn { .. }
             | Self::ContactEnded { .. } => None,

@@ -1,4 +1,4 @@
-//! What a schedule says of an instant: integer arithmetic on local clock readings.
+//! Evaluates a schedule at an instant, with integer arithmetic on local time.
 //!
 //! An instant is open exactly if what local clocks read then lies in an opening. So what local time skips in
 //! spring is no time at all, and what it repeats in autumn is open twice. A change is looked for edge by edge:
@@ -8,7 +8,7 @@
 use super::{OfDate, Opening, Schedule, ScheduleStatus, Weekday};
 
 const DAY: i64 = 86_400;
-/// Days of the week after which a week that was covered throughout is covered for ever.
+/// Days of the week after which a week that was covered throughout is covered forever.
 const COVERED: u32 = 9;
 
 impl Schedule {
@@ -58,7 +58,7 @@ impl Schedule {
         &self.dates[self.dates.partition_point(|of| i64::from(of.date) < day)..]
     }
 
-    /// What begins on a day, in the order of beginnings.
+    /// What starts on a day, in the order of beginnings.
     fn openings(&self, day: i64) -> Vec<Opening> {
         let own = self.dates_from(day).first().filter(|of| i64::from(of.date) == day);
         let mut openings: Vec<Opening> = match own {

@@ -1,4 +1,4 @@
-//! What schedules say, against instants that were worked out elsewhere.
+//! Tests schedules against independently calculated instants.
 
 use super::limits::DATES_MAX;
 use super::{OfDate, Offset, Opening, Schedule, ScheduleStatus, Weekday};
@@ -111,7 +111,7 @@ fn what_autumn_repeats_is_open_twice() {
 
 #[test]
 fn an_evening_passes_midnight_into_a_holiday() {
-    // Friday 22:00 to 02:00; the Saturday after it, 2027-01-09, nothing begins.
+    // Friday 22:00 to 02:00; the Saturday after it, 2027-01-09, nothing starts.
     let late = on(madrid(&[Friday, Saturday], 22 * 60, 26 * 60), 20_827, &[]);
     let (begin, end) = (1_799_442_000, 1_799_456_400);
     say(

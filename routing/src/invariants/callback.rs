@@ -1,4 +1,4 @@
-//! What was told of callbacks and of resumed places, and what follows from it: parts of.
+//! Checks callbacks and resumed queue positions against their events: parts of.
 
 use super::{DomainHistory, Step};
 use crate::callback::{Callback, CallbackSettings};
@@ -10,7 +10,7 @@ use std::collections::{BTreeMap, BTreeSet};
 /// The settings, the callbacks that stand, and the places that were resumed.
 #[derive(Debug, Clone, Default)]
 pub struct Recorded {
-    /// None: they were never told.
+    /// None if no event has reported them.
     settings: Option<Option<CallbackSettings>>,
     standing: BTreeMap<ConversationId, Callback>,
     resumed: BTreeSet<ConversationId>,
@@ -61,7 +61,7 @@ pub(super) fn too_early(step: &Step<'_>, history: &DomainHistory) -> Vec<String>
     step.events.iter().filter_map(|event| told.take(event)).collect()
 }
 
-/// For R-3: what differs from what was told last.
+/// For R-3: what differs from what was last reported.
 pub(super) fn kept(step: &Step<'_>, history: &DomainHistory) -> Vec<String> {
     let mut told = history.calling.clone();
     for event in step.events {

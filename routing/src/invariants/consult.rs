@@ -1,4 +1,4 @@
-//! Consultations: who is asked never has the conversation unless it is handed over, and has it when its owner is gone.
+//! Checks that a consulted agent gets the conversation only by a handover, or when its owner is gone.
 
 use super::Step;
 use crate::command::{TransferFallback, TransferTarget};
@@ -7,7 +7,7 @@ use crate::settings::limits::HOPS_MAX;
 use crate::view::{ConversationView, OfferView, Stage};
 use crate::{AgentId, Command, EventKind};
 
-/// For R-1: conversations that went over to somebody who was only asked for advice.
+/// For R-1: conversations that went over to an agent who was only asked for advice.
 pub(super) fn taken_over(step: &Step<'_>) -> Vec<String> {
     let owned = consulted(step).filter_map(|(before, offer)| {
         let owner = step.after.conversations.get(&before.id).and_then(|now| now.stage.owner());
@@ -25,7 +25,7 @@ pub(super) fn taken_over(step: &Step<'_>) -> Vec<String> {
     owned.collect()
 }
 
-/// For R-18: conversations that wait again since their owner is gone, though somebody was consulted about them.
+/// For R-18: conversations that wait again since their owner is gone, though an agent was consulted about them.
 pub(super) fn left_alone(step: &Step<'_>) -> Vec<String> {
     // A transfer is its owner's own decision.
     if matches!(step.entry.request.command, Command::Transfer { .. }) {
@@ -67,7 +67,7 @@ pub(super) fn asker(step: &Step<'_>, enquiry: &ConversationView) -> Option<Agent
     about.stage.owner().filter(|_| about.enquiry == Some(enquiry.id))
 }
 
-/// What was assigned before the entry, with an offer to somebody who was asked for advice.
+/// What was assigned before the entry, with an offer to an agent who was asked for advice.
 fn consulted<'a>(step: &'a Step<'_>) -> impl Iterator<Item = (&'a ConversationView, &'a OfferView)> {
     step.conversations_before().filter_map(|before| {
         let advice = |offer: &&OfferView| matches!(offer.transfer, Some(TransferFallback::Advice { .. }));

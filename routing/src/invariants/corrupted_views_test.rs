@@ -1,4 +1,4 @@
-//! Pictures that are wrong by hand: what no planted fault brings about, the checks must see all the same.
+//! Corrupts views by hand, to test the checks on violations that no injected bug produces.
 
 use super::{DomainHistory, Step, Violation, check_all};
 use crate::command::{Arrival, Desk, Intent};
@@ -17,8 +17,8 @@ struct Observation {
     after: DomainView,
 }
 
-/// What is called, how the scene comes about, the command, what is made wrong of it (with the second desk's agent at hand),
-/// and the promise that this breaks.
+/// The row's name, its setup, the command, the corruption (given the second desk's agent), and the invariant that it
+/// violates.
 type Row =
     (&'static str, fn(&mut Fixture), fn(&Fixture) -> Command, fn(&mut Observation, AgentId), &'static str);
 
@@ -80,7 +80,7 @@ const ROWS: [Row; 5] = [
     ),
 ];
 
-/// The promises that one more command breaks, as the pictures around it show them.
+/// The invariants that one more command breaks, as the views around it show them.
 fn broken(
     world: &mut World,
     history: &mut DomainHistory,
@@ -118,7 +118,7 @@ fn what_is_wrong_in_a_picture_is_seen() {
             broken(&mut fixture.world, &mut DomainHistory::default(), (command, None), |seen| forge(seen, b))
                 .1
         };
-        // Other promises are about a history that this ghost has not seen.
+        // The other invariants depend on earlier entries, which this history has not seen.
         let seen = |forge| seen(forge).iter().any(|violation| violation.id == promise);
         assert!(!seen(&|_, _| {}), "{what}: {promise} is broken before it is made wrong");
         assert!(seen(&forge), "{what}: {promise} is silent");

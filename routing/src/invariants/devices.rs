@@ -1,4 +1,4 @@
-//! Agents on several devices: what one of them does is no end of the others.
+//! Checks that an action on one of an agent's devices does not end the sessions on the others.
 
 use super::Step;
 use crate::event::EventKind;
@@ -24,7 +24,7 @@ pub(super) fn ended_with_another(step: &Step<'_>) -> Vec<String> {
     broken
 }
 
-/// Agents with more live sessions than the event said that began the last one.
+/// Agents with more live sessions than the event said that started the last one.
 pub(super) fn too_many(step: &Step<'_>) -> Option<String> {
     let joined = step.events.iter().find_map(|event| match &event.kind {
         EventKind::DeviceJoined { agent, live, .. } => Some((*agent, live.as_slice())),

@@ -1,4 +1,5 @@
-//! What several checks ask of a picture: written from the rules, by scanning.
+//! Queries on a view that several checks share. They are written from the specification, and scan instead of using
+//! indexes.
 
 use super::{DomainHistory, Step, callback};
 use crate::channel_rules::blocked_by;
@@ -77,8 +78,7 @@ pub fn is_wanted(agent: &AgentView, conversation: &ConversationView) -> bool {
     })
 }
 
-/// Whether its place lets the agent have a conversation that waits there: of those named, whatever the
-/// queues are.
+/// Whether a conversation's waiting place allows this agent. Named agents are allowed regardless of their queues.
 pub fn place_reaches(
     view: &DomainView,
     conversation: &ConversationView,
@@ -172,7 +172,7 @@ pub fn held_for_another(view: &DomainView, agent: &AgentView, conversation: &Con
 
 /// Whether an agent could be offered this one while that one, which stands before it, was held back: they look at
 /// different points, and the agent holds its room for something before that one, or did until it had as many offers as
-/// the pace allows.
+/// the offer rate limit allows.
 pub fn passes_held_back(
     step: &Step<'_>,
     agent: &AgentView,
@@ -248,8 +248,8 @@ pub fn work_ends_by(event: &Event, settings: &DomainSettings, id: ConversationId
     }
 }
 
-/// The time before which the break is not over that a change of presence began for misses or notes; `None` if it
-/// began no such break.
+/// The time before which the break is not over that a change of presence started for misses or notes; `None` if it
+/// started no such break.
 pub fn break_begun(step: &Step<'_>, event: &Event) -> Option<Option<LogTime>> {
     let EventKind::PresenceChanged { intent: Intent::Unavailable { reason }, by: By::System, .. } =
         &event.kind
@@ -259,7 +259,7 @@ pub fn break_begun(step: &Step<'_>, event: &Event) -> Option<Option<LogTime>> {
     if reason == "wrap_up" {
         return Some(Some(event.at + step.after.summary.settings.transfer_wrap_up));
     }
-    // It began before what the entry changed of the settings, or after.
+    // It started before what the entry changed of the settings, or after.
     let settings = step.before.into_iter().chain([step.after]).map(|view| &view.summary.settings);
     let shortest = settings.filter_map(|settings| settings.miss_return).min();
     (reason == "missed").then_some(shortest.map(|span| event.at + span))

@@ -1,4 +1,4 @@
-//! What the checker remembers of a domain's past, apart from the engine's own memory.
+//! The checker's own record of a domain's history, independent of the engine's state.
 
 use super::offer_rate::Recorded;
 use super::request_id_ages::Ages;
@@ -39,37 +39,37 @@ pub struct DomainHistory {
     pub landed: BTreeMap<(ConversationId, u32), ConversationId>,
     /// The priority that each arrived with, or was given last.
     pub priorities: BTreeMap<ConversationId, Priority>,
-    /// What each asks for, if that was ever told.
+    /// Each conversation's criteria, if an event reported them.
     pub asked: BTreeMap<ConversationId, Criteria>,
-    /// What arrives at touchpoints asks for, if that was ever told.
+    /// Each touchpoint's criteria, if an event reported them.
     pub asked_at: BTreeMap<TouchpointId, Criteria>,
-    /// What agents can, if that was ever told.
+    /// Each agent's skills, if an event reported them.
     pub skills: BTreeMap<AgentId, Vec<Skill>>,
-    /// The policies of queues that were ever told, by their numbers.
+    /// The policies of queues that were ever reported, by their numbers.
     pub policies: BTreeMap<QueueId, BTreeMap<u32, Policy>>,
-    /// The rules between channels, if they were ever told.
+    /// The rules between channels, if they were ever reported.
     pub channel_rules: Option<Vec<ChannelRule>>,
-    /// Which work can be interrupted, if that was ever told.
+    /// Which work can be interrupted, if that was ever reported.
     pub interruptible: Option<ChannelSet>,
-    /// For how long declines exclude by their reasons, if that was ever told.
+    /// For how long declines exclude by their reasons, if that was ever reported.
     pub decline_reasons: Option<Vec<DeclineReason>>,
-    /// How the domain handles contacts, if that was ever told.
+    /// How the domain handles contacts, if that was ever reported.
     pub handling: Option<Handling>,
-    /// The pace of offers, and the offers of agents.
+    /// The offer rate limit, and the offers of agents.
     pub(super) paced: Recorded,
     /// Signs of people, and what agents are held to.
     pub(super) presence: presence::Recorded,
-    /// What was told of callbacks.
+    /// The callbacks that events reported.
     pub(super) calling: callback::Recorded,
     /// Who declined or missed what.
     pub(super) refusals: reoffer_backoff::Recorded,
-    /// The schedules that were ever told; `None`: deleted.
+    /// The schedules that were ever reported; `None`: deleted.
     pub schedules: BTreeMap<String, Option<Schedule>>,
-    /// What queues keep to, if that was ever told.
+    /// Each queue's hours, if an event reported them.
     pub hours: BTreeMap<QueueId, Option<Hours>>,
-    /// To how many agents queues were told to offer at once.
+    /// Each queue's reported number of simultaneous offers.
     pub rings: BTreeMap<QueueId, u8>,
-    /// When each that somebody owns ends by itself, if it does.
+    /// When each assigned conversation ends automatically, if it does.
     pub work_ends: BTreeMap<ConversationId, Option<LogTime>>,
     /// Those of them that did not end.
     pub live: BTreeSet<ConversationId>,

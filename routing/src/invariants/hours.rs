@@ -1,10 +1,11 @@
-//! Opening hours: what queues keep to is what was told last, how they stand follows from it, and no change is late.
+//! Checks that opening hours match the latest events, that each queue's status follows from them, and that no change is
+//! late.
 
 use super::{DomainHistory, Step};
 use crate::hours::{HoursState, ScheduleStatus};
 use crate::{EventKind, Rejected};
 
-/// For R-3: what differs from the schedules and hours that were told last.
+/// For R-3: what differs from the schedules and hours that were last reported.
 pub(super) fn kept(step: &Step<'_>, history: &DomainHistory) -> Vec<String> {
     let mut broken = Vec::new();
     let names = step.events.iter().filter_map(|event| match &event.kind {
@@ -36,7 +37,7 @@ pub(super) fn kept(step: &Step<'_>, history: &DomainHistory) -> Vec<String> {
     broken
 }
 
-/// For R-18, where nothing is left to do: changes that are overdue, and what was told that the schedule does not say.
+/// For R-18, once no work is pending: overdue changes, and events that contradict the schedule.
 pub(super) fn late(step: &Step<'_>) -> Vec<String> {
     let wall_ms = step.entry.wall_ms;
     let mut broken = Vec::new();

@@ -1,4 +1,5 @@
-//! The registry of promises as checks over plain pictures of the state.
+//! The registry of invariants, as checks on plain views of the state. Reports and the code call an
+//! invariant a promise.
 //!
 //! A check sees a domain before and after one entry, the entry, its outcome, its events, and the
 //! [`DomainHistory`]: history that the checker keeps for itself. Checks scan; they know nothing of the
@@ -50,25 +51,25 @@ pub use touched::Touched;
 
 use std::fmt;
 
-/// A promise of the contract with its check.
+/// An invariant of the contract with its check.
 #[derive(Debug, Clone, Copy)]
 pub struct Promise {
     /// `R-1` to `R-20`: the id in documents, tests, simulation and metrics.
     pub id: &'static str,
-    /// The promise.
+    /// The invariant.
     pub text: &'static str,
     /// Where it is promised.
     pub source: &'static str,
     /// What goes wrong elsewhere without it.
     pub prevents: &'static str,
-    /// Says what is broken, if anything. The ghost is as it was before the entry, but for its clocks.
+    /// Returns any violation. The history is as it was before the entry, except for its clocks.
     pub check: fn(&Step<'_>, &DomainHistory) -> Vec<String>,
 }
 
-/// A broken promise.
+/// A violated invariant.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Violation {
-    /// Which promise.
+    /// Which invariant.
     pub id: &'static str,
     /// What was seen.
     pub seen: String,
@@ -80,7 +81,7 @@ impl fmt::Display for Violation {
     }
 }
 
-/// Every promise that has a check, in the order of ids.
+/// Every invariant that has a check, in the order of ids.
 pub const ALL: [Promise; 20] = [
     r01::PROMISE,
     r02::PROMISE,
@@ -104,10 +105,10 @@ pub const ALL: [Promise; 20] = [
     r20::PROMISE,
 ];
 
-/// The document that makes the promises.
+/// The document that defines the invariants.
 const SOURCE: &str = "docs/contribute/invariants.md";
 
-/// Checks every promise for one domain after one entry, then lets the ghost remember the entry.
+/// Checks every invariant for one domain after one entry, then adds the entry to the history.
 pub fn check_all(step: &Step<'_>, history: &mut DomainHistory) -> Vec<Violation> {
     history.meet(step);
     let broken = ALL

@@ -1,4 +1,4 @@
-//! What was told of the pace and of offers, and what follows from it: parts of.
+//! Checks offers against the offer rate limit: parts of.
 
 use super::{DomainHistory, Step};
 use crate::event::{Event, EventKind};
@@ -6,7 +6,7 @@ use crate::offer_rate::Pace;
 use crate::{AgentId, LogTime};
 use std::collections::BTreeMap;
 
-/// The pace, and the offers of agents since it is so.
+/// The offer rate limit, and each agent's offers since it was set.
 #[derive(Debug, Clone, Default)]
 pub struct Recorded {
     pace: Option<Pace>,
@@ -15,7 +15,7 @@ pub struct Recorded {
 }
 
 impl Recorded {
-    /// Takes an event in; an offer that somebody was routed to beyond the pace is said.
+    /// Processes an event, and reports an automatic offer that exceeds the limit.
     pub(super) fn take(&mut self, event: &Event) -> Option<String> {
         match &event.kind {
             EventKind::PaceChanged { pace, .. } => {
@@ -41,7 +41,7 @@ impl Recorded {
     }
 }
 
-/// Offers of this entry beyond the pace.
+/// Offers of this entry beyond the offer rate limit.
 pub(super) fn too_many(step: &Step<'_>, history: &DomainHistory) -> Vec<String> {
     let changes = |event: &Event| matches!(event.kind, EventKind::PaceChanged { .. });
     if history.paced.pace.is_none() && !step.events.iter().any(changes) {
@@ -51,8 +51,8 @@ pub(super) fn too_many(step: &Step<'_>, history: &DomainHistory) -> Vec<String> 
     step.events.iter().filter_map(|event| told.take(event)).collect()
 }
 
-/// Agents that are held back though they had less than the pace allows, or too late; or are not though they had as
-/// much. Where a domain is at rest.
+/// Agents who are held back below the limit or for too long, or who are not held back at the limit. Checked when the
+/// domain has no pending work.
 pub(super) fn unduly(step: &Step<'_>, history: &DomainHistory) -> Vec<String> {
     let view = step.after;
     let mut told = history.paced.clone();
@@ -71,7 +71,7 @@ pub(super) fn unduly(step: &Step<'_>, history: &DomainHistory) -> Vec<String> {
             (Some(Pace { offers, per }), Some(until)) => {
                 let first = until - per;
                 let counted = known.iter().filter(|at| **at >= first).count();
-                // Of the time before the pace changed it may know more than was told since.
+                // The engine may also count offers from before the limit changed.
                 if first > told.since && counted < usize::from(offers) {
                     broken.push(format!("{id} is paced until {until:?} for {counted} offers of {offers}"));
                 }

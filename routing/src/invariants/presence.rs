@@ -1,4 +1,4 @@
-//! What was told of people at desks and of forced presence, and what follows from it: parts of.
+//! Checks idle timeouts and forced statuses: parts of.
 
 use super::{DomainHistory, Step, facts};
 use crate::command::{By, Intent};
@@ -36,7 +36,7 @@ impl Recorded {
     }
 }
 
-/// The agent at whose desk somebody was, by what the entry did.
+/// The agent for whom the entry shows user activity.
 fn shows_activity(step: &Step<'_>) -> Option<AgentId> {
     let ours = step.entry.request.domain == step.after.summary.id && step.outcome.is_ok();
     match &step.entry.request.command {
@@ -58,8 +58,7 @@ fn is_idle(event: &Event) -> Option<AgentId> {
     }
 }
 
-/// For R-8: agents that were taken for gone though somebody showed at their desks, or they had work, less than the
-/// time-out ago.
+/// For R-8: agents who timed out although they had user activity or work within the timeout.
 pub(super) fn sent_away(step: &Step<'_>, history: &DomainHistory) -> Vec<String> {
     let Some(before) = step.before else { return Vec::new() };
     let idle = step.events.iter().filter_map(|event| Some((event, is_idle(event)?)));
@@ -77,7 +76,7 @@ pub(super) fn sent_away(step: &Step<'_>, history: &DomainHistory) -> Vec<String>
     unduly.collect()
 }
 
-/// For R-18: agents that wait for work though nobody was at their desks for longer than the time-out. Where a domain is
+/// For R-18: agents that wait for work though nobody was at their desks for longer than the timeout. Where a domain is
 /// at rest.
 pub(super) fn overdue(step: &Step<'_>) -> impl Iterator<Item = String> {
     let view = step.after;

@@ -5,7 +5,7 @@ use super::{consult, facts};
 use crate::settings::limits::RING_AGENTS_MAX;
 use crate::view::{ConversationView, Stage};
 
-/// The promise with its check.
+/// The invariant with its check.
 pub const PROMISE: Promise = Promise {
     id: "R-1",
     text: "a conversation has at most one owner, and at most one live offer unless its queue offers to several",

@@ -5,7 +5,7 @@ use super::{DomainHistory, Promise, SOURCE, Step};
 use crate::view::OfferView;
 use crate::{Channel, Command, EventKind};
 
-/// The promise with its check.
+/// The invariant with its check.
 pub const PROMISE: Promise = Promise {
     id: "R-2",
     text: "the weights of an agent's live offers, assignments and wrap-ups are its load, and automatic routing never exceeds its capacity",

@@ -1,4 +1,4 @@
-//! what was answered OK stays true.
+//! an acknowledged change is never lost.
 //!
 //! A conversation keeps the priority that it arrived with, or that was asked for last, wherever it is:
 //! waiting, held out to an agent, or taken. An agent's presence is what its desk or a supervisor asked
@@ -12,7 +12,7 @@ use crate::view::{AgentView, ConversationView, QueueView, TouchpointView};
 use crate::{Command, EventKind};
 use std::collections::BTreeSet;
 
-/// The promise with its check.
+/// The invariant with its check.
 pub const PROMISE: Promise = Promise {
     id: "R-3",
     text: "what was answered OK stays true",
@@ -95,7 +95,7 @@ fn returned(step: &Step<'_>, history: &DomainHistory) -> impl Iterator<Item = St
     })
 }
 
-/// Whether a conversation has another priority than the one that was told last.
+/// Whether a conversation's priority differs from the last one reported.
 fn priority(step: &Step<'_>, history: &DomainHistory, c: &ConversationView) -> Option<String> {
     let told = step.events.iter().rev().find_map(|event| match &event.kind {
         EventKind::Arrived { conversation, priority, .. }
@@ -111,7 +111,7 @@ fn priority(step: &Step<'_>, history: &DomainHistory, c: &ConversationView) -> O
     (*told != c.priority).then(|| format!("{} was given {told:?} and has {:?}", c.id, c.priority))
 }
 
-/// Whether an agent has other skills than were told last.
+/// Whether an agent's skills differ from the last ones reported.
 fn skills(step: &Step<'_>, history: &DomainHistory, agent: &AgentView) -> Option<String> {
     let told = step.events.iter().rev().find_map(|event| match &event.kind {
         EventKind::SkillsChanged { agent: of, skills, .. } if *of == agent.id => Some(skills),
@@ -121,7 +121,7 @@ fn skills(step: &Step<'_>, history: &DomainHistory, agent: &AgentView) -> Option
     (*told != agent.skills).then(|| format!("{} was given {told:?} and has {:?}", agent.id, agent.skills))
 }
 
-/// Whether a touchpoint asks for something else than was told last.
+/// Whether a touchpoint's criteria differ from the last ones reported.
 fn asked_at(step: &Step<'_>, history: &DomainHistory, touchpoint: &TouchpointView) -> Option<String> {
     let told = step.events.iter().rev().find_map(|event| match &event.kind {
         EventKind::TouchpointCriteriaChanged { touchpoint: of, criteria, .. } if *of == touchpoint.id => {
@@ -146,7 +146,7 @@ fn asked(step: &Step<'_>, history: &DomainHistory, c: &ConversationView) -> Opti
     (!same).then(|| format!("{} was to ask for {told:?} and asks for {asks:?}", c.id))
 }
 
-/// Whether a queue has another policy than was told last.
+/// Whether a queue's policy differs from the last one reported.
 fn policy(step: &Step<'_>, history: &DomainHistory, queue: &QueueView) -> Option<String> {
     let told = step.events.iter().rev().find_map(|event| match &event.kind {
         EventKind::PolicyChanged { queue: of, number, policy, .. } if *of == queue.id => {
@@ -159,7 +159,7 @@ fn policy(step: &Step<'_>, history: &DomainHistory, queue: &QueueView) -> Option
     (told != has).then(|| format!("{} was given the policy {told:?} and has {has:?}", queue.id))
 }
 
-/// Whether the domain has other rules between channels than were told last.
+/// Whether the channel rules differ from the last ones reported.
 fn channel_rules(step: &Step<'_>, history: &DomainHistory) -> Option<String> {
     let told = step.events.iter().rev().find_map(|event| match &event.kind {
         EventKind::ChannelRulesChanged { rules, .. } => Some(rules),
@@ -170,7 +170,7 @@ fn channel_rules(step: &Step<'_>, history: &DomainHistory) -> Option<String> {
     (told != has).then(|| format!("the domain was given the rules {told:?} and has {has:?}"))
 }
 
-/// Whether other work can be interrupted than was told last.
+/// Whether the interruptible channels differ from the last ones reported.
 fn interruptible(step: &Step<'_>, history: &DomainHistory) -> Option<String> {
     let told = step.events.iter().rev().find_map(|event| match &event.kind {
         EventKind::InterruptibleChanged { channels, .. } => Some(*channels),
@@ -180,7 +180,7 @@ fn interruptible(step: &Step<'_>, history: &DomainHistory) -> Option<String> {
     (told != has).then(|| format!("{told:?} was said to be interruptible, and {has:?} is"))
 }
 
-/// Whether the domain says something else of reasons for a decline than was told last.
+/// Whether the decline reasons differ from the last ones reported.
 fn decline_reasons(step: &Step<'_>, history: &DomainHistory) -> Option<String> {
     let told = step.events.iter().rev().find_map(|event| match &event.kind {
         EventKind::DeclineReasonsChanged { reasons, .. } => Some(reasons),
@@ -191,7 +191,7 @@ fn decline_reasons(step: &Step<'_>, history: &DomainHistory) -> Option<String> {
     (told != has).then(|| format!("declines were to exclude by {told:?} and do by {has:?}"))
 }
 
-/// Whether the domain handles contacts in another way than was told last.
+/// Whether the `handling` setting differs from the last one reported.
 fn handling(step: &Step<'_>, history: &DomainHistory) -> Option<String> {
     let told = step.events.iter().rev().find_map(|event| match &event.kind {
         EventKind::HandlingChanged { handling, .. } => Some(handling),
@@ -331,7 +331,7 @@ mod tests {
         }
     }
 
-    /// What the check finds after a command, in a picture that is spoilt; the ghost has seen it then.
+    /// The check's findings in a corrupted view after a command. The command is then in the history.
     fn found(
         s: &mut Fixture,
         history: &mut DomainHistory,
@@ -352,7 +352,7 @@ mod tests {
         broken
     }
 
-    /// It may be long after the change that something is not as it was told.
+    /// The state may diverge from the events long after the change.
     #[test]
     fn settings_stay_what_was_told() {
         type Row = (fn(&Fixture) -> Command, fn(&mut DomainView));

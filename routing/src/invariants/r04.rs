@@ -3,7 +3,7 @@
 use super::{DomainHistory, Promise, SOURCE, Step, callback, facts, offer_rate, reoffer_backoff};
 use crate::view::OfferView;
 
-/// The promise with its check.
+/// The invariant with its check.
 pub const PROMISE: Promise = Promise {
     id: "R-4",
     text: "every offer has a deadline and an agent who is available, leased and eligible when it is made",

@@ -1,11 +1,11 @@
-//! busy and reserved are derived: what agents and queues show is what the conversations say.
+//! the busy and reserved states of agents and queues are derived from the conversations, and agree with them.
 
 use super::{DomainHistory, Promise, SOURCE, Step, callback};
 use crate::AgentId;
 use crate::event::Place;
 use crate::view::{AgentView, ConversationView, DomainView, QueueView, Stage};
 
-/// The promise with its check.
+/// The invariant with its check.
 pub const PROMISE: Promise = Promise {
     id: "R-5",
     text: "busy and reserved are derived: what agents and queues show is what the conversations say",

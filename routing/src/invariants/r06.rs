@@ -1,9 +1,9 @@
-//! terminal is final.
+//! a terminal state is final.
 
 use super::{DomainHistory, Promise, SOURCE, Step};
 use crate::event::Subject;
 
-/// The promise with its check.
+/// The invariant with its check.
 pub const PROMISE: Promise = Promise {
     id: "R-6",
     text: "terminal is final",

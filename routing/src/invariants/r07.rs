@@ -3,7 +3,7 @@
 use super::{DomainHistory, Promise, SOURCE, Step, consult};
 use crate::EventKind;
 
-/// The promise with its check.
+/// The invariant with its check.
 pub const PROMISE: Promise = Promise {
     id: "R-7",
     text: "ending or moving a conversation releases everything in the same entry",

@@ -1,10 +1,11 @@
-//! work conservation: no available eligible agent with room while a conversation waits, room held for a bounded time excepted.
+//! R-8, work conservation: no conversation waits while an eligible agent is available and has capacity, unless that
+//! capacity is reserved for a bounded time.
 
 use super::{DomainHistory, Promise, SOURCE, Step, facts, offer_rate, presence};
 use crate::Span;
 use crate::domain::HELD_LONGER;
 
-/// The promise with its check.
+/// The invariant with its check.
 pub const PROMISE: Promise = Promise {
     id: "R-8",
     text: "work conservation: no available eligible agent with room while a conversation waits, room held for a bounded time excepted",

@@ -3,7 +3,7 @@
 use super::{DomainHistory, Promise, SOURCE, Step, facts};
 use crate::view::OfferView;
 
-/// The promise with its check.
+/// The invariant with its check.
 pub const PROMISE: Promise = Promise {
     id: "R-9",
     text: "no conversation is offered while a better-ranked one that fits the same agent waits",
@@ -58,8 +58,8 @@ mod tests {
     use crate::testing::{DOMAIN, supervisor};
     use crate::{Channel, ChannelSet, Command, Points, Span, feature_level};
 
-    /// An agent holds its room for a call whose queue is paused then. That keeps it from the chat, and not from the
-    /// letter, which can be interrupted; with the letter it has as many offers as the pace allows, and holds nothing.
+    /// An agent reserves capacity for a call whose queue is then paused. That blocks the chat but not the e-mail, which
+    /// is interruptible. With the e-mail, the agent reaches the offer rate limit and reserves nothing.
     #[test]
     fn what_was_held_back_until_the_pace_was_reached_is_not_passed_over() {
         let mut s = Fixture::new();

@@ -1,11 +1,11 @@
 //! waiting age survives requeue, transfer, failover and relaxation.
 //!
-//! It is the age that is kept, and with it the place in line: whatever a conversation asks for gives way, its
-//! arrival stays (and its priority, which is R-3).
+//! A conversation keeps its age, and so its position in line. When its criteria are relaxed, its arrival time stays (as
+//! does its priority, which is R-3).
 
 use super::{DomainHistory, Promise, SOURCE, Step, callback};
 
-/// The promise with its check.
+/// The invariant with its check.
 pub const PROMISE: Promise = Promise {
     id: "R-10",
     text: "waiting age survives requeue, transfer, failover and relaxation",

@@ -5,7 +5,7 @@ use super::{DomainHistory, Promise, SOURCE, Step};
 use crate::settings::RankPolicy;
 use crate::view::{AgentView, ConversationView, OfferView};
 
-/// The promise with its check.
+/// The invariant with its check.
 pub const PROMISE: Promise = Promise {
     id: "R-11",
     text: "bounded wait: under aging nobody who arrived later than (its arrival + their credit - its credit) is offered to an agent who could take it first",

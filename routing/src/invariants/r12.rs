@@ -5,7 +5,7 @@ use super::{DomainHistory, Promise, SOURCE, Step, consult};
 use crate::view::DomainSummary;
 use crate::{EventKind, Span};
 
-/// The promise with its check.
+/// The invariant with its check.
 pub const PROMISE: Promise = Promise {
     id: "R-12",
     text: "exclusions expire",
@@ -48,7 +48,7 @@ fn check(step: &Step<'_>, history: &DomainHistory) -> Vec<String> {
     broken
 }
 
-/// The longest time for which a domain excludes anybody.
+/// The domain's longest exclusion time.
 fn excludes_at_most(domain: &DomainSummary) -> Span {
     let settings = &domain.settings;
     let by_reason = domain.settings.decline_reasons.iter().map(|listed| listed.excluded);

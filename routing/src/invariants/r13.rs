@@ -1,10 +1,10 @@
-//! what was acknowledged ends in exactly one terminal state.
+//! every acknowledged conversation ends in exactly one terminal state.
 
 use super::{DomainHistory, Promise, SOURCE, Step};
 use crate::{ConversationId, EventKind};
 use std::collections::BTreeSet;
 
-/// The promise with its check.
+/// The invariant with its check.
 pub const PROMISE: Promise = Promise {
     id: "R-13",
     text: "what was acknowledged ends in exactly one terminal state",

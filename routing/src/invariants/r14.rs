@@ -3,10 +3,10 @@
 use super::{DomainHistory, Promise, SOURCE, Step};
 use crate::{Effects, Entry, Event, Outcome, Shard};
 
-/// The promise with its check.
+/// The invariant with its check.
 ///
-/// One picture cannot show divergence: [`replay`] is the whole check. What a single entry can show
-/// is time running backwards.
+/// One view cannot show divergence: [`replay`] is the whole check. What a single entry can show is time running
+/// backwards.
 pub const PROMISE: Promise = Promise {
     id: "R-14",
     text: "same log, same decisions, on every replica and in every replay",
@@ -24,7 +24,7 @@ fn check(step: &Step<'_>, _: &DomainHistory) -> Vec<String> {
     }
 }
 
-/// What a log led to.
+/// The result of replaying a log.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Replayed {
     /// State hash at the end.

@@ -5,7 +5,7 @@ use crate::event::Subject;
 use crate::{Sequence, Version};
 use std::collections::BTreeMap;
 
-/// The promise with its check.
+/// The invariant with its check.
 pub const PROMISE: Promise = Promise {
     id: "R-15",
     text: "a domain's events carry a dense sequence of their own, and each entity's version only grows, by one with each event about it",

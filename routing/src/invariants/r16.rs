@@ -4,7 +4,7 @@ use super::facts;
 use super::{DomainHistory, Promise, SOURCE, Step};
 use crate::Rejected;
 
-/// The promise with its check.
+/// The invariant with its check.
 pub const PROMISE: Promise = Promise {
     id: "R-16",
     text: "a retried request id changes nothing and gets the first answer, refusals included, within its window",

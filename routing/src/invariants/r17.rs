@@ -9,7 +9,7 @@ use crate::Command;
 use crate::event::{Ending, EventKind};
 use crate::view::Stage;
 
-/// The promise with its check.
+/// The invariant with its check.
 pub const PROMISE: Promise = Promise {
     id: "R-17",
     text: "a conversation between domains is in exactly one of them after every crash",

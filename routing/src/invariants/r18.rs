@@ -1,8 +1,8 @@
 //! no orphans: every live conversation has an owner, a staffed waiting place or a deadline, and no deadline is overdue at applied time.
 //!
-//! What a conversation asks for gives way in its time: while its place is its queues the clock of its
-//! active step runs, if the step has an end, and no other clock does. Steps follow one another, each told;
-//! only a transfer, a rule that moves it, or a change of the criteria begins with the first one again.
+//! Criteria are relaxed on time. While a conversation waits in queues, only the clock of its active step runs, if that
+//! step has a duration. Steps follow in order, each with an event. Only a transfer, a rule that moves it, or new
+//! criteria restart from the first step.
 
 use super::{DomainHistory, Promise, SOURCE, Step, consult, facts, hours, presence, waiting_rules, waits};
 use crate::command::TransferTarget;
@@ -10,7 +10,7 @@ use crate::event::{EventKind, Place};
 use crate::policy::Action;
 use crate::view::{ConversationView, Stage};
 
-/// The promise with its check.
+/// The invariant with its check.
 pub const PROMISE: Promise = Promise {
     id: "R-18",
     text: "no orphans: every live conversation has an owner, a staffed waiting place or a deadline, and no deadline is overdue at applied time",

@@ -11,7 +11,7 @@ use crate::event::{Ending, EventKind, Requeued};
 use crate::view::{ConversationView, Lease};
 use crate::{Command, OfferId};
 
-/// The promise with its check.
+/// The invariant with its check.
 pub const PROMISE: Promise = Promise {
     id: "R-19",
     text: "an older session epoch, leader epoch or offer token can never act",

@@ -5,7 +5,7 @@ use crate::DomainId;
 use crate::event::Subject;
 use std::fmt;
 
-/// The promise with its check.
+/// The invariant with its check.
 pub const PROMISE: Promise = Promise {
     id: "R-20",
     text: "nothing crosses accounts, and one domain's load or fault bounds its own service only",

@@ -1,4 +1,5 @@
-//! Who declined or missed a conversation is left alone with it for a time, even if nobody else is left: a part of R-4.
+//! Checks that a declined or missed conversation is not offered to the same agent too soon, even if no other agent is
+//! left: part of R-4.
 
 use super::{DomainHistory, Step};
 use crate::command::TransferTarget;
@@ -10,7 +11,7 @@ use std::collections::BTreeMap;
 /// How often agents declined or missed a conversation since it was last an agent's, and before when they are not asked again.
 type Refused = BTreeMap<AgentId, (u32, LogTime)>;
 
-/// What was told of refusals.
+/// The declines and misses that events reported.
 #[derive(Debug, Clone, Default)]
 pub struct Recorded(BTreeMap<ConversationId, Refused>);
 
@@ -69,7 +70,7 @@ impl Recorded {
     }
 }
 
-/// Offers of this entry that somebody was routed to too soon after declining or missing the conversation.
+/// This entry's automatic offers that came too soon after the agent declined or missed the conversation.
 pub(super) fn too_soon(step: &Step<'_>, history: &DomainHistory) -> Vec<String> {
     let mut anew = Vec::new();
     let mut broken = Vec::new();

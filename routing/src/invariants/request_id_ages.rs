@@ -1,4 +1,4 @@
-//! How old request ids are, as docs/contribute/rules.md says it, apart from the engine.
+//! Computes the ages of request ids from docs/contribute/rules.md, independently of the engine.
 
 use crate::{LogTime, RequestId};
 use std::collections::{BTreeMap, BTreeSet};

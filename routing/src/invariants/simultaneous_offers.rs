@@ -1,9 +1,9 @@
-//! Offers to several agents at once: queues offer to as many as was told last.
+//! Checks that each queue's number of simultaneous offers matches its latest event.
 
 use super::{DomainHistory, Step};
 use crate::EventKind;
 
-/// For R-3: queues that offer to another number of agents than was told last.
+/// For R-3: queues that offer to another number of agents than was last reported.
 pub(super) fn kept(step: &Step<'_>, history: &DomainHistory) -> Vec<String> {
     let differs = step.queues().filter_map(|queue| {
         let told = step.events.iter().rev().find_map(|event| match &event.kind {

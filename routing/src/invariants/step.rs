@@ -1,4 +1,4 @@
-//! One domain around one applied entry.
+//! The input of the checks: one domain before and after one entry.
 
 use super::Touched;
 use crate::view::{AgentView, ConversationView, DomainView, QueueView, TouchpointView};

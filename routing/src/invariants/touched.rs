@@ -1,4 +1,4 @@
-//! What of a domain an entry can have changed.
+//! The entities of a domain that an entry may have changed.
 
 use crate::view::{AgentView, ConversationView};
 use crate::{AgentId, ConversationId, QueueId, TouchpointId};

@@ -1,4 +1,4 @@
-//! What R-18 asks of policies: rules are decided in their time, and carried out when they are to be.
+//! Checks that waiting rules are evaluated and executed on time: part of R-18.
 
 use super::{DomainHistory, Step, callback, facts};
 use crate::EventKind;

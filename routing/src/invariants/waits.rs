@@ -1,4 +1,4 @@
-//! Waits stand still while queues are closed: parts of R-18.
+//! Checks that wait clocks pause while queues are closed: part of R-18.
 
 use super::Step;
 use crate::callback::EXPIRED;

@@ -1,10 +1,10 @@
-//! What matching has to look at: everything that may have made an offer possible.
+//! The work list for matching: every change that may have made an offer possible.
 
 use crate::domain::{AgentNo, ConvNo, QueueNo};
 use serde::{Deserialize, Serialize};
 
-/// Agents with more room, conversations that wait anew, lines that opened. Between entries empty,
-/// or sorted, so that it is the same on every replica however it was collected.
+/// Agents with more room, conversations that wait again, lines that opened. Between entries empty, or sorted, so that
+/// it is the same on every replica however it was collected.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Dirty {
     pub(crate) agents: Vec<AgentNo>,

@@ -1,4 +1,4 @@
-//! Who gets what: the best-ranked waiting conversation that has an eligible agent goes first.
+//! Matches conversations with agents. The best-ranked waiting conversation that has an eligible agent goes first.
 //!
 //! Nothing scans. What changed (`Dirty`) is put in a heap by the best rank it could give; what is
 //! looked at is heads of lines and paths in ordered trees. As matching goes on candidates only get
@@ -28,7 +28,7 @@ use crate::shard::PlantedBug;
 use std::cmp::Reverse;
 use std::collections::BinaryHeap;
 
-/// Something to look at.
+/// An item in the work list of matching.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Item {
     Conversation(ConvNo),
@@ -36,7 +36,7 @@ pub(crate) enum Item {
     Line(QueueNo, u8, ClassNo),
 }
 
-/// What came of looking at a conversation.
+/// The outcome of trying to match a conversation.
 enum Tried {
     Offered,
     /// An agent holds its room for a better one; others may take this one.

@@ -1,4 +1,4 @@
-//! The agent for a conversation: paths in the pick orders of its queues.
+//! Selects the agent for a conversation by searching its queues' ordered agent indexes.
 
 use super::proficient::ProficiencyRank;
 use crate::domain::skills::{Level, mask};
@@ -115,7 +115,7 @@ impl Domain {
         let (queue, conversation) = (search.queue, search.conversation);
         let required = conversation.required();
         let preferred = conversation.asked().map_or(&[][..], |asked| &asked.preferred);
-        // The longest beginning of what is preferred that somebody has, with what is required.
+        // The longest prefix of the preferred skills that an agent has, together with the required ones.
         (0..=preferred.len()).rev().find_map(|length| {
             let wanted = [required, &preferred[..length]];
             if search.goes_by_levels(&wanted) {

@@ -1,11 +1,11 @@
-//! The best conversation for an agent: heads of the lines of its queues.
+//! Selects the best conversation for an agent from the heads of the lines in the agent's queues.
 
 use crate::domain::skills::{ClassNo, mask};
 use crate::domain::sort_keys::{Line, RankKey};
 use crate::domain::{Agent, AgentNo, ConvNo, Domain, Pool, QueueNo};
 use crate::{LogTime, Points, Span};
 
-/// What is looked for: weights of more than `above` points, up to `upto`, by the channels of a pool.
+/// The search range: weights of more than `above` points, up to `upto`, by the channels of a pool.
 #[derive(Debug, Clone, Copy)]
 struct Room {
     pool: Pool,
@@ -71,7 +71,8 @@ impl Domain {
         let able = mask(&agent.skills);
         let mut best: Option<RankKey> = None;
         let better = |head: RankKey, best: Option<RankKey>| best.is_none_or(|best| head < best);
-        // What the agent is excluded from is looked up only where a line begins with something better than what is found.
+        // What the agent is excluded from is looked up only where a line starts with something better than what is
+        // found.
         let best_in =
             |line_no: (QueueNo, u8, ClassNo), line: &Line, best: Option<RankKey>, visited: &mut u64| {
                 line.first().filter(|head| better(*head, best))?;

@@ -1,9 +1,9 @@
-//! The most proficient: of those who have what is asked for, who has the highest levels of it in all.
+//! Selects the most proficient agent: the eligible one with the highest total level in the requested skills.
 //!
-//! Who has a skill stands in an order of its own, by level. For one skill the first of that order who may have the
-//! conversation is the one. For several the orders are read side by side: whoever was not met yet has at most the
-//! levels that stand there now, so the search ends as soon as nobody unmet can be better (the threshold algorithm:
-//! Fagin, Lotem, Naor, "Optimal aggregation algorithms for middleware", 2001).
+//! Each skill has a list of agents sorted by level. For one skill, the first eligible agent wins. For several, the
+//! lists are read in parallel. An unseen agent has at most the levels at the current positions, so the search ends as
+//! soon as no unseen agent can be better (the threshold algorithm: Fagin, Lotem, Naor, "Optimal aggregation algorithms
+//! for middleware", 2001).
 
 use super::pick_agent::Search;
 use crate::domain::AgentNo;
@@ -14,7 +14,7 @@ use crate::settings::limits::PULLS_MAX;
 use crate::tree::Tree;
 use std::cmp::Reverse;
 
-/// Where an agent stands for a conversation, smallest first.
+/// An agent's rank for a conversation. Smaller ranks go first.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct ProficiencyRank {
     /// Levels of what is asked for, in all.
@@ -22,7 +22,7 @@ pub(super) struct ProficiencyRank {
     pub(super) place: PickKey,
 }
 
-/// Who was met, in order.
+/// The agents seen so far, in order.
 #[derive(Debug, Default)]
 pub(super) struct Met {
     /// Who could have it.
@@ -52,8 +52,8 @@ impl Search<'_> {
         self.queue.settings.pick == PickPolicy::MostProficient && skills.iter().any(|some| !some.is_empty())
     }
 
-    /// The first so many of those who could have the conversation, and whoever is better and could not; more may be
-    /// among them. Of several skills, no more than [`PULLS_MAX`] looks once somebody is found.
+    /// At least the given number of best eligible agents, and any better agents who are ineligible. With several
+    /// skills, at most [`PULLS_MAX`] entries are read once an agent is found.
     pub(super) fn proficient(&mut self, skills: &[&[Level]], first: usize) -> Met {
         let mut met = Met::default();
         let mut asked: Vec<SkillNo> = skills.iter().copied().flatten().map(|(skill, _)| *skill).collect();
@@ -75,7 +75,7 @@ impl Search<'_> {
             let turn = pulls % readers.len();
             let reader = &mut readers[turn];
             let next = reader.order.find(reader.at.as_ref(), &pass, &mut self.visited);
-            // Whoever has them all stands in each order: they are all met.
+            // An agent with all the skills is in every list, so all such agents have been seen.
             let Some(next) = next else { break };
             reader.at = Some(next);
             if let Some(total) = self.total(next.place.agent, &asked) {

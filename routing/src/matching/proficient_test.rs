@@ -1,4 +1,4 @@
-//! The most proficient first.
+//! Tests of selecting the most proficient agent.
 
 use crate::command::{Decline, Desk};
 use crate::criteria::Skill;
@@ -103,7 +103,7 @@ fn what_is_required_comes_first_and_without_skills_it_is_the_longest_idle() {
     assert_eq!((agent, picked.order), (s.b.agent, Some(Order::Proficiency(0, began))));
     s.world.ok(Command::Abandon { conversation: s.id });
     another(&mut s, &[("fr", 1)]);
-    // What is preferred counts as what is required does, as far as somebody has it.
+    // Preferred skills count like required ones, as far as an agent has them.
     s.asking(vec![prefers(&[("es", 5), ("fr", 1)], 0)]);
     let (agent, picked) = last(&s);
     assert_eq!((agent, picked.preferred), (s.a.agent, 1));
@@ -139,7 +139,7 @@ fn what_somebody_learns_counts_at_once_and_so_does_another_order() {
     assert_eq!(picks(&mut s), Some(s.a.agent));
 }
 
-/// When the best one met has as much as anybody unmet could have, somebody unmet may have as much and be idle for longer.
+/// When the best agent so far only equals the threshold, an unseen agent may tie and have been idle for longer.
 #[test]
 fn who_is_as_good_and_idle_for_longer_is_found_behind_others() {
     let mut s = fixture();

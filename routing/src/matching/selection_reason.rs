@@ -1,4 +1,4 @@
-//! Why the agent that was found is the one: looked up once an offer is made, and kept with its event.
+//! Works out why an agent was selected. The reason is stored in the offer's event.
 
 use super::pick_agent::{Found, How, Search};
 use super::proficient::ProficiencyRank;
@@ -10,7 +10,7 @@ use crate::selection_reason::{Candidate, Order, Picked, Way};
 use crate::view::Gate;
 use std::ops::ControlFlow;
 
-/// Where somebody stands, as it is shown.
+/// An agent's rank, as it is shown.
 fn levels(standing: ProficiencyRank) -> Order {
     Order::Proficiency(standing.total.0, standing.place.idle_since())
 }

@@ -1,4 +1,4 @@
-//! Why an agent was picked, as the event of its offer says.
+//! Tests of the selection reason in an offer's event.
 
 use crate::command::{Decline, Desk, TransferFallback, TransferTarget};
 use crate::selection_reason::{Candidate, Order, Picked, Way};
@@ -170,7 +170,7 @@ fn a_preference_passes_over_and_two_of_a_kind_are_shown() {
     assert_eq!(next, [s.b.agent, more[0].agent]);
 }
 
-/// Of those after it four are looked at, whatever comes of them.
+/// The next four agents are examined, regardless of the result.
 #[test]
 fn who_stands_far_behind_is_not_looked_for() {
     for lacking in [3, 4] {

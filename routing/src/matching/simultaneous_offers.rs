@@ -1,4 +1,4 @@
-//! More agents for a conversation that rings: those who are free once all that waits was looked at.
+//! Adds agents to a simultaneous offer, from those who are still free after all waiting conversations were matched.
 
 use super::pick_agent::Found;
 use crate::domain::{ConvNo, Cx, Domain};
@@ -9,7 +9,7 @@ impl Domain {
     /// Whether a conversation that was just offered is to ring at more agents.
     pub(super) fn rings_at_more(&self, no: ConvNo) -> bool {
         let conversation = self.conv(no);
-        // A desk that answers by itself would have it before anybody heard it ring.
+        // A desk that accepts automatically would take it before the others heard it ring.
         let by_hand = matches!(conversation.accept, AcceptMode::Manual { .. });
         let queue = conversation.offer.as_ref().and_then(|offer| offer.queue);
         by_hand && queue.is_some_and(|queue| self.queue(queue).settings.simultaneous_offers > 1)

@@ -1,4 +1,4 @@
-//! Who gets what where agents have skills and conversations ask for some.
+//! Tests of skills-based routing.
 
 use crate::command::{Arrival, By, Decline, TransferFallback, TransferTarget};
 use crate::criteria::{Criteria, LAST_AGENT, Step, StepStatus};
@@ -69,7 +69,7 @@ fn a_spanish_billing_caller() {
     };
     assert_eq!(gate(&s, kim), Some(Gate::OthersNamed { until: until(20) }));
 
-    // 20 s later: whoever has Spanish at 80 and billing at 50. Pau becomes free, and his Spanish is too low.
+    // 20 s later: any agent with Spanish at 80 and billing at 50. Pau becomes free, and his Spanish is too low.
     assert_eq!(tick_after(&mut s, 20), ["Relaxed"]);
     assert_eq!((s.seeking().at, s.seeking().until), (1, until(50)));
     assert!(matches!(gate(&s, kim), Some(Gate::Skill { has: 0, .. })));
@@ -328,8 +328,7 @@ fn it_waits_in_eight_queues_at_most_and_deleted_ones_are_not_of_them() {
     assert_eq!(queues(&s), [&[s.queue][..], &more[1..8]].concat());
 }
 
-/// A supervisor holds it out to somebody; when that fails it waits in the queue that was said, and in those
-/// of its step.
+/// A supervisor offers it to an agent. When that fails, it waits in the named queue and in those of its step.
 #[test]
 fn a_transfer_that_fails_comes_back_to_the_steps_queues() {
     for lasts in [0, 60] {
@@ -391,7 +390,7 @@ fn a_queue_that_goes_on_matches_every_class_of_it() {
     assert_eq!(rings, [None, Some(s.a.agent), Some(s.b.agent), Some(other.agent)]);
 }
 
-/// Somebody excluded from the head of a class may have what stands behind it there.
+/// An agent who is excluded from the head of a class may take the conversations behind it.
 #[test]
 fn who_is_excluded_from_a_classs_head_gets_the_next() {
     let mut s = skilled(&[("es", 9)], &[]);
@@ -521,7 +520,7 @@ fn where_nobody_is_known_to_be_the_last_agent_anybody_has_it_at_once() {
     }
 }
 
-/// Whoever is named besides comes once, where the list has it first.
+/// An agent who is also named appears once, at the first position.
 #[test]
 fn the_last_agent_stands_where_the_list_has_it() {
     let mut s = calls_again(|s| Some(s.id));

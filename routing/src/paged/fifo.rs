@@ -1,4 +1,4 @@
-//! A queue whose entries can be found by the number that each got.
+//! A FIFO queue whose entries can be looked up by sequence number.
 
 use std::collections::VecDeque;
 use std::sync::Arc;
@@ -6,7 +6,7 @@ use std::sync::Arc;
 /// Entries of a page.
 const PAGE: u64 = 64;
 
-/// What comes last goes last. Each entry has a number, one more than the one before it.
+/// A first-in, first-out queue with consecutively numbered entries.
 #[derive(Debug, Clone)]
 pub(crate) struct Fifo<T> {
     /// Full pages, each beginning with a multiple of [`PAGE`]. Never changed, so copies share them.
@@ -63,7 +63,7 @@ impl<T> Fifo<T> {
         }
         self.first += 1;
         if self.is_empty() {
-            // Pages begin with their first number: the next one does so too.
+            // Pages start with their first number: the next one does so too.
             self.pages.clear();
             self.last.clear();
             self.next = self.next.next_multiple_of(PAGE);

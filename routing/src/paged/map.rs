@@ -1,4 +1,4 @@
-//! A map by numbers that are given out one after the other.
+//! A map whose keys are sequentially assigned numbers.
 
 use super::page::Page;
 use crate::deterministic_hash::FixedMap;
@@ -36,8 +36,8 @@ impl<V> Default for Slots<V> {
     }
 }
 
-/// Pages by number: the latest side by side, since nearly all that is looked up is in them and a command looks up dozens,
-/// and whatever is left of those before them by a hash.
+/// Pages by number. The latest are stored contiguously, since a command makes dozens of lookups and nearly all hit
+/// them. The remaining older pages are in a hash map.
 #[derive(Debug, Clone)]
 struct Pages<V> {
     /// The number of the first of the latest; all older ones are below it.

@@ -1,4 +1,4 @@
-//! A page that a copy may share.
+//! A copy-on-write page.
 
 use std::ops::Deref;
 use std::sync::Arc;

@@ -1,8 +1,8 @@
 //! Setting the reference clock back when it is ahead.
 //!
 //! A cluster that was founded on a clock an hour ahead has a reference clock that is an hour ahead, and refuses every
-//! request for its age. Once the leaders' clocks are right, leader and client agree against the reference, and it is set
-//! back. What was forgotten in the meantime stays refused as long as it can be told from what is new.
+//! request for its age. Once the leaders' clocks are right, leader and client agree against the reference, and it is
+//! set back. What was forgotten in the meantime stays refused as long as it can be distinguished from what is new.
 
 use super::{AHEAD_MAX, ReferenceClock};
 use crate::{LogTime, Span};
@@ -92,8 +92,8 @@ impl Correction {
     }
 }
 
-/// How the floor is stored, and what there is of a [`Correction`]. The first two are written as an `Option` is, and so to
-/// the byte what builds below [`level::CLOCKS`](crate::level::CLOCKS) write and read.
+/// The stored form of the floor and of any [`Correction`]. The first two variants are encoded like an `Option`, so they
+/// are byte-identical to the format of builds below [`CLOCKS`](crate::feature_level::CLOCKS).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize)]
 pub enum Floor {
     /// Nothing was forgotten.

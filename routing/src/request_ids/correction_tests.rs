@@ -1,4 +1,4 @@
-//! A reference clock that is ahead, from birth or since, and what becomes of ids around its correction.
+//! Tests of request ids around the correction of a reference clock that is ahead, since bootstrap or later.
 
 use super::{Floor, RequestStatus, Requests};
 use crate::{LogTime, RequestId, Span, feature_level};

@@ -1,4 +1,4 @@
-//! Answers remembered by request id. Used by every domain and by the meta group.
+//! Stores outcomes by request id, which makes retries idempotent. Every domain and the meta group use it.
 //!
 //! Three clocks are at work: the client's, whose time an id bears; the leader's wall clock; and log
 //! time. Only log time is trusted: either of the others may be an hour off, and nothing may be
@@ -32,7 +32,7 @@ const AHEAD_MAX: Span = Span::seconds(3_600);
 /// The part of the room that ids far ahead may take from others.
 const AHEAD_PART: usize = 4;
 
-/// What is known of a request id.
+/// The result of looking up a request id.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum RequestStatus<A> {
     /// Nothing: carry it out.
@@ -51,7 +51,7 @@ struct Known<C, A> {
     answer: A,
 }
 
-/// What is known of an id, in the order of first sight.
+/// The data of one request id. These are kept in order of arrival.
 #[derive(Debug, Clone, PartialEq, Eq)]
 struct Met<C, A> {
     since: LogTime,
@@ -59,7 +59,7 @@ struct Met<C, A> {
     known: Known<C, A>,
 }
 
-/// Where an id's answer is.
+/// The location of an id's stored outcome.
 #[derive(Debug, Clone, Copy)]
 enum Place {
     /// In the order of first sight, under this number.
@@ -71,8 +71,8 @@ enum Place {
 /// The answers (`A`) of commands (`C`, or what stands for one) by request id, at most `MAX`.
 #[derive(Debug, Clone)]
 pub struct Requests<C, A, const MAX: usize> {
-    /// Where each known id is: derived. Ids begin with the time at which they are made, so that a new one comes close to the
-    /// last one.
+    /// Where each known id is: derived. Ids start with the time at which they are made, so that a new one comes close
+    /// to the last one.
     places: Timeline<u128, Place>,
     /// Ids with the time of their first sight, in that order.
     order: Fifo<Met<C, A>>,
@@ -92,8 +92,8 @@ impl<C, A, const MAX: usize> Requests<C, A, MAX> {
         self.clock.map(|clock| clock.ms())
     }
 
-    /// The next entry sets the reference clock anew: the log goes on at another time and place. What
-    /// was answered stays known for its window.
+    /// The next entry sets the reference clock again: the log goes on at another time and place. What was answered
+    /// stays known for its window.
     pub fn forget_clock(&mut self) {
         self.clock = None;
         self.correction = Correction::default();

@@ -1,4 +1,4 @@
-//! The clock by which request ids are old.
+//! The reference clock that determines the age of request ids.
 
 use crate::{LogTime, Span};
 use serde::{Deserialize, Serialize};

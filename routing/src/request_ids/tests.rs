@@ -1,4 +1,4 @@
-//! What the limits do, and what is stored.
+//! Tests of the limits and the stored form of request ids.
 
 use super::{ReferenceClock, RequestStatus, Requests, SLACK_MS};
 use crate::{LogTime, RequestId, Span, feature_level};

@@ -62,11 +62,12 @@ settings! {
         /// Channels that an agent is not offered while it works on others: at most 32 rules, in order. Conversations under
         /// way and live offers stay.
         channel_rules: Vec<ChannelRule> = Vec::new() => ChannelRules,
-        /// Two-step accepts, weights while awaiting the customer, wrap-up extensions. Work under way goes on as it began.
+        /// Two-step accepts, weights while awaiting the customer, wrap-up extensions. Work under way goes on as it
+        /// started.
         handling: Handling = Handling::default() => Handling,
         /// Most offers to one agent within a time; `None` is no limit.
         offer_rate_limit: Option<Pace> = None => OfferRateLimit,
-        /// Callbacks and resumed places; `None` disables both. Callbacks under way go on as they began.
+        /// Callbacks and resumed places; `None` disables both. Callbacks under way go on as they started.
         callback: Option<CallbackSettings> = None => Callback,
         /// Bounds of a conversation's own weight. Conversations that have one keep it.
         weight_bounds: WeightBounds = WeightBounds::default() => WeightBounds,

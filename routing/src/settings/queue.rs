@@ -27,7 +27,7 @@ settings! {
         wrap_up_max: Span = Span::ZERO => WrapUpMax,
         /// Dispositions agents may choose from; empty means free text.
         dispositions: Vec<String> = Vec::new() => Dispositions,
-        /// Whether a wrap-up needs a disposition (a time-out closes with none all the same).
+        /// Whether a wrap-up needs a disposition (a timeout closes with none all the same).
         disposition_required: bool = false => DispositionRequired,
         /// Conversations that may wait at once; more are refused with `Full`.
         waiting_max: u64 = 100_000 => WaitingMax,

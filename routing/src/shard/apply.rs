@@ -1,4 +1,4 @@
-//! One entry, step by step, as docs/contribute/rules.md says.
+//! Applies one entry, in the steps that docs/contribute/rules.md specifies.
 
 use super::{PlantedBug, Shard};
 use crate::commands::{self, About, Answer};

@@ -1,4 +1,4 @@
-//! Faults, bounds and levels.
+//! Tests of failures, limits and feature levels when entries are applied.
 
 use crate::command::{By, Intent};
 use crate::settings::{AgentSettings, DomainSettings};

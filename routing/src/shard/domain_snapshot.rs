@@ -1,11 +1,11 @@
-//! A domain as it was at one entry, to be read while the next ones are applied.
+//! A snapshot of a domain at one entry, which can be read while later entries are applied.
 
 use super::Shard;
 use crate::view::{AgentView, ConversationView, DomainSummary, QueueView, TouchpointView};
 use crate::{AgentId, ConversationId, DomainId, LogTime, Sequence, ShardId, TouchpointId};
 
-/// A domain as it was when the picture was taken ([`Shard::domain_snapshot`]). It shares its memory with the
-/// shard; what the shard changes meanwhile is in memory twice.
+/// A domain as it was when the snapshot was taken ([`Shard::domain_snapshot`]). It shares its memory with the shard;
+/// what the shard changes meanwhile is in memory twice.
 #[derive(Debug)]
 pub struct DomainSnapshot {
     summary: DomainSummary,

@@ -1,4 +1,4 @@
-//! Request ids: repeated, old, made by clocks that are wrong, and under leaders whose clocks are.
+//! Tests of request ids that are repeated or old, and of wrong clocks on clients and leaders.
 
 use crate::command::By;
 use crate::entry::RequestId;

@@ -1,4 +1,4 @@
-//! Faults on purpose, by name.
+//! Named bugs that can be injected into the core to test the checkers.
 
 /// Faults that can be planted to prove that checkers see them. Never on in production: a node
 /// refuses to start with one unless its environment allows it by name.
@@ -100,9 +100,9 @@ pub enum PlantedBug {
     /// What wakes again takes no points for it.
     WakesForNothing,
 
-    /// Offers are not counted for the pace.
+    /// Offers are not counted for the offer rate limit.
     PaceForgotten,
-    /// Who had as many offers as the pace allows gets none any more.
+    /// An agent who reaches the offer rate limit never gets another offer.
     PacedForEver,
 
     /// A queue that opens does not offer what waits there.
@@ -114,7 +114,7 @@ pub enum PlantedBug {
     CallbackToTheEnd,
     /// A customer who was not reached is tried again at once.
     CalledTooEarly,
-    /// An abandoned place is resumed as often as somebody asks for it.
+    /// An abandoned position can be resumed any number of times.
     ResumedTwice,
     /// Others go on ringing when one agent has accepted.
     RingsOn,
@@ -123,7 +123,7 @@ pub enum PlantedBug {
 
     /// Who is asked for advice has the conversation as soon as it accepts.
     AdviceTakesOver,
-    /// A conversation whose owner is gone waits again, though somebody is consulted about it.
+    /// A conversation whose owner is gone waits again, though an agent is consulted about it.
     AdviceLost,
 
     /// Offers of a conversation with a weight of its own take what its channel weighs.

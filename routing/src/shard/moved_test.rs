@@ -1,4 +1,4 @@
-//! A move step by step: what each is answered, early, twice and late.
+//! Tests each step of a domain move when it comes early, twice or late.
 
 use super::{Shard, Whereabouts};
 use crate::command::MovePart;
@@ -444,7 +444,7 @@ fn what_rings_at_several_comes_along() {
     assert_eq!(offers, 0);
 }
 
-/// The pace, who had as much as it allows, schedules, and how queues keep to them come along, and go on there.
+/// The offer rate limit, rate-limited agents, schedules and queue hours move with the domain and still apply.
 #[test]
 fn pace_and_opening_hours_come_along() {
     use crate::hours::{Closing, Hours, Offset, Opening, Schedule, Weekday};

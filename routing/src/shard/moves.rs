@@ -1,8 +1,7 @@
 //! Domains that move from one shard to another while the cluster works (docs/contribute/decisions/0021).
 //!
-//! A shard takes part in one move at a time. Moves are numbered by the meta group, and those of one
-//! shard begin one after the other: so the number of the last one that is over here is enough to know
-//! a message that comes late.
+//! A shard takes part in one move at a time. Moves are numbered by the meta group, and those of one shard start one
+//! after the other: so the number of the last one that is over here is enough to know a message that comes late.
 
 use super::{PlantedBug, Shard};
 use crate::command::MovePart;
@@ -16,7 +15,7 @@ use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 
-/// What a shard knows of moves.
+/// A shard's state for domain moves.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Moves {
     /// The last move that is over here.
@@ -59,7 +58,7 @@ pub(crate) struct Coming {
     pub(crate) released: bool,
 }
 
-/// Where a domain stands with a shard.
+/// A domain's status with respect to a shard.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Whereabouts {
     /// Here, and in service.
@@ -226,7 +225,7 @@ impl Shard {
         let first = pieces.first().map(|piece| &*piece.0);
         let released = matches!(first, Some(Piece::Released(_)));
         let begins = self.present(domain, number)?.is_none_or(|hold| {
-            // A move that an upgrade interrupted begins again.
+            // A move that an upgrade interrupted starts again.
             matches!(&hold.side, Side::Coming(coming) if coming.released && !coming.whole && !released)
         });
         if begins {
@@ -260,8 +259,8 @@ impl Shard {
         Ok(DoneWhat::Parts(coming.parts))
     }
 
-    /// Events of before the move, so that whoever watches the domain goes on here. They are stored as
-    /// any are; what is here already is known by its sequence.
+    /// Events from before the move, so that the domain's watchers can continue here. They are stored like any others,
+    /// and duplicates are recognised by their sequence number.
     fn take_record(
         &mut self,
         domain: DomainId,

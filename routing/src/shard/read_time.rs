@@ -1,4 +1,4 @@
-//! A shard as it is read at a moment after its last entry: by then who waits has waited longer, and deadlines are nearer.
+//! Reads a shard at a time after its last entry, so that waits and remaining times are current.
 
 use super::Shard;
 use crate::domain::{ConvNo, QueueNo};
@@ -6,7 +6,8 @@ use crate::expected_wait::ExpectedWait;
 use crate::view::{DeskView, QueueExplanation, WaitExplanation};
 use crate::{AgentId, Channel, ConversationId, DomainId, LogTime, Priority, QueueId};
 
-/// What a shard shows of time at one log time ([`Shard::at`]). Reads are outside the log, so the time comes from the reader.
+/// A shard's time-dependent views at one log time ([`Shard::at`]). Reads are outside the log, so the time comes from
+/// the reader.
 #[derive(Debug, Clone, Copy)]
 pub struct Reading<'a> {
     shard: &'a Shard,
@@ -59,7 +60,7 @@ impl Reading<'_> {
         domain.expected_wait(no, self.now_of(domain.id))
     }
 
-    /// How long somebody may expect to wait who arrives at a queue now, and requires nothing.
+    /// The expected wait of a customer without skill requirements who arrives at a queue now.
     #[must_use]
     pub fn expected_on_arrival(
         &self,

@@ -1,4 +1,4 @@
-//! What can be asked of a shard without changing it.
+//! Read-only queries on a shard.
 
 use super::Shard;
 use crate::callback::Callback;
@@ -39,8 +39,8 @@ impl Shard {
         due.into_iter().chain(change).min()
     }
 
-    /// When a queue opens or its hours end, in Unix milliseconds, if that is to come: the leader must propose a
-    /// `Tick` when its wall clock says so, whatever log time is. `None`: nothing changes ever.
+    /// When a queue opens or its hours end, in Unix milliseconds, if that is to come: the leader must propose a `Tick`
+    /// when its wall clock says so, regardless of log time. `None`: nothing changes ever.
     #[must_use]
     pub fn next_change_ms(&self) -> Option<u64> {
         self.index.0.changes.first().map(|(at, _)| *at)
@@ -132,8 +132,8 @@ impl Shard {
         Some(domain.agent_view(agent))
     }
 
-    /// Whether the log should have it that somebody is at a desk now: its agent waits for work, and a quarter of the
-    /// domain's idle time-out went by since the last sign.
+    /// Whether user activity at a desk should be logged now: the agent is idle, and a quarter of the idle timeout has
+    /// passed since the last activity.
     #[must_use]
     pub fn wants_activity(&self, desk: Desk, now: LogTime) -> bool {
         let id = desk.agent.domain;
@@ -261,7 +261,7 @@ impl Shard {
         self.at(self.now).expected_wait(conversation)
     }
 
-    /// How long somebody may expect to wait who arrived at a queue with the last entry, and requires nothing.
+    /// The expected wait of a customer without skill requirements who arrived at the time of the last entry.
     #[must_use]
     pub fn expected_on_arrival(
         &self,

@@ -1,4 +1,4 @@
-//! What others are told of a shard.
+//! Tests of the queries on a shard.
 
 use crate::command::Desk;
 use crate::expected_wait::{InQueue, Way};
@@ -68,7 +68,7 @@ fn an_estimate_goes_by_the_wait_at_the_time_of_the_question() {
     assert_eq!((estimate.way, estimate.wait), (Way::HeadOfLine, Span::seconds(120)));
 }
 
-/// In the inbox of everybody who has one of its queues, once, until somebody pulls it.
+/// It appears once in the inbox of every agent of its queues, until one pulls it.
 #[test]
 fn an_inbox_shows_what_waits_in_any_of_an_agents_queues() {
     let mut s = Fixture::new();
@@ -84,7 +84,7 @@ fn an_inbox_shows_what_waits_in_any_of_an_agents_queues() {
     };
     for desk in [first, second, both] {
         assert_eq!(sees(&s, desk), [id]);
-        // It is offered to nobody, and whoever has room may pull it.
+        // It is not offered, and any agent with spare capacity may pull it.
         let why = s.world.shard.explain_wait(id).expect("known").agents;
         assert!(why.contains(&(desk.agent, Gate::Pull)), "{why:?}");
     }

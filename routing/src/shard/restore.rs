@@ -1,4 +1,4 @@
-//! A state that another cluster goes on with.
+//! Prepares a restored state for use by a new cluster.
 
 use super::Shard;
 use crate::domain::Domain;

@@ -1,11 +1,11 @@
-//! Domains that moved while their shards' backups were taken.
+//! Reconciles domains that moved while their shards were being backed up.
 
 use super::Shard;
 use super::moves::{Hold, Side};
 use crate::{DomainId, Effects, Sequence, ShardId};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Where each domain is that was found.
+/// The location of each domain that was found.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Gathered {
     /// Its shard.

@@ -1,4 +1,4 @@
-//! Transfers between domains whose shards were restored to different moments.
+//! Reconciles transfers between domains whose shards were restored to different times.
 
 use super::Shard;
 use crate::command::By;
@@ -8,7 +8,7 @@ use crate::settings::limits::{EXPIRIES_PER_ENTRY_MAX, MATCHES_PER_ENTRY_MAX};
 use crate::{ConversationId, DomainId, Effects, Position};
 use std::collections::BTreeMap;
 
-/// What was put right.
+/// The corrections that were made.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Reconciled {
     /// They had arrived from a domain that, as it was restored, had not sent them: closed here.
@@ -18,10 +18,10 @@ pub struct Reconciled {
 }
 
 impl Shard {
-    /// Puts transfers between domains right in states that were taken from a backup, each perhaps at
-    /// another moment, before they are [`Shard::reborn`]. What is on its way needs nothing: it is
-    /// asked for by its number, as after any crash. What one domain knows to be over and the other
-    /// never began would be in both, or in none. A function of the states; not for groups that run.
+    /// Puts transfers between domains right in states that were taken from a backup, each perhaps at another moment,
+    /// before they are [`Shard::reborn`]. What is on its way needs nothing: it is asked for by its number, as after any
+    /// crash. What one domain knows to be over and the other never started would be in both, or in none. A function of
+    /// the states; not for groups that run.
     pub fn reconcile(shards: &mut [&mut Shard]) -> Reconciled {
         let domains = || shards.iter().flat_map(|shard| shard.domains.values());
         let sent: BTreeMap<(DomainId, DomainId), u64> = domains()
@@ -87,7 +87,7 @@ impl Shard {
 impl Domain {
     fn close_restored(&mut self, cx: &mut Cx<'_>, no: ConvNo) {
         if self.conv(no).state == State::Transferring {
-            // It has gone on since: whoever has it by now is asked to close it.
+            // It has been transferred again, so its current domain is asked to close it.
             let reason = "restored: it has not left its former domain".to_owned();
             self.recall(cx, no, &crate::command::Recall::Closed { reason, by: By::System });
             return;

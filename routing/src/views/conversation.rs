@@ -1,4 +1,4 @@
-//! A conversation's view: how it is made, and whether one that was made still holds.
+//! Builds a conversation's view, and checks whether an existing view is still current.
 
 use crate::QueueId;
 use crate::domain::domain_transfers::Departure;

@@ -1,5 +1,5 @@
-//! The engine against the naive model: thousands of random commands of all kinds, same outcomes,
-//! same events, same pictures, and every promise kept after each.
+//! Compares the engine with the naive model over thousands of random commands. Outcomes, events and views must agree,
+//! and every invariant must hold after each command.
 //!
 //! How much is tried is read from the environment, here and nowhere else in this crate:
 //!
@@ -27,7 +27,8 @@ fn from_environment(name: &str, otherwise: u64) -> u64 {
     }
 }
 
-/// Held room is given up, and somebody passed over for a preference alone, so seldom that a few seeds may not have it.
+/// Releasing reserved capacity, and skipping an agent only for a preference, are so rare that a few seeds may miss
+/// them.
 fn seldom(way: &str) -> bool {
     matches!(way, "held" | "passed over for a preference")
 }

@@ -1,6 +1,5 @@
-//! A conversation waits, a supervisor holds it out to an agent by hand, and while that offer is open the
-//! place where it waited is deleted: the queue, or the agent it was dedicated to. However the offer
-//! ends, engine and model agree, every promise is kept, and nobody is left behind.
+//! A supervisor offers a waiting conversation to an agent, and its queue or dedicated agent is deleted while the offer
+//! is open. However the offer ends, engine and model agree, every invariant holds, and no conversation is orphaned.
 
 use crate::support::machine::{Engine, Machine};
 use crate::support::run::{disagreement, listed};

@@ -1,5 +1,5 @@
-//! A fault is planted in the engine for each promise, and the check of that promise sees it; without
-//! a fault none of the checks sees anything. So the checks can be believed when they are silent.
+//! Injects a bug into the engine for each invariant, and expects that invariant's check to detect it. Without a bug, no
+//! check reports anything.
 
 use crate::model::Model;
 use crate::support::generator::Generator;
@@ -14,7 +14,7 @@ use std::collections::BTreeSet;
 const SEEDS: u64 = 24;
 const COMMANDS: usize = 600;
 
-/// The fault and the promises one of which must be seen broken: first the one it is made for.
+/// The fault and the invariants one of which must be seen broken: first the one it is made for.
 const PLANTED: [(PlantedBug, &[&str]); 56] = [
     (PlantedBug::OfferTwice, &["R-1"]),
     (PlantedBug::PointsKept, &["R-2"]),
@@ -84,7 +84,7 @@ fn log_of(seed: u64) -> Vec<Entry> {
         let _ = Machine::apply(&mut model, &entry);
         log.push(entry);
     }
-    // Nothing is left to do when the fault comes: of what it interrupts, the events are not told.
+    // No work is pending when the fault occurs, because interrupted work emits no events.
     let idle = next_after(&log, DomainId::SHARD, Command::Tick);
     log.push(idle);
     log.push(fault_after(&log));
@@ -108,7 +108,7 @@ fn fault_after(log: &[Entry]) -> Entry {
     next_after(log, sick, Command::Panic { message: "on purpose".to_owned() })
 }
 
-/// Every promise seen broken on these logs with this fault, until the wanted one was seen.
+/// Every invariant seen broken on these logs with this fault, until the wanted one was seen.
 fn seen(logs: &[Vec<Entry>], bug: Option<PlantedBug>, wanted: &[&str]) -> BTreeSet<&'static str> {
     let mut all = BTreeSet::new();
     for log in logs {
@@ -166,7 +166,7 @@ fn a_replica_with_a_fault_diverges_and_one_without_does_not() {
 }
 
 /// Entries do so few expiries that nearly always some are left to later ones, and commands name what is due already.
-/// Deadlines are listed as things change in one replica, and anew from what is stored in the other.
+/// Deadlines are listed as things change in one replica, and again from what is stored in the other.
 #[test]
 fn while_much_is_due_a_restored_replica_decides_the_same_and_nobody_is_quarantined() {
     for seed in 0..3 * SEEDS {

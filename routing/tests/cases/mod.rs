@@ -1,4 +1,4 @@
-//! The tests themselves, one question each.
+//! The test cases, one file per subject.
 
 mod agreement;
 mod deleted_waiting_place;

@@ -1,4 +1,4 @@
-//! The naive model keeps every promise itself: the checks and the rules fit each other.
+//! The naive model satisfies every invariant, which shows that the checks and the specification agree.
 
 use crate::model::Model;
 use crate::support::generator::Generator;

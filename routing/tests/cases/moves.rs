@@ -1,5 +1,5 @@
-//! Domains that move between two shards again and again, against the naive model, which knows of no
-//! shards: same outcomes, same events with one dense record, same pictures, and every promise kept.
+//! Moves domains repeatedly between two shards and compares them with the naive model, which has no shards. Outcomes,
+//! views and the gap-free events must agree, and every invariant must hold.
 
 use crate::support::run::{Tally, run_seed_on};
 use crate::support::two_shards::TwoShards;

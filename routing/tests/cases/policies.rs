@@ -1,6 +1,5 @@
-//! What random commands hardly ever come to: as many versions of a policy in use as there may be, moves through
-//! as many queues as rules may lead through, service counted for longer than it is kept, and a rule that
-//! would send a conversation on once too often. Engine and model agree on each, and do what is said.
+//! Policy limits that random commands rarely reach: the most versions in use, the longest chain of queues, expired
+//! service counts, and one move too many. Engine and model must agree with each other and with the specification.
 
 use crate::support::machine::{Engine, Machine};
 use crate::support::run::{disagreement, listed};

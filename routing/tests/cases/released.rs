@@ -1,4 +1,4 @@
-//! Runs that the core of release 2d9a98c recorded: today's core answers each entry alike and reaches the same states.
+//! Replays runs recorded by release 2d9a98c. The current core must produce the same outcomes and states.
 //!
 //! Each file in `tests/released` is one shard's share of a seed of that release's own generator (`support::run`; `moves-*`
 //! with `support::split`), in the release's encoding. Together they hold every kind of event that its seeds brought about.

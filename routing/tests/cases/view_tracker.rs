@@ -1,5 +1,4 @@
-//! Pictures that follow a domain entry by entry are those that would be taken anew, and the checks
-//! that look only at what changed are silent on a sound engine.
+//! Incrementally updated views equal freshly built ones, and the incremental checks report nothing on a correct engine.
 
 use crate::model::Model;
 use crate::support::generator::Generator;

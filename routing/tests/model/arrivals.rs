@@ -1,4 +1,4 @@
-//! An arrival that names its routing: as if its touchpoint had that routing for a moment.
+//! Models an arrival that specifies its routing, by giving its touchpoint that routing temporarily.
 
 use super::Did;
 use super::config::check_accept;

@@ -117,7 +117,7 @@ impl ModelDomain {
         });
         self.end_offers(id, Revoked::CalledBack);
         self.end_hold_for(id);
-        // Its own time begins now.
+        // Its own time starts now.
         let now = self.now;
         self.c(id).runs_from(now);
         let expires_at = now + terms.expires_after;
@@ -144,7 +144,7 @@ impl ModelDomain {
         Ok((DoneWhat::Ok, Subject::Conversation(id)))
     }
 
-    /// Somebody dialled, and nobody answered.
+    /// An agent dialled, and the customer did not answer.
     pub fn not_reached(&mut self, id: ConversationId, reason: String) {
         let offer = self.end_offer(id, OfferEnd::NotConnected { reason });
         let now = self.now;

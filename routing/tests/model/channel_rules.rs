@@ -1,4 +1,4 @@
-//! What agents are not offered while they work on something else: "Rules between channels" of the rules.
+//! Models channel rules: "Rules between channels" in the specification.
 
 use super::Did;
 use super::state::{ModelDomain, invalid, not_allowed};

@@ -204,7 +204,7 @@ impl ModelDomain {
         let waits_there = |c: &&ModelConversation| matches!(&c.stage, Stage::Waiting(Place::Queues(queues)) if queues.contains(&id));
         let left: Vec<_> = self.convs.values().filter(waits_there).map(|c| c.id).collect();
         for conversation in left {
-            // It leaves a line of its place, which may be the one through which somebody holds for it.
+            // It leaves one of its lines, which may be the one through which an agent reserves capacity for it.
             self.end_hold_for(conversation);
         }
         for c in self.convs.values_mut() {

@@ -113,7 +113,7 @@ impl ModelDomain {
         takes || self.enquired_takes_over(id)
     }
 
-    /// The owner and the offer of what somebody is asked about.
+    /// The owner and the offer of a consultation.
     fn consulted(&self, id: ConversationId, by: &By) -> Result<(AgentId, OfferView), Rejected> {
         if let By::Agent(desk) = by {
             self.check_desk(*desk)?;

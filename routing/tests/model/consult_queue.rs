@@ -98,7 +98,7 @@ impl ModelDomain {
         enquiry
     }
 
-    /// Whoever asked has it alone, or no longer.
+    /// The agent who consulted is now alone with the conversation, or has lost it.
     pub fn end_enquiry(&mut self, id: ConversationId, by: By) {
         if self.convs[&id].enquiry.is_some() {
             let enquiry = self.forget_enquiry(id, by.clone());
@@ -115,7 +115,7 @@ impl ModelDomain {
         }
     }
 
-    /// Whoever had it has it no more.
+    /// The previous agent no longer has it.
     pub fn enquiry_returned(&mut self, enquiry: ConversationId) {
         if let Some(conversation) = self.is_about(enquiry) {
             let owner = self.convs[&conversation].stage.owner().expect("who asks owns it");

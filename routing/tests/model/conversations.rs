@@ -145,7 +145,7 @@ impl ModelDomain {
         Ok(c)
     }
 
-    /// Somebody who has just come and is to wait there.
+    /// A newly arrived conversation that will wait there.
     pub fn fresh(
         &mut self,
         touchpoint: TouchpointId,

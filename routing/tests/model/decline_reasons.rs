@@ -1,4 +1,4 @@
-//! For how long a decline excludes: "Reasons for a decline" of the rules.
+//! Models exclusion times: "Reasons for a decline" in the specification.
 
 use super::Did;
 use super::config::MONTH;
@@ -30,7 +30,7 @@ impl ModelDomain {
         Ok((DoneWhat::Ok, Subject::Domain(self.id)))
     }
 
-    /// For how long whoever gives this reason is not asked again, and whether the domain lists it.
+    /// How long this reason excludes an agent, and whether the domain lists it.
     pub fn excluded_by(&self, given: &str) -> (Span, bool) {
         for one in &self.settings.decline_reasons {
             if one.reason == given {

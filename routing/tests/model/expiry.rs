@@ -1,4 +1,4 @@
-//! Deadlines: found by scanning, done in the order of the rules.
+//! Models deadlines by scanning for them and processing them in the specified order.
 
 use super::state::ModelDomain;
 use routing::command::{By, Intent, Recall};

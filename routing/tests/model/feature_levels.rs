@@ -1,4 +1,4 @@
-//! The level from which a command is known.
+//! The feature level that each command needs.
 
 use routing::Command;
 use routing::feature_level::{FIRST, LATEST, RELEASED};

@@ -54,7 +54,7 @@ impl ModelDomain {
         Ok((DoneWhat::Ok, Subject::Domain(self.id)))
     }
 
-    /// Whether an agent is being connected with somebody.
+    /// Whether an agent is being connected with a customer.
     pub fn connects(&self, agent: AgentId) -> bool {
         self.convs.values().any(|c| c.offer.as_ref().is_some_and(|o| o.agent == agent && o.connecting))
     }

@@ -1,5 +1,4 @@
-//! Opening hours: "Opening hours" of the rules. The calendar is looked at instant by instant: every edge that any day
-//! could have under any offset is tried.
+//! Models opening hours by brute force: it tries every boundary that any day could have under any offset.
 
 use super::Did;
 use super::state::{Line, ModelDomain, invalid, not_allowed, unknown};
@@ -11,12 +10,12 @@ use routing::{EventKind, QueueId, Rejected};
 
 const DAY: i64 = 24 * 60 * 60;
 
-/// What begins on a day, counted from 1970-01-01.
+/// What starts on a day, counted from 1970-01-01.
 fn begins_on(schedule: &Schedule, day: i64) -> Vec<Opening> {
     if let Some(of) = schedule.dates.iter().find(|of| i64::from(of.date) == day) {
         return of.openings.clone();
     }
-    // From Thursday on, the day on which time began.
+    // From Thursday on, the day on which time started.
     let names = [
         Weekday::Thursday,
         Weekday::Friday,
@@ -163,7 +162,7 @@ impl ModelDomain {
         Ok((DoneWhat::Ok, Subject::Queue(queue)))
     }
 
-    /// Wall time went back by a minute or more since hours were told.
+    /// Wall time went back by a minute or more since hours were reported.
     pub fn clock_was_wrong(&mut self) {
         if self.wall_ms + 60_000 <= self.told_ms {
             self.told_ms = self.wall_ms;

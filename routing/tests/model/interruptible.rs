@@ -1,4 +1,4 @@
-//! Work that can be interrupted: "Work that can be interrupted" of the rules.
+//! Models interruptible work.
 
 use super::Did;
 use super::state::{ModelConversation, ModelDomain, invalid, not_allowed};

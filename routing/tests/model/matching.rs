@@ -95,7 +95,7 @@ impl ModelDomain {
         }
     }
 
-    /// How many of the preferred skills, from the first on, somebody has.
+    /// How many of the preferred skills, from the first on, an agent has.
     pub fn liking(&self, c: &ModelConversation, id: AgentId) -> usize {
         let preferred = c.asks().map_or(&[][..], |step| &step.preferred);
         let skills = &self.people[&id].skills;
@@ -295,8 +295,8 @@ impl ModelDomain {
         }
     }
 
-    /// When it is looked again whether anybody is left: a tenth of what is left of the first exclusion later, 5 s to 60 s,
-    /// or before that when somebody was left alone for long enough.
+    /// The next check for remaining agents: after a tenth of the first exclusion's remaining time (5 s to 60 s), or
+    /// earlier if a backoff ends.
     pub fn next_look(&self, id: ConversationId) -> Option<LogTime> {
         let others = self.on_leave(id);
         let first = others.iter().map(|(_, _, until)| until.0).min()?;
@@ -328,7 +328,8 @@ impl ModelDomain {
         refused.insert(agent, (times, now + alone));
     }
 
-    /// What was handed on does not ring at once at who had it, whoever is left.
+    /// A transferred conversation is not offered back to its previous owner immediately, even if no other agent is
+    /// left.
     pub fn exclude_former(&mut self, id: ConversationId, former: Option<AgentId>) {
         let span = self.settings.exclude_rejected;
         let in_queues = matches!(self.convs[&id].stage, Stage::Waiting(Place::Queues(_)));

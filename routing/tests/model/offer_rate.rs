@@ -1,4 +1,4 @@
-//! The pace of offers: "Pace" of the rules.
+//! Models the offer rate limit.
 
 use super::Did;
 use super::state::{ModelDomain, invalid, not_allowed};
@@ -27,7 +27,7 @@ impl ModelDomain {
         if self.settings.offer_rate_limit == pace {
             return Ok((DoneWhat::Ok, Subject::Domain(self.id)));
         }
-        // Of the time before as many offers are known as the former pace asked for.
+        // Only as many earlier offers are known as the previous limit needed.
         let known = self.settings.offer_rate_limit.map_or(0, |former| usize::from(former.offers));
         for person in self.people.values_mut() {
             let forgotten = person.offered_at.len().saturating_sub(known);
@@ -54,7 +54,7 @@ impl ModelDomain {
         }
     }
 
-    /// Whether it had as much as the pace allows.
+    /// Whether the agent has reached the offer rate limit.
     fn count_offers(&mut self, agent: AgentId) {
         let (pace, now) = (self.settings.offer_rate_limit, self.now);
         let person = self.p(agent);

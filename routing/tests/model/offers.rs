@@ -1,4 +1,4 @@
-//! How offers and ownership end, and what follows.
+//! Models the end of offers and of ownership.
 
 use super::Did;
 use super::consult::consulting;
@@ -36,7 +36,7 @@ impl ModelDomain {
             return;
         }
         match offer.transfer {
-            // Whoever was asked for advice is not: the owner has it as before.
+            // The consultation ends, and the owner keeps the conversation.
             Some(TransferFallback::Advice { .. }) => {}
             None => match self.convs[&id].home.clone() {
                 // It named the agent and lived by the offer alone: its queues were deleted meanwhile.
@@ -112,7 +112,7 @@ impl ModelDomain {
         self.release_asking(id, owner, place, cause, None);
     }
 
-    /// The same, with other criteria of somebody, if there are any.
+    /// The same, with any new criteria and their author.
     pub fn release_asking(
         &mut self,
         id: ConversationId,
@@ -135,7 +135,7 @@ impl ModelDomain {
         }
     }
 
-    /// The owner is gone for good: it waits again at the place it had.
+    /// The owner is gone permanently: it waits again at the place it had.
     pub fn requeue(&mut self, id: ConversationId, cause: Requeued) {
         if self.adviser_takes_over(id) {
             return;
@@ -185,7 +185,7 @@ impl ModelDomain {
         }
     }
 
-    /// Ends a conversation for good.
+    /// Ends a conversation permanently.
     pub fn end(&mut self, id: ConversationId, ending: Ending, why: Revoked, notes: String) {
         self.end_enquiry(id, By::System);
         self.end_offers(id, why);

@@ -1,4 +1,4 @@
-//! Policies of queues, what stands under them, and their service: "Policies" of the rules.
+//! Models queue policies and service counts: "Policies" in the specification.
 
 use super::Did;
 use super::skill_relaxation::{in_order, names_last_agent};
@@ -64,7 +64,7 @@ fn check_target(target: Option<Target>) -> Result<(), Rejected> {
 }
 
 impl Line {
-    /// What counts for those who begin to wait; empty where there never was any.
+    /// What counts for those who start to wait; empty where there never was any.
     fn policy(&self) -> Policy {
         self.policies.last().cloned().unwrap_or_default()
     }
@@ -205,7 +205,7 @@ impl ModelDomain {
         self.queues.iter().any(|(id, line)| *id != queue && names(&line.policy(), queue))
     }
 
-    // ----- standing -----
+    // ----- the policy that applies to a conversation -----
 
     /// The versions of a queue's policy that conversations stand under.
     fn numbers_in_use(&self, queue: QueueId) -> BTreeSet<u32> {
@@ -213,7 +213,7 @@ impl ModelDomain {
         standing.filter(|standing| standing.queue == queue).map(|standing| standing.number).collect()
     }
 
-    /// It came to wait: it goes on as it stands, begins to stand, or stands under nothing here.
+    /// It came to wait: it goes on as it stands, starts to stand, or stands under nothing here.
     pub fn stand(&mut self, id: ConversationId) {
         let c = &self.convs[&id];
         let Place::Queues(queues) = &c.home else {
@@ -429,7 +429,7 @@ impl ModelDomain {
             (wish.step, wish.until) = (0, None);
         }
         self.wait(id, Place::Queues(vec![queue]), Some(Requeued::Overflow));
-        // Since the deadline, and under that policy, whatever queues its first step brings back.
+        // Since the deadline, and under that policy, regardless of which queues its first step brings back.
         self.c(id).standing = self.begun(queue, at);
     }
 

@@ -1,4 +1,4 @@
-//! Idle time-outs and forced presence: "Idle time-out" and "Forced presence" of the rules.
+//! Idle timeouts and forced presence: "Idle time-out" and "Forced presence" of the rules.
 
 use super::Did;
 use super::state::{ModelDomain, Person, invalid, not_allowed};
@@ -61,7 +61,7 @@ impl ModelDomain {
         Ok((DoneWhat::Ok, Subject::Agent(agent)))
     }
 
-    /// For `SetPresence`: a desk keeps to what its agent is held to, anybody else ends that.
+    /// For `SetPresence`: a desk must respect a forced status, and any other caller lifts it.
     pub fn leave_forced(
         &mut self,
         agent: AgentId,

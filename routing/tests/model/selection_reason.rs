@@ -1,4 +1,4 @@
-//! Why an agent was picked, and the level that brings it: "Rank and pick" of the rules.
+//! Models the selection reason and its feature level: "Rank and pick" in the specification.
 
 use super::skill_relaxation::has_all;
 use super::state::{ModelConversation, ModelDomain};
@@ -91,7 +91,7 @@ impl ModelDomain {
         wanted.iter().map(|name| skills.get(name).map(|level| u32::from(*level))).sum()
     }
 
-    /// What somebody is picked by where the most proficient go first: the larger, the sooner.
+    /// An agent's score for most-proficient selection. Higher scores go first.
     pub fn proficiency(&self, c: &ModelConversation, agent: AgentId) -> u32 {
         self.levels(agent, &self.wanted(c, self.liking(c, agent))).unwrap_or(0)
     }

@@ -1,4 +1,4 @@
-//! Changes of settings: one after the other on a copy, which counts only if none is refused.
+//! Models changes of settings. They are applied to a copy, which is kept only if all are valid.
 
 use super::Did;
 use super::state::{ModelDomain, invalid, not_allowed, unknown};

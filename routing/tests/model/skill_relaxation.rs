@@ -29,7 +29,7 @@ fn full() -> Rejected {
     Rejected::Full { what: String::new(), limit: 0, remedy: String::new() }
 }
 
-/// As events and pictures have it: what is required in the order of names.
+/// As events and views have it: what is required in the order of names.
 pub fn in_order(mut criteria: Criteria) -> Criteria {
     for step in &mut criteria.steps {
         step.required.sort_by(|a, b| a.name.cmp(&b.name));
@@ -47,7 +47,7 @@ fn check_list(skills: &[Skill], most: usize) -> Result<(), Rejected> {
     Ok(())
 }
 
-/// Whether somebody with these skills has these, each at its level.
+/// Whether an agent with these skills has these, each at its level.
 pub fn has_all(skills: &BTreeMap<String, u8>, asked: &[Skill]) -> bool {
     asked.iter().all(|skill| skills.get(&skill.name).is_some_and(|level| *level >= skill.level))
 }

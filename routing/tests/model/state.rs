@@ -1,4 +1,4 @@
-//! The model's state and the smallest steps on it.
+//! The model's state and its basic operations.
 
 use super::callback::Calling;
 use super::domain_transfers::{Origin, Route, Way};
@@ -23,7 +23,7 @@ use std::collections::{BTreeMap, BTreeSet};
 #[derive(Debug, Clone)]
 pub struct ModelDomain {
     pub id: DomainId,
-    /// Who changes configuration, until that is told.
+    /// The author of a configuration change, until its event is emitted.
     pub by: Option<By>,
     pub account: AccountId,
     pub settings: DomainSettings,
@@ -33,7 +33,7 @@ pub struct ModelDomain {
     pub left_over: Vec<(ConversationId, By)>,
     /// Its schedules by name.
     pub schedules: BTreeMap<String, Schedule>,
-    /// Wall time of the entry, and wall time by which hours were told last.
+    /// Wall time of the entry, and wall time by which hours were last reported.
     pub wall_ms: u64,
     pub told_ms: u64,
     pub now: LogTime,
@@ -55,7 +55,7 @@ pub struct ModelDomain {
     pub touchpoints: BTreeMap<TouchpointId, TouchpointSettings>,
     /// What arrives at touchpoints asks for.
     pub criteria: BTreeMap<TouchpointId, Criteria>,
-    /// Every name that somebody ever had.
+    /// Every name that an agent ever had.
     pub known_skills: BTreeSet<String>,
     pub convs: BTreeMap<ConversationId, ModelConversation>,
     pub minted: [u64; 5],
@@ -107,11 +107,11 @@ pub struct Person {
     pub holds: Option<(ConversationId, LogTime)>,
     pub returns_at: Option<LogTime>,
     pub skills: BTreeMap<String, u8>,
-    /// When it was offered something, since there is a pace.
+    /// The times of its offers since a rate limit was set.
     pub offered_at: Vec<LogTime>,
     /// It is offered nothing until then.
     pub paced: Option<LogTime>,
-    /// When somebody was last seen at its desk.
+    /// The time of the last user activity at its desk.
     pub seen: LogTime,
     /// What it must keep to.
     pub forced: Option<Forced>,

@@ -1,4 +1,4 @@
-//! Transfers.
+//! Models transfers.
 
 use super::Did;
 use super::state::{ModelDomain, invalid, not_allowed, unknown, wrong_state};
@@ -12,7 +12,7 @@ use routing::view::Stage;
 use routing::{Command, ConversationId, EventKind, Rejected};
 
 impl ModelDomain {
-    /// A command is done, whose events begin at `first`: it may have ended a transfer, or an attempt of a callback.
+    /// A command is done, whose events start at `first`: it may have ended a transfer, or an attempt of a callback.
     pub fn time_for_notes(&mut self, command: &Command, first: usize) {
         let mut kinds = self.events[first..].iter().map(|event| &event.kind);
         let writer = match command {

@@ -1,4 +1,4 @@
-//! The model's state as the plain pictures of the core.
+//! Converts the model's state into the core's views.
 
 use super::state::{ModelConversation, ModelDomain, Person};
 use routing::event::{Place, Subject};

@@ -1,4 +1,4 @@
-//! For how long something may wait: `wait_max` and "Clocks of waits" of the rules.
+//! Models `wait_max` and wait clocks.
 
 use super::state::{ModelConversation, ModelDomain};
 use routing::event::Place;

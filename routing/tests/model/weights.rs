@@ -1,4 +1,4 @@
-//! Weights of conversations' own: "Weights of their own" of the rules.
+//! Models per-conversation weights.
 
 use super::Did;
 use super::state::{ModelDomain, invalid, not_allowed, wrong_state};

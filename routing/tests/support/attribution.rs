@@ -1,11 +1,11 @@
-//! Who acts.
+//! Generates the authors of commands.
 
 use super::random::Draw;
 use crate::model::ModelDomain;
 use routing::command::{By, Desk};
 use routing::{Command, Epoch, feature_level};
 
-/// Somebody who may do what supervisors do, as a rule.
+/// A caller who usually has a supervisor's permissions.
 pub fn by(draw: &mut Draw, dom: &ModelDomain) -> By {
     match draw.number(1, 20) {
         1 => By::Customer,
@@ -31,7 +31,7 @@ impl AttributionGenerator {
         Self { draw: Draw::new(seed ^ 0x0005_19ed) }
     }
 
-    /// The same command, of somebody.
+    /// The same command, with an author.
     pub fn signed(&mut self, command: Command, dom: &ModelDomain) -> Command {
         let known = dom.level >= feature_level::RELEASED || self.draw.chance(1);
         let percent = if command.is_configuration() { 50 } else { 1 };

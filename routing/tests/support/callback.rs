@@ -1,4 +1,4 @@
-//! Callbacks, drawn: the settings, mostly sound, requests, and who comes back.
+//! Generates random callback settings, callback requests and returning customers.
 
 use super::attribution::by;
 use super::random::Draw;
@@ -29,7 +29,7 @@ impl CallbackGenerator {
         Self { draw, begins, permille, percent }
     }
 
-    /// What a domain begins with, where the shard is at this level then.
+    /// What a domain starts with, where the shard is at this level then.
     pub fn begin(&mut self, at_level: u32) -> Option<Command> {
         let begins = self.begins && at_level >= feature_level::RELEASED;
         begins.then(|| DomainSetting::Callback(Some(self.sound())).set(By::System))
@@ -86,7 +86,7 @@ impl CallbackGenerator {
         Some(Command::RequestCallback { conversation, contact, not_before: not_before.map(Span) })
     }
 
-    /// Whoever was offered one takes it, reaches the customer, or does not.
+    /// The agent who was offered a callback accepts it, and may or may not reach the customer.
     fn second_step(&mut self, dom: &ModelDomain) -> Option<Command> {
         let offer = self.one(dom, |c| c.calling.is_some() && c.offer.is_some())?.offer?;
         let desk = Desk { agent: offer.agent, epoch: dom.people.get(&offer.agent)?.present() };
@@ -115,7 +115,7 @@ impl CallbackGenerator {
         Some(Command::Abandon { conversation })
     }
 
-    /// Mostly of a place that somebody left.
+    /// Usually a position that a customer abandoned.
     fn resume(&mut self, dom: &ModelDomain) -> Option<Command> {
         let any = self.draw.chance(15);
         let left = self.one(dom, |c| any || c.stage == Stage::Ended(Ending::Abandoned))?;

@@ -1,4 +1,4 @@
-//! Wall clocks that are wrong: of leaders for a time, of clients for one request.
+//! Generates wrong wall clocks: for a period on leaders, and for one request on clients.
 
 use super::random::Draw;
 
@@ -39,7 +39,7 @@ impl Clocks {
         (true_ms + self.all_ahead_ms(time_us)).saturating_add_signed(self.off_ms)
     }
 
-    /// By how much all clocks are ahead, those of clients too, where a world began so.
+    /// By how much all clocks are ahead, those of clients too, where a world started so.
     fn all_ahead_ms(&self, time_us: u64) -> u64 {
         self.born_ahead.filter(|(_, until_us)| time_us < *until_us).map_or(0, |(ahead_ms, _)| ahead_ms)
     }

@@ -1,4 +1,4 @@
-//! Consultations, drawn.
+//! Generates random consultations.
 
 use super::attribution::by;
 use super::random::Draw;
@@ -10,7 +10,7 @@ use routing::{AgentId, Command, Span};
 /// Draws of its own, so that the rest of a run is as without it.
 pub struct ConsultGenerator {
     draw: Draw,
-    /// How many in a thousand commands begin one.
+    /// How many in a thousand commands start one.
     permille: u64,
     /// How many in a hundred go on with one, where there is one.
     percent: u64,
@@ -105,7 +105,7 @@ impl ConsultGenerator {
         })
     }
 
-    /// Who consults somebody is logged out, or loses its lease.
+    /// A consulting owner is logged out, or loses the lease.
     fn owner_goes(&mut self, dom: &ModelDomain) -> Option<Command> {
         let owner = self.one(dom, |c| advice(c).is_some_and(|offer| offer.connecting))?.stage.owner()?;
         Some(match self.draw.number(1, 3) {

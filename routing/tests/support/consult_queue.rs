@@ -1,4 +1,4 @@
-//! Enquiries at queues, drawn.
+//! Generates random consultations of queues.
 
 use super::attribution::by;
 use super::random::Draw;
@@ -10,7 +10,7 @@ use routing::{AgentId, Command, QueueId};
 /// Draws of its own, so that the rest of a run is as without it.
 pub struct ConsultQueueGenerator {
     draw: Draw,
-    /// How many in a thousand commands begin one.
+    /// How many in a thousand commands start one.
     permille: u64,
     /// How many in a thousand go on with one, where there is one.
     goes_on: u64,
@@ -44,7 +44,7 @@ impl ConsultQueueGenerator {
             dom.people[id].takes_offers() && Some(*id) != owner && dom.free(*id, c.channel) >= weight
         };
         let people: Vec<_> = dom.people.keys().copied().filter(free).collect();
-        // Mostly where somebody is free.
+        // Mostly where an agent is free.
         let queues: Vec<QueueId> = match self.draw.one(&people) {
             Some(one) if self.draw.chance(80) => dom.people[&one].settings.queues.clone(),
             _ => dom.queues.keys().copied().collect(),

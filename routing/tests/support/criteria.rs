@@ -1,4 +1,4 @@
-//! What agents can and what conversations ask for, drawn: mostly sound, some of it not.
+//! Generates random skills and criteria, some of them invalid.
 
 use super::random::Draw;
 use crate::model::{ModelConversation, ModelDomain};
@@ -15,7 +15,7 @@ const LEVELS: [u8; 4] = [1, 40, 70, 100];
 /// Draws of its own, so that the rest of a run is as without it.
 pub struct CriteriaGenerator {
     draw: Draw,
-    /// The level to which the script raises the shard; none: it stays where it began, for a time at least.
+    /// The level to which the script raises the shard; none: it stays where it started, for a time at least.
     raised: Option<u32>,
     /// How many in a hundred commands are about skills and criteria.
     percent: u64,
@@ -42,12 +42,12 @@ impl CriteriaGenerator {
         self.raised.map(|level| (DomainId::SHARD, Command::SetLevel { level }))
     }
 
-    /// The level at which domains begin.
+    /// The level at which domains start.
     pub fn level(&self) -> u32 {
         self.raised.unwrap_or(feature_level::FIRST)
     }
 
-    /// Some of the queues that a domain begins with pick by skills.
+    /// Some of the queues that a domain starts with pick by skills.
     pub fn pick(&mut self, mut settings: QueueSettings) -> QueueSettings {
         if self.level() >= feature_level::RELEASED && self.draw.chance(30) {
             settings.pick = PickPolicy::LeastFlexible;
@@ -58,7 +58,7 @@ impl CriteriaGenerator {
         settings
     }
 
-    /// What a domain begins with: agents with skills, touchpoints that ask for some.
+    /// What a domain starts with: agents with skills, touchpoints that ask for some.
     pub fn begin(&mut self, agents: &[AgentId], queues: &[QueueId], touchpoints: u64) -> Vec<Command> {
         if self.level() < feature_level::RELEASED {
             return Vec::new();
@@ -148,7 +148,7 @@ impl CriteriaGenerator {
         Skill { name: name.to_owned(), level: self.draw.among(LEVELS) }
     }
 
-    /// What somebody may arrive with: now and then for the agent that it had last.
+    /// Criteria for an arrival, which sometimes ask for its last agent.
     fn arriving(&mut self, dom: &ModelDomain) -> Criteria {
         let mut criteria = self.criteria(dom);
         if dom.level < feature_level::RELEASED && !self.last.chance(1) {

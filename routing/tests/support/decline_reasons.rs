@@ -1,4 +1,4 @@
-//! For how long declines exclude, by their reasons, drawn.
+//! Generates random decline reasons and exclusion times.
 
 use super::attribution::by;
 use super::random::Draw;
@@ -27,7 +27,7 @@ impl DeclineGenerator {
         Self { draw, begins, permille }
     }
 
-    /// What a domain begins with, where the shard is at this level then.
+    /// What a domain starts with, where the shard is at this level then.
     pub fn begin(&mut self, at_level: u32) -> Option<Command> {
         let begins = self.begins && at_level >= feature_level::RELEASED;
         begins.then(|| DomainSetting::DeclineReasons(self.sound()).set(By::System))

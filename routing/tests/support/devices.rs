@@ -1,4 +1,4 @@
-//! Agents on several devices, drawn.
+//! Generates random sessions on several devices.
 
 use super::attribution::by;
 use super::random::Draw;
@@ -23,7 +23,7 @@ impl Devices {
         Self { draw, begins, permille }
     }
 
-    /// What a domain begins with, where the shard is at this level then.
+    /// What a domain starts with, where the shard is at this level then.
     pub fn begin(&mut self, at_level: u32) -> Option<Command> {
         let begins = self.begins && at_level >= feature_level::RELEASED;
         begins.then(|| DomainSetting::Devices(self.draw.small(2, 4)).set(By::System))

@@ -1,4 +1,4 @@
-//! Commands with more in them: several settings at once, arrivals that name their routing.
+//! Extends commands with optional parts: several settings at once, and arrivals that specify their routing.
 
 use super::random::Draw;
 use super::random_settings;

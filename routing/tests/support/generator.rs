@@ -1,4 +1,4 @@
-//! Draws commands of all kinds, mostly sensible in the present state, some hostile.
+//! Generates commands of all kinds. Most make sense in the current state, and some are adversarial.
 
 use super::attribution::AttributionGenerator;
 use super::callback::CallbackGenerator;
@@ -50,7 +50,7 @@ pub struct Generator {
     script: Vec<(DomainId, Command)>,
     /// Largest time between two entries in ordinary course.
     pace_us: u64,
-    /// How many in a hundred act in the name of an old session or of somebody else.
+    /// The percentage of commands that use an old session or another agent's name.
     hostile_percent: u64,
     clocks: Clocks,
     asking: CriteriaGenerator,
@@ -86,7 +86,7 @@ fn in_talk_or_waiting(c: &ModelConversation) -> bool {
 }
 
 impl Generator {
-    /// The stream of this seed. The seed also draws the world: domains, policies, pace.
+    /// The command stream for this seed, which also determines the domains, policies and speed.
     pub fn new(seed: u64) -> Self {
         let mut draw = Draw::new(seed);
         let domains = u32::from(draw.small(1, 3));

@@ -1,4 +1,4 @@
-//! How contacts are handled, drawn: the ways, mostly sound, and what they allow.
+//! Generates random `handling` settings and the commands that they allow.
 
 use super::attribution::by;
 use super::random::Draw;
@@ -28,7 +28,7 @@ impl HandlingGenerator {
         Self { draw, begins, permille, percent }
     }
 
-    /// What a domain begins with, where the shard is at this level then.
+    /// What a domain starts with, where the shard is at this level then.
     pub fn begin(&mut self, at_level: u32) -> Option<Command> {
         let begins = self.begins && at_level >= feature_level::RELEASED;
         begins.then(|| DomainSetting::Handling(self.sound()).set(By::System))
@@ -74,7 +74,7 @@ impl HandlingGenerator {
     fn second_step(&mut self, dom: &ModelDomain) -> Option<Command> {
         let any = self.draw.chance(8);
         let conv = self.one(dom, |c| c.is_connecting() || (any && c.offer.is_some()))?;
-        // The last of those that ring: whoever is refused must not change which one is the first.
+        // Uses the last ringing offer, because a refusal must not change which one is first.
         let offer = conv.offers().last()?.clone();
         let people: Vec<_> = dom.people.keys().copied().collect();
         let other = self.draw.one(&people).filter(|_| self.draw.chance(4));

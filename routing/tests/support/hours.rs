@@ -1,4 +1,4 @@
-//! When queues are open, drawn: schedules that change while the run lasts, some of them not sound.
+//! Generates random schedules that change during a run, some of them invalid.
 
 use super::attribution::by;
 use super::random::Draw;
@@ -34,7 +34,7 @@ impl Opening {
         if self.patience.chance(20) { DomainSettings { wait_max: WAIT_MAX, ..settings } } else { settings }
     }
 
-    /// What a domain begins with, where the shard is at this level then.
+    /// What a domain starts with, where the shard is at this level then.
     pub fn begin(&mut self, at_level: u32, queues: &[QueueId], wall_ms: u64) -> Vec<Command> {
         if !self.begins || at_level < feature_level::RELEASED {
             return Vec::new();
@@ -145,7 +145,7 @@ impl Opening {
         openings
     }
 
-    /// About this second of the day, or of the day after the one it begins on.
+    /// About this second of the day, or of the day after the one it starts on.
     fn time(&mut self, second: i64) -> Time {
         let from = second - 60 + i64::from(self.draw.small(0, 180));
         let from = from.clamp(0, DAY - 1);

@@ -1,4 +1,4 @@
-//! Which work can be interrupted, drawn.
+//! Generates random settings for interruptible work.
 
 use super::attribution::by;
 use super::random::Draw;
@@ -23,7 +23,7 @@ impl InterruptibleGenerator {
         Self { draw, begins, permille }
     }
 
-    /// What a domain begins with, where the shard is at this level then.
+    /// What a domain starts with, where the shard is at this level then.
     pub fn begin(&mut self, at_level: u32) -> Option<Command> {
         let begins = self.begins && at_level >= feature_level::RELEASED;
         begins.then(|| DomainSetting::Interruptible(self.sound()).set(By::System))

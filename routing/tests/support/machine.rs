@@ -1,4 +1,4 @@
-//! Whatever applies entries: the engine, or the model.
+//! The interface through which the engine and the model apply entries.
 
 use crate::model::Model;
 use routing::event::Subject;
@@ -85,7 +85,7 @@ pub fn plain(outcome: &Outcome) -> Result<Done, Rejected> {
     }
 }
 
-/// Events by what they are about, in order. The order between subjects is nobody's promise.
+/// Events by what they are about, in order. The order between subjects is not guaranteed.
 pub fn by_subject(events: &[Event]) -> BTreeMap<Subject, Vec<String>> {
     let mut all = BTreeMap::<_, Vec<_>>::new();
     for event in events {

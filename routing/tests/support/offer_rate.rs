@@ -1,4 +1,4 @@
-//! The pace of offers, drawn.
+//! Generates random offer rate limits.
 
 use super::attribution::by;
 use super::random::Draw;
@@ -24,7 +24,7 @@ impl OfferRateGenerator {
         Self { draw, begins, permille }
     }
 
-    /// What a domain begins with, where the shard is at this level then.
+    /// What a domain starts with, where the shard is at this level then.
     pub fn begin(&mut self, at_level: u32) -> Option<Command> {
         let begins = self.begins && at_level >= feature_level::RELEASED;
         begins.then(|| DomainSetting::OfferRateLimit(Some(self.sound())).set(By::System))

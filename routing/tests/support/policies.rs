@@ -1,4 +1,4 @@
-//! What queues do with those who wait, drawn: mostly sound, some of it not.
+//! Generates random queue policies, some of them invalid.
 
 use super::attribution::by;
 use super::random::Draw;
@@ -10,7 +10,7 @@ use routing::settings::{QueueSetting, QueueSettings, RoutingMode};
 use routing::{Command, Priority, QueueId, Span, TouchpointId, feature_level};
 
 const HOUR: Span = Span::seconds(3_600);
-/// Queues of a chain: as many as rules may lead through, and one more, and the one where it begins.
+/// Queues of a chain: as many as rules may lead through, and one more, and the one where it starts.
 const CHAIN: u64 = 10;
 
 /// Draws of its own, so that the rest of a run is as without it.
@@ -84,7 +84,7 @@ impl PolicyGenerator {
         }
     }
 
-    /// What a domain begins with, where the shard is at this level then.
+    /// What a domain starts with, where the shard is at this level then.
     pub fn begin(&mut self, at_level: u32, queues: &[QueueId], far: &[TouchpointId]) -> Vec<Command> {
         if at_level < feature_level::RELEASED {
             return Vec::new();
@@ -163,7 +163,7 @@ impl PolicyGenerator {
         Some(Command::DeleteQueue { queue: doomed })
     }
 
-    /// A queue under whose policy somebody stands, if there is one.
+    /// A queue whose policy applies to a waiting conversation, if there is one.
     fn find_doomed(&mut self, dom: &ModelDomain) -> Option<QueueId> {
         let standing = dom.convs.values().filter_map(|c| c.standing);
         let queues: Vec<_> = standing.map(|standing| standing.queue).collect();

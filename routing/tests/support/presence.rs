@@ -1,4 +1,4 @@
-//! Idle time-outs, people at desks and forced presence, drawn.
+//! Generates random idle timeouts, user activity and forced statuses.
 
 use super::attribution::by;
 use super::random::Draw;
@@ -10,7 +10,7 @@ use routing::{Command, Epoch, Span, feature_level};
 /// Draws of its own, so that the rest of a run is as without it.
 pub struct Presence {
     draw: Draw,
-    /// Domains have a time-out from the beginning.
+    /// Domains have a timeout from the beginning.
     begins: bool,
     /// How many in a thousand commands are about it.
     permille: u64,
@@ -23,7 +23,7 @@ impl Presence {
         Self { draw, begins, permille }
     }
 
-    /// What a domain begins with, where the shard is at this level then.
+    /// What a domain starts with, where the shard is at this level then.
     pub fn begin(&mut self, at_level: u32) -> Option<Command> {
         let begins = self.begins && at_level >= feature_level::RELEASED;
         begins.then(|| DomainSetting::IdleTimeout(self.sound()).set(By::System))

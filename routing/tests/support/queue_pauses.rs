@@ -1,4 +1,4 @@
-//! Queues paused just when agents hold room for what waits in them, drawn.
+//! Pauses queues at random while agents reserve capacity for their conversations.
 
 use super::random::Draw;
 use crate::model::ModelDomain;
@@ -10,7 +10,7 @@ use routing::{Command, QueueId};
 /// Draws of its own, so that the rest of a run is as without it.
 pub struct QueuePauseGenerator {
     draw: Draw,
-    /// How many in a thousand commands pause a queue for whose work somebody holds room, while there is one.
+    /// How many commands per thousand pause a queue for which an agent reserves capacity, if there is one.
     permille: u64,
     /// Those to take up work again.
     paused: Vec<QueueId>,

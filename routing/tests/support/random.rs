@@ -1,4 +1,4 @@
-//! A seeded source of choices.
+//! A seeded random number generator.
 
 use rand::{RngExt, SeedableRng};
 use rand_chacha::ChaCha8Rng;

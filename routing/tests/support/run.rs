@@ -1,4 +1,4 @@
-//! Runs a log on one machine or two, with every promise checked after every entry.
+//! Runs a log on one machine or two, with every invariant checked after every entry.
 
 use super::decline_reasons::REASONS;
 use super::generator::Generator;
@@ -16,7 +16,7 @@ use routing::{AgentId, Channel, Command, DomainId, Entry, Event, EventKind, Outc
 use std::collections::BTreeMap;
 use std::fmt::Debug;
 
-/// Watches one machine: pictures, ghosts, violations.
+/// Watches one machine: views, histories, violations.
 #[derive(Default)]
 pub struct Watch {
     before: BTreeMap<DomainId, DomainView>,
@@ -24,7 +24,7 @@ pub struct Watch {
 }
 
 impl Watch {
-    /// Checks every promise for every domain around one applied entry: ids and what was seen.
+    /// Checks every invariant for every domain around one applied entry: ids and what was seen.
     pub fn look(
         &mut self,
         machine: &impl Machine,
@@ -75,9 +75,9 @@ pub struct Tally {
     /// How often rules between channels changed, how often a human was refused by them, and how many
     /// conversations wait by these rules alone, counted now and then.
     pub blocked: [usize; 3],
-    /// Offers that were accepted first and connected then, or not; what began to rest; longer wrap-ups.
+    /// Offers that were accepted first and connected then, or not; what started to rest; longer wrap-ups.
     pub handled: [usize; 4],
-    /// How often the pace of offers changed, and how many agents are held back by it, counted now and then.
+    /// How often the offer rate limit changed, and how many agents are held back by it, counted now and then.
     pub paced: [usize; 2],
     /// Queues that opened, were to be served out, and closed.
     pub hours: [usize; 3],
@@ -86,8 +86,8 @@ pub struct Tally {
     /// How often queues were to offer to another number of agents; offers that ended since another agent accepted;
     /// and how many rang beside a first one, counted now and then.
     pub rung: [usize; 3],
-    /// Agents who were asked for advice, accepted, were done with it by somebody's word, and had the conversation then;
-    /// and those who had it since its owner was gone.
+    /// Counts of consultations that were requested, accepted, ended explicitly and handed over, and of takeovers after
+    /// the owner left.
     pub consulted: [usize; 5],
     /// Enquiries: made, taken, ended, and answered by taking over.
     pub enquired: [usize; 4],
@@ -214,7 +214,7 @@ impl Tally {
         }
     }
 
-    /// What would be offered to somebody at once if there were no rules between channels.
+    /// What would be offered to an agent at once if there were no rules between channels.
     fn note_blocked(&mut self, model: &Model) {
         for dom in model.domains.values().filter(|dom| dom.quarantined.is_none()) {
             let mut unruled = dom.clone();
@@ -423,7 +423,7 @@ pub fn run_seed_on<M: Machine>(new: &impl Fn() -> M, seed: u64, commands: usize)
     (pair.tally, pair.engine)
 }
 
-/// Runs a log on both; says at which entry and how they part, or which promise the engine breaks.
+/// Runs a log on both; says at which entry and how they part, or which invariant the engine breaks.
 pub fn disagreement(log: &[Entry]) -> Option<(usize, String)> {
     disagreement_on(&Engine::new, log)
 }

@@ -1,4 +1,4 @@
-//! Offers to several agents at once, drawn.
+//! Generates random settings for simultaneous offers.
 
 use super::attribution::by;
 use super::random::Draw;
@@ -23,7 +23,7 @@ impl SimultaneousOfferGenerator {
         Self { draw, begins, permille }
     }
 
-    /// What queues begin with, where the shard is at this level then.
+    /// What queues start with, where the shard is at this level then.
     pub fn begin(&mut self, at_level: u32, queues: &[QueueId]) -> Vec<Command> {
         if at_level < feature_level::RELEASED {
             return Vec::new();

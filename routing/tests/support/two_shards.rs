@@ -1,5 +1,5 @@
-//! The engine as two shards, between which domains move while they work. Whoever asks it is told what
-//! one shard that nothing ever left would say, events and all: that is what a move has to be.
+//! Runs the engine as two shards between which domains move. Its outcomes and events must be those of a single shard
+//! without moves.
 
 use super::machine::{Engine, Machine};
 use routing::command::MovePart;

@@ -1,4 +1,4 @@
-//! Weights of conversations' own, drawn.
+//! Generates random per-conversation weights.
 
 use super::attribution::by;
 use super::random::Draw;
@@ -25,7 +25,7 @@ impl WeightGenerator {
         Self { draw, begins, percent }
     }
 
-    /// What a domain begins with, where the shard is at this level then.
+    /// What a domain starts with, where the shard is at this level then.
     pub fn begin(&mut self, at_level: u32) -> Option<Command> {
         let begins = self.begins && at_level >= feature_level::RELEASED;
         begins.then(|| DomainSetting::WeightBounds(self.bounds()).set(By::System))

@@ -1,8 +1,8 @@
 //! The deterministic simulator: whole clusters under simulated time, network, disks and crashes,
 //! every one a function of its seed.
 //!
-//! Start at [`run::run`]: it takes a [`plan::Plan`], which the seed draws, builds one of the two
-//! stacks behind [`world::World`], lets clients work and faults happen, and judges what was seen.
+//! Start at [`run::run`]: it takes a [`plan::Plan`], which the seed draws, builds one of the two stacks behind
+//! [`world::World`], lets clients work and faults happen, and checks what was seen.
 
 #[cfg(not(tokio_unstable))]
 compile_error!(

@@ -1,4 +1,4 @@
-//! What faults can do to a cluster, whichever stack it runs on.
+//! The operations that faults can apply to a cluster, on either stack.
 
 use crate::machine::SimClock;
 use actors::ClusterState;
@@ -9,7 +9,7 @@ use std::fmt;
 use std::sync::Arc;
 use std::time::Duration;
 
-/// Where something runs: a node, or a place where clients are.
+/// A network location, which hosts a node or clients.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Place {
     /// A node of the cluster.
@@ -27,7 +27,7 @@ impl fmt::Display for Place {
     }
 }
 
-/// Something a running node is told to do.
+/// An order for a running node.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Order {
     /// Give the leadership of a group to another node, if it has it.
@@ -56,7 +56,7 @@ pub trait World {
     fn now(&self) -> Duration;
     /// Spare machines whose nodes are not of the cluster yet.
     fn spares(&self) -> Vec<NodeId>;
-    /// A node that was removed: its machine is switched off for good.
+    /// A node that was removed: its machine is switched off permanently.
     fn retire(&mut self, node: NodeId);
     /// Nodes of the cluster, in order of ids: founders and those that have joined, until retired.
     fn nodes(&self) -> Vec<NodeId>;
@@ -78,7 +78,7 @@ pub trait World {
     fn replace_disk(&mut self, node: NodeId, disk: MemDisk);
     /// A node's clock.
     fn clock(&self, node: NodeId) -> Arc<SimClock>;
-    /// Nothing passes from one place to the other any more, until mended.
+    /// Blocks traffic from one location to the other until it is repaired.
     fn cut(&mut self, from: Place, to: Place);
     /// Undoes a cut.
     fn repair(&mut self, from: Place, to: Place);

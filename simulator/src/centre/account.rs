@@ -51,7 +51,7 @@ impl FromStr for SetupLink {
     }
 }
 
-/// The ways to the tier.
+/// The tier's endpoints.
 pub(super) struct Ports {
     /// People take turns at these.
     pub(super) staff: Vec<Arc<Endpoint>>,

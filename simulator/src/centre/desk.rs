@@ -162,7 +162,7 @@ impl Desk {
         });
     }
 
-    /// Begins to handle a conversation, and gives the order to watch it.
+    /// Starts to handle a conversation, and gives the order to watch it.
     fn open(&mut self, conversation: Row) -> Value {
         let last = watch::Sender::new(None);
         let watch = Watch { conversation: conversation.id.clone(), after: 0, change: 0, last };

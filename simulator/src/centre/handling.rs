@@ -1,4 +1,4 @@
-//! An agent's side of one conversation. It follows the last mark alone, so another agent can take it over.
+//! An agent's side of one conversation. It depends only on the last message marker, so another agent can take over.
 
 use super::figures::Measure;
 use super::http::{ATTEMPT_MAX, Caller, Fault};

@@ -1,4 +1,4 @@
-//! Requests to the tier, repeated as its clients repeat them.
+//! HTTP requests to the tier, retried as its real clients retry them.
 
 use super::meter::Meter;
 use super::responses::{Ignored, Problem};

@@ -1,4 +1,5 @@
-//! An agent's inbox. It is read as the page reads it, at each hint; an agent with room takes from it.
+//! An agent's inbox. It is read at each change notification, as the page does, and an agent with spare capacity pulls
+//! from it.
 
 use super::figures::Measure;
 use super::handling::Agent;

@@ -18,7 +18,7 @@ const CHANNELS: [&str; 4] = ["CHANNEL_CHAT", "CHANNEL_DIGITAL_CONNECT", "CHANNEL
 const POINTS: usize = 100;
 const WRAP_UP_MAX_MS: u64 = 3_600_000;
 
-/// The way on which a queue's conversations reach an agent.
+/// How a queue's conversations reach an agent.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(super) enum Assignment {
     Offers,

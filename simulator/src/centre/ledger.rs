@@ -11,7 +11,7 @@ use tokio::time::Instant;
 const CLOSED_MAX: usize = 20_000;
 const EXAMPLES_MAX: usize = 3;
 
-/// The marks of the first messages with each fault. A message's text begins with its mark.
+/// The marks of the first messages with each fault. A message's text starts with its mark.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Examples {
     /// They never arrived.

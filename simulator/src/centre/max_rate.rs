@@ -1,4 +1,5 @@
-//! The search for the highest speed that holds: it doubles or halves until a stage differs, then bisects.
+//! Searches for the highest sustainable rate. It doubles or halves the rate until a stage's result changes, then
+//! bisects.
 
 const STAGES_MAX: usize = 12;
 /// The search ends when the speed that broke is within this factor of the one that held.

@@ -1,4 +1,4 @@
-//! The mark at the start of each message, such as `[customer 17 3 over]`.
+//! The marker at the start of each message, such as `[customer 17 3 over]`.
 
 use std::fmt;
 

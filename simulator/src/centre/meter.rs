@@ -1,4 +1,4 @@
-//! Times and counts of the stage under way.
+//! Timings and counts of the current stage.
 
 use super::figures::{Measure, Sample, Stage, Times};
 use hdrhistogram::Histogram;

@@ -1,4 +1,4 @@
-//! The report as one HTML page that needs nothing else.
+//! The report as a self-contained HTML page.
 
 use super::figures::{Delivery, Measure, Report, Sample, Stage};
 use super::table::{self, Table};
@@ -16,7 +16,7 @@ const PLOTTED: [(Measure, &str); 4] = [
 /// Renders the page.
 ///
 /// # Errors
-/// A picture cannot be drawn.
+/// A chart cannot be drawn.
 pub fn page(report: &Report) -> Result<String, CannotDraw> {
     let mut page = html::opening("A centre under load", &escaped(&table::subject(report)));
     page += &html::tiles(&tiles(report));

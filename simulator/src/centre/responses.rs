@@ -1,4 +1,4 @@
-//! The parts of the tier's answers that the generator reads.
+//! The fields of the tier's responses that the generator reads.
 
 use serde::Deserialize;
 

@@ -1,4 +1,4 @@
-//! A run from the set-up to the removal.
+//! A run, from setup to cleanup.
 
 use super::account::{Account, Ports};
 use super::figures::{Report, Stage};
@@ -17,7 +17,7 @@ use std::time::Duration;
 use tokio::task::JoinSet;
 use tokio::time::sleep;
 
-/// The generators' notes make all desks read their settings again. That is over before a stage begins.
+/// The generators' notes make all desks read their settings again. That is over before a stage starts.
 const CALM: Duration = Duration::from_secs(2);
 
 /// Empties the account of an earlier run.

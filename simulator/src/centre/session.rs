@@ -1,4 +1,4 @@
-//! A centre as the load of another program, which decides its end and judges it.
+//! Runs a centre as the load for another program, which stops it and evaluates the result.
 
 use super::account::Account;
 use super::channels::sms::ProviderState;

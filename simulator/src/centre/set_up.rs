@@ -1,4 +1,4 @@
-//! The making of a centre in a run's account: queues, touchpoints, people and their desks.
+//! Creates a centre in a run's account: queues, touchpoints, users and their desks.
 
 use super::account::{Account, Ports};
 use super::customer::TouchpointLoad;

@@ -19,7 +19,7 @@ pub(super) const QUESTION: &str = "How can we help you?";
 /// Pages send a sign of typing this often.
 const TYPING_SIGN_EVERY: Duration = Duration::from_secs(3);
 
-/// The pace of the stage under way.
+/// The timing of the current stage.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct Pace {
     pub(super) speed: f64,
@@ -42,7 +42,7 @@ impl Shared {
         Self { profile, ledger: Ledger::default(), meter, pace, provider }
     }
 
-    /// The end of a pause that begins now: a half to one and a half times its mean.
+    /// The end of a pause that starts now: a half to one and a half times its mean.
     pub(super) fn after(&self, mean: Duration, random: &mut ChaCha8Rng) -> Instant {
         Instant::now() + mean.mul_f64(random.random_range(0.5..1.5) / self.pace.borrow().speed)
     }

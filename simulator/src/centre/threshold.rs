@@ -1,4 +1,4 @@
-//! The conditions under which a stage has held.
+//! The thresholds that a stage must meet to pass.
 
 use super::figures::{Measure, Stage};
 use clap::ValueEnum;

@@ -1,4 +1,4 @@
-//! From the API's events to the checker's.
+//! Converts the API's events into the checker's.
 
 use super::model::{
     Action, ChannelRule, Event, IDLE, Kind, MISSED, OfferEnd, Place, Policy, Rule, Skills, Step, Why,
@@ -241,7 +241,7 @@ impl Fields<'_> {
 /// Reads one event of the API.
 ///
 /// # Errors
-/// [`Unreadable`] when a field that a promise depends on is missing or not understood.
+/// [`Unreadable`] when a field that an invariant depends on is missing or not understood.
 pub fn from_wire(event: &v1::Event) -> Result<Event, Unreadable> {
     let value = serde_json::from_str(&event.json).unwrap_or(Value::Null);
     let f = Fields { event, value };

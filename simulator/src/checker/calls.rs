@@ -1,4 +1,4 @@
-//! Judges what clients and desks were told against the record.
+//! Checks the responses and notices that clients and desks received against the event record.
 
 use super::model::{Answer, Asked, Call, History, Kind, Notice, NoticeKind, Outcome};
 use super::replay::Replay;
@@ -18,7 +18,7 @@ struct Record {
     connecting: BTreeMap<OfferId, (u64, AgentId)>,
     contact_over: BTreeMap<ConversationId, u64>,
     ended: BTreeMap<ConversationId, u64>,
-    /// Where sessions began, which, and which were live from then on.
+    /// Where sessions started, which, and which were live from then on.
     opened: BTreeMap<AgentId, Vec<(u64, u64, Vec<u64>)>>,
     /// Where a session ended while others of its agent went on.
     left: BTreeMap<(AgentId, u64), u64>,
@@ -74,7 +74,7 @@ impl Record {
     }
 }
 
-/// Judges calls and notices.
+/// Checks calls and notices.
 pub(super) fn judge(history: &History, replay: &mut Replay<'_>) {
     let record = Record::of(history);
     for call in &history.calls {

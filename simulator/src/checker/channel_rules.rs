@@ -1,4 +1,4 @@
-//! Rules between channels, as they were told, and what they keep from whom.
+//! Tracks channel rules from events, and the offers that they block.
 
 use super::entities::{Agent, Work};
 use super::model::ChannelRule;
@@ -7,9 +7,9 @@ use routing::Channel;
 /// The rules of a domain.
 #[derive(Debug)]
 pub(super) struct BlockedChannels {
-    /// Absent until they are told, where the history began late.
+    /// Absent until they are reported, where the history started late.
     rules: Option<Vec<ChannelRule>>,
-    /// The event that told them last.
+    /// The event that reported them last.
     told: usize,
 }
 
@@ -25,7 +25,7 @@ pub(super) enum Gate {
 }
 
 impl BlockedChannels {
-    /// Before anything is told: none, if the history is whole.
+    /// Before the first event there are no rules, provided that the history is complete.
     pub(super) fn new(whole: bool) -> Self {
         Self { rules: whole.then(Vec::new), told: 0 }
     }
@@ -62,7 +62,7 @@ impl BlockedChannels {
         let Some(since) = self.blocking(agent, channel).map(|work| work.since).min() else {
             return Gate::Open;
         };
-        // With other rules all holds end, and none is begun for what is blocked.
+        // With other rules all holds end, and none is started for what is blocked.
         let held = waits_since.is_some_and(|waits_since| waits_since < since) && since > self.told;
         if held { Gate::ShutSince } else { Gate::Shut }
     }

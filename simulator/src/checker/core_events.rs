@@ -1,4 +1,4 @@
-//! From the core's events to the checker's, for runs without a cluster.
+//! Converts the core's events into the checker's, for runs without a cluster.
 
 use super::model::{
     Action, ChannelRule, Event, IDLE, Kind, MISSED, OfferEnd, Place, Policy, Rule, Skills, Step, Why,

@@ -1,4 +1,4 @@
-//! What the checker believes of each conversation and agent, from events alone.
+//! The checker's state of each conversation and agent, built from events alone.
 
 use super::model::{Action, AgentFacts, Place, Policy, Skills, Step};
 use routing::{AgentId, Channel, ConversationId, OfferId, QueueId};
@@ -26,7 +26,7 @@ impl Trail {
     }
 }
 
-/// The policies of all queues, as they were told.
+/// The policies of all queues, as they were reported.
 #[derive(Debug, Default)]
 pub(super) struct Policies(BTreeMap<QueueId, BTreeMap<u32, Policy>>);
 
@@ -72,30 +72,30 @@ pub(super) struct Calling {
     pub(super) not_before_us: Option<u64>,
 }
 
-/// Whom an owner asks for advice, between two events of an entry.
+/// The state of a consultation between two events of an entry.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub(super) struct Consultation {
     /// An offer to this agent is to follow.
     pub(super) asks: Option<AgentId>,
-    /// An offer to this agent is over, and whether the agent had accepted it; the owner is to be told.
+    /// An offer to this agent has ended, and whether it had been accepted. The owner must be notified.
     pub(super) untold: Option<(AgentId, bool)>,
     /// This agent was consulted, and the conversation goes elsewhere.
     pub(super) left_out: Option<AgentId>,
 }
 
-/// What a conversation is an enquiry about, as long as it is one.
+/// The link from an active enquiry to its original conversation.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) struct Enquiry {
     /// Who asks by it.
     pub(super) asker: AgentId,
-    /// Who has it, as that one was told.
+    /// The consulted agent, as reported to the owner.
     pub(super) told: Option<AgentId>,
 }
 
 /// A conversation.
 #[derive(Debug, Default, Clone)]
 pub(super) struct Conversation {
-    /// Absent when the history began after its arrival: then little can be said of it.
+    /// Absent when the history started after its arrival: then little can be said of it.
     pub(super) arrived_at: Option<u64>,
     pub(super) channel: Option<Channel>,
     pub(super) priority: u8,
@@ -105,9 +105,9 @@ pub(super) struct Conversation {
     pub(super) offers: BTreeMap<OfferId, AgentId>,
     pub(super) owner: Option<AgentId>,
     pub(super) transfer_to: Option<AgentId>,
-    /// Transfers that began, at most; more than there can be where not all are known.
+    /// Transfers that started, at most; more than there can be where not all are known.
     pub(super) transfers: u32,
-    /// The entry in which the last one began, or failed.
+    /// The entry in which the last one started, or failed.
     pub(super) transfer_in: Option<(u64, u32)>,
     /// What is known of whom its owner asks.
     pub(super) advice: Consultation,
@@ -128,7 +128,7 @@ pub(super) struct Conversation {
     pub(super) standing: Vec<Option<Stand>>,
     /// What a rule said is to be done, of which nothing was seen yet.
     pub(super) follows: Option<Action>,
-    /// What it weighs instead of what its channel does, as far as it was told.
+    /// What it weighs instead of what its channel does, as far as it was reported.
     pub(super) own_weight: Option<u32>,
     /// It is to be called back.
     pub(super) calling: Option<Calling>,
@@ -157,7 +157,7 @@ impl Conversation {
         }
     }
 
-    /// A transfer of it begins.
+    /// A transfer of it starts.
     pub(super) fn moves(&mut self, entry: (u64, u32)) {
         self.transfers = self.transfers.saturating_add(1);
         self.transfer_in = Some(entry);
@@ -186,7 +186,7 @@ impl Conversation {
     }
 }
 
-/// Something that an agent is offered or has.
+/// An offer or assignment of an agent.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct Work {
     pub(super) points: u32,
@@ -205,7 +205,7 @@ pub(super) struct Agent {
     pub(super) live: bool,
     pub(super) available: bool,
     pub(super) epoch: u64,
-    /// Its live sessions, as far as they were told.
+    /// Its live sessions, as far as they were reported.
     pub(super) sessions: Vec<u64>,
     /// Its live offers.
     pub(super) offers: BTreeMap<OfferId, Work>,

@@ -1,4 +1,4 @@
-//! Which work can be interrupted, as it was told: it does not stand in the way of other work.
+//! Tracks from events which channels are interruptible.
 
 use super::entities::Agent;
 use routing::Channel;
@@ -6,12 +6,12 @@ use routing::Channel;
 /// The channels of that work in a domain.
 #[derive(Debug)]
 pub(super) struct InterruptibleWork {
-    /// Absent until they are told, where the history began late.
+    /// Absent until they are reported, where the history started late.
     channels: Option<Vec<Channel>>,
 }
 
 impl InterruptibleWork {
-    /// Before anything is told: none, if the history is whole.
+    /// Before the first event no channel is interruptible, provided that the history is complete.
     pub(super) fn new(whole: bool) -> Self {
         Self { channels: whole.then(Vec::new) }
     }
@@ -21,12 +21,12 @@ impl InterruptibleWork {
         self.channels = Some(channels.to_vec());
     }
 
-    /// Whether there are none, as far as it was told.
+    /// Whether there are none, as far as it was reported.
     pub(super) fn is_empty(&self) -> bool {
         self.channels.iter().flatten().next().is_none()
     }
 
-    /// Whether work of this channel can be interrupted, as far as it was told.
+    /// Whether work of this channel can be interrupted, as far as it was reported.
     pub(super) fn has(&self, channel: Option<Channel>) -> bool {
         channel.is_some_and(|channel| self.channels.iter().flatten().any(|one| *one == channel))
     }

@@ -1,9 +1,9 @@
-//! The history checker: judges the promises of the routing contract from what clients and desks
-//! saw, apart from the code it checks.
+//! The history checker: checks the invariants of the routing contract from what clients and desks saw, apart from the
+//! code it checks.
 //!
-//! Input is a [`History`]: the domain's event record read to its end, every attempt of every call
-//! with its outcome (unknown is never absent), and what desks were shown. [`check`] replays the
-//! record on a picture of its own and says which promises do not hold, and why.
+//! Input is a [`History`]: the domain's event record read to its end, every attempt of every call with its outcome
+//! (unknown is never absent), and what desks were shown. [`check`] replays the record on a view of its own and says
+//! which invariants do not hold, and why.
 
 mod api_events;
 mod calls;
@@ -23,7 +23,7 @@ pub use api_events::{Unreadable, from_wire};
 pub use model::{Event, Facts, History};
 pub use violation::{Promise, Verdict, Violation};
 
-/// Judges one domain's history.
+/// Checks one domain's history.
 #[must_use]
 pub fn check(history: &History) -> Verdict {
     let mut replay = replay::Replay::new(history);

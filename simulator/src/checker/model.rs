@@ -1,5 +1,5 @@
-//! What the checker looks at: events, calls and notices as clients saw them, in words of its own,
-//! so that a change of the core's types cannot change what is checked.
+//! The checker's input: events, calls and notices as clients saw them. It has its own types, so that a change to the
+//! core's types cannot change what is checked.
 
 mod clients;
 
@@ -72,7 +72,7 @@ pub enum Why {
     Itself,
 }
 
-/// What happened, as far as a promise depends on it.
+/// What happened, as far as an invariant depends on it.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Kind {
     /// A desk connected.
@@ -148,7 +148,7 @@ pub enum Kind {
         channel: Channel,
         /// Its priority.
         priority: u8,
-        /// The reference of whoever started it.
+        /// The reference that the client gave when it started the conversation.
         reference: String,
         /// What it was in another domain, and how old it was then, microseconds; `None`: it is new.
         from: Option<(ConversationId, u64)>,
@@ -266,7 +266,7 @@ pub enum Kind {
         /// Levels by name.
         skills: Skills,
     },
-    /// What a conversation asks for changed; it begins with the first step.
+    /// What a conversation asks for changed; it starts with the first step.
     CriteriaChanged {
         /// Which.
         conversation: ConversationId,
@@ -304,12 +304,12 @@ pub enum Kind {
         /// What it does.
         action: Action,
     },
-    /// Anything that no promise depends on; the name is kept for people.
+    /// Anything that no invariant depends on; the name is kept for people.
     Other(String),
 
     /// How the domain handles contacts changed.
     HandlingChanged,
-    /// The pace of offers changed.
+    /// The offer rate limit changed.
     PaceChanged {
         /// Offers, and within how many microseconds; none: without bound.
         pace: Option<(u32, u64)>,
@@ -479,7 +479,7 @@ pub struct ChannelRule {
 /// Levels of skills by name.
 pub type Skills = BTreeMap<String, u8>;
 
-/// What a conversation asks for during one stretch of waiting.
+/// The criteria for one period of waiting.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Step {
     /// Only these agents; empty: any that meets the rest.
@@ -490,7 +490,7 @@ pub struct Step {
     pub widen: Vec<QueueId>,
 }
 
-/// What a queue does with those who wait there, as far as it can be seen from outside.
+/// The externally visible part of a queue's policy.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Policy {
     /// In the order in which they are decided.
@@ -499,7 +499,7 @@ pub struct Policy {
     pub measured: bool,
 }
 
-/// What is decided once about a conversation that waits. Whether its conditions hold is not seen from outside.
+/// A rule that is evaluated once for a waiting conversation. Its conditions are not visible from outside.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Rule {
     /// After how long in the queue, microseconds.
@@ -630,7 +630,7 @@ pub struct AgentFacts {
     pub caps: BTreeMap<Channel, u32>,
 }
 
-/// What was set up before the history began.
+/// What was set up before the history started.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Facts {
     /// The domain.

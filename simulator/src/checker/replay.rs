@@ -1,4 +1,4 @@
-//! Walks through a domain's events with a picture of its own and judges each against it.
+//! Replays a domain's events into the checker's own state, and checks each event against it.
 
 mod callback;
 mod consult;
@@ -25,7 +25,7 @@ use super::waiting_rules::RuleEvent;
 use routing::{AgentId, ConversationId, OfferId, QueueId};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// What is known of an offer for good.
+/// The facts about an offer that never change.
 #[derive(Debug, Clone)]
 struct OfferFacts {
     agent: AgentId,
@@ -40,7 +40,7 @@ struct OfferFacts {
     made: usize,
 }
 
-/// The picture, and what was found wrong with it.
+/// The view, and what was found wrong with it.
 pub(super) struct Replay<'a> {
     pub(super) events: &'a [Event],
     facts: &'a Facts,
@@ -61,7 +61,7 @@ pub(super) struct Replay<'a> {
     paused: BTreeSet<QueueId>,
     /// By their hours, whether paused or not: since when they open again by themselves, if they do.
     closed: BTreeMap<QueueId, Option<u64>>,
-    /// To how many agents queues offer at once, as far as it was told.
+    /// To how many agents queues offer at once, as far as it was reported.
     rings: BTreeMap<QueueId, usize>,
     lines: Lines,
     /// Callbacks that nobody is offered before a time.
@@ -122,7 +122,7 @@ impl<'a> Replay<'a> {
         }
     }
 
-    /// Judges all events.
+    /// Checks all events.
     pub(super) fn run(&mut self, first_sequence: u64) {
         let mut expected = first_sequence;
         let mut before: Option<&Event> = None;
@@ -173,7 +173,7 @@ impl<'a> Replay<'a> {
         }
     }
 
-    /// Notes a broken promise with the last events of those concerned.
+    /// Notes a violated invariant with the last events of those concerned.
     pub(super) fn broken(&mut self, promise: Promise, entities: &[String], what: String) {
         let mut places = BTreeSet::from([self.now]);
         for entity in entities {
@@ -209,7 +209,7 @@ impl<'a> Replay<'a> {
             Kind::DeviceLeft { agent, epoch } => {
                 let known = self.agents.entry(*agent).or_default();
                 known.sessions.retain(|one| one != epoch);
-                // A history that begins late may not have told of the others.
+                // A partial history may lack the others.
                 if known.epoch > 0 && known.sessions.is_empty() {
                     let what =
                         format!("epoch {epoch} was its last session, and the agent is said to be there");
@@ -379,7 +379,7 @@ impl<'a> Replay<'a> {
             }
             Kind::ChannelRulesChanged { rules } => {
                 self.blocks.tell(rules, self.now);
-                // Whoever takes offers may be free for more.
+                // An available agent may now have capacity for more.
                 let takes = self.agents.iter().filter(|(_, known)| known.takes_offers());
                 self.touched_agents.extend(takes.map(|(id, _)| *id));
             }
@@ -434,7 +434,7 @@ impl<'a> Replay<'a> {
                 self.resumed(*conversation, *from, *arrived_at_us);
             }
             Kind::CallbackChanged => {}
-            // Whoever declined may be passed over, for however long it is excluded.
+            // An agent who declined may be skipped for the length of the exclusion.
             Kind::DeclineReasonsChanged
             | Kind::HandlingChanged
             | Kind::WrapUpExtended { .. }

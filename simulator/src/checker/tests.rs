@@ -1,4 +1,4 @@
-//! A good history passes; for each promise, a bad one is caught.
+//! Tests that a valid history passes, and that a violation of each invariant is detected.
 
 use super::model::{
     Action, AgentFacts, Answer, Asked, Call, Event, Facts, History, Kind, Notice, NoticeKind, OfferEnd,
@@ -427,7 +427,7 @@ fn r4_offered_without_the_skill_or_past_the_agent_that_is_named() {
         let enters = vec![arrived(1), asks(1, steps), waiting(1), offered(1, 1, to)];
         caught(&on_duty(vec![vec![skills], enters]), Promise::R4);
     }
-    // Once nothing is asked for any more anybody may have it.
+    // Once no criteria remain, any agent may take it.
     let relaxes = vec![relaxed(1, 0), offered(1, 1, 1)];
     let enters = vec![arrived(1), asks(1, vec![spanish(50)]), waiting(1)];
     let verdict = check(&on_duty(vec![enters, relaxes]));

@@ -1,8 +1,8 @@
-//! A broken promise, told so that a person can see why.
+//! A violated invariant, with the evidence that explains it.
 
 use std::fmt;
 
-/// The promises the checker judges, by the ids of the routing contract.
+/// The invariants the checker checks, by the ids of the routing contract.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Promise {
     /// At most one owner, at most one live offer.
@@ -64,7 +64,7 @@ impl fmt::Display for Promise {
     }
 }
 
-/// One broken promise.
+/// One violated invariant.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Violation {
     /// Which.
@@ -90,7 +90,7 @@ impl fmt::Display for Violation {
 /// What a check found.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Verdict {
-    /// The first [`Verdict::KEPT_MAX`] broken promises, in the order they were found.
+    /// The first [`Verdict::KEPT_MAX`] violated invariants, in the order they were found.
     pub violations: Vec<Violation>,
     /// All of them.
     pub broken: u64,
@@ -121,7 +121,7 @@ impl Verdict {
         self.violations.extend(other.violations.into_iter().take(room));
     }
 
-    /// Whether the promise is among the broken ones.
+    /// Whether the invariant is among the broken ones.
     #[must_use]
     pub fn breaks(&self, promise: Promise) -> bool {
         self.violations.iter().any(|violation| violation.promise == promise)

@@ -19,7 +19,7 @@ pub(super) fn key(rank: &Rank, arrived_at: u64, priority: u8, id: ConversationId
     (first, arrived_at, id)
 }
 
-/// Where a conversation stands in line.
+/// A conversation's position in a waiting line.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Line {
     Queue(QueueId),

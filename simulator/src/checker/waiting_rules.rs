@@ -1,4 +1,4 @@
-//! Rules of policies: each is carried out in its time, once, in the order of its policy, and as that says.
+//! Checks that each waiting rule runs on time, once, in its policy's order and with the specified effect.
 
 use super::entities::Stand;
 use super::model::{Action, Event, Kind, Place, Policy};
@@ -6,7 +6,7 @@ use super::replay::Replay;
 use super::violation::Promise;
 use routing::{ConversationId, QueueId};
 
-/// What is told of a rule.
+/// The fields of a rule's event.
 #[derive(Clone, Copy)]
 pub(super) struct RuleEvent<'a> {
     pub(super) queue: QueueId,
@@ -26,9 +26,9 @@ impl Replay<'_> {
         self.policies.tell(queue, number, policy.clone());
     }
 
-    /// A conversation comes to wait: it goes on to stand under the policy of one of its queues, or begins to stand under
-    /// that of the first of them. Its queues are those without what a step widens them by, and it is not always seen which
-    /// those are: then both may be.
+    /// A conversation comes to wait: it goes on to stand under the policy of one of its queues, or starts to stand
+    /// under that of the first of them. Its queues are those without what a step widens them by, and it is not always
+    /// seen which those are: then both may be.
     pub(super) fn comes_to_wait(&mut self, id: ConversationId, place: &Place, at_us: u64) {
         let known = self.conversations.entry(id).or_default();
         let Place::Queues(queues) = place else {
@@ -57,7 +57,7 @@ impl Replay<'_> {
         known.standing = standing;
     }
 
-    /// A queue is gone, and all standing under its policies with it.
+    /// A queue was deleted, so its policies no longer apply to any conversation.
     pub(super) fn nobody_stands_under(&mut self, queue: QueueId) {
         for known in self.conversations.values_mut() {
             for standing in &mut known.standing {

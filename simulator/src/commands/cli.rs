@@ -15,7 +15,7 @@ pub struct Cli {
 enum Command {
     /// Runs a day through the routing core alone, in virtual time.
     Day(day::Args),
-    /// Drives a running cluster with calls and desks, and checks its invariants (promises).
+    /// Drives a running cluster with calls and desks, and checks its invariants.
     Load(load::Args),
     /// Loads a running web tier with customers, agents and supervisors, and checks every message.
     Centre(centre::Args),

@@ -65,7 +65,7 @@ pub struct Args {
     /// Confidence level of the intervals.
     #[arg(long, default_value = "0.99", value_parser = confidence)]
     confidence: f64,
-    /// Check every invariant (promise) after every entry; slow.
+    /// Check every invariant after every entry; slow.
     #[arg(long)]
     check: bool,
     /// Inject a bug into the core, to show that the checks find it.
@@ -82,7 +82,7 @@ pub struct Args {
 /// Runs the command.
 ///
 /// # Errors
-/// Unreadable input, a fault of the core, or broken promises (files are written all the same).
+/// Unreadable input, a fault of the core, or violated invariants (files are written all the same).
 pub fn run(args: &Args) -> anyhow::Result<()> {
     let simulated = simulate(args)?;
     print!("{}", table(&simulated.report));

@@ -106,7 +106,7 @@ pub fn bank_credits() -> Vec<(Priority, Span)> {
 /// Runs the command.
 ///
 /// # Errors
-/// Unreadable input, a cluster that does not answer, or broken promises.
+/// Unreadable input, a cluster that does not answer, or violated invariants.
 pub fn run(args: &Args) -> anyhow::Result<()> {
     let runtime = tokio::runtime::Builder::new_multi_thread().enable_all().build()?;
     runtime.block_on(drive(args))
@@ -182,7 +182,7 @@ pub fn latencies(outcome: &Outcome) -> String {
 /// Writes the files asked for.
 ///
 /// # Errors
-/// A file cannot be written, or a picture not be drawn.
+/// A file cannot be written, or a chart cannot be drawn.
 pub fn write(outcome: &Outcome, json: Option<&Path>, html: Option<&Path>) -> anyhow::Result<()> {
     if let Some(path) = json {
         let text = serde_json::to_string_pretty(&outcome.report)?;

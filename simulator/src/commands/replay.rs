@@ -1,4 +1,4 @@
-//! `centralita-sim replay`: an exported log applied again, offline.
+//! `centralita-sim replay`: replays an exported log offline.
 
 use crate::replay::{Checker, Player, ReplayError, ReplayStep, Subject, SubjectEvents};
 use crate::report::facts;
@@ -40,8 +40,7 @@ pub struct Args {
     /// Prints the state's hash after this index; may be repeated.
     #[arg(long, value_name = "INDEX")]
     hash_at: Vec<u64>,
-    /// Checks every invariant (promise) at every entry; slow, and only for a log that is complete from its
-    /// beginning.
+    /// Checks every invariant at every entry; slow, and only for a log that is complete from its beginning.
     #[arg(long)]
     check: bool,
     /// Prints JSON instead of tables.
@@ -52,7 +51,7 @@ pub struct Args {
 /// Runs the command.
 ///
 /// # Errors
-/// An unreadable file, a state that differs, an index that is not there, or broken promises.
+/// An unreadable file, a state that differs, an index that is not there, or violated invariants.
 pub fn run(args: &Args) -> anyhow::Result<()> {
     let named = || args.log.display().to_string();
     let subjects = args.show.chunks(2).map(|pair| Subject::parse(&pair[0], &pair[1]));
@@ -218,7 +217,7 @@ impl Run {
     }
 }
 
-/// What is in a state.
+/// The numbers of entities in a state.
 struct Counts {
     domains: usize,
     agents: usize,

@@ -1,11 +1,11 @@
-//! Calls that are not over.
+//! The calls that are in progress.
 
 use crate::report::WaitEstimates;
 use crate::workload::Call;
 use routing::Span;
 use std::collections::VecDeque;
 
-/// Where a call stands, as its offers and assignments tell.
+/// A call's state, according to its offers and assignments.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum State {
     /// Waits.

@@ -1,4 +1,4 @@
-//! The history checker over a run: what the domain's record shows, judged apart from the core.
+//! Runs the history checker on a simulated day's events.
 
 use super::core::{DOMAIN, Names};
 use crate::checker::model::{AgentFacts, Event, Facts, History, Rank};
@@ -8,7 +8,7 @@ use routing::settings::DomainSettings;
 use routing::{Channel, Points};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Judges a whole record.
+/// Checks a whole record.
 pub(super) fn judge(workload: &Workload, names: &Names, events: Vec<Event>) -> Verdict {
     let settings = DomainSettings::default();
     let weight = |channel: Channel| (channel, u32::from(settings.weights[channel.index()].0));

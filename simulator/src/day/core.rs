@@ -47,7 +47,7 @@ pub enum Fault {
     },
 }
 
-/// Checks every promise after every entry: as costly as the domain is big.
+/// Checks every invariant after every entry: as costly as the domain is big.
 #[derive(Debug, Default)]
 struct Checker {
     domain_history: DomainHistory,
@@ -63,7 +63,7 @@ pub(super) struct Core {
     effects: Effects,
     entry: Entry,
     checker: Option<Checker>,
-    /// The domain's record, if it is to be judged.
+    /// The domain's record, if it is to be checked.
     record: Option<Vec<crate::checker::Event>>,
     entries: u64,
 }
@@ -130,7 +130,7 @@ impl Core {
         }
     }
 
-    /// What a call that begins to wait may expect.
+    /// What a call that starts to wait may expect.
     pub(super) fn expected(&self, conversation: ConversationId) -> WaitEstimates {
         let expected = self.shard.expected_wait(conversation);
         let Some(best) = expected.as_ref().and_then(ExpectedWait::best) else {
@@ -182,7 +182,7 @@ impl Core {
         self.record.take()
     }
 
-    /// Promises the invariants found broken, and the first few in words.
+    /// The number of violated invariants, and the first few in words.
     pub(super) fn broken(self) -> (u64, Vec<String>) {
         self.checker.map_or((0, Vec::new()), |checker| (checker.broken, checker.seen))
     }
@@ -212,7 +212,7 @@ impl Stuck {
     }
 }
 
-/// What the workload's parts are called in the core.
+/// The core's ids for the workload's entities.
 #[derive(Debug)]
 pub(super) struct Names {
     /// By index of the workload's queues.
@@ -285,7 +285,7 @@ pub(super) fn set_up(
         let DoneWhat::Session(epoch) = opened else { return Err(unexpected("a session", &opened)) };
         desks.push(Desk { agent, epoch });
     }
-    // Skills are known once somebody has them.
+    // Skills are known once an agent has them.
     for (queue, touchpoint) in workload.queues.iter().zip(&touchpoints) {
         if !queue.required.is_empty() {
             let step = criteria::Step { required: queue.required.clone(), ..criteria::Step::default() };

@@ -1,4 +1,4 @@
-//! The event loop: what happens next, in a fixed order.
+//! The event loop, which processes events in a deterministic order.
 
 use super::active_calls::{LiveCalls, State};
 use super::check::judge;
@@ -23,12 +23,12 @@ pub struct Options {
     pub drain: bool,
     /// Keep the record and let the history checker judge it at the end; for runs that are not long.
     pub judge: bool,
-    /// Check every promise after every entry; slow.
+    /// Check every invariant after every entry; slow.
     pub check: bool,
     /// How long agents take to answer an offer whose call says nothing of it ([`Call::answer`]), less
     /// than the longest ring time ([`routing::settings::limits::RING_MAX`]); at once where it is zero.
     pub answer: Span,
-    /// Estimate how long each wait will be that begins from then on, to be compared with what it was. The queues'
+    /// Estimate how long each wait will be that starts from then on, to be compared with what it was. The queues'
     /// service is measured then. It changes no decision.
     pub estimates_from: Option<Span>,
     /// A fault for the core, to show that it is seen.
@@ -36,10 +36,10 @@ pub struct Options {
     pub plant: Option<routing::PlantedBug>,
 }
 
-/// What a run leaves beside its calls.
+/// A run's results, apart from its calls.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Ran {
-    /// Promises found broken: by the checks that were asked for, and by what the desks saw.
+    /// Invariants found broken: by the checks that were asked for, and by what the desks saw.
     pub broken: u64,
     /// The first few in words.
     pub seen: Vec<String>,
@@ -67,9 +67,9 @@ impl Next {
     }
 }
 
-/// Runs a workload. `calls` are its calls, in order of arrival (those of `workload.calls`, or a
-/// stream too long to be kept); arrivals from its length on are left out. Each call is given to
-/// `record` once it is decided. `progress` is told the virtual time now and then.
+/// Runs a workload. `calls` are its calls, in order of arrival (those of `workload.calls`, or a stream too long to be
+/// kept); arrivals from its length on are left out. Each call is given to `record` once it is decided. `progress` is
+/// called with the virtual time now and then.
 ///
 /// # Errors
 /// [`Fault`]: a bug, or a workload beyond the core's limits.
@@ -128,9 +128,9 @@ struct Driver<'a> {
     waits: WaitTally,
     /// Offers of the last entry that the desks have not yet looked at.
     offers: Vec<(OfferId, ConversationId, u32)>,
-    /// The offer each agent has not yet answered, by what its desk was told.
+    /// Each agent's unanswered offer, according to the desk's notices.
     offered: Vec<Option<OfferId>>,
-    /// The call each agent has, by what its desk was told.
+    /// Each agent's call, according to the desk's notices.
     busy: Vec<Option<u64>>,
     stuck: Stuck,
     broken: u64,

@@ -10,7 +10,7 @@ use routing::Span;
 pub const TEXTBOOK_BATCHES: usize = 40;
 /// Stretches of one day: hours.
 const DAY_BATCHES: usize = 24;
-/// Calls of the first run that are kept for pictures.
+/// Calls of the first run that are kept for charts.
 const RECORDS_MAX: usize = 200_000;
 
 /// Calls of a day whose record is kept for the history checker.
@@ -33,7 +33,7 @@ impl Default for Settings {
     }
 }
 
-/// A report, and what its pictures are drawn from.
+/// A report, and the data for its charts.
 #[derive(Debug, Clone)]
 pub struct Simulated {
     /// The figures.
@@ -44,7 +44,7 @@ pub struct Simulated {
     pub records: Vec<CallRecord>,
     /// What the intervals were made from.
     pub batches: Vec<Batch>,
-    /// Broken promises in words: the first few.
+    /// Violated invariants in words: the first few.
     pub broken: Vec<String>,
     /// Entries applied, over all runs.
     pub entries: u64,

@@ -1,5 +1,4 @@
-//! What is known of each call while the load runs: the link between customers and desks, and the
-//! figures shown live.
+//! The state of each call during a load test. It links customers with desks and supplies the live statistics.
 
 use super::latency::Latency;
 use super::offer_gaps::OfferGaps;
@@ -10,13 +9,13 @@ use std::sync::Mutex;
 use std::time::{Duration, Instant};
 use tokio::sync::watch;
 
-/// Latencies kept one by one, for the picture.
+/// Latencies kept individually, for the chart.
 const POINTS_MAX: usize = 100_000;
 
-/// Where a call stands, as clients know it.
+/// A call's stage, as clients see it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Stage {
-    /// Not begun.
+    /// Not started.
     Before,
     /// Nobody has it.
     Waiting,
@@ -78,7 +77,7 @@ struct State {
     points: Vec<(usize, Duration)>,
 }
 
-/// The board of one domain.
+/// The call states of one domain.
 pub struct CallStates {
     state: Mutex<State>,
     queue_of_call: Vec<u32>,
@@ -92,7 +91,7 @@ pub struct CallStates {
 }
 
 impl CallStates {
-    /// Nothing has begun.
+    /// Nothing has started.
     #[must_use]
     pub fn new(workload: &Workload, now: Instant) -> Self {
         let call =

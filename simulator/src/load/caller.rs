@@ -1,4 +1,4 @@
-//! Unary calls with retries: one intent, one request id, until an answer or the deadline.
+//! Unary calls, retried with the same request id until a response or the deadline.
 
 use super::recorder::Recorder;
 use super::target::Target;
@@ -35,7 +35,7 @@ pub fn reason(status: &Status) -> String {
     }
 }
 
-/// What every command answers, as far as the checker wants it.
+/// The fields of a command's response that the checker needs.
 pub trait Answered {
     /// For the checker.
     fn answer(&self) -> Answer;

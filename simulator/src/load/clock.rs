@@ -1,4 +1,4 @@
-//! Log time as a client can know it: from the stamps it gets back.
+//! Estimates log time from the timestamps in responses.
 
 use std::sync::Mutex;
 use std::time::{Duration, Instant};

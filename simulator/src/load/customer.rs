@@ -1,4 +1,4 @@
-//! One customer: comes when it is time, leaves when patience ends.
+//! A simulated customer, who arrives on schedule and abandons when out of patience.
 
 use super::call_states::Stage;
 use super::caller::{Answered, settle};

@@ -1,5 +1,5 @@
-//! One agent's desk: a session stream that outlives nodes, offers accepted at once, contacts ended
-//! when their time is over, presence by shifts.
+//! A simulated desk whose session survives node failures. It accepts offers immediately, ends contacts on schedule, and
+//! follows the agent's shifts.
 
 use super::call_states::Stage;
 use super::caller::is_unknown;
@@ -28,7 +28,7 @@ const PAUSE: Duration = Duration::from_millis(50);
 /// Longest pause.
 const PAUSE_MAX: Duration = Duration::from_secs(1);
 
-/// How far a run is.
+/// The current phase of a run.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Phase {
     /// Desks connect.
@@ -39,7 +39,7 @@ pub(super) enum Phase {
     Leaving,
 }
 
-/// What a desk does when its log time has come.
+/// A desk's action that is scheduled in log time.
 #[derive(Debug, Clone, PartialEq, Eq)]
 enum Due {
     Presence(bool),
@@ -60,7 +60,7 @@ pub(super) struct Desk {
     /// Place in the workload.
     pub(super) index: usize,
     pub(super) phase: watch::Receiver<Phase>,
-    /// Told when the first welcome arrived.
+    /// Notified when the first welcome arrives.
     pub(super) connected: Option<tokio::sync::oneshot::Sender<()>>,
     state: State,
 }
@@ -313,7 +313,7 @@ impl Desk {
         self.site.call_states.desk(self.index, self.state.on_duty, work);
     }
 
-    /// Everything anew: what is shown beyond it is over.
+    /// A full refresh: anything that it does not include has ended.
     async fn welcome(&mut self, welcome: v1::Welcome, link: &Link, now: Instant) -> Result<(), ()> {
         self.state.epoch = Some(welcome.epoch);
         self.state.cursor = welcome.cursor;

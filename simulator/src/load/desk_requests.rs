@@ -1,4 +1,4 @@
-//! What a desk has asked for and not been answered.
+//! A desk's pending requests.
 
 use crate::checker::model::Asked;
 use proto::v1;
@@ -11,7 +11,7 @@ use uuid::Uuid;
 /// Time for one attempt on a stream that lives.
 const ATTEMPT: Duration = Duration::from_secs(3);
 
-/// What a desk wants.
+/// A request that a desk intends to make.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(super) enum Intent {
     Accept(OfferId),

@@ -42,7 +42,7 @@ pub struct Site {
     pub call_states: CallStates,
     /// For the checker.
     pub recorder: Recorder,
-    /// Names of this run's customers begin with it.
+    /// Names of this run's customers start with it.
     pub run: String,
     /// How desks behave.
     pub misbehaviour: Misbehaviour,

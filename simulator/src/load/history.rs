@@ -12,7 +12,7 @@ use routing::ConversationId;
 use std::collections::BTreeSet;
 use std::time::{Duration, Instant};
 
-/// Time for a replica to catch up with what clients were told.
+/// Time for a replica to catch up with the responses that clients received.
 const CATCH_UP: Duration = Duration::from_secs(30);
 /// Conversations per page.
 const PAGE: u32 = 1_000;
@@ -66,7 +66,8 @@ async fn follow(
             return Ok(());
         }
         if Instant::now() >= deadline {
-            // Told of, and not in the record: the checker must see that, so this is no error.
+            // A client saw an event that is not in the record. The checker must report that, so it is not an error
+            // here.
             return match problem {
                 Some(error) => Err(error).context("reading the domain's events"),
                 None => Ok(()),

@@ -1,4 +1,4 @@
-//! Latencies in real time, from the moment work was meant to begin.
+//! Latencies in real time, from the moment work was meant to start.
 
 use crate::report::LatencyMs;
 use hdrhistogram::Histogram;

@@ -61,7 +61,7 @@ impl OfferGaps {
         }
     }
 
-    /// Work begins (`true`) or ceases to wait in a queue.
+    /// Work starts (`true`) or ceases to wait in a queue.
     pub fn waits(&mut self, queue: u32, waits: bool, now: Instant) {
         self.change(queue, now, |(waiting, _)| {
             *waiting = if waits { *waiting + 1 } else { waiting.saturating_sub(1) };

@@ -1,4 +1,4 @@
-//! What a run came to: figures from the domain's own record, promises from the checker.
+//! A run's outcome: statistics from the domain's events, and the checker's verdict.
 
 use super::domain::Site;
 use crate::checker::model::{Event, History, Kind};
@@ -42,13 +42,13 @@ pub struct Outcome {
     pub records: Vec<CallRecord>,
     /// Offers: time of the day and latency in milliseconds.
     pub latencies: Vec<(Span, f64)>,
-    /// Promises judged.
+    /// Invariants checked.
     pub verdict: Verdict,
     /// Latency of starts: from the moment meant to the answer.
     pub start_latency_ms: Option<LatencyMs>,
 }
 
-/// What the record says of one conversation.
+/// One conversation's lifecycle, according to the events.
 #[derive(Default)]
 struct Life {
     arrived: Option<(u64, (u64, u32))>,
@@ -146,7 +146,7 @@ pub(super) fn calls(site: &Site, events: &[Event]) -> Vec<CallRecord> {
     site.workload.calls.iter().enumerate().map(record).collect()
 }
 
-/// Judges and adds up. `histories` are the sites' own, in their order.
+/// Checks and adds up. `histories` are the sites' own, in their order.
 pub(super) fn judge(
     source: &str,
     sites: &[&Site],

@@ -1,4 +1,4 @@
-//! Writes down what clients and desks see of one domain, for the checker.
+//! Records what clients and desks observe of one domain, for the checker.
 
 use crate::checker::model::{Asked, Call, Notice, Outcome};
 use std::sync::Mutex;
@@ -61,7 +61,7 @@ impl Recorder {
         counter.fetch_add(1, Ordering::Relaxed);
     }
 
-    /// What a desk was told.
+    /// Records a notice that a desk received.
     pub fn notice(&self, notice: Notice) {
         self.sequence.fetch_max(notice.cursor, Ordering::Relaxed);
         keep(&self.notices, notice, &self.left_out);
@@ -74,7 +74,7 @@ impl Recorder {
         (of(&self.acknowledged), of(&self.refused), of(&self.unknown))
     }
 
-    /// The highest sequence anybody was told of.
+    /// The highest sequence number that any client received.
     #[must_use]
     pub fn sequence(&self) -> u64 {
         self.sequence.load(Ordering::Relaxed)

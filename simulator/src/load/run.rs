@@ -1,4 +1,4 @@
-//! The run: set-up, desks, arrivals, the day's end, and what was seen of it.
+//! Runs a load test: setup, desks, arrivals, shutdown and results.
 
 use super::call_states::Figures;
 use super::desk::{Desk, Phase};
@@ -187,7 +187,7 @@ impl Load {
         self.sites.first().map_or(1.0, |site| site.clock.speed())
     }
 
-    /// Runs the workloads to their end, reads the record, judges.
+    /// Runs the workloads to their end, reads the record, checks.
     ///
     /// # Errors
     /// The record cannot be read.

@@ -1,4 +1,4 @@
-//! Makes what a workload needs: a domain with its queues, touchpoints and agents.
+//! Creates the domain, queues, touchpoints and agents for a workload.
 
 use super::call_states::CallStates;
 use super::caller::{is_unknown, reason};

@@ -1,4 +1,4 @@
-//! A plain workload made of numbers: so many agents, so many calls a second.
+//! A synthetic workload, defined by a number of agents and a call rate.
 
 use crate::workload::{Agent, Call, Queue, Shift, Workload, span_of};
 use rand::{RngExt, SeedableRng};

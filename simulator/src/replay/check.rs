@@ -1,4 +1,4 @@
-//! Every promise at every entry of a replay.
+//! Checks every invariant at every entry of a replay.
 
 use super::ReplayStep;
 use crate::replica_checker::{self, Broken, Options, ReplicaChecker};
@@ -20,8 +20,8 @@ impl Checker {
         Self { replica_checker, node }
     }
 
-    /// Checks one command or index. All of them from the log's beginning must come by: what a
-    /// promise says about history is judged by what was seen here.
+    /// Checks one command or index. All of them from the log's beginning must come by: what an invariant says about
+    /// history is checked by what was seen here.
     pub fn take(&mut self, seen: &ReplayStep<'_>) {
         match *seen {
             ReplayStep::Passed { index, shard } => self.replica_checker.passed(self.node, shard, index),
@@ -39,7 +39,7 @@ impl Checker {
         }
     }
 
-    /// How many promises were broken.
+    /// How many invariants were broken.
     #[must_use]
     pub fn count(&self) -> u64 {
         self.replica_checker.figures().broken

@@ -15,7 +15,7 @@ pub fn to_json<T: Serialize + ?Sized>(value: &T) -> Result<Value, Error> {
     value.serialize(Writer)
 }
 
-/// What an id of this type begins with, where its type is one of the core's ids.
+/// What an id of this type starts with, where its type is one of the core's ids.
 fn prefix(name: &str) -> Option<&'static str> {
     Some(match name {
         "AccountId" => "acct",

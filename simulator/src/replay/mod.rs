@@ -1,4 +1,4 @@
-//! An exported log applied again, offline, by the routing core alone.
+//! Replays an exported log offline, with the routing core alone.
 //!
 //! The file says what the state must hash to here and there: when it does not, this build decides
 //! otherwise than the node did, and the index between the last good hash and the bad one is where.

@@ -45,7 +45,7 @@ pub enum ReplayError {
         expected: u64,
         /// The hash here.
         found: u64,
-        /// The last index with the same hash; where the file begins, if there was none.
+        /// The last index with the same hash; where the file starts, if there was none.
         good: String,
     },
     /// The file goes on from another one, or not from that one.
@@ -112,7 +112,7 @@ pub struct Summary {
 pub struct Player<R> {
     reader: LogReader<R>,
     shard: Shard,
-    /// The state that the file begins with: index of its snapshot.
+    /// The state that the file starts with: index of its snapshot.
     begins: Option<u64>,
     summary: Summary,
     effects: Effects,
@@ -164,10 +164,10 @@ impl<R: Read> Player<R> {
         Ok(Self { reader, shard, begins, summary, effects: Effects::default(), ahead: None, over: false })
     }
 
-    /// Goes on with the file that begins where this one ended.
+    /// Goes on with the file that starts where this one ended.
     ///
     /// # Errors
-    /// See [`ReplayError`]; `Order` when it begins elsewhere, or this one is not over.
+    /// See [`ReplayError`]; `Order` when it starts elsewhere, or this one is not over.
     pub fn then<S: Read>(self, from: S) -> Result<Player<S>, ReplayError> {
         let reader = LogReader::open(from)?;
         let (header, former) = (reader.header(), self.reader.header());
@@ -206,7 +206,7 @@ impl<R: Read> Player<R> {
         })
     }
 
-    /// Whose log it is.
+    /// Identifies the source of the log.
     pub fn header(&self) -> &Header {
         self.reader.header()
     }
@@ -221,7 +221,7 @@ impl<R: Read> Player<R> {
         &self.shard
     }
 
-    /// Index of the snapshot that the file begins with; `None` when it is the whole log.
+    /// Index of the snapshot that the file starts with; `None` when it is the whole log.
     pub fn begins(&self) -> Option<u64> {
         self.begins
     }
@@ -257,8 +257,8 @@ impl<R: Read> Player<R> {
         Ok(())
     }
 
-    /// Applies the next index, or compares the next hash; false after the end. `seen` is told each
-    /// command and each index without.
+    /// Applies the next index, or compares the next hash; false after the end. `seen` is called for each command and
+    /// each index without one.
     ///
     /// # Errors
     /// See [`ReplayError`].

@@ -1,4 +1,4 @@
-//! One entity of a replayed state: its picture, and what happened to it.
+//! Shows one entity of a replayed state, with its events.
 
 use super::to_json;
 use routing::{AgentId, BadId, ConversationId, DomainId, Event, QueueId, Shard, TouchpointId};
@@ -7,7 +7,7 @@ use std::collections::VecDeque;
 use std::fmt;
 use std::str::FromStr;
 
-/// What can be shown.
+/// An entity that can be shown.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Subject {
     /// A conversation.
@@ -53,7 +53,7 @@ impl Subject {
         }
     }
 
-    /// Its picture in a state; null if it is not there (not yet, or not any more).
+    /// Its view in a state; null if it is not there (not yet, or not any more).
     #[must_use]
     pub fn view(self, shard: &Shard) -> Value {
         let json = match self {
@@ -117,7 +117,7 @@ impl SubjectEvents {
         }
     }
 
-    /// The picture and the events.
+    /// The view and the events.
     #[must_use]
     pub fn json(&self, shard: &Shard) -> Value {
         json!({

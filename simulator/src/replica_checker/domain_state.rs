@@ -1,4 +1,4 @@
-//! One domain at the frontier: its pictures, its history, its last events.
+//! One domain on the first replica: its views, its history and its last events.
 
 use super::{Applied, Figures, Options};
 use routing::event::Subject;
@@ -10,20 +10,20 @@ use std::collections::{BTreeSet, VecDeque};
 /// Events of a report at most.
 const EVENTS_SHOWN_MAX: usize = 40;
 
-/// A promise and how it is broken.
+/// An invariant and how it is broken.
 #[derive(Debug)]
 pub(super) struct Verdict {
     pub(super) promise: &'static str,
     pub(super) seen: String,
 }
 
-/// A domain as the frontier left it.
+/// A domain as the first replica left it.
 #[derive(Debug)]
 pub(super) struct DomainState {
     domain: DomainId,
     options: Options,
     tracker: ViewTracker,
-    /// Whether the pictures are the first, taken after the entry that made the domain.
+    /// Whether the views are the first, taken after the entry that made the domain.
     new: bool,
     domain_history: DomainHistory,
     events: VecDeque<Event>,
@@ -36,7 +36,7 @@ pub(super) struct DomainState {
 }
 
 impl DomainState {
-    /// The scene of a domain that the present entry made; `None` if it did not.
+    /// The state of a domain that the current entry created, or `None` if it did not.
     pub(super) fn new(shard: &Shard, domain: DomainId, options: Options) -> Option<Self> {
         Some(Self {
             domain,
@@ -68,7 +68,7 @@ impl DomainState {
             || !self.tracker.is_still(seen.shard)
     }
 
-    /// Checks every promise around one entry.
+    /// Checks every invariant around one entry.
     pub(super) fn check(
         &mut self,
         seen: &Applied<'_>,
@@ -121,7 +121,7 @@ impl DomainState {
         broken.into_iter()
     }
 
-    /// Brings the pictures on; whether all of the domain is to be checked.
+    /// Updates the views, and returns whether all of the domain is to be checked.
     fn go_on(&mut self, seen: &Applied<'_>, events: &[Event]) -> bool {
         let due = seen.shard.next_deadline_of(self.domain);
         self.due = due;
@@ -172,8 +172,8 @@ impl DomainState {
         self.events.iter().filter(move |event| event.position == position).map(|event| &event.kind)
     }
 
-    /// The domain rests from the present entry on. The last picture may be older: only time has passed since, and
-    /// what is due at that entry stays due while it rests. What else has changed is wrong.
+    /// The domain rests from the present entry on. The last view may be older: only time has passed since, and what is
+    /// due at that entry stays due while it rests. What else has changed is wrong.
     pub(super) fn rests(&mut self, shard: &Shard) -> Vec<String> {
         self.rests_at = Some(shard.now_of(self.domain));
         let was = self.tracker.after().summary.pending;
@@ -209,7 +209,7 @@ impl DomainState {
         usize::try_from(place).is_ok_and(|place| self.events.get(place) == Some(event))
     }
 
-    /// What a shard shows otherwise than the last picture.
+    /// What a shard shows otherwise than the last view.
     pub(super) fn differences(&self, shard: &Shard) -> Vec<String> {
         let mut theirs = self.tracker.clone();
         if shard.domain(self.domain).is_none() {

@@ -1,8 +1,7 @@
-//! R-17 across domains: what one says of a transfer against what the other one did.
+//! Checks R-17 by comparing both domains' records of a transfer.
 //!
-//! An answer is settled after the other domain has applied what it answers, so in the order in which
-//! first replicas apply, whatever a domain says of a conversation that has left must be so already,
-//! and must stay so.
+//! An answer is settled after the other domain has applied what it answers, so in the order in which first replicas
+//! apply, everything that a domain says of a conversation that has left must be so already, and must stay so.
 
 use super::Applied;
 use super::figures::Figures;

@@ -1,16 +1,16 @@
-//! What a witness saw and did: how much a silent run says.
+//! Counts what the replica checker has checked, which shows how much a passing run covers.
 
 use routing::event::{Ending, OfferEnd, Revoked};
 use routing::hours::HoursState;
 use routing::{Event, EventKind};
 use serde::Serialize;
 
-/// What a witness saw and did. Events are counted once, at the frontier.
+/// What a replica checker saw and did. Events are counted once, on the first replica.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize)]
 pub struct Figures {
-    /// Promises broken, those not kept in full included.
+    /// Invariants broken, those not kept in full included.
     pub broken: u64,
-    /// Entries checked by every promise, each once.
+    /// Entries checked by every invariant, each once.
     pub entries_checked: u64,
     /// Entries refused.
     pub refused: u64,
@@ -22,11 +22,11 @@ pub struct Figures {
     pub domains_checked_whole: u64,
     /// Times a domain was looked at that the entry was not about.
     pub other_domains_checked: u64,
-    /// Entries of other replicas compared with the frontier's.
+    /// Entries of other replicas compared with the first replica's.
     pub entries_compared: u64,
-    /// Entries too far behind the frontier to be compared.
+    /// Entries too far behind the first replica to be compared.
     pub entries_too_old: u64,
-    /// Indexes without commands, at the frontier.
+    /// Indexes without commands, on the first replica.
     pub indexes_passed: u64,
     /// State hashes taken.
     pub hashes_taken: u64,
@@ -48,7 +48,7 @@ pub struct Figures {
     pub revoked: u64,
     /// Conversations assigned.
     pub assigned: u64,
-    /// Wrap-ups begun.
+    /// Wrap-ups started.
     pub wrap_ups: u64,
     /// Transfers asked for.
     pub transfers: u64,
@@ -86,7 +86,7 @@ pub struct Figures {
     pub rules: u64,
     /// Offers that were accepted, and then not connected.
     pub not_connected: u64,
-    /// Conversations that began, or ceased, to wait on their customers.
+    /// Conversations that started, or ceased, to wait on their customers.
     pub rests: u64,
     /// Queues that opened by their hours, or were set so.
     pub queues_opened: u64,
@@ -110,7 +110,7 @@ pub struct Figures {
     pub enquiries_over: u64,
     /// Attempts that did not reach the customer.
     pub callbacks_tried: u64,
-    /// Abandoned places that somebody has again.
+    /// Abandoned positions that were resumed.
     pub resumed: u64,
     /// Changes of rules between channels.
     pub channel_rules: u64,

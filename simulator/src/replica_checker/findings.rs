@@ -1,10 +1,10 @@
-//! Where a witness writes down what it finds.
+//! Collects the replica checker's findings.
 
 use super::domain_transfers::DomainTransfers;
 use super::moves::Moves;
 use super::{Broken, Figures};
 
-/// Broken promises and figures.
+/// Violated invariants and figures.
 #[derive(Debug)]
 pub(super) struct Findings {
     pub(super) broken: Vec<Broken>,

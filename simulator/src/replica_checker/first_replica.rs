@@ -1,4 +1,4 @@
-//! The first replica to come to a position: all promises are checked there.
+//! Checks all invariants on the first replica that reaches a log position.
 
 use super::domain_state::{DomainState, Verdict};
 use super::findings::Findings;
@@ -8,7 +8,7 @@ use routing::command::MovePart;
 use routing::{Command, DomainId, Entry, Event, LogTime, Outcome, Position, Shard, Whereabouts};
 use std::collections::{BTreeMap, VecDeque};
 
-/// The frontier of a shard: a scene per domain, and what was applied last.
+/// A shard as its first replica left it: the state of each domain, and the last applied entry.
 #[derive(Debug)]
 pub(super) struct FirstReplica {
     options: Options,
@@ -16,7 +16,7 @@ pub(super) struct FirstReplica {
     entries: VecDeque<(Entry, Outcome)>,
     checked: u64,
     now: LogTime,
-    /// Whether an entry was missed, so that pictures no longer fit each other.
+    /// Whether an entry was missed, so that views no longer fit each other.
     blind: bool,
 }
 
@@ -46,7 +46,7 @@ impl FirstReplica {
         self.domain_states.values().map(DomainState::size).sum()
     }
 
-    /// Checks every promise around one entry.
+    /// Checks every invariant around one entry.
     pub(super) fn check(&mut self, seen: &Applied<'_>, findings: &mut Findings) {
         self.now = seen.shard.now();
         findings.figures.entries_checked += 1;
@@ -168,7 +168,7 @@ impl FirstReplica {
         format!("{entry:?} answered {outcome:?} with {events:?}")
     }
 
-    /// How another replica's state differs from the frontier's, if both are at this index.
+    /// How another replica's state differs from the first replica's, if both are at this index.
     pub(super) fn differences(&self, shard: &Shard, index: u64) -> String {
         let here = self.entries.back().is_some_and(|(entry, _)| entry.position.index == index);
         if !here || self.blind {

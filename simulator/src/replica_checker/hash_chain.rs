@@ -1,4 +1,4 @@
-//! What the frontier applied, position by position, as hashes.
+//! Hashes of what the first replica applied at each position.
 
 use routing::Position;
 use std::collections::VecDeque;

@@ -1,10 +1,9 @@
-//! Checks all promises from inside, while replicas of shards apply their logs.
+//! Checks all invariants from inside, while replicas of shards apply their logs.
 //!
-//! A [`ReplicaChecker`] is told what every replica applies. The first replica to come to a position is the
-//! *frontier* there: every promise is checked once, against pictures and a history of the witness's
-//! own. All other replicas, and the same one when it replays after a restart, are *compared*: same
-//! position, entry, outcome, events, and now and then same state. It knows nothing of the network,
-//! of consensus, of actors or of time. What is checked when, and what it costs, is in
+//! A [`ReplicaChecker`] receives what every replica applies. On the *first replica* to reach a position, every
+//! invariant is checked once, against the checker's own views and history. All other replicas, and the same one when it
+//! replays after a restart, are *compared*: same position, entry, outcome, events, and now and then same state. It
+//! knows nothing of the network, of consensus, of actors or of time. What is checked when, and what it costs, is in
 //! `docs/contribute/simulator-checks.md`.
 
 mod domain_state;
@@ -49,9 +48,9 @@ pub struct Applied<'a> {
 
 /// Watches all replicas of all shards of one cluster.
 ///
-/// Of one replica it must be told in the order of its log: [`ReplicaChecker::began`], then for every index
-/// its commands ([`ReplicaChecker::applied`]) or that it has none ([`ReplicaChecker::passed`]); after
-/// [`ReplicaChecker::restored`] the indexes go on behind the snapshot's.
+/// Each replica must call it in log order: [`ReplicaChecker::began`], then for every index its commands
+/// ([`ReplicaChecker::applied`]) or that it has none ([`ReplicaChecker::passed`]); after [`ReplicaChecker::restored`]
+/// the indexes go on behind the snapshot's.
 #[derive(Debug)]
 pub struct ReplicaChecker {
     options: Options,
@@ -60,7 +59,7 @@ pub struct ReplicaChecker {
 }
 
 impl ReplicaChecker {
-    /// A witness that has seen nothing.
+    /// A replica checker that has seen nothing.
     #[must_use]
     pub fn new(options: Options) -> Self {
         Self { findings: Findings::new(options.broken_kept), options, shards: BTreeMap::new() }

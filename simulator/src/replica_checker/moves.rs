@@ -1,4 +1,4 @@
-//! Domains that move between shards: one shard at most has each in service, and it arrives as it left.
+//! Checks that a moving domain is in service on at most one shard, and arrives unchanged.
 //!
 //! Who sends a move's steps sends each when the one before is answered: so in the order in which first
 //! replicas apply, a domain rests before it comes, and is in service there before it is gone here.
@@ -19,7 +19,7 @@ pub(super) struct Moves {
     resting: BTreeMap<DomainId, DomainState>,
 }
 
-/// What a step of a move means for the scenes of a shard.
+/// The effect of a move's step on a shard's domain states.
 pub(super) enum Turn {
     /// Nothing.
     None,

@@ -1,6 +1,6 @@
-//! How thoroughly a witness looks, and how much it keeps.
+//! Options for how thoroughly replicas are checked, and how much history is kept.
 
-/// How thoroughly a witness looks, and how much it keeps.
+/// How thoroughly a replica checker looks, and how much it keeps.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Options {
     /// Every so many entries of a domain everything in it is looked at, not only what changed. 1 is
@@ -19,7 +19,7 @@ pub struct Options {
     pub entries_kept: usize,
     /// Last events of a domain that are kept, for reports.
     pub events_kept: usize,
-    /// Broken promises that are kept in full; the rest is counted.
+    /// Violated invariants that are kept in full; the rest is counted.
     pub broken_kept: usize,
 }
 

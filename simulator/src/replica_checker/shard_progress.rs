@@ -1,4 +1,4 @@
-//! One shard: where its replicas are, and whether they agree.
+//! Tracks the positions of a shard's replicas, and checks that they agree.
 
 use super::findings::Findings;
 use super::first_replica::FirstReplica;
@@ -8,12 +8,12 @@ use super::{Applied, Broken, Options};
 use routing::{Position, Shard, ShardId, fingerprint};
 use std::collections::BTreeMap;
 
-/// Where a replica is.
+/// A replica's position in the log.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Cursor {
     /// Its next position has this number.
     Before(u64),
-    /// It started where the witness no longer, or not yet, knows the positions.
+    /// It started where the replica checker no longer, or not yet, knows the positions.
     Unknown,
     /// It went another way and is not followed until it starts again.
     Lost,
@@ -30,11 +30,11 @@ pub(super) struct ShardProgress {
     first_replica: FirstReplica,
 }
 
-/// Where a position stands.
+/// How a position relates to that of the first replica.
 enum PositionStatus {
     /// The first replica to come to it.
     FirstReplica,
-    /// Behind the frontier: to be compared with this.
+    /// Behind the first replica: to be compared with this.
     Behind(Link),
     /// Not to be looked at.
     Skip,
@@ -186,7 +186,7 @@ impl ShardProgress {
         self.report("R-14", seen.node, seen.entry.position, text, findings);
     }
 
-    /// Hashes the state now and then; where the frontier did, all do.
+    /// Hashes the state now and then; where the first replica did, all do.
     fn index_ended(&mut self, node: u64, shard: &Shard, index: u64, findings: &mut Findings) {
         let at_head = self.chain.head().is_some_and(|head| head.position.index == index);
         if at_head && self.states.is_due(index) {

@@ -16,7 +16,7 @@ pub(super) struct States {
 }
 
 impl States {
-    /// Whether the frontier takes a hash at this index.
+    /// Whether the first replica takes a hash at this index.
     pub(super) fn is_due(&self, index: u64) -> bool {
         index >= self.due
     }

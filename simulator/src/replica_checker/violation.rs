@@ -1,12 +1,12 @@
-//! A broken promise as it is reported.
+//! The report of a violated invariant.
 
 use routing::{Event, LogTime, Position, ShardId};
 use std::fmt;
 
-/// A broken promise.
+/// A violated invariant.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Broken {
-    /// `R-1` to `R-20`, or `witness` when the witness itself was told nonsense.
+    /// `R-1` to `R-20`, or `witness` if the replica checker itself received invalid input.
     pub promise: &'static str,
     /// Where.
     pub shard: ShardId,

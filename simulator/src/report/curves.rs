@@ -1,4 +1,4 @@
-//! Curves over the day, from what became of its calls and from its staff.
+//! Time series over the day, from call outcomes and staffing.
 
 use super::{CallEnd, CallRecord};
 use crate::workload::Workload;
@@ -10,7 +10,7 @@ const BINS: usize = 288;
 /// One value per bin: (hours since the start, value).
 pub(crate) type Curve = Vec<(f64, f64)>;
 
-/// What is drawn over time.
+/// The time series for the charts.
 #[derive(Debug)]
 pub(super) struct Curves {
     /// Mean number waiting.

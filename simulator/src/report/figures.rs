@@ -10,7 +10,7 @@ use std::collections::BTreeMap;
 pub enum CallEnd {
     /// An agent took it.
     Served {
-        /// How long the contact lasted; it began at arrival + wait.
+        /// How long the contact lasted; it started at arrival + wait.
         service: Span,
         /// Index of the workload's agent.
         agent: u32,
@@ -23,12 +23,12 @@ pub enum CallEnd {
     Unserved,
 }
 
-/// What became of one call. Times are log time, so virtual time at a speed.
+/// The outcome of one call. Times are log time, so virtual time at a speed.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct CallRecord {
     /// Arrival since the start, as it was meant.
     pub at: Span,
-    /// How much later it arrived: on its way to a cluster. Waits begin with the arrival.
+    /// How much later it arrived: on its way to a cluster. Waits start with the arrival.
     pub late: Span,
     /// Index of the workload's queue.
     pub queue: u32,
@@ -159,7 +159,7 @@ pub struct Report {
     /// From an accept to its answer: `load` and `demo` only.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub accept_latency_ms: Option<LatencyMs>,
-    /// Promises (R-1…) that the checker found broken.
+    /// Invariants (R-1…) that the checker found broken.
     pub broken_promises: u64,
     /// Probability that an arrival finds no agent free for it, callers of no patience included:
     /// `day` only.

@@ -1,4 +1,4 @@
-//! The report as one HTML page that needs nothing else.
+//! The report as a self-contained HTML page.
 
 use super::curves::Curves;
 use super::html::{self, Tile, card, escaped};

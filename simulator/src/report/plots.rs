@@ -1,4 +1,4 @@
-//! Pictures of a run as inline SVG.
+//! Charts of a run as inline SVG.
 
 pub(crate) use super::curves::Curve;
 use super::curves::Curves;

@@ -1,4 +1,4 @@
-//! Adds up what became of calls, in batches from which intervals are made.
+//! Aggregates call outcomes in batches, from which confidence intervals are computed.
 
 use super::{CallEnd, CallRecord, Interval, QueueFigures, Report, Shares};
 use crate::stats::{ratio, student_t_quantile};

@@ -1,4 +1,4 @@
-//! How far expected waits are off: what was estimated when each call began to wait, beside how long it took.
+//! Measures the error of expected waits, by comparing each call's initial estimate with its actual wait.
 
 use routing::Span;
 use routing::expected_wait::limits::EXITS_MIN;
@@ -21,7 +21,7 @@ const WAYS: [&str; 7] = [
     "mean_wait",
 ];
 
-/// What was said to one call that began to wait, by each way; nothing where that way knew nothing.
+/// What was said to one call that started to wait, by each way; nothing where that way knew nothing.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub struct WaitEstimates {
     /// What the API answers.

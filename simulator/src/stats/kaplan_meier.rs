@@ -1,4 +1,4 @@
-//! Patience from a log in which served callers only show that they would have waited longer.
+//! The Kaplan-Meier estimate of callers' patience. A served caller is a censored observation.
 
 use rand::{Rng, RngExt};
 

@@ -1,6 +1,6 @@
 //! Whether the points in a file's numbers are decimal points. Many countries write 32,330 as `32.330`.
 
-/// What the numbers that were read so far say about their points.
+/// The evidence so far on whether points in numbers are decimal points.
 pub enum Points {
     /// No number has had a point.
     Unseen,

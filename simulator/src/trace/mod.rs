@@ -35,14 +35,14 @@ pub struct LoggedCall {
     pub kind: String,
     /// Its priority.
     pub priority: u8,
-    /// How long it waited, whatever the end.
+    /// How long it waited, regardless of the outcome.
     pub queue: Span,
     /// Its end.
     pub end: LoggedEnd,
 }
 
 impl LoggedCall {
-    /// When its contact began and ended, and with whom.
+    /// When its contact started and ended, and with whom.
     #[must_use]
     pub fn contact(&self) -> Option<(&str, Span, Span)> {
         match &self.end {

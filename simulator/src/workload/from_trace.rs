@@ -1,4 +1,4 @@
-//! A workload from a trace: what the log knows as it is, what it cannot know from a seed.
+//! Builds a workload from a trace. Values that the trace lacks are imputed from a seed.
 
 use super::{Call, Queue, Workload, span_of, staff};
 use crate::stats::{KaplanMeier, Lognormal};
@@ -11,8 +11,8 @@ use std::collections::BTreeMap;
 /// Longest contact that is drawn; a lognormal tail knows no end of a working day.
 const SERVICE_MAX: Span = Span::seconds(4 * 3_600);
 
-/// Makes workloads from a trace. Everything is fitted to the whole trace, whatever day is asked
-/// for, so that a day comes out the same alone and among others.
+/// Makes workloads from a trace. Everything is fitted to the whole trace, regardless of the requested day, so that a
+/// day comes out the same alone and among others.
 #[derive(Debug, Clone)]
 pub struct Imputer<'a> {
     trace: &'a Trace,

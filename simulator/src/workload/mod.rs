@@ -1,5 +1,4 @@
-//! What is asked of a contact centre for a day: calls and staff. The one input of `day`, `load`
-//! and `demo`, whatever it was made from.
+//! A day's workload of calls and staff, which is the input of `day`, `load` and `demo`.
 
 mod from_trace;
 mod profile;

@@ -30,7 +30,7 @@ pub struct Profile {
     pub about: String,
     /// Length of the day in hours, above 0.
     pub length_h: f64,
-    /// Mean arrivals per hour, one value for each begun hour of the length.
+    /// Mean arrivals per hour, one value for each started hour of the length.
     pub arrivals_per_h: Vec<f64>,
     /// Seconds an agent needs after each contact.
     #[serde(default)]
@@ -271,7 +271,7 @@ impl Profile {
         let length = span_of(self.length_h * 3_600.0);
         let mut calls = Vec::new();
         for (rate, hour) in self.arrivals_per_h.iter().zip(0_u32..) {
-            // Poisson arrivals have no memory, so each hour begins anew.
+            // Poisson arrivals are memoryless, so each hour is generated independently.
             let end = f64::from(hour + 1) * 3_600.0;
             let mut at = f64::from(hour) * 3_600.0;
             loop {

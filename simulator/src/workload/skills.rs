@@ -1,4 +1,4 @@
-//! Skills and ways to pick, as profiles write them.
+//! Skills and agent selection policies in profile files.
 
 use routing::criteria::{Skill, limits};
 use routing::settings::PickPolicy;

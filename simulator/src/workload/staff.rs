@@ -1,4 +1,4 @@
-//! Staff from a log: who was there, when, and for which queues, from the calls they took.
+//! Infers agents' shifts and queues from the calls that they took in a trace.
 //!
 //! A shift runs from an agent's first contact to the end of the last. A gap between two contacts
 //! is a break when it is longer than [`BREAK`], or when callers of a type the agent took that day
@@ -11,7 +11,7 @@ use crate::trace::{Date, Trace};
 use routing::Span;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// A gap this long is a break, whoever waited.
+/// A gap this long is a break, even if calls were waiting.
 const BREAK: Span = Span::seconds(30 * 60);
 /// Waiting of others during a gap that proves the agent's absence.
 const PROOF: Span = Span::seconds(20);
@@ -49,8 +49,8 @@ pub(super) fn of_day(trace: &Trace, date: Date, queue_of: &BTreeMap<String, u32>
     agents
 }
 
-/// The usual time from a contact's end to the next one's begin when the next caller was already
-/// waiting: the median over the log. None when the log has no such case.
+/// The usual time from a contact's end to the next one's start when the next caller was already waiting: the median
+/// over the log. None when the log has no such case.
 pub(super) fn turnaround(trace: &Trace) -> Span {
     let mut turns = Vec::new();
     for date in trace.dates() {
@@ -74,7 +74,7 @@ pub(super) fn turnaround(trace: &Trace) -> Span {
     if turns.is_empty() { Span::ZERO } else { Span(*turns.select_nth_unstable(middle).1) }
 }
 
-/// Cuts an agent's contacts, in order of their begin, into shifts.
+/// Cuts an agent's contacts, in order of their start, into shifts.
 fn shifts(contacts: impl Iterator<Item = Stretch>, waiting: &[Stretch]) -> Vec<Shift> {
     let mut shifts: Vec<Shift> = Vec::new();
     for (from, to) in contacts {

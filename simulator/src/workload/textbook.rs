@@ -16,7 +16,7 @@ pub struct Textbook {
     pub service_s: f64,
     /// Agents, at least 1.
     pub agents: u32,
-    /// Mean patience in seconds, above 0; `None` waits for ever.
+    /// Mean patience in seconds, above 0; `None` waits forever.
     pub patience_s: Option<f64>,
     /// Hours of arrivals, the warm-up included, above 0.
     pub hours: f64,

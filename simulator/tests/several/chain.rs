@@ -1,9 +1,9 @@
 //! Two kinds of calls and two groups of agents as a continuous-time Markov chain, solved numerically.
 //!
 //! Plain calls may be taken by both groups, skilled ones by the skilled group alone. A plain call goes to the plain
-//! group while somebody is free there; whoever of the skilled group becomes free takes skilled calls first. Arrivals are
-//! Poisson, contacts exponential with one mean. So a state is: how many of each group are busy, how many calls of each kind
-//! wait; plain calls wait only while all agents are busy, skilled ones only while the skilled group is.
+//! group while an agent is free there; a skilled agent who becomes free takes skilled calls first. Arrivals are
+//! Poisson, contacts exponential with one mean. So a state is: how many of each group are busy, how many calls of each
+//! kind wait; plain calls wait only while all agents are busy, skilled ones only while the skilled group is.
 
 use std::collections::BTreeMap;
 

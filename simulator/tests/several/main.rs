@@ -15,7 +15,7 @@ use simulator::workload::{Profile, Workload};
 const SEEDS: [u64; 5] = [1, 2, 3, 4, 5];
 const CONFIDENCE: f64 = 0.99;
 const BATCHES: usize = 40;
-/// What does not count of a run that begins empty.
+/// What does not count of a run that starts empty.
 const WARM_UP: Span = Span::seconds(20 * 3_600);
 
 /// What is exact of a queue.

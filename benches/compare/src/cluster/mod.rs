@@ -1,4 +1,4 @@
-//! This cluster: one domain, one queue, and a desk for each agent.
+//! Centralita's side of the comparison: one domain, one queue, and a desk for each agent.
 
 mod caller;
 mod streams;

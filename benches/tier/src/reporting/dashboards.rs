@@ -1,4 +1,4 @@
-//! The default dashboards through HTTP, beside their questions as plain SQL.
+//! Measures the default dashboards over HTTP, compared with the same queries in plain SQL.
 
 use super::plain_sql::{Plain, Table};
 use super::statements::Selection;
@@ -109,7 +109,7 @@ async fn measure_one(site: &Site, id: &str, reader: Reader, period: &Period, arg
     Ok(())
 }
 
-/// It begins no tile once it has taken `time_max`.
+/// It starts no tile once it has taken `time_max`.
 async fn compare(site: &Site, reader: Reader, tiles: &[Tile], time_max: Duration) -> Result<Comparison> {
     let mut comparison = Comparison::default();
     for Tile { question, answer } in tiles {

@@ -1,4 +1,4 @@
-//! The age of figures: the time from a conversation's end until a report counts it.
+//! Measures report freshness: the time from a conversation's end until a report counts it.
 
 use super::ADMINISTRATOR;
 use crate::figures::{Times, rounded};

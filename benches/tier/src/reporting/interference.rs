@@ -1,4 +1,4 @@
-//! Sends to desks, alone and beside a heavy report that is asked for again and again.
+//! Measures message delivery to desks, with and without a heavy report running repeatedly.
 
 use super::ADMINISTRATOR;
 use super::year::Year;

@@ -1,4 +1,4 @@
-//! A question answered by plain SQL over the facts, and the check of the product's figures against that.
+//! Runs a report query as plain SQL over the facts, and checks the product's results against it.
 
 use super::formulas::{Formula, Source, Term};
 use super::statements::Selection;

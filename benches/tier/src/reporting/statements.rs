@@ -1,4 +1,4 @@
-//! A question's statements over the facts.
+//! Builds the SQL statements for a report query over the facts.
 
 use super::formulas::{SPAN_MS, Source};
 use super::year::{self, day_number};

@@ -36,7 +36,7 @@ pub const CHANNELS: [&str; 12] = [
 const FIRST_TOUCHPOINT: u64 = 3;
 const SLOTS_A_DAY: u64 = 64;
 const SLOT_MS: u64 = 450_000;
-/// The hour of UTC at which the shift of the agent with the number `desk` begins.
+/// The hour of UTC at which the shift of the agent with the number `desk` starts.
 const SHIFT_HOUR: &str = "6 + desk % 3 * 3";
 const PER_TRANSACTION: u64 = 250_000;
 /// PostgreSQL works on them side by side.

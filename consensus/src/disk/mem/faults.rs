@@ -1,4 +1,4 @@
-//! What is wrong with a disk at present.
+//! The faults that are currently injected into an in-memory disk.
 
 use super::step::{Area, Operation, Step};
 use rand_chacha::ChaCha8Rng;
@@ -6,7 +6,7 @@ use rand_chacha::rand_core::{Rng, SeedableRng};
 use std::io;
 use std::time::Duration;
 
-/// What is wrong with a disk.
+/// The faults injected into a disk.
 #[derive(Debug, Default)]
 pub(super) struct Faults {
     /// Each fails one operation.

@@ -1,4 +1,4 @@
-//! Machines that stand still in the middle of an operation.
+//! Halts a simulated machine in the middle of a disk operation.
 
 use super::step::{Area, Operation, Step};
 use std::fmt;
@@ -12,7 +12,7 @@ pub enum Moment {
     After,
 }
 
-/// Where a machine stands still.
+/// The disk operation at which a machine halts.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub struct HaltPoint {
     /// In this area; in any when there is none.

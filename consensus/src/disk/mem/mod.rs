@@ -88,9 +88,8 @@ impl MemDisk {
         Arc::new(Mount { disk: self.clone(), number: self.state().mount })
     }
 
-    /// Everything not flushed is lost, except for what the seed saves: some of the changes in
-    /// order, the last of them torn. Whoever mounted the disk before gets errors from now on, also
-    /// for what stood still. Ends all that was set to go wrong.
+    /// Loses all unflushed changes, except for a prefix that the seed chooses, whose last change is torn. Earlier
+    /// mounts get errors from now on, including for halted operations. Clears all injected faults.
     pub fn crash(&self, seed: u64) {
         let mut state = self.state();
         state.model.crash(&mut ChaCha8Rng::seed_from_u64(seed));
@@ -98,9 +97,8 @@ impl MemDisk {
         self.unmount(state);
     }
 
-    /// The process that uses the disk is killed, and the machine runs on: what was written is seen
-    /// by the next process, flushed or not. Whoever mounted the disk before gets errors from now on.
-    /// What was to stand still does not any more; the disk's other faults stay.
+    /// Kills the process that uses the disk while the machine keeps running, so the next process sees all writes,
+    /// flushed or not. Earlier mounts get errors from now on. Halt points are cleared, and other faults remain.
     pub fn kill(&self) {
         self.unmount(self.state());
     }

@@ -1,4 +1,4 @@
-//! The disk as one life of a node sees it.
+//! One process's access to an in-memory disk, valid until it crashes.
 
 use super::file::{MemFile, MemLock};
 use super::halt::Moment;

@@ -1,4 +1,4 @@
-//! What a disk is asked to do, and in which part of a node's data.
+//! Classifies disk operations by kind and by the data that they touch.
 
 use std::fmt;
 use std::path::{Component, Path};

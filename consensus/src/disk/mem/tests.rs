@@ -1,4 +1,4 @@
-//! Tests of what a disk in memory does on demand.
+//! Tests of fault injection in the in-memory disk.
 
 use super::{Area, HaltPoint, MemDisk, Moment, Operation, Step};
 use crate::disk::{DiskFile, OpenMode, SharedDisk};

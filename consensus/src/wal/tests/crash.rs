@@ -1,4 +1,4 @@
-//! Random work with crashes at every step, against the naive log.
+//! Runs random operations with a crash at every step, and compares the log with a naive model.
 
 use super::model::Naive;
 use super::{SALT, append_one, content, folder, open, run, small};
@@ -196,7 +196,7 @@ impl Bench {
         result.is_ok()
     }
 
-    /// What is read is always the last state, whatever is durable.
+    /// Reads always return the latest state, durable or not.
     async fn check_reads(&self) {
         let found = Naive::of(&self.wal, GROUPS).await.expect("a log that works can be read");
         assert_eq!(found, self.last().trimmed(), "what is read is what was written");

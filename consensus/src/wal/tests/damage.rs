@@ -1,4 +1,4 @@
-//! What is damaged is refused; what is torn is cut.
+//! Corruption is refused, and torn writes are truncated.
 
 use super::super::format::{FRAME_HEADER_BYTES, RECORD_HEADER_BYTES, SegmentHeader, VERSION};
 use super::{SALT, append_one, content, folder, open, run, segment_paths, small};

@@ -1,4 +1,4 @@
-//! Disks that fail.
+//! Tests of the log on failing disks.
 
 use super::{SALT, append_one, content, done, folder, open, run, small};
 use crate::api::GroupId;

@@ -1,4 +1,4 @@
-//! The log with mistakes on purpose: each does harm, or it would prove nothing.
+//! Checks that each bug that can be injected into the log causes visible harm.
 
 use super::{SALT, append_one, content, done, folder, run};
 use crate::api::GroupId;

@@ -34,12 +34,12 @@ const PART_BYTES: usize = 16 << 20;
 /// So many parts are on their way at a time, at most.
 const PARTS_MAX: usize = 4;
 
-/// What the lock says.
+/// The content of the lock object.
 #[derive(Debug, Serialize, Deserialize)]
 struct Held {
     /// Until when, Unix milliseconds, if nothing comes of the writer.
     until_ms: u64,
-    /// Which writer: the version of what is written may be told by its content alone.
+    /// Identifies the writer, because an object's version may depend on its content alone.
     by: String,
 }
 

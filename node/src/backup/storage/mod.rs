@@ -1,4 +1,4 @@
-//! Where a backup is: a folder, or a prefix in an object store.
+//! Backup storage, which is a folder or a prefix in an object store.
 
 #[cfg(feature = "object-store")]
 mod bucket;
@@ -105,8 +105,7 @@ impl Storage {
     /// Writes the list of files, durably, when the files in it are there.
     ///
     /// # Errors
-    /// When it cannot, or somebody else has written it since it was loaded; the former list is then still
-    /// there.
+    /// When it cannot, or another process has written it since it was loaded; the former list is then still there.
     pub async fn save(&mut self, manifest: &Manifest) -> Result<(), StorageError> {
         either!(&mut self.0, place => place.save(manifest).await)
     }

@@ -1,4 +1,4 @@
-//! A file in an object store, read from its beginning to its end.
+//! Reads a file from an object store sequentially.
 
 use object_store::path::Path;
 use object_store::{ObjectStore, ObjectStoreExt};

@@ -1,4 +1,4 @@
-//! `ctl abandon`: a customer has left.
+//! `ctl abandon`: reports that a customer has left.
 
 use super::client::{Client, mutation};
 use super::output::Output;

@@ -1,4 +1,4 @@
-//! `ctl backup`: a copy from which a cluster can begin again.
+//! `ctl backup`: makes a backup from which a cluster can be restored.
 
 use super::client::Client;
 use super::fetch::{Written, at, check, fetch};
@@ -23,7 +23,7 @@ Examples:
   centralita ctl backup s3://backups/centralita
   centralita restore /var/backups/centralita --dry-run";
 
-/// How long the node may take to have what the cluster had when the backup began.
+/// How long the node may take to have what the cluster had when the backup started.
 const CATCH_UP: Duration = Duration::from_secs(10);
 const LOOK: Duration = Duration::from_millis(200);
 /// How often everything that came since is copied again because a domain moved meanwhile.
@@ -120,7 +120,7 @@ impl Backup {
         Ok(())
     }
 
-    /// Adds what a group has done since the last file, or begins a new chain.
+    /// Adds what a group has done since the last file, or starts a new chain.
     async fn add(
         &self,
         client: &Client,
@@ -259,7 +259,7 @@ async fn cluster(client: &Client) -> Result<v1::ClusterState, Failure> {
     client.call(call).await
 }
 
-/// Waits until the node has what any replica had when the backup began; whether it is still behind.
+/// Waits until the node has what any replica had when the backup started; whether it is still behind.
 async fn caught_up(client: &Client, state: &v1::ClusterState) -> Result<bool, Failure> {
     let until = Instant::now() + CATCH_UP;
     let most =

@@ -1,4 +1,4 @@
-//! `ctl callback settings`: how a domain calls customers back; `ctl callback request`: who is to be.
+//! `ctl callback settings` configures a domain's callbacks, and `ctl callback request` requests one.
 
 use super::client::{Client, mutation};
 use super::output::{Output, time};
@@ -27,7 +27,7 @@ Examples:
   centralita ctl callback request conv_1_9 --in 30m
   centralita ctl callback request conv_1_9 --cancel    # it ends, as abandoned";
 
-/// What a domain begins with where its first settings do not say.
+/// What a domain starts with where its first settings do not say.
 const FIRST: v1::CallbackSettings = v1::CallbackSettings {
     attempts: 0,
     retry_after_ms: 300_000,

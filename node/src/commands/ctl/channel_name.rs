@@ -1,4 +1,4 @@
-//! Channels as people type them.
+//! Parses channel names on the command line.
 
 use routing::Channel;
 

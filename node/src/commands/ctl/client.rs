@@ -1,4 +1,4 @@
-//! The connection to a node, and calls that are tried again, there or at the next target, where that can help.
+//! The connection to a node. Failed calls are retried there or at the next target if that can help.
 
 use crate::failure::{Failure, Kind};
 use crate::terminal;
@@ -73,13 +73,13 @@ impl Client {
         Self::connect(address, self.credentials.clone()).await
     }
 
-    /// To make services' clients of, for each try anew: the node may be another one by then.
+    /// To make services' clients of, for each try again: the node may be another one by then.
     pub(super) fn channel(&self) -> Link {
         self.asked.borrow().channel.clone()
     }
 
-    /// Calls until it is done, refused for good, or no target is left. The request is made once, so its request id stays
-    /// the same. For reads, and changes with a request id.
+    /// Calls until it is done, refused permanently, or no target is left. The request is made once, so its request id
+    /// stays the same. For reads, and changes with a request id.
     pub(super) async fn call<T, W>(&self, call: impl Fn() -> W) -> Result<T, Failure>
     where
         W: Future<Output = Result<Response<T>, Status>>,
@@ -87,7 +87,7 @@ impl Client {
         self.repeat(call, Some(ANSWER_MAX), Silence::Next).await
     }
 
-    /// The same for a stream, which may take its time to begin.
+    /// The same for a stream, which may take its time to start.
     pub(super) async fn open<T, W>(&self, call: impl Fn() -> W) -> Result<T, Failure>
     where
         W: Future<Output = Result<Response<T>, Status>>,

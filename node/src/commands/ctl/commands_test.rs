@@ -1,4 +1,4 @@
-//! Every command that messages, help and docs name can be run as it stands, and everything is printed in one place.
+//! Checks that every command quoted in messages, help and docs is valid, and that all output goes through one module.
 
 use crate::cli::Cli;
 use clap::Parser;

@@ -1,4 +1,4 @@
-//! `ctl create`: makes something and prints its id.
+//! `ctl create`: creates an entity and prints its id.
 
 use super::client::{Client, mutation};
 use super::json::from_json;

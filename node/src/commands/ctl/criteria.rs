@@ -1,4 +1,4 @@
-//! `ctl criteria`: what is asked of agents, and criteria in words.
+//! `ctl criteria`: shows or sets the criteria that agents must meet.
 
 use super::client::{Client, mutation};
 use super::get;

@@ -1,4 +1,4 @@
-//! `ctl decline-reasons`: for how long who declines is excluded, by the reason.
+//! `ctl decline-reasons`: shows or sets how long each decline reason excludes an agent.
 
 use super::client::Client;
 use super::output::{Output, time};

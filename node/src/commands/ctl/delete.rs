@@ -1,4 +1,4 @@
-//! `ctl delete`: takes something out of its domain.
+//! `ctl delete`: deletes an entity from its domain.
 
 use super::client::{Client, mutation};
 use super::output::Output;

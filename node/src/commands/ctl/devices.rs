@@ -1,4 +1,4 @@
-//! `ctl devices`: on how many devices an agent may be at once.
+//! `ctl devices`: shows or sets how many devices an agent may use at once.
 
 use super::client::{Client, mutation};
 use super::get;

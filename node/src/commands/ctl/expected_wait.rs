@@ -1,4 +1,4 @@
-//! `ctl expected-wait`: position and expected wait, of who waits or of who would arrive.
+//! `ctl expected-wait`: shows the position and expected wait of a waiting conversation or a new arrival.
 
 use super::client::Client;
 use super::output::{Output, seconds, short, show, table};

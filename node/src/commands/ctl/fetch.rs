@@ -1,4 +1,4 @@
-//! A part of a group's log from a node into a file, whole or not at all.
+//! Downloads part of a group's log from a node into a file, atomically.
 
 use super::client::{Client, refused};
 use crate::failure::{Failure, Kind};
@@ -9,14 +9,14 @@ use std::fs::File;
 use std::io::{BufReader, BufWriter, Read, Write};
 use std::path::{Path, PathBuf};
 
-/// What a file holds.
+/// A summary of a downloaded file.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(super) struct Written {
     /// Index of the first entry.
     pub(super) first: u64,
     /// Index of the last one.
     pub(super) last: u64,
-    /// Index of the snapshot it begins with, if it does.
+    /// Index of the snapshot it starts with, if it does.
     pub(super) snapshot: Option<u64>,
     /// Hash of the state at the end.
     pub(super) hash: u64,

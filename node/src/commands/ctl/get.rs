@@ -1,4 +1,4 @@
-//! `ctl get`: one thing.
+//! `ctl get`: shows one entity.
 
 use super::client::Client;
 use super::json::to_json;

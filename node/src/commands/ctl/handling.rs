@@ -1,4 +1,4 @@
-//! `ctl handling`: how a domain handles contacts that an agent said yes to.
+//! `ctl handling`: shows or sets how a domain handles accepted contacts.
 
 use super::client::Client;
 use super::output::{Output, table};

@@ -1,4 +1,4 @@
-//! `ctl hours`: whether a queue is open, and what it keeps to.
+//! `ctl hours`: shows or sets a queue's opening hours.
 
 use super::client::Client;
 use super::output::{Output, facts, short};

@@ -1,4 +1,4 @@
-//! `ctl idle-timeout`: after how long without a sign of a person a waiting agent is unavailable.
+//! `ctl idle-timeout`: shows or sets how long an idle agent stays available without user activity.
 
 use super::client::{Client, mutation};
 use super::get;
@@ -17,7 +17,7 @@ Examples:
 An available agent with no work and no desk activity for this time becomes unavailable with reason
 `idle`, until it sets itself available again. Desks report activity with their heartbeats.";
 
-/// Shows a domain's idle time-out, or replaces it.
+/// Shows a domain's idle timeout, or replaces it.
 #[derive(Debug, clap::Args)]
 pub(super) struct IdleTimeout {
     /// Domain id, for example dom_1.

@@ -1,4 +1,4 @@
-//! `ctl inbox`: what an agent may pull.
+//! `ctl inbox`: lists the conversations that an agent may pull.
 
 use super::client::Client;
 use super::list::conversation_table;

@@ -1,4 +1,4 @@
-//! `ctl interruptible`: which work does not stand in the way of other work.
+//! `ctl interruptible`: shows or sets the channels whose work can be interrupted.
 
 use super::client::Client;
 use super::output::{Output, channel as name};

@@ -1,4 +1,4 @@
-//! `ctl level`: which formats and which behaviour the cluster uses.
+//! `ctl level`: the cluster's feature level, which determines its formats and behaviour.
 
 use super::client::Client;
 use super::cluster::fetch;

@@ -1,4 +1,4 @@
-//! `ctl list`: pages through what there is.
+//! `ctl list`: lists entities, page by page.
 
 use super::client::Client;
 use super::output::{Output, channel, intent, seconds, stage, table, table_and};

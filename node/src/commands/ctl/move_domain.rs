@@ -1,4 +1,4 @@
-//! `ctl move`: a domain goes to another shard while it works.
+//! `ctl move`: moves a running domain to another shard.
 
 use super::client::Client;
 use super::node::say;

@@ -1,4 +1,4 @@
-//! `ctl offer-rate-limit`: how many conversations agents are offered within a time.
+//! `ctl offer-rate-limit`: shows or sets how many offers an agent may get per period.
 
 use super::client::Client;
 use super::output::{Output, time};
@@ -18,7 +18,7 @@ Examples:
 The limit applies to each agent in a sliding window, so the first agent of the morning does not
 get the whole backlog. Transfers to an agent count, but are never blocked.";
 
-/// Shows a domain's pace of offers, or changes it.
+/// Shows a domain's offer rate limit, or changes it.
 #[derive(Debug, clap::Args)]
 pub(super) struct Pace {
     /// Domain id, for example dom_1.
@@ -54,7 +54,7 @@ impl Pace {
         out.done(&done.await?)
     }
 
-    /// The present pace with what is given in place of it.
+    /// The current limit with the given values replaced.
     fn over(&self, present: Option<v1::Pace>) -> Result<v1::Pace, Failure> {
         let present = present.filter(|pace| pace.offers > 0);
         let offers = self.offers.or(present.map(|pace| pace.offers));

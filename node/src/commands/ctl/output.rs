@@ -1,4 +1,4 @@
-//! Tables for people, JSON for machines. All that `ctl` prints is printed here, and steers no terminal.
+//! All output of `ctl`, as tables or JSON. Terminal control characters are escaped.
 
 use super::json::{printable, to_json};
 use crate::failure::Failure;
@@ -22,7 +22,7 @@ pub(super) fn note(text: impl Display) {
     eprintln!("{}", terminal::lines(&text.to_string()));
 }
 
-/// Makes room for the next picture on a terminal.
+/// Makes room for the next redraw on a terminal.
 pub(super) fn clear() {
     print!("{CLEAR}");
 }

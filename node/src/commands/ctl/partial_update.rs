@@ -1,11 +1,11 @@
-//! Settings of several parts: what a command does not name stays as it is.
+//! Partial updates of compound settings. Parts that a command does not name keep their values.
 
 use super::client::mutation;
 use crate::failure::{Failure, Kind};
 use proto::v1;
 use std::future::Future;
 
-/// How often a change is made anew because somebody else made another one at the same time.
+/// How often a change is retried after a conflict with a concurrent one.
 const TRIES_MAX: u32 = 5;
 
 /// A mutation that is refused if what it was made from has changed since it had this version.
@@ -13,7 +13,8 @@ pub(super) fn mutation_of(version: u64) -> Option<v1::Mutation> {
     mutation().map(|once| v1::Mutation { expected_version: Some(version), ..once })
 }
 
-/// Reads the settings, changes parts of them and writes them, all by `attempt`: anew where they have changed in between.
+/// Reads the settings, changes parts of them and writes them, all by `attempt`: again where they have changed in
+/// between.
 pub(super) async fn change<T, W>(attempt: impl Fn() -> W) -> Result<T, Failure>
 where
     W: Future<Output = Result<T, Failure>>,

@@ -1,4 +1,4 @@
-//! A queue's name in place of its id.
+//! Resolves a queue's name to its id.
 
 use super::client::Client;
 use super::list;
@@ -17,7 +17,7 @@ struct Candidate {
     domain: String,
 }
 
-/// Whether a text is a name. One that begins like an id of any kind is never looked up.
+/// Whether a text is a name. One that starts like an id of any kind is never looked up.
 pub(super) fn is_name(text: &str) -> bool {
     let is_id = text.split_once('_').is_some_and(|(kind, rest)| {
         matches!(kind, "acct" | "dom" | "queue" | "agent" | "touch" | "conv" | "offer")

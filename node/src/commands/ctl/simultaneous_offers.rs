@@ -1,4 +1,4 @@
-//! `ctl simultaneous-offers`: to how many agents a queue offers a conversation at once.
+//! `ctl simultaneous-offers`: shows or sets how many agents a queue offers a conversation to at once.
 
 use super::client::{Client, mutation};
 use super::output::Output;

@@ -1,4 +1,4 @@
-//! `ctl skills`: what an agent can.
+//! `ctl skills`: shows or sets an agent's skills.
 
 use super::client::Client;
 use super::output::{Output, table};

@@ -1,4 +1,4 @@
-//! `ctl snapshot`: a domain as of one event.
+//! `ctl snapshot`: prints a domain's state as of one event.
 
 use super::client::{Client, refused};
 use super::fetch::leader_of;

@@ -1,4 +1,4 @@
-//! What a supervisor does: transfer, close, presence, pause, log out, reprioritise.
+//! Supervisor commands: transfer, close, presence, pause, log out and reprioritise.
 
 use super::client::{Client, mutation};
 use super::json::from_json;

@@ -1,4 +1,4 @@
-//! `ctl update`: changes settings of what there is.
+//! `ctl update`: changes an entity's settings.
 
 use super::client::Client;
 use super::json::overlay;
@@ -27,7 +27,7 @@ pub(super) struct Update {
     changes: String,
 }
 
-/// Asks for a change of what was read, unless somebody else has changed it meanwhile.
+/// Requests a change, on condition that the entity has not changed since it was read.
 macro_rules! change {
     ($client:ident, $supervisor:ident, $method:ident, $request:ident { $of:ident }, $settings:literal, $found:expr, $changes:expr) => {{
         let found = $found;

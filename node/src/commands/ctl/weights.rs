@@ -1,4 +1,4 @@
-//! `ctl weight-bounds` and `ctl weight`: what conversations weigh of their own.
+//! `ctl weight-bounds` and `ctl weight`: per-conversation weights and their limits.
 
 use super::client::{Client, mutation};
 use super::output::{Output, channel as name};

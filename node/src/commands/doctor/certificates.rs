@@ -1,4 +1,4 @@
-//! The node's certificates and modes.
+//! Checks the node's certificates and security modes.
 
 use super::finding::Finding;
 use crate::config::Settings;

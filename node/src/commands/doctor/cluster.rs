@@ -1,4 +1,4 @@
-//! Peers, clocks and versions, by asking every member.
+//! Checks peers, clocks and versions by querying every member.
 
 use super::finding::Finding;
 use client::Credentials;

@@ -1,4 +1,4 @@
-//! Disk and limits.
+//! Checks the disk and the system's limits.
 
 use super::finding::Finding;
 use rustix::process::{Resource, getrlimit};

@@ -1,4 +1,4 @@
-//! The files of flows.
+//! Reads flow files.
 
 use crate::failure::{Failure, Kind};
 use flows::limits::FLOW_BYTES_MAX;

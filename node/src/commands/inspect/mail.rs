@@ -1,4 +1,4 @@
-//! `inspect mail`: a saved mail as the desk gets it.
+//! `inspect mail`: shows a saved e-mail as the desk would receive it.
 
 use super::load;
 use crate::failure::Failure;

@@ -1,4 +1,4 @@
-//! Faults on purpose, to prove that checkers see them. Hidden flags, refused unless the environment
+//! Hidden flags that inject faults, to show that the checkers detect them. They are refused unless the environment
 //! allows them by name.
 
 use crate::failure::{Failure, Kind};

@@ -1,4 +1,4 @@
-//! `serve`: runs a node until it is told to stop.
+//! `serve`: runs a node until it is asked to stop.
 
 mod args;
 mod bootstrap;
@@ -145,7 +145,7 @@ async fn serve(
         }
         serving.announce_stop().await;
         health.readiness.set(false);
-        // Streams end when others lead: whoever goes on elsewhere is served there at once.
+        // Streams end only once other nodes lead, so that clients that reconnect are served immediately.
         engine.hand_over().await;
         stopping.cancel();
         engine.stop().await;
@@ -247,7 +247,7 @@ fn reached_at(settings: &Settings, address: SocketAddr) -> Result<String, Failur
     }
 }
 
-/// What consensus is told.
+/// The consensus configuration.
 fn configure(settings: &Settings, belongs: Option<Belongs>, reached: String) -> Config {
     let Some(belongs) = belongs else {
         let node = NodeId(settings.node);

@@ -1,5 +1,4 @@
-//! A parent process whose end ends this node: its end of our standard input closes with it, however
-//! it dies.
+//! Stops the node when its parent process ends. However the parent dies, the node's standard input closes.
 
 use std::io::Read;
 use std::time::Duration;
@@ -25,7 +24,7 @@ pub(super) fn watch() -> Parent {
     gone
 }
 
-/// Waits for the parent's end; for ever where there is none to watch, or when it was told before.
+/// Waits for the parent to end. Never returns if no parent is watched, or if its end was already reported.
 pub(super) async fn gone(parent: &mut Option<Parent>) {
     match parent {
         Some(watched) => {

@@ -17,7 +17,7 @@ const GRACE: Duration = Duration::from_secs(5);
 /// Its streams end sooner, so that desks resume elsewhere within their lease.
 const STREAMS_GRACE: Duration = Duration::from_millis(1_500);
 
-/// Follows the groups as long as somebody wants to know: `true` while this node can serve any shard.
+/// Monitors the groups while there is a receiver. The value is `true` while this node can serve any shard.
 pub(super) fn watch(engine: Engine, unreached: Unreached) -> watch::Receiver<bool> {
     let (serves, told) = watch::channel(true);
     tokio::spawn(async move {
@@ -81,7 +81,7 @@ fn doubtful(state: &ClusterState, shard: &ShardState) -> bool {
     few || !leader.is_some_and(|leader| reached(state, leader))
 }
 
-/// What is to be logged.
+/// A quorum change to log.
 #[derive(Debug, PartialEq, Eq)]
 enum QuorumNotice {
     /// Groups have lost their quorum; with what to do.

@@ -1,4 +1,4 @@
-//! When a node that has started is ready: it has what the others have, so that the next one may stop.
+//! Readiness. A node is ready once it has caught up with the others, so that the next node can be stopped safely.
 
 use actors::{ClusterState, Engine, NodeStage, NodeState, ShardState};
 use consensus::{GroupId, NodeId};
@@ -35,7 +35,7 @@ pub(super) async fn caught_up(engine: Engine) {
             }
         };
         let began = Instant::now();
-        // Not for ever: a leader that lost its disk may never come as far again.
+        // Not forever: a leader that lost its disk may never come as far again.
         while let Some(group) = behind(&engine.cluster().shards, state.this, &goals)
             && began.elapsed() < SAY
         {
@@ -47,7 +47,7 @@ pub(super) async fn caught_up(engine: Engine) {
     }
 }
 
-/// What there is to know of the nodes.
+/// The status of the other nodes.
 struct Others {
     this: NodeId,
     /// Every node has a replica of every shard, this one too.

@@ -4,7 +4,7 @@ use super::parent;
 use crate::failure::{Failure, Kind};
 use tokio::signal::unix::{Signal, SignalKind, signal};
 
-/// Of a terminal that closes. There is nothing that a node could read anew, so it stops as by any other.
+/// Of a terminal that closes. There is nothing that a node could read again, so it stops as by any other.
 const HANGUP: &str = "SIGHUP";
 
 /// The signals, and the end of a parent.

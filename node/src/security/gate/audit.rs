@@ -1,4 +1,5 @@
-//! The record of administrative acts. It is written before the act, so that no crash leaves an act without one.
+//! The audit trail of administrative actions. The entry is written first, so that a crash cannot leave an action
+//! unrecorded.
 
 use super::caller::Caller;
 use super::table::Rule;

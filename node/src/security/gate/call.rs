@@ -62,7 +62,7 @@ impl Call {
         Ok(if lasts { answer.map(|body| self.until_refused(body)) } else { answer })
     }
 
-    /// The message for the service: encoded anew, so that it reads exactly what was checked.
+    /// The message for the service: encoded again, so that it reads exactly what was checked.
     async fn check(&self, message: Bytes) -> Result<Bytes, Problem> {
         let Some((rule, caller)) = self.rule.zip(self.caller.as_ref()) else { return Ok(framed(&message)) };
         let mut request = DynamicMessage::decode(rule.method.input(), message).map_err(malformed)?;

@@ -43,7 +43,7 @@ struct Gate {
 }
 
 impl Security {
-    /// Puts the scale in front of a node's routes, and the gate unless the node is open.
+    /// Puts the memory budget in front of a node's routes, and the gate unless the node is open.
     pub(crate) fn guard(&self, routes: Routes, engine: Engine) -> Routes {
         super::memory_budget::weigh(self.gated(routes, engine), &self.proxies)
     }

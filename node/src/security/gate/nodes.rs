@@ -1,4 +1,4 @@
-//! The calls of nodes: admitted by a certificate that names the cluster and the node's host.
+//! Authorises calls between nodes by a certificate that names the cluster and the node's host.
 
 use super::framing::{Messages, framed};
 use super::refusal::{forbidden, malformed};

@@ -1,4 +1,4 @@
-//! Lists, cut down to the domains and queues of a token.
+//! Filters lists to the domains and queues that a token covers.
 
 use super::caller::Caller;
 use super::table::Rule;

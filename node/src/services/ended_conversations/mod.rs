@@ -1,4 +1,4 @@
-//! Refusals about a conversation that the core has forgotten: the event record says when and how it ended.
+//! Errors about a conversation that is no longer in the core's state. The event record supplies when and how it ended.
 
 mod search;
 

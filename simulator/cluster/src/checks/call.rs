@@ -1,4 +1,4 @@
-//! One attempt of one intent, and what became of it.
+//! One attempt of a client request, and its outcome.
 
 use consensus::NodeId;
 use routing::{AgentId, ConversationId, DomainId, OfferId, QueueId};
@@ -41,11 +41,11 @@ pub enum Asked {
     DeskTransfer(Seat, ConversationId, Option<AgentId>),
     /// To ask another agent about a contact.
     Consult(Seat, ConversationId),
-    /// To ask whoever of a queue is next.
+    /// To consult a queue's next agent.
     ConsultQueue(Seat, ConversationId),
     /// To end that.
     EndConsult(Seat, ConversationId),
-    /// To hand the contact over to whoever was asked.
+    /// To hand the contact over to the consulted agent.
     CompleteConsult(Seat, ConversationId),
     /// To change the own intent; to available or not.
     DeskPresence(Seat, bool),

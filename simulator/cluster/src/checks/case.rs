@@ -1,4 +1,4 @@
-//! One domain before the judge.
+//! The input of the checks for one domain.
 
 use super::domain_history::DomainHistory;
 use crate::report::Broken;
@@ -7,10 +7,10 @@ use simulator::checker::model::{Event, Kind};
 
 /// Events shown of those concerned.
 const TRAIL_MAX: usize = 20;
-/// Broken promises of one kind and domain that are kept; more of them say nothing new.
+/// Violated invariants of one kind and domain that are kept; more of them say nothing new.
 const KEPT_MAX: usize = 5;
 
-/// Whom a broken promise concerns.
+/// Whom a violated invariant concerns.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Who {
     Conversation(ConversationId),
@@ -50,7 +50,7 @@ impl<'a> Case<'a> {
         self.domain_history.events.partition_point(|event| event.sequence < sequence)
     }
 
-    /// Notes a broken promise. `sequence`: what happened up to it matters; 0: everything.
+    /// Notes a violated invariant. `sequence`: what happened up to it matters; 0: everything.
     pub(super) fn broken(&mut self, promise: &str, at_ms: u64, sequence: u64, seen: String, who: &[Who]) {
         if self.found.iter().filter(|broken| broken.promise == promise).count() >= KEPT_MAX {
             return;

@@ -1,5 +1,4 @@
-//! Situations that a swarm must have been in, as the record tells them: rare moments at which a mistake
-//! would show.
+//! Counts the rare situations that a swarm must reach, because bugs would show in them.
 
 use super::domain_history::DomainHistory;
 use simulator::checker::model::{Kind, Why};

@@ -1,4 +1,4 @@
-//! What a desk was told.
+//! The notices that a desk received.
 
 use routing::{AgentId, ConversationId, OfferId};
 
@@ -40,7 +40,7 @@ pub struct AgentSnapshot {
     pub holdings: Vec<(ConversationId, bool)>,
 }
 
-/// What a desk was told.
+/// The content of a notice.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum NoticeKind {
     /// Everything, at this cursor.
@@ -72,13 +72,13 @@ pub struct DeskNotice {
     pub agent: AgentId,
     /// The desk's epoch.
     pub epoch: u64,
-    /// The stream, numbered over all desks; a welcome begins another run of it.
+    /// The stream, numbered over all desks; a welcome starts another run of it.
     pub stream: u64,
     /// The session that the stream's hello named, if it named one.
     pub claimed: Option<u64>,
     /// When it was read, simulated microseconds.
     pub at_us: u64,
-    /// The domain's event sequence up to which the desk has been told.
+    /// The last event sequence number that the desk has received.
     pub cursor: u64,
     /// What it said.
     pub said: NoticeKind,

@@ -1,4 +1,4 @@
-//! Everything that was seen of one domain.
+//! Everything that clients observed of one domain.
 
 use super::call::{Asked, Call, Outcome};
 use super::desk_notices::DeskNotice;
@@ -35,7 +35,7 @@ pub struct DomainHistory {
     pub desk_notices: Vec<DeskNotice>,
     /// Reads of single conversations, in the order of their return.
     pub reads: Vec<Read>,
-    /// The last picture of all.
+    /// The last snapshot of all.
     pub audit: Option<Audit>,
     /// Whether it was seen in quarantine.
     pub quarantined: bool,
@@ -53,7 +53,7 @@ pub struct DomainHistory {
     paused: BTreeSet<QueueId>,
 }
 
-/// What an event was to the record.
+/// The outcome of adding an event to the record.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum InsertOutcome {
     /// New; true when work moved on by it.
@@ -169,7 +169,7 @@ impl DomainHistory {
             return;
         }
         self.holes += 1;
-        // What ended in the hole is not known to have ended: whatever lives is shown again by its events.
+        // Conversations may have ended during the gap. Those that are still live reappear through their events.
         self.live.clear();
         self.awaited.clear();
         self.next = sequence;

@@ -1,4 +1,4 @@
-//! The outside checks, in their order.
+//! Runs the client-side checks in order.
 
 use super::call::Call;
 use super::case::Case;
@@ -10,7 +10,7 @@ use crate::report::Broken;
 use simulator::checker::model::{Action, Kind, OfferEnd, Why};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Judges a domain.
+/// Checks a domain.
 pub(super) fn domain_history(domain_history: &DomainHistory, broken: &mut Vec<Broken>) {
     let mut case = Case::new(domain_history);
     if domain_history.quarantined && !domain_history.poisoned {
@@ -32,7 +32,7 @@ pub(super) fn domain_history(domain_history: &DomainHistory, broken: &mut Vec<Br
     broken.append(&mut case.found);
 }
 
-/// Judges calls that belong to no domain.
+/// Checks calls that belong to no domain.
 pub(super) fn unplaced(calls: &[Call], broken: &mut Vec<Broken>) {
     for (first, again) in r16::differing(calls) {
         let seen = r16::describe(first, again);

@@ -1,4 +1,4 @@
-//! A domain's state as its events alone tell it.
+//! A domain's state, rebuilt from its events alone.
 
 use super::desk_notices::AgentSnapshot;
 use super::read::{ConversationSnapshot, Stage};
@@ -170,7 +170,7 @@ impl EventState {
         let offers: Vec<OfferId> = known.offers.iter().copied().collect();
         let holdings: Vec<(ConversationId, bool)> =
             known.holdings.iter().map(|(id, wrapping)| (*id, *wrapping)).collect();
-        // A log-out makes the epoch one more and has no event of its own. A desk is told its own, others the latest.
+        // A logout increments the epoch without an event. A desk sees its own epoch, and other clients see the latest.
         let epoch = if known.live {
             known.epoch == seen.epoch || known.sessions.contains(&seen.epoch)
         } else {

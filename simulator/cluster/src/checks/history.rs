@@ -1,4 +1,4 @@
-//! What clients did and saw.
+//! Records the clients' requests and observations.
 
 use super::call::{Asked, Call, Outcome};
 use super::desk_notices::{DeskNotice, NoticeKind};
@@ -17,14 +17,14 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use tokio::sync::OnceCell;
 use twox_hash::XxHash3_64;
 
-/// Broken promises that are kept while the run goes on; more of them say nothing new.
+/// Violated invariants that are kept while the run goes on; more of them say nothing new.
 const FOUND_MAX: usize = 50;
 
 /// Everything clients did and saw, in the order of simulated time.
 #[derive(Debug, Default)]
 pub struct History {
     book: Mutex<Records>,
-    /// The account that most domains belong to, once somebody has made it.
+    /// The account that most domains belong to, once it has been created.
     pub account: OnceCell<String>,
 }
 
@@ -37,7 +37,7 @@ struct Records {
     progress: u64,
     /// Tasks that must come to an end, by name.
     open: BTreeMap<String, u64>,
-    /// Agents whose desks fell silent for good.
+    /// Agents whose desks fell silent permanently.
     vanished: Vec<AgentId>,
     /// Touchpoints of all domains in service: where conversations may be sent.
     touchpoints: Vec<(TouchpointId, Channel)>,
@@ -68,7 +68,7 @@ impl Digest {
     }
 }
 
-/// Something that must come to an end before the run may; it does when this is dropped.
+/// A guard for an activity that must finish before the run can end. Dropping it finishes the activity.
 #[derive(Debug)]
 pub struct Opened {
     history: Arc<History>,
@@ -117,7 +117,7 @@ impl History {
         self.book().vanished.push(agent);
     }
 
-    /// Agents whose desks fell silent for good, after the first `known` of them.
+    /// Agents whose desks fell silent permanently, after the first `known` of them.
     #[must_use]
     pub fn vanished_since(&self, known: usize) -> Vec<AgentId> {
         self.book().vanished.get(known..).unwrap_or_default().to_vec()
@@ -218,7 +218,7 @@ impl History {
         }
     }
 
-    /// Writes down what a desk was told.
+    /// Records a notice that a desk received.
     pub fn desk_notice(&self, desk_notice: DeskNotice) {
         tracing::trace!(?desk_notice, "sight");
         let mut book = self.book();
@@ -282,7 +282,7 @@ impl History {
         }
     }
 
-    /// Writes down the last picture of a domain.
+    /// Writes down the last snapshot of a domain.
     pub fn audit(&self, domain: DomainId, audit: Audit) {
         let mut book = self.book();
         book.progress += 1;
@@ -337,7 +337,7 @@ impl History {
         self.of(domain, of).unwrap_or_default()
     }
 
-    /// One of a domain's conversations that are held out to somebody, as `pick` says.
+    /// One of a domain's offered conversations, chosen by `pick`.
     #[must_use]
     pub fn some_offered(&self, domain: DomainId, pick: u64) -> Option<ConversationId> {
         self.some_at(domain, Stage::Offered, pick)
@@ -411,7 +411,7 @@ impl History {
         self.book().progress
     }
 
-    /// Judges all that was seen; called once, when the run is over.
+    /// Checks all that was seen; called once, when the run is over.
     #[must_use]
     pub fn judge(&self) -> Vec<Broken> {
         let book = self.book();

@@ -1,5 +1,5 @@
-//! Leases and leaders: whoever begins to lead has heard of no desk yet, and gives each the time of a whole lease. So
-//! does the leader of a shard to which a domain has moved.
+//! Checks that a new leader gives every desk a full lease. The same applies to the leader of a shard to which a domain
+//! has moved.
 //!
 //! A session is as good as its desk's signs of life, and those are known to the leader alone, in its memory.
 
@@ -8,7 +8,7 @@ use routing::{Command, DomainId, Outcome, Position, ShardId};
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-/// A lease may seem this many times shorter: a leader's clock may run at twice the pace, and entries take time.
+/// A lease may seem this many times shorter: a leader's clock may run twice as fast, and entries take time.
 const SHORTER_MAX: u32 = 3;
 
 /// An entry that a replica came to.
@@ -22,7 +22,7 @@ pub(super) struct AppliedEntry<'a> {
     pub(super) outcome: &'a Outcome,
 }
 
-/// When terms began.
+/// When terms started.
 #[derive(Debug)]
 pub(super) struct Leases {
     lease: Duration,
@@ -36,7 +36,7 @@ impl Leases {
         Self { lease, began: BTreeMap::new(), came: BTreeMap::new() }
     }
 
-    /// A term has begun, at the latest now.
+    /// A term has started, at the latest now.
     pub(super) fn term(&mut self, shard: ShardId, term: u64, now: Duration) -> Duration {
         *self.began.entry((shard, term)).or_insert(now)
     }

@@ -1,4 +1,4 @@
-//! What is checked, outside the code that it checks.
+//! The simulator's checks, which are independent of the code that they check.
 
 mod call;
 mod case;

@@ -1,5 +1,5 @@
-//! R-1 as desks see it: two desks that both know a conversation to be theirs at the same sequence
-//! of the record; an offer that is shown to two agents.
+//! R-1 at the desks: detects two desks that own a conversation at the same sequence number, and an offer that is shown
+//! to two agents.
 //!
 //! A desk knows from the message that says so, up to the last message of the same stream between
 //! which nothing can have been missed.

@@ -1,8 +1,6 @@
-//! what was answered OK is in the record by the sequence that the answer names; what was
-//! refused is not; a call that failed or timed out may be or not; and what is read of a conversation
-//! has the priority that the record gave it last. What an agent's presence was set to stays until
-//! somebody sets it anew, or misses do. The rest of the calls is judged by the history checker
-//! (`record.rs`).
+//! an acknowledged call is in the event record by the sequence number in its response, and a refused call is not.
+//! A call that failed or timed out may be either. Reads show a conversation's last recorded priority. An agent's status
+//! stays until it is set again or missed offers change it. The history checker covers the other calls (`record.rs`).
 
 use super::call::{Asked, Call, Outcome};
 use super::case::{Case, Who};

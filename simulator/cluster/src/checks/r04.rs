@@ -1,12 +1,12 @@
-//! R-4 at the desk: an offer is shown to the agent it names, with a deadline after its making, and
-//! not while the desk knows itself unavailable.
+//! R-4 at the desk: an offer is shown only to its agent, has a deadline after its creation, and never arrives while the
+//! desk knows that it is unavailable.
 
 use super::case::{Case, Who};
 use super::desk_notices::{DeskNotice, NoticeKind, ShownOffer};
 use std::collections::BTreeMap;
 
 pub(super) fn check(case: &mut Case) {
-    // Per stream: whether the desk was told that it is available, last.
+    // For each stream, whether the desk's last received status was available.
     let mut available: BTreeMap<u64, bool> = BTreeMap::new();
     for desk_notice in &case.domain_history.desk_notices {
         match &desk_notice.said {

@@ -1,5 +1,5 @@
-//! in reads: what was seen ended stays so, and no read shows an older version than
-//! one that had returned before it was asked.
+//! in reads: an ended conversation stays ended, and no read returns an older version than a read that
+//! completed before it started.
 
 use super::case::{Case, Who};
 use super::read::{Read, Stage};

@@ -1,5 +1,5 @@
-//! wherever a conversation is shown, its arrival is the moment of its first event, less the age
-//! with which it came from another domain, or that of the place that it has again.
+//! a conversation's arrival time is always the time of its first event, minus any age that it brought from
+//! another domain or from a resumed queue position.
 
 use super::case::{Case, Who};
 use simulator::checker::model::Kind;

@@ -1,5 +1,5 @@
-//! what was acknowledged has ended, once, when the healed core has finished. Looked at only
-//! when the run came that far, which the last picture of all says.
+//! after the cluster has healed and finished its work, every acknowledged conversation has ended exactly once.
+//! This is checked only if the run reached its final snapshot.
 
 use super::call::{Asked, Outcome};
 use super::case::{Case, Who};

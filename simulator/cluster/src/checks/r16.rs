@@ -1,4 +1,4 @@
-//! all definite answers to one request id are the same, to the last field.
+//! all definite responses to one request id are identical.
 
 use super::call::{Call, Outcome};
 use std::collections::BTreeMap;

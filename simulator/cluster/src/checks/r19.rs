@@ -1,5 +1,5 @@
-//! a desk of an older session acts no more once a newer one is in the record, and its lost
-//! lease costs the agent nothing any more. A session is of one desk: another that did not name it is not let into it.
+//! once a newer session is recorded, an older one cannot act, and the loss of its lease does not affect the
+//! agent. A session belongs to one desk, and no other desk can join it without naming it.
 
 use super::call::Outcome;
 use super::case::{Case, Who};

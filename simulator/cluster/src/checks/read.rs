@@ -1,18 +1,18 @@
-//! What reads showed.
+//! The results of the clients' reads.
 
 use super::desk_notices::AgentSnapshot;
 use routing::{AgentId, ConversationId};
 
-/// Where a conversation is.
+/// A conversation's stage.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Stage {
     /// In line, for queues or one agent.
     Waiting,
     /// In an inbox.
     Inbox,
-    /// Held out to somebody.
+    /// Offered to an agent.
     Offered,
-    /// Somebody's.
+    /// Assigned to an agent.
     Assigned,
     /// In wrap-up.
     Wrapping,
@@ -40,7 +40,7 @@ pub struct ConversationSnapshot {
     pub priority: u32,
     /// Log time of arrival.
     pub arrived_at_us: u64,
-    /// Who is looked for: the reference of whoever started it.
+    /// The reference that the client gave when it started the conversation.
     pub reference: String,
 }
 

@@ -1,4 +1,4 @@
-//! The domain's record and the calls, judged by the history checker (`simulator::checker`).
+//! The domain's record and the calls, checked by the history checker (`simulator::checker`).
 
 use super::call::{Asked, Call, Outcome};
 use super::case::Case;
@@ -6,8 +6,8 @@ use super::desk_notices::NoticeKind;
 use super::read::Stage;
 use simulator::checker::{check as check_history, model};
 
-/// The history checker derives who could take what from settings as they were in the beginning. Here
-/// agents, queues and weights change under way, so are the witness's, which sees the state.
+/// The history checker derives who could take what from settings as they were in the beginning. Here agents, queues and
+/// weights change under way, so are the replica checker's, which sees the state.
 const OF_THE_REPLICA_CHECKER: [&str; 2] = ["R-8", "R-9"];
 
 pub(super) fn check(case: &mut Case) {
@@ -25,7 +25,7 @@ pub(super) fn check(case: &mut Case) {
                 NoticeKind::Welcome(..) => model::NoticeKind::Welcome,
                 NoticeKind::Offered(offer) => model::NoticeKind::Offered(offer.offer, offer.conversation),
                 NoticeKind::Assigned(id) => model::NoticeKind::Assigned(*id),
-                // The last word of a session is the front node's own and tells no news.
+                // A session's last message comes from the desk's node, and carries no event.
                 NoticeKind::SessionEnded(_) => return None,
                 _ => model::NoticeKind::Other,
             };

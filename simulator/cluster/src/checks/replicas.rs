@@ -1,4 +1,4 @@
-//! What replicas apply, checked as they apply it.
+//! Checks entries while replicas apply them.
 
 use super::History;
 use super::lease::{self, Leases};
@@ -15,7 +15,7 @@ use std::collections::BTreeMap;
 use std::fmt;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
-/// The witness of all replicas of all shards, with what only a cluster has.
+/// The replica checker of all replicas of all shards, with what only a cluster has.
 pub struct ReplicaChecks {
     state: Mutex<State>,
 }
@@ -37,7 +37,7 @@ struct State {
 }
 
 impl Default for ReplicaChecks {
-    /// A witness that has seen nothing.
+    /// A replica checker that has seen nothing.
     fn default() -> Self {
         Self::with(Options::default())
     }
@@ -66,7 +66,7 @@ impl ReplicaChecks {
         self.state.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    /// The probe of one life of a node; it is blind when that life is over.
+    /// The observer for one process of a node. It ignores everything after that process has ended.
     #[must_use]
     pub fn observer(self: &Arc<Self>, life: Life) -> Arc<dyn Observer> {
         Arc::new(ProcessObserver { replica_checks: Arc::clone(self), life })
@@ -107,7 +107,7 @@ impl ReplicaChecks {
         counts
     }
 
-    /// Learns which agents' desks have fallen silent for good. Often: what became of their sessions is seen in the
+    /// Learns which agents' desks have fallen silent permanently. Often: what became of their sessions is seen in the
     /// entries that come after it, and the last one may come long before the end of a run.
     pub fn follow_silent(&self, history: &History) {
         let mut state = self.state();
@@ -116,7 +116,8 @@ impl ReplicaChecks {
         }
     }
 
-    /// Agents whose desks fell silent for good and whose sessions are still alive. A domain out of service ends none.
+    /// Agents whose desks fell silent permanently and whose sessions are still alive. A domain out of service ends
+    /// none.
     #[must_use]
     pub fn leased_of(&self, history: &History) -> Vec<AgentId> {
         self.follow_silent(history);
@@ -178,7 +179,7 @@ impl State {
         self.broken.push(Broken { promise: promise.to_owned(), at_ms, seen, before: Vec::new() });
     }
 
-    /// Takes over what the witness found.
+    /// Takes over what the replica checker found.
     fn collect(&mut self) {
         let found = self.replica_checker.broken();
         if found.len() == self.seen {

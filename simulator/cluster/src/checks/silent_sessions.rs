@@ -1,4 +1,4 @@
-//! Sessions of agents that fell silent: each must end, or its work waits for nobody for ever.
+//! Checks that the sessions of silent desks end. Otherwise their work would wait forever.
 
 use routing::view::Lease;
 use routing::{AgentId, Position, Shard, ShardId, Whereabouts};

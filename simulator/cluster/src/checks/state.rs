@@ -1,8 +1,7 @@
-//! R-7 and what every state shown owes to the record: a desk's welcome, and the last picture of
-//! all, are what the events up to their sequence make of it.
+//! Checks R-7, and that each desk's welcome and the final snapshot match the events up to their sequence number.
 //!
-//! A quarantined domain is left out from its last event on: what it shows may be torn, in the midst
-//! of an entry whose events were never told (`docs/contribute/rules.md`).
+//! A quarantined domain is left out from its last event on: what it shows may be torn, in the midst of an entry whose
+//! events were never emitted (`docs/contribute/rules.md`).
 
 use super::case::{Case, Who};
 use super::desk_notices::{AgentSnapshot, DeskNotice, NoticeKind};
@@ -55,7 +54,7 @@ pub(super) fn check(case: &mut Case) {
     if torn.is_some_and(|torn| torn <= audit.sequence) {
         return;
     }
-    // From the beginning again: a desk may have been welcomed after the last picture was taken.
+    // From the beginning again: a desk may have been welcomed after the last snapshot was taken.
     let mut event_state = EventState::default();
     for event in domain_history.events.iter().take_while(|event| event.sequence <= audit.sequence) {
         event_state.apply(event);

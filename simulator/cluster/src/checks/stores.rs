@@ -6,7 +6,7 @@ use routing::command::MovePart;
 use routing::{Command, DomainId, Sequence, ShardId, Whereabouts};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Whose snapshots the replicas start from.
+/// Tracks the origin of the snapshots that replicas start from.
 #[derive(Debug, Default)]
 pub(super) struct Stores {
     replicas: BTreeMap<(NodeId, ShardId), Replica>,
@@ -22,7 +22,7 @@ struct Replica {
     sent_upto: BTreeMap<DomainId, Sequence>,
     /// Nothing was restored or applied in this life yet.
     is_fresh: bool,
-    /// The snapshot that this life began with.
+    /// The snapshot that this life started with.
     began_with: Option<u64>,
     /// The first event that came along with a domain that is on its way here.
     came_with: BTreeMap<DomainId, Sequence>,
@@ -33,7 +33,7 @@ impl Stores {
         self.replicas.entry((node, shard)).or_default()
     }
 
-    /// A life begins.
+    /// A life starts.
     pub(super) fn began(&mut self, node: NodeId, shard: ShardId) {
         let replica = self.replica(node, shard);
         (replica.is_fresh, replica.began_with) = (true, None);

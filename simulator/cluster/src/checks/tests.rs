@@ -1,4 +1,4 @@
-//! A good tale passes; for each outside check, a breach is caught.
+//! Tests that a valid history passes, and that each client-side check detects a violation.
 
 use super::call::{Answer, Asked, Call, Outcome, Seat};
 use super::desk_notices::{AgentSnapshot, DeskNotice, NoticeKind, ShownOffer};

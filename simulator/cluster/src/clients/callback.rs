@@ -1,5 +1,5 @@
-//! Callbacks and resumed places, and somebody who sets how that goes and makes use of it: with draws of its own, so that
-//! all others are as without it.
+//! A client that configures and uses callbacks and resumed queue positions. It has its own random stream, so it does
+//! not affect the choices of other clients.
 
 use super::caller::{Caller, RetryPolicy, Settled, Tries, change, timed};
 use super::domain::Domain;
@@ -53,7 +53,7 @@ async fn set(client_domain: &Domain, caller: &mut Caller) -> bool {
     change!(caller, "set_callback", AdminClient, set_callback, request)
 }
 
-/// Somebody who waits, or whom it rings for, wants to be called back.
+/// A waiting or ringing customer requests a callback.
 async fn request(client_domain: &Domain, caller: &mut Caller) -> Option<ConversationId> {
     let stage = if caller.draw.chance(0.8) { Stage::Waiting } else { Stage::Offered };
     let conversation = client_domain.history.some_at(client_domain.domain, stage, caller.draw.bits())?;
@@ -76,7 +76,7 @@ async fn cancel(caller: &mut Caller, asked: &[ConversationId]) {
     change!(caller, "cancel_callback", RoutingClient, cancel_callback, request);
 }
 
-/// Somebody who waits is cut off, and comes back for the place.
+/// A waiting customer is disconnected, and returns to resume the position.
 async fn leave_and_come_back(client_domain: &Domain, caller: &mut Caller, number: u64) {
     let Some(left) = client_domain.history.some_at(client_domain.domain, Stage::Waiting, caller.draw.bits())
     else {
@@ -93,7 +93,7 @@ async fn leave_and_come_back(client_domain: &Domain, caller: &mut Caller, number
     if !matches!(settled, Settled::Done(..)) {
         return;
     }
-    // Whoever was cut off may dial twice: the place is there once.
+    // The customer may dial twice, but the position can be resumed only once.
     let calls = if caller.draw.chance(0.5) { 2 } else { 1 };
     let touchpoint = caller.draw.pick(&client_domain.touchpoints).to_string();
     for call in 1..=calls {
@@ -104,7 +104,7 @@ async fn leave_and_come_back(client_domain: &Domain, caller: &mut Caller, number
     }
 }
 
-/// Somebody who left calls again.
+/// A customer who left calls again.
 async fn come_back(caller: &mut Caller, left: ConversationId, touchpoint: String, reference: String) {
     let id = request_id(&mut caller.draw);
     let start = v1::StartRequest {

@@ -1,5 +1,5 @@
-//! Unary calls: one intent, one request id, attempts at one node after the other until there is
-//! an answer or the patience is over. Every attempt is written down.
+//! Unary calls with retries. One request id is tried at one node after another until a response or the deadline. Every
+//! attempt is recorded.
 
 use super::Phase;
 use super::connections::Connections;
@@ -21,10 +21,10 @@ use tonic::{Code, Request, Response, Status};
 const PAUSE: Duration = Duration::from_millis(30);
 /// Longest pause.
 const PAUSE_MAX: Duration = Duration::from_millis(600);
-/// Time beyond the deadline that a node was told, for its last word.
+/// Extra time after the deadline that was sent to a node, for its response to arrive.
 const LAST_WORD: Duration = Duration::from_millis(150);
 
-/// How long somebody goes on trying.
+/// How long a caller keeps retrying.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct RetryPolicy {
     /// Deadline of one attempt.
@@ -74,7 +74,7 @@ impl Tries {
     }
 }
 
-/// How an intent ended.
+/// The final outcome of a request and its retries.
 #[derive(Debug)]
 pub(super) enum Settled<T> {
     Done(T, Answer),
@@ -82,7 +82,7 @@ pub(super) enum Settled<T> {
     Unknown,
 }
 
-/// Somebody who calls.
+/// A client that makes unary calls.
 pub(super) struct Caller {
     pub(super) lines: Arc<Connections>,
     pub(super) history: Arc<History>,

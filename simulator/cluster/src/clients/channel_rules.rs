@@ -1,4 +1,5 @@
-//! Rules between channels, and somebody who sets them: with draws of its own, so that all others are as without it.
+//! A client that changes channel rules. It has its own random stream, so it does not affect the choices of other
+//! clients.
 
 use super::caller::{Caller, RetryPolicy, Settled, Tries, timed};
 use super::domain::Domain;

@@ -8,7 +8,7 @@ use tower::util::BoxCloneSyncService;
 pub type Connection =
     BoxCloneSyncService<http::Request<Body>, http::Response<Body>, Box<dyn std::error::Error + Send + Sync>>;
 
-/// The way from one place to the nodes.
+/// Connects one client location to the nodes.
 pub trait Connector: Send + Sync {
     /// A line to a node. It connects when it is first used, and again after it broke; whether
     /// the node can be reached is seen by calling.

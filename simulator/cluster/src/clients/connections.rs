@@ -1,4 +1,4 @@
-//! Lines to all nodes, and who is asked next.
+//! The connections to all nodes, and the choice of the next node to try.
 
 use super::Connector;
 use super::typed_channel::TypedChannel;

@@ -1,5 +1,5 @@
-//! Supervisors who have others asked, and say what comes of it: with draws of their own, so that all others are as without
-//! them. What owners do by themselves is at their desks.
+//! A supervisor who starts and ends consultations. It has its own random stream, so it does not affect the choices of
+//! other clients. Consultations by owners are in `desk/consult.rs`.
 
 use super::caller::{Caller, RetryPolicy, change, timed};
 use super::domain::Domain;
@@ -13,7 +13,7 @@ use std::time::Duration;
 
 /// Who acts.
 const NAME: &str = "consult@example.org";
-/// Of domains: those where somebody does.
+/// The share of domains that have such a supervisor.
 const ACTS: f64 = 0.4;
 /// Mean time between two acts.
 const EVERY: Duration = Duration::from_secs(4);
@@ -42,7 +42,7 @@ pub(super) async fn run(client_domain: Arc<Domain>, mut caller: Caller) {
         match caller.draw.range(0, 5) {
             0 => end(&mut caller, id).await,
             1..=2 => complete(&mut caller, id).await,
-            // Whoever is consulted takes over.
+            // The consulted agent takes over.
             3..=4 => log_owner_out(&mut caller, id).await,
             // Its owner may, or nobody does.
             _ => {}
@@ -50,7 +50,7 @@ pub(super) async fn run(client_domain: Arc<Domain>, mut caller: Caller) {
     }
 }
 
-/// Has somebody asked, or whoever of a queue is next; whether the question stands.
+/// Starts a consultation with an agent or a queue, and returns whether it started.
 async fn begin(client_domain: &Domain, caller: &mut Caller, id: ConversationId) -> bool {
     let mut request = v1::SupervisorConsultRequest {
         supervisor: NAME.to_owned(),

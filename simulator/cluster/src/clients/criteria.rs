@@ -1,4 +1,4 @@
-//! Skills and criteria as the seed draws them.
+//! Generates skills and criteria from the seed.
 
 use crate::determinism::Draw;
 use proto::v1;
@@ -23,7 +23,7 @@ pub(super) fn skills(draw: &mut Draw) -> Vec<v1::Skill> {
     skills
 }
 
-/// What a conversation asks for. Every step ends, so that nothing waits for ever.
+/// What a conversation asks for. Every step ends, so that nothing waits forever.
 pub(super) fn criteria(draw: &mut Draw, agents: &[String], queues: &[String]) -> v1::Criteria {
     let steps = (0..draw.range(1, 3)).map(|_| step(draw, agents, queues)).collect();
     v1::Criteria { steps }

@@ -1,5 +1,4 @@
-//! One customer: comes, waits, perhaps leaves, perhaps ends the contact, perhaps is never heard of
-//! again.
+//! A simulated customer, who arrives and waits, and may abandon, end the contact or disappear.
 
 use super::caller::{Caller, RetryPolicy, Settled, timed};
 use super::domain::Domain;

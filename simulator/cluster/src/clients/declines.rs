@@ -1,5 +1,5 @@
-//! For how long declines exclude, and somebody who sets that: with draws of its own, so that all others are as without
-//! it.
+//! A client that changes decline reasons. It has its own random stream, so it does not affect the choices of other
+//! clients.
 
 use super::caller::{Caller, Tries, change};
 use super::domain::Domain;

@@ -1,5 +1,5 @@
-//! Agents on several devices, and somebody who says on how many: with draws of its own, so that all others are as without
-//! it. Their second devices are the tabs that desks open.
+//! A client that changes how many devices an agent may use. It has its own random stream, so it does not affect the
+//! choices of other clients. The extra devices are the desks' second tabs.
 
 use super::caller::{Caller, Tries, change};
 use super::domain::Domain;

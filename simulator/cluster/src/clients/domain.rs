@@ -1,4 +1,4 @@
-//! A domain and all that its clients know of it.
+//! The clients' shared knowledge of a domain.
 
 use super::criteria;
 use crate::checks::History;
@@ -15,7 +15,7 @@ pub(super) struct Member {
     pub(super) settings: v1::AgentSettings,
 }
 
-/// What administrators made or changed since, and must put right in the end.
+/// The administrators' changes since setup, which they must undo at the end.
 #[derive(Debug, Default)]
 pub(super) struct Changes {
     /// Queues and agents that were made besides.
@@ -25,7 +25,7 @@ pub(super) struct Changes {
     /// Agents whose settings were changed, as places in `Domain::agents`.
     pub(super) agents_changed: BTreeSet<usize>,
     pub(super) settings_changed: bool,
-    /// The last one who called, for somebody to go on with.
+    /// The last conversation, which a later one may continue.
     pub(super) called: Option<ConversationId>,
 }
 

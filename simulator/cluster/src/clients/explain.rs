@@ -1,5 +1,5 @@
-//! Supervisors ask why: why something waits, why a queue's agents get nothing, why an agent was picked. What
-//! they are told of an offer must be that offer.
+//! A supervisor who requests explanations of waits, idle queues and agent selection. An offer's explanation must match
+//! that offer.
 
 use super::caller::{RetryPolicy, timed};
 use super::customer::look;
@@ -67,7 +67,7 @@ impl Supervisor {
         }
     }
 
-    /// Of an offer that was live just now: whoever has seen it may ask.
+    /// Uses an offer that was live just now, since any client that has seen it may ask.
     async fn explain_pick(&mut self) {
         let drawn = self.caller.draw.bits();
         let Some(id) = self.client_domain.history.some_offered(self.client_domain.domain, drawn) else {
@@ -88,7 +88,7 @@ impl Supervisor {
                 async move { SupervisorClient::new(line).explain_pick(timed(request, deadline)).await }
             })
             .await;
-        // Refused: the node that was asked began with a snapshot after it, or the offer's event is too old.
+        // Refused: the node that was asked started with a snapshot after it, or the offer's event is too old.
         let Ok(why) = why else { return };
         self.client_domain.history.count("why", if why.way.is_empty() { "older_offer" } else { "pick" });
         // What is being connected is its queue's no longer.

@@ -1,4 +1,4 @@
-//! The last picture of a domain, when all work is finished.
+//! Reads a domain's final state after all work has finished.
 
 use super::caller::{Caller, RetryPolicy, timed};
 use super::observations;
@@ -17,7 +17,7 @@ const PAGE: u32 = 500;
 const MANNER: RetryPolicy =
     RetryPolicy { attempt: Duration::from_secs(2), attempts_max: 10, patience: Duration::from_secs(20) };
 
-/// Takes the picture; `open` ends with it.
+/// Takes the snapshot; `open` ends with it.
 pub(super) async fn run(domain: DomainId, mut caller: Caller, open: Opened) {
     while caller.plays() {
         caller.sleep(Duration::from_secs(3_600)).await;

@@ -1,5 +1,5 @@
-//! How contacts are handled, and somebody who sets that and makes use of it: with draws of its own, so that all others
-//! are as without it.
+//! A client that changes and uses the `handling` setting. It has its own random stream, so it does not affect the
+//! choices of other clients.
 
 use super::caller::{Caller, Tries, change};
 use super::domain::Domain;

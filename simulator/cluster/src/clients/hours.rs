@@ -1,5 +1,5 @@
-//! Opening hours, and somebody who sets them: with draws of its own, so that all others are as without it. In some
-//! domains alone, and closed for seconds: who waits meanwhile is to be served.
+//! A client that changes opening hours in some domains. It has its own random stream, so it does not affect the choices
+//! of other clients. Queues close for seconds only, and waiting customers must still be served.
 
 use super::caller::{Caller, RetryPolicy, Settled, Tries, timed};
 use super::domain::Domain;
@@ -36,7 +36,7 @@ const DAYS: [v1::Weekday; 7] = [
     v1::Weekday::Sunday,
 ];
 
-/// Acts until everybody is to finish; then every queue is open for good, and `open` ends.
+/// Runs until the finishing phase. Then it opens every queue permanently, and `open` ends.
 pub(super) async fn run(client_domain: Arc<Domain>, mut caller: Caller, open: Opened) {
     if !caller.draw.chance(WITH_HOURS) {
         return;
@@ -102,7 +102,7 @@ async fn keep(client_domain: &Domain, caller: &mut Caller, place: usize, kept: &
     let closing = if caller.draw.chance(0.5) { Closing::ServeOut } else { Closing::Hold };
     let wanted = v1::Hours { schedule: SCHEDULE.to_owned(), closing: closing.into() };
     let wanted = Some(wanted).filter(|_| caller.draw.chance(0.8));
-    // Whatever becomes of it.
+    // The outcome does not matter.
     kept.insert(queue);
     hours(caller, queue, wanted, RetryPolicy::ORDINARY).await;
 }

@@ -35,7 +35,7 @@ mod weights;
 pub use connection::{Connection, Connector};
 pub use site::Site;
 
-/// What clients are meant to do now.
+/// The clients' current phase.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Phase {
     /// Work, while anything may fail.

@@ -1,4 +1,4 @@
-//! From messages to what the checks look at.
+//! Converts API messages into the input of the checks.
 
 use crate::checks::{AgentSnapshot, ConversationSnapshot, ShownOffer, Stage};
 use proto::v1;

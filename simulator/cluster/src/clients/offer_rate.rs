@@ -1,4 +1,5 @@
-//! The pace of offers, and somebody who sets it: with draws of its own, so that all others are as without it.
+//! A client that changes the offer rate limit. It has its own random stream, so it does not affect the choices of other
+//! clients.
 
 use super::caller::{Caller, RetryPolicy, Settled, Tries, timed};
 use super::domain::Domain;
@@ -12,12 +13,12 @@ use std::time::Duration;
 
 /// Who acts.
 const NAME: &str = "pace@example.org";
-/// Of domains: those that have a pace.
+/// The share of domains that have an offer rate limit.
 const PACED: f64 = 0.4;
 /// Mean time between two changes.
 const EVERY: Duration = Duration::from_secs(10);
 
-/// Acts until everybody is to finish. The last pace stays then: it holds nobody back for long.
+/// Runs until the finishing phase. The last limit stays, since it delays no agent for long.
 pub(super) async fn run(client_domain: Arc<Domain>, mut caller: Caller) {
     if !caller.draw.chance(PACED) {
         return;
@@ -29,7 +30,7 @@ pub(super) async fn run(client_domain: Arc<Domain>, mut caller: Caller) {
     }
 }
 
-/// Gives the domain another pace; whether it has it.
+/// Sets a new offer rate limit, and returns whether that succeeded.
 async fn set(client_domain: &Domain, caller: &mut Caller) -> bool {
     let id = request_id(&mut caller.draw);
     let request = v1::SetPaceRequest {

@@ -1,4 +1,5 @@
-//! Policies of queues, and another supervisor who sets them: with draws of its own, so that all others are as without it.
+//! A client that changes queue policies. It has its own random stream, so it does not affect the choices of other
+//! clients.
 
 use super::caller::{Caller, RetryPolicy, Settled, Tries, timed};
 use super::domain::Domain;
@@ -20,7 +21,7 @@ const POLICED: f64 = 0.75;
 /// Mean time between two changes.
 const EVERY: Duration = Duration::from_secs(12);
 
-/// What a policy may name.
+/// The entities that a policy may refer to.
 struct Around {
     /// Whose policy it is.
     own: QueueId,

@@ -1,5 +1,5 @@
-//! Idle time-outs, and a supervisor who holds agents to a presence: with draws of its own, so that all others are as
-//! without it.
+//! A client that changes idle timeouts and forces agents' statuses. It has its own random stream, so it does not affect
+//! the choices of other clients.
 
 use super::caller::{Caller, RetryPolicy, Settled, Tries, change, timed};
 use super::domain::Domain;
@@ -17,15 +17,15 @@ use std::time::Duration;
 
 /// Who acts.
 const NAME: &str = "presence@example.org";
-/// Of domains: those that have an idle time-out.
+/// Of domains: those that have an idle timeout.
 const WATCHED: f64 = 0.4;
 /// Mean time between two acts.
 const EVERY: Duration = Duration::from_secs(10);
 /// Pause before agents are let go once more.
 const TIDY: Duration = Duration::from_millis(1_000);
 
-/// Acts until everybody is to finish; then no agent is held to anything for good, and `free` ends. The last time-out
-/// stays: desks say that somebody is there.
+/// Runs until the finishing phase. Then no agent keeps a permanently forced status, and `free` ends. The last timeout
+/// stays, since desks report user activity.
 pub(super) async fn run(client_domain: Arc<Domain>, mut caller: Caller, free: Opened) {
     if !caller.draw.chance(WATCHED) {
         return;
@@ -39,14 +39,14 @@ pub(super) async fn run(client_domain: Arc<Domain>, mut caller: Caller, free: Op
             continue;
         }
         let agent = caller.draw.pick(&client_domain.agents).id;
-        // Whatever becomes of it.
+        // The outcome does not matter.
         held.insert(agent);
         presence(&mut caller, agent, true, RetryPolicy::ORDINARY).await;
         let wait = caller.draw.millis(500, 5_000);
         caller.sleep(wait).await;
         presence(&mut caller, agent, false, RetryPolicy::ORDINARY).await;
     }
-    // A late command may hold somebody again, so it is looked after until the end.
+    // A late command may force a status again, so this is checked until the end.
     let mut free = Some(free);
     while !held.is_empty() && !caller.is_over() && !client_domain.is_quarantined() {
         let mut all = true;
@@ -61,7 +61,7 @@ pub(super) async fn run(client_domain: Arc<Domain>, mut caller: Caller, free: Op
     drop(free);
 }
 
-/// Gives the domain another time-out; whether it has it.
+/// Gives the domain another timeout; whether it has it.
 async fn time_out(client_domain: &Domain, caller: &mut Caller) -> bool {
     change!(
         caller,

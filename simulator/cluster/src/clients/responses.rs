@@ -1,9 +1,9 @@
-//! Answers, as far as the checks want them.
+//! Extracts from responses the fields that the checks need.
 
 use crate::checks::Answer;
 use proto::v1;
 
-/// What every change answers.
+/// The fields that all responses to changes share.
 pub(super) trait Answered {
     /// For the checks.
     fn answer(&self) -> Answer;

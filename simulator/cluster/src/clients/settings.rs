@@ -1,4 +1,4 @@
-//! Settings as the seed draws them.
+//! Generates settings from the seed.
 
 use crate::determinism::Draw;
 use crate::plan::LoadPlan;
@@ -76,7 +76,7 @@ pub(super) fn queue(draw: &mut Draw, name: String) -> v1::QueueSettings {
     }
 }
 
-/// An agent's, of so many. Each queue has one who can take everything, so that nothing waits for ever.
+/// An agent's, of so many. Each queue has one who can take everything, so that nothing waits forever.
 pub(super) fn agent(draw: &mut Draw, place: usize, count: usize, queues: &[String]) -> v1::AgentSettings {
     let whole = place < queues.len();
     let mut own = vec![queues[place % queues.len()].clone()];
@@ -172,7 +172,7 @@ pub(super) fn channel(code: i32) -> Option<routing::Channel> {
     })
 }
 
-/// What the history checker is told of a domain as it was set up.
+/// A domain's initial configuration, for the history checker.
 pub(super) fn facts(client_domain: &super::domain::Domain) -> Facts {
     let defaults = DomainSettings::default();
     let mut weights: BTreeMap<routing::Channel, u32> = routing::Channel::ALL

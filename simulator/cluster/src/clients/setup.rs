@@ -1,4 +1,4 @@
-//! Makes a domain with everything in it, however long it takes.
+//! Creates a domain and its entities, retrying until it succeeds.
 
 use super::caller::{Caller, RetryPolicy, Settled, timed};
 use super::domain::{Domain, Member};

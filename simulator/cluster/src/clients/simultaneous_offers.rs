@@ -1,5 +1,5 @@
-//! Offers to several agents at once, and somebody who says to how many: with draws of its own, so that all others are as
-//! without it.
+//! A client that changes the number of simultaneous offers. It has its own random stream, so it does not affect the
+//! choices of other clients.
 
 use super::caller::{Caller, Tries, change};
 use super::domain::Domain;

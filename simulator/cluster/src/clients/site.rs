@@ -1,4 +1,4 @@
-//! A place where clients are.
+//! A network location that hosts clients.
 
 use super::caller::{Caller, RetryPolicy, Settled, timed};
 use super::connections::Connections;
@@ -58,7 +58,7 @@ struct Part {
     poisoned: bool,
 }
 
-/// What must come to an end before the run may.
+/// The activities that must finish before the run can end.
 struct Ends {
     set_up: Opened,
     picture: Opened,

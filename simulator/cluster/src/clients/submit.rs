@@ -1,4 +1,4 @@
-//! The heavy path: a backend that sends its customers' commands on one `Submit` stream.
+//! A backend that sends its customers' commands on one `Submit` stream.
 
 use super::Phase;
 use super::caller::{Caller, outcome};
@@ -24,7 +24,7 @@ const SILENCE: Duration = Duration::from_secs(4);
 /// Pause before another node is tried.
 const PAUSE: Duration = Duration::from_millis(200);
 
-/// One command of a customer; what is told back is one attempt's outcome.
+/// One customer command. The response is the outcome of one attempt.
 pub(super) struct Job {
     pub(super) request: u128,
     pub(super) asked: Asked,

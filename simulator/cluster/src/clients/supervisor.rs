@@ -1,5 +1,5 @@
-//! Supervisors and administrators: they move, close, pause, force and change things while it all
-//! runs, and put right what they changed in the end.
+//! Supervisors and administrators who transfer, close, pause, force and reconfigure during a run, and undo their
+//! changes at the end.
 
 use super::caller::{Caller, RetryPolicy, Settled, Tries, timed};
 use super::customer::look;
@@ -24,7 +24,7 @@ const NAME: &str = "supervisor@example.org";
 const TIDY: Duration = Duration::from_secs(2);
 /// Looks that leave work with an agent who is gone: longer than any grace, after which it stays only where settings want it so.
 const GRACE_TIDIES: u32 = 4;
-/// Looks that leave work waiting where agents are gone: whoever is left would have taken it long since.
+/// Looks that leave work waiting where agents are gone: any remaining agent would have taken it long since.
 const WAITING_TIDIES: u32 = 15;
 /// Queues and agents made besides, at most.
 const EXTRA_MAX: usize = 3;
@@ -233,7 +233,7 @@ impl Supervisor {
         };
         let leaves =
             matches!(&request.target, Some(v1::TransferTarget { target: Some(Target::Touchpoint(_)) }));
-        // Somebody else closes it meanwhile, wherever it is.
+        // Another client closes it meanwhile, wherever it is.
         if leaves && self.caller.draw.chance(0.5) {
             let other = self.caller.child("who closes what leaves");
             tokio::spawn(close_soon(other, id));

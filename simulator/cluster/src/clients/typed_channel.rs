@@ -1,5 +1,4 @@
-//! A line whose failures are of a type of their own: generated clients over a boxed error make no
-//! futures that can be spawned.
+//! A gRPC channel with a concrete error type. With a boxed error, the generated clients' futures cannot be spawned.
 
 use super::Connection;
 use futures::TryFutureExt;
@@ -9,7 +8,7 @@ use std::task::{Context, Poll};
 use tonic::body::Body;
 use tower::Service;
 
-/// What clients call over.
+/// The channel on which clients make calls.
 #[derive(Clone)]
 pub(super) struct TypedChannel(pub(super) Connection);
 

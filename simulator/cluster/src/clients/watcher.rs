@@ -1,4 +1,4 @@
-//! Somebody who follows a domain's events, at one node after the other.
+//! A client that follows a domain's events, at one node after another.
 
 use super::Phase;
 use super::caller::{Caller, reason};

@@ -1,5 +1,5 @@
-//! Weights of conversations' own, and what of them does not stand in the way of other work, and somebody who sets all that:
-//! with draws of its own, so that all others are as without it.
+//! A client that changes per-conversation weights and interruptible channels. It has its own random stream, so it does
+//! not affect the choices of other clients.
 
 use super::caller::{Caller, RetryPolicy, Tries, change, timed};
 use super::domain::Domain;
@@ -67,7 +67,7 @@ async fn interrupt(client_domain: &Domain, caller: &mut Caller) -> bool {
     change!(caller, "set_interruptible", AdminClient, set_interruptible, request)
 }
 
-/// Somebody comes with a weight. What comes by voice is refused.
+/// A conversation arrives with its own weight. On the voice channel that is refused.
 async fn arrive(client_domain: &Domain, caller: &mut Caller, number: u32) {
     let id = request_id(&mut caller.draw);
     let reference = format!("weighed {number} of {}", client_domain.domain);

@@ -1,4 +1,4 @@
-//! `cargo sim bugs`: faults planted in the product, and whether the swarm finds them.
+//! `cargo sim bugs`: injects bugs into the product and checks that the swarm finds them.
 
 use super::{INTERRUPTED, Overrides, block_on};
 use crate::plan::Bug;
@@ -11,10 +11,10 @@ use std::path::PathBuf;
 use std::process::ExitCode;
 use std::time::Duration;
 
-/// Lists the planted faults; with --seeds, runs seeds until each is found.
+/// Lists the injected bugs; with --seeds, runs seeds until each is found.
 ///
-/// A fault counts as found when a run breaks a promise with it and the same seed without it is good.
-/// The exit code is 1 when one is not found.
+/// A fault counts as found when a run breaks an invariant with it and the same seed without it is good. The exit code
+/// is 1 when one is not found.
 #[derive(Debug, clap::Args)]
 #[command(
     after_help = "Examples:\n  cargo sim bugs\n  cargo sim bugs --seeds 0..200\n  cargo sim bugs --seeds 0..200 \
@@ -41,7 +41,7 @@ pub struct Options {
     json: Option<PathBuf>,
 }
 
-/// What became of one planted fault.
+/// What became of one injected bug.
 #[derive(Debug, Clone, Serialize)]
 struct Hunt {
     bug: String,

@@ -41,7 +41,7 @@ pub struct Options {
     pub end_with_parent: bool,
 }
 
-/// What overrides the seed's draw.
+/// Options that override the values generated from the seed.
 #[derive(Debug, Clone, Default, PartialEq, Args)]
 pub struct Overrides {
     /// Members, 1 to 9.
@@ -53,10 +53,10 @@ pub struct Overrides {
     /// Simulated minutes in which faults happen.
     #[arg(long)]
     pub minutes: Option<f64>,
-    /// New conversations per second, all domains together; staff is drawn anew for it.
+    /// New conversations per second, all domains together; staff is drawn again for it.
     #[arg(long)]
     pub rate: Option<f64>,
-    /// Agents of each domain, whatever the load needs: 1 to 5,000.
+    /// Agents of each domain, regardless of the load: 1 to 5,000.
     #[arg(long, value_parser = clap::value_parser!(u16).range(1..=5_000))]
     pub agents: Option<u16>,
     /// Faults instead of those drawn: a list, `all` or `none`.

@@ -1,4 +1,4 @@
-//! `cargo sim meta`: the same seed twice must be the same run, to the byte.
+//! `cargo sim meta`: checks that two runs of one seed are byte-identical.
 
 use super::{INTERRUPTED, Overrides, block_on};
 use crate::swarm::{Case, Child, Ending, Interrupt, Run, Seeds, Stacks, parse_duration};
@@ -18,8 +18,8 @@ const BUFFER_BYTES: usize = 1 << 20;
 /// Runs the same seed in two processes at once, each writing everything at trace level, and compares
 /// what they wrote byte for byte.
 ///
-/// The two disturb each other on purpose. The exit code is 1 when they differ; the first difference
-/// is shown, and the two logs are kept. Whether promises hold is not judged here.
+/// The two disturb each other on purpose. The exit code is 1 when they differ; the first difference is shown, and the
+/// two logs are kept. Whether invariants hold is not checked here.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "Examples:\n  cargo sim meta --seed 17\n  cargo sim meta --seeds 0..20 --stack full")]
 pub struct Options {

@@ -12,7 +12,7 @@ pub use cluster::Overrides;
 use clap::{Parser, Subcommand};
 use std::process::ExitCode;
 
-/// The exit code when somebody interrupted.
+/// The exit code after an interrupt.
 const INTERRUPTED: u8 = 130;
 
 /// Whole clusters under simulated time, network, disks and crashes: the product's own code, one
@@ -42,7 +42,7 @@ enum Command {
 }
 
 impl Arguments {
-    /// Carries the command out: 0 is good, 1 a broken promise or a difference, 2 anything else.
+    /// Carries the command out: 0 is good, 1 a violated invariant or a difference, 2 anything else.
     #[must_use]
     pub fn run(self) -> ExitCode {
         let ended = match self.command {

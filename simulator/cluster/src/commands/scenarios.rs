@@ -1,4 +1,4 @@
-//! `cargo sim scenarios`: the runs that are kept.
+//! `cargo sim scenarios`: runs the saved regression scenarios.
 
 use super::{INTERRUPTED, block_on};
 use crate::swarm::{Case, Child, End, Failure, Pool, Scenario, parse_duration};
@@ -7,8 +7,7 @@ use std::path::PathBuf;
 use std::process::ExitCode;
 use std::time::Duration;
 
-/// Runs every kept scenario: the seed of each bug that was found and fixed, and planted faults that
-/// must be found.
+/// Runs every kept scenario: the seed of each bug that was found and fixed, and injected bugs that must be found.
 ///
 /// A scenario is a file in simulator/cluster/scenarios. The exit code is 1 when one does not end as
 /// its file says.

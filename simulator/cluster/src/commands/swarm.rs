@@ -17,8 +17,8 @@ const PAGES_MAX: usize = 3;
 
 /// Runs many seeds, on all cores, and says what broke and what was exercised.
 ///
-/// The exit code is 1 when a promise broke, a run hung or died, or something that enough seeds must
-/// exercise never happened.
+/// The exit code is 1 when an invariant broke, a run hung or died, or something that enough seeds must exercise never
+/// happened.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "Examples:
   cargo sim swarm --seeds 0..2000

@@ -1,4 +1,4 @@
-//! `cargo sim tune`: the same runs in two thirds of the time.
+//! `cargo sim tune`: optimises the binary's layout, so that runs take two thirds of the time.
 
 use super::{Overrides, block_on};
 use crate::plan::StackKind;

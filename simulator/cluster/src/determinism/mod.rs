@@ -1,4 +1,4 @@
-//! What makes a run a function of its seed: time and entropy of the process, and seeded draws.
+//! Makes a run depend only on its seed, by controlling the process's time, entropy and random numbers.
 
 mod overrides;
 mod random;

@@ -13,7 +13,7 @@ use rand_chacha::rand_core::{Rng, SeedableRng};
 use std::cell::{Cell, RefCell};
 use std::time::{Duration, Instant};
 
-/// What the clocks show when a simulation begins: not 0, so that a little may be taken off.
+/// What the clocks show when a simulation starts: not 0, so that a little may be taken off.
 const START: Duration = Duration::from_secs(3_600);
 /// The wall clock's start: 2026-01-01T00:00:00Z.
 const EPOCH_S: u64 = 1_767_225_600;
@@ -53,13 +53,13 @@ pub fn elapsed() -> Duration {
     }
 }
 
-/// Real time since some moment, whatever is simulated: to measure speed.
+/// Real monotonic time, unaffected by the simulation, for measuring speed.
 #[must_use]
 pub fn real_time() -> Duration {
     real_clock(libc::CLOCK_MONOTONIC)
 }
 
-/// Processor time of this process: what a run costs, whatever else the machine does meanwhile.
+/// This process's processor time, which measures a run's cost regardless of other load on the machine.
 #[must_use]
 pub fn processor_time() -> Duration {
     real_clock(libc::CLOCK_PROCESS_CPUTIME_ID)

@@ -1,4 +1,4 @@
-//! Seeded draws.
+//! A seeded random number generator.
 
 use rand_chacha::ChaCha8Rng;
 use rand_chacha::rand_core::{Rng, SeedableRng};

@@ -1,10 +1,10 @@
-//! Drifts of clocks, which several faults may want at once.
+//! Combines the clock drifts of overlapping faults.
 
 use crate::world::World;
 use consensus::NodeId;
 use std::collections::BTreeMap;
 
-/// Of several drifts of a clock the last one holds.
+/// The active clock drifts. If a clock has several, the last one applies.
 #[derive(Debug, Default)]
 pub(super) struct Clocks {
     drifts: BTreeMap<NodeId, Vec<i32>>,
@@ -24,7 +24,7 @@ impl Clocks {
         world.clock(node).set_drift(wanted.last().copied().unwrap_or(0));
     }
 
-    /// Forgets all drifts; whoever calls this sets the clocks.
+    /// Clears all drifts. The caller sets the clocks.
     pub(super) fn forget(&mut self) {
         self.drifts.clear();
     }

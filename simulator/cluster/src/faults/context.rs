@@ -1,4 +1,4 @@
-//! What a fault sees and can do.
+//! The context through which a fault inspects and changes the cluster.
 
 use super::clocks::Clocks;
 use super::disks::Disks;
@@ -12,8 +12,8 @@ use consensus::disk::MemDisk;
 use consensus::{GroupId, NodeId};
 use std::time::Duration;
 
-/// What all faults share. Several of them may want the same thing (a node down, a direction cut):
-/// it ends with the last of them.
+/// State that all faults share. If several faults cause the same effect, such as a stopped node, it ends with the last
+/// of them.
 #[derive(Debug, Default)]
 pub(super) struct Shared {
     pub(super) links: Links,

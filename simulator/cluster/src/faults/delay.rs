@@ -1,5 +1,4 @@
-//! What passes takes long: between two places, or to and from one node. Other connections
-//! overtake it.
+//! Delays traffic between two locations, or to and from one node, so that other connections overtake it.
 
 use super::loss::pair;
 use super::{Begun, Context, Fault};

@@ -1,4 +1,4 @@
-//! Connections break: of a pair of places, or all of one node.
+//! Breaks the connections between two locations, or all connections of one node.
 
 use super::fault::Over;
 use super::loss::pair;

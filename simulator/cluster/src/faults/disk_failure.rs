@@ -1,4 +1,4 @@
-//! An operation of a disk that is going to fail, whichever.
+//! Shared logic for faults that make one disk operation fail.
 
 use super::{Begun, Context, Fault};
 use consensus::NodeId;

@@ -1,5 +1,4 @@
-//! A flush fails: nothing is known about what was written since the last one, so whoever wrote it
-//! must not go on as if it were safe.
+//! A flush fails. The state of all writes since the last flush is unknown, so the node must not treat them as durable.
 
 use super::disk_failure::DiskFailure;
 use super::{Begun, Context};

@@ -1,4 +1,4 @@
-//! A disk is full. Its node stops by itself, or refuses; when there is space again it starts anew.
+//! A disk is full. Its node stops or refuses work, and restarts when there is space again.
 
 use super::{Begun, Context, Fault};
 use consensus::NodeId;
@@ -31,7 +31,7 @@ impl Fault for DiskFull {
         context.shared.disks.free(context.world, self.node);
         context.disk_recovers(self.node);
         context.note(&format!("{}'s disk has space again", self.node));
-        // One that still runs may go on, or start anew as the others do.
+        // One that still runs may go on, or start again as the others do.
         if context.is_up(self.node) && context.draw.chance(0.5) {
             context.crash(self.node);
             context.release(self.node);

@@ -1,11 +1,11 @@
-//! Power is lost inside a step of the disk: before it, or after it and before anybody heard of it.
+//! Power is lost just before a disk operation, or after it but before its result is returned.
 
 use super::{Begun, Context, Fault};
 use consensus::NodeId;
 use consensus::disk::{Area, HaltPoint, Moment, Operation};
 use std::time::Duration;
 
-/// Steps that a node does after its birth.
+/// The steps that a node performs after bootstrap.
 const STEPS: [(Area, &[Operation]); 3] = [
     (
         Area::Log,

@@ -1,4 +1,4 @@
-//! A write fails, or another change of what is on the disk.
+//! A write or another change to the disk fails.
 
 use super::disk_failure::DiskFailure;
 use super::{Begun, Context};

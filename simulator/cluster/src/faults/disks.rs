@@ -1,4 +1,4 @@
-//! Lasting faults of disks, which several faults may want at once.
+//! Combines the lasting disk effects of overlapping faults.
 
 use crate::world::World;
 use consensus::NodeId;

@@ -1,5 +1,5 @@
-//! A node is drained, as for work on its machine, and let lead again later. It stays a member and a voter. At times it
-//! is stopped meanwhile.
+//! A node is drained for maintenance and undrained later. It remains a member and a voter, and is sometimes stopped in
+//! between.
 
 use super::restart::Restart;
 use super::{Begun, Context, Fault};
@@ -17,7 +17,7 @@ struct Drained {
     node: NodeId,
     /// When it is let lead again.
     until: Duration,
-    /// When its process is told to stop, and for how long.
+    /// When its process is asked to stop, and for how long.
     stops: Option<(Duration, Duration)>,
     /// Its process, which is stopped and started again.
     process: Option<Restart>,
@@ -68,7 +68,7 @@ impl Fault for Drained {
         if now < self.until {
             return false;
         }
-        // Whoever works on the machine says so again until a node runs that can be told.
+        // The operator repeats the request until a running node can receive it.
         let Some(asked) = context.up_node() else { return false };
         context.world.order(asked, Order::Drain(self.node, false));
         context.note(&format!("{} may lead again, asked for at {asked}", self.node));

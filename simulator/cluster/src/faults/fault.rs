@@ -1,12 +1,12 @@
-//! A fault that is under way.
+//! The interface of an active fault.
 
 use super::Context;
 use std::time::Duration;
 
-/// What a kind of fault is once it began. It holds what it must undo.
+/// What a kind of fault is once it started. It holds what it must undo.
 pub(super) trait Fault {
-    /// Called at every step after the one in which it began. True when it is over and has undone
-    /// everything that it did.
+    /// Called at every step after the one in which it started. True when it is over and has undone everything that it
+    /// did.
     fn step(&mut self, context: &mut Context<'_>) -> bool;
 }
 
@@ -23,5 +23,5 @@ impl Fault for Over {
     }
 }
 
-/// Begins one fault of a kind that lasts about so long.
+/// Starts one fault of a kind that lasts about so long.
 pub(super) type Begin = fn(&mut Context<'_>, Duration) -> Begun;

@@ -1,4 +1,4 @@
-//! The end of the faults.
+//! Ends the faults, so that the cluster can recover.
 
 use super::Scheduler;
 use crate::world::{Place, World};
@@ -10,7 +10,7 @@ const ALL: f64 = 0.4;
 /// Largest drift that a sound clock may have, in parts in a million.
 const DRIFT_PPM: u64 = 200;
 
-/// What becomes of a node outside of the core.
+/// The final state of a node outside the healed core.
 #[derive(Debug, Clone, Copy)]
 enum Outside {
     /// It runs, and is heard.
@@ -19,7 +19,7 @@ enum Outside {
     CutOff,
     /// It runs, and only hears the others.
     Mute,
-    /// Without power for good.
+    /// Permanently powered off.
     Dead,
 }
 
@@ -78,7 +78,7 @@ impl Scheduler {
         }
     }
 
-    /// The node runs, whatever it was in the middle of.
+    /// Makes the node run, from any state.
     fn restart(&mut self, world: &mut dyn World, node: NodeId) {
         let stuck = world.failure(node).is_some() || self.shared.outages.is_stopping(node);
         if world.is_up(node) {

@@ -1,4 +1,4 @@
-//! A spare machine's node asks to be taken in, again and again until it was.
+//! A spare node asks to join, and retries until it is accepted.
 
 use super::fault::Over;
 use super::{Begun, Context};

@@ -1,4 +1,4 @@
-//! The answers of a leader's followers are on their way for longer than an election takes.
+//! Delays the followers' responses to their leader for longer than an election takes.
 //!
 //! First they only lag, until the leader's lease has ended and it appends no more. Then the followers hear nothing of it
 //! and elect another. The old answers arrive before the news of that, and the former leader is asked for its state.

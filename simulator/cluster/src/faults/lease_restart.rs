@@ -1,4 +1,4 @@
-//! A voter is killed and starts again at once, while a leader's lease rests on its word.
+//! A voter is killed and restarts immediately, while a leader's lease depends on its acknowledgement.
 //!
 //! First the leader has just so many others left that they are a majority, then nobody. The rest want a leader all the
 //! while, and need one vote: that of the voter, which may have forgotten whom it follows.

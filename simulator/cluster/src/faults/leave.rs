@@ -1,4 +1,4 @@
-//! A node is removed, whether it runs or not; asked for again at another node while it has not left.
+//! Removes a node, running or not. The request is retried at other nodes until the node has left.
 
 use super::fault::Over;
 use super::{Begun, Context};

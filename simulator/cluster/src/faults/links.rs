@@ -1,11 +1,10 @@
-//! Cuts, delays and lags between places, which several faults may want at once.
+//! Combines the partitions, delays and lags of overlapping faults.
 
 use crate::world::{Place, World};
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
-/// A direction is mended when the last fault that cut it is over; of several delays the longest
-/// holds.
+/// A direction is repaired when the last fault that cut it ends. Of several delays, the longest applies.
 #[derive(Debug, Default)]
 pub(super) struct Links {
     cuts: BTreeMap<(Place, Place), u32>,
@@ -75,7 +74,7 @@ impl Links {
         !faulty.any(|ends| matches!(ends, (Place::Node(_), Place::Node(_))))
     }
 
-    /// Mends everything.
+    /// Repairs all links.
     pub(super) fn heal(&mut self, world: &mut dyn World) {
         for (from, to) in std::mem::take(&mut self.cuts).into_keys() {
             world.repair(from, to);

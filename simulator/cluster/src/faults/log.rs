@@ -1,4 +1,4 @@
-//! What was done.
+//! The log of injected faults.
 
 use crate::plan::FaultKind;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
@@ -7,7 +7,7 @@ use std::time::Duration;
 /// Lines kept for a report.
 const HISTORY_MAX: usize = 200;
 
-/// What was done, for reports and for coverage.
+/// The injected faults, for reports and coverage.
 #[derive(Debug, Default)]
 pub(super) struct FaultLog {
     pub(super) history: VecDeque<(Duration, String)>,

@@ -1,4 +1,4 @@
-//! A node stays away for so long that the others may have thrown its next entries away.
+//! A node is down for so long that the others may have purged the entries that it needs.
 
 use super::{Begun, Context, Fault};
 use consensus::NodeId;

@@ -1,5 +1,4 @@
-//! Messages are lost between two places. Connections carry them, so they stall for as long as
-//! sending again takes, or break.
+//! Packet loss between two locations. Connections stall for the time of a retransmission, or break.
 
 use super::{Begun, Context, Fault};
 use crate::world::Place;

@@ -1,4 +1,4 @@
-//! What goes wrong: one file per kind of fault.
+//! Fault injection, with one file per kind of fault.
 //!
 //! A kind's file has a function `begin`, which does the fault to the world that it finds on its
 //! [`Context`] and returns what undoes it in time. [`Scheduler`] calls them, when the
@@ -61,7 +61,7 @@ pub use scheduler::Scheduler;
 use crate::plan::FaultKind;
 use clap::ValueEnum;
 
-/// What begins a fault of a kind.
+/// What starts a fault of a kind.
 fn begin_of(kind: FaultKind) -> Begin {
     match kind {
         FaultKind::Crash => crash::begin,

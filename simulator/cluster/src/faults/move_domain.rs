@@ -1,4 +1,4 @@
-//! A domain is to move to another shard while it works; at times somebody thinks better of it on the way.
+//! Moves a running domain to another shard, and sometimes cancels the move.
 
 use super::fault::Over;
 use super::{Begun, Context, Fault};

@@ -1,5 +1,4 @@
-//! Leadership is moved by order: of one group, or of all that a node leads; at times to a node
-//! that does not run.
+//! Transfers the leadership of one group, or of all of a node's groups, sometimes to a node that is down.
 
 use super::fault::Over;
 use super::{Begun, Context};

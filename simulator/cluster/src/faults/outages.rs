@@ -1,4 +1,4 @@
-//! Which nodes are meant to run, and what becomes of those that stop by themselves.
+//! Tracks which nodes should be running, and handles those that stop by themselves.
 
 use super::log::FaultLog;
 use crate::determinism::Draw;
@@ -20,7 +20,7 @@ struct Outage {
     start_at: Option<Duration>,
     /// Its present failure was looked at.
     seen: bool,
-    /// It was told to stop, so that stopping breaks nothing.
+    /// It was asked to stop, so stopping is not a violation.
     stopping: bool,
     /// Its disk misbehaved since its last start, so that it may fail.
     excused: bool,
@@ -30,7 +30,7 @@ struct Outage {
 #[derive(Debug, Default)]
 pub(super) struct Outages {
     nodes: BTreeMap<NodeId, Outage>,
-    /// Nodes that were told to leave; they may say that they were removed.
+    /// Nodes that were asked to leave; they may say that they were removed.
     leaving: BTreeSet<NodeId>,
     /// Disk faults under way, by node.
     disk_faults: BTreeMap<NodeId, u32>,
@@ -83,12 +83,12 @@ impl Outages {
         }
     }
 
-    /// The node was told to stop.
+    /// The node was asked to stop.
     pub(super) fn stopping(&mut self, node: NodeId) {
         self.node(node).stopping = true;
     }
 
-    /// A fault of the node's disk begins: until its next start after the fault's end it may fail.
+    /// A fault of the node's disk starts: until its next start after the fault's end it may fail.
     pub(super) fn excuse(&mut self, node: NodeId) {
         *self.disk_faults.entry(node).or_default() += 1;
         self.node(node).excused = true;
@@ -123,8 +123,7 @@ impl Outages {
         }
     }
 
-    /// Starts what is due, and judges what stopped by itself. Of `only`, if given; the others are
-    /// judged alone.
+    /// Starts what is due, and checks what stopped by itself. Of `only`, if given; the others are checked alone.
     pub(super) fn step(
         &mut self,
         world: &mut dyn World,
@@ -158,7 +157,7 @@ impl Outages {
         }
     }
 
-    /// Whether the node was told to stop and has not been started since.
+    /// Whether the node was asked to stop and has not been started since.
     pub(super) fn is_stopping(&self, node: NodeId) -> bool {
         self.nodes.get(&node).is_some_and(|outage| outage.stopping)
     }
@@ -189,7 +188,7 @@ impl Outages {
             notes.count("failed-with-its-disk".to_owned());
             return;
         }
-        // The last faults are added by whoever reports.
+        // The code that writes the report adds the last faults.
         let at_ms = u64::try_from(now.as_millis()).unwrap_or(u64::MAX);
         self.broken.push(Broken { promise: "node".to_owned(), at_ms, seen, before: Vec::new() });
     }

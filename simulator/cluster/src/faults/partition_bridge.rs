@@ -1,4 +1,4 @@
-//! The nodes fall into two parts that share one node.
+//! Splits the nodes into two partitions that share one node.
 
 use super::partitions::{Cuts, between, list};
 use super::{Begun, Context};

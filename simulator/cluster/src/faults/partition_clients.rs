@@ -1,4 +1,4 @@
-//! A place of clients loses its network: to all nodes at once, or to all but one.
+//! Cuts a client location off from all nodes, or from all but one.
 
 use super::partitions::{Cuts, between, list};
 use super::{Begun, Context};

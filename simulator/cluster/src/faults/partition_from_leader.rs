@@ -1,5 +1,4 @@
-//! A node that clients reach is cut off from a leader, and only from it: whoever is connected to
-//! it is far from what it works with.
+//! Cuts a node off from one leader only, while clients can still reach that node.
 
 use super::partitions::Cuts;
 use super::{Begun, Context};

@@ -1,4 +1,4 @@
-//! The nodes fall into two parts; places of clients are in one of them, or reach both.
+//! Splits the nodes into two partitions. Each client location reaches one of them or both.
 
 use super::partitions::{Cuts, between, list};
 use super::{Begun, Context};

@@ -1,4 +1,4 @@
-//! Nothing passes in one direction: from one node to another, or between one node and all.
+//! Blocks traffic in one direction, between two nodes or between one node and all others.
 
 use super::partitions::Cuts;
 use super::{Begun, Context};

@@ -1,4 +1,4 @@
-//! What all partitions are made of: directions that are cut for a time.
+//! Shared logic for partitions, which block a set of directed links for a time.
 
 use super::{Begun, Context, Fault};
 use crate::world::Place;

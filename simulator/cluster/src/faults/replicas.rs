@@ -1,4 +1,4 @@
-//! The shards are to have more or fewer replicas.
+//! Changes the number of replicas per shard.
 
 use super::fault::Over;
 use super::{Begun, Context};

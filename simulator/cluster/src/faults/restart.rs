@@ -1,5 +1,4 @@
-//! A node stops in good order and comes back; at times all of them, one after the other, as in an
-//! upgrade.
+//! Restarts a node gracefully, or sometimes all nodes in turn, as in an upgrade.
 
 use super::{Begun, Context, Fault};
 use consensus::NodeId;
@@ -22,7 +21,7 @@ pub(super) struct Restart {
 }
 
 enum Phase {
-    /// Told to stop; killed at this moment.
+    /// It was asked to stop, and is killed at this time.
     Stopping(Duration),
     /// Down until this moment.
     Down(Duration),
@@ -39,7 +38,7 @@ pub(super) fn begin(context: &mut Context<'_>, lasts: Duration) -> Begun {
     } else {
         context.victim()?
     };
-    // One that still starts cannot be told anything.
+    // A node that is still starting cannot receive orders.
     context.world.seen_by(node)?;
     if !next.is_empty() {
         context.count("rolling");

@@ -1,4 +1,4 @@
-//! When faults begin.
+//! Decides when faults start.
 
 use super::{Context, Fault, Shared, begin_of};
 use crate::determinism::Draw;
@@ -9,7 +9,7 @@ use consensus::NodeId;
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
-/// Nothing happens before this moment: the cluster is born.
+/// No fault starts before this time, so that the cluster can bootstrap.
 const BOOTSTRAP_TIME: Duration = Duration::from_secs(3);
 /// Mean time until a fault that was not possible is tried again.
 const RETRY: Duration = Duration::from_millis(700);
@@ -52,7 +52,7 @@ pub(super) struct Running {
 }
 
 impl Scheduler {
-    /// A director of this plan.
+    /// A scheduler for this plan.
     #[must_use]
     pub fn new(plan: &Plan) -> Self {
         let draw = Draw::new(plan.seed, "director");
@@ -109,7 +109,7 @@ impl Scheduler {
         shared.outages.step(world, draw, &mut shared.notes, None);
     }
 
-    /// Ends what was wrong with clocks at the cluster's birth.
+    /// Corrects the clocks that were wrong at bootstrap.
     pub(super) fn set_clocks_right(&mut self, world: &dyn World) {
         let Some(wrong) = self.wrong_clocks.take() else { return };
         for node in world.nodes() {
@@ -134,8 +134,7 @@ impl Scheduler {
         shared.outages.step(world, draw, &mut shared.notes, Some(&core));
     }
 
-    /// A node that was told of a cluster asks until it is answered: it may be a member of which
-    /// whoever it had asked has died.
+    /// A joining node retries until it gets a response. It may already be a member, if the node that it asked has died.
     fn ask_again(&mut self, world: &mut dyn World) {
         let now = world.now();
         let Some(spare) = self.shared.asking.filter(|spare| world.spares().contains(spare)) else { return };

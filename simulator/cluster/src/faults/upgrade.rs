@@ -1,5 +1,5 @@
-//! All nodes are upgraded to the next release, one after the other; when they are, they only restart.
-//! Meanwhile the cluster is of two releases. What joins from now on runs the next one.
+//! A rolling upgrade to the next release, during which the cluster runs two releases. Nodes that are already upgraded
+//! only restart, and nodes that join later run the next release.
 
 use super::restart::Restart;
 use super::{Begun, Context};

@@ -17,7 +17,7 @@ pub struct SimClock {
 
 #[derive(Debug, Clone, Copy)]
 struct State {
-    /// True time and shown time where the present rate began.
+    /// True time and shown time where the present rate started.
     since: Duration,
     shown_us: u64,
     /// Parts in a million by which it is too fast.
@@ -26,7 +26,7 @@ struct State {
 }
 
 impl SimClock {
-    /// A clock that began to count this many microseconds ago, and shows true wall time.
+    /// A clock that started to count this many microseconds ago, and shows true wall time.
     #[must_use]
     pub fn new(first_us: u64) -> Self {
         let state = State { since: Duration::ZERO, shown_us: first_us, drift_ppm: 0, wall_offset_ms: 0 };

@@ -1,4 +1,4 @@
-//! What of a machine outlives a crash, and what is known about its present life.
+//! The parts of a machine that survive a crash, and the status of its current process.
 
 use super::SimClock;
 use crate::determinism::Draw;
@@ -29,20 +29,20 @@ pub struct Machine {
     bootstrap: Arc<Mutex<Bootstrap>>,
 }
 
-/// How a machine's node belongs to the cluster; a real node has it in its folder.
+/// How a node became a member of the cluster. A real node stores this in its data folder.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Bootstrap {
     /// It is among the founders.
     Founder,
     /// It has not joined yet.
     Spare,
-    /// It has joined, and was told this.
+    /// It has joined, with this response.
     Joined(Joined),
     /// It was removed.
     Retired,
 }
 
-/// What is known about the process that runs on it, or ran last.
+/// The status of the machine's current or last process.
 #[derive(Debug, Default)]
 pub struct State {
     /// Starts so far; the number of the present life.
@@ -64,8 +64,7 @@ impl State {
         self.engine.as_ref().filter(|_| self.running).map(Engine::cluster)
     }
 
-    /// Tells the running node to do something. One that is told more than it can take does not
-    /// need more.
+    /// Sends an order to the running node. Orders beyond its queue's capacity are dropped.
     pub fn order(&self, order: Order) {
         if let Some(orders) = &self.orders {
             let _ = orders.try_send(order);
@@ -92,7 +91,7 @@ impl Machine {
         self.disk.lock().unwrap_or_else(PoisonError::into_inner).clone()
     }
 
-    /// Has another disk from its next start on; whatever ran has lost its own before.
+    /// Replaces the disk for the next start. The previous process must have lost its disk already.
     pub fn replace_disk(&self, disk: MemDisk) {
         *self.disk.lock().unwrap_or_else(PoisonError::into_inner) = disk;
     }
@@ -138,7 +137,7 @@ impl Machine {
         self.state.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    /// A process begins to run.
+    /// A process starts to run.
     #[must_use]
     pub fn begin(&self) -> Life {
         let mut state = self.state();
@@ -147,15 +146,15 @@ impl Machine {
         Life { machine: self.clone(), number: life }
     }
 
-    /// Power off: whatever runs has lost its disk, with what was not flushed. The engine is
-    /// returned, for stacks in which something is left of it.
+    /// Powers off. The process loses its disk and all unflushed writes. The engine is returned for stacks that must
+    /// clean it up.
     pub fn power_off(&self, seed: u64) -> Option<Engine> {
         self.disk().crash(seed);
         self.gone()
     }
 
-    /// The process is killed: whatever runs has lost its disk, which keeps what was written. The
-    /// engine is returned, as for [`Machine::power_off`].
+    /// The process is killed: it loses its disk, which keeps what was written. The engine is returned, as for
+    /// [`Machine::power_off`].
     pub fn kill(&self) -> Option<Engine> {
         self.disk().kill();
         self.gone()

@@ -131,7 +131,7 @@ async fn join(engine: &Engine, machine: &Machine) {
 }
 
 impl Served {
-    /// Serves until the node fails (then why) or is told to stop.
+    /// Serves until the node fails (then why) or is asked to stop.
     pub async fn run<E: std::fmt::Display>(
         mut self,
         serving: impl Future<Output = Result<(), E>>,

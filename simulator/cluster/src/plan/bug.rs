@@ -1,4 +1,4 @@
-//! Faults in the product, planted to prove that the checks see them.
+//! Bugs that are injected into the product to show that the checks detect them.
 
 use actors::{EngineConfig, SeededBug};
 use consensus::Config;
@@ -7,7 +7,7 @@ use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use std::fmt;
 use std::str::FromStr;
 
-/// A planted fault, of whichever layer.
+/// An injected bug, of whichever layer.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Bug {
     /// One of the routing core.
@@ -19,7 +19,7 @@ pub enum Bug {
 }
 
 impl Bug {
-    /// Every planted fault, layer by layer.
+    /// Every injected bug, layer by layer.
     #[must_use]
     pub fn all() -> Vec<Bug> {
         let core = PlantedBug::ALL.iter().copied().map(Bug::Core);

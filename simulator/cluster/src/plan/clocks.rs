@@ -1,4 +1,4 @@
-//! Wall clocks at the birth of the cluster.
+//! The wall clocks at the cluster's bootstrap.
 
 use crate::determinism::Draw;
 use consensus::NodeId;
@@ -13,8 +13,8 @@ const LIKELY: f64 = 0.25;
 
 const MINUTE_MS: i64 = 60_000;
 
-/// Founders whose wall clocks are wrong when the cluster is founded, and right later. No kind of fault: those begin when the
-/// cluster is there.
+/// Founders whose wall clocks are wrong when the cluster is founded, and right later. No kind of fault: those start
+/// when the cluster is there.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
 pub struct ClocksAtBirth {
     /// By how much they are ahead; below 0, behind.

@@ -1,4 +1,4 @@
-//! From a seed to a plan.
+//! Generates a plan from a seed.
 
 use super::{ClocksAtBirth, FaultKind, FaultPlan, LoadPlan, NetPlan, Plan, StackKind};
 use crate::determinism::Draw;
@@ -108,7 +108,7 @@ fn draw_faults(draw: &mut Draw) -> Vec<FaultPlan> {
         // A stream for each kind: which others there are changes nothing about it.
         faults.push(FaultPlan::draw(kind, &mut draw.child(kind.name())).rarer(factor));
     }
-    // Nodes come and go beside whatever else there is.
+    // Nodes join and leave in addition to the other faults.
     let mut members = draw.child("members");
     let apart = FaultKind::value_variants().iter().copied().filter(|kind| kind.is_drawn_apart());
     for kind in apart {

@@ -1,4 +1,4 @@
-//! What can go wrong.
+//! The kinds of faults in a plan.
 
 use crate::determinism::Draw;
 use serde::Serialize;

@@ -1,4 +1,4 @@
-//! What clients do.
+//! The client workload of a plan.
 
 use serde::Serialize;
 use std::time::Duration;

@@ -1,4 +1,4 @@
-//! Everything that a seed draws.
+//! The plan of a run: all parameters that are generated from the seed.
 
 mod bug;
 mod clocks;

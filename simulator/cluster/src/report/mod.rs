@@ -1,4 +1,4 @@
-//! What a run says in the end.
+//! The report of a run.
 
 mod page;
 
@@ -8,7 +8,7 @@ use crate::plan::{Plan, StackKind};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
-/// A broken promise, or something else that must not happen.
+/// A violated invariant, or something else that must not happen.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Broken {
     /// `R-1` to `R-20`, or `node` (did not start, failed without a fault of its disk), `stuck`,
@@ -33,7 +33,7 @@ pub struct Report {
     pub nodes: u64,
     /// New conversations per second.
     pub rate: f64,
-    /// The planted fault, if any.
+    /// The injected bug, if any.
     pub bug: Option<String>,
     /// What was broken; empty is good.
     pub broken: Vec<Broken>,

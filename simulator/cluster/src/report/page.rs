@@ -1,10 +1,10 @@
-//! A report as people read it.
+//! Formats a report for people.
 
 use super::{Broken, Report};
 use routing::invariants;
 use std::fmt::Write;
 
-/// Broken promises shown in full; of the others only how many.
+/// Violated invariants shown in full; of the others only how many.
 const SHOWN_MAX: usize = 5;
 
 /// A report as text. `command` is what runs it again, as `cargo sim cluster --seed 17 --stack fast`.

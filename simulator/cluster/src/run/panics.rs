@@ -1,4 +1,4 @@
-//! Panics that nobody would notice: a runtime ends the task alone, and the node goes on without it.
+//! Detects panics that would otherwise go unnoticed, because the runtime ends only the task that panicked.
 
 use crate::determinism::elapsed;
 use crate::report::Broken;

@@ -1,4 +1,4 @@
-//! What a run is made of, whichever stack it runs on.
+//! The components of a run that both stacks share.
 
 use crate::checks::{History, ReplicaChecks};
 use crate::clients::{Connector, Phase, Site};
@@ -19,7 +19,7 @@ pub struct Parts {
     pub machines: BTreeMap<NodeId, Machine>,
     /// Checks from inside.
     pub replica_checks: Arc<ReplicaChecks>,
-    /// What happened in the replication of all nodes, whatever becomes of their processes.
+    /// The replication counters of all nodes, which survive their processes.
     pub figures: Arc<Figures>,
     /// What clients do and see.
     pub history: Arc<History>,

@@ -1,4 +1,4 @@
-//! The course of a run: safety, liveness, judgement.
+//! The phases of a run: safety, liveness and evaluation.
 
 use super::Parts;
 use crate::clients::Phase;

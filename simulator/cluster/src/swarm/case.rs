@@ -1,4 +1,4 @@
-//! One run: a seed, a stack, and what is not as the seed draws it.
+//! The parameters of one run: a seed, a stack and any overrides.
 
 use crate::commands::Overrides;
 use crate::plan::StackKind;

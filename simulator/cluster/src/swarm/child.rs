@@ -1,4 +1,4 @@
-//! One run in a process of its own, with a limit of what it computes.
+//! Executes one run in a child process, with a limit on its processor time.
 
 use super::Case;
 use crate::determinism::real_time;

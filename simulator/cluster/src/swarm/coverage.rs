@@ -1,4 +1,4 @@
-//! What a swarm must have exercised: what never happened was not tested.
+//! The situations that a swarm must have exercised.
 
 use super::Totals;
 use crate::faults;
@@ -15,7 +15,7 @@ pub const SEEDS_NEEDED_TOGETHER: u64 = 50;
 /// are some forty.
 const SEEDS_NEEDED_FOR_STEPS: u64 = 1_000;
 
-/// Names of steps of the disk begin so.
+/// Names of steps of the disk start so.
 const STEPS: &str = "fault.disk-step.";
 
 /// What must happen besides every kind of fault, as runs count it.
@@ -109,7 +109,7 @@ const EVENTS: [&str; 87] = [
     "wrap_ups_extended",
 ];
 
-/// What happened, what should have, and what did not.
+/// The situations that occurred, those that were required, and those that were missed.
 #[derive(Debug, Clone)]
 pub struct Coverage {
     counts: BTreeMap<String, BTreeMap<String, u64>>,
@@ -131,12 +131,12 @@ impl Coverage {
         self.by_itself() || self.runs.values().sum::<u64>() >= SEEDS_NEEDED_TOGETHER
     }
 
-    /// Whether every stack that ran at all ran often enough to be judged by itself.
+    /// Whether every stack that ran at all ran often enough to be checked by itself.
     fn by_itself(&self) -> bool {
         !self.runs.is_empty() && self.runs.values().all(|runs| *runs >= SEEDS_NEEDED)
     }
 
-    /// What should have happened and never did, as `stack: name`; in no stack, where they are judged together.
+    /// What should have happened and never did, as `stack: name`; in no stack, where they are checked together.
     #[must_use]
     pub fn missing(&self) -> Vec<String> {
         if !self.by_itself() {

@@ -1,17 +1,17 @@
-//! A run that did not end well.
+//! A failed run.
 
 use super::{Ending, Hung, Run};
 use crate::report::{Broken, Report, page};
 use serde::Serialize;
 
-/// What broke in a run, and how to see it again.
+/// A run's failure, and how to reproduce it.
 #[derive(Debug, Clone, Serialize)]
 pub struct Failure {
     /// The seed.
     pub seed: u64,
     /// `full` or `fast`.
     pub stack: String,
-    /// The promise, or `hang` or `died`, or what else a report names.
+    /// The invariant, or `hang` or `died`, or what else a report names.
     pub promise: String,
     /// Simulated milliseconds since the beginning, where known.
     pub at_ms: Option<u64>,

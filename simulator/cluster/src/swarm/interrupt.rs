@@ -1,4 +1,4 @@
-//! Somebody wants it to end.
+//! Handles a request to interrupt the swarm.
 
 use std::io;
 use tokio::signal::unix::{Signal, SignalKind, signal};

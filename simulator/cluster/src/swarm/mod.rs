@@ -1,4 +1,4 @@
-//! Many runs, each in a process of its own: started, limited, counted and judged.
+//! Many runs, each in a process of its own: started, limited, counted and checked.
 
 mod case;
 mod child;

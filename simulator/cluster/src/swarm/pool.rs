@@ -1,4 +1,4 @@
-//! Many runs, so many at a time.
+//! Executes runs with limited concurrency.
 
 use super::{Case, Child, Interrupt, Run};
 use crate::determinism::real_time;
@@ -14,9 +14,9 @@ pub enum End {
     All,
     /// The time budget ended.
     Budget,
-    /// Whoever looks at the runs wanted no more.
+    /// The consumer of the results asked to stop.
     Enough,
-    /// Somebody interrupted; runs that were under way are killed.
+    /// The user interrupted, and the active runs were killed.
     Interrupted,
 }
 

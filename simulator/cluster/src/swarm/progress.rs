@@ -1,4 +1,4 @@
-//! How far a swarm is.
+//! Reports a swarm's progress.
 
 use super::Totals;
 use crate::determinism::real_time;

@@ -1,4 +1,4 @@
-//! Runs that are kept: the seed of every bug that was found and fixed.
+//! Regression scenarios: the seed of every bug that was found and fixed.
 
 use super::Case;
 use crate::commands::Overrides;
@@ -34,7 +34,7 @@ pub struct Scenario {
     pub faults: Option<Vec<String>>,
     /// See [`Overrides`].
     pub bug: Option<Bug>,
-    /// The promises of which the run must break one, for planted faults; none: it must be good.
+    /// The invariants of which the run must break one, for injected bugs; none: it must be good.
     #[serde(default)]
     pub breaks: Vec<String>,
 }
@@ -81,7 +81,7 @@ impl Scenario {
         Case { seed: self.seed, stack: self.stack, overrides }
     }
 
-    /// Judges what was broken; `Err` says what should have been.
+    /// Checks what was broken; `Err` says what should have been.
     ///
     /// # Errors
     /// Something broke that must not, or nothing did.

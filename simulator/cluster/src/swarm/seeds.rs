@@ -1,4 +1,4 @@
-//! Which seeds.
+//! The seeds that a swarm runs.
 
 use std::fmt;
 use std::str::FromStr;

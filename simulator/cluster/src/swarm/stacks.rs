@@ -1,4 +1,4 @@
-//! Which stacks seeds are given to.
+//! Assigns seeds to stacks.
 
 use super::{Case, Seeds};
 use crate::commands::Overrides;

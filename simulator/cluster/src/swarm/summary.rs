@@ -1,4 +1,4 @@
-//! What `swarm --json` writes.
+//! The output of `swarm --json`.
 
 use super::{Failure, Quantiles, Seeds, Totals};
 use serde::Serialize;

@@ -1,12 +1,12 @@
-//! The sum of many runs.
+//! Totals over many runs.
 
 use super::{Ending, Failure, Run, Speeds};
 use std::collections::BTreeMap;
 
-/// What many runs came to.
+/// The combined results of many runs.
 #[derive(Debug, Clone, Default)]
 pub struct Totals {
-    /// Runs that ended, in whatever way.
+    /// Runs that ended, with any result.
     pub runs: u64,
     /// Runs by stack.
     pub by_stack: BTreeMap<String, u64>,

@@ -1,4 +1,4 @@
-//! Where two traces part.
+//! Finds the first difference between two traces.
 
 use std::collections::VecDeque;
 use std::fmt;

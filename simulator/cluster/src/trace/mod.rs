@@ -1,4 +1,4 @@
-//! What a run logs, with simulated time and an event number, and the first difference of two logs.
+//! A run's trace, with simulated time and event numbers, and the comparison of two traces.
 
 mod difference;
 mod sink;

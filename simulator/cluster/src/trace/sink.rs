@@ -1,4 +1,4 @@
-//! From tracing to a file that is the same whenever the seed is.
+//! Writes tracing output to a file that is identical for identical seeds.
 
 use crate::determinism::elapsed;
 use std::fs::File;

@@ -1,4 +1,4 @@
-//! From a binary to the same binary in another order.
+//! Reorders the code in a binary.
 
 use super::tools::{Tools, finish};
 use crate::swarm::{Case, Child, Ending, Failure};

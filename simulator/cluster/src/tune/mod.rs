@@ -1,4 +1,4 @@
-//! The simulator's binary with its code laid out as runs use it.
+//! Profile-guided layout of the simulator's binary.
 //!
 //! A run goes through some 600 KB of code for every commit, once, so that it waits for code more than it
 //! computes. BOLT puts together what runs use and moves the rest away; the instructions stay the same, and so does

@@ -1,4 +1,4 @@
-//! A company's app: it writes for its customers, and polls for all their answers.
+//! Simulates a company's app, which sends its customers' messages and polls for all replies.
 
 use super::{Kind, Visit, add_touchpoint, id_of};
 use crate::centre::http::{Caller, Fault, PAUSE};
@@ -53,7 +53,7 @@ impl ChannelClient {
         Ok(Thread { app: self.app.clone(), id })
     }
 
-    /// Brings the customers their answers, for ever.
+    /// Brings the customers their answers, forever.
     pub(in crate::centre) fn poll(&self, shared: Arc<Shared>) -> impl Future<Output = ()> + use<> {
         let app = self.app.clone().polling();
         async move {

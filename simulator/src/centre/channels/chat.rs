@@ -1,4 +1,4 @@
-//! Visitors of the chat, who do as the widget does.
+//! Simulates chat visitors, with the same requests as the widget.
 
 use super::{Kind, Visit, add_touchpoint, id_of};
 use crate::centre::http::{Caller, Fault, PAUSE};

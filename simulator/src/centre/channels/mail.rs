@@ -75,7 +75,7 @@ impl Visit for ChannelClient {
     }
 }
 
-/// Takes the agents' replies, for ever.
+/// Takes the agents' replies, forever.
 pub(in crate::centre) async fn serve(shared: Arc<Shared>, listener: TcpListener) {
     let mut sessions = JoinSet::new();
     while let Ok((stream, _)) = listener.accept().await {

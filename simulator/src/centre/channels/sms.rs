@@ -1,4 +1,4 @@
-//! SMS, with the generator in the place of Twilio: it signs webhooks, takes the answers, and reports their delivery.
+//! Simulates Twilio for SMS: signs webhooks, receives the replies, and reports their delivery.
 
 use super::{Kind, Visit, add_touchpoint};
 use crate::centre::http::{Caller, Fault};
@@ -25,7 +25,7 @@ const CUSTOMER_PREFIX: &str = "+346";
 
 type Fields<'a> = BTreeMap<&'a str, String>;
 
-/// The way in which the provider takes an agent's message.
+/// How the simulated provider responds to an agent's message.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum ProviderState {
     /// It delivers the message, and says so.

@@ -1,4 +1,4 @@
-//! What clients asked for and were told.
+//! The clients' requests, responses and notices.
 
 use routing::{AgentId, ConversationId, OfferId};
 
@@ -94,7 +94,7 @@ pub struct Call {
     pub outcome: Outcome,
 }
 
-/// What a desk was told.
+/// A notice that a desk received.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Notice {
     /// Whose desk.
@@ -107,10 +107,10 @@ pub struct Notice {
     pub said: NoticeKind,
 }
 
-/// What a notice said.
+/// The content of a notice.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum NoticeKind {
-    /// Everything before this cursor was shown anew.
+    /// Everything before this cursor was shown again.
     Welcome,
     /// An offer.
     Offered(OfferId, ConversationId),

@@ -1,4 +1,4 @@
-//! Callbacks and resumed places, as told.
+//! Checks the events of callbacks and resumed queue positions.
 
 use super::Replay;
 use crate::checker::entities::Calling;
@@ -92,7 +92,7 @@ impl Replay<'_> {
         known.arrived_at = Some(arrived_at_us);
         let other = known.channel != channel;
         self.stand(id);
-        // Of what was before the history began little can be said.
+        // Of what was before the history started little can be said.
         let Some(arrived_at) = arrived_at else { return };
         if !left || other || arrived_at != arrived_at_us {
             let what = format!(

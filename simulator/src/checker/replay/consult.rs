@@ -1,4 +1,4 @@
-//! Consultations, as told: who is asked, who owns it all the while, and who has it in the end.
+//! Checks the events of consultations: who is consulted, and who owns the conversation during and after it.
 
 use super::Replay;
 use crate::checker::model::{Event, OfferEnd};
@@ -25,7 +25,7 @@ impl Replay<'_> {
         self.conversations.get(&id).filter(|known| known.arrived_at.is_some()).map(|known| known.owner)
     }
 
-    /// an owner asks somebody else.
+    /// an owner consults a different agent.
     pub(super) fn consult_started(&mut self, id: ConversationId, agent: AgentId) {
         let known = self.conversations.entry(id).or_default();
         known.advice.asks = Some(agent);
@@ -87,7 +87,7 @@ impl Replay<'_> {
         }
     }
 
-    /// the owner is told that it has the conversation alone, and it is so.
+    /// the owner is notified that the consultation has ended, and it has.
     pub(super) fn consult_ended(
         &mut self,
         id: ConversationId,
@@ -112,7 +112,8 @@ impl Replay<'_> {
         }
     }
 
-    /// an owner is told, in the same entry. R-18: who was consulted and is there has what its owner left.
+    /// the owner is notified in the same entry. R-18: a consulted agent who is present takes over when the owner
+    /// leaves.
     pub(super) fn advice_settled(&mut self, id: ConversationId) {
         let Some(entry) = self.events.get(self.now).map(|event| event.entry) else { return };
         let Some(known) = self.conversations.get_mut(&id) else { return };

@@ -1,5 +1,5 @@
-//! Enquiries, as told: an owner consults a queue by a conversation of its own. Who asks keeps what it is about until
-//! that is handed over, and the enquiry is over as soon as nobody asks any more.
+//! Checks the events of queue consultations, which use a separate enquiry conversation. The owner keeps the original
+//! until a handover, and the enquiry ends as soon as the consultation does.
 
 use super::Replay;
 use super::consult::TRANSFERS_MAX;
@@ -8,7 +8,7 @@ use crate::checker::model::Event;
 use crate::checker::violation::Promise;
 use routing::{AgentId, ConversationId, OfferId};
 
-/// What every event of an enquiry tells.
+/// The fields that all events of an enquiry share.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct EnquiryEvent {
     /// What it is about.
@@ -29,7 +29,7 @@ impl EnquiryEvent {
 }
 
 impl Replay<'_> {
-    /// whatever becomes of an enquiry, what it is about is of who asks.
+    /// the consulting agent owns the original conversation, regardless of what happens to the enquiry.
     fn asker_owns(&mut self, told: EnquiryEvent) {
         let own = self.known_owner(told.conversation).filter(|own| *own != Some(told.owner));
         if let Some(own) = own {
@@ -38,11 +38,11 @@ impl Replay<'_> {
         }
     }
 
-    /// who asks anew has ended what it asked by before.
+    /// who asks again has ended what it asked by before.
     pub(super) fn enquiry_started(&mut self, told: EnquiryEvent) {
         self.asker_owns(told);
         let known = self.conversations.entry(told.conversation).or_default();
-        // Whatever else was under way was dropped for it.
+        // Any other operation in progress was dropped for it.
         known.transfer_to = None;
         known.advice.left_out = None;
         let former = known.asks_by.replace(told.enquiry);
@@ -72,7 +72,7 @@ impl Replay<'_> {
         self.asker_owns(told);
         let has = self.conversations.get(&told.enquiry).and_then(|known| known.owner);
         let is_there = |agent: AgentId| self.agents.get(&agent).is_some_and(|known| known.live);
-        // What becomes of the conversation is told next, unless the enquiry ends by itself.
+        // What becomes of the conversation is reported next, unless the enquiry ends by itself.
         let next = self.events.get(self.now + 1).and_then(|next| next.kind.conversation());
         let taken_away = follows && next == Some(told.conversation);
         let left_out = has.filter(|has| taken_away && is_there(*has) && !is_there(told.owner));
@@ -152,7 +152,7 @@ impl Replay<'_> {
         if asked_no_more && !over {
             self.broken(Promise::R7, &[id.to_string()], "was an enquiry, is over and goes on".to_owned());
         }
-        // who asks is told who is consulted.
+        // the owner is notified of who is consulted.
         if let (Some(Enquiry { asker, told }), Some(owner), false) = (enquiry, owner, over)
             && told != Some(owner)
         {

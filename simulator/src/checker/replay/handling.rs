@@ -1,4 +1,4 @@
-//! What becomes of offers that are accepted in two steps, and of points while customers are waited for.
+//! Checks two-step accepts, and capacity points while an agent waits for the customer.
 
 use super::Replay;
 use crate::checker::model::Event;
@@ -17,7 +17,7 @@ impl Replay<'_> {
     ) {
         let who = [id.to_string(), agent.to_string(), offer.to_string()];
         let Some(known) = self.offers.get_mut(&offer) else {
-            // Made before the history began, or never.
+            // Made before the history started, or never.
             if self.conversations.get(&id).is_some_and(|known| known.arrived_at.is_some()) {
                 self.broken(Promise::R1, &who, "an offer is accepted that was never made".to_owned());
             }

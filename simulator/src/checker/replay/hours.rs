@@ -1,4 +1,4 @@
-//! Which queues make no offers because they are closed, and who may wait there for as long.
+//! Tracks which queues are closed, and which conversations may wait in them meanwhile.
 
 use super::Replay;
 use crate::checker::model::{Event, Place};
@@ -24,8 +24,8 @@ impl Replay<'_> {
         !self.paused.contains(&queue) && !self.closed.contains_key(&queue)
     }
 
-    /// the clock of a wait stands still while all its queues are closed and open again by themselves. (Below feature
-    /// level 18 it runs; no history that is judged is of a day at such a level.)
+    /// the clock of a wait stands still while all its queues are closed and open again by themselves. (Below
+    /// feature level 18 it runs; no history that is checked is of a day at such a level.)
     pub(super) fn waited_too_long(&mut self, event: &Event, id: ConversationId) {
         let Some(known) = self.conversations.get(&id) else { return };
         let waits = known.arrived_at.is_some() && known.owner.is_none() && known.offers.is_empty();

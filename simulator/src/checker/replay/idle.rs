@@ -1,4 +1,4 @@
-//! Idle time-outs, as told.
+//! Checks the events of idle timeouts.
 
 use super::Replay;
 use crate::checker::model::{Event, Kind, Why};
@@ -6,7 +6,7 @@ use crate::checker::violation::Promise;
 use routing::AgentId;
 use std::collections::BTreeMap;
 
-/// The time-out, and when agents were last seen to be there, as far as the record tells.
+/// The timeout, and when agents were last seen to be there, as far as the record tells.
 #[derive(Debug, Clone, Default)]
 pub(super) struct Idling {
     /// Microseconds.
@@ -17,7 +17,7 @@ pub(super) struct Idling {
 }
 
 impl Idling {
-    /// Another time-out.
+    /// Another timeout.
     pub(super) fn tell(&mut self, after_us: Option<u64>, at_us: u64) {
         (self.after_us, self.since_us) = (after_us, at_us);
     }

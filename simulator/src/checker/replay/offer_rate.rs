@@ -1,4 +1,4 @@
-//! The pace of offers, as told.
+//! Checks offers against the offer rate limit.
 
 use super::Replay;
 use crate::checker::model::Event;
@@ -6,7 +6,7 @@ use crate::checker::violation::Promise;
 use routing::{AgentId, ConversationId, OfferId};
 use std::collections::BTreeMap;
 
-/// The pace, and the offers of agents since it is so.
+/// The offer rate limit, and each agent's offers since it was set.
 #[derive(Debug, Clone, Default)]
 pub(super) struct OfferRates {
     /// Offers, and within how many microseconds.
@@ -17,12 +17,12 @@ pub(super) struct OfferRates {
 }
 
 impl OfferRates {
-    /// Another pace.
+    /// Records a new limit.
     pub(super) fn tell(&mut self, pace: Option<(u32, u64)>, at_us: u64) {
         *self = Self { pace, since_us: at_us, offers: BTreeMap::new() };
     }
 
-    /// Notes an offer; how many the agent had within the pace's time, with it, and how many it may have.
+    /// Records an offer. Returns the agent's offers in the limit's period, including this one, and the number allowed.
     fn note(&mut self, agent: AgentId, at_us: u64) -> Option<(u32, u32)> {
         let (most, per_us) = self.pace?;
         let known = self.offers.entry(agent).or_default();
@@ -41,7 +41,7 @@ impl OfferRates {
 }
 
 impl Replay<'_> {
-    /// no agent is routed more than the pace allows.
+    /// automatic offers to an agent never exceed the offer rate limit.
     pub(super) fn paced(
         &mut self,
         event: &Event,

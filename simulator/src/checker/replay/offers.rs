@@ -1,4 +1,4 @@
-//! Offers and what comes of them, as told.
+//! Checks the events of offers and their outcomes.
 
 use super::consult::ConsultationEnd;
 use super::{OfferFacts, Replay};
@@ -7,7 +7,7 @@ use crate::checker::model::{Event, OfferEnd};
 use crate::checker::violation::Promise;
 use routing::{AgentId, ConversationId, OfferId};
 
-/// An offer as told.
+/// The fields of an offer's event.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct OfferEvent {
     pub(super) offer: OfferId,
@@ -27,7 +27,7 @@ impl Replay<'_> {
         }
         let known = self.conversations.entry(id).or_default();
         let asked = known.advice.asks.take() == Some(agent);
-        // What holds routing back does not hold back whoever chooses an agent.
+        // The limits of automatic routing do not apply to a manual choice.
         let transfer = consult || known.transfer_to == Some(agent);
         let (other, owner, channel) = (known.offers.keys().next().copied(), known.owner, known.channel);
         let own_weight = known.own_weight;
@@ -87,7 +87,7 @@ impl Replay<'_> {
 
     pub(super) fn offer_ended(&mut self, event: &Event, id: ConversationId, offer: OfferId, end: OfferEnd) {
         let Some(known) = self.offers.get_mut(&offer) else {
-            // Made before the history began, or never.
+            // Made before the history started, or never.
             if self.conversations.get(&id).is_some_and(|known| known.arrived_at.is_some()) {
                 let what = "an offer ends that was never made".to_owned();
                 self.broken(Promise::R1, &[id.to_string(), offer.to_string()], what);
@@ -203,8 +203,8 @@ impl Replay<'_> {
             let what = format!("load {load}: {over} points over capacity, the core says {overdraft}");
             self.broken(Promise::R2, &who, what);
         }
-        // An offer that fitted when it was made may be taken after a pull that overdrew: that it
-        // fitted is judged where it is made.
+        // An offer that fitted when it was made may be taken after a pull that overdrew: that it fitted is checked
+        // where it is made.
         self.stand(id);
     }
 }

@@ -1,10 +1,10 @@
-//! Offers to several agents at once.
+//! Checks simultaneous offers.
 
 use super::Replay;
 use crate::checker::model::{Event, Place};
 use routing::{AgentId, ConversationId, QueueId};
 
-/// What a queue can be told at most.
+/// The largest value that a queue can have.
 const MOST: usize = 10;
 
 impl Replay<'_> {
@@ -12,8 +12,8 @@ impl Replay<'_> {
         self.rings.insert(queue, agents as usize);
     }
 
-    /// Whether an offer may be made beside those that are live: by a queue that offers to so many, in the same entry, for
-    /// as long, to somebody else, and while nobody has accepted.
+    /// Whether an offer may be made beside those that are live: by a queue that offers to so many, in the same entry,
+    /// for as long, to another agent, and while nobody has accepted.
     pub(super) fn may_ring_too(
         &self,
         event: &Event,
@@ -23,7 +23,7 @@ impl Replay<'_> {
     ) -> bool {
         let Some(known) = self.conversations.get(&id) else { return false };
         let Some(Place::Queues(queues)) = &known.place else { return false };
-        // What was told before the history began is not known.
+        // Events from before the history's start are unknown.
         let unknown = if self.whole { 1 } else { MOST };
         let ring = queues.iter().map(|queue| self.rings.get(queue).copied().unwrap_or(unknown)).max();
         let beside = |offer| {

@@ -1,4 +1,4 @@
-//! Work does not stay beside an agent who could take it.
+//! Checks that no conversation keeps waiting while an agent could take it.
 
 use super::{HEADS_MAX, Replay};
 use crate::checker::violation::Promise;
@@ -6,8 +6,8 @@ use crate::checker::waiting_lines::Line;
 use routing::{AgentId, Channel, ConversationId};
 use std::collections::BTreeSet;
 
-/// Entries after which work beside a free agent is a broken promise: matching that one entry
-/// leaves over is done by the next.
+/// Entries after which work beside a free agent is a violated invariant: matching that one entry leaves over is done by
+/// the next.
 const ENTRIES_OF_GRACE: u32 = 3;
 
 impl Replay<'_> {

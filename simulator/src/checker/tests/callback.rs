@@ -1,4 +1,4 @@
-//! Callbacks and resumed places, as told.
+//! Tests of the history checker on callbacks and resumed queue positions.
 
 use super::*;
 

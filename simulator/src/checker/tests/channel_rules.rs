@@ -1,4 +1,4 @@
-//! Rules between channels, as told: what they keep from whom, and what they do not.
+//! Tests of the history checker on channel rules.
 
 use super::*;
 use crate::checker::model::ChannelRule;

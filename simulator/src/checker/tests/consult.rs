@@ -1,4 +1,4 @@
-//! Consultations, as told.
+//! Tests of the history checker on consultations.
 
 use super::*;
 

@@ -1,4 +1,4 @@
-//! Enquiries, as told.
+//! Tests of the history checker on queue consultations.
 
 use super::*;
 
@@ -82,7 +82,7 @@ fn what_comes_of_an_enquiry() {
     sound(consults(vec![vec![over_for(1, true), contact_ended(), wrapping(2)]]));
 }
 
-/// Somebody gives it to who asks: from then on it is a conversation like any other.
+/// The enquiry is given to the agent who made it, and becomes an ordinary conversation.
 #[test]
 fn who_asks_may_be_given_it() {
     let mut back = assigned(2, 3, 1);

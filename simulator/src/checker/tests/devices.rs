@@ -1,4 +1,4 @@
-//! Agents on several devices, as told.
+//! Tests of the history checker on agents with several devices.
 
 use super::*;
 

@@ -1,4 +1,4 @@
-//! Accepting in two steps, and points while customers are waited for, as told.
+//! Tests of the history checker on two-step accepts, and capacity points while waiting for the customer.
 
 use super::*;
 

@@ -1,4 +1,4 @@
-//! Queues that open and close, as told.
+//! Tests of the history checker on opening hours.
 
 use super::*;
 

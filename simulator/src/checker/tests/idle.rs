@@ -1,4 +1,4 @@
-//! Idle time-outs, as told.
+//! Tests of the history checker on idle timeouts.
 
 use super::*;
 

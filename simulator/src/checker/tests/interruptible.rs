@@ -1,4 +1,4 @@
-//! Work that can be interrupted, as told.
+//! Tests of the history checker on interruptible work.
 
 use super::*;
 use Channel::{Chat, Email, Sms, Voice};

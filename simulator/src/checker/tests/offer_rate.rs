@@ -1,4 +1,4 @@
-//! The pace of offers, as told.
+//! Tests of the history checker on the offer rate limit.
 
 use super::*;
 
@@ -40,7 +40,7 @@ fn r4_one_more_than_the_pace_allows() {
 fn r8_who_had_less_is_not_held_back() {
     let waits = |pace| {
         let mut entries = calls(pace, 1);
-        // An hour later, when a change of the pace explains nothing any more.
+        // An hour later, when a change of the offer rate limit explains nothing any more.
         entries.push(vec![arrived(2), waiting(2)]);
         entries.extend((3..9).map(|number| vec![arrived(number), waiting(number)]));
         let mut told = history(1, entries);

@@ -1,4 +1,4 @@
-//! Policies and their rules, as told: sound histories pass, broken ones are seen.
+//! Tests of the history checker on queue policies and waiting rules.
 
 use super::*;
 
@@ -74,7 +74,7 @@ fn r18_what_follows_a_rule_is_another_thing_or_nothing() {
         let mut wrong: Vec<Vec<Vec<Kind>>> =
             others.into_iter().map(|other| vec![[vec![rule(1, &action)], other].concat()]).collect();
         if follows.is_empty() {
-            // It waits in one queue more, and nothing is told of it.
+            // It waits in one more queue, without an event.
             wrong.remove(0);
         } else {
             wrong.push(alone);
@@ -159,7 +159,7 @@ fn r18_who_stands_under_a_policy_keeps_its_version_until_it_waits_anew() {
     let by_new = || vec![rule_of(queue(), 2, 1, &new), urgent(2)];
     assert_eq!(check(&stands(&rules, vec![changed(), by_old()])).violations, []);
     caught(&stands(&rules, vec![changed(), by_new()]), Promise::R18);
-    // In another place and back it stands under the new one, and its time begins anew.
+    // In another place and back it stands under the new one, and its time starts again.
     let back = || vec![changed(), vec![in_inbox()], vec![waiting_again(1)]];
     assert_eq!(check(&stands(&rules, [back(), vec![by_new()]].concat())).violations, []);
     caught(&stands(&rules, [back(), vec![by_old()]].concat()), Promise::R18);
@@ -245,7 +245,7 @@ fn r4_a_rule_adds_those_who_may_have_it_or_changes_them() {
     let there = Action::MoveTo(second());
     let moved = [vec![rule(1, &there), overflows(Place::Queues(vec![second()]))], offer()].concat();
     assert_eq!(check(&serves_second(vec![moved], &[(1, there)])).violations, []);
-    // The other way round: whoever had it before has it no more.
+    // The other way round: the previous owner no longer has it.
     let back = Action::MoveTo(queue());
     let mut away = serves_second(
         vec![[vec![rule(1, &back), overflows(Place::Queues(vec![queue()]))], offer()].concat()],

@@ -1,4 +1,4 @@
-//! Offers to several agents at once, as told.
+//! Tests of the history checker on simultaneous offers.
 
 use super::*;
 

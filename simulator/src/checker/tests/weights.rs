@@ -1,4 +1,4 @@
-//! Weights of conversations' own, as told.
+//! Tests of the history checker on per-conversation weights.
 
 use super::*;
 

@@ -1,4 +1,4 @@
-//! Callbacks and resumed places, drawn apart from the rest of a log.
+//! Generates callbacks and resumed queue positions for a test log, from a separate random stream.
 
 use rand::{RngExt, SeedableRng};
 use rand_chacha::ChaCha8Rng;
@@ -42,7 +42,7 @@ impl Calls {
         if all.is_empty() { None } else { Some(all[self.rng.random_range(0..all.len())].clone()) }
     }
 
-    /// A request, what becomes of one, its end, or somebody who comes back.
+    /// A callback request, its outcome, its end, or a returning customer.
     pub fn command(&mut self, view: &DomainView) -> Option<Command> {
         match self.rng.random_range(0..10) {
             0..4 => {

@@ -1,4 +1,4 @@
-//! Rules between channels, drawn apart from the rest of a log.
+//! Generates channel rules for a test log, from a separate random stream.
 
 use rand::{RngExt, SeedableRng};
 use rand_chacha::ChaCha8Rng;

@@ -1,4 +1,4 @@
-//! Consultations, drawn apart from the rest of a log.
+//! Generates consultations for a test log, from a separate random stream.
 
 use rand::{RngExt, SeedableRng};
 use rand_chacha::ChaCha8Rng;

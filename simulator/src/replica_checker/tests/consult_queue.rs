@@ -1,4 +1,4 @@
-//! Enquiries at queues, drawn apart from the rest of a log.
+//! Generates queue consultations for a test log, from a separate random stream.
 
 use rand::{RngExt, SeedableRng};
 use rand_chacha::ChaCha8Rng;
@@ -37,7 +37,7 @@ impl Enquiries {
         }
     }
 
-    /// Of a queue where somebody else takes offers.
+    /// Uses a queue in which another agent is available.
     fn begins(&mut self, view: &DomainView, alone: &[ConversationView], boss: By) -> Option<Command> {
         let c = self.one(alone)?;
         let owner = c.stage.owner()?;

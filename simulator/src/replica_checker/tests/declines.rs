@@ -1,4 +1,4 @@
-//! For how long declines exclude, drawn apart from the rest of a log.
+//! Generates decline reasons for a test log, from a separate random stream.
 
 use rand::{RngExt, SeedableRng};
 use rand_chacha::ChaCha8Rng;

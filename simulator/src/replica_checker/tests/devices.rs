@@ -1,4 +1,4 @@
-//! Agents who come and go on several devices, drawn apart from the rest of a log.
+//! Generates sessions on several devices for a test log, from a separate random stream.
 
 use rand::{RngExt, SeedableRng};
 use rand_chacha::ChaCha8Rng;
@@ -25,7 +25,7 @@ impl Devices {
         DomainSetting::Devices(self.rng.random_range(1..=4)).set(by)
     }
 
-    /// Somebody takes up another device, or leaves one.
+    /// An agent connects or disconnects a device.
     pub fn command(&mut self, view: &DomainView) -> Option<Command> {
         let there: Vec<_> = view.agents.values().filter(|agent| agent.lease == Lease::Live).collect();
         let agent = *there.get(self.rng.random_range(0..there.len().max(1)))?;

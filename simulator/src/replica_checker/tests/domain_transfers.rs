@@ -1,4 +1,4 @@
-//! Transfers between domains of two shards: sound ones are silent, and what does not fit is seen.
+//! Correct transfers between two shards pass, and inconsistent ones are detected.
 
 use super::super::{Applied, Broken, Options, ReplicaChecker};
 use routing::command::{Arrival, By, Recall, TransferFallback, TransferTarget};

@@ -1,5 +1,4 @@
-//! The checker that sees events alone judges what the core told of these logs: it is silent where the core is sound, and
-//! sees what goes wrong with consultations.
+//! Runs the history checker on the events of these logs. It passes a correct core and detects bugs in consultations.
 
 use super::SHARD;
 use super::feed::Size;
@@ -9,11 +8,11 @@ use crate::checker::{Event, Promise, check};
 use routing::{DomainId, Effects, PlantedBug, Shard};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Logs that are judged.
+/// Logs that are checked.
 const SEEDS: u64 = 4;
 const ENTRIES: usize = 1_500;
 
-/// What each domain was told of a log.
+/// Each domain's events from a log.
 fn told(seed: u64, bug: Option<PlantedBug>) -> BTreeMap<DomainId, Vec<Event>> {
     let (mut shard, mut effects) = (Shard::new(SHARD), Effects::default());
     if let Some(bug) = bug {
@@ -37,7 +36,8 @@ fn history(domain: DomainId, events: Vec<Event>) -> History {
     History { facts, events, first_sequence: 1, calls: Vec::new(), notices: Vec::new(), live: None }
 }
 
-/// The promises broken in some logs, but for what these logs break themselves: everybody there says the same reference.
+/// The invariants broken in some logs, but for what these logs break themselves: everybody there says the same
+/// reference.
 fn broken(bug: Option<PlantedBug>) -> BTreeSet<Promise> {
     let all = (0..SEEDS).flat_map(|seed| told(seed, bug));
     let violations = all.flat_map(|(domain, events)| check(&history(domain, events)).violations);

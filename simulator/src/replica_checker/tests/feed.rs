@@ -1,4 +1,4 @@
-//! Entries drawn from a seed with a look at the shard: mostly sensible, some hostile, some repeated.
+//! Generates entries from a seed and the shard's state. Most are valid, and some are adversarial or repeated.
 
 use super::callback::Calls;
 use super::channel_rules::ChannelRuleGenerator;

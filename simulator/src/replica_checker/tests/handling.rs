@@ -1,4 +1,4 @@
-//! How contacts are handled, drawn apart from the rest of a log.
+//! Generates `handling` settings and commands for a test log, from a separate random stream.
 
 use rand::{RngExt, SeedableRng};
 use rand_chacha::ChaCha8Rng;

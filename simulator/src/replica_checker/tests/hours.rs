@@ -1,4 +1,4 @@
-//! Opening hours, drawn apart from the rest of a log.
+//! Generates opening hours for a test log, from a separate random stream.
 
 use rand::{RngExt, SeedableRng};
 use rand_chacha::ChaCha8Rng;
@@ -22,7 +22,7 @@ impl HoursGenerator {
         self.rng.random_ratio(percent, 100)
     }
 
-    /// What a domain begins with: the schedules, and queues that keep to them.
+    /// What a domain starts with: the schedules, and queues that keep to them.
     pub fn begin(&mut self, queues: &[QueueId], wall_ms: u64) -> Vec<Command> {
         let mut all: Vec<_> = NAMES.into_iter().map(|name| self.set(name, wall_ms)).collect();
         let some: Vec<_> = queues.iter().copied().filter(|_| self.chance(50)).collect();

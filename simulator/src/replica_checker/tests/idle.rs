@@ -1,4 +1,4 @@
-//! Idle time-outs and forced presence, drawn apart from the rest of a log.
+//! Generates idle timeouts and forced statuses for a test log, from a separate random stream.
 
 use rand::{RngExt, SeedableRng};
 use rand_chacha::ChaCha8Rng;
@@ -26,7 +26,7 @@ impl IdleGenerator {
         DomainSetting::IdleTimeout((!self.chance(15)).then_some(after)).set(by)
     }
 
-    /// Somebody is at a desk, or an agent is held to a presence or let go.
+    /// User activity at a desk, or a status that is forced or released.
     pub fn command(&mut self, view: &DomainView, by: By) -> Option<Command> {
         let at = self.rng.random_range(0..view.agents.len().max(1));
         let agent = view.agents.values().nth(at)?;

@@ -1,5 +1,5 @@
-//! Every fault that can be planted in the core is seen through a witness as it runs by default:
-//! looking at everything only now and then hides none.
+//! The replica checker detects every injected bug with its default options, although it makes a full check only
+//! periodically.
 
 use super::feed::Size;
 use super::replicas::{log_of, run};

@@ -1,4 +1,4 @@
-//! What a witness costs. Not a test: run it by hand where nothing else runs, optimised:
+//! Measures the replica checker's cost. Run it by hand, optimised, on an idle machine:
 //! `cargo test -p centralita-simulator --profile NAME --lib -- --ignored --nocapture costs`.
 
 use super::feed::Size;

@@ -1,4 +1,4 @@
-//! A witness is silent on sound replicas, and says so where they are not.
+//! The replica checker passes correct replicas and reports incorrect ones.
 
 mod callback;
 mod channel_rules;
@@ -90,8 +90,7 @@ fn an_entry_that_panics_after_work_expired_in_it_is_judged_by_nothing() {
     assert_eq!(figures.quarantined, 1);
 }
 
-/// Applies entries of the first domain while somebody meddles with the second; after how many
-/// entries that is seen.
+/// Applies entries to the first domain while the second is tampered with. Returns how many entries detection takes.
 fn seen_after(meddle: impl Fn(&mut Shard)) -> usize {
     let mut log = log_of(7, Size::SMALL, 600);
     let mut replica_checker = ReplicaChecker::new(Options::default());

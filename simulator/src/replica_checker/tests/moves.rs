@@ -1,4 +1,4 @@
-//! Domains that move between two shards: sound moves are silent, and what a move breaks is seen.
+//! Correct domain moves between two shards pass, and incorrect ones are detected.
 
 use super::super::{Applied, Options, ReplicaChecker};
 use routing::command::{Arrival, MovePart};

@@ -1,4 +1,4 @@
-//! Paces of offers, drawn apart from the rest of a log.
+//! Generates offer rate limits for a test log, from a separate random stream.
 
 use rand::{RngExt, SeedableRng};
 use rand_chacha::ChaCha8Rng;

@@ -1,4 +1,4 @@
-//! What queues do with those who wait, drawn apart from the rest of a log.
+//! Generates queue policies for a test log, from a separate random stream.
 
 use rand::{RngExt, SeedableRng};
 use rand_chacha::ChaCha8Rng;

@@ -1,4 +1,4 @@
-//! A log applied by replicas under a witness's eyes.
+//! Applies a log on several replicas under the replica checker.
 
 use super::feed::{Feed, Size};
 use crate::replica_checker::{Applied, Broken, Figures, Options, ReplicaChecker};
@@ -124,7 +124,7 @@ pub fn through_a_snapshot(shard: &Shard) -> Shard {
     Shard::decode(&bytes).expect("what was written can be read")
 }
 
-/// Three replicas at different paces, with a restart and two snapshots on the way.
+/// Three replicas at different speeds, with a restart and two snapshots on the way.
 pub fn run(log: &[Logged], bug: Option<PlantedBug>, options: Options) -> (Vec<Broken>, Figures) {
     let mut replica_checker = ReplicaChecker::new(options);
     // Of a release ahead of the others there is one replica: alone they would agree.
@@ -132,7 +132,7 @@ pub fn run(log: &[Logged], bug: Option<PlantedBug>, options: Options) -> (Vec<Br
     let mut replicas: Vec<_> =
         (1..=3).map(|node| Replica::new(node, on(node), &mut replica_checker)).collect();
     for step in 1..=log.len() {
-        // The frontier is now one's, now the other's.
+        // The replicas take turns at being first.
         replicas[step / 50 % 2].follow(log, step, &mut replica_checker);
         if step % 7 == 0 {
             replicas[1 - step / 50 % 2].follow(log, step, &mut replica_checker);

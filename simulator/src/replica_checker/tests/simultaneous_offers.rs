@@ -1,4 +1,4 @@
-//! Offers to several agents at once, drawn apart from the rest of a log.
+//! Generates simultaneous offers for a test log, from a separate random stream.
 
 use rand::{RngExt, SeedableRng};
 use rand_chacha::ChaCha8Rng;

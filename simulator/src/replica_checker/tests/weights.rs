@@ -1,4 +1,4 @@
-//! Weights of conversations' own, and which of them can be interrupted, drawn apart from the rest of a log.
+//! Generates per-conversation weights and interruptible channels for a test log, from a separate random stream.
 
 use rand::{RngExt, SeedableRng};
 use rand_chacha::ChaCha8Rng;

@@ -1,4 +1,4 @@
-//! `ctl channel-rules`: what agents are not offered while they work on something else.
+//! `ctl channel-rules`: shows or sets which channels are blocked while an agent works on others.
 
 mod words;
 

@@ -1,4 +1,4 @@
-//! Rules between channels in words, as people write them and as they are shown.
+//! Parses and formats channel rules as text.
 
 use crate::commands::ctl::channel_name;
 use proto::v1;

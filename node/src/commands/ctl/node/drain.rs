@@ -1,4 +1,4 @@
-//! `ctl node drain` and `undrain`: a running node is taken out of service, for good or for a while.
+//! `ctl node drain` and `undrain`: takes a running node out of service, permanently or temporarily, and puts it back.
 
 use super::super::client::Client;
 use super::super::cluster::fetch;

@@ -1,4 +1,4 @@
-//! `ctl node`: nodes that leave, and nodes that lead nothing for a while.
+//! `ctl node`: removes and drains nodes.
 
 mod drain;
 mod plan;

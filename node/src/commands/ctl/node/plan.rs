@@ -1,22 +1,22 @@
-//! What taking a node out of service comes to, and whether the others can do without it.
+//! Works out the effects of taking a node out of service, and whether the cluster can do without it.
 
 use crate::failure::{Failure, Kind};
 use proto::v1::ClusterState;
 use proto::v1::cluster_state::node::Stage;
 use proto::v1::cluster_state::{Node, Shard};
 
-/// How a node goes.
+/// The way in which a node is taken out of service.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum How {
-    /// For good, alive or dead.
+    /// Permanent removal of a running or dead node.
     Remove,
-    /// For good, alive.
+    /// Permanent removal of a running node.
     Drain,
     /// It stays a member and leads nothing.
     Keep,
 }
 
-/// What would be done.
+/// The planned changes.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(super) struct Plan {
     /// Step by step.

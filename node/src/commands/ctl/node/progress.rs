@@ -1,4 +1,4 @@
-//! Looking again and again how far a node has come, at whichever node answers.
+//! Polls the progress of a drain or removal at any node that responds.
 
 use super::super::client::Client;
 use super::super::cluster::fetch;

@@ -1,4 +1,4 @@
-//! `ctl node remove`: a node leaves for good, alive or dead.
+//! `ctl node remove`: removes a node permanently, whether it is running or not.
 
 use super::super::client::Client;
 use super::super::cluster::fetch;

@@ -1,4 +1,4 @@
-//! `ctl policy`: what a queue does with those who wait, and how its service goes.
+//! `ctl policy`: a queue's waiting rules, service target and service level.
 
 mod parse;
 mod words;

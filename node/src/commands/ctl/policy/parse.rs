@@ -1,4 +1,4 @@
-//! Rules and targets in words, as people write them.
+//! Parses waiting rules and service targets from text.
 
 use crate::commands::ctl::json::from_json;
 use crate::commands::ctl::queue_name::is_name;

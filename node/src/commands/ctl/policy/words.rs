@@ -1,4 +1,4 @@
-//! Rules, targets and how they stand in words. What is said of a rule or a target can be given back.
+//! Formats rules, targets and their status as text. Formatted rules and targets can be parsed again.
 
 use super::parse::{ANYBODY, MEASURES, compares};
 use crate::commands::ctl::json::to_json;
@@ -48,7 +48,7 @@ fn action(then: Option<&Then>) -> String {
     }
 }
 
-/// What is asked of agents: `anybody`, `es=50 billing=1`, or a `Criteria` as JSON where it says more than that.
+/// Formats criteria: `anybody`, `es=50 billing=1`, or a `Criteria` as JSON where it says more than that.
 fn asked(criteria: &v1::Criteria) -> String {
     let plain = |skill: &v1::Skill| !skill.name.contains(|one: char| one.is_whitespace() || compares(one));
     match criteria.steps.as_slice() {

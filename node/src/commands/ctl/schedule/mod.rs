@@ -1,4 +1,4 @@
-//! `ctl schedule` and `ctl schedules`: when queues that keep to a schedule are open.
+//! `ctl schedule` and `ctl schedules`: the schedules that define queues' opening hours.
 
 mod words;
 

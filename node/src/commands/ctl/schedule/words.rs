@@ -1,4 +1,4 @@
-//! Days and times of schedules as people write them, both ways.
+//! Parses and formats the days and times of schedules.
 
 use crate::commands::time_of_day::{self, DAY_S};
 use crate::convert::hours;
@@ -16,7 +16,7 @@ const RANGE_MAX: usize = routing::hours::limits::DATES_MAX;
 /// Instead of times.
 const CLOSED: &str = "closed";
 
-/// What one `--week` says.
+/// The value of one `--week` flag.
 #[derive(Debug, Clone, PartialEq)]
 pub(super) struct Openings {
     /// Codes of days.
@@ -123,7 +123,7 @@ fn days(text: &str) -> Result<Vec<i32>, String> {
     for part in text.split(',') {
         let (from, to) = part.split_once('-').unwrap_or((part, part));
         let (from, to) = (day(from)?, day(to)?);
-        // Round the week where it ends before it begins: sat-mon.
+        // Round the week where it ends before it starts: sat-mon.
         let count = (to + 7 - from) % 7;
         all.extend((from..=from + count).map(|at| at % 7));
     }

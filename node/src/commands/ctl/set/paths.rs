@@ -60,7 +60,7 @@ pub(super) fn assign(
     Ok(field.name().to_owned())
 }
 
-/// Sets the one of `fields` that the path begins with.
+/// Sets the one of `fields` that the path starts with.
 fn set(fields: &[FieldDescriptor], values: &mut Value, path: &str, text: &str) -> Result<(), String> {
     let (head, path) = first(path);
     let field = find(fields, head)?;

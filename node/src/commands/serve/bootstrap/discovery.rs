@@ -1,9 +1,9 @@
-//! Nodes that are to found a cluster together find each other.
+//! Discovery among nodes that bootstrap a cluster together.
 //!
-//! Each tells the others whom it knows. The one that drew the smallest number founds the cluster,
-//! alone, once as many as expected are there and every one of them knows of exactly the same;
-//! whoever hears that there is a cluster joins it. So there is one founder: a second one would
-//! need the word of the first, who says that there is a cluster.
+//! Each node sends the others the nodes that it knows. Once the expected number is present and all know the same set,
+//! the node with the smallest random number creates the cluster alone. A node that hears of a cluster joins it. There
+//! can be only one founder, because a second would need the agreement of the first, which reports that a cluster
+//! exists.
 
 use crate::failure::{Failure, Kind};
 use crate::problem::Problem;
@@ -25,7 +25,7 @@ use tonic::{Code, Request, Response, Status};
 
 /// Who was not heard of for this long is not there.
 const SILENT_MAX: Duration = Duration::from_secs(5);
-/// Callers of a node without a cluster are told to try again after this.
+/// Callers of a node without a cluster are asked to try again after this.
 const SOON: Duration = Duration::from_millis(300);
 /// How long the meeting's last answers may take.
 const END_MAX: Duration = Duration::from_millis(300);

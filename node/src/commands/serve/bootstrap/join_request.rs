@@ -1,4 +1,4 @@
-//! One question to one node: may I join, or, where there is no cluster yet, who is there?
+//! Asks one node for permission to join or, if there is no cluster yet, for the nodes that it knows.
 
 use super::record::{Belongs, Record};
 use crate::failure::{Failure, Kind};
@@ -16,7 +16,7 @@ const CONNECT_MAX: Duration = Duration::from_secs(2);
 const MEET_MAX: Duration = Duration::from_secs(2);
 const JOIN_MAX: Duration = Duration::from_secs(10);
 
-/// What was answered.
+/// The node's response.
 pub(super) enum Asked {
     /// The node has a cluster now.
     Joined(Belongs),

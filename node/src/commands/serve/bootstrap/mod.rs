@@ -1,5 +1,4 @@
-//! How a node comes to its cluster: it is among the listed members, founds one alone, founds one
-//! together with others, or joins one.
+//! Bootstrap. A node is one of the listed members, creates a cluster alone or with others, or joins an existing one.
 
 mod discovery;
 mod join_request;
@@ -36,7 +35,7 @@ fn draw() -> u128 {
 /// others reach it.
 ///
 /// # Errors
-/// When the folder is another's, or the cluster refuses for good.
+/// If the folder belongs to another node, or the cluster refuses permanently.
 pub(super) async fn settle(
     settings: &Settings,
     security: &Security,

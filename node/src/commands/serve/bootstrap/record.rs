@@ -1,4 +1,4 @@
-//! What a node keeps of how it came to its cluster: a small file in its data folder.
+//! A small file in the data folder that records how the node became a member of its cluster.
 
 use crate::failure::{Failure, Kind};
 use crate::services::name_of;
@@ -14,10 +14,10 @@ const TEMPORARY: &str = "node.json.tmp";
 /// The file of consensus that says whose a folder is.
 const IDENTITY: &str = "identity";
 
-/// The cluster a node belongs to, and what it was told of it.
+/// The cluster that a node belongs to, and the details that it received about it.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(in crate::commands::serve) struct Belongs {
-    /// The cluster's id: its name, and what was drawn at its birth.
+    /// The cluster's id: its name and a random part chosen at bootstrap.
     pub(in crate::commands::serve) cluster: String,
     /// The node.
     pub(in crate::commands::serve) node: NodeId,

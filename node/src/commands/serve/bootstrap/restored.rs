@@ -1,4 +1,4 @@
-//! A node that founds a cluster with what a backup held.
+//! Bootstraps a cluster from a restored backup.
 
 use super::draw;
 use super::record::{Belongs, Record};

@@ -1,5 +1,5 @@
-//! Consultations at a desk: its own, and those that it is asked to take part in. With draws of their own, so that all
-//! others are as without them.
+//! The part of a desk that starts and joins consultations. It has its own random stream, so it does not affect the
+//! choices of other clients.
 
 use super::Desk;
 use super::intent::Intent;
@@ -11,17 +11,17 @@ use routing::{ConversationId, OfferId};
 use std::time::Duration;
 use tokio::time::Instant;
 
-/// Of conversations: those about which their owner asks somebody.
+/// The share of conversations whose owner starts a consultation.
 const ASKS: f64 = 0.15;
 /// Of those: the ones about which it asks a queue instead of an agent, once the cluster's level allows it.
 const ASKS_A_QUEUE: f64 = 0.4;
-/// How long the contact goes on at least, once somebody is asked.
+/// The minimum remaining contact time once a consultation is requested.
 const WHILE_ASKED: Duration = Duration::from_millis(3_500);
 /// How long consultations may last: now and then what cannot be, or what is usual.
 const LASTS_MS: [u64; 8] = [1_000, 1_500, 2_000, 2_000, 4_000, 10_000, 0, 999];
 
 impl Desk {
-    /// A conversation is this desk's: perhaps somebody is to be asked about it.
+    /// Decides whether to consult about a conversation that this desk owns.
     pub(super) fn consider(&mut self, id: ConversationId) {
         if !self.plays() || !self.state.considered.insert(id) || !self.consults.chance(ASKS) {
             return;
@@ -46,7 +46,7 @@ impl Desk {
                     let asked = self.consults.pick(&self.client_domain.agents).id;
                     Intent::Consult(id, asked, *self.consults.pick(&LASTS_MS))
                 };
-                // Now and then it thinks better of it before anybody can have accepted.
+                // Sometimes it cancels before any agent can have accepted.
                 if self.consults.chance(0.1) {
                     let after = self.consults.millis(0, 300);
                     self.state.plan(now + after, Due::Consult(id, Step::End));

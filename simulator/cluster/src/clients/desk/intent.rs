@@ -1,4 +1,4 @@
-//! What a desk wants, and what of it is under way.
+//! A desk's planned and pending requests.
 
 use crate::checks::{Asked, Seat};
 use crate::clients::request::mutation;
@@ -17,7 +17,7 @@ pub(super) enum Presence {
     Draining,
 }
 
-/// What a desk wants.
+/// A request that a desk intends to make.
 #[derive(Debug, Clone, PartialEq)]
 pub(super) enum Intent {
     Accept(OfferId),
@@ -32,7 +32,7 @@ pub(super) enum Intent {
     Transfer(ConversationId, Target, v1::TransferFallback),
     /// To ask this agent about it, for so many milliseconds at most.
     Consult(ConversationId, AgentId, u64),
-    /// To ask whoever of this queue is next.
+    /// To consult this queue's next agent.
     ConsultQueue(ConversationId, QueueId),
     EndConsult(ConversationId),
     /// Whom it asked is to have it.
@@ -69,7 +69,7 @@ impl Intent {
         )
     }
 
-    /// For the checks; a list is no change and not judged as a call.
+    /// For the checks; a list is no change and not checked as a call.
     pub(super) fn asked(&self, agent: AgentId, epoch: u64) -> Option<Asked> {
         let seat = Seat { agent, epoch };
         Some(match self {

@@ -1,4 +1,4 @@
-//! What a desk reads.
+//! Handles the messages that a desk receives.
 
 use super::intent::{Intent, Presence};
 use super::link::{Link, Lost};
@@ -43,7 +43,7 @@ impl Desk {
         Ok(())
     }
 
-    /// Everything anew: what is shown beyond it is over.
+    /// A full refresh: anything that it does not include has ended.
     fn welcome(&mut self, welcome: v1::Welcome, link: &Link, first: bool) -> Result<(), End> {
         let now = Instant::now();
         let agent = welcome.agent.unwrap_or_default();
@@ -253,8 +253,8 @@ impl Desk {
         self.state.plan(now + after, Due::Offer(offer.offer, fate));
     }
 
-    /// An offer was accepted, and its customer is to be connected within this time. What comes of it follows from
-    /// its number, so that whatever else the desk draws is as without it.
+    /// An offer was accepted, and its customer must be connected within this time. The result is derived from the
+    /// offer's number, so that the desk's other random choices are unaffected.
     fn connecting(&mut self, offer: OfferId, within: Duration) {
         if !self.state.connecting.insert(offer) {
             return;

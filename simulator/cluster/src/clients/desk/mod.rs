@@ -1,4 +1,4 @@
-//! One agent's desk: a session stream that outlives nodes, and a human in front of it.
+//! A simulated agent and desk, whose session survives node failures.
 
 mod consult;
 mod intent;
@@ -38,7 +38,7 @@ const PAUSE: Duration = Duration::from_millis(100);
 const PAUSE_MAX: Duration = Duration::from_millis(1_500);
 /// Time for a welcome.
 const WELCOME: Duration = Duration::from_secs(6);
-/// A hello that found no welcome for so long is said anew: its request id may be too old by now.
+/// A hello that found no welcome for so long is said again: its request id may be too old by now.
 const HELLO: Duration = Duration::from_secs(20);
 /// A stream without a word for so long is dead.
 const SILENCE: Duration = Duration::from_secs(6);
@@ -66,7 +66,7 @@ pub(super) struct Desk {
     load: LoadPlan,
     /// For consultations alone.
     consults: Draw,
-    /// Whether it says that somebody is there, as long as anything may fail; from then on every desk does.
+    /// Whether it reports user activity during the fault phase. Afterwards every desk does.
     shows: bool,
     state: State,
     heard: Instant,
@@ -121,7 +121,7 @@ impl Desk {
                 Some(link) => self.serve(link).await,
                 None => End::Lost,
             };
-            // Whatever was under way on it is unknown, and sent again on the next.
+            // The outcomes of pending requests are unknown, so they are resent on the next stream.
             self.unanswered();
             if self.state.hello.is_none() {
                 pause = PAUSE;
@@ -421,7 +421,7 @@ impl Desk {
         link.send(0, Message::Heartbeat(v1::Heartbeat { active }))?;
         self.state.plan(now + BEAT, Due::Beat);
         if !self.plays() {
-            // Whatever did not work is tried again.
+            // Failed requests are retried.
             if !self.state.available && !self.state.wants_presence() {
                 self.ask(link, Intent::Presence(Presence::Available))?;
             }

@@ -1,4 +1,4 @@
-//! A second tab: the same agent says hello somewhere else, stays a while, and is gone.
+//! A second browser tab, in which the same agent connects for a while.
 
 use super::link::Link;
 use crate::checks::{DeskNotice, NoticeKind, ShownOffer, now_us};

@@ -1,4 +1,4 @@
-//! What a desk shows, and what it will do when.
+//! A desk's state and its scheduled actions.
 
 use super::intent::{Intent, Pending, Presence};
 use crate::checks::ShownOffer;
@@ -6,7 +6,7 @@ use routing::{ConversationId, OfferId};
 use std::collections::{BTreeMap, BTreeSet};
 use tokio::time::Instant;
 
-/// What a desk does when its time has come.
+/// A desk's scheduled action.
 #[derive(Debug, Clone, PartialEq)]
 pub(super) enum Due {
     /// Says that it is there, and tidies up.
@@ -31,13 +31,13 @@ pub(super) enum Due {
     Drop,
     /// Says goodbye.
     Bye,
-    /// Falls silent for good.
+    /// Falls silent permanently.
     Vanish,
     /// Another tab takes over.
     Tab,
 }
 
-/// What becomes of an offer, as the agent decided.
+/// The agent's decision about an offer.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum OfferDecision {
     Accept,
@@ -52,7 +52,7 @@ pub(super) enum OfferDecision {
     Late,
 }
 
-/// What becomes of the connection of an offer that was accepted.
+/// The outcome of connecting an accepted offer.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Line {
     /// It is made.
@@ -66,7 +66,7 @@ pub(super) enum Line {
 /// A step of a consultation, as its owner decided.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Step {
-    /// Somebody is asked.
+    /// A consultation is requested.
     Begin,
     /// It is over.
     End,
@@ -96,7 +96,7 @@ pub(super) struct State {
     pub(super) connecting: BTreeSet<OfferId>,
     /// Those that were accepted and are about consultations, and what each is about.
     pub(super) advising: BTreeMap<OfferId, ConversationId>,
-    /// Whether to ask somebody about a conversation is decided once.
+    /// Whether to consult about a conversation is decided once.
     pub(super) considered: BTreeSet<ConversationId>,
     /// Fates are decided once.
     pub(super) decided: BTreeSet<OfferId>,

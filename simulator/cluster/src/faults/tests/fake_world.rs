@@ -1,4 +1,4 @@
-//! A world of nodes that do nothing but use their disks, and of a network that is only noted.
+//! A fake cluster whose nodes only use their disks, and whose network only records changes.
 
 use crate::machine::SimClock;
 use crate::world::{Order, Place, World};
@@ -13,7 +13,7 @@ use std::sync::Arc;
 use std::time::Duration;
 use tokio::runtime::Runtime;
 
-/// A node stops this long after it was told to.
+/// A node stops this long after it was asked to.
 const STOPS_IN: Duration = Duration::from_millis(200);
 /// A disk that has not answered by then stands still.
 const STANDS_STILL: Duration = Duration::from_secs(30);
@@ -26,7 +26,7 @@ pub(super) struct FakeWorld {
     pub(super) delays: BTreeMap<(Place, Place), Duration>,
     pub(super) lags: BTreeSet<(Place, Place)>,
     pub(super) up: BTreeSet<NodeId>,
-    /// Nodes that do as they are told when they are told to stop.
+    /// Nodes that obey a request to stop.
     pub(super) obedient: bool,
     failures: BTreeMap<NodeId, String>,
     stops: BTreeMap<NodeId, Duration>,
@@ -61,7 +61,7 @@ impl FakeWorld {
         self.record.push(format!("{:?} {text}", self.now));
     }
 
-    /// Whether anything was done that begins so.
+    /// Whether anything was done that starts so.
     pub(super) fn has(&self, action: &str) -> bool {
         self.record.iter().any(|line| line.split_once(' ').is_some_and(|(_, text)| text.starts_with(action)))
     }

@@ -1,4 +1,4 @@
-//! After the healing nothing of the core is faulty.
+//! After healing, no fault remains among the core nodes.
 
 use super::{FakeWorld, STEP, Scheduler, plan, run};
 use crate::plan::{FaultKind, Plan, StackKind};

@@ -1,4 +1,4 @@
-//! Every kind does what it says, and undoes it.
+//! Each kind of fault has its intended effect, and undoes it.
 
 use super::{FakeWorld, Scheduler, plan, run};
 use crate::faults::names;
@@ -57,7 +57,7 @@ fn every_kind_is_done_and_undone() {
         for action in actions(*kind) {
             assert!(world.has(action), "{kind:?} did no '{action}': {:?}", world.record);
         }
-        // No new ones begin: what there is ends by itself.
+        // No new ones start: what there is ends by itself.
         scheduler.kinds.clear();
         run(&mut scheduler, &mut world, Duration::from_secs(90));
         assert!(scheduler.running.is_empty(), "{kind:?} never ends");

@@ -1,3 +1,5 @@
+//! Tests of fault injection.
+
 mod fake_world;
 mod healing;
 mod kinds;
@@ -8,7 +10,7 @@ use crate::plan::{FaultKind, FaultPlan, Plan, StackKind};
 use fake_world::FakeWorld;
 use std::time::Duration;
 
-/// Between two steps of the director.
+/// Between two steps of the scheduler.
 const STEP: Duration = Duration::from_millis(10);
 /// Nodes use their disks at every so many steps.
 const WORK_EVERY: u32 = 10;

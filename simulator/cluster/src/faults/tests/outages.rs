@@ -1,4 +1,4 @@
-//! Who may fail, and who starts again.
+//! Tests of which nodes may fail, and which are restarted.
 
 use super::{FakeWorld, STEP, Scheduler, plan, run};
 use crate::faults::Context;

@@ -1,4 +1,4 @@
-//! How clients reach nodes: the node's routes, with the fabric between.
+//! Connects clients to a node's routes through the simulated network.
 
 use super::delivery::{Ended, carry};
 use super::network::{Direction, Network, Ticket};
@@ -27,7 +27,7 @@ const WAITING_MAX: usize = 64;
 /// A connection over which nothing passes is given up after this long, as HTTP/2's pings do.
 const SILENCE: Duration = Duration::from_secs(4);
 
-/// Through the fabric, from one place.
+/// Through the network, from one place.
 pub(super) struct NetworkConnector {
     network: Arc<Network>,
     from: Place,
@@ -153,7 +153,7 @@ async fn silence(network: Arc<Network>, way: Direction, ticket: Ticket) {
             return;
         }
         if !network.holds(ticket) {
-            // Whoever carries notices at once.
+            // The delivering task notices immediately.
             std::future::pending::<()>().await;
         }
     }

@@ -1,4 +1,4 @@
-//! Messages on their way.
+//! Delivers messages through the simulated network.
 
 use super::network::{Direction, Network, Ticket};
 use futures::{Stream, StreamExt};
@@ -80,7 +80,7 @@ pub(super) async fn carry<T>(
 }
 
 async fn next_change(mut changes: watch::Receiver<u64>) -> watch::Receiver<u64> {
-    // The sender lives as long as the fabric does.
+    // The sender lives as long as the network does.
     let _ = changes.changed().await;
     changes
 }

@@ -1,9 +1,9 @@
-//! What a running node answers with.
+//! A running node's endpoint on the simulated network.
 
 use consensus::PeerService;
 use tonic::service::Routes;
 
-/// The way into a running node.
+/// The entry point for connections to a running node.
 #[derive(Clone)]
 pub(super) struct Endpoint {
     /// For clients.

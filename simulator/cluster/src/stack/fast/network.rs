@@ -1,4 +1,4 @@
-//! The network between places: latency, cuts, broken connections.
+//! The simulated network, with latency, partitions and broken connections.
 
 use super::endpoint::Endpoint;
 use crate::determinism::Draw;
@@ -26,7 +26,7 @@ struct State {
     lags: BTreeMap<(Place, Place), Duration>,
     /// How often the connections of a pair were broken.
     breaks: BTreeMap<(Place, Place), u64>,
-    /// How often a node's door was opened or closed, and the door.
+    /// How often a node's endpoint was opened or closed, and the endpoint.
     endpoints: BTreeMap<NodeId, (u64, Option<Endpoint>)>,
 }
 
@@ -78,12 +78,12 @@ impl Network {
         self.changed.send_modify(|version| *version += 1);
     }
 
-    /// Told at every change.
+    /// Notified of every change.
     pub(super) fn changes(&self) -> watch::Receiver<u64> {
         self.changed.subscribe()
     }
 
-    /// A node answers from now on; or, without a door, no more. Its connections break.
+    /// Sets or removes a node's endpoint, which breaks its connections.
     pub(super) fn set_endpoint(&self, node: NodeId, endpoint: Option<Endpoint>) {
         self.change(|state| {
             let entry = state.endpoints.entry(node).or_default();

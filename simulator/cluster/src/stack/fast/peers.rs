@@ -1,4 +1,4 @@
-//! How nodes reach each other: pipes with the fabric between.
+//! Connects nodes to each other with pipes through the simulated network.
 
 use super::delivery::carry;
 use super::network::{Direction, Network};
@@ -14,7 +14,7 @@ use tokio_stream::wrappers::ReceiverStream;
 /// Messages that wait at either end of a pipe.
 const WAITING_MAX: usize = 64;
 
-/// Dials through the fabric, for one life of a node.
+/// Dials through the network, for one life of a node.
 pub(super) struct NetworkDial {
     pub(super) network: Arc<Network>,
     pub(super) node: NodeId,

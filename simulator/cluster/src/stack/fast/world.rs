@@ -1,4 +1,4 @@
-//! Faults, done to tasks of one runtime.
+//! Applies faults to the tasks of one runtime.
 
 use super::endpoint::Endpoint;
 use super::network::Network;
@@ -15,7 +15,7 @@ use std::sync::Arc;
 use std::time::Duration;
 use tokio::task::JoinHandle;
 
-/// The nodes' tasks, the fabric between them, and what is known about them.
+/// The nodes' tasks, the network between them, and what is known about them.
 pub(super) struct FastWorld {
     parts: Parts,
     network: Arc<Network>,
@@ -39,7 +39,7 @@ impl FastWorld {
             process.abort();
         }
         if let Some(engine) = engine {
-            // It can do nothing any more: its disk, its connections and its probe are dead.
+            // It can do nothing any more: its disk, its connections and its observer are dead.
             tokio::spawn(async move { engine.kill().await });
         }
     }

@@ -1,4 +1,4 @@
-//! How clients reach nodes: tonic's channels.
+//! Connects clients to nodes with tonic channels.
 
 use super::connections::Connections;
 use crate::clients::{Connection, Connector};

@@ -1,4 +1,4 @@
-//! How nodes reach each other.
+//! Connects nodes to each other over turmoil's TCP.
 
 use super::connections::Connections;
 use crate::machine::peer_of;

@@ -1,4 +1,4 @@
-//! The hosts: nodes and places of clients.
+//! The turmoil hosts for nodes and client locations.
 
 use super::client_connection::TurmoilConnector;
 use super::connections::Connections;

@@ -1,4 +1,4 @@
-//! Faults, done to turmoil's hosts.
+//! Applies faults to turmoil's hosts.
 
 use super::connections::Connections;
 use crate::machine::{Machine, SimClock};
