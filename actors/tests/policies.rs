@@ -48,7 +48,7 @@ async fn shown(
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn every_node_shows_what_the_leader_knows_and_whoever_leads_carries_rules_out() {
+async fn every_node_shows_the_policy_and_any_leader_runs_its_rules() {
     let cluster = Cluster::start(3).await;
     let site = Site::create(cluster.engine(1), 1, RING).await;
     let queue = site.queue;

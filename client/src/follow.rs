@@ -118,7 +118,7 @@ mod tests {
     }
 
     #[test]
-    fn a_picture_is_not_before_what_was_seen_nor_before_what_is_kept() {
+    fn a_snapshot_is_no_older_than_the_events_seen_or_kept() {
         for (reason, oldest, wanted) in [
             ("COMPACTED", "50", Some((7, 49))),
             ("COMPACTED", "20", Some((7, 29))),

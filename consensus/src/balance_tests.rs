@@ -66,7 +66,7 @@ fn a_group_goes_where_the_larger_load_gets_smallest_and_stays_where_that_gains_l
 }
 
 #[test]
-fn whoever_has_most_gives_first_and_the_others_when_leaders_stay() {
+fn the_busiest_node_gives_first_and_the_others_when_leaders_stay() {
     let peers = others(&[(1, 50), (3, 50), (4, 90)]);
     assert_eq!([rank(NodeId(2), 100, &peers), rank(NodeId(2), 90, &peers)], [0, 0]);
     assert_eq!([rank(NodeId(2), 50, &peers), rank(NodeId(2), 10, &peers)], [2, 3]);

@@ -30,7 +30,7 @@ fn join(data: &Path, at: &[&Node]) -> Start {
 }
 
 #[tokio::test]
-async fn one_node_grows_to_three_loses_one_for_good_and_gets_another() {
+async fn one_node_grows_to_three_and_a_dead_node_is_replaced() {
     let data = TempDir::new().expect("a folder");
     let folder = |id: u64| data.path().join(format!("node{id}"));
     let first = Start::new(&folder(1)).serve();

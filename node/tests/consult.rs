@@ -197,7 +197,7 @@ async fn an_owner_asks_and_goes_on_and_asks_again_and_hands_over() {
 }
 
 #[tokio::test]
-async fn who_is_asked_declines_and_whoever_is_consulted_has_what_its_owner_left() {
+async fn a_consulted_agent_can_decline_and_takes_over_when_the_owner_leaves() {
     let mut pair = Pair::with_a_call().await;
     let (call, second) = (pair.call.clone(), pair.tenant.agents[1].clone());
     assert!(matches!(pair.asks(0).await, Outcome::Done(_)));

@@ -78,7 +78,7 @@ impl Three {
 }
 
 #[tokio::test]
-async fn a_node_is_drained_for_good_and_ends_well() {
+async fn a_permanently_drained_node_exits_cleanly() {
     let mut cluster = Three::start().await;
     let tenant = Tenant::make(&Client::of(cluster.node(1)), 1).await;
     tenant.works(&Client::of(cluster.node(3))).await;

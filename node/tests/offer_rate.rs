@@ -11,7 +11,7 @@ use serde_json::{Value, json};
 use tempfile::TempDir;
 
 #[tokio::test]
-async fn who_had_as_many_as_the_pace_allows_is_offered_no_more_and_it_is_said() {
+async fn an_agent_at_the_limit_gets_no_offers_and_the_reason_is_shown() {
     let folder = TempDir::new().expect("a folder");
     let node = Start::new(&folder.path().join("data")).serve();
     let client = Client::of(&node);

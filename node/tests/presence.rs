@@ -27,7 +27,7 @@ async fn presence(desk: &mut Desk) -> Intent {
 
 /// Of two idle agents, only the one with user activity stays available.
 #[tokio::test]
-async fn nobody_at_the_desk_is_idle_and_somebody_is_not() {
+async fn only_a_desk_without_user_activity_times_out() {
     let folder = TempDir::new().expect("a folder");
     let node = Start::new(&folder.path().join("data")).serve();
     let client = Client::of(&node);

@@ -414,7 +414,7 @@ async fn rounds(clients: [&Following; 3], domain: &str, wanted: usize) {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn events_on_top_of_a_picture_make_a_later_picture() {
+async fn events_applied_to_a_snapshot_give_a_later_snapshot() {
     let data = TempDir::new().expect("a folder");
     let node: Node = Start::new(data.path()).arg("--events-bytes-max").arg(TINY).serve();
     let client = Client::of(&node);
@@ -466,7 +466,7 @@ async fn events_on_top_of_a_picture_make_a_later_picture() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_picture_of_one_node_goes_on_at_another() {
+async fn a_snapshot_from_one_node_can_be_continued_at_another() {
     let cluster = Cluster::three(&["--events-bytes-max", TINY]).await;
     let tenant = Tenant::make(&cluster.client(1), 2).await;
     let leader = cluster.leader_of(&tenant.domain).await;

@@ -89,7 +89,7 @@ async fn a_long_email_comes_with_its_weight_and_its_owner_says_that_it_is_short(
 }
 
 #[tokio::test]
-async fn a_letter_is_laid_aside_for_a_call() {
+async fn a_call_interrupts_an_email() {
     let folder = TempDir::new().expect("a folder");
     let node = Start::new(&folder.path().join("data")).serve();
     let client = Client::of(&node);

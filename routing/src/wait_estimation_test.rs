@@ -220,7 +220,7 @@ fn four_exits_are_no_rate() {
 }
 
 #[test]
-fn somebody_free_is_no_wait_for_who_arrives() {
+fn an_arrival_expects_no_wait_while_an_agent_is_free() {
     let mut line = Line::new(true);
     let at_once = Estimate { way: Way::AtOnce, wait: Span::ZERO };
     assert_eq!(said(&line.on_arrival(0)), (1, &[at_once][..], None));

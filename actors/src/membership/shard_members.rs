@@ -50,7 +50,7 @@ mod tests {
     type Row<'a> = (&'a str, &'a [(&'a [u64], MembersReport)], &'a [u64]);
 
     #[test]
-    fn whoever_may_be_a_member_of_a_shard_is_not_gone() {
+    fn a_possible_member_of_a_shard_is_not_gone() {
         let members = |ids: &[u64]| MembersReport::Members(nodes(ids));
         let table: &[Row<'_>] = &[
             (

@@ -175,7 +175,7 @@ fn zones_are_of_members_and_in_a_snapshot() {
 }
 
 #[test]
-fn somebody_can_always_lead_and_who_cannot_is_in_a_snapshot() {
+fn one_node_can_always_lead_and_drained_nodes_are_in_a_snapshot() {
     let mut state = MetaState::new(1);
     let mut number = 0;
     let mut ask = |state: &mut MetaState, command: MetaCommand| {

@@ -281,7 +281,7 @@ mod tests {
     }
 
     #[test]
-    fn losses_come_at_a_bounded_pace() {
+    fn leases_are_lost_at_a_bounded_rate() {
         let leases = armed();
         for number in 0..10 {
             alone(&leases, number, 1, 0);

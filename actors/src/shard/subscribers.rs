@@ -194,7 +194,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn whoever_watches_when_a_snapshot_comes_must_begin_again() {
+    async fn watchers_must_restart_after_a_snapshot() {
         let (mut machine, subscribers) = replica();
         let snapshot = machine.snapshot().await.unwrap();
         let (woken, mut wakes) = mpsc::unbounded_channel();

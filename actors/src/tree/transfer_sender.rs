@@ -250,7 +250,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_settled_by_somebody_else_leaves_nothing_to_wake_for() {
+    fn a_transfer_settled_elsewhere_leaves_no_timer() {
         let shard = sending(&[(2, 1)]);
         let mut transfer_sender = TransferSender::default();
         let taken = transfer_sender.pick(&shard, LogTime(1), 0);

@@ -292,7 +292,7 @@ fn a_node_alone_rests_and_a_group_that_has_ended_is_left_alone() {
 }
 
 #[test]
-fn a_leader_whose_disk_stands_still_hands_over_to_whoever_lives_and_has_most() {
+fn a_leader_whose_disk_stalls_hands_over_to_the_most_current_live_node() {
     let mut fixture = resting(3);
     fixture.view.last_index = 9;
     fixture.view.heirs = vec![NodeId(3), NodeId(2)];

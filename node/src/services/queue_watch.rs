@@ -131,7 +131,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn figures_age_while_somebody_waits_or_was_served_within_the_hour() {
+    fn figures_age_while_a_customer_waits_or_was_served_within_the_hour() {
         let quiet = v1::Queue::default();
         let waits = v1::Queue { longest_wait_us: Some(0), ..Default::default() };
         let served = |answered| {

@@ -441,7 +441,7 @@ fn the_twelfth_hop_is_refused_here_too() {
 
 /// The enquiry survives a snapshot: the restored shard ends it and hands over as usual.
 #[test]
-fn it_is_in_the_picture_that_is_stored() {
+fn it_survives_a_snapshot() {
     for given in [waits as fn(&mut Fixture), taken] {
         let mut s = Fixture::new();
         given(&mut s);

@@ -471,7 +471,7 @@ fn draining_waits_for_the_end_of_it() {
 
 /// The consultation survives a snapshot: the restored shard ends it and hands over as usual.
 #[test]
-fn it_is_in_the_picture_that_is_stored() {
+fn it_survives_a_snapshot() {
     for given in [asked as fn(&mut Fixture), consulting] {
         let mut s = Fixture::new();
         given(&mut s);

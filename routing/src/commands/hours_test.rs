@@ -267,7 +267,7 @@ fn it_opens_by_itself_and_what_waits_is_offered_in_the_same_entry() {
 }
 
 #[test]
-fn whoever_waits_when_hours_end_is_served_out() {
+fn customers_waiting_at_closing_time_are_still_served() {
     let mut s = kept(&[(0, 10)], Closing::ServeOut);
     s.waiting();
     let second = s.world.start(s.voice);

@@ -99,7 +99,7 @@ fn pull(desk: Desk, conversation: ConversationId) -> Command {
 
 /// The load above capacity is reported for the conversation's own pool.
 #[test]
-fn a_call_beside_letters_is_no_overdraft_and_a_letter_beside_a_call_is() {
+fn a_call_beside_emails_is_no_overdraft_and_an_email_beside_a_call_is() {
     let mut s = Fixture::new();
     mails_wait(&mut s);
     let ana = s.a;
@@ -202,7 +202,7 @@ fn a_snapshot_knows_it_and_what_is_laid_aside() {
 
 /// Who holds room for a call may be the one at whom a letter rings too.
 #[test]
-fn a_letter_rings_at_those_who_hold_room_for_calls() {
+fn an_email_is_offered_to_agents_who_reserve_capacity_for_calls() {
     let mut s = Fixture::new();
     mails_wait(&mut s);
     let (queue, ana, ben) = (s.queue, s.a, s.b);
@@ -224,7 +224,7 @@ fn a_letter_rings_at_those_who_hold_room_for_calls() {
 }
 
 #[test]
-fn a_dedicated_letter_looks_at_all_points() {
+fn a_dedicated_email_counts_all_points() {
     let mut s = Fixture::new();
     mails_wait(&mut s);
     let accept = AcceptMode::Automatic { confirm: Span::seconds(5) };

@@ -173,7 +173,7 @@ fn transfers_count_and_are_made_all_the_same() {
 }
 
 #[test]
-fn another_pace_counts_at_once_from_what_is_known() {
+fn a_new_limit_applies_immediately_to_known_offers() {
     let mut m = backlog(10);
     let ana = m.s.a;
     m.s.world.ok(set(pace(2, 60), supervisor()));
@@ -200,7 +200,7 @@ fn another_pace_counts_at_once_from_what_is_known() {
 
 /// A rate-limited agent reserves no capacity, so another agent may reserve it for the same call.
 #[test]
-fn who_is_paced_holds_no_room() {
+fn a_rate_limited_agent_reserves_no_capacity() {
     let mut m = backlog(0);
     let (ana, voice) = (m.s.a, m.s.voice);
     m.s.change(ana.agent, |settings| settings.capacity = Points(60));

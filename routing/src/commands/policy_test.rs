@@ -618,7 +618,7 @@ fn who_looks_at_the_service_level_must_measure_it() {
 
 /// Another queue helps once one of its agents has spare capacity. Being signed on is not enough.
 #[test]
-fn a_queue_helps_out_when_somebody_is_free() {
+fn a_queue_helps_out_when_an_agent_is_free() {
     let mut s = Fixture::new();
     let experts = s.world.queue();
     let there = s.world.ready(&[experts]);

@@ -352,7 +352,7 @@ fn an_agent_that_goes_stops_ringing_alone() {
 
 /// Each offer counts towards the rate limit, and an agent at the limit gets none.
 #[test]
-fn the_pace_counts_what_rings() {
+fn the_rate_limit_counts_every_ringing_offer() {
     let mut r = ring(2, 2);
     let pace = Some(crate::offer_rate::Pace { offers: 1, per: Span::seconds(60) });
     r.s.world.ok(DomainSetting::OfferRateLimit(pace).set(supervisor()));

@@ -206,7 +206,7 @@ fn a_callback_promised_before_closing_time_is_kept_on_the_next_day() {
 }
 
 #[test]
-fn the_level_comes_while_somebody_waits() {
+fn the_level_rises_while_a_customer_waits() {
     let mut s = closed_on_thursday(feature_level::WAITS - 1);
     s.waiting();
     at(&mut s, FRIDAY, 18, 0);

@@ -254,7 +254,7 @@ mod tests {
     }
 
     #[test]
-    fn a_class_is_there_as_long_as_somebody_requires_it() {
+    fn a_class_exists_while_a_conversation_requires_it() {
         let mut classes = Classes::default();
         let (a, b) = (levels(&[(1, 1)]), levels(&[(1, 2)]));
         classes.count(&a, None);

@@ -109,7 +109,7 @@ fn broken(
 }
 
 #[test]
-fn what_is_wrong_in_a_picture_is_seen() {
+fn a_corrupted_view_is_detected() {
     for (what, given, command, forge, promise) in ROWS {
         let seen = |forge: &dyn Fn(&mut Observation, AgentId)| {
             let mut fixture = Fixture::new();

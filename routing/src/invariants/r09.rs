@@ -61,7 +61,7 @@ mod tests {
     /// An agent reserves capacity for a call whose queue is then paused. That blocks the chat but not the e-mail, which
     /// is interruptible. With the e-mail, the agent reaches the offer rate limit and reserves nothing.
     #[test]
-    fn what_was_held_back_until_the_pace_was_reached_is_not_passed_over() {
+    fn work_held_back_until_the_rate_limit_was_reached_is_not_passed_over() {
         let mut s = Fixture::new();
         s.world.ok(Command::SetLevel { level: feature_level::RELEASED });
         let channels = ChannelSet::default().with(Channel::Email);

@@ -111,7 +111,7 @@ fn what_is_required_comes_first_and_without_skills_it_is_the_longest_idle() {
 }
 
 #[test]
-fn what_somebody_learns_counts_at_once_and_so_does_another_order() {
+fn new_skills_and_a_new_order_apply_immediately() {
     let mut s = fixture();
     s.can(s.a, &[("es", 50)]);
     s.can(s.b, &[("es", 40)]);

@@ -446,7 +446,7 @@ fn what_rings_at_several_comes_along() {
 
 /// The offer rate limit, rate-limited agents, schedules and queue hours move with the domain and still apply.
 #[test]
-fn pace_and_opening_hours_come_along() {
+fn the_offer_rate_limit_and_opening_hours_move_with_the_domain() {
     use crate::hours::{Closing, Hours, Offset, Opening, Schedule, Weekday};
     use crate::offer_rate::Pace;
     let mut fixture = Fixture::new();

@@ -29,7 +29,7 @@ fn a_desk_is_shown_its_agent_and_where_to_go_on() {
 
 /// Nothing happens for two minutes, and the log has no entry of it: who reads brings the time along.
 #[test]
-fn a_wait_is_as_long_as_it_is_when_somebody_looks() {
+fn a_wait_is_measured_at_the_time_of_the_read() {
     let mut s = Fixture::new();
     s.waiting();
     let arrived_at = s.world.shard.now();

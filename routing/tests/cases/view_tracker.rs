@@ -9,7 +9,7 @@ use routing::{DomainId, Look, Shard, ViewTracker};
 use std::collections::BTreeMap;
 
 #[test]
-fn following_shows_what_a_new_picture_shows() {
+fn a_tracked_view_equals_a_fresh_one() {
     for seed in 0..12 {
         let mut generator = Generator::new(seed);
         let (mut engine, mut model) = (Engine::new(), Model::default());

@@ -402,7 +402,7 @@ fn relaxed(number: u64, step: u8) -> Kind {
 }
 
 #[test]
-fn what_asks_for_somebody_else_is_not_passed_over() {
+fn work_that_needs_another_agent_is_not_passed_over() {
     let enters = |number, steps| vec![arrived(number), asks(number, steps), waiting(number)];
     let history = on_duty(vec![
         vec![able(1, 80)],

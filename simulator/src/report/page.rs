@@ -172,7 +172,7 @@ mod tests {
     use crate::report::{CallEnd, report};
 
     #[test]
-    fn the_page_holds_its_pictures_and_escapes_names() {
+    fn the_page_holds_its_charts_and_escapes_names() {
         let workload = Workload { length: Span::seconds(3_600), ..Workload::default() };
         let end = CallEnd::Abandoned;
         let records = [CallRecord {

@@ -126,7 +126,7 @@ mod tests {
     }
 
     #[test]
-    fn gaps_are_breaks_when_long_or_when_somebody_waited() {
+    fn gaps_are_breaks_when_long_or_when_a_caller_waited() {
         assert_eq!(cut(&[(0, 100), (200, 300)], &[]), [(0, 300)]);
         assert_eq!(cut(&[(0, 100), (1_901, 2_000)], &[]), [(0, 100), (1_901, 2_000)]);
         assert_eq!(cut(&[(0, 100), (1_900, 2_000)], &[]), [(0, 2_000)]);

@@ -121,7 +121,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn whoever_looks_can_end_it() {
+    async fn the_consumer_can_stop_the_pool() {
         let script = script("exit 7", 1, None);
         let see =
             |run: Run| if run.case.seed == 2 { ControlFlow::Break(()) } else { ControlFlow::Continue(()) };

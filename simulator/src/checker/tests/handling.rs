@@ -82,7 +82,7 @@ fn r2_what_wakes_is_counted() {
 }
 
 #[test]
-fn r1_at_rest_with_somebody_else() {
+fn r1_at_rest_with_another_agent() {
     let other = Kind::IdleChanged { conversation: conv(1), agent: agent(2), weight: 0, overdraft: 0 };
     caught(&ringing(vec![taken(), vec![other]]), Promise::R1);
 }

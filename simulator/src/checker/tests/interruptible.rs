@@ -62,7 +62,7 @@ fn r8_a_call_that_waits_beside_letters() {
 }
 
 #[test]
-fn r2_a_letter_looks_at_everything() {
+fn r2_an_email_counts_all_work() {
     let beside_a_call = |weight| {
         with(vec![vec![told(&[Email])], offered_at_once(1, Voice, 51), offered_at_once(2, Email, weight)])
     };

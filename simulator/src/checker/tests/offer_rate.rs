@@ -21,7 +21,7 @@ fn apart() -> u64 {
 }
 
 #[test]
-fn as_many_as_the_pace_allows_in_its_time() {
+fn offers_within_the_rate_limit_pass() {
     let apart = apart();
     for pace in [None, Some((4, 3_600 * SECOND)), Some((1, apart)), Some((2, 2 * apart))] {
         assert_eq!(check(&history(1, calls(pace, 4))).violations, [], "{pace:?}");
@@ -29,7 +29,7 @@ fn as_many_as_the_pace_allows_in_its_time() {
 }
 
 #[test]
-fn r4_one_more_than_the_pace_allows() {
+fn r4_one_offer_above_the_rate_limit() {
     let apart = apart();
     for pace in [Some((3, 3_600 * SECOND)), Some((1, apart + 1)), Some((2, 2 * apart + 1))] {
         caught(&history(1, calls(pace, 4)), Promise::R4);

@@ -30,7 +30,7 @@ fn r1_rings_at_more_than_was_told() {
 }
 
 #[test]
-fn r1_rings_on_when_somebody_has_it() {
+fn r1_keeps_ringing_after_an_assignment() {
     let kept = vec![offer_ended(1, 2, OfferEnd::Accepted), assigned(1, 2, 2)];
     caught(&rings(Some(2), vec![kept]), Promise::R1);
 }

@@ -65,7 +65,7 @@ fn another_end_of_a_batch() {
 }
 
 #[test]
-fn a_skipped_entry_behind_the_frontier() {
+fn a_skipped_entry_on_a_later_replica() {
     let log = log();
     let mut replica_checker = ReplicaChecker::new(Options::default());
     let mut replicas: Vec<_> = (1..=2).map(|node| Replica::new(node, None, &mut replica_checker)).collect();
@@ -77,7 +77,7 @@ fn a_skipped_entry_behind_the_frontier() {
 }
 
 #[test]
-fn a_skipped_entry_at_the_frontier() {
+fn a_skipped_entry_on_the_first_replica() {
     let log = log();
     let mut replica_checker = ReplicaChecker::new(Options::default());
     let mut replica = Replica::new(2, None, &mut replica_checker);
