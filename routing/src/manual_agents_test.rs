@@ -1,4 +1,4 @@
-//! Tests the examples about agents in `docs/integrate`, with the same names and numbers.
+//! Tests the examples about agents in `docs/integrate`.
 
 use crate::command::{By, Decline, Desk, Intent};
 use crate::decline::DeclineReason;

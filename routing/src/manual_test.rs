@@ -1,4 +1,4 @@
-//! Tests the examples in `docs/integrate`, with the same names and numbers.
+//! Tests the examples in `docs/integrate`.
 
 use crate::command::{By, Decline, Desk, Intent, TransferFallback, TransferTarget};
 use crate::criteria::Criteria;

@@ -1,4 +1,4 @@
-//! Tests the examples about waiting in `docs/integrate`, with the same names and numbers.
+//! Tests the examples about waiting in `docs/integrate`.
 
 use crate::command::{Arrival, Desk, Intent};
 use crate::criteria::{Criteria, LAST_AGENT, Skill, Step};

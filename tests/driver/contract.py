@@ -21,20 +21,21 @@ TOPICS = {
     "request-ids": "clocks ids correction_tests",
     "configuration": "config configure delete_agent delete_queue pause_queue options settings",
     "agents": "devices idle leases log_out presence sessions set_presence",
-    "capacity": "blocks channel_rules holding interruptible weights",
-    "matching": "criteria decline_reasons exclusion explain_queue handed_on pace proficient refusals ring skills why",
-    "conversations": "abandon accept assign close complete end_contact handling lifecycle place_gone reject"
-    " reprioritise single_node start transfer waits",
-    "waiting": "callback day expect expected_wait policies policy",
+    "capacity": "channel_rules interruptible reserved_capacity weights",
+    "matching": "criteria decline_reasons exclusion explain_queue offer_rate proficient queue_transfer"
+    " reoffer_backoff selection_reason simultaneous_offers skills",
+    "conversations": "abandon accept assign close complete deleted_waiting_place end_contact handling lifecycle"
+    " reject reprioritise single_node start transfer waits",
+    "waiting": "callback day expected_wait policies policy wait_estimation",
     "hours": "calendar hours",
-    "transfers": "consult crossing enquire enquiry moved moves",
+    "transfers": "consult consult_queue domain_transfer moved moves",
 }
 # The invariants that need a cluster, with the files that test them on one.
 ON_NODES = {
     3: ["node/tests/crash.rs"],
     15: ["actors/tests/one_node.rs"],
     17: ["node/tests/three_nodes.rs", "chaos/src/checks/transfers.rs"],
-    20: ["actors/tests/shares.rs", "node/tests/shares.rs", "node/tests/three_nodes.rs"],
+    20: ["actors/tests/domain_quotas.rs", "node/tests/domain_quotas.rs", "node/tests/three_nodes.rs"],
 }
 
 HEAD = """# Test map
@@ -44,7 +45,7 @@ A test's name states its rule: `cargo nextest run NAME` runs it. Besides these t
 [the simulator](simulator.md). The guide names the test of each example.
 """
 INVARIANTS_HEAD = """Each [invariant](invariants.md) has a scenario in \
-[failures_test.rs](../../routing/src/failures_test.rs), and a [planted fault](../../routing/tests/cases/planted.rs) \
+[failures_test.rs](../../routing/src/failures_test.rs), and a [planted fault](../../routing/tests/cases/injected_bugs.rs) \
 that its check must find. The tests of [the history checker](../../simulator/src/checker/) begin with its number, \
 as `r1_two_owners` does.
 """

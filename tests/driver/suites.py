@@ -54,8 +54,8 @@ TIER = [
 ]
 # The slow modules of `node/tests` that start nodes, and no tier.
 CLUSTER_MODULES = [
-    *("backup", "consult", "crash", "ctl", "drain", "grow", "hours", "moves", "pace", "picture"),
-    *("policies", "presence", "quorum", "replicas", "settings", "single_node", "skills"),
+    *("backup", "bootstrap", "consult", "crash", "ctl", "drain", "hours", "moves", "offer_rate"),
+    *("policies", "presence", "quorum", "replicas", "settings", "single_node", "skills", "snapshot"),
     *("three_nodes", "upgrade", "waits", "zones"),
 ]
 

@@ -266,7 +266,7 @@ fn requests() {
     play(rows);
 }
 
-/// A table of docs/integrate/callbacks.md.
+/// An example in docs/integrate/callbacks.md.
 #[test]
 fn a_caller_who_hangs_up() {
     let mut s = Fixture::new();
@@ -514,7 +514,7 @@ fn a_supervisor_may_have_it_called_before() {
     assert_eq!(s.rings(s.id), None, "it rests again");
 }
 
-/// The table on resuming in docs/integrate/callbacks.md.
+/// The example of resuming in docs/integrate/callbacks.md.
 #[test]
 fn who_was_cut_off_has_the_place_again() {
     let mut s = Fixture::new();

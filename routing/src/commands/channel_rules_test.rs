@@ -147,7 +147,7 @@ fn expected_versions_speak_of_the_domain() {
     assert_eq!(outcome, Err(Rejected::VersionMismatch { current: done.version }));
 }
 
-/// A table of docs/integrate/channel-rules.md.
+/// An example in docs/integrate/channel-rules.md.
 #[test]
 fn a_call_and_a_chat() {
     let mut s = Fixture::new();
