@@ -1,0 +1,140 @@
+// The pictures of Administration and of the flow editor.
+
+import { readFileSync } from "node:fs";
+import { fill, log, press, see, submit } from "../harness/browser/chromium.js";
+
+const SHORT = { height: 720 };
+/** In this window, a long dialog needs no scrolling. */
+const TALL = { height: 1400 };
+
+const dialog = (page) => page.getByRole("dialog");
+const row = (page, name) => page.getByRole("row", { name });
+const rowsLoaded = (page) => page.locator("tbody tr").nth(1).waitFor();
+
+async function createFlow(page, name) {
+  await press(page, "New flow");
+  await submit(page, { Name: name, "Start with": "An order look-up" }, "Create");
+}
+
+/** @type {Record<string, import("./main.js").Picture>} */
+export const ADMINISTRATION = {
+  admin: { path: "/admin/queues", hasVariants: true, steps: (page) => see(page, "Longest idle") },
+  people: { path: "/admin/people", steps: rowsLoaded },
+  touchpoints: { path: "/admin/touchpoints", steps: rowsLoaded },
+  "channel-weights": { path: "/admin/weights", size: SHORT, steps: (page) => see(page, "WhatsApp") },
+  settings: { path: "/admin/settings", steps: (page) => see(page, /^Save$/) },
+  "daily-limits": { path: "/admin/daily-limits", size: { height: 900 }, steps: rowsLoaded },
+  connections: { path: "/admin/connections", size: SHORT, steps: (page) => see(page, "Help desk (simulated)") },
+  automations: { path: "/admin/rules", size: SHORT, steps: (page) => see(page, "Last run") },
+  "automation-log": { path: "/admin/runs", steps: rowsLoaded },
+  bot: {
+    path: "/admin/bots",
+    async steps(page) {
+      await press(row(page, "Spoke"), "Open");
+      await see(page, "Greeting");
+    },
+  },
+  "opening-hours": {
+    path: "/admin/hours",
+    size: TALL,
+    async steps(page) {
+      await press(page, "New schedule");
+      await press(page.getByRole("group", { name: "Special dates" }), /^Add/);
+      const newYear = `${new Date().getFullYear() + 1}-01-01`;
+      await fill(dialog(page), { Name: "Shop hours", "Time zone": "Europe/Madrid", Date: newYear });
+    },
+  },
+  templates: {
+    path: "/admin/templates",
+    size: TALL,
+    async steps(page) {
+      await press(row(page, "Greeting"), "Edit");
+      await dialog(page).waitFor();
+    },
+  },
+  "reporting-key": {
+    path: "/admin/report-keys",
+    async steps(page) {
+      await press(page, "New key");
+      await fill(dialog(page), { Name: "Power BI", Support: true });
+    },
+  },
+  health: {
+    path: "/admin/touchpoints",
+    size: TALL,
+    async steps(page) {
+      await press(row(page, "Shop WhatsApp"), "Health");
+      await press(dialog(page), "Test");
+      await see(dialog(page), "The test has passed");
+    },
+  },
+  "whatsapp-settings": {
+    path: "/admin/touchpoints",
+    size: TALL,
+    async steps(page) {
+      await press(row(page, "Shop WhatsApp"), "Settings");
+      await fill(dialog(page), { "WhatsApp Business account ID": "100000000000003", "App ID": "100000000000004" });
+    },
+  },
+  "widget-editor": {
+    path: "/admin/touchpoints",
+    async steps(page) {
+      await press(row(page, "Shop website"), "Widget");
+      await see(dialog(page).frameLocator("iframe"), "How can we help?");
+    },
+  },
+  "mailbox-settings": {
+    path: "/admin/touchpoints",
+    size: TALL,
+    async steps(page) {
+      await press(page, "New touchpoint");
+      await submit(page, { Name: "Support mailbox", Channel: "E-mail", Support: true });
+      await press(row(page, "Support mailbox"), "Settings");
+      await fill(dialog(page), { Provider: "Mailbox (IMAP and SMTP)" });
+      await press(page, "Next");
+      // The form is never saved, so these servers are not contacted.
+      await fill(dialog(page), {
+        "E-mail address": "support@example.com",
+        "IMAP server": "imap.example.com",
+        "SMTP server": "smtp.example.com",
+      });
+    },
+  },
+  import: {
+    path: "/admin/import/people",
+    async steps(page) {
+      const [download] = await Promise.all([
+        page.waitForEvent("download"),
+        page.getByText("Sample file", { exact: true }).click(),
+      ]);
+      const buffer = readFileSync(await download.path());
+      await page.locator("input[type=file]").setInputFiles({ name: "people.csv", mimeType: "text/csv", buffer });
+      await page.locator(".import-rows").waitFor();
+    },
+  },
+  flows: {
+    path: "/flows",
+    hasVariants: true,
+    async steps(page) {
+      await createFlow(page, "Order status");
+      await page.locator(".face").first().click();
+    },
+  },
+  "flow-test": {
+    path: "/flows",
+    async steps(page) {
+      await createFlow(page, "Order tracking");
+      await press(page, "Test");
+      for (const text of ["Hi! Where is my bike?", "A-1042"]) {
+        await fill(page, { "Write as the customer": text });
+        await press(page, "Send");
+        await see(log(page), text);
+      }
+      await press(page, "Simulate result");
+      await submit(page, { "Response body (JSON)": '{ "state": "on its way" }' }, "Apply");
+      await see(log(page), "anything else");
+    },
+  },
+  // This comes last, so that the log has the changes that were made above.
+  "audit-log": { path: "/admin/audit", steps: rowsLoaded },
+};

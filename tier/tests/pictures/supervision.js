@@ -1,0 +1,40 @@
+// The pictures of Live, Reports and History.
+
+import { fill, press, see } from "../harness/browser/chromium.js";
+
+const chartsLoaded = (page) => page.locator(".board:not([aria-busy=true]) chart-view svg").first().waitFor();
+
+/** @type {Record<string, import("./main.js").Picture>} */
+export const SUPERVISION = {
+  live: { path: "/live", size: { height: 1500 }, hasVariants: true, steps: (page) => see(page, /^ASA$/) },
+  wallboard: { path: "/live/wall", steps: (page) => see(page, "Workshop") },
+  reports: {
+    path: "/reports/overview",
+    size: { height: 1110 },
+    hasVariants: true,
+    async steps(page) {
+      await see(page, "Figures as of");
+      await chartsLoaded(page);
+    },
+  },
+  "report-builder": {
+    path: "/reports",
+    async steps(page) {
+      await press(page, "New report");
+      await fill(page, { "Grouping 1": "Queue" });
+      await press(page, "Bars");
+      await see(page.locator(".board"), "Workshop");
+      await chartsLoaded(page);
+    },
+  },
+  "report-schedule": {
+    path: "/reports/queues",
+    async steps(page) {
+      await press(page, "More");
+      await page.getByText("Send by e-mail…").click();
+      await see(page.getByRole("dialog"), "When");
+    },
+  },
+  history: { path: "/history", hasVariants: true, steps: (page) => page.locator("tbody a").first().waitFor() },
+  "set-aside": { path: "/history/set-aside", size: { height: 480 }, steps: (page) => see(page, "12 helmets") },
+};
