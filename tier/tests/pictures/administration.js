@@ -109,7 +109,9 @@ export const ADMINISTRATION = {
       ]);
       const buffer = readFileSync(await download.path());
       await page.locator("input[type=file]").setInputFiles({ name: "people.csv", mimeType: "text/csv", buffer });
-      await page.locator(".import-rows").waitFor();
+      await page.getByLabel("Create 1 missing queue").click();
+      await see(page, "Import 4 rows");
+      await press(page, /^New \d/);
     },
   },
   flows: {

@@ -126,7 +126,7 @@ export const DESK = {
     },
     async after(page) {
       await press(page, "Send");
-      await see(log(page), "Our Tour rack");
+      await see(page.getByRole("option"), "Our Tour rack");
     },
   },
   "desk-whatsapp": {
