@@ -1,4 +1,4 @@
-//! Compiles the API for apps, and lists the pages' files for embedding.
+//! Compiles the API for apps, and prepares the pages and the manual for embedding.
 
 use std::error::Error;
 use std::fmt::Write;
@@ -11,6 +11,35 @@ fn main() -> Result<(), Box<dyn Error>> {
     std::fs::write(out.join("apps.bin"), prost::Message::encode_to_vec(&descriptors))?;
     tonic_prost_build::configure().build_client(false).compile_fds(descriptors)?;
 
+    embed_pages(&out)?;
+    embed_manual(&out)
+}
+
+fn embed_manual(out: &Path) -> Result<(), Box<dyn Error>> {
+    let folder = Path::new("../../docs");
+    let rendered = manual::render(folder)?;
+    println!("cargo:rerun-if-changed={}", folder.join("SUMMARY.md").display());
+
+    let mut pages = String::new();
+    for page in &rendered.pages {
+        println!("cargo:rerun-if-changed={}", folder.join(&page.source).display());
+        writeln!(pages, "({:?}, {:?}),", page.url, page.html)?;
+    }
+    std::fs::write(out.join("manual_pages.rs"), format!("&[{pages}]"))?;
+
+    let mut images = String::new();
+    for image in &rendered.images {
+        writeln!(
+            images,
+            "({:?}, include_bytes!({:?})),",
+            manual::url(image),
+            folder.canonicalize()?.join(image)
+        )?;
+    }
+    Ok(std::fs::write(out.join("manual_images.rs"), format!("&[{images}]"))?)
+}
+
+fn embed_pages(out: &Path) -> Result<(), Box<dyn Error>> {
     let mut table = String::new();
     for file in files(Path::new("../pages"))? {
         writeln!(table, "({:?}, include_str!({:?})),", file.strip_prefix("../pages")?, file.canonicalize()?)?;

@@ -8,6 +8,7 @@ import { addTexts, t, word } from "../lib/text.js";
 import { attempt, button, empty, explain, iconButton, once } from "../lib/ui.js";
 import { arrivals } from "./alerts.js";
 import { notices } from "./failure-banners.js";
+import { helpUrl } from "./help.js";
 import { avatar, presenceSelect } from "./labels.js";
 import { offers } from "./offers.js";
 import { reloadWhenOutdated } from "./reload-on-upgrade.js";
@@ -112,6 +113,7 @@ function showFrame() {
     desk.presence && !maySound() && iconButton("muted", t("enable_sounds"), () => play("answer")),
     desk.status === "here" &&
       presenceSelect(t("presence"), desk.presence, (intent) => command("SetPresence", { intent })),
+    helpLink(),
     h(
       "button",
       { class: "icon", title: directory.user.name, onclick: once(openAccount) },
@@ -120,6 +122,18 @@ function showFrame() {
     ),
   );
   patch(notice, trouble() ?? notices());
+}
+
+/** It opens a new tab, so that the desk stays connected. */
+function helpLink() {
+  const section = location.pathname.split("/")[2];
+  const href = helpUrl(current.name, section);
+  return h(
+    "a",
+    { key: "help", class: "icon help", href, target: "_blank", title: t("help") },
+    icon("help"),
+    h("span", {}, t("help")),
+  );
 }
 
 function trouble() {

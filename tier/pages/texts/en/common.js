@@ -71,6 +71,7 @@ export const staff = {
   setup_text: "Create your company's account and its first administrator.",
   company: "Company",
   your_name: "Your name",
+  help: "Help",
   account: "Account",
   new_account: "A new account",
   domain: "Workspace",

@@ -72,6 +72,7 @@ export const staff = {
   setup_text: "Crea la cuenta de tu empresa y su primer administrador.",
   company: "Empresa",
   your_name: "Tu nombre",
+  help: "Ayuda (en inglés)",
   account: "Cuenta",
   new_account: "Una cuenta nueva",
   domain: "Espacio de trabajo",

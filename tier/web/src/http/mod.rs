@@ -4,6 +4,7 @@ pub(crate) mod assets;
 mod body_budget;
 pub(crate) mod download;
 mod input;
+mod manual;
 pub(crate) mod page;
 mod rate_limiter;
 mod request;

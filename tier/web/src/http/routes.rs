@@ -70,6 +70,8 @@ fn staff_routes() -> Router<Arc<Tier>> {
         routes = routes.route(&format!("/{screen}/{{*rest}}"), get(staff::page));
     }
     routes
+        .route("/manual", get(super::manual::serve))
+        .route("/manual/{*page}", get(super::manual::serve))
         .route("/sign-in", get(staff::auth::sign_in::page))
         .route("/sign-in/{way}", get(staff::auth::oidc::step).post(staff::auth::sign_in::handle))
         .route("/api/socket", get(staff::desk::socket::open).connect(staff::desk::socket::open))

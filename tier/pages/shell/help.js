@@ -1,0 +1,36 @@
+// The page of the manual that explains each screen.
+
+/** @type {Record<string, string>} */
+export const HELP_PAGES = {
+  "/desk": "desk/desk",
+  "/live": "supervise/supervising",
+  "/live/wall": "supervise/wallboard",
+  "/reports": "supervise/reports",
+  "/history": "supervise/history",
+  "/history/set-aside": "supervise/set-aside",
+  "/contacts": "desk/contacts",
+  "/flows": "administer/flows",
+  "/admin": "administer/administration",
+  "/admin/queues": "administer/queues",
+  "/admin/people": "administer/people",
+  "/admin/touchpoints": "administer/touchpoints",
+  "/admin/templates": "administer/templates",
+  "/admin/bots": "administer/bots",
+  "/admin/hours": "administer/opening-hours",
+  "/admin/weights": "administer/channel-weights",
+  "/admin/rules": "administer/automations",
+  "/admin/runs": "administer/automation-log",
+  "/admin/connections": "administer/connections",
+  "/admin/import": "administer/import",
+  "/admin/report-keys": "administer/reporting-keys",
+  "/admin/settings": "administer/desk-settings",
+  "/admin/daily-limits": "administer/daily-limits",
+  "/admin/failures": "administer/failures",
+  "/admin/audit": "administer/audit-log",
+  "/reports/new-report": "supervise/custom-reports",
+  "/reports/new-dashboard": "supervise/custom-reports",
+};
+
+/** A section without a page of its own gets its screen's. @param {string} screen @param {string} [section] */
+export const helpUrl = (screen, section) =>
+  `/manual/${HELP_PAGES[`/${screen}/${section}`] ?? HELP_PAGES[`/${screen}`]}`;
