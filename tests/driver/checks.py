@@ -28,6 +28,11 @@ LICENCES = Phase(
     [command("cargo deny --log-level error check bans licenses sources")],
     after=[VENV_TOOLS],
 )
+MANUAL = Phase(
+    "manual: site and links",
+    [command("mdbook build docs"), Command([sys.executable, "-m", "driver.site_links"], ROOT / "tests")],
+    needs=[tools.MDBOOK],
+)
 # After the build, whose macros and build scripts it shares.
 CLIPPY = Phase(
     "lints",
@@ -174,5 +179,5 @@ PACKAGING_TESTS = pytest(
 )
 
 _HARNESS = [f"../{file.relative_to(ROOT)}" for file in _tier_files("harness/*/*.py")]
-DRIVER_LINTS = _python_lints("driver: lints and types", "tests", untyped=_HARNESS)
+DRIVER_LINTS = _python_lints("driver: lints and types", "tests", "../docs/source_links.py", untyped=_HARNESS)
 DRIVER_TESTS = pytest("driver: tests", "tests", after=[], uses=[])

@@ -19,7 +19,7 @@ class Part:
 _PACKAGES = [builds.VENV_TOOLS, builds.PYTHON_TOOLS, builds.NODE_MODULES]
 _PYTHON_LINTS = [checks.K8S_LINTS, checks.PACKAGING_LINTS, checks.DRIVER_LINTS]
 # A matter of seconds, so they come first.
-_BRIEF = [checks.FORMAT, checks.FEATURES, checks.LICENCES, checks.WEB_LINTS, *_PYTHON_LINTS]
+_BRIEF = [checks.FORMAT, checks.FEATURES, checks.LICENCES, checks.MANUAL, checks.WEB_LINTS, *_PYTHON_LINTS]
 _TESTS = [checks.RUST_TESTS, checks.WEB_TESTS, checks.K8S_TESTS, checks.PACKAGING_TESTS, checks.DRIVER_TESTS]
 _CHANGE = [*_PACKAGES, *_BRIEF, checks.CLIPPY, *_TESTS]
 
@@ -52,6 +52,7 @@ PARTS = {
         "calls, with real phones and an exchange, and 1,000 of them by sipp; change has 40",
         [checks.VOICE_CORE, checks.VOICE_TESTS],
     ),
+    "manual": Part("builds the manual into target/manual, and checks its links", [checks.MANUAL]),
     "k8s": Part("the chart, the manifests and the image", [checks.K8S_LINTS, checks.K8S_TESTS]),
     "packages": Part("what ./package makes, and the Compose file", [checks.PACKAGING_LINTS, checks.PACKAGING_TESTS]),
     "sim": Part("the cluster simulator, changed or not", [simulator.MANIFEST_CHECKS], [suites.SIMULATOR], again=True),

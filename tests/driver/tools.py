@@ -49,6 +49,7 @@ PROMETHEUS = Tool(
     service="prometheus",
 )
 HELM = Tool("Helm", ["helm"], [Conda("kubernetes-helm=4")], dnf="helm", by_hand="sudo snap install helm --classic")
+MDBOOK = Tool("mdBook", ["mdbook"], [Conda("mdbook=0.5")], by_hand="cargo install mdbook --locked")
 LLAMA = Tool(
     "llama.cpp",
     ["llama-server"],

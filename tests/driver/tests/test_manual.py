@@ -4,7 +4,7 @@ import re
 from collections.abc import Iterator
 from pathlib import Path
 
-from driver import contract
+from driver import contract, site_links
 from driver.checkout import ROOT
 
 PAGES = [*ROOT.glob("*.md"), *ROOT.glob("docs/**/*.md"), *ROOT.glob("benches/*.md")]
@@ -40,6 +40,25 @@ def test_a_missing_file_or_heading_is_found(tmp_path: Path) -> None:
     page = tmp_path / "page.md"
     page.write_text("[a](other.md#who-is-next) [b](other.md#comment) [c](gone.md) [d](https://example.com/gone)")
     assert list(broken_links(page)) == ["other.md#comment", "gone.md"]
+
+
+def test_a_broken_link_of_the_built_site_is_found(tmp_path: Path) -> None:
+    (tmp_path / "other.html").write_text('<h2 id="año">')
+    links = ["other.html#a%C3%B1o", "other.html#gone", "../outside.rs", "https://example.com/gone"]
+    (tmp_path / "page.html").write_text("".join(f'<a href="{link}">' for link in links) + '<img src="gone.png">')
+    assert site_links.broken(tmp_path) == [f"page.html: {link}" for link in [*links[1:3], "gone.png"]]
+
+
+def test_the_table_of_contents_lists_every_page_once() -> None:
+    listed = re.findall(r"\]\((.+)\)", (ROOT / "docs/SUMMARY.md").read_text())
+    pages = [str(page.relative_to(ROOT / "docs")) for page in ROOT.glob("docs/**/*.md")]
+    assert sorted([*listed, "SUMMARY.md"]) == sorted(pages)
+
+
+def test_every_guide_for_staff_has_a_picture() -> None:
+    guides = [page for part in ("desk", "supervise", "administer") for page in ROOT.glob(f"docs/{part}/*.md")]
+    assert len(guides) > 30
+    assert [page.name for page in guides if "![" not in prose(page) and page.name != "README.md"] == []
 
 
 def test_the_test_map_is_current() -> None:
