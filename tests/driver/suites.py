@@ -50,6 +50,7 @@ TIER = [
     "centralita-reports",
     "centralita-texts",
     "centralita-messages",
+    "centralita-manual",
     "centralita-web",
 ]
 # The slow modules of `node/tests` that start nodes, and no tier.
