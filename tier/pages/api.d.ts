@@ -109,11 +109,11 @@ interface Calls {
   "search/save": { request: SaveSearch, answer: Nothing };
   "calls/test": { request: MakeTestCall, answer: TestCallResult };
   "connectors": { request: Nothing, answer: Array<Connector> };
-  "entrances": { request: Nothing, answer: Array<Entrance> };
-  "entrances/save": { request: SaveEntrance, answer: Entrance };
+  "entrances": { request: Nothing, answer: Array<TouchpointView> };
+  "entrances/save": { request: SaveTouchpoint, answer: TouchpointView };
   "entrances/renew": { request: RenewSecrets, answer: Secrets };
   "entrances/health": { request: Nothing, answer: Array<Health> };
-  "entrances/log": { request: OfTouchpoint, answer: Array<Exchange> };
+  "entrances/log": { request: OfTouchpoint, answer: Array<LoggedRequest> };
   "entrances/test": { request: TestTouchpoint, answer: TestResult };
   "entrances/diagnostics": { request: OfTouchpoint, answer: ProviderDiagnostics };
   "entrances/settle": { request: OfTouchpoint, answer: Nothing };
@@ -130,7 +130,7 @@ interface Calls {
   "rules/try": { request: TryRule, answer: RuleTrial };
   "rules/log": { request: RuleLogRequest, answer: RuleLog };
   "rules/firing": { request: Id<string>, answer: OpenedRun };
-  "rules/retry": { request: RetryDeeds, answer: RetriedDeeds };
+  "rules/retry": { request: RetryActionRuns, answer: RetriedActionRuns };
   "flows": { request: Nothing, answer: Array<FlowRow> };
   "flows/names": { request: Nothing, answer: FlowNames };
   "flows/get": { request: Id<string>, answer: OpenedFlow };
@@ -147,7 +147,7 @@ interface Calls {
   "connections/save": { request: SaveConnection, answer: SavedConnection };
   "connections/delete": { request: Id<string>, answer: Nothing };
   "connections/test": { request: Id<string>, answer: ConnectionTest };
-  "connections/log": { request: Id<string>, answer: Array<Exchange> };
+  "connections/log": { request: Id<string>, answer: Array<LoggedRequest> };
   "connections/diagnostics": { request: Id<string>, answer: ProviderDiagnostics };
   "connections/renew": { request: Id<string>, answer: SigningSecret };
   "connections/resume": { request: Id<string>, answer: Nothing };
@@ -167,7 +167,7 @@ interface ChatCalls {
   "send": { request: VisitorMessage, answer: Sent };
   "context": { request: Context, answer: Nothing };
   "received": { request: Receipt, answer: Nothing };
-  "standing": { request: Nothing, answer: ChatStanding };
+  "standing": { request: Nothing, answer: ChatQueueStatus };
   "rate": { request: VisitorRating, answer: Nothing };
   "end": { request: Nothing, answer: Nothing };
 }
@@ -259,7 +259,7 @@ text: string,
 /**
  * Its blanks, in order.
  */
-blanks: Array<TemplateBlank>,
+blanks: Array<TemplatePlaceholder>,
 /**
  * The endings of the file that it needs; empty if it has none.
  */
@@ -339,7 +339,7 @@ touchpoint: string, };
 /**
  * A party's state.
  */
-type Attendance = { "state": "here" } | { "state": "left",
+type OnlineStatus = { "state": "here" } | { "state": "left",
 /**
  * The time; unknown if it was before this instance listened.
  */
@@ -1086,7 +1086,7 @@ type CardKind = "link" | "location" | "contact" | "choice" | "order" | "form" | 
 /**
  * What a touchpoint carries.
  */
-type Carriage = { channel: Channel, files: FileRules,
+type TouchpointCapabilities = { channel: Channel, files: FileRules,
 /**
  * The link by which a customer begins to write to it; optional.
  */
@@ -1258,7 +1258,7 @@ handle: string,
  */
 anonymous: string, has_thread: boolean, is_open: boolean, };
 
-type ChatStanding = {
+type ChatQueueStatus = {
 /**
  * Absent if it is not known, or the visitor has an agent.
  */
@@ -1374,15 +1374,15 @@ type ConnectionTest = {
 /**
  * One of the two is present.
  */
-failure: Setback | null, tested: ConnectionTested | null,
+failure: JobError | null, tested: ConnectionTested | null,
 /**
  * The identifiers of the exchange that has failed.
  */
-trace: ExchangeTrace | null,
+trace: RequestTrace | null,
 /**
  * The failures of real traffic that remain although the test has passed.
  */
-unresolved: Array<Setback>, checks: Array<SetupCheck>, };
+unresolved: Array<JobError>, checks: Array<SetupCheck>, };
 
 /**
  * The result of a test that has passed.
@@ -1650,12 +1650,12 @@ type DailyLimitKind = "automatic_sms" | "automatic_messages" | "agent_messages" 
 /**
  * A ticket or a case.
  */
-type DeedLink = { id: string, url: string, };
+type ActionRunLink = { id: string, url: string, };
 
 /**
  * A deed's requests and answers, without secrets.
  */
-type DeedTraffic = {
+type ActionRunTraffic = {
 /**
  * Its request, while no exchange shows that.
  */
@@ -1663,7 +1663,7 @@ request: ShownRequest | null,
 /**
  * Its last exchanges.
  */
-exchanges: Array<ServiceExchange>,
+exchanges: Array<ServiceRequest>,
 /**
  * The words of its last setback.
  */
@@ -1768,7 +1768,7 @@ sender_check?: SenderCheck,
  */
 properties?: { [key in string]: string }, };
 
-type DiagnosedExchange = { made_at: number, kind: ExchangeKind,
+type DiagnosedRequest = { made_at: number, kind: RequestKind,
 /**
  * Empty if it succeeded.
  */
@@ -1826,7 +1826,7 @@ phone: string,
 /**
  * By touchpoint, where it has a connector.
  */
-carriage: { [key in string]: Carriage },
+carriage: { [key in string]: TouchpointCapabilities },
 /**
  * The channels whose conversations can wait in an inbox.
  */
@@ -1956,7 +1956,7 @@ type Ending = "" | "completed" | "abandoned" | "closed" | "expired" | "owner_los
 /**
  * An entrance as its administrators see it.
  */
-type Entrance = { touchpoint: string, account: string, domain: string, channel: Channel, connector: string, public_key: string, settings: EntranceSettings, last_position: number,
+type TouchpointView = { touchpoint: string, account: string, domain: string, channel: Channel, connector: string, public_key: string, settings: TouchpointSettings, last_position: number,
 /**
  * The names of the credentials that it has.
  */
@@ -1981,7 +1981,7 @@ hook_address: string, };
 /**
  * The settings of an entrance.
  */
-type EntranceSettings = {
+type TouchpointSettings = {
 /**
  * The id of a flow, in place of routes; optional.
  */
@@ -2057,17 +2057,17 @@ data: string, };
 /**
  * An entry of the log. Without a cause it succeeded.
  */
-type Exchange = { made_at: number, kind: ExchangeKind, cause: string, detail: string, trace: ExchangeTrace, duration_ms: number | null, };
+type LoggedRequest = { made_at: number, kind: RequestKind, cause: string, detail: string, trace: RequestTrace, duration_ms: number | null, };
 
 /**
  * The purpose of an exchange.
  */
-type ExchangeKind = "receive" | "send" | "fetch" | "test" | "check" | "alert" | "register" | "ring" | "call" | "round_trip" | "action" | "look_up";
+type RequestKind = "receive" | "send" | "fetch" | "test" | "check" | "alert" | "register" | "ring" | "call" | "round_trip" | "action" | "look_up";
 
 /**
  * The identifiers of one exchange. They are stored in clear and exported, so free text is left out.
  */
-type ExchangeTrace = {
+type RequestTrace = {
 /**
  * The status of HTTP, SMTP or SIP.
  */
@@ -3216,7 +3216,7 @@ type LeftOut = { name: string, refusal: Refusal, };
 /**
  * A letter's heading and formatting.
  */
-type Letter = {
+type EmailReply = {
 /**
  * The number of the message that it quotes; 0: none.
  */
@@ -3592,7 +3592,7 @@ type LiveWidgetKind = "service_level" | "waiting" | "places" | "unanswered" | "q
  */
 type LiveWidth = "quarter" | "half" | "three_quarters" | "full";
 
-type LiveWish = {
+type LiveSubscription = {
 /**
  * The page's own number for it.
  */
@@ -3685,7 +3685,7 @@ state: MailState,
 /**
  * The cause of the last setback, unless it was sent.
  */
-obstacle: MailObstacle | null,
+obstacle: MailingFailure | null,
 /**
  * The words of the mail server or of the refusal; optional.
  */
@@ -3699,7 +3699,7 @@ type MailLanguage = "en" | "es";
 /**
  * The cause for which a copy has not left. Pages have its text as `mail_obstacle.WORD`.
  */
-type MailObstacle = "no_mail_server" | "mail_server" | "address" | "behind" | "owner" | "report" | "recipient" | "missed" | "interrupted" | "restored";
+type MailingFailure = "no_mail_server" | "mail_server" | "address" | "behind" | "owner" | "report" | "recipient" | "missed" | "interrupted" | "restored";
 
 /**
  * When a report is mailed, to whom, and with which file.
@@ -3708,7 +3708,7 @@ type MailPlan = {
 /**
  * The length of the period.
  */
-rhythm: MailRhythm,
+rhythm: Recurrence,
 /**
  * The hour of the mail, from 0 to 23.
  */
@@ -3745,7 +3745,7 @@ is_paused: boolean, };
 /**
  * The length of a mail's period. Its mail leaves on the day after: each day, on Monday, or on the first.
  */
-type MailRhythm = "daily" | "weekly" | "monthly";
+type Recurrence = "daily" | "weekly" | "monthly";
 
 /**
  * The state of a copy. A later one needs more attention.
@@ -4060,7 +4060,7 @@ detail: string,
 /**
  * By deed.
  */
-traffic: { [key in string]: DeedTraffic },
+traffic: { [key in string]: ActionRunTraffic },
 /**
  * Its conversation's contact.
  */
@@ -4072,7 +4072,7 @@ queue_name: string,
 /**
  * In their order.
  */
-deeds: Array<RuleDeed>, id: string, at: number,
+deeds: Array<ActionRun>, id: string, at: number,
 /**
  * Empty for a flow's step.
  */
@@ -4272,7 +4272,7 @@ provider: string, settings: Record<string, unknown>, rate_limits: AppliedLimits 
 /**
  * Newest first.
  */
-exchanges: Array<DiagnosedExchange>, };
+exchanges: Array<DiagnosedRequest>, };
 
 /**
  * A question, and the wait for its answer.
@@ -5024,7 +5024,7 @@ dedicated_agent: string, deleted: boolean, };
 /**
  * The result of a retry.
  */
-type RetriedDeeds = {
+type RetriedActionRuns = {
 /**
  * The deeds that wait again.
  */
@@ -5037,7 +5037,7 @@ has_more: boolean, };
 /**
  * One deed that has failed or is unclear; or else all failed ones. An empty field admits all.
  */
-type RetryDeeds = {
+type RetryActionRuns = {
 /**
  * One deed.
  */
@@ -5073,7 +5073,7 @@ expires_at: number, has_expired: boolean, accepted_at: number | null, delivered_
 /**
  * The reason why a test message has not arrived.
  */
-type RoundTripFailure = { cause: string, detail: string, trace: ExchangeTrace, };
+type RoundTripFailure = { cause: string, detail: string, trace: RequestTrace, };
 
 /**
  * The language of a test message.
@@ -5141,11 +5141,11 @@ type RuleConnection = { id: string, name: string, service: Service, };
 /**
  * A deed as lists show it.
  */
-type RuleDeed = {
+type ActionRun = {
 /**
  * The ticket or case that it has written.
  */
-link: DeedLink | null, id: string,
+link: ActionRunLink | null, id: string,
 /**
  * That of its action.
  */
@@ -5273,7 +5273,7 @@ queue_name: string,
 /**
  * In their order.
  */
-deeds: Array<RuleDeed>, id: string, at: number,
+deeds: Array<ActionRun>, id: string, at: number,
 /**
  * Empty for a flow's step.
  */
@@ -5431,7 +5431,7 @@ limit: DailyLimit, };
 /**
  * The settings that an administrator gives a touchpoint.
  */
-type SaveEntrance = {
+type SaveTouchpoint = {
 /**
  * The touchpoint.
  */
@@ -5447,7 +5447,7 @@ connector: string,
 /**
  * All its settings.
  */
-settings: EntranceSettings,
+settings: TouchpointSettings,
 /**
  * An empty or missing one stays as it is.
  */
@@ -5738,7 +5738,7 @@ type Sent = { number: number, };
 /**
  * A conversation that continues another.
  */
-type Sequel = {
+type FollowUpConversation = {
 /**
  * Its id.
  */
@@ -5764,7 +5764,7 @@ type Service = "http" | "zendesk" | "salesforce" | "slack" | "mail";
 /**
  * A request with its answer.
  */
-type ServiceExchange = {
+type ServiceRequest = {
 /**
  * The request.
  */
@@ -5780,7 +5780,7 @@ answer: string,
 /**
  * The status, the service's error code and its id of the request.
  */
-trace: ExchangeTrace,
+trace: RequestTrace,
 /**
  * The time from the request to the end of its answer.
  */
@@ -5913,7 +5913,7 @@ is_expression: boolean, };
 /**
  * The reason why an attempt failed.
  */
-type Setback = {
+type JobError = {
 /**
  * A code, which pages translate.
  */
@@ -6219,7 +6219,7 @@ mentions: Array<string>,
 /**
  * For a touchpoint with letters; without it, a reply to the customer.
  */
-letter: Letter | null,
+letter: EmailReply | null,
 /**
  * In place of a text, for a touchpoint with approved templates.
  */
@@ -6294,7 +6294,7 @@ tags: Array<string>,
 /**
  * Whether its customer is here, while it is live and a widget shows that.
  */
-attendance: Attendance | null,
+attendance: OnlineStatus | null,
 /**
  * Its call, if it is one.
  */
@@ -6344,7 +6344,7 @@ type Template = { id: string, collection: string, name: string, texts: Array<Tem
 /**
  * A blank of a template.
  */
-type TemplateBlank = {
+type TemplatePlaceholder = {
 /**
  * Its key, which only the connector takes apart.
  */
@@ -6379,21 +6379,21 @@ type TestCallResult = {
 /**
  * Absent if the exchange has put the call through.
  */
-failure: Setback | null, checks: Array<SetupCheck>, trace: ExchangeTrace, };
+failure: JobError | null, checks: Array<SetupCheck>, trace: RequestTrace, };
 
 type TestResult = {
 /**
  * Absent if it has passed.
  */
-failure: Setback | null,
+failure: JobError | null,
 /**
  * The identifiers of the exchange that has failed.
  */
-trace: ExchangeTrace | null,
+trace: RequestTrace | null,
 /**
  * The failures of real traffic that remain although the test has passed.
  */
-unresolved: Array<Setback>, checks: Array<SetupCheck>, };
+unresolved: Array<JobError>, checks: Array<SetupCheck>, };
 
 type TestTouchpoint = { touchpoint: string,
 /**
@@ -6413,7 +6413,7 @@ type ThreadView = { summary: Summary, details: Details,
 /**
  * The conversations that continue it.
  */
-continued_by: Array<Sequel>, messages: Array<Message>,
+continued_by: Array<FollowUpConversation>, messages: Array<Message>,
 /**
  * Those that the page has, and whose state or files have changed up to `change`.
  */
@@ -6667,6 +6667,6 @@ type ZendeskNames = { names: Array<ZendeskName>,
 /**
  * Present if the list could not be read.
  */
-failure: Setback | null, };
+failure: JobError | null, };
 
 }

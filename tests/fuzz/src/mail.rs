@@ -2,8 +2,8 @@
 
 use crate::assert_bounded;
 use channels::email::simulated;
-use channels::form::Values;
 use channels::incoming::{Event, Message, Source};
+use outside::form::Values;
 use std::sync::LazyLock;
 
 /// Fri, 15 Jan 2027 08:00:00 GMT

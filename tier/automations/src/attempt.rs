@@ -14,7 +14,7 @@ const PAUSE_MS_MAX: i64 = 3_600_000;
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
 #[allow(missing_docs)]
-pub struct Verified {
+pub struct VerifiedAddresses {
     /// Its ids in the company's own systems.
     pub ids: Vec<String>,
     pub emails: Vec<String>,
@@ -24,13 +24,13 @@ pub struct Verified {
 
 /// The conversation, action run and contact that a request is made for.
 #[derive(Debug, Clone, Copy)]
-pub struct Subject<'a> {
+pub struct RequestContext<'a> {
     /// The conversation's id. Empty if a queue triggered the rule.
     pub conversation: &'a str,
     /// The action run's id, which serves as the idempotency key. A retry of an edited action adds `-1`, `-2` and so on.
     pub action_run: &'a str,
     /// Only these addresses are used to look up a CRM record.
-    pub verified: &'a Verified,
+    pub verified: &'a VerifiedAddresses,
     /// An e-mail address that the customer gave but that is not verified. May be empty.
     pub claimed_email: &'a str,
 }
@@ -126,7 +126,7 @@ impl Outcome {
 /// An attempt's outcome and its request log.
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[allow(missing_docs)]
-pub struct Performed {
+pub struct AttemptResult {
     pub outcome: Outcome,
     /// The requests in the order in which they were sent, except requests for tokens.
     pub exchanges: Vec<LoggedRequest>,
@@ -137,7 +137,7 @@ pub struct Performed {
 #[serde(default)]
 #[ts(rename = "ShownRequest")]
 #[allow(missing_docs)]
-pub struct Shown {
+pub struct ShownRequest {
     /// In upper case.
     pub method: String,
     /// The full URL.
@@ -149,10 +149,10 @@ pub struct Shown {
 /// An entry of the request log: a request and its response.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ts_rs::TS)]
 #[serde(default)]
-#[ts(rename = "ServiceExchange")]
+#[ts(rename = "ServiceRequest")]
 #[allow(missing_docs)]
 pub struct LoggedRequest {
-    pub request: Shown,
+    pub request: ShownRequest,
     /// 0 if there was no response.
     pub status: u16,
     /// The start of the response with secrets removed, or the reason why there was none.

@@ -42,7 +42,7 @@ impl Connection {
 
 /// The resources that the caller provides for requests to a service.
 #[derive(Clone, Copy)]
-pub struct Outside<'a> {
+pub struct Environment<'a> {
     /// The client for all requests. It rejects private addresses, and follows no redirect.
     pub http: &'a access::http::Client,
     /// Saves the connection's renewed credentials.
@@ -54,7 +54,7 @@ pub struct Outside<'a> {
 /// The result of a test that has passed.
 #[derive(Debug, Clone, Default, PartialEq, Eq, serde::Serialize, ts_rs::TS)]
 #[ts(rename = "ConnectionTested")]
-pub struct Tested {
+pub struct TestSuccess {
     /// The user or workspace that we are signed in as. May be empty.
     pub account: String,
     /// The endpoint responds, but only a real request can show whether it accepts ours.

@@ -1,7 +1,7 @@
 //! Sends the HTTP requests of one attempt, and logs them with secrets removed.
 
-use crate::attempt::{Gate, Link, LoggedRequest, Outcome, Performed, Shown};
-use crate::connection::{Connection, Outside};
+use crate::attempt::{AttemptResult, Gate, Link, LoggedRequest, Outcome, ShownRequest};
+use crate::connection::{Connection, Environment};
 use crate::text::{self, ELLIPSIS};
 use crate::{http, rate_headers};
 use access::http::Answer;
@@ -25,7 +25,7 @@ const REQUEST_ID_HEADERS: [&str; 5] =
 /// A request to be sent, with its secrets kept apart from the parts that are logged.
 #[derive(Clone)]
 pub(crate) struct Outgoing {
-    pub(crate) shown: Shown,
+    pub(crate) shown: ShownRequest,
     /// The true values of headers that are shown as `…`.
     secret_headers: Vec<(String, String)>,
     /// The real URL, if it is a secret.
@@ -34,7 +34,7 @@ pub(crate) struct Outgoing {
 
 impl Outgoing {
     pub(crate) fn new(method: Method, address: String) -> Self {
-        let shown = Shown { method: method.to_string(), address, ..Shown::default() };
+        let shown = ShownRequest { method: method.to_string(), address, ..ShownRequest::default() };
         Self { shown, secret_headers: Vec::new(), secret_address: None }.header("Accept", "application/json")
     }
 
@@ -163,7 +163,7 @@ impl Response {
 
 /// The HTTP client for one attempt at one connection.
 pub(crate) struct HttpClient<'a> {
-    pub(crate) outside: Outside<'a>,
+    pub(crate) outside: Environment<'a>,
     /// Passed before each request that may change something.
     gate: Option<&'a dyn Gate>,
     /// The values that must not appear in a log or an error.
@@ -172,7 +172,7 @@ pub(crate) struct HttpClient<'a> {
 }
 
 impl<'a> HttpClient<'a> {
-    pub(crate) fn new(outside: &Outside<'a>, connection: &Connection) -> Self {
+    pub(crate) fn new(outside: &Environment<'a>, connection: &Connection) -> Self {
         let mut http_client =
             Self { outside: *outside, gate: None, secrets: Credentials::new(), exchanges: Vec::new() };
         connection.credentials.values().for_each(|secret| http_client.hide(secret));
@@ -214,7 +214,7 @@ impl<'a> HttpClient<'a> {
         response
     }
 
-    fn log(&mut self, request: Shown, response: Result<&Response, &Fault>, sent_at: Instant) {
+    fn log(&mut self, request: ShownRequest, response: Result<&Response, &Fault>, sent_at: Instant) {
         let duration_ms = i64::try_from(sent_at.elapsed().as_millis()).unwrap_or(i64::MAX);
         let mut trace = response.map(Response::trace).unwrap_or_default();
         if self.secrets.values().any(|secret| trace.request_id.contains(secret)) {
@@ -257,7 +257,7 @@ impl<'a> HttpClient<'a> {
         mut self,
         result: Result<Option<Link>, Fault>,
         classify: impl FnOnce(Fault) -> Outcome,
-    ) -> Performed {
+    ) -> AttemptResult {
         let outcome = self.redacted(result).map_or_else(classify, |link| Outcome::Done { link });
         // The error code is known only after the service's module has read the response.
         if let Some(Fault { trace, .. }) = outcome.fault()
@@ -266,6 +266,6 @@ impl<'a> HttpClient<'a> {
         {
             refused.trace.code.clone_from(&trace.code);
         }
-        Performed { outcome, exchanges: self.exchanges }
+        AttemptResult { outcome, exchanges: self.exchanges }
     }
 }

@@ -23,8 +23,11 @@ mod slack;
 mod text;
 mod zendesk;
 
-pub use attempt::{Attempt, Gate, Link, LoggedRequest, Outcome, Performed, Shown, Subject, Verified};
-pub use connection::{Connection, Outside, Service, Tested};
+pub use attempt::{
+    Attempt, AttemptResult, Gate, Link, LoggedRequest, Outcome, RequestContext, ShownRequest,
+    VerifiedAddresses,
+};
+pub use connection::{Connection, Environment, Service, TestSuccess};
 pub use crm_record::{Found, OpenItem, Record, RecordField};
 pub use http::{Authorization, SIGNING_SECRET, authorize, joined, new_signing_secret};
 pub use mail::sign_in;

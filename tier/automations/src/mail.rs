@@ -2,8 +2,8 @@
 
 pub(crate) use channels::email::smtp::sender::{FORM, check};
 
-use crate::attempt::{Gate, LoggedRequest, Outcome, Performed, Shown, Subject};
-use crate::connection::{Connection, Outside, Service, Tested};
+use crate::attempt::{AttemptResult, Gate, LoggedRequest, Outcome, RequestContext, ShownRequest};
+use crate::connection::{Connection, Environment, Service, TestSuccess};
 use crate::text;
 use channels::TEXT_MAX;
 use channels::email::smtp::sender::{self, AUTOMATIC_HEADERS, Notice, Sender};
@@ -37,7 +37,7 @@ pub(crate) fn prepare(
     connection: &Connection,
     action::Mail { to, subject, text, .. }: &action::Mail,
     context: &Context,
-    trigger_event: Subject<'_>,
+    trigger_event: RequestContext<'_>,
 ) -> Result<Mail, Fault> {
     // A mail client would decode a customer's `=?…?=`.
     let subject = text::line(&context.text(subject)).replace("=?", "= ?");
@@ -67,12 +67,12 @@ fn recipients(entries: &[String], context: &Context) -> Result<Vec<String>, Faul
 }
 
 impl Mail {
-    pub(crate) fn shown(&self, connection: &Connection) -> Shown {
+    pub(crate) fn shown(&self, connection: &Connection) -> ShownRequest {
         let (Notice { id, to, subject, text }, sender) = (&self.0, sender(connection));
         let (to, id) = (to.join(", "), format!("<{id}>"));
         let own = [("From", sender.address()), ("To", &to), ("Subject", subject), ("Message-ID", &id)];
         let headers = own.into_iter().chain(AUTOMATIC_HEADERS);
-        Shown {
+        ShownRequest {
             method: "SMTP".to_owned(),
             address: sender.server(),
             headers: headers.map(|(name, value)| (name.to_owned(), value.to_owned())).collect(),
@@ -82,11 +82,11 @@ impl Mail {
 }
 
 pub(crate) async fn perform(
-    outside: &Outside<'_>,
+    outside: &Environment<'_>,
     connection: &Connection,
     mail: &Mail,
     gate: &dyn Gate,
-) -> Performed {
+) -> AttemptResult {
     let began_at = Instant::now();
     let send = async {
         let announced = sender(connection).announce(outside.http, outside.vault, &mail.0).await?;
@@ -105,20 +105,20 @@ pub(crate) async fn perform(
         trace: outcome.fault().map_or_else(|| outside::Trace::of_status(TAKEN), |fault| fault.trace.clone()),
         duration_ms: i64::try_from(began_at.elapsed().as_millis()).unwrap_or(i64::MAX),
     };
-    Performed { outcome, exchanges: vec![logged] }
+    AttemptResult { outcome, exchanges: vec![logged] }
 }
 
 pub(crate) async fn test(
-    outside: &Outside<'_>,
+    outside: &Environment<'_>,
     connection: &Connection,
     checklist: &mut Checklist,
-) -> Result<Tested, Fault> {
+) -> Result<TestSuccess, Fault> {
     let sender = sender(connection);
     sender
         .test(outside.http, outside.vault, checklist)
         .await
         .map_err(|fault| of_connection(fault, connection))?;
-    Ok(Tested { account: sender.address().to_owned(), is_partial: false })
+    Ok(TestSuccess { account: sender.address().to_owned(), is_partial: false })
 }
 
 /// Removes credentials from an error, and chooses a cause whose remedy refers to an action instead of a customer.

@@ -1,6 +1,6 @@
 //! The default rate limits of each service. `docs/reference/provider-limits.md` has the limits that they stay below.
 
-use crate::attempt::Performed;
+use crate::attempt::AttemptResult;
 use crate::connection::Service;
 use channels::email;
 use outside::form::{Field, Values};
@@ -10,7 +10,7 @@ use store::jobs::throttle::{Rate, Throttle};
 /// The requests that count as one action.
 const REQUESTS_PER_ACTION: usize = 3;
 
-impl Performed {
+impl AttemptResult {
     /// How many actions an attempt counts as for the rate limit. Services limit both writes and total requests.
     #[must_use]
     pub fn turns(&self) -> i64 {

@@ -1,7 +1,7 @@
 //! Prepares an action's request, previews it, and sends it to the right service.
 
-use crate::attempt::{Attempt, Gate, Link, Outcome, Performed, Shown, Subject};
-use crate::connection::{Connection, Outside, Service};
+use crate::attempt::{Attempt, AttemptResult, Gate, Link, Outcome, RequestContext, ShownRequest};
+use crate::connection::{Connection, Environment, Service};
 use crate::http_client::HttpClient;
 use crate::{http, mail, salesforce, slack, zendesk};
 use flows::action::Action;
@@ -29,7 +29,7 @@ pub fn prepare(
     connection: &Connection,
     action: &Action,
     context: &Context,
-    subject: Subject<'_>,
+    subject: RequestContext<'_>,
 ) -> Result<Request, Fault> {
     context.check_size(action).map_err(|cause| Cause::Unsendable.with(cause))?;
     let has_conversation = !subject.conversation.is_empty();
@@ -55,7 +55,7 @@ impl Request {
     /// Previews the write request for a conversation with these links. It omits what only the service knows: a ticket's
     /// existing tags, the ids for names, and the user or contact that a search would find.
     #[must_use]
-    pub fn shown(&self, connection: &Connection, links: &[Link]) -> Shown {
+    pub fn shown(&self, connection: &Connection, links: &[Link]) -> ShownRequest {
         match &self.0 {
             Kind::Ticket(change) => change.shown(connection, links),
             Kind::Case(upsert) => upsert.shown(connection, links),
@@ -68,12 +68,12 @@ impl Request {
 
 /// Makes one attempt. Tickets, cases and webhooks are idempotent, so their outcome is never unconfirmed.
 pub async fn perform(
-    outside: &Outside<'_>,
+    outside: &Environment<'_>,
     connection: &Connection,
     request: &Request,
     attempt: Attempt<'_>,
     gate: &dyn Gate,
-) -> Performed {
+) -> AttemptResult {
     let mut http_client = HttpClient::new(outside, connection).behind(gate);
     match &request.0 {
         Kind::Ticket(change) => match zendesk::perform(&mut http_client, connection, change, attempt).await {

@@ -1,7 +1,7 @@
 //! Dispatches to each service's settings form, connection test and CRM lookup.
 
-use crate::attempt::Verified;
-use crate::connection::{Connection, Outside, Service, Tested};
+use crate::attempt::VerifiedAddresses;
+use crate::connection::{Connection, Environment, Service, TestSuccess};
 use crate::crm_record::Found;
 use crate::http_client::HttpClient;
 use crate::zendesk::{ZendeskList, ZendeskName};
@@ -63,10 +63,10 @@ impl Service {
 
 /// Signs in and checks the setup. It changes nothing at the service.
 pub async fn test(
-    outside: &Outside<'_>,
+    outside: &Environment<'_>,
     connection: &Connection,
     checklist: &mut Checklist,
-) -> Result<Tested, Fault> {
+) -> Result<TestSuccess, Fault> {
     let mut http_client = HttpClient::new(outside, connection);
     let tested = match connection.service {
         Service::Zendesk => zendesk::test(&mut http_client, connection, checklist).await,
@@ -80,9 +80,9 @@ pub async fn test(
 
 /// The record with a contact's verified addresses: by the company's id, else by e-mail address, else by phone number.
 pub async fn find_record(
-    outside: &Outside<'_>,
+    outside: &Environment<'_>,
     connection: &Connection,
-    verified: &Verified,
+    verified: &VerifiedAddresses,
 ) -> Result<Found, Fault> {
     let mut http_client = HttpClient::new(outside, connection);
     let found = match connection.service {
@@ -95,7 +95,7 @@ pub async fn find_record(
 
 /// The agents, groups, brands or forms that an action of a Zendesk connection can name, as they are now.
 pub async fn zendesk_names(
-    outside: &Outside<'_>,
+    outside: &Environment<'_>,
     connection: &Connection,
     list: ZendeskList,
 ) -> Result<Vec<ZendeskName>, Fault> {

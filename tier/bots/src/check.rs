@@ -3,7 +3,7 @@
 use crate::definition::one_line;
 use crate::{Cause, Failure};
 use flows::limits::{BOT_MESSAGES_MAX, CHOICES_MAX, NAME_MAX, TEXT_MAX};
-use flows::reply::{Next, Reply, Said};
+use flows::reply::{BotMessage, Next, Reply};
 
 /// Checks the limits, removes empty messages, and spells the queue's name as in `queues`.
 pub fn reply(mut reply: Reply, queues: &[String]) -> Result<Reply, Failure> {
@@ -21,7 +21,7 @@ pub fn reply(mut reply: Reply, queues: &[String]) -> Result<Reply, Failure> {
     Ok(reply)
 }
 
-fn message(said: &mut Said) -> Result<(), Failure> {
+fn message(said: &mut BotMessage) -> Result<(), Failure> {
     said.text = said.text.trim().to_owned();
     if said.text.is_empty() {
         return Err(Cause::Broken.with("choices without a text"));

@@ -34,7 +34,7 @@ words! {
 
 /// Finds a channel by an English or Spanish name, given in lower case and with only its letters.
 #[must_use]
-pub fn channel_called(word: &str) -> Option<Channel> {
+pub fn channel_by_name(word: &str) -> Option<Channel> {
     match word {
         "app" | "digitalconnect" | "aplicacion" => Some(Channel::App),
         "phone" | "voz" | "telefono" => Some(Channel::Voice),

@@ -29,16 +29,12 @@ mod test_channel;
 pub mod voice;
 pub mod whatsapp;
 
-pub use channel::{AddressKind, Channel, channel_called};
+pub use channel::{AddressKind, Channel, channel_by_name};
 pub use connector::capabilities::{
     Buttons, Capabilities, FILE_BYTES_MAX, FILES_MAX, FileKind, STREAMED_BYTES_MAX, TEXT_MAX,
 };
-pub use connector::line::{Line, Refusals};
+pub use connector::line::{Line, SendRestrictions};
 pub use connector::provider::{FollowUp, Outgoing, OutgoingFile, PendingSend, Provider, Quoted, Setup, Sink};
 pub use connector::{Connector, SenderIdentity, Transport};
-pub use incoming::webhook::{Arrival, Handshake, Hook, SharedHook, Webhook};
-pub use outside::{
-    Cause, Check, CheckResult, Checklist, Download, ErrorRow, ErrorTable, Fault, Retry, Scope, Trace, Vault,
-    form, http, oauth, rate_limits, signed_webhook,
-};
+pub use incoming::webhook::{Handshake, Hook, SharedHook, VerifiedWebhook, Webhook};
 pub use split::split;

@@ -78,7 +78,7 @@ impl Profile {
 }
 
 /// Rejects an image that is no square JPEG or PNG of a sufficient size.
-pub fn check_picture(bytes: &[u8]) -> Result {
+pub fn check_image(bytes: &[u8]) -> Result {
     limits::count("bytes in the file", bytes.len(), PICTURE_BYTES_MAX)?;
     let imagesize::ImageSize { width, height } = imagesize::blob_size(bytes)
         .map_err(|_| Error::invalid(wording!("no_picture", "the image must be a JPEG or PNG file")))?;

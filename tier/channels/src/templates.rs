@@ -33,7 +33,7 @@ pub struct Template {
 
 /// A placeholder of a template.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, ts_rs::TS)]
-#[ts(rename = "TemplateBlank")]
+#[ts(rename = "TemplatePlaceholder")]
 #[allow(missing_docs)]
 pub struct Placeholder {
     /// Its key, which only the connector takes apart.
@@ -80,7 +80,7 @@ impl Placement {
 #[serde(default)]
 #[ts(rename = "FilledTemplate")]
 #[allow(missing_docs)]
-pub struct Filled {
+pub struct FilledTemplate {
     /// The template's name.
     pub name: String,
     pub language: String,
@@ -94,7 +94,7 @@ pub struct Filled {
 
 impl Template {
     /// Checks values, and returns them on one line each: providers reject line breaks.
-    pub fn fill(&self, given: &limits::Fields) -> Result<Filled> {
+    pub fn fill(&self, given: &limits::Fields) -> Result<FilledTemplate> {
         let mut values = limits::Fields::new();
         for Placeholder { key, placement, .. } in &self.blanks {
             let words: Vec<&str> = given.get(key).map_or("", String::as_str).split_whitespace().collect();
@@ -108,7 +108,7 @@ impl Template {
             limits::length("variable", &words.join(" "), VALUE_MAX)?;
             values.insert(key.clone(), placement.encode(&words.join(" ")));
         }
-        Ok(Filled {
+        Ok(FilledTemplate {
             name: self.name.clone(),
             language: self.language.clone(),
             values,
@@ -118,7 +118,7 @@ impl Template {
 
     /// The text that the customer sees.
     #[must_use]
-    pub fn text_with(&self, filled: &Filled) -> String {
+    pub fn text_with(&self, filled: &FilledTemplate) -> String {
         replace_placeholders(&self.text, |key| filled.values.get(key).cloned())
     }
 }

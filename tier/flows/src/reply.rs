@@ -8,7 +8,7 @@ use serde::{Deserialize, Serialize};
 #[ts(rename = "BotReply")]
 pub struct Reply {
     /// Its messages to the customer.
-    pub messages: Vec<Said>,
+    pub messages: Vec<BotMessage>,
     /// What happens after the bot's messages.
     pub next: Next,
     /// The queue that it proposes with a hand-over; optional.
@@ -18,8 +18,7 @@ pub struct Reply {
 /// One message of a bot.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize, ts_rs::TS)]
 #[serde(default, deny_unknown_fields)]
-#[ts(rename = "BotMessage")]
-pub struct Said {
+pub struct BotMessage {
     /// Its text, which is never read as a template.
     pub text: String,
     /// Its buttons.

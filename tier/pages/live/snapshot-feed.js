@@ -79,7 +79,7 @@ export class Feed {
     signal.addEventListener("abort", () => this.#socket.close());
   }
 
-  /** @param {Sparse<Pick<Api.LiveWish, "period" | "list">>} parts */
+  /** @param {Sparse<Pick<Api.LiveSubscription, "period" | "list">>} parts */
   wish(parts) {
     const { type, tag, zone } = this.#wish;
     this.#wish = { ...parts, type, tag: tag + 1, zone };

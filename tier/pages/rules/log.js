@@ -35,7 +35,7 @@ function addressOf(filter, run) {
   return url(run ? `/admin/runs/${run}` : "/admin/runs", Object.fromEntries(filled));
 }
 
-/** @param {Api.RuleDeed} actionRun */
+/** @param {Api.ActionRun} actionRun */
 const actionRunLine = (actionRun) =>
   h(
     "div",

@@ -52,7 +52,7 @@ export const requestView = ({ method, address, headers, body }) =>
     bodyView(body),
   );
 
-/** @param {Api.ServiceExchange} exchange */
+/** @param {Api.ServiceRequest} exchange */
 export const responseView = ({ status, answer }) =>
   box(t("answer"), h("strong", {}, status ? t("answered_with", { status }) : t("no_answer_came")), bodyView(answer));
 

@@ -29,14 +29,14 @@ export function subjectOf({ conversation, contact, queue_name }) {
 export const triggerEventOf = ({ event, by_name }) =>
   by_name ? t("run_by", { name: by_name }) : word("run_event", event, word("trigger", event));
 
-/** @param {Api.RuleDeed} actionRun */
+/** @param {Api.ActionRun} actionRun */
 export const linkOf = ({ kind, link }) =>
   link?.url && webLink(link.url, fill(word("linked", kind, t("open")), { id: link.id }));
 
 /** The actions whose requests the user has folded or unfolded, since a refresh draws them again. @type {Map<string, boolean>} */
 const unfolded = new Map();
 
-/** Folded once the action is done, so that a failure is in sight. @param {Api.RuleDeed} actionRun @param {Api.DeedTraffic | undefined} traffic */
+/** Folded once the action is done, so that a failure is in sight. @param {Api.ActionRun} actionRun @param {Api.ActionRunTraffic | undefined} traffic */
 function trafficView({ id, state }, traffic) {
   if (!traffic?.request && !traffic?.exchanges.length) return null;
   const pairs = traffic.exchanges.map((one) => h("div", "run-request", requestView(one.request), responseView(one)));
@@ -48,7 +48,7 @@ function trafficView({ id, state }, traffic) {
   return h("details", { open }, h("summary", { onclick }, t("traffic")), h("div", "run-requests", content));
 }
 
-/** @param {Api.RuleDeed} actionRun @param {Api.OpenedRun} run @param {(actionRun: Api.RuleDeed) => unknown} retry */
+/** @param {Api.ActionRun} actionRun @param {Api.OpenedRun} run @param {(actionRun: Api.ActionRun) => unknown} retry */
 function actionRunView(actionRun, run, retry) {
   const { id, kind, state, attempts, next_at } = actionRun;
   const traffic = run.traffic[id];
@@ -83,7 +83,7 @@ function actionRunView(actionRun, run, retry) {
   );
 }
 
-/** @param {Api.OpenedRun} run @param {(actionRun: Api.RuleDeed) => unknown} retry */
+/** @param {Api.OpenedRun} run @param {(actionRun: Api.ActionRun) => unknown} retry */
 const runView = (run, retry) => [
   facts([
     [t("rule"), run.rule ? h("a", { href: url(`/admin/rules/${run.rule}`) }, run.name) : run.name],
@@ -117,7 +117,7 @@ export async function openRun(id, signal) {
     show();
   });
 
-  /** @param {Api.RuleDeed} actionRun */
+  /** @param {Api.ActionRun} actionRun */
   async function retry(actionRun) {
     const action = () => call("rules/retry", { deed: actionRun.id });
     if (actionRun.state === "unclear")

@@ -29,7 +29,7 @@ export function availability() {
   /** @returns {Promise<number>} the time until the next look */
   async function read() {
     hasNews = false;
-    /** @type {Api.ChatStanding} */
+    /** @type {Api.ChatQueueStatus} */
     const queueStatus = await call("standing");
     lines.show(queueStatus);
     rating.show(queueStatus.asks_rating);

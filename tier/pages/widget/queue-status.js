@@ -35,7 +35,7 @@ export function queueStatusLines() {
   return {
     hoursLine,
     placeLine,
-    /** @param {Pick<Api.ChatStanding, "hours" | "place">} queueStatus */
+    /** @param {Pick<Api.ChatQueueStatus, "hours" | "place">} queueStatus */
     show({ hours, place }) {
       hoursLine.dataset.state = hours?.state ?? "";
       say(hoursLine, hours && isOn("hours") ? hoursText(hours) : "");

@@ -84,14 +84,14 @@ pub async fn list(db: &Db, domain: &str) -> Result<Vec<Key>> {
 #[derive(Debug, Clone, serde::Serialize, ts_rs::TS)]
 #[ts(rename = "NewReportingKey")]
 #[allow(missing_docs, reason = "a plain record")]
-pub struct Made {
+pub struct NewKey {
     pub id: String,
     /// Its secret, which cannot be read again.
     pub secret: String,
 }
 
 /// Creates a key with a random secret.
-pub async fn create(tx: &Tx, domain: &str, settings: Settings) -> Result<Made> {
+pub async fn create(tx: &Tx, domain: &str, settings: Settings) -> Result<NewKey> {
     let Settings { name, access, queues } = settings.checked(tx, domain).await?;
     tx.exclusively(&format!("report keys {domain}")).await?;
     let others = list(tx, domain).await?;
@@ -110,7 +110,7 @@ pub async fn create(tx: &Tx, domain: &str, settings: Settings) -> Result<Made> {
         made_at = tx.now()
     ];
     Write::insert("report_key", row).run(tx).await?;
-    Ok(Made { id, secret })
+    Ok(NewKey { id, secret })
 }
 
 /// Changes a key's settings. Its secret stays.

@@ -2,7 +2,7 @@
 //!
 //! The message store records *facts*, such as legs, offers and ratings. Each fact yields the values of a few series
 //! (`facts`), and [`aggregates`] keeps their counts, sums and histograms by hour and by day. A [`Measure`] is a formula
-//! over those, and [`run_query`] evaluates it for a [`Question`]. [`rows`] lists the facts themselves.
+//! over those, and [`run_query`] evaluates it for a [`Query`]. [`rows`] lists the facts themselves.
 //!
 //! The code follows the names of the tables. On the screens, a leg is a segment, presence is an agent's status, and a
 //! domain is a workspace.
@@ -35,7 +35,7 @@ pub use dictionary::{
     SpanEntry, Unit, dictionary,
 };
 pub use period::{DAYS_MAX, Day, Period, Span, time_zone};
-pub use query::{Filter, GROUPINGS_MAX, Question, Time};
-pub use results::{Key, PreviousPeriod, QueryResult, ROWS_MAX, Row, answer_within, run_query};
+pub use query::{Filter, GROUPINGS_MAX, Query, Time};
+pub use results::{Key, PreviousPeriod, QueryResult, ROWS_MAX, Row, run_query, run_query_within};
 pub use rights::Rights;
 pub use texts::Language;

@@ -24,7 +24,7 @@ impl Names {
                 }
                 _ => continue,
             };
-            let listed = cluster_config::told_apart(cluster_config::list(db, domain, kind).await?);
+            let listed = cluster_config::with_unique_names(cluster_config::list(db, domain, kind).await?);
             names.extend(listed.into_iter().map(|resource| (resource.id, resource.name)));
         }
         Ok(Self(names))

@@ -53,7 +53,7 @@ impl Filter {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[ts(rename = "ReportQuestion")]
 #[allow(missing_docs, reason = "a plain record")]
-pub struct Question {
+pub struct Query {
     pub data_set: DataSet,
     /// The figures of each row.
     pub measures: Vec<Measure>,
@@ -71,7 +71,7 @@ pub struct Question {
     pub compares: bool,
 }
 
-impl Question {
+impl Query {
     /// Rejects an invalid query.
     pub fn check(&self) -> Result {
         self.period.check()?;

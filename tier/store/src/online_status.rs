@@ -17,14 +17,14 @@ const SWEEP_PAUSE: Duration = Duration::from_secs(60);
 
 /// A signal about a party, by its id.
 #[derive(Debug, Clone, Copy)]
-pub enum Sighting<'a> {
+pub enum OnlineSignal<'a> {
     /// It has a socket.
     Here(&'a str),
     /// One of its sockets has closed. Any other answers with [`Self::Here`].
     Gone(&'a str),
 }
 
-impl Sighting<'_> {
+impl OnlineSignal<'_> {
     pub(crate) fn topic(self) -> String {
         match self {
             Self::Here(party) => format!("here:{party}"),
@@ -133,7 +133,9 @@ mod tests {
     fn silence_counts_as_leaving_only_without_a_recent_gap() {
         let registry = OnlineRegistry::new(Clock::stopped_at(7));
         let long_ago = Instant::now().checked_sub(SILENCE_MAX).unwrap();
-        for sighting in [Sighting::Here("present"), Sighting::Here("silent"), Sighting::Gone("gone")] {
+        for sighting in
+            [OnlineSignal::Here("present"), OnlineSignal::Here("silent"), OnlineSignal::Gone("gone")]
+        {
             registry.receive(&sighting.topic());
         }
         registry.parties().last_signals.get_mut("silent").unwrap().received = long_ago;

@@ -1,7 +1,7 @@
 //! Signals that notify subscribers of changes. They carry no data: a subscriber reads the store from its last position,
 //! so a lost signal only delays it.
 
-use crate::online_status::{OnlineRegistry, Sighting};
+use crate::online_status::{OnlineRegistry, OnlineSignal};
 use std::collections::HashMap;
 use std::hash::BuildHasher;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
@@ -18,7 +18,7 @@ pub trait Topic {
     fn name(self) -> String;
 }
 
-impl Topic for Sighting<'_> {
+impl Topic for OnlineSignal<'_> {
     fn name(self) -> String {
         self.topic()
     }
@@ -52,9 +52,9 @@ impl Signals {
         self.topics().values().for_each(|subscribers| subscribers.send_modify(|_| {}));
     }
 
-    pub(crate) fn overhear(&self, topic: String) -> Signs {
+    pub(crate) fn subscribe_direct(&self, topic: String) -> DirectSignals {
         let subscription = self.subscribe(topic);
-        Signs { count: subscription.count(), subscription }
+        DirectSignals { count: subscription.count(), subscription }
     }
 
     pub(crate) fn subscribe(&self, topic: String) -> Subscription {
@@ -76,12 +76,12 @@ pub struct Subscription {
 }
 
 /// The signals that were sent for one topic, and no others.
-pub struct Signs {
+pub struct DirectSignals {
     subscription: Subscription,
     count: u64,
 }
 
-impl Signs {
+impl DirectSignals {
     /// Returns at the next one. Safe to cancel.
     pub async fn next(&mut self) {
         while self.subscription.count() == self.count {
@@ -110,7 +110,7 @@ impl Subscription {
 
     /// Whether a signal has come that [`Self::changed`] has not returned for.
     #[must_use]
-    pub fn has_news(&self) -> bool {
+    pub fn has_pending_signal(&self) -> bool {
         self.receiver.as_ref().is_none_or(|receiver| receiver.has_changed().unwrap_or(true))
     }
 

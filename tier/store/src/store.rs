@@ -5,7 +5,7 @@ use crate::keys::Keys;
 use crate::master_key::{self, CHECK};
 use crate::online_status::OnlineRegistry;
 use crate::schema::Schema;
-use crate::signals::{Signals, Signs, Subscription, Topic};
+use crate::signals::{DirectSignals, Signals, Subscription, Topic};
 use crate::sql::{Database, Dialect, Purpose, Value};
 use crate::{Bucket, Clock, Db, Error, Location, Replay, Result, Tx, Write, copy};
 use std::ops::Deref;
@@ -96,7 +96,7 @@ impl Store {
 
     /// Commits a write that leaves nothing behind. Its row is its own, so no other instance can hold it up.
     /// It also compares the [`Clock`] with PostgreSQL's.
-    pub async fn prove_writing(&self) -> Result {
+    pub async fn check_writable(&self) -> Result {
         let filler = if self.take_failure() { incompressible() } else { String::new() };
         let name = format!("probe {}", crate::new_id());
         let tx = self.begin().await?;
@@ -141,8 +141,8 @@ impl Store {
 
     /// Subscribes to a topic whose signals are themselves the news, so that none comes after a gap or unprompted.
     #[must_use]
-    pub fn overhear(&self, topic: impl Topic) -> Signs {
-        self.signals.overhear(topic.name())
+    pub fn subscribe_direct(&self, topic: impl Topic) -> DirectSignals {
+        self.signals.subscribe_direct(topic.name())
     }
 
     /// Subscribes to a topic.

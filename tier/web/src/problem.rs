@@ -107,7 +107,7 @@ impl Problem {
     }
 
     /// Whether the same request may succeed later.
-    pub(crate) fn is_passing(&self) -> bool {
+    pub(crate) fn is_transient(&self) -> bool {
         self.http_status().is_server_error() || self.code == Code::ResourceExhausted
     }
 

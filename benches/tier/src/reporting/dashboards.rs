@@ -9,7 +9,7 @@ use crate::figures::{Times, rounded};
 use crate::site::Site;
 use anyhow::{Context, Result};
 use reports::library::{Report, defaults};
-use reports::{Language, Period, Question};
+use reports::{Language, Period, Query};
 use serde::Deserialize;
 use serde_json::json;
 use std::time::Duration;
@@ -37,7 +37,7 @@ struct Results {
 
 #[derive(Deserialize)]
 struct Tile {
-    question: Question,
+    question: Query,
     answer: Answer,
 }
 

@@ -6,7 +6,8 @@ use crate::terminal;
 use channels::incoming::update::Update;
 use channels::send_response::StatusCode;
 use channels::sms::twilio;
-use channels::{Fault, messenger, whatsapp};
+use channels::{messenger, whatsapp};
+use outside::Fault;
 use serde_json::{Value, json};
 use std::path::PathBuf;
 
@@ -53,9 +54,9 @@ fn events(args: &Args, body: &[u8]) -> Result<Vec<Value>, Fault> {
     let json: Value = serde_json::from_slice(body).unwrap_or_default();
     if ["error", "code", "sid", "messages", "message_id"].iter().any(|field| json.get(field).is_some()) {
         let reply = match args.channel {
-            Channel::Whatsapp => whatsapp::read_reply(args.status, body),
-            Channel::Messenger => messenger::read_reply(args.status, body),
-            Channel::Sms => twilio::read_reply(args.status, body),
+            Channel::Whatsapp => whatsapp::read_send_response(args.status, body),
+            Channel::Messenger => messenger::read_send_response(args.status, body),
+            Channel::Sms => twilio::read_send_response(args.status, body),
         };
         return Ok(vec![json!(reply)]);
     }

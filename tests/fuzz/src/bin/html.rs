@@ -14,7 +14,7 @@ libfuzzer_sys::fuzz_target!(|bytes: &[u8]| {
     assert_bounded(html::to_text(&document).len(), bytes, 32);
     if html::fits(&document) {
         assert_harmless(without_sheet(&html::clean_folded(&document, "more")));
-        assert_harmless(&html::clean_answer(&document));
+        assert_harmless(&html::clean_reply(&document));
     }
 });
 

@@ -5,8 +5,9 @@
 use async_trait::async_trait;
 use centralita_fuzz::assert_bounded;
 use channels::incoming::{Event, Message};
-use channels::{Arrival, Connector, Fault, Provider, Setup, Transport, Vault, Webhook, registry};
+use channels::{Connector, Provider, Setup, Transport, VerifiedWebhook, Webhook, registry};
 use hyper::{Request, StatusCode};
+use outside::{Fault, Vault};
 use serde_json::json;
 use std::sync::{Arc, LazyLock};
 use std::time::Duration;
@@ -19,7 +20,7 @@ static PROVIDERS: LazyLock<[(&Connector, Box<dyn Provider>); 3]> =
 
 libfuzzer_sys::fuzz_target!(|body: &[u8]| {
     let (head, ()) = Request::post("/").body(()).unwrap().into_parts();
-    let arrival = Arrival { body: body.to_vec(), ..Arrival::default() };
+    let arrival = VerifiedWebhook { body: body.to_vec(), ..VerifiedWebhook::default() };
     for (connector, provider) in &*PROVIDERS {
         let hook = connector.hook.expect("it has a webhook");
         (hook.recipient)(body);
@@ -33,8 +34,8 @@ libfuzzer_sys::fuzz_target!(|body: &[u8]| {
         messages.clone().for_each(assert_has_place);
         assert_bounded(messages.map(content_bytes).sum(), body, GROWTH_MAX);
     }
-    let _ = channels::whatsapp::read_reply(StatusCode::OK, body);
-    let _ = channels::sms::twilio::read_reply(StatusCode::OK, body);
+    let _ = channels::whatsapp::read_send_response(StatusCode::OK, body);
+    let _ = channels::sms::twilio::read_send_response(StatusCode::OK, body);
 });
 
 fn assert_has_place(message: &Message) {

@@ -1,7 +1,7 @@
 //! Builds the authentication headers for an HTTP connection.
 
 use super::settings::{Auth, Settings};
-use crate::connection::{Connection, Outside, Service};
+use crate::connection::{Connection, Environment, Service};
 use base64::prelude::{BASE64_STANDARD, Engine};
 use outside::oauth::TokenEndpoint;
 use outside::{Cause, Fault};
@@ -22,7 +22,7 @@ pub struct Authorization {
 /// Returns the connection's authentication headers. Pass an authorization that has just received a 401 as `refused` to
 /// renew it.
 pub async fn authorize(
-    outside: &Outside<'_>,
+    outside: &Environment<'_>,
     connection: &Connection,
     refused: Option<&Authorization>,
 ) -> Result<Authorization, Fault> {

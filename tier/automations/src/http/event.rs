@@ -1,6 +1,6 @@
 //! The default body of a webhook whose action defines no fields. `docs/integrate/rule-webhooks.md` describes it.
 
-use crate::attempt::Subject;
+use crate::attempt::RequestContext;
 use flows::facts::Contact;
 use flows::rule::{Agent, Context, Conversation, Event, Queue, Rating, Record};
 use serde::Serialize;
@@ -31,7 +31,7 @@ struct About<'a> {
     disposition: &'a str,
 }
 
-pub(super) fn standard(context: &Context, subject: Subject<'_>) -> serde_json::Value {
+pub(super) fn standard(context: &Context, subject: RequestContext<'_>) -> serde_json::Value {
     let is_of_queue = context.event == Event::Queue;
     let about = About {
         conversation: &context.conversation,

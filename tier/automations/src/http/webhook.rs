@@ -3,8 +3,8 @@
 use super::auth::{fixed_header, token_endpoint};
 use super::event;
 use super::settings::{Auth, SIGNING_SECRET, Settings, is_custom_header, joined};
-use crate::attempt::{Shown, Subject};
-use crate::connection::{Connection, Tested};
+use crate::attempt::{RequestContext, ShownRequest};
+use crate::connection::{Connection, TestSuccess};
 use crate::http_client::{HttpClient, Outgoing, Response};
 use crate::text::{self, ELLIPSIS};
 use flows::action;
@@ -35,7 +35,7 @@ pub struct Webhook {
 pub(crate) fn prepare(
     action: &action::Call,
     context: &Context,
-    subject: Subject<'_>,
+    subject: RequestContext<'_>,
 ) -> Result<Webhook, Fault> {
     let path = context.address(&action.path);
     let path =
@@ -60,7 +60,7 @@ pub(crate) fn prepare(
 }
 
 impl Webhook {
-    pub(crate) fn shown(&self, connection: &Connection) -> Shown {
+    pub(crate) fn shown(&self, connection: &Connection) -> ShownRequest {
         let settings: Settings = connection.read();
         let outgoing = self.outgoing(connection, &settings, ELLIPSIS);
         if settings.auth == Auth::Oauth { outgoing.bearer(ELLIPSIS).shown } else { outgoing.shown }
@@ -132,7 +132,7 @@ pub(crate) async fn test(
     http_client: &mut HttpClient<'_>,
     connection: &Connection,
     checklist: &mut Checklist,
-) -> Result<Tested, Fault> {
+) -> Result<TestSuccess, Fault> {
     if let Some(tokens) = token_endpoint(connection, &connection.read()) {
         checklist.verify("http.token", tokens.verify(http_client.outside.http).await)?;
     }
@@ -148,5 +148,5 @@ pub(crate) async fn test(
     }
     checklist.found(&response.status.to_string());
     checklist.not_verified("http.calls");
-    Ok(Tested { account: String::new(), is_partial })
+    Ok(TestSuccess { account: String::new(), is_partial })
 }

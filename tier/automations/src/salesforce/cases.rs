@@ -4,7 +4,7 @@ use super::api::{Api, Id};
 use super::contacts;
 use super::settings::Settings;
 use super::soql::quoted;
-use crate::attempt::{Link, Shown, Subject, Verified};
+use crate::attempt::{Link, RequestContext, ShownRequest, VerifiedAddresses};
 use crate::connection::Connection;
 use crate::http_client::{HttpClient, Outgoing};
 use crate::settings_input;
@@ -33,7 +33,7 @@ pub struct Upsert {
     /// The fields that only a new case gets, such as what the customer says about themselves.
     supplied: Values,
     #[serde(rename = "proven")]
-    verified: Verified,
+    verified: VerifiedAddresses,
 }
 
 #[derive(Deserialize)]
@@ -47,7 +47,11 @@ struct UpsertResult {
     id: Id,
 }
 
-pub(crate) fn prepare(action: &Case, context: &Context, subject: Subject<'_>) -> Result<Upsert, Fault> {
+pub(crate) fn prepare(
+    action: &Case,
+    context: &Context,
+    subject: RequestContext<'_>,
+) -> Result<Upsert, Fault> {
     let line = |template, max| Value::from(text::cut(&text::line(&context.text(template)), max));
     let paragraphs = |filled: &str| Value::from(text::cut(text::printable(filled).trim(), DESCRIPTION_MAX));
     let (mut fields, mut supplied) = (Values::new(), Values::new());
@@ -66,7 +70,7 @@ pub(crate) fn prepare(action: &Case, context: &Context, subject: Subject<'_>) ->
         set(&mut fields, name.trim(), value.as_str().map(paragraphs).unwrap_or(value));
     }
 
-    let Verified { emails, phones, .. } = subject.verified;
+    let VerifiedAddresses { emails, phones, .. } = subject.verified;
     let mut addresses = emails.iter().map(String::as_str).chain([subject.claimed_email.trim()]);
     let email = addresses.find(|email| text::is_email(email) && email.len() <= SUPPLIED_MAX);
     set(&mut supplied, "SuppliedName", line("{contact.name}", SUPPLIED_MAX));
@@ -89,7 +93,7 @@ fn set(fields: &mut Values, name: &str, value: Value) {
 }
 
 impl Upsert {
-    pub(crate) fn shown(&self, connection: &Connection, links: &[Link]) -> Shown {
+    pub(crate) fn shown(&self, connection: &Connection, links: &[Link]) -> ShownRequest {
         let settings: Settings = connection.read();
         self.outgoing(&settings, links.is_empty(), None).at(&settings.address).bearer(ELLIPSIS).shown
     }

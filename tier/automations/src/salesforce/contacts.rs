@@ -3,7 +3,7 @@
 use super::api::{Api, Id};
 use super::settings::Settings;
 use super::soql::{any_of, quoted};
-use crate::attempt::Verified;
+use crate::attempt::VerifiedAddresses;
 use crate::connection::Connection;
 use crate::crm_record::{self, ADDRESSES_MAX, Found, OPEN_MAX, OpenItem, Record, RecordField};
 use crate::http_client::HttpClient;
@@ -43,7 +43,7 @@ impl Row {
 pub(crate) async fn find(
     http_client: &mut HttpClient<'_>,
     connection: &Connection,
-    verified: &Verified,
+    verified: &VerifiedAddresses,
 ) -> Result<Found, Fault> {
     let mut api = Api::new(http_client, connection);
     let columns = shown_columns(&api.settings);
@@ -55,7 +55,10 @@ pub(crate) async fn find(
 }
 
 /// The id of the contact with one of these addresses, if there is exactly one.
-pub(super) async fn only_id(api: &mut Api<'_, '_>, verified: &Verified) -> Result<Option<Id>, Fault> {
+pub(super) async fn only_id(
+    api: &mut Api<'_, '_>,
+    verified: &VerifiedAddresses,
+) -> Result<Option<Id>, Fault> {
     let mut contacts = matching(api, "Id", verified).await?;
     Ok(contacts.pop().filter(|_| contacts.is_empty()).map(|contact| contact.id))
 }
@@ -96,7 +99,11 @@ async fn record(api: &mut Api<'_, '_>, contact: &Row) -> Result<Record, Fault> {
 }
 
 /// Returns at most two contacts, matched by the most reliable kind of address that finds any.
-async fn matching(api: &mut Api<'_, '_>, columns: &str, verified: &Verified) -> Result<Vec<Row>, Fault> {
+async fn matching(
+    api: &mut Api<'_, '_>,
+    columns: &str,
+    verified: &VerifiedAddresses,
+) -> Result<Vec<Row>, Fault> {
     let phones: Vec<String> = first(&verified.phones).iter().flat_map(|phone| spellings(phone)).collect();
     let conditions = [
         any_of(&[&api.settings.contact_id_field], first(&verified.ids)),

@@ -2,7 +2,7 @@
 
 use super::api::Api;
 use super::contacts::shown_columns;
-use crate::connection::{Connection, Tested};
+use crate::connection::{Connection, TestSuccess};
 use crate::http_client::HttpClient;
 use crate::settings_input;
 use hyper::Method;
@@ -48,7 +48,7 @@ pub(crate) async fn test(
     http_client: &mut HttpClient<'_>,
     connection: &Connection,
     checklist: &mut Checklist,
-) -> Result<Tested, Fault> {
+) -> Result<TestSuccess, Fault> {
     let mut api = Api::new(http_client, connection);
     checklist.verify("salesforce.credentials", api.verify_credentials().await)?;
     let case = checklist.verify("salesforce.cases", writable_case(&mut api).await)?;
@@ -60,7 +60,7 @@ pub(crate) async fn test(
         checklist.found(usage);
     }
     checklist.not_verified("salesforce.write");
-    Ok(Tested { account: settings_input::host(&api.settings.address), is_partial: false })
+    Ok(TestSuccess { account: settings_input::host(&api.settings.address), is_partial: false })
 }
 
 async fn writable_case(api: &mut Api<'_, '_>) -> Result<ObjectDescription, Fault> {

@@ -2,7 +2,7 @@
 
 use super::settings::{self, PostingMethod, Settings};
 use super::{markup, response};
-use crate::attempt::{Link, Shown, Subject};
+use crate::attempt::{Link, RequestContext, ShownRequest};
 use crate::connection::Connection;
 use crate::http_client::{HttpClient, Outgoing};
 use crate::text::{self, ELLIPSIS};
@@ -42,7 +42,7 @@ pub(crate) fn prepare(
     connection: &Connection,
     action: &Slack,
     context: &Context,
-    subject: Subject<'_>,
+    subject: RequestContext<'_>,
 ) -> Result<Post, Fault> {
     let post = Post {
         channel: text::cut(&settings::channel(&context.text(&action.channel)), CHANNEL_MAX),
@@ -60,7 +60,7 @@ pub(crate) fn prepare(
 }
 
 impl Post {
-    pub(crate) fn shown(&self, connection: &Connection, links: &[Link]) -> Shown {
+    pub(crate) fn shown(&self, connection: &Connection, links: &[Link]) -> ShownRequest {
         self.outgoing(connection, links).shown
     }
 

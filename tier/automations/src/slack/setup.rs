@@ -3,7 +3,7 @@
 use super::post::{to_api, to_webhook};
 use super::response;
 use super::settings::{PostingMethod, Settings};
-use crate::connection::{Connection, Tested};
+use crate::connection::{Connection, TestSuccess};
 use crate::http_client::HttpClient;
 use crate::text;
 use outside::{Cause, Checklist, Fault};
@@ -17,7 +17,7 @@ pub(crate) async fn test(
     http_client: &mut HttpClient<'_>,
     connection: &Connection,
     checklist: &mut Checklist,
-) -> Result<Tested, Fault> {
+) -> Result<TestSuccess, Fault> {
     let tested = match connection.read::<Settings>().way {
         PostingMethod::Webhook => test_webhook(http_client, connection, checklist).await?,
         PostingMethod::Bot => test_bot(http_client, connection, checklist).await?,
@@ -30,25 +30,25 @@ async fn test_webhook(
     http_client: &mut HttpClient<'_>,
     connection: &Connection,
     checklist: &mut Checklist,
-) -> Result<Tested, Fault> {
+) -> Result<TestSuccess, Fault> {
     let response = http_client.send(to_webhook(connection).json(&json!({}))).await;
     let response = checklist.verify("slack.reachable", response)?;
     if EMPTY_POST.contains(&response.text().as_str()) {
         checklist.verified("slack.webhook");
-        return Ok(Tested::default());
+        return Ok(TestSuccess::default());
     }
     if let Err(fault) = response::of_webhook(&response) {
         return checklist.verify("slack.webhook", Err(fault));
     }
     checklist.not_verified("slack.webhook");
-    Ok(Tested { is_partial: true, ..Tested::default() })
+    Ok(TestSuccess { is_partial: true, ..TestSuccess::default() })
 }
 
 async fn test_bot(
     http_client: &mut HttpClient<'_>,
     connection: &Connection,
     checklist: &mut Checklist,
-) -> Result<Tested, Fault> {
+) -> Result<TestSuccess, Fault> {
     let request = to_api(connection, &connection.read(), "auth.test").json(&json!({}));
     let response = checklist.verify("slack.reachable", http_client.send(request).await)?;
     let identity = checklist.verify("slack.token", response::of_api(&response))?;
@@ -58,7 +58,7 @@ async fn test_bot(
         Some(scopes) => checklist.verify("slack.scope", check_scopes(scopes))?,
         None => checklist.not_verified("slack.scope"),
     }
-    Ok(Tested { account, is_partial: false })
+    Ok(TestSuccess { account, is_partial: false })
 }
 
 fn check_scopes(scopes: &str) -> Result<(), Fault> {

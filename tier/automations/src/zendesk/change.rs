@@ -1,7 +1,7 @@
 //! The change that an action makes to a conversation's ticket.
 
 use super::html::COMMENT_BYTES_MAX;
-use crate::attempt::{Subject, Verified};
+use crate::attempt::{RequestContext, VerifiedAddresses};
 use crate::text;
 use flows::action::Ticket;
 use flows::rule::Context;
@@ -35,7 +35,7 @@ pub struct Change {
     pub(super) fields: Vec<CustomField>,
     pub(super) customer_name: String,
     #[serde(rename = "proven")]
-    pub(super) verified: Verified,
+    pub(super) verified: VerifiedAddresses,
     /// Set within an attempt, for the write that leaves out a status which Zendesk has rejected.
     #[serde(skip)]
     pub(super) is_status_refused: bool,
@@ -54,7 +54,11 @@ pub(super) struct CustomField {
     value: Value,
 }
 
-pub(crate) fn prepare(action: &Ticket, context: &Context, subject: Subject<'_>) -> Result<Change, Fault> {
+pub(crate) fn prepare(
+    action: &Ticket,
+    context: &Context,
+    subject: RequestContext<'_>,
+) -> Result<Change, Fault> {
     let word = |template| text::given(&line(&context.text(template)).to_lowercase());
     let name = |template| text::given(&text::cut(&text::line(&context.text(template)), LINE_MAX));
     let comment = text::given(&paragraphs(&context.text(&action.comment)));

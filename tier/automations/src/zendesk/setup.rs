@@ -2,7 +2,7 @@
 
 use super::api::Api;
 use super::cache::{Cache, LIFETIME_MS};
-use crate::connection::{Connection, Tested};
+use crate::connection::{Connection, TestSuccess};
 use crate::http_client::HttpClient;
 use crate::text;
 use outside::{Cause, Checklist, Fault};
@@ -63,7 +63,7 @@ pub(crate) async fn test(
     http_client: &mut HttpClient<'_>,
     connection: &Connection,
     checklist: &mut Checklist,
-) -> Result<Tested, Fault> {
+) -> Result<TestSuccess, Fault> {
     let mut api = Api::new(http_client, connection);
     checklist.verify("zendesk.credentials", api.verify_credentials().await)?;
     let user = checklist.verify("zendesk.agent", read_own_user(&mut api).await)?;
@@ -78,5 +78,5 @@ pub(crate) async fn test(
         checklist.not_verified("zendesk.role");
     }
     checklist.not_verified("zendesk.write");
-    Ok(Tested { account, is_partial: false })
+    Ok(TestSuccess { account, is_partial: false })
 }

@@ -10,7 +10,7 @@ use super::change::Change;
 use super::references::{Reference, References};
 use super::settings::Settings;
 use super::{errors, requester, setup};
-use crate::attempt::{Attempt, Link, Shown};
+use crate::attempt::{Attempt, Link, ShownRequest};
 use crate::connection::Connection;
 use crate::http_client::HttpClient;
 use crate::text::ELLIPSIS;
@@ -54,7 +54,7 @@ enum Target {
 }
 
 impl Change {
-    pub(crate) fn shown(&self, connection: &Connection, links: &[Link]) -> Shown {
+    pub(crate) fn shown(&self, connection: &Connection, links: &[Link]) -> ShownRequest {
         let settings: Settings = connection.read();
         let references = References::preview(self);
         let outgoing = match linked(&settings, links) {

@@ -2,7 +2,7 @@
 
 use super::api::Api;
 use super::body::Ticket;
-use crate::attempt::Verified;
+use crate::attempt::VerifiedAddresses;
 use crate::connection::Connection;
 use crate::crm_record::{self, ADDRESSES_MAX, Found, OPEN_MAX, OpenItem, Record, RecordField};
 use crate::http_client::HttpClient;
@@ -66,7 +66,7 @@ struct RequestedTickets {
 pub(crate) async fn find(
     http_client: &mut HttpClient<'_>,
     connection: &Connection,
-    verified: &Verified,
+    verified: &VerifiedAddresses,
 ) -> Result<Found, Fault> {
     let mut api = Api::new(http_client, connection);
     let user = match &matching(&mut api, verified).await?[..] {
@@ -103,7 +103,10 @@ async fn record(api: &mut Api<'_, '_>, user: &User) -> Result<Record, Fault> {
 
 /// Matches by the most reliable kind of address that finds any user. Zendesk's search is fuzzy, so each result is
 /// compared again.
-pub(super) async fn matching(api: &mut Api<'_, '_>, verified: &Verified) -> Result<Vec<User>, Fault> {
+pub(super) async fn matching(
+    api: &mut Api<'_, '_>,
+    verified: &VerifiedAddresses,
+) -> Result<Vec<User>, Fault> {
     let mut users = Vec::new();
     for id in verified.ids.iter().take(ADDRESSES_MAX) {
         // This parameter knows no search syntax.

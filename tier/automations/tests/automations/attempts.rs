@@ -2,7 +2,7 @@
 
 use crate::server::{ReceivedRequest, Response, Server, ok};
 use crate::{ACTION_RUN, CASE, CONVERSATION, Caller, connection, outside, perform, prepared, usual, verdict};
-use automations::{Attempt, Link, Outcome, SIGNING_SECRET, Service, Verified};
+use automations::{Attempt, Link, Outcome, SIGNING_SECRET, Service, VerifiedAddresses};
 use flows::rule::Context;
 use serde_json::{Value, json};
 
@@ -87,7 +87,8 @@ fn a_link_of_another_account_and_an_unverified_requester_are_not_used() {
 #[tokio::test]
 async fn a_case_is_assigned_once_and_linked_only_to_a_sole_contact() {
     let contact = json!({ "Id": "003000000000001AAA" });
-    let verified = Verified { phones: vec!["+14155550100".to_owned()], ..Verified::default() };
+    let verified =
+        VerifiedAddresses { phones: vec!["+14155550100".to_owned()], ..VerifiedAddresses::default() };
     let new = json!({
         "Subject": "Hi",
         "Status": "New",
@@ -139,7 +140,8 @@ async fn each_channel_has_its_own_thread() {
         [("", None), (" #Support", Some("1.10")), ("C012345678", Some("1.10")), ("sales", None)]
     {
         let action = json!({ "kind": "slack", "channel": channel, "text": "Hi" });
-        let request = prepared(&connection, action, &Context::default(), &Verified::default()).unwrap();
+        let request =
+            prepared(&connection, action, &Context::default(), &VerifiedAddresses::default()).unwrap();
         let Outcome::Done { link } = perform(&connection, &request, false, &links).await.outcome else {
             panic!()
         };
@@ -155,7 +157,7 @@ async fn a_webhook_is_signed_and_matches_its_preview() {
     let mut connection = connection(Service::Http, &server.address, json!({ "auth": "bearer" }));
     connection.credentials.insert(SIGNING_SECRET.to_owned(), "whsec_c2VjcmV0".to_owned());
     let action = json!({ "kind": "call", "body": { "priority": "{conversation.priority}" } });
-    let request = prepared(&connection, action, &Context::default(), &Verified::default()).unwrap();
+    let request = prepared(&connection, action, &Context::default(), &VerifiedAddresses::default()).unwrap();
     perform(&connection, &request, false, &[]).await;
     let (sent, shown) = (server.take().remove(0), request.shown(&connection, &[]));
     assert_eq!([&sent.body, &shown.body], [r#"{"priority":0}"#; 2]);
@@ -199,7 +201,8 @@ async fn a_loose_search_finds_only_the_user_with_the_very_address() {
     .await;
     let connection =
         connection(Service::Zendesk, &server.address, json!({ "shown_fields": ["support_plan, notes"] }));
-    let verified = Verified { emails: vec!["ana@example.com".to_owned()], ..Verified::default() };
+    let verified =
+        VerifiedAddresses { emails: vec!["ana@example.com".to_owned()], ..VerifiedAddresses::default() };
     let found = json!(automations::find_record(&outside(), &connection, &verified).await.unwrap());
     assert_eq!(found["url"], format!("{}/agent/users/2", server.address));
     assert_eq!(found["fields"], json!([{ "label": "Support plan", "value": "Gold" }]));

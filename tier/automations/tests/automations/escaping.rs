@@ -2,7 +2,7 @@
 
 use crate::server::{Server, ok};
 use crate::{connection, outside, perform, prepared};
-use automations::{Service, Verified};
+use automations::{Service, VerifiedAddresses};
 use flows::rule::Context;
 use rand::seq::IndexedRandom;
 use rand::{RngExt, SeedableRng};
@@ -68,7 +68,8 @@ fn saying(message: &str, name: &str) -> Context {
 
 fn body(service: Service, action: Value, context: &Context) -> Value {
     let connection = connection(service, "http://127.0.0.1:1", json!({}));
-    let verified = Verified { emails: vec!["ana@example.com".to_owned()], ..Verified::default() };
+    let verified =
+        VerifiedAddresses { emails: vec!["ana@example.com".to_owned()], ..VerifiedAddresses::default() };
     let request = prepared(&connection, action, context, &verified).unwrap();
     serde_json::from_str(&request.shown(&connection, &[]).body).unwrap()
 }
@@ -178,14 +179,14 @@ async fn a_query_keeps_its_shape() {
     let salesforce =
         connection(Service::Salesforce, &server.address, json!({ "contact_id_field": "Ours__c" }));
     let zendesk = connection(Service::Zendesk, &server.address, json!({}));
-    let known = Verified { emails: vec![r"o'b\x".to_owned()], ..Verified::default() };
+    let known = VerifiedAddresses { emails: vec![r"o'b\x".to_owned()], ..VerifiedAddresses::default() };
     automations::find_record(&outside(), &salesforce, &known).await.unwrap();
     assert_eq!(server.take()[0].query["q"], r"SELECT Id, Name FROM Contact WHERE Email = 'o\'b\\x' LIMIT 2");
 
     let mut searches = 0;
     for seed in 0..200 {
         let text = format!("a{}", hostile(seed).message);
-        let verified = Verified {
+        let verified = VerifiedAddresses {
             ids: vec![text.clone()],
             emails: vec![format!("{text}@example.com")],
             phones: vec![text.clone()],
@@ -227,12 +228,17 @@ async fn a_webhook_keeps_its_path_query_headers_and_fields() {
     let connection = connection(Service::Http, &server.address, json!({}));
     let action = |path| json!({ "kind": "call", "path": path, "headers": { "X-Said": "a{message}" }, "body": { "said": "{message}" } });
     assert!(
-        prepared(&connection, action("/v1/{message}/x"), &saying("..", ""), &Verified::default()).is_err()
+        prepared(&connection, action("/v1/{message}/x"), &saying("..", ""), &VerifiedAddresses::default())
+            .is_err()
     );
     for seed in 0..300 {
         let context = hostile(seed);
-        let request =
-            prepared(&connection, action("/v1/a{message}?q={message}"), &context, &Verified::default());
+        let request = prepared(
+            &connection,
+            action("/v1/a{message}?q={message}"),
+            &context,
+            &VerifiedAddresses::default(),
+        );
         perform(&connection, &request.unwrap(), false, &[]).await;
         let (seen, message) = (server.take().remove(0), context.message);
         let segment = seen.path.strip_prefix("/v1/a").filter(|segment| !segment.contains('/')).unwrap();

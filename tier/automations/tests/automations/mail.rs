@@ -1,7 +1,7 @@
 //! Tests the e-mail action against a scripted SMTP server.
 
 use crate::{Caller, OPEN, outside, prepared, verdict};
-use automations::{Attempt, Connection, Request, Service, Verified};
+use automations::{Attempt, Connection, Request, Service, VerifiedAddresses};
 use channels::email::read;
 use flows::rule::Context;
 use outside::{Cause, Fault};
@@ -35,7 +35,7 @@ fn request(to: &[&str], message: &str) -> Result<Request, Fault> {
     let action = json!({ "kind": "mail", "to": to, "subject": "Re {message}", "text": "{message}" });
     let mut context = Context { message: message.to_owned(), ..Context::default() };
     "eva@shop.test".clone_into(&mut context.agent.email);
-    prepared(&connection(25), action, &context, &Verified::default())
+    prepared(&connection(25), action, &context, &VerifiedAddresses::default())
 }
 
 fn header(request: &Request, name: &str) -> String {

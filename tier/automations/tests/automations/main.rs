@@ -13,7 +13,8 @@ mod sizes;
 mod tokens;
 
 use automations::{
-    Attempt, Connection, Gate, Link, Outcome, Outside, Performed, Request, Service, Subject, Verified,
+    Attempt, AttemptResult, Connection, Environment, Gate, Link, Outcome, Request, RequestContext, Service,
+    VerifiedAddresses,
 };
 use flows::rule::Context;
 use outside::{Cause, Fault, Vault};
@@ -50,8 +51,8 @@ impl Gate for Caller {
 
 const OPEN: &Caller = &Caller { is_open: true };
 
-fn outside() -> Outside<'static> {
-    Outside { http: &HTTP, vault: OPEN, now: 1_614_265_330_000 }
+fn outside() -> Environment<'static> {
+    Environment { http: &HTTP, vault: OPEN, now: 1_614_265_330_000 }
 }
 
 /// Each connection has a new secret, so it shares no cached token with an earlier server on the same port.
@@ -77,9 +78,9 @@ fn prepared(
     connection: &Connection,
     action: Value,
     context: &Context,
-    verified: &Verified,
+    verified: &VerifiedAddresses,
 ) -> Result<Request, Fault> {
-    let subject = Subject {
+    let subject = RequestContext {
         conversation: CONVERSATION,
         action_run: ACTION_RUN,
         verified,
@@ -98,10 +99,15 @@ fn usual(connection: &Connection) -> Request {
         Service::Slack => json!({ "kind": "slack", "text": "Hello" }),
         _ => json!({ "kind": "call" }),
     };
-    prepared(connection, action, &Context::default(), &Verified::default()).unwrap()
+    prepared(connection, action, &Context::default(), &VerifiedAddresses::default()).unwrap()
 }
 
-async fn perform(connection: &Connection, request: &Request, is_repeat: bool, links: &[Link]) -> Performed {
+async fn perform(
+    connection: &Connection,
+    request: &Request,
+    is_repeat: bool,
+    links: &[Link],
+) -> AttemptResult {
     automations::perform(&outside(), connection, request, Attempt { is_repeat, links }, OPEN).await
 }
 

@@ -2,7 +2,7 @@
 
 use crate::server::{Server, ok};
 use crate::{connection, outside, perform, usual, verdict};
-use automations::{Connection, Outside, Service, Verified};
+use automations::{Connection, Environment, Service, VerifiedAddresses};
 use serde_json::json;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
@@ -102,8 +102,9 @@ async fn an_instance_is_used_only_within_the_allowed_networks() {
 
     // The token is kept, so this client goes straight to the instance.
     let http = access::http::Client::for_accounts(Vec::new(), None, std::time::Duration::from_secs(60));
-    let verified = Verified { emails: vec!["ana@example.com".to_owned()], ..Verified::default() };
-    let fault = automations::find_record(&Outside { http: &http, ..outside() }, &connection, &verified)
+    let verified =
+        VerifiedAddresses { emails: vec!["ana@example.com".to_owned()], ..VerifiedAddresses::default() };
+    let fault = automations::find_record(&Environment { http: &http, ..outside() }, &connection, &verified)
         .await
         .unwrap_err();
     assert_eq!((fault.cause.word(), instance.take().len()), ("private_address", 0));

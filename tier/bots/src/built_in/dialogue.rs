@@ -5,7 +5,7 @@ use super::{ANSWER, NONE, guarded, pressed, reply, say};
 use crate::learn::{Decision, Ranking};
 use crate::limits::SMALL_BOT_EXAMPLES;
 use crate::{Knowledge, Phrases, Settings, Turn};
-use flows::reply::{Choice, Next, Reply, Said};
+use flows::reply::{BotMessage, Choice, Next, Reply};
 
 /// The bot's reaction to a turn.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -123,7 +123,7 @@ impl<'a> Dialogue<'a> {
     fn confirmation(&self, name: &str) -> Reply {
         let yes = Choice { label: self.phrases.yes.clone(), payload: format!("{ANSWER}{name}") };
         let no = Choice { label: self.phrases.no.clone(), payload: NONE.to_owned() };
-        let said = Said { text: self.phrases.confirmation_of(name), choices: vec![yes, no] };
+        let said = BotMessage { text: self.phrases.confirmation_of(name), choices: vec![yes, no] };
         Reply { messages: vec![said], ..Reply::default() }
     }
 

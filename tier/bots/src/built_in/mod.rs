@@ -8,7 +8,7 @@ pub use dialogue::{Dialogue, Reaction};
 
 use crate::learn::{Decision, plain};
 use crate::{Answer, Knowledge, Phrases};
-use flows::reply::{Choice, Next, Reply, Said};
+use flows::reply::{BotMessage, Choice, Next, Reply};
 
 /// The prefix of a button payload that names an answer.
 const ANSWER: &str = "answer:";
@@ -52,7 +52,11 @@ pub fn guarded(decision: Decision, question: &str, knowledge: &Knowledge) -> Dec
 }
 
 pub(crate) fn say(text: &str, next: Next) -> Reply {
-    Reply { messages: vec![Said { text: text.to_owned(), choices: Vec::new() }], next, queue: String::new() }
+    Reply {
+        messages: vec![BotMessage { text: text.to_owned(), choices: Vec::new() }],
+        next,
+        queue: String::new(),
+    }
 }
 
 fn hand_over(phrases: &Phrases) -> Reply {
@@ -70,6 +74,7 @@ fn offer<'a>(answers: impl Iterator<Item = &'a Answer>, phrases: &Phrases) -> Re
     let choice =
         |answer: &Answer| Choice { label: answer.name.clone(), payload: format!("{ANSWER}{}", answer.name) };
     let none = Choice { label: phrases.none_of_these.clone(), payload: NONE.to_owned() };
-    let said = Said { text: phrases.unsure.clone(), choices: answers.map(choice).chain([none]).collect() };
+    let said =
+        BotMessage { text: phrases.unsure.clone(), choices: answers.map(choice).chain([none]).collect() };
     Reply { messages: vec![said], ..Reply::default() }
 }

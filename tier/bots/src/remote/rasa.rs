@@ -4,7 +4,7 @@ use super::reply_limits;
 use super::server::{self, BODY_MAX, Server};
 use crate::{Cause, Failure, Turn};
 use channels::Channel;
-use flows::reply::{Choice, Next, Reply, Said};
+use flows::reply::{BotMessage, Choice, Next, Reply};
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 use std::collections::BTreeMap;
@@ -72,7 +72,7 @@ fn read(body: &[u8]) -> Result<Reply, Failure> {
             .chain(image)
             .chain(attachment_text(&attachment))
             .filter(|text| !text.trim().is_empty());
-        reply.messages.extend(texts.map(|text| Said { text, choices: Vec::new() }));
+        reply.messages.extend(texts.map(|text| BotMessage { text, choices: Vec::new() }));
         for Button { title, payload } in buttons.unwrap_or_default() {
             let said =
                 reply.messages.last_mut().ok_or_else(|| Cause::Broken.with("choices without a text"))?;

@@ -1,33 +1,33 @@
 //! Splits and joins the messages of Rasa or a language model to fit a reply's limits, without dropping text.
 
 use flows::limits::{BOT_MESSAGES_MAX, TEXT_MAX};
-use flows::reply::Said;
+use flows::reply::BotMessage;
 
 const PARAGRAPH_BREAK: &str = "\n\n";
 
 /// Splits the messages that are too long, and joins neighbours if there are too many.
-pub(super) fn messages(messages: Vec<Said>) -> Vec<Said> {
-    let messages: Vec<Said> = messages.into_iter().flat_map(split).collect();
+pub(super) fn messages(messages: Vec<BotMessage>) -> Vec<BotMessage> {
+    let messages: Vec<BotMessage> = messages.into_iter().flat_map(split).collect();
     if messages.len() <= BOT_MESSAGES_MAX { messages } else { join(messages) }
 }
 
 /// The choices stay with the last part.
-fn split(Said { text, choices }: Said) -> Vec<Said> {
+fn split(BotMessage { text, choices }: BotMessage) -> Vec<BotMessage> {
     let mut parts = Vec::new();
     let mut rest = text.trim();
     while let Some((limit, _)) = rest.char_indices().nth(TEXT_MAX) {
         let late_break = |mark| rest[..limit].rfind(mark).filter(|at| *at > limit / 2);
         let end = late_break('\n').or_else(|| late_break(' ')).unwrap_or(limit);
-        parts.push(Said { text: rest[..end].to_owned(), choices: Vec::new() });
+        parts.push(BotMessage { text: rest[..end].to_owned(), choices: Vec::new() });
         rest = rest[end..].trim_start();
     }
-    parts.push(Said { text: rest.to_owned(), choices });
+    parts.push(BotMessage { text: rest.to_owned(), choices });
     parts
 }
 
 /// Nothing is added to a message with choices, so that they stay under their question.
-fn join(messages: Vec<Said>) -> Vec<Said> {
-    let mut joined: Vec<Said> = Vec::new();
+fn join(messages: Vec<BotMessage>) -> Vec<BotMessage> {
+    let mut joined: Vec<BotMessage> = Vec::new();
     for next in messages {
         let added = PARAGRAPH_BREAK.len() + next.text.chars().count();
         match joined.last_mut() {

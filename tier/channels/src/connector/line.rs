@@ -37,7 +37,7 @@ pub struct Line {
 
 /// What a touchpoint cannot send to one customer.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
-pub struct Refusals {
+pub struct SendRestrictions {
     /// Why no message can be sent.
     pub messages: Option<Cause>,
     /// Why no file can be sent.

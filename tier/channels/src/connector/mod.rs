@@ -6,7 +6,7 @@ pub(crate) mod phone_numbers;
 pub(crate) mod provider;
 
 use crate::voice::Carrier;
-use crate::{Capabilities, Channel, Hook, Line, Provider, Refusals, Setup};
+use crate::{Capabilities, Channel, Hook, Line, Provider, SendRestrictions, Setup};
 use outside::form::{Field, Values};
 use serde::{Serialize, Serializer};
 use store::Result;
@@ -39,7 +39,7 @@ pub struct Connector {
     pub line: fn(&Values) -> Line,
     /// Derives from the settings what cannot be sent to an address.
     #[serde(skip)]
-    pub refusals: fn(&Values, &str) -> Refusals,
+    pub refusals: fn(&Values, &str) -> SendRestrictions,
     /// Extracts the settings that the e-mail editor needs.
     #[serde(skip)]
     pub sender_identity: fn(&Values) -> SenderIdentity,
@@ -100,7 +100,7 @@ impl Connector {
         file_types: &[],
         presets: Values::new,
         line: |_| Line::default(),
-        refusals: |_, _| Refusals::default(),
+        refusals: |_, _| SendRestrictions::default(),
         sender_identity: |_| SenderIdentity::default(),
         check: |_| Ok(Values::new()),
     };

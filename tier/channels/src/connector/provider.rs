@@ -2,8 +2,8 @@
 
 use crate::incoming::{Envelope, Event};
 use crate::profile::{Account, Profile};
-use crate::templates::{Filled, Template};
-use crate::{Arrival, Webhook, media_types};
+use crate::templates::{FilledTemplate, Template};
+use crate::{VerifiedWebhook, Webhook, media_types};
 use access::http::Client;
 use async_trait::async_trait;
 use futures::future::BoxFuture;
@@ -20,7 +20,7 @@ pub trait Provider: Send + Sync {
     }
 
     /// Reads the events of a webhook that are for this touchpoint. It makes no request.
-    fn read(&self, _: &Arrival) -> Result<Vec<Event>, Fault> {
+    fn read(&self, _: &VerifiedWebhook) -> Result<Vec<Event>, Fault> {
         Ok(Vec::new())
     }
 
@@ -143,7 +143,7 @@ pub struct Outgoing {
     /// The time since the customer's last message.
     pub since_customer_ms: Option<i64>,
     /// The provider's template that its text was made from.
-    pub template: Option<Filled>,
+    pub template: Option<FilledTemplate>,
 }
 
 impl Outgoing {

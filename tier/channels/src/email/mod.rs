@@ -20,7 +20,7 @@ pub mod smtp;
 mod thread_token;
 
 pub use rate_limits::throttle;
-pub use smtp::system_mailer::{Enclosure, PendingEmail, RichMail, SystemMailer};
+pub use smtp::system_mailer::{AttachedFile, PendingEmail, RichMail, SystemMailer};
 
 use crate::{
     AddressKind, Capabilities, Channel, Connector, FollowUp, Line, Outgoing, PendingSend, Provider,

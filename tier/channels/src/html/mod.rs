@@ -12,5 +12,5 @@ pub(crate) mod tokens;
 pub use limits::{BYTES_MAX, fits};
 pub use quotes::clean_folded;
 pub use rich_text::rich_text;
-pub use sanitise::{clean, clean_answer};
+pub use sanitise::{clean, clean_reply};
 pub use text::to_text;

@@ -59,7 +59,7 @@ pub fn clean(html: &str) -> String {
 
 /// Sanitises an agent's HTML, keeping only emphasis, links, lists, paragraphs and the message's own images.
 #[must_use]
-pub fn clean_answer(html: &str) -> String {
+pub fn clean_reply(html: &str) -> String {
     AGENTS.clean(html).to_string()
 }
 

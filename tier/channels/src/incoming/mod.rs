@@ -224,7 +224,7 @@ impl Card {
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[allow(missing_docs)]
 pub struct Keyword {
-    pub wish: Wish,
+    pub wish: KeywordIntent,
     /// Its reply; empty if the provider has sent its own.
     pub reply: String,
     /// Whether it is a custom keyword of the company. Carriers and providers also act on the standard ones.
@@ -233,7 +233,7 @@ pub struct Keyword {
 
 /// The meaning of a keyword.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Wish {
+pub enum KeywordIntent {
     /// Opt out of messages.
     Stop,
     /// Opt in again. From a customer who has not opted out, it is an ordinary word.

@@ -71,7 +71,7 @@ pub struct Webhook<'a> {
 
 /// A webhook whose signature has been verified.
 #[derive(Debug, Clone, Default)]
-pub struct Arrival {
+pub struct VerifiedWebhook {
     /// The query string of its URL.
     pub query: String,
     /// The raw body.

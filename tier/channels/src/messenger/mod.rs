@@ -5,14 +5,14 @@ mod read;
 mod settings;
 mod sign_in;
 
-pub use crate::meta::{ERRORS, read_reply};
+pub use crate::meta::{ERRORS, read_send_response};
 pub use read::read;
 
 use crate::incoming::{Event, update};
 use crate::meta::{self, Graph, Lenient};
 use crate::{
-    AddressKind, Arrival, Capabilities, Channel, Connector, FileKind, Hook, Outgoing, OutgoingFile, Provider,
-    STREAMED_BYTES_MAX, Setup, SharedHook, Transport, Webhook,
+    AddressKind, Capabilities, Channel, Connector, FileKind, Hook, Outgoing, OutgoingFile, Provider,
+    STREAMED_BYTES_MAX, Setup, SharedHook, Transport, VerifiedWebhook, Webhook,
 };
 use async_trait::async_trait;
 use hyper::HeaderMap;
@@ -121,7 +121,7 @@ impl Provider for Page {
         meta::verify(&self.graph.app_secret, webhook)
     }
 
-    fn read(&self, arrival: &Arrival) -> Result<Vec<Event>, Fault> {
+    fn read(&self, arrival: &VerifiedWebhook) -> Result<Vec<Event>, Fault> {
         Ok(update::events_for(&[&self.settings.page_id], read(&arrival.body)?, arrival.came_at))
     }
 

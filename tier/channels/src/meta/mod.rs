@@ -56,6 +56,6 @@ pub(crate) fn product_card(name: &str, lines: impl IntoIterator<Item = String>) 
 
 /// Reads the response to a send.
 #[must_use]
-pub fn read_reply(status: hyper::StatusCode, body: &[u8]) -> SendResponse {
+pub fn read_send_response(status: hyper::StatusCode, body: &[u8]) -> SendResponse {
     graph::outcome(status, body).and_then(|response| message_id(&response)).into()
 }

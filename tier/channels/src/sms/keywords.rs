@@ -1,7 +1,7 @@
 //! Recognises the SMS keywords STOP, START and HELP, and chooses their replies.
 
 use crate::incoming::update::Update;
-use crate::incoming::{Keyword, Wish};
+use crate::incoming::{Keyword, KeywordIntent};
 use outside::form::{Control, Field};
 use serde::{Deserialize, Serialize};
 use store::{Result, validation as limits};
@@ -80,9 +80,9 @@ impl Language {
 
     fn find(&self, text: &str) -> Option<Keyword> {
         let meanings = [
-            (Wish::Stop, &self.stop, &self.stop_reply),
-            (Wish::Start, &self.start, &self.start_reply),
-            (Wish::Help, &self.help, &self.help_reply),
+            (KeywordIntent::Stop, &self.stop, &self.stop_reply),
+            (KeywordIntent::Start, &self.start, &self.start_reply),
+            (KeywordIntent::Help, &self.help, &self.help_reply),
         ];
         let has_text = |words: &str| words.split([',', ';']).any(|word| plain(word) == text);
         let (wish, _, reply) = meanings.into_iter().find(|(_, words, _)| has_text(words))?;
@@ -100,9 +100,9 @@ fn plain(text: &str) -> String {
 pub(super) fn of(languages: &[Language], provider_answers: bool, update: &Update) -> Option<Keyword> {
     let text = plain(&update.text);
     let answered = match update.opt.as_str() {
-        "STOP" => Some(Wish::Stop),
-        "START" => Some(Wish::Start),
-        "HELP" => Some(Wish::Help),
+        "STOP" => Some(KeywordIntent::Stop),
+        "START" => Some(KeywordIntent::Start),
+        "HELP" => Some(KeywordIntent::Help),
         _ if text.is_empty() => return None,
         _ => Language::standard().find(&text).filter(|_| provider_answers).map(|keyword| keyword.wish),
     };
@@ -116,7 +116,12 @@ pub(super) fn of(languages: &[Language], provider_answers: bool, update: &Update
 mod tests {
     use super::*;
 
-    fn read(languages: &[Language], provider_answers: bool, text: &str, opt: &str) -> Option<(Wish, String)> {
+    fn read(
+        languages: &[Language],
+        provider_answers: bool,
+        text: &str,
+        opt: &str,
+    ) -> Option<(KeywordIntent, String)> {
         let update = Update { text: text.into(), opt: opt.into(), ..Update::default() };
         of(languages, provider_answers, &update)
             .map(|keyword| (keyword.wish, format!("{:.5}", keyword.reply)))
@@ -125,14 +130,14 @@ mod tests {
     #[test]
     fn a_word_counts_alone_in_any_case() {
         for (text, expected) in [
-            ("STOP", Some((Wish::Stop, "You w"))),
-            (" stop.\n", Some((Wish::Stop, "You w"))),
-            ("Opt-out", Some((Wish::Stop, "You w"))),
-            ("Stop all", Some((Wish::Stop, "You w"))),
-            ("revoke", Some((Wish::Stop, "You w"))),
-            ("¡Baja!", Some((Wish::Stop, "Hemos"))),
-            ("Yes", Some((Wish::Start, "You w"))),
-            ("help?", Some((Wish::Help, "Write"))),
+            ("STOP", Some((KeywordIntent::Stop, "You w"))),
+            (" stop.\n", Some((KeywordIntent::Stop, "You w"))),
+            ("Opt-out", Some((KeywordIntent::Stop, "You w"))),
+            ("Stop all", Some((KeywordIntent::Stop, "You w"))),
+            ("revoke", Some((KeywordIntent::Stop, "You w"))),
+            ("¡Baja!", Some((KeywordIntent::Stop, "Hemos"))),
+            ("Yes", Some((KeywordIntent::Start, "You w"))),
+            ("help?", Some((KeywordIntent::Help, "Write"))),
             ("STOP PLEASE", None),
             ("stopped", None),
             ("?", None),
@@ -144,16 +149,16 @@ mod tests {
 
     #[test]
     fn the_standard_words_hold_without_settings() {
-        assert_eq!(read(&[], false, "quit", ""), Some((Wish::Stop, "You w".into())));
+        assert_eq!(read(&[], false, "quit", ""), Some((KeywordIntent::Stop, "You w".into())));
         assert_eq!(read(&[], false, "baja", ""), None);
     }
 
     #[test]
     fn the_providers_own_answer_is_not_doubled() {
         let languages = Language::presets();
-        assert_eq!(read(&languages, false, "arret", "STOP"), Some((Wish::Stop, String::new())));
-        assert_eq!(read(&languages, true, "help", ""), Some((Wish::Help, String::new())));
-        assert_eq!(read(&languages, true, "baja", ""), Some((Wish::Stop, "Hemos".into())));
+        assert_eq!(read(&languages, false, "arret", "STOP"), Some((KeywordIntent::Stop, String::new())));
+        assert_eq!(read(&languages, true, "help", ""), Some((KeywordIntent::Help, String::new())));
+        assert_eq!(read(&languages, true, "baja", ""), Some((KeywordIntent::Stop, "Hemos".into())));
     }
 
     #[test]

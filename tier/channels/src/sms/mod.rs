@@ -7,7 +7,9 @@ pub mod twilio;
 
 use crate::incoming::Event;
 use crate::incoming::update::Update;
-use crate::{AddressKind, Arrival, Capabilities, Channel, Connector, FileKind, Outgoing, Provider, Webhook};
+use crate::{
+    AddressKind, Capabilities, Channel, Connector, FileKind, Outgoing, Provider, VerifiedWebhook, Webhook,
+};
 use async_trait::async_trait;
 use outside::{Checklist, Download, Fault, form};
 use settings::Settings;
@@ -36,7 +38,7 @@ const CONNECTOR: Connector = Connector {
 #[async_trait]
 trait Gateway: Send + Sync {
     fn verify(&self, webhook: &Webhook<'_>) -> Result<(), Fault>;
-    fn read(&self, arrival: &Arrival) -> Result<Vec<Update>, Fault>;
+    fn read(&self, arrival: &VerifiedWebhook) -> Result<Vec<Update>, Fault>;
     async fn fetch(&self, address: &str) -> Result<Download, Fault>;
     /// Returns the message's id.
     async fn send(&self, from: &str, message: &Outgoing) -> Result<String, Fault>;
@@ -60,7 +62,7 @@ impl<G: Gateway> Provider for Number<G> {
         self.gateway.verify(webhook)
     }
 
-    fn read(&self, arrival: &Arrival) -> Result<Vec<Event>, Fault> {
+    fn read(&self, arrival: &VerifiedWebhook) -> Result<Vec<Event>, Fault> {
         let mut events = Vec::new();
         for update in self.gateway.read(arrival)? {
             let keyword = keywords::of(&self.settings.languages, self.settings.provider_answers, &update);

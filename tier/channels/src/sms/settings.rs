@@ -2,7 +2,7 @@
 
 use super::keywords::{self, Language};
 use crate::connector::{line, phone_numbers};
-use crate::{Line, Refusals};
+use crate::{Line, SendRestrictions};
 use outside::Cause;
 use outside::form::{self, Control, Field, Values};
 use serde::{Deserialize, Serialize};
@@ -105,13 +105,13 @@ pub(super) fn line(values: &Values) -> Line {
     }
 }
 
-pub(super) fn refusals(values: &Values, address: &str) -> Refusals {
+pub(super) fn refusals(values: &Values, address: &str) -> SendRestrictions {
     let Settings { number, allowed_countries, mms_countries, .. } = form::stored(values);
     let has_mms = |number: &str| mms_countries.iter().any(|country| phone_numbers::is_in(number, country));
     let both_have_mms = (has_mms(&number) || phone_numbers::is_short_code(&number)) && has_mms(address);
     let is_allowed = allowed_countries.is_empty()
         || allowed_countries.iter().any(|country| phone_numbers::is_in(address, country));
-    Refusals {
+    SendRestrictions {
         messages: (!is_allowed).then_some(Cause::BlockedCountry),
         files: (!both_have_mms).then_some(Cause::NoMms),
     }

@@ -4,7 +4,9 @@
 mod receive;
 
 use crate::incoming::Event;
-use crate::{Arrival, Capabilities, Channel, Connector, Outgoing, Provider, Setup, Transport, Webhook};
+use crate::{
+    Capabilities, Channel, Connector, Outgoing, Provider, Setup, Transport, VerifiedWebhook, Webhook,
+};
 use access::http::Client;
 use async_trait::async_trait;
 use hyper::header::CONTENT_TYPE;
@@ -84,7 +86,7 @@ impl Provider for Service {
         receive::verify(&self.token, webhook)
     }
 
-    fn read(&self, arrival: &Arrival) -> Result<Vec<Event>, Fault> {
+    fn read(&self, arrival: &VerifiedWebhook) -> Result<Vec<Event>, Fault> {
         receive::events(&arrival.body)
     }
 

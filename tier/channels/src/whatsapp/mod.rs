@@ -10,7 +10,7 @@ mod send;
 mod settings;
 mod templates;
 
-pub use crate::meta::{ERRORS, read_reply};
+pub use crate::meta::{ERRORS, read_send_response};
 pub use read::read;
 
 use crate::incoming::{Event, update};
@@ -18,8 +18,8 @@ use crate::meta::{self, Graph};
 use crate::profile::{Account, Profile};
 use crate::templates::Template;
 use crate::{
-    AddressKind, Arrival, Capabilities, Channel, Connector, Hook, Outgoing, PendingSend, Provider,
-    STREAMED_BYTES_MAX, Setup, SharedHook, Transport, Webhook,
+    AddressKind, Capabilities, Channel, Connector, Hook, Outgoing, PendingSend, Provider, STREAMED_BYTES_MAX,
+    Setup, SharedHook, Transport, VerifiedWebhook, Webhook,
 };
 use async_trait::async_trait;
 use outside::{Checklist, Download, Fault, form};
@@ -83,7 +83,7 @@ impl Provider for Number {
         meta::verify(&self.graph.app_secret, webhook)
     }
 
-    fn read(&self, arrival: &Arrival) -> Result<Vec<Event>, Fault> {
+    fn read(&self, arrival: &VerifiedWebhook) -> Result<Vec<Event>, Fault> {
         Ok(update::events_for(
             &[&self.settings.number_id, &self.settings.number],
             read(&arrival.body)?,

@@ -3,7 +3,7 @@
 use super::customer;
 use crate::connector::{line, phone_numbers};
 use crate::meta::{self, Api};
-use crate::{Line, Refusals};
+use crate::{Line, SendRestrictions};
 use outside::Cause;
 use outside::form::{self, Control, Field, Values};
 use serde::{Deserialize, Serialize};
@@ -111,11 +111,11 @@ pub(super) fn line(values: &Values) -> Line {
     }
 }
 
-pub(super) fn refusals(values: &Values, address: &str) -> Refusals {
+pub(super) fn refusals(values: &Values, address: &str) -> SendRestrictions {
     let Settings { blocked, .. } = form::stored(values);
     let number = customer::country(address)
         .and_then(phone_numbers::calling_code)
         .unwrap_or_else(|| address.to_owned());
     let is_blocked = blocked.iter().any(|prefix| number.starts_with(prefix));
-    Refusals { messages: is_blocked.then_some(Cause::BlockedCountry), files: None }
+    SendRestrictions { messages: is_blocked.then_some(Cause::BlockedCountry), files: None }
 }

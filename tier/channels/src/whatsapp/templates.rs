@@ -3,7 +3,7 @@
 
 use super::send::{IMAGE, VIDEO};
 use crate::meta::Lenient;
-use crate::templates::{Filled, Placeholder, Placement, Template, replace_placeholders};
+use crate::templates::{FilledTemplate, Placeholder, Placement, Template, replace_placeholders};
 use serde_json::{Value, json};
 
 const HEADER: &str = "header ";
@@ -91,7 +91,7 @@ fn link(template: &mut Template, address: &str, index: usize) -> String {
 }
 
 /// The field `template` of a message. `media` is the parameter of its header's file.
-pub(super) fn object(filled: &Filled, media: Option<Value>) -> Value {
+pub(super) fn object(filled: &FilledTemplate, media: Option<Value>) -> Value {
     let (mut header, mut body, mut components) = (Vec::from_iter(media), Vec::new(), Vec::new());
     let mut values: Vec<(&String, &String)> = filled.values.iter().collect();
     values.sort_by_key(|(key, _)| key.parse::<usize>().ok());

@@ -1,4 +1,4 @@
-use channels::html::{clean, clean_answer, clean_folded, fits, to_text};
+use channels::html::{clean, clean_folded, clean_reply, fits, to_text};
 
 #[test]
 fn formatting_stays_and_active_content_is_removed() {
@@ -90,7 +90,7 @@ fn a_reply_keeps_only_what_the_editor_offers() {
             r#"<img src="cid:0" alt="a"><img>"#,
         ),
     ] {
-        assert_eq!(clean_answer(html), expected);
+        assert_eq!(clean_reply(html), expected);
     }
 }
 

@@ -39,8 +39,12 @@ fn read(file: &str, entry: &Value, body: &[u8]) -> Vec<Value> {
         "messenger" => ("messenger", "app-secret", messenger::read(body)),
         "twilio" => ("twilio", "12345", twilio::read(body)),
         _ => {
-            let read_reply = if file.contains("twilio") { twilio::read_reply } else { whatsapp::read_reply };
-            return vec![json!(read_reply(entry["http"]["is"].to_string().parse().unwrap(), body))];
+            let read_send_response = if file.contains("twilio") {
+                twilio::read_send_response
+            } else {
+                whatsapp::read_send_response
+            };
+            return vec![json!(read_send_response(entry["http"]["is"].to_string().parse().unwrap(), body))];
         }
     };
     let provider = provider(connector, &json!({}), secret, "https://centre.test/sms");

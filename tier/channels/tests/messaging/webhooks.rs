@@ -1,7 +1,7 @@
 //! Tests signatures against known vectors, and malformed bodies.
 
 use crate::{is_signed, provider};
-use channels::Arrival;
+use channels::VerifiedWebhook;
 use channels::incoming::{Event, SetAsideReason, ThreadKey};
 use serde_json::{Value, json};
 
@@ -74,8 +74,9 @@ fn an_odd_entry_does_not_lose_its_neighbour() {
         for odd in [json!(null), json!(i64::MIN), json!("é"), json!([]), json!({}), json!(true)] {
             for variant in variants(&entry, &odd) {
                 let body = wrap(variant).to_string();
-                let events =
-                    provider.read(&Arrival { body: body.clone().into(), ..Arrival::default() }).unwrap();
+                let events = provider
+                    .read(&VerifiedWebhook { body: body.clone().into(), ..VerifiedWebhook::default() })
+                    .unwrap();
                 assert!(
                     matches!(events.last(), Some(Event::Message(message)) if message.id == "good"),
                     "{body}"
@@ -108,7 +109,7 @@ fn a_message_without_a_sender_is_set_aside() {
     ] {
         let provider = provider(connector, &json!({ "number_id": "1", "page_id": "1" }), "", "");
         let body = json!({ "entry": [entry] }).to_string().into();
-        let events = provider.read(&Arrival { body, ..Arrival::default() }).unwrap();
+        let events = provider.read(&VerifiedWebhook { body, ..VerifiedWebhook::default() }).unwrap();
         assert_eq!(events.len(), 2, "{connector}");
         for (event, id) in events.iter().zip(["a", "b"]) {
             let Event::Message(message) = event else { panic!("{event:?}") };

@@ -68,7 +68,7 @@ pub async fn list(db: &Db, domain: &str, kind: Kind) -> Result<Vec<Resource>> {
 
 /// Adds its number to each live resource that shares its name with another: `Billing #7`.
 #[must_use]
-pub fn told_apart(mut resources: Vec<Resource>) -> Vec<Resource> {
+pub fn with_unique_names(mut resources: Vec<Resource>) -> Vec<Resource> {
     let mut counts: HashMap<String, usize> = HashMap::new();
     for resource in resources.iter().filter(|resource| !resource.deleted) {
         *counts.entry(fold(&resource.name)).or_default() += 1;

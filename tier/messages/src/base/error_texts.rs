@@ -7,7 +7,7 @@ use crate::conversations::threads;
 use crate::encryption::Key;
 use crate::{Db, Error, Result, ThreadId, Tx};
 use base64::prelude::{BASE64_STANDARD, Engine};
-use channels::Cause;
+use outside::Cause;
 use store::schema::Backfill;
 
 const PREFIX: &str = "encrypted:";

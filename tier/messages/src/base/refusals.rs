@@ -1,7 +1,7 @@
 //! The refusals that pages recognise by their reason and translate.
 
 use crate::{ContactId, Error};
-use channels::Cause;
+use outside::Cause;
 
 /// The agent does not own the conversation. `owner` is the name of its owner, if it has one.
 #[must_use]

@@ -1,6 +1,6 @@
 //! The topics on which instances signal changes to each other.
 
-pub use store::signals::{Signs, Subscription};
+pub use store::signals::{DirectSignals, Subscription};
 
 /// The part of the store that changed.
 #[derive(Debug, Clone, Copy)]

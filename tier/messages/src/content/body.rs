@@ -4,7 +4,7 @@ use crate::content::uploads::File;
 use crate::encryption::Key;
 use crate::{Result, ThreadId};
 use channels::incoming::{Amendment, Card, Envelope, Mark};
-use channels::templates::Filled;
+use channels::templates::FilledTemplate;
 use serde::{Deserialize, Serialize};
 
 /// The context that a message's encrypted body is bound to.
@@ -94,7 +94,7 @@ pub struct Body {
     /// The provider's template that its text was made from.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
-    pub template: Option<Filled>,
+    pub template: Option<FilledTemplate>,
     /// The labels of its buttons. One that is pressed comes back as a text.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     #[ts(as = "Option<Vec<String>>", optional)]
@@ -122,7 +122,7 @@ impl Body {
 
     /// Its text; or else the name of its first file, the first line of its first card, or the kind that cannot be shown.
     #[must_use]
-    pub fn gist(&self) -> &str {
+    pub fn preview_text(&self) -> &str {
         let files = self.files.iter().map(|file| &file.name);
         let cards = self
             .cards

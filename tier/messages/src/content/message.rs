@@ -16,7 +16,7 @@ use crate::reporting::facts::traffic;
 use crate::sql::Statement;
 use crate::{ConversationId, Db, Error, Result, Tx, Write};
 use channels::Capabilities;
-use channels::templates::Filled;
+use channels::templates::FilledTemplate;
 use opentelemetry::KeyValue;
 use opentelemetry::metrics::Counter;
 use serde::Serialize;
@@ -111,7 +111,7 @@ impl Draft {
 
     /// Marks the draft as a provider's template.
     #[must_use]
-    pub fn of_template(mut self, template: Filled) -> Self {
+    pub fn of_template(mut self, template: FilledTemplate) -> Self {
         self.body.template = Some(template);
         self
     }

@@ -8,7 +8,7 @@ use crate::conversations::endings::{end_contact_with, end_unrouted, end_unseen};
 use crate::conversations::threads::Thread;
 use crate::customers::blocks;
 use crate::delivery::outbox::{self, Start, Task};
-use crate::self_service::runs::{self, Moment};
+use crate::self_service::runs::{self, RunEvent};
 use crate::touchpoints::touchpoint_configs::TouchpointConfig;
 use crate::voice::call_record::{self, Direction};
 use crate::{Db, Result, Tx};
@@ -39,7 +39,7 @@ pub(crate) async fn begin_again(
     config: &TouchpointConfig,
     thread: &mut Thread,
 ) -> Result<Conversation> {
-    let chosen = runs::former_start(tx, &thread.conversation).await?;
+    let chosen = runs::chosen_route(tx, &thread.conversation).await?;
     let former = conversation::find(tx, &thread.conversation).await?;
     let mut start = plain_start(tx, config, thread, former)?;
     if let Some(Start { route, assignment, .. }) = chosen {
@@ -127,7 +127,7 @@ pub(crate) async fn abandon(
     // The widget must not invite a blocked visitor to write again.
     notice.body.is_closed = blocks::of(tx, &thread.contact).await?.is_some();
     end_contact_with(tx, thread, &conversation, notice).await?;
-    runs::note(tx, thread, &mut conversation, Moment::Left).await?;
+    runs::note(tx, thread, &mut conversation, RunEvent::Left).await?;
     match conversation.stage {
         Stage::Flow => end_unrouted(tx, &mut conversation, Ending::Abandoned).await,
         _ => outbox::push(tx, &conversation, Task::Leave).await,

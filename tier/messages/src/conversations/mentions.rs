@@ -86,7 +86,7 @@ pub async fn list(db: &Db, domain: &str, user: &str) -> Result<Vec<Mention>> {
     for Stored { thread, number, is_seen } in newest(db, domain, user).await? {
         let note = message::get(db, &threads::get(db, &thread).await?, View::All, number).await?;
         mentions.push(Mention {
-            excerpt: format!("{:.EXCERPT_MAX$}", note.body.gist()),
+            excerpt: format!("{:.EXCERPT_MAX$}", note.body.preview_text()),
             conversation: note.head.conversation,
             number,
             by: note.body.name,

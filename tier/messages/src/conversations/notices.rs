@@ -64,7 +64,7 @@ pub(crate) async fn enter_inbox(tx: &mut Tx, thread: &Thread, conversation: &Con
     }
     // A flow sends its own message when it chooses an inbox.
     if conversation.has_run && conversation.agent.is_empty() {
-        let chosen = runs::former_start(tx, &conversation.id).await?.and_then(|start| start.assignment);
+        let chosen = runs::chosen_route(tx, &conversation.id).await?.and_then(|start| start.assignment);
         if chosen.is_some_and(|assign| assign.accept == Accept::Inbox) {
             return Ok(());
         }

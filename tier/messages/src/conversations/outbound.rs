@@ -13,11 +13,11 @@ use crate::delivery::ingest::Slot;
 use crate::delivery::{sender_threads, sending};
 use crate::touchpoints::touchpoint_configs::TouchpointConfig;
 use crate::{ContactId, ConversationId, Error, Result, Tx, new_id};
-use channels::Cause;
+use outside::Cause;
 
 /// The conversation that an agent asks for.
 #[derive(Debug, Clone, Default)]
-pub struct Opening {
+pub struct OutboundRequest {
     /// A root contact.
     pub contact: ContactId,
     /// One of its addresses, as typed; optional if it has only one that fits.
@@ -54,7 +54,7 @@ pub async fn contact_of(
 }
 
 /// Starts it. An e-mail has a thread of its own; otherwise a customer has one conversation at a time at a touchpoint.
-pub async fn begin(tx: &mut Tx, config: &TouchpointConfig, opening: Opening) -> Result<Conversation> {
+pub async fn begin(tx: &mut Tx, config: &TouchpointConfig, opening: OutboundRequest) -> Result<Conversation> {
     let subject = limits::name("subject", &opening.subject)?;
     let (mut thread, details) = match config.capabilities()?.address_kind {
         Kind::Id => in_app(tx, config, &opening.contact).await?,
@@ -119,7 +119,7 @@ async fn customer_id(tx: &Tx, root: &ContactId, touchpoint: &str) -> Result<Addr
 async fn candidates(
     tx: &Tx,
     config: &TouchpointConfig,
-    opening: &Opening,
+    opening: &OutboundRequest,
     kind: Kind,
 ) -> Result<Vec<Address>> {
     let country = trusted_identity::country(tx, config).await?;
@@ -130,7 +130,11 @@ async fn candidates(
     Ok(addresses)
 }
 
-async fn by_email(tx: &mut Tx, config: &TouchpointConfig, opening: &Opening) -> Result<(Thread, Details)> {
+async fn by_email(
+    tx: &mut Tx,
+    config: &TouchpointConfig,
+    opening: &OutboundRequest,
+) -> Result<(Thread, Details)> {
     let Ok([address]) = <[Address; 1]>::try_from(candidates(tx, config, opening, Kind::Email).await?) else {
         return Err(Error::conflict(wording!(
             "no_one_email",
@@ -142,7 +146,11 @@ async fn by_email(tx: &mut Tx, config: &TouchpointConfig, opening: &Opening) -> 
 }
 
 /// In the thread that the customer's own messages go to.
-async fn by_message(tx: &mut Tx, config: &TouchpointConfig, opening: &Opening) -> Result<(Thread, Details)> {
+async fn by_message(
+    tx: &mut Tx,
+    config: &TouchpointConfig,
+    opening: &OutboundRequest,
+) -> Result<(Thread, Details)> {
     let address = recipient(tx, config, opening).await?;
     let reply_to = address.normal.clone();
     let handle = sender_threads::handle(tx, &config.touchpoint, &[&reply_to]).await?;
@@ -153,7 +161,7 @@ async fn by_message(tx: &mut Tx, config: &TouchpointConfig, opening: &Opening) -
 }
 
 /// A number; or else the id under which the contact has written to this touchpoint.
-async fn recipient(tx: &Tx, config: &TouchpointConfig, opening: &Opening) -> Result<Address> {
+async fn recipient(tx: &Tx, config: &TouchpointConfig, opening: &OutboundRequest) -> Result<Address> {
     let takes_numbers = config.capabilities()?.address_kind == Kind::Phone;
     if takes_numbers && let [number] = &candidates(tx, config, opening, Kind::Phone).await?[..] {
         return Ok(number.clone());

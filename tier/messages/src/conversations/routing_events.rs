@@ -19,7 +19,7 @@ use crate::maintenance::restore;
 use crate::reporting::facts::legs::{self, Cause};
 use crate::reporting::facts::offers::{self, Offer};
 use crate::reporting::facts::{closed_hours, presence, traffic};
-use crate::self_service::runs::{self, Moment};
+use crate::self_service::runs::{self, RunEvent};
 use crate::touchpoints::touchpoint_configs;
 use crate::voice::call_record::{self, Outcome};
 use crate::voice::calls;
@@ -180,7 +180,7 @@ pub async fn arrive(
     conversation.owner.clear();
     inbox::follow(tx, &conversation, group).await?;
     conversation.save(tx).await?;
-    runs::note(tx, &mut thread, &mut conversation, Moment::Arrived).await?;
+    runs::note(tx, &mut thread, &mut conversation, RunEvent::Arrived).await?;
     Ok(Some(conversation.id))
 }
 
@@ -267,8 +267,8 @@ async fn apply_change(mut locked: Locked<'_>, change: Change) -> Result {
     locked.conversation.wake(locked.tx);
     locked.thread.wake(locked.tx);
     match &change {
-        Change::Assigned(_) | Change::Moved => locked.notify_run(Moment::Taken).await?,
-        Change::Ended(end) if !locked.is_taken_back(end) => locked.notify_run(Moment::Left).await?,
+        Change::Assigned(_) | Change::Moved => locked.notify_run(RunEvent::Taken).await?,
+        Change::Ended(end) if !locked.is_taken_back(end) => locked.notify_run(RunEvent::Left).await?,
         _ => {}
     }
     match change {
@@ -357,7 +357,7 @@ impl Locked<'_> {
         Ok(())
     }
 
-    async fn notify_run(&mut self, moment: Moment) -> Result {
+    async fn notify_run(&mut self, moment: RunEvent) -> Result {
         runs::note(self.tx, &mut self.thread, &mut self.conversation, moment).await
     }
 
@@ -395,7 +395,7 @@ impl Locked<'_> {
         // A flow sends its own message for the first wait.
         let is_told = *has_run
             && agent.is_empty()
-            && runs::former_start(self.tx, id).await?.is_some_and(|start| start.assignment.is_some());
+            && runs::chosen_route(self.tx, id).await?.is_some_and(|start| start.assignment.is_some());
         let expects_answer =
             begins && !is_told && self.conversation.is_written() && self.thread.is_open_for(id);
         if expects_answer

@@ -26,7 +26,7 @@ record! {
 
 /// An agent's rights to one root contact.
 #[derive(Debug)]
-pub struct Reach {
+pub struct ContactAccess {
     root: ContactId,
     family: Vec<Contact>,
     /// By thread, where there is one.
@@ -36,7 +36,7 @@ pub struct Reach {
     may_change: bool,
 }
 
-impl Reach {
+impl ContactAccess {
     /// Reads an agent's rights to a root contact.
     pub async fn of(db: &Db, agent: &str, root: &ContactId) -> Result<Self> {
         let family = "SELECT id FROM contact WHERE root = $1";
@@ -82,7 +82,7 @@ impl Reach {
 
     /// Whether a conversation is of a customer who started one that the agent owns.
     #[must_use]
-    pub fn proves(&self, conversation: &Conversation) -> bool {
+    pub fn verifies(&self, conversation: &Conversation) -> bool {
         self.verified.contains(&self.person(&conversation.contact, &conversation.thread))
     }
 

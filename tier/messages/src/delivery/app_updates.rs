@@ -5,7 +5,7 @@ use crate::content::message::{self, Draft, Kind, Message, View};
 use crate::conversations::conversation;
 use crate::conversations::threads::{self, Details};
 use crate::{Db, Result, ThreadId, Tx};
-use channels::Fault;
+use outside::Fault;
 
 /// An entry of a feed.
 #[derive(Debug, Clone)]

@@ -7,8 +7,8 @@ use crate::base::limits::PAGE;
 use crate::conversations::threads::Thread;
 use crate::reporting::facts::traffic;
 use crate::{Db, Error, Result, Tx, Write};
-use channels::Fault;
 use channels::incoming::Status;
+use outside::Fault;
 use std::collections::BTreeMap;
 
 words! {

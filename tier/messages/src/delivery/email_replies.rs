@@ -42,7 +42,7 @@ impl EmailReply {
     /// Its plain text: that of its HTML, or else the given one. A forward needs none of its own.
     pub fn text(&self, plain: String) -> Result<String> {
         limits::length("message", &self.html, HTML_MAX)?;
-        let text = if self.html.is_empty() { plain } else { html::to_text(&html::clean_answer(&self.html)) };
+        let text = if self.html.is_empty() { plain } else { html::to_text(&html::clean_reply(&self.html)) };
         Ok(if self.is_forward && text.trim().is_empty() { self.subject.clone() } else { text })
     }
 }
@@ -148,7 +148,7 @@ pub async fn address(
     draft.body.about = quoted.map(|quoted| quoted.head.number);
     draft.body.is_forward = is_forward;
 
-    let cleaned = html::clean_answer(&email.html);
+    let cleaned = html::clean_reply(&email.html);
     if !cleaned.is_empty() {
         let Upload { file, blob } = Upload::of_part(store, "message.html", cleaned.as_bytes()).await?;
         draft.body.html = Some(file);

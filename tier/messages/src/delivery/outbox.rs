@@ -1,6 +1,6 @@
 //! The jobs of conversations: calls to the cluster, to webhooks and to providers.
 
-pub use channels::Cause;
+pub use outside::Cause;
 
 use crate::automations::trigger_event::TriggerEvent;
 use crate::base::jobs::{self, JobError, Place};

@@ -12,7 +12,8 @@ use crate::touchpoints::provider_watch;
 use crate::touchpoints::touchpoint_configs::{self, TouchpointConfig};
 use crate::{DAY_MS, Db, Result, Store, Tx};
 use channels::incoming::Envelope;
-use channels::{Cause, Fault, Outgoing, OutgoingFile, Quoted, Refusals};
+use channels::{Outgoing, OutgoingFile, Quoted, SendRestrictions};
+use outside::{Cause, Fault};
 
 /// A status for an id that no send returns, such as one of another program's message, goes after this time.
 const EARLY_STATUS_KEPT_MS: i64 = 3_600_000;
@@ -37,7 +38,7 @@ async fn barrier_for(
     if !answer.marks.contains(&Mark::Keyword) && opt_outs::is_withheld(db, thread).await? {
         return Ok(Some(Cause::OptedOut));
     }
-    let Refusals { messages, files } = config.refusals(&thread.details(db)?.reply_to);
+    let SendRestrictions { messages, files } = config.refusals(&thread.details(db)?.reply_to);
     let is_over = |window_ms| thread.customer_at.is_none_or(|at| at + window_ms <= db.now());
     let windows = ReplyWindows::of(config)?;
     let window_ms = if is_automatic { windows.standard_ms } else { windows.agents_ms };
@@ -189,7 +190,7 @@ async fn files(db: &Db, thread: &Thread, message: &Message) -> Result<Vec<Outgoi
 }
 
 /// Records that an attempt starts.
-pub async fn depart(tx: &mut Tx, thread: &Thread, number: i64) -> Result {
+pub async fn record_attempt(tx: &mut Tx, thread: &Thread, number: i64) -> Result {
     let thread = threads::lock(tx, &thread.id).await?;
     delivery_status::note_attempt(tx, &thread, number).await
 }

@@ -6,7 +6,7 @@ use crate::delivery::outbox::Task;
 use crate::encryption::Key;
 use crate::touchpoints::touchpoint_configs::TouchpointConfig;
 use crate::{DAY_MS, Result, Store, Tx, Write, new_id};
-use channels::Arrival;
+use channels::VerifiedWebhook;
 
 /// As long as the failure of its job is kept.
 const KEPT_MS: i64 = 31 * DAY_MS;
@@ -16,7 +16,12 @@ fn key(store: &Store) -> Key {
 }
 
 /// Stores a webhook with its job. The jobs of one `customer`, who is optional, run in their order.
-pub async fn keep(store: &Store, config: &TouchpointConfig, arrival: &Arrival, customer: &str) -> Result {
+pub async fn keep(
+    store: &Store,
+    config: &TouchpointConfig,
+    arrival: &VerifiedWebhook,
+    customer: &str,
+) -> Result {
     let id = new_id();
     let body = key(store).encrypt(&id, &arrival.body);
     let mut tx = store.begin().await?;
@@ -37,10 +42,10 @@ record! {
 }
 
 /// A webhook, unless it was worked on already.
-pub async fn get(store: &Store, id: &str) -> Result<Option<Arrival>> {
+pub async fn get(store: &Store, id: &str) -> Result<Option<VerifiedWebhook>> {
     let stored = store.one("SELECT query, came_at, body FROM arrival WHERE id = $1", args![id]).await?;
     let Some(Stored { query, came_at, body }) = stored else { return Ok(None) };
-    Ok(Some(Arrival { query, came_at, body: key(store).decrypt(id, body)? }))
+    Ok(Some(VerifiedWebhook { query, came_at, body: key(store).decrypt(id, body)? }))
 }
 
 /// Deletes a webhook whose events are stored.

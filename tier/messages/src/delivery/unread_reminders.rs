@@ -54,7 +54,7 @@ pub(crate) fn mailbox(address: &str) -> String {
 pub async fn answers(db: &Db, thread: &Thread, first: i64, last: i64) -> Result<Vec<Message>> {
     let page = message::after(db, thread, View::Customer, thread.read_number.max(first - 1)).await?;
     let is_answer = |one: &Message| {
-        one.head.number <= last && one.head.author == Author::Agent && !one.body.gist().is_empty()
+        one.head.number <= last && one.head.author == Author::Agent && !one.body.preview_text().is_empty()
     };
     Ok(page.into_iter().filter(is_answer).take(ANSWERS_MAX).collect())
 }

@@ -414,6 +414,6 @@ fn summarise(
         unverified_name: details.unverified_name(),
         subject: details.subject.clone(),
         details,
-        preview: last.gist().chars().take(PREVIEW_CHARS).collect(),
+        preview: last.preview_text().chars().take(PREVIEW_CHARS).collect(),
     })
 }

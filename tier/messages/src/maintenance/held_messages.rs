@@ -7,7 +7,7 @@ use crate::delivery::delivery_status::{Delivery, State};
 use crate::delivery::outbox::{Job, Task};
 use crate::delivery::sending::{self, Answer};
 use crate::{Result, Store};
-use channels::Cause;
+use outside::Cause;
 
 /// Moves the job of a message, or of an e-mail about unread replies, to the failures without an attempt.
 pub async fn hold(store: &Store, job: &Job) -> Result {

@@ -1,7 +1,7 @@
 //! The passwords and tokens of connectors, under the master key.
 
 use crate::{Db, Result, Tx, Write, master_key};
-use channels::form::Credentials;
+use outside::form::Credentials;
 
 /// A touchpoint's credentials.
 pub async fn get(db: &Db, touchpoint: &str) -> Result<Credentials> {

@@ -7,9 +7,10 @@ use crate::sql::Json;
 use crate::touchpoints::health_evidence::{self, Evidence};
 use crate::touchpoints::touchpoint_configs::TouchpointConfig;
 use crate::{Db, Result, Tx, Write};
-use channels::{Cause, Fault, Scope, Trace, Transport};
+use channels::Transport;
 use opentelemetry::KeyValue;
 use opentelemetry::metrics::Counter;
+use outside::{Cause, Fault, Scope, Trace};
 use std::sync::LazyLock;
 
 /// Successes, and failures, that the log keeps in each direction.
@@ -38,7 +39,7 @@ words! {
 words! {
     /// The purpose of a request.
     #[derive(ts_rs::TS)]
-    #[ts(rename = "ExchangeKind")]
+    #[ts(rename = "RequestKind")]
     pub enum Kind {
         /// A provider's webhook, or a look into a mailbox.
         Receive = "receive",

@@ -1,6 +1,6 @@
 //! How much a success shows. A test that only signs in must not clear a failure of real traffic, such as a used-up quota.
 
-use channels::Cause;
+use outside::Cause;
 
 /// What a successful request has shown, from the least to the most.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]

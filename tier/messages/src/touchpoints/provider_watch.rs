@@ -5,7 +5,7 @@ use crate::delivery::outbox::Task;
 use crate::touchpoints::health::{self, Kind};
 use crate::touchpoints::touchpoint_configs::{self, TouchpointConfig};
 use crate::{Result, Store, Tx, Write};
-use channels::{Cause, Fault};
+use outside::{Cause, Fault};
 
 const HOUR_MS: i64 = 3_600_000;
 /// A provider reports on each message well within this time.

@@ -8,7 +8,7 @@ use crate::sql::Json;
 use crate::touchpoints::touchpoint_configs::{self, TouchpointConfig};
 use crate::{Result, Store, Tx, Write};
 use automations::Service;
-use channels::form::Values;
+use outside::form::Values;
 use store::schema::Backfill;
 
 /// The most rows of one transaction of a backfill.

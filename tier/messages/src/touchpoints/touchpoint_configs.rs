@@ -12,8 +12,8 @@ use crate::touchpoints::rating_settings::Survey;
 use crate::touchpoints::{credentials, provider_addresses};
 use crate::{DAY_MS, Db, Error, Result, Tx, Write, encryption, leases};
 use base64::prelude::{BASE64_STANDARD, Engine};
-use channels::form::{self, Credentials, Values};
-use channels::{Capabilities, Channel, Connector, Line, Refusals, registry, voice};
+use channels::{Capabilities, Channel, Connector, Line, SendRestrictions, registry, voice};
+use outside::form::{self, Credentials, Values};
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 use store::jobs::throttle;
@@ -71,7 +71,7 @@ impl TouchpointConfig {
 
     /// What it cannot send to an address.
     #[must_use]
-    pub fn refusals(&self, address: &str) -> Refusals {
+    pub fn refusals(&self, address: &str) -> SendRestrictions {
         self.connector()
             .map(|connector| (connector.refusals)(&self.settings.own, address))
             .unwrap_or_default()
@@ -96,7 +96,7 @@ impl TouchpointConfig {
 /// The settings of a touchpoint.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize, ts_rs::TS)]
 #[serde(default)]
-#[ts(rename = "EntranceSettings")]
+#[ts(rename = "TouchpointSettings")]
 pub struct Settings {
     /// The id of a flow, in place of routes; optional.
     pub flow: String,
@@ -174,7 +174,7 @@ impl Settings {
         self.rating.iter().try_for_each(Survey::check)?;
         self.country = address::country(&self.country)?;
         let rate_limits =
-            if connector.has_provider() { channels::rate_limits::check(&self.own)? } else { Values::new() };
+            if connector.has_provider() { outside::rate_limits::check(&self.own)? } else { Values::new() };
         self.own = (connector.check)(&self.own)?;
         self.own.extend(rate_limits);
         Ok(self)
@@ -219,7 +219,7 @@ pub async fn connector(db: &Db, touchpoint: &str) -> Result<Option<&'static Conn
 /// The settings that an administrator gives a touchpoint.
 #[derive(Default, Deserialize, ts_rs::TS)]
 #[serde(default)]
-#[ts(rename = "SaveEntrance")]
+#[ts(rename = "SaveTouchpoint")]
 #[allow(missing_docs)]
 pub struct Change {
     pub touchpoint: String,

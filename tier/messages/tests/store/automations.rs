@@ -1,12 +1,11 @@
 //! Rules over days, with frozen instances and after a restore. The tests stand in for the workers and the services.
 
 use crate::harness::{DOMAIN, Shop, draft, shops};
-use automations::{LoggedRequest, Outcome, Performed, Service};
-use channels::{Cause, Fault};
+use automations::{AttemptResult, LoggedRequest, Outcome, Service};
 use messages::DAY_MS;
 use messages::accounts::cluster_config::{self, Resource};
 use messages::automations::connections;
-use messages::automations::rules::attempts::{self, Departure};
+use messages::automations::rules::attempts::{self, ReadyAttempt};
 use messages::automations::rules::{decide, definitions, expire, retry, time_triggers};
 use messages::base::jobs::{self, Limits, failures};
 use messages::content::redaction;
@@ -15,6 +14,7 @@ use messages::conversations::threads::Thread;
 use messages::conversations::{agent_actions, conversation};
 use messages::delivery::outbox::{Job, Lane, Task};
 use messages::maintenance::{erasure, restore};
+use outside::{Cause, Fault};
 use serde_json::{Value, json};
 
 const URL: &str = "https://desk.example";
@@ -35,7 +35,7 @@ fn action_run_of(job: &Job) -> &str {
     action_run
 }
 
-fn body(departure: &Departure, shop: &Shop) -> String {
+fn body(departure: &ReadyAttempt, shop: &Shop) -> String {
     departure.request.shown(&departure.connection.open(&shop.store).unwrap(), &[]).body
 }
 
@@ -93,19 +93,19 @@ impl Shop {
         job
     }
 
-    async fn depart(&self, job: &Job) -> Option<Departure> {
+    async fn record_attempt(&self, job: &Job) -> Option<ReadyAttempt> {
         attempts::begin(&self.store, job, action_run_of(job), URL).await.unwrap()
     }
 
     async fn settle(&self, job: &Job, outcome: Outcome) {
-        let performed = Performed { outcome, exchanges: vec![LoggedRequest::default()] };
+        let performed = AttemptResult { outcome, exchanges: vec![LoggedRequest::default()] };
         attempts::settle(&self.store, job, action_run_of(job), performed, 1_000, URL).await.unwrap();
     }
 
     /// Ends the one request that is due in this way, and returns its body.
     async fn answer(&self, outcome: Outcome) -> String {
         let job = self.request().await;
-        let departure = self.depart(&job).await.unwrap();
+        let departure = self.record_attempt(&job).await.unwrap();
         self.settle(&job, outcome).await;
         body(&departure, self)
     }
@@ -139,7 +139,7 @@ async fn an_outage_delays_only_its_own_connection_and_rule_run_and_is_no_late_jo
         jobs.sort_by_key(|job| job.place.destination == up);
         for (job, outcome) in jobs.iter().zip([Outcome::Again(Cause::ProviderDown.with("Ana's words")), DONE])
         {
-            shop.depart(job).await.unwrap();
+            shop.record_attempt(job).await.unwrap();
             shop.settle(job, outcome).await;
         }
         assert_eq!(shop.requests().await, []);
@@ -170,7 +170,7 @@ async fn a_pause_and_bad_credentials_hold_action_runs_and_a_retry_uses_the_fixed
         shop.write("one", draft("Hi")).await;
         shop.answer(Outcome::Paused(Fault { wait_ms: 60_000, ..Cause::ProviderBusy.with("") })).await;
         shop.write("later", draft("Hi")).await;
-        assert!(shop.depart(&shop.request().await).await.is_none());
+        assert!(shop.record_attempt(&shop.request().await).await.is_none());
         shop.clock.advance(59_999);
         assert_eq!(shop.requests().await, []);
         assert_eq!(shop.action_runs().await, ["slack waiting provider_busy 0"; 2]);
@@ -179,7 +179,7 @@ async fn a_pause_and_bad_credentials_hold_action_runs_and_a_retry_uses_the_fixed
         let mut jobs = shop.requests().await;
         jobs.sort_by(|one, other| one.id.cmp(&other.id));
         for (job, cause) in jobs.iter().zip([Cause::Credentials, Cause::Declined]) {
-            shop.depart(job).await.unwrap();
+            shop.record_attempt(job).await.unwrap();
             shop.settle(job, Outcome::Refused(cause.with(""))).await;
         }
         assert_eq!(shop.action_runs().await, ["slack waiting credentials 1", "slack failed declined 1"]);
@@ -190,7 +190,7 @@ async fn a_pause_and_bad_credentials_hold_action_runs_and_a_retry_uses_the_fixed
         }
         assert!(shop.answer(DONE).await.contains("mended"));
         change!(shop, definitions::delete(DOMAIN, &rule)).unwrap();
-        assert!(shop.depart(&shop.request().await).await.is_none());
+        assert!(shop.record_attempt(&shop.request().await).await.is_none());
         assert_eq!(shop.action_runs().await, ["slack failed rule_off 1", "slack done 2"]);
     }
 }
@@ -201,10 +201,10 @@ async fn a_frozen_instance_neither_sends_nor_overwrites_and_a_restore_repeats_no
         shop.on("started", &[post(&shop.slack("slack").await, "Hello")]).await;
         shop.write("one", draft("Hi")).await;
         let frozen = shop.request().await;
-        shop.depart(&frozen).await.unwrap();
+        shop.record_attempt(&frozen).await.unwrap();
         shop.clock.advance(LIMITS.lease_ms);
         let dying = shop.request().await;
-        assert!(shop.depart(&dying).await.unwrap().is_repeat);
+        assert!(shop.record_attempt(&dying).await.unwrap().is_repeat);
         for is_unrepeatable in [true, false] {
             assert!(attempts::pass(&shop.store, &frozen, is_unrepeatable).await.is_err());
         }
@@ -212,7 +212,7 @@ async fn a_frozen_instance_neither_sends_nor_overwrites_and_a_restore_repeats_no
         assert_eq!(shop.action_runs().await, ["slack waiting 2"]);
         attempts::pass(&shop.store, &dying, true).await.unwrap();
         shop.clock.advance(LIMITS.lease_ms);
-        assert!(shop.depart(&shop.request().await).await.is_none());
+        assert!(shop.record_attempt(&shop.request().await).await.is_none());
         assert_eq!(shop.action_runs().await, ["slack unclear no_answer 2"]);
 
         // One post was queued in the backup, and one decision.
@@ -225,7 +225,7 @@ async fn a_frozen_instance_neither_sends_nor_overwrites_and_a_restore_repeats_no
         let sql = "UPDATE mark SET made_at = $1 WHERE name = 'restore'";
         shop.store.write(sql, messages::args![shop.store.now()]).await.unwrap();
         for job in shop.requests().await {
-            assert!(shop.depart(&job).await.is_none());
+            assert!(shop.record_attempt(&job).await.is_none());
         }
         assert_eq!(shop.action_runs().await[1..], ["slack unclear restored 1"; 2]);
     }
@@ -238,7 +238,9 @@ async fn a_try_under_way_brings_back_neither_a_redacted_text_nor_an_erased_conta
         let thread = shop.assigned("one", "My card is 4111").await;
         change!(shop, agent_actions::answer(&thread.conversation, "ana", draft("Too late"))).unwrap();
         let job = shop.request().await;
-        assert!(body(&shop.depart(&job).await.unwrap(), &shop).contains("\"Customer: My card is 4111\""));
+        assert!(
+            body(&shop.record_attempt(&job).await.unwrap(), &shop).contains("\"Customer: My card is 4111\"")
+        );
         change!(shop, redaction::redact(&thread.conversation, 1, "4111", "Ana")).unwrap();
         shop.settle(&job, Outcome::Again(Cause::ProviderDown.with("4111"))).await;
         let sizes = "SELECT CAST(LENGTH(request) + LENGTH(exchanges) + LENGTH(detail) AS BIGINT) FROM deed";
@@ -246,7 +248,7 @@ async fn a_try_under_way_brings_back_neither_a_redacted_text_nor_an_erased_conta
 
         shop.clock.advance(1_000);
         let job = shop.request().await;
-        assert!(body(&shop.depart(&job).await.unwrap(), &shop).contains("My card is ████"));
+        assert!(body(&shop.record_attempt(&job).await.unwrap(), &shop).contains("My card is ████"));
         shop.close(&thread).await;
         change!(shop, erasure::erase(&thread.contact)).unwrap();
         assert!(attempts::pass(&shop.store, &job, true).await.is_err());

@@ -8,7 +8,7 @@ use messages::content::message::{self, View};
 use messages::conversations::conversation::{self, Conversation, Ending};
 use messages::conversations::routing_events::{self, Arrival, Change};
 use messages::conversations::{agent_actions, snoozes, threads};
-use messages::customers::contact_access::Reach;
+use messages::customers::contact_access::ContactAccess;
 use messages::lists::conversation_lists;
 use messages::maintenance::erasure;
 use messages::touchpoints::touchpoint_configs::{self, TouchpointConfig};
@@ -95,9 +95,9 @@ async fn a_number_finds_its_contact_but_does_not_verify_it() {
         for (call, agent, is_open) in [(&call, "ana", true), (&second, "ben", false)] {
             route(&shop, call).await;
             decide(&shop, call, Change::Assigned(agent.into())).await;
-            let reach = Reach::of(&shop.store, agent, &call.contact).await.unwrap();
+            let reach = ContactAccess::of(&shop.store, agent, &call.contact).await.unwrap();
             assert_eq!(
-                [reach.holds(), reach.proves(call), reach.may_change()],
+                [reach.holds(), reach.verifies(call), reach.may_change()],
                 [true, is_open, is_open],
                 "{agent}"
             );
@@ -183,8 +183,8 @@ async fn a_double_click_makes_one_call_and_its_segment_has_the_outcome() {
         change!(shop, calls::end(&call.id, End::by_system(Outcome::Busy, NOW))).unwrap();
         complete(&shop, &call).await;
         assert_eq!(shop.lines("SELECT outcome, talk_ms FROM leg WHERE channel = 'voice'").await, ["busy -"]);
-        let sequels = calls::sequels(&shop.store, &former).await.unwrap();
-        assert_eq!(sequels[0].call.as_ref().unwrap().outcome, Outcome::Busy);
+        let follow_ups = calls::follow_ups(&shop.store, &former).await.unwrap();
+        assert_eq!(follow_ups[0].call.as_ref().unwrap().outcome, Outcome::Busy);
         assert!(threads::get(&shop.store, &chat.id).await.unwrap().open);
     }
 }
@@ -218,12 +218,12 @@ async fn a_call_ends_with_its_switchboard_and_a_callback_outlives_it() {
         waiting(&shop, &line, "d").await;
         leases::take::<()>(&shop.store, touchpoint_configs::SWITCHBOARDS, LINE).await.unwrap().unwrap();
         shop.clock.advance(16_000);
-        assert_eq!(calls::interrupt_deserted(&shop.store).await, Ok(0));
+        assert_eq!(calls::interrupt_unowned(&shop.store).await, Ok(0));
         shop.clock.advance(5_000);
-        assert_eq!(calls::interrupt_deserted(&shop.store).await, Ok(1));
+        assert_eq!(calls::interrupt_unowned(&shop.store).await, Ok(1));
         assert_eq!(calls::get(&shop.store, &booked.id).await.unwrap().state, State::Waiting);
         save_line(&shop, false).await;
-        assert_eq!(calls::interrupt_deserted(&shop.store).await, Ok(1));
+        assert_eq!(calls::interrupt_unowned(&shop.store).await, Ok(1));
         assert_eq!(calls::get(&shop.store, &booked.id).await.unwrap().outcome, Outcome::Failed);
     }
 }

@@ -2,7 +2,6 @@
 
 use crate::harness::{ACCOUNT, DOMAIN, Shop, identity, shops};
 use automations::Service;
-use channels::{Cause, Fault};
 use messages::automations::connections::{self, Change, health};
 use messages::conversations::threads::{Details, Thread};
 use messages::customers::address::Address;
@@ -10,6 +9,7 @@ use messages::customers::contacts::{self, Authority};
 use messages::delivery::ingest::Slot;
 use messages::sql::Purpose;
 use messages::{SCHEMA, args};
+use outside::{Cause, Fault};
 use serde_json::json;
 
 const MINUTE_MS: i64 = 60_000;

@@ -7,7 +7,7 @@ use messages::accounts::domains::{EVENTS, Position};
 use messages::base::jobs::{self, Limits};
 use messages::content::message::View;
 use messages::conversations::conversation::{Ending, Stage};
-use messages::conversations::outbound::{self, Opening};
+use messages::conversations::outbound::{self, OutboundRequest};
 use messages::conversations::routing_events::{self, Arrival, Change, End, Wait};
 use messages::conversations::{agent_actions, threads};
 use messages::customers::contacts;
@@ -229,11 +229,11 @@ async fn outbound_conversations_keep_their_subjects_and_guess_no_customer() {
         let contact =
             async |ids: &[&str]| change!(shop, contacts::resolve(ACCOUNT, &identity("Name", ids))).unwrap();
         let begin = async |root: &ContactId, subject: &str| {
-            let opening = Opening {
+            let opening = OutboundRequest {
                 contact: root.clone(),
                 subject: subject.into(),
                 desk: ("ana".into(), 1),
-                ..Opening::default()
+                ..OutboundRequest::default()
             };
             change!(shop, outbound::begin(&shop.app, opening))
         };

@@ -126,7 +126,7 @@ async fn only_a_message_that_follows_the_sent_question_answers_it() {
                 .unwrap()
         };
         let send_last = async |thread: Thread, id: &str| {
-            change!(shop, sending::depart(&thread, thread.last_number)).unwrap();
+            change!(shop, sending::record_attempt(&thread, thread.last_number)).unwrap();
             change!(shop, sending::accept(&thread, thread.last_number, &[id.to_owned()])).unwrap();
         };
 

@@ -167,7 +167,7 @@ async fn a_purge_that_a_reader_holds_up_follows_later() {
     assert_eq!(names_on_disk(&shop, &names), names);
     drop(reader);
     tokio::time::sleep(Duration::from_secs(2)).await;
-    shop.store.prove_writing().await.unwrap();
+    shop.store.check_writable().await.unwrap();
     assert!(names_on_disk(&shop, &names).is_empty());
 }
 
@@ -180,7 +180,7 @@ async fn a_slow_statement_lives_and_an_idle_transaction_loses_its_locks() {
     let (slow, waiting, probe) = tokio::join!(
         shop.store.any("SELECT pg_sleep(11)", Vec::new()),
         queued.any("UPDATE account SET name = 'queued'", Vec::new()),
-        shop.store.prove_writing(),
+        shop.store.check_writable(),
     );
     assert_eq!((slow, probe), (Ok(true), Ok(())));
     assert!(waiting.unwrap_err().to_string().contains("lock timeout"));

@@ -8,7 +8,7 @@ const REQUEST_ID_BYTES_MAX: usize = 128;
 /// The identifiers of one request. They are stored unencrypted and exported, so free text is left out.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ts_rs::TS)]
 #[serde(default)]
-#[ts(rename = "ExchangeTrace")]
+#[ts(rename = "RequestTrace")]
 pub struct Trace {
     /// The status of HTTP, SMTP or SIP.
     pub status: Option<u16>,

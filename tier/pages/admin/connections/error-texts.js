@@ -18,7 +18,7 @@ export const remedyOf = (cause, service = "") =>
 /** @param {string} service @returns {import("../health/error-texts.js").ErrorTexts} */
 export const connectionErrorTexts = (service) => ({ cause: causeOf, remedy: (cause) => remedyOf(cause, service) });
 
-/** Our description of a failure, how to fix it, and the service's own message. @param {Api.Setback} failure @param {string} service */
+/** Our description of a failure, how to fix it, and the service's own message. @param {Api.JobError} failure @param {string} service */
 export const explained = ({ cause, detail }, service) => [
   h("div", {}, `${causeOf(cause)}. ${remedyOf(cause, service)}`),
   detail && h("small", { lang: "en" }, detail),

@@ -9,7 +9,7 @@ import { pbxCause } from "../../shell/labels.js";
  * @property {(cause: string) => string} remedy
  */
 
-/** @param {Api.Entrance | undefined} entrance @returns {ErrorTexts} */
+/** @param {Api.TouchpointView | undefined} entrance @returns {ErrorTexts} */
 export function touchpointErrorTexts(entrance) {
   /** @param {"cause" | "remedy"} group @param {string} cause @param {string} otherwise */
   function find(group, cause, otherwise) {

@@ -10,14 +10,14 @@ const DOWNLOAD_MS = 60_000;
 /** With seconds, for comparing with the provider's own log. */
 const exactTime = new Intl.DateTimeFormat(locale, { dateStyle: "short", timeStyle: "medium" }).format;
 
-/** @param {Api.Exchange} exchange */
+/** @param {Api.LoggedRequest} exchange */
 const identifiers = ({ trace }) => [h("div", {}, codesOf(trace) || "–"), h("small", {}, trace?.request_id)];
 
-/** @param {Api.Exchange[]} log newest first @param {import("./error-texts.js").ErrorTexts} words */
+/** @param {Api.LoggedRequest[]} log newest first @param {import("./error-texts.js").ErrorTexts} words */
 export function requestLog(log, words) {
   const rows = log.map((one, at) => ({ ...one, id: `${at}` }));
 
-  /** Only the newest failure of each cause has the remedy. @param {Api.Exchange} exchange */
+  /** Only the newest failure of each cause has the remedy. @param {Api.LoggedRequest} exchange */
   function outcome(exchange) {
     const { cause, detail } = exchange;
     if (!cause) return t("succeeded");

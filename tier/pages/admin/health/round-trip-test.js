@@ -129,7 +129,7 @@ export async function showRoundTrip(origin) {
   clearInterval(timer);
 }
 
-/** @param {Api.Entrance} entrance @param {Api.Connector} connector @param {() => unknown} [onClosed] */
+/** @param {Api.TouchpointView} entrance @param {Api.Connector} connector @param {() => unknown} [onClosed] */
 export function roundTripButton(entrance, { transport, capabilities }, onClosed) {
   if (transport !== "provider") return null;
   /** @type {Origin} */

@@ -13,7 +13,7 @@ import { reportArea, testReport } from "./test-report.js";
 /** The server answers when the phone is picked up, or has rung for 25 s. */
 const ANSWER_MS = 60_000;
 
-/** @param {Api.Entrance} entrance @param {() => unknown} [onCalled] */
+/** @param {Api.TouchpointView} entrance @param {() => unknown} [onCalled] */
 function openTestCall(entrance, onCalled) {
   const report = reportArea();
   /** @param {Json} values */
@@ -31,6 +31,6 @@ function openTestCall(entrance, onCalled) {
   dialog(t("sip.test_call"), h("div", "stack", question, report));
 }
 
-/** Nothing for any other touchpoint than a SIP line. @param {Api.Entrance} entrance @param {() => unknown} [onCalled] */
+/** Nothing for any other touchpoint than a SIP line. @param {Api.TouchpointView} entrance @param {() => unknown} [onCalled] */
 export const testCallButton = (entrance, onCalled) =>
   entrance.connector === "sip" && button(t("sip.test_call"), () => openTestCall(entrance, onCalled));

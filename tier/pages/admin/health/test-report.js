@@ -7,7 +7,7 @@ import { addTexts, t, word } from "../../lib/text.js";
 await Promise.all([addTexts("health", "touchpoints"), addStyles("admin/health")]);
 
 /** @typedef {import("./error-texts.js").ErrorTexts} ErrorTexts */
-/** @typedef {Omit<Api.TestResult, "unresolved"> & {unresolved?: Api.Setback[]}} Outcome */
+/** @typedef {Omit<Api.TestResult, "unresolved"> & {unresolved?: Api.JobError[]}} Outcome */
 
 /** @type {Record<Api.CheckResult, string>} */
 const LOOKS = { verified: "good", not_verified: "", warning: "warm", failed: "bad" };
@@ -15,10 +15,10 @@ const LOOKS = { verified: "good", not_verified: "", warning: "warm", failed: "ba
 /** The element that holds a report. @param {Child} [content] */
 export const reportArea = (content) => h("div", { class: "test-report", role: "status" }, content);
 
-/** The status and the provider's own code. @param {Api.ExchangeTrace | null | undefined} trace */
+/** The status and the provider's own code. @param {Api.RequestTrace | null | undefined} trace */
 export const codesOf = (trace) => [trace?.status, trace?.code].filter(Boolean).join(" · ");
 
-/** The provider's answer, and the remedy. @param {Api.Setback} failure @param {ErrorTexts} words @param {Api.ExchangeTrace | null} [trace] */
+/** The provider's answer, and the remedy. @param {Api.JobError} failure @param {ErrorTexts} words @param {Api.RequestTrace | null} [trace] */
 export const advice = ({ cause, detail }, words, trace) => [
   detail && h("small", { lang: "en" }, detail),
   codesOf(trace) && h("small", {}, `${t("provider_code")}: ${codesOf(trace)}`),

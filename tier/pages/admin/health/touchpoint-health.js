@@ -24,7 +24,7 @@ export function healthTag(directions) {
   return h("span", "tag", t("not_used"));
 }
 
-/** @param {Api.Setback} setback @param {ErrorTexts} words */
+/** @param {Api.JobError} setback @param {ErrorTexts} words */
 const described = ({ cause, detail }, words) => [h("div", {}, words.cause(cause)), h("small", { lang: "en" }, detail)];
 
 /** A test is an outgoing request, also when it finds that no message can come in. @param {Api.Direction} direction @param {Api.Health} [one] */
@@ -49,7 +49,7 @@ const summary = (direction, one, words, action, title = titleOf(direction, one))
     action && h("div", "bar", action),
   );
 
-/** @param {Api.Entrance} entrance @returns {[string, Child]} */
+/** @param {Api.TouchpointView} entrance @returns {[string, Child]} */
 export const connection = ({ connected_by, connected_at }) => [
   t("connected_by"),
   connected_at && `${connected_by}, ${dateTime(connected_at)}`,

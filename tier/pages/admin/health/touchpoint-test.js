@@ -9,7 +9,7 @@ import { testReport } from "./test-report.js";
 
 /**
  * Tests, and shows the report. Only its Subscribe button changes anything at the provider.
- * @param {Api.Entrance} entrance @param {Element} area @param {() => unknown} [onTested]
+ * @param {Api.TouchpointView} entrance @param {Element} area @param {() => unknown} [onTested]
  */
 export function testTouchpoint(entrance, area, onTested) {
   /** @param {boolean} subscribe @returns {Promise<import("./test-report.js").Outcome>} */

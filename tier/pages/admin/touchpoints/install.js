@@ -34,7 +34,7 @@ export const snippet = (label, text) =>
     ),
   );
 
-/** @param {Api.Entrance} entrance @param {boolean} hasApiKey */
+/** @param {Api.TouchpointView} entrance @param {boolean} hasApiKey */
 function secrets({ touchpoint, settings }, hasApiKey) {
   const shown = h("div", "stack");
   const renew = () =>
@@ -55,7 +55,7 @@ function secrets({ touchpoint, settings }, hasApiKey) {
   return [shown, h("div", "buttons", button(t("new_secrets"), renew))];
 }
 
-/** Tests the credentials at once, and watches for the first webhook while it is shown. @param {Api.Entrance} entrance @param {Api.Connector} connector */
+/** Tests the credentials at once, and watches for the first webhook while it is shown. @param {Api.TouchpointView} entrance @param {Api.Connector} connector */
 function progress(entrance, connector) {
   const { touchpoint, needs_sign_in } = entrance;
   const words = touchpointErrorTexts(entrance);
@@ -85,7 +85,7 @@ function progress(entrance, connector) {
   ];
 }
 
-/** @param {Api.Entrance} entrance @param {Api.Connector} connector */
+/** @param {Api.TouchpointView} entrance @param {Api.Connector} connector */
 function atProvider(entrance, connector) {
   const { name, hook } = connector;
   const address = snippet("hook_address", entrance.hook_address + hook?.fragment);
@@ -101,7 +101,7 @@ function atProvider(entrance, connector) {
   ];
 }
 
-/** @type {Record<Api.Connector["transport"], (entrance: Api.Entrance, origin: string, connector: Api.Connector) => Child>} */
+/** @type {Record<Api.Connector["transport"], (entrance: Api.TouchpointView, origin: string, connector: Api.Connector) => Child>} */
 const INSTRUCTIONS = {
   widget(entrance, origin) {
     const frame = `${origin}/chat/${entrance.public_key}`;

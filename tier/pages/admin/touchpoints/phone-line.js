@@ -12,14 +12,14 @@ import { connectTime } from "../settings/calls.js";
 
 const LOOK_MS = 2000;
 
-/** @param {Api.Entrance} entrance @returns {{is_enabled: boolean, registers: boolean, prefixes: string[]}} */
+/** @param {Api.TouchpointView} entrance @returns {{is_enabled: boolean, registers: boolean, prefixes: string[]}} */
 const settingsOf = (entrance) => /** @type {Json} */ (entrance.settings);
 
 /** @param {Api.Health[]} health @param {string} touchpoint */
 const registrationOf = (health, touchpoint) =>
   health.find((one) => one.touchpoint === touchpoint && one.direction === "in");
 
-/** @param {Api.Entrance} entrance @param {Api.Health[]} health */
+/** @param {Api.TouchpointView} entrance @param {Api.Health[]} health */
 export function lineTag(entrance, health) {
   const { is_enabled, registers } = settingsOf(entrance);
   const { cause, succeeded_at } = registrationOf(health, entrance.touchpoint) ?? {};
@@ -33,7 +33,7 @@ export function lineTag(entrance, health) {
 /**
  * Warns of an agent's phone that no enabled line may dial. A hint alone: the server has the whole rule, and completes
  * national numbers.
- * @param {Api.Entrance[]} entrances @param {string} phone as typed
+ * @param {Api.TouchpointView[]} entrances @param {string} phone as typed
  */
 export function phoneWarning(entrances, phone) {
   const lines = entrances
@@ -55,7 +55,7 @@ function linkOut(path, label) {
   return link;
 }
 
-/** Follows the registration while it is shown. @param {Api.Entrance} entrance */
+/** Follows the registration while it is shown. @param {Api.TouchpointView} entrance */
 function registration(entrance) {
   const element = h("div", { role: "status" });
   const { is_enabled } = settingsOf(entrance);
@@ -81,7 +81,7 @@ function connecting() {
   return element;
 }
 
-/** Tests the account at once. @param {Api.Entrance} entrance @returns {Child} */
+/** Tests the account at once. @param {Api.TouchpointView} entrance @returns {Child} */
 export function lineSetUp(entrance) {
   if (entrance.connector === "simulated_phone") return h("p", {}, t("about_connector.simulated_phone"));
   const { is_enabled, prefixes } = settingsOf(entrance);

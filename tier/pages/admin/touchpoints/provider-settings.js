@@ -57,7 +57,7 @@ export const touchpointConfigOf = async ({ id }) => (await call("entrances")).fi
 
 /**
  * A changed server loses its credentials. A PBX's password is optional, so the server would not refuse that.
- * @param {Api.Entrance | undefined} entrance @param {Json} values
+ * @param {Api.TouchpointView | undefined} entrance @param {Json} values
  */
 function dropsPassword(entrance, { server, password }) {
   if (entrance?.channel !== "voice" || !entrance.has_credentials.length) return false;

@@ -18,7 +18,7 @@ function shown(character) {
 
 export function lengthCounter() {
   const element = h("small", "time-left");
-  /** @param {string} typed @param {Api.Carriage | undefined} carriage */
+  /** @param {string} typed @param {Api.TouchpointCapabilities | undefined} carriage */
   async function show(typed, carriage) {
     const text = typed.trim();
     if (carriage?.has_segments) counter ??= await import("../../lib/messages/sms-segments.js");
@@ -34,7 +34,7 @@ export function lengthCounter() {
   }
   return {
     element,
-    /** @param {string} text @param {Api.Carriage | undefined} carriage */
+    /** @param {string} text @param {Api.TouchpointCapabilities | undefined} carriage */
     show: (text, carriage) => attempt(() => show(text, carriage)),
   };
 }

@@ -5,7 +5,7 @@ import { icon } from "../icons.js";
 import { inTab } from "../storage.js";
 import { number } from "../text.js";
 
-/** @typedef {Pick<Api.Carriage, "text_max" | "files_max" | "sends_files_apart" | "files"> & {file_kinds?: Api.FileKind[]}} Rules */
+/** @typedef {Pick<Api.TouchpointCapabilities, "text_max" | "files_max" | "sends_files_apart" | "files"> & {file_kinds?: Api.FileKind[]}} Rules */
 /** @typedef {(key: "send" | "attach" | "too_long" | "too_many_files" | "too_large" | "empty_file" | "wrong_type", values?: Record<string, unknown>) => string} Texts */
 
 /** The limits of a note. The widget uses them too, with its own file limits. @type {Rules} */

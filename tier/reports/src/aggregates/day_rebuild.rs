@@ -124,11 +124,12 @@ impl DayRebuild {
         }
         let mut rows = self.rows.into_iter().peekable();
         while rows.peek().is_some() {
-            let batch = rows.by_ref().take(ROWS_AT_ONCE).map(|(set, Aggregate { began_at, cells, spreads })| {
-                values![fact = set.fact, cut = set.number, began_at]
-                    .with_blob("cells", cells)
-                    .with_blob("spreads", spreads)
-            });
+            let batch =
+                rows.by_ref().take(ROWS_AT_ONCE).map(|(set, Aggregate { began_at, cells, spreads })| {
+                    values![fact = set.fact, cut = set.number, began_at]
+                        .with_blob("cells", cells)
+                        .with_blob("spreads", spreads)
+                });
             let insert =
                 Statement::insert_rows("fact_sum", values![domain, format = FORMAT], batch.collect());
             tx.run(&insert.sql, insert.parameters).await?;

@@ -11,8 +11,10 @@ impl Reader<'_> {
     /// The values within the user's rights, by dimension. Deleted queues, agents and touchpoints come last.
     pub async fn choices(self, db: &Db) -> Result<BTreeMap<Dimension, Vec<Key>>> {
         let (user, domain) = (self.user, self.domain);
-        let mut queues = cluster_config::told_apart(cluster_config::list(db, &domain.id, Kind::Queue).await?);
-        let mut agents = cluster_config::told_apart(cluster_config::list(db, &domain.id, Kind::Agent).await?);
+        let mut queues =
+            cluster_config::with_unique_names(cluster_config::list(db, &domain.id, Kind::Queue).await?);
+        let mut agents =
+            cluster_config::with_unique_names(cluster_config::list(db, &domain.id, Kind::Agent).await?);
         match self.scope() {
             Scope::Own => agents.retain(|agent| agent.id == user.agent),
             Scope::Queues => {

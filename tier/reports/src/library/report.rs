@@ -1,7 +1,7 @@
 //! A report is a query without a period, together with the chart that shows its result.
 
 use crate::{
-    DataSet, Dimension, Filter, Language, Measure, Period, QueryResult, Question, Rights, Row, Span, Time,
+    DataSet, Dimension, Filter, Language, Measure, Period, Query, QueryResult, Rights, Row, Span, Time,
 };
 use messages::{Error, Result, Store};
 use serde::{Deserialize, Serialize};
@@ -108,7 +108,7 @@ impl View {
 #[allow(missing_docs, reason = "a plain record")]
 pub struct ShownReport {
     #[serde(rename = "question")]
-    pub query: Question,
+    pub query: Query,
     /// Its rows are ranked.
     #[serde(rename = "answer")]
     pub result: QueryResult,
@@ -146,7 +146,7 @@ impl Report {
 
     /// Builds the query for a view's period and filters.
     #[must_use]
-    pub fn query(&self, view: &View) -> Question {
+    pub fn query(&self, view: &View) -> Query {
         let mut groupings = self.groupings.clone();
         let step = step_for(&view.period);
         if self.fits_step
@@ -155,7 +155,7 @@ impl Report {
         {
             *span = step;
         }
-        Question {
+        Query {
             data_set: self.data_set,
             measures: self.measures.clone(),
             groupings,
@@ -169,7 +169,7 @@ impl Report {
     /// Runs the report within a reader's rights, and ranks the rows.
     pub async fn show(&self, store: &Store, rights: &Rights, view: &View) -> Result<ShownReport> {
         let query = self.query(view);
-        let mut result = crate::answer_within(store, rights, &query, view.language, view.rows_max).await?;
+        let mut result = crate::run_query_within(store, rights, &query, view.language, view.rows_max).await?;
         let all_rows = result.rows.len();
         self.rank(&mut result.rows);
         let rows_left_out = all_rows - result.rows.len();

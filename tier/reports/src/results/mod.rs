@@ -12,7 +12,7 @@ use crate::aggregates::{self, Aggregate, FORMAT, GroupingSet};
 use crate::names::Names;
 use crate::selection::Selection;
 use crate::timeline::Timeline;
-use crate::{Language, Period, Question, Rights, throttle};
+use crate::{Language, Period, Query, Rights, throttle};
 use aggregation::Aggregation;
 use evaluation::{Evaluation, Figures};
 use messages::fair_pool::{Pool, Shares};
@@ -36,17 +36,17 @@ static QUERIES: Pool = Pool::new(Shares { total: 24, per_account: 12, per_destin
 pub async fn run_query(
     store: &Store,
     rights: &Rights,
-    query: &Question,
+    query: &Query,
     language: Language,
 ) -> Result<QueryResult> {
-    answer_within(store, rights, query, language, ROWS_MAX).await
+    run_query_within(store, rights, query, language, ROWS_MAX).await
 }
 
 /// Like [`run_query`], with another row limit.
-pub async fn answer_within(
+pub async fn run_query_within(
     store: &Store,
     rights: &Rights,
-    query: &Question,
+    query: &Query,
     language: Language,
     rows_max: usize,
 ) -> Result<QueryResult> {
@@ -67,7 +67,7 @@ pub async fn answer_within(
         is_truncated |= figures.is_truncated;
         previous = Some(PreviousPeriod { period, rows: figures.rows, totals: figures.totals });
     }
-    let Question { measures, groupings, period, .. } = query.clone();
+    let Query { measures, groupings, period, .. } = query.clone();
     let as_of = prepared.as_of.unwrap_or(0);
     Ok(QueryResult { measures, groupings, period, rows, totals, previous, as_of, is_complete, is_truncated })
 }
@@ -76,7 +76,7 @@ pub async fn answer_within(
 struct PreparedQuery<'a> {
     db: &'a Db,
     domain: &'a str,
-    query: &'a Question,
+    query: &'a Query,
     rows_max: usize,
     as_of: Option<i64>,
     selections: BTreeMap<Fact, Arc<Selection>>,
@@ -87,7 +87,7 @@ impl<'a> PreparedQuery<'a> {
     async fn prepare(
         db: &'a Db,
         rights: &'a Rights,
-        query: &'a Question,
+        query: &'a Query,
         language: Language,
         rows_max: usize,
     ) -> Result<Self> {

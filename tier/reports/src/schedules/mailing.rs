@@ -38,7 +38,6 @@ store::words! {
 store::words! {
     /// Why a copy was not sent. The pages show it as the text `mail_failure.WORD`.
     #[derive(ts_rs::TS)]
-    #[ts(rename = "MailObstacle")]
     pub enum MailingFailure {
         /// The tier has no SMTP account.
         NoMailServer = "no_mail_server",
@@ -180,7 +179,7 @@ async fn queue_if_due(tx: &Tx, schedule: &Schedule) -> Result {
 }
 
 /// Creates a mailing of the last whole period, for one user or else for all recipients.
-pub async fn queue_trial(tx: &Tx, schedule: &Schedule, only_to: Option<&User>) -> Result {
+pub async fn queue_test(tx: &Tx, schedule: &Schedule, only_to: Option<&User>) -> Result {
     schedule::lock(tx, &schedule.domain).await?;
     let schedule = &schedule::get(tx, &schedule.domain, &schedule.id).await?;
     let sql =

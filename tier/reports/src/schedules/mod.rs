@@ -13,9 +13,9 @@ mod settings;
 mod tests;
 
 pub use attempt::{Attempt, MailingError, Outcome};
-pub use email::{Order, ReportEmail};
-pub use mailing::{MailCopy, MailState, Mailing, MailingFailure, mailings, queue_due, queue_trial};
+pub use email::{EmailRequest, ReportEmail};
+pub use mailing::{MailCopy, MailState, Mailing, MailingFailure, mailings, queue_due, queue_test};
 pub use recurrence::Recurrence;
 pub(crate) use schedule::delete_of_report;
 pub use schedule::{Draft, Schedule, delete, get, list, lock, save};
-pub use settings::{Attachment, Plan};
+pub use settings::{Attachment, ScheduleSettings};

@@ -6,7 +6,6 @@ use jiff::civil::{Date, Weekday};
 store::words! {
     /// The length of the reported period. The e-mail is sent on the day after it ends.
     #[derive(ts_rs::TS)]
-    #[ts(rename = "MailRhythm")]
     pub enum Recurrence { Daily = "daily", Weekly = "weekly", Monthly = "monthly" }
 }
 

@@ -1,6 +1,6 @@
 //! Saves, lists and deletes the schedules of report e-mails.
 
-use super::Plan;
+use super::ScheduleSettings;
 use super::settings::read_day;
 use messages::base::limits;
 use messages::sql::{Json, Statement};
@@ -30,7 +30,7 @@ store::record! {
         /// The user whose rights and language the e-mails have.
         pub owner: String,
         pub owner_name: String,
-        pub plan: Json<Plan>,
+        pub plan: Json<ScheduleSettings>,
         #[serde(skip)]
         pub(super) due_on: String,
         /// The time of the next e-mail, unless it is paused.
@@ -50,7 +50,7 @@ pub struct Draft {
     pub revision: i64,
     /// The ID of a default or saved report.
     pub report: String,
-    pub plan: Plan,
+    pub plan: ScheduleSettings,
 }
 
 /// A domain's schedules, oldest first: all, or those of one owner.

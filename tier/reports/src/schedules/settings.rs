@@ -26,7 +26,7 @@ store::words! {
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize, ts_rs::TS)]
 #[serde(default)]
 #[ts(rename = "MailPlan")]
-pub struct Plan {
+pub struct ScheduleSettings {
     /// The length of the period.
     #[serde(rename = "rhythm")]
     pub recurrence: Recurrence,
@@ -55,7 +55,7 @@ pub(super) struct SendTime {
     pub(super) at: i64,
 }
 
-impl Plan {
+impl ScheduleSettings {
     /// Validates and normalises the settings.
     pub(super) fn checked(mut self) -> Result<Self> {
         self.time_zone()?;

@@ -14,18 +14,18 @@ fn ms(moment: &str) -> i64 {
     moment.parse::<Timestamp>().unwrap().as_millisecond()
 }
 
-fn plan(recurrence: Recurrence, hour: u8, zone: &str) -> Plan {
-    Plan {
+fn plan(recurrence: Recurrence, hour: u8, zone: &str) -> ScheduleSettings {
+    ScheduleSettings {
         recurrence,
         hour,
         zone: zone.to_owned(),
         addresses: vec![ANA.to_owned(), BEN.to_owned()],
-        ..Plan::default()
+        ..ScheduleSettings::default()
     }
 }
 
 /// The next e-mails of a plan: the time of each, and its period.
-fn send_times(plan: &Plan, now: &str, count: usize) -> Vec<String> {
+fn send_times(plan: &ScheduleSettings, now: &str, count: usize) -> Vec<String> {
     let first = plan.first_send_time(ms(now)).unwrap();
     let send_times = std::iter::successors(Some(first), |send_time| plan.send_time_after(send_time.day).ok());
     let describe = |send_time: settings::SendTime| {
@@ -107,7 +107,7 @@ impl Fixture {
         Attempt::take(&self.store, "acct_1").await.unwrap()
     }
 
-    async fn replan(&mut self, plan: Plan) {
+    async fn replan(&mut self, plan: ScheduleSettings) {
         let Schedule { id, revision, report, owner, .. } = self.schedule.clone();
         let tx = self.store.begin().await.unwrap();
         self.schedule = save(&tx, DOMAIN, &owner, Draft { id, revision, report, plan }).await.unwrap();
@@ -183,7 +183,7 @@ async fn a_changed_plan_neither_skips_nor_repeats_a_period() {
     fixture.pass(0).await;
     fixture.take().await.unwrap().finish_with(&fixture.store, &Outcome::Sent).await.unwrap();
 
-    fixture.replan(Plan { is_paused: true, ..plan(Recurrence::Daily, 9, "UTC") }).await;
+    fixture.replan(ScheduleSettings { is_paused: true, ..plan(Recurrence::Daily, 9, "UTC") }).await;
     fixture.replan(plan(Recurrence::Daily, 9, "UTC")).await;
     fixture.pass(4 * HOUR_MS).await;
     assert_eq!(fixture.outcomes().await, ["2026-06-01 sent sent"]);

@@ -9,7 +9,7 @@ use rand::{RngExt, SeedableRng};
 use rand_chacha::ChaCha8Rng;
 use reports::Dimension::{self, *};
 use reports::Measure::{self, *};
-use reports::{Language, Question, Rights, aggregates};
+use reports::{Language, Query, Rights, aggregates};
 use std::collections::BTreeMap;
 
 const MEASURES: [Measure; 7] =
@@ -70,7 +70,7 @@ fn figures(legs: &[&PastLeg]) -> String {
     ])
 }
 
-fn draw_query(draw: &mut ChaCha8Rng, legs: &[PastLeg]) -> Question {
+fn draw_query(draw: &mut ChaCha8Rng, legs: &[PastLeg]) -> Query {
     let (zone, count) = (*ZONES.choose(draw).unwrap(), draw.random_range(0..=3));
     let dimensions: Vec<Dimension> = DIMENSIONS.sample(draw, count).copied().collect();
     let (groupings, filtered) = dimensions.split_at(draw.random_range(0..=count));
@@ -84,7 +84,7 @@ fn draw_query(draw: &mut ChaCha8Rng, legs: &[PastLeg]) -> Question {
     query
 }
 
-async fn compare(shop: &Shop, legs: &[PastLeg], query: &Question) {
+async fn compare(shop: &Shop, legs: &[PastLeg], query: &Query) {
     let ids = |leg, dimension| ids_of(leg, dimension, &query.period.zone);
     let during = query.period.range().unwrap();
     let is_kept =
@@ -136,9 +136,9 @@ async fn every_grouping_set_equals_a_plain_count_of_the_facts() {
 async fn results_are_incomplete_during_a_rebuild_and_aggregates_expire_with_their_facts() {
     let shop = Shop::on_sqlite().await;
     shop.add_past(&[3, 2, 1].map(|days| PastLeg { at: NOW - days * DAY_MS, ..PastLeg::default() })).await;
-    let days = Question { period: period("2027-01-12", "2027-01-14", "UTC"), ..query(&[Arrived], &[Day]) };
+    let days = Query { period: period("2027-01-12", "2027-01-14", "UTC"), ..query(&[Arrived], &[Day]) };
     let ask = async |rows_max| {
-        reports::answer_within(&shop.store, &Rights::whole(DOMAIN), &days, Language::ENGLISH, rows_max)
+        reports::run_query_within(&shop.store, &Rights::whole(DOMAIN), &days, Language::ENGLISH, rows_max)
             .await
             .unwrap()
     };

@@ -10,7 +10,7 @@ use messages::reporting::facts::presence;
 use messages::sql::Dialect;
 use reports::Dimension::{Agent, Channel, DeclineReason, Presence, QuarterHour, Queue};
 use reports::Measure::*;
-use reports::{Question, Rights, Time};
+use reports::{Query, Rights, Time};
 
 impl Shop {
     async fn set_presence(&self, agent: &str, presence: &str, seconds: i64) {
@@ -83,7 +83,7 @@ async fn the_service_level_is_that_of_the_core_and_conversations_count_once() {
         shop.at(80);
         change!(shop, agent_actions::answer(&threads[2].conversation, "ana", draft("yes"))).unwrap();
         assert_eq!(shop.totals(&[FirstReplyMeanMs, FirstReplyAcceptedMeanMs]).await, "80000 60000");
-        let business = Question { time: Time::Business, ..query(&[InTime, FirstReplyMeanMs], &[]) };
+        let business = Query { time: Time::Business, ..query(&[InTime, FirstReplyMeanMs], &[]) };
         assert_eq!(shown(&shop.ask(&business).await.totals), "2 80000");
         shop.assert_aggregates_equal_rebuilt_ones().await;
 
@@ -158,7 +158,7 @@ async fn a_supervisor_counts_some_queues_and_an_agent_its_own() {
     let agent = |id: &str| Rights { agent: Some(id.into()), ..Rights::whole(DOMAIN) };
     assert_eq!(lines(&shop.ask_as(&supervisor(&["a"]), &by_agent).await), ["ana: 1 0 1000", "ben: 0 1 0"]);
     assert_eq!(lines(&shop.ask_as(&agent("ben"), &by_agent).await), ["ben: 1 1 1000"]);
-    let other_queue = Question { filters: vec![filter(Queue, &["b"])], ..by_agent.clone() };
+    let other_queue = Query { filters: vec![filter(Queue, &["b"])], ..by_agent.clone() };
     for (rights, query) in
         [(supervisor(&["a"]), &other_queue), (supervisor(&[]), &by_agent), (agent(""), &by_agent)]
     {
@@ -167,6 +167,6 @@ async fn a_supervisor_counts_some_queues_and_an_agent_its_own() {
     }
     assert_eq!(shown(&shop.ask_as(&agent("ana"), &query(&[Runs], &[])).await.totals), "-");
     assert_eq!(lines(&shop.ask(&query(&[Declined], &[DeclineReason])).await), ["busy: 2"]);
-    let by_channel = Question { filters: vec![filter(Channel, &["digital_connect"])], ..by_agent };
+    let by_channel = Query { filters: vec![filter(Channel, &["digital_connect"])], ..by_agent };
     assert_eq!(shown(&shop.ask(&by_channel).await.totals), "2 2 -");
 }

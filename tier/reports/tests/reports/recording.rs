@@ -2,8 +2,8 @@
 
 use crate::harness::{DOMAIN, Shop, draft, shops, touchpoint_config};
 use crate::support::{end, lines, query, wait};
+use channels::Channel;
 use channels::incoming::{Event, Message, Sender};
-use channels::{Cause, Channel};
 use messages::conversations::agent_actions;
 use messages::conversations::conversation::Ending;
 use messages::conversations::ratings::{self, Rating};
@@ -18,6 +18,7 @@ use messages::self_service::runs;
 use messages::sql::Json;
 use messages::touchpoints::rating_settings::Survey;
 use messages::touchpoints::touchpoint_configs;
+use outside::Cause;
 use reports::Dimension;
 use reports::Measure::*;
 use serde_json::{Value, json};
@@ -105,7 +106,7 @@ async fn a_delivery_counts_as_failed_until_it_is_sent_again() {
         change!(shop, sending::refuse(&thread, number, State::Failed, &Cause::Filtered.with(""))).unwrap();
         assert_eq!(lines(&shop.ask(&query(&[FailedDeliveries], &[Dimension::Cause])).await), ["filtered: 1"]);
         assert_eq!(shop.totals(&[FailureRate]).await, "0.5");
-        change!(shop, sending::depart(&thread, number)).unwrap();
+        change!(shop, sending::record_attempt(&thread, number)).unwrap();
         assert_eq!(shop.totals(&[Deliveries, FailedDeliveries]).await, "2 0");
     }
 }

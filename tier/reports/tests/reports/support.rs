@@ -10,7 +10,7 @@ use messages::reporting::facts::legs::Cause;
 use messages::sql::{Json, Statement, marks};
 use messages::{args, new_id};
 use reports::{
-    DataSet, Dimension, Filter, Language, Measure, Period, QueryResult, Question, Rights, Time, aggregates,
+    DataSet, Dimension, Filter, Language, Measure, Period, Query, QueryResult, Rights, Time, aggregates,
 };
 
 pub const SECOND: i64 = 1_000;
@@ -31,11 +31,11 @@ pub fn filter(dimension: Dimension, values: &[&str]) -> Filter {
 }
 
 /// A query for today in UTC, on the first data set that has these measures and groupings.
-pub fn query(measures: &[Measure], groupings: &[Dimension]) -> Question {
+pub fn query(measures: &[Measure], groupings: &[Dimension]) -> Query {
     let has_all = |set: &&DataSet| {
         measures.iter().all(|it| set.measures().contains(it)) && groupings.iter().all(|it| set.has(*it))
     };
-    Question {
+    Query {
         data_set: *DataSet::ALL.iter().find(has_all).unwrap(),
         measures: measures.to_vec(),
         groupings: groupings.to_vec(),
@@ -143,12 +143,12 @@ impl Shop {
         thread
     }
 
-    pub async fn ask_as(&self, rights: &Rights, query: &Question) -> QueryResult {
+    pub async fn ask_as(&self, rights: &Rights, query: &Query) -> QueryResult {
         aggregates::catch_up(&self.store, DOMAIN).await.unwrap();
         reports::run_query(&self.store, rights, query, Language::ENGLISH).await.unwrap()
     }
 
-    pub async fn ask(&self, query: &Question) -> QueryResult {
+    pub async fn ask(&self, query: &Query) -> QueryResult {
         self.ask_as(&Rights::whole(DOMAIN), query).await
     }
 

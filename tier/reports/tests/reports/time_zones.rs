@@ -6,7 +6,7 @@ use messages::reporting::facts::closed_hours;
 use messages::reporting::facts::legs::Cause;
 use reports::Dimension::{Day, Hour, HourOfDay, QuarterHour, Weekday};
 use reports::Measure::{Arrived, ResolutionMeanMs, WaitMeanMs};
-use reports::{Question, Span, Time};
+use reports::{Query, Span, Time};
 
 /// A leg in each quarter-hour of three days of UTC.
 async fn fill(shop: &Shop, from: &str) {
@@ -20,8 +20,7 @@ async fn the_days_on_which_madrid_changes_its_clocks_have_92_and_100_quarter_hou
     fill(&shop, "2026-03-28T00:00Z").await;
     fill(&shop, "2026-10-24T00:00Z").await;
     let ask = async |day, grouping| {
-        shop.ask(&Question { period: period(day, day, "Europe/Madrid"), ..query(&[Arrived], &[grouping]) })
-            .await
+        shop.ask(&Query { period: period(day, day, "Europe/Madrid"), ..query(&[Arrived], &[grouping]) }).await
     };
     for (day, quarters) in [("2026-03-29", 92), ("2026-10-25", 100)] {
         let result = ask(day, QuarterHour).await;
@@ -47,14 +46,13 @@ async fn a_zone_may_be_half_or_three_quarters_of_an_hour_off() {
     for (zone, offset, first, second) in
         [("Asia/Kolkata", "+05:30", 3, 1), ("Asia/Kathmandu", "+05:45", 1, 3)]
     {
-        let by_day =
-            Question { period: period("2026-06-01", "2026-06-02", zone), ..query(&[Arrived], &[Day]) };
+        let by_day = Query { period: period("2026-06-01", "2026-06-02", zone), ..query(&[Arrived], &[Day]) };
         let midnight = format!("2026-06-02T00:00:00{offset}");
         assert_eq!(
             lines(&shop.ask(&by_day).await),
             [format!("2026-06-01T00:00:00{offset}: {first}"), format!("{midnight}: {second}")]
         );
-        let one_hour = Question { filters: vec![filter(Hour, &[&midnight])], ..by_day };
+        let one_hour = Query { filters: vec![filter(Hour, &[&midnight])], ..by_day };
         assert_eq!(shown(&shop.ask(&one_hour).await.totals), second.to_string());
     }
 }
@@ -73,8 +71,7 @@ async fn a_weekend_across_the_end_of_summer_time_is_65_hours_and_45_minutes_or_4
     shop.decide(&thread, end(Ending::Completed), answered).await;
     for (time, minutes) in [(Time::Calendar, 65 * 60 + 45), (Time::Business, 45)] {
         let period = period("2026-10-23", "2026-10-23", "Europe/Madrid");
-        let result =
-            shop.ask(&Question { period, time, ..query(&[WaitMeanMs, ResolutionMeanMs], &[]) }).await;
+        let result = shop.ask(&Query { period, time, ..query(&[WaitMeanMs, ResolutionMeanMs], &[]) }).await;
         assert_eq!(result.totals, [Some((minutes * MINUTE) as f64); 2]);
     }
 }
@@ -98,14 +95,14 @@ fn spans_are_days_of_their_zone_and_have_a_previous_period() {
 #[test]
 fn an_invalid_query_is_rejected_with_the_cause() {
     let valid = query(&[Arrived], &[Day]);
-    let during = |from, to, zone| Question { period: period(from, to, zone), ..valid.clone() };
+    let during = |from, to, zone| Query { period: period(from, to, zone), ..valid.clone() };
     for (query, cause) in [
         (during("2026-01-01", "2026-01-01", "+02:00"), "is not a time zone"),
         (during("2026-01-02", "2026-01-01", "UTC"), "no later than the last"),
         (during("2020-01-01", "2026-01-01", "UTC"), "too many days"),
-        (Question { measures: vec![reports::Measure::Ratings], ..valid.clone() }, "has no 'ratings'"),
-        (Question { groupings: vec![Day, Day], ..valid.clone() }, "'day' only once"),
-        (Question { filters: vec![filter(Weekday, &["8"])], ..valid.clone() }, "not a value of 'weekday'"),
+        (Query { measures: vec![reports::Measure::Ratings], ..valid.clone() }, "has no 'ratings'"),
+        (Query { groupings: vec![Day, Day], ..valid.clone() }, "'day' only once"),
+        (Query { filters: vec![filter(Weekday, &["8"])], ..valid.clone() }, "not a value of 'weekday'"),
     ] {
         let refusal = query.check().unwrap_err().to_string();
         assert!(refusal.contains(cause), "{refusal}");

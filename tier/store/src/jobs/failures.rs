@@ -158,7 +158,7 @@ pub async fn late(db: &Db, domain: &str) -> Result<i64> {
 
 /// Ends the pauses of late jobs, and queues the current failures again, in their order. Returns the number of both.
 pub async fn retry(store: &Store, selection: Selection<'_>) -> Result<usize> {
-    let mut count = hasten(store, selection).await?;
+    let mut count = retry_now(store, selection).await?;
     let mut after = String::new();
     let began_at = store.now();
     loop {
@@ -177,7 +177,7 @@ pub async fn retry(store: &Store, selection: Selection<'_>) -> Result<usize> {
 }
 
 /// Ends the pauses of the jobs that have had an error, and of their destinations. Returns the number of jobs.
-pub async fn hasten(store: &Store, selection: Selection<'_>) -> Result<usize> {
+pub async fn retry_now(store: &Store, selection: Selection<'_>) -> Result<usize> {
     let mut tx = store.begin().await?;
     let now = tx.now();
     let mut update = selection.of("UPDATE job SET due_at = created_at");

@@ -70,7 +70,7 @@ pub async fn remove(tx: &Tx, destination: &str) -> Result {
     tx.run("DELETE FROM throttle WHERE destination = $1", args![destination]).await
 }
 
-/// Starts none of a destination's jobs before a time. [`super::failures::hasten`] ends the pause.
+/// Starts none of a destination's jobs before a time. [`super::failures::retry_now`] ends the pause.
 pub async fn pause(tx: &Tx, destination: &str, until: i64) -> Result {
     let sql = "UPDATE throttle SET paused_until = $2, version = version + 1
         WHERE destination = $1 AND paused_until < $2";

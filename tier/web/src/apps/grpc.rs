@@ -59,7 +59,7 @@ async fn call(
     if method.is_server_streaming() || answer.headers().contains_key(Status::GRPC_STATUS) {
         return Ok(answer);
     }
-    http::paced(answer, &tier.bodies, &client, answer_room).await
+    http::stream_within_budget(answer, &tier.bodies, &client, answer_room).await
 }
 
 /// The number of fields in a body, which must be one message.

@@ -97,7 +97,7 @@ macro_rules! serve {
                 })*
                 _ => return Err(Problem::invalid("a stream needs gRPC: use Poll")),
             };
-            http::paced(answer, &request.tier.bodies, &request.sender, room).await
+            http::stream_within_budget(answer, &request.tier.bodies, &request.sender, room).await
         }
     };
 }

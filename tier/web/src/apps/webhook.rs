@@ -2,13 +2,13 @@
 
 use super::{API, methods, to_json, v1};
 use crate::{Result, Tier};
-use channels::Fault;
 use channels::app::Settings;
-use channels::signed_webhook::Post;
 use messages::content::message::Author;
 use messages::delivery::app_updates::Entry;
 use messages::new_id;
 use messages::touchpoints::touchpoint_configs::TouchpointConfig;
+use outside::Fault;
+use outside::signed_webhook::Post;
 
 type Outcome = std::result::Result<(), Fault>;
 

@@ -91,7 +91,7 @@ pub(super) async fn apply(tx: &mut Tx, domain: &Domain, event: Event) -> Result 
         }
         Kind::Assigned(assigned) => {
             routing_events::follow(tx, &event.conversation, Change::Assigned(assigned.agent), at).await?;
-            legs::weigh(tx, &event.conversation, assigned.weight.into()).await
+            legs::record_weight(tx, &event.conversation, assigned.weight.into()).await
         }
         Kind::OfferEnded(ended) => end_offer(tx, &domain.id, ended, at).await,
         Kind::Arrived(arrived) => {

@@ -44,7 +44,7 @@ impl Follower {
     async fn run(mut self) {
         if let Some(Err(problem)) = self.tier.stop.clone().run_until_cancelled(self.follow()).await {
             tracing::warn!(domain = self.domain, %problem, "stopped following events, and will resume");
-            if !problem.is_passing() {
+            if !problem.is_transient() {
                 // The rest of the lease is the pause before the next attempt.
                 return;
             }

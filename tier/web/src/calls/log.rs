@@ -3,11 +3,11 @@
 use super::pbx;
 use super::shared::{Shared, with_timeout};
 use crate::Result;
-use channels::form::Credentials;
-use channels::{Cause, Fault, Trace};
 use messages::ConversationId;
 use messages::touchpoints::health::{self, Kind, Measurement};
 use messages::voice::calls;
+use outside::form::Credentials;
+use outside::{Cause, Fault, Trace};
 use std::net::IpAddr;
 use tokio::sync::mpsc;
 use voice::{Arrival, Attempt};

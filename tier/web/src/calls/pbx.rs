@@ -3,10 +3,10 @@
 use crate::Tier;
 use crate::providers::store_fault;
 use channels::voice::{ERRORS, PASSWORD, Settings, SipTransport};
-use channels::{Cause, Checklist, Fault, Trace};
 use messages::touchpoints::credentials;
 use messages::touchpoints::health::{self, Direction, Kind, Measurement};
 use messages::touchpoints::touchpoint_configs::TouchpointConfig;
+use outside::{Cause, Checklist, Fault, Trace};
 use std::net::{IpAddr, Ipv4Addr, Ipv6Addr, SocketAddr, UdpSocket};
 use std::sync::Arc;
 use tokio_rustls::rustls::pki_types::ServerName;

@@ -3,7 +3,7 @@
 //! The status alone does not tell. A trunk answers 503 at its limit, and Asterisk does for a phone that is switched off.
 
 use super::pbx;
-use channels::{Cause, Fault, Scope};
+use outside::{Cause, Fault, Scope};
 use voice::Attempt;
 use voice::decision::Role;
 

@@ -5,11 +5,11 @@ use super::log::Entry;
 use super::party_events::PartyEvents;
 use super::refusals::Refusals;
 use crate::{Problem, Result, Tier};
-use channels::Cause;
 use channels::voice::Settings;
 use messages::accounts::cluster_config;
 use messages::touchpoints::health::{self, Kind};
 use messages::touchpoints::touchpoint_configs::TouchpointConfig;
+use outside::Cause;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, Instant};
 use tokio::sync::{mpsc, watch};
@@ -96,7 +96,7 @@ pub(super) async fn retry_for<T, F: Future<Output = Result<T>>>(
     loop {
         match with_timeout(attempt()).await {
             Err(problem)
-                if problem.is_passing() && started_at.elapsed() < time_max && !tier.stop.is_cancelled() =>
+                if problem.is_transient() && started_at.elapsed() < time_max && !tier.stop.is_cancelled() =>
             {
                 sleep(PAUSE).await;
             }

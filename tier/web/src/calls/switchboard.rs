@@ -3,11 +3,11 @@
 use super::dialer_lifecycle::{DialerLifecycle, Setup};
 use super::shared::{PAUSE, with_timeout};
 use crate::{Problem, Result, Tier};
-use channels::Retry;
 use messages::base::signals::Topic;
 use messages::leases::{self, LEASE_MS, Lease};
 use messages::touchpoints::touchpoint_configs::SWITCHBOARDS;
 use messages::voice::calls;
+use outside::Retry;
 use std::collections::HashMap;
 use std::sync::Arc;
 use std::sync::atomic::Ordering;
@@ -43,7 +43,7 @@ pub(crate) async fn take_over(tier: Arc<Tier>) {
             let mut done = take(&tier, free.unwrap_or_default(), &mut held).await;
             if done.is_ok() && swept_at.elapsed() >= SWEEP_EVERY {
                 swept_at = Instant::now();
-                done = calls::interrupt_deserted(&tier.store).await.map(drop).map_err(Problem::from);
+                done = calls::interrupt_unowned(&tier.store).await.map(drop).map_err(Problem::from);
             }
             if let Err(problem) = done {
                 tracing::warn!(task = "switchboards", %problem, "upkeep failed, and will be retried");
@@ -105,7 +105,9 @@ impl Switchboard {
                     (renewed_at, pause) = (Instant::now(), RENEW);
                     self.renewed.notify_waiters();
                 }
-                Err(problem) if problem.is_passing() && renewed_at.elapsed() < UNRENEWED_MAX => pause = PAUSE,
+                Err(problem) if problem.is_transient() && renewed_at.elapsed() < UNRENEWED_MAX => {
+                    pause = PAUSE
+                }
                 Err(problem) => return problem,
             }
         }

@@ -27,7 +27,7 @@ use messages::conversations::threads::{self, Details, Thread};
 use messages::customers::contacts::Identity;
 use messages::delivery::ingest;
 use messages::touchpoints::touchpoint_configs::{self, TouchpointConfig};
-use messages::voice::sms_links::{self, Clue};
+use messages::voice::sms_links::{self, CallerKey};
 use messages::{Db, Tx};
 use serde_json::json;
 use visitor_token::VisitorToken;
@@ -278,7 +278,7 @@ async fn write(
     customer_actions::describe(&mut tx, touchpoint_config, &mut thread, &details).await?;
     let number = ingest::write(&mut tx, touchpoint_config, &mut thread, draft).await?;
     if !call.is_empty() && thread.open {
-        sms_links::follow(&mut tx, &thread, Clue::Token(&call)).await?;
+        sms_links::follow(&mut tx, &thread, CallerKey::Token(&call)).await?;
     }
     tx.commit().await?;
     Ok(http::reply(&Sent { number }))

@@ -1,10 +1,10 @@
 //! A visitor's presence and typing, while a conversation is open. All of it passes as signals, and none is stored.
 
 use crate::http::socket::Throttle;
-use messages::base::signals::{Signs, Subscription, Topic};
+use messages::base::signals::{DirectSignals, Subscription, Topic};
 use messages::conversations::conversation::{self, Stage};
 use messages::conversations::threads;
-use messages::online_status::{OnlineStatus, REPEATED_EVERY, Sighting};
+use messages::online_status::{OnlineSignal, OnlineStatus, REPEATED_EVERY};
 use messages::{Store, ThreadId};
 use tokio::time::{Instant, sleep_until};
 
@@ -13,7 +13,7 @@ pub(super) struct VisitorPresence {
     thread: ThreadId,
     /// Another socket of the thread has closed, or an instance has missed signals.
     doubts: Subscription,
-    agent_types: Signs,
+    agent_types: DirectSignals,
     repeat_at: Instant,
     typing: Throttle,
 }
@@ -23,12 +23,12 @@ impl VisitorPresence {
         let visit = Self {
             store: store.clone(),
             thread: thread.clone(),
-            doubts: store.subscribe(Sighting::Gone(thread)),
-            agent_types: store.overhear(Topic::AgentTypes(thread)),
+            doubts: store.subscribe(OnlineSignal::Gone(thread)),
+            agent_types: store.subscribe_direct(Topic::AgentTypes(thread)),
             repeat_at: Instant::now() + REPEATED_EVERY,
             typing: Throttle::default(),
         };
-        visit.announce(Sighting::Here(thread)).await;
+        visit.announce(OnlineSignal::Here(thread)).await;
         visit
     }
 
@@ -46,8 +46,8 @@ impl VisitorPresence {
             }
             self.repeat_at = Instant::now() + REPEATED_EVERY;
             match self.store.online_status().of(&self.thread) {
-                Some(OnlineStatus::Here) => self.store.signal(Sighting::Here(&self.thread)),
-                _ => self.announce(Sighting::Here(&self.thread)).await,
+                Some(OnlineStatus::Here) => self.store.signal(OnlineSignal::Here(&self.thread)),
+                _ => self.announce(OnlineSignal::Here(&self.thread)).await,
             }
         }
     }
@@ -59,11 +59,11 @@ impl VisitorPresence {
     }
 
     pub(super) async fn end(self) {
-        self.announce(Sighting::Gone(&self.thread)).await;
+        self.announce(OnlineSignal::Gone(&self.thread)).await;
     }
 
     /// Notifies all instances, and then the windows that show the conversation.
-    async fn announce(&self, sighting: Sighting<'_>) {
+    async fn announce(&self, sighting: OnlineSignal<'_>) {
         self.store.signal(sighting);
         // Those windows also read again by themselves.
         let Ok(thread) = threads::get(&self.store, &self.thread).await else { return };

@@ -12,7 +12,7 @@ pub(crate) fn method(pool: &DescriptorPool, service: &str, name: &str) -> Result
     let method = pool
         .get_service_by_name(service)
         .and_then(|service| service.methods().find(|method| method.name() == name));
-    method.ok_or_else(crate::http::no_such_call)
+    method.ok_or_else(crate::http::no_such_endpoint)
 }
 
 pub(crate) fn read(kind: MessageDescriptor, json: &Value) -> Result<DynamicMessage> {

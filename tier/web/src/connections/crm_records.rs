@@ -3,12 +3,12 @@
 use super::Opened;
 use crate::api::answers;
 use crate::{Result, Tier};
-use automations::{Found, Outcome, Record, Verified};
-use channels::Cause;
+use automations::{Found, Outcome, Record, VerifiedAddresses};
 use messages::accounts::daily_limits::{self, Spending};
 use messages::automations::connections::{self, Connection};
 use messages::conversations::conversation::Conversation;
 use messages::{ContactId, encryption};
+use outside::Cause;
 use std::collections::HashMap;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError, Weak};
 use std::time::Duration;
@@ -73,7 +73,7 @@ impl Records {
         conversation: &Conversation,
     ) -> Result<Finding> {
         let verified = connections::verified(&tier.store, conversation).await?;
-        if verified == Verified::default() {
+        if verified == VerifiedAddresses::default() {
             return Ok(Finding::Unverified);
         }
         let question =
@@ -84,7 +84,7 @@ impl Records {
         Ok(answer.ok().and_then(|answer| answer.ok()?.clone()).unwrap_or(Finding::Slow))
     }
 
-    fn join_or_start(tier: &Arc<Tier>, key: Key, connection: String, verified: Verified) -> Search {
+    fn join_or_start(tier: &Arc<Tier>, key: Key, connection: String, verified: VerifiedAddresses) -> Search {
         let mut searches = tier.records.searches();
         if let Some(search) = searches.get(&key) {
             return search.clone();
@@ -125,7 +125,7 @@ impl Records {
     }
 }
 
-async fn ask(tier: &Tier, connection: &str, verified: &Verified) -> Result<Finding> {
+async fn ask(tier: &Tier, connection: &str, verified: &VerifiedAddresses) -> Result<Finding> {
     let turns = tier.records.turns_at(connection);
     let Ok(Ok(_turn)) = timeout(WAIT_MAX, turns.acquire()).await else { return Ok(Finding::Slow) };
     // It is read only now, since the search before this one may have paused it.

@@ -3,9 +3,9 @@
 use crate::providers::store_fault;
 use crate::{Result, Tier};
 use async_trait::async_trait;
-use automations::{Outcome, Outside};
-use channels::{Fault, Vault};
+use automations::{Environment, Outcome};
 use messages::automations::connections::{self, Connection, health};
+use outside::{Fault, Vault};
 
 pub(crate) struct Opened<'a> {
     tier: &'a Tier,
@@ -18,8 +18,8 @@ impl<'a> Opened<'a> {
         Ok(Self { tier, stored: stored.clone(), connection: stored.open(&tier.store)? })
     }
 
-    pub(crate) fn outside(&self) -> Outside<'_> {
-        Outside { http: self.tier.to_providers(), vault: self, now: self.tier.store.now() }
+    pub(crate) fn outside(&self) -> Environment<'_> {
+        Environment { http: self.tier.to_providers(), vault: self, now: self.tier.store.now() }
     }
 
     /// An error as it may be stored and shown.

@@ -3,7 +3,7 @@
 use super::Example;
 use crate::Result;
 use crate::http::page::Page;
-use crate::http::{Request, no_such_call};
+use crate::http::{Request, no_such_endpoint};
 use axum::response::Response;
 use serde_json::json;
 
@@ -31,7 +31,7 @@ pub(super) async fn calls(request: Request) -> Result<Response> {
 
 fn render(request: &Request, module: &str) -> Result<Response> {
     let example = Example::of(request);
-    let company = example.company.get().ok_or_else(no_such_call)?;
+    let company = example.company.get().ok_or_else(no_such_endpoint)?;
     let data = json!({ "chat": company.chat_key });
     Ok(Page { module, styles: &["thread", "example"], data, ancestors: "" }.render(request))
 }

@@ -1,6 +1,6 @@
 //! The URL to which a bot posts a delayed reply. Only that bot gets it, and it is valid for one turn.
 
-use super::Asker;
+use super::Requester;
 use crate::api::Nothing;
 use crate::http::{self, BODY_MAX};
 use crate::{Problem, Result, Tier, bots};
@@ -43,7 +43,7 @@ pub(crate) async fn receive(Path(token): Path<String>, mut request: http::Reques
     let pending = runs::pending(&tier.store, &conversation, turn).await?.ok_or_else(over)?;
     let Some(Request::Bot { bot, .. }) = pending.run.request() else { return Err(over()) };
     let requester =
-        Asker { tier, domain: &pending.conversation.domain, bindings: &pending.compiled.bindings };
+        Requester { tier, domain: &pending.conversation.domain, bindings: &pending.compiled.bindings };
     let bot = requester.find(Kind::Bot, bot).await?.unwrap_or_default();
     let reply = bots::read_later(tier, &bot, &body).await?;
 

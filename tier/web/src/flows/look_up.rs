@@ -1,13 +1,11 @@
 //! A look-up's HTTP request. It follows no redirect, so a secret stays with its connection.
 
-use super::Asker;
+use super::Requester;
 use crate::Result;
 use crate::connections::Opened;
 use access::http::{Client, Failure};
 use automations::Authorization;
 use axum::http::{Request, StatusCode, header};
-use channels::http::retry_after_ms;
-use channels::{Cause, Fault};
 use flows::check::Kind;
 use flows::format::Method;
 use flows::limits::RESPONSE_BYTES_MAX;
@@ -15,6 +13,8 @@ use flows::run::{Input, LookUpRequest, Response};
 use messages::Clock;
 use messages::accounts::daily_limits::{self, Spending};
 use messages::automations::connections;
+use outside::http::retry_after_ms;
+use outside::{Cause, Fault};
 use serde_json::Value;
 use std::fmt::Display;
 use std::time::Duration;
@@ -25,7 +25,7 @@ const DEPTH_MAX: usize = 32;
 type Outcome = std::result::Result<Response, Fault>;
 
 /// `id` is the same when an attempt is repeated after a crash.
-pub(super) async fn make(requester: &Asker<'_>, look_up: &LookUpRequest, id: &str) -> Result<Input> {
+pub(super) async fn make(requester: &Requester<'_>, look_up: &LookUpRequest, id: &str) -> Result<Input> {
     let input = |outcome: Outcome| outcome.map_or_else(|fault| Input::Failure(fault.detail), Input::Response);
     let (tier, name) = (requester.tier, &look_up.connection);
     if name.is_empty() {

@@ -12,7 +12,7 @@ use flows::run::{Input, Request};
 use messages::self_service::flows::Binding;
 
 /// The flow for which a request is made.
-pub(crate) struct Asker<'a> {
+pub(crate) struct Requester<'a> {
     pub(crate) tier: &'a Tier,
     pub(crate) domain: &'a str,
     pub(crate) bindings: &'a [Binding],
@@ -28,7 +28,7 @@ pub(crate) enum Answer {
     Later { within_ms: i64 },
 }
 
-impl Asker<'_> {
+impl Requester<'_> {
     async fn find(&self, kind: Kind, name: &str) -> Result<Option<String>> {
         Ok(messages::self_service::flows::find(&self.tier.store, self.domain, self.bindings, kind, name)
             .await?)

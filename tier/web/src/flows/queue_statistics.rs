@@ -1,6 +1,6 @@
 //! The current statistics of queues, from the cluster.
 
-use super::Asker;
+use super::Requester;
 use crate::Result;
 use crate::cluster::{Actor, Cluster, directory};
 use channels::Channel;
@@ -15,7 +15,7 @@ use proto::v1::{ExpectedWaitRequest, GetDomainRequest};
 
 /// Reads the statistics, with expected waits if a channel is given. Unknown queues are left out.
 pub(super) async fn read(
-    requester: &Asker<'_>,
+    requester: &Requester<'_>,
     queues: &[String],
     agent: &str,
     channel: Option<Channel>,
@@ -49,7 +49,7 @@ pub(super) async fn read(
 }
 
 /// The statistics that say whether the workspace calls customers back.
-pub(super) async fn of_callbacks(requester: &Asker<'_>) -> Result<Figures> {
+pub(super) async fn of_callbacks(requester: &Requester<'_>) -> Result<Figures> {
     let request = &GetDomainRequest { domain: requester.domain.to_owned() };
     let ask = |node| async move { AdminClient::new(node).get_domain(request.clone()).await };
     let settings = cluster(requester).await?.client.call(requester.domain, ask).await?.settings;
@@ -59,7 +59,7 @@ pub(super) async fn of_callbacks(requester: &Asker<'_>) -> Result<Figures> {
     })
 }
 
-async fn cluster(requester: &Asker<'_>) -> Result<Cluster> {
+async fn cluster(requester: &Requester<'_>) -> Result<Cluster> {
     let domain = domains::get(&requester.tier.store, requester.domain).await?;
     Ok(requester.tier.cluster.acting(Actor { domain: Some(domain.id), ..Actor::service(&domain.account) }))
 }

@@ -58,7 +58,7 @@ async fn watch_database(tier: &Tier) {
 }
 
 async fn probe(tier: &Tier) -> std::result::Result<(), String> {
-    match timeout(PROBE_MAX, tier.store.prove_writing()).await {
+    match timeout(PROBE_MAX, tier.store.check_writable()).await {
         Ok(written) => written.map_err(|error| error.to_string()),
         Err(_) => Err(format!("a write took over {} s", PROBE_MAX.as_secs())),
     }

@@ -1,6 +1,6 @@
 //! The pages' scripts and styles, embedded in the program.
 
-use super::{Request, no_such_call, page};
+use super::{Request, no_such_endpoint, page};
 use crate::Result;
 use axum::body::Bytes;
 use axum::extract::Path;
@@ -137,7 +137,7 @@ fn serve(request: &Request, version: &str, name: &str) -> Result<Response> {
         return Ok(([(header::CONTENT_TYPE, kind)], RELOAD).into_response());
     }
     let name = if has_moved { moved_to(name).unwrap_or(name) } else { name };
-    let text = text(name).ok_or_else(no_such_call)?;
+    let text = text(name).ok_or_else(no_such_endpoint)?;
     let cache = match *FOLDER {
         Some(_) => "no-store",
         None if version == *VERSION => "public, max-age=31536000, immutable",

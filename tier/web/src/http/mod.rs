@@ -19,10 +19,10 @@ pub(crate) use access::header::bearer;
 pub(crate) use body_budget::{BODY_MAX, BodyBudget, CAP_MIB_MIN, Client, FILE_BODY_MAX, VALUES_MAX};
 pub(crate) use input::{Input, mistyped};
 pub(crate) use rate_limiter::{Rate, RateLimiter};
-pub(crate) use request::{Port, Request, apart, apart_for};
+pub(crate) use request::{Port, Request, parse_off_thread, parse_off_thread_for};
 pub(crate) use request_body::{BufferedBody, Framing, RequestBody, too_slow};
 pub(crate) use server::serve;
-pub(crate) use streamed_response::paced;
+pub(crate) use streamed_response::stream_within_budget;
 
 use crate::{Problem, Result, Tier};
 use access::tls::Peer;
@@ -56,7 +56,7 @@ fn warn_of_unlisted_proxy(tier: &Tier, peer: &Peer, headers: &axum::http::Header
     }
 }
 
-pub(crate) fn no_such_call() -> Problem {
+pub(crate) fn no_such_endpoint() -> Problem {
     Problem::new(
         tonic::Code::NotFound,
         "UNKNOWN",

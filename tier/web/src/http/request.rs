@@ -182,22 +182,22 @@ impl Request {
             let tree_room = tier.bodies.take(&sender, tree_bytes)?;
             Result::Ok((convert(input)?, room.into_iter().chain([tree_room]).collect()))
         };
-        let (input, rooms) = if is_small { parse() } else { apart(&self.sender, parse).await? }?;
+        let (input, rooms) = if is_small { parse() } else { parse_off_thread(&self.sender, parse).await? }?;
         self.rooms = rooms;
         Ok(input)
     }
 }
 
 /// Runs a parser on another thread than those that serve requests, within the shares of a body's sender.
-pub(crate) async fn apart<T: Send + 'static>(
+pub(crate) async fn parse_off_thread<T: Send + 'static>(
     sender: &Client,
     parse: impl FnOnce() -> T + Send + 'static,
 ) -> Result<T> {
-    apart_for(&sender.account, &sender.key, parse).await
+    parse_off_thread_for(&sender.account, &sender.key, parse).await
 }
 
 /// The same within the share of an account, and of one of its users or apps.
-pub(crate) async fn apart_for<T: Send + 'static>(
+pub(crate) async fn parse_off_thread_for<T: Send + 'static>(
     account: &str,
     client: &str,
     parse: impl FnOnce() -> T + Send + 'static,

@@ -1,7 +1,7 @@
 //! The table of routes, and the middleware that limits requests and sets default headers.
 
 use super::upload::UPLOAD_MAX;
-use super::{Port, REQUEST_MAX, Request, admit, assets, no_such_call};
+use super::{Port, REQUEST_MAX, Request, admit, assets, no_such_endpoint};
 use crate::providers::{file_links, webhooks};
 use crate::{Problem, Tier, apps, chat, health, staff};
 use access::tls::Peer;
@@ -87,7 +87,7 @@ fn staff_routes() -> Router<Arc<Tier>> {
 
 /// It takes the request, whose body is then read to its end.
 async fn unknown(_: Request) -> Problem {
-    no_such_call()
+    no_such_endpoint()
 }
 
 /// A path means the same with a slash at its end, or with several at its start.

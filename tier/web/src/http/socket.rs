@@ -127,7 +127,7 @@ impl Socket {
 
     /// Closes the socket with an error that reconnecting cannot fix.
     pub(crate) async fn close(&mut self, outcome: Result) {
-        if let Some(problem) = outcome.err().filter(|problem| !problem.is_passing()) {
+        if let Some(problem) = outcome.err().filter(|problem| !problem.is_transient()) {
             let _ = self.send(serde_json::json!({ "type": "refused", "problem": problem.refusal() })).await;
         }
     }

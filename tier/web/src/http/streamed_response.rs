@@ -21,7 +21,7 @@ const PIECE_MAX: Duration = Duration::from_secs(30);
 const ANSWER_MAX: Duration = Duration::from_secs(900);
 
 /// Puts a response that is in memory under the cap: in `room`, if it was taken ahead.
-pub(crate) async fn paced(
+pub(crate) async fn stream_within_budget(
     answer: Response,
     bodies: &BodyBudget,
     client: &Client,

@@ -106,7 +106,7 @@ impl Row {
 
     /// A refusal concerns this row alone. A failure of the store or the cluster ends the import.
     pub(super) fn refuse(&mut self, problem: Problem) -> Result {
-        if problem.is_passing() {
+        if problem.is_transient() {
             return Err(problem);
         }
         self.notes.clear();

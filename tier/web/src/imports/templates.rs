@@ -125,7 +125,7 @@ fn channel(typed: &str) -> Result<&'static str> {
     if word.is_empty() || ALL_CHANNELS.split(' ').any(|known| known == word) {
         return Ok("");
     }
-    channels::channel_called(&word).map(|channel| channel.word()).ok_or_else(|| {
+    channels::channel_by_name(&word).map(|channel| channel.word()).ok_or_else(|| {
         let typed = shown(typed);
         Problem::wrong(wording!(
             "import_no_channel",

@@ -122,7 +122,7 @@ impl Watch {
 
 /// While the store is down no snapshot is published, and pages show the age of their last one.
 async fn keep(tier: Arc<Tier>, domain: Domain, demand: Arc<Demand>, snapshots: watch::Sender<Arc<Snapshot>>) {
-    let mut directory = tier.store.overhear(Topic::Directory(&domain.id));
+    let mut directory = tier.store.subscribe_direct(Topic::Directory(&domain.id));
     let mut builder = SnapshotBuilder::new(Arc::clone(&tier), domain);
     while !snapshots.is_closed() {
         let began = Instant::now();

@@ -11,7 +11,7 @@ use messages::base::jobs::failures::{self, Selection};
 use messages::lists::conversation_lists::Summary;
 use messages::reporting::live::current::{self, Load};
 use messages::reporting::live::recent_totals::{AgentTally, QueueTally};
-use messages::self_service::runs::Census;
+use messages::self_service::runs::ActiveRuns;
 use messages::touchpoints::health::{self, Health};
 use proto::v1::{self, admin_client::AdminClient};
 use serde::Serialize;
@@ -135,7 +135,10 @@ pub(super) async fn queues(store: &Store, domain: &str, routing: &Routing) -> Re
         target_percent: queue.target_percent,
         target_ms: queue.target_ms,
     };
-    Ok(cluster_config::told_apart(existing(store, domain, Kind::Queue).await?).into_iter().map(row).collect())
+    Ok(cluster_config::with_unique_names(existing(store, domain, Kind::Queue).await?)
+        .into_iter()
+        .map(row)
+        .collect())
 }
 
 pub(super) async fn agents(store: &Store, domain: &str, routing: &Routing) -> Result<Vec<Agent>> {
@@ -207,7 +210,7 @@ impl Keyed for Load {
     }
 }
 
-impl Keyed for Census {
+impl Keyed for ActiveRuns {
     fn key(&self) -> String {
         format!("{} {}", self.flow, self.touchpoint)
     }

@@ -9,7 +9,7 @@ use messages::lists::conversation_lists::{Filter, Summary};
 use messages::reporting::live::current::Load;
 use messages::reporting::live::index::Listing;
 use messages::reporting::live::recent_totals::QueueTally;
-use messages::self_service::runs::Census;
+use messages::self_service::runs::ActiveRuns;
 use serde::{Deserialize, Serialize};
 use std::collections::HashMap;
 use std::sync::Arc;
@@ -80,7 +80,7 @@ pub(super) struct Common {
 /// The parts that take longer, and may be some seconds older.
 #[derive(Clone, Default)]
 pub(super) struct Figures {
-    pub(super) flows: Arc<Table<Census>>,
+    pub(super) flows: Arc<Table<ActiveRuns>>,
     /// By time zone.
     pub(super) days: HashMap<String, Day>,
     pub(super) recent: HashMap<Period, Arc<Table<QueueTally>>>,

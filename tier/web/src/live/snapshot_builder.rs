@@ -78,7 +78,10 @@ impl SnapshotBuilder {
     ) -> Result<Figures> {
         let (store, domain) = (&self.tier.store, &self.domain.id);
         let mut figures = if are_due {
-            Figures { flows: former.flows.next(runs::census(store, domain).await?), ..Figures::default() }
+            Figures {
+                flows: former.flows.next(runs::count_active(store, domain).await?),
+                ..Figures::default()
+            }
         } else {
             former.clone()
         };

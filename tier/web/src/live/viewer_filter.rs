@@ -9,7 +9,7 @@ use crate::problem::Refusal;
 use messages::lists::conversation_lists::Summary;
 use messages::reporting::live::current::Load;
 use messages::reporting::live::recent_totals::{AgentTally, QueueTally};
-use messages::self_service::runs::Census;
+use messages::self_service::runs::ActiveRuns;
 use std::sync::Arc;
 
 /// The queues that a viewer is bound to; empty: all.
@@ -30,7 +30,7 @@ impl Rights<'_> {
 #[derive(Default)]
 pub(crate) struct ViewerFilter {
     common: Common,
-    flows: Arc<Table<Census>>,
+    flows: Arc<Table<ActiveRuns>>,
     day: Day,
     queue_tallies: Arc<Table<QueueTally>>,
     list: List,
@@ -45,7 +45,7 @@ pub(crate) struct Changes {
     agents: Option<Rows<Agent>>,
     loads: Option<Rows<Load>>,
     touchpoints: Option<Rows<Touchpoint>>,
-    flows: Option<Rows<Census>>,
+    flows: Option<Rows<ActiveRuns>>,
     queue_tallies: Option<Rows<QueueTally>>,
     agent_tallies: Option<Rows<AgentTally>>,
     curves: Option<Rows<Curve>>,
@@ -81,7 +81,7 @@ impl ViewerFilter {
     pub(crate) fn since(&self, former: &Self, rights: Rights<'_>) -> Changes {
         let (now, then) = (&self.common, &former.common);
         let (day, former_day) = (&self.day, &former.day);
-        let sees_flow = |row: &Census| {
+        let sees_flow = |row: &ActiveRuns| {
             rights.have_any(now.touchpoints.get(&row.touchpoint).map_or(&[], |touchpoint| &touchpoint.queues))
         };
         Changes {

@@ -1,7 +1,7 @@
 //! The invitation and password reset e-mails, which carry a link for choosing a password.
 
 use crate::{Problem, Result, SystemMailer};
-use messages::staff::people::password_links::TriggerEvent;
+use messages::staff::people::password_links::LinkPurpose;
 use messages::staff::users::User;
 use messages::wording;
 use std::time::Duration;
@@ -18,7 +18,7 @@ pub(crate) fn address(pages: &str, secret: &str, language: Language) -> String {
 /// An e-mail to a user.
 pub(crate) struct Mail<'a> {
     pub(crate) to: &'a User,
-    pub(crate) trigger_event: TriggerEvent,
+    pub(crate) trigger_event: LinkPurpose,
     pub(crate) language: Language,
     /// The name of the domain that an invitation is to.
     pub(crate) company: &'a str,
@@ -28,8 +28,8 @@ pub(crate) struct Mail<'a> {
 impl Mail<'_> {
     fn subject_and_body(&self) -> [String; 2] {
         let texts = match self.trigger_event {
-            TriggerEvent::Invitation => [text!("invitation.subject"), text!("invitation.body")],
-            TriggerEvent::Reset => [text!("password_reset.subject"), text!("password_reset.body")],
+            LinkPurpose::Invitation => [text!("invitation.subject"), text!("invitation.body")],
+            LinkPurpose::Reset => [text!("password_reset.subject"), text!("password_reset.body")],
         };
         let values = [
             ("company", self.company),

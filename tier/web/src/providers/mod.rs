@@ -6,11 +6,12 @@ pub(crate) mod webhooks;
 
 use crate::{Problem, Result, Tier};
 use async_trait::async_trait;
-use channels::form::Credentials;
-use channels::{Cause, Fault, Provider, Setup, Transport, Vault};
+use channels::{Provider, Setup, Transport};
 use messages::Store;
 use messages::touchpoints::credentials;
 use messages::touchpoints::touchpoint_configs::TouchpointConfig;
+use outside::form::Credentials;
+use outside::{Cause, Fault, Vault};
 use std::sync::Arc;
 
 pub(crate) struct Opened {

@@ -2,10 +2,10 @@
 
 use crate::providers::Opened;
 use crate::{Result, Tier};
-use channels::Fault;
 use channels::templates::Template;
 use messages::encryption;
 use messages::touchpoints::touchpoint_configs::TouchpointConfig;
+use outside::Fault;
 use std::collections::HashMap;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 

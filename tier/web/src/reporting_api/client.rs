@@ -76,7 +76,7 @@ impl Client {
     pub(super) async fn reply(&self, response: impl Serialize + Send + 'static) -> Result<Response> {
         let written = tokio::task::spawn_blocking(move || http::reply(&response));
         let response = written.await.map_err(Problem::unavailable)?;
-        http::paced(response, &self.tier.bodies, &self.sender(), None).await
+        http::stream_within_budget(response, &self.tier.bodies, &self.sender(), None).await
     }
 
     /// Runs an operation and records it in the audit log, with the key's ID in place of a user's address.

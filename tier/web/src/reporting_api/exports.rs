@@ -72,7 +72,7 @@ impl Exports {
 }
 
 /// A permit for one export. It is held until the file's last byte has been sent.
-pub(crate) struct Turn {
+pub(crate) struct ExportPermit {
     tier: Arc<Tier>,
     _own: Slot,
     _permit: Permit,
@@ -82,9 +82,9 @@ type Parts = BoxStream<'static, Result<Vec<u8>>>;
 /// `None` marks the end. If the channel closes without it, the export was aborted.
 type Feed = mpsc::Sender<Option<Bytes>>;
 
-impl Turn {
+impl ExportPermit {
     /// Rows of a result in a file. 60 queues by the half hour for a month fit.
-    pub(crate) const ANSWER_ROWS_MAX: usize = 100_000;
+    pub(crate) const RESULT_ROWS_MAX: usize = 100_000;
 
     /// `client` is the ID of a user or a key.
     pub(crate) async fn take(tier: &Arc<Tier>, account: &str, client: &str) -> Result<Self> {
@@ -94,7 +94,7 @@ impl Turn {
         Ok(Self { tier: Arc::clone(tier), _own: own, _permit: permit })
     }
 
-    pub(crate) async fn send_answer(
+    pub(crate) async fn send_result(
         self,
         title: &str,
         result: QueryResult,

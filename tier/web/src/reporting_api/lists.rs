@@ -1,7 +1,7 @@
 //! The endpoint for the lists of contacts and messages, either paged by cursor or as one file.
 
 use super::client::Client;
-use super::exports::Turn;
+use super::exports::ExportPermit;
 use super::library;
 use super::parameters::{FILE, PERIOD, Parameters, filter_names};
 use crate::http::Request;
@@ -124,7 +124,10 @@ pub(super) async fn file(
         origin: client.tier.url.clone(),
     };
     let send = async {
-        Turn::take(&client.tier, &client.domain.account, &client.key.id).await?.send_list(listing).await
+        ExportPermit::take(&client.tier, &client.domain.account, &client.key.id)
+            .await?
+            .send_list(listing)
+            .await
     };
     client.audited("reporting/file", &subject, send).await
 }

@@ -11,7 +11,7 @@ mod openapi;
 mod parameters;
 mod queries;
 
-pub(crate) use exports::{Exports, Turn};
+pub(crate) use exports::{ExportPermit, Exports};
 pub(crate) use names::read as read_word;
 
 use crate::Tier;

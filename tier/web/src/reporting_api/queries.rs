@@ -1,7 +1,7 @@
 //! The endpoints that run reports, dashboards and ad hoc queries.
 
 use super::client::Client;
-use super::exports::Turn;
+use super::exports::ExportPermit;
 use super::parameters::{self, FILE, PERIOD, Parameters, PeriodRequest, TIMES, filter_names};
 use super::{library, names};
 use crate::Result;
@@ -20,7 +20,9 @@ async fn run_report(client: &Client, report: &Report, view: &View, rows_max: usi
     let report = Report { fits_step: false, ..report.clone() };
     Ok(match report.ranking {
         Some(_) => report.show(store, &rights, view).await?.result,
-        None => reports::answer_within(store, &rights, &report.query(view), view.language, rows_max).await?,
+        None => {
+            reports::run_query_within(store, &rights, &report.query(view), view.language, rows_max).await?
+        }
     })
 }
 
@@ -36,9 +38,9 @@ async fn respond(
             .reply(file_formats::json(name, &run_report(client, report, view, ROWS_MAX).await?)?)
             .await;
     };
-    let turn = Turn::take(&client.tier, &client.domain.account, &client.key.id).await?;
-    let result = run_report(client, report, view, Turn::ANSWER_ROWS_MAX).await?;
-    turn.send_answer(name, result, style).await
+    let turn = ExportPermit::take(&client.tier, &client.domain.account, &client.key.id).await?;
+    let result = run_report(client, report, view, ExportPermit::RESULT_ROWS_MAX).await?;
+    turn.send_result(name, result, style).await
 }
 
 fn view(period: Period, parameters: &Parameters) -> Result<View> {

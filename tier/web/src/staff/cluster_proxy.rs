@@ -2,7 +2,7 @@
 
 use super::Caller;
 use crate::cluster::{Rpc, directory};
-use crate::http::{Input, no_such_call};
+use crate::http::{Input, no_such_endpoint};
 use crate::{Problem, Result};
 use axum::response::Response;
 use messages::lists::conversation_lists;
@@ -36,7 +36,7 @@ pub(super) fn role(name: &str) -> Result<Role> {
     let listed = METHODS
         .iter()
         .find(|(_, of, methods)| *of == service && methods.split(' ').any(|listed| listed == method));
-    Ok(listed.ok_or_else(no_such_call)?.0)
+    Ok(listed.ok_or_else(no_such_endpoint)?.0)
 }
 
 pub(super) async fn forward(caller: &Caller, name: &str, input: Input) -> Result<Response> {

@@ -5,10 +5,7 @@ use crate::connections::{Finding, Opened, Records};
 use crate::staff::settings::audit;
 use crate::staff::{Caller, done};
 use crate::{Problem, Result};
-use automations::{Service, Tested};
-use channels::form::{Field, Values};
-use channels::oauth::SignIn;
-use channels::{Cause, Check, Checklist, Trace};
+use automations::{Service, TestSuccess};
 use messages::ConversationId;
 use messages::automations::connections::health::{self, Health};
 use messages::automations::connections::{self, Change, Connection, Saved, User, Uses};
@@ -16,6 +13,9 @@ use messages::base::jobs::JobError;
 use messages::base::jobs::failures::{self, Selection};
 use messages::touchpoints::health::{LoggedRequest, Measurement};
 use messages::touchpoints::health_evidence::Evidence;
+use outside::form::{Field, Values};
+use outside::oauth::SignIn;
+use outside::{Cause, Check, Checklist, Trace};
 use std::time::Duration;
 
 /// Less than the time for which a page waits.
@@ -66,7 +66,7 @@ answers! {
     pub(crate) struct ConnectionTest {
         /// One of the two is present.
         failure: Option<JobError>,
-        tested: Option<Tested>,
+        tested: Option<TestSuccess>,
         /// The identifiers of the request that failed.
         trace: Option<Trace>,
         /// The failures of real traffic that remain although the test has passed.
@@ -132,7 +132,7 @@ pub(crate) async fn own(caller: &Caller, id: &str) -> Result<Connection> {
 
 /// Ends the waits of a connection's jobs, whose cause may be fixed.
 pub(crate) async fn retry_jobs_now(caller: &Caller, id: &str) -> Result {
-    failures::hasten(caller.store(), Selection { destination: id, ..Selection::default() }).await?;
+    failures::retry_now(caller.store(), Selection { destination: id, ..Selection::default() }).await?;
     Ok(())
 }
 
@@ -187,8 +187,9 @@ pub(crate) async fn test(caller: &Caller, Id { id }: Id) -> Result<ConnectionTes
     let measurement = Measurement::since(caller.store(), began_at);
     // An HTTP address may ask for credentials only at the paths that actions call.
     let is_http = opened.connection.service == Service::Http;
-    let evidence =
-        |tested: &Tested| if tested.is_partial || is_http { Evidence::Reachable } else { Evidence::SignedIn };
+    let evidence = |tested: &TestSuccess| {
+        if tested.is_partial || is_http { Evidence::Reachable } else { Evidence::SignedIn }
+    };
     let fault = outcome.as_ref().err();
     opened.pause_if_asked(fault).await?;
     let mut tx = caller.store().begin().await?;
@@ -201,7 +202,7 @@ pub(crate) async fn test(caller: &Caller, Id { id }: Id) -> Result<ConnectionTes
         resume(caller, Id { id }).await?;
     }
     Ok(ConnectionTest {
-        failure: fault.map(channels::Fault::job_error),
+        failure: fault.map(outside::Fault::job_error),
         trace: fault.map(|fault| fault.trace.clone()),
         unresolved,
         tested: outcome.ok(),

@@ -176,7 +176,7 @@ async fn directory(caller: &Caller) -> Result<Directory> {
         agent: caller.agent().to_owned(),
         domain: caller.domain.clone(),
         domains,
-        queues: cluster_config::told_apart(cluster_config::list(store, domain, Kind::Queue).await?),
+        queues: cluster_config::with_unique_names(cluster_config::list(store, domain, Kind::Queue).await?),
         touchpoints: cluster_config::list(store, domain, Kind::Touchpoint).await?,
         apps: carriage
             .iter()

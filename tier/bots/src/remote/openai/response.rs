@@ -3,7 +3,7 @@
 use super::{CLOSE, HAND_OVER};
 use crate::remote::{reply_limits, server};
 use crate::{Cause, Failure, Phrases};
-use flows::reply::{Next, Reply, Said};
+use flows::reply::{BotMessage, Next, Reply};
 use serde::Deserialize;
 use serde_json::Value;
 
@@ -102,12 +102,12 @@ fn carry_out(text: &str, calls: Vec<Call>, phrases: &Phrases) -> Result<Reply, F
 }
 
 /// A model may put the same words into its text and its call. They are said once.
-fn add_message(messages: &mut Vec<Said>, text: &str) {
+fn add_message(messages: &mut Vec<BotMessage>, text: &str) {
     if text.is_empty() || messages.iter().any(|said| said.text.contains(text)) {
         return;
     }
     messages.retain(|said| !text.contains(&said.text));
-    messages.push(Said { text: text.to_owned(), choices: Vec::new() });
+    messages.push(BotMessage { text: text.to_owned(), choices: Vec::new() });
 }
 
 /// The text for the customer, without the model's reasoning.

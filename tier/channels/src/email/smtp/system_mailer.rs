@@ -123,12 +123,12 @@ pub struct RichMail {
     /// The same as a whole HTML document.
     pub html: String,
     /// The attachments.
-    pub files: Vec<Enclosure>,
+    pub files: Vec<AttachedFile>,
 }
 
 /// A file in a [`RichMail`].
 #[allow(missing_docs)]
-pub struct Enclosure {
+pub struct AttachedFile {
     pub name: String,
     pub media_type: &'static str,
     pub bytes: Vec<u8>,

@@ -14,7 +14,7 @@ use crate::connector::line;
 use crate::incoming::update::Update;
 use crate::incoming::webhook::parameter;
 use crate::send_response::{self, SendResponse};
-use crate::{Arrival, Connector, Hook, Outgoing, Provider, Setup, Transport, Webhook};
+use crate::{Connector, Hook, Outgoing, Provider, Setup, Transport, VerifiedWebhook, Webhook};
 use access::http::Client;
 use async_trait::async_trait;
 use base64::prelude::{BASE64_STANDARD, Engine};
@@ -131,7 +131,7 @@ fn message_id(status: StatusCode, body: &[u8]) -> Result<String, Fault> {
 
 /// Reads the response to a send.
 #[must_use]
-pub fn read_reply(status: StatusCode, body: &[u8]) -> SendResponse {
+pub fn read_send_response(status: StatusCode, body: &[u8]) -> SendResponse {
     message_id(status, body).into()
 }
 
@@ -156,7 +156,7 @@ impl Gateway for Twilio {
         signature::verify(self, webhook)
     }
 
-    fn read(&self, arrival: &Arrival) -> Result<Vec<Update>, Fault> {
+    fn read(&self, arrival: &VerifiedWebhook) -> Result<Vec<Update>, Fault> {
         let tagged = |update| Update { callback_data: parameter(&arrival.query, OWN_ID), ..update };
         Ok(read(&arrival.body)?.into_iter().map(tagged).collect())
     }

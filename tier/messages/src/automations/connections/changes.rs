@@ -8,7 +8,7 @@ use crate::sql::Json;
 use crate::touchpoints::rate_limits;
 use crate::{Error, Result, Tx, Write, master_key, new_id};
 use automations::{SIGNING_SECRET, Service, new_signing_secret};
-use channels::form::{self, Credentials, Values};
+use outside::form::{self, Credentials, Values};
 
 /// The most connections of a domain.
 const CONNECTIONS_MAX: usize = 100;

@@ -3,7 +3,7 @@
 use crate::sql::Json;
 use crate::{Db, Error, Result, Tx};
 use automations::Service;
-use channels::form::{Credentials, Values};
+use outside::form::{Credentials, Values};
 
 record! {
     /// A connection, with its credentials encrypted.

@@ -13,7 +13,7 @@ use crate::delivery::outbox::{Lane, Task};
 use crate::touchpoints::health::{Kind as RequestKind, Measurement};
 use crate::touchpoints::health_evidence::Evidence;
 use crate::{Db, Result, Store, Tx, Write};
-use channels::Fault;
+use outside::Fault;
 use std::collections::BTreeMap;
 
 /// The position of a rule's condition, before its actions.

@@ -3,7 +3,7 @@
 use crate::DAY_MS;
 use crate::automations::rule_failure::RuleFailure;
 use crate::touchpoints::health_evidence::{self, Evidence};
-use channels::{Cause, Fault, Retry, Scope};
+use outside::{Cause, Fault, Retry, Scope};
 
 /// A success is noted no more often than this.
 const SUCCESS_EVERY_MS: i64 = 60_000;

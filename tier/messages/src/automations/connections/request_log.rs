@@ -3,7 +3,7 @@
 use crate::sql::Json;
 use crate::touchpoints::health::{FAILURE_SLOTS, Kind, LoggedRequest, Measurement, SUCCESS_SLOTS};
 use crate::{Db, Result, Tx, Write, new_id};
-use channels::{Cause, Fault};
+use outside::{Cause, Fault};
 
 /// A logged request, without the service's error text, which may quote a customer.
 pub(super) struct Entry {

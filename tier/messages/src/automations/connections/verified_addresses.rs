@@ -5,12 +5,12 @@ use crate::conversations::threads;
 use crate::customers::address::{Address, Kind};
 use crate::customers::contacts;
 use crate::{Db, Result};
-use automations::Verified;
+use automations::VerifiedAddresses;
 
 /// [`contacts::verified_addresses`], by kind. An agent can write to anyone, so an outbound conversation has none until
 /// its customer answers. A call has none, since anyone can show any number.
-pub async fn verified(db: &Db, conversation: &Conversation) -> Result<Verified> {
-    let mut verified = Verified::default();
+pub async fn verified(db: &Db, conversation: &Conversation) -> Result<VerifiedAddresses> {
+    let mut verified = VerifiedAddresses::default();
     let answers =
         "SELECT number FROM message WHERE thread = $1 AND conversation = $2 AND author = 'customer' LIMIT 1";
     if conversation.is_call

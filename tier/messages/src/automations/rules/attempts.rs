@@ -14,8 +14,8 @@ use crate::base::jobs::{self, JobError, throttle};
 use crate::delivery::outbox::Job;
 use crate::touchpoints::health::{Kind, Measurement};
 use crate::{DAY_MS, Error, Result, Store};
-use automations::{Link, LoggedRequest, Outcome, Performed, Request};
-use channels::{Cause, Fault, Retry};
+use automations::{AttemptResult, Link, LoggedRequest, Outcome, Request};
+use outside::{Cause, Fault, Retry};
 
 /// Age at which an action run is given up while its service fails.
 const RETRY_MS_MAX: i64 = 3 * DAY_MS;
@@ -26,7 +26,7 @@ const SHARED_PAUSE_MS_MIN: i64 = 60_000;
 
 /// An attempt that is ready to be sent.
 #[allow(missing_docs)]
-pub struct Departure {
+pub struct ReadyAttempt {
     pub connection: Connection,
     pub request: Request,
     /// The conversation's links there.
@@ -40,7 +40,12 @@ pub struct Departure {
 }
 
 /// Starts an attempt of the action run with an id. `None` if the job has ended or was put back instead.
-pub async fn begin(store: &Store, job: &Job, action_run: &str, base_url: &str) -> Result<Option<Departure>> {
+pub async fn begin(
+    store: &Store,
+    job: &Job,
+    action_run: &str,
+    base_url: &str,
+) -> Result<Option<ReadyAttempt>> {
     let mut tx = store.begin().await?;
     let departure = match Progress::of_action_run(&mut tx, action_run, base_url).await? {
         Some((progress, action_run)) if action_run.state == State::Waiting && action_run.job == job.id => {
@@ -74,7 +79,7 @@ pub async fn settle(
     store: &Store,
     job: &Job,
     action_run: &str,
-    performed: Performed,
+    performed: AttemptResult,
     pause_ms: i64,
     base_url: &str,
 ) -> Result {
@@ -107,7 +112,7 @@ struct LockedAttempt<'a> {
 }
 
 impl LockedAttempt<'_> {
-    async fn begin(mut self, mut action_run: ActionRun) -> Result<Option<Departure>> {
+    async fn begin(mut self, mut action_run: ActionRun) -> Result<Option<ReadyAttempt>> {
         if self.job.replay.is_some() {
             return self.hold_after_restore(action_run).await.map(|()| None);
         }
@@ -143,7 +148,7 @@ impl LockedAttempt<'_> {
         action_run.save(self.progress.tx).await?;
         let (is_unrepeatable, tries) =
             (action_run.is_announcement(), action_run.tries.min(self.job.attempts));
-        Ok(Some(Departure { connection, request, links, is_repeat, is_unrepeatable, tries }))
+        Ok(Some(ReadyAttempt { connection, request, links, is_repeat, is_unrepeatable, tries }))
     }
 
     /// An action counts once, however often it is tried.
@@ -188,8 +193,8 @@ impl LockedAttempt<'_> {
         Ok(built.inspect(|request| action_run.set_request(cipher, request)))
     }
 
-    async fn settle(mut self, mut action_run: ActionRun, performed: Performed, pause_ms: i64) -> Result {
-        let Performed { mut outcome, exchanges } = performed;
+    async fn settle(mut self, mut action_run: ActionRun, performed: AttemptResult, pause_ms: i64) -> Result {
+        let AttemptResult { mut outcome, exchanges } = performed;
         health::record(
             self.progress.tx,
             &action_run.connection,

@@ -5,7 +5,7 @@ use crate::automations::connections;
 use crate::automations::trigger_event::TriggerEvent;
 use crate::base::limits::TEXT_MAX;
 use crate::{ConversationId, Db, Result, new_id};
-use automations::{Connection, Request, Shown};
+use automations::{Connection, Request, ShownRequest};
 use flows::action::Action;
 use flows::rule::{Context, Rule, RuleProblem};
 use serde::Serialize;
@@ -31,7 +31,7 @@ pub struct Tried {
     kind: &'static str,
     connection_name: String,
     /// Absent for an action within the product, and if `cause` is set.
-    request: Option<Shown>,
+    request: Option<ShownRequest>,
     /// A note's text, with its placeholders filled.
     text: String,
     /// The cause for which there is no request; optional.
@@ -79,7 +79,7 @@ pub(super) async fn shown(
     request: &Request,
     connection: &Connection,
     conversation: &ConversationId,
-) -> Result<Shown> {
+) -> Result<ShownRequest> {
     let all = links(db, conversation).await?;
     let own: Vec<_> =
         all.iter().filter(|link| link.connection == connection.id).map(|link| link.link()).collect();

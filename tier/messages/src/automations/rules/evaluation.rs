@@ -88,7 +88,7 @@ pub(super) async fn test(
 }
 
 /// Executes the action run with an id, which is a flow's tag, priority or note.
-pub async fn act(store: &Store, job: &Job, action_run: &str, base_url: &str) -> Result {
+pub async fn run_flow_action(store: &Store, job: &Job, action_run: &str, base_url: &str) -> Result {
     let mut tx = store.begin().await?;
     tx.set_replay(job.replay);
     if let Some((mut progress, action_run)) = Progress::of_action_run(&mut tx, action_run, base_url).await?

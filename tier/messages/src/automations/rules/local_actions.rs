@@ -9,10 +9,10 @@ use crate::conversations::conversation::{self, Author, Stage};
 use crate::conversations::tags;
 use crate::delivery::outbox::{self, Task};
 use crate::{ConversationId, Result, Tx};
-use channels::Cause;
 use flows::action::{Note, Tag};
 use flows::limits::NAME_MAX;
 use flows::rule::Context;
+use outside::Cause;
 use std::collections::BTreeSet;
 
 /// The error of an action that has changed nothing.

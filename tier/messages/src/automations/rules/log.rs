@@ -12,7 +12,7 @@ use crate::base::limits::PAGE;
 use crate::lists::conversation_lists::{self, Summary};
 use crate::sql::{Json, Parameter, Statement, marks};
 use crate::{ConversationId, Db, Error, Result, Store};
-use automations::{LoggedRequest, Shown};
+use automations::{LoggedRequest, ShownRequest};
 use serde::Serialize;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -103,13 +103,13 @@ record! {
 record! {
     /// A ticket or a case.
     #[derive(ts_rs::TS)]
-    #[ts(rename = "DeedLink")]
+    #[ts(rename = "ActionRunLink")]
     pub struct Made { pub id: String, pub url: String }
 }
 
 /// An action run as lists show it.
 #[derive(Debug, Serialize, ts_rs::TS)]
-#[ts(rename = "RuleDeed")]
+#[ts(rename = "ActionRun")]
 #[allow(missing_docs)]
 pub struct ListedActionRun {
     #[serde(flatten)]
@@ -133,10 +133,10 @@ pub struct Opened {
 
 /// An action run's requests and responses, without secrets.
 #[derive(Debug, Serialize, ts_rs::TS)]
-#[ts(rename = "DeedTraffic")]
+#[ts(rename = "ActionRunTraffic")]
 pub struct Traffic {
     /// Its request, until a logged request shows it.
-    pub request: Option<Shown>,
+    pub request: Option<ShownRequest>,
     /// Its last requests.
     pub exchanges: Vec<LoggedRequest>,
     /// The text of its last error.

@@ -29,7 +29,7 @@ mod ticket_links;
 pub mod time_triggers;
 mod transcript;
 
-pub use evaluation::{act, decide};
+pub use evaluation::{decide, run_flow_action};
 pub use log_retention::expire;
 pub use manual_control::{retry, run_manually, wake_action_runs};
 pub(crate) use metrics::start_counting;

@@ -166,7 +166,7 @@ impl<'a> Progress<'a> {
         action_run.save(self.tx).await?;
         metrics::count(self.tx, &action_run, state.word());
         if let Some(turn) = self.rule_run.turn {
-            runs::acted(self.tx, &action_run.conversation, turn, result).await?;
+            runs::finish_action(self.tx, &action_run.conversation, turn, result).await?;
         }
         action_run.followers(self.tx).await
     }

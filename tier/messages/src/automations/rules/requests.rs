@@ -5,10 +5,10 @@ use crate::conversations::conversation::{self, Conversation};
 use crate::conversations::threads;
 use crate::customers::contacts;
 use crate::{ConversationId, Db, Result};
-use automations::{Connection, Request, Subject, Verified};
-use channels::Fault;
+use automations::{Connection, Request, RequestContext, VerifiedAddresses};
 use flows::action::Action;
 use flows::rule::Context;
+use outside::Fault;
 
 /// Builds the request of the action run with an id. The conversation's id is empty for a queue's trigger.
 pub async fn build(
@@ -21,9 +21,10 @@ pub async fn build(
 ) -> Result<std::result::Result<Request, Fault>> {
     let (verified, claimed_email) = match conversation::find(db, conversation).await? {
         Some(found) => (connections::verified(db, &found).await?, claimed_email(db, &found).await?),
-        None => (Verified::default(), String::new()),
+        None => (VerifiedAddresses::default(), String::new()),
     };
-    let subject = Subject { conversation, action_run, verified: &verified, claimed_email: &claimed_email };
+    let subject =
+        RequestContext { conversation, action_run, verified: &verified, claimed_email: &claimed_email };
     Ok(automations::prepare(connection, action, context, subject))
 }
 

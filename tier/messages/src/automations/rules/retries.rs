@@ -13,7 +13,7 @@ const CANDIDATES_MAX: usize = 4 * RETRIED_MAX;
 /// One action run that has failed or is unclear; or else all failed ones. An empty field matches everything.
 #[derive(Debug, Default, serde::Deserialize, ts_rs::TS)]
 #[serde(default)]
-#[ts(rename = "RetryDeeds")]
+#[ts(rename = "RetryActionRuns")]
 pub struct Selection {
     /// One action run.
     #[serde(rename = "deed")]
@@ -26,7 +26,7 @@ pub struct Selection {
 
 /// The result of a retry.
 #[derive(Debug, Default, serde::Serialize, ts_rs::TS)]
-#[ts(rename = "RetriedDeeds")]
+#[ts(rename = "RetriedActionRuns")]
 pub struct Retried {
     /// The action runs that wait again.
     pub count: usize,

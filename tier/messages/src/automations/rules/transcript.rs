@@ -79,7 +79,7 @@ fn line(Message { head, body, .. }: &Message, customer: &str) -> String {
 
 /// The text, then the names of the files in brackets.
 fn content(body: &Body) -> String {
-    let text = if body.files.is_empty() { body.gist() } else { &body.text };
+    let text = if body.files.is_empty() { body.preview_text() } else { &body.text };
     let files = body.files.iter().map(|file| format!("[{}]", file.name));
     let parts: Vec<String> =
         [text.to_owned()].into_iter().chain(files).filter(|part| !part.is_empty()).collect();

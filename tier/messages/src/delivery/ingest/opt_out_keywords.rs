@@ -8,7 +8,7 @@ use crate::customers::opt_outs;
 use crate::delivery::auto_reply_limits::{self, Limit};
 use crate::touchpoints::touchpoint_configs::TouchpointConfig;
 use crate::{Result, Tx};
-use channels::incoming::{Keyword, Wish};
+use channels::incoming::{Keyword, KeywordIntent};
 
 const HELP_ANSWERS: Limit = Limit { of: "help ", hour_max: 3, day_max: 5 };
 const START_ANSWERS: Limit = Limit { of: "start ", ..HELP_ANSWERS };
@@ -31,9 +31,9 @@ pub(super) async fn apply(
     at: i64,
 ) -> Result<Effect> {
     let limit = match keyword.wish {
-        Wish::Help => &HELP_ANSWERS,
-        Wish::Start => &START_ANSWERS,
-        Wish::Stop => &STOP_ANSWERS,
+        KeywordIntent::Help => &HELP_ANSWERS,
+        KeywordIntent::Start => &START_ANSWERS,
+        KeywordIntent::Stop => &STOP_ANSWERS,
     };
     let mut effect = store_wish(tx, config, address, keyword, at).await?;
     if !effect.reply.is_empty() && !admit_answer(tx, config, address, limit).await? {
@@ -62,12 +62,12 @@ async fn store_wish(
     tx.exclusively(&key).await?;
     let was_stopped = opt_outs::forbids(tx, &key).await?;
     let mark = match wish {
-        Wish::Help => return Ok(Effect { mark: None, reply }),
-        Wish::Start if !was_stopped => return Ok(Effect::default()),
-        Wish::Start => Mark::Start,
-        Wish::Stop => Mark::Stop,
+        KeywordIntent::Help => return Ok(Effect { mark: None, reply }),
+        KeywordIntent::Start if !was_stopped => return Ok(Effect::default()),
+        KeywordIntent::Start => Mark::Start,
+        KeywordIntent::Stop => Mark::Stop,
     };
-    opt_outs::set(tx, &key, wish == Wish::Start, at).await?;
+    opt_outs::set(tx, &key, wish == KeywordIntent::Start, at).await?;
     let has_changed = opt_outs::forbids(tx, &key).await? != was_stopped;
     Ok(Effect { mark: Some(mark), reply: if has_changed { reply } else { String::new() } })
 }

@@ -15,7 +15,7 @@ use crate::delivery::prepared_message::Prepared;
 use crate::delivery::provider_ids::{Place, ProviderId};
 use crate::delivery::set_aside::{self, Reason};
 use crate::touchpoints::touchpoint_configs::TouchpointConfig;
-use crate::voice::sms_links::{self, Clue};
+use crate::voice::sms_links::{self, CallerKey};
 use crate::{ConversationId, Error, Result, Store, ThreadId, Tx, new_id};
 use channels::incoming::{AutoReply, CardKind, Keyword, Message, Sender, ThreadKey};
 use std::mem;
@@ -131,7 +131,7 @@ async fn deliver(store: &Store, config: &TouchpointConfig, message: &Prepared, h
         ask_name(&mut tx, config, &thread).await?;
     }
     if begins && key == ThreadKey::Sender && customer.is_verified {
-        sms_links::follow(&mut tx, &thread, Clue::Sender(&customer.address)).await?;
+        sms_links::follow(&mut tx, &thread, CallerKey::Sender(&customer.address)).await?;
     }
     if let Some(reply) = reply.filter(|_| begins && thread.open && config.settings.flow.is_empty()) {
         auto_reply::send(&mut tx, config, &thread, &envelope, reply).await?;
@@ -264,8 +264,10 @@ async fn quote(tx: &Tx, thread: &Thread, id: &str, body: &mut Body) -> Result {
     let place = ProviderId::new(tx, &thread.touchpoint, id).find(tx).await?;
     if let Some(Place { number, .. }) = place.filter(|place| place.thread == thread.id && place.number > 0) {
         body.about = Some(number);
-        body.excerpt =
-            format!("{:.EXCERPT_MAX$}", message::get(tx, thread, View::All, number).await?.body.gist());
+        body.excerpt = format!(
+            "{:.EXCERPT_MAX$}",
+            message::get(tx, thread, View::All, number).await?.body.preview_text()
+        );
     }
     Ok(())
 }

@@ -76,8 +76,8 @@ pub async fn write(tx: &mut Tx, config: &TouchpointConfig, thread: &mut Thread, 
         (false, true) => lifecycle::begin(tx, config, thread).await?,
         (false, false) => lifecycle::begin_again(tx, config, thread).await?,
     };
-    let heard =
-        (is_own && conversation.has_run && conversation.agent.is_empty()).then(|| runs::Heard::of(&draft));
+    let heard = (is_own && conversation.has_run && conversation.agent.is_empty())
+        .then(|| runs::CustomerMessage::of(&draft));
     let number = message::append(tx, thread, &conversation, draft).await?;
     // No agent owes a reply to a message that a flow takes.
     let waits_since =
@@ -93,7 +93,7 @@ pub async fn write(tx: &mut Tx, config: &TouchpointConfig, thread: &mut Thread, 
     conversation.wake(tx);
     if let Some(heard) = heard {
         conversation.last_text = number;
-        runs::hear(tx, thread, &mut conversation, heard).await?;
+        runs::receive_message(tx, thread, &mut conversation, heard).await?;
     }
     Ok(number)
 }

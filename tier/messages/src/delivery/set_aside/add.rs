@@ -12,7 +12,7 @@ use crate::sql::Json;
 use crate::touchpoints::health;
 use crate::touchpoints::touchpoint_configs::TouchpointConfig;
 use crate::{Result, Tx, Write, blobs, master_key, new_id};
-use channels::{Cause, Fault};
+use outside::{Cause, Fault};
 
 /// The addresses of one message by which an erasure finds it.
 const ADDRESSES_MAX: usize = 30;

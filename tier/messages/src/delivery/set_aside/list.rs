@@ -75,7 +75,7 @@ async fn opened(db: &Db, entry: Entry) -> Result<Opened> {
         address: message.from.address,
         name: message.from.name,
         subject: message.body.envelope.as_ref().map(|envelope| envelope.subject.clone()).unwrap_or_default(),
-        preview: format!("{:.PREVIEW_MAX$}", message.body.gist()),
+        preview: format!("{:.PREVIEW_MAX$}", message.body.preview_text()),
         conversation,
     };
     Ok(Opened { domain: entry.domain, row, body: message.body })

@@ -40,7 +40,7 @@ pub(crate) async fn end(tx: &Tx, conversation: &ConversationId, ending: Ending) 
 }
 
 /// Adds a bot session that ends now.
-pub(crate) async fn add_bot_talk(tx: &Tx, conversation: &Conversation, talk: BotTalk<'_>) -> Result {
+pub(crate) async fn add_bot_session(tx: &Tx, conversation: &Conversation, talk: BotTalk<'_>) -> Result {
     let Conversation { id, domain, touchpoint, channel, .. } = conversation;
     let BotTalk { position, flow, bot, began_at, outcome } = talk;
     let row = values![

@@ -102,7 +102,7 @@ async fn share_time(tx: &Tx, domain: &str, agent: &str, at: i64) -> Result {
 }
 
 /// Records the points that a conversation takes, by the cluster's id. It comes right after its assignment.
-pub async fn weigh(tx: &Tx, routing: &str, points: i64) -> Result {
+pub async fn record_weight(tx: &Tx, routing: &str, points: i64) -> Result {
     let sql = "UPDATE leg SET points = $2 WHERE ended_at IS NULL
         AND conversation IN (SELECT id FROM conversation WHERE routing = $1 AND ended_at IS NULL)";
     tx.run(sql, args![routing, points]).await

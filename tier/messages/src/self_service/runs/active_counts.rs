@@ -24,7 +24,7 @@ record! {
 #[derive(Debug, Clone, PartialEq, serde::Serialize, ts_rs::TS)]
 #[ts(rename = "LiveFlow")]
 #[allow(missing_docs)]
-pub struct Census {
+pub struct ActiveRuns {
     /// The flow's id.
     pub flow: String,
     pub name: String,
@@ -38,7 +38,7 @@ pub struct Census {
 }
 
 /// Counts a workspace's conversations that a flow serves.
-pub async fn census(db: &Db, domain: &str) -> Result<Vec<Census>> {
+pub async fn count_active(db: &Db, domain: &str) -> Result<Vec<ActiveRuns>> {
     let sql = format!(
         "SELECT {}, (SELECT name FROM flow WHERE flow.id = run.flow), c.touchpoint, c.channel, run.started_at,
             c.contact, contact.wrapped_key
@@ -50,7 +50,7 @@ pub async fn census(db: &Db, domain: &str) -> Result<Vec<Census>> {
     for (row, context) in db.all::<(Row, Context)>(&sql, args![domain]).await? {
         let is_with_bot = is_with_bot(db, &row, &context).await?;
         let Context { flow_name, touchpoint, channel, started_at, .. } = context;
-        let count = counts.entry((row.flow.clone(), touchpoint.clone())).or_insert(Census {
+        let count = counts.entry((row.flow.clone(), touchpoint.clone())).or_insert(ActiveRuns {
             flow: row.flow,
             name: flow_name,
             touchpoint,

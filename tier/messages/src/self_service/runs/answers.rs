@@ -5,14 +5,14 @@ use crate::content::message::{Author, Draft};
 use crate::conversations::threads::Thread;
 use crate::delivery::delivery_status::State;
 use crate::{Result, Tx};
-use channels::incoming::{Keyword, Wish};
+use channels::incoming::{Keyword, KeywordIntent};
 use flows::run::Prompt;
 
 /// A question that has left more recently is not repeated: the customer is about to read it.
 const REPEAT_AFTER_MS: i64 = 10_000;
 
 /// A customer's message, as a run needs it.
-pub(crate) struct Heard {
+pub(crate) struct CustomerMessage {
     pub(super) text: String,
     /// By the provider's clock, or for an e-mail by the sender's. Chats and apps have none.
     written_at: Option<i64>,
@@ -22,7 +22,7 @@ pub(crate) struct Heard {
     is_mail: bool,
 }
 
-impl Heard {
+impl CustomerMessage {
     pub(crate) fn of(Draft { body, replies_to, .. }: &Draft) -> Self {
         Self {
             text: body.text.clone(),
@@ -55,7 +55,7 @@ enum Timing {
 
 impl LockedRun<'_> {
     /// Skips a message that does not answer the open question, and returns true. It stays in the conversation.
-    pub(super) async fn skip_if_unrelated(&mut self, incoming: &Heard) -> Result<bool> {
+    pub(super) async fn skip_if_unrelated(&mut self, incoming: &CustomerMessage) -> Result<bool> {
         let prompt =
             incoming.written_at.and_then(|_| self.run.prompt(&self.compiled.program, &incoming.text));
         let Some(prompt) = prompt else { return Ok(false) };
@@ -87,7 +87,12 @@ impl LockedRun<'_> {
         self.tx.one(sql, args![self.thread.id, Author::Bot, prompt.message.unwrap_or(i64::MAX)]).await
     }
 
-    async fn timing(&self, incoming: &Heard, prompt: Prompt, delivery: &QuestionDelivery) -> Result<Timing> {
+    async fn timing(
+        &self,
+        incoming: &CustomerMessage,
+        prompt: Prompt,
+        delivery: &QuestionDelivery,
+    ) -> Result<Timing> {
         let mut follows_own_message = false;
         if let Some(number) = incoming.refers_to {
             if number == delivery.number {
@@ -121,7 +126,8 @@ pub(crate) async fn unless_offered(
     keyword: Option<Keyword>,
 ) -> Result<Option<Keyword>> {
     // A word for starting is an ordinary word already, except after an opt-out.
-    let may_be_choice = keyword.as_ref().is_some_and(|keyword| keyword.is_own && keyword.wish != Wish::Start);
+    let may_be_choice =
+        keyword.as_ref().is_some_and(|keyword| keyword.is_own && keyword.wish != KeywordIntent::Start);
     let Some(thread) = thread.filter(|thread| may_be_choice && thread.open) else { return Ok(keyword) };
     let row = Row::get(tx, &thread.conversation).await?;
     let Some(row) = row.filter(|row| row.ended_at.is_none()) else { return Ok(keyword) };

@@ -1,6 +1,6 @@
 //! Starts runs, and passes them messages, results, timeouts and routing events.
 
-use super::answers::Heard;
+use super::answers::CustomerMessage;
 use super::locked_run::{LockedRun, Row};
 use super::variables;
 use crate::base::limits::PAGE;
@@ -75,11 +75,11 @@ pub(crate) async fn begin(
 }
 
 /// Gives a customer's stored message to its conversation's run, if it has a live one.
-pub(crate) async fn hear(
+pub(crate) async fn receive_message(
     tx: &mut Tx,
     thread: &mut Thread,
     conversation: &mut Conversation,
-    incoming: Heard,
+    incoming: CustomerMessage,
 ) -> Result {
     let Some(mut locked) = LockedRun::of(tx, thread, conversation).await? else { return Ok(()) };
     if locked.skip_if_unrelated(&incoming).await? {
@@ -100,7 +100,7 @@ pub(crate) async fn hear(
 
 /// An event in a conversation that may end its run.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Moment {
+pub(crate) enum RunEvent {
     /// The cluster has it.
     Arrived,
     /// An agent or another workspace has it.
@@ -125,11 +125,11 @@ pub(crate) async fn note(
     tx: &mut Tx,
     thread: &mut Thread,
     conversation: &mut Conversation,
-    moment: Moment,
+    moment: RunEvent,
 ) -> Result {
     let Some(mut locked) = LockedRun::of(tx, thread, conversation).await? else { return Ok(()) };
     match moment {
-        Moment::Left => locked.apply(Input::Left).await.map(drop),
+        RunEvent::Left => locked.apply(Input::Left).await.map(drop),
         // The store was restored to a time before the assignment.
         _ if !matches!(locked.run.awaited(), Some(Awaited::Agent | Awaited::Callback)) => {
             outbox::withdraw(locked.tx, locked.conversation, &Task::Request(0)).await?;
@@ -137,11 +137,13 @@ pub(crate) async fn note(
             let sql = "UPDATE run SET due_at = NULL, ended_at = $2 WHERE conversation = $1";
             locked.tx.run(sql, args![locked.row.conversation, locked.tx.now()]).await
         }
-        Moment::Booked => locked.note_booked().await,
-        Moment::Arrived if locked.run.due_at.is_some() || locked.run.awaited() == Some(Awaited::Callback) => {
+        RunEvent::Booked => locked.note_booked().await,
+        RunEvent::Arrived
+            if locked.run.due_at.is_some() || locked.run.awaited() == Some(Awaited::Callback) =>
+        {
             Ok(())
         }
-        Moment::Arrived | Moment::Taken => locked.apply(Input::Taken).await.map(drop),
+        RunEvent::Arrived | RunEvent::Taken => locked.apply(Input::Taken).await.map(drop),
     }
 }
 
@@ -154,12 +156,12 @@ pub(crate) async fn take_back(tx: &mut Tx, thread: &mut Thread, conversation: &m
     }
     // An agent has had it, and given it back, since the wait ran out.
     conversation.stage = Stage::Starting;
-    let start = former_start(tx, &conversation.id).await?.unwrap_or_default();
+    let start = chosen_route(tx, &conversation.id).await?.unwrap_or_default();
     outbox::push_start(tx, conversation, start).await
 }
 
 /// The route that a conversation's flow has chosen.
-pub(crate) async fn former_start(db: &Db, conversation: &ConversationId) -> Result<Option<Start>> {
+pub(crate) async fn chosen_route(db: &Db, conversation: &ConversationId) -> Result<Option<Start>> {
     Ok(Row::get(db, conversation).await?.map(|row| row.start.0))
 }
 
@@ -176,7 +178,7 @@ pub async fn answer(tx: &mut Tx, id: &ConversationId, turn: i64, result: Input) 
 }
 
 /// Passes an action's result to the waiting run: the ID of its ticket or case, or the cause of its failure.
-pub async fn acted(
+pub async fn finish_action(
     tx: &mut Tx,
     id: &ConversationId,
     turn: i64,

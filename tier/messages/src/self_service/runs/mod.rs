@@ -12,10 +12,12 @@ mod redaction;
 mod reporting;
 mod variables;
 
-pub use active_counts::{Census, census};
-pub(crate) use answers::{Heard, unless_offered};
-pub(crate) use inputs::{Moment, begin, former_start, has_asked_for_callback, hear, note, take_back};
-pub use inputs::{TAKE_BACK_REASON, acted, answer, interrupt, postpone, refuse, wake_due};
+pub use active_counts::{ActiveRuns, count_active};
+pub(crate) use answers::{CustomerMessage, unless_offered};
+pub(crate) use inputs::{
+    RunEvent, begin, chosen_route, has_asked_for_callback, note, receive_message, take_back,
+};
+pub use inputs::{TAKE_BACK_REASON, answer, finish_action, interrupt, postpone, refuse, wake_due};
 pub(crate) use locked_run::start_counting;
 pub use queries::{EndedRun, Pending, View, is_at_turn, pending, recent, variables, view};
 pub(crate) use redaction::redact;

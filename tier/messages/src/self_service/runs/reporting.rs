@@ -29,7 +29,7 @@ impl LockedRun<'_> {
             let bot = self.find(Kind::Bot, bot_name).await?.unwrap_or_default();
             let talk =
                 BotTalk { position: position as i64, flow: &self.row.flow, bot: &bot, began_at, outcome };
-            flow_runs::add_bot_talk(self.tx, self.conversation, talk).await?;
+            flow_runs::add_bot_session(self.tx, self.conversation, talk).await?;
         }
         // Reports tell only whether agents got the conversation.
         let ending = match ending {

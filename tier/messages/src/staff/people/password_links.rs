@@ -12,7 +12,7 @@ const REQUESTS_MAX: i64 = 3;
 
 /// The reason for a link.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum TriggerEvent {
+pub enum LinkPurpose {
     /// The user has never signed in.
     Invitation,
     /// The user needs a new password.
@@ -32,11 +32,11 @@ async fn add(tx: &Tx, user: &str, life_ms: i64) -> Result<String> {
 }
 
 /// The secret of a link that an administrator gives. It replaces the user's previous ones.
-pub async fn give(tx: &Tx, user: &str, purpose: TriggerEvent) -> Result<String> {
+pub async fn give(tx: &Tx, user: &str, purpose: LinkPurpose) -> Result<String> {
     users::end_password_links(tx, user).await?;
     match purpose {
-        TriggerEvent::Reset => add(tx, user, HOUR_MS).await,
-        TriggerEvent::Invitation => {
+        LinkPurpose::Reset => add(tx, user, HOUR_MS).await,
+        LinkPurpose::Invitation => {
             tx.run("UPDATE staff SET invited_at = $2 WHERE id = $1", args![user, tx.now()]).await?;
             add(tx, user, INVITATION_MS).await
         }

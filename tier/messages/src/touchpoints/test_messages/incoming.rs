@@ -9,8 +9,8 @@ use crate::delivery::provider_ids::ProviderId;
 use crate::touchpoints::health::{self, Kind};
 use crate::touchpoints::touchpoint_configs::TouchpointConfig;
 use crate::{Result, Store, Tx};
-use channels::Cause;
 use channels::incoming::{Message, Report, Sender, Status, ThreadKey};
+use outside::Cause;
 
 /// Records a message that has a round trip's code, or that replies to its e-mail.
 ///

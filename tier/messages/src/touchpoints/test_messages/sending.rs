@@ -10,7 +10,7 @@ use crate::delivery::outbox::{Lane, Task};
 use crate::touchpoints::health::{self, Kind, Measurement};
 use crate::touchpoints::touchpoint_configs::{self, TouchpointConfig};
 use crate::{Db, Error, Result, Tx};
-use channels::{Cause, Fault};
+use outside::{Cause, Fault};
 use texts::text;
 
 /// The sender of a test message.

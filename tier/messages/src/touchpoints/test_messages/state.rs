@@ -1,7 +1,7 @@
 //! The state of a round-trip test, as it is stored and as administrators see it.
 
 use crate::{DAY_MS, Result, Store, Tx, Write};
-use channels::{Fault, Trace};
+use outside::{Fault, Trace};
 use serde::{Deserialize, Serialize};
 pub use texts::Language;
 

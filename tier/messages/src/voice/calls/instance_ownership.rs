@@ -51,7 +51,7 @@ pub async fn interrupt_orphans(store: &Store, touchpoint: &str, holder: &str) ->
 }
 
 /// Ends a page of the calls that no switchboard will serve, and returns their count.
-pub async fn interrupt_deserted(store: &Store) -> Result<usize> {
+pub async fn interrupt_unowned(store: &Store) -> Result<usize> {
     Ok(interrupt_unleased(store).await? + fail_undiallable(store).await?)
 }
 

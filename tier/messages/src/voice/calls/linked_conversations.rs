@@ -11,7 +11,7 @@ const FOLLOW_UPS_MAX: usize = 20;
 /// A conversation that continues another.
 #[derive(Debug, Clone, PartialEq, serde::Serialize, ts_rs::TS)]
 #[allow(missing_docs)]
-pub struct Sequel {
+pub struct FollowUpConversation {
     pub id: ConversationId,
     pub channel: Channel,
     pub started_at: i64,
@@ -23,7 +23,7 @@ pub struct Sequel {
 }
 
 /// The newest conversations of the same domain that continue one, oldest first.
-pub async fn sequels(db: &Db, former: &Conversation) -> Result<Vec<Sequel>> {
+pub async fn follow_ups(db: &Db, former: &Conversation) -> Result<Vec<FollowUpConversation>> {
     let sql = format!(
         "SELECT {} FROM conversation c WHERE continues = $1 AND continues <> '' AND domain = $2
         ORDER BY id DESC LIMIT {FOLLOW_UPS_MAX}",
@@ -31,7 +31,7 @@ pub async fn sequels(db: &Db, former: &Conversation) -> Result<Vec<Sequel>> {
     );
     let conversations: Vec<Conversation> = db.all(&sql, args![former.id, former.domain]).await?;
     let mut calls = call_record::of_all(db, conversations.iter().collect()).await?;
-    let follow_up = |Conversation { id, channel, started_at, owner, .. }| Sequel {
+    let follow_up = |Conversation { id, channel, started_at, owner, .. }| FollowUpConversation {
         call: calls.remove(&id),
         id,
         channel,

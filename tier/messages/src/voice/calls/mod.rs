@@ -13,11 +13,12 @@ mod start;
 
 pub use crate::voice::call_record::{Call, Direction, End, Outcome, Side, State, get};
 pub use call_state::{CallState, Customer, call_state};
-pub use instance_ownership::{claim, interrupt_deserted, interrupt_orphans, release, unheld};
-pub use linked_conversations::{Sequel, sequels};
+pub use instance_ownership::{claim, interrupt_orphans, interrupt_unowned, release, unheld};
+pub use linked_conversations::{FollowUpConversation, follow_ups};
 pub use progress::{Progress, end, hold, note_attempt, note_refusal, report};
 pub use routing_events::{Decision, follow};
 pub(crate) use routing_events::{note_offer, note_owner};
 pub use start::{
-    Begun, Incoming, Outgoing, arrive, begin_outbound, count_test_call, is_calling, live_of, note_called,
+    Incoming, Outgoing, StartedCall, arrive, begin_outbound, count_test_call, is_calling, live_of,
+    note_called,
 };

@@ -5,7 +5,7 @@ use crate::accounts::daily_limits;
 use crate::content::message::{self, Draft, Kind};
 use crate::conversations::conversation::{self, Conversation};
 use crate::conversations::threads::{Details, Thread};
-use crate::self_service::runs::{self, Moment};
+use crate::self_service::runs::{self, RunEvent};
 use crate::staff::phones;
 use crate::touchpoints::touchpoint_configs;
 use crate::voice::call_record::{self, Call, Direction, End, Outcome, Side, State};
@@ -96,7 +96,7 @@ async fn book(
     call: &mut Call,
     number: &str,
 ) -> Result {
-    runs::note(tx, thread, &mut conversation.clone(), Moment::Booked).await?;
+    runs::note(tx, thread, &mut conversation.clone(), RunEvent::Booked).await?;
     call.enter(tx, State::Waiting, tx.now()).await?;
     call.direction = Direction::Callback;
     call.is_booked = true;

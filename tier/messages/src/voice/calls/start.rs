@@ -117,7 +117,7 @@ pub struct Outgoing {
 /// An agent's call that has started.
 #[derive(Debug, Clone)]
 #[allow(missing_docs)]
-pub struct Begun {
+pub struct StartedCall {
     pub conversation: Conversation,
     /// False for a repeated request.
     pub is_new: bool,
@@ -142,14 +142,18 @@ pub async fn live_of(db: &Db, agent: &str) -> Result<Option<Call>> {
 }
 
 /// Starts an agent's call. While that one is still being set up, the same request gives it again.
-pub async fn begin_outbound(tx: &mut Tx, config: &TouchpointConfig, outgoing: Outgoing) -> Result<Begun> {
+pub async fn begin_outbound(
+    tx: &mut Tx,
+    config: &TouchpointConfig,
+    outgoing: Outgoing,
+) -> Result<StartedCall> {
     let Outgoing { contact, number, desk, continues } = outgoing;
     tx.exclusively(&format!("calls {}", desk.0)).await?;
     if let Some(live) = live_of(tx, &desk.0).await? {
         let conversation = conversation::get(tx, &live.conversation).await?;
         let dialled = threads::get(tx, &conversation.thread).await?.details(tx)?.reply_to;
         if live.begun_by == desk.0 && live.answered_at.is_none() && dialled == number {
-            return Ok(Begun { conversation, is_new: false });
+            return Ok(StartedCall { conversation, is_new: false });
         }
         return Err(Error::conflict(wording!(
             "on_a_call",
@@ -166,7 +170,7 @@ pub async fn begin_outbound(tx: &mut Tx, config: &TouchpointConfig, outgoing: Ou
     let mut thread = threads::create(tx, &new_id(), &config.touchpoint, &contact, &details).await?;
     let conversation = lifecycle::begin_outbound(tx, config, &mut thread, desk, continues).await?;
     tx.wake(Topic::Calls(&config.touchpoint));
-    Ok(Begun { conversation, is_new: true })
+    Ok(StartedCall { conversation, is_new: true })
 }
 
 /// Records in a conversation that this call has started from it.

@@ -14,14 +14,14 @@ const NO_MESSAGE: i64 = 0;
 
 /// What a touchpoint recognises a previous caller by.
 #[derive(Debug, Clone, Copy)]
-pub enum Clue<'a> {
+pub enum CallerKey<'a> {
     /// The number, or the id at a provider, from which the customer writes.
     Sender(&'a str),
     /// The token in the link.
     Token(&'a str),
 }
 
-impl Clue<'_> {
+impl CallerKey<'_> {
     fn id(self, tx: &Tx, touchpoint: &str) -> ProviderId {
         match self {
             Self::Sender(address) => ProviderId::new(tx, touchpoint, &format!("caller {address}")),
@@ -48,15 +48,15 @@ impl Clue<'_> {
 pub(crate) async fn note_referral(tx: &Tx, touchpoint: &str, sender: &str, cards: &[Card]) -> Result {
     let referrals = cards.iter().filter(|card| card.kind == CardKind::Referral);
     for token in referrals.filter_map(|card| card.lines.last()) {
-        if let Some(call) = Clue::Token(token).take(tx, touchpoint).await? {
-            Clue::Sender(sender).register(tx, touchpoint, &call).await?;
+        if let Some(call) = CallerKey::Token(token).take(tx, touchpoint).await? {
+            CallerKey::Sender(sender).register(tx, touchpoint, &call).await?;
         }
     }
     Ok(())
 }
 
 /// Makes a locked thread's current conversation continue the call that a key points to, if there is one.
-pub async fn follow(tx: &mut Tx, thread: &Thread, caller_key: Clue<'_>) -> Result {
+pub async fn follow(tx: &mut Tx, thread: &Thread, caller_key: CallerKey<'_>) -> Result {
     let Some(call) = caller_key.take(tx, &thread.touchpoint).await? else { return Ok(()) };
     let call = conversation::get(tx, &threads::get(tx, &call).await?.conversation).await?;
     if call.ended_at.is_none_or(|at| at + VALID_FOR_MS <= tx.now()) {

@@ -6,5 +6,5 @@ mod follow_up;
 mod sending;
 
 pub(crate) use follow_up::note_referral;
-pub use follow_up::{Clue, follow};
+pub use follow_up::{CallerKey, follow};
 pub(crate) use sending::{Link, send};

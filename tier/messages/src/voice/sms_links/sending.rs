@@ -1,6 +1,6 @@
 //! The SMS with a link. It leaves like any reply, from the thread that its recipient's replies go to.
 
-use super::Clue;
+use super::CallerKey;
 use crate::accounts::cluster_config;
 use crate::content::message::{self, Body, Draft};
 use crate::conversations::conversation::{self, Author, Conversation, Ending, Origin};
@@ -86,15 +86,15 @@ async fn refusal_reason(tx: &mut Tx, Link { sender, number, .. }: &Link<'_>) -> 
 /// Returns the link's address. A reply to the SMS follows the call too.
 async fn register_keys(tx: &Tx, call: &Conversation, link: &Link<'_>) -> Result<String> {
     let Link { sender, target, page, number, .. } = *link;
-    Clue::Sender(number).register(tx, &sender.touchpoint, &call.thread).await?;
+    CallerKey::Sender(number).register(tx, &sender.touchpoint, &call.thread).await?;
     if target.capabilities()?.address_kind == AddressKind::Phone {
-        Clue::Sender(number).register(tx, &target.touchpoint, &call.thread).await?;
+        CallerKey::Sender(number).register(tx, &target.touchpoint, &call.thread).await?;
         return Ok(target.line().link);
     }
     let token = BASE64_URL_SAFE_NO_PAD.encode(encryption::random::<TOKEN_BYTES>());
     // Phones leave a last `-` or `_` out of a link.
     let token = token.replace('-', "A").replace('_', "B");
-    Clue::Token(&token).register(tx, &target.touchpoint, &call.thread).await?;
+    CallerKey::Token(&token).register(tx, &target.touchpoint, &call.thread).await?;
     Ok(match page {
         "" => format!("{}?ref={token}", target.line().link),
         page => format!("{page}#call={token}"),

@@ -10,7 +10,7 @@ use messages::conversations::routing_events::{self, Arrival, Change, End};
 use messages::conversations::threads::{self, Thread};
 use messages::conversations::{conversation, customer_change};
 use messages::customers::address::Address;
-use messages::customers::contact_access::Reach;
+use messages::customers::contact_access::ContactAccess;
 use messages::customers::contacts::{self, Authority};
 use messages::customers::sender_verification;
 use messages::delivery::ingest;
@@ -90,13 +90,13 @@ async fn an_unverified_mail_unlocks_nothing_until_it_is_confirmed() {
 
         shop.decide(&second, Change::Assigned("ana".into()), store.now()).await;
         let earlier = conversation::get(store, &first.conversation).await.unwrap();
-        assert!(Reach::of(store, "ana", &ida).await.unwrap().proves(&earlier));
+        assert!(ContactAccess::of(store, "ana", &ida).await.unwrap().verifies(&earlier));
         let unlocked = async || {
             let thread = threads::get(store, &second.id).await.unwrap();
             let id_in_flows = runs::contact(store, &thread).await.unwrap().id;
             let details = threads::get(store, &thread.id).await.unwrap().details(store).unwrap();
             let for_crm = contacts::verified_addresses(store, &ida, &thread.id, &details).await.unwrap();
-            (id_in_flows, for_crm.len(), Reach::of(store, "ana", &ida).await.unwrap().may_change())
+            (id_in_flows, for_crm.len(), ContactAccess::of(store, "ana", &ida).await.unwrap().may_change())
         };
         assert_eq!(unlocked().await, (String::new(), 0, false));
         change!(shop, sender_verification::confirm(&second, Authority::Agent)).unwrap();

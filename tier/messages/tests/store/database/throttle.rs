@@ -1,7 +1,7 @@
 //! The rate limits that instances share.
 
 use crate::harness::{DOMAIN, NOW, Shop, shops};
-use automations::{LoggedRequest, Outcome, Performed, Service, Shown};
+use automations::{AttemptResult, LoggedRequest, Outcome, Service, Shown};
 use messages::base::jobs::failures::{self, Selection};
 use messages::base::jobs::throttle::{self, Rate, Throttle};
 use messages::base::jobs::{self, Limits, Place};
@@ -107,7 +107,7 @@ async fn only_its_own_domain_ends_a_pause_early() {
         backlog(&shop, "number", 3, Rate::per_minute(600), 9).await;
         change!(shop, throttle::pause("number", NOW + 60_000)).unwrap();
         for (domain, expected) in [("dom_2", 0), (DOMAIN, 3)] {
-            failures::hasten(&shop.store, Selection { domain, ..Selection::default() }).await.unwrap();
+            failures::retry_now(&shop.store, Selection { domain, ..Selection::default() }).await.unwrap();
             assert_eq!(take(&shop).await.len(), expected, "{domain}");
         }
     }
@@ -139,7 +139,7 @@ fn an_action_with_many_requests_counts_as_several() {
         };
         let exchanges = methods.split_whitespace().map(exchange).collect();
         assert_eq!(
-            Performed { outcome: Outcome::Done { link: None }, exchanges }.turns(),
+            AttemptResult { outcome: Outcome::Done { link: None }, exchanges }.turns(),
             turns,
             "{methods}"
         );

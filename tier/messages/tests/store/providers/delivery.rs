@@ -2,8 +2,8 @@
 //! rest.
 
 use crate::harness::{ACCOUNT, DOMAIN, NOW, Shop, draft, identity, shops, touchpoint_config};
+use channels::Channel;
 use channels::incoming::{Event, Media, Message, Sender, Source, Status};
-use channels::{Cause, Channel};
 use messages::base::jobs::throttle::{self, Rate, Throttle};
 use messages::base::refusals;
 use messages::content::message::{self, View};
@@ -19,6 +19,7 @@ use messages::touchpoints::health::{self, Kind};
 use messages::touchpoints::touchpoint_configs::{self, TouchpointConfig};
 use messages::touchpoints::{credentials, rate_limits};
 use messages::{DAY_MS, Location, SCHEMA, copy};
+use outside::Cause;
 use std::time::Duration;
 
 impl Shop {

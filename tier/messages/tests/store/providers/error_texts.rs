@@ -2,7 +2,6 @@
 
 use crate::harness::{draft, shops};
 use base64::prelude::{BASE64_STANDARD, Engine};
-use channels::Cause;
 use messages::args;
 use messages::base::jobs::Place;
 use messages::base::jobs::failures::{self, Selection};
@@ -12,6 +11,7 @@ use messages::delivery::delivery_status::State;
 use messages::delivery::outbox::Task;
 use messages::delivery::sending;
 use messages::touchpoints::health::{self, Kind};
+use outside::Cause;
 
 #[test]
 fn only_codes_are_kept_of_an_outside_answer() {

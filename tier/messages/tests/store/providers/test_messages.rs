@@ -2,14 +2,15 @@
 
 use crate::harness::{DOMAIN, Shop, shops, touchpoint_config};
 use automations::Service;
+use channels::Channel;
 use channels::incoming::{Event, Media, Message, Sender, Source};
-use channels::{Cause, Channel};
 use messages::DAY_MS;
 use messages::automations::connections;
 use messages::delivery::ingest;
 use messages::touchpoints::health::{self, Kind};
 use messages::touchpoints::test_messages::{self, Language, Origin};
 use messages::touchpoints::touchpoint_configs::{self, TouchpointConfig};
+use outside::Cause;
 use serde_json::json;
 
 const HOUR_MS: i64 = 3_600_000;

@@ -1,12 +1,12 @@
 //! Builds the CSV or Excel attachment of a report e-mail.
 
 use super::locale_format::LocaleFormat;
-use super::{Order, TileResult};
+use super::{EmailRequest, TileResult};
 use crate::exports::Listing;
 use crate::file_formats::{self, Format, Style, TitledResult};
 use crate::library::{Content, Named, RowList};
 use crate::schedules::Attachment;
-use channels::email::Enclosure;
+use channels::email::AttachedFile;
 use messages::staff::people::fold;
 use messages::{Result, Store};
 use texts::text;
@@ -21,7 +21,7 @@ const NAME_MAX: usize = 40;
 /// An e-mail's file, if it has one, and what the e-mail must say about it.
 #[derive(Default)]
 pub(super) struct Attached {
-    pub(super) file: Option<Enclosure>,
+    pub(super) file: Option<AttachedFile>,
     pub(super) remark: Option<String>,
 }
 
@@ -33,7 +33,7 @@ struct Written {
 
 pub(super) async fn attach(
     store: &Store,
-    order: &Order<'_>,
+    order: &EmailRequest<'_>,
     report: &Named,
     results: &[TileResult],
 ) -> Result<Attached> {
@@ -59,12 +59,12 @@ pub(super) async fn attach(
     });
     let name =
         format!("{}_{}_{}.{}", stem(&report.name), order.period.from, order.period.to, style.extension());
-    Ok(Attached { file: Some(Enclosure { name, media_type: style.media_type(), bytes }), remark })
+    Ok(Attached { file: Some(AttachedFile { name, media_type: style.media_type(), bytes }), remark })
 }
 
 async fn of_rows(
     store: &Store,
-    order: &Order<'_>,
+    order: &EmailRequest<'_>,
     title: &str,
     list: &RowList,
     style: Style,

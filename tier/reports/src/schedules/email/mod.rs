@@ -25,7 +25,7 @@ const FILTER_NAMES_MAX: usize = 10;
 
 /// What an e-mail is made from.
 #[allow(missing_docs, reason = "a plain record")]
-pub struct Order<'a> {
+pub struct EmailRequest<'a> {
     /// The user whose rights it has.
     pub owner: Reader<'a>,
     pub schedule: &'a Schedule,
@@ -53,7 +53,7 @@ struct TileResult {
     shown: ShownReport,
 }
 
-impl Order<'_> {
+impl EmailRequest<'_> {
     /// Runs the report and composes its e-mail.
     pub async fn write(&self, store: &Store) -> Result<ReportEmail> {
         let report = self.owner.find(store, &self.schedule.report, self.language).await?;

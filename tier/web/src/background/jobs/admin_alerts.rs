@@ -3,7 +3,6 @@
 
 use super::retry;
 use crate::{Result, Tier};
-use channels::{Cause, Retry};
 use messages::DAY_MS;
 use messages::accounts::{cluster_config, daily_limits};
 use messages::automations::connections;
@@ -12,6 +11,7 @@ use messages::base::jobs::{Place, failures};
 use messages::delivery::outbox::Job;
 use messages::staff::users::{self, Role};
 use messages::touchpoints::health::{self, Health};
+use outside::{Cause, Retry};
 
 const GIVE_UP_AFTER_MS: i64 = DAY_MS;
 const PAUSE_MAX_MS: i64 = 300_000;

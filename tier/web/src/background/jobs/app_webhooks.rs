@@ -2,7 +2,6 @@
 
 use super::retry;
 use crate::{Result, Tier, apps};
-use channels::Retry;
 use messages::DAY_MS;
 use messages::base::jobs;
 use messages::base::jobs::failures::{self, LATE_MS};
@@ -11,6 +10,7 @@ use messages::delivery::app_updates::{self, Report};
 use messages::delivery::outbox::{Job, Task};
 use messages::touchpoints::health::{self, Kind};
 use messages::touchpoints::touchpoint_configs;
+use outside::Retry;
 
 /// Age at which a delivery is given up.
 const GIVE_UP_AFTER_MS: i64 = 3 * DAY_MS;

@@ -4,7 +4,7 @@ use super::{assignments, retry};
 use crate::cluster::{Actor, Cluster};
 use crate::{Problem, Result, Tier};
 use access::token::Role;
-use channels::{Cause, Connector};
+use channels::Connector;
 use messages::base::jobs;
 use messages::base::signals::Topic;
 use messages::conversations::conversation::{self, Conversation, Ending, Origin, Stage};
@@ -13,6 +13,7 @@ use messages::delivery::outbox::{Job, Start, Task};
 use messages::self_service::runs;
 use messages::touchpoints::touchpoint_configs::{self, Route};
 use messages::voice::calls;
+use outside::Cause;
 use serde_json::{Value, json};
 use std::time::Duration;
 use tokio::time::{Instant, timeout_at};
@@ -197,7 +198,7 @@ async fn classify_refusal(
         ("FULL", Task::Start(_)) => return Ok(Some(problem.to_string())),
         // The cluster would repeat these refusals for the same id.
         ("REQUEST_TOO_OLD" | "REQUEST_ID_REUSED" | "FULL" | "LEVEL_TOO_LOW" | "QUARANTINED", _) => {}
-        _ if problem.is_passing() => return Err(problem),
+        _ if problem.is_transient() => return Err(problem),
         // The conversation has ended or moved, and the store will say which.
         ("WRONG_STATE" | "UNKNOWN_CONVERSATION", Task::Leave) => {}
         // An agent is being connected, which ends the run unless it fails.

@@ -1,7 +1,7 @@
 //! The jobs that make a flow's requests to other systems.
 
 use super::retry;
-use crate::flows::{Answer, Asker, bot_turns};
+use crate::flows::{Answer, Requester, bot_turns};
 use crate::{Result, Tier};
 use flows::format::Method;
 use flows::run::{Input, Request};
@@ -20,7 +20,8 @@ pub(crate) async fn make(tier: &Tier, job: &Job, turn: i64) -> Result {
         return retry::never(&tier.store, job).await;
     };
     let real = bot_turns::of_run(tier, pending, job.attempts > 1).await?;
-    let asker = Asker { tier, domain: &pending.conversation.domain, bindings: &pending.compiled.bindings };
+    let asker =
+        Requester { tier, domain: &pending.conversation.domain, bindings: &pending.compiled.bindings };
     let answer = if job.replay.is_some() && may_change_something(request) {
         let cause = "this request may have been made before the store was restored";
         Answer::Now(Input::Interrupted(cause.to_owned()))

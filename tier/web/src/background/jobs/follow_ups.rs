@@ -3,12 +3,13 @@
 
 use crate::Tier;
 use crate::providers::Opened;
-use channels::{Cause, Fault, FollowUp, memory_budget};
+use channels::{FollowUp, memory_budget};
 use futures::FutureExt;
 use messages::Store;
 use messages::fair_pool::{Pool, Shares};
 use messages::touchpoints::health::{self, Kind};
 use messages::touchpoints::touchpoint_configs::TouchpointConfig;
+use outside::{Cause, Fault};
 
 /// Each follow-up takes at least one unit, which also bounds their number.
 const UNIT_BYTES: usize = 64 << 10;

@@ -2,13 +2,14 @@
 
 use crate::providers::Opened;
 use crate::{Problem, Result, Tier};
+use channels::VerifiedWebhook;
 use channels::incoming::{Event, Report, Status};
-use channels::{Arrival, Cause};
 use messages::base::jobs::{self, failures};
 use messages::delivery::outbox::Job;
 use messages::delivery::{ingest, stored_webhooks};
 use messages::touchpoints::health::{self, Kind};
 use messages::touchpoints::touchpoint_configs::{self, TouchpointConfig};
+use outside::Cause;
 
 /// The time for which a reaction, an edit or a deletion waits for its message. After that it is shown by itself.
 const EARLY_MAX_MS: i64 = 60_000;
@@ -30,7 +31,7 @@ pub(crate) async fn read(tier: &Tier, job: &Job, id: &str) -> Result {
     let fault = match is_complete {
         Ok(true) => None,
         Ok(false) => return Ok(jobs::postpone(store, job, waited_ms.max(EARLY_PAUSE_MIN_MS)).await?),
-        Err(problem) if problem.is_passing() => return Err(problem),
+        Err(problem) if problem.is_transient() => return Err(problem),
         Err(problem) => Some(Cause::Unreadable.with(problem)),
     };
     let mut tx = store.begin().await?;
@@ -50,7 +51,7 @@ pub(crate) async fn read(tier: &Tier, job: &Job, id: &str) -> Result {
 async fn take_in(
     tier: &Tier,
     touchpoint_config: &TouchpointConfig,
-    arrival: &Arrival,
+    arrival: &VerifiedWebhook,
     may_wait: bool,
 ) -> Result<bool> {
     let opened = Opened::of(tier, touchpoint_config).await?;

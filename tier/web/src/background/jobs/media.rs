@@ -3,7 +3,6 @@
 use super::retry;
 use crate::providers::Opened;
 use crate::{Result, Tier};
-use channels::{Cause, Download, Fault, Retry};
 use futures::TryStreamExt;
 use messages::DAY_MS;
 use messages::base::jobs::{self, failures};
@@ -13,6 +12,7 @@ use messages::delivery::ingest::media;
 use messages::delivery::outbox::{Fetch, Job};
 use messages::touchpoints::health::{self, Kind};
 use messages::touchpoints::touchpoint_configs::{self, TouchpointConfig};
+use outside::{Cause, Download, Fault, Retry};
 
 /// Age at which a file is given up. WhatsApp keeps files this long.
 const GIVE_UP_AFTER_MS: i64 = 7 * DAY_MS;

@@ -3,7 +3,6 @@
 
 use crate::providers::Opened;
 use crate::{Result, Tier};
-use channels::Checklist;
 use messages::base::jobs;
 use messages::content::message::{self, View};
 use messages::conversations::threads::{self, Thread};
@@ -11,6 +10,7 @@ use messages::delivery::ingest;
 use messages::delivery::outbox::{Job, Task};
 use messages::touchpoints::health::{self, Kind, Measurement};
 use messages::touchpoints::touchpoint_configs::{self, TouchpointConfig};
+use outside::Checklist;
 
 pub(crate) async fn run(tier: &Tier, job: &Job) -> Result {
     if let Some(touchpoint_config) = touchpoint_configs::get(&tier.store, &job.place.destination).await? {

@@ -1,9 +1,9 @@
 //! The pauses between the attempts of a job.
 
-use channels::Fault;
 use messages::base::jobs;
 use messages::delivery::outbox::Job;
 use messages::{DAY_MS, Result, Store, Tx, encryption};
+use outside::Fault;
 
 const FIRST_PAUSE_MS: i64 = 500;
 

@@ -5,10 +5,10 @@ use crate::connections::Opened;
 use crate::{Result, Tier};
 use async_trait::async_trait;
 use automations::{Attempt, Gate, Outcome};
-use channels::{Cause, Fault};
 use messages::Store;
-use messages::automations::rules::attempts::{self, Departure};
+use messages::automations::rules::attempts::{self, ReadyAttempt};
 use messages::delivery::outbox::Job;
+use outside::{Cause, Fault};
 
 const PAUSE_MAX_MS: i64 = 900_000;
 
@@ -17,7 +17,7 @@ pub(crate) async fn perform(tier: &Tier, job: &mut Job, action_run: &str) -> Res
     let Some(departure) = attempts::begin(&tier.store, job, action_run, &tier.url).await? else {
         return Ok(());
     };
-    let Departure { connection, request, links, is_repeat, is_unrepeatable, tries } = departure;
+    let ReadyAttempt { connection, request, links, is_repeat, is_unrepeatable, tries } = departure;
     let opened = Opened::of(tier, &connection)?;
     let attempt = Attempt { is_repeat, links: &links };
     let gate = OwnJob { store: &tier.store, job, is_unrepeatable };

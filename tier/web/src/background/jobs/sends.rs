@@ -3,7 +3,7 @@
 use super::{follow_ups, retry};
 use crate::providers::{Opened, file_links};
 use crate::{Result, Tier};
-use channels::{Capabilities, Cause, Fault, Retry, Scope, memory_budget};
+use channels::{Capabilities, memory_budget};
 use messages::base::jobs::{self, failures, throttle};
 use messages::content::message::Mark;
 use messages::conversations::threads::{self, Thread};
@@ -15,6 +15,7 @@ use messages::touchpoints::health::{self, Kind, Measurement};
 use messages::touchpoints::rate_limits;
 use messages::touchpoints::touchpoint_configs::{self, TouchpointConfig};
 use messages::{DAY_MS, Tx};
+use outside::{Cause, Fault, Retry, Scope};
 
 /// Age at which a reply is given up.
 const GIVE_UP_AFTER_MS: i64 = DAY_MS;
@@ -116,7 +117,7 @@ async fn attempt(
     };
     let is_marked = !touchpoint_config.connector()?.capabilities.repeats_are_safe;
     let mut tx = tier.store.begin().await?;
-    sending::depart(&mut tx, thread, number).await?;
+    sending::record_attempt(&mut tx, thread, number).await?;
     if is_marked {
         jobs::mark_sending(&tx, job).await?;
     }

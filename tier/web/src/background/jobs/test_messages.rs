@@ -2,15 +2,16 @@
 
 use super::{follow_ups, retry};
 use crate::{Result, Tier, connections, providers};
+use channels::Outgoing;
 use channels::email::smtp::sender::{Notice, Sender};
 use channels::incoming::Envelope;
-use channels::{Fault, Outgoing};
 use messages::automations::connections::Connection;
 use messages::base::jobs;
 use messages::delivery::outbox::Job;
 use messages::touchpoints::health::Measurement;
 use messages::touchpoints::test_messages::{self, Origin, TestMessage};
 use messages::touchpoints::touchpoint_configs::TouchpointConfig;
+use outside::Fault;
 
 /// The provider's ids for the message, or its refusal without credentials.
 type Outcome = std::result::Result<Vec<String>, Fault>;

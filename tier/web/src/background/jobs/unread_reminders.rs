@@ -2,7 +2,6 @@
 
 use super::retry;
 use crate::{Result, Tier};
-use channels::Retry;
 use channels::chat::Settings;
 use messages::accounts::cluster_config;
 use messages::base::jobs;
@@ -12,6 +11,7 @@ use messages::delivery::outbox::{Job, Task, Unread};
 use messages::delivery::unread_reminders;
 use messages::touchpoints::touchpoint_configs;
 use messages::{DAY_MS, ThreadId};
+use outside::Retry;
 use texts::{Language, text};
 
 const RETRY_FOR_MS: i64 = DAY_MS;
@@ -75,7 +75,7 @@ pub(crate) async fn send(tier: &Tier, job: &mut Job, Unread { first, last }: Unr
 }
 
 fn body(language: Language, replies: &[Message], page: Option<&str>) -> String {
-    let quote = |reply: &Message| format!("{}:\n{}\n\n", reply.body.name, reply.body.gist());
+    let quote = |reply: &Message| format!("{}:\n{}\n\n", reply.body.name, reply.body.preview_text());
     let quoted: String = replies.iter().map(quote).collect();
     let link = page.map(|page| format!("\n{page}")).unwrap_or_default();
     let how_to_reply = text!("unread_email.how_to_reply").in_language(language);

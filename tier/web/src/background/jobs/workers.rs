@@ -5,12 +5,12 @@ use super::{
     retry, rule_actions, sends, test_messages, unread_reminders,
 };
 use crate::{Problem, Tier};
-use channels::Cause;
 use futures::FutureExt;
 use messages::automations::rules;
 use messages::base::jobs::{self, Limits, Place, Queued};
 use messages::delivery::outbox::{Job, Lane, Task};
 use messages::maintenance::held_messages;
+use outside::Cause;
 use std::collections::HashMap;
 use std::sync::Arc;
 use std::time::Duration;
@@ -117,9 +117,10 @@ async fn attempt(tier: Arc<Tier>, mut job: Job) {
             rules::decide(&tier.store, &job, &trigger_event, &tier.url).await.map_err(Problem::from),
             Cause::Store,
         ),
-        Task::RunLocalAction(action_run) => {
-            (rules::act(&tier.store, &job, &action_run, &tier.url).await.map_err(Problem::from), Cause::Store)
-        }
+        Task::RunLocalAction(action_run) => (
+            rules::run_flow_action(&tier.store, &job, &action_run, &tier.url).await.map_err(Problem::from),
+            Cause::Store,
+        ),
         Task::RunRemoteAction(action_run) => {
             (rule_actions::perform(&tier, &mut job, &action_run).await, Cause::Store)
         }

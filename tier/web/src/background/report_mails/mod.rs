@@ -5,14 +5,14 @@ mod catching_up;
 use crate::staff::auth::access::has_domain;
 use crate::{Problem, Result, Tier};
 use access::limit::Slot;
-use channels::{Cause, Fault};
 use messages::accounts::audit;
 use messages::accounts::domains::{self, Domain};
 use messages::fair_pool::{Pool, Shares};
 use messages::staff::people;
 use messages::staff::users::{self, Role, User};
+use outside::{Cause, Fault};
 use reports::library::Reader;
-use reports::schedules::{self, Attempt, MailingFailure, Order, Outcome, ReportEmail};
+use reports::schedules::{self, Attempt, EmailRequest, MailingFailure, Outcome, ReportEmail};
 use std::sync::Arc;
 
 /// The audit log's name for the mailing of rows that name customers.
@@ -74,7 +74,7 @@ struct MailingJob<'a> {
 
 /// A failure of the store or the cluster is worth a retry; a refusal is not.
 fn outcome_of(problem: Problem, failure: MailingFailure) -> Outcome {
-    if problem.is_passing() {
+    if problem.is_transient() {
         Outcome::Postponed(MailingFailure::Behind.with(problem))
     } else {
         Outcome::Failed(failure.with(problem))
@@ -85,7 +85,7 @@ fn outcome_of_fault(Fault { cause, detail, .. }: Fault) -> Outcome {
     match cause {
         Cause::NoAnswer => Outcome::Unclear(MailingFailure::MailServer.with(detail)),
         Cause::NoRecipient => Outcome::Failed(MailingFailure::Address.with(detail)),
-        _ if cause.retry() == channels::Retry::Never => {
+        _ if cause.retry() == outside::Retry::Never => {
             Outcome::Failed(MailingFailure::MailServer.with(detail))
         }
         _ => Outcome::Postponed(MailingFailure::MailServer.with(detail)),
@@ -152,7 +152,7 @@ impl MailingJob<'_> {
 
     async fn write(&self) -> Result<ReportEmail> {
         let store = &self.tier.store;
-        let order = Order {
+        let order = EmailRequest {
             owner: self.reader(),
             schedule: &self.attempt.schedule,
             period: &self.attempt.mailing.period,

@@ -7,8 +7,8 @@ use crate::calls::pbx;
 use crate::calls::refusals::{Culprit, Refusal};
 use crate::calls::shared::{PAUSE, with_timeout};
 use crate::{Problem, Result};
-use channels::Retry;
 use messages::staff::phones;
+use outside::Retry;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 use voice::decision::{Cause, Line, Role};
@@ -137,7 +137,7 @@ impl Call {
             return;
         };
         let lacks_codec =
-            pbx::refusal(attempt).is_some_and(|fault| fault.cause == channels::Cause::NoCommonCodec);
+            pbx::refusal(attempt).is_some_and(|fault| fault.cause == outside::Cause::NoCommonCodec);
         if lacks_codec && role == Role::Customer && !self.is_agents_codec_refused {
             self.is_agents_codec_refused = true;
             return self.party_states.fail(&role, Cause::Delayed(now), now);

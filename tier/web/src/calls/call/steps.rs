@@ -47,7 +47,7 @@ impl Call {
         let joined = self.meanwhile(dialer.join(customer, other)).await.unwrap_or(Err(Refusal::Gone));
         let Err(refusal) = joined else { return self.party_states.join(role, Instant::now()) };
         if refusal == Refusal::NoCommonCodec {
-            self.shared.log(Entry::failure(channels::Cause::NoCommonCodec.with(refusal)));
+            self.shared.log(Entry::failure(outside::Cause::NoCommonCodec.with(refusal)));
         }
         if refusal == Refusal::Gone {
             // An event tells which of the two it is.
@@ -84,7 +84,7 @@ impl Call {
         };
         let outcome = self.meanwhile(routed.requeue(queue)).await.unwrap_or(Ok(()));
         self.read_at = Instant::now();
-        self.known.is_requeue_refused = outcome.as_ref().is_err_and(|problem| !problem.is_passing());
+        self.known.is_requeue_refused = outcome.as_ref().is_err_and(|problem| !problem.is_transient());
         outcome
     }
 
@@ -101,7 +101,7 @@ impl Call {
             // The desk has accepted at the same moment.
             (Some(Err(problem)), AgentCommand::Accept { .. })
                 if matches!(&*problem.reason, "WRONG_STATE" | "OFFER_OVER") => {}
-            (Some(Err(problem)), AgentCommand::GiveBack { .. }) if !problem.is_passing() => {
+            (Some(Err(problem)), AgentCommand::GiveBack { .. }) if !problem.is_transient() => {
                 self.known.stuck_with = Some(agent);
             }
             (result, _) => result.unwrap_or(Ok(()))?,

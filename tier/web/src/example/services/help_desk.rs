@@ -6,7 +6,7 @@ use super::directory::{self, AGENTS, BRANDS, FORMS, GROUPS, OWN_USER};
 use super::page::{self, SimulatedEntry, SimulatedService, SimulatedSheet};
 use super::tickets::{Change, Ticket};
 use crate::example::Example;
-use crate::http::{self, BODY_MAX, Request, no_such_call};
+use crate::http::{self, BODY_MAX, Request, no_such_endpoint};
 use crate::{Problem, Result};
 use axum::extract::Path;
 use axum::response::Response;
@@ -45,13 +45,13 @@ pub(crate) async fn api(Path(path): Path<String>, mut request: Request) -> Resul
         }
         ("PUT", ["tickets", id]) => {
             let Envelope { ticket } = request.read(BODY_MAX).await?;
-            json!({ "ticket": tickets.update(number(id), ticket, now).ok_or_else(no_such_call)? })
+            json!({ "ticket": tickets.update(number(id), ticket, now).ok_or_else(no_such_endpoint)? })
         }
         ("POST", ["users"]) => {
             let NewUser { user } = request.read(BODY_MAX).await?;
             json!({ "user": services.customers.create(user) })
         }
-        ("GET", path) => read(&services, path, &request).ok_or_else(no_such_call)?,
+        ("GET", path) => read(&services, path, &request).ok_or_else(no_such_endpoint)?,
         _ => return Err(Problem::invalid("the simulated help desk does not know this request")),
     };
     Ok(http::reply(&answer))

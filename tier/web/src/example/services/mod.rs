@@ -111,7 +111,7 @@ pub(super) async fn reconnect(tier: &Tier, services: &Services) -> Result {
     Ok(tx.commit().await?)
 }
 
-fn address(settings: &channels::form::Values) -> &str {
+fn address(settings: &outside::form::Values) -> &str {
     settings.get("address").and_then(|address| address.as_str()).unwrap_or_default()
 }
 

@@ -2,7 +2,7 @@
 
 mod unverified;
 
-use crate::http::{Request, apart};
+use crate::http::{Request, parse_off_thread};
 use crate::providers::Opened;
 use crate::{Problem, Result, Tier};
 use access::budget::SMALL_BYTES_MAX;
@@ -10,12 +10,13 @@ use axum::extract::Path;
 use axum::http::{Method, header};
 use axum::response::{IntoResponse, Response};
 use channels::incoming::Event;
-use channels::{Arrival, Cause, Channel, Connector, Fault, Handshake, Hook, SharedHook, Webhook, registry};
+use channels::{Channel, Connector, Handshake, Hook, SharedHook, VerifiedWebhook, Webhook, registry};
 use messages::base::limits;
 use messages::delivery::{ingest, stored_webhooks};
 use messages::touchpoints::health::{self, Kind};
 use messages::touchpoints::provider_addresses;
 use messages::touchpoints::touchpoint_configs::{self, TouchpointConfig};
+use outside::{Cause, Fault};
 use std::collections::BTreeSet;
 use std::time::Duration;
 
@@ -63,7 +64,7 @@ async fn receive_own(mut request: Request, key: &str) -> Result<Response> {
 async fn sibling(
     tier: &Tier,
     called: &TouchpointConfig,
-    arrival: &Arrival,
+    arrival: &VerifiedWebhook,
 ) -> Result<Option<TouchpointConfig>> {
     let Some(address) = called.connector()?.hook.and_then(|hook| (hook.recipient)(&arrival.body)) else {
         return Ok(None);
@@ -102,7 +103,8 @@ async fn receive_shared(mut request: Request, connector: &Connector, shared: Sha
     let arrival = arrival(&mut request).await?;
     let is_small = arrival.body.len() <= SMALL_BYTES_MAX;
     let read = move || (recipients(shared, &arrival), arrival);
-    let (recipients, arrival) = if is_small { read() } else { apart(&request.sender, read).await? };
+    let (recipients, arrival) =
+        if is_small { read() } else { parse_off_thread(&request.sender, read).await? };
     let recipients =
         recipients.or_else(|problem| unverified::count_unclaimed(&request, connector).and(Err(problem)))?;
     let (tier, mut refusal, mut is_kept, mut is_verified) = (&request.tier, None, false, false);
@@ -127,33 +129,33 @@ async fn receive_shared(mut request: Request, connector: &Connector, shared: Sha
     refusal.filter(|_| !is_kept).map_or_else(|| Ok(reply(connector)), Err)
 }
 
-fn recipients(shared: SharedHook, arrival: &Arrival) -> Result<BTreeSet<String>> {
+fn recipients(shared: SharedHook, arrival: &VerifiedWebhook) -> Result<BTreeSet<String>> {
     let named = (shared.recipients)(&arrival.body).map_err(|fault| Problem::invalid(fault.detail))?;
     let recipients = BTreeSet::from_iter(named);
     limits::count("recipients", recipients.len(), RECIPIENTS_MAX)?;
     Ok(recipients)
 }
 
-async fn arrival(request: &mut Request) -> Result<Arrival> {
+async fn arrival(request: &mut Request) -> Result<VerifiedWebhook> {
     let query = request.head.uri.query().unwrap_or_default().to_owned();
-    Ok(Arrival { query, body: request.bytes(BYTES_MAX).await?, came_at: request.tier.store.now() })
+    Ok(VerifiedWebhook { query, body: request.bytes(BYTES_MAX).await?, came_at: request.tier.store.now() })
 }
 
-fn verify(request: &Request, opened: &Opened, arrival: &Arrival) -> std::result::Result<(), Fault> {
+fn verify(request: &Request, opened: &Opened, arrival: &VerifiedWebhook) -> std::result::Result<(), Fault> {
     opened.provider.verify(&Webhook { head: &request.head, body: &arrival.body })?;
     unverified::note_provider(request);
     Ok(())
 }
 
 /// A batch gives none: it is of many customers, and is read by its job alone.
-fn events(opened: &Opened, arrival: &Arrival) -> std::result::Result<Vec<Event>, Fault> {
+fn events(opened: &Opened, arrival: &VerifiedWebhook) -> std::result::Result<Vec<Event>, Fault> {
     if arrival.body.len() > SMALL_BYTES_MAX { Ok(Vec::new()) } else { opened.provider.read(arrival) }
 }
 
 async fn keep(
     tier: &Tier,
     touchpoint_config: &TouchpointConfig,
-    arrival: &Arrival,
+    arrival: &VerifiedWebhook,
     events: &[Event],
 ) -> Result {
     Ok(stored_webhooks::keep(

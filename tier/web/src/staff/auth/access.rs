@@ -9,7 +9,7 @@ use messages::accounts::cluster_config;
 use messages::accounts::domains::{self, Domain};
 use messages::conversations::conversation::{Conversation, Stage};
 use messages::conversations::{agent_actions, mentions};
-use messages::customers::contact_access::Reach;
+use messages::customers::contact_access::ContactAccess;
 use messages::customers::contacts::{self, Authority, Contact};
 use messages::lists::conversation_lists::{self, Filter, Scope, Summary};
 use messages::staff::sessions;
@@ -156,14 +156,14 @@ impl Caller {
     }
 
     /// The rights of the user's agent to a root contact.
-    pub(crate) async fn reach(&self, root: &ContactId) -> Result<Reach> {
-        Ok(Reach::of(self.store(), self.agent(), root).await?)
+    pub(crate) async fn reach(&self, root: &ContactId) -> Result<ContactAccess> {
+        Ok(ContactAccess::of(self.store(), self.agent(), root).await?)
     }
 
     /// Whether an ended conversation of a contact is open to the user, whose agent has these queues.
-    pub(crate) fn reads_past(&self, reach: &Reach, queues: &[String], former: &Conversation) -> bool {
+    pub(crate) fn reads_past(&self, reach: &ContactAccess, queues: &[String], former: &Conversation) -> bool {
         let is_in_own_queue = queues.contains(&former.queue) || self.is(&former.agent);
-        let is_proved = reach.proves(former) && !self.domain.settings.past_within_queues;
+        let is_proved = reach.verifies(former) && !self.domain.settings.past_within_queues;
         self.supervises(&former.queue) || reach.holds() && (is_in_own_queue || is_proved)
     }
 
@@ -204,7 +204,7 @@ impl Caller {
     /// Whether it is a call that continues in a conversation of the agent, as after a link by SMS.
     async fn continues_call(&self, former: &Conversation) -> Result<bool> {
         Ok(former.is_call
-            && calls::sequels(self.store(), former).await?.iter().any(|one| self.is(&one.owner)))
+            && calls::follow_ups(self.store(), former).await?.iter().any(|one| self.is(&one.owner)))
     }
 
     /// A conversation that the user may read. Supervisors read their queues'; agents their own, their inboxes' where the

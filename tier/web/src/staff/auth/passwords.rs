@@ -11,7 +11,7 @@ use crate::staff::people::person::UserOrAgent;
 use crate::{Problem, Result, Tier};
 use futures::future::join_all;
 use messages::accounts::audit;
-use messages::staff::people::password_links::{self, TriggerEvent};
+use messages::staff::people::password_links::{self, LinkPurpose};
 use messages::staff::people::{self, Language};
 use messages::staff::{sessions, users};
 use messages::wording;
@@ -67,17 +67,17 @@ answers! {
 
 /// Those who have signed in before are passed over.
 pub(crate) async fn invite(caller: &Caller, request: Recipients) -> Result<Vec<GivenLink>> {
-    give_links(caller, request, TriggerEvent::Invitation).await
+    give_links(caller, request, LinkPurpose::Invitation).await
 }
 
 pub(crate) async fn reset(caller: &Caller, request: Recipients) -> Result<Vec<GivenLink>> {
-    give_links(caller, request, TriggerEvent::Reset).await
+    give_links(caller, request, LinkPurpose::Reset).await
 }
 
 async fn give_links(
     caller: &Caller,
     request: Recipients,
-    trigger_event: TriggerEvent,
+    trigger_event: LinkPurpose,
 ) -> Result<Vec<GivenLink>> {
     let mut givings = Vec::new();
     for user_or_agent in look_up(caller, &request.people, RECIPIENTS_MAX).await? {
@@ -89,7 +89,7 @@ async fn give_links(
 async fn give_link(
     caller: &Caller,
     user_or_agent: UserOrAgent,
-    trigger_event: TriggerEvent,
+    trigger_event: LinkPurpose,
     usual: Language,
 ) -> Result<Option<GivenLink>> {
     let tier = &caller.tier;
@@ -99,7 +99,7 @@ async fn give_link(
     };
     given.email.clone_from(&user.email);
     let profile = people::profile(&tier.store, &user.id).await?;
-    if trigger_event == TriggerEvent::Invitation && profile.signed_in_at.is_some() {
+    if trigger_event == LinkPurpose::Invitation && profile.signed_in_at.is_some() {
         return Ok(None);
     }
     if user.disabled {
@@ -150,7 +150,7 @@ async fn mail_reset(tier: &Tier, email: &str, client: &str, usual: Language) -> 
     audit::add(&tx, &user, "sign-in/forgot", client, "OK").await?;
     tx.commit().await?;
     let link = mails::address(&tier.url, &secret, language);
-    Mail { to: &user, trigger_event: TriggerEvent::Reset, language, company: "", link: &link }
+    Mail { to: &user, trigger_event: LinkPurpose::Reset, language, company: "", link: &link }
         .send(mailer)
         .await
 }

@@ -103,7 +103,7 @@ pub(crate) async fn handle(Path(way): Path<String>, mut request: Request) -> Res
             };
             by_link(&request, &user, &link).await?
         }
-        _ => return Err(http::no_such_call()),
+        _ => return Err(http::no_such_endpoint()),
     };
     Ok(([cookie], http::reply(&Nothing {})).into_response())
 }

@@ -8,7 +8,7 @@ use crate::staff::{Caller, done};
 use crate::{Problem, Result};
 use messages::base::limits;
 use messages::customers::address::{Address, Kind};
-use messages::customers::contact_access::Reach;
+use messages::customers::contact_access::ContactAccess;
 use messages::customers::contacts::search::{self, Match};
 use messages::customers::contacts::trusted_identity::{self, Unattached};
 use messages::customers::contacts::{self, Contact, Identity};
@@ -118,7 +118,7 @@ pub(crate) async fn get(caller: &Caller, Id { id }: Id<ContactId>) -> Result<Car
     })
 }
 
-async fn held(caller: &Caller, root: &ContactId, reach: &Reach) -> Result<Held> {
+async fn held(caller: &Caller, root: &ContactId, reach: &ContactAccess) -> Result<Held> {
     let sees_all = caller.supervises_all();
     let family = contacts::family(caller.store(), root).await?;
     let open = if sees_all { family.clone() } else { reach.open_contacts() };
@@ -133,7 +133,7 @@ async fn held(caller: &Caller, root: &ContactId, reach: &Reach) -> Result<Held> 
     })
 }
 
-async fn former(caller: &Caller, root: &ContactId, reach: &Reach) -> Result<Vec<Summary>> {
+async fn former(caller: &Caller, root: &ContactId, reach: &ContactAccess) -> Result<Vec<Summary>> {
     let queues = caller.queues().await?;
     let mut filter = Filter { contact: root.to_owned(), newest_first: true, ..Filter::default() };
     let mut former = Vec::new();
@@ -171,10 +171,10 @@ pub(crate) async fn create(caller: &Caller, request: NewContact) -> Result<Id<Co
 
 /// Starts a change of the contact `id`.
 pub(crate) async fn change(caller: &Caller, id: &ContactId) -> Result<Tx> {
-    begin(caller, id, Reach::may_change).await
+    begin(caller, id, ContactAccess::may_change).await
 }
 
-async fn begin(caller: &Caller, id: &ContactId, allows: impl Fn(&Reach) -> bool) -> Result<Tx> {
+async fn begin(caller: &Caller, id: &ContactId, allows: impl Fn(&ContactAccess) -> bool) -> Result<Tx> {
     let root = caller.contact(id).await?;
     if !caller.supervises_all() && !allows(&caller.reach(&root.id).await?) {
         return Err(Problem::forbidden(wording!(

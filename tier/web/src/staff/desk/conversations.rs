@@ -5,7 +5,7 @@ use super::provider_templates;
 use crate::api::{InlineFile, Sent, Written, answers, requests};
 use crate::staff::Caller;
 use crate::{Problem, Result};
-use channels::templates::Filled;
+use channels::templates::FilledTemplate;
 use messages::base::refusals;
 use messages::conversations::conversation::{self, Conversation, Origin};
 use messages::conversations::{agent_actions, mentions, threads};
@@ -37,7 +37,7 @@ requests! {
         /// For an e-mail touchpoint. Without it, the message is a plain reply to the customer.
         letter: Option<EmailReply>,
         /// In place of a text, for a touchpoint with approved templates.
-        template: Option<Filled>,
+        template: Option<FilledTemplate>,
     }
 }
 

@@ -10,7 +10,7 @@ use messages::conversations::conversation::{self, Stage};
 use messages::lists::conversation_lists::Summary;
 use messages::staff::phones::{self, Phone};
 use messages::staff::users::{self, Role};
-use messages::voice::calls::{self, Begun, Call, End, Outcome, Outgoing};
+use messages::voice::calls::{self, Call, End, Outcome, Outgoing, StartedCall};
 use messages::{ContactId, ConversationId};
 
 requests! {
@@ -79,7 +79,7 @@ pub(crate) async fn start(caller: &Caller, request: StartCall) -> Result<Id<Conv
         root
     };
     let outgoing = Outgoing { contact, number, desk, continues: former.map(|former| former.conversation) };
-    let Begun { conversation, is_new } =
+    let StartedCall { conversation, is_new } =
         calls::begin_outbound(&mut tx, &line.touchpoint_config, outgoing).await?;
     tx.commit().await?;
     let id = outbound::started(store, conversation).await?;

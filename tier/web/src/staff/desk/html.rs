@@ -36,7 +36,7 @@ pub(crate) async fn show(request: Request) -> Result<Response> {
         let html = String::from_utf8_lossy(&bytes);
         if has_quote { channels::html::clean_folded(&html, label) } else { channels::html::clean(&html) }
     };
-    let cleaned = http::apart_for(&caller.user.account, &caller.user.id, clean).await?;
+    let cleaned = http::parse_off_thread_for(&caller.user.account, &caller.user.id, clean).await?;
     // Inline images are served from the message's files.
     let files = format!("{}/api/download/file", request.own_origin().unwrap_or_default());
     let own = format!(

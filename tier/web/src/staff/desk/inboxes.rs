@@ -48,7 +48,7 @@ struct Shared {
 
 impl Shared {
     fn is_fresh(&self) -> bool {
-        !self.changes.has_news() && self.began.elapsed() < LIFE
+        !self.changes.has_pending_signal() && self.began.elapsed() < LIFE
     }
 }
 

@@ -6,7 +6,7 @@ use crate::{Problem, Result, cluster};
 use messages::base::signals::Topic;
 use messages::content::message::{self, View};
 use messages::conversations::conversation::{self, Conversation, Ending, Stage};
-use messages::conversations::outbound::{self, Opening};
+use messages::conversations::outbound::{self, OutboundRequest};
 use messages::conversations::threads;
 use messages::touchpoints::touchpoint_configs;
 use messages::{ContactId, ConversationId, Error, Store};
@@ -54,8 +54,13 @@ pub(crate) async fn start(caller: &Caller, request: Outbound) -> Result<Id<Conve
         Some(contact) => contact,
         None => outbound::contact_of(&mut tx, &touchpoint_config, &address, caller.authority()).await?,
     };
-    let opening =
-        Opening { contact, address, subject, desk, continues: former.map(|former| former.conversation) };
+    let opening = OutboundRequest {
+        contact,
+        address,
+        subject,
+        desk,
+        continues: former.map(|former| former.conversation),
+    };
     let conversation = outbound::begin(&mut tx, &touchpoint_config, opening).await?;
     tx.commit().await?;
     let id = started(store, conversation).await?;

@@ -5,7 +5,7 @@ use crate::providers::template_cache;
 use crate::staff::Caller;
 use crate::staff::touchpoints::settings::{OfTouchpoint, own};
 use crate::{Problem, Result};
-use channels::templates::{Filled, Template};
+use channels::templates::{FilledTemplate, Template};
 use messages::content::message::Draft;
 use messages::touchpoints::touchpoint_configs::TouchpointConfig;
 use messages::wording;
@@ -14,7 +14,11 @@ const LIST_AGE_MAX_MS: i64 = 300_000;
 /// For a template that the list lacks. Another instance may have offered it from a newer list.
 const RECHECK_AGE_MAX_MS: i64 = 10_000;
 
-async fn find(caller: &Caller, touchpoint_config: &TouchpointConfig, given: &Filled) -> Result<Template> {
+async fn find(
+    caller: &Caller,
+    touchpoint_config: &TouchpointConfig,
+    given: &FilledTemplate,
+) -> Result<Template> {
     messages::base::limits::required("name", &given.name)?;
     let is_meant = |template: &&Template| template.name == given.name && template.language == given.language;
     for age_max_ms in [LIST_AGE_MAX_MS, RECHECK_AGE_MAX_MS] {
@@ -38,7 +42,7 @@ pub(crate) async fn list(caller: &Caller, request: OfTouchpoint) -> Result<Vec<T
 pub(crate) async fn draft(
     caller: &Caller,
     touchpoint_config: &TouchpointConfig,
-    given: Filled,
+    given: FilledTemplate,
     written: Written,
 ) -> Result<Draft> {
     let template = find(caller, touchpoint_config, &given).await?;

@@ -12,10 +12,9 @@ use crate::staff::settings::audit;
 use crate::staff::{Caller, Directory};
 use crate::{Problem, Result};
 use axum::response::Response;
-use channels::Cause;
 use futures::FutureExt;
 use messages::base::limits::{self, PAGE};
-use messages::base::signals::{Signs, Subscription, Topic};
+use messages::base::signals::{DirectSignals, Subscription, Topic};
 use messages::content::message::{self, Author, Message, View};
 use messages::conversations::agent_actions;
 use messages::conversations::conversation::{Conversation, Stage};
@@ -25,8 +24,9 @@ use messages::lists::conversation_lists::Summary;
 use messages::staff::phones;
 use messages::staff::users::Role;
 use messages::touchpoints::touchpoint_configs;
-use messages::voice::calls::{self, Sequel};
+use messages::voice::calls::{self, FollowUpConversation};
 use messages::{ConversationId, ThreadId};
+use outside::Cause;
 use serde::{Deserialize, Serialize};
 use std::time::Duration;
 use tokio::sync::Semaphore;
@@ -121,7 +121,7 @@ answers! {
         summary: Summary,
         details: Details,
         /// The conversations that continue it.
-        continued_by: Vec<Sequel>,
+        continued_by: Vec<FollowUpConversation>,
         messages: Vec<Message>,
         /// Those that the page has, and whose state or files have changed up to `change`.
         changed: Vec<Message>,
@@ -192,7 +192,7 @@ struct Watch {
     changes: Subscription,
     /// Whether the page has had an update about it.
     is_read: bool,
-    customer_types: Signs,
+    customer_types: DirectSignals,
     /// Its thread, if the last update showed it open.
     open_thread: Option<ThreadId>,
     is_owned: bool,
@@ -373,7 +373,7 @@ impl Window {
             since: self.caller.store().now(),
             changes,
             is_read: false,
-            customer_types: self.caller.store().overhear(Topic::CustomerTypes(&thread)),
+            customer_types: self.caller.store().subscribe_direct(Topic::CustomerTypes(&thread)),
             open_thread: None,
             is_owned: false,
         });
@@ -453,7 +453,7 @@ impl Watch {
             refusal: refusals.messages,
             file_refusal: refusals.files,
             details: summary.details.clone(),
-            continued_by: calls::sequels(store, &summary.conversation).await?,
+            continued_by: calls::follow_ups(store, &summary.conversation).await?,
             summary,
             messages,
             changed: changed.messages,

@@ -35,7 +35,7 @@ impl StaggeredSignal {
 
     /// Whether a signal waits for its round.
     pub(crate) fn is_pending(&self) -> bool {
-        self.changes.has_news() || self.due.is_some_and(|due| due.is_signalled)
+        self.changes.has_pending_signal() || self.due.is_some_and(|due| due.is_signalled)
     }
 
     /// As [`Subscription::changed`], at a random moment of the next round. Safe to cancel.

@@ -124,7 +124,7 @@ pub(crate) async fn import(
         BASE64_STANDARD.decode(file.data).map_err(|_| Problem::invalid("the file's data is not base64"))?;
     // UTF-16 takes twice the room.
     limits::count("bytes of answers and examples", bytes.len(), 2 * ::bots::limits::KNOWLEDGE_BYTES_MAX)?;
-    let rows = crate::http::apart_for(&caller.user.account, &caller.user.id, move || {
+    let rows = crate::http::parse_off_thread_for(&caller.user.account, &caller.user.id, move || {
         sheet::read_at_most(&bytes, EXAMPLES_MAX)
     })
     .await?

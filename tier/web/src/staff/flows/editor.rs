@@ -127,7 +127,7 @@ async fn names_for(caller: &Caller, flow: &Flow) -> Result<Names> {
 
 pub(crate) async fn names(caller: &Caller, _: Nothing) -> Result<FlowNames> {
     let names = match all_names(caller).await {
-        Err(problem) if problem.is_passing() => names_for(caller, &Flow::default()).await?,
+        Err(problem) if problem.is_transient() => names_for(caller, &Flow::default()).await?,
         names => names?,
     };
     let connections = connections::list(caller.store(), &caller.domain.id).await?.into_iter();

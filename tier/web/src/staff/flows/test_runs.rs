@@ -1,7 +1,7 @@
 //! Endpoints that run a draft: the test chat, and replay.
 
 use crate::api::{Id, answers, requests};
-use crate::flows::{Answer, Asker, bot_turns};
+use crate::flows::{Answer, Requester, bot_turns};
 use crate::staff::Caller;
 use crate::{Result, http};
 use flows::Flow;
@@ -64,7 +64,7 @@ pub(crate) async fn try_case(
     TryFlow { flow, mut case, is_live }: TryFlow,
 ) -> Result<TriedFlow> {
     let compiled = stored::compile(caller.store(), &caller.domain.id, flow, Vec::new()).await?;
-    let requester = Asker { tier: &caller.tier, domain: &caller.domain.id, bindings: &compiled.bindings };
+    let requester = Requester { tier: &caller.tier, domain: &caller.domain.id, bindings: &compiled.bindings };
     if compiled.program.asks_dates && case.facts.now.is_empty() {
         case.facts.set_now(caller.store().now());
     }
@@ -93,7 +93,7 @@ pub(crate) async fn replay(caller: &Caller, Id { id }: Id) -> Result<FlowReplay>
     while report.runs < REPLAYED_MAX {
         let (mut page, compiled) = (runs::recent(store, &id, last.as_ref()).await?, Arc::clone(&compiled));
         page.truncate(REPLAYED_MAX - report.runs);
-        (report, last) = http::apart_for(&caller.user.account, &caller.user.id, move || {
+        (report, last) = http::parse_off_thread_for(&caller.user.account, &caller.user.id, move || {
             page.iter()
                 .for_each(|one| report.add(one, replay::replay(&compiled.program, &one.run.recording)));
             (report, page.pop())

@@ -1,6 +1,6 @@
 //! Downloads: a message's file, a conversation's transcript, and CSV of the history, people, contacts and templates.
 
-use crate::http::{Request, download, no_such_call};
+use crate::http::{Request, download, no_such_endpoint};
 use crate::imports::{self, export};
 use crate::staff::Caller;
 use crate::{Problem, Result};
@@ -83,7 +83,7 @@ async fn respond(request: &Request, caller: &Caller, what: &str) -> Result<Respo
             "text/plain; charset=utf-8",
             transcript(store, thread, summary),
         )),
-        _ => Err(no_such_call()),
+        _ => Err(no_such_endpoint()),
     }
 }
 

@@ -33,7 +33,7 @@ enum ClientMessage {
 
 #[derive(Default, Deserialize, ts_rs::TS)]
 #[serde(default)]
-#[ts(rename = "LiveWish")]
+#[ts(rename = "LiveSubscription")]
 pub(super) struct Wanted {
     /// The page's own number for it.
     tag: i64,

@@ -124,7 +124,8 @@ impl ImportSlice {
     async fn read(&mut self, caller: &Caller) -> Result<Slice> {
         let (sheet, bytes) = self.open()?;
         let cursor = self.cursor.take();
-        http::apart_for(&caller.user.account, &caller.user.id, move || sheet.read(&bytes, cursor)).await?
+        http::parse_off_thread_for(&caller.user.account, &caller.user.id, move || sheet.read(&bytes, cursor))
+            .await?
     }
 
     fn seen(&self) -> Seen {
@@ -141,7 +142,8 @@ pub(crate) async fn preview(caller: &Caller, mut request: ImportSlice) -> Result
     if request.headings_only {
         let (sheet, bytes) = request.open()?;
         let (headings, next) =
-            http::apart_for(&caller.user.account, &caller.user.id, move || sheet.headings(&bytes)).await??;
+            http::parse_off_thread_for(&caller.user.account, &caller.user.id, move || sheet.headings(&bytes))
+                .await??;
         return Ok(ImportPart { headings, ..ImportPart::without_rows(next) });
     }
     let slice = request.read(caller).await?;

@@ -151,7 +151,7 @@ pub(super) async fn ask(caller: &Caller, request: AskReports) -> Result<ReportRe
 async fn result_of(caller: &Caller, report: Report, view: &View) -> Result<ReportResult> {
     match report.show(caller.store(), &caller.reader().rights(), view).await.map_err(Problem::from) {
         Ok(shown) => Ok(ReportResult::Shown(Box::new(shown))),
-        Err(problem) if problem.is_passing() => Err(problem),
+        Err(problem) if problem.is_transient() => Err(problem),
         Err(problem) => Ok(ReportResult::Refused { refusal: problem.refusal() }),
     }
 }

@@ -2,7 +2,7 @@
 
 use crate::Result;
 use crate::http::{Input, Request};
-use crate::reporting_api::{Turn, read_word};
+use crate::reporting_api::{ExportPermit, read_word};
 use crate::staff::Caller;
 use crate::staff::settings::audit;
 use axum::response::Response;
@@ -10,7 +10,7 @@ use messages::base::limits;
 use reports::exports::Listing;
 use reports::file_formats::{Format, Reader, Separator, Style};
 use reports::rows::{List, RowQuery};
-use reports::{Language, Question};
+use reports::{Language, Query};
 use serde::Deserialize;
 use strum::VariantArray;
 
@@ -18,7 +18,8 @@ use strum::VariantArray;
 #[derive(Deserialize)]
 #[serde(rename_all = "snake_case")]
 enum Wanted {
-    Question(Question),
+    #[serde(rename = "question")]
+    Query(Query),
     Legs(RowQuery),
     Traffic(RowQuery),
 }
@@ -27,7 +28,7 @@ impl Wanted {
     /// Its part of the audit log's entry.
     fn subject(&self) -> String {
         let (name, period) = match self {
-            Self::Question(question) => (question.data_set.word(), &question.period),
+            Self::Query(question) => (question.data_set.word(), &question.period),
             Self::Legs(query) => ("contacts", &query.period),
             Self::Traffic(query) => ("traffic", &query.period),
         };
@@ -60,16 +61,21 @@ async fn file(caller: &Caller, wanted: Wanted, style: Style, title: &str) -> Res
     let (list, query, data_set) = match wanted {
         Wanted::Legs(query) => (List::Legs, query, reports::DataSet::Legs),
         Wanted::Traffic(query) => (List::Traffic, query, reports::DataSet::Traffic),
-        Wanted::Question(question) => {
-            let turn = Turn::take(&caller.tier, &caller.user.account, &caller.user.id).await?;
-            let answer =
-                reports::answer_within(caller.store(), &rights, &question, language, Turn::ANSWER_ROWS_MAX)
-                    .await?;
-            return turn.send_answer(&title_or(question.data_set.title(language)), answer, style).await;
+        Wanted::Query(question) => {
+            let turn = ExportPermit::take(&caller.tier, &caller.user.account, &caller.user.id).await?;
+            let answer = reports::run_query_within(
+                caller.store(),
+                &rights,
+                &question,
+                language,
+                ExportPermit::RESULT_ROWS_MAX,
+            )
+            .await?;
+            return turn.send_result(&title_or(question.data_set.title(language)), answer, style).await;
         }
     };
     caller.check_may_list_rows()?;
     let title = title_or(data_set.title(language));
     let listing = Listing { list, query, rights, style, title, origin: caller.tier.url.clone() };
-    Turn::take(&caller.tier, &caller.user.account, &caller.user.id).await?.send_list(listing).await
+    ExportPermit::take(&caller.tier, &caller.user.account, &caller.user.id).await?.send_list(listing).await
 }

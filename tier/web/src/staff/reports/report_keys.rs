@@ -3,7 +3,7 @@
 use crate::Result;
 use crate::api::{Id, Nothing, requests};
 use crate::staff::{Caller, done};
-use reports::api_keys::{self, Key, Made, Settings};
+use reports::api_keys::{self, Key, NewKey, Settings};
 
 requests! {
     pub(crate) struct ReportingKeyChange {
@@ -17,7 +17,7 @@ pub(crate) async fn list(caller: &Caller, _: Nothing) -> Result<Vec<Key>> {
     Ok(api_keys::list(caller.store(), &caller.domain.id).await?)
 }
 
-pub(crate) async fn create(caller: &Caller, settings: Settings) -> Result<Made> {
+pub(crate) async fn create(caller: &Caller, settings: Settings) -> Result<NewKey> {
     let tx = caller.store().begin().await?;
     let made = api_keys::create(&tx, &caller.domain.id, settings).await?;
     tx.commit().await?;

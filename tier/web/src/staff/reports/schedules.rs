@@ -8,7 +8,7 @@ use crate::{Problem, Result};
 use messages::staff::users::{self, Role};
 use messages::{Db, wording};
 use reports::Language;
-use reports::schedules::{self, Draft, Mailing, Plan, Schedule};
+use reports::schedules::{self, Draft, Mailing, Schedule, ScheduleSettings};
 
 const TRIALS: Rate = Rate(5, "e-mails on request");
 
@@ -80,7 +80,7 @@ pub(in crate::staff) async fn save(caller: &Caller, mut draft: Draft) -> Result<
 }
 
 /// Refuses recipients whom the caller cannot choose. Disabled users are dropped: no page lists them for removal.
-async fn check_recipients(caller: &Caller, plan: &mut Plan) -> Result {
+async fn check_recipients(caller: &Caller, plan: &mut ScheduleSettings) -> Result {
     if !plan.addresses.is_empty() && caller.user.role < Role::Administrator {
         return Err(Problem::forbidden(wording!(
             "addresses_need_administrator",
@@ -127,7 +127,7 @@ pub(in crate::staff) async fn send_now(caller: &Caller, request: SendReportNow) 
     }
     caller.tier.limiter.take(TRIALS, &caller.user.id)?;
     let tx = caller.store().begin().await?;
-    schedules::queue_trial(&tx, &schedule, (!request.to_all).then_some(&caller.user)).await?;
+    schedules::queue_test(&tx, &schedule, (!request.to_all).then_some(&caller.user)).await?;
     tx.commit().await?;
     report_mails::hurry(&caller.tier);
     with_mailings(caller.store(), schedule).await

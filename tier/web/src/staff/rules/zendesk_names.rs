@@ -5,9 +5,9 @@ use crate::connections::Opened;
 use crate::staff::Caller;
 use crate::{Problem, Result};
 use automations::{Service, ZendeskList, ZendeskName};
-use channels::{Cause, Fault};
 use messages::automations::connections::{self, Connection};
 use messages::base::jobs::JobError;
+use outside::{Cause, Fault};
 use std::time::Duration;
 
 /// Less than the time for which a page waits.

@@ -1,6 +1,6 @@
 //! OAuth: an administrator signs in at a provider, which gives a touchpoint or a connection a token.
 
-use crate::http::{Request, no_such_call};
+use crate::http::{Request, no_such_endpoint};
 use crate::providers::Opened;
 use crate::staff::Caller;
 use crate::staff::settings::audit;
@@ -8,9 +8,6 @@ use crate::{Problem, Result};
 use axum::extract::Path;
 use axum::response::{IntoResponse, Redirect, Response};
 use base64::prelude::{BASE64_URL_SAFE_NO_PAD, Engine};
-use channels::Fault;
-use channels::form::Credentials;
-use channels::oauth::{Attempt, SignIn};
 use messages::accounts::domains;
 use messages::automations::connections::{self, Connection};
 use messages::base::signals::Topic;
@@ -19,6 +16,9 @@ use messages::staff::users::Role;
 use messages::touchpoints::credentials;
 use messages::touchpoints::health::{self, Kind};
 use messages::touchpoints::touchpoint_configs::{self, TouchpointConfig};
+use outside::Fault;
+use outside::form::Credentials;
+use outside::oauth::{Attempt, SignIn};
 use serde::{Deserialize, Serialize};
 
 const LIFE_MS: i64 = 600_000;
@@ -65,7 +65,7 @@ pub(crate) async fn step(Path(step): Path<String>, request: Request) -> Result<R
     match step.as_str() {
         "start" => start(&caller, &request, &callback).await,
         "callback" => finish(&caller, &request, &callback).await,
-        _ => Err(no_such_call()),
+        _ => Err(no_such_endpoint()),
     }
 }
 
@@ -101,7 +101,7 @@ async fn finish(caller: &Caller, request: &Request, callback: &str) -> Result<Re
     }
     let redeem = async {
         let token = match request.query("code").as_str() {
-            "" => Err(channels::Cause::Credentials.with(format!("OAuth: {}", request.query("error")))),
+            "" => Err(outside::Cause::Credentials.with(format!("OAuth: {}", request.query("error")))),
             code => {
                 client
                     .redeem(caller.tier.to_providers(), Attempt { callback, verifier: &state.verifier }, code)

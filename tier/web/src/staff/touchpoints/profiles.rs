@@ -32,7 +32,7 @@ pub(crate) async fn save(caller: &Caller, request: SaveProfile) -> Result<Nothin
     let picture =
         BASE64_STANDARD.decode(request.picture).map_err(|_| Problem::invalid("the image is not base64"))?;
     let picture = Some(picture).filter(|bytes| !bytes.is_empty());
-    picture.as_deref().map(profile::check_picture).transpose()?;
+    picture.as_deref().map(profile::check_image).transpose()?;
     opened.provider.save_profile(&profile, picture).await.map_err(|fault| opened.problem(fault))?;
     Ok(Nothing {})
 }

@@ -8,7 +8,7 @@ use crate::staff::Caller;
 use crate::staff::touchpoints::connect_time;
 use crate::{Problem, Result, apps};
 use channels::voice::Carrier;
-use channels::{Cause, Channel, Check, Checklist, Connector, Fault, Trace, Transport, form, registry};
+use channels::{Channel, Connector, Transport, registry};
 use messages::accounts::cluster_config::Kind;
 use messages::base::jobs::JobError;
 use messages::base::jobs::failures::{self, Selection};
@@ -16,6 +16,7 @@ use messages::touchpoints::credentials;
 use messages::touchpoints::health::{self, Health, LoggedRequest, Measurement};
 use messages::touchpoints::touchpoint_configs::{self, Change, Settings, TouchpointConfig};
 use messages::wording;
+use outside::{Cause, Check, Checklist, Fault, Trace, form};
 
 requests! {
     pub(crate) struct OfTouchpoint {
@@ -37,7 +38,6 @@ requests! {
 
 answers! {
     /// A touchpoint as its administrators see it.
-    #[ts(rename = "Entrance")]
     pub(crate) struct TouchpointView {
         touchpoint: String,
         account: String,
@@ -157,7 +157,7 @@ pub(crate) async fn save(caller: &Caller, change: Change) -> Result<TouchpointVi
 
 /// Ends the pauses of a touchpoint's jobs, whose cause may be fixed.
 pub(crate) async fn retry_jobs_now(caller: &Caller, touchpoint_config: &TouchpointConfig) -> Result {
-    failures::hasten(
+    failures::retry_now(
         caller.store(),
         Selection { destination: &touchpoint_config.touchpoint, ..Selection::default() },
     )

@@ -5,8 +5,8 @@ use crate::api::{answers, requests};
 use crate::calls::pbx;
 use crate::staff::Caller;
 use crate::{Problem, Result, Tier};
+use channels::Transport;
 use channels::voice::{Carrier, Settings};
-use channels::{Check, Checklist, Fault, Trace, Transport};
 use messages::base::jobs::JobError;
 use messages::customers::contacts::trusted_identity;
 use messages::staff::phones::Phone;
@@ -15,6 +15,7 @@ use messages::touchpoints::health::{self, Kind};
 use messages::touchpoints::touchpoint_configs::TouchpointConfig;
 use messages::voice::calls;
 use messages::wording;
+use outside::{Check, Checklist, Fault, Trace};
 use std::time::Duration;
 use voice::{Attempt, Number};
 

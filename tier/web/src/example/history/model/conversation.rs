@@ -3,8 +3,9 @@
 use super::calendar::{Day, MINUTE_MS, SECOND_MS};
 use super::random::Random;
 use super::{Queue, Touchpoint};
-use channels::{Cause, Channel};
+use channels::Channel;
 use messages::conversations::conversation::Author;
+use outside::Cause;
 use reports::history::{Facts, Leg, Rating, Survey, Tagging, Traffic};
 use std::ops::Range;
 

@@ -10,7 +10,7 @@ pub use provider::Oidc;
 
 use self::provider::{Flow, Grant};
 use super::sign_in::{self, Way};
-use crate::http::{Request, no_such_call};
+use crate::http::{Request, no_such_endpoint};
 use crate::{Problem, Result};
 use axum::extract::Path;
 use axum::response::{AppendHeaders, IntoResponse, Redirect, Response};
@@ -24,12 +24,12 @@ const FLOW_MAX_S: i64 = 600;
 const NO_USER: &str = "NO_USER";
 
 pub(crate) async fn step(Path(step): Path<String>, request: Request) -> Result<Response> {
-    let oidc = request.tier.config.oidc.as_ref().ok_or_else(no_such_call)?;
+    let oidc = request.tier.config.oidc.as_ref().ok_or_else(no_such_endpoint)?;
     request.tier.limiter.take(sign_in::PER_CLIENT, &request.client())?;
     let answer = match step.as_str() {
         "sso" => begin(oidc, &request).await,
         "callback" => finish(oidc, &request).await,
-        _ => return Err(no_such_call()),
+        _ => return Err(no_such_endpoint()),
     };
     Ok(answer.unwrap_or_else(|problem| {
         tracing::warn!(%problem, "single sign-on failed");

@@ -6,7 +6,7 @@ mod contents;
 use crate::Result;
 use crate::api::{Id, Nothing, requests};
 use crate::http::Request;
-use crate::reporting_api::Turn;
+use crate::reporting_api::ExportPermit;
 use crate::staff::Caller;
 use crate::staff::settings::audit;
 use axum::response::Response;
@@ -74,7 +74,7 @@ pub(crate) async fn download(caller: &Caller, request: &Request) -> Result<Respo
 async fn export(caller: &Caller, person: &ContactsOfPerson) -> Result<Response> {
     caller.require(Role::Administrator)?;
     let roots = person.roots(caller).await?;
-    let turn = Turn::take(&caller.tier, &caller.user.account, &caller.user.id).await?;
+    let turn = ExportPermit::take(&caller.tier, &caller.user.account, &caller.user.id).await?;
     let store = caller.store().clone();
     let parts = archive::streamed(|archive| contents::write(archive, store, roots));
     Ok(turn.send_file(&format!("personal-data-{}.zip", person.id), "application/zip", b"", parts))

@@ -8,11 +8,11 @@ use super::settings::OfTouchpoint;
 use crate::Result;
 use crate::api::{Id, answers};
 use crate::staff::{Caller, connections};
-use channels::Trace;
-use channels::form::Values;
 use messages::accounts::daily_limits::{self, Limit};
 use messages::touchpoints::health::{self, Direction, LoggedRequest};
 use messages::touchpoints::queued_work::{self, AppliedLimits, JobCount};
+use outside::Trace;
+use outside::form::Values;
 
 answers! {
     /// Times are Unix milliseconds.

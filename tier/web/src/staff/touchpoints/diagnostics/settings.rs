@@ -1,7 +1,7 @@
 //! The settings that diagnostics may show. A text is withheld unless it is listed here, so a new field cannot leak.
 
 use axum::http::Uri;
-use channels::form::{Control, Credentials, Field, Values};
+use outside::form::{Control, Credentials, Field, Values};
 use serde_json::Value;
 
 const SHOWN_TEXTS: &[&str] =
