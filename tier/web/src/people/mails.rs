@@ -18,7 +18,7 @@ pub(crate) fn address(pages: &str, secret: &str, language: Language) -> String {
 /// An e-mail to a user.
 pub(crate) struct Mail<'a> {
     pub(crate) to: &'a User,
-    pub(crate) trigger_event: LinkPurpose,
+    pub(crate) purpose: LinkPurpose,
     pub(crate) language: Language,
     /// The name of the domain that an invitation is to.
     pub(crate) company: &'a str,
@@ -27,7 +27,7 @@ pub(crate) struct Mail<'a> {
 
 impl Mail<'_> {
     fn subject_and_body(&self) -> [String; 2] {
-        let texts = match self.trigger_event {
+        let texts = match self.purpose {
             LinkPurpose::Invitation => [text!("invitation.subject"), text!("invitation.body")],
             LinkPurpose::Reset => [text!("password_reset.subject"), text!("password_reset.body")],
         };
