@@ -24,7 +24,7 @@ def listed_files(clone: Path) -> set[Path]:
 
 
 def mirror(clone: Path, copy: Path) -> int:
-    """Gives the number of files written. Contents are compared, so the next call mends a killed one."""
+    """Gives the number of files written. Contents are compared, so the next call repairs a killed one."""
     files = listed_files(clone)
     folders = {folder for name in files | KEPT for folder in name.parents}
     copy.mkdir(parents=True, exist_ok=True)

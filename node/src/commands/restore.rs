@@ -163,9 +163,9 @@ async fn write(
     let members = BTreeMap::from([(FOUNDER, address.to_owned())]);
     let config =
         Config { speed: manifest.speed, ..Config::new(FOUNDER, &cluster, members, manifest.shards, data) };
-    let beginnings = beginnings(played, address, places);
+    let initial_states = initial_states(played, address, places);
     let disk = RealDisk::new().map_err(|error| unusable(&error))?;
-    consensus::restore(&config, Arc::new(disk), &entropy, beginnings)
+    consensus::restore(&config, Arc::new(disk), &entropy, initial_states)
         .await
         .map_err(|error| unusable(&error))?;
     let restored = Restored {
@@ -179,7 +179,7 @@ async fn write(
     fs::remove_file(&marker).and_then(|()| File::open(data)?.sync_all()).map_err(|error| unusable(&error))
 }
 
-fn beginnings(
+fn initial_states(
     played: RestoredState,
     address: &str,
     places: &BTreeMap<DomainId, ShardId>,

@@ -114,11 +114,11 @@ pub const KEYS: &[Key] = &[
     Key { name: "smtp", about: "SMTP account for the product's own mails; default none" },
     Key {
         name: "sip_listen",
-        about: "IP address of the ports for SIP; default the local one towards the exchange",
+        about: "IP address of the ports for SIP; default the local one towards the PBX",
     },
     Key {
         name: "sip_address",
-        about: "IP address at which exchanges reach us; default the local one towards each",
+        about: "IP address at which PBXs reach us; default the local one towards each",
     },
     Key {
         name: "store",

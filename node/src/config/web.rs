@@ -27,10 +27,10 @@ pub struct WebLayer {
     /// SMTP account for the product's own mails, as smtps://USER:PASSWORD@HOST?from=ADDRESS [default: none].
     #[arg(long, value_name = "URL")]
     pub smtp: Option<web::SystemMailer>,
-    /// IP address on which voice touchpoints open their ports [default: the local one towards the exchange].
+    /// IP address on which voice touchpoints open their ports [default: the local one towards the PBX].
     #[arg(long, value_name = "IP", value_parser = ip)]
     pub sip_listen: Option<IpAddr>,
-    /// IP address at which exchanges reach this instance, as behind NAT [default: the local one towards the exchange].
+    /// IP address at which PBXs reach this instance, as behind NAT [default: the local one towards the PBX].
     #[arg(long, value_name = "IP", value_parser = reachable_ip)]
     pub sip_address: Option<IpAddr>,
     /// Message store: a SQLite file, or postgres://… [default: messages.sqlite in the data folder].
@@ -90,7 +90,7 @@ fn ip(text: &str) -> Result<IpAddr, String> {
 
 fn reachable_ip(text: &str) -> Result<IpAddr, String> {
     let address = Some(ip(text)?).filter(|address| !address.is_unspecified());
-    address.ok_or_else(|| format!("an exchange cannot reach '{text}': give an address such as 203.0.113.7"))
+    address.ok_or_else(|| format!("a PBX cannot reach '{text}': give an address such as 203.0.113.7"))
 }
 
 impl WebLayer {

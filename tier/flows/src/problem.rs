@@ -82,7 +82,7 @@ pub enum Fault {
     UnknownName { name: String },
     #[error("'{name}' cannot name a variable: begin with a letter, and use a to z, digits and _")]
     BadVariable { name: String },
-    #[error("a blank lacks its closing brace: write {{{{ for a brace in the text")]
+    #[error("a variable lacks its closing brace: write {{{{ for a brace in the text")]
     #[serde(rename = "open_blank")]
     OpenPlaceholder,
     #[error("the expression cannot be read: {detail}")]
@@ -96,7 +96,7 @@ pub enum Fault {
     #[error("an inbox is for all agents of its queue: remove the skills and the agent, or choose an offer")]
     InboxForAll,
     #[error(
-        "the address must begin with https:// and a host without blanks, or be the rest after a connection's"
+        "the address must begin with https:// and a host without variables, or be the rest after a connection's"
     )]
     BadAddress,
     #[error("'{name}' cannot be set as a header")]

@@ -35,13 +35,13 @@ export async function flowChoice(connectors) {
 
     /** @param {string} touchpoint @param {{channel: string, flow: string}} values */
     async save(touchpoint, { channel, flow }) {
-      const entrance = await touchpointConfigOf({ id: touchpoint });
-      if (flow === (entrance?.settings.flow ?? "")) return;
-      if (entrance) {
-        const { connector, settings } = entrance;
+      const config = await touchpointConfigOf({ id: touchpoint });
+      if (flow === (config?.settings.flow ?? "")) return;
+      if (config) {
+        const { connector, settings } = config;
         await call("entrances/save", {
           touchpoint,
-          channel: entrance.channel,
+          channel: config.channel,
           connector,
           settings: { ...settings, flow },
         });

@@ -16,7 +16,7 @@ import { zendeskName } from "./zendesk-names.js";
 /**
  * What the editor around an action has for it.
  * @typedef {object} Offer
- * @property {() => import("../flows/variables.js").Variable[]} blanks
+ * @property {() => import("../flows/variables.js").Variable[]} variables
  * @property {(service: Api.Service) => Choice[]} connections
  * @property {(service: Api.Service) => Promise<string | undefined>} addConnection gives the value of the new choice
  */
@@ -60,7 +60,7 @@ const connection = (offer, service, choice) =>
 /** Several texts in one line. @param {Offer} offer @returns {Partial<Field>} */
 const withCommas = (offer) => ({
   control(one, values = []) {
-    const { element, read } = offering(offer.blanks, "text").control(one, values.join(", "));
+    const { element, read } = offering(offer.variables, "text").control(one, values.join(", "));
     const entries = () => (String(read()).match(ENTRY) ?? []).map((entry) => entry.trim()).filter(Boolean);
     return { element, read: () => [...new Set(entries())] };
   },
@@ -77,7 +77,7 @@ function refuseTwins(element) {
 /** Names, each with a text. An empty line is left out. @param {Offer} offer @param {string} label of the name @param {string} add @returns {Partial<Field>} */
 const namedTexts = (offer, label, add) => ({
   control(one, object = {}) {
-    const columns = [{ name: "name", label }, field("value", offering(offer.blanks, "text"))];
+    const columns = [{ name: "name", label }, field("value", offering(offer.variables, "text"))];
     const control = list({ add, fresh: () => ({}), entry: (pair) => fields(columns, pair) });
     const pairs = Object.entries(object).map(([name, value]) => ({ name, value }));
     const { element, read } = control(one, pairs);
@@ -135,9 +135,9 @@ const level = {
 /** @type {Record<import("./actions.js").Kind, (offer: Offer, chosenConnection: () => string) => Field[]>} */
 const FIELDS = {
   ticket: (offer, chosen) => [
-    field("subject", offering(offer.blanks, "text")),
+    field("subject", offering(offer.variables, "text")),
     field("replaces_subject", { type: "checkbox" }),
-    field("comment", offering(offer.blanks)),
+    field("comment", offering(offer.variables)),
     field("is_public", { type: "checkbox", hint: t("is_public_hint") }),
     field("status", { type: "select", choices: choices("ticket_status", TICKET_STATES) }),
     field("priority", { type: "select", choices: choices("ticket_priority", TICKET_PRIORITIES) }),
@@ -150,25 +150,25 @@ const FIELDS = {
     field("fields", { ...namedTexts(offer, t("field_id"), t("add_field")), hint: t("ticket_fields_hint") }),
   ],
   case: (offer) => [
-    field("subject", offering(offer.blanks, "text")),
+    field("subject", offering(offer.variables, "text")),
     field("replaces_subject", { type: "checkbox" }),
-    field("description", offering(offer.blanks)),
+    field("description", offering(offer.variables)),
     field("status", { hint: t("case_status_hint") }),
     field("origin", { hint: t("origin_hint") }),
     field("fields", { ...namedTexts(offer, t("field_api_name"), t("add_field")), hint: t("case_fields_hint") }),
   ],
   slack: (offer) => [
     field("slack_channel", { name: "channel", hint: t("slack_channel_hint") }),
-    field("text", offering(offer.blanks)),
+    field("text", offering(offer.variables)),
   ],
   mail: (offer) => [
     field("to", { ...withCommas(offer), hint: t("commas_hint") }),
-    field("subject", offering(offer.blanks, "text")),
-    field("text", offering(offer.blanks)),
+    field("subject", offering(offer.variables, "text")),
+    field("text", offering(offer.variables)),
   ],
   call: (offer) => [
     field("method", { type: "select", choices: METHODS.map((method) => [method, method.toUpperCase()]) }),
-    field("path", { ...offering(offer.blanks, "text"), hint: t("path_hint") }),
+    field("path", { ...offering(offer.variables, "text"), hint: t("path_hint") }),
     field("body", {
       ...namedTexts(offer, t("field"), t("add_field")),
       hint: t("call_body_hint"),
@@ -186,7 +186,7 @@ const FIELDS = {
     }),
   ],
   priority: () => [field("priority", { ...level, hint: t("level_hint") })],
-  note: (offer) => [field("text", offering(offer.blanks))],
+  note: (offer) => [field("text", offering(offer.variables))],
 };
 
 /** The settings of an action, without its kind. @param {import("./actions.js").Kind} kind @param {Offer} offer @returns {Field[]} */

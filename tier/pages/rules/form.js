@@ -20,7 +20,7 @@ const part = (title, content) => h("section", "card rule-part", h("h2", {}, titl
 
 /** @param {Api.RuleList["connections"]} connections gets those that are made meanwhile @param {() => string[]} names @returns {import("./action-fields.js").Offer} */
 const offerOf = (connections, names) => ({
-  blanks: () => variablesFor(names()),
+  variables: () => variablesFor(names()),
   connections: (service) => connections.filter((one) => one.service === service).map(({ id, name }) => [id, name]),
   async addConnection(service) {
     const made = await addConnection([service]);

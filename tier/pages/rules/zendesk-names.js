@@ -38,7 +38,7 @@ async function load(connection, list) {
 /** @param {string} title @param {Offer} offer @param {string} connection @param {Api.ZendeskList} list */
 async function pickName(title, offer, connection, list) {
   const { entries, problem } = await load(connection, list);
-  const all = [...offer.blanks().filter(({ value }) => value === PLACEHOLDERS[list]), ...entries];
+  const all = [...offer.variables().filter(({ value }) => value === PLACEHOLDERS[list]), ...entries];
   /** @param {string} query */
   const search = async (query) => all.filter(({ label, detail }) => fold(`${label} ${detail}`).includes(fold(query)));
   return pick(title, search, () => problem, problem || t("no_zendesk_names"));

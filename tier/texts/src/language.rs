@@ -14,6 +14,10 @@ impl Language {
     pub const ENGLISH: Self = Self(0);
     /// The languages of the staff's screens, e-mails and reports.
     pub const STAFF: &[Self] = STAFF;
+    /// The codes of the staff languages.
+    pub const STAFF_CODES: &[&str] = STAFF_CODES;
+    /// The codes of the chat widget's languages.
+    pub const WIDGET_CODES: &[&str] = CODES;
 
     /// Finds a staff language.
     #[must_use]

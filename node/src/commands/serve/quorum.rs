@@ -142,7 +142,7 @@ fn what_to_do(state: &ClusterState, silent: &BTreeSet<GroupId>) -> String {
     let gone: Vec<String> = gone.map(|node| format!("{} ({})", node.id, node.address)).collect();
     let remedy = match gone.is_empty() {
         true => "look at the logs of the nodes that have them".to_owned(),
-        false => format!("start {} again, with their data, or mend the network", gone.join(" and ")),
+        false => format!("start {} again, with their data, or fix the network", gone.join(" and ")),
     };
     format!(
         "quorum lost: {} cannot read or write until a majority of their nodes is back: {remedy}",

@@ -184,11 +184,11 @@ async fn a_pause_and_bad_credentials_hold_action_runs_and_a_retry_uses_the_fixed
         }
         assert_eq!(shop.action_runs().await, ["slack waiting credentials 1", "slack failed declined 1"]);
 
-        shop.rule(&rule, json!({ "kind": "started" }), &[note("new"), post(&slack, "mended")]).await;
+        shop.rule(&rule, json!({ "kind": "started" }), &[note("new"), post(&slack, "corrected")]).await;
         for is_queued in [true, false] {
             assert_eq!(change!(shop, retry(DOMAIN, action_run_of(&jobs[1]), URL)), Ok(is_queued));
         }
-        assert!(shop.answer(DONE).await.contains("mended"));
+        assert!(shop.answer(DONE).await.contains("corrected"));
         change!(shop, definitions::delete(DOMAIN, &rule)).unwrap();
         assert!(shop.record_attempt(&shop.request().await).await.is_none());
         assert_eq!(shop.action_runs().await, ["slack failed rule_off 1", "slack done 2"]);

@@ -51,7 +51,7 @@ async fn a_backup_is_one_whole_file_without_clear_text() {
         restored.write(sql, Vec::new()).await.unwrap();
         assert!(
             matches!(read(1).await, Err(Error::Unusable(_))),
-            "a sealed value opens in its own row alone"
+            "an encrypted value decrypts in its own row alone"
         );
     }
 }

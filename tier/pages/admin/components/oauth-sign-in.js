@@ -8,7 +8,7 @@ const LABELS = { google: "sign_in_google", microsoft: "sign_in_microsoft", messe
 /** @param {string} provider */
 export const signInLabel = (provider) => LABELS[provider] ?? "sign_in";
 
-/** The label of its button, and its action. @param {Api.TouchpointView} entrance @returns {[TextKey, () => unknown]} */
+/** The label of its button, and its action. @param {Api.TouchpointView} config @returns {[TextKey, () => unknown]} */
 export function signIn({ touchpoint, connector, settings }) {
   const leave = () => location.assign(url("/api/oauth/start", { touchpoint }));
   return [signInLabel(/** @type {Json} */ (settings).provider ?? connector), leave];

@@ -9,12 +9,12 @@ import { pbxCause } from "../../shell/labels.js";
  * @property {(cause: string) => string} remedy
  */
 
-/** @param {Api.TouchpointView | undefined} entrance @returns {ErrorTexts} */
-export function touchpointErrorTexts(entrance) {
+/** @param {Api.TouchpointView | undefined} config @returns {ErrorTexts} */
+export function touchpointErrorTexts(config) {
   /** @param {"cause" | "remedy"} group @param {string} cause @param {string} otherwise */
   function find(group, cause, otherwise) {
-    const general = word(group, entrance?.channel === "voice" ? pbxCause(cause) : cause, otherwise);
-    return entrance ? word(`${group}.${entrance.connector}`, cause, general) : general;
+    const general = word(group, config?.channel === "voice" ? pbxCause(cause) : cause, otherwise);
+    return config ? word(`${group}.${config.connector}`, cause, general) : general;
   }
   return { cause: (cause) => find("cause", cause, cause), remedy: (cause) => find("remedy", cause, "") };
 }

@@ -30,7 +30,7 @@ const counted = (count, look) => (count ? h("span", `tag ${look}`, count) : "–
 /** @param {HTMLElement} element */
 export async function failures(element) {
   const results = element.appendChild(h("div", "stack"));
-  const entrances = new Map((await call("entrances")).map((one) => [one.touchpoint, one]));
+  const configs = new Map((await call("entrances")).map((one) => [one.touchpoint, one]));
   let before = "";
 
   /** @param {Partial<Api.Jobs>} selection */
@@ -78,7 +78,7 @@ export async function failures(element) {
         [t("given_up"), (one) => counted(one.given_up, "bad")],
         [t("since"), (one) => moment(one.since)],
         [t("cause"), cause, "prose"],
-        [t("remedy"), (one) => touchpointErrorTexts(entrances.get(one.destination)).remedy(reasonOf(one)), "prose"],
+        [t("remedy"), (one) => touchpointErrorTexts(configs.get(one.destination)).remedy(reasonOf(one)), "prose"],
         [t("actions"), (one) => controls({ touchpoint: one.destination }, one.given_up), "controls"],
       ],
     );

@@ -129,15 +129,15 @@ export async function showRoundTrip(origin) {
   clearInterval(timer);
 }
 
-/** @param {Api.TouchpointView} entrance @param {Api.Connector} connector @param {() => unknown} [onClosed] */
-export function roundTripButton(entrance, { transport, capabilities }, onClosed) {
+/** @param {Api.TouchpointView} config @param {Api.Connector} connector @param {() => unknown} [onClosed] */
+export function roundTripButton(config, { transport, capabilities }, onClosed) {
   if (transport !== "provider") return null;
   /** @type {Origin} */
   const origin = {
-    id: entrance.touchpoint,
+    id: config.touchpoint,
     mode: capabilities.reply_window_ms ? "receive_first" : "send_first",
     isMail: capabilities.has_letters,
-    words: touchpointErrorTexts(entrance),
+    words: touchpointErrorTexts(config),
   };
   return button(t("round_trip"), () => showRoundTrip(origin).then(onClosed));
 }

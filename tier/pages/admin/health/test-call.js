@@ -13,17 +13,17 @@ import { reportArea, testReport } from "./test-report.js";
 /** The server answers when the phone is picked up, or has rung for 25 s. */
 const ANSWER_MS = 60_000;
 
-/** @param {Api.TouchpointView} entrance @param {() => unknown} [onCalled] */
-function openTestCall(entrance, onCalled) {
+/** @param {Api.TouchpointView} config @param {() => unknown} [onCalled] */
+function openTestCall(config, onCalled) {
   const report = reportArea();
   /** @param {Json} values */
   async function action({ number }) {
     patch(report, t("sip.test_calling"));
-    const request = { touchpoint: entrance.touchpoint, number };
+    const request = { touchpoint: config.touchpoint, number };
     /** @type {Api.Calls["calls/test"]["answer"]} */
     const outcome = await post(url("/api/calls/test"), request, {}, ANSWER_MS).finally(() => patch(report));
     const callId = outcome.trace.request_id && h("small", {}, `Call-ID: ${outcome.trace.request_id}`);
-    patch(report, testReport(outcome, touchpointErrorTexts(entrance), { more: callId }));
+    patch(report, testReport(outcome, touchpointErrorTexts(config), { more: callId }));
     await onCalled?.();
   }
   const number = field("sip.test_number", { name: "number", autocomplete: "tel", required: true });
@@ -31,6 +31,6 @@ function openTestCall(entrance, onCalled) {
   dialog(t("sip.test_call"), h("div", "stack", question, report));
 }
 
-/** Nothing for any other touchpoint than a SIP line. @param {Api.TouchpointView} entrance @param {() => unknown} [onCalled] */
-export const testCallButton = (entrance, onCalled) =>
-  entrance.connector === "sip" && button(t("sip.test_call"), () => openTestCall(entrance, onCalled));
+/** Nothing for any other touchpoint than a SIP line. @param {Api.TouchpointView} config @param {() => unknown} [onCalled] */
+export const testCallButton = (config, onCalled) =>
+  config.connector === "sip" && button(t("sip.test_call"), () => openTestCall(config, onCalled));

@@ -49,21 +49,21 @@ const summary = (direction, one, words, action, title = titleOf(direction, one))
     action && h("div", "bar", action),
   );
 
-/** @param {Api.TouchpointView} entrance @returns {[string, Child]} */
+/** @param {Api.TouchpointView} config @returns {[string, Child]} */
 export const connection = ({ connected_by, connected_at }) => [
   t("connected_by"),
   connected_at && `${connected_by}, ${dateTime(connected_at)}`,
 ];
 
 /** Resolves when the dialog closes. @param {Json} touchpoint @param {Api.Connector} connector */
-export async function showHealth({ id: touchpoint, name, entrance }, connector) {
+export async function showHealth({ id: touchpoint, name, config }, connector) {
   const { transport } = connector;
   const report = reportArea();
   const state = h("div", "stack");
   /** An app's own calls are answered at once, so only its webhook has a health. @type {Api.Direction[]} */
   const directions = transport === "provider" ? ["in", "out"] : ["out"];
   const isLine = transport === "calls";
-  const words = touchpointErrorTexts(entrance);
+  const words = touchpointErrorTexts(config);
 
   async function load() {
     const [all, log] = await Promise.all([call("entrances/health"), call("entrances/log", { touchpoint })]);
@@ -74,7 +74,7 @@ export async function showHealth({ id: touchpoint, name, entrance }, connector) 
     const settleOut = of("out")?.traffic_cause && !of("standing")?.is_lasting && settle;
     patch(
       state,
-      entrance.connected_at && facts([connection(entrance)]),
+      config.connected_at && facts([connection(config)]),
       of("standing")?.is_lasting && summary("standing", of("standing"), words, settle),
       isLine
         ? [
@@ -87,9 +87,9 @@ export async function showHealth({ id: touchpoint, name, entrance }, connector) 
   }
 
   await load();
-  const tester = button(t("test"), () => testTouchpoint(entrance, report, load), { look: "primary" });
+  const tester = button(t("test"), () => testTouchpoint(config, report, load), { look: "primary" });
   const diagnostics = diagnosticsButton(() => call("entrances/diagnostics", { touchpoint }));
-  const realTraffic = [roundTripButton(entrance, connector, load), testCallButton(entrance, load)];
+  const realTraffic = [roundTripButton(config, connector, load), testCallButton(config, load)];
   const tools = h("div", "bar test-tools", tester, realTraffic, diagnostics);
   const content = h("div", "stack", tools, report, state);
   const element = dialog(`${t("health")}: ${name}`, content, "wide");

@@ -145,11 +145,11 @@ const userActions = (id) => [
 
 /** A new sign-in without a password is invited. @param {Api.ListedPerson} [person] */
 export async function editPerson(person) {
-  const [known, entrances] = await Promise.all([
+  const [known, configs] = await Promise.all([
     person ? call("people/get", { id: person.id }) : NOBODY,
     call("entrances"),
   ]);
-  const warnOfPhone = (/** @type {Json} */ { has_desk, phone }) => (has_desk ? phoneWarning(entrances, phone) : "");
+  const warnOfPhone = (/** @type {Json} */ { has_desk, phone }) => (has_desk ? phoneWarning(configs, phone) : "");
   const { first, last } = userFields(known);
   let id = "";
   const saved = await askWithSearch(person?.name ?? t("new_person"), {

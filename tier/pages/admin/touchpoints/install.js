@@ -34,7 +34,7 @@ export const snippet = (label, text) =>
     ),
   );
 
-/** @param {Api.TouchpointView} entrance @param {boolean} hasApiKey */
+/** @param {Api.TouchpointView} config @param {boolean} hasApiKey */
 function secrets({ touchpoint, settings }, hasApiKey) {
   const shown = h("div", "stack");
   const renew = () =>
@@ -55,10 +55,10 @@ function secrets({ touchpoint, settings }, hasApiKey) {
   return [shown, h("div", "buttons", button(t("new_secrets"), renew))];
 }
 
-/** Tests the credentials at once, and watches for the first webhook while it is shown. @param {Api.TouchpointView} entrance @param {Api.Connector} connector */
-function progress(entrance, connector) {
-  const { touchpoint, needs_sign_in } = entrance;
-  const words = touchpointErrorTexts(entrance);
+/** Tests the credentials at once, and watches for the first webhook while it is shown. @param {Api.TouchpointView} config @param {Api.Connector} connector */
+function progress(config, connector) {
+  const { touchpoint, needs_sign_in } = config;
+  const words = touchpointErrorTexts(config);
   const report = reportArea(needs_sign_in && t("not_signed_in"));
   const heard = h("span", { role: "status" }, t("none_yet"));
   async function look() {
@@ -70,61 +70,61 @@ function progress(entrance, connector) {
     setTimeout(() => heard.isConnected && attempt(look), LOOK_MS);
   }
   attempt(look);
-  if (!needs_sign_in) attempt(() => testTouchpoint(entrance, report));
-  const [label, leave] = signIn(entrance);
+  if (!needs_sign_in) attempt(() => testTouchpoint(config, report));
+  const [label, leave] = signIn(config);
   return [
     report,
-    facts([connection(entrance), [t("last_webhook"), heard]]),
+    facts([connection(config), [t("last_webhook"), heard]]),
     h(
       "div",
       "buttons",
-      button(t("test"), () => testTouchpoint(entrance, report)),
-      !needs_sign_in && roundTripButton(entrance, connector),
-      entrance.signs_in && button(t(label), leave, { look: "primary" }),
+      button(t("test"), () => testTouchpoint(config, report)),
+      !needs_sign_in && roundTripButton(config, connector),
+      config.signs_in && button(t(label), leave, { look: "primary" }),
     ),
   ];
 }
 
-/** @param {Api.TouchpointView} entrance @param {Api.Connector} connector */
-function atProvider(entrance, connector) {
+/** @param {Api.TouchpointView} config @param {Api.Connector} connector */
+function atProvider(config, connector) {
   const { name, hook } = connector;
-  const address = snippet("hook_address", entrance.hook_address + hook?.fragment);
+  const address = snippet("hook_address", config.hook_address + hook?.fragment);
   const steps = stepsOf(name).map((step) => h("li", {}, step));
   if (!steps.length) return address;
   return [
-    !entrance.hook_address.startsWith("https://") && h("p", "notice", t("hook_not_public")),
+    !config.hook_address.startsWith("https://") && h("p", "notice", t("hook_not_public")),
     h("ol", "steps", steps),
     address,
-    hook?.is_shared && snippet("verify_token", entrance.public_key),
-    entrance.signs_in && snippet("redirect_address", `${location.origin}/api/oauth/callback`),
-    progress(entrance, connector),
+    hook?.is_shared && snippet("verify_token", config.public_key),
+    config.signs_in && snippet("redirect_address", `${location.origin}/api/oauth/callback`),
+    progress(config, connector),
   ];
 }
 
-/** @type {Record<Api.Connector["transport"], (entrance: Api.TouchpointView, origin: string, connector: Api.Connector) => Child>} */
+/** @type {Record<Api.Connector["transport"], (config: Api.TouchpointView, origin: string, connector: Api.Connector) => Child>} */
 const INSTRUCTIONS = {
-  widget(entrance, origin) {
-    const frame = `${origin}/chat/${entrance.public_key}`;
+  widget(config, origin) {
+    const frame = `${origin}/chat/${config.public_key}`;
     return [
-      /** @type {Json} */ (entrance.settings).sites.length === 0 && h("p", "notice", t("chat_without_sites")),
-      snippet("as_script", `<script src="${origin}/widget.js" data-chat="${entrance.public_key}" async></script>`),
+      /** @type {Json} */ (config.settings).sites.length === 0 && h("p", "notice", t("chat_without_sites")),
+      snippet("as_script", `<script src="${origin}/widget.js" data-chat="${config.public_key}" async></script>`),
       snippet("as_frame", `<iframe src="${frame}" title="Chat" width="380" height="600"></iframe>`),
       h("a", { href: frame, target: "_blank" }, t("try_chat")),
-      secrets(entrance, false),
+      secrets(config, false),
     ];
   },
-  feed: (entrance, origin) => [snippet("api_address", `${origin}/apps/v1/`), secrets(entrance, true)],
-  provider: (entrance, _, connector) => atProvider(entrance, connector),
+  feed: (config, origin) => [snippet("api_address", `${origin}/apps/v1/`), secrets(config, true)],
+  provider: (config, _, connector) => atProvider(config, connector),
   calls: lineSetUp,
 };
 
 /** A touchpoint that needs no settings gets its configuration on first use. @param {Json} touchpoint @param {Api.Connector[]} candidates */
 export async function install(touchpoint, candidates) {
-  const entrance =
+  const config =
     (await touchpointConfigOf(touchpoint)) ??
     (await call("entrances/save", { touchpoint: touchpoint.id, channel: candidates[0].channel }));
-  const connector = candidates.find(({ name }) => name === entrance.connector) ?? candidates[0];
-  const instructions = INSTRUCTIONS[connector.transport](entrance, directory.public_url ?? location.origin, connector);
+  const connector = candidates.find(({ name }) => name === config.connector) ?? candidates[0];
+  const instructions = INSTRUCTIONS[connector.transport](config, directory.public_url ?? location.origin, connector);
   const element = dialog(`${t("install")}: ${touchpoint.name}`, h("div", "stack", instructions), "wide");
   await new Promise((closed) => element.addEventListener("close", closed));
 }

@@ -141,18 +141,18 @@ function edit(row, queues, agents, flows, connectors) {
 
 /** The touchpoints, each with its connector and health if it has them; failing ones first. @param {Api.Connector[]} connectors */
 async function load(connectors) {
-  const [rows, entrances, health] = await Promise.all([
+  const [rows, configs, health] = await Promise.all([
     listAll("Touchpoints"),
     call("entrances"),
     call("entrances/health"),
   ]);
-  const used = new Map(entrances.map((one) => [one.touchpoint, one]));
+  const used = new Map(configs.map((one) => [one.touchpoint, one]));
   const failing = new Set(health.filter((one) => one.is_lasting).map((one) => one.touchpoint));
   rows.sort((one, other) => Number(failing.has(other.id)) - Number(failing.has(one.id)));
   return rows.map((row) => ({
     ...row,
     candidates: connectorsOf(connectors, row),
-    entrance: used.get(row.id),
+    config: used.get(row.id),
     connector: connectors.find(({ name }) => name === used.get(row.id)?.connector),
     health: health.filter(({ touchpoint }) => touchpoint === row.id),
   }));

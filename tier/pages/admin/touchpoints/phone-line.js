@@ -12,19 +12,19 @@ import { connectTime } from "../settings/calls.js";
 
 const LOOK_MS = 2000;
 
-/** @param {Api.TouchpointView} entrance @returns {{is_enabled: boolean, registers: boolean, prefixes: string[]}} */
-const settingsOf = (entrance) => /** @type {Json} */ (entrance.settings);
+/** @param {Api.TouchpointView} config @returns {{is_enabled: boolean, registers: boolean, prefixes: string[]}} */
+const settingsOf = (config) => /** @type {Json} */ (config.settings);
 
 /** @param {Api.Health[]} health @param {string} touchpoint */
 const registrationOf = (health, touchpoint) =>
   health.find((one) => one.touchpoint === touchpoint && one.direction === "in");
 
-/** @param {Api.TouchpointView} entrance @param {Api.Health[]} health */
-export function lineTag(entrance, health) {
-  const { is_enabled, registers } = settingsOf(entrance);
-  const { cause, succeeded_at } = registrationOf(health, entrance.touchpoint) ?? {};
+/** @param {Api.TouchpointView} config @param {Api.Health[]} health */
+export function lineTag(config, health) {
+  const { is_enabled, registers } = settingsOf(config);
+  const { cause, succeeded_at } = registrationOf(health, config.touchpoint) ?? {};
   if (!is_enabled) return h("span", "tag", t("sip.is_disabled"));
-  if (entrance.connector === "simulated_phone") return h("span", "tag warm", t("sip.is_simulated"));
+  if (config.connector === "simulated_phone") return h("span", "tag warm", t("sip.is_simulated"));
   if (cause) return h("span", "tag bad", t(registers ? "sip.is_unregistered" : "sip.is_unreached"));
   if (succeeded_at) return h("span", "tag good", t(registers ? "sip.is_registered" : "sip.is_reached"));
   return h("span", "tag warm", t("sip.is_connecting"));
@@ -33,10 +33,10 @@ export function lineTag(entrance, health) {
 /**
  * Warns of an agent's phone that no enabled line may dial. A hint alone: the server has the whole rule, and completes
  * national numbers.
- * @param {Api.TouchpointView[]} entrances @param {string} phone as typed
+ * @param {Api.TouchpointView[]} configs @param {string} phone as typed
  */
-export function phoneWarning(entrances, phone) {
-  const lines = entrances
+export function phoneWarning(configs, phone) {
+  const lines = configs
     .filter(({ channel }) => channel === "voice")
     .map(settingsOf)
     .filter(({ is_enabled }) => is_enabled);
@@ -55,17 +55,17 @@ function linkOut(path, label) {
   return link;
 }
 
-/** Follows the registration while it is shown. @param {Api.TouchpointView} entrance */
-function registration(entrance) {
+/** Follows the registration while it is shown. @param {Api.TouchpointView} config */
+function registration(config) {
   const element = h("div", { role: "status" });
-  const { is_enabled } = settingsOf(entrance);
-  const words = touchpointErrorTexts(entrance);
+  const { is_enabled } = settingsOf(config);
+  const words = touchpointErrorTexts(config);
   async function look() {
     setTimeout(() => element.isConnected && attempt(() => look().catch(unlessTemporary)), LOOK_MS);
     const health = await call("entrances/health");
-    const { cause, succeeded_at } = (is_enabled && registrationOf(health, entrance.touchpoint)) || {};
+    const { cause, succeeded_at } = (is_enabled && registrationOf(health, config.touchpoint)) || {};
     const said = cause ? `${words.cause(cause)}. ${words.remedy(cause)}` : succeeded_at && moment(succeeded_at);
-    patch(element, lineTag(entrance, health), " ", is_enabled ? said : t("sip.enable_first"));
+    patch(element, lineTag(config, health), " ", is_enabled ? said : t("sip.enable_first"));
   }
   attempt(look);
   return element;
@@ -81,12 +81,12 @@ function connecting() {
   return element;
 }
 
-/** Tests the account at once. @param {Api.TouchpointView} entrance @returns {Child} */
-export function lineSetUp(entrance) {
-  if (entrance.connector === "simulated_phone") return h("p", {}, t("about_connector.simulated_phone"));
-  const { is_enabled, prefixes } = settingsOf(entrance);
+/** Tests the account at once. @param {Api.TouchpointView} config @returns {Child} */
+export function lineSetUp(config) {
+  if (config.connector === "simulated_phone") return h("p", {}, t("about_connector.simulated_phone"));
+  const { is_enabled, prefixes } = settingsOf(config);
   const report = reportArea();
-  const retest = () => testTouchpoint(entrance, report);
+  const retest = () => testTouchpoint(config, report);
   attempt(retest);
   return [
     h("p", {}, t("sip.second_step")),
@@ -98,11 +98,11 @@ export function lineSetUp(entrance) {
       h("li", {}, t("sip.step_call")),
     ),
     facts([
-      [t("sip.registration"), registration(entrance)],
+      [t("sip.registration"), registration(config)],
       [t("sip.prefixes"), prefixes.join(", ") || t("sip.extensions_only")],
       [t("connect_time"), is_enabled && connecting()],
     ]),
     report,
-    h("div", "buttons", testCallButton(entrance), button(t("test"), retest)),
+    h("div", "buttons", testCallButton(config), button(t("test"), retest)),
   ];
 }

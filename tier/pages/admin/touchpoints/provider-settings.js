@@ -57,11 +57,11 @@ export const touchpointConfigOf = async ({ id }) => (await call("entrances")).fi
 
 /**
  * A changed server loses its credentials. A PBX's password is optional, so the server would not refuse that.
- * @param {Api.TouchpointView | undefined} entrance @param {Json} values
+ * @param {Api.TouchpointView | undefined} config @param {Json} values
  */
-function dropsPassword(entrance, { server, password }) {
-  if (entrance?.channel !== "voice" || !entrance.has_credentials.length) return false;
-  return !password && server !== /** @type {Json} */ (entrance.settings).server;
+function dropsPassword(config, { server, password }) {
+  if (config?.channel !== "voice" || !config.has_credentials.length) return false;
+  return !password && server !== /** @type {Json} */ (config.settings).server;
 }
 
 async function confirmNoPassword() {
@@ -77,20 +77,20 @@ async function confirmNoPassword() {
 
 /** Says whether it was saved, and whether it is new. @param {Json} touchpoint @param {Api.Connector[]} candidates @param {Choice[]} queues */
 export async function editTouchpointConfig(touchpoint, candidates, queues) {
-  const entrance = await touchpointConfigOf(touchpoint);
+  const config = await touchpointConfigOf(touchpoint);
   const offered = candidates.filter(({ is_offered }) => is_offered);
-  const connector = candidates.find(({ name }) => name === entrance?.connector) ?? (await choose(offered));
+  const connector = candidates.find(({ name }) => name === config?.connector) ?? (await choose(offered));
   if (!connector) return;
   const { name, channel, form, file_types, capabilities, presets } = connector;
   const files = file_types.length ? { file_types, file_mib: capabilities.file_bytes_default >> 20 } : {};
   /** @param {boolean} isAdvanced */
   const own = (isAdvanced) =>
-    form.filter(({ advanced }) => advanced === isAdvanced).map((one) => toField(one, entrance?.has_credentials));
+    form.filter(({ advanced }) => advanced === isAdvanced).map((one) => toField(one, config?.has_credentials));
   const rest = [...own(true), ...commonFields(connector, queues)];
   const first = [...own(false), ...ratingFields(connector)];
   const title = `${t("touchpoint")}: ${touchpoint.name}`;
   /** @type {Json} */
-  const settings = entrance?.settings ?? { ...presets, ...files };
+  const settings = config?.settings ?? { ...presets, ...files };
   const read = (/** @type {Json} */ values) => fromValues(form, withRating(values));
   /** @type {import("../../lib/dialog.js").Question} */
   const question = {
@@ -98,12 +98,12 @@ export async function editTouchpointConfig(touchpoint, candidates, queues) {
     fields: own(true).length ? folded(first, rest) : [...first, ...rest],
     values: { ...toValues(form, settings), ...ratingValues(settings.rating) },
     async action({ advanced: _, ...values }) {
-      if (dropsPassword(entrance, values)) await confirmNoPassword();
+      if (dropsPassword(config, values)) await confirmNoPassword();
       await call("entrances/save", { touchpoint: touchpoint.id, channel, connector: name, ...read(values) });
     },
   };
   const saved = await (connector.transport === "widget"
     ? editChat(title, question, (values) => read(values).settings)
     : ask(title, question));
-  return saved && { isNew: !entrance };
+  return saved && { isNew: !config };
 }

@@ -57,8 +57,9 @@ export async function fillApproved(touchpoint) {
     ],
     verb: t("send"),
     action({ template_file: file }) {
-      const carriage = directory.carriage[touchpoint];
-      const against = file && fileError(file, { ...carriage, files: { ...carriage.files, types: file_types } }, t);
+      const capabilities = directory.carriage[touchpoint];
+      const against =
+        file && fileError(file, { ...capabilities, files: { ...capabilities.files, types: file_types } }, t);
       if (against) throw new Error(against);
     },
   });

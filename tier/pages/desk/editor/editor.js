@@ -103,16 +103,16 @@ export function editor(conversation, reader, signal) {
     if (content) send(content);
   }
 
-  const carriage = () => directory.carriage[reader.news?.summary.touchpoint ?? ""];
+  const capabilities = () => directory.carriage[reader.news?.summary.touchpoint ?? ""];
 
   /** A note is bound by its touchpoint's rules for files alone. */
   function rules() {
-    const own = carriage() ?? PLAIN_RULES;
+    const own = capabilities() ?? PLAIN_RULES;
     return note ? { ...PLAIN_RULES, files: own.files } : own;
   }
 
   const timeLeft = h("small", "time-left");
-  const showLength = (/** @type {string} */ text) => length?.show(text, note ? undefined : carriage());
+  const showLength = (/** @type {string} */ text) => length?.show(text, note ? undefined : capabilities());
   // Within an element of its own, so that a locked editor keeps it.
   const approved = h("span", { class: "approved", hidden: true }, button(t("approved"), sendApproved));
   const insertEmoji = async () => box.insert((await (await import("./emoji-picker.js")).pickEmoji()) ?? "");

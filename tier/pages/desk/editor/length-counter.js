@@ -18,23 +18,23 @@ function shown(character) {
 
 export function lengthCounter() {
   const element = h("small", "time-left");
-  /** @param {string} typed @param {Api.TouchpointCapabilities | undefined} carriage */
-  async function show(typed, carriage) {
+  /** @param {string} typed @param {Api.TouchpointCapabilities | undefined} capabilities */
+  async function show(typed, capabilities) {
     const text = typed.trim();
-    if (carriage?.has_segments) counter ??= await import("../../lib/messages/sms-segments.js");
-    const count = text && carriage?.has_segments ? counter?.countSegments(text) : undefined;
+    if (capabilities?.has_segments) counter ??= await import("../../lib/messages/sms-segments.js");
+    const count = text && capabilities?.has_segments ? counter?.countSegments(text) : undefined;
     const characters = count?.notGsm.slice(0, CHARACTERS_SHOWN).map(shown).join(" ");
     const parts = [
       count && t("characters", { count: count.places }),
       count && t("segments", { count: count.segments }),
       characters && t("short_segments", { characters }),
-      carriage && text.length > carriage.part_max && t("leaves_in_parts"),
+      capabilities && text.length > capabilities.part_max && t("leaves_in_parts"),
     ];
     patch(element, parts.filter(Boolean).join(" · "));
   }
   return {
     element,
-    /** @param {string} text @param {Api.TouchpointCapabilities | undefined} carriage */
-    show: (text, carriage) => attempt(() => show(text, carriage)),
+    /** @param {string} text @param {Api.TouchpointCapabilities | undefined} capabilities */
+    show: (text, capabilities) => attempt(() => show(text, capabilities)),
   };
 }

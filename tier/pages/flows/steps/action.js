@@ -19,7 +19,7 @@ export const hasId = ({ kind }) => kind === "ticket" || kind === "case";
 
 /** @param {FlowEditor} editor @returns {import("../../rules/action-fields.js").Offer} */
 export const offerOf = ({ names, draft }) => ({
-  blanks() {
+  variables() {
     const placeholderOf = (/** @type {string} */ name) => `{vars.${name}}`;
     const variables = draft.variables.map((name) => ({
       label: `${word("row_field", "vars")}: ${name}`,

@@ -78,7 +78,7 @@ impl Environment {
             }
         }
         Err(Error::invalid(
-            "store_files needs AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or a role: see docs/operate/store.md",
+            "store_files needs AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or a role: see docs/operate/bucket.md",
         ))
     }
 

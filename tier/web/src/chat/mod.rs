@@ -12,7 +12,7 @@ pub(crate) use queue_status::QueueStatuses;
 
 use crate::admission::{self, Admitted};
 use crate::api::{InlineFile, Nothing, Sent, Written, requests};
-use crate::http::page::{Page, WIDGET_LANGUAGES};
+use crate::http::page::Page;
 use crate::http::{self, BODY_MAX, FILE_BODY_MAX, Rate, Request, download};
 use crate::{Problem, Result};
 use axum::extract::Path;
@@ -289,7 +289,7 @@ impl Context {
     fn over(mut self, mut former: Details, request: &Request) -> Details {
         // A returning visitor is not asked for name and address again.
         former.form.append(&mut self.form);
-        let is_known = WIDGET_LANGUAGES.contains(&self.language.as_str());
+        let is_known = texts::Language::WIDGET_CODES.contains(&self.language.as_str());
         Details {
             page: self.page.unwrap_or(former.page),
             data: self.data.unwrap_or(former.data),

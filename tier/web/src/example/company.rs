@@ -34,7 +34,6 @@ struct Company {
     settings: domains::Settings,
     /// Each method of the cluster with its request.
     calls: Vec<(String, Value)>,
-    #[serde(rename = "entrances")]
     touchpoint_configs: Vec<touchpoint_configs::Change>,
     templates: Vec<reply_templates::Template>,
 }

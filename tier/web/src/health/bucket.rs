@@ -29,7 +29,7 @@ pub(super) async fn watch(tier: &Tier) {
                 reported_at = Some(checked_at);
             }
             (Err(cause), Some(at)) if checked_at - at >= ERROR_EVERY_MS => {
-                tracing::error!(%cause, "the bucket still fails: see docs/operate/store.md");
+                tracing::error!(%cause, "the bucket still fails: see docs/operate/bucket.md");
                 reported_at = Some(checked_at);
             }
             (Ok(()), Some(_)) => {

@@ -47,7 +47,7 @@ async fn watch_database(tier: &Tier) {
                 tracing::error!(
                     seconds,
                     cause,
-                    "the message store takes no writes: see docs/operate/store.md"
+                    "the message store takes no writes: see docs/operate/store-incidents.md"
                 );
             }
         } else if let Some(Outage { began, .. }) = outage.take() {

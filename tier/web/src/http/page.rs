@@ -3,26 +3,8 @@
 use super::{Request, assets};
 use axum::http::header;
 use axum::response::{Html, IntoResponse, Response};
-use serde::Deserialize;
 use serde_json::Value;
-use std::sync::LazyLock;
-
-/// A line of `texts/languages.json`. The first language is the default.
-#[derive(Deserialize)]
-struct Translation {
-    code: String,
-    /// Whether the staff's screens are translated. The widget always is.
-    staff: bool,
-}
-
-static TRANSLATIONS: LazyLock<Vec<Translation>> = LazyLock::new(|| {
-    serde_json::from_str(include_str!("../../../pages/texts/languages.json"))
-        .expect("languages.json is valid")
-});
-static LANGUAGES: LazyLock<Vec<&str>> =
-    LazyLock::new(|| TRANSLATIONS.iter().filter(|one| one.staff).map(|one| one.code.as_str()).collect());
-pub(crate) static WIDGET_LANGUAGES: LazyLock<Vec<&str>> =
-    LazyLock::new(|| TRANSLATIONS.iter().map(|one| one.code.as_str()).collect());
+use texts::Language;
 
 // The files of `texts/LANGUAGE/` that `lib/text.js` loads at the start.
 pub(super) const STAFF_TEXTS: &[&str] = &["common.js", "desk.js", "refusals.js"];
@@ -42,13 +24,13 @@ pub(crate) struct Page<'a> {
 impl Page<'_> {
     pub(crate) fn render(&self, request: &Request) -> Response {
         let is_widget = self.module.starts_with("widget/");
-        let language = if is_widget { first_of(&WIDGET_LANGUAGES, request) } else { language(request) };
+        let language = if is_widget { first_of(Language::WIDGET_CODES, request) } else { language(request) };
         let link =
             |relation: &str, name: &str| format!("<link rel=\"{relation}\" href=\"{}\">", assets::url(name));
         let (texts, attribute) = if is_widget {
             (WIDGET_TEXTS, "data-texts=\"widget-\"".to_owned())
         } else {
-            (STAFF_TEXTS, format!("data-languages=\"{}\"", LANGUAGES.join(" ")))
+            (STAFF_TEXTS, format!("data-languages=\"{}\"", Language::STAFF_CODES.join(" ")))
         };
         let mut links = vec![link("icon", "styles/icon.svg")];
         links.extend(
@@ -72,7 +54,7 @@ impl Page<'_> {
 
 /// The language of a page for staff.
 pub(crate) fn language(request: &Request) -> &'static str {
-    first_of(&LANGUAGES, request)
+    first_of(Language::STAFF_CODES, request)
 }
 
 fn first_of(languages: &[&'static str], request: &Request) -> &'static str {

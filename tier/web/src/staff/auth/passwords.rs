@@ -74,14 +74,10 @@ pub(crate) async fn reset(caller: &Caller, request: Recipients) -> Result<Vec<Gi
     give_links(caller, request, LinkPurpose::Reset).await
 }
 
-async fn give_links(
-    caller: &Caller,
-    request: Recipients,
-    trigger_event: LinkPurpose,
-) -> Result<Vec<GivenLink>> {
+async fn give_links(caller: &Caller, request: Recipients, purpose: LinkPurpose) -> Result<Vec<GivenLink>> {
     let mut givings = Vec::new();
     for user_or_agent in look_up(caller, &request.people, RECIPIENTS_MAX).await? {
-        givings.push(give_link(caller, user_or_agent, trigger_event, request.language));
+        givings.push(give_link(caller, user_or_agent, purpose, request.language));
     }
     join_all(givings).await.into_iter().filter_map(Result::transpose).collect()
 }
@@ -89,7 +85,7 @@ async fn give_links(
 async fn give_link(
     caller: &Caller,
     user_or_agent: UserOrAgent,
-    trigger_event: LinkPurpose,
+    purpose: LinkPurpose,
     usual: Language,
 ) -> Result<Option<GivenLink>> {
     let tier = &caller.tier;
@@ -99,7 +95,7 @@ async fn give_link(
     };
     given.email.clone_from(&user.email);
     let profile = people::profile(&tier.store, &user.id).await?;
-    if trigger_event == LinkPurpose::Invitation && profile.signed_in_at.is_some() {
+    if purpose == LinkPurpose::Invitation && profile.signed_in_at.is_some() {
         return Ok(None);
     }
     if user.disabled {
@@ -108,13 +104,13 @@ async fn give_link(
         return Ok(Some(GivenLink { refusal: Some(problem.refusal()), ..given }));
     }
     let tx = tier.store.begin().await?;
-    let secret = password_links::give(&tx, &user.id, trigger_event).await?;
+    let secret = password_links::give(&tx, &user.id, purpose).await?;
     tx.commit().await?;
 
     let language = profile.language().unwrap_or(usual);
     let link = mails::address(&tier.url, &secret, language);
     let Some(mailer) = &tier.config.smtp else { return Ok(Some(GivenLink { link, ..given })) };
-    let mail = Mail { to: &user, trigger_event, language, company: &caller.domain.name, link: &link };
+    let mail = Mail { to: &user, purpose, language, company: &caller.domain.name, link: &link };
     let sent = match tier.limiter.take(MAILS_PER_ACCOUNT, &user.account) {
         Ok(()) => mail.send(mailer).await,
         refused => refused,
@@ -150,9 +146,7 @@ async fn mail_reset(tier: &Tier, email: &str, client: &str, usual: Language) -> 
     audit::add(&tx, &user, "sign-in/forgot", client, "OK").await?;
     tx.commit().await?;
     let link = mails::address(&tier.url, &secret, language);
-    Mail { to: &user, trigger_event: LinkPurpose::Reset, language, company: "", link: &link }
-        .send(mailer)
-        .await
+    Mail { to: &user, purpose: LinkPurpose::Reset, language, company: "", link: &link }.send(mailer).await
 }
 
 /// Reading a link does not use it up: e-mail scanners open links.
