@@ -116,5 +116,5 @@ export async function audit(element) {
   }
 
   await turn([]);
-  element.append(h("div", "list-filters", kind, who), results);
+  element.append(h("div", {}, h("div", "list-filters", kind, who)), results);
 }

@@ -246,7 +246,7 @@ export const staff = {
   "check.meta.permissions": "The token has the required permissions",
   "check.meta.permanent_token": "The token does not expire",
   "unverified.meta.permanent_token": "This token expires at the time shown. Replace it with a permanent one.",
-  "check.meta.webhook": "Meta’s webhook for messages is set to our address",
+  "check.meta.webhook": "Meta’s webhook for messages is set to our URL",
   "check.whatsapp.number": "The number and its ID belong to the account",
   "check.whatsapp.registered": "The number is registered and connected",
   "unverified.whatsapp.registered": "Meta does not report it as connected. Check its status in WhatsApp Manager.",
