@@ -52,7 +52,7 @@ fn answer(mut question: Value, channel: &str, country: &str, typed: &str) -> Out
     let trial = play(&["Hi", typed]);
     match (trial.variables.get("answer"), trial.lines.last()) {
         (Some(value), _) => Outcome::Taken(value.to_string()),
-        (None, Some(test_cases::Line::Speech(speech))) if speech.text != "…" => {
+        (None, Some(test_cases::Line::OutgoingMessage(speech))) if speech.text != "…" => {
             Outcome::Suggested(play(&["Hi", typed, "yes"]).variables["answer"].to_string())
         }
         _ => Outcome::AskedAgain,

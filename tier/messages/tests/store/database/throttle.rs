@@ -1,7 +1,7 @@
 //! The rate limits that instances share.
 
 use crate::harness::{DOMAIN, NOW, Shop, shops};
-use automations::{AttemptResult, LoggedRequest, Outcome, Service, Shown};
+use automations::{AttemptResult, LoggedRequest, Outcome, Service, ShownRequest};
 use messages::base::jobs::failures::{self, Selection};
 use messages::base::jobs::throttle::{self, Rate, Throttle};
 use messages::base::jobs::{self, Limits, Place};
@@ -134,7 +134,7 @@ fn typed_limits_replace_the_defaults_of_the_sending_server() {
 fn an_action_with_many_requests_counts_as_several() {
     for (methods, turns) in [("", 1), ("GET PUT", 1), ("GET GET GET PUT", 2), ("POST POST PUT", 3)] {
         let exchange = |method: &str| LoggedRequest {
-            request: Shown { method: method.into(), ..Shown::default() },
+            request: ShownRequest { method: method.into(), ..ShownRequest::default() },
             ..LoggedRequest::default()
         };
         let exchanges = methods.split_whitespace().map(exchange).collect();
