@@ -1,6 +1,7 @@
 """An mdBook preprocessor for links to files of the repository that are not part of the site.
 
-Such a link leads to CENTRALITA_SOURCE_URL followed by the file's path. Without that variable, the path is shown as text.
+Such a link leads to CENTRALITA_SOURCE_URL followed by the file's path.
+Without that variable, the path is shown as text.
 """
 
 import json

@@ -45,7 +45,8 @@ A test's name states its rule: `cargo nextest run NAME` runs it. Besides these t
 [the simulator](simulator.md). The guide names the test of each example.
 """
 INVARIANTS_HEAD = """Each [invariant](invariants.md) has a scenario in \
-[failures_test.rs](../../routing/src/failures_test.rs), and a [planted fault](../../routing/tests/cases/injected_bugs.rs) \
+[failures_test.rs](../../routing/src/failures_test.rs), \
+and a [planted fault](../../routing/tests/cases/injected_bugs.rs) \
 that its check must find. The tests of [the history checker](../../simulator/src/checker/) begin with its number, \
 as `r1_two_owners` does.
 """
