@@ -1,7 +1,7 @@
 //! Injects faults into a Kubernetes namespace. Each lasting fault has a guard that undoes it if the kit dies.
 
+use super::chaos_mesh::{self, Placement};
 use super::duration::Hold;
-use super::mesh::{self, Placement};
 use crate::cleanup::CleanupGuard;
 use crate::kubernetes::{Kubectl, List, Namespace, Object};
 use crate::scenario::{Action, Fault};
@@ -30,12 +30,12 @@ pub async fn resource(namespace: &Namespace, fault: &Fault) -> Result<Option<Val
     let peers = if needs_peers { namespace.pods(&fault.peers(&namespace.layout)).await? } else { Vec::new() };
     let place = Placement {
         namespace: &namespace.kubectl.namespace,
-        name: format!("{}-{}", mesh::MANAGER, uuid::Uuid::now_v7().simple()),
+        name: format!("{}-{}", chaos_mesh::MANAGER, uuid::Uuid::now_v7().simple()),
         pods: names(&namespace.pods(&fault.target).await?),
         peers: names(&peers),
         volume: namespace.volume(&fault.target),
     };
-    mesh::resource(fault, &place).with_context(|| format!("the {fault}"))
+    chaos_mesh::resource(fault, &place).with_context(|| format!("the {fault}"))
 }
 
 /// Fails unless the API server would take the fault. It changes nothing.
@@ -77,7 +77,7 @@ async fn apply(kubectl: &Kubectl, resource: &Value, hold: &Hold) -> Result<()> {
     let guard = CleanupGuard::new(&kubectl.command(&["delete", &name]))?;
     let played = async {
         kubectl.send(&["create", "--filename=-"], resource).await?;
-        let patience = format!("--timeout={}s", mesh::INJECTION_MAX.as_secs());
+        let patience = format!("--timeout={}s", chaos_mesh::INJECTION_MAX.as_secs());
         let wait = ["wait", &name, "--for=condition=AllInjected", &patience];
         if let Some(injected) = hold.stop.run_until_cancelled(kubectl.run(&wait)).await {
             let advice = match text("/kind") {
@@ -179,8 +179,8 @@ pub async fn clean(kubectl: &Kubectl) -> Result<Vec<String>> {
 
 async fn delete_resources(kubectl: &Kubectl) -> Result<Vec<String>> {
     let mut undone = Vec::new();
-    let selector = format!("--selector=app.kubernetes.io/managed-by={}", mesh::MANAGER);
-    for kind in mesh::KINDS {
+    let selector = format!("--selector=app.kubernetes.io/managed-by={}", chaos_mesh::MANAGER);
+    for kind in chaos_mesh::KINDS {
         let deleted = match kubectl.run(&["delete", kind, &selector, "--output=name"]).await {
             Err(error) if error.to_string().contains("doesn't have a resource type") => continue,
             deleted => deleted?,

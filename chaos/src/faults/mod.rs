@@ -1,9 +1,9 @@
 //! Fault injection.
 
+pub mod chaos_mesh;
 pub mod duration;
 pub mod kubernetes;
 pub mod lag;
 pub mod machine;
 pub mod members;
-pub mod mesh;
 pub mod moves;

@@ -16,26 +16,26 @@ mod history;
 mod hours;
 mod offer_rate;
 mod presence;
-mod r01;
-mod r02;
-mod r03;
-mod r04;
-mod r05;
-mod r06;
-mod r07;
-mod r08;
-mod r09;
-mod r10;
-mod r11;
-mod r12;
-mod r13;
-mod r14;
-mod r15;
-mod r16;
-mod r17;
-mod r18;
-mod r19;
-mod r20;
+mod r01_single_owner;
+mod r02_capacity;
+mod r03_durability;
+mod r04_valid_offers;
+mod r05_derived_states;
+mod r06_final_states;
+mod r07_release_on_end;
+mod r08_work_conservation;
+mod r09_rank_order;
+mod r10_waiting_age;
+mod r11_bounded_wait;
+mod r12_exclusions_expire;
+mod r13_exactly_one_end;
+mod r14_determinism;
+mod r15_event_sequence;
+mod r16_idempotency;
+mod r17_domain_transfers;
+mod r18_no_orphans;
+mod r19_stale_epochs;
+mod r20_isolation;
 mod reoffer_backoff;
 mod request_id_ages;
 mod simultaneous_offers;
@@ -45,7 +45,7 @@ mod waiting_rules;
 mod waits;
 
 pub use history::DomainHistory;
-pub use r14::{Replayed, replay};
+pub use r14_determinism::{Replayed, replay};
 pub use step::Step;
 pub use touched::Touched;
 
@@ -83,26 +83,26 @@ impl fmt::Display for Violation {
 
 /// Every invariant that has a check, in the order of ids.
 pub const ALL: [Promise; 20] = [
-    r01::PROMISE,
-    r02::PROMISE,
-    r03::PROMISE,
-    r04::PROMISE,
-    r05::PROMISE,
-    r06::PROMISE,
-    r07::PROMISE,
-    r08::PROMISE,
-    r09::PROMISE,
-    r10::PROMISE,
-    r11::PROMISE,
-    r12::PROMISE,
-    r13::PROMISE,
-    r14::PROMISE,
-    r15::PROMISE,
-    r16::PROMISE,
-    r17::PROMISE,
-    r18::PROMISE,
-    r19::PROMISE,
-    r20::PROMISE,
+    r01_single_owner::PROMISE,
+    r02_capacity::PROMISE,
+    r03_durability::PROMISE,
+    r04_valid_offers::PROMISE,
+    r05_derived_states::PROMISE,
+    r06_final_states::PROMISE,
+    r07_release_on_end::PROMISE,
+    r08_work_conservation::PROMISE,
+    r09_rank_order::PROMISE,
+    r10_waiting_age::PROMISE,
+    r11_bounded_wait::PROMISE,
+    r12_exclusions_expire::PROMISE,
+    r13_exactly_one_end::PROMISE,
+    r14_determinism::PROMISE,
+    r15_event_sequence::PROMISE,
+    r16_idempotency::PROMISE,
+    r17_domain_transfers::PROMISE,
+    r18_no_orphans::PROMISE,
+    r19_stale_epochs::PROMISE,
+    r20_isolation::PROMISE,
 ];
 
 /// The document that defines the invariants.

@@ -10,6 +10,7 @@ compile_error!(
      `cargo sim ...` from the repository's root, which sets --cfg tokio_unstable"
 );
 
+pub mod binary_layout;
 pub mod checks;
 pub mod clients;
 pub mod commands;
@@ -22,5 +23,4 @@ pub mod run;
 pub mod stack;
 pub mod swarm;
 pub mod trace;
-pub mod tune;
 pub mod world;

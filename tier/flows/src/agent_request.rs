@@ -1,7 +1,7 @@
 //! Detects that a customer asks for a human agent, without consulting the bot.
 //! The words are English, Spanish, French, German, Italian and Portuguese.
 
-use crate::plain::words;
+use crate::text_normalisation::words;
 
 /// The number that asks for a person where a channel has no buttons.
 pub const NUMBER: &str = "0";

@@ -17,7 +17,6 @@ mod expression;
 pub mod facts;
 pub mod format;
 pub mod limits;
-mod plain;
 mod problem;
 mod program;
 pub mod replay;
@@ -28,6 +27,7 @@ pub mod run;
 pub mod steps;
 mod template;
 pub mod test_cases;
+mod text_normalisation;
 mod variable_name;
 
 pub use format::Flow;

@@ -5,7 +5,10 @@ use super::case::Case;
 use super::coverage::Situations;
 use super::desk_notices::NoticeKind;
 use super::domain_history::DomainHistory;
-use super::{r01, r03, r04, r06, r10, r13, r16, r19, record, state};
+use super::{
+    r01_single_owner, r03_durability, r04_valid_offers, r06_final_states, r10_waiting_age,
+    r13_exactly_one_end, r16_idempotency, r19_stale_epochs, record, state,
+};
 use crate::report::Broken;
 use simulator::checker::model::{Action, Kind, OfferEnd, Why};
 use std::collections::{BTreeMap, BTreeSet};
@@ -17,16 +20,16 @@ pub(super) fn domain_history(domain_history: &DomainHistory, broken: &mut Vec<Br
         let seen = "is in quarantine, although nobody made it panic".to_owned();
         case.broken("R-20", 0, 0, seen, &[]);
     }
-    r01::check(&mut case);
-    r03::check(&mut case);
-    r04::check(&mut case);
-    r06::check(&mut case);
-    r10::check(&mut case);
-    r13::check(&mut case);
-    for (first, again) in r16::differing(&domain_history.calls) {
-        case.broken("R-16", again.returned_us / 1_000, 0, r16::describe(first, again), &[]);
+    r01_single_owner::check(&mut case);
+    r03_durability::check(&mut case);
+    r04_valid_offers::check(&mut case);
+    r06_final_states::check(&mut case);
+    r10_waiting_age::check(&mut case);
+    r13_exactly_one_end::check(&mut case);
+    for (first, again) in r16_idempotency::differing(&domain_history.calls) {
+        case.broken("R-16", again.returned_us / 1_000, 0, r16_idempotency::describe(first, again), &[]);
     }
-    r19::check(&mut case);
+    r19_stale_epochs::check(&mut case);
     state::check(&mut case);
     record::check(&mut case);
     broken.append(&mut case.found);
@@ -34,8 +37,8 @@ pub(super) fn domain_history(domain_history: &DomainHistory, broken: &mut Vec<Br
 
 /// Checks calls that belong to no domain.
 pub(super) fn unplaced(calls: &[Call], broken: &mut Vec<Broken>) {
-    for (first, again) in r16::differing(calls) {
-        let seen = r16::describe(first, again);
+    for (first, again) in r16_idempotency::differing(calls) {
+        let seen = r16_idempotency::describe(first, again);
         let at_ms = again.returned_us / 1_000;
         broken.push(Broken { promise: "R-16".to_owned(), at_ms, seen, before: Vec::new() });
     }

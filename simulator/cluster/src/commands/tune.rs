@@ -1,10 +1,10 @@
 //! `cargo sim tune`: optimises the binary's layout, so that runs take two thirds of the time.
 
 use super::{Overrides, block_on};
+use crate::binary_layout::{self, Tools};
 use crate::plan::StackKind;
 use crate::report::Report;
 use crate::swarm::{Case, Child, Ending, parse_duration};
-use crate::tune::{self, Tools};
 use anyhow::{Context, bail};
 use std::process::ExitCode;
 use std::time::Duration;
@@ -34,7 +34,7 @@ pub struct Options {
 pub fn run(options: &Options) -> anyhow::Result<ExitCode> {
     let tools = Tools::find()?;
     let plain = Child { program: std::env::current_exe()?, limit: options.limit };
-    let place = tune::place_of(&plain.program)?;
+    let place = binary_layout::place_of(&plain.program)?;
     if place.exists() {
         println!("This build is tuned already: {}", place.display());
         return Ok(ExitCode::SUCCESS);
@@ -45,8 +45,9 @@ pub fn run(options: &Options) -> anyhow::Result<ExitCode> {
     let stacks = [StackKind::Full, StackKind::Fast];
     let counted = (0..COUNTED).flat_map(|run| stacks.map(|stack| of(COUNTED_FROM + run, stack)));
     let counted: Vec<Case> = counted.collect();
-    let laid_out =
-        block_on(tune::lay_out(&tools, &plain, &counted, folder.path(), |what| eprintln!("{what} ...")))??;
+    let laid_out = block_on(binary_layout::lay_out(&tools, &plain, &counted, folder.path(), |what| {
+        eprintln!("{what} ...")
+    }))??;
     let tuned = Child { program: laid_out, limit: options.limit };
 
     eprintln!("comparing ...");
@@ -64,7 +65,7 @@ pub fn run(options: &Options) -> anyhow::Result<ExitCode> {
             before.core_s
         );
     }
-    for old in tune::former(&plain.program)? {
+    for old in binary_layout::former(&plain.program)? {
         std::fs::remove_file(&old).with_context(|| old.display().to_string())?;
     }
     // Under its name only when it is whole: a copy that broke off would be taken for it.

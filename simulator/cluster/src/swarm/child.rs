@@ -1,9 +1,9 @@
 //! Executes one run in a child process, with a limit on its processor time.
 
 use super::Case;
+use crate::binary_layout;
 use crate::determinism::real_time;
 use crate::report::Report;
-use crate::tune;
 use std::ffi::OsString;
 use std::io;
 use std::path::PathBuf;
@@ -77,7 +77,7 @@ impl Child {
     /// The binary's path is unknown, or it cannot be read.
     pub fn of_this_binary(limit: Duration) -> io::Result<Self> {
         let program = std::env::current_exe()?;
-        let tuned = tune::place_of(&program)?;
+        let tuned = binary_layout::place_of(&program)?;
         Ok(Self { program: if tuned.exists() { tuned } else { program }, limit })
     }
 

@@ -2,7 +2,7 @@
 
 use super::read::{self, Automatic, Bounce, Defect, Mail, Mailbox};
 use super::settings::{Settings, Trust};
-use super::{relayed, thread_token};
+use super::{original_sender, thread_token};
 use crate::incoming::{
     AutoReply, Envelope, Event, Mark, Media, Message, Original, Report, Sender, SetAsideReason, Source,
     Status, ThreadKey,
@@ -69,7 +69,7 @@ fn reason_to_set_aside(settings: &Settings, mail: &Mail) -> Option<SetAsideReaso
 }
 
 fn is_blocked(settings: &Settings, mail: &Mail) -> bool {
-    let writer = relayed::writer(settings, mail);
+    let writer = original_sender::writer(settings, mail);
     mail.from.iter().chain(&writer).any(|sender| settings.blocks(&sender.address))
 }
 
@@ -114,7 +114,7 @@ fn failure(mail: &Mail, Bounce { recipients, status, reason, .. }: &Bounce) -> O
 }
 
 fn sender(settings: &Settings, mail: &Mail) -> Sender {
-    if let Some(Mailbox { name, address }) = relayed::writer(settings, mail) {
+    if let Some(Mailbox { name, address }) = original_sender::writer(settings, mail) {
         // The receiving server checks only `From`.
         return Sender { kind: AddressKind::Email, address, name, ..Sender::default() };
     }
@@ -175,7 +175,7 @@ fn is_aside(mail: &Mail) -> bool {
 
 /// The address to which an automatic reply may be sent.
 fn reply_address(settings: &Settings, mail: &Mail) -> Option<String> {
-    let to = match relayed::writer(settings, mail) {
+    let to = match original_sender::writer(settings, mail) {
         Some(writer) => {
             Some(writer.address).filter(|to| mail.automatic.is_none() && mail.relay.allows_reply_to(to))
         }

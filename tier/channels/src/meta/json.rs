@@ -60,7 +60,7 @@ impl Lenient for Value {
 
 /// Reads a webhook's body.
 pub(crate) fn parse<T: DeserializeOwned>(body: &[u8]) -> Result<T, Fault> {
-    super::scan::check_size(body)?;
+    super::webhook_scanner::check_size(body)?;
     let text = String::from_utf8_lossy(body);
     let text = text.trim_start_matches('\u{feff}');
     serde_json::from_str(text)

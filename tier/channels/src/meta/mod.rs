@@ -4,15 +4,15 @@ mod app;
 mod errors;
 mod graph;
 mod json;
-mod scan;
 mod usage;
+mod webhook_scanner;
 
 pub(crate) use app::App;
 pub use errors::ERRORS;
 pub(crate) use errors::{fault_of, setup_fault};
 pub(crate) use graph::{Api, Graph, message_id};
 pub(crate) use json::{Lenient, parse};
-pub(crate) use scan::{Step, ids_at};
+pub(crate) use webhook_scanner::{Step, ids_at};
 
 use crate::incoming::webhook::parameter;
 use crate::incoming::{Card, CardKind};

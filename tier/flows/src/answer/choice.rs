@@ -2,11 +2,11 @@
 
 use super::text::{has_digit, is_same_stem, normalize, own_words, words_and_numbers};
 use super::vocabulary::{COURTESY, FILLERS, NEGATIONS, REFUSING_SIGNS, VALUE_NAMES, Words};
-use super::{Language, Reader, Reading, number, number_words, only, range, wish, yes_no};
+use super::{Language, Reader, Reading, fact_or_request, number, number_words, only, range, yes_no};
 use crate::facts::Facts;
 use crate::format::Dates;
 use crate::limits::CHOICES_MAX;
-use crate::plain::{plain, words};
+use crate::text_normalisation::{plain, words};
 
 /// Letters of a word that names a longer label by itself.
 const WORD_MIN: usize = 4;
@@ -90,7 +90,7 @@ pub(super) fn read(reader: &Reader<'_>, text: &str) -> Option<Reading<usize>> {
     let label_words = words(&all_labels);
     let added: Vec<String> = typed.into_iter().filter(|word| !label_words.contains(word)).collect();
     let tells_past = Words("was era war etait").has_any(&added) && reader.tense() != Dates::Past;
-    let is_statement = tells_past || wish::is_evaded(reader, &added);
+    let is_statement = tells_past || fact_or_request::is_evaded(reader, &added);
     Some(reading.sure_only_if(!has_doubtful_sign(text) && !has_own_sign && !is_statement))
 }
 

@@ -3,7 +3,7 @@
 use super::text::{clauses, has_digit, is_abbreviation, words_and_numbers};
 use super::vocabulary::{COURTESY, FILLERS, RETRACTIONS, VALUE_NAMES, Words};
 use super::{Reader, Reading, number, only};
-use crate::plain::words;
+use crate::text_normalisation::words;
 
 /// A shorter code within a sentence is more likely a quantity or a day.
 const LENGTH_MIN: usize = 4;

@@ -5,7 +5,7 @@ use super::vocabulary::{HEDGES, Words};
 use super::{Reader, Reading, yes_no};
 use crate::facts::Value;
 use crate::format::Expected;
-use crate::plain::words;
+use crate::text_normalisation::words;
 
 /// Without one of these, "I can't do Monday, Tuesday" may reject both.
 const PREFERENCES: Words = Words(

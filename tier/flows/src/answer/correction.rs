@@ -2,7 +2,7 @@
 
 use super::text::has_digit;
 use super::vocabulary::{NEGATIONS, Words};
-use crate::plain::words;
+use crate::text_normalisation::words;
 
 const MARKERS: Words = Words(
     "sorry oops mean meant correction perdon digo sondern korrektur ups quatsch pardon oups plutot \

@@ -5,7 +5,7 @@ use super::tense::BIRTH;
 use super::vocabulary::{GRAMMAR, Words};
 use super::{Reader, Reading, number, number_words, only, range, time_of_day, today};
 use crate::format::Dates;
-use crate::plain::{plain, words};
+use crate::text_normalisation::{plain, words};
 use jiff::Span;
 use jiff::civil::Date;
 

@@ -1,8 +1,8 @@
 //! Reads an e-mail address, and suggests a correction for stray spaces and typos.
 
 use super::vocabulary::{COURTESY, OTHER_ADDRESS, Words};
-use super::{Language, Reader, Reading, only, surroundings};
-use crate::plain::words;
+use super::{Language, Reader, Reading, address_qualifiers, only};
+use crate::text_normalisation::words;
 
 const BEFORE_ADDRESSES: Words = Words(
     "email mail mailto address try correo direccion adresse unter courriel sur indirizzo endereco \
@@ -59,8 +59,10 @@ fn as_typed(reader: &Reader<'_>, text: &str) -> Option<Reading<String>> {
         && !words(before).last().is_some_and(|word| COURTESY.has(word))
         && before.contains(|sign: char| sign.is_alphanumeric() || ".*".contains(sign))
         || before.ends_with(':') && words(before).last().is_some_and(|word| !is_introduction(reader, word));
-    let has_doubt =
-        has_doubt || is_cut || !has_usual_letters(typed) || !surroundings::are_clear(reader, before, after);
+    let has_doubt = has_doubt
+        || is_cut
+        || !has_usual_letters(typed)
+        || !address_qualifiers::are_clear(reader, before, after);
     if others.is_empty() {
         return Some(Reading::new(address, !has_doubt));
     }

@@ -5,7 +5,7 @@ use super::vocabulary::Words;
 use crate::Flow;
 use crate::check::uses::Uses;
 use crate::format::{Confirm, Question};
-use crate::plain::{cut, words};
+use crate::text_normalisation::{cut, words};
 
 /// Characters of a flow's texts that are enough to tell their language.
 const SAMPLE_MAX: usize = 1_000;

@@ -3,6 +3,7 @@
 //! A reader is sure only of a whole value whose surrounding words cannot change its meaning. Any other value that it
 //! finds is a suggestion, which the customer must confirm.
 
+mod address_qualifiers;
 mod choice;
 mod code;
 pub(crate) mod confirmation;
@@ -11,19 +12,18 @@ mod correction;
 mod date;
 mod email;
 mod explanation;
+mod fact_or_request;
 mod language;
 mod number;
 mod number_words;
 mod phone;
 mod range;
 mod remark;
-mod surroundings;
 mod tense;
 mod text;
 mod time_of_day;
 mod today;
 mod vocabulary;
-mod wish;
 mod yes_no;
 
 pub(crate) use choice::chosen;
@@ -31,7 +31,7 @@ pub(crate) use language::Language;
 
 use crate::facts::{Facts, Value};
 use crate::format::{Expected, Question};
-use crate::plain::words;
+use crate::text_normalisation::words;
 use vocabulary::{COURTESY, FILLERS, HEDGES, NEGATIONS, REFUSING_SIGNS, VALUE_NAMES};
 
 /// Characters of an answer without its signature. A longer one is a story, not a value.

@@ -3,9 +3,9 @@
 use super::language::Language;
 use super::text::has_digit;
 use super::vocabulary::{AMOUNT_VERBS, COURTESY, GRAMMAR, Words};
-use super::{Reader, Reading, number_words, range, wish};
+use super::{Reader, Reading, fact_or_request, number_words, range};
 use crate::facts::Value;
-use crate::plain::{plain, words};
+use crate::text_normalisation::{plain, words};
 
 /// A greater number could be rounded.
 const EXACT_MAX: f64 = 1e15;
@@ -132,7 +132,7 @@ pub(super) fn read(reader: &Reader<'_>, text: &str) -> Option<Reading> {
     let adds_more = has_companion || Words("and y und et e plus").has_any(&words(after));
     let is_alone =
         !is_other_number && !is_limit && !adds_more && around.iter().all(|word| leaves_number(reader, word));
-    let is_alone = is_alone && !wish::is_evaded(reader, &around);
+    let is_alone = is_alone && !fact_or_request::is_evaded(reader, &around);
 
     let minus = if has_minus_word || has_dash { "-" } else { "" };
     let reading = decimal(digits, reader.language.decimal_sign(&reader.facts.country))?;

@@ -1,8 +1,8 @@
 //! Finds a phone number among other words and numbers.
 
 use super::vocabulary::{COURTESY, OTHER_ADDRESS, Words};
-use super::{Phone, Reader, Reading, only, surroundings};
-use crate::plain::words;
+use super::{Phone, Reader, Reading, address_qualifiers, only};
+use crate::text_normalisation::words;
 
 const DIGITS_MIN: usize = 6;
 /// Some countries allow shorter numbers, but most such answers are only a part of one.
@@ -32,9 +32,10 @@ pub(super) fn read(reader: &Reader<'_>, text: &str) -> Option<Reading<String>> {
     let is_attached =
         before.trim_end_matches('-').ends_with(char::is_alphabetic) || after.starts_with(char::is_alphabetic);
     let is_clear = !(has_doubt || has_extension || is_attached || OTHER_ADDRESS.has_any(&introduction));
-    let may_be_foreign = !run.contains('+') && !run.starts_with("00") && surroundings::names_country(text);
+    let may_be_foreign =
+        !run.contains('+') && !run.starts_with("00") && address_qualifiers::names_country(text);
     let is_clear =
-        is_clear && !may_be_foreign && !is_date(run) && surroundings::are_clear(reader, before, after);
+        is_clear && !may_be_foreign && !is_date(run) && address_qualifiers::are_clear(reader, before, after);
     let is_whole =
         !has_unclear_end(run, after) && !before.contains('+') && digits(run).len() >= SURE_DIGITS_MIN;
     Some(Reading::new(

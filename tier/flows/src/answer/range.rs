@@ -2,7 +2,7 @@
 
 use super::Language;
 use super::vocabulary::Words;
-use crate::plain::words;
+use crate::text_normalisation::words;
 
 /// An answer that ends with one of these after its value has been cut off.
 const OPEN_ENDS: Words = Words("to of for with and de del con y bis zu mit und au avec et di e com ate");

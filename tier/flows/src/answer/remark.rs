@@ -9,7 +9,7 @@ use super::vocabulary::{FILLERS, OTHER_ADDRESS, REFUSING_SIGNS, RETRACTIONS, Wor
 use super::{Reader, Reading, correction, number, number_words};
 use crate::facts::Value;
 use crate::format::Expected;
-use crate::plain::words;
+use crate::text_normalisation::words;
 
 /// The most positions at which splitting an answer is tried.
 const DIVISIONS_MAX: usize = 12;

@@ -1,7 +1,7 @@
 //! An answer without its salutation, signature and typography.
 
 use super::vocabulary::{COURTESY, FILLERS, HEDGES, NEGATIONS, Words};
-use crate::plain::words;
+use crate::text_normalisation::words;
 use unicode_normalization::UnicodeNormalization;
 
 /// The zeros of other scripts. Unicode puts the nine other digits right after each.

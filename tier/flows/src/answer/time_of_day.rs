@@ -3,7 +3,7 @@
 use super::Language;
 use super::text::words_and_numbers;
 use super::vocabulary::Words;
-use crate::plain::plain;
+use crate::text_normalisation::plain;
 
 const BEFORE_HOURS: Words = Words("at las um alle dalle ore as");
 /// Before a time, these belong to it. Before a day, they would change it.

@@ -3,7 +3,7 @@
 use super::text::{clauses, normalize};
 use super::vocabulary::{COURTESY, HEDGES, NEGATIONS, REFUSING_SIGNS, Words};
 use super::{Language, Reader, explanation};
-use crate::plain::words;
+use crate::text_normalisation::words;
 
 const YES: Words = Words("yes yeah yep yup yea si sip ja jawohl jep jap jup jo oui ouais sim");
 const NO: Words = Words("no nope nah nop nein nee non nan nao");

@@ -2,7 +2,7 @@
 
 use super::uses::Uses;
 use crate::Flow;
-use crate::plain::words;
+use crate::text_normalisation::words;
 use serde::Serialize;
 
 /// Carriers require these, and providers act on them before we see the message.

@@ -2,7 +2,7 @@
 
 use super::{DEPTH_MAX, children, path};
 use crate::limits::JOINED_BYTES_MAX;
-use crate::plain::plain;
+use crate::text_normalisation::plain;
 use crate::variable_name::{Name, Scope};
 use cel::common::ast::{Expr, IdedExpr, operators};
 

@@ -10,9 +10,9 @@ use crate::format::Step;
 use crate::limits::{
     FRAGMENTS_MAX, REQUEST_MAX_S, RUN_MAX_S, RUN_STEPS_MAX, TEXT_MAX, UNANSWERED_MAX, VARIABLES_BYTES_MAX,
 };
-use crate::plain::cut;
 use crate::reply::Choice;
 use crate::template::{Budget, Template};
+use crate::text_normalisation::cut;
 use std::collections::BTreeSet;
 
 /// An input that the run does not wait for. It changes nothing.

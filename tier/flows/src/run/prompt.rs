@@ -6,7 +6,7 @@ use super::{Effect, Run};
 use crate::answer::confirmation::agreement;
 use crate::format::{Expected, Question, StepKind};
 use crate::limits::{FRAGMENTS_MAX, REPEATS_MAX, TEXT_MAX};
-use crate::plain::{cut, words};
+use crate::text_normalisation::{cut, words};
 use crate::{Program, agent_request};
 
 /// The question or confirmation that a customer's message would answer.

@@ -9,11 +9,11 @@ use crate::exits::{ERROR, Exit, HAND_OVER, SILENCE, SOLVED};
 use crate::facts::Value;
 use crate::format::{Step, part};
 use crate::limits::{BOT_MESSAGES_MAX, CHOICES_MAX, FRAGMENTS_MAX, NAME_MAX, TEXT_MAX, WAIT_MAX_S};
-use crate::plain::cut;
 use crate::reply::{Next, Reply};
 use crate::run::machine::{Machine, StepResult, Transition, exit};
 use crate::run::state::Phase;
 use crate::run::{Input, OutgoingMessage, Request};
+use crate::text_normalisation::cut;
 
 /// The variable that stores the queue which a bot suggests when it hands over.
 const BOT_QUEUE: &str = "bot_queue";

@@ -10,11 +10,11 @@ use crate::exits::{ANSWERED, ERROR, Exit, INVALID, TIMEOUT};
 use crate::facts::Value;
 use crate::format::{Step, choice, part};
 use crate::limits::{CHOICES_MAX, FRAGMENTS_MAX, SUGGESTIONS_MAX, TEXT_MAX, WAIT_MAX_S};
-use crate::plain::plain;
 use crate::reply::Choice;
 use crate::run::machine::{Machine, StepResult, exit};
 use crate::run::state::{PendingConfirmation, Phase};
 use crate::run::{Input, OutgoingMessage};
+use crate::text_normalisation::plain;
 use crate::{Fault, agent_request};
 
 part! {

@@ -7,10 +7,10 @@ use crate::check::uses::{CHAT, Kind, LINK, SMS, Uses};
 use crate::exits::{ERROR, Exit};
 use crate::format::{Step, part};
 use crate::limits::{LINK_TEXT_MAX, PAGE_MAX, REQUEST_MAX_S};
-use crate::plain::cut;
 use crate::run::machine::{Machine, StepResult, Transition};
 use crate::run::state::Phase;
 use crate::run::{Effect, Ending, Input};
+use crate::text_normalisation::cut;
 
 part! {
     /// Ends a call, and sends its caller an SMS with a link to a written channel.

@@ -8,10 +8,10 @@ use crate::exits::{ERROR, Exit, NEXT};
 use crate::facts::Figures;
 use crate::format::{Step, choice, part};
 use crate::limits::{NAME_MAX, TEXT_MAX};
-use crate::plain::cut;
 use crate::run::machine::{Machine, StepResult, exit, read_template};
 use crate::run::{Effect, Input};
 use crate::template::Budget;
+use crate::text_normalisation::cut;
 
 /// Characters of a contact's property.
 const PROPERTY_MAX: usize = 2_000;

@@ -2,12 +2,12 @@
 
 mod agent_time;
 mod leg;
-mod others;
+mod series_values;
 mod source;
 
 pub(crate) use agent_time::AgentTime;
 pub(crate) use leg::Leg;
-pub(crate) use others::Message;
+pub(crate) use series_values::Message;
 pub(crate) use source::{RawRow, Source, TAG_SEPARATOR};
 
 use crate::dictionary::Series;

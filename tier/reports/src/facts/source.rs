@@ -1,6 +1,6 @@
 //! The SQL that reads each kind of fact. Aggregates and lists share it, so that a figure agrees with its drill-down.
 
-use super::others::{BotTalk, Journey, Message, Offer, Rating, Survey};
+use super::series_values::{BotTalk, Journey, Message, Offer, Rating, Survey};
 use super::{Leg, Values};
 use crate::Dimension;
 use messages::Result;

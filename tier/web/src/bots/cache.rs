@@ -1,6 +1,6 @@
 //! The bots that an instance keeps in memory, each at one revision.
 
-use super::loaded::LoadedBot;
+use super::loaded_bot::LoadedBot;
 use messages::self_service::bots::Bot;
 use std::collections::HashMap;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};

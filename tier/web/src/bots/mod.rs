@@ -2,7 +2,7 @@
 
 mod cache;
 mod daily_limit;
-mod loaded;
+mod loaded_bot;
 mod metrics;
 mod rate_limit;
 mod training;
@@ -10,7 +10,7 @@ mod training;
 pub(crate) use ::bots::{Line, Turn};
 
 use self::cache::Cache;
-use self::loaded::LoadedBot;
+use self::loaded_bot::LoadedBot;
 use self::metrics::Metrics;
 use self::rate_limit::Admission;
 use crate::{Problem, Result, Tier};

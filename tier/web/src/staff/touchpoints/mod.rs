@@ -1,6 +1,6 @@
 //! The endpoints that set up and test touchpoints.
 
-pub(crate) mod connect_time;
+pub(crate) mod connect_timeout;
 pub(crate) mod diagnostics;
 pub(crate) mod oauth;
 pub(crate) mod profiles;

@@ -5,7 +5,7 @@ use crate::calls::pbx;
 use crate::cluster::directory;
 use crate::providers::{Opened, hook_address};
 use crate::staff::Caller;
-use crate::staff::touchpoints::connect_time;
+use crate::staff::touchpoints::connect_timeout;
 use crate::{Problem, Result, apps};
 use channels::voice::Carrier;
 use channels::{Channel, Connector, Transport, registry};
@@ -149,7 +149,7 @@ pub(crate) async fn save(caller: &Caller, change: Change) -> Result<TouchpointVi
     }
     tx.commit().await?;
     if touchpoint_config.calls().is_some() && former.calls().is_none() {
-        connect_time::provide(caller, &touchpoint_config).await?;
+        connect_timeout::provide(caller, &touchpoint_config).await?;
     }
     retry_jobs_now(caller, &touchpoint_config).await?;
     view(caller, own(caller, &touchpoint_config.touchpoint).await?).await

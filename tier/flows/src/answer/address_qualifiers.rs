@@ -3,7 +3,7 @@
 use super::text::{clauses, has_digit};
 use super::vocabulary::{GRAMMAR, OTHER_ADDRESS, Words};
 use super::{Reader, time_of_day};
-use crate::plain::words;
+use crate::text_normalisation::words;
 
 const OUT_OF_USE: Words = Words(
     "old dead disconnected closed expired bounces anymore stop stolen blocked broken baja robado bloqueado dejen \
