@@ -181,6 +181,45 @@ interface ExampleCalls {
 type AboutCall = { conversation: ConversationId, };
 
 /**
+ * An action run as lists show it.
+ */
+type ActionRun = {
+/**
+ * The ticket or case that it has written.
+ */
+link: ActionRunLink | null, id: string,
+/**
+ * The kind of its action.
+ */
+kind: string, connection: string, connection_name: string, state: RunState, attempts: number, cause: string,
+/**
+ * The time of its next try, if it waits for that.
+ */
+next_at: number | null, };
+
+/**
+ * A ticket or a case.
+ */
+type ActionRunLink = { id: string, url: string, };
+
+/**
+ * An action run's requests and responses, without secrets.
+ */
+type ActionRunTraffic = {
+/**
+ * Its request, until a logged request shows it.
+ */
+request: ShownRequest | null,
+/**
+ * Its last requests.
+ */
+exchanges: Array<ServiceRequest>,
+/**
+ * The text of its last error.
+ */
+detail: string, };
+
+/**
  * An action, as in a rule. Its texts may have the names of rules too.
  */
 type ActionStep = {
@@ -193,7 +232,7 @@ action: RuleAction,
  */
 variable: string,
 /**
- * The wait for its end before the exit `error`; 0: the run goes on at once.
+ * How long to wait for the result before taking the exit `error`. With 0, the run continues immediately.
  */
 wait_s: number, };
 
@@ -218,11 +257,12 @@ type AgentAndQueues = { agent: string, queues: Array<string>, };
  */
 type AgentLoad = {
 /**
- * Those that ring too.
+ * Includes those that are only offered.
  */
 conversations: number, points: number, capacity: number,
 /**
- * The places for each channel that it takes, if only that one came. None while it is not available.
+ * The spare capacity for each of the agent's channels, if only that channel came. None while the agent is
+ * unavailable.
  */
 places: { [key in Channel]?: number }, };
 
@@ -239,11 +279,7 @@ type AppliedLimits = { per_minute: number, burst: number, connections: number, p
 /**
  * An approved template in one language.
  */
-type ApprovedTemplate = {
-/**
- * Its name.
- */
-name: string,
+type ApprovedTemplate = { name: string,
 /**
  * Its language, as the provider writes it.
  */
@@ -253,15 +289,15 @@ language: string,
  */
 category: string,
 /**
- * All that the customer sees of it, with each blank as `{{KEY}}`.
+ * All that the customer sees of it, with each placeholder as `{{KEY}}`.
  */
 text: string,
 /**
- * Its blanks, in order.
+ * Its placeholders, in order.
  */
 blanks: Array<TemplatePlaceholder>,
 /**
- * The endings of the file that it needs; empty if it has none.
+ * The extensions of the file that it needs; empty if it has none.
  */
 file_types: Array<string>, };
 
@@ -271,7 +307,7 @@ type AskBot = { id: string, text: string,
  */
 payload: string, history: Array<BotLine>,
 /**
- * Any word that the turns of one trial share; optional.
+ * Any word that the turns of one test run share; optional.
  */
 trial: string, };
 
@@ -289,7 +325,7 @@ zone: string,
  */
 filters: Array<ReportFilter>,
 /**
- * A clock in place of each report's own.
+ * Business or calendar hours, in place of each report's own choice.
  */
 time: ReportTime | null, language: MailLanguage, };
 
@@ -310,15 +346,15 @@ skills: Array<string>,
  */
 agent: string,
 /**
- * The time for which the skills or the agent are required; 0: for ever.
+ * The time for which the skills or the agent are required; 0: no limit.
  */
 insist_s: number,
 /**
- * In place of the touchpoint's.
+ * Overrides the touchpoint's priority.
  */
 priority: number | null,
 /**
- * The way in which agents get it.
+ * How agents get it.
  */
 accept: FlowAccept,
 /**
@@ -337,16 +373,7 @@ type Attach = { id: ContactId, kind: AddressKind, address: string,
 touchpoint: string, };
 
 /**
- * A party's state.
- */
-type OnlineStatus = { "state": "here" } | { "state": "left",
-/**
- * The time; unknown if it was before this instance listened.
- */
-at: number | null, };
-
-/**
- * An administrative act or a sign-in.
+ * An administrative action or a sign-in.
  */
 type AuditEntry = { id: string, made_at: number, actor: string, action: string, subject: string, outcome: string, };
 
@@ -357,11 +384,11 @@ type AuditPage = { rows: Array<AuditEntry>, next: string | null,
 names: { [key in string]: string }, };
 
 /**
- * The entries to list. An empty field admits all.
+ * The entries to list. An empty field matches everything.
  */
 type AuditRequest = {
 /**
- * `next` of the former page.
+ * `next` of the previous page.
  */
 before: string,
 /**
@@ -369,7 +396,7 @@ before: string,
  */
 actor: string,
 /**
- * Sign-ins alone, or all but them.
+ * Selects only sign-ins, or everything except sign-ins.
  */
 sign_ins: boolean | null, };
 
@@ -379,7 +406,7 @@ sign_ins: boolean | null, };
 type Author = "system" | "customer" | "agent" | "bot";
 
 /**
- * The kind of thing that has a health. Its word is its table.
+ * What a health record is about. The stored word is the name of that table.
  */
 type AutomationKind = "connection" | "rule";
 
@@ -425,7 +452,7 @@ by: string, at: number,
 until: number | null, };
 
 /**
- * The sealed part of a message.
+ * The encrypted part of a message.
  */
 type Body = {
 /**
@@ -469,11 +496,11 @@ files?: Array<MessageFile>,
  */
 html?: MessageFile,
 /**
- * The message as it came, such as a mail with its headers. It is stored like a file.
+ * The message as it came, such as an e-mail with its headers. It is stored like a file.
  */
 original?: MessageFile,
 /**
- * Whether a letter passes on the message that it quotes, with its files.
+ * Whether an e-mail passes on the message that it quotes, with its files.
  */
 is_forward?: boolean,
 /**
@@ -501,7 +528,7 @@ cards?: Array<MessageCard>,
  */
 amendment?: Amendment,
 /**
- * The beginning of that message, which may be in a former conversation.
+ * The start of that message, which may be in a previous conversation.
  */
 excerpt?: string,
 /**
@@ -528,11 +555,7 @@ receipt_id?: string, };
 /**
  * A bot. A new one has no id and no revision.
  */
-type Bot = {
-/**
- * Its id.
- */
-id: string,
+type Bot = { id: string,
 /**
  * The name by which flows call it.
  */
@@ -540,15 +563,7 @@ name: string,
 /**
  * The revision that was read, and that a change replaces.
  */
-revision: string,
-/**
- * Its settings.
- */
-settings: BotSettings,
-/**
- * Its answers.
- */
-answers: Array<BotAnswer>,
+revision: string, settings: BotSettings, answers: Array<BotAnswer>,
 /**
  * Examples that fit no answer.
  */
@@ -571,12 +586,12 @@ text: string,
  */
 examples: Array<string>,
 /**
- * The course after it.
+ * What happens after the answer is given.
  */
 then: BotNext, };
 
 /**
- * The kind of a failure, which pages put into their own words.
+ * The kind of a failure. The pages translate it.
  */
 type BotCause = "late" | "unreachable" | "private_address" | "bad_address" | "wrong_key" | "no_quota" | "busy" | "too_long" | "refused" | "broken" | "invented" | "empty" | "cut_off" | "interrupted" | "daily_limit" | "no_permission" | "unverified" | "unknown_model" | "no_tools" | "bad_parameter" | "filtered" | "rate_limited" | "too_many_turns";
 
@@ -599,15 +614,11 @@ payload: string, };
 type BotConfirmation = "while_small" | "always" | "when_unsure";
 
 /**
- * A turn without a reply.
+ * A bot's failure to reply to a turn.
  */
-type BotFailure = {
+type BotFailure = { cause: BotCause,
 /**
- * Its kind.
- */
-cause: BotCause,
-/**
- * More about it, in English; optional.
+ * More about it, in English. May be empty.
  */
 detail: string, };
 
@@ -617,7 +628,7 @@ detail: string, };
 type BotKind = "built_in" | "openai" | "webhook" | "rasa";
 
 /**
- * The name under which a server takes the length of a reply.
+ * The name of the request field that limits the length of a reply.
  */
 type BotLengthField = "max_completion_tokens" | "max_tokens";
 
@@ -628,14 +639,10 @@ type BotLine = {
 /**
  * Whether the customer wrote it.
  */
-is_customer: boolean,
-/**
- * Its text.
- */
-text: string, };
+is_customer: boolean, text: string, };
 
 /**
- * One message of a virtual agent.
+ * One message of a bot.
  */
 type BotMessage = {
 /**
@@ -648,12 +655,12 @@ text: string,
 choices: Array<BotChoice>, };
 
 /**
- * The course after an answer.
+ * What happens after the bot's messages.
  */
 type BotNext = "continue" | "hand_over" | "close";
 
 /**
- * The words of a bot that are no answer.
+ * What a bot says apart from its answers.
  */
 type BotPhrases = {
 /**
@@ -665,7 +672,7 @@ unsure: string,
  */
 none_of_these: string,
 /**
- * The words before a hand-over; optional.
+ * The words before a hand-over. May be empty.
  */
 hand_over: string,
 /**
@@ -691,7 +698,7 @@ greeting: string,
 thanks: string, };
 
 /**
- * A virtual agent's answer to one turn.
+ * A bot's answer to one turn.
  */
 type BotReply = {
 /**
@@ -699,7 +706,7 @@ type BotReply = {
  */
 messages: Array<BotMessage>,
 /**
- * The course after them.
+ * What happens after the bot's messages.
  */
 next: BotNext,
 /**
@@ -712,13 +719,9 @@ type BotScore = { name: string, score: number, };
 /**
  * A bot's settings. Each kind reads those that concern it.
  */
-type BotSettings = {
+type BotSettings = { kind: BotKind,
 /**
- * Its kind.
- */
-kind: BotKind,
-/**
- * Its server. For a built-in bot it is optional, and gives embeddings.
+ * The URL of its server. A built-in bot needs one only for embeddings.
  */
 address: string,
 /**
@@ -726,17 +729,13 @@ address: string,
  */
 model: string,
 /**
- * Seconds for one turn.
+ * The timeout of one turn.
  */
 time_limit_s: number,
 /**
  * The names of the queues that it may propose.
  */
-queues: Array<string>,
-/**
- * Its own words.
- */
-phrases: BotPhrases,
+queues: Array<string>, phrases: BotPhrases,
 /**
  * Built in: the certainty that an answer needs.
  */
@@ -750,15 +749,15 @@ confirmation: BotConfirmation,
  */
 hand_over_words: Array<string>,
 /**
- * Language model: its task.
+ * Language model: the system prompt.
  */
 instructions: string,
 /**
- * Language model: characters of answers that one request holds.
+ * Language model: the most characters of answers in one request.
  */
 knowledge_max: number,
 /**
- * Language model: tokens of a reply.
+ * Language model: the most tokens in a reply.
  */
 tokens_max: number,
 /**
@@ -766,28 +765,24 @@ tokens_max: number,
  */
 length_field: BotLengthField,
 /**
- * Language model: absent for the server's own.
+ * Language model: `None` uses the server's default.
  */
 temperature: number | null,
 /**
- * Language model: further fields of each request, such as `reasoning_effort`.
+ * Language model: additional fields of each request, such as `reasoning_effort`.
  */
 extra_fields: Record<string, unknown>,
 /**
- * The turns that all instances together send to its server; absent for its kind's default.
+ * The rate limit across all instances. `None` uses the default for the bot's kind.
  */
 turns_per_minute: number | null, };
 
 /**
- * A virtual agent's talk with the customer.
+ * A bot's session with the customer.
  */
-type BotStep = {
+type BotStep = { bot: string,
 /**
- * The virtual agent.
- */
-bot: string,
-/**
- * Its opening. Without one it first answers what the customer has written so far.
+ * The greeting. If it is empty, the bot first replies to what the customer has written.
  */
 text: string,
 /**
@@ -795,15 +790,15 @@ text: string,
  */
 person: string,
 /**
- * Its answers before the exit `hand_over`.
+ * The most turns before the step takes the exit `hand_over`.
  */
 turns_max: number,
 /**
- * Silence before the exit `silence`.
+ * Inactivity before the exit `silence`.
  */
 timeout_s: number,
 /**
- * Silence that ends a question in several messages.
+ * How long to wait for more messages before reading them as one.
  */
 pause_s: number, };
 
@@ -818,7 +813,7 @@ type BotStrictness = "loosest" | "loose" | "normal" | "strict" | "strictest";
 type BotSummary = { id: string, name: string, revision: string, settings: BotSettings, answer_count: number, example_count: number, failure: BotFailure | null, failed_at: number | null, is_failing: boolean, has_secret: boolean, unanswered_count: number, };
 
 /**
- * A trial's turn. With neither a reply nor a failure, the bot would answer later.
+ * A test run's turn. With neither a reply nor a failure, the bot would answer later.
  */
 type BotTrial = { reply: BotReply | null, failure: BotFailure | null,
 /**
@@ -829,13 +824,9 @@ scores: Array<BotScore>, threshold: number | null, };
 /**
  * A touchpoint's account at its provider.
  */
-type BusinessAccount = {
+type BusinessAccount = { profile: BusinessProfile,
 /**
- * The touchpoint's profile.
- */
-profile: BusinessProfile,
-/**
- * Its picture in base64; optional.
+ * Its image in base64. May be empty.
  */
 picture: string,
 /**
@@ -854,11 +845,7 @@ type BusinessNumber = {
 /**
  * The provider's id.
  */
-id: string,
-/**
- * The number.
- */
-number: string,
+id: string, number: string,
 /**
  * The name that customers see.
  */
@@ -879,40 +866,20 @@ type BusinessProfile = {
 /**
  * The line below the name.
  */
-about: string,
-/**
- * A longer text.
- */
-description: string,
+about: string, description: string,
 /**
  * A postal address.
  */
-address: string,
-/**
- * An e-mail address.
- */
-email: string,
-/**
- * Web sites.
- */
-websites: Array<string>, };
+address: string, email: string, websites: Array<string>, };
 
 /**
- * The limits of a text with buttons, in units of UTF-16.
+ * The limits of a text with buttons, in UTF-16 code units.
  */
 type Buttons = {
 /**
- * Their number; 0: the channel has none.
+ * 0 if the channel has no buttons.
  */
-count_max: number,
-/**
- * One's label.
- */
-label_max: number,
-/**
- * The text.
- */
-text_max: number, };
+count_max: number, label_max: number, text_max: number, };
 
 /**
  * A call.
@@ -928,17 +895,9 @@ is_booked: boolean, attempts: number,
 is_held: boolean, answered_at: number | null, ended_at: number | null, outcome: CallOutcome, ended_by: CallSide, };
 
 /**
- * Calls an HTTP address.
+ * Sends a webhook.
  */
-type CallAction = {
-/**
- * Its connection.
- */
-connection: string,
-/**
- * Its method.
- */
-method: CallMethod,
+type CallAction = { connection: string, method: CallMethod,
 /**
  * The rest after the connection's address; optional.
  */
@@ -996,15 +955,15 @@ type CallbackStep = {
 queue: string, };
 
 /**
- * What a connector can carry.
+ * The features and limits of a connector.
  */
 type Capabilities = {
 /**
- * Characters of an answer.
+ * The most characters in a reply.
  */
 text_max: number,
 /**
- * Characters of one message at its provider. A longer answer leaves as several.
+ * The most characters in one message at the provider. A longer reply is split.
  */
 part_max: number,
 /**
@@ -1016,15 +975,15 @@ has_segments: boolean,
  */
 buttons: Buttons,
 /**
- * Files of an answer.
+ * The most files in a reply.
  */
 files_max: number,
 /**
- * Whether a text leaves at once, and each file after it by itself.
+ * Whether the text is sent first, and then each file as a separate message.
  */
 sends_files_apart: boolean,
 /**
- * The files that its provider sends; empty: all.
+ * The kinds of file that the provider can send. Empty means all.
  */
 file_kinds: Array<FileKind>,
 /**
@@ -1036,11 +995,11 @@ file_bytes_max: number,
  */
 file_bytes_default: number,
 /**
- * Whether an answer has a subject, recipients and formatting, and can be a forward.
+ * Whether replies are e-mails: they have a subject, recipients and formatting, and can be forwards.
  */
 has_letters: boolean,
 /**
- * The time after a customer's message in which agents may answer; without one, always.
+ * How long after a customer's message agents may reply. `None` means without limit.
  */
 reply_window_ms: number | null,
 /**
@@ -1048,7 +1007,7 @@ reply_window_ms: number | null,
  */
 has_templates: boolean,
 /**
- * Whether an agent may begin a conversation.
+ * Whether an agent may start a conversation.
  */
 agent_may_begin: boolean,
 /**
@@ -1072,7 +1031,7 @@ asks_names: boolean,
  */
 has_profile: boolean,
 /**
- * Whether a message that is sent twice under one id arrives once.
+ * Whether sending is idempotent: a message that is sent twice with one id arrives once.
  */
 repeats_are_safe: boolean, };
 
@@ -1084,110 +1043,9 @@ type Card = { contact: Contact, addresses: Array<Address>, unattached: Array<Una
 type CardKind = "link" | "location" | "contact" | "choice" | "order" | "form" | "referral";
 
 /**
- * What a touchpoint carries.
- */
-type TouchpointCapabilities = { channel: Channel, files: FileRules,
-/**
- * The link by which a customer begins to write to it; optional.
- */
-link: string,
-/**
- * Characters of an answer.
- */
-text_max: number,
-/**
- * Characters of one message at its provider. A longer answer leaves as several.
- */
-part_max: number,
-/**
- * Whether a text is billed in the segments of SMS.
- */
-has_segments: boolean,
-/**
- * The buttons below a text.
- */
-buttons: Buttons,
-/**
- * Files of an answer.
- */
-files_max: number,
-/**
- * Whether a text leaves at once, and each file after it by itself.
- */
-sends_files_apart: boolean,
-/**
- * The files that its provider sends; empty: all.
- */
-file_kinds: Array<FileKind>,
-/**
- * The largest file that a touchpoint may allow.
- */
-file_bytes_max: number,
-/**
- * The largest file where a touchpoint names none.
- */
-file_bytes_default: number,
-/**
- * Whether an answer has a subject, recipients and formatting, and can be a forward.
- */
-has_letters: boolean,
-/**
- * The time after a customer's message in which agents may answer; without one, always.
- */
-reply_window_ms: number | null,
-/**
- * Whether its provider keeps approved templates, which may be sent outside that time.
- */
-has_templates: boolean,
-/**
- * Whether an agent may begin a conversation.
- */
-agent_may_begin: boolean,
-/**
- * The kind of address that such a conversation goes to.
- */
-address_kind: AddressKind,
-/**
- * Whether the customer is told that an agent has read a message.
- */
-sends_receipts: boolean,
-/**
- * Whether its conversations are telephone calls, in which nothing is written to the customer.
- */
-has_calls: boolean,
-/**
- * Whether its provider is asked for the name of a customer who comes without one.
- */
-asks_names: boolean,
-/**
- * Whether its provider keeps a profile of the company.
- */
-has_profile: boolean,
-/**
- * Whether a message that is sent twice under one id arrives once.
- */
-repeats_are_safe: boolean,
-/**
- * Its own address.
- */
-address: string,
-/**
- * Other addresses that lead to it.
- */
-aliases: Array<string>,
-/**
- * Its signature, as HTML.
- */
-signature: string, };
-
-/**
  * Creates the conversation's case in Salesforce, or updates it. An empty setting is left alone.
  */
-type CaseAction = {
-/**
- * Its connection.
- */
-connection: string,
+type CaseAction = { connection: string,
 /**
  * The subject of a new one.
  */
@@ -1195,19 +1053,7 @@ subject: string,
 /**
  * Whether an existing one gets that subject too.
  */
-replaces_subject: boolean,
-/**
- * Its description.
- */
-description: string,
-/**
- * Its status.
- */
-status: string,
-/**
- * Its origin.
- */
-origin: string,
+replaces_subject: boolean, description: string, status: string, origin: string,
 /**
  * Further fields, by their API names.
  */
@@ -1248,16 +1094,6 @@ position: number,
  */
 wait_s: number | null, };
 
-type ChatSession = { ticket: string,
-/**
- * The handle of the visitor's thread.
- */
-handle: string,
-/**
- * Its handle without the identity.
- */
-anonymous: string, has_thread: boolean, is_open: boolean, };
-
 type ChatQueueStatus = {
 /**
  * Absent if it is not known, or the visitor has an agent.
@@ -1276,13 +1112,23 @@ awaits_place: boolean,
  */
 asks_rating: boolean,
 /**
- * Whether unread answers are mailed, but the visitor has left no address.
+ * Whether unread replies are e-mailed, but the visitor has left no address.
  */
 asks_address: boolean,
 /**
  * The time until the widget should ask again.
  */
 again_ms: number, };
+
+type ChatSession = { ticket: string,
+/**
+ * The handle of the visitor's thread.
+ */
+handle: string,
+/**
+ * Its handle without the identity.
+ */
+anonymous: string, has_thread: boolean, is_open: boolean, };
 
 type CheckFlow = { flow: Flow, };
 
@@ -1294,13 +1140,9 @@ type CheckResult = "not_verified" | "verified" | "warning" | "failed";
 type CheckRule = { rule: Rule, };
 
 /**
- * The address that an unproven sender gives.
+ * The address that an unverified sender gives.
  */
-type Claim = {
-/**
- * The address.
- */
-address: string,
+type Claim = { address: string,
 /**
  * The contact that has it.
  */
@@ -1332,11 +1174,7 @@ from: number, to: number, };
 /**
  * The first branch that holds gives the exit.
  */
-type ConditionStep = {
-/**
- * Its branches.
- */
-branches: Array<FlowBranch>, };
+type ConditionStep = { branches: Array<FlowBranch>, };
 
 /**
  * A connection as its administrators see it.
@@ -1364,7 +1202,7 @@ needs_sign_in: boolean, health: ConnectionHealth, rules: Array<ConnectionUser>, 
  */
 type ConnectionHealth = { succeeded_at: number | null, failing_since: number | null,
 /**
- * Administrators have a notice.
+ * Whether the failure has lasted long enough to be shown to administrators.
  */
 is_lasting: boolean, cause: string, detail: string, };
 
@@ -1376,7 +1214,7 @@ type ConnectionTest = {
  */
 failure: JobError | null, tested: ConnectionTested | null,
 /**
- * The identifiers of the exchange that has failed.
+ * The identifiers of the request that failed.
  */
 trace: RequestTrace | null,
 /**
@@ -1389,32 +1227,28 @@ unresolved: Array<JobError>, checks: Array<SetupCheck>, };
  */
 type ConnectionTested = {
 /**
- * The user or workspace that the service takes us for; optional.
+ * The user or workspace that we are signed in as. May be empty.
  */
 account: string,
 /**
- * The address answers, but only a real request can tell whether it takes ours.
+ * The endpoint responds, but only a real request can show whether it accepts ours.
  */
 is_partial: boolean, };
 
 /**
- * A connection whose deeds are late, or have failed within a day. Each count stops at 1,000.
+ * A connection whose action runs are late, or have failed within a day. Each count stops at 1,000.
  */
 type ConnectionTrouble = {
 /**
  * The connection.
  */
-id: string,
+id: string, name: string,
 /**
- * Its name.
- */
-name: string,
-/**
- * Its deeds that are late, and still tried.
+ * Its action runs that are late, and still tried.
  */
 late: number,
 /**
- * Those that have failed for good.
+ * Those that have failed permanently.
  */
 failed: number,
 /**
@@ -1437,18 +1271,10 @@ has_backlog: boolean, };
 /**
  * A rule or a flow.
  */
-type ConnectionUser = {
-/**
- * Its id.
- */
-id: string,
-/**
- * Its name.
- */
-name: string, };
+type ConnectionUser = { id: string, name: string, };
 
 /**
- * One way to carry a channel's messages. Its texts are `connector.NAME` and those of its form.
+ * An implementation of a channel, such as Twilio for SMS. The pages label it with the text `connector.NAME`.
  */
 type Connector = {
 /**
@@ -1458,33 +1284,25 @@ name: string,
 /**
  * The channel that the cluster routes it as.
  */
-channel: Channel,
-/**
- * What it can carry.
- */
-capabilities: Capabilities,
+channel: Channel, capabilities: Capabilities,
 /**
  * Its own settings and credentials.
  */
-form: Array<SettingField>,
+form: Array<SettingField>, transport: "widget" | "feed" | "provider" | "calls",
 /**
- * The way of its messages.
- */
-transport: "widget" | "feed" | "provider" | "calls",
-/**
- * Its provider's calls. Without them, one instance [listens](Provider::listen).
+ * How its provider's webhooks are received. Without webhooks, one instance [listens](Provider::listen).
  */
 hook: Hook | null,
 /**
- * Whether the administration offers it for a new entrance.
+ * Whether administrators can choose it for a new touchpoint.
  */
 is_offered: boolean,
 /**
- * The file types of a new entrance; empty: all.
+ * The file types that a new touchpoint allows. Empty means all.
  */
 file_types: Array<string>,
 /**
- * The settings of a new entrance.
+ * The settings of a new touchpoint.
  */
 presets: Record<string, unknown>, };
 
@@ -1541,16 +1359,12 @@ type Crm = { id: string, name: string, service: Service, };
  */
 type CrmField = {
 /**
- * Its name in words.
+ * The field's name in a readable form.
  */
-label: string,
-/**
- * Its value as a text.
- */
-value: string, };
+label: string, value: string, };
 
 /**
- * The result of a look for a contact's record.
+ * The result of searching for a contact's record.
  */
 type CrmFinding = { "kind": "one", record: CrmRecord, } | { "kind": "none" } | { "kind": "several" } | { "kind": "unproven" } | { "kind": "paused" } | { "kind": "daily_limit" } | { "kind": "slow" } | { "kind": "failed", cause: Cause, };
 
@@ -1561,30 +1375,22 @@ type CrmOpenItem = {
 /**
  * The number that people know it by.
  */
-number: string,
+number: string, subject: string,
 /**
- * Its subject.
- */
-subject: string,
-/**
- * The service's word for its state.
+ * The status as the service names it.
  */
 status: string,
 /**
- * Its page.
+ * Its page in the CRM.
  */
 url: string, };
 
 /**
  * A user of Zendesk, or a contact of Salesforce.
  */
-type CrmRecord = {
+type CrmRecord = { name: string,
 /**
- * The person's name.
- */
-name: string,
-/**
- * Its page.
+ * The record's page in the CRM.
  */
 url: string,
 /**
@@ -1616,11 +1422,7 @@ type DailyLimitEntry = {
 /**
  * The id of the touchpoint, bot, connection or domain.
  */
-id: string,
-/**
- * Its name.
- */
-name: string,
+id: string, name: string,
 /**
  * What is counted.
  */
@@ -1648,54 +1450,24 @@ is_reached: boolean, };
 type DailyLimitKind = "automatic_sms" | "automatic_messages" | "agent_messages" | "calls" | "call_minutes" | "uploads" | "bot_turns" | "embeddings" | "mails" | "requests" | "look_ups";
 
 /**
- * A ticket or a case.
- */
-type ActionRunLink = { id: string, url: string, };
-
-/**
- * A deed's requests and answers, without secrets.
- */
-type ActionRunTraffic = {
-/**
- * Its request, while no exchange shows that.
- */
-request: ShownRequest | null,
-/**
- * Its last exchanges.
- */
-exchanges: Array<ServiceRequest>,
-/**
- * The words of its last setback.
- */
-detail: string, };
-
-/**
  * A default report or dashboard, in one language.
  */
 type DefaultReport = {
 /**
  * It is the same in all languages.
  */
-id: string,
+id: string, name: string,
 /**
- * Its name.
- */
-name: string,
-/**
- * A sentence about it.
+ * A one-sentence description.
  */
 about: string,
 /**
  * The span that it opens with.
  */
-span: ReportSpan,
-/**
- * What it shows.
- */
-content: ReportContent, };
+span: ReportSpan, content: ReportContent, };
 
 /**
- * A message's state, with the cause of its last setback.
+ * A message's state, with the cause of its last error.
  */
 type Delivery = { state: DeliveryState, cause: string, detail: string, };
 
@@ -1712,13 +1484,9 @@ type DeskView = { epoch: number, presence: string, offers: Array<Offer>, work: A
 type Detach = { id: ContactId, kind: AddressKind, normal: string, typed: string, };
 
 /**
- * The context that an agent sees. A visitor's is unproven.
+ * The context that an agent sees. A visitor's is unverified.
  */
-type Details = {
-/**
- * The subject.
- */
-subject: string,
+type Details = { subject: string,
 /**
  * The name of the app.
  */
@@ -1732,7 +1500,7 @@ interaction_id: string,
  */
 customer_id: string,
 /**
- * The address that a provider sends answers to.
+ * The address that a provider sends replies to.
  */
 reply_to: string,
 /**
@@ -1768,6 +1536,10 @@ sender_check?: SenderCheck,
  */
 properties?: { [key in string]: string }, };
 
+type DiagnosedHealth = { direction: Direction, succeeded_at: number | null, failing_since: number | null, is_lasting: boolean, cause: string, };
+
+type DiagnosedLimit = { kind: DailyLimitKind, limit: DailyLimit, default: DailyLimit, used: number, };
+
 type DiagnosedRequest = { made_at: number, kind: RequestKind,
 /**
  * Empty if it succeeded.
@@ -1778,20 +1550,16 @@ cause: string, duration_ms: number | null,
  */
 status: number | null,
 /**
- * The provider's own error code; optional.
+ * The provider's own error code. May be empty.
  */
 code: string,
 /**
- * The provider's id of the request, or a Call-ID; optional.
+ * The provider's id of the request, or a Call-ID. May be empty.
  */
 request_id: string, };
 
-type DiagnosedHealth = { direction: Direction, succeeded_at: number | null, failing_since: number | null, is_lasting: boolean, cause: string, };
-
-type DiagnosedLimit = { kind: DailyLimitKind, limit: DailyLimit, default: DailyLimit, used: number, };
-
 /**
- * The side that begins an exchange.
+ * The side that starts a request.
  */
 type Direction = "in" | "out" | "standing";
 
@@ -1800,7 +1568,7 @@ type Direction = "in" | "out" | "standing";
  */
 type Directory = { user: User,
 /**
- * The user's signature for letters, as HTML.
+ * The user's signature for e-mails, as HTML.
  */
 signature: string,
 /**
@@ -1812,7 +1580,7 @@ agent: string, domain: Domain,
  */
 domains: Array<Domain>, queues: Array<Resource>, touchpoints: Array<Resource>,
 /**
- * The touchpoints at which an agent can begin a written conversation.
+ * The touchpoints at which an agent can start a written conversation.
  */
 apps: Array<string>,
 /**
@@ -1908,7 +1676,7 @@ tags: Array<string>,
  */
 reply_target_minutes: { [key in Channel]?: number },
 /**
- * The minutes of a customer's silence after which a conversation ends, by channel.
+ * The minutes of customer inactivity after which a conversation ends, by channel.
  */
 silence_minutes: { [key in Channel]?: number },
 /**
@@ -1916,7 +1684,7 @@ silence_minutes: { [key in Channel]?: number },
  */
 silence_warning: string,
 /**
- * The seconds after an end in which a mere "thanks, bye" begins no conversation.
+ * The seconds after an end in which a mere "thanks, bye" starts no conversation.
  */
 farewell_seconds: number,
 /**
@@ -1936,7 +1704,7 @@ reject_reasons: Array<string>,
  */
 retention_days: number,
 /**
- * The same for the facts of reports, which stay at least as long as conversations.
+ * Days that reporting data is kept. It stays at least as long as conversations.
  */
 facts_retention_days: number,
 /**
@@ -1946,89 +1714,20 @@ contact_retention_days: number, };
 
 type EarlierKey = { key: ImportKey, line: number, };
 
-type EnableRule = { id: string, is_enabled: boolean, };
-
 /**
- * The way in which a conversation has ended. All but the first and the last three are the cluster's.
+ * An e-mail's header and formatting.
  */
-type Ending = "" | "completed" | "abandoned" | "closed" | "expired" | "owner_lost" | "moved" | "refused" | "unknown" | "automatic";
-
+type EmailReply = {
 /**
- * An entrance as its administrators see it.
+ * The number of the message that it quotes; 0: none.
  */
-type TouchpointView = { touchpoint: string, account: string, domain: string, channel: Channel, connector: string, public_key: string, settings: TouchpointSettings, last_position: number,
+about: number,
 /**
- * The names of the credentials that it has.
+ * Whether it passes that message on, with its files.
  */
-has_credentials: Array<string>,
+is_forward: boolean, subject: string,
 /**
- * Whether an administrator signs in for it, at `/api/oauth/start`.
- */
-signs_in: boolean,
-/**
- * Whether it still lacks the credential that this gives.
- */
-needs_sign_in: boolean,
-/**
- * The user who last gave it credentials, and the time.
- */
-connected_by: string, connected_at: number | null,
-/**
- * The address that its provider calls.
- */
-hook_address: string, };
-
-/**
- * The settings of an entrance.
- */
-type TouchpointSettings = {
-/**
- * The id of a flow, in place of routes; optional.
- */
-flow: string,
-/**
- * Routes; the first that matches counts.
- */
-routes: Array<Route>,
-/**
- * The country of national phone numbers.
- */
-country: string,
-/**
- * The largest file, in MiB; 10 by default.
- */
-file_mib: number | null,
-/**
- * The endings of the files that customers and agents may send; empty: all.
- */
-file_types: Array<string>,
-/**
- * The question for a rating after a conversation; absent: none.
- */
-rating?: Survey, };
-
-/**
- * The heading of a message, where its channel has one.
- */
-type Envelope = {
-/**
- * Its subject.
- */
-subject: string,
-/**
- * Its sender, as the message names it.
- */
-from: string,
-/**
- * The sender's name.
- */
-from_name: string,
-/**
- * The addresses that answers should go to instead.
- */
-reply_to: Array<string>,
-/**
- * Its recipients.
+ * Its recipients, as typed.
  */
 to: Array<string>,
 /**
@@ -2040,7 +1739,31 @@ cc: Array<string>,
  */
 bcc: Array<string>,
 /**
- * Its id, as answers name it.
+ * Its formatted text, in which `cid:N` is its file at a position; optional.
+ */
+html: string, };
+
+type EnableRule = { id: string, is_enabled: boolean, };
+
+/**
+ * The way in which a conversation has ended. All but the first and the last three are the cluster's.
+ */
+type Ending = "" | "completed" | "abandoned" | "closed" | "expired" | "owner_lost" | "moved" | "refused" | "unknown" | "automatic";
+
+/**
+ * The subject, sender and recipients of a message, on channels that have them.
+ */
+type Envelope = { subject: string,
+/**
+ * Its sender, as the message names it.
+ */
+from: string, from_name: string,
+/**
+ * The addresses that replies should go to instead.
+ */
+reply_to: Array<string>, to: Array<string>, cc: Array<string>, bcc: Array<string>,
+/**
+ * The id by which replies refer to it.
  */
 id: string,
 /**
@@ -2055,40 +1778,13 @@ type ExamplesFile = {
 data: string, };
 
 /**
- * An entry of the log. Without a cause it succeeded.
- */
-type LoggedRequest = { made_at: number, kind: RequestKind, cause: string, detail: string, trace: RequestTrace, duration_ms: number | null, };
-
-/**
- * The purpose of an exchange.
- */
-type RequestKind = "receive" | "send" | "fetch" | "test" | "check" | "alert" | "register" | "ring" | "call" | "round_trip" | "action" | "look_up";
-
-/**
- * The identifiers of one exchange. They are stored in clear and exported, so free text is left out.
- */
-type RequestTrace = {
-/**
- * The status of HTTP, SMTP or SIP.
- */
-status: number | null,
-/**
- * The provider's own error code; optional.
- */
-code: string,
-/**
- * The provider's id of the request, or a Call-ID; optional.
- */
-request_id: string, };
-
-/**
  * A job that was given up.
  */
 type Failure = { id: string, lane: string, destination: string, subject: string, attempts: number, failed_at: number, cause: string, detail: string, };
 
 type Failures = { troubles: Array<Trouble>,
 /**
- * The deeds of rules and flows, which have a log of their own.
+ * The action runs of rules and flows, which have a log of their own.
  */
 connections: Array<ConnectionTrouble>, rows: Array<Failure>,
 /**
@@ -2097,7 +1793,7 @@ connections: Array<ConnectionTrouble>, rows: Array<Failure>,
 conversations: Array<Summary>, next: string | null, };
 
 /**
- * A queue's legs that began within a period. Means are in milliseconds.
+ * A queue's segments that started within a period. Means are in milliseconds.
  */
 type Figures = { queue: string, arrived: number, answered: number, abandoned: number, mean_wait: number | null, mean_handling: number | null, };
 
@@ -2106,11 +1802,11 @@ type Figures = { queue: string, arrived: number, answered: number, abandoned: nu
  */
 type FileKind = {
 /**
- * The endings of their names.
+ * Their file extensions.
  */
 endings: Array<string>,
 /**
- * The size of one.
+ * The size limit of each file.
  */
 bytes_max: number, };
 
@@ -2128,19 +1824,15 @@ bytes_max: number,
 types: Array<string>, };
 
 /**
- * A template with the values of its blanks.
+ * A template with the values of its placeholders.
  */
 type FilledTemplate = {
 /**
  * The template's name.
  */
-name: string,
+name: string, language: string,
 /**
- * Its language.
- */
-language: string,
-/**
- * The values by their blanks' keys.
+ * The values by their placeholders' keys.
  */
 values: { [key in string]: string }, };
 
@@ -2157,7 +1849,7 @@ search: string,
  */
 tag: string,
 /**
- * Whether only those count whose customer waits for an answer.
+ * Whether only those count whose customer waits for a reply.
  */
 waiting: boolean,
 /**
@@ -2173,11 +1865,11 @@ channel: string,
  */
 touchpoint: string,
 /**
- * The present queue; of ended conversations, that of any leg.
+ * The current queue; of ended conversations, that of any segment.
  */
 queue: string,
 /**
- * The owner; of ended conversations, that of any leg.
+ * The owner; of ended conversations, that of any segment.
  */
 agent: string,
 /**
@@ -2189,7 +1881,7 @@ disposition: string,
  */
 from: number | null,
 /**
- * The first time that is too late.
+ * The end of the period, exclusive.
  */
 until: number | null,
 /**
@@ -2197,7 +1889,7 @@ until: number | null,
  */
 newest_first: boolean,
 /**
- * `next` of the former page.
+ * `next` of the previous page.
  */
 after: [number, string] | null, };
 
@@ -2215,17 +1907,13 @@ type FirstSteps = { queue: boolean,
 people: boolean, touchpoint: boolean, conversation: boolean, };
 
 /**
- * A flow. Texts may have blanks, such as `{contact.name|there}`.
+ * A flow. Texts may have placeholders, such as `{contact.name|there}`.
  */
 type Flow = {
 /**
  * The format of its file.
  */
-format: number,
-/**
- * Its name.
- */
-name: string,
+format: number, name: string,
 /**
  * The queue that takes every error without an exit of its own.
  */
@@ -2235,7 +1923,7 @@ fallback_queue: string,
  */
 start: string,
 /**
- * First values. A sub-flow also lists here those that it expects from its caller.
+ * Initial values. A sub-flow also lists the variables that it expects from its caller.
  */
 variables: { [key in string]: FlowValue },
 /**
@@ -2248,7 +1936,7 @@ steps: Array<FlowStep>,
 cases: Array<FlowCase>, };
 
 /**
- * The way in which agents get a conversation.
+ * How agents get a conversation.
  */
 type FlowAccept = "touchpoint" | "manual" | "automatic" | "inbox";
 
@@ -2271,13 +1959,9 @@ name: string,
 when: string, };
 
 /**
- * A test of a flow. Pauses and the steps that wait pass by themselves, and a call begins without an input.
+ * A test of a flow. Pauses and the steps that wait pass by themselves, and a call starts without an input.
  */
-type FlowCase = {
-/**
- * Its name.
- */
-name: string,
+type FlowCase = { name: string,
 /**
  * The conversation.
  */
@@ -2287,7 +1971,7 @@ facts: FlowFacts,
  */
 figures: FlowFigures,
 /**
- * The customer's messages, time-outs, responses, ends of actions and bots' answers, in their order.
+ * The customer's messages, timeouts, responses, ends of actions and bots' answers, in their order.
  */
 inputs: Array<FlowInput>,
 /**
@@ -2305,11 +1989,7 @@ type FlowConnection = { name: string, service: Service, };
 /**
  * A customer, as far as a channel, a token or an agent has named it.
  */
-type FlowContact = {
-/**
- * Its name.
- */
-name: string,
+type FlowContact = { name: string,
 /**
  * The company's id for it.
  */
@@ -2344,17 +2024,13 @@ type FlowDifference = {
 /**
  * The kind of the part.
  */
-part: FlowPart,
-/**
- * Its name.
- */
-name: string,
+part: FlowPart, name: string,
 /**
  * The field of the file, such as `text` or `exits.next`.
  */
 field: string,
 /**
- * The former value; null if there was none.
+ * The previous value; null if there was none.
  */
 before: unknown,
 /**
@@ -2363,22 +2039,14 @@ before: unknown,
 after: unknown, };
 
 /**
- * The way in which a run has ended.
+ * How a run has ended.
  */
 type FlowEnding = "assigned" | "closed" | "link_sent" | "callback" | "fallback" | "left";
 
 /**
  * An exit of a step.
  */
-type FlowExit = {
-/**
- * The step.
- */
-step: string,
-/**
- * The exit.
- */
-exit: string, };
+type FlowExit = { step: string, exit: string, };
 
 /**
  * The result of a case. An empty part is not checked.
@@ -2389,7 +2057,7 @@ type FlowExpectation = {
  */
 step: string,
 /**
- * The way in which it ends.
+ * How it ends.
  */
 ending: FlowEnding | null,
 /**
@@ -2419,7 +2087,7 @@ channel: string,
  */
 touchpoint: string,
 /**
- * The subject of a mail, or of an app's thread.
+ * The subject of an e-mail, or of an app's thread.
  */
 subject: string,
 /**
@@ -2456,12 +2124,12 @@ seed: number,
 splits: { [key in string]: string }, };
 
 /**
- * A fault. Pages translate it by its code; `field` is a field of the file.
+ * An error. Pages translate it by its code; `field` is a field of the file.
  */
 type FlowFault = { "code": "format", format: number, } | { "code": "missing", field: string, } | { "code": "too_long", field: string, max: number, } | { "code": "too_many", field: string, max: number, } | { "code": "out_of_range", field: string, min: number, max: number, } | { "code": "twice", name: string, } | { "code": "open_exit", exit: string, } | { "code": "unknown_exit", exit: string, } | { "code": "unknown_step", name: string, } | { "code": "unreachable" } | { "code": "loop" } | { "code": "recursion", name: string, } | { "code": "unknown_queue", name: string, } | { "code": "unknown_agent", name: string, } | { "code": "unknown_skill", name: string, } | { "code": "unknown_bot", name: string, } | { "code": "unknown_connection", name: string, } | { "code": "unknown_flow", name: string, } | { "code": "unknown_touchpoint", name: string, } | { "code": "no_sms", name: string, } | { "code": "no_link", name: string, } | { "code": "no_chat", name: string, } | { "code": "bad_page" } | { "code": "ambiguous", name: string, } | { "code": "unknown_variable", name: string, } | { "code": "unknown_name", name: string, } | { "code": "bad_variable", name: string, } | { "code": "open_blank" } | { "code": "bad_expression", detail: string, } | { "code": "shares", sum: number, } | { "code": "empty_range" } | { "code": "skills_and_agent" } | { "code": "inbox_for_all" } | { "code": "bad_address" } | { "code": "bad_header", name: string, } | { "code": "secret", name: string, } | { "code": "only_in_actions", name: string, } | { "code": "only_in_flows", name: string, } | { "code": "no_value", name: string, } | { "code": "not_a_condition" } | { "code": "no_conversation" } | { "code": "wrong_service", service: string, } | { "code": "unknown_tag", name: string, } | { "code": "not_one_of", field: string, choices: string, } | { "code": "bad_recipient", name: string, } | { "code": "bad_ticket_field", name: string, } | { "code": "bad_case_field", name: string, } | { "code": "bad_path" } | { "code": "variable_without_wait" };
 
 /**
- * The present state of some queues and of an agent.
+ * The current state of some queues and of an agent.
  */
 type FlowFigures = {
 /**
@@ -2473,7 +2141,7 @@ queues: { [key in string]: FlowQueue },
  */
 is_agent_available: boolean,
 /**
- * Whether the domain calls customers back.
+ * Whether the workspace calls customers back.
  */
 has_callbacks: boolean, };
 
@@ -2483,7 +2151,7 @@ has_callbacks: boolean, };
 type FlowInput = { "says": string } | "pause" | "timeout" | { "facts": FlowFacts } | { "figures": FlowFigures } | { "response": FlowResponse } | { "bot": BotReply } | { "done": string } | { "failure": string } | "taken" | "left" | { "interrupted": string };
 
 /**
- * A line of a trial's conversation.
+ * A line of a test run's conversation.
  */
 type FlowLine = { "input": FlowInput } | { "speech": FlowSpeech } | { "action": RuleAction } | { "link": SendLinkStep };
 
@@ -2493,7 +2161,7 @@ type FlowLine = { "input": FlowInput } | { "speech": FlowSpeech } | { "action": 
 type FlowMethod = "get" | "post";
 
 /**
- * A difference between a trial and its case. Pages translate it by its code.
+ * A difference between a test run and its case. Pages translate it by its code.
  */
 type FlowMismatch = { "code": "step", expected: string, found: string, } | { "code": "ending", expected: string, found: string, } | { "code": "unsaid", expected: string, } | { "code": "variable", name: string, expected: string, found: string, } | { "code": "input", number: number, found: string, } | { "code": "nothing_expected" };
 
@@ -2506,18 +2174,14 @@ type FlowNames = { queues: Array<string>, agents: Array<string>, skills: Array<s
  */
 touchpoints: Array<FlowTouchpoint>,
 /**
- * Those for the blanks of actions.
+ * The variables that the texts of actions can use.
  */
 terms: Array<RuleTerm>, };
 
 /**
  * A step that does not work as usual on a call.
  */
-type FlowNote = {
-/**
- * The step.
- */
-step: string,
+type FlowNote = { step: string,
 /**
  * The difference.
  */
@@ -2531,15 +2195,7 @@ type FlowOnCall = "skipped" | "fails" | "hangs_up";
 /**
  * A label that is an opt-out word of SMS.
  */
-type FlowOptOutLabel = {
-/**
- * The step.
- */
-step: string,
-/**
- * The label.
- */
-label: string, };
+type FlowOptOutLabel = { step: string, label: string, };
 
 /**
  * The end of a run.
@@ -2578,11 +2234,7 @@ at: number,
 /**
  * The sub-flow; empty in the main one.
  */
-flow: string,
-/**
- * The step.
- */
-step: string, };
+flow: string, step: string, };
 
 /**
  * A step of a flow or of one of its sub-flows.
@@ -2591,14 +2243,10 @@ type FlowPlace = {
 /**
  * The sub-flow; empty in the main one.
  */
-flow: string,
-/**
- * The step.
- */
-step: string, };
+flow: string, step: string, };
 
 /**
- * A fault and its place.
+ * An error and the step that has it.
  */
 type FlowProblem = {
 /**
@@ -2620,7 +2268,7 @@ review: FlowReview,
 number: number | null, };
 
 /**
- * The present state of a queue.
+ * The current state of a queue.
  */
 type FlowQueue = {
 /**
@@ -2661,22 +2309,18 @@ groups: Array<ReplayGroup>, };
 /**
  * A look-up's response.
  */
-type FlowResponse = {
-/**
- * Its status.
- */
-status: number,
+type FlowResponse = { status: number,
 /**
  * Its JSON; null if it has none.
  */
 body: unknown, };
 
 /**
- * The faults of a flow, and the results of its cases.
+ * The errors of a flow, and the results of its cases.
  */
 type FlowReview = {
 /**
- * Its faults.
+ * Its errors.
  */
 problems: Array<FlowProblem>,
 /**
@@ -2692,7 +2336,7 @@ opt_out_labels: Array<FlowOptOutLabel>,
  */
 tests: FlowTests,
 /**
- * The faults and the failed cases in English, for a program to print.
+ * The errors and the failed cases in English, for a program to print.
  */
 sentences: Array<string>, };
 
@@ -2703,7 +2347,7 @@ type FlowRevision = { id: string, revision: number, };
 
 type FlowRow = {
 /**
- * Those that have it.
+ * The touchpoints that use the flow.
  */
 touchpoints: Array<string>, id: string, name: string,
 /**
@@ -2751,20 +2395,12 @@ type FlowShare = {
 /**
  * The name of its exit.
  */
-name: string,
-/**
- * Its size.
- */
-percent: number, };
+name: string, percent: number, };
 
 /**
  * A message to the customer.
  */
-type FlowSpeech = {
-/**
- * Its text.
- */
-text: string,
+type FlowSpeech = { text: string,
 /**
  * The labels of its buttons, or of its numbered choices.
  */
@@ -2774,11 +2410,11 @@ choices: Array<string>,
  */
 person: string,
 /**
- * The virtual agent that says it; empty for the flow itself.
+ * The bot that says it; empty for the flow itself.
  */
 bot: string,
 /**
- * Whether it is that agent's first.
+ * Whether this is the bot's first message.
  */
 is_first: boolean, };
 
@@ -2863,17 +2499,13 @@ awaited: FlowAwaited | null,
 /**
  * Its end.
  */
-outcome: FlowOutcome | null,
-/**
- * Its variables.
- */
-variables: { [key in string]: FlowValue },
+outcome: FlowOutcome | null, variables: { [key in string]: FlowValue },
 /**
  * The contact's properties.
  */
 properties: { [key in string]: string },
 /**
- * None if it has passed.
+ * Empty if the test case passed.
  */
 mismatches: Array<FlowMismatch>, };
 
@@ -2891,7 +2523,7 @@ type FlowVerdict = {
  */
 name: string,
 /**
- * None if it has passed.
+ * Empty if the test case passed.
  */
 mismatches: Array<FlowMismatch>, };
 
@@ -2904,6 +2536,15 @@ type FlowVersion = { number: number, published_at: number, published_by: string,
  */
 is_published: boolean, live_runs: number, };
 
+/**
+ * A conversation that continues another.
+ */
+type FollowUpConversation = { id: ConversationId, channel: Channel, started_at: number,
+/**
+ * Its call, if it is one.
+ */
+call: Call | null, };
+
 type Found = {
 /**
  * On the last one: further contacts match.
@@ -2912,18 +2553,14 @@ more?: boolean,
 /**
  * A root contact.
  */
-contact: Contact,
-/**
- * Its addresses.
- */
-addresses: Array<Address>, };
+contact: Contact, addresses: Array<Address>, };
 
 /**
- * The outcome for one person. With neither a link nor a refusal, the mail has left.
+ * The outcome for one person. With neither a link nor a refusal, the e-mail has left.
  */
 type GivenLink = { name: string, email: string,
 /**
- * For the administrator to pass on, if no mail has left.
+ * For the administrator to pass on, if no e-mail has left.
  */
 link: string, refusal: Refusal | null, };
 
@@ -2932,7 +2569,7 @@ link: string, refusal: Refusal | null, };
  */
 type Health = { touchpoint: string, direction: Direction, succeeded_at: number | null, failing_since: number | null,
 /**
- * Administrators have a notice.
+ * Whether the failure has lasted long enough to be shown to administrators.
  */
 is_lasting: boolean, cause: string, detail: string,
 /**
@@ -2950,13 +2587,9 @@ is_only_tested: boolean, };
 type Held = { properties: { [key in string]: string }, merged: Array<Merged>, former: Array<Summary>, may_change: boolean, };
 
 /**
- * What readers of a history are told about it.
+ * Describes a simulated or imported history to the readers of reports.
  */
-type HistoryNote = {
-/**
- * Its origin.
- */
-source: HistorySource,
+type HistoryNote = { source: HistorySource,
 /**
  * Its first day.
  */
@@ -2984,29 +2617,25 @@ has_more: boolean, };
 type HoldCall = { conversation: ConversationId, is_held: boolean, };
 
 /**
- * The way in which a provider calls us.
+ * How a provider delivers its webhooks.
  */
 type Hook = {
 /**
- * Set if one address, `/hooks/CONNECTOR`, serves all touchpoints. Otherwise each has `/hooks/KEY`.
+ * Set if one URL, `/hooks/CONNECTOR`, serves all touchpoints. Otherwise each has `/hooks/KEY`.
  */
 is_shared: boolean,
 /**
- * Options for the provider, at the end of the address that it is given; optional.
+ * Options for the provider, at the end of the URL that it is given. May be empty.
  */
 fragment: string, };
 
 /**
  * The opening hours of a queue.
  */
-type HoursStep = {
-/**
- * The queue.
- */
-queue: string, };
+type HoursStep = { queue: string, };
 
 /**
- * The one record that a call is about, or has made.
+ * The one record that a request is about, or has created.
  */
 type Id<T = string> = { id: T, };
 
@@ -3023,11 +2652,7 @@ column: string,
 /**
  * Empty if there was none.
  */
-before: string,
-/**
- * The new value.
- */
-after: string, };
+before: string, after: string, };
 
 type ImportColumn = "name" | "first_name" | "last_name" | "email" | "role" | "queues" | "phone" | "id" | "contact" | "link" | { "field": string } | "collection" | "channel" | "language" | "text";
 
@@ -3048,8 +2673,14 @@ lines: number,
  */
 rows: number, encoding: ImportEncoding, delimiter: ImportDelimiter, titles: Array<string>, };
 
+/**
+ * The character between two cells.
+ */
 type ImportDelimiter = "comma" | "semicolon" | "tab" | "bar";
 
+/**
+ * The encoding of a file that is read in slices.
+ */
 type ImportEncoding = "bytes" | "utf16_le" | "utf16_be";
 
 type ImportExamples = { id: string, file: ExamplesFile, };
@@ -3118,7 +2749,7 @@ name: string,
  */
 size: number,
 /**
- * `next` of the former slice.
+ * `next` of the previous slice.
  */
 cursor: ImportCursor | null,
 /**
@@ -3138,11 +2769,11 @@ count_only: boolean,
  */
 headings_only: boolean,
 /**
- * The columns that the user has assigned by hand.
+ * The columns that the user has assigned manually.
  */
 assigned: Array<ImportAssignment>,
 /**
- * `entry` of the former slice that was stored.
+ * `entry` of the previous slice that was stored.
  */
 entry: string, };
 
@@ -3185,16 +2816,29 @@ data: string | null, };
 type JobCount = { kind: string, cause: string, count: number, oldest_at: number, };
 
 /**
+ * The reason why an attempt failed.
+ */
+type JobError = {
+/**
+ * A code, which pages translate.
+ */
+cause: string,
+/**
+ * The outside party's status, or the system's error text.
+ */
+detail: string, };
+
+/**
  * The domain's jobs; optionally those of a touchpoint, or one.
  */
 type Jobs = { touchpoint: string, id: string,
 /**
- * For the list: `next` of the former page.
+ * For the list: `next` of the previous page.
  */
 before: string, };
 
 /**
- * A rule's newest firing.
+ * A rule's newest rule run.
  */
 type LastRun = { id: string, at: number, state: RunState, };
 
@@ -3213,39 +2857,6 @@ link: string, simulated: SimulatedTester | null, };
  */
 type LeftOut = { name: string, refusal: Refusal, };
 
-/**
- * A letter's heading and formatting.
- */
-type EmailReply = {
-/**
- * The number of the message that it quotes; 0: none.
- */
-about: number,
-/**
- * Whether it passes that message on, with its files.
- */
-is_forward: boolean,
-/**
- * Its subject.
- */
-subject: string,
-/**
- * Its recipients, as typed.
- */
-to: Array<string>,
-/**
- * Those who get a copy.
- */
-cc: Array<string>,
-/**
- * Those who get a blind copy.
- */
-bcc: Array<string>,
-/**
- * Its formatted text, in which `cid:N` is its file at a position; optional.
- */
-html: string, };
-
 type LibraryRequest = { language: MailLanguage, };
 
 type ListPeople = { filter: PeopleFilter,
@@ -3262,11 +2873,7 @@ type ListZendeskNames = {
  */
 connection: string, list: ZendeskList, };
 
-type ListedMention = { summary: Summary,
-/**
- * Its conversation.
- */
-conversation: ConversationId,
+type ListedMention = { summary: Summary, conversation: ConversationId,
 /**
  * The number of its note.
  */
@@ -3284,7 +2891,7 @@ at: number,
  */
 is_seen: boolean,
 /**
- * The beginning of the note.
+ * The start of the note.
  */
 excerpt: string, };
 
@@ -3319,15 +2926,7 @@ phone: string,
 /**
  * The desk's queues.
  */
-queues: Array<string>,
-/**
- * The state of the sign-in.
- */
-state: PersonState,
-/**
- * The time of the last sign-in.
- */
-signed_in_at: number | null, };
+queues: Array<string>, state: PersonState, signed_in_at: number | null, };
 
 type ListedUser = {
 /**
@@ -3353,12 +2952,12 @@ type LiveAgent = { id: string, name: string, queues: Array<string>, is_online: b
  */
 since: number | null,
 /**
- * Absent while the cluster has not told it.
+ * Absent until the cluster has reported it.
  */
 load: AgentLoad | null, };
 
 /**
- * An agent's legs of a queue and channel. Direct transfers and outbound conversations have no queue.
+ * An agent's segments of a queue and channel. Direct transfers and outbound conversations have no queue.
  */
 type LiveAgentTally = { agent: string, queue: string, channel: Channel,
 /**
@@ -3371,7 +2970,7 @@ handled: number, handling_ms: number,
 replied: number, first_reply_ms: number, };
 
 /**
- * A page's news. A part without changes is null.
+ * An update for a page. A part without changes is null.
  */
 type LiveChanges = { status: LiveStatus, queues: LiveRows<LiveQueue> | null, agents: LiveRows<LiveAgent> | null, loads: LiveRows<LiveLoad> | null, touchpoints: LiveRows<LiveTouchpoint> | null, flows: LiveRows<LiveFlow> | null, queue_tallies: LiveRows<LiveQueueTally> | null, agent_tallies: LiveRows<LiveAgentTally> | null, curves: LiveRows<LiveCurve> | null, former_curves: LiveRows<LiveCurve> | null, conversations: LiveRows<Summary> | null, outline: LiveOutline | null,
 /**
@@ -3380,12 +2979,12 @@ type LiveChanges = { status: LiveStatus, queues: LiveRows<LiveQueue> | null, age
 list_problem: Refusal | null, };
 
 /**
- * The legs of a queue and channel, by the half hour that clocks read at their beginning.
+ * The segments of a queue and channel, by the local half hour in which they started.
  */
 type LiveCurve = { queue: string, channel: Channel, arrived: Array<number>, abandoned: Array<number>, };
 
 /**
- * Without the provider's words, which are for administrators.
+ * It omits the provider's error message, which is for administrators.
  */
 type LiveFailure = { since: number, is_lasting: boolean, cause: string, };
 
@@ -3396,29 +2995,13 @@ type LiveFlow = {
 /**
  * The flow's id.
  */
-flow: string,
-/**
- * Its name.
- */
-name: string,
-/**
- * The touchpoint.
- */
-touchpoint: string,
-/**
- * That one's channel.
- */
-channel: Channel,
-/**
- * Their number.
- */
-customers: number,
+flow: string, name: string, touchpoint: string, channel: Channel, customers: number,
 /**
  * Those of them at a step with a bot.
  */
 with_bot: number,
 /**
- * The beginning of the oldest run.
+ * The start of the oldest run.
  */
 since: number, };
 
@@ -3436,7 +3019,7 @@ type LiveLayout = {
  */
 widgets: Array<LiveWidget>, thresholds: LiveThresholds,
 /**
- * Those that replace them, by queue.
+ * Thresholds that override the common ones, by queue.
  */
 own_thresholds: { [key in string]: LiveThresholds },
 /**
@@ -3479,7 +3062,7 @@ type LiveOutline = { ids: Array<ConversationId>,
 count: number, next: [number, string] | null, };
 
 /**
- * The period of the queues' tallies.
+ * The period of the queues' totals.
  */
 type LivePeriod = "15" | "30" | "60" | "today";
 
@@ -3490,7 +3073,7 @@ type LiveQueue = { id: string, name: string, is_paused: boolean, is_open: boolea
 service: Array<LiveService>, };
 
 /**
- * The legs of a queue and channel.
+ * The segments of a queue and channel.
  */
 type LiveQueueTally = { queue: string, channel: Channel, arrived: number, answered: number, abandoned: number,
 /**
@@ -3517,7 +3100,7 @@ type LiveService = { minutes: number, in_time: number,
 counted: number, };
 
 /**
- * The age of a picture's sources.
+ * The age of a snapshot's sources.
  */
 type LiveStatus = {
 /**
@@ -3533,9 +3116,23 @@ lag_ms: number,
  */
 delayed: number,
 /**
- * Without the cluster's answer, loads and service levels are missing.
+ * Without the cluster's response, loads and service levels are missing.
  */
 has_routing: boolean, };
+
+type LiveSubscription = {
+/**
+ * The page's own number for it.
+ */
+tag: number,
+/**
+ * The IANA time zone of "today".
+ */
+zone: string, period: LivePeriod,
+/**
+ * Without it no conversations are sent.
+ */
+list: Filter | null, };
 
 /**
  * The values from which a figure is marked. An absent one is disabled.
@@ -3569,7 +3166,7 @@ shortfall: LiveThreshold, };
 
 type LiveTouchpoint = { id: string, name: string, channel: Channel, queues: Array<string>,
 /**
- * Its worst present failure.
+ * Its worst current failure.
  */
 failure: LiveFailure | null,
 /**
@@ -3592,41 +3189,28 @@ type LiveWidgetKind = "service_level" | "waiting" | "places" | "unanswered" | "q
  */
 type LiveWidth = "quarter" | "half" | "three_quarters" | "full";
 
-type LiveSubscription = {
-/**
- * The page's own number for it.
- */
-tag: number,
-/**
- * The IANA time zone of "today".
- */
-zone: string, period: LivePeriod,
-/**
- * Without it no conversations are sent.
- */
-list: Filter | null, };
-
 /**
  * A queue's live conversations.
  */
 type Load = { queue: string, waiting: number, working: number, oldest_at: number | null, };
 
 /**
+ * An entry of the log. Without a cause it succeeded.
+ */
+type LoggedRequest = { made_at: number, kind: RequestKind, cause: string, detail: string, trace: RequestTrace, duration_ms: number | null, };
+
+/**
  * An HTTP request.
  */
 type LookUpStep = {
 /**
- * The connection that gives the beginning of the address, and a secret; optional.
+ * The connection that gives the start of the address, and a secret; optional.
  */
 connection: string,
 /**
  * The address, or its rest after the connection's.
  */
-address: string,
-/**
- * The method.
- */
-method: FlowMethod,
+address: string, method: FlowMethod,
 /**
  * Further headers.
  */
@@ -3638,71 +3222,42 @@ body: { [key in string]: string },
 /**
  * By variable, its path in the response's JSON, such as `orders.0.state`.
  */
-save: { [key in string]: string },
-/**
- * Its time.
- */
-timeout_s: number, };
+save: { [key in string]: string }, timeout_s: number, };
 
 /**
- * Sends a mail.
+ * Sends an e-mail.
  */
-type MailAction = {
-/**
- * Its connection.
- */
-connection: string,
+type MailAction = { connection: string,
 /**
  * One address each.
  */
-to: Array<string>,
-/**
- * Its subject.
- */
-subject: string,
-/**
- * Its text.
- */
-text: string, };
+to: Array<string>, subject: string, text: string, };
 
 /**
- * The file that comes with a mail.
+ * The file that comes with an e-mail.
  */
 type MailAttachment = "xlsx" | "csv" | "none";
 
 /**
- * One recipient's mail.
+ * One recipient's e-mail.
  */
-type MailCopy = {
+type MailCopy = { address: string, state: MailState,
 /**
- * The recipient.
- */
-address: string,
-/**
- * How far it has come.
- */
-state: MailState,
-/**
- * The cause of the last setback, unless it was sent.
+ * The cause of the last failure, unless the copy was sent.
  */
 obstacle: MailingFailure | null,
 /**
- * The words of the mail server or of the refusal; optional.
+ * The mail server's response or the error message. May be empty.
  */
 detail: string, };
 
 /**
- * The language of a user's mails.
+ * A language, written as its code, such as `es`. Requests can name only staff languages. The default is English.
  */
-type MailLanguage = "en" | "es";
+type MailLanguage = string;
 
 /**
- * The cause for which a copy has not left. Pages have its text as `mail_obstacle.WORD`.
- */
-type MailingFailure = "no_mail_server" | "mail_server" | "address" | "behind" | "owner" | "report" | "recipient" | "missed" | "interrupted" | "restored";
-
-/**
- * When a report is mailed, to whom, and with which file.
+ * When a report is e-mailed, to whom, and with which file.
  */
 type MailPlan = {
 /**
@@ -3710,7 +3265,7 @@ type MailPlan = {
  */
 rhythm: Recurrence,
 /**
- * The hour of the mail, from 0 to 23.
+ * The hour of the e-mail, from 0 to 23.
  */
 hour: number,
 /**
@@ -3718,11 +3273,11 @@ hour: number,
  */
 zone: string,
 /**
- * They apply beside the report's own.
+ * Applied in addition to the report's own filters.
  */
 filters: Array<ReportFilter>,
 /**
- * The ids of the users who get the mail.
+ * The IDs of the users who get the e-mail.
  */
 users: Array<string>,
 /**
@@ -3738,22 +3293,17 @@ attachment: MailAttachment,
  */
 separator: ReportSeparator,
 /**
- * Whether the schedule is paused. Periods that end during a pause get no mail.
+ * Whether the schedule is paused. Periods that end during a pause get no e-mail.
  */
 is_paused: boolean, };
 
 /**
- * The length of a mail's period. Its mail leaves on the day after: each day, on Monday, or on the first.
- */
-type Recurrence = "daily" | "weekly" | "monthly";
-
-/**
- * The state of a copy. A later one needs more attention.
+ * The state of a copy, ordered from best to worst.
  */
 type MailState = "sent" | "sending" | "waiting" | "unclear" | "failed";
 
 /**
- * The mail of one period.
+ * The e-mail of one period.
  */
 type Mailing = {
 /**
@@ -3761,7 +3311,7 @@ type Mailing = {
  */
 id: string,
 /**
- * Whether a user has asked for it.
+ * Whether a user sent it manually, as a test.
  */
 is_trial: boolean,
 /**
@@ -3784,6 +3334,11 @@ copies: Array<MailCopy>,
  * The time of the next attempt, while a copy waits.
  */
 retry_at: number | null, };
+
+/**
+ * Why a copy was not sent. The pages show it as the text `mail_failure.WORD`.
+ */
+type MailingFailure = "no_mail_server" | "mail_server" | "address" | "behind" | "owner" | "report" | "recipient" | "missed" | "interrupted" | "restored";
 
 type MakeTestCall = { touchpoint: string,
 /**
@@ -3849,11 +3404,11 @@ files?: Array<MessageFile>,
  */
 html?: MessageFile,
 /**
- * The message as it came, such as a mail with its headers. It is stored like a file.
+ * The message as it came, such as an e-mail with its headers. It is stored like a file.
  */
 original?: MessageFile,
 /**
- * Whether a letter passes on the message that it quotes, with its files.
+ * Whether an e-mail passes on the message that it quotes, with its files.
  */
 is_forward?: boolean,
 /**
@@ -3881,7 +3436,7 @@ cards?: Array<MessageCard>,
  */
 amendment?: Amendment,
 /**
- * The beginning of that message, which may be in a former conversation.
+ * The start of that message, which may be in a previous conversation.
  */
 excerpt?: string,
 /**
@@ -3906,13 +3461,9 @@ redacted_by?: string,
 receipt_id?: string, };
 
 /**
- * A content with a structure.
+ * Structured content, such as a location or an order.
  */
-type MessageCard = {
-/**
- * Its kind.
- */
-kind: CardKind,
+type MessageCard = { kind: CardKind,
 /**
  * An optional heading.
  */
@@ -3927,7 +3478,7 @@ lines: Array<string>,
 link: string, };
 
 /**
- * The facts of a file.
+ * The metadata of a file.
  */
 type MessageFile = {
 /**
@@ -3959,13 +3510,9 @@ type MessageKind = "text" | "earlier" | "notice" | "note" | "aside" | "event";
 /**
  * A message to the customer.
  */
-type MessageStep = {
+type MessageStep = { text: string,
 /**
- * Its text.
- */
-text: string,
-/**
- * Suggested replies, for the question or the virtual agent that follows.
+ * Suggested replies, for the question or the bot that follows.
  */
 buttons: Array<string>, };
 
@@ -3987,13 +3534,9 @@ type NewContact = { name: string,
 id: string, email: string, phone: string, };
 
 /**
- * A key that has just been made.
+ * A newly created key.
  */
-type NewReportingKey = {
-/**
- * Its id.
- */
-id: string,
+type NewReportingKey = { id: string,
 /**
  * Its secret, which cannot be read again.
  */
@@ -4002,14 +3545,10 @@ secret: string, };
 /**
  * Adds a note for the staff.
  */
-type NoteAction = {
-/**
- * Its text.
- */
-text: string, };
+type NoteAction = { text: string, };
 
 /**
- * A request or an answer without fields.
+ * A request or a response without fields.
  */
 type Nothing = Record<symbol, never>;
 
@@ -4043,6 +3582,15 @@ type OfferedRule = { id: string, name: string,
  */
 actions: Array<string>, };
 
+/**
+ * A party's state.
+ */
+type OnlineStatus = { "state": "here" } | { "state": "left",
+/**
+ * The time; unknown if it was before this instance listened.
+ */
+at: number | null, };
+
 type OpenedFlow = { versions: Array<FlowVersion>,
 /**
  * Of the last week.
@@ -4050,7 +3598,7 @@ type OpenedFlow = { versions: Array<FlowVersion>,
 counts: Array<FlowCount>, id: string, revision: number, draft: Flow, };
 
 /**
- * A firing with all that was sent and answered.
+ * A rule run with all of its requests and responses.
  */
 type OpenedRun = {
 /**
@@ -4058,17 +3606,13 @@ type OpenedRun = {
  */
 detail: string,
 /**
- * By deed.
+ * By action run.
  */
 traffic: { [key in string]: ActionRunTraffic },
 /**
  * Its conversation's contact.
  */
-contact: RunContact | null,
-/**
- * The name of its queue.
- */
-queue_name: string,
+contact: RunContact | null, queue_name: string,
 /**
  * In their order.
  */
@@ -4078,15 +3622,15 @@ deeds: Array<ActionRun>, id: string, at: number,
  */
 rule: string,
 /**
- * That of its rule or flow, as it was.
+ * The name that its rule or flow had at the time.
  */
 name: string, event: string, state: RunState,
 /**
- * The reason that it has no deeds.
+ * The reason that it has no action runs.
  */
 cause: string,
 /**
- * The user who ran it by hand.
+ * The user who ran it manually.
  */
 by_name: string,
 /**
@@ -4095,7 +3639,7 @@ by_name: string,
 conversation: ConversationId, };
 
 /**
- * The side that began a conversation.
+ * The side that started a conversation.
  */
 type Origin = "inbound" | "outbound" | "external";
 
@@ -4149,7 +3693,7 @@ type PeopleAndQueues = { people: Array<string>, queues: Array<string>, };
 type PeopleAndRole = { people: Array<string>, role: Role, };
 
 /**
- * The people to list, and their order. An empty field admits all.
+ * The people to list, and their order. An empty field matches everything.
  */
 type PeopleFilter = {
 /**
@@ -4237,29 +3781,21 @@ type PersonState = "active" | "invited" | "expired" | "new" | "no_sign_in" | "di
 /**
  * Sets the conversation's priority.
  */
-type PriorityAction = {
-/**
- * The new one.
- */
-priority: number, };
+type PriorityAction = { priority: number, };
 
 /**
- * The picture of a priority.
+ * The icon of a priority.
  */
 type PriorityIcon = "flag" | "number" | "arrow" | "arrows" | "star" | "crown" | "bolt" | "flame";
 
 /**
- * The icon of the priorities from a level up to the next sign's.
+ * The icon for all priorities from this level up to that of the next entry.
  */
 type PrioritySign = {
 /**
  * The lowest level.
  */
-level: number,
-/**
- * The icon.
- */
-icon: PriorityIcon, };
+level: number, icon: PriorityIcon, };
 
 /**
  * Times are Unix milliseconds.
@@ -4277,11 +3813,7 @@ exchanges: Array<DiagnosedRequest>, };
 /**
  * A question, and the wait for its answer.
  */
-type QuestionStep = {
-/**
- * Its text.
- */
-text: string,
+type QuestionStep = { text: string,
 /**
  * The kind of answer.
  */
@@ -4315,15 +3847,15 @@ variable: string,
  */
 retry: string,
 /**
- * Answers before the exit `invalid`.
+ * The most attempts before the step takes the exit `invalid`.
  */
 tries: number,
 /**
- * Silence before the exit `timeout`.
+ * Inactivity before the exit `timeout`.
  */
 timeout_s: number,
 /**
- * Silence that ends an answer in several messages.
+ * How long to wait for more messages before reading them as one.
  */
 pause_s: number, };
 
@@ -4342,6 +3874,11 @@ people: Array<string>,
  */
 language: MailLanguage, };
 
+/**
+ * The length of the reported period. The e-mail is sent on the day after it ends.
+ */
+type Recurrence = "daily" | "weekly" | "monthly";
+
 type RedactRequest = { conversation: ConversationId, number: number,
 /**
  * Without it, the whole message with its files.
@@ -4351,13 +3888,21 @@ passage: string, };
 /**
  * The JSON of a problem.
  */
-type Refusal = { reason: string, message: string,
+type Refusal = {
+/**
+ * For example INVALID, UNAUTHENTICATED, FORBIDDEN, UNKNOWN or TOO_MANY.
+ */
+reason: string,
+/**
+ * What went wrong, and how to fix it.
+ */
+message: string,
 /**
  * The name or id that the reason is about.
  */
 about: string,
 /**
- * The name of the message's sentence, if pages translate it; and the values in it.
+ * The key of the message, if pages translate it, and the values in it.
  */
 code: string, values: { [key in string]: string }, };
 
@@ -4399,7 +3944,7 @@ type ReleasedMessage = { conversation: ConversationId, };
 
 type RenewSecrets = { touchpoint: string,
 /**
- * Whether the former secret signs webhooks too, for a day.
+ * Whether the previous secret signs webhooks too, for a day.
  */
 overlap: boolean, };
 
@@ -4417,13 +3962,9 @@ after: FlowOutcome | null,
 step: string, count: number, conversations: Array<ConversationId>, };
 
 /**
- * Figures over any period.
+ * A definition that can be run for any period.
  */
-type Report = {
-/**
- * The data set, which has the measures and dimensions.
- */
-data_set: ReportDataSet,
+type Report = { data_set: ReportDataSet,
 /**
  * The figures of each row.
  */
@@ -4431,25 +3972,17 @@ measures: Array<ReportMeasure>,
 /**
  * A row for each combination of their keys.
  */
-groupings: Array<ReportDimension>,
+groupings: Array<ReportDimension>, filters: Array<ReportFilter>,
 /**
- * Its own filters.
+ * Whether times are in calendar or business hours.
  */
-filters: Array<ReportFilter>,
+time: ReportTime, chart: ReportChart,
 /**
- * The clock.
- */
-time: ReportTime,
-/**
- * The way to show it.
- */
-chart: ReportChart,
-/**
- * Whether it has the former period too.
+ * Whether it has the previous period too.
  */
 compares: boolean,
 /**
- * Whether its first grouping by a span of time gives way to the span that suits the period.
+ * Whether the first time grouping is replaced by the interval that suits the period's length.
  */
 fits_step: boolean,
 /**
@@ -4458,54 +3991,42 @@ fits_step: boolean,
 ranking: ReportRanking | null, };
 
 /**
- * Figures.
+ * The rows and totals of a query.
  */
-type ReportAnswer = {
+type ReportAnswer = { measures: Array<ReportMeasure>, groupings: Array<ReportDimension>, period: ReportPeriod,
 /**
- * Those of the question.
- */
-measures: Array<ReportMeasure>,
-/**
- * Those of the question.
- */
-groupings: Array<ReportDimension>,
-/**
- * That of the question.
- */
-period: ReportPeriod,
-/**
- * In the order of their keys: times as they pass, others by name. Grouped by time alone, every span of the period has
- * a row; otherwise those that have something to show. Without groupings there are none.
+ * Sorted by key: times chronologically, and others by name. When grouped only by time, every interval has a row;
+ * otherwise only groups with data do. Without groupings there are no rows.
  */
 rows: Array<ReportRow>,
 /**
- * The figures of all facts, not of the rows: a mean is no mean of means.
+ * Calculated from all facts, so an average is not the average of the rows.
  */
 totals: Array<number | null>,
 /**
- * The period before, if the question compares.
+ * The previous period, if the query compares.
  */
 former: ReportFormer | null,
 /**
- * Every change that was stored before this time is counted. Unix milliseconds; 0 before the first sums.
+ * Every change that was stored before this time is counted. Unix milliseconds; 0 before the first aggregates.
  */
 as_of: number,
 /**
- * False while sums of these days are still being built, as after an upgrade.
+ * False while aggregates of these days are still being built, as after an upgrade.
  */
 is_complete: boolean,
 /**
- * Whether rows were left out for their number. The totals are whole.
+ * Whether rows were left out because there are too many. The totals still include them.
  */
 is_cut: boolean, };
 
 /**
- * A value of a list. In JSON it is bare, and its column tells its kind.
+ * A value in a list. Its JSON has no tag, because the column gives its kind.
  */
 type ReportCell = null | string | string | number | number | number | boolean | string;
 
 /**
- * The way to show an answer.
+ * How a result is displayed.
  */
 type ReportChart = "table" | "line" | "bars" | "stacked" | "heat_map" | "figures";
 
@@ -4516,7 +4037,7 @@ type ReportChoices = {
 values: { [key in ReportDimension]?: Array<ReportKey> }, recipients: Array<ReportRecipient>, };
 
 /**
- * A column with its words.
+ * A column of a list, with its title and meaning.
  */
 type ReportColumn = {
 /**
@@ -4524,7 +4045,7 @@ type ReportColumn = {
  */
 id: string,
 /**
- * Its name for people.
+ * The title that screens and files show.
  */
 title: string,
 /**
@@ -4536,7 +4057,7 @@ about: string,
  */
 kind: ReportColumnKind,
 /**
- * Of a column of words: [`Dimension::name_of`] names them.
+ * For a column of the kind `word`, the dimension that names its values.
  */
 dimension: ReportDimension | null,
 /**
@@ -4563,12 +4084,12 @@ type ReportContent = { "kind": "report" } & Report | { "kind": "rows" } & Report
 tiles: Array<ReportTile>, };
 
 /**
- * The subject of a question.
+ * The subject of a query.
  */
 type ReportDataSet = "legs" | "agents" | "traffic" | "ratings" | "flows" | "deliveries";
 
 /**
- * A data set with its words.
+ * A data set, with the measures and dimensions that it has.
  */
 type ReportDataSetEntry = { id: ReportDataSet, title: string, about: string, measures: Array<ReportMeasure>, dimensions: Array<ReportDimension>, };
 
@@ -4578,41 +4099,29 @@ type ReportDataSetEntry = { id: ReportDataSet, title: string, about: string, mea
 type ReportDay = string;
 
 /**
- * All that can be asked, in one language.
+ * Everything that a query can use, described in one language.
  */
-type ReportDictionary = {
-/**
- * The data sets.
- */
-data_sets: Array<ReportDataSetEntry>,
-/**
- * The measures.
- */
-measures: Array<ReportMeasureEntry>,
-/**
- * The dimensions.
- */
-dimensions: Array<ReportDimensionEntry>,
+type ReportDictionary = { data_sets: Array<ReportDataSetEntry>, measures: Array<ReportMeasureEntry>, dimensions: Array<ReportDimensionEntry>,
 /**
  * The periods that are relative to today.
  */
 spans: Array<ReportSpanEntry>,
 /**
- * The columns of [`List::Legs`].
+ * The columns of the list of contacts.
  */
 leg_columns: Array<ReportColumn>,
 /**
- * The columns of [`List::Traffic`].
+ * The columns of the list of messages.
  */
 traffic_columns: Array<ReportColumn>, };
 
 /**
- * A property of facts. The id of a span of time is its beginning in RFC 3339, with the zone's offset.
+ * A property of facts. The ID of a time interval is its start in RFC 3339, with the zone's offset.
  */
 type ReportDimension = "quarter_hour" | "half_hour" | "hour" | "day" | "week" | "month" | "weekday" | "hour_of_day" | "queue" | "agent" | "channel" | "touchpoint" | "direction" | "priority" | "outcome" | "disposition" | "tag" | "decline_reason" | "presence" | "author" | "score" | "flow" | "bot" | "cause";
 
 /**
- * A dimension with its words.
+ * A dimension, with its title and its fixed values.
  */
 type ReportDimensionEntry = { id: ReportDimension, title: string, is_time: boolean, values: Array<ReportKey>, };
 
@@ -4625,7 +4134,7 @@ type ReportDraft = {
  */
 id: string,
 /**
- * That of the report which it replaces.
+ * The revision that this draft replaces.
  */
 revision: number,
 /**
@@ -4643,41 +4152,21 @@ span: ReportSpan,
 /**
  * The IANA zone of its days; empty for the reader's.
  */
-zone: string,
-/**
- * What it shows.
- */
-content: ReportContent, };
+zone: string, content: ReportContent, };
 
 /**
  * Keeps the facts that have one of some values. Several filters must all hold.
  */
-type ReportFilter = {
+type ReportFilter = { dimension: ReportDimension,
 /**
- * The dimension.
- */
-dimension: ReportDimension,
-/**
- * The ids of its keys. The empty id is "none"; an empty list filters nothing.
+ * The IDs of its keys. The empty ID is "none"; an empty list filters nothing.
  */
 values: Array<string>, };
 
 /**
- * The same figures for the period before.
+ * The same figures for the previous period.
  */
-type ReportFormer = {
-/**
- * That period.
- */
-period: ReportPeriod,
-/**
- * Its rows.
- */
-rows: Array<ReportRow>,
-/**
- * Its totals.
- */
-totals: Array<number | null>, };
+type ReportFormer = { period: ReportPeriod, rows: Array<ReportRow>, totals: Array<number | null>, };
 
 /**
  * The direction in which a measure improves.
@@ -4689,7 +4178,7 @@ type ReportGood = "neither" | "up" | "down";
  */
 type ReportKey = {
 /**
- * The value for filters. Empty for facts that have none.
+ * The value to use in filters. It is empty for data that has no value.
  */
 id: string,
 /**
@@ -4712,7 +4201,7 @@ sends_mail: boolean,
 history: HistoryNote | null, };
 
 /**
- * A list.
+ * A report with a row for each leg or for each message.
  */
 type ReportList = "legs" | "traffic";
 
@@ -4721,7 +4210,7 @@ type ReportList = "legs" | "traffic";
  */
 type ReportListRow = {
 /**
- * The id of its conversation, while that is stored.
+ * The ID of its conversation, while that is stored.
  */
 conversation: string | null,
 /**
@@ -4730,12 +4219,12 @@ conversation: string | null,
 cells: Array<ReportCell>, };
 
 /**
- * A figure.
+ * A metric that reports can show.
  */
 type ReportMeasure = "arrived" | "conversations" | "answered" | "abandoned" | "short_abandons" | "overflowed" | "transferred" | "open" | "uncertain" | "in_time" | "service_level" | "abandonment" | "wait_mean_ms" | "wait_p50_ms" | "wait_p90_ms" | "wait_p95_ms" | "wait_max_ms" | "answer_mean_ms" | "abandon_mean_ms" | "handled" | "handling_ms" | "handling_mean_ms" | "handling_p50_ms" | "handling_p90_ms" | "shared_handling_mean_ms" | "wrap_up_mean_ms" | "calls" | "talk_ms" | "talk_mean_ms" | "hold_mean_ms" | "first_reply_mean_ms" | "first_reply_p50_ms" | "first_reply_p90_ms" | "first_reply_accepted_mean_ms" | "no_reply" | "resolution_mean_ms" | "resolution_p50_ms" | "resolution_p90_ms" | "offers" | "accepted" | "declined" | "missed" | "acceptance" | "presence_ms" | "busy_ms" | "idle_ms" | "occupancy" | "concurrency" | "load" | "messages" | "customer_messages" | "agent_messages" | "bot_messages" | "earlier_messages" | "file_messages" | "reply_mean_ms" | "reply_p50_ms" | "reply_p90_ms" | "deliveries" | "failed_deliveries" | "failure_rate" | "ratings" | "rating_mean" | "positive_ratings" | "negative_ratings" | "satisfaction" | "rating_requests" | "response_rate" | "runs" | "runs_assigned" | "runs_closed" | "runs_fallback" | "runs_left" | "flow_mean_ms" | "bot_talks" | "bot_solved" | "bot_handed_over" | "bot_left" | "bot_failed" | "bot_solved_rate" | "bot_mean_ms";
 
 /**
- * A measure with its words.
+ * A measure, with its title and definition.
  */
 type ReportMeasureEntry = { id: ReportMeasure, title: string, formula: string, unit: ReportUnit, good: ReportGood, has_business_time: boolean, adds_up: boolean, list: ReportList, dimensions: Array<ReportDimension>, };
 
@@ -4744,7 +4233,7 @@ type ReportMeasureEntry = { id: ReportMeasure, title: string, formula: string, u
  */
 type ReportPage = {
 /**
- * The rows. The work for a page is bounded, so a rare figure can give few or none, and still a `next`.
+ * The work for a page is bounded, so a page can have few or no rows and still have a `next`.
  */
 rows: Array<ReportListRow>,
 /**
@@ -4770,13 +4259,9 @@ to: ReportDay,
 zone: string, };
 
 /**
- * A question for [`crate::answer`].
+ * A query for [`crate::run_query`].
  */
-type ReportQuestion = {
-/**
- * The data set, which has the measures and dimensions.
- */
-data_set: ReportDataSet,
+type ReportQuestion = { data_set: ReportDataSet,
 /**
  * The figures of each row.
  */
@@ -4784,21 +4269,13 @@ measures: Array<ReportMeasure>,
 /**
  * A row for each combination of their keys.
  */
-groupings: Array<ReportDimension>,
+groupings: Array<ReportDimension>, filters: Array<ReportFilter>, period: ReportPeriod,
 /**
- * The filters.
- */
-filters: Array<ReportFilter>,
-/**
- * The period.
- */
-period: ReportPeriod,
-/**
- * The clock.
+ * Whether times are in calendar or business hours.
  */
 time: ReportTime,
 /**
- * Whether the answer has the former period too.
+ * Whether the result has the previous period too.
  */
 compares: boolean, };
 
@@ -4807,7 +4284,7 @@ compares: boolean, };
  */
 type ReportRanking = {
 /**
- * One of the report's.
+ * Must be one of the report's measures.
  */
 measure: ReportMeasure,
 /**
@@ -4815,14 +4292,14 @@ measure: ReportMeasure,
  */
 rising: boolean,
 /**
- * The number of rows to keep. The totals stay those of all.
+ * The number of rows to keep. The totals still include all rows.
  */
 top: number | null, };
 
 type ReportRecipient = { id: string, name: string, email: string, };
 
 /**
- * One report's refusal leaves the others their answers.
+ * A report that is refused does not affect the results of the others.
  */
 type ReportResult = ShownReport | { refusal: Refusal, };
 
@@ -4841,7 +4318,7 @@ type ReportRow = {
  */
 keys: Array<ReportKey>,
 /**
- * A value for each measure. `None` is not known, never 0.
+ * A value for each measure. `None` means that it is not known, which differs from 0.
  */
 values: Array<number | null>, };
 
@@ -4852,31 +4329,23 @@ type ReportRowList = {
 /**
  * The kind of its rows.
  */
-rows: ReportList,
-/**
- * Its own filters.
- */
-filters: Array<ReportFilter>, };
+rows: ReportList, filters: Array<ReportFilter>, };
 
 /**
  * A request for a page of a list.
  */
-type ReportRowQuery = {
+type ReportRowQuery = { period: ReportPeriod,
 /**
- * The period.
- */
-period: ReportPeriod,
-/**
- * The filters. Those of time take the id of an answer's key.
+ * A time filter takes the ID of a key in a result.
  */
 filters: Array<ReportFilter>,
 /**
- * Only the rows behind this figure. Period and filters are then about its facts, such as offers or ratings; the time of
- * agents leads to the legs that they accepted.
+ * Drills down to the rows that contribute to this measure. The period and filters then apply to its facts, such as
+ * offers or ratings. For agents' time, the rows are the legs that they accepted.
  */
 measure: ReportMeasure | null,
 /**
- * The clock of that figure.
+ * Whether times are in calendar or business hours.
  */
 time: ReportTime,
 /**
@@ -4884,7 +4353,7 @@ time: ReportTime,
  */
 is_newest_first?: boolean,
 /**
- * The `next` of the page before.
+ * The `next` of the previous page.
  */
 cursor: string | null,
 /**
@@ -4900,15 +4369,15 @@ type ReportSchedule = {
  */
 mailings: Array<Mailing>, id: string, revision: number,
 /**
- * The id of a default or saved report.
+ * The ID of a default or saved report.
  */
 report: string,
 /**
- * The user whose rights and language the mails have.
+ * The user whose rights and language the e-mails have.
  */
 owner: string, owner_name: string, plan: MailPlan,
 /**
- * The time of the next mail, unless it is paused.
+ * The time of the next e-mail, unless it is paused.
  */
 due_at: number | null, };
 
@@ -4923,12 +4392,12 @@ type ReportScope = "own" | "queues" | "domain";
 type ReportSeparator = "comma" | "semicolon" | "tab";
 
 /**
- * A period relative to today. Weeks begin on Monday, and none reaches beyond today.
+ * A period relative to today. Weeks start on Monday, and none reaches beyond today.
  */
 type ReportSpan = "last_7_days" | "today" | "yesterday" | "this_week" | "last_week" | "last_30_days" | "this_month" | "last_month" | "last_90_days" | "this_year" | "last_year";
 
 /**
- * A span with its words.
+ * A relative period, with its title.
  */
 type ReportSpanEntry = { id: ReportSpan, title: string, };
 
@@ -4937,20 +4406,16 @@ type ReportSpanEntry = { id: ReportSpan, title: string, };
  */
 type ReportTile = {
 /**
- * Optional.
+ * May be empty.
  */
-title: string,
-/**
- * What it shows.
- */
-report: Report,
+title: string, report: Report,
 /**
  * Its width on a wide screen.
  */
 width: TileWidth, };
 
 /**
- * The clock of waits and replies.
+ * Whether times are in calendar or business hours.
  */
 type ReportTime = "calendar" | "business";
 
@@ -4968,26 +4433,22 @@ type ReportingKey = { id: string, name: string,
  */
 ending: string, access: ReportingKeyAccess,
 /**
- * Empty: all.
+ * The queues that the key is limited to. An empty list means all queues.
  */
 queues: Array<string>, made_at: number, used_at: number | null, };
 
 /**
- * The data that a key opens.
+ * The data that a key may read.
  */
 type ReportingKeyAccess = "figures" | "customers";
 
 type ReportingKeyChange = { id: string,
 /**
- * The name of the system that has it.
+ * The name of the system that uses the key.
  */
-name: string,
+name: string, access: ReportingKeyAccess,
 /**
- * The data that it opens.
- */
-access: ReportingKeyAccess,
-/**
- * The queues that it is bound to; empty: all.
+ * The queues that the key is limited to. An empty list means all queues.
  */
 queues: Array<string>, };
 
@@ -4996,17 +4457,35 @@ queues: Array<string>, };
  */
 type ReportingKeySettings = {
 /**
- * The name of the system that has it.
+ * The name of the system that uses the key.
  */
-name: string,
+name: string, access: ReportingKeyAccess,
 /**
- * The data that it opens.
- */
-access: ReportingKeyAccess,
-/**
- * The queues that it is bound to; empty: all.
+ * The queues that the key is limited to. An empty list means all queues.
  */
 queues: Array<string>, };
+
+/**
+ * The purpose of a request.
+ */
+type RequestKind = "receive" | "send" | "fetch" | "test" | "check" | "alert" | "register" | "ring" | "call" | "round_trip" | "action" | "look_up";
+
+/**
+ * The identifiers of one request. They are stored unencrypted and exported, so free text is left out.
+ */
+type RequestTrace = {
+/**
+ * The status of HTTP, SMTP or SIP.
+ */
+status: number | null,
+/**
+ * The provider's own error code. May be empty.
+ */
+code: string,
+/**
+ * The provider's id of the request, or a Call-ID. May be empty.
+ */
+request_id: string, };
 
 /**
  * A queue, agent or touchpoint.
@@ -5026,7 +4505,7 @@ dedicated_agent: string, deleted: boolean, };
  */
 type RetriedActionRuns = {
 /**
- * The deeds that wait again.
+ * The action runs that wait again.
  */
 count: number,
 /**
@@ -5035,11 +4514,11 @@ count: number,
 has_more: boolean, };
 
 /**
- * One deed that has failed or is unclear; or else all failed ones. An empty field admits all.
+ * One action run that has failed or is unclear; or else all failed ones. An empty field matches everything.
  */
 type RetryActionRuns = {
 /**
- * One deed.
+ * One action run.
  */
 deed: string,
 /**
@@ -5076,11 +4555,6 @@ expires_at: number, has_expired: boolean, accepted_at: number | null, delivered_
 type RoundTripFailure = { cause: string, detail: string, trace: RequestTrace, };
 
 /**
- * The language of a test message.
- */
-type RoundTripLanguage = "en" | "es";
-
-/**
  * The order of a round trip's steps.
  */
 type RoundTripMode = "send_first" | "receive_first" | "send_only";
@@ -5113,13 +4587,9 @@ skill: string, };
 /**
  * A rule.
  */
-type Rule = {
+type Rule = { name: string,
 /**
- * Its name.
- */
-name: string,
-/**
- * The time at which it is tested.
+ * When the rule is evaluated.
  */
 trigger: RuleTrigger,
 /**
@@ -5139,30 +4609,13 @@ type RuleAction = { "kind": "ticket" } & TicketAction | { "kind": "case" } & Cas
 type RuleConnection = { id: string, name: string, service: Service, };
 
 /**
- * A deed as lists show it.
- */
-type ActionRun = {
-/**
- * The ticket or case that it has written.
- */
-link: ActionRunLink | null, id: string,
-/**
- * That of its action.
- */
-kind: string, connection: string, connection_name: string, state: RunState, attempts: number, cause: string,
-/**
- * The time of its next try, if it waits for that.
- */
-next_at: number | null, };
-
-/**
- * The cause for which actions run.
+ * The event that triggers actions.
  */
 type RuleEvent = "started" | "assigned" | "transferred" | "ended" | "rated" | "overdue" | "delivery_failed" | "queue" | "manual" | "flow";
 
 type RuleList = { rules: Array<RuleRow>,
 /**
- * The names that conditions and blanks can use.
+ * The names that conditions and placeholders can use.
  */
 names: Array<RuleTerm>, connections: Array<RuleConnection>, };
 
@@ -5180,11 +4633,11 @@ rows: Array<RuleRun>,
 next: string | null, };
 
 /**
- * The firings to list. An empty field admits all.
+ * The rule runs to list. An empty field matches everything.
  */
 type RuleLogRequest = {
 /**
- * One firing.
+ * One rule run.
  */
 id: string,
 /**
@@ -5196,25 +4649,25 @@ rule: string,
  */
 conversation: ConversationId,
 /**
- * The connection of one of its deeds.
+ * The connection of one of its action runs.
  */
 connection: string,
 /**
- * Its state; with a connection, that of its deed there.
+ * Its state; with a connection, that of its action run there.
  */
 state: RunState | null,
 /**
- * `next` of the former page.
+ * `next` of the previous page.
  */
 before: string, };
 
 /**
- * A figure of a queue.
+ * A statistic of a queue.
  */
 type RuleMeasure = "waiting" | "longest_wait_s";
 
 /**
- * A fault of a rule, and its place.
+ * An error of a rule, and its place.
  */
 type RuleProblem = {
 /**
@@ -5224,11 +4677,7 @@ action: number | null,
 /**
  * The field, such as `condition`, `after_s` or `subject`.
  */
-field: string,
-/**
- * The fault.
- */
-fault: FlowFault, };
+field: string, fault: FlowFault, };
 
 type RuleReview = { problems: Array<RuleProblem>, };
 
@@ -5238,7 +4687,7 @@ type RuleRow = { id: string, revision: number, rule: Rule, is_enabled: boolean,
  */
 is_manual: boolean, changed_at: number, changed_by: string,
 /**
- * Unless the log has none.
+ * Absent if the log has no run of the rule.
  */
 last_run: LastRun | null,
 /**
@@ -5246,30 +4695,26 @@ last_run: LastRun | null,
  */
 runs_day: number,
 /**
- * The same for seven days.
+ * In the last seven days.
  */
 runs_week: number,
 /**
- * Those in the log that are so now, up to 1,000.
+ * The runs in the log that are now failed, up to 1,000.
  */
 failed: number,
 /**
- * The same.
+ * The runs in the log that are now unconfirmed, up to 1,000.
  */
 unclear: number, };
 
 /**
- * A firing, with names.
+ * A rule run, with names.
  */
 type RuleRun = {
 /**
  * Its conversation's contact.
  */
-contact: RunContact | null,
-/**
- * The name of its queue.
- */
-queue_name: string,
+contact: RunContact | null, queue_name: string,
 /**
  * In their order.
  */
@@ -5279,15 +4724,15 @@ deeds: Array<ActionRun>, id: string, at: number,
  */
 rule: string,
 /**
- * That of its rule or flow, as it was.
+ * The name that its rule or flow had at the time.
  */
 name: string, event: string, state: RunState,
 /**
- * The reason that it has no deeds.
+ * The reason that it has no action runs.
  */
 cause: string,
 /**
- * The user who ran it by hand.
+ * The user who ran it manually.
  */
 by_name: string,
 /**
@@ -5301,7 +4746,7 @@ conversation: ConversationId, };
 type RuleSample = { id: ConversationId, contact: RunContact, channel: Channel, queue_name: string, agent_name: string, started_at: number, ended_at: number | null, };
 
 /**
- * A name that conditions and blanks can use.
+ * A name that conditions and placeholders can use.
  */
 type RuleTerm = {
 /**
@@ -5327,7 +4772,7 @@ type RuleTermKind = "text" | "number" | "list" | "map";
  */
 type RuleTrial = {
 /**
- * With any, the rule was not tried.
+ * If there are any, the rule was not tested.
  */
 problems: Array<RuleProblem>,
 /**
@@ -5335,16 +4780,16 @@ problems: Array<RuleProblem>,
  */
 holds: boolean,
 /**
- * The cause for which that is neither true nor false; optional.
+ * Why the condition could not be evaluated; optional.
  */
 condition_error: string,
 /**
- * All of them, whether or not the condition holds.
+ * All actions, whether or not the condition holds.
  */
 actions: Array<TriedAction>, };
 
 /**
- * The time at which a rule is tested.
+ * When a rule is evaluated.
  */
 type RuleTrigger = { "kind": "started" } | { "kind": "assigned" } | { "kind": "transferred" } | { "kind": "ended" } | { "kind": "rated" } | { "kind": "overdue",
 /**
@@ -5356,7 +4801,7 @@ after_s: number, } | { "kind": "delivery_failed" } | { "kind": "queue",
  */
 queues: Array<string>,
 /**
- * The figure that is watched.
+ * The statistic that is watched.
  */
 measure: RuleMeasure,
 /**
@@ -5372,13 +4817,13 @@ type RunContact = { name: string, unverified_name: string, visitor: number, };
 type RunRule = { conversation: ConversationId, rule: string, };
 
 /**
- * The state of a firing or a deed.
+ * The state of a rule run or an action run.
  */
 type RunState = "waiting" | "done" | "failed" | "unclear" | "stopped";
 
 type SaveBot = { bot: Bot,
 /**
- * The key of its server. Absent keeps the present one, and an empty one removes it.
+ * The key of its server. Absent keeps the current one, and an empty one removes it.
  */
 key: string | null, };
 
@@ -5389,11 +4834,7 @@ type SaveConnection = {
 /**
  * Empty for a new one.
  */
-id: string,
-/**
- * Its name.
- */
-name: string,
+id: string, name: string,
 /**
  * Its kind, which never changes.
  */
@@ -5428,38 +4869,13 @@ kind: DailyLimitKind,
  */
 limit: DailyLimit, };
 
-/**
- * The settings that an administrator gives a touchpoint.
- */
-type SaveTouchpoint = {
-/**
- * The touchpoint.
- */
-touchpoint: string,
-/**
- * Its channel; for a new entrance.
- */
-channel: Channel | null,
-/**
- * Its connector; for a new entrance, and optional.
- */
-connector: string,
-/**
- * All its settings.
- */
-settings: TouchpointSettings,
-/**
- * An empty or missing one stays as it is.
- */
-credentials: { [key in string]: string }, };
-
 type SaveFlow = {
 /**
  * Empty for a new one.
  */
 id: string,
 /**
- * That of the draft which it replaces.
+ * The revision of the draft that it replaces.
  */
 revision: number, flow: Flow, };
 
@@ -5473,7 +4889,7 @@ user: User | null,
  */
 agent: string,
 /**
- * Absent: the person has no desk in this domain, and a former one is deleted.
+ * Absent: the person has no desk in this domain, and a previous one is deleted.
  */
 desk: PersonDesk | null,
 /**
@@ -5514,13 +4930,9 @@ type SaveRule = {
  */
 id: string,
 /**
- * That of the rule which it replaces.
+ * The revision of the rule that it replaces.
  */
-revision: number,
-/**
- * Its content.
- */
-rule: Rule,
+revision: number, rule: Rule,
 /**
  * Whether it runs.
  */
@@ -5536,6 +4948,27 @@ type SaveSettings = { settings: DomainSettings, };
 
 type SaveTemplate = { template: Template, };
 
+/**
+ * The settings that an administrator gives a touchpoint.
+ */
+type SaveTouchpoint = { touchpoint: string,
+/**
+ * Its channel; for a new touchpoint.
+ */
+channel: Channel | null,
+/**
+ * Its connector; for a new touchpoint, and optional.
+ */
+connector: string,
+/**
+ * All its settings.
+ */
+settings: TouchpointSettings,
+/**
+ * An empty or missing one stays as it is.
+ */
+credentials: { [key in string]: string }, };
+
 type SaveUser = { user: User,
 /**
  * Empty: an existing user's stays.
@@ -5549,11 +4982,7 @@ reset_sso: boolean, };
 /**
  * A bot that was stored.
  */
-type SavedBot = {
-/**
- * Its id.
- */
-id: string,
+type SavedBot = { id: string,
 /**
  * Its new revision.
  */
@@ -5566,13 +4995,9 @@ secret: string | null, };
 /**
  * A connection that was saved.
  */
-type SavedConnection = {
+type SavedConnection = { id: string,
 /**
- * Its id.
- */
-id: string,
-/**
- * Of a new connection that signs its requests. It is never shown again.
+ * Set for a new connection that signs its requests. It is never shown again.
  */
 signing_secret: string | null, };
 
@@ -5580,7 +5005,7 @@ type SavedPhone = { phone: string, };
 
 type SavedReport = { may_change: boolean,
 /**
- * The id of its user.
+ * The ID of its user.
  */
 owner: string,
 /**
@@ -5600,7 +5025,7 @@ changed_at: number,
  */
 id: string,
 /**
- * That of the report which it replaces.
+ * The revision that this draft replaces.
  */
 revision: number,
 /**
@@ -5618,11 +5043,7 @@ span: ReportSpan,
 /**
  * The IANA zone of its days; empty for the reader's.
  */
-zone: string,
-/**
- * What it shows.
- */
-content: ReportContent, };
+zone: string, content: ReportContent, };
 
 /**
  * The result of a change.
@@ -5631,13 +5052,9 @@ type SavedRule = {
 /**
  * The rule.
  */
-id: string,
+id: string, revision: number,
 /**
- * Its revision.
- */
-revision: number,
-/**
- * With any, nothing has changed.
+ * If there are any, nothing was saved.
  */
 problems: Array<RuleProblem>, };
 
@@ -5650,17 +5067,13 @@ type ScheduleDraft = {
  */
 id: string,
 /**
- * That of the schedule which it replaces.
+ * The revision that this draft replaces.
  */
 revision: number,
 /**
- * The id of a default or saved report.
+ * The ID of a default or saved report.
  */
-report: string,
-/**
- * The user's choices.
- */
-plan: MailPlan, };
+report: string, plan: MailPlan, };
 
 type Search = { query: string, };
 
@@ -5736,45 +5149,26 @@ type SenderCheck = "unverified" | "confirmed_by_agent" | "confirmed";
 type Sent = { number: number, };
 
 /**
- * A conversation that continues another.
- */
-type FollowUpConversation = {
-/**
- * Its id.
- */
-id: ConversationId,
-/**
- * Its channel.
- */
-channel: Channel,
-/**
- * Its beginning.
- */
-started_at: number,
-/**
- * Its call, if it is one.
- */
-call: Call | null, };
-
-/**
  * The kind of a connection.
  */
 type Service = "http" | "zendesk" | "salesforce" | "slack" | "mail";
 
+type ServiceForm = { service: Service, form: Array<SettingField>,
 /**
- * A request with its answer.
+ * Whether desks can show its records.
  */
-type ServiceRequest = {
+has_records: boolean, };
+
 /**
- * The request.
+ * An entry of the request log: a request and its response.
  */
-request: ShownRequest,
+type ServiceRequest = { request: ShownRequest,
 /**
- * 0 without an answer.
+ * 0 if there was no response.
  */
 status: number,
 /**
- * The beginning of the answer without secrets, or the reason that none came.
+ * The start of the response with secrets removed, or the reason why there was none.
  */
 answer: string,
 /**
@@ -5782,15 +5176,9 @@ answer: string,
  */
 trace: RequestTrace,
 /**
- * The time from the request to the end of its answer.
+ * The time from the request to the end of its response.
  */
 duration_ms: number, };
-
-type ServiceForm = { service: Service, form: Array<SettingField>,
-/**
- * Whether desks can show its records.
- */
-has_records: boolean, };
 
 /**
  * A signed-in browser.
@@ -5835,11 +5223,7 @@ type SetAsideMessage = {
 /**
  * Its row in the list.
  */
-row: SetAsideRow,
-/**
- * Its content.
- */
-body: Body, };
+row: SetAsideRow, body: Body, };
 
 type SetAsidePage = { rows: Array<SetAsideRow>, next: string | null, };
 
@@ -5851,11 +5235,7 @@ type SetAsideReason = "automatic" | "bounce" | "blocked" | "loop" | "reaction" |
 /**
  * A row of the list.
  */
-type SetAsideRow = {
-/**
- * The entry's id.
- */
-id: string,
+type SetAsideRow = { id: string,
 /**
  * The touchpoint that received the message.
  */
@@ -5881,7 +5261,7 @@ name: string,
  */
 subject: string,
 /**
- * The beginning of its text.
+ * The start of its text.
  */
 preview: string,
 /**
@@ -5902,7 +5282,7 @@ target: FlowTarget,
  */
 field: string,
 /**
- * A text with blanks, or a CEL expression.
+ * A text with placeholders, or a CEL expression.
  */
 value: string,
 /**
@@ -5911,26 +5291,9 @@ value: string,
 is_expression: boolean, };
 
 /**
- * The reason why an attempt failed.
- */
-type JobError = {
-/**
- * A code, which pages translate.
- */
-cause: string,
-/**
- * The outside party's status, or the system's words.
- */
-detail: string, };
-
-/**
  * A value of a [`Control::Select`].
  */
-type SettingChoice = {
-/**
- * The value.
- */
-value: string,
+type SettingChoice = { value: string,
 /**
  * The key of its label.
  */
@@ -5941,17 +5304,9 @@ label: string,
 fills: Array<[string, string]>, };
 
 /**
- * A field has one of some values.
+ * The condition that another field has one of the given values.
  */
-type SettingCondition = {
-/**
- * The field's name.
- */
-field: string,
-/**
- * The values.
- */
-values: Array<string>, };
+type SettingCondition = { field: string, values: Array<string>, };
 
 /**
  * A field of a form.
@@ -5966,19 +5321,15 @@ name: string,
  */
 label: string,
 /**
- * The key of the text below it; optional.
+ * The key of the text below it. May be empty.
  */
-hint: string,
-/**
- * Whether the form insists on it.
- */
-required: boolean,
+hint: string, required: boolean,
 /**
  * Whether the form shows it only on request.
  */
 advanced: boolean,
 /**
- * It counts only then; optional.
+ * The field applies only when this condition holds.
  */
 when: SettingCondition | null, } & ({ "type": "text" } | { "type": "server" } | { "type": "secret" } | { "type": "textarea" } | { "type": "rich" } | { "type": "select",
 /**
@@ -5986,19 +5337,15 @@ when: SettingCondition | null, } & ({ "type": "text" } | { "type": "server" } | 
  */
 options: Array<SettingChoice>, } | { "type": "lines" } | { "type": "checkbox" } | { "type": "color",
 /**
- * The value at first.
+ * The initial value.
  */
-preset: string, } | { "type": "number",
+preset: string, } | { "type": "number", min: number,
 /**
- * The least.
- */
-min: number,
-/**
- * The value at first.
+ * The initial value.
  */
 preset: number | null, } | { "type": "rows",
 /**
- * The fields of each.
+ * The fields of each row.
  */
 fields: SettingField[], });
 
@@ -6019,24 +5366,16 @@ type SetupCheck = {
 /**
  * Pages have its statement as the text `check.NAME`, and the advice for a warning or an open check as `unverified.NAME`.
  */
-name: string,
+name: string, result: CheckResult,
 /**
- * Its result.
- */
-result: CheckResult,
-/**
- * What was found, such as the name of the signed-in user; optional.
+ * What was found, such as the name of the signed-in user. May be empty.
  */
 detail: string, };
 
 /**
  * A report's answer in a view.
  */
-type ShownReport = {
-/**
- * What was asked.
- */
-question: ReportQuestion,
+type ShownReport = { question: ReportQuestion,
 /**
  * Its rows are ranked.
  */
@@ -6051,25 +5390,17 @@ rows_left_out: number,
 unfiltered: Array<ReportDimension>, };
 
 /**
- * A request as people may see it, with `…` for secrets.
+ * A request as it is shown in previews and logs, with secrets replaced by `…`.
  */
 type ShownRequest = {
 /**
- * In capitals.
+ * In upper case.
  */
 method: string,
 /**
- * The whole address.
+ * The full URL.
  */
-address: string,
-/**
- * By name.
- */
-headers: { [key in string]: string },
-/**
- * As it is sent.
- */
-body: string, };
+address: string, headers: { [key in string]: string }, body: string, };
 
 type Signature = { html: string, };
 
@@ -6085,11 +5416,11 @@ type SimulatedCallState = "no_line" | "idle" | "calling" | "ringing" | "held" | 
 
 type SimulatedCallUse = {
 /**
- * The phone; absent: the customer's; empty: one that withholds its number.
+ * The phone's number. If absent it is the customer's; if empty it is withheld.
  */
 number: string | null,
 /**
- * The number dialled, as after a menu at the exchange; optional.
+ * The number dialled, as after a menu at the PBX; optional.
  */
 dialled: string,
 /**
@@ -6097,7 +5428,7 @@ dialled: string,
  */
 headers: { [key in string]: string },
 /**
- * Without one it only looks.
+ * Without an action, the request only reads the state.
  */
 act: SimulatedCallAct | null, };
 
@@ -6106,7 +5437,7 @@ act: SimulatedCallAct | null, };
  */
 type SimulatedDraft = { subject: string, text: string,
 /**
- * The id of the mail that it answers; optional.
+ * The id of the e-mail that it answers; optional.
  */
 answers: string, };
 
@@ -6144,26 +5475,18 @@ is_read: boolean, };
 
 type SimulatedUse = { channel: Channel,
 /**
- * Without one it only reads the messages.
+ * Without an action, the request only reads the messages.
  */
 act: SimulatedAct | null, };
 
 /**
  * Posts to Slack.
  */
-type SlackAction = {
+type SlackAction = { connection: string,
 /**
- * Its connection.
+ * Overrides the connection's channel; optional.
  */
-connection: string,
-/**
- * In place of the connection's; optional.
- */
-channel: string,
-/**
- * Its text.
- */
-text: string, };
+channel: string, text: string, };
 
 type SnoozeRequest = { conversation: ConversationId,
 /**
@@ -6203,7 +5526,7 @@ answer: Tune, };
  */
 type SplitStep = {
 /**
- * Together 100 per cent.
+ * They must add up to 100 per cent.
  */
 shares: Array<FlowShare>, };
 
@@ -6217,7 +5540,7 @@ note: boolean,
  */
 mentions: Array<string>,
 /**
- * For a touchpoint with letters; without it, a reply to the customer.
+ * For an e-mail touchpoint. Without it, the message is a plain reply to the customer.
  */
 letter: EmailReply | null,
 /**
@@ -6260,16 +5583,12 @@ id: string,
 /**
  * The recipient, unless the administrator must write first.
  */
-address: string, language: RoundTripLanguage, };
+address: string, language: MailLanguage, };
 
 /**
  * Another flow, until it returns. Both have the same variables.
  */
-type SubFlowStep = {
-/**
- * That flow.
- */
-flow: string, };
+type SubFlowStep = { flow: string, };
 
 /**
  * A conversation as a list shows it.
@@ -6278,19 +5597,11 @@ type Summary = {
 /**
  * The name in the visitor's form.
  */
-unverified_name: string,
+unverified_name: string, subject: string,
 /**
- * Its subject.
+ * The start of the last text.
  */
-subject: string,
-/**
- * The beginning of the last text.
- */
-preview: string,
-/**
- * Its tags.
- */
-tags: Array<string>,
+preview: string, tags: Array<string>,
 /**
  * Whether its customer is here, while it is live and a widget shows that.
  */
@@ -6342,7 +5653,7 @@ type TagRequest = { conversation: ConversationId, add: Array<string>, remove: Ar
 type Template = { id: string, collection: string, name: string, texts: Array<TemplateText>, };
 
 /**
- * A blank of a template.
+ * A placeholder of a template.
  */
 type TemplatePlaceholder = {
 /**
@@ -6350,7 +5661,7 @@ type TemplatePlaceholder = {
  */
 key: string,
 /**
- * The provider's example of its value; optional.
+ * The provider's example of its value. May be empty.
  */
 example: string, };
 
@@ -6365,19 +5676,15 @@ channel: string,
 /**
  * An optional language.
  */
-language: string,
+language: string, text: string,
 /**
- * The text.
- */
-text: string,
-/**
- * The same with formatting, for letters; optional.
+ * The formatted text, for e-mails; optional.
  */
 html?: string, };
 
 type TestCallResult = {
 /**
- * Absent if the exchange has put the call through.
+ * Absent if the PBX has put the call through.
  */
 failure: JobError | null, checks: Array<SetupCheck>, trace: RequestTrace, };
 
@@ -6387,7 +5694,7 @@ type TestResult = {
  */
 failure: JobError | null,
 /**
- * The identifiers of the exchange that has failed.
+ * The identifiers of the request that failed.
  */
 trace: RequestTrace | null,
 /**
@@ -6423,11 +5730,11 @@ changed: Array<Message>, change: number,
  */
 customer_at: number | null, is_opted_out: boolean,
 /**
- * The reasons against any answer to this customer's address, and against files.
+ * The reasons why no reply, or no file, can be sent to this customer's address.
  */
 refusal: Cause | null, file_refusal: Cause | null,
 /**
- * Whether it takes answers.
+ * Whether replies can be sent.
  */
 open: boolean,
 /**
@@ -6438,11 +5745,7 @@ delivered: number, read: number, };
 /**
  * Creates the conversation's ticket in Zendesk, or updates it. An empty setting is left alone.
  */
-type TicketAction = {
-/**
- * Its connection.
- */
-connection: string,
+type TicketAction = { connection: string,
 /**
  * The subject of a new one.
  */
@@ -6497,20 +5800,171 @@ tags: Array<string>,
 fields: { [key in string]: string }, };
 
 /**
- * A tile's part of a row.
+ * How much of the dashboard's width a tile takes.
  */
 type TileWidth = "full" | "two_thirds" | "half" | "third";
+
+/**
+ * What can be sent through a touchpoint.
+ */
+type TouchpointCapabilities = { channel: Channel, files: FileRules,
+/**
+ * The link by which a customer starts to write to it; optional.
+ */
+link: string,
+/**
+ * The most characters in a reply.
+ */
+text_max: number,
+/**
+ * The most characters in one message at the provider. A longer reply is split.
+ */
+part_max: number,
+/**
+ * Whether a text is billed in the segments of SMS.
+ */
+has_segments: boolean,
+/**
+ * The buttons below a text.
+ */
+buttons: Buttons,
+/**
+ * The most files in a reply.
+ */
+files_max: number,
+/**
+ * Whether the text is sent first, and then each file as a separate message.
+ */
+sends_files_apart: boolean,
+/**
+ * The kinds of file that the provider can send. Empty means all.
+ */
+file_kinds: Array<FileKind>,
+/**
+ * The largest file that a touchpoint may allow.
+ */
+file_bytes_max: number,
+/**
+ * The largest file where a touchpoint names none.
+ */
+file_bytes_default: number,
+/**
+ * Whether replies are e-mails: they have a subject, recipients and formatting, and can be forwards.
+ */
+has_letters: boolean,
+/**
+ * How long after a customer's message agents may reply. `None` means without limit.
+ */
+reply_window_ms: number | null,
+/**
+ * Whether its provider keeps approved templates, which may be sent outside that time.
+ */
+has_templates: boolean,
+/**
+ * Whether an agent may start a conversation.
+ */
+agent_may_begin: boolean,
+/**
+ * The kind of address that such a conversation goes to.
+ */
+address_kind: AddressKind,
+/**
+ * Whether the customer is told that an agent has read a message.
+ */
+sends_receipts: boolean,
+/**
+ * Whether its conversations are telephone calls, in which nothing is written to the customer.
+ */
+has_calls: boolean,
+/**
+ * Whether its provider is asked for the name of a customer who comes without one.
+ */
+asks_names: boolean,
+/**
+ * Whether its provider keeps a profile of the company.
+ */
+has_profile: boolean,
+/**
+ * Whether sending is idempotent: a message that is sent twice with one id arrives once.
+ */
+repeats_are_safe: boolean,
+/**
+ * Its own address.
+ */
+address: string,
+/**
+ * Other addresses that lead to it.
+ */
+aliases: Array<string>,
+/**
+ * Its signature, as HTML.
+ */
+signature: string, };
+
+/**
+ * The settings of a touchpoint.
+ */
+type TouchpointSettings = {
+/**
+ * The id of a flow, in place of routes; optional.
+ */
+flow: string,
+/**
+ * Routes; the first that matches counts.
+ */
+routes: Array<Route>,
+/**
+ * The country of national phone numbers.
+ */
+country: string,
+/**
+ * The largest file, in MiB; 10 by default.
+ */
+file_mib: number | null,
+/**
+ * The endings of the files that customers and agents may send; empty: all.
+ */
+file_types: Array<string>,
+/**
+ * The question for a rating after a conversation; absent: none.
+ */
+rating?: Survey, };
+
+/**
+ * A touchpoint as its administrators see it.
+ */
+type TouchpointView = { touchpoint: string, account: string, domain: string, channel: Channel, connector: string, public_key: string, settings: TouchpointSettings, last_position: number,
+/**
+ * The names of the credentials that it has.
+ */
+has_credentials: Array<string>,
+/**
+ * Whether an administrator signs in for it, at `/api/oauth/start`.
+ */
+signs_in: boolean,
+/**
+ * Whether it still lacks the credential that this gives.
+ */
+needs_sign_in: boolean,
+/**
+ * The user who last gave it credentials, and the time.
+ */
+connected_by: string, connected_at: number | null,
+/**
+ * The address that its provider calls.
+ */
+hook_address: string, };
 
 /**
  * What an action would do.
  */
 type TriedAction = { kind: string, connection_name: string,
 /**
- * None for an action within the product, and with a cause.
+ * Absent for an action within the product, and if `cause` is set.
  */
 request: ShownRequest | null,
 /**
- * A note's, with its blanks filled.
+ * A note's text, with its placeholders filled.
  */
 text: string,
 /**
@@ -6527,15 +5981,7 @@ case: FlowCase, trial: FlowTrial, };
 /**
  * The trouble of one destination in one lane.
  */
-type Trouble = {
-/**
- * The lane.
- */
-lane: string,
-/**
- * The destination.
- */
-destination: string,
+type Trouble = { lane: string, destination: string,
 /**
  * Its jobs that are late, and still tried.
  */
@@ -6553,7 +5999,7 @@ since: number,
  */
 cause: string,
 /**
- * The outside party's status, or the system's words.
+ * The outside party's status, or the system's error text.
  */
 detail: string, };
 
@@ -6635,11 +6081,7 @@ score: number, comment: string, };
 /**
  * A pause.
  */
-type WaitStep = {
-/**
- * Its length.
- */
-wait_s: number, };
+type WaitStep = { wait_s: number, };
 
 /**
  * A list of things that a Zendesk action can name.
