@@ -7,7 +7,7 @@
     sudo env PATH="$PWD/target/k8s-tools/bin:$PATH" .venv/bin/python k8s/rehearsal.py target/release/centralita
 
 `./test k8s` makes .venv. Each scenario has its own network, mounts and processes, and no route to the outside.
-docs/contribute/testing.md lists what is real and what is imitated.
+docs/contribute/system-tests.md lists what is real and what is imitated.
 """
 
 import argparse
