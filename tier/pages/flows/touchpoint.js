@@ -20,7 +20,7 @@ export async function flowChoice(connectors) {
   return {
     /** @param {Json} row a touchpoint of the list */
     tag(row) {
-      const flow = published.find(({ id }) => id === row.entrance?.settings.flow);
+      const flow = published.find(({ id }) => id === row.config?.settings.flow);
       return flow && h("small", "clip", `${t("flow")}: `, h("a", { href: url(`/flows/${flow.id}`) }, flow.name));
     },
 
@@ -30,7 +30,7 @@ export async function flowChoice(connectors) {
         type: "select",
         choices: [["", t("no_flow")], ...choices],
         hint: t("touchpoint_hint"),
-        when: ({ channel }) => choices.length > 0 && Boolean(row?.entrance ?? plainConnector(channel)),
+        when: ({ channel }) => choices.length > 0 && Boolean(row?.config ?? plainConnector(channel)),
       }),
 
     /** @param {string} touchpoint @param {{channel: string, flow: string}} values */

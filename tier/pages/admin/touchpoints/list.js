@@ -86,7 +86,7 @@ async function save(row, values, flows) {
     settings,
   });
   const id = "id" in response ? response.id : row.id;
-  if (values.flow === (row?.entrance?.settings.flow ?? "")) return;
+  if (values.flow === (row?.config?.settings.flow ?? "")) return;
   // The touchpoint is saved, so its dialog closes, and a refusal of the flow shows after that.
   await flows.save(id, values).catch((error) => setTimeout(() => toast(explain(error))));
 }
@@ -134,7 +134,7 @@ function edit(row, queues, agents, flows, connectors) {
         when: (values) => offers(values) && !values.automatic,
       }),
     ],
-    values: { ...toValues(row?.settings ?? {}), flow: row?.entrance?.settings.flow },
+    values: { ...toValues(row?.settings ?? {}), flow: row?.config?.settings.flow },
     action: (values) => save(row, values, flows),
   };
 }
@@ -176,12 +176,12 @@ const hasInstall = (row) =>
 
 /** @param {Json} row */
 function standing(row) {
-  if (row.entrance?.needs_sign_in) return h("span", "tag warm", t("not_signed_in"));
+  if (row.config?.needs_sign_in) return h("span", "tag warm", t("not_signed_in"));
   if (needsSetUp(row)) return [h("span", "tag warm", t("not_set_up")), h("small", "clip", t("carries_nothing"))];
   if (isExternal(row)) return t("sip.is_external");
   // A line can be registered while all its calls are refused.
   if (row.health.some((/** @type {Api.Health} */ one) => one.traffic_cause)) return healthTag(row.health);
-  if (row.connector?.transport === "calls") return lineTag(row.entrance, row.health);
+  if (row.connector?.transport === "calls") return lineTag(row.config, row.health);
   return hasHealth(row) ? healthTag(row.health) : "–";
 }
 
@@ -203,7 +203,7 @@ async function editSettings(row, queues) {
   if (!saved || !isGuided(row)) return;
   if (saved.isNew) return install(row, row.candidates);
   const outcome = await call("entrances/test", { touchpoint: row.id, subscribe: false });
-  const { look, text } = verdictOf(outcome, touchpointErrorTexts(row.entrance));
+  const { look, text } = verdictOf(outcome, touchpointErrorTexts(row.config));
   toast(text, look !== "good" && ` ${t("test_see_health")}`);
 }
 
@@ -211,7 +211,7 @@ async function editSettings(row, queues) {
 function actions(row, queues) {
   /** @type {[TextKey, () => unknown][]} */
   const all = [];
-  if (row.entrance?.signs_in) all.push(signIn(row.entrance));
+  if (row.config?.signs_in) all.push(signIn(row.config));
   if (row.connector?.capabilities.has_profile) all.push(["profile", () => editProfile(row)]);
   if (hasHealth(row)) all.push(["health", () => showHealth(row, row.connector)]);
   const isChat = row.candidates[0]?.transport === "widget";
