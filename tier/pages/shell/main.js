@@ -111,9 +111,9 @@ function showFrame() {
         `@ ${mentions.unseen}`,
       ),
     desk.presence && !maySound() && iconButton("muted", t("enable_sounds"), () => play("answer")),
+    helpLink(),
     desk.status === "here" &&
       presenceSelect(t("presence"), desk.presence, (intent) => command("SetPresence", { intent })),
-    helpLink(),
     h(
       "button",
       { class: "icon", title: directory.user.name, onclick: once(openAccount) },
