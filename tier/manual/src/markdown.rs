@@ -19,7 +19,7 @@ pub(crate) fn render(source: &str, markdown: &str, served: &BTreeSet<&str>) -> R
     for (index, mut event) in parsed.iter().cloned().enumerate() {
         match &mut event {
             Event::Start(Tag::Heading { id, .. }) => *id = Some(anchor(&parsed[index..]).into()),
-            Event::Start(Tag::Image { dest_url, .. }) => {
+            Event::Start(Tag::Image { dest_url, .. } | Tag::Link { dest_url, .. }) if is_image(dest_url) => {
                 if let Some(file) = resolve(source, dest_url) {
                     *dest_url = url(&file).into();
                     rendered.images.push(file);
@@ -31,7 +31,10 @@ pub(crate) fn render(source: &str, markdown: &str, served: &BTreeSet<&str>) -> R
                 let Some(target) = target else { continue };
                 *dest_url = target.into();
             }
-            Event::End(TagEnd::Link) if is_link_dropped => continue,
+            Event::End(TagEnd::Link) if is_link_dropped => {
+                is_link_dropped = false;
+                continue;
+            }
             _ => {}
         }
         events.push(event);
@@ -60,6 +63,10 @@ fn anchor(events: &[Event]) -> String {
     }
     heading.retain(|character| character.is_alphanumeric() || " -_".contains(character));
     heading.replace(' ', "-")
+}
+
+fn is_image(link: &str) -> bool {
+    !link.contains(':') && (link.ends_with(".png") || link.ends_with(".svg"))
 }
 
 fn link_target(source: &str, link: &str, served: &BTreeSet<&str>) -> Option<String> {
@@ -98,6 +105,7 @@ mod tests {
             ("[a](https://example.com/x.md)", r#"<p><a href="https://example.com/x.md">a</a></p>"#),
             ("[a](../../README.md) [b](#c)", r##"<p>a <a href="#c">b</a></p>"##),
             ("[a](../contribute/web.md)", "<p>a</p>"),
+            ("[a](../pictures/a.png)", r#"<p><a href="/manual/pictures/a.png">a</a></p>"#),
             ("![a](../pictures/a.png)", r#"<p><img src="/manual/pictures/a.png" alt="a" /></p>"#),
             ("## Who is `next`?\nAna", "<h2 id=\"who-is-next\">Who is <code>next</code>?</h2>\n<p>Ana</p>"),
         ] {
