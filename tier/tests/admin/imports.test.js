@@ -383,7 +383,7 @@ describe("the page", needsBrowser, () => {
       await route.continue();
     });
     await press(page, "Importar 600 filas");
-    await see(page, "500 de 601 filas");
+    await see(page, "Fila 500 de 601");
     await assertAccessible(page);
     release();
     await see(page, "Se ha importado file.csv");

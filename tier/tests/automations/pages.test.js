@@ -33,7 +33,7 @@ async function builtIn(names) {
   const load = (path) => import(new URL(`../${path}.js`, document.querySelector("script[src]").src));
   const { fromRecipe, RECIPE_NAMES } = await load("rules/recipes");
   const { namesAt, OF_RULES, termsFor } = await load("rules/variables");
-  const { OPERATORS, readRows, writeRows } = await load("flows/rows");
+  const { OPERATORS, readRows, writeRows } = await load("flows/condition-rows");
   function rowsOf(kind, field) {
     const operators = OPERATORS[OF_RULES.sorts[field]].slice(0, 5);
     const rows = operators.map((operator) => ({ field, key: "a", operator, value: "1", values: ['a")', "b"] }));

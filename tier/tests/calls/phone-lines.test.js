@@ -95,7 +95,7 @@ describe("the administration of calls", () => {
     await assertAccessible(page);
     await press(page, "Save");
     const steps = page.getByRole("dialog", { name: "Install: Main line" });
-    await tested(steps, "failed: The exchange refuses");
+    await tested(steps, "failed: The PBX rejected");
     for (const text of ["Not registered", "+346, 2", "has 30 s"]) await see(steps, text);
     await assertAccessible(page);
     await page.keyboard.press("Escape");

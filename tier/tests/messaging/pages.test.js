@@ -266,7 +266,7 @@ describe("messaging in a browser", needsBrowser, () => {
     for (const text of ["Example Cycles", "In review", "Phone numbers in this account: 2 of 20"]) await see(page, text);
     await page.getByLabel("Image", { exact: true }).setInputFiles(await png(page, 640, 400));
     await press(page, "Save");
-    await see(page, "The picture has 640 × 400 pixels");
+    await see(page, "The image has 640 × 400 pixels");
     await page.getByLabel("Image", { exact: true }).setInputFiles(await png(page, 640, 640));
     await submit(page, { Description: "City bicycles", Websites: "shop.test", "E-mail": "Help@shop.test" });
     const { about, description, websites, profile_picture_handle: handle } = line.profile;

@@ -16,7 +16,7 @@ export function recordedFacts(release, list) {
 }
 
 export function releases() {
-  const folders = readdirSync(HERE, { withFileTypes: true }).filter((entry) => entry.isDirectory());
+  const folders = readdirSync(HERE).filter((name) => /^[0-9a-f]{7,}$/.test(name));
   assert.ok(folders.length > 0, "no release is recorded");
-  return folders.map(({ name }) => name);
+  return folders;
 }

@@ -202,7 +202,7 @@ describe("the screens of reports", needsBrowser, () => {
     const arrivals = tile(page, "Offered");
     await arrivals.getByRole("application").press("Home");
     await page.keyboard.press("ArrowRight");
-    await reads(arrivals.locator(".tip"), /10 Mar 2026Arrived 42.*3 Mar 2026 30Legs, dated/);
+    await reads(arrivals.locator(".tip"), /10 Mar 2026Offered 42.*3 Mar 2026 30The number of segments/);
     await page.keyboard.press("Enter");
     await heading(page, "Offered: 42");
     await hasLines(page, 42);
