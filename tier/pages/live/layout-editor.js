@@ -28,6 +28,8 @@ export class LayoutEditor {
     this.layout = layout;
     this.controls = controls;
     grid.element.ondragover = (event) => this.#dragged && event.preventDefault();
+    // A browser sends only `dragenter` for the first move onto an element, and a drop may follow at once.
+    grid.element.ondragenter = grid.element.ondragover;
     grid.element.ondrop = ({ target }) => {
       const kind = /** @type {Element} */ (target).closest(".widget")?.getAttribute("data-kind");
       const at = layout().widgets.findIndex((widget) => widget.kind === kind);

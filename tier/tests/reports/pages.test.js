@@ -354,7 +354,13 @@ describe("the screens of reports", needsBrowser, () => {
     );
 
     await press(page, "Edit");
-    await tile(page, "Most abandons").getByRole("heading").dragTo(tile(page, "Demand").getByRole("heading"));
+    await reads(tile(page, "Most abandons"), "Billing");
+    await tile(page, "Most abandons").getByRole("heading").hover();
+    await page.mouse.down();
+    await tile(page, "Demand").getByRole("heading").hover();
+    // The tile moves a little just before the drop, as it does when a notice above it goes away.
+    await tile(page, "Demand").evaluate(({ style }) => style.setProperty("translate", "0 -3rem"));
+    await page.mouse.up();
     await see(page, "Most abandons is tile 1 of 2.");
     await press(page, "Cancel");
     await shop.admin.call("reports/delete", { id });

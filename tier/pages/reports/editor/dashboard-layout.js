@@ -22,6 +22,9 @@ let lastKey = 0;
 /** @type {ReportTile | undefined} */
 let dragged;
 
+/** @param {DragEvent} event */
+const allowDrop = (event) => dragged && event.preventDefault();
+
 /** Any tile or report that the user has, or a new one. @returns {Promise<{tile: ReportTile, isNew: boolean} | undefined>} */
 export function pickTile() {
   const fresh = { tile: /** @type {ReportTile} */ ({ title: "", report: FIRST_REPORT, width: "half" }), isNew: true };
@@ -93,7 +96,9 @@ export function arrangedTiles(tiles, resultOf, on) {
       ondragend() {
         dragged = undefined;
       },
-      ondragover: (event) => dragged && event.preventDefault(),
+      // A browser sends only `dragenter` for the first move onto an element, and a drop may follow at once.
+      ondragenter: allowDrop,
+      ondragover: allowDrop,
       ondrop(event) {
         event.preventDefault();
         if (dragged) move(dragged, at);
