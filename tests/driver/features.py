@@ -1,4 +1,4 @@
-"""The check that `cargo run` and the tests share their dependencies, and that the program has no test features."""
+"""Checks that `cargo build --profile test` shares the tests' dependencies, and that releases have no test features."""
 
 import json
 import sys
@@ -26,7 +26,7 @@ def drift(plain: set[Unit], tests: set[Unit]) -> list[str]:
             remedy = f"give it the features {json.dumps(missing)} in tests/features/Cargo.toml"
         else:
             remedy = "compare its features and its profile in both builds"
-        faults.add(f"{unit.package} is compiled once for `cargo run` and again for the tests: {remedy}")
+        faults.add(f"{unit.package} is compiled once for a plain build and again for the tests: {remedy}")
     return sorted(faults)
 
 
@@ -39,7 +39,7 @@ def leaks(program: set[Unit]) -> list[str]:
 
 
 def main() -> int:
-    plain = closure(plan(["build", "--locked"]))
+    plain = closure(plan(["build", "--locked", "--profile", "test"]))
     tests = closure(plan(["test", *TESTED_PACKAGES]))
     program = closure(plan(["build", "--locked", "--release", "-p", PROGRAM]))
     faults = drift(plain, tests) + leaks(program)

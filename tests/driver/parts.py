@@ -57,7 +57,7 @@ PARTS = {
     "packages": Part("what ./package makes, and the Compose file", [checks.PACKAGING_LINTS, checks.PACKAGING_TESTS]),
     "sim": Part("the cluster simulator, changed or not", [simulator.MANIFEST_CHECKS], [suites.SIMULATOR], again=True),
     "brief": Part("the checks that compile nothing", [simulator.MANIFEST_CHECKS, *_BRIEF, checks.DRIVER_TESTS]),
-    "features": Part("whether `cargo run` and the tests share their dependencies", [checks.FEATURES]),
+    "features": Part("whether a build with `--profile test` shares the tests' dependencies", [checks.FEATURES]),
     "stores": Part("backups in object stores, against an S3 server; a part of change", [checks.STORES_TESTS]),
     "bots": Part("a conversation with a real llama.cpp server: downloads of 1.2 GB", [extras.BOTS]),
     "upgrade": Part("upgrades from the releases, which are built from the history", upgrades.FROM_ALL),

@@ -76,9 +76,10 @@ def build(commit: str) -> None:
         _copy_build(sources / "target", changed_crates)
         _share_settings(sources)
         # These are compiled for one short test, which needs no speed.
-        unoptimised = [f"--config=profile.dev.package.{crate}.opt-level=0" for crate in changed_crates]
+        unoptimised = [f"--config=profile.test.package.{crate}.opt-level=0" for crate in changed_crates]
         # Not `--locked`: the features may add edges to the lock file. Its versions stay.
-        subprocess.run(["cargo", "build", "--target-dir", "target", *unoptimised], cwd=sources, check=True)
+        line = ["cargo", "build", "--profile", "test", "--target-dir", "target", *unoptimised]
+        subprocess.run(line, cwd=sources, check=True)
         (sources / "target/debug/centralita").rename(program(commit))
 
 
