@@ -23,17 +23,22 @@ impl Engine {
     pub fn cluster(&self) -> ClusterState {
         let inner = &self.inner;
         let config = &inner.consensus_config;
+        // The lock is released before the calls below take it again. Otherwise a waiting writer would deadlock the node.
+        let (replicas, level, level_held, moves_begun) = {
+            let meta = inner.meta_state();
+            (meta.replicas(), meta.level(), meta.level_held(), meta.moves_begun())
+        };
         ClusterState {
             cluster: config.cluster_id.clone(),
             this: config.node,
             nodes: inner.nodes(),
             shards: inner.shard_states(),
             alarms: inner.alarms.list().into_iter().chain(inner.reduced()).collect(),
-            replicas: inner.meta_state().replicas(),
-            level: inner.meta_state().level(),
-            level_held: inner.meta_state().level_held(),
+            replicas,
+            level,
+            level_held,
             moves: inner.moves(),
-            moves_begun: inner.meta_state().moves_begun(),
+            moves_begun,
             planted: inner.config.planted.map(|bug| format!("{bug:?}")),
             speed: f64::from(config.speed),
             figures: inner.figures(),

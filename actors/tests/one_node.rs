@@ -451,3 +451,35 @@ async fn site_is_up(cluster: &Cluster, site: &Site) {
     site.start(cluster.engine(1)).await;
     next_offer(&mut session).await;
 }
+
+/// A reader that locks the cluster's state twice deadlocks with a writer that arrives in between.
+#[test]
+#[allow(clippy::disallowed_methods, reason = "only real threads can deadlock")]
+fn the_cluster_can_be_read_while_accounts_are_created() {
+    const ACCOUNTS: usize = 300;
+    let scenario = async {
+        let cluster = Cluster::start(1).await;
+        let engine = cluster.engine(1);
+        let reading = engine.clone();
+        let reader = std::thread::spawn(move || {
+            while reading.accounts().len() < ACCOUNTS {
+                for _ in 0..100 {
+                    assert_eq!(reading.cluster().nodes.len(), 1);
+                }
+            }
+        });
+        for number in 0..ACCOUNTS {
+            engine.create_account(id(), format!("account {number}"), LONG).await.unwrap();
+        }
+        reader.join().unwrap();
+        cluster.stop_all().await;
+    };
+
+    // A deadlock stops the runtime's timers too, so the deadline is kept outside it.
+    let (done, finished) = std::sync::mpsc::channel();
+    std::thread::spawn(move || {
+        tokio::runtime::Runtime::new().unwrap().block_on(scenario);
+        done.send(()).unwrap();
+    });
+    finished.recv_timeout(2 * LONG).expect("the node neither deadlocks nor fails");
+}
