@@ -2,10 +2,12 @@
 //! write while it is down.
 
 mod bucket;
+mod outage;
 
 use crate::{Problem, Result, Tier, Web};
 use axum::extract::State;
 use axum::response::{IntoResponse, Response};
+use outage::Outage;
 use std::sync::Arc;
 use std::sync::atomic::Ordering;
 use std::time::Duration;
@@ -14,14 +16,6 @@ use tokio::time::{Instant, sleep, timeout};
 const PROBE_EVERY: Duration = Duration::from_secs(1);
 /// A slower write makes the instance unready.
 const PROBE_MAX: Duration = Duration::from_secs(4);
-/// A shorter outage, such as a failover, needs no person.
-const ERROR_AFTER: Duration = Duration::from_secs(10);
-const ERROR_EVERY: Duration = Duration::from_secs(60);
-
-struct Outage {
-    began: Instant,
-    next_error: Instant,
-}
 
 /// Watches the database and the bucket.
 pub(crate) async fn watch(tier: Arc<Tier>) {
@@ -36,22 +30,21 @@ async fn watch_database(tier: &Tier) {
         let written = probe(tier).await;
         tier.is_store_writable.store(written.is_ok(), Ordering::Relaxed);
         tier.metrics.store_writable(written.is_ok());
+        let now = Instant::now();
         if let Err(cause) = written {
             let outage = outage.get_or_insert_with(|| {
                 tracing::warn!(cause, "not ready: the message store takes no writes");
-                Outage { began, next_error: began + ERROR_AFTER }
+                Outage::new(now, now - began)
             });
-            if Instant::now() >= outage.next_error {
-                outage.next_error = Instant::now() + ERROR_EVERY;
-                let seconds = outage.began.elapsed().as_secs();
+            if outage.take_due_error(now) {
                 tracing::error!(
-                    seconds,
+                    seconds = outage.seconds(now),
                     cause,
                     "the message store takes no writes: see docs/operate/store-incidents.md"
                 );
             }
-        } else if let Some(Outage { began, .. }) = outage.take() {
-            tracing::info!(seconds = began.elapsed().as_secs(), "the message store takes writes again");
+        } else if let Some(outage) = outage.take() {
+            tracing::info!(seconds = outage.seconds(now), "the message store takes writes again");
         }
         sleep(PROBE_EVERY).await;
     }
