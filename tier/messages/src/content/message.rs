@@ -70,6 +70,13 @@ pub struct Message {
     pub delivery: Option<Delivery>,
 }
 
+impl Message {
+    /// Whether a bot or the system wrote it.
+    pub(crate) fn is_automatic(&self) -> bool {
+        self.head.author == Author::Bot || self.body.marks.contains(&Mark::Automatic)
+    }
+}
+
 /// A message that is checked and not yet stored.
 #[derive(Debug, Clone, Default)]
 pub struct Draft {

@@ -11,7 +11,7 @@ use crate::conversations::lifecycle;
 use crate::conversations::threads::Thread;
 use crate::customers::blocks;
 use crate::delivery::outbox::{self, Task};
-use crate::delivery::sending;
+use crate::delivery::reply_restrictions;
 use crate::touchpoints::touchpoint_configs;
 use crate::{ConversationId, Db, Error, Result, Store, Tx, Write};
 use channels::registry;
@@ -99,7 +99,7 @@ async fn fit_channel(tx: &mut Tx, thread: &Thread, draft: Draft) -> Result<Vec<D
     draft.body.files.iter().try_for_each(|file| uploads::check_kind(capabilities.file_kinds, file))?;
     let config =
         touchpoint_configs::get(tx, &thread.touchpoint).await?.ok_or(Error::Unknown("touchpoint"))?;
-    match sending::barrier(tx, &config, thread, &draft.body).await? {
+    match reply_restrictions::find(tx, &config, thread, &draft.body).await? {
         Some(cause) => Err(refusals::reply_forbidden(cause)),
         None => {
             let parts = draft.into_parts(capabilities);

@@ -4,7 +4,7 @@ use crate::base::limits::PAGE;
 use crate::content::message::{self, Body, Draft, Kind, Mark, View};
 use crate::conversations::conversation::{Author, Conversation};
 use crate::conversations::threads::Thread;
-use crate::delivery::{email_replies, sending};
+use crate::delivery::{email_replies, reply_restrictions};
 use crate::touchpoints::touchpoint_configs::TouchpointConfig;
 use crate::{Db, Result, Tx};
 use channels::incoming::Envelope;
@@ -27,7 +27,7 @@ pub(crate) async fn send(
         let Some(envelope) = reply_envelope(tx, thread).await? else { return Ok(false) };
         body.envelope = Some(envelope);
     }
-    if sending::barrier(tx, config, thread, &body).await?.is_some() {
+    if reply_restrictions::find(tx, config, thread, &body).await?.is_some() {
         return Ok(false);
     }
     let address = thread.details(tx)?.reply_to;

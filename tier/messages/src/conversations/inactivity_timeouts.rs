@@ -6,7 +6,7 @@ use crate::content::message::{self, Body, Draft, Kind, Mark};
 use crate::conversations::conversation::{self, Conversation};
 use crate::conversations::lifecycle;
 use crate::conversations::threads::Thread;
-use crate::delivery::sending;
+use crate::delivery::reply_restrictions;
 use crate::online_status::OnlineStatus;
 use crate::touchpoints::touchpoint_configs;
 use crate::{ConversationId, Result, Store, ThreadId, Tx};
@@ -120,7 +120,7 @@ async fn warn(tx: &mut Tx, thread: &Thread, conversation: &Conversation, text: &
     let is_carried = !text.is_empty() && !connector.capabilities.has_letters;
     let address = thread.details(tx)?.reply_to;
     if is_carried
-        && sending::barrier(tx, &config, thread, &body).await?.is_none()
+        && reply_restrictions::find(tx, &config, thread, &body).await?.is_none()
         && crate::accounts::daily_limits::admit_automatic(tx, &config, &address, 1).await?
     {
         for part in (Draft { body, ..Draft::default() }).into_parts(&connector.capabilities) {

@@ -10,7 +10,7 @@ use crate::customers::address::{Address, Kind};
 use crate::customers::contacts::{self, Authority, Identity, trusted_identity};
 use crate::customers::opt_outs;
 use crate::delivery::ingest::Slot;
-use crate::delivery::{sender_threads, sending};
+use crate::delivery::{reply_restrictions, sender_threads};
 use crate::touchpoints::touchpoint_configs::TouchpointConfig;
 use crate::{ContactId, ConversationId, Error, Result, Tx, new_id};
 use outside::Cause;
@@ -62,7 +62,7 @@ pub async fn begin(tx: &mut Tx, config: &TouchpointConfig, opening: OutboundRequ
         Kind::Phone | Kind::User => by_message(tx, config, &opening).await?,
     };
     thread.set_details(tx, &Details { subject, ..details }).await?;
-    match sending::barrier(tx, config, &thread, &Body::default()).await? {
+    match reply_restrictions::find(tx, config, &thread, &Body::default()).await? {
         Some(Cause::WindowClosed) if config.capabilities()?.has_templates => {}
         Some(cause) => return Err(refusals::reply_forbidden(cause)),
         None => {}

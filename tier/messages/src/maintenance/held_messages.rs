@@ -5,7 +5,8 @@ use crate::conversations::{conversation, threads};
 use crate::delivery::app_feed;
 use crate::delivery::delivery_status::{Delivery, State};
 use crate::delivery::outbox::{Job, Task};
-use crate::delivery::sending::{self, Answer};
+use crate::delivery::outgoing_reply::OutgoingReply;
+use crate::delivery::sending;
 use crate::{Result, Store};
 use outside::Cause;
 
@@ -15,7 +16,7 @@ pub async fn hold(store: &Store, job: &Job) -> Result {
     let mut tx = store.begin().await?;
     let thread = threads::lock(&tx, &job.place.thread.clone().into()).await?;
     let has_arrived = match job.task {
-        Task::Send(number) => Answer::read(&tx, &thread, number).await?.has_left(),
+        Task::Send(number) => OutgoingReply::read(&tx, &thread, number).await?.has_left(),
         Task::Mail(unread) => unread.first <= thread.read_number,
         _ => false,
     };

@@ -3,6 +3,7 @@
 
 mod auto_reply;
 mod batch;
+mod email_threading;
 mod events;
 pub mod media;
 mod opt_out_keywords;
@@ -12,10 +13,10 @@ mod sender;
 mod size_limits;
 mod statuses;
 mod thanks_after_close;
-mod thread;
+mod thread_writing;
 
 pub use batch::{only_customer, take_all, take_all_in_order};
 pub use events::take;
 pub use release::release;
 pub use sender::name_sender;
-pub use thread::{Slot, write};
+pub use thread_writing::{Slot, write};

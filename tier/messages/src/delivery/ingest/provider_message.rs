@@ -3,21 +3,21 @@
 use super::opt_out_keywords::{self, Effect};
 use super::sender::Customer;
 use super::size_limits::{self, Fitted};
-use super::thread::{Slot, put_aside, write};
-use super::{auto_reply, media};
-use crate::content::message::{self, Body, Draft, Mark, View};
+use super::thread_writing::{Slot, put_aside, write};
+use super::{auto_reply, email_threading, media};
+use crate::content::message::{self, Body, Mark, View};
 use crate::conversations::threads::{self, Thread};
 use crate::conversations::{conversation, lifecycle, ratings};
 use crate::customers::{blocks, contacts};
-use crate::delivery::email_replies;
 use crate::delivery::outbox::{self, Task};
 use crate::delivery::prepared_message::Prepared;
 use crate::delivery::provider_ids::{Place, ProviderId};
+use crate::delivery::reply_window;
 use crate::delivery::set_aside::{self, Reason};
 use crate::touchpoints::touchpoint_configs::TouchpointConfig;
 use crate::voice::sms_links::{self, CallerKey};
 use crate::{ConversationId, Error, Result, Store, ThreadId, Tx, new_id};
-use channels::incoming::{AutoReply, CardKind, Keyword, Message, Sender, ThreadKey};
+use channels::incoming::{AutoReply, Keyword, Message, Sender, ThreadKey};
 use std::mem;
 
 /// The most references of a message that are looked up.
@@ -77,7 +77,7 @@ async fn deliver(store: &Store, config: &TouchpointConfig, message: &Prepared, h
     let (key, mut draft) = (message.key.clone(), message.draft());
     let envelope = draft.body.envelope.clone().unwrap_or_default();
     let written_at = draft.body.written_at.unwrap_or(store.now());
-    let window_from = opens_window(&draft.body, is_aside).then_some(written_at);
+    let window_from = reply_window::is_opened_by(&draft.body, is_aside).then_some(written_at);
 
     let mut tx = store.begin().await?;
     let id = ProviderId::lock(&tx, &config.touchpoint, &message.id).await?;
@@ -87,7 +87,7 @@ async fn deliver(store: &Store, config: &TouchpointConfig, message: &Prepared, h
     sms_links::note_referral(&tx, &config.touchpoint, &customer.address, &draft.body.cards).await?;
     let handle = match &key {
         ThreadKey::Sender => Some(customer.handle(&tx, config).await?),
-        ThreadKey::References(ids) => join(&tx, config, &customer, ids, &mut draft).await?,
+        ThreadKey::References(ids) => email_threading::join(&tx, config, &customer, ids, &mut draft).await?,
     };
     let slot = Slot::lock(&tx, &handle.unwrap_or_else(new_id)).await?;
     if is_aside && slot.known.is_none() {
@@ -126,7 +126,7 @@ async fn deliver(store: &Store, config: &TouchpointConfig, message: &Prepared, h
     } else {
         write(&mut tx, config, &mut thread, draft).await?
     };
-    extend_window(&tx, &thread, window_from).await?;
+    reply_window::extend(&tx, &thread, window_from).await?;
     if begins {
         ask_name(&mut tx, config, &thread).await?;
     }
@@ -176,7 +176,9 @@ pub(super) async fn deliver_released(
     let handle = match (thread, &message.key) {
         (Some(thread), _) => Some(threads::get(&tx, thread).await?.handle),
         (None, ThreadKey::Sender) => Some(customer.handle(&tx, config).await?),
-        (None, ThreadKey::References(ids)) => join(&tx, config, &customer, ids, &mut draft).await?,
+        (None, ThreadKey::References(ids)) => {
+            email_threading::join(&tx, config, &customer, ids, &mut draft).await?
+        }
     };
     let is_senders_thread = thread.is_none() && message.key == ThreadKey::Sender;
     let slot = Slot::lock(&tx, &handle.unwrap_or_else(new_id)).await?;
@@ -193,17 +195,10 @@ pub(super) async fn deliver_released(
     }
     quote(&tx, &thread, &message.about, &mut draft.body).await?;
     let number = write(&mut tx, config, &mut thread, draft).await?;
-    extend_window(&tx, &thread, message.body.written_at.filter(|_| opens_window(&message.body, false)))
-        .await?;
+    let window_from = message.body.written_at.filter(|_| reply_window::is_opened_by(&message.body, false));
+    reply_window::extend(&tx, &thread, window_from).await?;
     finish(&mut tx, &message, &thread, number).await?;
     Ok((tx, thread.conversation))
-}
-
-async fn extend_window(tx: &Tx, thread: &Thread, from: Option<i64>) -> Result {
-    if from > thread.customer_at {
-        tx.run("UPDATE thread SET customer_at = $2 WHERE id = $1", args![thread.id, from]).await?;
-    }
-    Ok(())
 }
 
 /// Records the provider's ids of a stored message, and queues the download of its files.
@@ -220,40 +215,6 @@ async fn is_own_connection(store: &Store, config: &TouchpointConfig, id: &str) -
     let sql =
         "SELECT c.id FROM connection c JOIN domain d ON d.id = c.domain WHERE c.id = $1 AND d.account = $2";
     Ok(!id.is_empty() && store.any(sql, args![id, config.account]).await?)
-}
-
-/// Whether the reply window runs again from a message. Opening a chat by a link counts too.
-fn opens_window(body: &Body, is_aside: bool) -> bool {
-    let is_referral = body.cards.iter().any(|card| card.kind == CardKind::Referral);
-    (!is_aside || is_referral) && body.amendment.is_none() && !body.marks.contains(&Mark::Group)
-}
-
-/// The first known message among some ids.
-async fn referenced(tx: &Tx, touchpoint: &str, ids: &[String]) -> Result<Option<Place>> {
-    for id in ids {
-        if let Some(place) = ProviderId::new(tx, touchpoint, id).find(tx).await? {
-            return Ok(Some(place));
-        }
-    }
-    Ok(None)
-}
-
-/// The handle of the thread that a message refers to. A third party's reply to a forward is marked as such.
-async fn join(
-    tx: &Tx,
-    config: &TouchpointConfig,
-    from: &Customer,
-    ids: &[String],
-    draft: &mut Draft,
-) -> Result<Option<String>> {
-    let Some(place) = referenced(tx, &config.touchpoint, ids).await? else { return Ok(None) };
-    let thread = threads::get(tx, &place.thread).await?;
-    let parent = message::get(tx, &thread, View::All, place.number).await?;
-    if email_replies::is_with_others(&parent) && thread.details(tx)?.reply_to != from.address {
-        draft.body.marks.push(Mark::ThirdParty);
-    }
-    draft.replies_to = Some(place.number);
-    Ok(Some(thread.handle))
 }
 
 /// Names the message of the same thread that one quotes or amends.

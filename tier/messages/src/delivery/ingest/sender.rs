@@ -1,7 +1,7 @@
 //! Identifies the sender of an incoming message, as far as its channel verifies them.
 
 use super::size_limits;
-use super::thread::Slot;
+use super::thread_writing::Slot;
 use crate::conversations::thread_details::{MAILBOX, SenderCheck};
 use crate::conversations::threads::{self, Details, Thread};
 use crate::conversations::{conversation, customer_actions};

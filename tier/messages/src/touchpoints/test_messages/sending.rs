@@ -55,10 +55,10 @@ impl Origin {
             Self::Touchpoint(touchpoint_config) => {
                 let has_opted_out =
                     opt_outs::forbids(tx, &opt_outs::key(tx, touchpoint_config, recipient)).await?;
-                let barrier = has_opted_out
+                let restriction = has_opted_out
                     .then_some(Cause::OptedOut)
                     .or(touchpoint_config.refusals(recipient).messages);
-                if let Some(cause) = barrier {
+                if let Some(cause) = restriction {
                     return Ok(Some(Failure::of(&cause.with(""))));
                 }
                 daily_limits::admit_automatic(tx, touchpoint_config, recipient, 1).await?

@@ -9,7 +9,8 @@ use messages::content::message::Mark;
 use messages::conversations::threads::{self, Thread};
 use messages::delivery::delivery_status::{Delivery, State};
 use messages::delivery::outbox::Job;
-use messages::delivery::sending::{self, Answer};
+use messages::delivery::outgoing_reply::OutgoingReply;
+use messages::delivery::sending;
 use messages::fair_pool::Pool;
 use messages::touchpoints::health::{self, Kind, Measurement};
 use messages::touchpoints::rate_limits;
@@ -35,8 +36,8 @@ pub(crate) async fn send(tier: &Tier, job: &mut Job, number: i64) -> Result {
         return end_unsent(tier, job, &thread, number, Cause::Rejected.with("the touchpoint was deleted"))
             .await;
     };
-    let answer = Answer::read(store, &thread, number).await?;
-    if answer.has_left() {
+    let reply = OutgoingReply::read(store, &thread, number).await?;
+    if reply.has_left() {
         return retry::never(store, job).await;
     }
     if job.may_be_sent {
@@ -48,12 +49,12 @@ pub(crate) async fn send(tier: &Tier, job: &mut Job, number: i64) -> Result {
     {
         return Ok(jobs::postpone(store, job, wait_ms).await?);
     }
-    if let Some(cause) = answer.barrier(store, &touchpoint_config, &thread).await? {
+    if let Some(cause) = reply.restriction(store, &touchpoint_config, &thread).await? {
         return end_unsent(tier, job, &thread, number, cause.with("")).await;
     }
-    let answers_keyword = answer.body().marks.contains(&Mark::Keyword);
+    let answers_keyword = reply.body().marks.contains(&Mark::Keyword);
     let began_at = store.now();
-    let outcome = attempt(tier, job, &touchpoint_config, &thread, number, answer).await?;
+    let outcome = attempt(tier, job, &touchpoint_config, &thread, number, reply).await?;
     let measurement = Measurement::since(store, began_at);
     // The provider has clearly refused it, so it can be sent again.
     job.may_be_sent &= !outcome.as_ref().is_err_and(|fault| fault.cause != Cause::NoAnswer);
@@ -102,12 +103,12 @@ async fn attempt(
     touchpoint_config: &TouchpointConfig,
     thread: &Thread,
     number: i64,
-    answer: Answer,
+    reply: OutgoingReply,
 ) -> Result<Outcome> {
     let opened = Opened::of(tier, touchpoint_config).await?;
-    let mib = memory_budget::mib(answer.file_bytes());
+    let mib = memory_budget::mib(reply.file_bytes());
     let _room = FILES_MIB.take(&touchpoint_config.account, &touchpoint_config.touchpoint, mib).await;
-    let mut outgoing = answer.load(&tier.store, thread).await?;
+    let mut outgoing = reply.load(&tier.store, thread).await?;
     for file in &mut outgoing.files {
         file.link = file_links::address(tier, &thread.id, number, file);
     }
