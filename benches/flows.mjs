@@ -18,12 +18,13 @@ const { values: options } = parseArgs({
 process.env.CENTRALITA = resolve(options.binary);
 const { company, setUp, socket } = await import("../tier/tests/harness/company.js");
 const { flowOf, publish, step } = await import("../tier/tests/harness/flows.js");
-const { cleanUp, postgres, serve, until } = await import("../tier/tests/harness/processes.js");
+const { cleanUp, postgres, SQLITE, serve, until } = await import("../tier/tests/harness/processes.js");
 
 /** Of each visitor; the first begins its conversation. */
 const MESSAGES = 5;
 const range = (length) => [...Array(length).keys()];
-const agent = new Agent({ keepAlive: true });
+/** Idle connections are dropped before the server closes them, so that no request races with that close. */
+const agent = new Agent({ keepAlive: true, timeout: 30_000 });
 
 const question = { text: "And then? {message}", expects: "number", variable: "n" };
 const branches = [{ name: "large", when: 'vars.n > 2 && message.plain().contains("x")' }];
@@ -121,8 +122,8 @@ async function measureSteps({ admin }) {
 }
 
 try {
-  const store = options.postgres ? ["--store", (await postgres()).url] : [];
-  const server = await serve({ args: ["--web-proxies", "127.0.0.1", ...store] });
+  const store = options.postgres ? ["--store", (await postgres()).url] : SQLITE;
+  const server = await serve({ store, args: ["--web-proxies", "127.0.0.1"] });
   const firm = await company(await setUp(server.web, await server.link()));
   await firm.admin.call("bots/save", { bot: { name: "Ada", answers: ANSWERS } });
   const chatWith = async (steps) =>

@@ -21,7 +21,7 @@ process.env.CENTRALITA = resolve(options.binary);
 process.env.PATH += delimiter + inCheckout("target/tools/bin");
 const { company, relay, setUp } = await import("../tier/tests/harness/company.js");
 const { LOOPBACK, mailServer, needsMail, SALES, SUPPORT } = await import("../tier/tests/harness/mail/servers.js");
-const { cleanUp, defer, postgres, serve, until } = await import("../tier/tests/harness/processes.js");
+const { cleanUp, defer, postgres, SQLITE, serve, until } = await import("../tier/tests/harness/processes.js");
 
 const MAILS = Number(options.mails);
 const SENDERS = 4;
@@ -165,8 +165,8 @@ async function measureArrival(mail, firm, agents) {
 
 try {
   if (needsMail.skip) throw new Error(needsMail.skip);
-  const store = options.postgres ? ["--store", (await postgres()).url] : [];
-  const [mail, server] = [await mailServer(), await serve({ args: [...LOOPBACK, ...store] })];
+  const store = options.postgres ? ["--store", (await postgres()).url] : SQLITE;
+  const [mail, server] = [await mailServer(), await serve({ store, args: LOOPBACK })];
   const account = await setUp(server.web, await server.link());
   const firm = await company(account, { weights: [{ channel: "CHANNEL_EMAIL", points: 4 }] });
   const agents = await Promise.all(range(DESKS).map((number) => firm.agent(`Agent ${number}`)));

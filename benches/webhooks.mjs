@@ -19,7 +19,7 @@ const { values: options } = parseArgs({
 process.env.CENTRALITA = resolve(options.binary);
 const { company, setUp } = await import("../tier/tests/harness/company.js");
 const { whatsappLine } = await import("../tier/tests/harness/messaging/meta.js");
-const { cleanUp, postgres, serve, until } = await import("../tier/tests/harness/processes.js");
+const { cleanUp, postgres, SQLITE, serve, until } = await import("../tier/tests/harness/processes.js");
 const { digits, LOOPBACK, newNumber } = await import("../tier/tests/harness/messaging/mock-provider.js");
 
 const CUSTOMERS = 1000;
@@ -28,7 +28,8 @@ const BATCH = 1000;
 const PATIENCE_S = 600;
 const TEXT = "My order has not come yet, although it was promised for Friday. Where is it?";
 const range = (length) => [...Array(length).keys()];
-const agent = new Agent({ keepAlive: true });
+/** Idle connections are dropped before the server closes them, so that no request races with that close. */
+const agent = new Agent({ keepAlive: true, timeout: 30_000 });
 const customers = range(CUSTOMERS).map(() => ({ number: newNumber(), user_id: `US.${digits()}` }));
 
 /** The milliseconds from a time until the end of the answer. */
@@ -90,8 +91,8 @@ async function measureBatches(line, reader) {
 }
 
 try {
-  const store = options.postgres ? ["--store", (await postgres()).url] : [];
-  const server = await serve({ args: [...LOOPBACK, ...store] });
+  const store = options.postgres ? ["--store", (await postgres()).url] : SQLITE;
+  const server = await serve({ store, args: LOOPBACK });
   const firm = await company(await setUp(server.web, await server.link()));
   const [line, reader] = [
     await whatsappLine(firm, { mode: { simplified: { queues: [firm.support] } } }),
