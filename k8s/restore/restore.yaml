@@ -11,7 +11,7 @@ spec:
   resources:
     requests: {storage: 20Gi}
 ---
-# Fills the first node's volume and the database, which must both be empty: docs/operate/kubernetes.md.
+# Fills the first node's volume and the database, which must both be empty: docs/operate/kubernetes-maintenance.md.
 apiVersion: batch/v1
 kind: Job
 metadata:

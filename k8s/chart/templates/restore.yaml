@@ -2,7 +2,7 @@
 {{- /* Scheduled like a node, since the first node's volume is bound where this pod runs. */ -}}
 {{- $own := dict "pod" .Values.nodes.pod "env" .Values.backup.env "resources" .Values.backup.resources -}}
 {{- $restore := dict "root" . "name" "centralita-restore" "own" $own -}}
-# Fills the first node's volume and the database, which must both be empty: docs/operate/kubernetes.md.
+# Fills the first node's volume and the database, which must both be empty: docs/operate/kubernetes-maintenance.md.
 apiVersion: batch/v1
 kind: Job
 metadata:
