@@ -1,6 +1,6 @@
 //! Writes CSV files, with protection against formula injection.
 
-use super::{Cell, Column, Encoder, Heading, Kind, Reader, Separator, formula, rfc_3339};
+use super::{Cell, Column, Encoder, Heading, Kind, Reader, Separator, formula_injection, rfc_3339};
 use jiff::tz::TimeZone;
 
 /// Without it Excel does not read UTF-8.
@@ -36,9 +36,9 @@ impl CsvEncoder {
 
     fn text(&self, text: &str) -> String {
         if self.separator == Separator::Comma {
-            formula::guard(text)
+            formula_injection::guard(text)
         } else {
-            formula::guard_commas_too(text)
+            formula_injection::guard_commas_too(text)
         }
     }
 

@@ -2,7 +2,7 @@
 
 mod csv_encoder;
 mod excel;
-pub mod formula;
+pub mod formula_injection;
 mod json_encoder;
 mod lists;
 mod results;

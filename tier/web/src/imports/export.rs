@@ -13,7 +13,7 @@ use messages::accounts::domains::Domain;
 use messages::base::limits;
 use messages::customers::contacts::bulk::{self, Listed};
 use messages::staff::reply_templates;
-use reports::file_formats::formula;
+use reports::file_formats::formula_injection;
 use std::collections::BTreeSet;
 
 /// A file's bytes, part by part.
@@ -25,7 +25,7 @@ const CONTACT_TITLES: [&str; 6] = ["name", "email", "phone", "id", "link", "cent
 pub(crate) fn csv<Cells: IntoIterator<Item: AsRef<str>>>(rows: impl IntoIterator<Item = Cells>) -> Vec<u8> {
     let mut writer = csv::WriterBuilder::new().terminator(csv::Terminator::CRLF).from_writer(Vec::new());
     for row in rows {
-        let cells = row.into_iter().map(|cell| formula::guard(cell.as_ref()));
+        let cells = row.into_iter().map(|cell| formula_injection::guard(cell.as_ref()));
         writer.write_record(cells).expect("memory does not fail");
     }
     writer.into_inner().expect("memory does not fail")

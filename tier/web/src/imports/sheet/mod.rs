@@ -15,7 +15,7 @@ use super::{Kind, Options};
 use crate::{Problem, Result};
 use csv_reader::{Delimiter, Encoding, QuoteError, Quoting, Row};
 use messages::base::limits;
-use reports::file_formats::formula;
+use reports::file_formats::formula_injection;
 use serde::{Deserialize, Serialize};
 
 const FILE_BYTES_MAX: u32 = 100_000_000;
@@ -137,5 +137,5 @@ fn cell_text(cell: &[u8]) -> String {
     let text = csv_reader::cell::decode(cell);
     // Exports write `="007"` to keep a spreadsheet from dropping the zeros.
     let kept = text.strip_prefix("=\"").and_then(|rest| rest.strip_suffix('"'));
-    tidy(&kept.map_or_else(|| formula::unguard(&text), str::to_owned))
+    tidy(&kept.map_or_else(|| formula_injection::unguard(&text), str::to_owned))
 }
