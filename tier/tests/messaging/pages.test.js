@@ -297,6 +297,14 @@ describe("messaging in a browser", needsBrowser, () => {
     assert.ok(line.subscription);
     await admin.keyboard.press("Escape");
 
+    // A Page's row has the widest buttons, which must leave room for the other columns.
+    const { id: queue } = await firm.admin.call("Admin/CreateQueue", { settings: { name: "Customer Care Portugal" } });
+    await firm.app({}, { simplified: { queues: [queue] } });
+    await until(async () => (await (await admin.reload()).text()).includes("Customer Care Portugal"));
+    const tag = await admin.getByRole("cell").getByText("Customer Care Portugal").boundingBox();
+    assert.ok(tag.height < 30, "the queue's name takes several lines");
+    assert.ok(await admin.locator(".listing .card").evaluate((card) => card.scrollWidth <= card.clientWidth));
+
     const page = await (await firm.agent("Ana")).page();
     line.names[eva] = { first_name: "Eva", last_name: "Ruiz" };
     await line.write(eva, "Hello");

@@ -3,7 +3,7 @@ import { h } from "../../lib/dom.js";
 import { field } from "../../lib/form.js";
 import { choices, t, word } from "../../lib/text.js";
 import { attempt, explain, toast } from "../../lib/ui.js";
-import { channel, named, queueTags } from "../../shell/labels.js";
+import { channel, named } from "../../shell/labels.js";
 import { call, directory } from "../../shell/session.js";
 import {
   channelChoices,
@@ -14,6 +14,7 @@ import {
   unchanged,
 } from "../components/editable-table.js";
 import { signIn, signInOutcome } from "../components/oauth-sign-in.js";
+import { truncatedTags } from "../components/truncated-tags.js";
 import { touchpointErrorTexts } from "../health/error-texts.js";
 import { verdictOf } from "../health/test-report.js";
 import { healthTag, showHealth } from "../health/touchpoint-health.js";
@@ -175,9 +176,16 @@ const hasInstall = (row) =>
   (row.connector?.transport !== "provider" || row.connector.hook);
 
 /** @param {Json} row */
+function queuesOf({ settings }) {
+  /** @type {string[]} */
+  const ids = toValues(settings).queues ?? [];
+  return truncatedTags(ids.map((id) => directory.queues.find((queue) => queue.id === id)?.name ?? id));
+}
+
+/** @param {Json} row */
 function standing(row) {
   if (row.config?.needs_sign_in) return h("span", "tag warm", t("not_signed_in"));
-  if (needsSetUp(row)) return [h("span", "tag warm", t("not_set_up")), h("small", "clip", t("carries_nothing"))];
+  if (needsSetUp(row)) return [h("span", "tag warm", t("not_set_up")), h("small", {}, t("carries_nothing"))];
   if (isExternal(row)) return t("sip.is_external");
   // A line can be registered while all its calls are refused.
   if (row.health.some((/** @type {Api.Health} */ one) => one.traffic_cause)) return healthTag(row.health);
@@ -229,13 +237,14 @@ export async function touchpoints(element) {
   const signedIn = reportSignIn();
   const resumed = signedIn && (await load(connectors)).find(({ id }) => id === signedIn);
   if (resumed && isGuided(resumed)) attempt(() => install(resumed, resumed.candidates));
+  element.classList.add("touchpoint-list");
   await collection(element, {
     add: "new_touchpoint",
     load: () => load(connectors),
     columns: [
       [t("channel"), (row) => channel(shortChannel(row.settings.channel))],
       [t("mode"), (row) => [word("mode", modeOf(row.settings)), flows.tag(row)]],
-      [t("queues"), (row) => h("span", "tags", queueTags(toValues(row.settings).queues ?? []))],
+      [t("queues"), queuesOf, "prose"],
       [t("health"), standing],
     ],
     edit: (row) => edit(row, queues, agents, flows, connectors),
