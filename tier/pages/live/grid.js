@@ -8,6 +8,8 @@ import { WIDGETS } from "./widgets/index.js";
 class Frame {
   /** For the controls that arrange it. */
   handles = h("div", "handles");
+  /** Tells how many rows are shown, if some are left out. */
+  #shownCount = h("small", { hidden: true });
 
   /** @param {Api.LiveWidgetKind} kind @param {() => void} redraw @param {LiveControls} [controls] */
   constructor(kind, redraw, controls) {
@@ -20,10 +22,20 @@ class Frame {
       "section",
       { class: `card widget${isTile ? " is-tile" : ""}`, "data-kind": kind, "aria-label": title },
       this.handles,
-      h("header", {}, h("h2", {}, title), tools),
+      h("header", {}, h("h2", {}, title), tools, this.#shownCount),
       this.body,
     );
     this.show = make({ tools, body: this.body, steady: this.steady, controls, redraw });
+  }
+
+  /** The first row always stays. The hidden ones keep their places, so that they can be measured again. */
+  leaveOutCutRows() {
+    const rows = [...this.body.querySelectorAll(".entries > li, :scope > table > tbody > tr")];
+    const { bottom } = this.body.getBoundingClientRect();
+    const shown = rows.filter((row, at) => at === 0 || row.getBoundingClientRect().bottom <= bottom + 1).length;
+    for (const [at, row] of rows.entries()) row.classList.toggle("is-left-out", at >= shown);
+    this.#shownCount.hidden = shown === rows.length;
+    patch(this.#shownCount, shown < rows.length && t("live_part_of", { shown, count: rows.length }));
   }
 }
 
@@ -71,6 +83,11 @@ export class Grid {
       if (!top || element.offsetTop >= top) element.style.height = "";
       else element.style.height ||= `${element.getBoundingClientRect().height}px`;
     }
+  }
+
+  /** For a screen that nobody scrolls: after `show`, hides the rows that do not fit whole. */
+  leaveOutCutRows() {
+    for (const frame of this.frames.values()) frame.leaveOutCutRows();
   }
 
   /** Lets all lists take their true order, as after a new filter. */

@@ -83,6 +83,7 @@ function fillWall(element, layout, signal) {
     patch(alert, staleNotice(feed));
     element.classList.toggle("is-stale", feed.isStale);
     if (picture) grid.show(widgets, { picture, filter, layout, queues: queueStates(picture, filter, layout) });
+    grid.leaveOutCutRows();
   }
 
   element.className = "wallboard";

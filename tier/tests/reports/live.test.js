@@ -341,6 +341,15 @@ describe("the live view's page", needsBrowser, () => {
     await row(page, "Queues", /^Support 2/).waitFor();
     assert.equal(await page.getByText("These figures are from").count(), 0);
     assert.doesNotMatch(received, /Carla|Diego/);
+
+    await eachOf(Array.from({ length: 11 }), () => firm.app());
+    const touchpoints = page.getByRole("region", { name: "Touchpoints" });
+    await touchpoints.locator("li").nth(11).waitFor({ state: "attached" });
+    const shown = touchpoints.locator("li:visible");
+    const [last, frame] = [await shown.last().boundingBox(), await touchpoints.boundingBox()];
+    assert.ok(last.y + last.height <= frame.y + frame.height, "the last touchpoint is cut off");
+    await see(touchpoints, `${await shown.count()} of 12`);
+
     await page.keyboard.press("Escape");
     await lists(page, "Conversations", "Carla", "Diego");
     await press(page, "Wallboard");
