@@ -4,8 +4,8 @@
 mod email;
 #[path = "../../../../../tier/messages/src/base/folding.rs"]
 mod folding;
-#[path = "../../../../../tier/reports/src/file_formats/formula.rs"]
-pub mod formula;
+#[path = "../../../../../tier/reports/src/file_formats/formula_injection.rs"]
+pub mod formula_injection;
 
 pub type Result<T = ()> = std::result::Result<T, Problem>;
 
@@ -57,5 +57,5 @@ pub mod people {
 }
 
 pub mod file_formats {
-    pub use super::formula;
+    pub use super::formula_injection;
 }
