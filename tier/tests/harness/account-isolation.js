@@ -37,20 +37,24 @@ const lineServer = (greeting, session) =>
 /** An e-mail without `raw` is announced with its size, and its download never ends. */
 async function imapServer() {
   const mails = [];
-  const server = { listed: 0, announce() {} };
+  const server = { listed: 0 };
+  /** One function for each connection in IDLE. Another connection may be saving a copy of a sent e-mail. */
+  const idlers = new Set();
   const date = new Date().toUTCString().replace(/^\w+, (\d+) (\w+) (\d+) (\S+) GMT$/, "$1-$2-$3 $4 +0000");
-  server.port = await lineServer("* OK ready", (reply) => {
+  server.port = await lineServer("* OK ready", (reply, socket) => {
     let idleTag;
     let known = 0;
+    const announce = () => known < mails.length && reply(`* ${mails.length} EXISTS`);
+    socket.on("close", () => idlers.delete(announce));
     return (line) => {
       const [tag, command, verb, set] = line.split(" ");
-      server.announce = () => {};
+      idlers.delete(announce);
       if (line === "DONE") return reply(`${idleTag} OK done`);
       if (command === "IDLE") {
         idleTag = tag;
         reply("+ idling");
-        server.announce = () => known < mails.length && reply(`* ${mails.length} EXISTS`);
-        return server.announce();
+        idlers.add(announce);
+        return announce();
       }
       if (command === "CAPABILITY") reply("* CAPABILITY IMAP4rev1 IDLE");
       if (command === "EXAMINE") reply("* OK [UIDVALIDITY 1] ok\r\n* OK [UIDNEXT 1] ok");
@@ -71,7 +75,7 @@ async function imapServer() {
   });
   server.add = (mail) => {
     mails.push(mail);
-    server.announce();
+    for (const announce of idlers) announce();
     return mails.length;
   };
   return server;
