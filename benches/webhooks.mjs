@@ -26,6 +26,9 @@ const CUSTOMERS = 1000;
 const BATCHES = 20;
 const BATCH = 1000;
 const PATIENCE_S = 600;
+const STORED = [200];
+/** After a number of unsigned webhooks, their address gets 429. */
+const REFUSED = [401, 429];
 const TEXT = "My order has not come yet, although it was promised for Friday. Where is it?";
 const range = (length) => [...Array(length).keys()];
 /** Idle connections are dropped before the server closes them, so that no request races with that close. */
@@ -33,10 +36,10 @@ const agent = new Agent({ keepAlive: true, timeout: 30_000 });
 const customers = range(CUSTOMERS).map(() => ({ number: newNumber(), user_id: `US.${digits()}` }));
 
 /** The milliseconds from a time until the end of the answer. */
-const post = ({ url, body, headers }, status, since = performance.now()) =>
+const post = ({ url, body, headers }, statuses, since = performance.now()) =>
   new Promise((done, fail) => {
     const take = (response) => {
-      if (response.statusCode !== status) return fail(new Error(`the webhook answers ${response.statusCode}`));
+      if (!statuses.includes(response.statusCode)) return fail(new Error(`the webhook answers ${response.statusCode}`));
       response.resume().on("end", () => done(performance.now() - since));
     };
     request(url, { method: "POST", headers, agent }, take).on("error", fail).end(body);
@@ -51,19 +54,19 @@ function report(what, times) {
 /** The seconds until a last message has its conversation in the inbox. */
 async function catchUp(line, reader) {
   const [began, name] = [performance.now(), randomUUID().replaceAll("-", "")];
-  await post(line.message({ number: newNumber(), name }, "Last"), 200);
+  await post(line.message({ number: newNumber(), name }, "Last"), STORED);
   const isListed = async () => (await reader.call("conversations/inbox", { filter: { search: name } })).count;
   await until(async () => (await isListed()) || sleep(200), PATIENCE_S);
   return (performance.now() - began) / 1000;
 }
 
 /** Each request keeps its schedule, and its time counts from there. */
-async function atRate(requests, status) {
+async function atRate(requests, statuses) {
   const [began, answers] = [performance.now(), []];
   for (const [at, one] of requests.entries()) {
     const due = began + (at * 1000) / Number(options.rate);
     await sleep(Math.max(0, due - performance.now()));
-    answers.push(post(one, status, Math.min(due, performance.now())));
+    answers.push(post(one, statuses, Math.min(due, performance.now())));
   }
   return Promise.all(answers);
 }
@@ -71,8 +74,8 @@ async function atRate(requests, status) {
 async function measureRate(line, reader) {
   const requests = range(options.rate * options.seconds).map((at) => line.message(customers[at % CUSTOMERS], TEXT));
   const forged = requests.slice(0, 1000).map((one) => ({ ...one, headers: {} }));
-  report(`refused, and so not stored, at ${options.rate} a second`, await atRate(forged, 401));
-  report(`${requests.length} webhooks at ${options.rate} a second`, await atRate(requests, 200));
+  report(`refused, and so not stored, at ${options.rate} a second`, await atRate(forged, REFUSED));
+  report(`${requests.length} webhooks at ${options.rate} a second`, await atRate(requests, STORED));
   console.log(`a next message is in the inbox after ${(await catchUp(line, reader)).toFixed(1)} s`);
 }
 
@@ -82,7 +85,7 @@ async function measureBatches(line, reader) {
     line.batch(range(BATCH).map((at) => line.written(customers[at % CUSTOMERS], TEXT))),
   );
   const times = [];
-  for (const batch of batches) times.push(await post(batch, 200).finally(() => sleep(1000)));
+  for (const batch of batches) times.push(await post(batch, STORED).finally(() => sleep(1000)));
   report(
     `${BATCHES} batches of ${BATCH} updates, ${Math.round(batches[0].body.length / 1000)} kB, one a second`,
     times,
