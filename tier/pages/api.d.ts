@@ -2802,6 +2802,32 @@ rows: Array<Summary>,
 next: [number, string] | null, count: number, };
 
 /**
+ * The first page of an inbox in one order.
+ */
+type InboxPage = { ids: Array<ConversationId>,
+/**
+ * The position of the next page, if there is one.
+ */
+next: [number, ConversationId] | null, };
+
+/**
+ * An agent's inbox.
+ */
+type InboxUpdate = { oldest: InboxPage,
+/**
+ * Absent if the other page is the whole inbox.
+ */
+newest: InboxPage | null,
+/**
+ * The conversations of both pages that were not in the last update, or have changed since.
+ */
+rows: Array<Summary>, count: number,
+/**
+ * The agent's queues.
+ */
+queues: Array<string>, };
+
+/**
  * A file within its message's request.
  */
 type InlineFile = { name: string,

@@ -2,10 +2,10 @@
 
 use super::handling::{Agent, Handling};
 use super::http::{Fault, PAUSE};
-use super::inbox::Inbox;
+use super::inbox::{Inbox, SentRows};
 use super::layout::Person;
 use super::message_marker::{Marker, Side};
-use super::responses::{Kind, News, Row};
+use super::responses::{Kind, News, Page, Row};
 use super::shared::Shared;
 use super::socket::Socket;
 use rand::SeedableRng;
@@ -14,7 +14,7 @@ use serde_json::{Value, json};
 use std::collections::BTreeMap;
 use std::convert::Infallible;
 use std::sync::Arc;
-use tokio::sync::{Notify, mpsc, oneshot, watch};
+use tokio::sync::{mpsc, oneshot, watch};
 use tokio::task::JoinSet;
 
 /// Further signs of typing are dropped.
@@ -44,7 +44,8 @@ pub(super) struct Desk {
     last_tag: u64,
     /// The live offers that it has answered.
     answered: Vec<String>,
-    hints: Arc<Notify>,
+    inbox_rows: SentRows,
+    inbox_pages: watch::Sender<Option<Page>>,
     has_room: watch::Sender<bool>,
     /// The signal that the agent is available.
     ready: Option<oneshot::Sender<()>>,
@@ -69,7 +70,8 @@ impl Desk {
             watches: BTreeMap::new(),
             last_tag: 0,
             answered: Vec::new(),
-            hints: Arc::default(),
+            inbox_rows: SentRows::default(),
+            inbox_pages: watch::Sender::new(None),
             has_room: watch::Sender::new(false),
             ready: Some(ready),
             tasks: JoinSet::new(),
@@ -77,7 +79,7 @@ impl Desk {
         };
         let inbox = Inbox {
             agent: Arc::clone(&desk.agent),
-            hints: Arc::clone(&desk.hints),
+            pages: desk.inbox_pages.subscribe(),
             has_room: desk.has_room.subscribe(),
             queues: person.inboxes,
             random: ChaCha8Rng::from_rng(&mut desk.random),
@@ -97,6 +99,7 @@ impl Desk {
     async fn listen(&mut self) -> Result<Infallible, Fault> {
         let mut socket = Socket::open(&self.agent.caller, "/api/socket").await?;
         socket.send(json!({ "type": "desk", "window": "generator", "force": true })).await?;
+        socket.send(json!({ "type": "inbox" })).await?;
         for (tag, watch) in &self.watches {
             socket.send(watch.order(*tag)).await?;
         }
@@ -119,8 +122,10 @@ impl Desk {
             Kind::Desk if news.status == "here" => self.follow_desk(news),
             Kind::Desk if news.status != "connecting" => return Err(Fault::unreached("a desk", news.status)),
             Kind::Thread => self.follow_thread(&news).into_iter().collect(),
+            // A socket that sends pages follows a new directory with one.
+            Kind::Directory if self.inbox_pages.borrow().is_some() => Vec::new(),
             Kind::Inbox | Kind::Directory => {
-                self.hints.notify_one();
+                self.inbox_pages.send_replace(news.update.map(|update| self.inbox_rows.apply(update)));
                 Vec::new()
             }
             _ => Vec::new(),

@@ -21,7 +21,7 @@ pub(super) struct Row {
     pub(super) stage: String,
 }
 
-#[derive(Debug, Deserialize)]
+#[derive(Debug, Clone, Deserialize)]
 pub(super) struct Page {
     pub(super) rows: Vec<Row>,
     pub(super) next: Option<serde_json::Value>,
@@ -57,6 +57,22 @@ pub(super) struct News {
     pub(super) thread: String,
     pub(super) change: i64,
     pub(super) messages: Vec<Message>,
+    /// Of an inbox. Release 6142e26c sends only a hint.
+    pub(super) update: Option<InboxUpdate>,
+}
+
+/// An inbox, with the rows that the update before it lacked.
+#[derive(Debug, Deserialize)]
+pub(super) struct InboxUpdate {
+    pub(super) oldest: InboxPage,
+    pub(super) newest: Option<InboxPage>,
+    pub(super) rows: Vec<Row>,
+}
+
+#[derive(Debug, Deserialize)]
+pub(super) struct InboxPage {
+    pub(super) ids: Vec<String>,
+    pub(super) next: Option<serde_json::Value>,
 }
 
 #[derive(Debug, Default, PartialEq, Eq, Deserialize)]

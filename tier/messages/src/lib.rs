@@ -1,7 +1,7 @@
 //! The message store: contacts, threads, files, history and users, on SQLite or PostgreSQL.
 //!
 //! Functions that read take a [`Db`]; functions that write take a [`Tx`]. Every change of a thread or of its conversations
-//! locks the thread's row first, which orders messages and decides races with a change of owner. This crate makes no calls
+//! locks the thread first, which orders messages and decides races with a change of owner. This crate makes no calls
 //! to the cluster: [`delivery::outbox`] holds the calls to make, and [`conversations::routing_events`] takes the cluster's decisions.
 //!
 //! | folder | what it holds |
@@ -12,6 +12,7 @@
 //! | [`customers`] | contacts, their addresses, verification, blocks and opt-outs |
 //! | [`touchpoints`] | the settings, credentials and health of numbers, mailboxes, chats and apps |
 //! | [`conversations`] | threads and conversations, from their start to their rating |
+//! | `thread_cache` | the state of threads in memory, and its versions |
 //! | [`content`] | messages and their files, and redaction |
 //! | [`delivery`] | how messages come in from customers and go out to them |
 //! | [`lists`] | lists of conversations, and their search indexes |
@@ -36,6 +37,7 @@ pub mod maintenance;
 pub mod reporting;
 pub mod self_service;
 pub mod staff;
+mod thread_cache;
 pub mod touchpoints;
 pub mod voice;
 
@@ -46,7 +48,7 @@ pub use base::ids::{ContactId, ConversationId, ThreadId};
 pub use base::schema::SCHEMA;
 pub use store::{
     Bucket, BucketName, Clock, DAY_MS, Db, Error, Location, Result, Store, Tx, Wording, Write, args, new_id,
-    values, wording,
+    transact, values, wording,
 };
 pub use store::{blobs, copy, encryption, fair_pool, key_rotation, leases, master_key, online_status, sql};
 
@@ -62,4 +64,9 @@ pub async fn open(location: &Location, key_file: &std::path::Path, clock: Clock)
     let store = Store::open(&SCHEMA, location, key_file, clock).await?;
     let restored_at = maintenance::restore::last_at(&store).await?;
     Ok(store.with_restore(restored_at))
+}
+
+/// Makes up for lost signals. An instance that serves calls it every second.
+pub async fn refresh_caches(store: &Store) -> Result {
+    store.refresh_caches(thread_cache::upkeep::remove_outdated(store)).await
 }

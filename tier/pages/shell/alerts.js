@@ -3,6 +3,7 @@
 import { coalesce } from "../lib/net.js";
 import { inBrowser } from "../lib/storage.js";
 import { attempt } from "../lib/ui.js";
+import { inboxFeed } from "./inbox-feed.js";
 import { call, desk, directory, emit, mentions, on, unlessTemporary } from "./session.js";
 import { play } from "./sounds.js";
 
@@ -38,7 +39,7 @@ export function noteInbox({ rows, next }) {
 }
 
 const readInbox = coalesce(async () =>
-  noteInbox(await call("conversations/inbox", { filter: { newest_first: true } })),
+  noteInbox(inboxFeed.latest?.newest ?? (await call("conversations/inbox", { filter: { newest_first: true } }))),
 );
 
 function noteWork() {

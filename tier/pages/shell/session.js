@@ -3,6 +3,7 @@
 import { pageData } from "../lib/dom.js";
 import { connect, Problem, post, randomId } from "../lib/net.js";
 import { inTab } from "../lib/storage.js";
+import { applyInboxUpdate, inboxFeed } from "./inbox-feed.js";
 
 /** @type {Directory} */
 export const directory = pageData;
@@ -80,7 +81,10 @@ function reloadAfterWork() {
 
 /** @type {Record<string, (message: Json) => void>} */
 const HANDLERS = {
-  inbox: () => emit("inbox"),
+  inbox({ update }) {
+    applyInboxUpdate(update);
+    emit("inbox");
+  },
   thread: (news) => watches.get(news.tag)?.show(news),
   typing: ({ tag }) => emit("typing", watches.get(tag)?.conversation),
   mentions({ unseen }) {
@@ -106,6 +110,7 @@ export const socket = connect(url("/api/socket"), {
   open() {
     socket.send({ type: "awake" });
     if (directory.agent && !QUIET.includes(desk.status)) claimDesk(false);
+    if (directory.agent) socket.send({ type: "inbox" });
     for (const [tag, { conversation, place }] of watches) socket.send({ type: "watch", tag, conversation, ...place() });
   },
   message: (message) => HANDLERS[message.type]?.(message),
@@ -116,6 +121,7 @@ export const socket = connect(url("/api/socket"), {
   },
   lost() {
     line.lost = true;
+    inboxFeed.latest = undefined;
     desk.offers = [];
     emit("desk");
   },

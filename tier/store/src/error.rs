@@ -65,6 +65,9 @@ pub enum Error {
     /// The database failed; a retry may succeed.
     #[error("the message store failed: {0}")]
     Database(String),
+    /// A planned transaction has met work that needs locks. [`transact!`](crate::transact) repeats it with those.
+    #[error("this transaction needs locks")]
+    NeedsLocks,
     /// The store needs an operator.
     #[error("{0}")]
     Unusable(String),

@@ -54,6 +54,10 @@ pub async fn rewrap(store: &Store) -> Result<usize> {
             }
         }
     }
+    // Cached rows still hold their keys under an older master key.
+    let tx = store.begin().await?;
+    tx.invalidate(crate::cache::CLEAR_ROWS);
+    tx.commit().await?;
     Ok(count)
 }
 

@@ -51,9 +51,11 @@ impl Lease {
     /// clocks. `lag_ms` is the age of the work.
     pub async fn advance(&self, tx: &Tx, cursor: &(impl Serialize + Sync), lag_ms: i64) -> Result {
         let changes = values![leased_until = tx.now() + LEASE_MS, position = Json(cursor), lag_ms];
-        let key = values![kind = self.kind, subject = self.subject, holder = self.holder];
-        let is_held = Write::update("lease", key, changes).returning("subject").any(tx).await?;
-        is_held.then_some(()).ok_or_else(|| Error::conflict("another instance has the lease now"))
+        let key = || values![subject = self.subject, kind = self.kind, holder = self.holder];
+        if !tx.lock_row("lease", key()).await? {
+            return Err(Error::conflict("another instance has the lease now"));
+        }
+        Write::update("lease", key(), changes).run(tx).await
     }
 
     /// Gives it up, so that another instance takes over at once.

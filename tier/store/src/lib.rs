@@ -8,6 +8,10 @@
 //! | --- | --- |
 //! | [`sql`] | values, records, and the drivers for SQLite and PostgreSQL |
 //! | [`schema`] | migrations and backfills |
+//! | `db` | reads, within a transaction or without, and through the cache of settings |
+//! | `transaction` | locking and planned transactions, and the batches that commit the latter |
+//! | `write` | the builder of statements, and their merging for a batch |
+//! | [`cache`] | the settings and rows that an instance keeps in memory |
 //! | [`jobs`] | the job queue, with its retries and rate limits |
 //! | [`blobs`] | the encrypted contents of files |
 //! | `bucket` | the client of an S3-compatible server, where blobs may be stored |
@@ -18,6 +22,7 @@ pub mod sql;
 
 pub mod blobs;
 mod bucket;
+pub mod cache;
 mod clock;
 pub mod copy;
 mod db;
@@ -32,7 +37,6 @@ pub mod leases;
 mod location;
 pub mod master_key;
 pub mod online_status;
-mod replay;
 pub mod schema;
 pub mod signals;
 mod store;
@@ -42,12 +46,12 @@ mod write;
 
 pub use bucket::{Bucket, BucketName};
 pub use clock::{Clock, DAY_MS};
-pub use db::Db;
+pub use db::{CachedReads, Db, Replay};
 pub use error::{Error, Result, Wording};
 pub use id::new_id;
 pub use keys::Keys;
 pub use location::Location;
-pub use replay::Replay;
 pub use store::Store;
-pub use transaction::Tx;
+pub use transaction::batch::WriteLoad;
+pub use transaction::{Deferred, Tx};
 pub use write::Write;

@@ -1,16 +1,21 @@
-//! Signals that notify subscribers of changes. They carry no data: a subscriber reads the store from its last position,
-//! so a lost signal only delays it.
+//! Signals that notify subscribers of changes. A subscriber reads from its last position, so a lost signal only delays it.
+//!
+//! Between instances, a commit's topics follow the generations that it has raised and the cached rows that it has
+//! changed. So the subscribers of every instance find the change in their own cache.
 
 use crate::online_status::{OnlineRegistry, OnlineSignal};
-use std::collections::HashMap;
+use std::collections::{BTreeSet, HashMap};
 use std::hash::BuildHasher;
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::sync::{Arc, Mutex, MutexGuard, OnceLock, PoisonError, Weak};
 use std::time::Duration;
 use tokio::sync::watch;
 use tokio::time::{Instant, sleep_until, timeout_at};
 
 /// Subscribers read again without a signal after one to two times this: an instance may die between commit and signal.
 const UNPROMPTED_MS: u64 = 30_000;
+
+/// The signal that others may have been lost.
+pub(crate) const GAP: &str = "*";
 
 /// A part of the store that changes.
 pub trait Topic {
@@ -24,32 +29,73 @@ impl Topic for OnlineSignal<'_> {
     }
 }
 
+/// The topics that have subscribers.
+#[derive(Default)]
+struct Topics {
+    /// Each with the count of its own signals.
+    senders: HashMap<String, watch::Sender<u64>>,
+    /// For each topic, the groups of topics that it belongs to. A group is a topic too.
+    groups: HashMap<String, BTreeSet<String>>,
+}
+
 #[derive(Clone, Default)]
 pub(crate) struct Signals {
-    /// Each with the count of its own signals.
-    topics: Arc<Mutex<HashMap<String, watch::Sender<u64>>>>,
+    topics: Arc<Mutex<Topics>>,
     pub(crate) online_status: OnlineRegistry,
+    /// Set once the store is open. Weak, because cached values may hold subscriptions.
+    cache: Arc<OnceLock<Weak<dyn SignalledCache>>>,
+}
+
+/// The cache that signals keep up to date.
+pub(crate) trait SignalledCache: Send + Sync {
+    /// Applies a signal of another instance. False if it is not one for caches.
+    fn receive(&self, signal: &str) -> bool;
+    /// Signals may have been lost.
+    fn note_gap(&self);
+    /// Has the cached rows compared with the store's.
+    fn verify_rows_soon(&self);
+    fn clear_rows(&self);
 }
 
 impl Signals {
     pub(crate) fn new(online_status: OnlineRegistry) -> Self {
-        Self { topics: Arc::default(), online_status }
+        Self { online_status, ..Self::default() }
     }
 
-    fn topics(&self) -> MutexGuard<'_, HashMap<String, watch::Sender<u64>>> {
+    pub(crate) fn connect_cache(&self, cache: Weak<dyn SignalledCache>) {
+        let _ = self.cache.set(cache);
+    }
+
+    pub(crate) fn with_cache<T>(&self, access: impl FnOnce(&dyn SignalledCache) -> T) -> Option<T> {
+        self.cache.get()?.upgrade().map(|cache| access(&*cache))
+    }
+
+    /// Applies a signal of another instance.
+    pub(crate) fn receive(&self, signal: &str) {
+        if signal == GAP {
+            self.wake_all();
+        } else if self.with_cache(|cache| cache.receive(signal)) != Some(true) {
+            self.wake(signal);
+        }
+    }
+
+    fn topics(&self) -> MutexGuard<'_, Topics> {
         self.topics.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
     pub(crate) fn wake(&self, topic: &str) {
         self.online_status.receive(topic);
-        if let Some(subscribers) = self.topics().get(topic) {
+        let topics = self.topics();
+        let groups = topics.groups.get(topic).into_iter().flatten().map(String::as_str);
+        for subscribers in groups.chain([topic]).filter_map(|name| topics.senders.get(name)) {
             subscribers.send_modify(|count| *count += 1);
         }
     }
 
     pub(crate) fn wake_all(&self) {
+        self.with_cache(|cache| cache.note_gap());
         self.online_status.note_gap();
-        self.topics().values().for_each(|subscribers| subscribers.send_modify(|_| {}));
+        self.topics().senders.values().for_each(|subscribers| subscribers.send_modify(|_| {}));
     }
 
     pub(crate) fn subscribe_direct(&self, topic: String) -> DirectSignals {
@@ -58,10 +104,31 @@ impl Signals {
     }
 
     pub(crate) fn subscribe(&self, topic: String) -> Subscription {
-        let receiver = Some(self.topics().entry(topic.clone()).or_default().subscribe());
+        self.subscribe_as(topic, Vec::new())
+    }
+
+    pub(crate) fn subscribe_to_group(&self, members: Vec<String>) -> Subscription {
+        self.subscribe_as(crate::encryption::hash(members.join(" ")), members)
+    }
+
+    fn subscribe_as(&self, topic: String, members: Vec<String>) -> Subscription {
+        let mut topics = self.topics();
+        for member in &members {
+            topics.groups.entry(member.clone()).or_default().insert(topic.clone());
+        }
+        let receiver = Some(topics.senders.entry(topic.clone()).or_default().subscribe());
+        drop(topics);
         let spread = std::hash::RandomState::new().hash_one(&topic) % UNPROMPTED_MS;
         let unprompted = Duration::from_millis(UNPROMPTED_MS + spread);
-        Subscription { signals: self.clone(), topic, receiver, pause: Duration::ZERO, unprompted, last: None }
+        Subscription {
+            signals: self.clone(),
+            topic,
+            members,
+            receiver,
+            pause: Duration::ZERO,
+            unprompted,
+            last: None,
+        }
     }
 }
 
@@ -69,6 +136,8 @@ impl Signals {
 pub struct Subscription {
     signals: Signals,
     topic: String,
+    /// Empty unless the topic is a group.
+    members: Vec<String>,
     receiver: Option<watch::Receiver<u64>>,
     pause: Duration,
     unprompted: Duration,
@@ -132,8 +201,16 @@ impl Drop for Subscription {
     fn drop(&mut self) {
         self.receiver = None;
         let mut topics = self.signals.topics();
-        if topics.get(&self.topic).is_some_and(watch::Sender::is_closed) {
-            topics.remove(&self.topic);
+        if !topics.senders.get(&self.topic).is_some_and(watch::Sender::is_closed) {
+            return;
+        }
+        topics.senders.remove(&self.topic);
+        for member in &self.members {
+            let Some(groups) = topics.groups.get_mut(member) else { continue };
+            groups.remove(&self.topic);
+            if groups.is_empty() {
+                topics.groups.remove(member);
+            }
         }
     }
 }

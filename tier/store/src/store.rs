@@ -5,8 +5,9 @@ use crate::keys::Keys;
 use crate::master_key::{self, CHECK};
 use crate::online_status::OnlineRegistry;
 use crate::schema::Schema;
-use crate::signals::{DirectSignals, Signals, Subscription, Topic};
+use crate::signals::{DirectSignals, SignalledCache, Signals, Subscription, Topic};
 use crate::sql::{Database, Dialect, Purpose, Value};
+use crate::transaction::{Shared, batch};
 use crate::{Bucket, Clock, Db, Error, Location, Replay, Result, Tx, Write, copy};
 use std::ops::Deref;
 use std::path::Path;
@@ -20,14 +21,22 @@ const ROOM_BYTES: usize = 256 << 10;
 #[derive(Clone)]
 pub struct Store {
     pub(crate) db: Db,
-    database: Arc<dyn Database>,
-    signals: Signals,
+    shared: Arc<Shared>,
+    may_lock: bool,
     /// Chunks take turns, so that a shared commit carries one at most and messages do not wait for ten.
     pub(crate) chunk_turns: Arc<Semaphore>,
     pub(crate) schema: &'static Schema,
     /// The key of visitors' tickets. It outlasts a change of the master key.
     pub tickets: Arc<Key>,
-    fingerprints: Arc<Key>,
+}
+
+/// What a store is opened on.
+struct Connections<'a> {
+    location: &'a Location,
+    database: Arc<dyn Database>,
+    /// The same database, for migrations.
+    maintained: Arc<dyn Database>,
+    signals: Signals,
 }
 
 impl Store {
@@ -41,10 +50,42 @@ impl Store {
         let signals = Signals::new(OnlineRegistry::new(clock.clone()));
         let database = location.connect_with(Purpose::Serve, signals.clone()).await?;
         let maintained = location.connect(Purpose::Maintain).await?;
+        Self::open_on(schema, Connections { location, database, maintained, signals }, key_file, clock).await
+    }
+
+    /// Opens a store on a driver of the caller's, as a simulation needs. Other instances' signals go to the function that
+    /// is returned with it.
+    pub async fn open_simulated(
+        schema: &'static Schema,
+        database: Arc<dyn Database>,
+        key_file: &Path,
+        clock: Clock,
+    ) -> Result<(Self, impl Fn(&str) + Send + Sync + use<>)> {
+        let signals = Signals::new(OnlineRegistry::new(clock.clone()));
+        let location = &Location::File("a simulated store".into());
+        let connections =
+            Connections { location, maintained: database.clone(), database, signals: signals.clone() };
+        let store = Self::open_on(schema, connections, key_file, clock).await?;
+        Ok((store, move |signal: &str| signals.receive(signal)))
+    }
+
+    async fn open_on(
+        schema: &'static Schema,
+        connections: Connections<'_>,
+        key_file: &Path,
+        clock: Clock,
+    ) -> Result<Self> {
+        let Connections { location, database, maintained, signals } = connections;
         schema.migrate_for_serving(maintained.as_ref()).await?;
         copy::refuse_if_moved(database.as_ref(), location).await?;
         let is_new = database.query("SELECT id FROM key_check", args![]).await?.is_empty();
-        let db = Db::new(database.clone(), database.dialect(), Keys::load(key_file, is_new)?, clock);
+        let db = Db::new(
+            schema.cached,
+            database.clone(),
+            database.dialect(),
+            Keys::load(key_file, is_new)?,
+            clock,
+        );
         if is_new {
             let tx = database.begin().await?;
             let row = values![id = 1, sealed = db.keys.newest().wrap_new(CHECK)];
@@ -57,12 +98,19 @@ impl Store {
                 "{location} is encrypted with another key than {file}: give its own key file"
             )));
         };
-        let fingerprints = Arc::new(tickets.derive("fingerprints"));
+        db.cache.encrypt_signals_with(tickets.derive("signals"), schema.latest());
+        signals.connect_cache(Arc::downgrade(&db.cache) as _);
+        batch::start_counting();
+        let share = |database| {
+            let (signals, fingerprints) = (signals.clone(), tickets.derive("fingerprints"));
+            Arc::new(Shared { signals, fingerprints, batches: batch::Queue::default(), database })
+        };
+        let (maintaining, for_backfills) = (db.through(maintained.clone()), share(maintained));
         for backfill in schema.backfills() {
-            backfill.run(&db.through(maintained.clone()), &maintained, &fingerprints).await?;
+            backfill.run(&maintaining, &for_backfills).await?;
         }
-        let chunk_turns = Arc::new(Semaphore::new(1));
-        Ok(Self { db, database, signals, chunk_turns, schema, tickets: Arc::new(tickets), fingerprints })
+        let (shared, chunk_turns) = (share(database), Arc::new(Semaphore::new(1)));
+        Ok(Self { db, shared, may_lock: true, chunk_turns, schema, tickets: Arc::new(tickets) })
     }
 
     /// Sets the bucket for new files.
@@ -75,10 +123,60 @@ impl Store {
         self
     }
 
-    /// Starts a transaction. It must wait for nothing but the database: with SQLite all writers wait for it.
+    /// Starts a locking transaction. It must wait for nothing but the database: with SQLite all writers wait for it.
     pub async fn begin(&self) -> Result<Tx> {
-        Tx::begin(&self.db, Arc::clone(&self.database), self.signals.clone(), Arc::clone(&self.fingerprints))
-            .await
+        if !self.may_lock {
+            return Err(Error::NeedsLocks);
+        }
+        Ok(Tx::new(self, &self.shared, Some(self.shared.database.begin().await?)))
+    }
+
+    /// Starts a planned transaction. Usually called through [`transact!`](crate::transact).
+    #[must_use]
+    pub fn plan(&self) -> Tx {
+        Tx::new(self, &self.shared, None)
+    }
+
+    /// A handle that starts locking transactions, or one that fails instead: for work that has another way to be done.
+    #[must_use]
+    pub fn may_lock(&self, may_lock: bool) -> Self {
+        Self { may_lock, ..self.clone() }
+    }
+
+    /// Makes up for lost signals. An instance that serves calls it every second. `verify_rows` is awaited when the
+    /// cached rows are to be compared with the store's.
+    pub async fn refresh_caches(&self, verify_rows: impl Future<Output = Result>) -> Result {
+        self.read_generations().await?;
+        if self.cache.start_verification() {
+            verify_rows.await.inspect_err(|_| self.cache.verify_rows_soon())?;
+        }
+        Ok(())
+    }
+
+    /// A number that changes whenever signals may have been lost.
+    #[must_use]
+    pub fn signal_gaps(&self) -> u64 {
+        self.cache.gaps()
+    }
+
+    /// A number that changes whenever a cached setting may have.
+    #[must_use]
+    pub fn settings_changes(&self) -> u64 {
+        self.cache.settings.changes()
+    }
+
+    /// How busy the batches are.
+    #[must_use]
+    pub fn write_load(&self) -> batch::WriteLoad {
+        self.shared.batches.load()
+    }
+
+    /// A handle that reads rows from the cache. Use it where a signal follows each change, or a version is checked later.
+    #[must_use]
+    pub fn with_cached_rows(&self) -> Self {
+        let mut store = self.clone();
+        store.db.reads_cached_rows = true;
+        store
     }
 
     /// Runs one statement in a transaction of its own.
@@ -90,8 +188,9 @@ impl Store {
 
     /// Runs an insert or update in a transaction of its own.
     pub async fn apply(&self, write: Write) -> Result {
-        let statement = write.into_statement()?;
-        self.write(&statement.sql, statement.parameters).await
+        let tx = self.begin().await?;
+        write.run(&tx).await?;
+        tx.commit().await
     }
 
     /// Commits a write that leaves nothing behind. Its row is its own, so no other instance can hold it up.
@@ -123,32 +222,43 @@ impl Store {
     /// As [`Tx::fingerprint`].
     #[must_use]
     pub fn fingerprint(&self, text: &str) -> String {
-        self.fingerprints.fingerprint(text)
+        self.shared.fingerprints.fingerprint(text)
     }
 
     /// The parties that have a socket at any instance.
     #[must_use]
     pub fn online_status(&self) -> &OnlineRegistry {
-        &self.signals.online_status
+        &self.shared.signals.online_status
     }
 
     /// Wakes a topic's subscribers, at all instances, without a write.
     pub fn signal(&self, topic: impl Topic) {
         let topic = topic.name();
-        self.signals.wake(&topic);
-        self.database.announce(vec![topic]);
+        self.shared.signals.wake(&topic);
+        self.shared.database.announce(vec![topic]);
+    }
+
+    /// Wakes a topic's subscribers at this instance.
+    pub fn signal_locally(&self, topic: impl Topic) {
+        self.shared.signals.wake(&topic.name());
     }
 
     /// Subscribes to a topic whose signals are themselves the news, so that none comes after a gap or unprompted.
     #[must_use]
     pub fn subscribe_direct(&self, topic: impl Topic) -> DirectSignals {
-        self.signals.subscribe_direct(topic.name())
+        self.shared.signals.subscribe_direct(topic.name())
     }
 
     /// Subscribes to a topic.
     #[must_use]
     pub fn subscribe(&self, topic: impl Topic) -> Subscription {
-        self.signals.subscribe(topic.name())
+        self.shared.signals.subscribe(topic.name())
+    }
+
+    /// Subscribes to several topics as if they were one.
+    #[must_use]
+    pub fn subscribe_to_any<T: Topic>(&self, topics: impl IntoIterator<Item = T>) -> Subscription {
+        self.shared.signals.subscribe_to_group(topics.into_iter().map(Topic::name).collect())
     }
 
     /// Sets the time of the last restore.

@@ -1,103 +1,123 @@
 //! Admission control for new conversations. Under overload the tier refuses those, and keeps serving the open ones.
 //!
-//! Starting a conversation costs many times as much as a message. Only a few start at once, so that they take neither all
-//! of the store's connections nor all of its writer's time. None starts while the domain's follower is behind.
+//! Starting a conversation costs many times as much as a message. None starts while the instance is
+//! [overloaded](crate::load), or while the domain's follower is behind. Of those that need locks only a few run at once, so that they take
+//! neither all of the store's connections nor all of its writer's time.
 
 use crate::{Problem, Result, Tier};
-use futures::FutureExt;
-use messages::Tx;
 use messages::accounts::follower_lag;
-use messages::delivery::ingest::Slot;
 use messages::touchpoints::touchpoint_configs::TouchpointConfig;
 use std::collections::HashMap;
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
 use tokio::sync::{OwnedSemaphorePermit, Semaphore};
-use tokio::time::timeout;
+use tokio::time::{Instant, timeout};
 
-const AT_ONCE: usize = 8;
+/// The new conversations that are being stored, in all and of one account.
+#[derive(Clone, Copy)]
+struct Limits {
+    all: usize,
+    per_account: usize,
+}
+
+const STARTING: Limits = Limits { all: 128, per_account: 64 };
 /// All new conversations of an account may be waiting for one lock, as during an import.
-const AT_ONCE_PER_ACCOUNT: usize = 4;
+const LOCKING: Limits = Limits { all: 8, per_account: 4 };
 /// The longest wait for a permit.
 const WAIT_MAX: Duration = Duration::from_secs(3);
+/// How long a domain's follower counts as keeping up after the store has said so.
+const KEEPS_UP_FOR: Duration = Duration::from_secs(1);
 
-pub(crate) struct Admission {
+struct Gate {
+    limits: Limits,
     all: Arc<Semaphore>,
     /// Only the accounts that are starting a conversation, or waiting to.
     accounts: Mutex<HashMap<String, Arc<Semaphore>>>,
 }
 
-impl Default for Admission {
-    fn default() -> Self {
-        Self { all: Arc::new(Semaphore::new(AT_ONCE)), accounts: Mutex::default() }
-    }
-}
-
-/// The permit to store one new conversation.
+/// A place at a gate. Keep it until the commit.
 pub(crate) struct Permit {
     _of_account: OwnedSemaphorePermit,
     _of_all: OwnedSemaphorePermit,
 }
 
-impl Admission {
+impl Gate {
+    fn new(limits: Limits) -> Self {
+        Self { limits, all: Arc::new(Semaphore::new(limits.all)), accounts: Mutex::default() }
+    }
+
     fn of_account(&self, account: &str) -> Arc<Semaphore> {
         let mut accounts = self.accounts.lock().unwrap_or_else(PoisonError::into_inner);
         accounts.retain(|_, places| Arc::strong_count(places) > 1);
-        let new = || Arc::new(Semaphore::new(AT_ONCE_PER_ACCOUNT));
+        let new = || Arc::new(Semaphore::new(self.limits.per_account));
         Arc::clone(accounts.entry(account.to_owned()).or_insert_with(new))
     }
 
-    async fn permit(&self, account: &str) -> Permit {
+    async fn permit(&self, account: &str) -> Result<Permit> {
         let open = "the semaphores are never closed";
-        Permit {
-            _of_account: self.of_account(account).acquire_owned().await.expect(open),
-            _of_all: Arc::clone(&self.all).acquire_owned().await.expect(open),
+        let both = async {
+            Permit {
+                _of_account: self.of_account(account).acquire_owned().await.expect(open),
+                _of_all: Arc::clone(&self.all).acquire_owned().await.expect(open),
+            }
+        };
+        timeout(WAIT_MAX, both).await.map_err(|_| Problem::overloaded())
+    }
+}
+
+pub(crate) struct Admission {
+    starting: Gate,
+    locking: Gate,
+    /// The time at which each domain's follower was last found to keep up.
+    kept_up_at: Mutex<HashMap<String, Instant>>,
+}
+
+impl Default for Admission {
+    fn default() -> Self {
+        Self { starting: Gate::new(STARTING), locking: Gate::new(LOCKING), kept_up_at: Mutex::default() }
+    }
+}
+
+async fn is_follower_behind(tier: &Tier, domain: &str) -> Result<bool> {
+    let times = || tier.admission.kept_up_at.lock().unwrap_or_else(PoisonError::into_inner);
+    if times().get(domain).is_some_and(|at| at.elapsed() < KEEPS_UP_FOR) {
+        return Ok(false);
+    }
+    let is_behind = follower_lag::exists(&tier.store, domain).await?;
+    if !is_behind {
+        times().insert(domain.to_owned(), Instant::now());
+    }
+    Ok(is_behind)
+}
+
+/// A customer's write that may go ahead.
+pub(crate) struct Admitted<'a> {
+    /// Set if it starts a conversation.
+    starting: Option<(&'a Gate, &'a str, Permit)>,
+}
+
+impl Admitted<'_> {
+    /// Waits for the turn of its locking transaction.
+    pub(crate) async fn before_locking(&self) -> Result<Option<Permit>> {
+        match &self.starting {
+            Some((gate, account, _)) => gate.permit(account).await.map(Some),
+            None => Ok(None),
         }
     }
 }
 
-/// A transaction with its locked thread. Keep `permit` until the commit.
-pub(crate) struct Admitted<Locked> {
-    pub(crate) tx: Tx,
-    pub(crate) locked: Locked,
-    pub(crate) permit: Option<Permit>,
-}
-
-/// Locks the thread of a handle, or the right to create it.
-pub(crate) async fn enter(
-    tier: &Tier,
-    touchpoint_config: &TouchpointConfig,
-    handle: &str,
-) -> Result<Admitted<Slot>> {
-    let lock = || async {
-        let tx = tier.store.begin().await?;
-        let slot = Slot::lock(&tx, handle).await?;
-        Ok((tx, slot))
-    };
-    enter_by(tier, touchpoint_config, lock, Slot::is_open).await
-}
-
-/// Locks a thread with the given function. Unless the thread is open, the transaction needs a permit.
-pub(crate) async fn enter_by<Locked, Locking: Future<Output = Result<(Tx, Locked)>>>(
-    tier: &Tier,
-    touchpoint_config: &TouchpointConfig,
-    lock: impl Fn() -> Locking,
-    is_open: fn(&Locked) -> bool,
-) -> Result<Admitted<Locked>> {
-    let (tx, locked) = lock().await?;
-    if is_open(&locked) {
-        return Ok(Admitted { tx, locked, permit: None });
+/// Admits a customer's write. It needs a permit unless the customer's thread is open.
+pub(crate) async fn admit<'a>(
+    tier: &'a Tier,
+    config: &'a TouchpointConfig,
+    is_open: bool,
+) -> Result<Admitted<'a>> {
+    if is_open {
+        return Ok(Admitted { starting: None });
     }
-    if follower_lag::exists(&tx, &touchpoint_config.domain).await? {
+    if tier.load.refuses_new_conversations() || is_follower_behind(tier, &config.domain).await? {
         return Err(Problem::overloaded());
     }
-    let mut permit = std::pin::pin!(tier.admission.permit(&touchpoint_config.account));
-    if let Some(permit) = permit.as_mut().now_or_never() {
-        return Ok(Admitted { tx, locked, permit: Some(permit) });
-    }
-    // No lock or connection may be held during the wait.
-    drop(tx);
-    let permit = timeout(WAIT_MAX, permit).await.map_err(|_| Problem::overloaded())?;
-    let (tx, locked) = lock().await?;
-    Ok(Admitted { tx, locked, permit: Some(permit) })
+    let permit = tier.admission.starting.permit(&config.account).await?;
+    Ok(Admitted { starting: Some((&tier.admission.locking, &config.account, permit)) })
 }

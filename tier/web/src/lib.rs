@@ -20,6 +20,7 @@ mod health;
 mod http;
 pub mod imports;
 mod live;
+mod load;
 mod metrics;
 mod people;
 mod problem;
@@ -75,6 +76,8 @@ struct Tier {
     records: connections::Records,
     templates: providers::template_cache::TemplateCache,
     admission: admission::Admission,
+    load: load::Load,
+    due: background::Due,
     limiter: http::RateLimiter,
     bodies: http::BodyBudget,
     metrics: metrics::Metrics,
@@ -162,6 +165,8 @@ impl Web {
             records: connections::Records::default(),
             templates: providers::template_cache::TemplateCache::default(),
             admission: admission::Admission::default(),
+            load: load::Load::default(),
+            due: background::Due::default(),
             limiter: http::RateLimiter::default(),
             stop: CancellationToken::new(),
             tasks: TaskTracker::new(),

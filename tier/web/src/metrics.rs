@@ -11,6 +11,7 @@ use messages::touchpoints::health;
 use messages::{Store, leases};
 use opentelemetry::KeyValue;
 use opentelemetry::metrics::{Counter, Gauge, Histogram, UpDownCounter};
+use std::collections::BTreeMap;
 use std::collections::BTreeSet;
 use std::sync::{Mutex, PoisonError};
 use tracing::Span;
@@ -153,8 +154,9 @@ impl Metrics {
 
     /// Reads the figures of the store, which are the same at all instances.
     pub(crate) async fn sample(&self, store: &Store) -> Result {
+        let mut backlogs = BTreeMap::from_iter(jobs::backlogs(store).await?);
         for lane in Lane::ALL {
-            let Backlog { count, oldest_at } = jobs::backlog(store, lane.word()).await?;
+            let Backlog { count, oldest_at } = backlogs.remove(lane.word()).unwrap_or_default();
             let labels = [KeyValue::new("lane", lane.word())];
             self.pending.record(count, &labels);
             self.oldest.record(oldest_at.map_or(0.0, |at| seconds(store.now() - at)), &labels);

@@ -149,6 +149,8 @@ impl From<Error> for Problem {
             Error::Refused { reason, about, .. } => {
                 Self::new(Code::FailedPrecondition, reason, &error).about(about)
             }
+            // Only a transaction that is repeated gives this, so no client gets it.
+            Error::NeedsLocks => Self::unavailable("the request must be repeated"),
             // The database's error message is for the log, not for customers.
             Error::Database(_) => {
                 // Once a second: in an outage every request comes here.

@@ -6,6 +6,9 @@ use crate::sql::Json;
 use crate::{Db, Result, Tx, Write};
 use std::collections::HashMap;
 
+/// The generation of the columns `online` and `presence`. They change too often to share that of their table.
+const STATUSES: &str = "resource-statuses";
+
 words! {
     /// The kind of a resource.
     pub enum Kind { Queue = "queue", Agent = "agent", Touchpoint = "touchpoint" }
@@ -52,9 +55,21 @@ pub async fn get(db: &Db, id: &str) -> Result<Resource> {
         .unwrap_or_default())
 }
 
+/// A resource as the cache has it. Its status, `presence` and `online`, may be out of date.
+pub async fn settings_of(db: &Db, id: &str) -> Result<Resource> {
+    if id.is_empty() {
+        return Ok(Resource::default());
+    }
+    let sql = format!("SELECT {} FROM resource r WHERE id = $1", Resource::columns("r"));
+    Ok(db.cached().one(&sql, args![id]).await?.unwrap_or_default())
+}
+
 /// A resource's name; empty if it is not known.
 pub async fn name(db: &Db, id: &str) -> Result<String> {
-    Ok(db.one("SELECT name FROM resource WHERE id = $1", args![id]).await?.unwrap_or_default())
+    if id.is_empty() {
+        return Ok(String::new());
+    }
+    Ok(db.cached().one("SELECT name FROM resource WHERE id = $1", args![id]).await?.unwrap_or_default())
 }
 
 /// A domain's resources of one kind, deleted ones too, by name.
@@ -84,8 +99,8 @@ pub fn with_unique_names(mut resources: Vec<Resource>) -> Vec<Resource> {
 
 /// Creates or replaces a resource.
 pub async fn save(tx: &mut Tx, resource: &Resource) -> Result {
-    let Resource { domain, kind, .. } = resource;
-    tx.wake(if *kind == Kind::Agent { Topic::Inbox(domain) } else { Topic::Directory(domain) });
+    let Resource { id, domain, kind, .. } = resource;
+    tx.wake(if *kind == Kind::Agent { Topic::Agent(id) } else { Topic::Directory(domain) });
     let changed = [
         "name",
         "queues",
@@ -136,12 +151,14 @@ pub async fn delete(tx: &mut Tx, domain: &str, id: &str) -> Result {
 
 /// Records whether an agent has a session, or a queue is within its hours.
 pub async fn set_online(tx: &Tx, id: &str, online: bool) -> Result {
-    tx.run("UPDATE resource SET online = $2 WHERE id = $1", args![id, online]).await
+    tx.invalidate(STATUSES);
+    tx.run_uncached("UPDATE resource SET online = $2 WHERE id = $1", args![id, online]).await
 }
 
 /// Records an agent's status.
 pub async fn set_presence(tx: &Tx, id: &str, presence: &str) -> Result {
-    tx.run("UPDATE resource SET presence = $2 WHERE id = $1", args![id, presence]).await
+    tx.invalidate(STATUSES);
+    tx.run_uncached("UPDATE resource SET presence = $2 WHERE id = $1", args![id, presence]).await
 }
 
 /// Whether one of these queues is open and not paused. For offers it also needs an available agent; an inbox does not.
@@ -151,8 +168,11 @@ pub(crate) async fn are_served(db: &Db, domain: &str, queues: &[String], by_offe
     let staffed = "SELECT id FROM resource
         WHERE domain = $1 AND kind = 'agent' AND online = 1 AND presence = 'available'
         AND queues LIKE '%\"' || $2 || '\"%' LIMIT 1";
+    let statuses = db.cached().even_if_empty().depending_on(STATUSES);
     for queue in queues {
-        if db.any(open, args![queue]).await? && (!by_offers || db.any(staffed, args![domain, queue]).await?) {
+        if statuses.any(open, args![queue]).await?
+            && (!by_offers || statuses.any(staffed, args![domain, queue]).await?)
+        {
             return Ok(true);
         }
     }

@@ -9,6 +9,7 @@ use crate::{Db, Error, Result, Tx, Write, leases};
 use channels::Channel;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
+use std::sync::Arc;
 
 /// The kind of lease that an instance takes to follow a domain's events.
 pub const EVENTS: &str = "events";
@@ -129,24 +130,29 @@ pub async fn add(tx: &Tx, id: &str, account: &str, name: &str) -> Result {
 
 /// A domain by its id.
 pub async fn get(db: &Db, id: &str) -> Result<Domain> {
-    db.one("SELECT id, account, name, settings FROM domain WHERE id = $1", args![id])
+    db.cached()
+        .one("SELECT id, account, name, settings FROM domain WHERE id = $1", args![id])
         .await?
         .ok_or(Error::Unknown("domain"))
 }
 
+const OF_ACCOUNT: &str =
+    "SELECT id, account, name, settings FROM domain WHERE account = $1 ORDER BY LENGTH(id), id";
+
 /// An account's domains, oldest first.
 pub async fn list(db: &Db, account: &str) -> Result<Vec<Domain>> {
-    db.all(
-        "SELECT id, account, name, settings FROM domain WHERE account = $1 ORDER BY LENGTH(id), id",
-        args![account],
-    )
-    .await
+    db.all(OF_ACCOUNT, args![account]).await
+}
+
+/// As [`list`], from the cache.
+pub async fn cached_list(db: &Db, account: &str) -> Result<Arc<Vec<Domain>>> {
+    db.cached().all(OF_ACCOUNT, args![account]).await
 }
 
 /// The domains that end conversations after a period of inactivity.
 pub(crate) async fn with_inactivity_timeouts(db: &Db) -> Result<Vec<Domain>> {
     let sql = "SELECT id, account, name, settings FROM domain WHERE settings LIKE $1";
-    db.all(sql, args![r#"%"silence_minutes":{"%"#]).await
+    Ok(db.cached().even_if_empty().all(sql, args![r#"%"silence_minutes":{"%"#]).await?.to_vec())
 }
 
 /// Replaces a domain's settings.

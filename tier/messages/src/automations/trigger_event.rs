@@ -3,6 +3,7 @@
 pub use flows::rule::Event;
 
 use crate::conversations::conversation::Conversation;
+use crate::thread_cache::access::{self as thread_cache, Key};
 use crate::{ConversationId, Db, Result, ThreadId};
 use serde::{Deserialize, Serialize};
 
@@ -96,8 +97,8 @@ impl TriggerEvent {
     }
 
     pub(crate) async fn with_last_number(self, db: &Db) -> Result<Self> {
-        let last_number = db.one("SELECT last_number FROM thread WHERE id = $1", args![self.thread]).await?;
-        Ok(Self { last_number: last_number.unwrap_or(0), ..self })
+        let thread = thread_cache::thread(db, Key::Id(&self.thread)).await?;
+        Ok(Self { last_number: thread.map_or(0, |thread| thread.last_number), ..self })
     }
 
     /// The time by which a rule must have been enabled, if the store noted the event at `noted_at`.

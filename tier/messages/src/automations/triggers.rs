@@ -1,7 +1,7 @@
 //! Triggers rules. The job that evaluates them is queued in the transaction of the event itself, so there is exactly
 //! one.
 //!
-//! An event for which no rule exists costs one index look-up. All threads here are locked.
+//! An event for which no rule exists costs no query. All threads here are locked.
 
 use crate::automations::trigger_event::{Event, TriggerEvent, Undelivered};
 use crate::base::jobs;
@@ -28,15 +28,10 @@ pub(crate) async fn fire_undelivered(tx: &mut Tx, thread: &ThreadId, number: i64
 
 /// Queues the evaluation of an event, if a rule waits for it.
 pub(crate) async fn raise(tx: &mut Tx, trigger_event: TriggerEvent) -> Result {
-    let sql =
-        "SELECT id FROM rule WHERE domain = $1 AND event = $2 AND is_enabled = 1 AND armed_at <= $3 LIMIT 1";
-    if tx
-        .any(
-            sql,
-            args![trigger_event.domain, trigger_event.event.word(), trigger_event.enabled_before(tx.now())],
-        )
-        .await?
-    {
+    let sql = "SELECT MIN(armed_at) FROM rule WHERE domain = $1 AND event = $2 AND is_enabled = 1";
+    let armed_at: Option<Option<i64>> =
+        tx.cached().one(sql, args![trigger_event.domain, trigger_event.event.word()]).await?;
+    if armed_at.flatten().is_some_and(|armed_at| armed_at <= trigger_event.enabled_before(tx.now())) {
         // A conversation's first message is stored after its start.
         tx.write_last("decisions".to_owned(), |tx| Box::pin(queue(tx, trigger_event)));
     }

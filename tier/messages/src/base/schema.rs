@@ -1,6 +1,8 @@
 //! The store's tables. Each migration is in the folder of the release that first had it, and is then never edited.
 
 use crate::customers::backfill;
+use crate::thread_cache::upkeep::ThreadCache;
+use store::cache::Cached;
 use store::schema::{Migration, Schema, Script, Wrapped};
 use store::sql::Dialect;
 
@@ -177,6 +179,11 @@ pub static SCHEMA: Schema = Schema {
             backfills: &[],
             oldest_reader: 27,
         },
+        Migration {
+            scripts: &[Script::Both(include_str!("../../migrations/unreleased/0029-caches.sql"))],
+            backfills: &[],
+            oldest_reader: 29,
+        },
     ],
     wrapped: &[
         Wrapped { table: "contact", id: "id", column: "wrapped_key" },
@@ -188,4 +195,23 @@ pub static SCHEMA: Schema = Schema {
         Wrapped { table: "set_aside", id: "id", column: "content" },
     ],
     bulky_tables: &["file", "chunk"],
+    cached: Cached {
+        settings_tables: &[
+            "account",
+            "closure",
+            "consent",
+            "credential",
+            "domain",
+            "entrance",
+            "flow",
+            "flow_version",
+            "key_check",
+            "line",
+            "resource",
+            "rule",
+            "session",
+            "staff",
+        ],
+        rows: ThreadCache::create,
+    },
 };

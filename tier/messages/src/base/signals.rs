@@ -9,8 +9,18 @@ pub enum Topic<'a> {
     Thread(&'a str),
     /// An agent's conversations.
     Work(&'a str),
-    /// A domain's inbox.
+    /// A queue's inbox.
     Inbox(&'a str),
+    /// The lengths of a domain's inboxes.
+    InboxCounts(&'a str),
+    /// A conversation that an inbox lists.
+    InboxRow(&'a str),
+    /// An agent's queues.
+    Agent(&'a str),
+    /// A contact's name, or what it is merged with.
+    Contact(&'a str),
+    /// The conversations that continue a conversation.
+    FollowUps(&'a str),
     /// A domain's queues, touchpoints, templates or settings.
     Directory(&'a str),
     /// An app's feed, by its touchpoint.
@@ -28,11 +38,17 @@ pub enum Topic<'a> {
 }
 
 impl store::signals::Topic for Topic<'_> {
+    /// A commit's signals come in alphabetical order. Those of cached values sort before those of their readers.
     fn name(self) -> String {
         let (kind, id) = match self {
             Self::Thread(id) => ("thread", id),
             Self::Work(id) => ("work", id),
-            Self::Inbox(id) => ("inbox", id),
+            Self::Inbox(id) => ("queue-inbox", id),
+            Self::InboxCounts(id) => ("inbox-counts", id),
+            Self::InboxRow(id) => ("inbox-row", id),
+            Self::Agent(id) => ("agent", id),
+            Self::Contact(id) => ("contact", id),
+            Self::FollowUps(id) => ("follow-ups", id),
             Self::Directory(id) => ("directory", id),
             Self::Feed(id) => ("feed", id),
             Self::Calls(id) => ("calls", id),

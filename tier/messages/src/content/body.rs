@@ -7,6 +7,8 @@ use channels::incoming::{Amendment, Card, Envelope, Mark};
 use channels::templates::FilledTemplate;
 use serde::{Deserialize, Serialize};
 
+const PREVIEW_CHARS: usize = 120;
+
 /// The context that a message's encrypted body is bound to.
 #[must_use]
 pub fn place(thread: &ThreadId, number: i64) -> String {
@@ -118,6 +120,11 @@ impl Body {
     #[must_use]
     pub fn written_time(&self) -> Option<i64> {
         self.written_at.filter(|_| self.envelope.is_none())
+    }
+
+    /// The start of [`Self::preview_text`], as lists show it.
+    pub(crate) fn preview(&self) -> String {
+        self.preview_text().chars().take(PREVIEW_CHARS).collect()
     }
 
     /// Its text; or else the name of its first file, the first line of its first card, or the kind that cannot be shown.

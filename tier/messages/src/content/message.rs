@@ -1,6 +1,7 @@
 //! Messages. A message's number is its place in its thread.
 
 pub use crate::content::body::{Body, place};
+pub use crate::content::head::{Head, Kind};
 pub use crate::content::uploads::File;
 pub use crate::conversations::conversation::Author;
 pub use channels::incoming::Mark;
@@ -13,7 +14,9 @@ use crate::conversations::threads::Thread;
 use crate::delivery::delivery_status::{self, Delivery, State};
 use crate::delivery::dispatch::{self, OutgoingMessage};
 use crate::reporting::facts::traffic;
-use crate::sql::Statement;
+use crate::sql::{Record, Statement};
+use crate::thread_cache::access::{self as thread_cache, Key};
+use crate::thread_cache::state::StoredMessage;
 use crate::{ConversationId, Db, Error, Result, Tx, Write};
 use channels::Capabilities;
 use channels::templates::FilledTemplate;
@@ -21,39 +24,6 @@ use opentelemetry::KeyValue;
 use opentelemetry::metrics::Counter;
 use serde::Serialize;
 use std::sync::LazyLock;
-
-words! {
-    /// The kind of a message.
-    #[derive(ts_rs::TS)]
-    #[ts(rename = "MessageKind")]
-    pub enum Kind {
-        /// A text, a file, or both.
-        Text = "text",
-        /// A text from before the conversation, such as with a bot.
-        Earlier = "earlier",
-        /// An event that the customer sees too.
-        Notice = "notice",
-        /// A text for staff alone.
-        Note = "note",
-        /// A message that awaits no reply, for staff alone: an absence note, a bounce, a reaction, a keyword.
-        Aside = "aside",
-        /// An event for staff alone.
-        Event = "event",
-    }
-}
-
-record! {
-    /// The unencrypted part of a message.
-    #[derive(ts_rs::TS)]
-    pub struct Head {
-        pub number: i64,
-        pub conversation: ConversationId,
-        pub sent_at: i64,
-        pub author: Author,
-        pub kind: Kind,
-        pub sender_id: String,
-    }
-}
 
 /// A stored message.
 #[derive(Debug, Clone, PartialEq, Serialize, ts_rs::TS)]
@@ -175,9 +145,25 @@ pub(crate) fn start_counting() {
 pub(crate) async fn repeated(tx: &mut Tx, thread: &Thread, draft: &Draft) -> Result<Option<i64>> {
     // The first attempt may have died between its commit and its signal.
     thread.wake(tx);
+    let Draft { author, sender_id, .. } = draft;
+    let state = thread_cache::lock(tx, Key::Id(&thread.id)).await?.ok_or(Error::Unknown("thread"))?;
+    if sender_id.is_empty() {
+        return Ok(None);
+    }
+    let mut heads = state.recent.iter().map(|message| &message.head);
+    if let Some(head) = heads.find(|head| head.author == *author && head.sender_id == *sender_id) {
+        return Ok(Some(head.number));
+    }
+    if state.messages_after(0).is_some() {
+        return Ok(None);
+    }
+    if tx.is_planned() {
+        let row = values![thread = thread.id, author, sender_id].computed("sender_id", "<> ''");
+        return tx.is_absent("message", row).await.map(|_| None);
+    }
     let sql =
         "SELECT number FROM message WHERE thread = $1 AND author = $2 AND sender_id = $3 AND sender_id <> ''";
-    tx.one(sql, args![thread.id, draft.author, draft.sender_id]).await
+    tx.committed().one(sql, args![thread.id, author, sender_id]).await
 }
 
 /// Stores a message in a locked thread, and returns its number.
@@ -187,8 +173,20 @@ pub(crate) async fn append(
     conversation: &Conversation,
     draft: Draft,
 ) -> Result<i64> {
-    let sql = "UPDATE thread SET last_number = last_number + 1 WHERE id = $1 RETURNING last_number";
-    let number: i64 = tx.one(sql, args![thread.id]).await?.ok_or(Error::Unknown("thread"))?;
+    let key = thread.key(tx)?;
+    let sent_at = tx.now();
+    let (number, insert) = thread_cache::change(tx, &thread.id, |state| {
+        let number = state.thread.last_number + 1;
+        let Draft { author, kind, .. } = draft;
+        let sender_id = draft.sender_id.replace('\0', "\u{fffd}");
+        let head = Head { number, conversation: conversation.id.clone(), sent_at, author, kind, sender_id };
+        let body = key.encrypt_json(&place(&thread.id, number), &draft.body);
+        let row = values![thread = thread.id, body].and(head.values());
+        state.append(head, body);
+        (number, Write::insert("message", row).within("thread").uncached())
+    })
+    .await?;
+    insert.run(tx).await?;
     let span = match conversation.routing.as_str() {
         "" => tracing::Span::none(),
         id => tracing::debug_span!(
@@ -200,26 +198,14 @@ pub(crate) async fn append(
         count(author, 1);
         drop(span);
     });
-    let key = thread.key(tx)?;
-    let body = key.encrypt_json(&place(&thread.id, number), &draft.body);
-    let sent_at = tx.now();
-    let row = values![
-        thread = thread.id,
-        number,
-        conversation = conversation.id,
-        sent_at,
-        author = draft.author,
-        kind = draft.kind,
-        sender_id = draft.sender_id,
-        body
-    ];
-    Write::insert("message", row).run(tx).await?;
     let has_file = !draft.body.files.is_empty();
     if matches!(draft.kind, Kind::Text | Kind::Earlier) {
         // No agent owes a reply to a message that a flow takes.
         let is_earlier = draft.kind == Kind::Earlier || conversation.stage == Stage::Flow;
-        traffic::add(tx, conversation, traffic::Message { number, sent_at, author, is_earlier, has_file })
-            .await?;
+        let is_reply = author != Author::Customer && draft.kind == Kind::Text;
+        let has_provider = is_reply && dispatch::has_provider(tx, conversation).await?;
+        let counted = traffic::Message { number, sent_at, author, is_earlier, has_file, has_provider };
+        traffic::add(tx, conversation, counted).await?;
     }
     attachments::add(tx, &thread.id, &key, number, &draft.parts).await?;
     if author != Author::Customer && matches!(draft.kind, Kind::Text | Kind::Notice) {
@@ -249,12 +235,59 @@ pub enum View<'a> {
 
 /// A page of messages after a number, in order.
 pub async fn after(db: &Db, thread: &Thread, view: View<'_>, number: i64) -> Result<Vec<Message>> {
-    select(db, thread, view, "AND number > ?", number).await
+    let state = thread_cache::at_hand(db, Key::Id(&thread.id)).await?;
+    match state.as_ref().and_then(|state| state.messages_after(number)) {
+        Some(stored) => open_cached(db, thread, view, stored.iter().map(AsRef::as_ref)),
+        None => select(db, thread, view, "AND number > ?", number).await,
+    }
 }
 
 /// One message.
 pub async fn get(db: &Db, thread: &Thread, view: View<'_>, number: i64) -> Result<Message> {
-    select(db, thread, view, "AND number = ?", number).await?.pop().ok_or(Error::Unknown("message"))
+    find(db, thread, view, number).await?.ok_or(Error::Unknown("message"))
+}
+
+async fn find(db: &Db, thread: &Thread, view: View<'_>, number: i64) -> Result<Option<Message>> {
+    let state = thread_cache::at_hand(db, Key::Id(&thread.id)).await?;
+    let mut found = match state.as_ref().and_then(|state| state.message(number)) {
+        Some(stored) => open_cached(db, thread, view, [stored].into_iter())?,
+        None => select(db, thread, view, "AND number = ?", number).await?,
+    };
+    Ok(found.pop())
+}
+
+impl View<'_> {
+    fn shows(self, head: &Head) -> bool {
+        match self {
+            Self::Customer => matches!(head.kind, Kind::Text | Kind::Earlier | Kind::Notice),
+            Self::Staff(conversation) => head.conversation == *conversation,
+            Self::All => true,
+        }
+    }
+}
+
+fn open_cached<'a>(
+    db: &Db,
+    thread: &Thread,
+    view: View<'_>,
+    stored: impl Iterator<Item = &'a StoredMessage>,
+) -> Result<Vec<Message>> {
+    open_all(db, thread, stored.filter(|message| view.shows(&message.head)).take(PAGE).cloned().collect())
+}
+
+fn open_all(db: &Db, thread: &Thread, stored: Vec<StoredMessage>) -> Result<Vec<Message>> {
+    if stored.is_empty() {
+        return Ok(Vec::new());
+    }
+    let key = thread.key(db)?;
+    let open = |StoredMessage { head, body, delivery }| {
+        let body = Body::open(&key, &thread.id, head.number, body)?;
+        let is_shown =
+            |delivery: &Delivery| head.author == Author::Customer || delivery.state != State::Received;
+        let delivery = delivery.map(|stored| delivery_status::decrypted(&key, stored)).filter(is_shown);
+        Ok(Message { head, body, delivery })
+    };
+    stored.into_iter().map(open).collect()
 }
 
 async fn select(
@@ -282,14 +315,9 @@ async fn select(
         }
         _ => Default::default(),
     };
-    let key = thread.key(db)?;
-    let open = |(head, encrypted): (Head, Vec<u8>)| {
-        let body = Body::open(&key, &thread.id, head.number, encrypted)?;
-        let is_shown =
-            |delivery: &Delivery| head.author == Author::Customer || delivery.state != State::Received;
-        Ok(Message { delivery: states.remove(&head.number).filter(is_shown), head, body })
-    };
-    rows.into_iter().map(open).collect()
+    let stored =
+        |(head, body): (Head, Vec<u8>)| StoredMessage { delivery: states.remove(&head.number), head, body };
+    open_all(db, thread, rows.into_iter().map(stored).collect())
 }
 
 /// Moves each late message of the customer before the first that was written after it.
@@ -332,7 +360,7 @@ pub async fn changed(
         changed.change = last.change.min(thread.last_change);
     }
     for change in changes {
-        changed.messages.extend(select(db, thread, view, "AND number = ?", change.number).await?);
+        changed.messages.extend(find(db, thread, view, change.number).await?);
     }
     Ok(changed)
 }

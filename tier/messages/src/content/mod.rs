@@ -2,6 +2,7 @@
 
 pub mod attachments;
 pub(crate) mod body;
+pub(crate) mod head;
 pub mod message;
 pub(crate) mod redacted_passages;
 pub mod redaction;

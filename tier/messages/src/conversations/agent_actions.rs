@@ -1,24 +1,27 @@
 //! What an agent does in a conversation: reply, write a note, block, mark as read.
 
+pub use crate::conversations::conversation_row::IDLE_AFTER_MS;
+
 use crate::accounts::cluster_config;
 use crate::base::limits::{self, PAGE};
 use crate::base::refusals;
 use crate::base::signals::Topic;
 use crate::content::message::{self, Author, Draft, Kind};
 use crate::content::uploads;
-use crate::conversations::conversation::{self, Conversation, HAS_NEW_WORDS, Origin, Stage};
+use crate::conversations::conversation::{self, Conversation, Origin, Stage};
 use crate::conversations::lifecycle;
 use crate::conversations::threads::Thread;
 use crate::customers::blocks;
 use crate::delivery::outbox::{self, Task};
 use crate::delivery::reply_restrictions;
+use crate::thread_cache::access::{self as thread_cache, Key};
+use crate::thread_cache::state::{ConversationState, ThreadState};
 use crate::touchpoints::touchpoint_configs;
 use crate::{ConversationId, Db, Error, Result, Store, Tx, Write};
-use channels::registry;
+use futures::{StreamExt, TryStreamExt, stream};
 
-/// The time after a reply until the conversation counts as idle. The cluster then logs two entries per pause instead of
-/// two per message.
-pub const IDLE_AFTER_MS: i64 = 60_000;
+/// Conversations that become idle together. PostgreSQL's pool must keep room for other work.
+const MARKED_AT_ONCE: usize = 8;
 
 /// Stores a reply of the conversation's owner once, and returns its number.
 pub async fn answer(tx: &mut Tx, id: &ConversationId, agent: &str, draft: Draft) -> Result<i64> {
@@ -38,18 +41,12 @@ pub async fn answer(tx: &mut Tx, id: &ConversationId, agent: &str, draft: Draft)
         return Err(refusals::not_for_calls());
     }
     let number = thread.last_number + 1;
-    for part in fit_channel(tx, &thread, draft).await? {
+    let parts = fit_channel(tx, &thread, draft).await?;
+    let preview = parts.first().map(|first| first.body.preview()).unwrap_or_default();
+    for part in parts {
         message::append(tx, &thread, &conversation, part).await?;
     }
-    let idle_due = (!conversation.idle).then(|| tx.now() + IDLE_AFTER_MS);
-    let changes = values![last_text = number, idle_due, answered_at = tx.now()];
-    Write::update("conversation", values![id], changes)
-        .set("waits_since = NULL")
-        .set("warned_at = NULL")
-        .set("snoozed_until = NULL")
-        .set(HAS_NEW_WORDS)
-        .run(tx)
-        .await?;
+    conversation::note_text(tx, id, preview, |row| row.note_reply(number, tx.now())).await?;
     conversation.wake(tx);
     Ok(number)
 }
@@ -117,7 +114,7 @@ pub async fn note(tx: &mut Tx, id: &ConversationId, name: &str, draft: Draft) ->
         return Ok(number);
     }
     conversation.wake(tx);
-    tx.run("UPDATE conversation SET is_indexed = 0 WHERE id = $1", args![id]).await?;
+    thread_cache::change_conversation(tx, id, |state| state.word_changes += 1).await?;
     message::append(tx, &thread, &conversation, draft).await
 }
 
@@ -141,27 +138,32 @@ pub async fn has_handled(db: &Db, id: &ConversationId, agent: &str) -> Result<bo
 /// Records that the owner has seen the messages up to a number.
 pub async fn see(tx: &mut Tx, id: &ConversationId, agent: &str, number: i64) -> Result {
     tx.wake(Topic::Work(agent));
-    queue_receipt(tx, id, agent, number).await?;
-    let sql = "INSERT INTO seen (conversation, agent, number)
-        SELECT id, owner, $3 FROM conversation WHERE id = $1 AND owner = $2
-        ON CONFLICT (conversation, agent) DO UPDATE SET number = $3 WHERE seen.number < $3";
-    tx.run(sql, args![id, agent, number]).await
+    let Some(thread) = thread_cache::lock(tx, Key::Conversation(id)).await? else { return Ok(()) };
+    let Some(state) = thread.conversation(id).filter(|state| state.row.owner == agent) else { return Ok(()) };
+    if state.seen_by(agent).is_some_and(|seen| seen.number >= number) {
+        return Ok(());
+    }
+    queue_receipt(tx, &thread, state, number).await?;
+    let seen = thread_cache::seen_at(tx, &thread, state, agent, number).await?;
+    thread_cache::change_conversation(tx, id, |state| state.set_seen(seen)).await?;
+    Write::insert("seen", values![conversation = id, agent, number])
+        .on_conflict_update("conversation, agent", &["number"])
+        .uncached()
+        .run(tx)
+        .await
 }
 
 /// One receipt covers the messages before it.
-async fn queue_receipt(tx: &mut Tx, id: &ConversationId, agent: &str, number: i64) -> Result {
-    let sql = "SELECT connector FROM entrance
-        WHERE touchpoint = (SELECT touchpoint FROM conversation WHERE id = $1 AND owner = $2)";
-    let connector = tx.one::<String>(sql, args![id, agent]).await?.and_then(|name| registry::named(&name));
+async fn queue_receipt(tx: &mut Tx, thread: &ThreadState, state: &ConversationState, number: i64) -> Result {
+    let connector = touchpoint_configs::connector(tx, &state.row.touchpoint).await?;
     if !connector.is_some_and(|connector| connector.capabilities.sends_receipts) {
         return Ok(());
     }
-    let (thread, conversation) = conversation::lock(tx, id).await?;
-    let sql = "SELECT number FROM message
-        WHERE thread = $1 AND conversation = $2 AND author = 'customer' AND kind = 'text' AND number <= $3
-        AND number > COALESCE((SELECT MAX(number) FROM seen WHERE conversation = $2), 0) ORDER BY number DESC LIMIT 1";
-    match tx.one(sql, args![thread.id, id, number]).await? {
-        Some(last) => outbox::push(tx, &conversation, Task::Receipt(last)).await,
+    let former = state.seen_by("").map_or(0, |seen| seen.number);
+    let heads = thread_cache::unread_candidates(tx, thread, state, former).await?;
+    let texts = heads.iter().filter(|head| head.kind == Kind::Text && head.author == Author::Customer);
+    match texts.map(|head| head.number).filter(|own| *own <= number).max() {
+        Some(last) => outbox::push(tx, &state.row, Task::Receipt(last)).await,
         None => Ok(()),
     }
 }
@@ -171,16 +173,18 @@ pub async fn mark_idle(store: &Store, at: i64) -> Result<bool> {
     let due: Vec<ConversationId> = store
         .all(&format!("SELECT id FROM conversation WHERE idle_due <= $1 LIMIT {PAGE}"), args![at])
         .await?;
-    for id in &due {
-        let mut tx = store.begin().await?;
-        let (_, conversation) = conversation::lock(&tx, id).await?;
-        let assigned = conversation.stage == Stage::Assigned;
-        let sql = "UPDATE conversation SET idle_due = NULL, idle = $3
-            WHERE id = $1 AND idle_due <= $2 RETURNING id";
-        if tx.any(sql, args![id, at, assigned]).await? && assigned {
-            outbox::push(&mut tx, &conversation, Task::Idle).await?;
-        }
-        tx.commit().await?;
+    let has_more = due.len() == PAGE;
+    let mark = |id| async move { transact!(store, |tx| mark_if_due(tx, &id, at).await).await };
+    stream::iter(due).map(Ok).try_for_each_concurrent(MARKED_AT_ONCE, mark).await?;
+    Ok(has_more)
+}
+
+async fn mark_if_due(tx: &mut Tx, id: &ConversationId, at: i64) -> Result {
+    let (_, conversation) = conversation::lock(tx, id).await?;
+    if conversation.idle_due.is_none_or(|due| due > at) {
+        return Ok(());
     }
-    Ok(due.len() == PAGE)
+    let is_assigned = conversation.stage == Stage::Assigned;
+    conversation::change(tx, id, |row| (row.idle_due, row.idle) = (None, is_assigned)).await?;
+    if is_assigned { outbox::push(tx, &conversation, Task::Idle).await } else { Ok(()) }
 }

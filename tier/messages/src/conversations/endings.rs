@@ -3,8 +3,8 @@
 use crate::automations::trigger_event::Event;
 use crate::automations::triggers;
 use crate::content::message::{self, Draft, Kind};
-use crate::conversations::conversation::{Conversation, Ending, Stage};
-use crate::conversations::threads::Thread;
+use crate::conversations::conversation::{self, Conversation, Ending, Stage};
+use crate::conversations::threads::{self, Thread};
 use crate::voice::call_record;
 use crate::{Result, Tx};
 
@@ -26,10 +26,13 @@ pub(crate) async fn end_contact_with(
     notice: Draft,
 ) -> Result {
     let was_open = std::mem::take(&mut thread.open);
-    tx.run("UPDATE thread SET open = 0 WHERE id = $1", args![thread.id]).await?;
-    let sql =
-        "UPDATE conversation SET waits_since = NULL, answered_at = NULL, snoozed_until = NULL WHERE id = $1";
-    tx.run(sql, args![conversation.id]).await?;
+    threads::change(tx, &thread.id, |row| row.open = false).await?;
+    conversation::change(tx, &conversation.id, |row| {
+        row.waits_since = None;
+        row.answered_at = None;
+        row.snoozed_until = None;
+    })
+    .await?;
     let notice = if conversation.is_call {
         let call = call_record::close(tx, conversation).await?;
         if was_open {

@@ -106,7 +106,7 @@ async fn has_widget(tx: &Tx, thread: &Thread) -> Result<bool> {
 }
 
 async fn warn(tx: &mut Tx, thread: &Thread, conversation: &Conversation, text: &str) -> Result {
-    tx.run("UPDATE conversation SET warned_at = $2 WHERE id = $1", args![conversation.id, tx.now()]).await?;
+    conversation::change(tx, &conversation.id, |row| row.warned_at = Some(tx.now())).await?;
     let Some(config) = touchpoint_configs::get(tx, &thread.touchpoint).await? else {
         return Ok(());
     };

@@ -5,7 +5,7 @@ use crate::automations::triggers;
 use crate::content::message::{Draft, Kind};
 use crate::conversations::conversation::{self, Conversation, Ending, Origin, Stage};
 use crate::conversations::endings::{end_contact_with, end_unrouted, end_unseen};
-use crate::conversations::threads::Thread;
+use crate::conversations::threads::{self, Thread};
 use crate::customers::blocks;
 use crate::delivery::outbox::{self, Start, Task};
 use crate::self_service::runs::{self, RunEvent};
@@ -68,7 +68,7 @@ pub(crate) async fn begin_outbound(
     let start = Start { desk: Some(desk), ..plain_start(tx, config, thread, former)? };
     fire_started(tx, &conversation, &start).await?;
     outbox::push_start(tx, &conversation, start).await?;
-    tx.run("UPDATE conversation SET continues = $2 WHERE id = $1", args![conversation.id, continues]).await?;
+    conversation::set_continues(tx, &conversation.id, &continues).await?;
     Ok(Conversation { continues, ..conversation })
 }
 
@@ -113,7 +113,7 @@ pub(crate) async fn begin_ended(tx: &mut Tx, config: &TouchpointConfig, thread: 
     let mut conversation = insert(tx, config, thread, Origin::Inbound).await?;
     end_unseen(tx, &mut conversation, Ending::Automatic).await?;
     thread.open = false;
-    tx.run("UPDATE thread SET open = 0 WHERE id = $1", args![thread.id]).await
+    threads::change(tx, &thread.id, |row| row.open = false).await
 }
 
 /// Ends an open conversation from its customer's side.

@@ -3,6 +3,7 @@
 pub mod agent_actions;
 pub(crate) mod closing_message;
 pub mod conversation;
+pub(crate) mod conversation_row;
 pub mod customer_actions;
 pub mod customer_change;
 pub(crate) mod endings;
@@ -16,4 +17,5 @@ pub mod routing_events;
 pub mod snoozes;
 pub mod tags;
 pub(crate) mod thread_details;
+pub(crate) mod thread_row;
 pub mod threads;

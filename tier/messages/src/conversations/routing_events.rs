@@ -12,7 +12,7 @@ use crate::conversations::threads::{self, Details, Thread};
 use crate::conversations::{customer_change, endings, lifecycle, ratings};
 use crate::customers::address::Address;
 use crate::customers::contacts::{self, Identity};
-use crate::delivery::outbox::{self, Start, Task};
+use crate::delivery::outbox::{self, Task};
 use crate::lists::inbox::{self, Group};
 use crate::lists::word_index;
 use crate::maintenance::restore;
@@ -20,6 +20,8 @@ use crate::reporting::facts::legs::{self, Cause};
 use crate::reporting::facts::offers::{self, Offer};
 use crate::reporting::facts::{closed_hours, presence, traffic};
 use crate::self_service::runs::{self, RunEvent};
+use crate::thread_cache::access as thread_cache;
+use crate::thread_cache::state::ConversationState;
 use crate::touchpoints::touchpoint_configs;
 use crate::voice::call_record::{self, Outcome};
 use crate::voice::calls;
@@ -103,20 +105,7 @@ pub enum Change {
 
 /// Applies a decision to the live conversation with an id of the cluster, if there is one.
 pub async fn follow(tx: &mut Tx, routing: &str, change: Change, at: i64) -> Result {
-    let Some(id) = tx
-        .one::<ConversationId>(
-            "SELECT id FROM conversation WHERE routing = $1 AND ended_at IS NULL",
-            args![routing],
-        )
-        .await?
-    else {
-        return Ok(());
-    };
-    let (thread, conversation) = conversation::lock(tx, &id).await?;
-    // Another domain's follower may have taken it over meanwhile.
-    if conversation.routing != routing {
-        return Ok(());
-    }
+    let Some((thread, conversation)) = conversation::lock_routed(tx, routing).await? else { return Ok(()) };
     apply_change(Locked { tx, thread, conversation, at }, change).await
 }
 
@@ -157,7 +146,7 @@ pub async fn arrive(
         _ => external(tx, domain, arrival, at).await?,
     };
     // A start stays queued until now: the cluster could be restored to a time before it.
-    outbox::withdraw(tx, &conversation, &Task::Start(Start::default())).await?;
+    outbox::end_start(tx, &conversation).await?;
     if has_left_in_outage(&thread, &conversation, tx.now()) {
         outbox::withdraw(tx, &conversation, &Task::Leave).await?;
         message::append(tx, &thread, &conversation, Draft::event(Kind::Event, "delayed", "", "")).await?;
@@ -252,7 +241,7 @@ async fn external(
 /// An enquiry continues a conversation of its touchpoint while an agent still has that. True if this is one.
 async fn mark_enquiry(tx: &Tx, id: &ConversationId, arrival: &Arrival) -> Result<bool> {
     let sql = "UPDATE conversation SET is_enquiry = 1 WHERE id = $1 AND EXISTS (SELECT 1 FROM conversation
-        WHERE routing = $2 AND ended_at IS NULL AND touchpoint = $3 AND stage = 'assigned') RETURNING id";
+        WHERE routing = $2 AND routing <> '' AND stage <> 'ended' AND touchpoint = $3 AND stage = 'assigned') RETURNING id";
     Ok(!arrival.continues.is_empty() && tx.any(sql, args![id, arrival.continues, arrival.touchpoint]).await?)
 }
 
@@ -399,8 +388,8 @@ impl Locked<'_> {
         let expects_answer =
             begins && !is_told && self.conversation.is_written() && self.thread.is_open_for(id);
         if expects_answer
-            && !cluster_config::are_served(self.tx, domain, queues, stage == Stage::Queued).await?
             && !touchpoint_configs::connector(self.tx, touchpoint).await?.is_some_and(Connector::has_provider)
+            && !cluster_config::are_served(self.tx, domain, queues, stage == Stage::Queued).await?
         {
             self.add_event(Kind::Notice, "away", "", "").await?;
         }
@@ -438,7 +427,7 @@ impl Locked<'_> {
 
     async fn assign(&mut self, agent: String) -> Result {
         if self.conversation.queue.is_empty() && self.conversation.origin == Origin::Outbound {
-            let touchpoint = cluster_config::get(self.tx, &self.conversation.touchpoint).await?;
+            let touchpoint = cluster_config::settings_of(self.tx, &self.conversation.touchpoint).await?;
             self.conversation.queue = touchpoint.queues.first().cloned().unwrap_or_default();
         }
         // A direct transfer and an outbound conversation wait in no queue, and count in none.
@@ -466,12 +455,7 @@ impl Locked<'_> {
         if let Some(first) = self.conversation.queues.first() {
             self.conversation.queue = first.clone();
         }
-        self.tx
-            .run(
-                "UPDATE conversation SET idle = 0, idle_due = NULL, snoozed_until = NULL WHERE id = $1",
-                args![self.conversation.id],
-            )
-            .await?;
+        conversation::change(self.tx, &self.conversation.id, Conversation::end_rest).await?;
         legs::end(self.tx, &self.conversation.id, Cause::Transferred.word(), "", self.at).await
     }
 
@@ -501,12 +485,12 @@ impl Locked<'_> {
                 SELECT COALESCE(MAX(number) FILTER (WHERE author = 'agent' AND kind = 'text'), MIN(number))
                 FROM message WHERE thread = $1 AND conversation = $2
             )";
-        let last = tx
-            .one::<Option<i64>>(
-                &format!("SELECT MAX(number) FROM message WHERE {missed}"),
-                args![thread.id, conversation.id, late],
-            )
-            .await?;
+        let has_late_text = |state: &ConversationState| state.totals.last_customer_text_at >= Some(late);
+        let mut last: Option<Option<i64>> = None;
+        if thread_cache::read_conversation(tx, &conversation.id, has_late_text).await? {
+            let sql = format!("SELECT MAX(number) FROM message WHERE {missed}");
+            last = tx.one(&sql, args![thread.id, conversation.id, late]).await?;
+        }
         if let Some(last) = last.flatten()
             && let Some(config) = touchpoint_configs::get(tx, &thread.touchpoint).await?
         {

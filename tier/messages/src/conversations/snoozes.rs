@@ -30,10 +30,13 @@ pub async fn set(tx: &mut Tx, id: &ConversationId, agent: &str, until: Option<i6
     }
     let idle_due = (!conversation.idle).then(|| tx.now());
     // The customer's silence is expected now.
-    let sql =
-        "UPDATE conversation SET snoozed_until = $2, idle_due = $3, answered_at = NULL, warned_at = NULL
-        WHERE id = $1";
-    tx.run(sql, args![id, until, idle_due]).await?;
+    conversation::change(tx, id, |row| {
+        row.snoozed_until = Some(until);
+        row.idle_due = idle_due;
+        row.answered_at = None;
+        row.warned_at = None;
+    })
+    .await?;
     let event =
         Draft::event(Kind::Event, "snoozed", &cluster_config::name(tx, agent).await?, &until.to_string());
     message::append(tx, &thread, &conversation, event).await.map(drop)
@@ -46,8 +49,7 @@ async fn end(tx: &mut Tx, conversation: &conversation::Conversation) -> Result {
     if conversation.idle {
         outbox::push(tx, conversation, Task::Wake).await?;
     }
-    let sql = "UPDATE conversation SET snoozed_until = NULL, idle = 0, idle_due = NULL WHERE id = $1";
-    tx.run(sql, args![conversation.id]).await
+    conversation::change(tx, &conversation.id, conversation::Conversation::end_rest).await
 }
 
 /// Brings back a page of conversations whose time has come. True if there may be more.

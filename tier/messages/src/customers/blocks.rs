@@ -51,6 +51,9 @@ pub async fn lift(tx: &Tx, contact: &ContactId) -> Result {
 
 /// A contact's newest block.
 pub async fn of(db: &Db, contact: &ContactId) -> Result<Option<Block>> {
+    if contacts::is_new(db, contact) {
+        return Ok(None);
+    }
     let sql = format!(
         "SELECT made_by, made_at, ends_at FROM block
         WHERE contact IN ({FAMILY}) AND (ends_at IS NULL OR ends_at > $2) ORDER BY made_at DESC LIMIT 1"

@@ -1,7 +1,7 @@
 //! Opt-outs. One holds for all of an account's touchpoints of a channel, and outlasts erasure.
 
 use crate::base::signals::Topic;
-use crate::conversations::threads::Thread;
+use crate::conversations::threads::{self, Thread};
 use crate::touchpoints::touchpoint_configs::TouchpointConfig;
 use crate::{Db, Result, ThreadId, Tx, Write};
 
@@ -26,8 +26,8 @@ pub(crate) async fn set(tx: &mut Tx, key: &str, is_allowed: bool, given_at: i64)
 
 /// Whether the address with a key has forbidden messages.
 pub(crate) async fn forbids(db: &Db, key: &str) -> Result<bool> {
-    let sql = "SELECT address FROM consent WHERE address = $1 AND is_allowed = 0";
-    Ok(!key.is_empty() && db.any(sql, args![key]).await?)
+    let sql = "SELECT is_allowed FROM consent WHERE address = $1";
+    Ok(!key.is_empty() && db.cached().even_if_empty().one(sql, args![key]).await? == Some(false))
 }
 
 /// Whether a thread's customer has forbidden messages.
@@ -38,5 +38,5 @@ pub async fn is_withheld(db: &Db, thread: &Thread) -> Result<bool> {
 /// Puts a new thread under the consent of its address.
 pub(crate) async fn bind(tx: &Tx, config: &TouchpointConfig, thread: &mut Thread, address: &str) -> Result {
     thread.address = key(tx, config, address);
-    tx.run("UPDATE thread SET address = $2 WHERE id = $1", args![thread.id, thread.address]).await
+    threads::change(tx, &thread.id, |row| row.address.clone_from(&thread.address)).await
 }

@@ -1,11 +1,15 @@
 //! The entries of an app's feed, as the app gets them.
 
 use crate::automations::triggers;
+use crate::base::limits::PAGE;
+use crate::base::signals::Topic;
 use crate::content::message::{self, Draft, Kind, Message, View};
 use crate::conversations::conversation;
 use crate::conversations::threads::{self, Details};
-use crate::{Db, Result, ThreadId, Tx};
+use crate::{Db, Result, Store, ThreadId, Tx};
 use outside::Fault;
+use std::time::Duration;
+use store::cache::SignalledValues;
 
 /// An entry of a feed.
 #[derive(Debug, Clone)]
@@ -18,6 +22,45 @@ pub struct Entry {
     /// The conversation's context.
     pub details: Details,
     pub message: Message,
+}
+
+/// The last position of each feed, while it has not changed.
+#[derive(Default)]
+struct LastPositions(SignalledValues<String, i64>);
+
+const LAST_POSITION_LIFE: Duration = Duration::from_secs(20);
+
+/// What a feed has after a position.
+#[derive(Debug)]
+pub enum Updates {
+    /// A page of entries, which may be empty.
+    Entries(Vec<Entry>),
+    /// The position is beyond this last one.
+    Ahead(i64),
+}
+
+/// As [`after`], for an app that waits for signals. A feed that has not changed since its last reading needs no query.
+pub async fn poll(store: &Store, touchpoint: &str, position: i64) -> Result<Updates> {
+    let cache = store.extension::<LastPositions>();
+    let place = cache
+        .0
+        .place(&touchpoint.to_owned(), LAST_POSITION_LIFE, || store.subscribe(Topic::Feed(touchpoint)));
+    if place.value.get() == Some(&position) {
+        return Ok(Updates::Entries(Vec::new()));
+    }
+    let entries = after(&store.with_cached_rows(), touchpoint, position, PAGE).await?;
+    let last = match entries.last() {
+        Some(entry) => entry.position,
+        None => store
+            .one("SELECT last_position FROM entrance WHERE touchpoint = $1", args![touchpoint])
+            .await?
+            .unwrap_or(0),
+    };
+    // Without entries, a later last position may be of one that was committed between the two queries.
+    if entries.len() < PAGE && (!entries.is_empty() || last == position) {
+        let _ = place.value.set(last);
+    }
+    Ok(if position > last { Updates::Ahead(last) } else { Updates::Entries(entries) })
 }
 
 /// Up to `count` entries after a position.

@@ -1,32 +1,21 @@
 //! The delivery status of messages that go through a provider. Changes are numbered, so readers can ask for those that
 //! they have missed.
 
+pub use crate::delivery::delivery_state::State;
+
 use crate::automations::triggers;
 use crate::base::error_texts;
 use crate::base::limits::PAGE;
-use crate::conversations::threads::Thread;
+use crate::conversations::threads::{self, Thread};
+use crate::delivery::delivery_state::StoredDelivery;
+use crate::encryption;
 use crate::reporting::facts::traffic;
-use crate::{Db, Error, Result, Tx, Write};
+use crate::sql::Record;
+use crate::thread_cache::access::{self as thread_cache, Key};
+use crate::{Db, Result, Tx, Write};
 use channels::incoming::Status;
 use outside::Fault;
 use std::collections::BTreeMap;
-
-words! {
-    /// The state of a message. It moves only forward in this list.
-    #[derive(ts_rs::TS)]
-    #[ts(rename = "DeliveryState")]
-    pub enum State {
-        Queued = "queued",
-        /// The provider's response was lost. The message is not sent again.
-        PerhapsSent = "perhaps_sent",
-        Sent = "sent",
-        Failed = "failed",
-        Delivered = "delivered",
-        Read = "read",
-        /// A message that no provider carries for us, and whose content has changed.
-        Received = "received",
-    }
-}
 
 record! {
     /// A message's state, with the cause of its last error.
@@ -81,7 +70,10 @@ pub(crate) async fn record(
     new: &Delivery,
     source: Source,
 ) -> Result<bool> {
-    let old = between(tx, thread, number, number).await?.remove(&number);
+    let key = thread.key(tx)?;
+    let stored = get(tx, thread, number).await?;
+    let left_at = stored.as_ref().and_then(|stored| stored.left_at);
+    let old = stored.map(|stored| decrypted(&key, stored));
     let is_news = match &old {
         None => true,
         Some(old) if source == Source::Job && matches!(old.state, State::Queued | State::Failed) => {
@@ -92,34 +84,64 @@ pub(crate) async fn record(
     if !is_news {
         return Ok(false);
     }
-    if new.state != State::Received && old.as_ref().map(Delivery::failure) != Some(new.failure()) {
-        traffic::deliver(tx, &thread.id, number, new.failure()).await?;
+    // A message that is queued as it is stored counts as a provider's from the start.
+    let old_failure = old.as_ref().map(Delivery::failure).or((new.state == State::Queued).then_some(""));
+    if new.state != State::Received && old_failure != Some(new.failure()) {
+        traffic::set_failure(tx, &thread.id, number, new.failure()).await?;
     }
     if new.state == State::Failed && old.is_none_or(|old| old.state != State::Failed) {
         triggers::fire_undelivered(tx, &thread.id, number, &new.cause).await?;
     }
     let change = next_change(tx, thread).await?;
-    let detail = error_texts::encrypt(&thread.key(tx)?, &thread.id, &new.detail);
-    let row = values![thread = thread.id, number, change, state = new.state, cause = new.cause, detail];
+    let detail = error_texts::encrypt(&key, &thread.id, &new.detail);
+    let stored =
+        StoredDelivery { number, change, state: new.state, cause: new.cause.clone(), detail, left_at };
+    save(tx, thread, stored).await.map(|()| true)
+}
+
+/// A message's stored state.
+pub(crate) async fn get(db: &Db, thread: &Thread, number: i64) -> Result<Option<StoredDelivery>> {
+    let state = thread_cache::at_hand(db, Key::Id(&thread.id)).await?;
+    match state.as_ref().and_then(|state| state.message(number)) {
+        Some(message) => Ok(message.delivery.clone()),
+        None => Ok(between(db, thread, number, number).await?.remove(&number)),
+    }
+}
+
+async fn save(tx: &Tx, thread: &Thread, stored: StoredDelivery) -> Result {
+    let row = values![thread = thread.id].and(stored.values());
+    thread_cache::change(tx, &thread.id, |state| state.set_delivery(stored)).await?;
     Write::insert("delivery", row)
-        .on_conflict_update("thread, number", &["change", "state", "cause", "detail"])
+        .on_conflict_update("thread, number", &["change", "state", "cause", "detail", "left_at"])
+        .uncached()
         .run(tx)
         .await
-        .map(|()| true)
+}
+
+pub(crate) fn decrypted(
+    key: &encryption::Key,
+    StoredDelivery { state, cause, detail, .. }: StoredDelivery,
+) -> Delivery {
+    let detail = if detail.is_empty() { detail } else { error_texts::decrypt(key, &detail) };
+    Delivery { state, cause, detail }
 }
 
 /// Counts a change of a locked thread, and wakes its readers.
 pub(crate) async fn next_change(tx: &mut Tx, thread: &Thread) -> Result<i64> {
     thread.wake(tx);
-    let sql = "UPDATE thread SET last_change = last_change + 1 WHERE id = $1 RETURNING last_change";
-    tx.one(sql, args![thread.id]).await?.ok_or(Error::Unknown("thread"))
+    threads::change(tx, &thread.id, |thread| {
+        thread.last_change += 1;
+        thread.last_change
+    })
+    .await
 }
 
 /// Lets readers get a message again whose content has changed. Its state stays.
 pub(crate) async fn note_change(tx: &mut Tx, thread: &Thread, number: i64) -> Result {
     let change = next_change(tx, thread).await?;
-    let row = values![thread = thread.id, number, change, state = State::Received, cause = "", detail = ""];
-    Write::insert("delivery", row).on_conflict_update("thread, number", &["change"]).run(tx).await
+    let received = StoredDelivery { number, state: State::Received, ..StoredDelivery::default() };
+    let stored = get(tx, thread, number).await?.unwrap_or(received);
+    save(tx, thread, StoredDelivery { change, ..stored }).await
 }
 
 /// The states of the messages from one number to another.
@@ -128,14 +150,11 @@ pub(crate) async fn between(
     thread: &Thread,
     first: i64,
     last: i64,
-) -> Result<BTreeMap<i64, Delivery>> {
-    let sql =
-        "SELECT number, state, cause, detail FROM delivery WHERE thread = $1 AND number BETWEEN $2 AND $3";
-    let mut rows: Vec<(i64, Delivery)> = db.all(sql, args![thread.id, first, last]).await?;
-    for (_, delivery) in rows.iter_mut().filter(|(_, delivery)| !delivery.detail.is_empty()) {
-        delivery.detail = error_texts::decrypt(&thread.key(db)?, &delivery.detail);
-    }
-    Ok(rows.into_iter().collect())
+) -> Result<BTreeMap<i64, StoredDelivery>> {
+    let columns = StoredDelivery::columns("delivery");
+    let sql = format!("SELECT {columns} FROM delivery WHERE thread = $1 AND number BETWEEN $2 AND $3");
+    let rows: Vec<StoredDelivery> = db.all(&sql, args![thread.id, first, last]).await?;
+    Ok(rows.into_iter().map(|row| (row.number, row)).collect())
 }
 
 record! {
@@ -145,6 +164,15 @@ record! {
 
 /// A page of the changes after one, in order, of the messages up to a number.
 pub(crate) async fn changes(db: &Db, thread: &Thread, after: i64, last_number: i64) -> Result<Vec<Change>> {
+    let state = thread_cache::at_hand(db, Key::Id(&thread.id)).await?;
+    if let Some(state) = state.filter(|state| state.older_change <= after) {
+        let stored = state.recent.iter().filter_map(|message| message.delivery.as_ref());
+        let wanted = stored.filter(|stored| stored.change > after && stored.number <= last_number);
+        let mut changes: Vec<Change> =
+            wanted.map(|one| Change { number: one.number, change: one.change }).collect();
+        changes.sort_by_key(|one| one.change);
+        return Ok(changes);
+    }
     let sql = format!(
         "SELECT number, change FROM delivery WHERE thread = $1 AND change > $2 AND number <= $3
         ORDER BY change LIMIT {PAGE}"
@@ -154,8 +182,10 @@ pub(crate) async fn changes(db: &Db, thread: &Thread, after: i64, last_number: i
 
 /// Records that an attempt starts, in a locked thread. That of a failed message takes the failure back.
 pub(crate) async fn note_attempt(tx: &mut Tx, thread: &Thread, number: i64) -> Result {
-    let sql = "UPDATE delivery SET left_at = $3 WHERE thread = $1 AND number = $2 RETURNING state";
-    if tx.one(sql, args![thread.id, number, tx.now()]).await? == Some(State::Failed) {
+    let Some(stored) = get(tx, thread, number).await? else { return Ok(()) };
+    let has_failed = stored.state == State::Failed;
+    save(tx, thread, StoredDelivery { left_at: Some(tx.now()), ..stored }).await?;
+    if has_failed {
         record(tx, thread, number, &Delivery::of(State::Queued), Source::Job).await?;
     }
     Ok(())

@@ -21,6 +21,13 @@ pub(crate) struct OutgoingMessage {
     pub(crate) id: String,
 }
 
+/// Whether a provider carries a conversation's replies.
+pub(crate) async fn has_provider(tx: &Tx, conversation: &Conversation) -> Result<bool> {
+    let connector = touchpoint_configs::connector(tx, &conversation.touchpoint).await?;
+    Ok(conversation.is_written()
+        && connector.is_some_and(|one| matches!(one.transport, Transport::Provider(_))))
+}
+
 /// Hands the message to its connector.
 pub(crate) async fn pass(
     tx: &mut Tx,
@@ -35,7 +42,7 @@ pub(crate) async fn pass(
         .await?
         .map(|connector| connector.transport)
     {
-        Some(Transport::Feed) => app_feed::add(tx, conversation, number),
+        Some(Transport::Feed) => app_feed::add(tx, conversation, number).await?,
         Some(Transport::Provider(_)) if !is_notice => {
             // Before it leaves: a reply or a bounce may come sooner than the send's outcome.
             ProviderId::new(tx, &thread.touchpoint, &id).bind(tx, &thread.id, number).await?;

@@ -3,6 +3,7 @@
 pub(crate) mod app_feed;
 pub mod app_updates;
 pub(crate) mod auto_reply_limits;
+pub(crate) mod delivery_state;
 pub mod delivery_status;
 pub(crate) mod dispatch;
 pub mod email_replies;
@@ -13,6 +14,7 @@ pub(crate) mod prepared_message;
 pub(crate) mod provider_ids;
 pub(crate) mod reply_restrictions;
 mod reply_window;
+pub(crate) mod routing_start;
 pub(crate) mod sender_threads;
 pub mod sending;
 pub mod set_aside;

@@ -1,12 +1,13 @@
 //! The jobs of conversations: calls to the cluster, to webhooks and to providers.
 
+pub use crate::delivery::routing_start::Start;
 pub use outside::Cause;
 
 use crate::automations::trigger_event::TriggerEvent;
 use crate::base::jobs::{self, JobError, Place};
 use crate::conversations::conversation::Conversation;
 use crate::maintenance::rerouting;
-use crate::touchpoints::touchpoint_configs::{Route, TouchpointConfig};
+use crate::touchpoints::touchpoint_configs::TouchpointConfig;
 use crate::{Result, Tx};
 use flows::format::{Accept, Assign};
 use serde::{Deserialize, Serialize};
@@ -32,20 +33,6 @@ pub struct Unread {
     pub first: i64,
     /// The last number that the e-mail covers, once the limits have admitted it.
     pub last: Option<i64>,
-}
-
-/// The parameters of a start, fixed so that a retry is the same request.
-#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
-pub struct Start {
-    /// The cluster's id of the previous conversation.
-    pub continues: String,
-    /// The route that the customer's fields chose.
-    pub route: Route,
-    /// For an outbound conversation: the agent and its session's epoch.
-    pub desk: Option<(String, u64)>,
-    /// A flow's choice, in place of a route. It has ids for its names.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub assignment: Option<Box<Assign>>,
 }
 
 /// A call to make.
@@ -146,7 +133,8 @@ impl Task {
         trigger_event: &TriggerEvent,
         destination: &str,
     ) -> Result<Place> {
-        let account = tx.one("SELECT account FROM domain WHERE id = $1", args![trigger_event.domain]).await?;
+        let account =
+            tx.cached().one("SELECT account FROM domain WHERE id = $1", args![trigger_event.domain]).await?;
         Ok(Place {
             lane: self.lane().word().to_owned(),
             account: account.unwrap_or_default(),
@@ -237,7 +225,7 @@ async fn place(tx: &Tx, conversation: &Conversation, task: &Task) -> Result<Plac
     let sql = "SELECT account, id FROM domain
         WHERE id = COALESCE((SELECT domain FROM entrance WHERE touchpoint = $1), $2)";
     let (account, domain) =
-        tx.one(sql, args![conversation.touchpoint, conversation.domain]).await?.unwrap_or_default();
+        tx.cached().one(sql, args![conversation.touchpoint, conversation.domain]).await?.unwrap_or_default();
     Ok(Place {
         lane: task.lane().word().to_owned(),
         account,
@@ -251,4 +239,10 @@ async fn place(tx: &Tx, conversation: &Conversation, task: &Task) -> Result<Plac
 /// Takes back a conversation's tasks of the same kind.
 pub(crate) async fn withdraw(tx: &mut Tx, conversation: &Conversation, like: &Task) -> Result {
     jobs::withdraw(tx, &conversation.thread, &conversation.id, jobs::Task::kind(like)).await
+}
+
+/// Ends the job of a start that has arrived.
+pub(crate) async fn end_start(tx: &Tx, conversation: &Conversation) -> Result {
+    let kind = jobs::Task::kind(&Task::Start(Start::default()));
+    jobs::withdraw_quietly(tx, &conversation.thread, &conversation.id, kind).await
 }

@@ -4,6 +4,7 @@ use crate::base::error_texts;
 use crate::delivery::delivery_status::Delivery;
 use crate::sql::Value;
 use crate::{DAY_MS, Result, Store, ThreadId, Tx, Write};
+use std::collections::HashMap;
 
 /// Meta repeats a webhook for seven days.
 const PAST_KEPT_MS: i64 = 14 * DAY_MS;
@@ -13,6 +14,10 @@ record! {
     pub struct Place { pub(crate) thread: ThreadId, pub(crate) number: i64 }
 }
 
+/// The ids that a planned transaction has read or written. It cannot read its own writes from the database.
+#[derive(Default)]
+struct Known(HashMap<String, Option<Place>>);
+
 /// A provider's id at one touchpoint, as it is stored.
 pub(crate) struct ProviderId(String);
 
@@ -21,22 +26,48 @@ impl ProviderId {
         Self(tx.fingerprint(&format!("{touchpoint} {id}")))
     }
 
-    /// Locks the id against other transactions. Call it before locking a thread.
+    /// Locks the id against other transactions, by the commit at the latest. Call it before locking a thread.
     pub(crate) async fn lock(tx: &Tx, touchpoint: &str, id: &str) -> Result<Self> {
         let id = Self::new(tx, touchpoint, id);
-        tx.exclusively(&id.0).await.map(|()| id)
+        tx.lock_by_commit(&id.0).await.map(|()| id)
     }
 
     pub(crate) async fn find(&self, tx: &Tx) -> Result<Option<Place>> {
-        tx.one("SELECT thread, number FROM provider_id WHERE id = $1", args![self.0]).await
+        if let Some(known) = self.known(tx) {
+            return Ok(known);
+        }
+        let sql = "SELECT thread, number FROM provider_id WHERE id = $1";
+        let place = tx.committed().one(sql, args![self.0]).await?;
+        self.note(tx, place.clone());
+        Ok(place)
     }
 
+    fn known(&self, tx: &Tx) -> Option<Option<Place>> {
+        tx.with_notes(|known: &mut Known| known.0.get(&self.0).cloned()).flatten()
+    }
+
+    fn note(&self, tx: &Tx, place: Option<Place>) {
+        if tx.is_planned() {
+            tx.with_notes(|known: &mut Known| known.0.insert(self.0.clone(), place));
+        }
+    }
+
+    /// Lets it name a message, unless it names one already.
     pub(crate) async fn bind(&self, tx: &Tx, thread: &ThreadId, number: i64) -> Result {
-        Write::insert("provider_id", values![id = self.0, thread, number]).on_conflict_ignore().run(tx).await
+        match self.known(tx) {
+            Some(Some(_)) => return Ok(()),
+            Some(None) | None => self.note(tx, Some(Place { thread: thread.clone(), number })),
+        }
+        let insert = Write::insert("provider_id", values![id = self.0, thread, number]);
+        insert.on_conflict_ignore().within("id").run(tx).await
     }
 
     pub(crate) async fn forget(&self, tx: &Tx) -> Result {
-        tx.run("DELETE FROM provider_id WHERE id = $1", args![self.0]).await
+        if self.known(tx) == Some(None) {
+            return Ok(());
+        }
+        self.note(tx, None);
+        Write::delete("provider_id", values![id = self.0]).run(tx).await
     }
 
     /// Whether an event that has no message comes for the first time. One without an id always does.
@@ -48,17 +79,18 @@ impl ProviderId {
         Ok(event.is_empty() || insert.any(tx).await?)
     }
 
-    /// Whether it names a message, also one that was erased lately.
+    /// Whether it names a message, also one that was erased lately. A planned transaction assumes that it is new.
     pub(crate) async fn is_known(&self, tx: &Tx) -> Result<bool> {
-        tx.any(
-            "SELECT id FROM provider_id WHERE id = $1 UNION ALL SELECT id FROM past_id WHERE id = $1",
-            args![self.0],
-        )
-        .await
+        let id = || values![id = self.0];
+        Ok(!(tx.is_absent("provider_id", id()).await? && tx.is_absent("past_id", id()).await?))
     }
 
     /// Keeps a status until this id is bound.
     pub(crate) async fn keep_early(&self, tx: &Tx, status: &Delivery) -> Result {
+        if tx.is_planned() {
+            // It was looked up without its lock.
+            tx.is_absent("provider_id", values![id = self.0]).await?;
+        }
         let detail = error_texts::encrypt(&tx.key_for(&self.0), "", &status.detail);
         let row =
             values![id = self.0, state = status.state, cause = status.cause, detail, came_at = tx.now()];
@@ -66,6 +98,9 @@ impl ProviderId {
     }
 
     pub(crate) async fn take_early(&self, tx: &Tx) -> Result<Vec<Delivery>> {
+        if tx.is_absent("early_status", values![id = self.0]).await? {
+            return Ok(Vec::new());
+        }
         let sql = "DELETE FROM early_status WHERE id = $1 RETURNING state, cause, detail";
         let mut statuses: Vec<Delivery> = tx.all(sql, args![self.0]).await?;
         for status in &mut statuses {

@@ -1,7 +1,7 @@
 //! The reply window: the time after a customer's message in which free text may be sent, such as WhatsApp's 24 hours.
 
 use crate::content::message::{Body, Mark, Message};
-use crate::conversations::threads::Thread;
+use crate::conversations::threads::{self, Thread};
 use crate::touchpoints::touchpoint_configs::{self, TouchpointConfig};
 use crate::{Result, Tx};
 use channels::incoming::CardKind;
@@ -44,7 +44,7 @@ pub(super) fn is_opened_by(body: &Body, is_aside: bool) -> bool {
 /// Starts the window again at `from`, unless it has started later.
 pub(super) async fn extend(tx: &Tx, thread: &Thread, from: Option<i64>) -> Result {
     if from > thread.customer_at {
-        tx.run("UPDATE thread SET customer_at = $2 WHERE id = $1", args![thread.id, from]).await?;
+        threads::change(tx, &thread.id, |row| row.customer_at = from).await?;
     }
     Ok(())
 }
@@ -66,6 +66,10 @@ pub(super) async fn close(tx: &Tx, thread: &Thread, refused: &Message) -> Result
         }
         _ => None,
     };
-    let sql = "UPDATE thread SET customer_at = $3 WHERE id = $1 AND customer_at < $2";
-    tx.run(sql, args![thread.id, written_at, customer_at]).await
+    threads::change(tx, &thread.id, |row| {
+        if row.customer_at.is_some_and(|at| at < written_at) {
+            row.customer_at = customer_at;
+        }
+    })
+    .await
 }

@@ -38,10 +38,8 @@ pub async fn accept(tx: &mut Tx, thread: &Thread, number: i64, ids: &[String]) -
             report(tx, &thread, number, &status).await?;
         }
     }
-    let sql = "SELECT left_at FROM delivery WHERE thread = $1 AND number = $2 AND left_at IS NOT NULL";
-    if !ids.is_empty()
-        && let Some(left_at) = tx.one(sql, args![thread.id, number]).await?
-    {
+    let left_at = delivery_status::get(tx, &thread, number).await?.and_then(|stored| stored.left_at);
+    if let Some(left_at) = left_at.filter(|_| !ids.is_empty()) {
         provider_watch::expect_webhook(tx, &thread.touchpoint, left_at);
     }
     Ok(())

@@ -1,6 +1,6 @@
 //! Incoming webhooks that were acknowledged and wait to be processed.
 
-use crate::base::jobs;
+use crate::base::jobs::{self, Lane, Place};
 use crate::customers::opt_outs;
 use crate::delivery::outbox::Task;
 use crate::encryption::Key;
@@ -10,6 +10,9 @@ use channels::VerifiedWebhook;
 
 /// As long as the failure of its job is kept.
 const KEPT_MS: i64 = 31 * DAY_MS;
+
+/// A larger body would hold up the other transactions of its batch.
+const BATCHED_BYTES_MAX: usize = 64 << 10;
 
 fn key(store: &Store) -> Key {
     store.tickets.derive("arrivals")
@@ -24,17 +27,30 @@ pub async fn keep(
 ) -> Result {
     let id = new_id();
     let body = key(store).encrypt(&id, &arrival.body);
-    let mut tx = store.begin().await?;
-    let row =
-        values![id, touchpoint = config.touchpoint, query = arrival.query, came_at = arrival.came_at, body];
-    Write::insert("arrival", row).run(&tx).await?;
-    let task = Task::ProcessWebhook(id);
-    let mut place = task.place_at(config);
-    if !customer.is_empty() {
-        place.thread = opt_outs::key(&tx, config, customer);
-    }
-    jobs::push(&mut tx, &place, &task, None).await?;
-    tx.commit().await
+    let task = Task::ProcessWebhook(id.clone());
+    let place = Place { thread: order_key(store, config, customer), ..task.place_at(config) };
+    let row = || {
+        values![id, touchpoint = config.touchpoint, query = arrival.query, came_at = arrival.came_at, body]
+    };
+    transact!(store, |tx| {
+        if body.len() > BATCHED_BYTES_MAX {
+            tx.require_locks("a large webhook")?;
+        }
+        Write::insert("arrival", row()).run(tx).await?;
+        jobs::push(tx, &place, &task, None).await
+    })
+    .await
+}
+
+/// What the jobs of a customer's webhooks have in place of a thread.
+fn order_key(store: &Store, config: &TouchpointConfig, customer: &str) -> String {
+    if customer.is_empty() { String::new() } else { opt_outs::key(&store.plan(), config, customer) }
+}
+
+/// Whether a stored webhook of a customer is still to be processed. A later one must not overtake it.
+pub async fn has_waiting(store: &Store, config: &TouchpointConfig, customer: &str) -> Result<bool> {
+    Ok(!customer.is_empty()
+        && jobs::has_any(store, &order_key(store, config, customer), Lane::Intake.word()).await?)
 }
 
 record! {
@@ -50,7 +66,7 @@ pub async fn get(store: &Store, id: &str) -> Result<Option<VerifiedWebhook>> {
 
 /// Deletes a webhook whose events are stored.
 pub async fn delete(tx: &Tx, id: &str) -> Result {
-    tx.run("DELETE FROM arrival WHERE id = $1", args![id]).await
+    Write::delete("arrival", values![id]).run(tx).await
 }
 
 /// Deletes the webhooks whose jobs were given up long ago.

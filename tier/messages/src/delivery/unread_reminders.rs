@@ -40,7 +40,7 @@ pub async fn claim(tx: &Tx, config: &TouchpointConfig, thread: &ThreadId, first:
     {
         return Ok(None);
     }
-    tx.run("UPDATE thread SET mailed_number = last_number WHERE id = $1", args![thread.id]).await?;
+    tx.run_uncached("UPDATE thread SET mailed_number = last_number WHERE id = $1", args![thread.id]).await?;
     Ok(Some(thread.last_number))
 }
 

@@ -12,12 +12,11 @@ use crate::online_status::OnlineStatus;
 use crate::sql::{Statement, marks};
 use crate::voice::call_record::{self, Call};
 use crate::{ContactId, ConversationId, Error, Result, Store};
-use channels::{Transport, registry};
+use channels::{Connector, Transport, registry};
 use serde::{Deserialize, Serialize};
 
-const PREVIEW_CHARS: usize = 120;
 /// An agent's work is one page.
-const WORK_MAX: usize = 1_000;
+pub(super) const WORK_MAX: usize = 1_000;
 /// The agents whose conversations a search of their names finds.
 const NAMED_AGENTS_MAX: usize = 200;
 
@@ -33,23 +32,22 @@ record! {
         pub touchpoint_name: String,
         pub unread: i64,
         pub unread_notes: i64,
-        #[serde(skip)]
-        tag_lines: String,
-        #[serde(skip)]
-        connector: String,
-        #[serde(skip)]
-        wrapped_key: Vec<u8>,
-        #[serde(skip)]
-        last_body: Vec<u8>,
     }
 }
 
-/// Unread are the customer's texts that the owner has not seen; in an inbox, those that no previous owner has.
-const LABELS: &str = "root.id,
+record! {
+    /// What else a summary is made from.
+    pub struct Sources { tag_lines: String, connector: String, wrapped_key: Vec<u8>, last_body: Vec<u8> }
+}
+
+/// The id, name and number of the contact `root`.
+pub(super) const CONTACT_LABELS: &str = "root.id,
     CASE WHEN root.name <> '' THEN root.name
       ELSE (SELECT name FROM contact WHERE contact.root = root.id AND name <> '' ORDER BY id LIMIT 1) END,
-    root.visitor,
-    (SELECT name FROM resource WHERE id = c.agent), (SELECT name FROM resource WHERE id = c.queue),
+    root.visitor";
+
+/// Unread are the customer's texts that the owner has not seen; in an inbox, those that no previous owner has.
+const LABELS: &str = "(SELECT name FROM resource WHERE id = c.agent), (SELECT name FROM resource WHERE id = c.queue),
     (SELECT name FROM resource WHERE id = c.touchpoint),
     CASE WHEN c.owner = '' AND c.stage <> 'inbox' THEN 0 ELSE (SELECT COUNT(*) FROM message m
       WHERE m.thread = c.thread AND m.conversation = c.id AND m.author = 'customer' AND m.kind = 'text'
@@ -227,10 +225,10 @@ async fn select(store: &Store, columns: &str, scope: Scope<'_>, filter: &Filter)
         Scope::One(id) => select.push("c.id = ?", args![id]),
         Scope::Several(ids) => select
             .push(&format!("c.id IN ({})", marks(ids.len())), ids.iter().flat_map(|id| args![id]).collect()),
-        Scope::Routed(id) => select.push("c.routing = ? AND c.ended_at IS NULL", args![id]),
-        Scope::Work(agent) => {
-            select.push("c.owner = ? AND c.owner <> '' AND c.ended_at IS NULL", args![agent])
+        Scope::Routed(id) => {
+            select.push("c.routing = ? AND c.routing <> '' AND c.stage <> 'ended'", args![id])
         }
+        Scope::Work(agent) => select.push("c.owner = ? AND c.owner <> ''", args![agent]),
         Scope::Live(domain) => select.push("c.domain = ? AND c.ended_at IS NULL", args![domain]),
         // By the stage, so that a narrower index is used than that of all ended conversations.
         Scope::Ended(domain) if !filter.contact.is_empty() || narrow.is_some() => {
@@ -319,9 +317,7 @@ pub async fn ids_of_work(store: &Store, agent: &str, filter: &Filter) -> Result<
 pub async fn work(store: &Store, agent: &str) -> Result<Vec<Summary>> {
     let mut work = summaries(store, &live_ids(store, "owner", agent).await?).await?;
     // One may have left since its id was read.
-    work.retain(|Summary { conversation, .. }| {
-        conversation.owner == agent && conversation.ended_at.is_none()
-    });
+    work.retain(|summary| summary.conversation.owner == agent);
     Ok(work)
 }
 
@@ -332,19 +328,20 @@ pub async fn routed(store: &Store, routing: &str) -> Result<Option<Summary>> {
 
 /// Most rows share one value in these columns, so PostgreSQL plans again for each value. That is quick for ids alone,
 /// while a page's plan takes longer than its reading.
-async fn live_ids(store: &Store, column: &str, value: &str) -> Result<Vec<ConversationId>> {
+pub(super) async fn live_ids(store: &Store, column: &str, value: &str) -> Result<Vec<ConversationId>> {
     if value.is_empty() {
         return Ok(Vec::new());
     }
     let sql = format!(
-        "SELECT id FROM conversation WHERE {column} = $1 AND ended_at IS NULL ORDER BY started_at, id LIMIT {WORK_MAX}"
+        "SELECT id FROM conversation WHERE {column} = $1 AND {column} <> '' AND stage <> 'ended'
+        ORDER BY started_at, id LIMIT {WORK_MAX}"
     );
     store.all(&sql, args![value]).await
 }
 
 /// A page of a list.
 pub async fn page(store: &Store, scope: Scope<'_>, filter: &Filter) -> Result<Page> {
-    let columns = format!("{}, {LABELS}", Conversation::columns("c"));
+    let columns = format!("{}, {CONTACT_LABELS}, {LABELS}", Conversation::columns("c"));
     let (time, limit) = (time_of(scope), if matches!(scope, Scope::Work(_)) { WORK_MAX } else { PAGE });
     let mut select = match indexed(scope, filter) {
         Some(inboxes) => {
@@ -361,15 +358,15 @@ pub async fn page(store: &Store, scope: Scope<'_>, filter: &Filter) -> Result<Pa
         select.push(&format!("AND ({time}, c.id) {comparison} (?, ?)"), args![at, id]);
     }
     let sql = format!("{} ORDER BY {time} {order}, c.id {order} LIMIT {}", select.sql, limit + 1);
-    let rows: Vec<(Conversation, Labels)> = store.all(&sql, select.parameters).await?;
+    let rows: Vec<(Conversation, (Labels, Sources))> = store.all(&sql, select.parameters).await?;
     let next = (rows.len() > limit)
         .then(|| &rows[limit - 1].0)
         .map(|last| (last.ended_at.unwrap_or(last.started_at), last.id.to_string()));
     let mut calls =
         call_record::of_all(store, rows.iter().map(|(conversation, _)| conversation).collect()).await?;
-    let summaries = rows.into_iter().take(limit).map(|(conversation, labels)| {
+    let summaries = rows.into_iter().take(limit).map(|(conversation, (labels, sources))| {
         let call = calls.remove(&conversation.id);
-        summarise(store, conversation, labels, call)
+        summarise(store, conversation, labels, sources, call)
     });
     Ok(Page { rows: summaries.collect::<Result<_>>()?, next })
 }
@@ -391,29 +388,43 @@ pub(crate) async fn summaries(store: &Store, ids: &[ConversationId]) -> Result<V
 fn summarise(
     store: &Store,
     conversation: Conversation,
-    mut labels: Labels,
+    labels: Labels,
+    sources: Sources,
     call: Option<Call>,
 ) -> Result<Summary> {
-    use std::mem::take;
-    let key = store.keys.unwrap_key(&conversation.contact, &take(&mut labels.wrapped_key))?;
+    let key = store.keys.unwrap_key(&conversation.contact, &sources.wrapped_key)?;
     let details: Details = key.decrypt_json(&conversation.thread, conversation.details.clone())?;
-    let last: Body = match take(&mut labels.last_body) {
-        none if none.is_empty() => Body::default(),
-        encrypted => Body::open(&key, &conversation.thread, conversation.last_text, encrypted)?,
+    let preview = match sources.last_body {
+        none if none.is_empty() => String::new(),
+        encrypted => Body::open(&key, &conversation.thread, conversation.last_text, encrypted)?.preview(),
     };
-    let has_widget =
-        registry::named(&labels.connector).is_some_and(|one| matches!(one.transport, Transport::Widget));
-    let is_attended = has_widget && !matches!(conversation.stage, Stage::Wrapping | Stage::Ended);
-    Ok(Summary {
-        online_status: store.online_status().of(&conversation.thread).filter(|_| is_attended),
-        tags: labels.tag_lines.lines().map(str::to_owned).collect(),
-        number: if call.is_some() { details.reply_to.clone() } else { String::new() },
-        call,
-        conversation,
-        labels,
-        unverified_name: details.unverified_name(),
-        subject: details.subject.clone(),
-        details,
-        preview: last.preview_text().chars().take(PREVIEW_CHARS).collect(),
-    })
+    let tags = sources.tag_lines.lines().map(str::to_owned).collect();
+    let connector = registry::named(&sources.connector);
+    Ok(Summary { labels, preview, tags, ..Summary::of(store, conversation, details, connector, call) })
+}
+
+impl Summary {
+    /// A summary without labels, preview and tags.
+    pub(super) fn of(
+        store: &Store,
+        conversation: Conversation,
+        details: Details,
+        connector: Option<&Connector>,
+        call: Option<Call>,
+    ) -> Self {
+        let has_widget = connector.is_some_and(|connector| matches!(connector.transport, Transport::Widget));
+        let is_attended = has_widget && !matches!(conversation.stage, Stage::Wrapping | Stage::Ended);
+        Self {
+            online_status: store.online_status().of(&conversation.thread).filter(|_| is_attended),
+            number: if call.is_some() { details.reply_to.clone() } else { String::new() },
+            call,
+            conversation,
+            unverified_name: details.unverified_name(),
+            subject: details.subject.clone(),
+            details,
+            labels: Labels::default(),
+            preview: String::new(),
+            tags: Vec::new(),
+        }
+    }
 }

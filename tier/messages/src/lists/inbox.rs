@@ -1,9 +1,12 @@
 //! The index of the inboxes. A page and a count cost the same with any backlog.
 
+use crate::base::signals::Topic;
 use crate::conversations::conversation::{Conversation, Stage};
-use crate::sql::{Json, Statement};
+use crate::sql::{Json, NamedValues, Statement};
 use crate::{Db, Result, Tx, Write};
 use channels::Channel;
+use std::collections::BTreeMap;
+use store::Deferred;
 
 record! {
     /// Conversations that are counted together.
@@ -21,26 +24,33 @@ impl Group {
         })
     }
 
-    fn add(self, tx: &mut Tx, change: i64) {
-        let row = format!("inbox {self:?}");
-        tx.write_last(row, move |tx| Box::pin(self.write(tx, change)));
-    }
-
-    async fn write(self, tx: &Tx, change: i64) -> Result {
+    fn key(&self) -> NamedValues {
         let Self { domain, queues, channel, touchpoint } = self;
-        let row = values![domain, queues, channel, touchpoint, waiting = change];
-        let upsert = Write::insert("inbox_count", row)
-            .on_conflict_update("domain, queues, channel, touchpoint", &[])
-            .set("waiting = inbox_count.waiting + $waiting")
-            .returning("waiting");
-        if upsert.one(tx).await? != Some(0_i64) {
-            return Ok(());
+        values![touchpoint, domain, queues, channel]
+    }
+}
+
+/// A change of a group's count.
+struct CountChange(Group, i64);
+
+impl Deferred for CountChange {
+    async fn write_all(changes: Vec<Self>, tx: &mut Tx) -> Result {
+        let mut sums: BTreeMap<String, Self> = BTreeMap::new();
+        for Self(group, change) in changes {
+            sums.entry(format!("{group:?}")).or_insert(Self(group, 0)).1 += change;
         }
-        tx.run(
-            "DELETE FROM inbox_count WHERE domain = $1 AND queues = $2 AND channel = $3 AND touchpoint = $4",
-            args![domain, queues, channel, touchpoint],
-        )
-        .await
+        let mut writes = Vec::new();
+        for Self(group, change) in sums.into_values().filter(|sum| sum.1 != 0) {
+            tx.wake(Topic::InboxCounts(&group.domain));
+            let upsert = Write::insert("inbox_count", group.key().and(values![waiting = change]))
+                .on_conflict_update("touchpoint, domain, queues, channel", &[])
+                .set("waiting = inbox_count.waiting + $waiting");
+            writes.push(upsert);
+            if change < 0 {
+                writes.push(Write::delete("inbox_count", group.key()).only_if("waiting = 0"));
+            }
+        }
+        tx.apply_all(writes).await
     }
 }
 
@@ -52,18 +62,23 @@ pub(crate) async fn follow(tx: &mut Tx, conversation: &Conversation, former: Opt
     }
     let Conversation { id, started_at, channel, touchpoint, .. } = conversation;
     if let Some(former) = former {
-        let sql = "DELETE FROM conversation_queue WHERE queue = $1 AND started_at = $2 AND conversation = $3";
         for queue in former.queues.iter() {
-            tx.run(sql, args![queue, started_at, id]).await?;
+            Write::delete("conversation_queue", values![conversation = id, queue, started_at])
+                .run(tx)
+                .await?;
         }
-        former.add(tx, -1);
+        tx.defer(CountChange(former, -1));
     }
     if let Some(present) = present {
         for queue in present.queues.iter() {
             let row = values![queue, started_at, conversation = id, channel, touchpoint];
-            Write::insert("conversation_queue", row).on_conflict_ignore().run(tx).await?;
+            Write::insert("conversation_queue", row)
+                .on_conflict_ignore()
+                .within("conversation")
+                .run(tx)
+                .await?;
         }
-        present.add(tx, 1);
+        tx.defer(CountChange(present, 1));
     }
     Ok(())
 }

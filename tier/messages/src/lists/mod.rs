@@ -1,6 +1,8 @@
 //! Lists of conversations, and the indexes that they are searched by.
 
 pub mod conversation_lists;
+pub mod desk_summaries;
 pub(crate) mod inbox;
+pub mod inbox_pages;
 pub(crate) mod list_search;
 pub mod word_index;

@@ -58,7 +58,7 @@ async fn read(backup: &Location, keys: Option<Keys>) -> Result<Contents> {
     let newest_message_at = single(snapshot.as_ref(), "SELECT MAX(sent_at) FROM message").await?;
     if let Some(keys) = keys {
         check_decryption(
-            &Db::new(snapshot, Dialect::Sqlite, keys, Clock::system()),
+            &Db::new(crate::SCHEMA.cached, snapshot, Dialect::Sqlite, keys, Clock::system()),
             backup,
             rows.contains_key("attachment"),
         )

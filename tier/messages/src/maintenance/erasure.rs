@@ -58,7 +58,7 @@ const TABLES: [(Link, &[&str]); 17] = [
         &["saved_report", "report_schedule", "report_mailing", "report_key", "report_job", "live_layout"],
     ),
     (Link::None, &["staff", "signature", "provider_subject", "session", "link", "guess", "desk", "audit"]),
-    (Link::None, &["key_check", "mark", "account", "domain", "lease"]),
+    (Link::None, &["key_check", "generation", "mark", "account", "domain", "lease"]),
     (Link::None, &["resource", "entrance", "former_secret", "credential", "health", "exchange", "template"]),
     (
         Link::None,
@@ -76,6 +76,8 @@ const TABLES: [(Link, &[&str]); 17] = [
 /// Erases a contact and all that are merged with it: rows, files and keys.
 pub async fn erase(tx: &mut Tx, contact: &ContactId) -> Result {
     tx.purges = true;
+    // The contact's key leaves every instance, also one that misses the signal.
+    tx.invalidate(store::cache::VERIFY_ROWS);
     crate::delivery::set_aside::erase(tx, contact).await?;
     delete_contact(tx, contact).await
 }
@@ -87,8 +89,9 @@ pub(crate) async fn delete_contact(tx: &mut Tx, contact: &ContactId) -> Result {
     let conversations = format!("SELECT id FROM conversation WHERE contact IN ({family})");
     // A thread that is being made for one of them is waited for.
     tx.run(&format!("{family} {}", tx.dialect.locking("FOR UPDATE")), args![root]).await?;
-    for id in tx.all::<ThreadId>(&threads, args![root]).await? {
-        threads::lock(tx, &id).await?.wake(tx);
+    let thread_ids: Vec<ThreadId> = tx.all(&threads, args![root]).await?;
+    for id in &thread_ids {
+        threads::lock(tx, id).await?.wake(tx);
     }
     if !contacts::owners(tx, &root).await?.is_empty() {
         return Err(Error::conflict(wording!(
@@ -107,7 +110,13 @@ pub(crate) async fn delete_contact(tx: &mut Tx, contact: &ContactId) -> Result {
             Link::None => continue,
         };
         for table in tables {
-            tx.run(&format!("DELETE FROM {table} WHERE {column} IN ({ids})"), args![root]).await?;
+            let sql = format!("DELETE FROM {table} WHERE {column} IN ({ids})");
+            // Without threads, it has no cached rows.
+            if thread_ids.is_empty() {
+                tx.run_uncached(&sql, args![root]).await?
+            } else {
+                tx.run(&sql, args![root]).await?
+            }
         }
     }
     Ok(())

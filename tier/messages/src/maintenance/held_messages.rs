@@ -35,7 +35,7 @@ pub async fn publish(store: &Store, job: &Job, number: i64) -> Result {
     let mut tx = store.begin().await?;
     let (_, conversation) = conversation::lock(&tx, &job.place.subject.clone().into()).await?;
     if jobs::is_own(&tx, job).await? {
-        app_feed::add(&mut tx, &conversation, number);
+        app_feed::add(&mut tx, &conversation, number).await?;
         jobs::finish(&tx, job).await?;
     }
     tx.commit().await

@@ -8,14 +8,16 @@ use store::Replay;
 
 /// Marks a conversation whose thread is locked.
 pub(crate) async fn mark_conversation(tx: &Tx, id: &ConversationId) -> Result {
-    tx.run("UPDATE conversation SET is_replayed = 1 WHERE id = $1", args![id]).await
+    tx.run_uncached("UPDATE conversation SET is_replayed = 1 WHERE id = $1", args![id]).await
 }
 
 /// The replay that a conversation's routing belongs to, if any.
 async fn of_conversation(db: &Db, id: &ConversationId) -> Result<Option<Replay>> {
     let Some(original_at) = db.restored_at() else { return Ok(None) };
-    let is_replayed =
-        db.any("SELECT id FROM conversation WHERE id = $1 AND is_replayed = 1", args![id]).await?;
+    let is_replayed = db
+        .committed()
+        .any("SELECT id FROM conversation WHERE id = $1 AND is_replayed = 1", args![id])
+        .await?;
     Ok(is_replayed.then_some(Replay { original_at }))
 }
 

@@ -29,6 +29,7 @@ pub async fn mark(location: &Location) -> Result {
     for (table, column, floor) in [
         ("entrance", "last_position", at * CURSORS_PER_MS),
         ("thread", "last_number", at / 1_000 - NUMBERS_BEGIN_S),
+        ("thread", "version", 0),
     ] {
         let sql = format!(
             "UPDATE {table} SET {column} = CASE WHEN {column} + $2 > $1 THEN {column} + $2 ELSE $1 END"

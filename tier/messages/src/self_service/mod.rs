@@ -2,4 +2,5 @@
 
 pub mod bots;
 pub mod flows;
+pub(crate) mod run_row;
 pub mod runs;

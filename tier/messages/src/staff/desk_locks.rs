@@ -9,7 +9,7 @@ const OPENING_MS: i64 = 10_000;
 
 /// Claims a user's desk for a window's socket. Without `force` it fails while another window is there.
 pub async fn claim(store: &Store, user: &User, window: &str, socket: &str, force: bool) -> Result<bool> {
-    let mut tx = store.begin().await?;
+    let tx = store.begin().await?;
     let row = values![agent = user.agent, window_id = window, socket, claimed_at = store.now()];
     let upsert = Write::insert("desk", row)
         .on_conflict_update("agent", &["window_id", "socket", "claimed_at"])

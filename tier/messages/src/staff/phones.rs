@@ -61,7 +61,11 @@ pub async fn get(db: &Db, agent: &str) -> Result<Option<Phone>> {
 
 /// A user's phone; an empty one if there is none.
 pub async fn of_user(db: &Db, user: &str) -> Result<Phone> {
-    Ok(db.one("SELECT phone, typed_phone FROM staff WHERE id = $1", args![user]).await?.unwrap_or_default())
+    Ok(db
+        .cached()
+        .one("SELECT phone, typed_phone FROM staff WHERE id = $1", args![user])
+        .await?
+        .unwrap_or_default())
 }
 
 /// The phones of an account, by user.

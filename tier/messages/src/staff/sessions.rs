@@ -20,8 +20,11 @@ record! {
 pub async fn begin(tx: &Tx, user: &str, browser: &str) -> Result<String> {
     let (secret, browser) = (encryption::token(), browser.chars().take(NAME_MAX).collect::<String>());
     let sql = "DELETE FROM session WHERE staff = $1 AND id NOT IN (SELECT id FROM session WHERE staff = $1
-        ORDER BY created_at DESC LIMIT $2)";
-    tx.run(sql, args![user, SESSIONS_MAX - 1]).await?;
+        ORDER BY created_at DESC LIMIT $2) RETURNING id";
+    // A sign-in that ends no session leaves the cached ones alone.
+    if !tx.all_uncached::<String>(sql, args![user, SESSIONS_MAX - 1]).await?.is_empty() {
+        tx.invalidate("session");
+    }
     let now = tx.now();
     let row = values![
         id = encryption::hash(&secret),
@@ -30,7 +33,7 @@ pub async fn begin(tx: &Tx, user: &str, browser: &str) -> Result<String> {
         created_at = now,
         expires_at = now + SESSION_MS
     ];
-    Write::insert("session", row).run(tx).await?;
+    Write::insert("session", row).uncached().run(tx).await?;
     Ok(secret)
 }
 
@@ -38,10 +41,10 @@ pub async fn begin(tx: &Tx, user: &str, browser: &str) -> Result<String> {
 pub async fn user(db: &Db, id: &str) -> Result<Option<User>> {
     let columns = User::columns("u");
     let sql = format!(
-        "SELECT {columns} FROM session s JOIN staff u ON u.id = s.staff
-            WHERE s.id = $1 AND s.expires_at > $2 AND u.disabled = 0"
+        "SELECT {columns}, s.expires_at FROM session s JOIN staff u ON u.id = s.staff WHERE s.id = $1 AND u.disabled = 0"
     );
-    db.one(&sql, args![id, db.now()]).await
+    let session: Option<(User, i64)> = db.cached().one(&sql, args![id]).await?;
+    Ok(session.filter(|(_, expires_at)| *expires_at > db.now()).map(|(user, _)| user))
 }
 
 /// A user's sessions, newest first.

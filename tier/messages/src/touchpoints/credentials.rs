@@ -5,7 +5,11 @@ use outside::form::Credentials;
 
 /// A touchpoint's credentials.
 pub async fn get(db: &Db, touchpoint: &str) -> Result<Credentials> {
-    match db.one::<Vec<u8>>("SELECT sealed FROM credential WHERE touchpoint = $1", args![touchpoint]).await? {
+    match db
+        .cached()
+        .one::<Vec<u8>>("SELECT sealed FROM credential WHERE touchpoint = $1", args![touchpoint])
+        .await?
+    {
         Some(encrypted) => db.keys.with_any(|key| key.decrypt_json(touchpoint, encrypted.clone())),
         None => Ok(Credentials::new()),
     }

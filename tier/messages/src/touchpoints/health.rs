@@ -1,9 +1,11 @@
 //! A touchpoint's health and its request log. Neither holds customer data.
 
+use crate::Store;
 use crate::base::jobs::{self, JobError, Place};
 use crate::base::signals::Topic;
 use crate::delivery::outbox::Task;
 use crate::sql::Json;
+use crate::sql::Value;
 use crate::touchpoints::health_evidence::{self, Evidence};
 use crate::touchpoints::touchpoint_configs::TouchpointConfig;
 use crate::{Db, Result, Tx, Write};
@@ -11,7 +13,10 @@ use channels::Transport;
 use opentelemetry::KeyValue;
 use opentelemetry::metrics::Counter;
 use outside::{Cause, Fault, Scope, Trace};
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::LazyLock;
+use std::sync::{Mutex, MutexGuard, PoisonError};
+use store::{Deferred, Replay};
 
 /// Successes, and failures, that the log keeps in each direction.
 pub(crate) const SUCCESS_SLOTS: i64 = 10;
@@ -21,6 +26,8 @@ const LASTING_FAILURES: i64 = 3;
 const LASTING_MS: i64 = 300_000;
 /// A provider that accepts each message and then reports its failure must not cause an e-mail for each.
 const WARNED_EVERY_MS: i64 = 3_600_000;
+/// Further successes are not recorded while the store takes none.
+const UNSAVED_MAX: usize = 20_000;
 const CLEAR_FAILURE: &str =
     "failing_since = NULL, failures_in_a_row = 0, is_lasting = 0, cause = '', detail = '',
     traffic_cause = '', awaited_since = NULL, warned_at = NULL";
@@ -133,6 +140,20 @@ record! {
 }
 
 impl Health {
+    const CHANGING: [&str; 11] = [
+        "successes",
+        "failures",
+        "succeeded_at",
+        "failing_since",
+        "failures_in_a_row",
+        "is_lasting",
+        "cause",
+        "detail",
+        "traffic_cause",
+        "warned_at",
+        "is_only_tested",
+    ];
+
     fn succeed(&mut self, kind: Kind, evidence: Evidence, at: i64) {
         self.successes += 1;
         let has_sent_nothing = self.is_only_tested || self.succeeded_at.is_none();
@@ -247,97 +268,204 @@ pub fn record_measured(
     fault: Option<&Fault>,
     measurement: Measurement,
 ) {
-    let measurement = measurement.with_trace_of(fault);
-    let evidence = kind.evidence(config);
-    let is_about_message = matches!(kind, Kind::Send | Kind::Fetch | Kind::RoundTrip);
-    let fault = fault.map(if is_about_message { Fault::codes_only } else { Fault::anonymous });
-    let outcome = fault.as_ref().map_or("ok", |fault| fault.cause.word());
-    let labels = [("channel", config.channel.word()), ("kind", kind.word()), ("outcome", outcome)];
-    tx.after_commit(move || REQUESTS.add(1, &labels.map(|(name, value)| KeyValue::new(name, value))));
-    let place = Task::Warn.place_at(config);
-    tx.write_last(format!("health {}", config.touchpoint), move |tx| {
-        Box::pin(async move { write(tx, &place, kind, evidence, fault.as_ref(), measurement).await })
-    });
+    let request = Request::new(tx, config, kind, fault, measurement);
+    let labels = request.labels(config);
+    tx.after_commit(move || REQUESTS.add(1, &labels));
+    tx.defer(request);
 }
 
-/// `place` is that of the e-mail to administrators.
-async fn write(
-    tx: &mut Tx,
-    place: &Place,
+/// Records a request that has succeeded with the next [`save_successes`]. A message's own commit then does not wait for
+/// its touchpoint's row.
+pub fn count_success(store: &Store, config: &TouchpointConfig, kind: Kind, measurement: Measurement) {
+    let request = Request::new(store, config, kind, None, measurement);
+    REQUESTS.add(1, &request.labels(config));
+    let successes = store.extension::<Successes>();
+    let mut unsaved = successes.unsaved();
+    if unsaved.len() < UNSAVED_MAX {
+        unsaved.push(request);
+    }
+}
+
+/// Stores the successes that were counted since the last call.
+pub async fn save_successes(store: &Store) -> Result {
+    let unsaved = std::mem::take(&mut *store.extension::<Successes>().unsaved());
+    if unsaved.is_empty() {
+        return Ok(());
+    }
+    transact!(store, |tx| {
+        tx.can_wait = true;
+        unsaved.iter().for_each(|request| tx.defer(request.clone()));
+        Ok(())
+    })
+    .await
+}
+
+#[derive(Default)]
+struct Successes(Mutex<Vec<Request>>);
+
+impl Successes {
+    fn unsaved(&self) -> MutexGuard<'_, Vec<Request>> {
+        self.0.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+}
+
+/// A request that is to be recorded.
+#[derive(Clone)]
+struct Request {
+    /// That of the e-mail to administrators. Its destination is the touchpoint.
+    place: Place,
+    made_at: i64,
     kind: Kind,
     evidence: Evidence,
-    fault: Option<&Fault>,
+    fault: Option<Fault>,
     measurement: Measurement,
-) -> Result {
-    let touchpoint = &place.destination;
-    let direction = match kind {
-        _ if fault.is_some_and(|fault| fault.cause.needs_confirmation()) => Direction::AccountStatus,
-        // A test does not show that calls arrive, so the two are kept apart.
-        Kind::Receive | Kind::Register => Direction::In,
-        _ => Direction::Out,
-    };
-    // Nothing else would clear a test that failed before the PBX was fixed.
-    if kind == Kind::Register && fault.is_none() {
-        let sql = format!(
-            "UPDATE health SET {CLEAR_FAILURE} WHERE touchpoint = $1 AND direction = 'out' AND cause <> ''
-            AND traffic_cause = '' RETURNING touchpoint"
-        );
-        if tx.any(&sql, args![touchpoint]).await? {
-            tx.wake(Topic::Directory(&place.domain));
+    replay: Option<Replay>,
+}
+
+impl Request {
+    fn new(
+        db: &Db,
+        config: &TouchpointConfig,
+        kind: Kind,
+        fault: Option<&Fault>,
+        measurement: Measurement,
+    ) -> Self {
+        let is_about_message = matches!(kind, Kind::Send | Kind::Fetch | Kind::RoundTrip);
+        Self {
+            place: Task::Warn.place_at(config),
+            made_at: db.now(),
+            kind,
+            evidence: kind.evidence(config),
+            measurement: measurement.with_trace_of(fault),
+            fault: fault.map(if is_about_message { Fault::codes_only } else { Fault::anonymous }),
+            replay: db.replay(),
         }
     }
+
+    fn labels(&self, config: &TouchpointConfig) -> [KeyValue; 3] {
+        let outcome = self.fault.as_ref().map_or("ok", |fault| fault.cause.word());
+        let labels = [("channel", config.channel.word()), ("kind", self.kind.word()), ("outcome", outcome)];
+        labels.map(|(name, value)| KeyValue::new(name, value))
+    }
+
+    fn direction(&self) -> Direction {
+        match self.kind {
+            _ if self.fault.as_ref().is_some_and(|fault| fault.cause.needs_confirmation()) => {
+                Direction::AccountStatus
+            }
+            // A test does not show that calls arrive, so the two are kept apart.
+            Kind::Receive | Kind::Register => Direction::In,
+            _ => Direction::Out,
+        }
+    }
+
+    /// Applies it to its touchpoint's health, and returns the write for the log.
+    async fn apply(self, tx: &mut Tx, health: &mut Health) -> Result<Write> {
+        let Self { place, made_at, kind, evidence, fault, measurement, replay } = self;
+        let was_lasting = health.is_lasting;
+        match &fault {
+            Some(fault) => health.fail(kind, fault, made_at),
+            // Another instance has recorded a later failure meanwhile.
+            None if health.failing_since > Some(made_at) && !kind.is_test() => health.successes += 1,
+            None => health.succeed(kind, evidence, made_at),
+        }
+        if health.is_lasting != was_lasting {
+            tx.wake(Topic::Directory(&place.domain));
+        }
+        // After a test the administrator is looking already.
+        if health.needs_warning(made_at) && !kind.is_manual() {
+            health.warned_at = Some(made_at);
+            tx.set_replay(replay);
+            jobs::push(tx, &place, &Task::Warn, None).await?;
+            tx.set_replay(None);
+        }
+        let slot =
+            if fault.is_some() { health.failures % FAILURE_SLOTS } else { health.successes % SUCCESS_SLOTS };
+        let job_error = fault.as_ref().map(Fault::job_error).unwrap_or_default();
+        let row = values![
+            touchpoint = health.touchpoint,
+            direction = health.direction,
+            has_failed = fault.is_some(),
+            slot,
+            made_at,
+            kind,
+            cause = job_error.cause,
+            detail = job_error.detail,
+            trace = Json(measurement.trace),
+            duration_ms = measurement.duration_ms
+        ];
+        let changed = ["made_at", "kind", "cause", "detail", "trace", "duration_ms"];
+        Ok(Write::insert("exchange", row)
+            .on_conflict_update("touchpoint, direction, has_failed, slot", &changed))
+    }
+}
+
+impl Deferred for Request {
+    async fn write_all(requests: Vec<Self>, tx: &mut Tx) -> Result {
+        let touchpoints: BTreeSet<String> =
+            requests.iter().map(|one| one.place.destination.clone()).collect();
+        // The successes that wait in memory came first.
+        let is_concerned = |success: &mut Self| touchpoints.contains(&success.place.destination);
+        let mut all: Vec<Self> = tx.extension::<Successes>().unsaved().extract_if(.., is_concerned).collect();
+        all.extend(requests);
+        all.sort_by_key(|request| request.made_at);
+        let mut groups: BTreeMap<(String, Direction), Vec<Self>> = BTreeMap::new();
+        for request in all {
+            if request.kind == Kind::Register && request.fault.is_none() {
+                clear_failed_test(tx, &request.place).await?;
+            }
+            groups.entry((request.place.destination.clone(), request.direction())).or_default().push(request);
+        }
+        let mut stored = lock_all(tx, &touchpoints).await?;
+        let mut writes = Vec::new();
+        for ((touchpoint, direction), requests) in groups {
+            let position =
+                stored.iter().position(|one| one.touchpoint == touchpoint && one.direction == direction);
+            let mut health = match position {
+                Some(position) => stored.swap_remove(position),
+                None => create(tx, &touchpoint, direction).await?,
+            };
+            // The log has no room for the earlier ones.
+            let logged_from = requests.len().saturating_sub(SUCCESS_SLOTS as usize);
+            for (position, request) in requests.into_iter().enumerate() {
+                let is_logged = position >= logged_from || request.fault.is_some();
+                let entry = request.apply(tx, &mut health).await?;
+                writes.extend(is_logged.then_some(entry));
+            }
+            writes.push(Write::update_record(&health, &["touchpoint", "direction"], &Health::CHANGING));
+        }
+        tx.apply_all(writes).await
+    }
+}
+
+/// Nothing else would clear a test that failed before the PBX was fixed.
+async fn clear_failed_test(tx: &Tx, place: &Place) -> Result {
+    let sql = format!(
+        "UPDATE health SET {CLEAR_FAILURE} WHERE touchpoint = $1 AND direction = 'out' AND cause <> ''
+        AND traffic_cause = '' RETURNING touchpoint"
+    );
+    if tx.any(&sql, args![place.destination]).await? {
+        tx.wake(Topic::Directory(&place.domain));
+    }
+    Ok(())
+}
+
+async fn lock_all(tx: &Tx, touchpoints: &BTreeSet<String>) -> Result<Vec<Health>> {
+    let sql = format!(
+        "SELECT {} FROM health WHERE touchpoint {} ORDER BY touchpoint, direction {}",
+        Health::columns("health"),
+        tx.dialect.is_in("$1"),
+        tx.dialect.locking("FOR UPDATE")
+    );
+    tx.all(&sql, vec![Value::array(touchpoints)]).await
+}
+
+/// Creates and locks a row, unless another transaction has just created it.
+async fn create(tx: &Tx, touchpoint: &str, direction: Direction) -> Result<Health> {
     let upsert = Write::insert("health", values![touchpoint, direction])
         .on_conflict_update("touchpoint, direction", &["direction"])
         .returning(&Health::columns("health"));
-    let mut health: Health = upsert.one(tx).await?.unwrap_or_default();
-    let was_lasting = health.is_lasting;
-    match fault {
-        Some(fault) => health.fail(kind, fault, tx.now()),
-        None => health.succeed(kind, evidence, tx.now()),
-    }
-    if health.is_lasting != was_lasting {
-        tx.wake(Topic::Directory(&place.domain));
-    }
-    // After a test the administrator is looking already.
-    if health.needs_warning(tx.now()) && !kind.is_manual() {
-        health.warned_at = Some(tx.now());
-        jobs::push(tx, place, &Task::Warn, None).await?;
-    }
-    let changed = [
-        "successes",
-        "failures",
-        "succeeded_at",
-        "failing_since",
-        "failures_in_a_row",
-        "is_lasting",
-        "cause",
-        "detail",
-        "traffic_cause",
-        "warned_at",
-        "is_only_tested",
-    ];
-    Write::update_record(&health, &["touchpoint", "direction"], &changed).run(tx).await?;
-
-    let slot =
-        if fault.is_some() { health.failures % FAILURE_SLOTS } else { health.successes % SUCCESS_SLOTS };
-    let job_error = fault.map(Fault::job_error).unwrap_or_default();
-    let row = values![
-        touchpoint,
-        direction,
-        has_failed = fault.is_some(),
-        slot,
-        made_at = tx.now(),
-        kind,
-        cause = job_error.cause,
-        detail = job_error.detail,
-        trace = Json(measurement.trace),
-        duration_ms = measurement.duration_ms
-    ];
-    let changed = ["made_at", "kind", "cause", "detail", "trace", "duration_ms"];
-    Write::insert("exchange", row)
-        .on_conflict_update("touchpoint, direction, has_failed, slot", &changed)
-        .run(tx)
-        .await
+    Ok(upsert.one(tx).await?.unwrap_or_default())
 }
 
 /// Forgets a touchpoint's current failures: new settings may have fixed them.

@@ -48,5 +48,7 @@ async fn check_shared(tx: &Tx, address: &str, owner: &Owner, other: &Owner) -> R
 
 /// The touchpoint of a channel that has an address.
 pub async fn touchpoint(db: &Db, channel: Channel, address: &str) -> Result<Option<String>> {
-    db.one("SELECT touchpoint FROM line WHERE address = $1 AND channel = $2", args![address, channel]).await
+    db.cached()
+        .one("SELECT touchpoint FROM line WHERE address = $1 AND channel = $2", args![address, channel])
+        .await
 }

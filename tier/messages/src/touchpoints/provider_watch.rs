@@ -67,7 +67,7 @@ pub async fn queue_checks(store: &Store) -> Result {
         let sql = format!(
             "UPDATE entrance SET checked_at = $2 WHERE {due} AND touchpoint = $3 RETURNING touchpoint"
         );
-        if tx.any(&sql, args![before, tx.now(), touchpoint]).await?
+        if !tx.all_uncached::<String>(&sql, args![before, tx.now(), touchpoint]).await?.is_empty()
             && let Some(config) = touchpoint_configs::get(&tx, &touchpoint).await?
         {
             jobs::push(&mut tx, &Task::Check.place_at(&config), &Task::Check, None).await?;

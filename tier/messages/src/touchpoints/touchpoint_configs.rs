@@ -181,38 +181,42 @@ impl Settings {
     }
 }
 
-async fn by(db: &Db, column: &str, value: &str) -> Result<Vec<TouchpointConfig>> {
-    db.all(
-        &format!("SELECT {} FROM entrance e WHERE {column} = $1", TouchpointConfig::columns("e")),
-        args![value],
-    )
-    .await
+fn select_by(column: &str) -> String {
+    format!("SELECT {} FROM entrance e WHERE {column} = $1", TouchpointConfig::columns("e"))
+}
+
+/// From the cache, so `last_position` may be out of date.
+async fn by(db: &Db, column: &str, value: &str) -> Result<Option<TouchpointConfig>> {
+    db.cached().one(&select_by(column), args![value]).await
 }
 
 /// A touchpoint's configuration.
 pub async fn get(db: &Db, touchpoint: &str) -> Result<Option<TouchpointConfig>> {
-    Ok(by(db, "touchpoint", touchpoint).await?.pop())
+    by(db, "touchpoint", touchpoint).await
 }
 
 /// The configurations of a domain's touchpoints.
 pub async fn list(db: &Db, domain: &str) -> Result<Vec<TouchpointConfig>> {
-    by(db, "domain", domain).await
+    db.all(&select_by("domain"), args![domain]).await
 }
 
 /// The touchpoint with a public key.
 pub async fn by_public_key(db: &Db, key: &str) -> Result<Option<TouchpointConfig>> {
-    Ok(by(db, "public_key", key).await?.pop())
+    by(db, "public_key", key).await
 }
 
 /// The touchpoint with an API key.
 pub async fn by_api_key(db: &Db, key: &str) -> Result<Option<TouchpointConfig>> {
-    Ok(by(db, "api_key_hash", &encryption::hash(key)).await?.pop())
+    by(db, "api_key_hash", &encryption::hash(key)).await
 }
 
 /// A touchpoint's connector, if it has one.
 pub async fn connector(db: &Db, touchpoint: &str) -> Result<Option<&'static Connector>> {
-    let name =
-        db.one::<String>("SELECT connector FROM entrance WHERE touchpoint = $1", args![touchpoint]).await?;
+    let name = db
+        .cached()
+        .even_if_empty()
+        .one::<String>("SELECT connector FROM entrance WHERE touchpoint = $1", args![touchpoint])
+        .await?;
     Ok(name.and_then(|name| registry::named(&name)))
 }
 

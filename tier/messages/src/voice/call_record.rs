@@ -230,7 +230,7 @@ pub(crate) async fn insert(
     begun_by: &str,
 ) -> Result {
     conversation.is_call = true;
-    tx.run("UPDATE conversation SET is_call = 1 WHERE id = $1", args![conversation.id]).await?;
+    conversation::change(tx, &conversation.id, |row| row.is_call = true).await?;
     let row = values![
         conversation = conversation.id,
         touchpoint = conversation.touchpoint,

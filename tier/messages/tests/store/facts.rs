@@ -47,9 +47,25 @@ impl Shop {
         };
         self.decide(&thread, wait("a", Cause::default()), self.at(0)).await;
         self.decide(&thread, offer("1", "ben", "a"), self.at(1)).await;
-        change!(self, offers::end(DOMAIN, "1", Outcome::Declined, "Break", self.at(2))).unwrap();
+        change!(
+            self,
+            offers::end(
+                DOMAIN,
+                offers::End { id: "1", routing: "", outcome: Outcome::Declined, reason: "Break" },
+                self.at(2)
+            )
+        )
+        .unwrap();
         self.decide(&thread, offer("2", "ana", "a"), self.at(2)).await;
-        change!(self, offers::end(DOMAIN, "2", Outcome::Accepted, "", self.at(3))).unwrap();
+        change!(
+            self,
+            offers::end(
+                DOMAIN,
+                offers::End { id: "2", routing: "", outcome: Outcome::Accepted, reason: "" },
+                self.at(3)
+            )
+        )
+        .unwrap();
         self.decide(&thread, Change::Assigned("ana".into()), self.at(3)).await;
         self.write("one", self.with_files("anyone?", &[b"x"]).await).await;
         self.at(5);
@@ -60,7 +76,15 @@ impl Shop {
         self.write("one", draft("hello?")).await;
         self.decide(&thread, wait("a", Cause::DeskLost), self.at(6)).await;
         self.decide(&thread, offer("3", "ben", "b"), self.at(7)).await;
-        change!(self, offers::end(DOMAIN, "3", Outcome::Accepted, "", self.at(8))).unwrap();
+        change!(
+            self,
+            offers::end(
+                DOMAIN,
+                offers::End { id: "3", routing: "", outcome: Outcome::Accepted, reason: "" },
+                self.at(8)
+            )
+        )
+        .unwrap();
         self.decide(&thread, Change::Assigned("ben".into()), self.at(8)).await;
         self.at(9);
         answer("ben", "solved").await;

@@ -73,7 +73,7 @@ impl FromRow for Line {
         let words = row.map(|value| match value {
             Value::Text(text) => text,
             Value::Int(number) => number.to_string(),
-            Value::Null | Value::Blob(_) => "-".to_owned(),
+            Value::Null | Value::Blob(_) | Value::Array(_) => "-".to_owned(),
         });
         Ok(Self(words.filter(|word| !word.is_empty()).collect::<Vec<_>>().join(" ")))
     }

@@ -6,6 +6,7 @@ import { coalesce } from "../../lib/net.js";
 import { t } from "../../lib/text.js";
 import { attempt, button, iconButton } from "../../lib/ui.js";
 import { arrivals, inboxList, noteInbox } from "../../shell/alerts.js";
+import { inboxFeed } from "../../shell/inbox-feed.js";
 import { avatar, channel, clippedName, period, priority, routeTags } from "../../shell/labels.js";
 import { call, desk, directory, on, QUIET, unlessTemporary } from "../../shell/session.js";
 import { byWait, leftBadge, tagBadges, timeBadge } from "./badges.js";
@@ -190,9 +191,12 @@ export function lists(selected, open, signal) {
 
   const load = coalesce(async () => {
     const isPart = isFiltered() || after;
-    inbox = await call("conversations/inbox", {
-      filter: { ...chosen, ...period(chosen), newest_first: chosen.order === "newest", after },
-    });
+    const newest_first = chosen.order === "newest";
+    // Only a call brings the agent's work, which a window without the desk lacks.
+    const sent = isPart || QUIET.includes(desk.status) ? undefined : inboxFeed.latest;
+    inbox = sent
+      ? { ...inbox, ...(newest_first ? sent.newest : sent.oldest), count: sent.count, queues: sent.queues }
+      : await call("conversations/inbox", { filter: { ...chosen, ...period(chosen), newest_first, after } });
     if (signal.aborted) return;
     inboxList.isWhole = !isPart && !inbox.next;
     if (inboxList.isWhole) noteInbox(inbox);

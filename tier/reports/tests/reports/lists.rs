@@ -50,7 +50,15 @@ async fn a_row_has_its_customer_until_erasure_and_rights_hold_behind_every_figur
         let thread = shop.queued("a").await;
         let offer = Offer { id: "1".into(), agent: "ben".into(), queue: Some("a".into()) };
         shop.decide(&thread, Change::Offered(offer), shop.at(1)).await;
-        change!(shop, offers::end(DOMAIN, "1", Outcome::Declined, "", shop.at(2))).unwrap();
+        change!(
+            shop,
+            offers::end(
+                DOMAIN,
+                offers::End { id: "1", routing: "", outcome: Outcome::Declined, reason: "" },
+                shop.at(2)
+            )
+        )
+        .unwrap();
         shop.decide(&thread, Change::Assigned("ana".into()), shop.at(3)).await;
         change!(shop, agent_actions::answer(&thread.conversation, "ana", draft("yes"))).unwrap();
         change!(shop, agent_actions::note(&thread.conversation, "Ana", draft("a note"))).unwrap();

@@ -148,7 +148,15 @@ async fn a_supervisor_counts_some_queues_and_an_agent_its_own() {
         let thread = shop.queued(queue).await;
         let offer = Offer { id: queue.into(), agent: other.into(), queue: Some(queue.into()) };
         shop.decide(&thread, Change::Offered(offer), NOW).await;
-        change!(shop, offers::end(DOMAIN, queue, Outcome::Declined, "busy", NOW)).unwrap();
+        change!(
+            shop,
+            offers::end(
+                DOMAIN,
+                offers::End { id: queue, routing: "", outcome: Outcome::Declined, reason: "busy" },
+                NOW
+            )
+        )
+        .unwrap();
         shop.decide(&thread, Change::Assigned(agent.into()), NOW).await;
     }
     shop.at(1);

@@ -178,7 +178,7 @@ pub async fn retry(store: &Store, selection: Selection<'_>) -> Result<usize> {
 
 /// Ends the pauses of the jobs that have had an error, and of their destinations. Returns the number of jobs.
 pub async fn retry_now(store: &Store, selection: Selection<'_>) -> Result<usize> {
-    let mut tx = store.begin().await?;
+    let tx = store.begin().await?;
     let now = tx.now();
     let mut update = selection.of("UPDATE job SET due_at = created_at");
     update.push("AND cause <> '' AND is_running = 0 AND due_at > ? RETURNING lane", args![now]);

@@ -62,6 +62,15 @@ impl<T> Job<T> {
     }
 }
 
+impl Job<String> {
+    /// The same job, with its task read from JSON.
+    pub(super) fn parsed<T: Task>(self) -> Option<Job<T>> {
+        let Self { id, place, task, request_id, created_at, attempts, may_be_sent, replay, turn_at } = self;
+        let task = serde_json::from_str(&task).ok()?;
+        Some(Job { id, place, task, request_id, created_at, attempts, may_be_sent, replay, turn_at })
+    }
+}
+
 impl<T: Task> FromRow for Job<T> {
     fn from_row(row: &mut Row) -> Result<Self> {
         Ok(Self {

@@ -7,10 +7,13 @@ mod job;
 mod queue;
 mod take;
 pub mod throttle;
+mod worker;
 
 pub use holds::{HELD_UNTIL, postpone_all, push_held, release};
 pub use job::{Job, JobError, Place, Task};
 pub use queue::{
-    Backlog, Queued, backlog, exists, finish, is_own, mark_sending, postpone, push, retry, withdraw,
+    Backlog, Queued, backlog, backlogs, exists, finish, has_any, is_own, mark_sending, postpone, push, retry,
+    withdraw, withdraw_quietly,
 };
 pub use take::{Limits, renew, take};
+pub use worker::{Slot, Worker, wake_due};

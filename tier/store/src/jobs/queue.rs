@@ -1,6 +1,7 @@
 //! The queue: jobs enter it, come back for another attempt, and leave it.
 
 use super::job::{Job, JobError, Place, Task};
+use super::worker::NewJob;
 use crate::signals::Topic;
 use crate::sql::Json;
 use crate::{Db, Error, Result, Store, Tx, Write, new_id};
@@ -17,8 +18,23 @@ impl Topic for Queued<'_> {
 /// Queues a job that falls due at once, or at a time. The caller has locked its thread.
 pub async fn push(tx: &mut Tx, place: &Place, task: &impl Task, not_before: Option<i64>) -> Result {
     let id = new_id();
-    let due_at = not_before.unwrap_or(tx.now());
-    insert(tx, &id, place, &Stored::new(&id, task), Timing::of(task, due_at)).await
+    let (stored, timing) = (Stored::new(&id, task), Timing::of(task, not_before.unwrap_or(tx.now())));
+    if not_before.is_some() || tx.replay().is_some() {
+        return insert(tx, &id, place, &stored, timing).await;
+    }
+    insert_row(tx, &id, place, &stored, timing).await?;
+    tx.defer(NewJob(Job {
+        id,
+        place: place.clone(),
+        task: stored.task,
+        request_id: stored.request_id,
+        created_at: timing.created_at,
+        attempts: 1,
+        may_be_sent: false,
+        replay: None,
+        turn_at: None,
+    }));
+    Ok(())
 }
 
 record! {
@@ -48,8 +64,12 @@ impl Timing {
 }
 
 pub(super) async fn insert(tx: &mut Tx, id: &str, place: &Place, task: &Stored, timing: Timing) -> Result {
+    tx.wake(Queued(&place.lane));
+    insert_row(tx, id, place, task, timing).await
+}
+
+async fn insert_row(tx: &Tx, id: &str, place: &Place, task: &Stored, timing: Timing) -> Result {
     let Place { lane, account, domain, destination, thread, subject } = place;
-    tx.wake(Queued(lane));
     let original_at = tx.replay().map(|replay| replay.original_at);
     let row = values![
         id,
@@ -68,8 +88,11 @@ pub(super) async fn insert(tx: &mut Tx, id: &str, place: &Place, task: &Stored, 
         is_quiet = timing.is_quiet,
         original_at
     ]
-    .computed("position", "COALESCE(MAX(position), 0) + 1");
-    Write::insert_select("job", row, "FROM job WHERE thread = $thread AND lane = $lane").run(tx).await
+    .computed(
+        "position",
+        "(SELECT COALESCE(MAX(position), 0) + 1 FROM job WHERE thread = $thread AND lane = $lane)",
+    );
+    Write::insert("job", row).within("thread").run(tx).await
 }
 
 /// Takes back the jobs of a kind that are about a subject of a thread.
@@ -81,6 +104,11 @@ pub async fn withdraw(tx: &mut Tx, thread: &str, subject: &str, kind: &str) -> R
     Ok(())
 }
 
+/// As [`withdraw`], for a job that is usually running. Its worker looks for the next one, so nobody is woken.
+pub async fn withdraw_quietly(tx: &Tx, thread: &str, subject: &str, kind: &str) -> Result {
+    Write::delete("job", values![thread, subject, kind]).run(tx).await
+}
+
 /// Whether a job is still in the queue.
 pub async fn exists<T: Task>(db: &Db, job: &Job<T>) -> Result<bool> {
     db.any("SELECT id FROM job WHERE id = $1", args![job.id]).await
@@ -88,19 +116,15 @@ pub async fn exists<T: Task>(db: &Db, job: &Job<T>) -> Result<bool> {
 
 /// Locks a job. False if it is gone, or another instance has taken it meanwhile.
 pub async fn is_own<T: Task>(tx: &Tx, job: &Job<T>) -> Result<bool> {
-    let locking = tx.dialect.locking("FOR UPDATE");
-    let sql = format!("SELECT id FROM job WHERE id = $1 AND attempts = $2 {locking}");
-    tx.any(&sql, args![job.id, job.attempts]).await
+    tx.lock_row("job", values![id = job.id, attempts = job.attempts]).await
 }
 
 /// Records that a send which must not be repeated is about to start. It fails if another instance has taken the job.
 pub async fn mark_sending<T: Task>(tx: &Tx, job: &Job<T>) -> Result {
-    let sql = "UPDATE job SET may_be_sent = 1 WHERE id = $1 AND attempts = $2 RETURNING id";
-    if tx.any(sql, args![job.id, job.attempts]).await? {
-        Ok(())
-    } else {
-        Err(Error::conflict("another instance has the job now"))
+    if !is_own(tx, job).await? {
+        return Err(Error::conflict("another instance has the job now"));
     }
+    Write::update("job", values![id = job.id], values![may_be_sent = true]).run(tx).await
 }
 
 /// Puts a job back, without an error and without counting its attempt.
@@ -112,11 +136,14 @@ pub async fn postpone<T: Task>(store: &Store, job: &Job<T>, after_ms: i64) -> Re
 
 /// Removes a job that is done.
 pub async fn finish<T: Task>(tx: &Tx, job: &Job<T>) -> Result {
-    tx.run("DELETE FROM job WHERE id = $1", args![job.id]).await
+    Write::delete("job", values![id = job.id]).run(tx).await
 }
 
 /// Stores a job's task, request id and mark for a later attempt. False if another instance has taken it meanwhile.
 pub async fn retry<T: Task>(tx: &Tx, job: &Job<T>, job_error: &JobError, after_ms: i64) -> Result<bool> {
+    if after_ms == 0 {
+        tx.wake(Queued(&job.place.lane));
+    }
     let changes = values![
         due_at = tx.now() + after_ms,
         kind = job.task.kind(),
@@ -133,6 +160,17 @@ pub async fn retry<T: Task>(tx: &Tx, job: &Job<T>, job_error: &JobError, after_m
 record! {
     /// The jobs of a lane that have fallen due. Quiet ones have no age.
     pub struct Backlog { pub count: i64, pub oldest_at: Option<i64> }
+}
+
+/// The backlog of each lane that has one.
+pub async fn backlogs(db: &Db) -> Result<Vec<(String, Backlog)>> {
+    let sql = "SELECT lane, COUNT(*), MIN(created_at) FILTER (WHERE is_quiet = 0) FROM job WHERE created_at <= $1 GROUP BY lane";
+    db.all(sql, args![db.now()]).await
+}
+
+/// Whether a thread has a job in a lane.
+pub async fn has_any(db: &Db, thread: &str, lane: &str) -> Result<bool> {
+    db.any("SELECT id FROM job WHERE thread = $1 AND lane = $2 LIMIT 1", args![thread, lane]).await
 }
 
 /// A lane's backlog.

@@ -2,12 +2,17 @@
 
 use super::job::{Job, Place, Task};
 use super::throttle::{self, Allowance};
-use crate::sql::{Parameter, Statement, marks};
+use crate::sql::{Statement, Value};
 use crate::{Result, Store, Tx};
 use std::collections::BTreeMap;
 
 /// Selections of due jobs in one call, while other instances are quicker.
 const ROUNDS_MAX: usize = 3;
+
+/// The condition that no earlier job of its thread holds up a job. Its parameter is the time.
+pub(super) const HEAD_OF_LINE: &str = "(thread = '' OR NOT EXISTS (SELECT 1 FROM job earlier
+    WHERE earlier.thread = job.thread AND earlier.lane = job.lane AND earlier.position < job.position
+    AND earlier.destination = job.destination AND (earlier.yields_at IS NULL OR earlier.yields_at > ?)))";
 
 /// The jobs of a lane that one instance runs at once.
 #[derive(Debug, Clone, Copy)]
@@ -26,20 +31,32 @@ pub struct Limits {
 
 /// The worker slots in use.
 #[derive(Default, Clone)]
-struct Usage {
+pub(super) struct Usage {
     all: usize,
     accounts: BTreeMap<String, usize>,
     destinations: BTreeMap<String, usize>,
 }
 
 impl Usage {
-    fn add(&mut self, place: &Place) {
+    pub(super) fn add(&mut self, place: &Place) {
         self.all += 1;
         *self.accounts.entry(place.account.clone()).or_default() += 1;
         *self.destinations.entry(place.destination.clone()).or_default() += 1;
     }
 
-    fn has_room(&self, limits: &Limits, place: &Place) -> bool {
+    pub(super) fn remove(&mut self, place: &Place) {
+        self.all -= 1;
+        for (counts, key) in
+            [(&mut self.accounts, &place.account), (&mut self.destinations, &place.destination)]
+        {
+            match counts.get_mut(key) {
+                Some(count) if *count > 1 => *count -= 1,
+                _ => drop(counts.remove(key)),
+            }
+        }
+    }
+
+    pub(super) fn has_room(&self, limits: &Limits, place: &Place) -> bool {
         self.all < limits.places
             && self.accounts.get(&place.account).is_none_or(|used| *used < limits.per_account)
             && self.destinations.get(&place.destination).is_none_or(|used| *used < limits.per_destination)
@@ -60,13 +77,7 @@ impl Usage {
         if limits.is_throttled {
             throttle::exclude_busy(&mut select, lane, now);
         }
-        select.push(
-            "AND (thread = '' OR NOT EXISTS (SELECT 1 FROM job earlier
-                WHERE earlier.thread = job.thread AND earlier.lane = job.lane AND earlier.position < job.position
-                    AND earlier.destination = job.destination AND (earlier.yields_at IS NULL OR earlier.yields_at > ?)))
-            ORDER BY due_at",
-            args![now],
-        );
+        select.push(&format!("AND {HEAD_OF_LINE} ORDER BY due_at"), args![now]);
         select
     }
 }
@@ -80,6 +91,15 @@ pub async fn take<T: Task>(
 ) -> Result<Vec<Job<T>>> {
     let mut usage = Usage::default();
     running.iter().for_each(|place| usage.add(place));
+    take_beside(store, lane, limits, usage).await
+}
+
+pub(super) async fn take_beside<T: Task>(
+    store: &Store,
+    lane: &str,
+    limits: &Limits,
+    mut usage: Usage,
+) -> Result<Vec<Job<T>>> {
     let look = usage.select("id", lane, limits, store.now());
     if usage.all >= limits.places || !store.any(&format!("{} LIMIT 1", look.sql), look.parameters).await? {
         return Ok(Vec::new());
@@ -103,8 +123,8 @@ pub async fn take<T: Task>(
         let mut lease = Statement::default();
         let until = tx.now() + limits.lease_ms;
         lease.push("UPDATE job SET due_at = ?, attempts = attempts + 1, is_running = 1", args![until]);
-        let ids = taken.iter().map(|job| job.id.value()).collect();
-        lease.push(&format!("WHERE id IN ({})", marks(taken.len())), ids);
+        let ids = Value::array(taken.iter().map(|job| &job.id));
+        lease.push(&format!("WHERE id {}", tx.dialect.is_in("?")), vec![ids]);
         tx.run(&lease.sql, lease.parameters).await?;
         tx.commit().await?;
     }
@@ -144,10 +164,10 @@ pub async fn renew(store: &Store, limits: &Limits, ids: &[&String]) -> Result {
     if ids.is_empty() {
         return Ok(());
     }
-    let (marks, locking) = (marks(ids.len()), store.dialect.locking("FOR UPDATE SKIP LOCKED"));
+    let (is_among, locking) = (store.dialect.is_in("?"), store.dialect.locking("FOR UPDATE SKIP LOCKED"));
     let mut update = Statement::default();
     update.push("UPDATE job SET due_at = ? WHERE id IN", args![store.now() + limits.lease_ms]);
-    let running = format!("(SELECT id FROM job WHERE is_running = 1 AND id IN ({marks}) {locking})");
-    update.push(&running, ids.iter().map(|id| id.value()).collect());
+    let running = format!("(SELECT id FROM job WHERE is_running = 1 AND id {is_among} {locking})");
+    update.push(&running, vec![Value::array(ids)]);
     store.write(&update.sql, update.parameters).await
 }

@@ -3,7 +3,7 @@
 //! They are enforced when jobs are taken. So a backlog stays in the queue, in its order, and costs no attempts.
 
 use super::job::Place;
-use crate::sql::{Parameter, Statement, marks};
+use crate::sql::{Statement, Value};
 use crate::{Db, Result, Tx, Write};
 
 /// A job is taken up to this long before its turn. Workers must look for jobs at least as often, or turns go unused.
@@ -127,9 +127,14 @@ impl Allowance {
         let mut select = Statement::default();
         let columns = "destination, version, every_us, burst, used_until_us, paused_until";
         select.push(&format!("SELECT {columns}, connections - {RUNNING} FROM throttle"), args![tx.now()]);
-        let ids = destinations.iter().map(|id| id.value()).collect();
-        select.push(&format!("WHERE destination IN ({})", marks(destinations.len())), ids);
+        select
+            .push(&format!("WHERE destination {}", tx.dialect.is_in("?")), vec![Value::array(destinations)]);
         tx.all(&select.sql, select.parameters).await
+    }
+
+    /// Whether a job could start at once.
+    pub(super) fn is_rested(&self, now: i64) -> bool {
+        self.used_until_us - (self.burst - 1) * self.every_us <= now * 1_000
     }
 
     /// Books a connection and the next turn, and returns the turn's time.

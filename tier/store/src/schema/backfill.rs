@@ -3,9 +3,8 @@
 //! Each batch commits with the progress, which is a row of `mark`. So a killed instance loses one batch at most, and
 //! instances that start together take turns.
 
-use crate::encryption::Key;
-use crate::signals::Signals;
-use crate::sql::{Database, Json};
+use crate::sql::Json;
+use crate::transaction::Shared;
 use crate::{Db, Result, Tx, Write};
 use futures::future::BoxFuture;
 use serde::{Deserialize, Serialize};
@@ -27,13 +26,11 @@ struct Progress {
 
 impl Backfill {
     /// Returns when the work is complete.
-    pub(crate) async fn run(&self, db: &Db, database: &Arc<dyn Database>, fingerprints: &Arc<Key>) -> Result {
+    pub(crate) async fn run(&self, db: &Db, shared: &Arc<Shared>) -> Result {
         let mut progress = self.progress(db).await?;
         let mut is_announced = false;
         while !progress.is_done {
-            let tx =
-                Tx::begin(db, Arc::clone(database), Signals::default(), Arc::clone(fingerprints)).await?;
-            progress = self.advance(tx).await?;
+            progress = self.advance(Tx::new(db, shared, Some(shared.database.begin().await?))).await?;
             if !progress.is_done && !is_announced {
                 tracing::info!(step = self.name, "migrating stored rows, once");
                 is_announced = true;

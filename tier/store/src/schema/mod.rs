@@ -4,10 +4,12 @@ mod backfill;
 
 pub use backfill::Backfill;
 
+use crate::cache::Cached;
 use crate::sql::{Column, Connection, Database, Dialect, Transaction};
 use crate::{Error, Result, Write};
 
-/// The tables of a store. They include `key_check`, `mark`, `blob`, `chunk`, `job`, `failed_job` and `lease`, which this crate uses.
+/// The tables of a store. They include `key_check`, `mark`, `blob`, `chunk`, `job`, `failed_job`, `lease` and
+/// `generation`, which this crate uses.
 pub struct Schema {
     /// The migrations. A store's version is the number that it has had.
     pub migrations: &'static [Migration],
@@ -15,6 +17,8 @@ pub struct Schema {
     pub wrapped: &'static [Wrapped],
     /// Tables whose rows take megabytes.
     pub bulky_tables: &'static [&'static str],
+    /// What instances keep in memory.
+    pub cached: Cached,
 }
 
 /// A change of the tables.

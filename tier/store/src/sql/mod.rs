@@ -6,8 +6,10 @@ mod value;
 mod named_values;
 pub(crate) mod postgres;
 pub(crate) mod sqlite;
+mod tables;
 
 pub use named_values::{NamedValues, Record};
+pub use tables::Tables;
 pub use value::{Column, FromRow, Json, Parameter, Row, Value};
 
 use crate::Result;
@@ -18,6 +20,15 @@ use async_trait::async_trait;
 pub trait Connection: Send + Sync {
     /// The rows of one statement.
     async fn query(&self, sql: &str, parameters: Vec<Value>) -> Result<Vec<Vec<Value>>>;
+
+    /// The rows of several queries, in one round trip where the driver can.
+    async fn query_many(&self, queries: Vec<Statement>) -> Result<Vec<Vec<Vec<Value>>>> {
+        let mut results = Vec::new();
+        for Statement { sql, parameters } in queries {
+            results.push(self.query(&sql, parameters).await?);
+        }
+        Ok(results)
+    }
 }
 
 /// Rolls back when it is dropped.
@@ -33,6 +44,11 @@ pub trait Transaction: Connection {
 
     /// Returns when the changes are durable.
     async fn commit(&self) -> Result;
+
+    /// Whether the database has refused a statement. Otherwise a commit that has failed may still take effect.
+    fn was_refused(&self) -> bool {
+        false
+    }
 
     /// Commits, and removes the deleted rows from the database's files where a client can.
     async fn commit_and_purge(&self) -> Result {
@@ -58,10 +74,16 @@ pub trait Database: Connection {
     fn dialect(&self) -> Dialect;
     /// Starts a transaction.
     async fn begin(&self) -> Result<std::sync::Arc<dyn Transaction>>;
+    /// Starts the transaction of a batch. It has a connection of its own, and waits for a lock only briefly.
+    async fn begin_batch(&self) -> Result<std::sync::Arc<dyn Transaction>> {
+        self.begin().await
+    }
     /// Reads as of one moment, and holds up no writer.
     async fn snapshot(&self) -> Result<std::sync::Arc<dyn Connection>>;
-    /// Passes signals on to other instances.
-    fn announce(&self, topics: Vec<String>);
+    /// Passes signals on to other instances, in their order. A signal has no spaces.
+    fn announce(&self, signals: Vec<String>);
+    /// Whether another instance receives signals.
+    fn has_listeners(&self) -> bool;
 }
 
 /// The kind of a database.
@@ -79,6 +101,24 @@ impl Dialect {
     pub fn locking(self, clause: &'static str) -> &'static str {
         if self == Self::Postgres { clause } else { "" }
     }
+
+    /// The table `item`, whose column `value` has the numbers or texts of a [`Value::Array`].
+    #[must_use]
+    pub fn items(self, parameter: &str) -> String {
+        match self {
+            Self::Sqlite => format!("json_each({parameter}) item"),
+            Self::Postgres => format!("unnest({parameter}) item (value)"),
+        }
+    }
+
+    /// The end of a condition that a value is in a parameter, which is a [`Value::Array`] of numbers or texts.
+    #[must_use]
+    pub fn is_in(self, parameter: &str) -> String {
+        match self {
+            Self::Sqlite => format!("IN (SELECT value FROM json_each({parameter}))"),
+            Self::Postgres => format!("= ANY({parameter})"),
+        }
+    }
 }
 
 /// A statement whose conditions depend on the request. Values are always parameters.
@@ -90,6 +130,11 @@ pub struct Statement {
 }
 
 impl Statement {
+    /// A statement with numbered parameters.
+    pub fn new(sql: impl Into<String>, parameters: Vec<Value>) -> Self {
+        Self { sql: sql.into(), parameters }
+    }
+
     /// Inserts one or more rows, which must all bind the same columns. The `shared` values go into every row.
     #[must_use]
     pub fn insert_rows(table: &'static str, shared: NamedValues, rows: Vec<NamedValues>) -> Self {
@@ -138,4 +183,12 @@ impl Statement {
 #[must_use]
 pub fn marks(count: usize) -> String {
     vec!["?"; count].join(", ")
+}
+
+/// PostgreSQL's table `batch`, with the columns `value1`, `value2` and so on. They are the arrays in `count` parameters,
+/// from the number `first` on.
+pub(crate) fn unnest(first: usize, count: usize) -> String {
+    let parameters: Vec<String> = (first..first + count).map(|number| format!("${number}")).collect();
+    let columns: Vec<String> = (1..=count).map(|number| format!("value{number}")).collect();
+    format!("unnest({}) batch ({})", parameters.join(", "), columns.join(", "))
 }

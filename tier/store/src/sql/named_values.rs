@@ -16,7 +16,7 @@ macro_rules! values {
 #[must_use]
 pub struct NamedValues {
     pub(crate) bound: Vec<(&'static str, Value)>,
-    computed: Vec<(&'static str, String)>,
+    pub(crate) computed: Vec<(&'static str, String)>,
 }
 
 impl NamedValues {
@@ -31,6 +31,19 @@ impl NamedValues {
         self
     }
 
+    /// Adds further columns.
+    pub fn and(mut self, other: Self) -> Self {
+        self.bound.extend(other.bound);
+        self.computed.extend(other.computed);
+        self
+    }
+
+    /// Leaves out columns, such as those of a record that another table stores.
+    pub fn without(mut self, columns: &[&str]) -> Self {
+        self.bound.retain(|(column, _)| !columns.contains(column));
+        self
+    }
+
     /// Adds a column that the database computes. The SQL expression refers to values as `$name`.
     pub fn computed(mut self, column: &'static str, expression: &str) -> Self {
         self.computed.push((column, expression.to_owned()));
@@ -39,7 +52,7 @@ impl NamedValues {
 
     /// Each column with the SQL that gives its value.
     pub(crate) fn expressions(&self) -> Vec<(&'static str, String)> {
-        let bound = self.bound.iter().map(|(column, _)| (*column, format!("${column}")));
+        let bound = self.bound.iter().map(|(column, _)| (*column, ["$", column].concat()));
         bound.chain(self.computed.iter().cloned()).collect()
     }
 }

@@ -91,7 +91,7 @@ macro_rules! words {
 }
 
 /// A value of a column or parameter.
-#[derive(Debug, Clone, PartialEq, Eq)]
+#[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub enum Value {
     /// An absent number.
     Null,
@@ -101,6 +101,31 @@ pub enum Value {
     Text(String),
     /// Bytes.
     Blob(Vec<u8>),
+    /// One or more values of one type, as a parameter. See [`Dialect::is_in`](super::Dialect::is_in).
+    Array(Vec<Value>),
+}
+
+impl Value {
+    /// An array of parameters.
+    pub fn array<T: Parameter>(items: impl IntoIterator<Item = T>) -> Self {
+        Self::Array(items.into_iter().map(|item| item.value()).collect())
+    }
+
+    /// About the memory that its content takes.
+    #[must_use]
+    pub fn bytes(&self) -> usize {
+        match self {
+            Self::Null | Self::Int(_) => 0,
+            Self::Text(text) => text.len(),
+            Self::Blob(bytes) => bytes.len(),
+            Self::Array(values) => values.iter().map(Self::bytes).sum(),
+        }
+    }
+
+    pub(crate) fn has_type_of(&self, other: &Self) -> bool {
+        let is_number = |value: &Self| matches!(value, Self::Null | Self::Int(_));
+        is_number(self) && is_number(other) || std::mem::discriminant(self) == std::mem::discriminant(other)
+    }
 }
 
 /// A value that is stored as JSON text.
@@ -157,6 +182,7 @@ parameters! {
     bool => |flag| Value::Int(i64::from(*flag)),
     Option<i64> => |number| number.map_or(Value::Null, Value::Int),
     Vec<u8> => |bytes| Value::Blob(bytes.clone()),
+    Value => |value| value.clone(),
 }
 
 impl<T: Parameter + ?Sized> Parameter for &T {

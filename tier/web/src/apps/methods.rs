@@ -1,10 +1,10 @@
 //! The methods of the API for apps; `apps.proto` describes them.
 
 use super::v1;
-use crate::admission::{self, Admitted};
+use crate::admission;
 use crate::http::Client;
 use crate::{Problem, Result, Tier};
-use messages::base::limits::{self, PAGE};
+use messages::base::limits;
 use messages::base::signals::Topic;
 use messages::content::message::{self, Author, Draft, File, Message, View};
 use messages::content::uploads::Upload;
@@ -13,8 +13,11 @@ use messages::conversations::ratings::{self, Rating};
 use messages::conversations::threads::{self, Details, Thread};
 use messages::customers::contacts::Identity;
 use messages::customers::contacts::trusted_identity::Customer;
+use messages::delivery::app_updates::Updates;
+use messages::delivery::ingest::Slot;
 use messages::delivery::{app_updates, ingest};
 use messages::touchpoints::touchpoint_configs::{self, TouchpointConfig};
+use messages::transact;
 use messages::{Error, Tx};
 use std::sync::Arc;
 use std::time::Duration;
@@ -65,10 +68,8 @@ impl App {
         }
     }
 
-    async fn lock(&self, id: String) -> Result<(Tx, Thread)> {
-        let tx = self.tier.store.begin().await?;
-        let thread = self.own(threads::lock(&tx, &id.into()).await?)?;
-        Ok((tx, thread))
+    async fn lock(&self, tx: &Tx, id: &str) -> Result<Thread> {
+        self.own(threads::lock(tx, &id.to_owned().into()).await?)
     }
 
     async fn identity(&self, customer: v1::Customer) -> Result<Identity> {
@@ -80,7 +81,7 @@ impl App {
         let v1::StartRequest { customer, interaction_id, subject, source_app, data, earlier: before } =
             request;
         let identity = self.identity(customer.unwrap_or_default()).await?;
-        let before = before.iter().map(earlier).collect::<Result<_>>()?;
+        let before: Vec<Draft> = before.iter().map(earlier).collect::<Result<_>>()?;
         let customer_id = identity.addresses[0].normal.clone();
         let handle = match interaction_id.as_str() {
             "" => threads::handle(&self.touchpoint_config.touchpoint, "customer", &customer_id),
@@ -94,22 +95,26 @@ impl App {
             data: data.into_iter().collect(),
             ..Details::default()
         };
-        let Admitted { mut tx, locked: slot, permit: _permit } =
-            admission::enter(&self.tier, &self.touchpoint_config, &handle).await?;
-        if let Some(known) = &slot.known {
-            if known.details(&tx)?.customer_id != details.customer_id {
-                return Err(
-                    Error::conflict("this interaction id is another customer's: use a new one").into()
-                );
+        let (store, config) = (&self.tier.store, &self.touchpoint_config);
+        let is_open =
+            threads::find(&store.with_cached_rows(), &handle).await?.is_some_and(|thread| thread.open);
+        let admitted = admission::admit(&self.tier, config, is_open).await?;
+        transact!(store, before_locking: admitted.before_locking(), |tx| {
+            let slot = Slot::lock(tx, &handle).await?;
+            if let Some(known) = &slot.known {
+                if known.details(tx)?.customer_id != details.customer_id {
+                    return Err(Error::conflict("this interaction id is another customer's: use a new one").into());
+                }
+                if known.open || !details.interaction_id.is_empty() {
+                    return Ok(write_thread(known, 0));
+                }
             }
-            if known.open || !details.interaction_id.is_empty() {
-                return commit(tx, known.clone(), 0).await;
-            }
-        }
-        let mut thread = slot.enter(&mut tx, &self.touchpoint_config, &identity, &details).await?;
-        thread.set_details(&mut tx, &details).await?;
-        customer_actions::begin(&mut tx, &self.touchpoint_config, &mut thread, before).await?;
-        commit(tx, thread, 0).await
+            let mut thread = slot.enter(tx, config, &identity, &details).await?;
+            thread.set_details(tx, &details).await?;
+            customer_actions::begin(tx, config, &mut thread, before.clone()).await?;
+            Ok(write_thread(&thread, 0))
+        })
+        .await
     }
 
     pub(super) async fn send(&self, request: v1::SendRequest) -> Result<v1::Thread> {
@@ -122,30 +127,44 @@ impl App {
             uploads.push(upload.declaring(&file.media_type));
         }
         let draft = Draft::new(&request.id, &request.text, uploads)?;
-        let lock = || self.lock(request.thread.clone());
-        let Admitted { mut tx, locked: mut thread, permit: _permit } =
-            admission::enter_by(&self.tier, &self.touchpoint_config, lock, |thread| thread.open).await?;
-        let number = ingest::write(&mut tx, &self.touchpoint_config, &mut thread, draft).await?;
-        commit(tx, thread, number).await
+        let (store, config) = (&self.tier.store, &self.touchpoint_config);
+        let known =
+            self.own(threads::get(&store.with_cached_rows(), &request.thread.clone().into()).await?)?;
+        let admitted = admission::admit(&self.tier, config, known.open).await?;
+        transact!(store, before_locking: admitted.before_locking(), |tx| {
+            let mut thread = self.lock(tx, &request.thread).await?;
+            let number = ingest::write(tx, config, &mut thread, draft.clone()).await?;
+            Ok(write_thread(&thread, number))
+        })
+        .await
     }
 
     pub(super) async fn close(&self, request: v1::CloseRequest) -> Result<v1::Thread> {
-        let (mut tx, mut thread) = self.lock(request.thread).await?;
-        customer_actions::leave(&mut tx, &mut thread).await?;
-        commit(tx, thread, 0).await
+        transact!(self.tier.store, |tx| {
+            let mut thread = self.lock(tx, &request.thread).await?;
+            customer_actions::leave(tx, &mut thread).await?;
+            Ok(write_thread(&thread, 0))
+        })
+        .await
     }
 
     pub(super) async fn acknowledge(&self, request: v1::AcknowledgeRequest) -> Result<v1::Thread> {
-        let (mut tx, thread) = self.lock(request.thread).await?;
-        threads::acknowledge(&mut tx, &thread, request.number.into(), request.read).await?;
-        commit(tx, thread, 0).await
+        transact!(self.tier.store, |tx| {
+            tx.can_wait = true;
+            let thread = self.lock(tx, &request.thread).await?;
+            threads::acknowledge(tx, &thread, request.number.into(), request.read).await?;
+            Ok(write_thread(&thread, 0))
+        })
+        .await
     }
 
     pub(super) async fn rate(&self, request: v1::RateRequest) -> Result<v1::Thread> {
         let rating = Rating::new(request.score, &request.comment)?;
-        let (mut tx, thread) = self.lock(request.thread).await?;
+        let mut tx = self.tier.store.begin().await?;
+        let thread = self.lock(&tx, &request.thread).await?;
         ratings::give(&mut tx, &thread, rating).await?;
-        commit(tx, thread, 0).await
+        tx.commit().await?;
+        Ok(write_thread(&thread, 0))
     }
 
     pub(super) async fn list_messages(&self, request: v1::ListMessagesRequest) -> Result<v1::Messages> {
@@ -177,24 +196,25 @@ impl App {
                 () = self.tier.stop.cancelled() => return Err(Problem::unavailable(STOPPING)),
             }
             // The key may have been replaced meanwhile.
-            let last = Self::of(&self.tier, &self.key).await?.touchpoint_config.last_position;
-            if request.after > last {
-                let message = format!(
-                    "the cursor is beyond the last update, {last}, as after a restore: continue from an earlier one"
-                );
-                return Err(Problem::new(tonic::Code::OutOfRange, "CURSOR_AHEAD", message));
-            }
-            let entries = app_updates::after(&self.tier.store, touchpoint, request.after, PAGE).await?;
-            if !entries.is_empty() {
-                return Ok(v1::Updates { updates: entries.into_iter().map(update).collect() });
+            Self::of(&self.tier, &self.key).await?;
+            match app_updates::poll(&self.tier.store, touchpoint, request.after).await? {
+                Updates::Ahead(last) => {
+                    let message = format!(
+                        "the cursor is beyond the last update, {last}, as after a restore: continue from an earlier one"
+                    );
+                    return Err(Problem::new(tonic::Code::OutOfRange, "CURSOR_AHEAD", message));
+                }
+                Updates::Entries(entries) if entries.is_empty() => {}
+                Updates::Entries(entries) => {
+                    return Ok(v1::Updates { updates: entries.into_iter().map(update).collect() });
+                }
             }
         }
     }
 }
 
-async fn commit(tx: Tx, thread: Thread, number: i64) -> Result<v1::Thread> {
-    tx.commit().await?;
-    Ok(v1::Thread { id: thread.id.to_string(), open: thread.open, number: number as u32 })
+fn write_thread(thread: &Thread, number: i64) -> v1::Thread {
+    v1::Thread { id: thread.id.to_string(), open: thread.open, number: number as u32 }
 }
 
 fn earlier(message: &v1::Earlier) -> Result<Draft> {

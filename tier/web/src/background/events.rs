@@ -93,7 +93,7 @@ pub(super) async fn apply(tx: &mut Tx, domain: &Domain, event: Event) -> Result 
             routing_events::follow(tx, &event.conversation, Change::Assigned(assigned.agent), at).await?;
             legs::record_weight(tx, &event.conversation, assigned.weight.into()).await
         }
-        Kind::OfferEnded(ended) => end_offer(tx, &domain.id, ended, at).await,
+        Kind::OfferEnded(ended) => end_offer(tx, &domain.id, &event.conversation, ended, at).await,
         Kind::Arrived(arrived) => {
             let mut arrival = arrival!(arrived, conversation, 0);
             arrival.continues = arrived.continues.unwrap_or_default();
@@ -128,7 +128,7 @@ pub(super) fn is_in_hours(state: State) -> bool {
     !matches!(state, State::Closing | State::Closed)
 }
 
-async fn end_offer(tx: &Tx, domain: &str, ended: v1::OfferEndedEvent, at: i64) -> Result {
+async fn end_offer(tx: &Tx, domain: &str, routing: &str, ended: v1::OfferEndedEvent, at: i64) -> Result {
     let why = ended.why.as_deref().unwrap_or_default();
     let (outcome, reason) = match ended.end.as_str() {
         "accepted" => (Outcome::Accepted, ""),
@@ -138,7 +138,7 @@ async fn end_offer(tx: &Tx, domain: &str, ended: v1::OfferEndedEvent, at: i64) -
         "revoked" => (Outcome::Withdrawn, why),
         other => (Outcome::Withdrawn, other),
     };
-    offers::end(tx, domain, &ended.offer, outcome, reason, at).await
+    offers::end(tx, domain, offers::End { id: &ended.offer, routing, outcome, reason }, at).await
 }
 
 fn wait(waiting: v1::WaitingEvent) -> Option<Wait> {

@@ -5,10 +5,12 @@ use crate::cluster::{Actor, Cluster, directory};
 use crate::{Result, Tier};
 use client::{Follow, Followed};
 use futures::FutureExt;
-use messages::accounts::domains::{self, EVENTS, Position};
-use messages::accounts::{cluster_config, follower_lag};
+use messages::accounts::cluster_config::{self, Resource};
+use messages::accounts::domains::{self, Domain, EVENTS, Position};
+use messages::accounts::follower_lag;
 use messages::leases::{self, LEASE_MS, Lease};
 use messages::maintenance::restore;
+use messages::{Tx, transact};
 use std::sync::Arc;
 use std::time::Duration;
 use tokio::time::{Instant, timeout};
@@ -24,12 +26,27 @@ const RENEW: Duration = Duration::from_millis(LEASE_MS as u64 / 3);
 
 /// Starts to follow each domain whose lease has expired.
 pub(super) async fn take_over(tier: Arc<Tier>) -> Result {
+    if !tier.due.has_free_lease(EVENTS) {
+        return Ok(());
+    }
     for domain in leases::free(&tier.store, EVENTS).await? {
         let Some((lease, place)) = leases::take(&tier.store, EVENTS, &domain).await? else { continue };
         let follower = Follower { tier: Arc::clone(&tier), domain, lease, place, batch_size: BATCH_MAX };
         tier.tasks.spawn(follower.run());
     }
     Ok(())
+}
+
+/// What one transaction stores.
+struct Batch {
+    domain: Domain,
+    followed: Vec<Followed>,
+    /// The resources that the events have changed, unless they are deleted by now.
+    changed: Vec<Option<Resource>>,
+    /// The position after the events.
+    place: Position,
+    lag_ms: i64,
+    is_backlog: bool,
 }
 
 struct Follower {
@@ -74,27 +91,42 @@ impl Follower {
             let domain = domains::get(&self.tier.store, &self.domain).await?;
             let (place, count) = (Position::from(source.place()), batch.len());
             unbroken = if count == self.batch_size { unbroken + count } else { 0 };
-            let mut tx = self.tier.store.begin().await?;
-            self.lease.advance(&tx, &place, lag).await?;
-            for resource in changed.iter().flatten() {
-                messages::automations::rules::follow_rename(&mut tx, resource).await?;
-                cluster_config::save(&mut tx, resource).await?;
-            }
-            let began = Instant::now();
-            for followed in batch {
-                match followed {
-                    Followed::Event(event) => events::apply(&mut tx, &domain, *event).await?,
-                    Followed::Picture(whole) => snapshot::apply(&mut tx, &domain, *whole).await?,
-                }
-            }
-            // The commit is not counted: a smaller batch would not shorten it.
-            self.batch_size = batch_size_after(self.batch_size, count, began.elapsed());
-            if unbroken >= BATCH_MAX && lag > BACKLOG_MS {
-                follower_lag::note(&tx, &self.domain).await?;
-            }
-            tx.commit().await?;
+            let batch = Batch {
+                domain,
+                followed: batch,
+                changed,
+                place,
+                lag_ms: lag,
+                is_backlog: unbroken >= BATCH_MAX && lag > BACKLOG_MS,
+            };
+            let took = transact!(self.tier.store, |tx| self.apply(tx, &batch).boxed().await).await?;
+            self.batch_size = batch_size_after(self.batch_size, count, took);
             self.place = place;
         }
+    }
+
+    /// Returns the time that the events took. The commit is not counted: a smaller batch would not shorten it.
+    async fn apply(&self, tx: &mut Tx, batch: &Batch) -> Result<Duration> {
+        self.lease.advance(tx, &batch.place, batch.lag_ms).await?;
+        for resource in batch.changed.iter().flatten() {
+            tx.require_locks("a change of a resource")?;
+            messages::automations::rules::follow_rename(tx, resource).await?;
+            cluster_config::save(tx, resource).await?;
+        }
+        let began = Instant::now();
+        for followed in &batch.followed {
+            match followed {
+                Followed::Event(event) => events::apply(tx, &batch.domain, (**event).clone()).await?,
+                Followed::Picture(whole) => {
+                    tx.require_locks("a snapshot")?;
+                    snapshot::apply(tx, &batch.domain, (**whole).clone()).await?
+                }
+            }
+        }
+        if batch.is_backlog {
+            follower_lag::note(tx, &self.domain).await?;
+        }
+        Ok(began.elapsed())
     }
 
     /// Once after the upgrade from a release that did not store targets and capacities.
@@ -135,9 +167,7 @@ impl Follower {
                 if let Ok(first) = timeout(RENEW, &mut first).await {
                     break vec![first?];
                 }
-                let tx = self.tier.store.begin().await?;
-                self.lease.advance(&tx, &self.place, 0).await?;
-                tx.commit().await?;
+                transact!(self.tier.store, |tx| self.lease.advance(tx, &self.place, 0).await).await?;
             }
         };
         while batch.len() < self.batch_size

@@ -25,6 +25,9 @@ const SETUP_PAUSE_MAX_MS: i64 = 300_000;
 
 /// Starts to listen at each touchpoint whose lease has expired.
 pub(super) async fn take_over(tier: Arc<Tier>) -> Result {
+    if !tier.due.has_free_lease(LISTENERS) {
+        return Ok(());
+    }
     for touchpoint in leases::free(&tier.store, LISTENERS).await? {
         let Some((lease, cursor)) = leases::take(&tier.store, LISTENERS, &touchpoint).await? else {
             continue;

@@ -2,6 +2,7 @@
 
 mod activity;
 mod diagnostics;
+mod due;
 mod events;
 mod follower;
 pub(crate) mod jobs;
@@ -13,6 +14,7 @@ mod snapshot;
 
 pub(crate) use activity::Activity;
 pub use diagnostics::Diagnostics;
+pub(crate) use due::Due;
 
 use crate::cluster::directory;
 use crate::{Result, Tier};
@@ -20,6 +22,7 @@ use futures::FutureExt;
 use messages::accounts::domains::Domain;
 use messages::accounts::{audit, domains};
 use messages::automations::rules;
+use messages::base::due_work::DueWork;
 use messages::base::jobs::failures;
 use messages::conversations::agent_actions;
 use messages::delivery::outbox::Lane;
@@ -38,9 +41,13 @@ pub(crate) fn start(tier: &Arc<Tier>) {
     tier.activity.export();
     tier.spawn(crate::health::watch(Arc::clone(tier)));
     tier.spawn(crate::calls::take_over(Arc::clone(tier)));
+    tier.spawn(crate::load::watch(Arc::clone(tier)));
     for lane in Lane::ALL {
         tier.spawn(jobs::workers::work(Arc::clone(tier), lane));
     }
+    repeat(tier, "caches", Duration::from_secs(1), refresh_caches);
+    repeat(tier, "due work", due::LOOK_EVERY, due::look);
+    repeat(tier, "successes", Duration::from_secs(1), save_successes);
     repeat(tier, "leases", Duration::from_millis(500), follower::take_over);
     repeat(tier, "listeners", Duration::from_millis(500), listeners::take_over);
     repeat(tier, "runs", Duration::from_millis(200), wake_runs);
@@ -60,6 +67,14 @@ pub(crate) fn start(tier: &Arc<Tier>) {
     repeat(tier, "checks", Duration::from_secs(10), queue_checks);
     repeat(tier, "domains", Duration::from_secs(30), find_domains);
     expire(tier);
+}
+
+async fn refresh_caches(tier: Arc<Tier>) -> Result {
+    Ok(messages::refresh_caches(&tier.store).await?)
+}
+
+async fn save_successes(tier: Arc<Tier>) -> Result {
+    Ok(messages::touchpoints::health::save_successes(&tier.store).await?)
 }
 
 async fn sample(tier: Arc<Tier>) -> Result {
@@ -83,12 +98,14 @@ async fn measure_store(tier: Arc<Tier>) -> Result {
 
 async fn mark_idle(tier: Arc<Tier>) -> Result {
     let at = tier.store.now();
-    while agent_actions::mark_idle(&tier.store, at).await? {}
+    while tier.due.has(|due| due.has_idle) && agent_actions::mark_idle(&tier.store, at).await? {}
     Ok(())
 }
 
 async fn end_snoozes(tier: Arc<Tier>) -> Result {
-    while messages::conversations::snoozes::wake_due(&tier.store).await? {}
+    while tier.due.has(|due| due.has_snoozes)
+        && messages::conversations::snoozes::wake_due(&tier.store).await?
+    {}
     Ok(())
 }
 
@@ -103,12 +120,17 @@ async fn watch_thresholds(tier: Arc<Tier>) -> Result {
 /// Older conversations get their turn when no newer one is due.
 async fn index_words(tier: Arc<Tier>) -> Result {
     use messages::lists::word_index::{carry_out_change, index_due};
-    while index_due(&tier.store).await? || carry_out_change(&tier.store).await? {}
+    let mut has_more = tier.due.has(|due| due.has_words);
+    while has_more {
+        tier.load.yield_to_conversations().await;
+        has_more = index_due(&tier.store).await? || carry_out_change(&tier.store).await?;
+    }
     Ok(())
 }
 
 async fn wake_runs(tier: Arc<Tier>) -> Result {
-    while runs::wake_due(&tier.store).await? {}
+    let is_due = |due: &DueWork| due.next_run_at.is_some_and(|at| at <= tier.store.now());
+    while tier.due.has(is_due) && runs::wake_due(&tier.store).await? {}
     Ok(())
 }
 

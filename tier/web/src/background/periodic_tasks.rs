@@ -41,7 +41,10 @@ pub(super) fn clean_up(
     task: &'static str,
     work: fn(&Store) -> BoxFuture<'_, messages::Result>,
 ) {
-    repeat(tier, task, CLEAN_UP_EVERY, move |tier| async move { Ok(work(&tier.store).await?) });
+    repeat(tier, task, CLEAN_UP_EVERY, move |tier| async move {
+        tier.load.yield_to_conversations().await;
+        Ok(work(&tier.store).await?)
+    });
 }
 
 /// Repeats a clean-up for each account's id. If it fails for one, the others still get their turn.
@@ -53,6 +56,7 @@ pub(super) fn clean_up_accounts<F: Future<Output = Result> + Send + 'static>(
     repeat(tier, task, CLEAN_UP_EVERY, move |tier| async move {
         let mut outcome: Result = Ok(());
         for (account, _) in domains::accounts(&tier.store).await? {
+            tier.load.yield_to_conversations().await;
             outcome = outcome.and(work(tier.store.clone(), account).await);
         }
         outcome

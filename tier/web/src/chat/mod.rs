@@ -10,7 +10,7 @@ mod visitor_token;
 
 pub(crate) use queue_status::QueueStatuses;
 
-use crate::admission::{self, Admitted};
+use crate::admission;
 use crate::api::{InlineFile, Nothing, Sent, Written, requests};
 use crate::http::page::Page;
 use crate::http::{self, BODY_MAX, FILE_BODY_MAX, Rate, Request, download};
@@ -25,10 +25,10 @@ use messages::conversations::customer_actions;
 use messages::conversations::ratings::{self, Rating};
 use messages::conversations::threads::{self, Details, Thread};
 use messages::customers::contacts::Identity;
-use messages::delivery::ingest;
+use messages::delivery::ingest::{self, Slot};
 use messages::touchpoints::touchpoint_configs::{self, TouchpointConfig};
 use messages::voice::sms_links::{self, CallerKey};
-use messages::{Db, Tx};
+use messages::{Db, Tx, transact};
 use serde_json::json;
 use visitor_token::VisitorToken;
 
@@ -164,17 +164,14 @@ impl Visitor {
         request.tier.limiter.take(FILES_PER_CLIENT, &request.client())
     }
 
-    /// Starts a change of its existing thread.
-    async fn lock(&self, request: &Request) -> Result<(Tx, Thread)> {
-        let tx = request.tier.store.begin().await?;
-        let thread = threads::lock_handle(&tx, &self.ticket.handle).await?;
-        Ok((tx, thread.ok_or_else(|| Problem::unknown("chat"))?))
+    /// Locks its existing thread.
+    async fn lock(&self, tx: &Tx) -> Result<Thread> {
+        threads::lock_handle(tx, &self.ticket.handle).await?.ok_or_else(|| Problem::unknown("chat"))
     }
 }
 
-async fn done(tx: Tx) -> Result<Response> {
-    tx.commit().await?;
-    Ok(http::reply(&Nothing {}))
+fn done(outcome: Result) -> Result<Response> {
+    outcome.map(|()| http::reply(&Nothing {}))
 }
 
 pub(crate) async fn send(Path(key): Path<String>, mut request: Request) -> Result<Response> {
@@ -212,24 +209,29 @@ pub(crate) async fn file(Path(key): Path<String>, mut request: Request) -> Resul
 pub(crate) async fn context(Path(key): Path<String>, mut request: Request) -> Result<Response> {
     let visitor = Visitor::of(&mut request, &key).await?;
     let context: Context = request.read(BODY_MAX).await?;
-    let (mut tx, mut thread) = visitor.lock(&request).await?;
-    let details = context.over(thread.details(&tx)?, &request);
-    customer_actions::describe(&mut tx, &visitor.touchpoint_config, &mut thread, &details).await?;
-    done(tx).await
+    let described = transact!(request.tier.store, |tx| {
+        let mut thread = visitor.lock(tx).await?;
+        let details = context.over(thread.details(tx)?, &request);
+        Ok(customer_actions::describe(tx, &visitor.touchpoint_config, &mut thread, &details).await?)
+    });
+    done(described.await)
 }
 
 pub(crate) async fn received(Path(key): Path<String>, mut request: Request) -> Result<Response> {
     let visitor = Visitor::of(&mut request, &key).await?;
     let Receipt { number, read } = request.read(BODY_MAX).await?;
-    let (mut tx, thread) = visitor.lock(&request).await?;
-    threads::acknowledge(&mut tx, &thread, number, read).await?;
-    done(tx).await
+    let acknowledged = transact!(request.tier.store, |tx| {
+        tx.can_wait = true;
+        let thread = visitor.lock(tx).await?;
+        Ok(threads::acknowledge(tx, &thread, number, read).await?)
+    });
+    done(acknowledged.await)
 }
 
 pub(crate) async fn queue_status(Path(key): Path<String>, mut request: Request) -> Result<Response> {
     let visitor = Visitor::of(&mut request, &key).await?;
     let Nothing {} = request.read(BODY_MAX).await?;
-    let thread = threads::find(&request.tier.store, &visitor.ticket.handle).await?;
+    let thread = threads::find(&request.tier.store.with_cached_rows(), &visitor.ticket.handle).await?;
     Ok(http::reply(&queue_status::read(&request.tier, &visitor.touchpoint_config, thread.as_ref()).await?))
 }
 
@@ -237,17 +239,20 @@ pub(crate) async fn rate(Path(key): Path<String>, mut request: Request) -> Resul
     let visitor = Visitor::of(&mut request, &key).await?;
     let VisitorRating { score, comment } = request.read(BODY_MAX).await?;
     let rating = Rating::new(score, &comment)?;
-    let (mut tx, thread) = visitor.lock(&request).await?;
+    let mut tx = request.tier.store.begin().await?;
+    let thread = visitor.lock(&tx).await?;
     ratings::give(&mut tx, &thread, rating).await?;
-    done(tx).await
+    done(Ok(tx.commit().await?))
 }
 
 pub(crate) async fn end(Path(key): Path<String>, mut request: Request) -> Result<Response> {
     let visitor = Visitor::of(&mut request, &key).await?;
     let Nothing {} = request.read(BODY_MAX).await?;
-    let (mut tx, mut thread) = visitor.lock(&request).await?;
-    customer_actions::leave(&mut tx, &mut thread).await?;
-    done(tx).await
+    let left = transact!(request.tier.store, |tx| {
+        let mut thread = visitor.lock(tx).await?;
+        Ok(customer_actions::leave(tx, &mut thread).await?)
+    });
+    done(left.await)
 }
 
 async fn write(
@@ -263,37 +268,42 @@ async fn write(
             .await?;
     }
     let draft = Written { id, text, file, uploads }.draft(&tier.store, touchpoint_config).await?;
-    let Admitted { mut tx, locked: slot, permit: _permit } =
-        admission::enter(tier, touchpoint_config, &ticket.handle).await?;
-    let mut identity = Identity::default();
-    if !slot.is_open() {
+    let known = threads::find(&tier.store.with_cached_rows(), &ticket.handle).await?;
+    let is_open = known.is_some_and(|thread| thread.open);
+    let admitted = admission::admit(tier, touchpoint_config, is_open).await?;
+    if !is_open {
         let chats_max =
             touchpoint_config.settings.own::<Settings>()?.chats_per_minute.unwrap_or(CHATS_PER_TOUCHPOINT);
         tier.limiter.take(CHATS_PER_CLIENT, &request.client())?;
         tier.limiter.take(Rate(chats_max, "new chats"), &touchpoint_config.touchpoint)?;
-        identity = ticket.identity(&tx, touchpoint_config).await?;
     }
-    let mut thread = slot.enter(&mut tx, touchpoint_config, &identity, &Details::default()).await?;
-    let details = Context { form, page, data, language }.over(thread.details(&tx)?, request);
-    customer_actions::describe(&mut tx, touchpoint_config, &mut thread, &details).await?;
-    let number = ingest::write(&mut tx, touchpoint_config, &mut thread, draft).await?;
-    if !call.is_empty() && thread.open {
-        sms_links::follow(&mut tx, &thread, CallerKey::Token(&call)).await?;
-    }
-    tx.commit().await?;
-    Ok(http::reply(&Sent { number }))
+    let context = Context { form, page, data, language };
+    let number: Result<i64> = transact!(tier.store, before_locking: admitted.before_locking(), |tx| {
+        let slot = Slot::lock(tx, &ticket.handle).await?;
+        let identity = if slot.is_open() { Identity::default() } else { ticket.identity(tx, touchpoint_config).await? };
+        let mut thread = slot.enter(tx, touchpoint_config, &identity, &Details::default()).await?;
+        let details = context.over(thread.details(tx)?, request);
+        customer_actions::describe(tx, touchpoint_config, &mut thread, &details).await?;
+        let number = ingest::write(tx, touchpoint_config, &mut thread, draft.clone()).await?;
+        if !call.is_empty() && thread.open {
+            sms_links::follow(tx, &thread, CallerKey::Token(&call)).await?;
+        }
+        Ok(number)
+    })
+    .await;
+    Ok(http::reply(&Sent { number: number? }))
 }
 
 impl Context {
     /// The details with those parts replaced that the widget has sent.
-    fn over(mut self, mut former: Details, request: &Request) -> Details {
+    fn over(&self, mut former: Details, request: &Request) -> Details {
         // A returning visitor is not asked for name and address again.
-        former.form.append(&mut self.form);
+        former.form.extend(self.form.clone());
         let is_known = texts::Language::WIDGET_CODES.contains(&self.language.as_str());
         Details {
-            page: self.page.unwrap_or(former.page),
-            data: self.data.unwrap_or(former.data),
-            language: if is_known { self.language } else { former.language },
+            page: self.page.clone().unwrap_or(former.page),
+            data: self.data.clone().unwrap_or(former.data),
+            language: if is_known { self.language.clone() } else { former.language },
             browser: browser::name(request.header("user-agent")),
             country: browser::country(request),
             ..former

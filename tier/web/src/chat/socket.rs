@@ -157,8 +157,12 @@ impl Shown {
         ticket: &VisitorToken,
         changes: &mut Subscription,
     ) -> Result<ChatNews> {
-        let store = &tier.store;
-        let thread = threads::find(store, &ticket.handle).await?.unwrap_or_default();
+        let store = &tier.store.with_cached_rows();
+        let mut thread = threads::find(store, &ticket.handle).await?.unwrap_or_default();
+        // The widget may come from an instance that was ahead of this one's cache.
+        if thread.id == self.thread && thread.last_number < self.after {
+            thread = threads::find(&tier.store, &ticket.handle).await?.unwrap_or_default();
+        }
         // The thread was erased, handed to a signed-in customer, or restored from a backup; or a message was redacted.
         let anew =
             thread.id != self.thread || thread.last_number < self.after || thread.last_change != self.change;

@@ -6,6 +6,8 @@ pub(crate) mod webhooks;
 
 use crate::{Problem, Result, Tier};
 use async_trait::async_trait;
+use channels::VerifiedWebhook;
+use channels::incoming::{Event, Report, Status};
 use channels::{Provider, Setup, Transport};
 use messages::Store;
 use messages::touchpoints::credentials;
@@ -37,6 +39,19 @@ impl Opened {
             hook_address: hook_address(tier, touchpoint_config),
         })?;
         Ok(Self { provider, credentials })
+    }
+
+    /// A verified webhook's events, with their errors as they may be stored.
+    pub(crate) fn events(&self, webhook: &VerifiedWebhook) -> std::result::Result<Vec<Event>, Fault> {
+        let mut events = self.provider.read(webhook)?;
+        for event in &mut events {
+            if let Event::Status(Report { status: Status::Failed(fault), .. }) | Event::Alert { fault, .. } =
+                event
+            {
+                *fault = self.redact(fault.clone());
+            }
+        }
+        Ok(events)
     }
 
     /// An error as it may be stored and shown.

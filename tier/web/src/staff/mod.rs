@@ -96,7 +96,8 @@ pub(crate) fn declare(types: &mut crate::api::typescript::Types) {
     types.visit::<Directory>();
     types.visit::<crate::api::Uploaded>();
     types.visit::<desk::session::DeskView>();
-    types.visit::<desk::socket::ThreadView>();
+    types.visit::<desk::watch::ThreadView>();
+    types.visit::<desk::inbox_feed::InboxUpdate>();
 }
 
 pub(crate) async fn handle(Path(name): Path<String>, mut request: Request) -> Result<Response> {

@@ -25,7 +25,7 @@ impl EnabledRule {
     /// Those of all domains that wait for an event.
     pub(super) async fn all(db: &Db, event: Event) -> Result<Vec<Self>> {
         let sql = format!("SELECT {} FROM rule WHERE event = $1 AND is_enabled = 1", Self::columns("rule"));
-        db.all(&sql, args![event.word()]).await
+        Ok(db.cached().even_if_empty().all(&sql, args![event.word()]).await?.to_vec())
     }
 
     /// The rules that an event triggers, in their order. The store recorded the event at `noted_at`.

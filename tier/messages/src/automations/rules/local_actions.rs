@@ -69,7 +69,7 @@ pub(super) async fn note(
     }
     let (thread, conversation) = conversation::lock(tx, id).await?;
     conversation.wake(tx);
-    tx.run("UPDATE conversation SET is_indexed = 0 WHERE id = $1", args![id]).await?;
+    tx.run_uncached("UPDATE conversation SET is_indexed = 0 WHERE id = $1", args![id]).await?;
     let draft = Draft::event(Kind::Note, "", "", &text).by(Author::System, name);
     message::append(tx, &thread, &conversation, draft).await.map(|_| None)
 }

@@ -53,7 +53,7 @@ async fn fire_overdue(store: &Store, id: &ConversationId, limits: &BTreeSet<u32>
             break;
         }
         let sql = "UPDATE conversation SET overdue_since = $2, overdue_s = $3 WHERE id = $1";
-        tx.run(sql, args![id, since, i64::from(limit)]).await?;
+        tx.run_uncached(sql, args![id, since, i64::from(limit)]).await?;
         let trigger_event =
             TriggerEvent { overdue_s: Some(limit), ..TriggerEvent::of(&conversation, Event::Overdue, at) };
         triggers::raise(&mut tx, trigger_event).await?;

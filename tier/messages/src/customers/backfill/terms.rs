@@ -29,7 +29,7 @@ pub(super) async fn renew(tx: &Tx, batch: &Batch) -> Result {
         if merged.contains(&root.id)
             || right != BTreeSet::from_iter(stored.remove(&root.id).unwrap_or_default())
         {
-            search::index(tx, &root.id).await?;
+            search::index(tx, &crate::customers::contacts::family(tx, &root.id).await?).await?;
         }
     }
     Ok(())

@@ -3,6 +3,7 @@
 use super::changes::{attach, update};
 use super::record::{self, Authority, Contact};
 use super::search;
+use super::visitor_numbers;
 use crate::base::limits::Fields;
 use crate::customers::address::{Address, Kind};
 use crate::{ContactId, Db, Error, Result, Tx, Write, master_key, new_id, wording};
@@ -70,8 +71,7 @@ pub async fn add(tx: &Tx, account: &str, contacts: &[&Values]) -> Result {
     }
     tx.exclusively(account).await?;
     let count = contacts.len() as i64;
-    let sql = "UPDATE account SET last_visitor = last_visitor + $2 WHERE id = $1 RETURNING last_visitor";
-    let last_visitor: i64 = tx.one(sql, args![account, count]).await?.ok_or(Error::Unknown("account"))?;
+    let last_visitor = visitor_numbers::reserve(tx, account, count).await?;
     let master = master_key::current(tx).await?;
     for (values, visitor) in contacts.iter().zip(last_visitor - count + 1..) {
         let id = ContactId::from(new_id());

@@ -1,20 +1,27 @@
 //! Creates, updates, merges and splits contacts.
 
 use super::record::{
-    Authority, Contact, Identity, addresses, family, get, holder, insert_address, lock_root, owners,
-    properties,
+    Authority, Contact, Identity, addresses, family, get, holder, insert_address, lock_root, properties,
 };
+use super::record::{NewContact, is_new};
+use super::visitor_numbers;
 use super::{search, trusted_identity};
 use crate::base::limits::{self, ADDRESSES_MAX, Fields, MERGED_MAX};
 use crate::base::refusals;
 use crate::base::signals::Topic;
 use crate::customers::address::Address;
 use crate::sql::Json;
+use crate::thread_cache::access as thread_cache;
 use crate::{ContactId, Db, Error, Result, ThreadId, Tx, Write, encryption, new_id};
+use std::collections::BTreeSet;
 
 /// The id of an identity's contact, which is made if it is new.
 pub async fn resolve(tx: &mut Tx, account: &str, identity: &Identity) -> Result<ContactId> {
-    if let Some(id) = unchanged(tx, account, identity).await? {
+    let settled = match find(tx, account, identity).await? {
+        Some(id) => is_unchanged(tx, account, &id, identity).await?.then_some(id),
+        None => create_with(tx, account, identity).await?,
+    };
+    if let Some(id) = settled {
         return Ok(id);
     }
     tx.exclusively(account).await?;
@@ -28,14 +35,54 @@ pub async fn resolve(tx: &mut Tx, account: &str, identity: &Identity) -> Result<
     Ok(id)
 }
 
-/// A known contact that the identity would not change. It needs no lock of the account, because the row's lock prevents
-/// erasure.
-async fn unchanged(tx: &Tx, account: &str, identity: &Identity) -> Result<Option<ContactId>> {
-    let Some(id) = find(tx, account, identity).await? else { return Ok(None) };
-    let columns = Contact::columns("contact");
-    let sql = format!("SELECT {columns} FROM contact WHERE id = $1 {}", tx.dialect.locking("FOR KEY SHARE"));
+/// Whether the identity would not change a known contact. That needs no exclusive lock of the account: it is enough to
+/// prevent the contact's erasure.
+async fn is_unchanged(tx: &Tx, account: &str, id: &ContactId, identity: &Identity) -> Result<bool> {
+    let mut locking = tx.dialect.locking("FOR KEY SHARE");
+    if tx.is_planned() {
+        tx.share_lock_by_commit(account).await?;
+        tx.is_present("contact", values![id]).await?;
+        locking = "";
+    }
+    let sql = format!("SELECT {} FROM contact WHERE id = $1 {locking}", Contact::columns("contact"));
     let contact: Option<Contact> = tx.one(&sql, args![id]).await?;
-    Ok(contact.filter(|contact| trusted_identity::is_applied(contact, identity)).map(|contact| contact.id))
+    Ok(contact.is_some_and(|contact| trusted_identity::is_applied(&contact, identity)))
+}
+
+/// Creates the contact of an identity whose addresses are all readable and free. `None` for any other identity.
+async fn create_with(tx: &mut Tx, account: &str, identity: &Identity) -> Result<Option<ContactId>> {
+    let mut addresses = identity.addresses.clone();
+    addresses.sort_by(|one, other| (one.kind.word(), &one.normal).cmp(&(other.kind.word(), &other.normal)));
+    let has_two_of_a_kind = addresses.windows(2).any(|pair| pair[0].kind == pair[1].kind);
+    if has_two_of_a_kind || addresses.iter().any(|address| address.normal.is_empty()) {
+        return Ok(None);
+    }
+    // The key of the table `address` settles a race between two planned transactions.
+    if !addresses.is_empty() {
+        if tx.is_planned() {
+            tx.share_lock_by_commit(account).await?
+        } else {
+            tx.exclusively(account).await?
+        }
+    }
+    for address in &addresses {
+        for normal in BTreeSet::from([address.normal.clone(), address.other_form()]) {
+            if !tx.is_absent("address", values![account, kind = address.kind, normal]).await? {
+                return Ok(None);
+            }
+        }
+    }
+    let mut contact = empty_contact(tx, account, None).await?;
+    trusted_identity::describe_new(&mut contact, identity)?;
+    Write::insert_record(&contact).within("id").run(tx).await?;
+    for address in &addresses {
+        insert_address(tx, &contact, address, Authority::Company).await?;
+    }
+    let name = search::indexed_name(std::slice::from_ref(&contact));
+    search::add_terms(tx, account, &contact.id, &name, &addresses).await?;
+    let id = contact.id.clone();
+    NewContact { contact, addresses }.note(tx);
+    Ok(Some(id))
 }
 
 async fn find(db: &Db, account: &str, identity: &Identity) -> Result<Option<ContactId>> {
@@ -63,15 +110,16 @@ pub(crate) async fn refresh(tx: &mut Tx, id: &ContactId, identity: &Identity) ->
 /// Records in a thread whether an agent's address led its customer to the contact.
 pub(crate) async fn note_address(tx: &Tx, thread: &ThreadId, account: &str, identity: &Identity) -> Result {
     let Some(address) = identity.addresses.first() else { return Ok(()) };
-    let hash = encryption::hash(&address.normal);
-    let is_attached_by_agent = "EXISTS (SELECT 1 FROM address
-        WHERE account = $account AND kind = $kind AND normal IN ($normal, $other_form) AND attached_by = 'agent')";
-    let Address { kind, normal, .. } = address;
-    Write::update("thread", values![id = thread], values![agent_address = hash])
-        .only_if(is_attached_by_agent)
-        .bind(values![account, kind, normal, other_form = address.other_form()])
-        .run(tx)
-        .await
+    // A new contact's address is the company's.
+    if is_new(tx, &thread_cache::change(tx, thread, |state| state.thread.contact.clone()).await?) {
+        return Ok(());
+    }
+    let sql = "SELECT 1 FROM address WHERE account = $1 AND kind = $2 AND normal IN ($3, $4) AND attached_by = 'agent'";
+    if tx.any(sql, args![account, address.kind, address.normal, address.other_form()]).await? {
+        let hash = encryption::hash(&address.normal);
+        thread_cache::change(tx, thread, |state| state.thread.agent_address = hash).await?;
+    }
+    Ok(())
 }
 
 /// Makes a visitor findable by the answers of its form. They name no contact.
@@ -82,27 +130,36 @@ pub(crate) async fn note_unverified(
     addresses: Vec<String>,
 ) -> Result {
     let root = lock_root(tx, id).await?;
-    let sql = "UPDATE contact SET unverified_name = $2, unverified_addresses = $3 WHERE id = $1";
-    tx.run(sql, args![id, name, Json(addresses)]).await?;
+    let changes = values![unverified_name = name, unverified_addresses = Json(&addresses)];
+    Write::update("contact", values![id], changes).run(tx).await?;
+    if let Some(mut new) = NewContact::find(tx, id) {
+        name.clone_into(&mut new.contact.unverified_name);
+        new.contact.unverified_addresses = Json(addresses);
+        new.note(tx);
+    }
     changed(tx, &root.id).await
 }
 
 /// Creates an empty contact. It gets a new key, or a copy of another contact's.
 pub(crate) async fn create(tx: &Tx, account: &str, key_of: Option<&Contact>) -> Result<ContactId> {
-    let sql = "UPDATE account SET last_visitor = last_visitor + 1 WHERE id = $1 RETURNING last_visitor";
-    let visitor: i64 = tx.one(sql, args![account]).await?.ok_or(Error::Unknown("account"))?;
+    let contact = empty_contact(tx, account, key_of).await?;
+    Write::insert_record(&contact).run(tx).await?;
+    Ok(contact.id)
+}
+
+async fn empty_contact(tx: &Tx, account: &str, key_of: Option<&Contact>) -> Result<Contact> {
+    let visitor = visitor_numbers::next(tx, account).await?;
     let id = ContactId::from(new_id());
     let master = crate::master_key::current(tx).await?;
-    let wrapped = match key_of {
+    let wrapped_key = match key_of {
         Some(other) => {
             master.encrypt(&id, &tx.keys.with_any(|key| key.decrypt(&other.id, other.wrapped_key.clone()))?)
         }
         None => master.wrap_new(&id),
     };
-    let properties = tx.keys.unwrap_key(&id, &wrapped)?.encrypt_json("properties", &Fields::new());
-    let row = values![id, root = id, account, visitor, name = "", properties, wrapped_key = wrapped];
-    Write::insert("contact", row).run(tx).await?;
-    Ok(id)
+    let properties = tx.keys.unwrap_key(&id, &wrapped_key)?.encrypt_json("properties", &Fields::new());
+    let (root, account) = (id.clone(), account.to_owned());
+    Ok(Contact { id, root, account, visitor, properties, wrapped_key, ..Contact::default() })
 }
 
 /// Replaces name, link and properties as [`super::whole`] shows them. An unchanged value of a merged contact stays there alone,
@@ -149,6 +206,7 @@ pub(crate) async fn set_property(tx: &mut Tx, id: &ContactId, name: &str, value:
 }
 
 async fn save(tx: &Tx, contact: &Contact, name: &str, link: &str, properties: &Fields) -> Result {
+    tx.require_locks("a change of a contact")?;
     let encrypted = contact.key(tx)?.encrypt_json("properties", properties);
     let changes = values![name, link, properties = encrypted, is_provisional = false, retained_since = 0];
     Write::update("contact", values![id = contact.id], changes).run(tx).await
@@ -218,8 +276,13 @@ pub async fn split(tx: &mut Tx, id: &ContactId) -> Result {
 }
 
 pub(super) async fn changed(tx: &mut Tx, root: &ContactId) -> Result {
-    for owner in owners(tx, root).await? {
-        tx.wake(Topic::Work(&owner));
+    if !is_new(tx, root) {
+        let sql = "SELECT id, owner FROM conversation WHERE contact IN (SELECT id FROM contact WHERE root = $1) AND stage <> 'ended'";
+        for (id, owner) in tx.all::<(String, String)>(sql, args![root]).await? {
+            tx.wake(if owner.is_empty() { Topic::InboxRow(&id) } else { Topic::Work(&owner) });
+        }
     }
-    search::index(tx, root).await
+    let family = family(tx, root).await?;
+    family.iter().for_each(|contact| tx.wake(Topic::Contact(&contact.id)));
+    search::index(tx, &family).await
 }

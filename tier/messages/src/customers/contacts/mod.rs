@@ -8,6 +8,7 @@ pub mod search;
 pub mod trusted_identity;
 pub(crate) mod unverified;
 mod verified;
+mod visitor_numbers;
 
 pub use changes::*;
 pub use record::*;

@@ -28,7 +28,7 @@ words! {
 record! {
     /// A customer.
     #[derive(ts_rs::TS)]
-    pub struct Contact {
+    pub struct Contact in "contact" {
         pub id: ContactId,
         #[serde(skip)]
         pub account: String,
@@ -47,9 +47,9 @@ record! {
         #[serde(skip)]
         pub(crate) is_provisional: bool,
         #[serde(skip)]
-        properties: Vec<u8>,
+        pub(super) properties: Vec<u8>,
         #[serde(skip)]
-        pub(super) wrapped_key: Vec<u8>,
+        pub(crate) wrapped_key: Vec<u8>,
     }
 }
 
@@ -98,8 +98,40 @@ pub struct Identity {
     pub addresses: Vec<Address>,
 }
 
+/// A contact that a planned transaction has created, which it cannot read from the database.
+#[derive(Clone)]
+pub(super) struct NewContact {
+    pub(super) contact: Contact,
+    pub(super) addresses: Vec<Address>,
+}
+
+#[derive(Default)]
+struct NewContacts(Vec<NewContact>);
+
+impl NewContact {
+    pub(super) fn find(db: &Db, id: &ContactId) -> Option<Self> {
+        db.with_notes(|new: &mut NewContacts| new.0.iter().rfind(|one| one.contact.id == *id).cloned())
+            .flatten()
+    }
+
+    /// Lets a planned transaction read it, or its later state.
+    pub(super) fn note(self, tx: &Tx) {
+        if tx.is_planned() {
+            tx.with_notes(|new: &mut NewContacts| new.0.push(self));
+        }
+    }
+}
+
+/// Whether this planned transaction has created a contact. Nothing else refers to it then.
+pub(crate) fn is_new(db: &Db, id: &ContactId) -> bool {
+    NewContact::find(db, id).is_some()
+}
+
 /// A contact by its id.
 pub async fn get(db: &Db, id: &ContactId) -> Result<Contact> {
+    if let Some(new) = NewContact::find(db, id) {
+        return Ok(new.contact);
+    }
     let sql = format!("SELECT {} FROM contact WHERE id = $1", Contact::columns("contact"));
     db.one(&sql, args![id]).await?.ok_or(Error::Unknown("contact"))
 }
@@ -113,6 +145,9 @@ pub async fn whole(db: &Db, id: &ContactId) -> Result<Contact> {
 
 /// A root contact, then all that were merged into it.
 pub async fn family(db: &Db, root: &ContactId) -> Result<Vec<Contact>> {
+    if let Some(new) = NewContact::find(db, root) {
+        return Ok(vec![new.contact]);
+    }
     db.all(
         &format!(
             "SELECT {} FROM contact WHERE root = $1 ORDER BY id <> root, id",
@@ -125,6 +160,9 @@ pub async fn family(db: &Db, root: &ContactId) -> Result<Vec<Contact>> {
 
 /// The addresses of a root contact and of all that were merged into it.
 pub async fn addresses(db: &Db, root: &ContactId) -> Result<Vec<Address>> {
+    if let Some(new) = NewContact::find(db, root) {
+        return Ok(new.addresses);
+    }
     let sql = "SELECT kind, normal, typed FROM address
         WHERE contact IN (SELECT id FROM contact WHERE root = $1) ORDER BY kind, normal";
     db.all(sql, args![root]).await
@@ -138,6 +176,9 @@ pub(crate) async fn holder(db: &Db, account: &str, address: &Address) -> Result<
 
 /// A contact's root, read while no other transaction changes the account's contacts.
 pub(crate) async fn lock_root(tx: &Tx, id: &ContactId) -> Result<Contact> {
+    if let Some(new) = NewContact::find(tx, id) {
+        return Ok(new.contact);
+    }
     tx.exclusively(&get(tx, id).await?.account).await?;
     get(tx, &get(tx, id).await?.root).await
 }

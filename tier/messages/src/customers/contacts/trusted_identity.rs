@@ -49,6 +49,16 @@ pub async fn country(db: &Db, config: &TouchpointConfig) -> Result<String> {
     Ok(config.settings.country.clone())
 }
 
+/// Gives a contact that is not stored yet its identity's name, and records what was given.
+pub(super) fn describe_new(contact: &mut Contact, identity: &Identity) -> Result {
+    contact.name = limits::name("name", &identity.name)?;
+    if !contact.name.is_empty() {
+        contact.trusted.0.name = encryption::hash(&contact.name);
+    }
+    contact.trusted.0.addresses = identity.addresses.iter().rev().map(fingerprint).collect();
+    Ok(())
+}
+
 /// Applies an identity to the contact that it names. The account's contacts are locked.
 pub(crate) async fn apply(tx: &Tx, contact: &Contact, identity: &Identity) -> Result {
     let mut trusted = contact.trusted.0.clone();

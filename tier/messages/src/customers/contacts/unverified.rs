@@ -4,6 +4,7 @@ use super::changes::{changed, create};
 use super::record::{self, Authority, TrustedIdentity};
 use crate::customers::address::Address;
 use crate::sql::Json;
+use crate::thread_cache::access as thread_cache;
 use crate::{ContactId, Result, ThreadId, Tx, encryption};
 
 /// The contact that has an address. If there is none, a provisional one is created with this name.
@@ -34,9 +35,6 @@ async fn set_provisional_name(tx: &Tx, id: &ContactId, name: &str) -> Result {
 
 /// Limits what a thread opens to its agent: see [`crate::customers::contact_access`].
 pub(crate) async fn limit_access(tx: &Tx, thread: &ThreadId, address: &Address) -> Result {
-    tx.run(
-        "UPDATE thread SET agent_address = $2 WHERE id = $1",
-        args![thread, encryption::hash(&address.normal)],
-    )
-    .await
+    thread_cache::change(tx, thread, |state| state.thread.agent_address = encryption::hash(&address.normal))
+        .await
 }

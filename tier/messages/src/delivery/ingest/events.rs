@@ -24,7 +24,7 @@ pub async fn take(store: &Store, config: &TouchpointConfig, event: Event) -> Res
         Event::Message(message) if test_messages::take_reply(store, config, &message).await? => Ok(()),
         Event::Status(report) if test_messages::take_status(store, config, &report).await? => Ok(()),
         Event::Message(message) => provider_message::take(store, config, *message).await,
-        Event::Status(report) => statuses::take(store, config, report).await,
+        Event::Status(report) => transact!(store, |tx| statuses::take(tx, config, &report).await).await,
         Event::Watermark { to, until, status } => {
             statuses::take_all_until(store, config, &to, until, &status).await
         }

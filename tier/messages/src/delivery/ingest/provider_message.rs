@@ -18,6 +18,7 @@ use crate::touchpoints::touchpoint_configs::TouchpointConfig;
 use crate::voice::sms_links::{self, CallerKey};
 use crate::{ConversationId, Error, Result, Store, ThreadId, Tx, new_id};
 use channels::incoming::{AutoReply, Keyword, Message, Sender, ThreadKey};
+use futures::FutureExt;
 use std::mem;
 
 /// The most references of a message that are looked up.
@@ -26,6 +27,7 @@ const REFERENCES_MAX: usize = 100;
 const EXCERPT_MAX: usize = 200;
 
 /// What the provider says about the treatment of a message.
+#[derive(Clone)]
 struct Handling {
     reply: Option<AutoReply>,
     keyword: Option<Keyword>,
@@ -71,91 +73,96 @@ async fn prepare(store: &Store, config: &TouchpointConfig, mut message: Message)
 }
 
 async fn deliver(store: &Store, config: &TouchpointConfig, message: &Prepared, handling: Handling) -> Result {
-    let Handling { reply, keyword, is_aside } = handling;
     let customer = Customer::of(store, config, &message.from).await?;
     let customer = customer.writing_to(config, message.body.envelope.as_ref())?;
+    transact!(store, |tx| add(tx, config, &customer, message, handling.clone()).boxed().await).await
+}
+
+async fn add(
+    tx: &mut Tx,
+    config: &TouchpointConfig,
+    customer: &Customer,
+    message: &Prepared,
+    handling: Handling,
+) -> Result {
+    let Handling { reply, keyword, is_aside } = handling;
     let (key, mut draft) = (message.key.clone(), message.draft());
     let envelope = draft.body.envelope.clone().unwrap_or_default();
-    let written_at = draft.body.written_at.unwrap_or(store.now());
+    let written_at = draft.body.written_at.unwrap_or(tx.now());
     let window_from = reply_window::is_opened_by(&draft.body, is_aside).then_some(written_at);
 
-    let mut tx = store.begin().await?;
-    let id = ProviderId::lock(&tx, &config.touchpoint, &message.id).await?;
-    if id.is_known(&tx).await? {
+    let id = ProviderId::lock(tx, &config.touchpoint, &message.id).await?;
+    if id.is_known(tx).await? {
         return Ok(());
     }
-    sms_links::note_referral(&tx, &config.touchpoint, &customer.address, &draft.body.cards).await?;
+    sms_links::note_referral(tx, &config.touchpoint, &customer.address, &draft.body.cards).await?;
     let handle = match &key {
-        ThreadKey::Sender => Some(customer.handle(&tx, config).await?),
-        ThreadKey::References(ids) => email_threading::join(&tx, config, &customer, ids, &mut draft).await?,
+        ThreadKey::Sender => Some(customer.handle(tx, config).await?),
+        ThreadKey::References(ids) => email_threading::join(tx, config, customer, ids, &mut draft).await?,
     };
-    let slot = Slot::lock(&tx, &handle.unwrap_or_else(new_id)).await?;
+    let slot = Slot::lock(tx, &handle.unwrap_or_else(new_id)).await?;
     if is_aside && slot.known.is_none() {
         if let Some(reason) = message.reason_without_thread() {
-            set_aside::add(&mut tx, config, reason, message).await?;
+            set_aside::add(tx, config, reason, message).await?;
         }
-        return tx.commit().await;
+        return Ok(());
     }
     let keyword =
-        crate::self_service::runs::unless_offered(&tx, slot.known.as_ref(), &draft.body.text, keyword)
-            .await?;
+        crate::self_service::runs::unless_offered(tx, slot.known.as_ref(), &draft.body.text, keyword).await?;
     let effect = match keyword {
-        Some(keyword) => {
-            opt_out_keywords::apply(&mut tx, config, &customer.address, keyword, written_at).await?
-        }
+        Some(keyword) => opt_out_keywords::apply(tx, config, &customer.address, keyword, written_at).await?,
         None => Effect::default(),
     };
     draft.body.marks.extend(effect.mark);
     let is_aside = is_aside || effect.mark.is_some();
-    let rating = ratings::in_reply(&tx, slot.known.as_ref().filter(|_| !is_aside), &draft).await?;
+    let rating = ratings::in_reply(tx, slot.known.as_ref().filter(|_| !is_aside), &draft).await?;
     // A reaction or a keyword is known to need no agent. For thanks and ratings that is a judgement.
     let is_silent = is_aside;
     let is_aside = is_aside || rating.as_ref().is_some_and(|reply| !reply.needs_agent);
     let begins = !is_aside && !slot.is_open() && !draft.body.marks.contains(&Mark::ThirdParty);
     let mut thread = match slot.known {
         Some(thread) if is_aside => thread,
-        _ => customer.enter(&mut tx, config, slot, envelope.subject.clone()).await?,
+        _ => customer.enter(tx, config, slot, envelope.subject.clone()).await?,
     };
     if key == ThreadKey::Sender {
-        customer.bind(&mut tx, &mut thread).await?;
+        customer.bind(tx, &mut thread).await?;
     }
-    quote(&tx, &thread, &message.about, &mut draft.body).await?;
+    quote(tx, &thread, &message.about, &mut draft.body).await?;
     let former = thread.conversation.clone();
     let number = if is_aside {
-        put_aside(&mut tx, config, &mut thread, draft).await?
+        put_aside(tx, config, &mut thread, draft).await?
     } else {
-        write(&mut tx, config, &mut thread, draft).await?
+        write(tx, config, &mut thread, draft).await?
     };
-    reply_window::extend(&tx, &thread, window_from).await?;
+    reply_window::extend(tx, &thread, window_from).await?;
     if begins {
-        ask_name(&mut tx, config, &thread).await?;
+        ask_name(tx, config, &thread).await?;
     }
     if begins && key == ThreadKey::Sender && customer.is_verified {
-        sms_links::follow(&mut tx, &thread, CallerKey::Sender(&customer.address)).await?;
+        sms_links::follow(tx, &thread, CallerKey::Sender(&customer.address)).await?;
     }
     if let Some(reply) = reply.filter(|_| begins && thread.open && config.settings.flow.is_empty()) {
-        auto_reply::send(&mut tx, config, &thread, &envelope, reply).await?;
+        auto_reply::send(tx, config, &thread, &envelope, reply).await?;
     }
-    effect.answer(&mut tx, &thread).await?;
+    effect.answer(tx, &thread).await?;
     if let Some(rating) = rating {
         // With the reply window that this message has opened.
-        let thread = threads::get(&tx, &thread.id).await?;
-        ratings::take_reply(&mut tx, config, &thread, rating).await?;
+        let thread = threads::get(tx, &thread.id).await?;
+        ratings::take_reply(tx, config, &thread, rating).await?;
     }
     if !thread.open {
         let reason = match message.automatic_reason() {
             None if is_silent => None,
-            None if blocks::of(&tx, &thread.contact).await?.is_some() => Some(Reason::Blocked),
+            None if blocks::of(tx, &thread.contact).await?.is_some() => Some(Reason::Blocked),
             None => (thread.conversation == former && message.has_signature()).then_some(Reason::Thanks),
             automatic => automatic,
         };
         if let Some(reason) = reason {
             let place = Place { thread: thread.id.clone(), number };
-            set_aside::add_link(&mut tx, config, reason, message, place).await?;
+            set_aside::add_link(tx, config, reason, message, place).await?;
         }
     }
-    finish(&mut tx, message, &thread, number).await?;
-    tx.commit().await
+    finish(tx, message, &thread, number).await
 }
 
 /// Stores a message that staff have released, in a transaction that the caller commits. It goes to an agent, past any

@@ -7,41 +7,32 @@ use crate::delivery::{sender_threads, sending};
 use crate::touchpoints::health::{self, Kind};
 use crate::touchpoints::test_messages;
 use crate::touchpoints::touchpoint_configs::TouchpointConfig;
-use crate::{Result, Store};
+use crate::{Result, Store, Tx};
 use channels::incoming::{Report, Sender, Status};
 
-pub(super) async fn take(
-    store: &Store,
-    config: &TouchpointConfig,
-    Report { id, own_id, to, status }: Report,
-) -> Result {
-    let mut tx = store.begin().await?;
-    let id = ProviderId::lock(&tx, &config.touchpoint, &id).await?;
-    let place = match id.find(&tx).await? {
-        None if !own_id.is_empty() => ProviderId::new(&tx, &config.touchpoint, &own_id).find(&tx).await?,
+pub(super) async fn take(tx: &mut Tx, config: &TouchpointConfig, report: &Report) -> Result {
+    let Report { id, own_id, to, status } = report;
+    let id = ProviderId::lock(tx, &config.touchpoint, id).await?;
+    let place = match id.find(tx).await? {
+        None if !own_id.is_empty() => ProviderId::new(tx, &config.touchpoint, own_id).find(tx).await?,
         place => place,
     };
-    let Some(place) = place else {
-        id.keep_early(&tx, &Delivery::from(&status)).await?;
-        return tx.commit().await;
-    };
-    let thread = threads::lock(&tx, &place.thread).await?;
-    id.bind(&tx, &thread.id, place.number).await?;
-    if !sending::report(&mut tx, &thread, place.number, &Delivery::from(&status)).await? {
-        return tx.commit().await;
+    let Some(place) = place else { return id.keep_early(tx, &Delivery::from(status)).await };
+    let thread = threads::lock(tx, &place.thread).await?;
+    id.bind(tx, &thread.id, place.number).await?;
+    if !sending::report(tx, &thread, place.number, &Delivery::from(status)).await? {
+        return Ok(());
     }
-    match (&status, &to) {
+    match (status, to) {
         // The log gets every failure with its code. Health counts only those of the account.
-        (Status::Failed(fault), _) => {
-            health::record(&mut tx, config, Kind::Send, Some(fault));
-        }
+        (Status::Failed(fault), _) => health::record(tx, config, Kind::Send, Some(fault)),
         // A first reply may come under another form of the typed number, or without any.
         (_, Some(to)) if thread.customer_at.is_none() => {
-            sender_threads::bind(&tx, &thread, &[to.key(), &to.address]).await?;
+            sender_threads::bind(tx, &thread, &[to.key(), &to.address]).await?;
         }
         _ => {}
     }
-    tx.commit().await
+    Ok(())
 }
 
 pub(super) async fn take_all_until(

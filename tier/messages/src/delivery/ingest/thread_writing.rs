@@ -2,7 +2,6 @@
 
 use super::thanks_after_close;
 use crate::content::message::{self, Author, Draft, Mark};
-use crate::conversations::conversation::{HAS_NEW_WORDS, Stage};
 use crate::conversations::threads::{self, Details, Thread};
 use crate::conversations::{conversation, lifecycle};
 use crate::customers::blocks;
@@ -78,15 +77,10 @@ pub async fn write(tx: &mut Tx, config: &TouchpointConfig, thread: &mut Thread, 
     };
     let heard = (is_own && conversation.has_run && conversation.agent.is_empty())
         .then(|| runs::CustomerMessage::of(&draft));
+    let preview = draft.body.preview();
     let number = message::append(tx, thread, &conversation, draft).await?;
-    // No agent owes a reply to a message that a flow takes.
-    let waits_since =
-        (conversation.stage != Stage::Flow).then(|| conversation.waits_since.unwrap_or(tx.now()));
-    let sql = format!(
-        "UPDATE conversation SET last_text = $2, waits_since = $3, idle_due = NULL, idle = 0,
-        answered_at = NULL, warned_at = NULL, snoozed_until = NULL, {HAS_NEW_WORDS} WHERE id = $1"
-    );
-    tx.run(&sql, args![conversation.id, number, waits_since]).await?;
+    conversation::note_text(tx, &conversation.id, preview, |row| row.note_customer_text(number, tx.now()))
+        .await?;
     if conversation.idle {
         outbox::push(tx, &conversation, Task::Wake).await?;
     }

@@ -27,7 +27,8 @@ record! {
 
 /// Removes a locked conversation's words at once. Those that it still has are written again.
 pub(crate) async fn renew(tx: &Tx, id: &ConversationId) -> Result {
-    tx.run("UPDATE conversation SET is_indexed = 0, indexed_number = 0 WHERE id = $1", args![id]).await?;
+    tx.run_uncached("UPDATE conversation SET is_indexed = 0, indexed_number = 0 WHERE id = $1", args![id])
+        .await?;
     forget(tx, id).await
 }
 
@@ -49,7 +50,7 @@ pub async fn index_due(store: &Store) -> Result<bool> {
             // It must not hold up all others.
             Err(error @ Error::Unusable(_)) => {
                 tracing::warn!(conversation = %id, %error, "a conversation cannot be indexed");
-                tx.run("UPDATE conversation SET is_indexed = 1 WHERE id = $1", args![id]).await?;
+                tx.run_uncached("UPDATE conversation SET is_indexed = 1 WHERE id = $1", args![id]).await?;
                 tx.commit().await
             }
             Err(error) => Err(error),
@@ -81,7 +82,7 @@ async fn index(tx: &Tx, id: &ConversationId) -> Result {
         insert(tx, &progress.account, id, Part::Messages, found).await?;
     }
     let sql = "UPDATE conversation SET indexed_number = $2, is_indexed = $3 WHERE id = $1";
-    tx.run(sql, args![id, number, number == thread.last_number]).await
+    tx.run_uncached(sql, args![id, number, number == thread.last_number]).await
 }
 
 /// Adds the words of the next messages, and returns the number that it has reached.

@@ -46,10 +46,10 @@ pub async fn carry_out_change(store: &Store) -> Result<bool> {
     let lowest = store.all::<ConversationId>(&sql, args![below]).await?.pop().unwrap_or_default();
     let tx = store.begin().await?;
     let sql = "UPDATE account SET reindex_below = $3 WHERE id = $1 AND reindex_below = $2 RETURNING id";
-    if tx.any(sql, args![account, below, lowest]).await? {
+    if !tx.all_uncached::<String>(sql, args![account, below, lowest]).await?.is_empty() {
         let sql = "UPDATE conversation SET is_indexed = 0, indexed_number = 0
             WHERE id >= $2 AND id < $3 AND domain IN (SELECT id FROM domain WHERE account = $1)";
-        tx.run(sql, args![account, lowest, below]).await?;
+        tx.run_uncached(sql, args![account, lowest, below]).await?;
     }
     tx.commit().await.map(|()| true)
 }

@@ -1,6 +1,8 @@
 //! The spans outside a queue's opening hours, from which business time is counted.
 
+use crate::DAY_MS;
 use crate::{Db, Result, Tx};
+use std::sync::Arc;
 
 /// Records that a queue is within its opening hours from a time on, or outside them.
 pub async fn set_open(tx: &Tx, domain: &str, queue: &str, is_open: bool, at: i64) -> Result {
@@ -21,13 +23,15 @@ record! {
 /// A queue's hours from a time on.
 pub(super) struct Hours {
     from: i64,
-    closures: Vec<Closure>,
+    closures: Arc<Vec<Closure>>,
 }
 
 pub(super) async fn since(db: &Db, queue: &str, from: i64) -> Result<Hours> {
     let sql = "SELECT began_at, ended_at FROM closure WHERE queue = $1
         AND began_at >= COALESCE((SELECT MAX(began_at) FROM closure WHERE queue = $1 AND began_at <= $2), $2)";
-    Ok(Hours { from, closures: db.all(sql, args![queue, from]).await? })
+    // From the start of the day, so that a queue's segments share few cached results.
+    let closures = db.cached().even_if_empty().all(sql, args![queue, from - from.rem_euclid(DAY_MS)]).await?;
+    Ok(Hours { from, closures })
 }
 
 impl Hours {

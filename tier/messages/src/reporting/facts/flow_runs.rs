@@ -29,14 +29,16 @@ pub(crate) struct BotTalk<'a> {
 pub(crate) async fn begin(tx: &Tx, conversation: &Conversation, flow: &str) -> Result {
     let Conversation { id, domain, touchpoint, channel, .. } = conversation;
     let row = values![conversation = id, domain, flow, touchpoint, channel, began_at = tx.now()];
-    Write::insert("journey", row).run(tx).await?;
-    changes::note_all_of(tx, &[Fact::Journey], id).await
+    Write::insert("journey", row).within("conversation").run(tx).await?;
+    changes::note_all_of(tx, &[Fact::Journey], id);
+    Ok(())
 }
 
 pub(crate) async fn end(tx: &Tx, conversation: &ConversationId, ending: Ending) -> Result {
-    let sql = "UPDATE journey SET ended_at = $2, outcome = $3 WHERE conversation = $1 AND ended_at IS NULL";
-    tx.run(sql, args![conversation, tx.now(), ending.word()]).await?;
-    changes::note_all_of(tx, &[Fact::Journey], conversation).await
+    let changes = values![ended_at = tx.now(), outcome = ending.word()];
+    Write::update("journey", values![conversation], changes).only_if("ended_at IS NULL").run(tx).await?;
+    changes::note_all_of(tx, &[Fact::Journey], conversation);
+    Ok(())
 }
 
 /// Adds a bot session that ends now.
@@ -56,5 +58,6 @@ pub(crate) async fn add_bot_session(tx: &Tx, conversation: &Conversation, talk: 
         outcome
     ];
     Write::insert("bot_talk", row).on_conflict_ignore().run(tx).await?;
-    changes::note(tx, domain, Fact::BotTalk, began_at..=began_at).await
+    changes::note(tx, domain, Fact::BotTalk, began_at..=began_at);
+    Ok(())
 }

@@ -1,14 +1,13 @@
 //! A row for each step that a run has left.
 
+use crate::Write;
 use crate::conversations::conversation::Conversation;
-use crate::sql::Statement;
 use crate::{DAY_MS, Db, Result, Tx};
 
 /// The period that the editor's counts cover.
 const COUNTED_MS: i64 = 7 * DAY_MS;
 /// The most step visits that are counted, newest first.
 const COUNTED_MAX: usize = 200_000;
-const ROWS_AT_ONCE: usize = 100;
 
 pub(crate) struct Passage<'a> {
     pub(crate) position: i64,
@@ -19,18 +18,16 @@ pub(crate) struct Passage<'a> {
 }
 
 pub(crate) async fn add(tx: &Tx, conversation: &Conversation, passages: &[Passage<'_>]) -> Result {
-    for rows in passages.chunks(ROWS_AT_ONCE) {
-        let rows = rows.iter().map(|Passage { position, flow, step, exit }| {
-            // PostgreSQL has no text with a NUL.
-            let [step, exit] = [step, exit].map(|name| name.replace('\0', ""));
-            values![position, flow, step, exit]
-        });
-        let shared =
-            values![conversation = conversation.id, domain = conversation.domain, passed_at = tx.now()];
-        let insert = Statement::insert_rows("passage", shared, rows.collect());
-        tx.run(&insert.sql, insert.parameters).await?;
-    }
-    Ok(())
+    let Conversation { id, domain, .. } = conversation;
+    let insert = |Passage { position, flow, step, exit }: &Passage<'_>| {
+        // PostgreSQL has no text with a NUL.
+        let [step, exit] = [step, exit].map(|name| name.replace('\0', ""));
+        Write::insert(
+            "passage",
+            values![conversation = id, domain, passed_at = tx.now(), position, flow, step, exit],
+        )
+    };
+    tx.apply_all(passages.iter().map(insert).collect()).await
 }
 
 record! {

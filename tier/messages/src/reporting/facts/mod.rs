@@ -130,12 +130,13 @@ pub async fn expire(store: &Store, domain: &str, before: i64) -> Result<bool> {
             (SELECT {key} FROM {name} fact WHERE domain = $1 AND {is_old} LIMIT {EXPIRED_MAX}) RETURNING {time}"
         );
         let tx = store.begin().await?;
-        let deleted: Vec<(i64, i64)> = tx.all(&sql, args![domain, before]).await?;
+        // The facts of stored conversations stay, so no cached thread changes.
+        let deleted: Vec<(i64, i64)> = tx.all_uncached(&sql, args![domain, before]).await?;
         has_more |= deleted.len() == EXPIRED_MAX;
         let times = deleted.into_iter().flat_map(|(first, last)| [first, last]);
         if let Some((first, last)) = times.clone().min().zip(times.max()) {
             for fact in summed_in {
-                changes::note(&tx, domain, *fact, first..=last).await?;
+                changes::note(&tx, domain, *fact, first..=last);
             }
         }
         tx.commit().await?;

@@ -65,7 +65,8 @@ pub(crate) async fn end(tx: &Tx, domain: &str, agent: &str, at: i64) -> Result {
     let sql = "UPDATE presence SET ended_at = CASE WHEN began_at > $2 THEN began_at ELSE $2 END
         WHERE agent = $1 AND number = (SELECT MAX(number) FROM presence WHERE agent = $1) AND ended_at IS NULL";
     tx.run(sql, args![agent, at]).await?;
-    changes::note(tx, domain, Fact::Presence, at..=ONWARDS).await
+    changes::note(tx, domain, Fact::Presence, at..=ONWARDS);
+    Ok(())
 }
 
 pub(super) async fn mark_gaps(tx: &Tx, domain: &str) -> Result {

@@ -9,7 +9,8 @@ pub async fn ask(tx: &Tx, conversation: &Conversation) -> Result {
     let Conversation { id, domain, agent, queue, touchpoint, channel, .. } = conversation;
     let row = values![conversation = id, domain, agent, queue, touchpoint, channel, asked_at = tx.now()];
     Write::insert("survey", row).on_conflict_ignore().run(tx).await?;
-    changes::note_all_of(tx, &[Fact::Survey], id).await
+    changes::note_all_of(tx, &[Fact::Survey], id);
+    Ok(())
 }
 
 pub(crate) async fn add(tx: &Tx, conversation: &Conversation, score: u8) -> Result {
@@ -25,5 +26,6 @@ pub(crate) async fn add(tx: &Tx, conversation: &Conversation, score: u8) -> Resu
         rated_at = tx.now()
     ];
     Write::insert("rating", row).run(tx).await?;
-    changes::note_all_of(tx, &[Fact::Rating, Fact::Survey], id).await
+    changes::note_all_of(tx, &[Fact::Rating, Fact::Survey], id);
+    Ok(())
 }

@@ -12,5 +12,6 @@ pub(crate) async fn follow(tx: &Tx, conversation: &Conversation) -> Result {
     let sql = "INSERT INTO tagging (conversation, name, domain, tagged_at)
         SELECT conversation, name, $2, $3 FROM tag WHERE conversation = $1 ON CONFLICT DO NOTHING";
     tx.run(sql, args![id, domain, tx.now()]).await?;
-    changes::note_all_of(tx, &[Fact::Leg], id).await
+    changes::note_all_of(tx, &[Fact::Leg], id);
+    Ok(())
 }

@@ -2,8 +2,9 @@
 
 use super::changes::{self, Fact};
 use super::closed_hours;
-use super::legs::current_part;
+use crate::ConversationId;
 use crate::conversations::conversation::{Author, Conversation};
+use crate::thread_cache::access::{self as thread_cache, Key};
 use crate::{Result, ThreadId, Tx, Write};
 
 /// A message as reports count it.
@@ -13,67 +14,68 @@ pub(crate) struct Message {
     pub(crate) author: Author,
     pub(crate) is_earlier: bool,
     pub(crate) has_file: bool,
+    /// Whether a provider is to carry it to the customer.
+    pub(crate) has_provider: bool,
 }
-
-/// The time of the oldest message of `$conversation` that awaits a reply.
-const UNANSWERED_SINCE: &str = "(SELECT sent_at FROM traffic
-    WHERE conversation = $conversation AND author = 'customer' AND is_earlier = 0 AND number > COALESCE(
-        (SELECT number FROM traffic WHERE conversation = $conversation AND author = 'agent'
-        ORDER BY number DESC LIMIT 1), 0)
-    ORDER BY number LIMIT 1)";
 
 pub(crate) async fn add(tx: &Tx, conversation: &Conversation, message: Message) -> Result {
     let Conversation { id, domain, touchpoint, channel, .. } = conversation;
-    let Message { number, sent_at, author, is_earlier, has_file } = message;
-    // Not by a CASE: PostgreSQL would plan that again for each message.
-    let reply_ms = if author == Author::Agent { &format!("$sent_at - {UNANSWERED_SINCE}") } else { "NULL" };
+    let Message { number, sent_at, author, is_earlier, has_file, has_provider } = message;
+    let (part, unanswered_since, first_replied) = thread_cache::change_conversation(tx, id, |state| {
+        let unanswered_since = state.totals.unanswered_since.filter(|_| author == Author::Agent);
+        let is_first_reply = author == Author::Agent && !is_earlier && state.totals.agent_messages == 0;
+        state.totals.count_traffic(author, sent_at, is_earlier, true);
+        (state.current_part(), unanswered_since, state.open_leg().filter(|_| is_first_reply).cloned())
+    })
+    .await?;
+    // An open segment's first reply counts before the segment ends.
+    let mut business_ms = None;
+    if let Some(leg) = first_replied {
+        business_ms = Some(closed_hours::since(tx, &leg.queue, leg.waiting_at).await?.open_ms(sent_at));
+        changes::note(tx, domain, Fact::Leg, leg.waiting_at..=leg.waiting_at);
+    }
+    let reply_ms = unanswered_since.map(|since| sent_at - since);
     let row = values![
         conversation = id,
         number,
+        part,
         domain,
         touchpoint,
         channel,
         sent_at,
         author,
         is_earlier,
-        has_file
-    ]
-    .computed("part", &current_part("$conversation"))
-    .computed("reply_ms", reply_ms);
-    Write::insert("traffic", row).run(tx).await?;
-    if author == Author::Agent {
-        note_if_first_reply(tx, conversation, number, sent_at).await?;
-    }
-    changes::note(tx, domain, Fact::Traffic, sent_at..=sent_at).await
+        has_file,
+        reply_ms,
+        business_ms,
+        has_provider
+    ];
+    changes::note(tx, domain, Fact::Traffic, sent_at..=sent_at);
+    Write::insert("traffic", row).within("conversation").uncached().run(tx).await
 }
 
-/// Lets an open segment's first reply count before the segment ends.
-async fn note_if_first_reply(tx: &Tx, conversation: &Conversation, number: i64, sent_at: i64) -> Result {
-    let Conversation { id, domain, .. } = conversation;
-    let sql = "SELECT queue, waiting_at FROM leg WHERE conversation = $1 AND ended_at IS NULL AND $2 = (SELECT MIN(number)
-        FROM traffic t WHERE t.conversation = $1 AND t.part = leg.part AND author = 'agent' AND is_earlier = 0)";
-    let Some((queue, waiting_at)) = tx.one::<(String, i64)>(sql, args![id, number]).await? else {
-        return Ok(());
+/// Records the cause with which a provider has failed to carry a message. An empty one takes a failure back.
+pub(crate) async fn set_failure(tx: &Tx, thread: &ThreadId, number: i64, failure: &str) -> Result {
+    let state = thread_cache::lock(tx, Key::Id(thread)).await?;
+    let conversation: Option<ConversationId> = match state.as_ref().and_then(|state| state.message(number)) {
+        Some(message) => Some(message.head.conversation.clone()),
+        None => {
+            tx.one(
+                "SELECT conversation FROM message WHERE thread = $1 AND number = $2",
+                args![thread, number],
+            )
+            .await?
+        }
     };
-    let hours = closed_hours::since(tx, &queue, waiting_at).await?;
-    let sql = "UPDATE traffic SET business_ms = $3 WHERE conversation = $1 AND number = $2";
-    tx.run(sql, args![id, number, hours.open_ms(sent_at)]).await?;
-    changes::note(tx, domain, Fact::Leg, waiting_at..=waiting_at).await
-}
-
-/// Records that a provider carries a message, with the cause of its failure or without one.
-pub(crate) async fn deliver(tx: &Tx, thread: &ThreadId, number: i64, failure: &str) -> Result {
-    let sql = "UPDATE traffic SET has_provider = 1, failure = $3 WHERE number = $2
-        AND conversation = (SELECT conversation FROM message WHERE thread = $1 AND number = $2) RETURNING domain, sent_at";
-    match tx.one::<(String, i64)>(sql, args![thread, number, failure]).await? {
-        Some((domain, sent_at)) => changes::note(tx, &domain, Fact::Traffic, sent_at..=sent_at).await,
-        None => Ok(()),
-    }
+    let Some(conversation) = conversation else { return Ok(()) };
+    changes::note_all_of(tx, &[Fact::Traffic], &conversation);
+    let changes = values![has_provider = true, failure];
+    Write::update("traffic", values![conversation, number], changes).uncached().run(tx).await
 }
 
 /// Follows the messages that have moved from a conversation into the next one of its thread.
 pub(crate) async fn follow_move(tx: &Tx, from: &Conversation, to: &Conversation) -> Result {
-    changes::note_all_of(tx, &[Fact::Traffic], &from.id).await?;
+    changes::note_where(tx, Fact::Traffic, "conversation = $2", &from.id).await?;
     Write::update("traffic", values![], values![conversation = to.id, part = 1, domain = to.domain])
         .only_if("conversation = $previous")
         .only_if(
@@ -82,5 +84,6 @@ pub(crate) async fn follow_move(tx: &Tx, from: &Conversation, to: &Conversation)
         .bind(values![previous = from.id, thread = to.thread])
         .run(tx)
         .await?;
-    changes::note_all_of(tx, &[Fact::Traffic], &to.id).await
+    changes::note_all_of(tx, &[Fact::Traffic], &to.id);
+    Ok(())
 }

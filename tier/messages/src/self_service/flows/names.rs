@@ -22,14 +22,14 @@ pub struct Binding {
 pub async fn of_kind(db: &Db, domain: &str, kind: Kind) -> Result<Vec<Binding>> {
     let select = |source: &str| format!("SELECT id, name FROM {source} AND domain = $1 ORDER BY LOWER(name)");
     let rows: Vec<(String, String)> = match kind {
-        Kind::Queue => {
-            db.all(&select("resource WHERE kind = 'queue' AND deleted = 0"), args![domain]).await?
-        }
-        Kind::Agent => {
-            db.all(&select("resource WHERE kind = 'agent' AND deleted = 0"), args![domain]).await?
-        }
-        Kind::Touchpoint => {
-            db.all(&select("resource WHERE kind = 'touchpoint' AND deleted = 0"), args![domain]).await?
+        Kind::Queue | Kind::Agent | Kind::Touchpoint => {
+            let stored = match kind {
+                Kind::Queue => "queue",
+                Kind::Agent => "agent",
+                _ => "touchpoint",
+            };
+            let sql = select("resource WHERE kind = $2 AND deleted = 0");
+            db.cached().all(&sql, args![domain, stored]).await?.to_vec()
         }
         Kind::Connection => db.all(&select("connection WHERE TRUE"), args![domain]).await?,
         Kind::Flow => db.all(&select("flow WHERE published <> ''"), args![domain]).await?,

@@ -55,7 +55,7 @@ record! {
 
 async fn published(db: &Db, flow: &str) -> Result<Option<Published>> {
     let sql = "SELECT id, bindings FROM flow_version WHERE id = (SELECT published FROM flow WHERE id = $1)";
-    db.one(sql, args![flow]).await
+    db.cached().one(sql, args![flow]).await
 }
 
 /// The published versions of the flows among some bindings, and of theirs in turn.

@@ -11,8 +11,9 @@ use crate::delivery::outbox::{self, Start, Task};
 use crate::reporting::facts::flow_runs;
 use crate::self_service::flows::VersionSet;
 use crate::sql::Json;
+use crate::thread_cache::access as thread_cache;
 use crate::touchpoints::touchpoint_configs::TouchpointConfig;
-use crate::{ConversationId, Db, Error, Result, Store, Tx, Write};
+use crate::{ConversationId, Db, Error, Result, Store, Tx};
 use flows::check::Kind;
 use flows::run::{Awaited, Ending, Input, Request, Run};
 use futures::{StreamExt, stream};
@@ -36,24 +37,26 @@ pub(crate) async fn begin(
     let versions = if flow.is_empty() { None } else { VersionSet::published(tx, flow).await? };
     let Some(VersionSet { version, sub_versions }) = versions else { return Ok(false) };
     (conversation.stage, conversation.has_run) = (Stage::Flow, true);
-    let sql = "UPDATE conversation SET stage = $2, has_run = 1 WHERE id = $1";
-    tx.run(sql, args![conversation.id, conversation.stage]).await?;
 
     let run = Run::new(variables::first(tx, touchpoint_config, thread).await?, tx.now());
     let place = Row { conversation: conversation.id.clone(), ..Row::default() }.place();
     let state = thread.key(tx)?.encrypt_json(&place, &run);
-    let row = values![
-        conversation = conversation.id,
-        flow,
+    let row = Row {
+        conversation: conversation.id.clone(),
+        flow: flow.clone(),
         version,
-        sub_versions = Json(sub_versions),
-        turn = 0,
-        start = Json(Start::default()),
-        started_at = tx.now(),
-        due_at = run.due_at,
-        state
-    ];
-    Write::insert("run", row).run(tx).await?;
+        sub_versions: Json(sub_versions),
+        started_at: tx.now(),
+        due_at: run.due_at,
+        state,
+        ..Row::default()
+    };
+    thread_cache::change_conversation(tx, &conversation.id, |state| {
+        state.row.stage = Stage::Flow;
+        state.row.has_run = true;
+        state.run = Some(row);
+    })
+    .await?;
     flow_runs::begin(tx, conversation, flow).await?;
 
     if let Some(input) = run.opening_input() {
@@ -134,8 +137,11 @@ pub(crate) async fn note(
         _ if !matches!(locked.run.awaited(), Some(Awaited::Agent | Awaited::Callback)) => {
             outbox::withdraw(locked.tx, locked.conversation, &Task::Request(0)).await?;
             flow_runs::end(locked.tx, &locked.row.conversation, Ending::Assigned).await?;
-            let sql = "UPDATE run SET due_at = NULL, ended_at = $2 WHERE conversation = $1";
-            locked.tx.run(sql, args![locked.row.conversation, locked.tx.now()]).await
+            let ended_at = Some(locked.tx.now());
+            Row::change(locked.tx, &locked.row.conversation, |row| {
+                (row.due_at, row.ended_at) = (None, ended_at)
+            })
+            .await
         }
         RunEvent::Booked => locked.note_booked().await,
         RunEvent::Arrived
@@ -230,16 +236,16 @@ pub async fn wake_due(store: &Store) -> Result<bool> {
     let sql = format!("SELECT conversation FROM run WHERE due_at <= $1 ORDER BY due_at LIMIT {PAGE}");
     let due: Vec<ConversationId> = store.all(&sql, args![store.now()]).await?;
     let has_more = due.len() == PAGE;
+    let wake_one = |id| async move { transact!(store, |tx| wake(tx, &id).await).await };
     let outcomes: Vec<Result> =
-        stream::iter(due).map(|id| wake(store, id)).buffer_unordered(WOKEN_AT_ONCE).collect().await;
+        stream::iter(due).map(wake_one).buffer_unordered(WOKEN_AT_ONCE).collect().await;
     outcomes.into_iter().collect::<Result>().map(|()| has_more)
 }
 
-async fn wake(store: &Store, id: ConversationId) -> Result {
-    let mut tx = store.begin().await?;
-    let (mut thread, mut conversation) = conversation::lock(&tx, &id).await?;
+async fn wake(tx: &mut Tx, id: &ConversationId) -> Result {
+    let (mut thread, mut conversation) = conversation::lock(tx, id).await?;
     let now = tx.now();
-    let mut locked = LockedRun::of(&mut tx, &mut thread, &mut conversation).await?;
+    let mut locked = LockedRun::of(tx, &mut thread, &mut conversation).await?;
     if let Some(LockedRun { tx, row, .. }) = &mut locked {
         tx.set_cause_time(row.due_at.unwrap_or(now) - row.replay_lag_ms);
     }
@@ -248,8 +254,8 @@ async fn wake(store: &Store, id: ConversationId) -> Result {
         Some(mut locked) if locked.run.awaited() == Some(Awaited::Agent) => {
             let task = locked.task_after_wait().await?;
             outbox::push(locked.tx, locked.conversation, task).await?;
-            let sql = "UPDATE run SET due_at = NULL, replay_lag_ms = $2 WHERE conversation = $1";
-            locked.tx.run(sql, args![id, locked.replay_lag_ms()]).await?;
+            let lag_ms = locked.replay_lag_ms();
+            Row::change(locked.tx, id, |row| (row.due_at, row.replay_lag_ms) = (None, lag_ms)).await?;
         }
         Some(mut locked) => {
             if let Some(Request::Bot { bot, .. }) = locked.run.request()
@@ -261,5 +267,5 @@ async fn wake(store: &Store, id: ConversationId) -> Result {
         }
         None => {}
     }
-    tx.commit().await
+    Ok(())
 }

@@ -1,20 +1,21 @@
 //! Loads, advances and saves a run while its thread is locked.
 
+pub(super) use crate::self_service::run_row::Row;
+
 use crate::conversations::conversation::Conversation;
 use crate::conversations::threads::Thread;
-use crate::delivery::outbox::{self, Start, Task};
+use crate::delivery::outbox::{self, Task};
 use crate::encryption::Key;
 use crate::reporting::facts::flow_steps::{self, Passage};
 use crate::self_service::flows::{self as stored, Compiled, VersionSet};
-use crate::sql::Json;
-use crate::{ConversationId, Db, Result, Tx, Write};
+use crate::thread_cache::access as thread_cache;
+use crate::{ConversationId, Db, Result, Tx};
 use flows::check::Kind;
 use flows::exits::ERROR;
 use flows::facts::Facts;
 use flows::run::{self, Ending, Input, Run};
 use opentelemetry::KeyValue;
 use opentelemetry::metrics::Counter;
-use std::collections::BTreeMap;
 use std::sync::{Arc, LazyLock};
 
 static ENDED: LazyLock<Counter<u64>> = LazyLock::new(|| {
@@ -40,28 +41,24 @@ pub(crate) fn start_counting() {
     }
 }
 
-record! {
-    /// A stored run.
-    pub struct Row {
-        pub conversation: ConversationId,
-        pub flow: String,
-        pub version: String,
-        pub sub_versions: Json<BTreeMap<String, String>>,
-        pub start: Json<Start>,
-        pub due_at: Option<i64>,
-        pub ended_at: Option<i64>,
-        pub state: Vec<u8>,
-        pub replay_lag_ms: i64,
-    }
-}
-
 impl Row {
     pub(super) async fn get(db: &Db, conversation: &ConversationId) -> Result<Option<Self>> {
-        db.one(
-            &format!("SELECT {} FROM run WHERE conversation = $1", Self::columns("run")),
-            args![conversation],
-        )
-        .await
+        if let Some(state) = thread_cache::at_hand(db, thread_cache::Key::Conversation(conversation)).await? {
+            return Ok(state.conversation(conversation).and_then(|state| state.run.clone()));
+        }
+        let sql = format!("SELECT {} FROM run WHERE conversation = $1", Self::columns("run"));
+        db.committed().one(&sql, args![conversation]).await
+    }
+
+    /// Changes a conversation's stored run, if it has one. Copies of it stay as they are.
+    pub(super) async fn change(
+        tx: &Tx,
+        conversation: &ConversationId,
+        change: impl FnOnce(&mut Self),
+    ) -> Result {
+        thread_cache::change_conversation(tx, conversation, |state| state.run.as_mut().map(change))
+            .await
+            .map(drop)
     }
 
     pub(super) fn place(&self) -> String {
@@ -192,11 +189,16 @@ impl<'a> LockedRun<'a> {
         thread.wake(tx);
         let state = thread.key(tx)?.encrypt_json(&row.place(), run);
         let ended_at = run.outcome().map(|_| tx.now());
-        let changes = values![turn = run.turn, start = row.start, due_at = run.due_at, ended_at, state];
-        Write::update("run", values![conversation = row.conversation], changes)
-            .set("replay_lag_ms = CASE WHEN due_at = $due_at THEN replay_lag_ms ELSE $lag_ms END")
-            .bind(values![lag_ms])
-            .run(tx)
-            .await
+        Row::change(tx, &row.conversation, |stored| {
+            if stored.due_at.is_none() || stored.due_at != run.due_at {
+                stored.replay_lag_ms = lag_ms;
+            }
+            stored.turn = run.turn;
+            stored.start = row.start.clone();
+            stored.due_at = run.due_at;
+            stored.ended_at = ended_at;
+            stored.state = state;
+        })
+        .await
     }
 }

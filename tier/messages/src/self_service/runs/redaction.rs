@@ -24,7 +24,7 @@ pub(crate) async fn redact(tx: &Tx, thread: &Thread, id: &ConversationId, passag
         run = Run::deserialize(&state).unwrap_or(run);
     }
     let state = key.encrypt_json(&row.place(), &run);
-    tx.run("UPDATE run SET state = $2 WHERE conversation = $1", args![id, state]).await
+    Row::change(tx, id, |row| row.state = state).await
 }
 
 fn remove(value: &mut Value, passages: &Passages, in_numbers: bool) {

@@ -39,5 +39,5 @@ pub async fn set_language(tx: &Tx, user: &str, language: Language) -> Result {
 /// Records a sign-in, and the language of its page.
 pub async fn note_sign_in(tx: &Tx, user: &str, language: Language) -> Result {
     let sql = "UPDATE staff SET signed_in_at = $2, language = $3 WHERE id = $1";
-    tx.run(sql, args![user, tx.now(), language.code()]).await
+    tx.run_uncached(sql, args![user, tx.now(), language.code()]).await
 }

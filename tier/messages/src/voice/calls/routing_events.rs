@@ -9,7 +9,7 @@ use crate::self_service::runs::{self, RunEvent};
 use crate::staff::phones;
 use crate::touchpoints::touchpoint_configs;
 use crate::voice::call_record::{self, Call, Direction, End, Outcome, Side, State};
-use crate::{ConversationId, Result, Tx};
+use crate::{Result, Tx};
 
 /// A decision of the cluster about a call.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -30,10 +30,10 @@ pub enum Decision {
 
 /// Applies a decision to the live call with an id of the cluster, if there is one.
 pub async fn follow(tx: &mut Tx, routing: &str, decision: Decision) -> Result {
-    let sql = "SELECT id FROM conversation WHERE routing = $1 AND ended_at IS NULL AND is_call = 1";
-    let Some(id) = tx.one::<ConversationId>(sql, args![routing]).await? else { return Ok(()) };
-    let (mut thread, conversation) = conversation::lock(tx, &id).await?;
-    let mut call = call_record::get(tx, &id).await?;
+    let locked =
+        conversation::lock_routed(tx, routing).await?.filter(|(_, conversation)| conversation.is_call);
+    let Some((mut thread, conversation)) = locked else { return Ok(()) };
+    let mut call = call_record::get(tx, &conversation.id).await?;
     if let Decision::Booked(_) = decision
         && call.is_over()
     {

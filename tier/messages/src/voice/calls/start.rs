@@ -133,7 +133,7 @@ pub async fn is_calling(db: &Db, contact: &str, channel: Channel) -> Result<bool
 pub async fn live_of(db: &Db, agent: &str) -> Result<Option<Call>> {
     let sql = format!(
         "SELECT {} FROM call k WHERE ended_at IS NULL AND conversation IN (
-            SELECT id FROM conversation WHERE owner = $1 AND ended_at IS NULL AND is_call = 1
+            SELECT id FROM conversation WHERE owner = $1 AND owner <> '' AND is_call = 1
             UNION ALL SELECT own.conversation FROM call own JOIN conversation c ON c.id = own.conversation
             WHERE own.begun_by = $1 AND own.ended_at IS NULL AND c.agent = '')",
         Call::columns("k")

@@ -63,7 +63,7 @@ pub async fn follow(tx: &mut Tx, thread: &Thread, caller_key: CallerKey<'_>) -> 
         return Ok(());
     }
     let conversation = conversation::get(tx, &thread.conversation).await?;
-    tx.run("UPDATE conversation SET continues = $2 WHERE id = $1", args![conversation.id, call.id]).await?;
+    conversation::set_continues(tx, &conversation.id, &call.id).await?;
     let event = Draft::event(Kind::Event, "call_followed", "", "");
     message::append(tx, thread, &conversation, event).await.map(drop)
 }

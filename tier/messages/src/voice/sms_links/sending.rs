@@ -127,9 +127,9 @@ async fn begin_ended(
 ) -> Result<Conversation> {
     let mut conversation =
         conversation::insert(tx, thread, &sender.domain, sender.channel, Origin::Outbound, tx.now()).await?;
-    tx.run("UPDATE conversation SET continues = $2 WHERE id = $1", args![conversation.id, call.id]).await?;
+    conversation::set_continues(tx, &conversation.id, &call.id).await?;
     endings::end_unseen(tx, &mut conversation, Ending::Automatic).await?;
     thread.open = false;
-    tx.run("UPDATE thread SET open = 0 WHERE id = $1", args![thread.id]).await?;
+    threads::change(tx, &thread.id, |row| row.open = false).await?;
     Ok(conversation)
 }

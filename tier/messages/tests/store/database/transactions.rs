@@ -84,7 +84,7 @@ async fn a_commit_whose_caller_has_gone_still_sends_its_signals() {
     let holder = shop.store.begin().await.unwrap();
     holder.any("UPDATE account SET name = 'held'", Vec::new()).await.unwrap();
     let mut signs = shop.store.subscribe_direct(Topic::Directory(DOMAIN));
-    let mut tx = shop.store.begin().await.unwrap();
+    let tx = shop.store.begin().await.unwrap();
     tx.run("UPDATE account SET name = 'late'", Vec::new()).await.unwrap();
     tx.wake(Topic::Directory(DOMAIN));
     let is_waiting =

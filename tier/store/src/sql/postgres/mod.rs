@@ -1,8 +1,9 @@
-//! PostgreSQL: a pool that follows a failover, and one more connection for signals.
+//! PostgreSQL: a pool that follows a failover, a small one for batches, and one more connection for signals.
 
 mod address;
 mod connect;
 mod listener;
+mod notification;
 mod pool;
 mod shared_state;
 mod tls;
@@ -12,16 +13,16 @@ mod watchdog;
 
 pub(crate) use address::Address;
 
-use super::{Connection, Database, Dialect, Purpose, Transaction, Value};
+use super::{Connection, Database, Dialect, Purpose, Statement, Transaction, Value};
 use crate::signals::Signals;
 use crate::{Error, Result};
 use async_trait::async_trait;
 use connect::{Backend, Dialer, ServerRun};
-use pool::Pool;
+use listener::Announcer;
+use pool::{Options, Pool};
 use shared_state::SharedState;
 use std::sync::Arc;
 use std::time::Duration;
-use tokio::sync::mpsc;
 use transaction::Pipeline;
 
 /// The limits of a transaction. The server rolls back one that is idle: a frozen process must not keep its locks.
@@ -32,42 +33,67 @@ struct Limits {
     commit_max: Duration,
 }
 
-/// A frozen instance's statements that queue for a row must fail before its idle holder does, or each would hold the
-/// row in turn. A wait for a row takes two locks.
-const SERVING: Limits = Limits {
-    begin: "BEGIN ISOLATION LEVEL READ COMMITTED; \
-        SET LOCAL idle_in_transaction_session_timeout = '10s'; SET LOCAL lock_timeout = '4s'",
-    commit_max: Duration::from_secs(10),
-};
+const SERVING: Limits =
+    Limits { begin: "BEGIN ISOLATION LEVEL READ COMMITTED", commit_max: Duration::from_secs(10) };
 const MAINTAINING: Limits = Limits {
     begin: "BEGIN ISOLATION LEVEL READ COMMITTED; \
         SET LOCAL idle_in_transaction_session_timeout = '60s'",
     commit_max: Duration::MAX,
 };
-const SNAPSHOT: &str = "BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY";
+/// A snapshot locks no row, and may be read slowly.
+const SNAPSHOT: &str = "BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY; \
+    SET LOCAL idle_in_transaction_session_timeout = 0";
+
+/// Makes the server drop a frozen instance that does not read its response, and so release its locks.
+const LIMIT_UNREAD_ANSWERS: &str = "SET tcp_user_timeout = '10s'";
+const LIMIT_IDLE_TRANSACTIONS: &str = "SET idle_in_transaction_session_timeout = '10s'";
+
+/// A frozen instance's statements that queue for a row must fail before its idle holder does, or each would hold the
+/// row in turn. A wait for a row takes two locks.
+const SERVING_POOL: Options = Options {
+    connections: 14,
+    set_up: &[LIMIT_UNREAD_ANSWERS, LIMIT_IDLE_TRANSACTIONS, "SET lock_timeout = '4s'"],
+};
+/// One row that is locked must not hold up the other transactions of a batch for long. A batch finds all rows by their
+/// keys, so its plans are made once, and do not depend on the tables' sizes at the last `ANALYZE`.
+const BATCH_POOL: Options = Options {
+    connections: 2,
+    set_up: &[
+        LIMIT_UNREAD_ANSWERS,
+        LIMIT_IDLE_TRANSACTIONS,
+        "SET lock_timeout = '250ms'",
+        "SET plan_cache_mode = force_generic_plan",
+        "SET enable_seqscan = off; SET enable_bitmapscan = off",
+        "SET enable_hashjoin = off; SET enable_mergejoin = off; SET jit = off",
+    ],
+};
+const MAINTAINING_POOL: Options = Options { connections: 16, set_up: &[] };
 
 pub(crate) struct Postgres {
     pool: Pool,
+    batch_pool: Pool,
     limits: Limits,
     /// `None` during maintenance, which exchanges no signals.
-    topics: Option<mpsc::Sender<String>>,
+    announcer: Option<Announcer>,
 }
 
 impl Postgres {
     pub(crate) async fn open(url: &str, purpose: Purpose, signals: Signals) -> Result<Self> {
         let dialer = Dialer::new(&Address::parse(url)?, purpose)?;
         if purpose != Purpose::Serve {
-            let pool = Pool::new(SharedState::new(dialer, purpose, None), false)?;
-            return Ok(Self { pool, limits: MAINTAINING, topics: None });
+            let pool = Pool::new(Arc::new(SharedState::new(dialer, purpose, None)), MAINTAINING_POOL)?;
+            return Ok(Self { batch_pool: pool.clone(), pool, limits: MAINTAINING, announcer: None });
         }
         let server = first_contact(&dialer).await?;
-        let pool = Pool::new(SharedState::new(dialer, purpose, Some(server)), true)?;
-        let topics = listener::start(pool.clone(), signals);
-        Ok(Self { pool, limits: SERVING, topics: Some(topics) })
+        let shared = Arc::new(SharedState::new(dialer, purpose, Some(server)));
+        let pool = Pool::new(Arc::clone(&shared), SERVING_POOL)?;
+        let batch_pool = Pool::new(shared, BATCH_POOL)?;
+        let announcer = listener::start([pool.clone(), batch_pool.clone()], signals);
+        Ok(Self { pool, batch_pool, limits: SERVING, announcer: Some(announcer) })
     }
 
-    async fn transaction(&self, begin: &'static str) -> Result<Pipeline> {
-        Ok(Pipeline::new(self.pool.acquire("ROLLBACK").await?, begin, self.limits.commit_max))
+    async fn transaction(&self, pool: &Pool, begin: &'static str) -> Result<Pipeline> {
+        Ok(Pipeline::new(pool.acquire("ROLLBACK").await?, begin, self.limits.commit_max))
     }
 }
 
@@ -95,6 +121,10 @@ impl Connection for Postgres {
     async fn query(&self, sql: &str, parameters: Vec<Value>) -> Result<Vec<Vec<Value>>> {
         self.pool.query(sql, parameters).await
     }
+
+    async fn query_many(&self, queries: Vec<Statement>) -> Result<Vec<Vec<Vec<Value>>>> {
+        self.pool.query_many(queries).await
+    }
 }
 
 #[async_trait]
@@ -104,18 +134,22 @@ impl Database for Postgres {
     }
 
     async fn begin(&self) -> Result<Arc<dyn Transaction>> {
-        Ok(Arc::new(self.transaction(self.limits.begin).await?))
+        Ok(Arc::new(self.transaction(&self.pool, self.limits.begin).await?))
+    }
+
+    async fn begin_batch(&self) -> Result<Arc<dyn Transaction>> {
+        Ok(Arc::new(self.transaction(&self.batch_pool, self.limits.begin).await?))
     }
 
     async fn snapshot(&self) -> Result<Arc<dyn Connection>> {
-        Ok(Arc::new(self.transaction(SNAPSHOT).await?))
+        Ok(Arc::new(self.transaction(&self.pool, SNAPSHOT).await?))
     }
 
-    fn announce(&self, topics: Vec<String>) {
-        let Some(outgoing) = &self.topics else { return };
-        for topic in topics {
-            // Subscribers recover from a lost signal by themselves.
-            let _ = outgoing.try_send(topic);
-        }
+    fn announce(&self, signals: Vec<String>) {
+        self.announcer.iter().for_each(|announcer| announcer.send(&signals));
+    }
+
+    fn has_listeners(&self) -> bool {
+        self.announcer.as_ref().is_some_and(Announcer::has_listeners)
     }
 }

@@ -3,7 +3,7 @@
 use super::connect::Session;
 use super::shared_state::{Generation, SharedState};
 use super::value::{bound, type_of, values};
-use crate::sql::Value;
+use crate::sql::{self, Value};
 use crate::{Error, Result};
 use deadpool::Runtime;
 use deadpool::managed::{self, Metrics, Object, PoolError, RecycleError, RecycleResult};
@@ -14,13 +14,17 @@ use std::time::Duration;
 use tokio_postgres::Statement;
 use tokio_postgres::types::Type;
 
-const CONNECTIONS: usize = 16;
 /// For a free connection.
 const WAIT_MAX: Duration = Duration::from_secs(10);
 /// Bounds the time in which an address that has moved goes unnoticed while its previous server works on.
 const AGE_MAX: Duration = Duration::from_secs(300);
-/// Makes the server drop a frozen instance that does not read its response, and so release its locks.
-const LIMIT_UNREAD_ANSWERS: &str = "SET tcp_user_timeout = '10s'";
+
+/// The size of a pool, and the statements that set up each of its connections.
+#[derive(Clone, Copy)]
+pub(super) struct Options {
+    pub(super) connections: usize,
+    pub(super) set_up: &'static [&'static str],
+}
 
 pub(super) type Answer<T> = std::result::Result<T, tokio_postgres::Error>;
 
@@ -31,7 +35,7 @@ pub(super) struct Pooled {
 
 pub(super) struct Sessions {
     shared: Arc<SharedState>,
-    limits_unread_answers: bool,
+    set_up: String,
 }
 
 impl managed::Manager for Sessions {
@@ -41,8 +45,8 @@ impl managed::Manager for Sessions {
     async fn create(&self) -> Result<Pooled> {
         let generation = self.shared.generation().await?;
         let session = self.shared.dial(generation).await?;
-        if self.limits_unread_answers {
-            self.shared.run(generation, &session, session.client.batch_execute(LIMIT_UNREAD_ANSWERS)).await?;
+        if !self.set_up.is_empty() {
+            self.shared.run(generation, &session, session.client.batch_execute(&self.set_up)).await?;
         }
         Ok(Pooled { session, generation })
     }
@@ -62,15 +66,16 @@ pub(super) struct Pool {
 }
 
 impl Pool {
-    pub(super) fn new(shared: SharedState, limits_unread_answers: bool) -> Result<Self> {
-        let shared = Arc::new(shared);
-        let sessions =
-            managed::Pool::builder(Sessions { shared: Arc::clone(&shared), limits_unread_answers })
-                .max_size(CONNECTIONS)
-                .runtime(Runtime::Tokio1)
-                .wait_timeout(Some(WAIT_MAX))
-                .build()
-                .map_err(Error::database)?;
+    pub(super) fn new(shared: Arc<SharedState>, options: Options) -> Result<Self> {
+        let sessions = managed::Pool::builder(Sessions {
+            shared: Arc::clone(&shared),
+            set_up: options.set_up.join("; "),
+        })
+        .max_size(options.connections)
+        .runtime(Runtime::Tokio1)
+        .wait_timeout(Some(WAIT_MAX))
+        .build()
+        .map_err(Error::database)?;
         Ok(Self { sessions, shared })
     }
 
@@ -82,11 +87,12 @@ impl Pool {
     /// A connection. Unless it is [finished](Loan::finish), it must answer `ending` before it is lent again.
     pub(super) async fn acquire(&self, ending: &'static str) -> Result<PooledConnection> {
         let generation = self.shared.generation().await?;
+        let connections = self.sessions.status().max_size;
         let pooled = tokio::select! {
             biased;
             pooled = self.sessions.get() => pooled.map_err(|error| match error {
                 PoolError::Backend(error) => error,
-                _ => Error::Database(format!("all {CONNECTIONS} connections stayed busy for {} s", WAIT_MAX.as_secs())),
+                _ => Error::Database(format!("all {connections} connections stayed busy for {} s", WAIT_MAX.as_secs())),
             })?,
             error = self.shared.ended(generation) => return Err(error),
         };
@@ -103,6 +109,22 @@ impl Pool {
         let rows = connection.run(statement).await?;
         connection.finish();
         values(&rows)
+    }
+
+    /// Sends several queries at once. Each sees the commits up to its own start.
+    pub(super) async fn query_many(&self, queries: Vec<sql::Statement>) -> Result<Vec<Vec<Vec<Value>>>> {
+        let connection = &self.acquire("").await?;
+        let statements = async {
+            let mut calls = Vec::new();
+            for sql::Statement { sql, parameters } in &queries {
+                let prepared = connection.prepare(sql, parameters).await?;
+                calls.push(async move { connection.client().query(&prepared, &bound(parameters)).await });
+            }
+            futures::future::try_join_all(calls).await
+        };
+        let results = connection.run(statements).await?;
+        connection.finish();
+        results.iter().map(|rows| values(rows)).collect()
     }
 }
 

@@ -1,18 +1,20 @@
 //! A transaction in few round trips. Statements whose rows are not needed wait, and leave together with the next query
-//! or the commit: a *batch*. The server runs them in their order, and refuses all after one that fails.
+//! or the commit. The server runs them in their order, and refuses all after one that fails.
 
 use super::pool::{Answer, PooledConnection};
 use super::value::{bound, values};
-use crate::sql::{Connection, Transaction, Value};
+use crate::sql::{Connection, Statement, Transaction, Value};
 use crate::{Error, Result};
 use async_trait::async_trait;
 use futures::future::BoxFuture;
 use futures::{FutureExt, TryFutureExt};
+use std::sync::atomic::{AtomicBool, Ordering};
 use std::task::Poll;
 use std::time::Duration;
 use tokio::sync::Mutex;
 use tokio::time::timeout;
 use tokio_postgres::Row;
+use tokio_postgres::error::{DbError, Severity};
 
 /// Waiting statements leave by themselves at either limit.
 const WAITING_MAX: usize = 32;
@@ -21,34 +23,18 @@ const LATE: &str = "a commit is late: check the database's disk and its standby"
 
 type Call<'a> = BoxFuture<'a, Answer<Vec<Row>>>;
 
-/// The end of a batch. Its time counts from the response before it.
+/// What is sent after the statements. Its time counts from the response before it.
 #[derive(Clone, Copy)]
 struct Script<'a> {
     sql: &'a str,
     time_max: Duration,
 }
 
-struct Step {
-    sql: String,
-    parameters: Vec<Value>,
-}
-
-impl Step {
-    fn bytes(&self) -> usize {
-        let bytes = |value: &Value| match value {
-            Value::Text(text) => text.len(),
-            Value::Blob(bytes) => bytes.len(),
-            Value::Null | Value::Int(_) => 0,
-        };
-        self.parameters.iter().map(bytes).sum()
-    }
-}
-
 /// The statements that have not left yet.
 struct Unsent {
     begin: Option<&'static str>,
-    steps: Vec<Step>,
-    /// Whether a batch has failed or was dropped. The server would answer a commit with success, and roll back.
+    steps: Vec<Statement>,
+    /// Whether a round trip has failed or was dropped. The server would answer a commit with success, and roll back.
     is_broken: bool,
 }
 
@@ -56,16 +42,17 @@ pub(super) struct Pipeline {
     connection: PooledConnection,
     commit_max: Duration,
     unsent: Mutex<Unsent>,
+    was_refused: AtomicBool,
 }
 
 impl Pipeline {
     pub(super) fn new(connection: PooledConnection, begin: &'static str, commit_max: Duration) -> Self {
         let unsent = Unsent { begin: Some(begin), steps: Vec::new(), is_broken: false };
-        Self { connection, commit_max, unsent: Mutex::new(unsent) }
+        Self { connection, commit_max, unsent: Mutex::new(unsent), was_refused: AtomicBool::new(false) }
     }
 
-    /// Sends the waiting statements and then a script, and returns the rows of the last statement.
-    async fn flush(&self, unsent: &mut Unsent, script: Option<Script<'_>>) -> Result<Vec<Row>> {
+    /// Sends the waiting statements and then a script, and returns the rows of each statement.
+    async fn flush(&self, unsent: &mut Unsent, script: Option<Script<'_>>) -> Result<Vec<Vec<Row>>> {
         if std::mem::replace(&mut unsent.is_broken, true) {
             return Err(Error::Database("the transaction was rolled back".to_owned()));
         }
@@ -76,11 +63,17 @@ impl Pipeline {
         if let Some(begin) = begin.take_if(|_| !only_reads) {
             self.connection.run(self.connection.client().batch_execute(begin)).await?;
         }
-        let mut calls = self.connection.run(self.send(begin, &steps, script)).await?;
+        // The commit comes last, so after the server's refusal of any statement it can only roll back.
+        let note_refusal = |error: &tokio_postgres::Error| {
+            let is_refusal = error.as_db_error().and_then(DbError::parsed_severity) == Some(Severity::Error);
+            self.was_refused.fetch_or(is_refusal, Ordering::Relaxed);
+        };
+        let mut calls =
+            self.connection.run(self.send(begin, &steps, script).inspect_err(note_refusal)).await?;
         let last = script.and_then(|script| Some((calls.pop()?, script.time_max)));
         let mut rows = Vec::new();
         for call in calls {
-            rows = self.connection.run(call).await?;
+            rows.push(self.connection.run(call.inspect_err(note_refusal)).await?);
         }
         if let Some((call, time_max)) = last {
             timeout(time_max, self.connection.run(call))
@@ -88,20 +81,20 @@ impl Pipeline {
                 .map_err(|_| Error::Database(LATE.to_owned()))??;
         }
         unsent.is_broken = false;
-        Ok(rows)
+        Ok(rows.split_off(usize::from(begin.is_some())))
     }
 
     /// Returns the calls under way, in their order.
     async fn send<'a>(
         &'a self,
         begin: Option<&'a str>,
-        steps: &'a [Step],
+        steps: &'a [Statement],
         script: Option<Script<'a>>,
     ) -> Answer<Vec<Call<'a>>> {
         let client = self.connection.client();
         let as_call = |sql| client.batch_execute(sql).map_ok(|()| Vec::new()).boxed();
         let mut calls = Vec::from_iter(begin.map(as_call));
-        for Step { sql, parameters } in steps {
+        for Statement { sql, parameters } in steps {
             let prepared = self.connection.prepare(sql, parameters).await?;
             calls.push(async move { client.query(&prepared, &bound(parameters)).await }.boxed());
         }
@@ -128,8 +121,15 @@ impl Drop for Pipeline {
 impl Connection for Pipeline {
     async fn query(&self, sql: &str, parameters: Vec<Value>) -> Result<Vec<Vec<Value>>> {
         let mut unsent = self.unsent.lock().await;
-        unsent.steps.push(Step { sql: sql.to_owned(), parameters });
-        values(&self.flush(&mut unsent, None).await?)
+        unsent.steps.push(Statement { sql: sql.to_owned(), parameters });
+        values(&self.flush(&mut unsent, None).await?.pop().unwrap_or_default())
+    }
+
+    async fn query_many(&self, queries: Vec<Statement>) -> Result<Vec<Vec<Vec<Value>>>> {
+        let mut unsent = self.unsent.lock().await;
+        let writes = unsent.steps.len();
+        unsent.steps.extend(queries);
+        self.flush(&mut unsent, None).await?[writes..].iter().map(|rows| values(rows)).collect()
     }
 }
 
@@ -137,8 +137,8 @@ impl Connection for Pipeline {
 impl Transaction for Pipeline {
     async fn write(&self, sql: &str, parameters: Vec<Value>) -> Result {
         let mut unsent = self.unsent.lock().await;
-        unsent.steps.push(Step { sql: sql.to_owned(), parameters });
-        let bytes: usize = unsent.steps.iter().map(Step::bytes).sum();
+        unsent.steps.push(Statement { sql: sql.to_owned(), parameters });
+        let bytes: usize = unsent.steps.iter().flat_map(|step| &step.parameters).map(Value::bytes).sum();
         if unsent.steps.len() >= WAITING_MAX || bytes >= WAITING_BYTES_MAX {
             self.flush(&mut unsent, None).await?;
         }
@@ -155,5 +155,9 @@ impl Transaction for Pipeline {
         self.flush(&mut *self.unsent.lock().await, Some(commit)).await?;
         self.connection.finish();
         Ok(())
+    }
+
+    fn was_refused(&self) -> bool {
+        self.was_refused.load(Ordering::Relaxed)
     }
 }

@@ -14,6 +14,7 @@ impl ToSql for Value {
             Self::Int(number) => number.to_sql(kind, out),
             Self::Text(text) => text.to_sql(kind, out),
             Self::Blob(bytes) => bytes.to_sql(kind, out),
+            Self::Array(values) => values.to_sql(kind, out),
         }
     }
 
@@ -48,6 +49,11 @@ pub(super) fn type_of(value: &Value) -> Type {
         Value::Null | Value::Int(_) => Type::INT8,
         Value::Text(_) => Type::TEXT,
         Value::Blob(_) => Type::BYTEA,
+        Value::Array(values) => match values.first() {
+            Some(Value::Null | Value::Int(_)) => Type::INT8_ARRAY,
+            Some(Value::Blob(_)) => Type::BYTEA_ARRAY,
+            _ => Type::TEXT_ARRAY,
+        },
     }
 }
 

@@ -65,4 +65,8 @@ impl Database for Sqlite {
     }
 
     fn announce(&self, _: Vec<String>) {}
+
+    fn has_listeners(&self) -> bool {
+        false
+    }
 }

@@ -6,7 +6,7 @@
 use crate::sql::Value;
 use crate::{Error, Result};
 use rusqlite::ErrorCode;
-use rusqlite::types::ValueRef;
+use rusqlite::types::{Assign, ValueRef};
 use std::collections::HashMap;
 use std::path::Path;
 use std::time::{Duration, Instant};
@@ -94,7 +94,7 @@ impl Session {
             let mut statement = self.connection.prepare_cached(&sql.replace('$', "?"))?;
             let columns = statement.column_count();
             let read = |row: &rusqlite::Row<'_>| (0..columns).map(|column| row.get(column)).collect();
-            statement.query_map(rusqlite::params_from_iter(parameters.iter().map(bind)), read)?.collect()
+            statement.query_map(rusqlite::params_from_iter(parameters.iter()), read)?.collect()
         };
         let rows = run();
         self.probations.note(sql, began.elapsed());
@@ -111,13 +111,26 @@ pub(super) async fn yield_if_slow(began: Instant) {
     }
 }
 
-fn bind(value: &Value) -> &dyn rusqlite::ToSql {
-    match value {
-        Value::Null => &rusqlite::types::Null,
-        Value::Int(number) => number,
-        Value::Text(text) => text,
-        Value::Blob(bytes) => bytes,
+impl rusqlite::ToSql for Value {
+    fn to_sql(&self, target: Assign) -> rusqlite::Result<()> {
+        match self {
+            Self::Null => rusqlite::types::Null.to_sql(target),
+            Self::Int(number) => number.to_sql(target),
+            Self::Text(text) => text.to_sql(target),
+            Self::Blob(bytes) => bytes.to_sql(target),
+            Self::Array(values) => as_json(values).to_string().to_sql(target),
+        }
     }
+}
+
+/// An array as `json_each` reads it.
+fn as_json(values: &[Value]) -> serde_json::Value {
+    let item = |value: &Value| match value {
+        Value::Int(number) => (*number).into(),
+        Value::Text(text) => text.as_str().into(),
+        Value::Null | Value::Blob(_) | Value::Array(_) => serde_json::Value::Null,
+    };
+    values.iter().map(item).collect()
 }
 
 impl rusqlite::types::FromSql for Value {

@@ -13,6 +13,7 @@ use messages::delivery::outbox::{Job, Start, Task};
 use messages::self_service::runs;
 use messages::touchpoints::touchpoint_configs::{self, Route};
 use messages::voice::calls;
+use messages::{Store, transact};
 use outside::Cause;
 use serde_json::{Value, json};
 use std::time::Duration;
@@ -24,11 +25,11 @@ const SKILL_MS: u64 = 60_000;
 /// Between the starts of a conversation that the cluster refuses.
 const REFUSED_PAUSE_MAX_MS: i64 = 60_000;
 /// From a start's response to its event. After that the job gives its place to others, and the start is repeated.
-const ARRIVAL_MAX: Duration = Duration::from_millis(250);
+const ARRIVAL_MAX: Duration = Duration::from_millis(500);
 
 /// Makes a job's request, and ends the job. An error asks for another attempt.
-pub(crate) async fn make(tier: &Tier, job: &mut Job) -> Result {
-    let conversation = &conversation::get(&tier.store, &job.place.subject.clone().into()).await?;
+pub(crate) async fn make(tier: &Tier, store: &Store, job: &mut Job) -> Result {
+    let conversation = &conversation::get(store, &job.place.subject.clone().into()).await?;
     if let Task::TakeBack(turn) | Task::CallBack(turn) = job.task
         && !runs::is_at_turn(&tier.store, &conversation.id, turn).await?
     {
@@ -53,36 +54,37 @@ pub(crate) async fn make(tier: &Tier, job: &mut Job) -> Result {
         }
         None => None,
     };
+    let Some(reason) = refusal else {
+        return Ok(transact!(tier.store, |tx| jobs::finish(tx, job).await).await?);
+    };
     let mut tx = tier.store.begin().await?;
-    if let Some(reason) = refusal {
-        if let Task::Start(start) = &mut job.task
-            && start.assignment.take().is_some()
-        {
-            // Without a run to choose again, the touchpoint's own routing is left.
-            if !runs::refuse(&mut tx, &conversation.id, &reason).await? {
-                job.request_id = client::request_id();
-                retry::later(&tx, job, &Cause::NotRouted.with(reason), 0).await?;
-            }
-            return Ok(tx.commit().await?);
-        }
-        // A provider's customer who has written would not learn of an end, so the conversation waits for any agent.
-        let has_written = conversation.origin == Origin::Inbound || conversation.last_text > 0;
-        if has_written
-            && touchpoint_configs::connector(&tx, &conversation.touchpoint)
-                .await?
-                .is_some_and(Connector::has_provider)
-        {
-            if let Task::Start(start) = &mut job.task {
-                start.desk = None;
-            }
-            let fault = Cause::NotRouted.with(reason);
+    if let Task::Start(start) = &mut job.task
+        && start.assignment.take().is_some()
+    {
+        // Without a run to choose again, the touchpoint's own routing is left.
+        if !runs::refuse(&mut tx, &conversation.id, &reason).await? {
             job.request_id = client::request_id();
-            retry::later(&tx, job, &fault, retry::pause_after(&fault, job, REFUSED_PAUSE_MAX_MS)).await?;
-            return Ok(tx.commit().await?);
+            retry::later(&tx, job, &Cause::NotRouted.with(reason), 0).await?;
         }
-        let end = End { ending: Ending::Refused, reason, ..End::default() };
-        routing_events::apply(&mut tx, &conversation.id, Change::Ended(end), tier.store.now()).await?;
+        return Ok(tx.commit().await?);
     }
+    // A provider's customer who has written would not learn of an end, so the conversation waits for any agent.
+    let has_written = conversation.origin == Origin::Inbound || conversation.last_text > 0;
+    if has_written
+        && touchpoint_configs::connector(&tx, &conversation.touchpoint)
+            .await?
+            .is_some_and(Connector::has_provider)
+    {
+        if let Task::Start(start) = &mut job.task {
+            start.desk = None;
+        }
+        let fault = Cause::NotRouted.with(reason);
+        job.request_id = client::request_id();
+        retry::later(&tx, job, &fault, retry::pause_after(&fault, job, REFUSED_PAUSE_MAX_MS)).await?;
+        return Ok(tx.commit().await?);
+    }
+    let end = End { ending: Ending::Refused, reason, ..End::default() };
+    routing_events::apply(&mut tx, &conversation.id, Change::Ended(end), tier.store.now()).await?;
     jobs::finish(&tx, job).await?;
     Ok(tx.commit().await?)
 }
@@ -91,12 +93,13 @@ pub(crate) async fn make(tier: &Tier, job: &mut Job) -> Result {
 async fn await_arrival(tier: &Tier, job: &Job, conversation: &Conversation) -> Result {
     let mut changes = tier.store.subscribe(Topic::Thread(&conversation.thread));
     let deadline = Instant::now() + ARRIVAL_MAX;
+    let cached = tier.store.with_cached_rows();
     while timeout_at(deadline, changes.changed()).await.is_ok() {
-        if !jobs::exists(&tier.store, job).await? {
+        if conversation::get(&cached, &conversation.id).await?.routing != conversation.routing {
             return Ok(());
         }
     }
-    Err(not_arrived())
+    if jobs::exists(&tier.store, job).await? { Err(not_arrived()) } else { Ok(()) }
 }
 
 async fn service(tier: &Tier, domain: &str) -> Result<Actor> {

@@ -3,12 +3,12 @@
 use crate::providers::Opened;
 use crate::{Problem, Result, Tier};
 use channels::VerifiedWebhook;
-use channels::incoming::{Event, Report, Status};
 use messages::base::jobs::{self, failures};
 use messages::delivery::outbox::Job;
 use messages::delivery::{ingest, stored_webhooks};
-use messages::touchpoints::health::{self, Kind};
+use messages::touchpoints::health::{self, Kind, Measurement};
 use messages::touchpoints::touchpoint_configs::{self, TouchpointConfig};
+use messages::transact;
 use outside::Cause;
 
 /// The time for which a reaction, an edit or a deletion waits for its message. After that it is shown by itself.
@@ -34,16 +34,21 @@ pub(crate) async fn read(tier: &Tier, job: &Job, id: &str) -> Result {
         Err(problem) if problem.is_transient() => return Err(problem),
         Err(problem) => Some(Cause::Unreadable.with(problem)),
     };
+    let Some(fault) = fault else {
+        found.iter().for_each(|(config, _)| {
+            health::count_success(store, config, Kind::Receive, Measurement::default())
+        });
+        let finished = transact!(store, |tx| {
+            stored_webhooks::delete(tx, id).await?;
+            jobs::finish(tx, job).await
+        });
+        return Ok(finished.await?);
+    };
     let mut tx = store.begin().await?;
     if let Some((touchpoint_config, _)) = &found {
-        health::record(&mut tx, touchpoint_config, Kind::Receive, fault.as_ref());
+        health::record(&mut tx, touchpoint_config, Kind::Receive, Some(&fault));
     }
-    if let Some(fault) = fault {
-        failures::give_up(&tx, job, &fault.anonymous().job_error()).await?;
-    } else {
-        stored_webhooks::delete(&tx, id).await?;
-        jobs::finish(&tx, job).await?;
-    }
+    failures::give_up(&tx, job, &fault.anonymous().job_error()).await?;
     Ok(tx.commit().await?)
 }
 
@@ -55,14 +60,7 @@ async fn take_in(
     may_wait: bool,
 ) -> Result<bool> {
     let opened = Opened::of(tier, touchpoint_config).await?;
-    let mut events = opened.provider.read(arrival).map_err(|fault| Problem::invalid(fault.detail))?;
-    for event in &mut events {
-        if let Event::Status(Report { status: Status::Failed(fault), .. }) | Event::Alert { fault, .. } =
-            event
-        {
-            *fault = opened.redact(fault.clone());
-        }
-    }
+    let events = opened.events(arrival).map_err(|fault| Problem::invalid(fault.detail))?;
     let store = tier.store.replaying(tier.store.replay_of(arrival.came_at));
     if may_wait {
         return Ok(ingest::take_all_in_order(&store, touchpoint_config, events).await?);

@@ -15,7 +15,7 @@ use messages::fair_pool::Pool;
 use messages::touchpoints::health::{self, Kind, Measurement};
 use messages::touchpoints::rate_limits;
 use messages::touchpoints::touchpoint_configs::{self, TouchpointConfig};
-use messages::{DAY_MS, Tx};
+use messages::{DAY_MS, Store, Tx, transact};
 use outside::{Cause, Fault, Retry, Scope};
 
 /// Age at which a reply is given up.
@@ -29,8 +29,7 @@ static FILES_MIB: Pool = Pool::new(memory_budget::SHARES);
 type Outcome = std::result::Result<Vec<String>, Fault>;
 
 /// Sends a reply. Then it ends the job, puts it back, or gives it up.
-pub(crate) async fn send(tier: &Tier, job: &mut Job, number: i64) -> Result {
-    let store = &tier.store;
+pub(crate) async fn send(tier: &Tier, store: &Store, job: &mut Job, number: i64) -> Result {
     let thread = threads::get(store, &job.place.thread.clone().into()).await?;
     let Some(touchpoint_config) = touchpoint_configs::get(store, &thread.touchpoint).await? else {
         return end_unsent(tier, job, &thread, number, Cause::Rejected.with("the touchpoint was deleted"))
@@ -59,40 +58,42 @@ pub(crate) async fn send(tier: &Tier, job: &mut Job, number: i64) -> Result {
     // The provider has clearly refused it, so it can be sent again.
     job.may_be_sent &= !outcome.as_ref().is_err_and(|fault| fault.cause != Cause::NoAnswer);
 
-    let mut tx = store.begin().await?;
-    health::record_measured(&mut tx, &touchpoint_config, Kind::Send, outcome.as_ref().err(), measurement);
-    match outcome {
+    let fault = match outcome {
         Ok(ids) => {
-            sending::accept(&mut tx, &thread, number, &ids).await?;
-            jobs::finish(&tx, job).await?;
+            health::count_success(store, &touchpoint_config, Kind::Send, measurement);
+            let accepted = transact!(tier.store, |tx| {
+                sending::accept(tx, &thread, number, &ids).await?;
+                jobs::finish(tx, job).await
+            });
+            return Ok(accepted.await?);
         }
-        Err(fault) => {
-            let give_up_after_ms =
-                if fault.cause.alerts_at_once() { ACCOUNT_GIVE_UP_AFTER_MS } else { GIVE_UP_AFTER_MS };
-            let is_too_old = tx.now() - job.created_at >= give_up_after_ms;
-            let state = state_after(&fault, &touchpoint_config.connector()?.capabilities, is_too_old);
-            sending::refuse(&mut tx, &thread, number, state, &fault).await?;
-            let is_ours = match state {
-                State::Queued => {
-                    retry::later(&tx, job, &fault, retry::pause_after(&fault, job, PAUSE_MAX_MS)).await?
-                }
-                // A provider that blocks the customer by itself has also confirmed that.
-                State::Failed if answers_keyword && fault.cause == Cause::OptedOut => {
-                    jobs::finish(&tx, job).await.map(|()| true)?
-                }
-                State::Failed if fault.cause.retry() != Retry::Never || !is_attended(&tx, job).await? => {
-                    failures::give_up(&tx, job, &fault.job_error()).await?
-                }
-                _ => jobs::finish(&tx, job).await.map(|()| true)?,
-            };
-            if !is_ours {
-                return Ok(());
-            }
-            if fault.cause.scope() == Scope::Account && fault.wait_ms > 0 {
-                throttle::pause(&tx, &touchpoint_config.touchpoint, tx.now() + retry::asked_ms(&fault))
-                    .await?;
-            }
+        Err(fault) => fault,
+    };
+    let mut tx = store.begin().await?;
+    health::record_measured(&mut tx, &touchpoint_config, Kind::Send, Some(&fault), measurement);
+    let give_up_after_ms =
+        if fault.cause.alerts_at_once() { ACCOUNT_GIVE_UP_AFTER_MS } else { GIVE_UP_AFTER_MS };
+    let is_too_old = tx.now() - job.created_at >= give_up_after_ms;
+    let state = state_after(&fault, &touchpoint_config.connector()?.capabilities, is_too_old);
+    sending::refuse(&mut tx, &thread, number, state, &fault).await?;
+    let is_ours = match state {
+        State::Queued => {
+            retry::later(&tx, job, &fault, retry::pause_after(&fault, job, PAUSE_MAX_MS)).await?
         }
+        // A provider that blocks the customer by itself has also confirmed that.
+        State::Failed if answers_keyword && fault.cause == Cause::OptedOut => {
+            jobs::finish(&tx, job).await.map(|()| true)?
+        }
+        State::Failed if fault.cause.retry() != Retry::Never || !is_attended(&tx, job).await? => {
+            failures::give_up(&tx, job, &fault.job_error()).await?
+        }
+        _ => jobs::finish(&tx, job).await.map(|()| true)?,
+    };
+    if !is_ours {
+        return Ok(());
+    }
+    if fault.cause.scope() == Scope::Account && fault.wait_ms > 0 {
+        throttle::pause(&tx, &touchpoint_config.touchpoint, tx.now() + retry::asked_ms(&fault)).await?;
     }
     Ok(tx.commit().await?)
 }
@@ -117,12 +118,11 @@ async fn attempt(
         Err(fault) => return Ok(Err(opened.redact(fault))),
     };
     let is_marked = !touchpoint_config.connector()?.capabilities.repeats_are_safe;
-    let mut tx = tier.store.begin().await?;
-    sending::record_attempt(&mut tx, thread, number).await?;
-    if is_marked {
-        jobs::mark_sending(&tx, job).await?;
-    }
-    tx.commit().await?;
+    transact!(tier.store, |tx| {
+        sending::record_attempt(tx, thread, number).await?;
+        if is_marked { jobs::mark_sending(tx, job).await } else { Ok(()) }
+    })
+    .await?;
     job.may_be_sent = is_marked;
     let outcome = departure.await.map_err(|fault| opened.redact(fault));
     follow_ups::start(tier, touchpoint_config, &opened);

@@ -7,23 +7,18 @@ use super::{
 use crate::{Problem, Tier};
 use futures::FutureExt;
 use messages::automations::rules;
-use messages::base::jobs::{self, Limits, Place, Queued};
+use messages::base::jobs::{Limits, Slot, Worker};
 use messages::delivery::outbox::{Job, Lane, Task};
 use messages::maintenance::held_messages;
 use outside::Cause;
-use std::collections::HashMap;
 use std::sync::Arc;
 use std::time::Duration;
-use tokio::task::{self, JoinSet};
-use tokio::time::Instant;
+use tokio::task::JoinSet;
 
-/// The interval between polls for jobs that have become due.
-const POLL_EVERY: Duration = Duration::from_millis(jobs::throttle::LOOK_AHEAD_MS.cast_unsigned());
 /// Between attempts while the cluster or the store fails.
 const PAUSE_MAX_MS: i64 = 5_000;
 /// The jobs of an instance that has died wait this long.
 const LEASE: Duration = Duration::from_secs(20);
-const RENEWED_EVERY: Duration = Duration::from_secs(5);
 
 fn limits(lane: Lane) -> Limits {
     let (places, per_account, per_destination) = match lane {
@@ -44,51 +39,23 @@ fn limits(lane: Lane) -> Limits {
     Limits { places, per_account, per_destination, lease_ms: LEASE.as_millis() as i64, is_throttled }
 }
 
-/// A job that this instance works on.
-struct Running {
-    id: String,
-    place: Place,
-}
-
 pub(crate) async fn work(tier: Arc<Tier>, lane: Lane) {
-    let limits = limits(lane);
-    let mut queued = tier.store.subscribe(Queued(lane.word()));
+    let mut worker = Worker::new(&tier.store, lane.word(), limits(lane));
     let mut attempts = JoinSet::new();
-    let mut running = HashMap::<task::Id, Running>::new();
-    let mut renewed_at = Instant::now();
     loop {
-        if renewed_at.elapsed() >= RENEWED_EVERY {
-            let ids: Vec<&String> = running.values().map(|job| &job.id).collect();
-            if jobs::renew(&tier.store, &limits, &ids).await.is_ok() {
-                renewed_at = Instant::now();
-            }
-        }
-        let places: Vec<&Place> = running.values().map(|job| &job.place).collect();
-        let taken = jobs::take(&tier.store, lane.word(), &limits, &places).await;
-        let taken: Vec<Job> = taken.map_err(Problem::from).unwrap_or_default();
-        let mut ended = None;
-        if taken.is_empty() {
-            tokio::select! {
-                _ = queued.changed() => {}
-                Some(first) = attempts.join_next_with_id() => ended = Some(first),
-                () = tokio::time::sleep(POLL_EVERY) => {}
-            }
-        }
-        for job in taken {
-            let noted = Running { id: job.id.clone(), place: job.place.clone() };
-            running.insert(attempts.spawn(attempt(Arc::clone(&tier), job).boxed()).id(), noted);
-        }
-        for ended in ended.into_iter().chain(std::iter::from_fn(|| attempts.try_join_next_with_id())) {
-            running.remove(&ended.map_or_else(|failed| failed.id(), |(id, ())| id));
-        }
+        let (job, slot) = worker.next().await;
+        while attempts.try_join_next().is_some() {}
+        attempts.spawn(attempt(Arc::clone(&tier), job, slot).boxed());
     }
 }
 
-async fn attempt(tier: Arc<Tier>, mut job: Job) {
+async fn attempt(tier: Arc<Tier>, mut job: Job, slot: Slot) {
     let _listed = tier.activity.start_job(&job);
     if let Some(wait_ms) = job.turn_at.and_then(|at| u64::try_from(at - tier.store.now()).ok()) {
         tokio::time::sleep(Duration::from_millis(wait_ms)).await;
     }
+    // A job from the table may be of a commit that this instance has not heard of yet.
+    let store = if slot.is_handed_over() { tier.store.with_cached_rows() } else { tier.store.clone() };
     let (outcome, cause) = match job.task.clone() {
         Task::Send(_) | Task::Mail(_) | Task::Publish(_) | Task::Deliver(_) | Task::Redeliver(_)
             if job.replay.is_some() =>
@@ -103,7 +70,7 @@ async fn attempt(tier: Arc<Tier>, mut job: Job) {
         Task::Deliver(position) | Task::Redeliver(position) => {
             (app_webhooks::deliver(&tier, &mut job, position).await, Cause::Store)
         }
-        Task::Send(number) => (sends::send(&tier, &mut job, number).await, Cause::Store),
+        Task::Send(number) => (sends::send(&tier, &store, &mut job, number).await, Cause::Store),
         Task::Warn => (admin_alerts::send(&tier, &job).await, Cause::Store),
         Task::Mail(answers) => (unread_reminders::send(&tier, &mut job, answers).await, Cause::Store),
         Task::Fetch(fetch) => (media::fetch(&tier, &job, &fetch).await, Cause::Store),
@@ -131,7 +98,7 @@ async fn attempt(tier: Arc<Tier>, mut job: Job) {
         | Task::TakeBack(_)
         | Task::CallBack(_)
         | Task::MoveToInbox(_)
-        | Task::Prioritise(_) => (cluster_jobs::make(&tier, &mut job).await, Cause::Cluster),
+        | Task::Prioritise(_) => (cluster_jobs::make(&tier, &store, &mut job).await, Cause::Cluster),
     };
     let Err(problem) = outcome else { return };
     let fault = cause.with(problem);

@@ -1,5 +1,6 @@
-//! Receives providers' webhooks. Each is verified, stored and acknowledged; a job then processes it.
+//! Receives providers' webhooks. Each is verified, made durable, and then acknowledged.
 
+mod intake;
 mod unverified;
 
 use crate::http::{Request, parse_off_thread};
@@ -12,7 +13,6 @@ use axum::response::{IntoResponse, Response};
 use channels::incoming::Event;
 use channels::{Channel, Connector, Handshake, Hook, SharedHook, VerifiedWebhook, Webhook, registry};
 use messages::base::limits;
-use messages::delivery::{ingest, stored_webhooks};
 use messages::touchpoints::health::{self, Kind};
 use messages::touchpoints::provider_addresses;
 use messages::touchpoints::touchpoint_configs::{self, TouchpointConfig};
@@ -55,8 +55,17 @@ async fn receive_own(mut request: Request, key: &str) -> Result<Response> {
         Ok(events) => events,
         Err(fault) => return Err(refuse(&request.tier, &touchpoint_config, &opened.redact(fault)).await),
     };
-    let recipient = sibling(&request.tier, &touchpoint_config, &arrival).await?.unwrap_or(touchpoint_config);
-    keep(&request.tier, &recipient, &arrival, &events).await?;
+    let sibling = sibling(&request.tier, &touchpoint_config, &arrival).await?;
+    let (recipient, events) =
+        match sibling.filter(|sibling| sibling.touchpoint != touchpoint_config.touchpoint) {
+            // Its own settings decide how the webhook is read.
+            Some(sibling) => {
+                let opened = Opened::of(&request.tier, &sibling).await?;
+                (sibling, self::events(&opened, &arrival).unwrap_or(events))
+            }
+            None => (touchpoint_config, events),
+        };
+    intake::take(&request.tier, &recipient, &arrival, events).await?;
     Ok(reply(recipient.connector()?))
 }
 
@@ -115,7 +124,7 @@ async fn receive_shared(mut request: Request, connector: &Connector, shared: Sha
         is_verified |= verified.is_ok();
         match verified.and_then(|()| events(&opened, &arrival)) {
             Ok(events) => {
-                keep(tier, &touchpoint_config, &arrival, &events).await?;
+                intake::take(tier, &touchpoint_config, &arrival, events).await?;
                 is_kept = true;
             }
             Err(fault) => refusal = Some(refuse(tier, &touchpoint_config, &opened.redact(fault)).await),
@@ -149,22 +158,7 @@ fn verify(request: &Request, opened: &Opened, arrival: &VerifiedWebhook) -> std:
 
 /// A batch gives none: it is of many customers, and is read by its job alone.
 fn events(opened: &Opened, arrival: &VerifiedWebhook) -> std::result::Result<Vec<Event>, Fault> {
-    if arrival.body.len() > SMALL_BYTES_MAX { Ok(Vec::new()) } else { opened.provider.read(arrival) }
-}
-
-async fn keep(
-    tier: &Tier,
-    touchpoint_config: &TouchpointConfig,
-    arrival: &VerifiedWebhook,
-    events: &[Event],
-) -> Result {
-    Ok(stored_webhooks::keep(
-        &tier.store,
-        touchpoint_config,
-        arrival,
-        ingest::only_customer(events).unwrap_or_default(),
-    )
-    .await?)
+    if arrival.body.len() > SMALL_BYTES_MAX { Ok(Vec::new()) } else { opened.events(arrival) }
 }
 
 fn reply(connector: &Connector) -> Response {

@@ -47,10 +47,11 @@ impl Caller {
         let user = user.ok_or_else(|| {
             Problem::unauthenticated(wording!("session_ended", "your session has ended: sign in again"))
         })?;
-        let all = domains::list(&tier.store, &user.account).await?.into_iter();
-        let granted =
-            all.filter(|domain| has_domain(&user, domain) && (wanted.is_empty() || domain.id == wanted));
-        let domain = granted.min_by_key(|domain| domain.id != domain_of(&user.agent));
+        let all = domains::cached_list(&tier.store, &user.account).await?;
+        let granted = all
+            .iter()
+            .filter(|domain| has_domain(&user, domain) && (wanted.is_empty() || domain.id == wanted));
+        let domain = granted.min_by_key(|domain| domain.id != domain_of(&user.agent)).cloned();
         let domain = domain.ok_or_else(|| {
             Problem::forbidden(wording!(
                 "no_domain",
@@ -147,7 +148,7 @@ impl Caller {
     }
 
     pub(crate) async fn queues(&self) -> Result<Vec<String>> {
-        Ok(cluster_config::get(self.store(), self.agent()).await?.queues.0)
+        Ok(cluster_config::settings_of(self.store(), self.agent()).await?.queues.0)
     }
 
     /// How far the user's merges and addresses are trusted.
@@ -210,8 +211,13 @@ impl Caller {
     /// A conversation that the user may read. Supervisors read their queues'; agents their own, their inboxes' where the
     /// preview is enabled, and ended ones of their history or by [`Self::reads_past`]. A mention opens one too.
     pub(crate) async fn readable(&self, id: &ConversationId) -> Result<Summary> {
-        let summary = conversation_lists::summary(self.store(), id).await?;
+        self.check_readable(conversation_lists::summary(self.store(), id).await?).await
+    }
+
+    /// As [`Self::readable`], for a summary that was read already.
+    pub(crate) async fn check_readable(&self, summary: Summary) -> Result<Summary> {
         let conversation = &summary.conversation;
+        let id = &conversation.id;
         if conversation.domain != self.domain.id {
             return Err(Problem::unknown("conversation"));
         }

@@ -14,7 +14,7 @@ use messages::lists::conversation_lists::{self, Filter, Page, Scope, Summary};
 use messages::staff::users::Role;
 use messages::touchpoints::touchpoint_configs;
 use messages::touchpoints::touchpoint_configs::TouchpointConfig;
-use messages::{ConversationId, wording};
+use messages::{ConversationId, transact, wording};
 
 /// A longer history is not counted to its end.
 const TOTAL_MAX: i64 = 100_000;
@@ -149,7 +149,14 @@ pub(crate) async fn send(caller: &Caller, message: StaffMessage) -> Result<Sent>
         template,
     } = message;
     let template = template.filter(|_| !is_note);
-    let (id, conversation) = (&id, find(caller, &id).await?);
+    // A reply's transaction checks its owner again.
+    let cached =
+        if is_note { None } else { conversation::find(&caller.store().with_cached_rows(), &id).await? };
+    let conversation = match cached.filter(|conversation| conversation.domain == caller.domain.id) {
+        Some(conversation) => conversation,
+        None => find(caller, &id).await?,
+    };
+    let id = &id;
     if is_note {
         check_may_note(caller, &conversation).await?;
         super::mentions::check(caller, &named).await?;
@@ -175,16 +182,15 @@ pub(crate) async fn send(caller: &Caller, message: StaffMessage) -> Result<Sent>
         draft =
             email_replies::address(caller.store(), &touchpoint_config, &thread, id, letter, draft).await?;
     }
-    let mut tx = caller.store().begin().await?;
-    let number = if is_note {
-        let number = agent_actions::note(&mut tx, id, &caller.user.name, draft).await?;
-        for user in &named {
-            mentions::add(&mut tx, &conversation, number, user).await?;
+    let number = transact!(caller.store(), |tx| {
+        if !is_note {
+            return agent_actions::answer(tx, id, caller.agent(), draft.clone()).await;
         }
-        number
-    } else {
-        agent_actions::answer(&mut tx, id, caller.agent(), draft).await?
-    };
-    tx.commit().await?;
-    Ok(Sent { number })
+        let number = agent_actions::note(tx, id, &caller.user.name, draft.clone()).await?;
+        for user in &named {
+            mentions::add(tx, &conversation, number, user).await?;
+        }
+        Ok(number)
+    });
+    Ok(Sent { number: number.await? })
 }

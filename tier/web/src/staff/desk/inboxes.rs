@@ -86,7 +86,7 @@ impl Inboxes {
             return None;
         }
         let begin = |wanted: &Wanted| {
-            let changes = store.subscribe(Topic::Inbox(&wanted.domain));
+            let changes = store.subscribe_to_any(wanted.queues.iter().map(|queue| Topic::Inbox(queue)));
             Arc::new(Shared { changes, began: Instant::now(), listing: tokio::sync::OnceCell::new() })
         };
         Some(Arc::clone(kept.entry(wanted).or_insert_with_key(begin)))

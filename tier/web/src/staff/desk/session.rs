@@ -6,14 +6,19 @@ use crate::cluster::desk::{Claim, Session};
 use crate::cluster::{Actor, directory, domain_of};
 use crate::staff::Caller;
 use crate::{Problem, Result};
+use channels::registry;
 use messages::base::limits;
-use messages::lists::conversation_lists::{self, Summary};
+use messages::lists::conversation_lists::Summary;
+use messages::lists::desk_summaries::{self, Work};
 use messages::new_id;
 use messages::staff::desk_locks::{self, Holder};
 use messages::staff::users::Role;
 use messages::voice::calls;
 use serde_json::json;
 use tokio::time::Instant;
+
+/// The commit of a younger offer is still to bring its conversation into the cache, and then signals the desk.
+const OFFER_STORED_WITHIN_MS: u64 = 200;
 
 answers! {
     /// The desk of a window that holds it.
@@ -110,21 +115,26 @@ impl Desk {
     }
 
     /// The whole state of the desk, for the page.
-    pub(crate) async fn show(&self, caller: &Caller) -> Result<DeskUpdate> {
+    pub(crate) async fn show(&self, caller: &Caller, work: &mut Work) -> Result<DeskUpdate> {
         let state = match self {
             Self::Off(reason) => return Ok(DeskUpdate { status: reason.clone(), view: None }),
             Self::Here { session, .. } => session.state.borrow().clone(),
         };
         let mut offers = Vec::new();
         for (offer, deadline) in state.offers {
-            let mut summary = conversation_lists::routed(caller.store(), &offer.conversation).await?;
+            let total_ms = offer.deadline_us.saturating_sub(offer.made_at_us) / 1_000;
+            let left_ms = deadline.saturating_duration_since(Instant::now()).as_millis() as u64;
+            let may_query = total_ms.saturating_sub(left_ms) >= OFFER_STORED_WITHIN_MS;
+            let mut summary = desk_summaries::routed(caller.store(), &offer.conversation, may_query).await?;
             summary.iter_mut().for_each(|summary| conversations::hide_preview(caller, summary));
             let call = summary.as_ref().and_then(|summary| summary.call.as_ref());
             let is_call = match &summary {
                 Some(_) => call.is_some(),
                 None => {
-                    calls::is_calling(caller.store(), &offer.customer, directory::channel(offer.channel()))
-                        .await?
+                    let channel = directory::channel(offer.channel());
+                    let may_be_call =
+                        registry::of_channel(channel, "").is_some_and(|one| one.capabilities.has_calls);
+                    may_be_call && calls::is_calling(caller.store(), &offer.customer, channel).await?
                 }
             };
             if offer.connecting && !is_call {
@@ -137,14 +147,14 @@ impl Desk {
                 automatic: offer.automatic,
                 consult: offer.consult,
                 transfer: offer.queue.is_empty() && !offer.dedicated,
-                left_ms: deadline.saturating_duration_since(Instant::now()).as_millis() as u64,
-                total_ms: offer.deadline_us.saturating_sub(offer.made_at_us) / 1_000,
+                left_ms,
+                total_ms,
                 id: offer.id,
                 routing: offer.conversation,
                 summary,
             });
         }
-        let work = conversation_lists::work(caller.store(), caller.agent()).await?;
+        let work = work.read(caller.store(), caller.agent()).await?;
         let status = if state.connected { "here" } else { "connecting" };
         let view = DeskView { epoch: state.epoch, presence: state.presence, offers, work };
         Ok(DeskUpdate { status: status.to_owned(), view: Some(view) })

@@ -1,35 +1,29 @@
-//! A window's one socket: its desk, the conversations that it shows, and hints to read lists again.
+//! A window's one socket: its desk, the conversations that it shows, and its inbox.
 //!
 //! Any failure closes the socket, and the page resumes from the numbers that it has.
 
+use super::inbox_feed::{InboxFeed, InboxUpdate};
 use super::session::{Desk, DeskUpdate};
 use super::staggered_signal::{Pace, StaggeredSignal};
-use crate::api::answers;
+use super::watch::{ThreadView, Watch, WatchEvent, next_watch_event};
 use crate::http::Request;
 use crate::http::socket::{self, Socket, SocketEvent, Throttle};
 use crate::problem::Refusal;
-use crate::staff::settings::audit;
 use crate::staff::{Caller, Directory};
 use crate::{Problem, Result};
 use axum::response::Response;
 use futures::FutureExt;
-use messages::base::limits::{self, PAGE};
-use messages::base::signals::{DirectSignals, Subscription, Topic};
-use messages::content::message::{self, Author, Message, View};
+use messages::base::limits;
+use messages::base::signals::Topic;
 use messages::conversations::agent_actions;
-use messages::conversations::conversation::{Conversation, Stage};
-use messages::conversations::threads::{self, Details};
-use messages::customers::opt_outs;
-use messages::lists::conversation_lists::Summary;
+use messages::lists::desk_summaries::Work;
 use messages::staff::phones;
 use messages::staff::users::Role;
-use messages::touchpoints::touchpoint_configs;
-use messages::voice::calls::{self, FollowUpConversation};
-use messages::{ConversationId, ThreadId};
-use outside::Cause;
+use messages::{ConversationId, transact};
 use serde::{Deserialize, Serialize};
 use std::time::Duration;
 use tokio::sync::Semaphore;
+use tokio::task::JoinSet;
 use tokio::time::{Instant, sleep_until};
 use tracing::{Instrument, Span};
 
@@ -40,8 +34,8 @@ const WATCHES_MAX: usize = 32;
 /// Pings in a row that a page's script may leave unanswered.
 const UNANSWERED_MAX: u32 = 3;
 const WORK_PAUSE: Duration = Duration::from_millis(100);
-/// Each hint makes a page read the inbox.
-const HINTS: Pace = Pace { per_window: Duration::from_millis(2), pause_min: Duration::from_millis(500) };
+/// Long enough for a message's read mark to be committed.
+const UNREAD_PAUSE: Duration = Duration::from_millis(200);
 /// A directory takes some fifteen statements.
 const DIRECTORIES: Pace = Pace { per_window: Duration::from_millis(10), pause_min: WORK_PAUSE };
 /// Administrators are few, and see their own changes at once.
@@ -72,6 +66,8 @@ enum ClientMessage {
         #[serde(default)]
         change: i64,
     },
+    /// It asks for the inbox's rows, in place of hints.
+    Inbox,
     Unwatch {
         tag: i64,
     },
@@ -93,8 +89,11 @@ enum ClientMessage {
 #[derive(Serialize)]
 #[serde(tag = "type", rename_all = "lowercase")]
 enum ServerMessage {
-    /// A hint to read the inbox again.
-    Inbox,
+    /// The inbox has changed.
+    Inbox {
+        #[serde(skip_serializing_if = "Option::is_none")]
+        update: Option<InboxUpdate>,
+    },
     Directory {
         directory: Box<Directory>,
     },
@@ -113,31 +112,6 @@ enum ServerMessage {
         #[serde(skip_serializing_if = "Option::is_none")]
         problem: Option<Refusal>,
     },
-}
-
-answers! {
-    /// A watched conversation, with the messages that the page lacks.
-    pub(crate) struct ThreadView {
-        summary: Summary,
-        details: Details,
-        /// The conversations that continue it.
-        continued_by: Vec<FollowUpConversation>,
-        messages: Vec<Message>,
-        /// Those that the page has, and whose state or files have changed up to `change`.
-        changed: Vec<Message>,
-        change: i64,
-        /// The time from which the reply window runs.
-        customer_at: Option<i64>,
-        is_opted_out: bool,
-        /// The reasons why no reply, or no file, can be sent to this customer's address.
-        refusal: Option<Cause>,
-        file_refusal: Option<Cause>,
-        /// Whether replies can be sent.
-        open: bool,
-        /// The numbers up to which the customer's side has received and read.
-        delivered: i64,
-        read: i64,
-    }
 }
 
 fn windows() -> u32 {
@@ -161,6 +135,10 @@ async fn serve(mut socket: Socket, caller: Result<Caller>) {
         Ok(caller) => Window {
             socket,
             directory: follow_directory(&caller),
+            inbox: InboxFeed::new(&caller),
+            settings_changes: None,
+            work: Work::default(),
+            read_marks: JoinSet::new(),
             caller,
             desk: Desk::Off("connecting".to_owned()),
             watches: Vec::new(),
@@ -173,6 +151,7 @@ async fn serve(mut socket: Socket, caller: Result<Caller>) {
         Err(problem) => return socket.close(Err(problem)).await,
     };
     let outcome = window.run().await;
+    window.read_marks.detach_all();
     let _ = window.desk.release(&window.caller, String::new()).await;
     window.socket.close(outcome).await;
 }
@@ -182,32 +161,16 @@ fn follow_directory(caller: &Caller) -> StaggeredSignal {
     StaggeredSignal::new(caller.store().subscribe(Topic::Directory(&caller.domain.id)), pace)
 }
 
-struct Watch {
-    /// The page's own number for it.
-    tag: i64,
-    conversation: ConversationId,
-    after: i64,
-    change: i64,
-    since: i64,
-    changes: Subscription,
-    /// Whether the page has had an update about it.
-    is_read: bool,
-    customer_types: DirectSignals,
-    /// Its thread, if the last update showed it open.
-    open_thread: Option<ThreadId>,
-    is_owned: bool,
-}
-
-/// What has happened in a watched conversation.
-enum WatchEvent {
-    Changed,
-    Typing,
-}
-
 struct Window {
     socket: Socket,
     caller: Caller,
     directory: StaggeredSignal,
+    inbox: InboxFeed,
+    /// The store's count of changed settings when `caller` was last read.
+    settings_changes: Option<u64>,
+    work: Work,
+    /// Read marks that wait for a commit.
+    read_marks: JoinSet<messages::Result>,
     desk: Desk,
     watches: Vec<Watch>,
     active: bool,
@@ -223,10 +186,10 @@ struct Window {
 
 impl Window {
     async fn run(&mut self) -> Result {
-        let (store, domain) = (self.caller.store(), &self.caller.domain.id);
+        let store = self.caller.store();
         let mut user = store.subscribe(Topic::User(&self.caller.user.id));
         let mut work = store.subscribe(Topic::Work(self.caller.agent())).at_most_every(WORK_PAUSE);
-        let mut inbox = StaggeredSignal::new(store.subscribe(Topic::Inbox(domain)), HINTS);
+        let mut queues = store.subscribe(Topic::Agent(self.caller.agent()));
         let mut mentions = store.subscribe(Topic::Mentions(&self.caller.user.id));
         self.show_directory().boxed().await?;
         loop {
@@ -251,8 +214,13 @@ impl Window {
                 },
                 _ = mentions.changed() => self.show_mentions().boxed(),
                 _ = work_changed => self.show_desk(None).boxed(),
-                _ = inbox.changed(windows()) => self.socket.send(ServerMessage::Inbox).boxed(),
-                signalled = self.directory.changed(windows()) => {
+                Some(stored) = self.read_marks.join_next() => match stored {
+                    Ok(Err(error)) => return Err(error.into()),
+                    Ok(Ok(())) | Err(_) => continue,
+                },
+                _ = queues.changed() => self.inbox.renew(&self.caller).boxed(),
+                _ = self.inbox.changes.changed(windows(), &self.caller.tier.load) => self.show_inbox().boxed(),
+                signalled = self.directory.changed(windows(), &self.caller.tier.load) => {
                     if signalled { self.show_directory().boxed() } else { continue }
                 }
             };
@@ -279,17 +247,15 @@ impl Window {
             ClientMessage::Active => self.active = true,
             ClientMessage::Desk { window, force } => {
                 self.desk = Desk::claim(&self.caller, &window, force).await?;
+                self.work.expire();
                 self.show_desk(None).await?;
             }
             ClientMessage::Watch { tag, conversation, after, change } => {
                 self.watch(tag, conversation, after, change).await?
             }
             ClientMessage::Unwatch { tag } => self.watches.retain(|watch| watch.tag != tag),
-            ClientMessage::Seen { conversation, number } => {
-                let mut tx = self.caller.store().begin().await?;
-                agent_actions::see(&mut tx, &conversation, self.caller.require_agent()?, number).await?;
-                tx.commit().await?;
-            }
+            ClientMessage::Seen { conversation, number } => self.mark_as_seen(conversation, number).await?,
+            ClientMessage::Inbox => self.inbox.start(&self.caller).await?,
             ClientMessage::Typing { conversation } => {
                 let watch =
                     self.watches.iter().find(|watch| watch.conversation == conversation && watch.is_owned);
@@ -304,6 +270,24 @@ impl Window {
         Ok(())
     }
 
+    /// The window goes on while the mark waits for a commit to share.
+    async fn mark_as_seen(&mut self, conversation: ConversationId, number: i64) -> Result {
+        let (store, agent) = (self.caller.store().clone(), self.caller.require_agent()?.to_owned());
+        if self.read_marks.len() >= WATCHES_MAX
+            && let Some(Ok(stored)) = self.read_marks.join_next().await
+        {
+            stored?;
+        }
+        self.read_marks.spawn(async move {
+            transact!(store, |tx| {
+                tx.can_wait = true;
+                agent_actions::see(tx, &conversation, &agent, number).await
+            })
+            .await
+        });
+        Ok(())
+    }
+
     async fn ping(&mut self) -> Result {
         self.unanswered = self.unanswered.map(|count| count + 1);
         if self.unanswered.is_some_and(|count| count > UNANSWERED_MAX) {
@@ -313,6 +297,7 @@ impl Window {
     }
 
     async fn renew_rights(&mut self) -> Result {
+        self.settings_changes = Some(self.caller.store().settings_changes());
         let renewed = self.caller.reload().await?;
         if renewed.agent() != self.caller.agent() || renewed.user.role != self.caller.user.role {
             return Err(Problem::unavailable("the user's rights have changed"));
@@ -321,9 +306,16 @@ impl Window {
         Ok(())
     }
 
-    /// The domain's settings decide which texts a window gets, so those do not wait for the directory's round.
+    /// The user's rights and the domain's settings decide what a window gets, so those do not wait for their signals.
     async fn apply_settings(&mut self) -> Result {
-        if self.directory.is_pending() { self.renew_rights().await } else { Ok(()) }
+        let is_current = self.settings_changes == Some(self.caller.store().settings_changes());
+        if is_current { Ok(()) } else { self.renew_rights().await }
+    }
+
+    async fn show_inbox(&mut self) -> Result {
+        self.apply_settings().await?;
+        let update = self.inbox.next_update(&self.caller).await?;
+        self.socket.send(ServerMessage::Inbox { update }).await
     }
 
     async fn review(&mut self) -> Result {
@@ -338,6 +330,8 @@ impl Window {
         self.renew_rights().await?;
         let directory = Box::new(crate::staff::directory(&self.caller).await?);
         self.phone.clone_from(&directory.phone);
+        // The settings may have changed what its rows show.
+        self.inbox.renew(&self.caller).await?;
         self.socket.send(ServerMessage::Directory { directory }).await
     }
 
@@ -354,29 +348,13 @@ impl Window {
             self.desk.release(&self.caller, reason).await?;
         }
         self.apply_settings().await?;
-        self.socket.send(ServerMessage::Desk(self.desk.show(&self.caller).await?)).await
+        self.socket.send(ServerMessage::Desk(self.desk.show(&self.caller, &mut self.work).await?)).await
     }
 
     async fn watch(&mut self, tag: i64, conversation: ConversationId, after: i64, change: i64) -> Result {
         self.watches.retain(|watch| watch.tag != tag);
         limits::count("conversations in one window", self.watches.len() + 1, WATCHES_MAX)?;
-        let thread = messages::conversations::conversation::find(self.caller.store(), &conversation)
-            .await?
-            .unwrap_or_default()
-            .thread;
-        let changes = self.caller.store().subscribe(Topic::Thread(&thread));
-        self.watches.push(Watch {
-            tag,
-            conversation,
-            after,
-            change,
-            since: self.caller.store().now(),
-            changes,
-            is_read: false,
-            customer_types: self.caller.store().subscribe_direct(Topic::CustomerTypes(&thread)),
-            open_thread: None,
-            is_owned: false,
-        });
+        self.watches.push(Watch::new(self.caller.store(), tag, conversation, after, change).await?);
         Ok(())
     }
 
@@ -388,9 +366,9 @@ impl Window {
         let (news, span) = match watch.read(&self.caller).await {
             Ok((view, span)) => {
                 // The page now marks the message as seen, which changes its work again. One reading serves both.
-                let is_unread = view.messages.last().is_some_and(|last| last.head.author == Author::Customer);
-                if is_unread && watch.is_owned && self.work_from + WORK_PAUSE < Instant::now() {
-                    self.work_from = Instant::now() + WORK_PAUSE;
+                if view.ends_with_customer() && watch.is_owned && self.work_from + WORK_PAUSE < Instant::now()
+                {
+                    self.work_from = Instant::now() + UNREAD_PAUSE;
                 }
                 (ServerMessage::Thread { tag, view: Some(view), problem: None }, span)
             }
@@ -401,79 +379,4 @@ impl Window {
         };
         self.socket.send(news).instrument(span).await
     }
-}
-
-impl Watch {
-    async fn watch_event(&mut self) -> WatchEvent {
-        tokio::select! {
-            // A typing indicator is older than a message that arrives with it.
-            biased;
-            () = self.customer_types.next() => WatchEvent::Typing,
-            _ = self.changes.changed() => WatchEvent::Changed,
-        }
-    }
-
-    /// Whether this counts as opening an ended conversation. It does not when a desk reconnects and finds its own one
-    /// ended.
-    fn opens_past(&self, caller: &Caller, conversation: &Conversation) -> bool {
-        let is_resumed = self.after > 0 && caller.is(&conversation.agent);
-        conversation.stage == Stage::Ended && !is_resumed
-    }
-
-    async fn read(&mut self, caller: &Caller) -> Result<(Box<ThreadView>, Span)> {
-        self.open_thread = None;
-        let (store, summary) = (caller.store(), caller.readable(&self.conversation).await?);
-        if !self.is_read && self.opens_past(caller, &summary.conversation) {
-            audit::note_reading(caller, "conversations/read", &self.conversation).await?;
-        }
-        self.is_read = true;
-        let thread = threads::get(store, &summary.conversation.thread).await?;
-        self.open_thread = thread.is_open_for(&self.conversation).then(|| thread.id.clone());
-        self.is_owned = caller.is(&summary.conversation.owner);
-        let view = View::Staff(&self.conversation);
-        let changed = message::changed(store, &thread, view, self.after, self.change).await?;
-        self.change = changed.change;
-        let messages = message::after(store, &thread, view, self.after).await?;
-        self.after = messages.last().map_or(self.after, |last| last.head.number);
-        if messages.len() == PAGE || self.change < thread.last_change {
-            self.changes.again();
-        }
-        caller.tier.metrics.delivered(&messages, self.since, store.now());
-        let span = crate::metrics::delivery_span(&summary.conversation.routing, &messages);
-        let address = &summary.details.reply_to;
-        let touchpoint_config = if address.is_empty() {
-            None
-        } else {
-            touchpoint_configs::get(store, &thread.touchpoint).await?
-        };
-        let refusals = touchpoint_config
-            .map(|touchpoint_config| touchpoint_config.refusals(address))
-            .unwrap_or_default();
-        let view = ThreadView {
-            refusal: refusals.messages,
-            file_refusal: refusals.files,
-            details: summary.details.clone(),
-            continued_by: calls::follow_ups(store, &summary.conversation).await?,
-            summary,
-            messages,
-            changed: changed.messages,
-            change: self.change,
-            customer_at: thread.customer_at,
-            is_opted_out: opt_outs::is_withheld(store, &thread).await?,
-            open: thread.is_open_for(&self.conversation),
-            delivered: thread.delivered_number,
-            read: thread.read_number,
-        };
-        Ok((Box::new(view), span))
-    }
-}
-
-/// Waits for an event in any watched conversation, and returns it with that one's index. Safe to cancel.
-async fn next_watch_event(watches: &mut [Watch]) -> (usize, WatchEvent) {
-    if watches.is_empty() {
-        return std::future::pending().await;
-    }
-    let (watch_event, index, _) =
-        futures::future::select_all(watches.iter_mut().map(|watch| watch.watch_event().boxed())).await;
-    (index, watch_event)
 }

@@ -1,9 +1,13 @@
 //! A signal that all windows share. Their reactions are spread over time, so that no message waits for all of them.
 
+use crate::load::Load;
 use messages::base::signals::Subscription;
 use messages::encryption;
 use std::time::Duration;
 use tokio::time::{Instant, sleep_until};
+
+/// These reactions can wait for conversations under way.
+const SLOWDOWN_WHEN_BUSY: u32 = 4;
 
 #[derive(Clone, Copy)]
 pub(crate) struct Pace {
@@ -33,13 +37,8 @@ impl StaggeredSignal {
         Self { changes, pace, due: None, rests_until: Instant::now() }
     }
 
-    /// Whether a signal waits for its round.
-    pub(crate) fn is_pending(&self) -> bool {
-        self.changes.has_pending_signal() || self.due.is_some_and(|due| due.is_signalled)
-    }
-
     /// As [`Subscription::changed`], at a random moment of the next round. Safe to cancel.
-    pub(crate) async fn changed(&mut self, windows: u32) -> bool {
+    pub(crate) async fn changed(&mut self, windows: u32, load: &Load) -> bool {
         let due = match self.due {
             Some(due) => due,
             None => {
@@ -47,8 +46,9 @@ impl StaggeredSignal {
                     sleep_until(self.rests_until).await;
                 }
                 let is_signalled = self.changes.changed().await;
-                let (now, round) = (Instant::now(), self.pace.per_window * windows);
-                self.rests_until = now + round.max(self.pace.pause_min);
+                let slowdown = if load.is_busy() { SLOWDOWN_WHEN_BUSY } else { 1 };
+                let (now, round) = (Instant::now(), self.pace.per_window * windows * slowdown);
+                self.rests_until = now + round.max(self.pace.pause_min * slowdown);
                 let at = now + round * u32::from(encryption::random::<1>()[0]) / 256;
                 *self.due.insert(Due { at, is_signalled })
             }

@@ -180,7 +180,7 @@ requests! {
 }
 
 pub(crate) async fn save_signature(caller: &Caller, request: Signature) -> Result<Nothing> {
-    let mut tx = caller.store().begin().await?;
+    let tx = caller.store().begin().await?;
     messages::staff::signatures::save(&tx, &caller.user.id, &request.html).await?;
     tx.wake(messages::base::signals::Topic::Directory(&caller.domain.id));
     crate::staff::done(tx).await

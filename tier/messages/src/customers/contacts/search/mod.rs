@@ -8,6 +8,7 @@ pub(crate) use query::Reading;
 pub use terms::{NAME_TERMS_MAX, TERM_MAX, WORDS_BYTES_MAX, terms};
 
 use super::record::{self, Contact};
+use crate::Write;
 use crate::base::limits::ADDRESSES_MAX;
 use crate::customers::address::Address;
 use crate::sql::Statement;
@@ -17,8 +18,6 @@ use crate::{ContactId, Db, Result, Tx};
 pub const FOUND_MAX: usize = 20;
 /// Rows of the index that are read at once: enough unless a contact matches twice.
 const ROWS_PER_READ: usize = FOUND_MAX + 1;
-/// The most terms of one statement. Each count is another statement to prepare.
-const TERMS_PER_WRITE: usize = 16;
 
 /// The result of a search.
 #[derive(Debug)]
@@ -49,16 +48,16 @@ pub(crate) fn indexed_name(family: &[Contact]) -> String {
     names.join(" ")
 }
 
-/// Writes a root contact's terms again.
-pub(crate) async fn index(tx: &Tx, root: &ContactId) -> Result {
-    let family = record::family(tx, root).await?;
+/// Writes a root contact's terms again. It comes first in its family.
+pub(crate) async fn index(tx: &Tx, family: &[Contact]) -> Result {
     let Some(contact) = family.first() else { return Ok(()) };
+    let root = &contact.id;
     let mut addresses = record::addresses(tx, root).await?;
     addresses.extend(unreadable(tx, root).await?);
     let unverified = family.iter().flat_map(|contact| contact.unverified_addresses.iter());
     addresses.extend(unverified.filter_map(|normal| Address::guess(normal, "")));
-    tx.run("DELETE FROM term WHERE contact IN (SELECT id FROM contact WHERE root = $1)", args![root]).await?;
-    add_terms(tx, &contact.account, root, &indexed_name(&family), &addresses).await
+    tx.apply_all(family.iter().map(|one| Write::delete("term", values![contact = one.id])).collect()).await?;
+    add_terms(tx, &contact.account, root, &indexed_name(family), &addresses).await
 }
 
 /// Writes the terms of a root contact that has none.
@@ -70,15 +69,15 @@ pub(super) async fn add_terms(
     addresses: &[Address],
 ) -> Result {
     let (terms, words) = terms(name, addresses);
-    for terms in Vec::from_iter(terms).chunks(TERMS_PER_WRITE) {
-        let rows = terms.iter().map(|term| values![term]).collect();
-        let insert = Statement::insert_rows("term", values![account, contact = root, words], rows);
-        tx.run(&insert.sql, insert.parameters).await?;
-    }
-    Ok(())
+    let insert =
+        |term| Write::insert("term", values![account, contact = root, words, term]).within("contact");
+    tx.apply_all(terms.into_iter().map(insert).collect()).await
 }
 
 async fn unreadable(db: &Db, root: &ContactId) -> Result<Vec<Address>> {
+    if record::is_new(db, root) {
+        return Ok(Vec::new());
+    }
     let sql = format!(
         "SELECT kind, normal, typed FROM unattached_address
          WHERE contact IN (SELECT id FROM contact WHERE root = $1) AND normal = ''

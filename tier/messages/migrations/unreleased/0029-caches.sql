@@ -1,0 +1,13 @@
+-- Every change of a thread, or of its conversations, gives it a higher version.
+ALTER TABLE thread ADD COLUMN version BIGINT NOT NULL DEFAULT 0;
+
+-- No query for one of these indexes meets the condition of another. If nothing was live at the last ANALYZE, PostgreSQL
+-- would take any of them for empty, and might read all of the wrong one.
+DROP INDEX conversation_by_owner;
+DROP INDEX conversation_by_routing;
+CREATE INDEX conversation_by_owner ON conversation (owner) WHERE owner <> '';
+CREATE INDEX conversation_by_routing ON conversation (routing) WHERE routing <> '' AND stage <> 'ended';
+CREATE INDEX conversation_by_thread ON conversation (thread) WHERE thread <> '' AND stage <> 'ended';
+
+-- Raised with each change of a table that instances cache. The name is usually that of the table.
+CREATE TABLE generation (name TEXT NOT NULL PRIMARY KEY, number BIGINT NOT NULL);

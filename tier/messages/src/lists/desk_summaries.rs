@@ -1,0 +1,125 @@
+//! The summaries that a desk shows of its own work and its offers. They come from the caches, so a desk follows a
+//! message without a query.
+
+use crate::accounts::cluster_config;
+use crate::base::signals::Topic;
+use crate::conversations::conversation::{self, Stage};
+use crate::lists::conversation_lists::{self, CONTACT_LABELS, Labels, Summary, WORK_MAX};
+use crate::thread_cache::access::{self as thread_cache, Key};
+use crate::thread_cache::state::{ConversationState, ThreadState};
+use crate::touchpoints::touchpoint_configs;
+use crate::voice::call_record;
+use crate::{ContactId, ConversationId, Error, Result, Store};
+use std::collections::BTreeSet;
+use std::time::Duration;
+use store::cache::SignalledValues;
+use tokio::time::Instant;
+
+const CONTACT_LIFE: Duration = Duration::from_secs(300);
+/// A desk's list is compared with the store's this often, in case a signal was lost unnoticed.
+const WORK_COMPARED_EVERY: Duration = Duration::from_secs(60);
+
+record! {
+    pub struct ContactLabels { root: ContactId, name: String, visitor: i64 }
+}
+
+async fn contact_labels(store: &Store, id: &ContactId) -> Result<ContactLabels> {
+    let cache = store.extension::<SignalledValues<ContactId, ContactLabels>>();
+    let place = cache.place(id, CONTACT_LIFE, || store.subscribe(Topic::Contact(id)));
+    let read = || async {
+        let sql = format!(
+            "SELECT {CONTACT_LABELS} FROM contact own JOIN contact root ON root.id = own.root WHERE own.id = $1"
+        );
+        store.one(&sql, args![id]).await?.ok_or(Error::Unknown("conversation"))
+    };
+    place.value.get_or_try_init(read).await.cloned()
+}
+
+async fn summarise(store: &Store, thread: &ThreadState, state: &ConversationState) -> Result<Summary> {
+    let row = &state.row;
+    let ContactLabels { root, name, visitor } = contact_labels(store, &row.contact).await?;
+    let seen = state.seen_by(&row.owner);
+    let unread = seen.map_or(state.totals.customer_texts, |seen| seen.unread_texts);
+    let unread_notes = seen.map_or(state.totals.notes, |seen| seen.unread_notes);
+    let labels = Labels {
+        root,
+        name,
+        visitor,
+        agent_name: cluster_config::name(store, &row.agent).await?,
+        queue_name: cluster_config::name(store, &row.queue).await?,
+        touchpoint_name: cluster_config::name(store, &row.touchpoint).await?,
+        unread: if row.owner.is_empty() && row.stage != Stage::Inbox { 0 } else { unread },
+        unread_notes: if row.owner.is_empty() { 0 } else { unread_notes },
+    };
+    let connector = touchpoint_configs::connector(store, &row.touchpoint).await?;
+    let call = call_record::of_all(store, vec![row]).await?.remove(&row.id);
+    let summary = Summary::of(store, row.clone(), row.details(store, &thread.thread)?, connector, call);
+    Ok(Summary { labels, preview: state.totals.preview.clone(), tags: state.tags.clone(), ..summary })
+}
+
+/// One conversation. An ended one comes from the store, since the rights to it depend on its contact.
+pub async fn one(store: &Store, id: &ConversationId) -> Result<Summary> {
+    let store = &store.with_cached_rows();
+    let is_live = conversation::get(store, id).await?.stage != Stage::Ended;
+    let thread = if is_live { thread_cache::get(store, Key::Conversation(id)).await? } else { None };
+    match thread.as_ref().and_then(|thread| Some((thread, thread.conversation(id)?))) {
+        Some((thread, state)) => summarise(store, thread, state).await,
+        None => conversation_lists::summary(store, id).await,
+    }
+}
+
+/// The live conversation with an id of the cluster. Without `may_query` it must be in the cache.
+pub async fn routed(store: &Store, routing: &str, may_query: bool) -> Result<Option<Summary>> {
+    let (store, key) = (&store.with_cached_rows(), Key::Routing(routing));
+    let thread = if may_query {
+        thread_cache::get(store, key).await?
+    } else {
+        thread_cache::at_hand(store, key).await?
+    };
+    match thread.as_ref().and_then(|thread| Some((thread, thread.routed(routing)?))) {
+        Some((thread, state)) => summarise(store, thread, state).await.map(Some),
+        None => Ok(None),
+    }
+}
+
+/// An agent's conversations, as one desk follows them. The store lists them once, and commits add those that come later.
+#[derive(Default)]
+pub struct Work {
+    ids: BTreeSet<ConversationId>,
+    /// When the store last listed them, and its count of gaps in the signals then.
+    listed: Option<(Instant, u64)>,
+}
+
+impl Work {
+    fn is_due_for_query(&self, store: &Store) -> bool {
+        self.listed
+            .is_none_or(|(at, gaps)| gaps != store.signal_gaps() || at.elapsed() >= WORK_COMPARED_EVERY)
+    }
+
+    /// Makes the next reading ask the store.
+    pub fn expire(&mut self) {
+        self.listed = None;
+    }
+
+    /// The conversations, oldest first.
+    pub async fn read(&mut self, store: &Store, agent: &str) -> Result<Vec<Summary>> {
+        let store = &store.with_cached_rows();
+        if self.is_due_for_query(store) {
+            let listed = (Instant::now(), store.signal_gaps());
+            self.ids.extend(conversation_lists::live_ids(store, "owner", agent).await?);
+            self.listed = Some(listed);
+        }
+        self.ids.extend(thread_cache::owned_by(store, agent));
+        let mut work = Vec::new();
+        for id in &self.ids {
+            let Some(thread) = thread_cache::get(store, Key::Conversation(id)).await? else { continue };
+            if let Some(state) = thread.conversation(id).filter(|state| state.row.owner == agent) {
+                work.push(summarise(store, &thread, state).await?);
+            }
+        }
+        self.ids = work.iter().map(|summary| summary.conversation.id.clone()).collect();
+        work.sort_by_key(|summary| summary.conversation.started_at);
+        work.truncate(WORK_MAX);
+        Ok(work)
+    }
+}

@@ -1,0 +1,152 @@
+//! The threads that one transaction has locked, and the writes that store its changes to their rows.
+//!
+//! Messages, deliveries and read marks are not compared: the functions that change them add their own writes.
+
+use super::index::Key;
+use super::locks::Lock;
+use super::state::{ConversationState, ThreadState};
+use crate::conversations::conversation_row::Conversation;
+use crate::conversations::thread_row::Thread;
+use crate::reporting::leg_row::Leg;
+use crate::self_service::run_row::Row as Run;
+use crate::sql::Record;
+use crate::{ThreadId, Write};
+use std::sync::Arc;
+use store::cache::WorkingSet;
+
+/// Whether the account of the domain `$domain` searches in messages. It is not taken from a cache: the row's lock orders
+/// a write and a change of that setting.
+const SEARCHES_MESSAGES: &str = "EXISTS (SELECT 1 FROM domain JOIN account ON account.id = domain.account
+    WHERE domain.id = $domain AND searches_messages = 1)";
+
+pub(super) struct Locked {
+    /// The state when it was locked; `None` if it is new, or was read again.
+    pub(super) base: Option<Arc<ThreadState>>,
+    /// The state that the writes so far have stored; `None` until a new thread is inserted.
+    pub(super) saved: Option<Arc<ThreadState>>,
+    pub(super) present: Arc<ThreadState>,
+    /// Whether a statement may have changed its rows.
+    pub(super) is_outdated: bool,
+}
+
+#[derive(Default)]
+pub(super) struct LockedThreads {
+    pub(super) threads: Vec<Locked>,
+    /// Those that a statement has deleted.
+    pub(super) deleted: Vec<ThreadId>,
+    /// A planned transaction's turns. They end once its states are in the cache.
+    pub(super) locks: Vec<Lock>,
+}
+
+impl LockedThreads {
+    pub(super) fn find(&mut self, key: Key<'_>) -> Option<&mut Locked> {
+        self.threads.iter_mut().find(|locked| key.fits(&locked.present))
+    }
+
+    /// Adds a thread at its next version. `stored` is `None` for a new one.
+    pub(super) fn add(
+        &mut self,
+        stored: Option<Arc<ThreadState>>,
+        mut present: ThreadState,
+    ) -> Arc<ThreadState> {
+        present.raise_version();
+        let present = Arc::new(present);
+        self.threads.push(Locked {
+            base: stored.clone(),
+            saved: stored,
+            present: Arc::clone(&present),
+            is_outdated: false,
+        });
+        present
+    }
+}
+
+impl WorkingSet for LockedThreads {
+    fn take_writes(&mut self) -> Vec<Write> {
+        let mut writes = Vec::new();
+        for Locked { saved, present, .. } in &mut self.threads {
+            if !saved.as_ref().is_some_and(|saved| Arc::ptr_eq(saved, present)) {
+                add_writes(&mut writes, saved.replace(Arc::clone(present)).as_deref(), present);
+            }
+        }
+        writes
+    }
+
+    fn mark_outdated(&mut self) -> bool {
+        self.threads.iter_mut().for_each(|locked| locked.is_outdated = true);
+        !self.threads.is_empty() || !self.deleted.is_empty()
+    }
+}
+
+fn add_writes(writes: &mut Vec<Write>, saved: Option<&ThreadState>, present: &ThreadState) {
+    writes.extend(thread_write(saved.map(|saved| &saved.thread), &present.thread));
+    for conversation in &present.conversations {
+        let saved = saved.and_then(|saved| saved.conversation(&conversation.row.id));
+        writes.extend(conversation_write(saved, conversation));
+        for leg in &conversation.legs {
+            let saved = saved.and_then(|saved| saved.legs.iter().find(|saved| saved.part == leg.part));
+            writes.extend(leg_write(saved, leg));
+        }
+        writes.extend(
+            conversation.run.as_ref().and_then(|run| run_write(saved.and_then(|own| own.run.as_ref()), run)),
+        );
+    }
+}
+
+/// Updates write the same columns whatever has changed, so that a batch has one statement for them.
+fn update(record: &dyn Record, key: &[&str], mut columns: Vec<&str>, further: Option<&'static str>) -> Write {
+    columns.extend(further);
+    Write::update_record(record, key, &columns)
+}
+
+fn thread_write(saved: Option<&Thread>, thread: &Thread) -> Option<Write> {
+    let Some(saved) = saved else {
+        return Some(Write::insert("thread", thread.values().without(&["wrapped_key"])).within("id"));
+    };
+    let details = (saved.details != thread.details).then_some("details");
+    (saved != thread).then(|| update(thread, &["id"], Thread::CHANGING.to_vec(), details))
+}
+
+fn conversation_write(saved: Option<&ConversationState>, present: &ConversationState) -> Option<Write> {
+    let row = &present.row;
+    let Some(saved) = saved else {
+        let is_indexed = format!("CASE WHEN $has_subject = 1 OR {SEARCHES_MESSAGES} THEN 0 ELSE 1 END");
+        let insert = Write::insert("conversation", row.values().computed("is_indexed", &is_indexed));
+        return Some(insert.bind(values![has_subject = present.has_subject]).within("id"));
+    };
+    let has_new_words = saved.word_changes != present.word_changes;
+    if saved.row == *row && !has_new_words {
+        return None;
+    }
+    let has_new_details = saved.row.details != row.details;
+    let is_indexed = match has_new_details {
+        true => "is_indexed = 0".to_owned(),
+        false => format!(
+            "is_indexed = CASE WHEN $has_new_words = 1 AND {SEARCHES_MESSAGES} THEN 0 ELSE is_indexed END"
+        ),
+    };
+    let write = update(row, &["id"], Conversation::CHANGING.to_vec(), has_new_details.then_some("details"));
+    Some(if has_new_details { write } else { write.bind(values![has_new_words]) }.set(&is_indexed))
+}
+
+/// An agent's time is shared among its segments from each answer on. Statements alone keep those two columns.
+fn leg_write(saved: Option<&Leg>, leg: &Leg) -> Option<Write> {
+    let Some(saved) = saved else {
+        let shared = values![shared_ms = leg.answered_at.map(|_| 0_i64), shared_until = leg.answered_at];
+        return Some(Write::insert("leg", leg.values().and(shared)).within("conversation"));
+    };
+    let write = || {
+        update(leg, &["conversation", "part"], Leg::CHANGING.to_vec(), None)
+            .set("shared_ms = CASE WHEN $is_answer = 1 THEN 0 ELSE shared_ms END")
+            .set("shared_until = CASE WHEN $is_answer = 1 THEN $answered_at ELSE shared_until END")
+            .bind(values![is_answer = saved.answered_at != leg.answered_at])
+    };
+    (saved != leg).then(write)
+}
+
+fn run_write(saved: Option<&Run>, run: &Run) -> Option<Write> {
+    match saved {
+        None => Some(Write::insert_record(run).within("conversation")),
+        Some(saved) => (saved != run).then(|| update(run, &["conversation"], Run::CHANGING.to_vec(), None)),
+    }
+}

@@ -1,0 +1,55 @@
+//! A seeded simulation of the write path: several instances work on one thread, on simulated time.
+//!
+//! The instances run the product's own code. Their database delays statements, loses and delays signals, and loses the
+//! responses to commits. Instances restart, and their clocks jump. [`model`] checks the outcome.
+//!
+//! `WRITE_PATH_SEEDS=1000` runs that many seeds, and `WRITE_PATH_SEED=7` repeats one.
+
+mod actors;
+mod database;
+mod model;
+mod world;
+
+use std::panic::AssertUnwindSafe;
+use std::path::Path;
+use world::World;
+
+const SEEDS: u64 = 12;
+
+fn variable(name: &str) -> Option<u64> {
+    std::env::var(name).ok().map(|text| text.parse().unwrap_or_else(|_| panic!("{name} must be a number")))
+}
+
+/// Runs one seed on a copy of the template, and returns what happened.
+fn run(template: &Path, seed: u64) -> Vec<String> {
+    let runtime =
+        tokio::runtime::Builder::new_current_thread().enable_time().start_paused(true).build().unwrap();
+    let simulate = async {
+        let world = World::new(template, seed).await;
+        actors::run_all(&world).await;
+        model::check(&world).await;
+        world.trace()
+    };
+    std::panic::catch_unwind(AssertUnwindSafe(|| runtime.block_on(simulate)))
+        .unwrap_or_else(|_| panic!("the simulation has failed: repeat it with WRITE_PATH_SEED={seed}"))
+}
+
+#[test]
+fn instances_that_share_a_thread_agree_with_a_plain_model() {
+    let template = world::template();
+    let seeds = variable("WRITE_PATH_SEED")
+        .map_or(0..variable("WRITE_PATH_SEEDS").unwrap_or(SEEDS), |seed| seed..seed + 1);
+    for seed in seeds {
+        run(template.path(), seed);
+    }
+}
+
+#[test]
+fn a_seed_repeats_and_meets_every_kind_of_fault() {
+    let template = world::template();
+    let trace = run(template.path(), 1);
+    assert_eq!(trace, run(template.path(), 1));
+    for fault in ["signals are lost", "commit is lost", "response is lost", "restarts", "clock jumps"] {
+        assert!(trace.iter().any(|line| line.contains(fault)), "never: {fault}");
+    }
+}

@@ -1,0 +1,274 @@
+//! Commits planned transactions together: one round trip verifies their assumptions, and a second writes and commits.
+//!
+//! An instance has one batch under way at most. The next starts at once if the instance is idle, and otherwise waits a
+//! few milliseconds for more transactions.
+
+use super::{Collected, Shared, Tx, assumptions};
+use crate::sql::{Dialect, Statement};
+use crate::{Db, Error, Result, Write};
+use futures::FutureExt;
+use opentelemetry::metrics::Counter;
+use std::collections::VecDeque;
+use std::panic::AssertUnwindSafe;
+use std::sync::{Arc, LazyLock, Mutex, MutexGuard, PoisonError};
+use std::time::Duration;
+use tokio::sync::{Notify, oneshot};
+use tokio::time::{Instant, timeout_at};
+
+const TRANSACTIONS_PER_BATCH: usize = 256;
+const QUEUED_MAX: usize = 10_000;
+/// The time from one batch's start to the next grows by this with each further transaction in it.
+const INTERVAL_PER_TRANSACTION: Duration = Duration::from_millis(4);
+const INTERVAL_MAX: Duration = Duration::from_millis(25);
+/// How long a transaction that [can wait](Tx::can_wait) does so.
+const PATIENCE: Duration = Duration::from_millis(100);
+/// A transaction that has not started after this time fails, so that requests do not pile up behind a stuck database.
+const WAIT_MAX: Duration = Duration::from_secs(8);
+
+struct Metrics {
+    batches: Counter<u64>,
+    batched: Counter<u64>,
+    repeated: Counter<u64>,
+}
+
+static METRICS: LazyLock<Metrics> = LazyLock::new(|| {
+    let meter = opentelemetry::global::meter("centralita");
+    let counter = |name, about| {
+        let counter = meter.u64_counter(name).with_description(about).build();
+        // A rate misses the first increase of a series that did not exist.
+        counter.add(0, &[]);
+        counter
+    };
+    Metrics {
+        batches: counter("centralita.store.batches", "Batches of transactions that were committed."),
+        batched: counter(
+            "centralita.store.batched.transactions",
+            "Transactions that were committed in batches.",
+        ),
+        repeated: counter(
+            "centralita.store.repeated.transactions",
+            "Transactions that were repeated with locks.",
+        ),
+    }
+});
+
+pub(crate) fn start_counting() {
+    LazyLock::force(&METRICS);
+}
+
+pub(super) fn count_repetition() {
+    METRICS.repeated.add(1, &[]);
+}
+
+/// Why a transaction was not committed.
+#[derive(Clone)]
+pub(super) enum Failure {
+    /// It has left nothing behind, and may be repeated.
+    RolledBack(Error),
+    /// It must not be repeated: its outcome is unknown, or the database is too busy.
+    Final(Error),
+}
+
+impl Failure {
+    pub(super) fn into_error(self) -> Error {
+        let (Self::RolledBack(error) | Self::Final(error)) = self;
+        error
+    }
+
+    fn too_busy() -> Self {
+        Self::Final(Error::Database("too many writes are waiting: check the database's load".to_owned()))
+    }
+}
+
+type Outcome = std::result::Result<(), Failure>;
+
+struct Queued {
+    writes: Vec<Write>,
+    collected: Collected,
+    since: Instant,
+    can_wait: bool,
+    reply: oneshot::Sender<Outcome>,
+}
+
+#[derive(Default)]
+struct State {
+    queued: VecDeque<Queued>,
+    /// Whether a task is working through the queue.
+    is_running: bool,
+    earliest_start: Option<Instant>,
+    /// The transactions that have entered the queue so far.
+    total: u64,
+}
+
+/// How busy an instance's batches are.
+#[derive(Debug, Clone, Copy)]
+pub struct WriteLoad {
+    /// How long the oldest urgent transaction has been waiting for its batch.
+    pub delay: Duration,
+    /// The planned transactions since the store was opened.
+    pub total: u64,
+}
+
+/// The planned transactions that wait for a batch.
+#[derive(Default)]
+pub(crate) struct Queue {
+    state: Mutex<State>,
+    has_changed: Notify,
+}
+
+impl Queue {
+    fn state(&self) -> MutexGuard<'_, State> {
+        self.state.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    /// Ends the patience of the transactions that can wait.
+    pub(crate) fn hurry(&self) {
+        self.state().queued.iter_mut().for_each(|queued| queued.can_wait = false);
+        self.has_changed.notify_one();
+    }
+
+    pub(crate) fn load(&self) -> WriteLoad {
+        let state = self.state();
+        let oldest = state.queued.iter().find(|queued| !queued.can_wait);
+        WriteLoad {
+            delay: oldest.map_or(Duration::ZERO, |oldest| oldest.since.elapsed()),
+            total: state.total,
+        }
+    }
+
+    /// Waits until a batch is due, and takes it. `None` once the queue is empty.
+    async fn next_batch(&self) -> Option<Vec<Queued>> {
+        loop {
+            let due = {
+                let mut state = self.state();
+                let Some(due) = state.due() else {
+                    state.is_running = false;
+                    return None;
+                };
+                if due <= Instant::now() {
+                    return Some(state.take_batch());
+                }
+                due
+            };
+            let _ = timeout_at(due, self.has_changed.notified()).await;
+        }
+    }
+}
+
+impl State {
+    fn due(&self) -> Option<Instant> {
+        let oldest = self.queued.front()?.since;
+        if self.queued.len() >= TRANSACTIONS_PER_BATCH {
+            Some(oldest)
+        } else if self.queued.iter().all(|queued| queued.can_wait) {
+            Some(oldest + PATIENCE)
+        } else {
+            Some(self.earliest_start.unwrap_or(oldest))
+        }
+    }
+
+    fn take_batch(&mut self) -> Vec<Queued> {
+        let batch: Vec<Queued> = self.queued.drain(..self.queued.len().min(TRANSACTIONS_PER_BATCH)).collect();
+        let urgent = batch.iter().filter(|queued| !queued.can_wait).count() as u32;
+        let interval = (INTERVAL_PER_TRANSACTION * urgent.saturating_sub(1)).min(INTERVAL_MAX);
+        self.earliest_start = Some(Instant::now() + interval);
+        batch
+    }
+}
+
+/// Commits a planned transaction with the next batch. It stays in the queue if its caller has gone.
+pub(super) async fn commit(tx: Tx) -> Outcome {
+    let writes = std::mem::take(&mut tx.work().pending().writes);
+    let (collected, can_wait) = (std::mem::take(&mut *tx.collected()), tx.can_wait);
+    let (reply, outcome) = oneshot::channel();
+    {
+        let mut state = tx.shared.batches.state();
+        if state.queued.len() >= QUEUED_MAX {
+            return Err(Failure::too_busy());
+        }
+        let is_first_urgent = !can_wait && state.queued.iter().all(|queued| queued.can_wait);
+        state.total += 1;
+        state.queued.push_back(Queued { writes, collected, since: Instant::now(), can_wait, reply });
+        if !std::mem::replace(&mut state.is_running, true) {
+            tokio::spawn(work_through(tx.committed(), Arc::clone(&tx.shared)));
+        } else if is_first_urgent {
+            tx.shared.batches.has_changed.notify_one();
+        }
+    }
+    outcome.await.unwrap_or_else(|_| Err(Failure::Final(Error::Database("the batch was lost".to_owned()))))
+}
+
+async fn work_through(db: Db, shared: Arc<Shared>) {
+    while let Some(batch) = shared.batches.next_batch().await {
+        let (late, mut batch): (Vec<_>, Vec<_>) =
+            batch.into_iter().partition(|queued| queued.since.elapsed() > WAIT_MAX);
+        reply_to(late, &Err(Failure::too_busy()));
+        // After a panic the callers get an error, and the queue goes on.
+        if let Ok(outcome) = AssertUnwindSafe(write(&db, &shared, &mut batch).boxed()).catch_unwind().await {
+            reply_to(batch, &outcome);
+        }
+    }
+}
+
+fn reply_to(transactions: Vec<Queued>, outcome: &Outcome) {
+    for Queued { collected, reply, .. } in transactions {
+        // Its threads are free before its caller goes on.
+        drop(collected);
+        let _ = reply.send(outcome.clone());
+    }
+}
+
+/// Commits a batch. Transactions with a wrong assumption get their reply and leave it.
+async fn write(db: &Db, shared: &Arc<Shared>, batch: &mut Vec<Queued>) -> Outcome {
+    if batch.is_empty() {
+        return Ok(());
+    }
+    let tx = prepare(db, shared, batch).await.map_err(Failure::RolledBack);
+    let outcome = match tx {
+        Ok(_) if batch.is_empty() => return Ok(()),
+        Ok(tx) => tx.finish().await,
+        Err(failure) => Err(failure),
+    };
+    match &outcome {
+        Ok(()) => {
+            METRICS.batches.add(1, &[]);
+            METRICS.batched.add(batch.len() as u64, &[]);
+        }
+        Err(Failure::RolledBack(error)) => {
+            tracing::info!(%error, "a batch failed, and is repeated one by one")
+        }
+        Err(Failure::Final(_)) => {}
+    }
+    outcome
+}
+
+/// Does everything but the commit.
+async fn prepare(db: &Db, shared: &Arc<Shared>, batch: &mut Vec<Queued>) -> Result<Tx> {
+    let transaction = shared.database.begin_batch().await?;
+    let mut tx = Tx::new(db, shared, Some(transaction.clone()));
+    let assumed: Vec<_> =
+        batch.iter_mut().map(|queued| std::mem::take(&mut queued.collected.assumptions)).collect();
+    for position in assumptions::verify(&tx, &assumed).await?.into_iter().rev() {
+        let changed = Error::Database("another transaction has changed its rows".to_owned());
+        reply_to(vec![batch.remove(position)], &Err(Failure::RolledBack(changed)));
+    }
+    let mut writes = Vec::new();
+    for queued in batch {
+        let own = std::mem::take(&mut queued.collected);
+        let mut all = tx.collected();
+        all.deferred.append(own.deferred);
+        all.topics.extend(own.topics);
+        all.effects.extend(own.effects);
+        all.publications.extend(own.publications);
+        writes.push(std::mem::take(&mut queued.writes));
+    }
+    let statements = match db.dialect {
+        Dialect::Sqlite => writes.into_iter().flatten().map(Write::into_statement).collect(),
+        Dialect::Postgres => crate::write::merge(writes),
+    };
+    for Statement { sql, parameters } in statements? {
+        transaction.write(&sql, parameters).await.inspect_err(|_| db.note_failure())?;
+    }
+    tx.write_shared_rows().await?;
+    Ok(tx)
+}
