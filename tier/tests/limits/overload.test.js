@@ -80,7 +80,8 @@ describe("too many new conversations", needsPostgres, () => {
     const repeat = `INSERT INTO mark (name, made_at) VALUES (${mark}, extract(epoch FROM clock_timestamp()) * 1000 + 1500)
       ON CONFLICT (name) DO UPDATE SET made_at = excluded.made_at; COMMIT; PERFORM pg_sleep(0.1);`;
     const fallSilent = keep(`DO $$ BEGIN FOR turn IN 1..1200 LOOP ${repeat} END LOOP; END $$`);
-    await until(() => count(`mark WHERE name = ${mark}`));
+    // An instance looks for the word once a second.
+    await until(async () => (await begin(app)) === REFUSED);
     assert.deepEqual([await begin(app), await send(app, ended), await write(newcomer)], Array(3).fill(REFUSED));
     assert.deepEqual([await send(app, open), await write(talking), await begin(otherApp)], Array(3).fill("taken"));
 

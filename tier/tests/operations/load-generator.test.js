@@ -81,9 +81,9 @@ authority = """${authority}"""`;
     const queues = "offers = 1\ninbox = 1\nflow = 1\nbacklog = 2";
     const result = await generator(link, profile({ arrivals, queues, more }), "--keep", "--html", html).result;
     assertWhole(result);
-    const measures = "acknowledged flow_question inbox lateness live_gap to_customer to_desk wait".split(" ");
+    const measures = "acknowledged flow_question lateness live_gap to_customer to_desk wait".split(" ");
     assert.deepEqual(Object.keys(result.report.stages[0].times).sort(), measures);
-    assert.equal(readFileSync(html, "utf8").match(/<svg/g).length, 6);
+    assert.equal(readFileSync(html, "utf8").match(/<svg/g).length, 5);
 
     const { call } = await administrator();
     const { rows } = await call("conversations/history");

@@ -144,7 +144,7 @@ describe("nothing leaves twice unless staff send it again", { skip, concurrency:
       await site.backUp();
 
       // In place of ten minutes' wait, both copies of the store get the same earlier deadline.
-      const endWaits = `UPDATE run SET due_at = ${Date.now()}`;
+      const endWaits = `UPDATE run SET due_at = ${Date.now()}; UPDATE thread SET version = version + 1`;
       await site.sql(endWaits);
       const end = async () => {
         const conversation = summary.routing;

@@ -62,7 +62,7 @@ pub async fn wake_due(store: &Store) -> Result<bool> {
         if conversation.snoozed_until.is_some_and(|until| until <= tx.now()) {
             end(&mut tx, &conversation).await?;
             conversation::await_answer(&tx, id, tx.now()).await?;
-            conversation.wake(&mut tx);
+            conversation.wake(&tx);
             let event = Draft::event(Kind::Event, "snooze_ended", "", "");
             message::append(&mut tx, &thread, &conversation, event).await?;
         }

@@ -16,26 +16,26 @@ pub(super) enum Change {
     /// `state` has only the messages that differ from those of the version `base`.
     Changed {
         base: Option<i64>,
-        state: ThreadState,
+        state: Box<ThreadState>,
     },
     Deleted(ThreadId),
 }
 
 pub(super) fn encode_deletion(encoder: &mut Encoder, id: &ThreadId) {
-    encoder.row(&args![id]);
+    encoder.row(args![id]);
 }
 
 pub(super) fn encode(encoder: &mut Encoder, base: Option<&ThreadState>, state: &ThreadState) {
     // The place of a deleted thread's id.
-    encoder.row(&args![""]);
-    encoder.row(&args![base.map(|base| base.thread.version), state.recent_from, state.older_change]);
+    encoder.row(args![""]);
+    encoder.row(args![base.map(|base| base.thread.version), state.recent_from, state.older_change]);
     encoder.record(&state.thread);
     encoder.list(&state.conversations, |encoder, conversation| {
         encoder.record(&conversation.row);
         encoder.record(&conversation.totals);
         encoder.list(&conversation.legs, |encoder, leg| encoder.record(leg));
         encoder.list(&conversation.seen, |encoder, seen| encoder.record(seen));
-        encoder.list(&conversation.tags, |encoder, tag| encoder.row(&args![tag]));
+        encoder.list(&conversation.tags, |encoder, tag| encoder.row(args![tag]));
         encoder.list(conversation.run.as_slice(), |encoder, run| encoder.record(run));
     });
     let is_known = |message: &&Arc<StoredMessage>| {
@@ -44,7 +44,7 @@ pub(super) fn encode(encoder: &mut Encoder, base: Option<&ThreadState>, state: &
     let messages: Vec<_> = state.recent.iter().filter(|message| !is_known(message)).collect();
     encoder.list(&messages, |encoder, message| {
         encoder.record(&message.head);
-        encoder.row(&args![message.body]);
+        encoder.row(args![message.body]);
         encoder.list(message.delivery.as_slice(), |encoder, delivery| encoder.record(delivery));
     });
 }
@@ -77,7 +77,7 @@ pub(super) fn decode(decoder: &mut Decoder<'_>) -> Result<Change> {
     })?;
     Ok(Change::Changed {
         base,
-        state: ThreadState { thread, conversations, recent, recent_from, older_change },
+        state: Box::new(ThreadState { thread, conversations, recent, recent_from, older_change }),
     })
 }
 

@@ -127,7 +127,7 @@ impl RowCache for ThreadCache {
             Change::Deleted(id) => index.delete(id),
             Change::Changed { base, state } => {
                 let own = index.get(Key::Id(&state.thread.id));
-                index.insert(Arc::new(publication::complete(state, base, own.as_deref())));
+                index.insert(Arc::new(publication::complete(*state, base, own.as_deref())));
             }
         }
         Ok(())

@@ -55,7 +55,7 @@ async fn a_refused_row_fails_its_own_transaction_alone() {
             transact!(store, |tx| Write::insert("mark", values![name, made_at = 0]).run(tx).await).await
         };
         mark("test taken").await.unwrap();
-        let outcomes = join_all(["test first", "test taken", "test last"].map(|name| mark(name))).await;
+        let outcomes = join_all(["test first", "test taken", "test last"].map(mark)).await;
         assert!(matches!(outcomes[..], [Ok(()), Err(Error::Database(_)), Ok(())]), "{outcomes:?}");
         assert_eq!(shop.lines("SELECT COUNT(*) FROM mark WHERE name LIKE 'test %'").await, ["3"]);
     }

@@ -27,14 +27,13 @@ impl Encoder {
     }
 
     /// Adds a row of values.
-    pub fn row(&mut self, values: &[Value]) {
-        self.0.put_u32(values.len() as u32);
-        values.iter().for_each(|value| self.value(value));
+    pub fn row(&mut self, values: Vec<Value>) {
+        self.list(&values, Self::value);
     }
 
     /// Adds a record.
     pub fn record(&mut self, record: &dyn Record) {
-        self.row(&record.values().bound.into_iter().map(|(_, value)| value).collect::<Vec<_>>());
+        self.row(record.values().bound.into_iter().map(|(_, value)| value).collect());
     }
 
     /// Adds a list, with a function that adds each item.
@@ -59,7 +58,7 @@ impl Encoder {
             }
             Value::Array(values) => {
                 self.0.put_u8(ARRAY);
-                self.row(values);
+                self.list(values, Self::value);
             }
         }
     }
@@ -108,7 +107,7 @@ mod tests {
     fn rows_are_read_as_they_were_written_and_a_cut_is_refused() {
         type Row = ((String, Option<i64>), (Vec<u8>, i64));
         let mut encoder = Encoder::default();
-        encoder.row(&args!["añil", None::<i64>, vec![0_u8, 255], i64::MIN]);
+        encoder.row(args!["añil", None::<i64>, vec![0_u8, 255], i64::MIN]);
         let expected = (("añil".to_owned(), None), (vec![0, 255], i64::MIN));
         assert_eq!(Decoder(&encoder.0).row::<Row>().unwrap(), expected);
         for length in 0..encoder.0.len() {

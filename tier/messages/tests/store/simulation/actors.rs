@@ -52,7 +52,7 @@ async fn view(store: &Store) -> Result<Option<(Thread, Conversation)>> {
 fn acknowledge(world: &World, text: &str, number: i64, first_sent_at: Instant) {
     let sql = "SELECT number FROM message WHERE sender_id = $1";
     assert_eq!(
-        world.server.read(sql, &args![text]),
+        world.server.read(sql, args![text]),
         Ok(vec![args![number]]),
         "{text} is acknowledged as durable"
     );
@@ -211,7 +211,7 @@ async fn reader(world: &World, until: Instant) {
         let after = got.last().map_or(0, |(number, _)| *number);
         for message in message::after(&store, &thread, View::All, after).await.unwrap_or_default() {
             let number = message.head.number;
-            let stored = world.server.read("SELECT sender_id FROM message WHERE number = $1", &args![number]);
+            let stored = world.server.read("SELECT sender_id FROM message WHERE number = $1", args![number]);
             assert_eq!(
                 stored,
                 Ok(vec![args![message.head.sender_id]]),

@@ -77,8 +77,8 @@ impl Server {
     }
 
     /// The committed rows of a query, at once.
-    pub fn read(&self, sql: &str, parameters: &[Value]) -> Result<Vec<Vec<Value>>> {
-        run(&self.reader.lock().unwrap(), sql, parameters)
+    pub fn read(&self, sql: &str, parameters: Vec<Value>) -> Result<Vec<Vec<Value>>> {
+        run(&self.reader.lock().unwrap(), sql, &parameters)
     }
 }
 
@@ -106,7 +106,7 @@ impl Link {
 impl Connection for Link {
     async fn query(&self, sql: &str, parameters: Vec<Value>) -> Result<Vec<Vec<Value>>> {
         self.travel().await?;
-        let rows = self.server.read(sql, &parameters)?;
+        let rows = self.server.read(sql, parameters)?;
         self.travel().await.map(|()| rows)
     }
 }

@@ -135,6 +135,9 @@ impl Watch {
         self.open_thread = None;
         let store = &caller.store().with_cached_rows();
         let summary = caller.check_readable(desk_summaries::one(store, &self.conversation).await?).await?;
+        // History shows what the store has, and would only crowd the cache.
+        let store =
+            if !self.is_read && summary.conversation.stage == Stage::Ended { caller.store() } else { store };
         if !self.is_read && self.opens_past(caller, &summary.conversation) {
             audit::note_reading(caller, "conversations/read", &self.conversation).await?;
         }
