@@ -203,10 +203,14 @@ describe("a database that fails", needsPostgres, () => {
     const thread = await app.begin("Carla", "Before");
     const calls = [];
     const waiting = "SELECT COUNT(*) FROM pg_stat_activity WHERE wait_event_type = 'Lock'";
+    // Messages wait for each other in memory, but a rating waits for its thread at the database.
+    const rate = () =>
+      post(`${tiers[0].web}/apps/v1/Rate`, { thread, score: 5 }, { authorization: `Bearer ${app.api_key}` });
+    const call = (number) => (number % 3 ? rate() : send(tiers[0], thread, `m${number}`));
     let frozen;
     await until(async () => {
       tiers[0].child.kill("SIGCONT");
-      for (let more = 0; more < 30; more++) calls.push(send(tiers[0], thread, `m${calls.length}`).catch(() => {}));
+      for (let more = 0; more < 30; more++) calls.push(call(calls.length).catch(() => {}));
       await calls.at(-30);
       tiers[0].child.kill("SIGSTOP");
       frozen = performance.now();
