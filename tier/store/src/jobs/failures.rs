@@ -1,7 +1,7 @@
 //! Jobs that keep failing, and jobs that were given up. The latter stay until they are retried, dismissed or too old.
 
-use super::job::{Job, JobError, Place, Task};
-use super::queue::{self, Queued, Stored, Timing};
+use super::job::{Job, JobError, Place, Queued, Task};
+use super::queue::{self, Stored, Timing};
 use crate::sql::{Json, Statement};
 use crate::{DAY_MS, Db, Result, Store, Tx, Write};
 

@@ -1,7 +1,7 @@
 //! Held jobs, which wait for something other than their own retry delay. Workers skip them meanwhile.
 
-use super::job::{JobError, Place, Task};
-use super::queue::{self, Queued, Stored, Timing};
+use super::job::{JobError, Place, Queued, Task};
+use super::queue::{self, Stored, Timing};
 use crate::{Result, Tx, Write, new_id};
 
 /// The time at which a held job is due. It stays exact in JavaScript.

@@ -1,5 +1,6 @@
 //! A job and its parts.
 
+use crate::signals::Topic;
 use crate::sql::{FromRow, Json, Row};
 use crate::{Replay, Result};
 use serde::Serialize;
@@ -29,6 +30,15 @@ record! {
         pub thread: String,
         /// Optional: the id of the record that it is about.
         pub subject: String,
+    }
+}
+
+/// The topic of new jobs in a lane.
+pub struct Queued<'a>(pub &'a str);
+
+impl Topic for Queued<'_> {
+    fn name(self) -> String {
+        format!("jobs:{}", self.0)
     }
 }
 

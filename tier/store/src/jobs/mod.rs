@@ -10,9 +10,9 @@ pub mod throttle;
 mod worker;
 
 pub use holds::{HELD_UNTIL, postpone_all, push_held, release};
-pub use job::{Job, JobError, Place, Task};
+pub use job::{Job, JobError, Place, Queued, Task};
 pub use queue::{
-    Backlog, Queued, backlog, backlogs, exists, finish, has_any, is_own, mark_sending, postpone, push, retry,
+    Backlog, backlog, backlogs, exists, finish, has_any, is_own, mark_sending, postpone, push, retry,
     withdraw, withdraw_quietly,
 };
 pub use take::{Limits, renew, take};

@@ -1,19 +1,9 @@
 //! The queue: jobs enter it, come back for another attempt, and leave it.
 
-use super::job::{Job, JobError, Place, Task};
+use super::job::{Job, JobError, Place, Queued, Task};
 use super::worker::NewJob;
-use crate::signals::Topic;
 use crate::sql::Json;
 use crate::{Db, Error, Result, Store, Tx, Write, new_id};
-
-/// The topic of new jobs in a lane.
-pub struct Queued<'a>(pub &'a str);
-
-impl Topic for Queued<'_> {
-    fn name(self) -> String {
-        format!("jobs:{}", self.0)
-    }
-}
 
 /// Queues a job that falls due at once, or at a time. The caller has locked its thread.
 pub async fn push(tx: &mut Tx, place: &Place, task: &impl Task, not_before: Option<i64>) -> Result {

@@ -3,8 +3,7 @@
 //! A job that the instance has queued itself is taken in the same commit, if it can start at once. The worker takes all
 //! others from the table: when one is signalled, and after a job that may have held up another.
 
-use super::job::{Job, Place, Task};
-use super::queue::Queued;
+use super::job::{Job, Place, Queued, Task};
 use super::take::{self, HEAD_OF_LINE, Limits, Usage};
 use super::throttle::Allowance;
 use crate::signals::Subscription;
