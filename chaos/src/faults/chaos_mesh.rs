@@ -73,7 +73,10 @@ pub fn resource(fault: &Fault, place: &Placement) -> Result<Option<Value>> {
         Action::Clock { offset, drift: 0.0 } => {
             ("TimeChaos", json!({ "timeOffset": offset, "clockIds": ["CLOCK_REALTIME"] }))
         }
-        Action::Clock { .. } | Action::Silence {} | Action::CertificateExpires {} => {
+        Action::Clock { .. }
+        | Action::Silence {}
+        | Action::DropSignals {}
+        | Action::CertificateExpires {} => {
             bail!("Chaos Mesh has no such fault: remove it, or run the scenario on one machine")
         }
     };

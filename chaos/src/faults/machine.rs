@@ -37,6 +37,11 @@ pub async fn play(machine: &Machine, fault: &Fault, hold: &Hold) -> Result<()> {
             hold.wait().await;
             machine.promote_standby().await.context("the standby was not promoted")?;
         }
+        Action::DropSignals {} => {
+            machine.drop_signals(true).await?;
+            hold.wait().await;
+            machine.drop_signals(false).await?;
+        }
         Action::Partition { one_way: false } => under(Effect::Cut).await,
         Action::Partition { one_way: true } => under(Effect::CutOutgoing).await,
         Action::Delay { delay } => under(Effect::Delay(delay.0)).await,

@@ -74,6 +74,11 @@ impl Machine {
             .await
     }
 
+    pub async fn drop_signals(&self, are_dropped: bool) -> Result<()> {
+        let postgres = self.postgres.as_ref().context("there is no database")?;
+        postgres.drop_notifications(self.addresses.service(Member::Database), are_dropped).await
+    }
+
     /// The reason why the tier is not whole.
     pub fn trouble(&self) -> Option<String> {
         self.balancer.as_ref()?.unready().map(|member| format!("{member} is not ready"))

@@ -8,6 +8,14 @@ use std::path::{Path, PathBuf};
 
 const USER: &str = "centralita";
 
+/// Puts a function that does nothing in the place of `pg_notify`.
+const DROP_NOTIFICATIONS: &str = "ALTER FUNCTION pg_catalog.pg_notify RENAME TO real_notify;
+    CREATE FUNCTION pg_catalog.pg_notify(text, text) RETURNS void LANGUAGE sql AS ''";
+const PASS_NOTIFICATIONS: &str = "DROP FUNCTION pg_catalog.pg_notify;
+    ALTER FUNCTION pg_catalog.real_notify RENAME TO pg_notify";
+/// A change of the schemas makes every connection read its prepared statements again.
+const REPEAT_PREPARATION: &str = "CREATE SCHEMA chaos; DROP SCHEMA chaos";
+
 #[derive(Clone)]
 pub struct Postgres {
     programs: PathBuf,
@@ -61,6 +69,13 @@ impl Postgres {
 
     pub async fn promote(&self, folder: &Path) -> Result<()> {
         self.tool("pg_ctl").words(&["promote"]).flag("-D", folder.join("data")).output().await.map(drop)
+    }
+
+    /// Makes a server lose all notifications without an error, or pass them on again.
+    pub async fn drop_notifications(&self, address: SocketAddr, are_dropped: bool) -> Result<()> {
+        let change = if are_dropped { DROP_NOTIFICATIONS } else { PASS_NOTIFICATIONS };
+        let psql = self.tool("psql").words(&["-Xq"]).flag("-d", connection(address));
+        psql.flag("-c", format!("{change}; {REPEAT_PREPARATION}")).output().await.map(drop)
     }
 
     /// The tier uses the server that takes writes.

@@ -37,6 +37,8 @@ pub enum Action {
     Freeze {},
     Drain {},
     Failover {},
+    /// The database takes the instances' signals, and passes none on.
+    DropSignals {},
     Partition {
         /// Only the connections that the target opens are cut.
         #[serde(default)]
@@ -74,6 +76,7 @@ pub(super) enum Resource {
     Clock,
     Provider,
     Certificate,
+    Signals,
 }
 
 impl Action {
@@ -87,6 +90,7 @@ impl Action {
             Self::Clock { .. } => Resource::Clock,
             Self::ProviderHangs {} | Self::ProviderFails {} => Resource::Provider,
             Self::CertificateExpires {} => Resource::Certificate,
+            Self::DropSignals {} => Resource::Signals,
         }
     }
 }
@@ -115,7 +119,7 @@ impl Fault {
                 ensure!(has_sms, "no customer uses the provider: give load.centre some arrivals.sms");
                 return Ok(());
             }
-            Action::Failover {} => return Ok(()),
+            Action::Failover {} | Action::DropSignals {} => return Ok(()),
             Action::Delay { delay } | Action::SlowDisk { delay } => {
                 ensure!(!delay.0.is_zero() && delay.0 <= DELAY_MAX, "`delay` must be from 1ms to 60s");
             }
@@ -140,6 +144,7 @@ impl fmt::Display for Fault {
             Action::Freeze {} => write!(f, "freeze of {target}"),
             Action::Drain {} => write!(f, "drain of {target}"),
             Action::Failover {} => write!(f, "failover of the database"),
+            Action::DropSignals {} => write!(f, "loss of all signals between instances"),
             Action::Partition { one_way: false } => write!(f, "partition of {target} from {from}"),
             Action::Partition { one_way: true } => write!(f, "one-way partition of {target} from {from}"),
             Action::Delay { delay } => write!(f, "delay of {delay} between {target} and {from}"),

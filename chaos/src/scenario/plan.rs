@@ -67,6 +67,9 @@ fn resolve(fault: &mut Fault, layout: &Layout, random: &mut ChaCha8Rng) -> Resul
         );
         fault.target = database;
     }
+    if fault.action == (Action::DropSignals {}) && fault.target.is_empty() {
+        fault.target = Targets::from_iter([Member::Database]);
+    }
     fault.target = fault.target.resolve(layout, random)?;
     if !fault.from.is_empty() {
         let from = fault.from.resolve(layout, random)?;
@@ -79,6 +82,7 @@ fn resolve(fault: &mut Fault, layout: &Layout, random: &mut ChaCha8Rng) -> Resul
             Resource::Network | Resource::Provider => true,
             Resource::Process | Resource::Clock => member != Member::Callers,
             Resource::Disk => member.is_node() || member.is_postgres(),
+            Resource::Signals => member == Member::Database,
             Resource::Certificate => member.is_node() || member.is_instance(),
         };
         ensure!(fits, "this kind of fault does not apply to {member}: choose another target");
