@@ -47,8 +47,8 @@ extern crate store;
 pub use base::ids::{ContactId, ConversationId, ThreadId};
 pub use base::schema::SCHEMA;
 pub use store::{
-    Bucket, BucketName, Clock, DAY_MS, Db, Error, Location, Result, Store, Tx, Wording, Write, args, new_id,
-    transact, values, wording,
+    Bucket, BucketName, Clock, DAY_MS, Db, Error, Location, Patience, Result, Store, Tx, Wording, Write,
+    args, new_id, transact, values, wording,
 };
 pub use store::{blobs, copy, encryption, fair_pool, key_rotation, leases, master_key, online_status, sql};
 

@@ -1,6 +1,6 @@
 //! Leases: one instance at a time works through a source, and commits its cursor with the rows that it writes.
 
-use crate::sql::Json;
+use crate::sql::{Json, NamedValues};
 use crate::{Db, Error, Result, Store, Tx, Write, new_id};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
@@ -46,22 +46,38 @@ pub async fn take<Cursor: DeserializeOwned + Default>(
     Ok(cursor.map(|cursor| (lease, cursor.0)))
 }
 
+fn lost() -> Error {
+    Error::conflict("another instance has the lease now")
+}
+
 impl Lease {
+    fn key(&self) -> NamedValues {
+        values![subject = self.subject, kind = self.kind, holder = self.holder]
+    }
+
+    fn update(&self, db: &Db, cursor: &impl Serialize, lag_ms: i64) -> Write {
+        let changes = values![leased_until = db.now() + LEASE_MS, position = Json(cursor), lag_ms];
+        Write::update("lease", self.key(), changes)
+    }
+
     /// Moves the cursor and renews the lease. A previous holder is refused, so work is done once even with wrong
     /// clocks. `lag_ms` is the age of the work.
     pub async fn advance(&self, tx: &Tx, cursor: &(impl Serialize + Sync), lag_ms: i64) -> Result {
-        let changes = values![leased_until = tx.now() + LEASE_MS, position = Json(cursor), lag_ms];
-        let key = || values![subject = self.subject, kind = self.kind, holder = self.holder];
-        if !tx.lock_row("lease", key()).await? {
-            return Err(Error::conflict("another instance has the lease now"));
+        if !tx.lock_row("lease", self.key()).await? {
+            return Err(lost());
         }
-        Write::update("lease", key(), changes).run(tx).await
+        self.update(tx, cursor, lag_ms).run(tx).await
+    }
+
+    /// As [`Self::advance`], without any work to commit.
+    pub async fn renew(&self, store: &Store, cursor: &(impl Serialize + Sync)) -> Result {
+        let update = self.update(store, cursor, 0).returning("subject");
+        if store.apply_if(update).await? { Ok(()) } else { Err(lost()) }
     }
 
     /// Gives it up, so that another instance takes over at once.
     pub async fn release(&self, store: &Store) -> Result {
-        let key = values![kind = self.kind, subject = self.subject, holder = self.holder];
-        store.apply(Write::update("lease", key, values![leased_until = store.now() - 1])).await
+        store.apply(Write::update("lease", self.key(), values![leased_until = store.now() - 1])).await
     }
 }
 

@@ -11,14 +11,32 @@ use std::time::Duration;
 use tokio::sync::watch;
 use tokio::time::{Instant, sleep_until, timeout_at};
 
-/// Subscribers read again without a signal after one to two times this: an instance may die between commit and signal.
+/// Subscribers read again without a signal after one to two times this, in case one was lost unnoticed.
 const UNPROMPTED_MS: u64 = 30_000;
+/// How much longer that takes for a subscriber whose readings cost a query.
+const SELDOM: u32 = 10;
 
 /// The signal that others may have been lost.
 pub(crate) const GAP: &str = "*";
 
+/// Who subscribes to a topic. A commit's signals come in this order, so that no reader finds a value that is outdated.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Audience {
+    /// The caches of the other instances. The committing one updates its own.
+    CachesElsewhere,
+    /// The caches of all instances.
+    Caches,
+    /// Those who read from the caches or the store.
+    Readers,
+}
+
 /// A part of the store that changes.
 pub trait Topic {
+    /// Who subscribes to it.
+    fn audience(&self) -> Audience {
+        Audience::Readers
+    }
+
     /// Its name among all instances: a kind, a colon and an id.
     fn name(self) -> String;
 }
@@ -52,8 +70,6 @@ pub(crate) trait SignalledCache: Send + Sync {
     fn receive(&self, signal: &str) -> bool;
     /// Signals may have been lost.
     fn note_gap(&self);
-    /// Has the cached rows compared with the store's.
-    fn verify_rows_soon(&self);
     fn clear_rows(&self);
 }
 
@@ -169,6 +185,13 @@ impl Subscription {
     #[must_use]
     pub fn at_most_every(mut self, pause: Duration) -> Self {
         self.pause = pause;
+        self
+    }
+
+    /// Returns without a signal only after five to ten minutes. For subscribers that are many, and each make a query.
+    #[must_use]
+    pub fn seldom_unprompted(mut self) -> Self {
+        self.unprompted *= SELDOM;
         self
     }
 

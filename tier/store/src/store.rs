@@ -5,17 +5,21 @@ use crate::keys::Keys;
 use crate::master_key::{self, CHECK};
 use crate::online_status::OnlineRegistry;
 use crate::schema::Schema;
-use crate::signals::{DirectSignals, SignalledCache, Signals, Subscription, Topic};
-use crate::sql::{Database, Dialect, Purpose, Value};
+use crate::signals::{DirectSignals, Signals, Subscription, Topic};
+use crate::sql::{Database, Dialect, Purpose, Statement, Value};
 use crate::transaction::{Shared, batch};
 use crate::{Bucket, Clock, Db, Error, Location, Replay, Result, Tx, Write, copy};
 use std::ops::Deref;
 use std::path::Path;
 use std::sync::Arc;
+use std::time::Duration;
 use tokio::sync::Semaphore;
 
 /// The size of the write that checks for free space after a failure. A full disk can still take small writes.
 const ROOM_BYTES: usize = 256 << 10;
+
+/// For this long, a commit shows that the store takes writes. Leases are renewed more often.
+const COMMIT_COUNTS_FOR: Duration = Duration::from_secs(2);
 
 /// An open store. Cheap to clone.
 #[derive(Clone)]
@@ -103,7 +107,13 @@ impl Store {
         batch::start_counting();
         let share = |database| {
             let (signals, fingerprints) = (signals.clone(), tickets.derive("fingerprints"));
-            Arc::new(Shared { signals, fingerprints, batches: batch::Queue::default(), database })
+            Arc::new(Shared {
+                signals,
+                fingerprints,
+                batches: Default::default(),
+                database,
+                committed_at: Default::default(),
+            })
         };
         let (maintaining, for_backfills) = (db.through(maintained.clone()), share(maintained));
         for backfill in schema.backfills() {
@@ -193,21 +203,40 @@ impl Store {
         tx.commit().await
     }
 
-    /// Commits a write that leaves nothing behind. Its row is its own, so no other instance can hold it up.
-    /// It also compares the [`Clock`] with PostgreSQL's.
+    /// Runs a write that has [`Write::returning`] by itself, in one round trip. True if it has changed a row. Its table
+    /// must not be a cached one.
+    pub async fn apply_if(&self, write: Write) -> Result<bool> {
+        let has_written = match self.dialect {
+            Dialect::Sqlite => {
+                let tx = self.begin().await?;
+                let has_written = write.any(&tx).await?;
+                tx.commit().await.map(|()| has_written)?
+            }
+            Dialect::Postgres => {
+                let Statement { sql, parameters } = write.into_statement()?;
+                self.any(&sql, parameters).await?
+            }
+        };
+        if has_written {
+            self.shared.note_commit();
+        }
+        Ok(has_written)
+    }
+
+    /// Unless a write has just succeeded, commits one that leaves nothing behind. Its row is its own, so no other
+    /// instance can hold it up.
     pub async fn check_writable(&self) -> Result {
-        let filler = if self.take_failure() { incompressible() } else { String::new() };
+        let has_failed = self.take_failure();
+        if !has_failed && self.shared.has_committed_within(COMMIT_COUNTS_FOR) {
+            return Ok(());
+        }
+        let filler = if has_failed { incompressible() } else { String::new() };
         let name = format!("probe {}", crate::new_id());
         let tx = self.begin().await?;
         let row = values![name, made_at = self.now(), detail = filler];
         Write::insert("mark", row).run(&tx).await?;
         tx.run("DELETE FROM mark WHERE name = $1", args![name]).await?;
-        tx.commit().await?;
-        if self.dialect == Dialect::Postgres {
-            let sql = "SELECT (EXTRACT(EPOCH FROM clock_timestamp()) * 1000)::bigint";
-            self.clock.compare(self.one(sql, args![]).await?.unwrap_or_default());
-        }
-        Ok(())
+        tx.commit().await
     }
 
     /// The size of the database, without its log.

@@ -137,9 +137,7 @@ describe("mail providers", needsMail, () => {
       state[trouble] = false;
       await test();
       await until(() => message.delivery.state === "sent");
-      // Successes are stored once a second.
-      await until(async () => !(await sendingHealth()).is_lasting, 5);
-      assert.equal(service.accepted.length, 1);
+      assert.deepEqual([service.accepted.length, (await sendingHealth()).is_lasting], [1, false]);
     }
   });
 

@@ -204,7 +204,11 @@ impl Web {
     pub async fn stop(self) {
         self.tier.stop.cancel();
         self.tier.tasks.close();
-        let _ = tokio::time::timeout(STOP_MAX, self.tier.tasks.wait()).await;
+        let finish = async {
+            self.tier.tasks.wait().await;
+            messages::touchpoints::health::save_successes(&self.tier.store).await
+        };
+        let _ = tokio::time::timeout(STOP_MAX, finish).await;
     }
 }
 

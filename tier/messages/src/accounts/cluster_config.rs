@@ -5,6 +5,7 @@ use crate::base::signals::Topic;
 use crate::sql::Json;
 use crate::{Db, Result, Tx, Write};
 use std::collections::HashMap;
+use std::sync::Arc;
 
 /// The generation of the columns `online` and `presence`. They change too often to share that of their table.
 const STATUSES: &str = "resource-statuses";
@@ -74,11 +75,19 @@ pub async fn name(db: &Db, id: &str) -> Result<String> {
 
 /// A domain's resources of one kind, deleted ones too, by name.
 pub async fn list(db: &Db, domain: &str, kind: Kind) -> Result<Vec<Resource>> {
-    let sql = format!(
+    db.all(&list_sql(), args![domain, kind]).await
+}
+
+/// As [`list`], from the cache. It is read again after each change of a status.
+pub async fn cached_list(db: &Db, domain: &str, kind: Kind) -> Result<Arc<Vec<Resource>>> {
+    db.cached().even_if_empty().depending_on(STATUSES).all(&list_sql(), args![domain, kind]).await
+}
+
+fn list_sql() -> String {
+    format!(
         "SELECT {} FROM resource r WHERE domain = $1 AND kind = $2 ORDER BY LOWER(name), id",
         Resource::columns("r")
-    );
-    db.all(&sql, args![domain, kind]).await
+    )
 }
 
 /// Adds its number to each live resource that shares its name with another: `Billing #7`.

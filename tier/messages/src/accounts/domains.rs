@@ -225,3 +225,9 @@ fn contact_link(typed: &str) -> Result<String> {
         known
     )))
 }
+
+/// Whether the account of a domain searches in the words of messages.
+pub(crate) async fn searches_messages(db: &Db, domain: &str) -> Result<bool> {
+    let sql = "SELECT searches_messages FROM account WHERE id = (SELECT account FROM domain WHERE id = $1)";
+    Ok(db.cached().one(sql, args![domain]).await?.unwrap_or(false))
+}

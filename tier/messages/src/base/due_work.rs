@@ -8,45 +8,58 @@ use crate::{Db, Result};
 pub struct DueWork {
     /// The lanes with a job that is due.
     pub lanes: Vec<Lane>,
+    /// The kinds of leases that exist.
+    pub leases: Vec<String>,
     /// The kinds of the leases that no instance holds.
     pub free_leases: Vec<String>,
     /// The earliest deadline of a flow's run, even if it is still to come.
     pub next_run_at: Option<i64>,
-    /// Whether a conversation becomes idle.
-    pub has_idle: bool,
     /// Whether a snooze ends.
     pub has_snoozes: bool,
     /// Whether the search has words to index.
     pub has_words: bool,
 }
 
+words! {
+    /// The table in which work falls due.
+    pub enum Source { Job = "job", Lease = "lease", Run = "run", Snooze = "snooze", Words = "words" }
+}
+
+record! {
+    /// The earliest time in a source. `name` is a job's lane or a lease's kind.
+    pub struct Earliest { source: Source, name: String, at: Option<i64> }
+}
+
+fn sql() -> String {
+    // The order makes it take the index, whatever the table held at the last ANALYZE.
+    let of_lane = |lane: Lane| {
+        let lane = lane.word();
+        format!(
+            "SELECT 'job', '{lane}', (SELECT due_at FROM job WHERE lane = '{lane}' ORDER BY due_at LIMIT 1)"
+        )
+    };
+    let others = "SELECT 'run', '', MIN(due_at) FROM run WHERE due_at IS NOT NULL
+        UNION ALL SELECT 'lease', kind, MIN(leased_until) FROM lease GROUP BY kind
+        UNION ALL SELECT 'snooze', '', MIN(snoozed_until) FROM conversation WHERE snoozed_until IS NOT NULL
+        UNION ALL SELECT 'words', '', 0 WHERE (SELECT MAX(id) FROM conversation WHERE is_indexed = 0) IS NOT NULL
+        UNION ALL SELECT 'words', '', 0 WHERE EXISTS (SELECT 1 FROM account WHERE reindex_below <> '')";
+    format!("{others} UNION ALL {}", Lane::ALL.map(of_lane).join(" UNION ALL "))
+}
+
 /// Reads the work that is due now.
 pub async fn read(db: &Db) -> Result<DueWork> {
-    // The order makes it take the index, whatever the table held at the last ANALYZE.
-    let lane = |lane: Lane| {
-        let due = format!("SELECT due_at FROM job WHERE lane = '{}' ORDER BY due_at LIMIT 1", lane.word());
-        format!("SELECT '{}', 0 WHERE ({due}) <= $1", lane.word())
-    };
-    let mut selects = vec![
-        "SELECT 'run', MIN(due_at) FROM run WHERE due_at IS NOT NULL".to_owned(),
-        "SELECT DISTINCT 'lease ' || kind, 0 FROM lease WHERE leased_until < $1".to_owned(),
-        "SELECT 'idle', 0 WHERE (SELECT MIN(idle_due) FROM conversation WHERE idle_due IS NOT NULL) <= $1".to_owned(),
-        "SELECT 'snooze', 0 WHERE (SELECT MIN(snoozed_until) FROM conversation WHERE snoozed_until IS NOT NULL) <= $1".to_owned(),
-        "SELECT 'words', 0 WHERE (SELECT MAX(id) FROM conversation WHERE is_indexed = 0) IS NOT NULL".to_owned(),
-        "SELECT 'words', 0 WHERE EXISTS (SELECT 1 FROM account WHERE reindex_below <> '')".to_owned(),
-    ];
-    selects.extend(Lane::ALL.map(lane));
-    let mut due = DueWork::default();
-    for (name, at) in db.all::<(String, Option<i64>)>(&selects.join(" UNION ALL "), args![db.now()]).await? {
-        match name.as_str() {
-            "run" => due.next_run_at = at,
-            "idle" => due.has_idle = true,
-            "snooze" => due.has_snoozes = true,
-            "words" => due.has_words = true,
-            other => match other.strip_prefix("lease ") {
-                Some(kind) => due.free_leases.push(kind.to_owned()),
-                None => due.lanes.extend(Lane::from_word(other)),
-            },
+    let (mut due, now) = (DueWork::default(), db.now());
+    for Earliest { source, name, at } in db.all(&sql(), args![]).await? {
+        let is_due = at.is_some_and(|at| at <= now);
+        match source {
+            Source::Job => due.lanes.extend(Lane::from_word(&name).filter(|_| is_due)),
+            Source::Lease => {
+                due.free_leases.extend(is_due.then(|| name.clone()));
+                due.leases.push(name);
+            }
+            Source::Run => due.next_run_at = at,
+            Source::Snooze => due.has_snoozes = is_due,
+            Source::Words => due.has_words = true,
         }
     }
     Ok(due)

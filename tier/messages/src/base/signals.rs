@@ -2,6 +2,8 @@
 
 pub use store::signals::{DirectSignals, Subscription};
 
+use store::signals::Audience;
+
 /// The part of the store that changed.
 #[derive(Debug, Clone, Copy)]
 pub enum Topic<'a> {
@@ -25,6 +27,8 @@ pub enum Topic<'a> {
     Directory(&'a str),
     /// An app's feed, by its touchpoint.
     Feed(&'a str),
+    /// An app's feed, for the instances that have not made the change.
+    FeedElsewhere(&'a str),
     /// A touchpoint's calls that no switchboard holds.
     Calls(&'a str),
     /// A user's rights, sessions or desk window.
@@ -38,7 +42,16 @@ pub enum Topic<'a> {
 }
 
 impl store::signals::Topic for Topic<'_> {
-    /// A commit's signals come in alphabetical order. Those of cached values sort before those of their readers.
+    fn audience(&self) -> Audience {
+        match self {
+            Self::FeedElsewhere(_) => Audience::CachesElsewhere,
+            Self::InboxCounts(_) | Self::InboxRow(_) | Self::Contact(_) | Self::FollowUps(_) => {
+                Audience::Caches
+            }
+            _ => Audience::Readers,
+        }
+    }
+
     fn name(self) -> String {
         let (kind, id) = match self {
             Self::Thread(id) => ("thread", id),
@@ -51,6 +64,7 @@ impl store::signals::Topic for Topic<'_> {
             Self::FollowUps(id) => ("follow-ups", id),
             Self::Directory(id) => ("directory", id),
             Self::Feed(id) => ("feed", id),
+            Self::FeedElsewhere(id) => ("feed-elsewhere", id),
             Self::Calls(id) => ("calls", id),
             Self::User(id) => ("user", id),
             Self::Mentions(id) => ("mentions", id),

@@ -3,11 +3,12 @@
 pub use crate::conversations::conversation_row::IDLE_AFTER_MS;
 
 use crate::accounts::cluster_config;
-use crate::base::limits::{self, PAGE};
+use crate::base::limits;
 use crate::base::refusals;
 use crate::base::signals::Topic;
 use crate::content::message::{self, Author, Draft, Kind};
 use crate::content::uploads;
+use crate::conversations::activity;
 use crate::conversations::conversation::{self, Conversation, Origin, Stage};
 use crate::conversations::lifecycle;
 use crate::conversations::threads::Thread;
@@ -22,6 +23,8 @@ use futures::{StreamExt, TryStreamExt, stream};
 
 /// Conversations that become idle together. PostgreSQL's pool must keep room for other work.
 const MARKED_AT_ONCE: usize = 8;
+/// Finding them reads all agents' work, so a page is large.
+const MARKED_PER_PAGE: usize = 2_000;
 
 /// Stores a reply of the conversation's owner once, and returns its number.
 pub async fn answer(tx: &mut Tx, id: &ConversationId, agent: &str, draft: Draft) -> Result<i64> {
@@ -170,10 +173,13 @@ async fn queue_receipt(tx: &mut Tx, thread: &ThreadState, state: &ConversationSt
 
 /// Marks as idle a page of conversations whose customers have been inactive until `at`. True if there may be more.
 pub async fn mark_idle(store: &Store, at: i64) -> Result<bool> {
-    let due: Vec<ConversationId> = store
-        .all(&format!("SELECT id FROM conversation WHERE idle_due <= $1 LIMIT {PAGE}"), args![at])
-        .await?;
-    let has_more = due.len() == PAGE;
+    let sql = format!(
+        "SELECT id FROM conversation WHERE idle_due <= $1
+        UNION SELECT id FROM conversation c WHERE owner <> '' AND {} <= $1 LIMIT {MARKED_PER_PAGE}",
+        activity::column("idle_due")
+    );
+    let due: Vec<ConversationId> = store.all(&sql, args![at]).await?;
+    let has_more = due.len() == MARKED_PER_PAGE;
     let mark = |id| async move { transact!(store, |tx| mark_if_due(tx, &id, at).await).await };
     stream::iter(due).map(Ok).try_for_each_concurrent(MARKED_AT_ONCE, mark).await?;
     Ok(has_more)

@@ -2,7 +2,9 @@
 
 pub use crate::conversations::conversation_row::{Author, Conversation, Ending, Origin, Stage};
 
+use crate::accounts::domains;
 use crate::base::signals::Topic;
+use crate::conversations::activity;
 use crate::conversations::threads::{Details, Thread};
 use crate::thread_cache::access::{self as thread_cache, Key};
 use crate::thread_cache::state::ConversationState;
@@ -53,10 +55,13 @@ pub(crate) async fn note_text(
     preview: String,
     change: impl FnOnce(&mut Conversation),
 ) -> Result {
+    let domain = thread_cache::read_conversation(tx, id, |state| state.row.domain.clone()).await?;
+    let is_searched = domains::searches_messages(tx, &domain).await?;
     thread_cache::change_conversation(tx, id, |state| {
         change(&mut state.row);
         state.totals.preview = preview;
-        state.word_changes += 1;
+        // The cached setting spares the row's update. If it is out of date, the row's next update makes up for that.
+        state.word_changes += u64::from(is_searched || state.row.owner.is_empty());
     })
     .await
 }
@@ -80,7 +85,7 @@ pub async fn find(db: &Db, id: &ConversationId) -> Result<Option<Conversation>> 
     if let Some(state) = thread_cache::at_hand(db, Key::Conversation(id)).await? {
         return Ok(state.conversation(id).map(|state| state.row.clone()));
     }
-    let sql = format!("SELECT {} FROM conversation c WHERE id = $1", Conversation::columns("c"));
+    let sql = format!("SELECT {} FROM conversation c WHERE id = $1", activity::conversation_columns());
     db.committed().one(&sql, args![id]).await
 }
 

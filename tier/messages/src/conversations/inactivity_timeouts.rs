@@ -3,6 +3,7 @@
 use crate::accounts::domains::{self, Domain};
 use crate::base::limits::PAGE;
 use crate::content::message::{self, Body, Draft, Kind, Mark};
+use crate::conversations::activity;
 use crate::conversations::conversation::{self, Conversation};
 use crate::conversations::lifecycle;
 use crate::conversations::threads::Thread;
@@ -45,16 +46,19 @@ pub async fn enforce(store: &Store) -> Result {
 }
 
 async fn end_silent(store: &Store, rule: &Rule<'_>) -> Result {
-    let due = "domain = $1 AND ended_at IS NULL AND channel = $2 AND stage = 'assigned'
-        AND answered_at <= $3 AND COALESCE(warned_at, 0) <= $4";
+    let [answered_at, warned_at] = ["answered_at", "warned_at"].map(activity::column);
+    let due = format!(
+        "domain = $1 AND ended_at IS NULL AND channel = $2 AND stage = 'assigned'
+        AND {answered_at} <= $3 AND COALESCE({warned_at}, 0) <= $4"
+    );
     let warned_before = store.now() - rule.warned_ms();
     let answered_before = store.now() - (rule.silence_ms - rule.warned_ms());
     let values = args![rule.domain.id, rule.channel, answered_before, warned_before];
-    let sql = format!("SELECT id FROM conversation WHERE {due} LIMIT {PAGE}");
+    let sql = format!("SELECT id FROM conversation c WHERE {due} LIMIT {PAGE}");
     for id in store.all::<ConversationId>(&sql, values.clone()).await? {
         let mut tx = store.begin().await?;
         let (mut thread, conversation) = conversation::lock(&tx, &id).await?;
-        let sql = format!("SELECT answered_at, warned_at FROM conversation WHERE {due} AND id = $5");
+        let sql = format!("SELECT {answered_at}, {warned_at} FROM conversation c WHERE {due} AND id = $5");
         match tx.one::<(i64, Option<i64>)>(&sql, [values.clone(), args![id]].concat()).await? {
             Some((answered_at, Some(_))) => {
                 tx.set_cause_time(answered_at + rule.silence_ms);

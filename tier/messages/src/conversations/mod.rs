@@ -1,5 +1,6 @@
 //! Threads and conversations, from their start to their rating.
 
+pub(crate) mod activity;
 pub mod agent_actions;
 pub(crate) mod closing_message;
 pub mod conversation;

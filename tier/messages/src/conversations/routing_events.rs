@@ -6,6 +6,7 @@ use crate::automations::trigger_event::Event;
 use crate::automations::triggers;
 use crate::base::signals::Topic;
 use crate::content::message::{self, Author, Draft, Kind};
+use crate::conversations::activity;
 use crate::conversations::conversation::{self, Conversation, Ending, Origin, Stage};
 use crate::conversations::notices::{self, Reason};
 use crate::conversations::threads::{self, Details, Thread};
@@ -20,7 +21,7 @@ use crate::reporting::facts::legs::{self, Cause};
 use crate::reporting::facts::offers::{self, Offer};
 use crate::reporting::facts::{closed_hours, presence, traffic};
 use crate::self_service::runs::{self, RunEvent};
-use crate::thread_cache::access as thread_cache;
+use crate::thread_cache::access::{self as thread_cache, Key};
 use crate::thread_cache::state::ConversationState;
 use crate::touchpoints::touchpoint_configs;
 use crate::voice::call_record::{self, Outcome};
@@ -109,9 +110,16 @@ pub async fn follow(tx: &mut Tx, routing: &str, change: Change, at: i64) -> Resu
     apply_change(Locked { tx, thread, conversation, at }, change).await
 }
 
+/// Locks the threads of a batch of events ahead of them: by the cluster's ids, and by the references of arrivals.
+pub async fn lock_ahead(tx: &Tx, routings: &[&str], references: &[ConversationId]) -> Result {
+    let routings = routings.iter().copied().map(Key::Routing);
+    let keys: Vec<Key<'_>> = routings.chain(references.iter().map(Key::Conversation)).collect();
+    thread_cache::lock_cached(tx, &keys).await
+}
+
 /// The conversations that the cluster should have in a domain.
 pub async fn all_live(db: &Db, domain: &str) -> Result<Vec<Conversation>> {
-    let columns = Conversation::columns("c");
+    let columns = activity::conversation_columns();
     db.all(
         &format!(
             "SELECT {columns} FROM conversation c WHERE domain = $1 AND ended_at IS NULL AND routing <> ''"

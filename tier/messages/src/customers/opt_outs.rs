@@ -35,6 +35,12 @@ pub async fn is_withheld(db: &Db, thread: &Thread) -> Result<bool> {
     forbids(db, &thread.address).await
 }
 
+/// As [`is_withheld`], but no cache decides: a planned transaction commits only if there is no opt-out.
+pub(crate) async fn is_withheld_at_commit(tx: &Tx, thread: &Thread) -> Result<bool> {
+    let opt_out = values![address = thread.address].computed("is_allowed", "= 0");
+    Ok(!thread.address.is_empty() && !tx.is_absent("consent", opt_out).await?)
+}
+
 /// Puts a new thread under the consent of its address.
 pub(crate) async fn bind(tx: &Tx, config: &TouchpointConfig, thread: &mut Thread, address: &str) -> Result {
     thread.address = key(tx, config, address);

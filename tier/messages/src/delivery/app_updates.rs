@@ -6,10 +6,9 @@ use crate::base::signals::Topic;
 use crate::content::message::{self, Draft, Kind, Message, View};
 use crate::conversations::conversation;
 use crate::conversations::threads::{self, Details};
-use crate::{Db, Result, Store, ThreadId, Tx};
+use crate::delivery::app_feed::{Position, Recent};
+use crate::{Db, Error, Result, Store, ThreadId, Tx};
 use outside::Fault;
-use std::time::Duration;
-use store::cache::SignalledValues;
 
 /// An entry of a feed.
 #[derive(Debug, Clone)]
@@ -24,12 +23,6 @@ pub struct Entry {
     pub message: Message,
 }
 
-/// The last position of each feed, while it has not changed.
-#[derive(Default)]
-struct LastPositions(SignalledValues<String, i64>);
-
-const LAST_POSITION_LIFE: Duration = Duration::from_secs(20);
-
 /// What a feed has after a position.
 #[derive(Debug)]
 pub enum Updates {
@@ -39,16 +32,18 @@ pub enum Updates {
     Ahead(i64),
 }
 
-/// As [`after`], for an app that waits for signals. A feed that has not changed since its last reading needs no query.
+/// As [`after`], for an app that waits for signals.
 pub async fn poll(store: &Store, touchpoint: &str, position: i64) -> Result<Updates> {
-    let cache = store.extension::<LastPositions>();
-    let place = cache
-        .0
-        .place(&touchpoint.to_owned(), LAST_POSITION_LIFE, || store.subscribe(Topic::Feed(touchpoint)));
-    if place.value.get() == Some(&position) {
-        return Ok(Updates::Entries(Vec::new()));
+    let store = &store.with_cached_rows();
+    let recent = Recent::of(store, touchpoint, || store.subscribe(Topic::FeedElsewhere(touchpoint)));
+    if let Some(positions) = recent.after(position, PAGE) {
+        match entries(store, positions).await {
+            // Its thread was erased, and the store's feed no longer has it.
+            Err(Error::Unknown(_)) => {}
+            entries => return entries.map(Updates::Entries),
+        }
     }
-    let entries = after(&store.with_cached_rows(), touchpoint, position, PAGE).await?;
+    let entries = after(store, touchpoint, position, PAGE).await?;
     let last = match entries.last() {
         Some(entry) => entry.position,
         None => store
@@ -56,9 +51,8 @@ pub async fn poll(store: &Store, touchpoint: &str, position: i64) -> Result<Upda
             .await?
             .unwrap_or(0),
     };
-    // Without entries, a later last position may be of one that was committed between the two queries.
-    if entries.len() < PAGE && (!entries.is_empty() || last == position) {
-        let _ = place.value.set(last);
+    if entries.len() < PAGE {
+        recent.confirm(last);
     }
     Ok(if position > last { Updates::Ahead(last) } else { Updates::Entries(entries) })
 }
@@ -67,10 +61,12 @@ pub async fn poll(store: &Store, touchpoint: &str, position: i64) -> Result<Upda
 pub async fn after(db: &Db, touchpoint: &str, position: i64, count: usize) -> Result<Vec<Entry>> {
     let sql = "SELECT position, thread, number FROM feed
         WHERE touchpoint = $1 AND position > $2 ORDER BY position LIMIT $3";
+    entries(db, db.all(sql, args![touchpoint, position, count as i64]).await?).await
+}
+
+async fn entries(db: &Db, positions: Vec<Position>) -> Result<Vec<Entry>> {
     let mut entries = Vec::new();
-    for (position, (thread, number)) in
-        db.all::<(i64, (ThreadId, i64))>(sql, args![touchpoint, position, count as i64]).await?
-    {
+    for Position { position, thread, number } in positions {
         let thread = threads::get(db, &thread).await?;
         let message = message::get(db, &thread, View::Customer, number).await?;
         let details = conversation::get(db, &message.head.conversation).await?.details(db, &thread)?;

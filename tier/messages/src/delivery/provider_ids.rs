@@ -5,6 +5,7 @@ use crate::delivery::delivery_status::Delivery;
 use crate::sql::Value;
 use crate::{DAY_MS, Result, Store, ThreadId, Tx, Write};
 use std::collections::HashMap;
+use std::sync::{Mutex, PoisonError};
 
 /// Meta repeats a webhook for seven days.
 const PAST_KEPT_MS: i64 = 14 * DAY_MS;
@@ -17,6 +18,32 @@ record! {
 /// The ids that a planned transaction has read or written. It cannot read its own writes from the database.
 #[derive(Default)]
 struct Known(HashMap<String, Option<Place>>);
+
+/// The ids that this instance has used lately. A planned transaction assumes that they still name the same messages.
+#[derive(Default)]
+struct RecentIds(Mutex<[HashMap<String, Place>; 2]>);
+
+impl RecentIds {
+    /// At this count the older half is dropped.
+    const HALF_MAX: usize = 30_000;
+
+    fn get(&self, id: &str) -> Option<Place> {
+        let halves = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        halves.iter().find_map(|half| half.get(id)).cloned()
+    }
+
+    fn set(&self, id: String, place: Option<Place>) {
+        let [newer, older] = &mut *self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        older.remove(&id);
+        match place {
+            Some(place) => newer.insert(id, place),
+            None => newer.remove(&id),
+        };
+        if newer.len() >= Self::HALF_MAX {
+            *older = std::mem::take(newer);
+        }
+    }
+}
 
 /// A provider's id at one touchpoint, as it is stored.
 pub(crate) struct ProviderId(String);
@@ -36,8 +63,22 @@ impl ProviderId {
         if let Some(known) = self.known(tx) {
             return Ok(known);
         }
-        let sql = "SELECT thread, number FROM provider_id WHERE id = $1";
-        let place = tx.committed().one(sql, args![self.0]).await?;
+        let recent = tx.extension::<RecentIds>();
+        let place = match recent.get(&self.0).filter(|_| tx.is_planned()) {
+            Some(place) => {
+                tx.is_present(
+                    "provider_id",
+                    values![id = self.0, thread = place.thread, number = place.number],
+                )
+                .await?;
+                Some(place)
+            }
+            None => {
+                let sql = "SELECT thread, number FROM provider_id WHERE id = $1";
+                tx.committed().one(sql, args![self.0]).await?
+            }
+        };
+        recent.set(self.0.clone(), place.clone());
         self.note(tx, place.clone());
         Ok(place)
     }
@@ -58,6 +99,9 @@ impl ProviderId {
             Some(Some(_)) => return Ok(()),
             Some(None) | None => self.note(tx, Some(Place { thread: thread.clone(), number })),
         }
+        let (recent, id) = (tx.extension::<RecentIds>(), self.0.clone());
+        let place = Place { thread: thread.clone(), number };
+        tx.after_commit(move || recent.set(id, Some(place)));
         let insert = Write::insert("provider_id", values![id = self.0, thread, number]);
         insert.on_conflict_ignore().within("id").run(tx).await
     }

@@ -1,7 +1,8 @@
 //! Records the attempts to send a reply through a provider, and their outcomes.
 
 use crate::base::jobs::JobError;
-use crate::content::message::{self, View};
+use crate::base::refusals;
+use crate::content::message::{self, Mark, View};
 use crate::conversations::conversation;
 use crate::conversations::threads::{self, Thread};
 use crate::customers::opt_outs;
@@ -16,9 +17,14 @@ use outside::{Cause, Fault};
 /// A status for an id that no send returns, such as one of another program's message, goes after this time.
 const EARLY_STATUS_KEPT_MS: i64 = 3_600_000;
 
-/// Records that an attempt starts.
+/// Records that an attempt starts. It fails after an opt-out that this instance's cache does not have yet.
 pub async fn record_attempt(tx: &mut Tx, thread: &Thread, number: i64) -> Result {
     let thread = threads::lock(tx, &thread.id).await?;
+    let answers_keyword =
+        message::get(tx, &thread, View::All, number).await?.body.marks.contains(&Mark::Keyword);
+    if !answers_keyword && opt_outs::is_withheld_at_commit(tx, &thread).await? {
+        return Err(refusals::reply_forbidden(Cause::OptedOut));
+    }
     delivery_status::note_attempt(tx, &thread, number).await
 }
 

@@ -4,8 +4,10 @@ use crate::accounts::cluster_config::{self, Kind};
 use crate::base::limits::PAGE;
 use crate::base::name_comparison::fold;
 use crate::content::message::Body;
+use crate::conversations::activity;
 use crate::conversations::conversation::{Conversation, Stage};
 use crate::conversations::thread_details::Details;
+use crate::customers::contacts::labels;
 use crate::lists::inbox::Inboxes;
 use crate::lists::list_search::Search;
 use crate::online_status::OnlineStatus;
@@ -40,12 +42,6 @@ record! {
     pub struct Sources { tag_lines: String, connector: String, wrapped_key: Vec<u8>, last_body: Vec<u8> }
 }
 
-/// The id, name and number of the contact `root`.
-pub(super) const CONTACT_LABELS: &str = "root.id,
-    CASE WHEN root.name <> '' THEN root.name
-      ELSE (SELECT name FROM contact WHERE contact.root = root.id AND name <> '' ORDER BY id LIMIT 1) END,
-    root.visitor";
-
 /// Unread are the customer's texts that the owner has not seen; in an inbox, those that no previous owner has.
 const LABELS: &str = "(SELECT name FROM resource WHERE id = c.agent), (SELECT name FROM resource WHERE id = c.queue),
     (SELECT name FROM resource WHERE id = c.touchpoint),
@@ -57,8 +53,7 @@ const LABELS: &str = "(SELECT name FROM resource WHERE id = c.agent), (SELECT na
       AND m.number > COALESCE((SELECT number FROM seen WHERE conversation = c.id AND agent = c.owner), 0)) END,
     (SELECT string_agg(name, '\n' ORDER BY name) FROM tag WHERE conversation = c.id),
     (SELECT connector FROM entrance WHERE touchpoint = c.touchpoint),
-    own.wrapped_key,
-    (SELECT body FROM message WHERE thread = c.thread AND number = c.last_text)";
+    own.wrapped_key";
 const FROM: &str =
     "FROM conversation c JOIN contact own ON own.id = c.contact JOIN contact root ON root.id = own.root";
 
@@ -267,7 +262,8 @@ async fn select(store: &Store, columns: &str, scope: Scope<'_>, filter: &Filter)
         select.push(")", args![]);
     }
     if filter.waiting {
-        select.push("AND c.waits_since IS NOT NULL AND c.snoozed_until IS NULL", args![]);
+        let waits_since = activity::column("waits_since");
+        select.push(&format!("AND {waits_since} IS NOT NULL AND c.snoozed_until IS NULL"), args![]);
     }
     select.filter("EXISTS (SELECT 1 FROM tag WHERE conversation = c.id AND name = ?)", &filter.tag);
     if !filter.within.is_empty() {
@@ -341,7 +337,12 @@ pub(super) async fn live_ids(store: &Store, column: &str, value: &str) -> Result
 
 /// A page of a list.
 pub async fn page(store: &Store, scope: Scope<'_>, filter: &Filter) -> Result<Page> {
-    let columns = format!("{}, {CONTACT_LABELS}, {LABELS}", Conversation::columns("c"));
+    let columns = format!(
+        "{}, {}, {LABELS}, (SELECT body FROM message WHERE thread = c.thread AND number = {})",
+        activity::conversation_columns(),
+        labels::COLUMNS,
+        activity::column("last_text")
+    );
     let (time, limit) = (time_of(scope), if matches!(scope, Scope::Work(_)) { WORK_MAX } else { PAGE });
     let mut select = match indexed(scope, filter) {
         Some(inboxes) => {

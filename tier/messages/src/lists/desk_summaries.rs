@@ -2,42 +2,26 @@
 //! message without a query.
 
 use crate::accounts::cluster_config;
-use crate::base::signals::Topic;
 use crate::conversations::conversation::{self, Stage};
-use crate::lists::conversation_lists::{self, CONTACT_LABELS, Labels, Summary, WORK_MAX};
+use crate::customers::contacts::labels;
+use crate::lists::conversation_lists::{self, Labels, Summary, WORK_MAX};
 use crate::thread_cache::access::{self as thread_cache, Key};
 use crate::thread_cache::state::{ConversationState, ThreadState};
 use crate::touchpoints::touchpoint_configs;
 use crate::voice::call_record;
-use crate::{ContactId, ConversationId, Error, Result, Store};
+use crate::{ConversationId, Result, Store};
 use std::collections::BTreeSet;
 use std::time::Duration;
-use store::cache::SignalledValues;
 use tokio::time::Instant;
 
-const CONTACT_LIFE: Duration = Duration::from_secs(300);
 /// A desk's list is compared with the store's this often, in case a signal was lost unnoticed.
-const WORK_COMPARED_EVERY: Duration = Duration::from_secs(60);
-
-record! {
-    pub struct ContactLabels { root: ContactId, name: String, visitor: i64 }
-}
-
-async fn contact_labels(store: &Store, id: &ContactId) -> Result<ContactLabels> {
-    let cache = store.extension::<SignalledValues<ContactId, ContactLabels>>();
-    let place = cache.place(id, CONTACT_LIFE, || store.subscribe(Topic::Contact(id)));
-    let read = || async {
-        let sql = format!(
-            "SELECT {CONTACT_LABELS} FROM contact own JOIN contact root ON root.id = own.root WHERE own.id = $1"
-        );
-        store.one(&sql, args![id]).await?.ok_or(Error::Unknown("conversation"))
-    };
-    place.value.get_or_try_init(read).await.cloned()
-}
+const WORK_COMPARED_EVERY: Duration = Duration::from_secs(300);
+/// The same once a conversation that the cluster has assigned is missing for this long.
+const MISSING_MAX: Duration = Duration::from_secs(5);
 
 async fn summarise(store: &Store, thread: &ThreadState, state: &ConversationState) -> Result<Summary> {
     let row = &state.row;
-    let ContactLabels { root, name, visitor } = contact_labels(store, &row.contact).await?;
+    let labels::Labels { root, name, visitor } = labels::of(store, &row.contact).await?;
     let seen = state.seen_by(&row.owner);
     let unread = seen.map_or(state.totals.customer_texts, |seen| seen.unread_texts);
     let unread_notes = seen.map_or(state.totals.notes, |seen| seen.unread_notes);
@@ -59,9 +43,14 @@ async fn summarise(store: &Store, thread: &ThreadState, state: &ConversationStat
 
 /// One conversation. An ended one comes from the store, since the rights to it depend on its contact.
 pub async fn one(store: &Store, id: &ConversationId) -> Result<Summary> {
+    let is_live = conversation::get(&store.with_cached_rows(), id).await?.stage != Stage::Ended;
+    if is_live { followed(store, id).await } else { conversation_lists::summary(store, id).await }
+}
+
+/// One conversation that its reader has just owned. It comes from the cache even if it has ended.
+pub async fn followed(store: &Store, id: &ConversationId) -> Result<Summary> {
     let store = &store.with_cached_rows();
-    let is_live = conversation::get(store, id).await?.stage != Stage::Ended;
-    let thread = if is_live { thread_cache::get(store, Key::Conversation(id)).await? } else { None };
+    let thread = thread_cache::get(store, Key::Conversation(id)).await?;
     match thread.as_ref().and_then(|thread| Some((thread, thread.conversation(id)?))) {
         Some((thread, state)) => summarise(store, thread, state).await,
         None => conversation_lists::summary(store, id).await,
@@ -88,12 +77,26 @@ pub struct Work {
     ids: BTreeSet<ConversationId>,
     /// When the store last listed them, and its count of gaps in the signals then.
     listed: Option<(Instant, u64)>,
+    /// The cluster's count of assignments, and how many of those have shown here.
+    assigned: u64,
+    shown: u64,
+    missing_since: Option<Instant>,
 }
 
 impl Work {
     fn is_due_for_query(&self, store: &Store) -> bool {
-        self.listed
-            .is_none_or(|(at, gaps)| gaps != store.signal_gaps() || at.elapsed() >= WORK_COMPARED_EVERY)
+        let is_old =
+            |(at, gaps): (Instant, u64)| gaps != store.signal_gaps() || at.elapsed() >= WORK_COMPARED_EVERY;
+        self.listed.is_none_or(is_old)
+            || self.missing_since.is_some_and(|since| since.elapsed() >= MISSING_MAX)
+    }
+
+    /// Takes the cluster's count of the agent's assignments. It starts again with each session.
+    pub fn expect(&mut self, assigned: u64) {
+        if assigned < self.assigned {
+            self.expire();
+        }
+        self.assigned = assigned;
     }
 
     /// Makes the next reading ask the store.
@@ -104,7 +107,9 @@ impl Work {
     /// The conversations, oldest first.
     pub async fn read(&mut self, store: &Store, agent: &str) -> Result<Vec<Summary>> {
         let store = &store.with_cached_rows();
-        if self.is_due_for_query(store) {
+        let former = self.ids.clone();
+        let is_listed = self.is_due_for_query(store);
+        if is_listed {
             let listed = (Instant::now(), store.signal_gaps());
             self.ids.extend(conversation_lists::live_ids(store, "owner", agent).await?);
             self.listed = Some(listed);
@@ -118,6 +123,10 @@ impl Work {
             }
         }
         self.ids = work.iter().map(|summary| summary.conversation.id.clone()).collect();
+        self.shown =
+            if is_listed { self.assigned } else { self.shown + self.ids.difference(&former).count() as u64 };
+        self.missing_since =
+            (self.shown < self.assigned).then(|| self.missing_since.unwrap_or_else(Instant::now));
         work.sort_by_key(|summary| summary.conversation.started_at);
         work.truncate(WORK_MAX);
         Ok(work)

@@ -10,6 +10,8 @@ use crate::content::head::Head;
 use crate::conversations::thread_row::Thread;
 use crate::{ConversationId, Db, Error, Result, ThreadId, Tx};
 use futures::FutureExt;
+use futures::future::try_join_all;
+use std::collections::BTreeSet;
 use std::sync::Arc;
 
 /// Readings of a thread that keeps changing meanwhile.
@@ -79,6 +81,26 @@ async fn read_into_cache(db: &Db, key: Key<'_>) -> Result<Option<Arc<ThreadState
 /// The conversations that an agent owns, among the cached ones.
 pub(crate) fn owned_by(db: &Db, agent: &str) -> Vec<ConversationId> {
     db.row_cache::<ThreadCache>().index().owned_by(agent)
+}
+
+/// All cached states, and the ids of the threads that were deleted lately.
+pub(crate) fn contents(db: &Db) -> (Vec<Arc<ThreadState>>, Vec<ThreadId>) {
+    db.row_cache::<ThreadCache>().index().contents()
+}
+
+/// A number that changes whenever the cache may have lost a change of the last minute.
+pub(crate) fn resets(db: &Db) -> u64 {
+    db.row_cache::<ThreadCache>().index().resets
+}
+
+/// Lets a planned transaction wait for its turns at several cached threads at once, instead of a batch for each.
+pub(crate) async fn lock_cached(tx: &Tx, keys: &[Key<'_>]) -> Result {
+    if tx.is_planned() {
+        let ids: BTreeSet<ThreadId> =
+            keys.iter().filter_map(|key| cached(tx, *key)).map(|state| state.thread.id.clone()).collect();
+        try_join_all(ids.iter().map(|id| lock(tx, Key::Id(id)))).await?;
+    }
+    Ok(())
 }
 
 /// Locks a thread. With the key of a conversation, the state has that one even if it has ended long ago.

@@ -54,7 +54,7 @@ pub(super) struct Index {
     /// The live conversations of each agent.
     owners: HashMap<String, BTreeSet<ConversationId>>,
     bytes: usize,
-    /// Counts the times at which states were dropped as wrong. A state that was being read meanwhile may be wrong too.
+    /// Counts the times at which states were dropped before their time. A state that was being read meanwhile may be wrong too.
     pub(super) resets: u64,
 }
 
@@ -87,6 +87,13 @@ impl Index {
     pub(super) fn versions(&self) -> Vec<(ThreadId, i64)> {
         let states = self.entries.values().filter_map(|entry| entry.state.as_ref());
         states.map(|state| (state.thread.id.clone(), state.thread.version)).collect()
+    }
+
+    /// All states, and the ids of the threads that were deleted.
+    pub(super) fn contents(&self) -> (Vec<Arc<ThreadState>>, Vec<ThreadId>) {
+        let states = self.entries.values().filter_map(|entry| entry.state.clone());
+        let deleted = self.entries.iter().filter(|(_, entry)| entry.state.is_none());
+        (states.collect(), deleted.map(|(id, _)| id.clone()).collect())
     }
 
     /// Adds a state, unless it has a later one.
@@ -149,6 +156,7 @@ impl Index {
 
     /// Drops an eighth of the states, so that sorting them is seldom needed.
     fn make_room(&mut self) {
+        self.resets += 1;
         let mut by_use: Vec<_> = self.entries.iter().map(|(id, entry)| (entry.used_at, id.clone())).collect();
         by_use.sort_unstable();
         for (_, id) in by_use {

@@ -4,6 +4,7 @@ use super::index::Key;
 use super::state::{ConversationState, RECENT_BYTES_MAX, RECENT_MAX, Seen, StoredMessage, ThreadState};
 use crate::content::body::Body;
 use crate::content::head::Head;
+use crate::conversations::activity::{self, Activity};
 use crate::conversations::conversation_row::{Author, Conversation};
 use crate::conversations::thread_row::{self, Thread};
 use crate::delivery::delivery_state::StoredDelivery;
@@ -54,7 +55,7 @@ pub(super) async fn versions<'a>(
 
 /// The rest of a thread's state, and whether the thread still had the same version after the last query.
 pub(super) async fn state(db: &Db, thread: Thread) -> Result<(ThreadState, bool)> {
-    let (id, columns) = (&thread.id, Conversation::columns("c"));
+    let (id, columns) = (&thread.id, activity::conversation_columns());
     let recent_from = (thread.last_number + 1 - RECENT_MAX as i64).max(0);
     let conversations = format!(
         "SELECT {columns} FROM conversation c WHERE thread = $1 AND thread <> '' AND stage <> 'ended'
@@ -86,13 +87,18 @@ pub(super) async fn state(db: &Db, thread: Thread) -> Result<(ThreadState, bool)
     state.drop_oldest_messages(last_unread.map_or(0, |position| position + 1));
 
     let mut queries: Vec<Statement> = rows.iter().flat_map(conversation_queries).collect();
-    queries.push(Statement::new("SELECT version FROM thread WHERE id = $1", args![state.thread.id]));
+    let sql = format!("SELECT version, {} FROM thread WHERE id = $1", Activity::columns("thread"));
+    queries.push(Statement::new(sql, args![state.thread.id]));
     let mut results = Results::of(db, queries).await?;
     for row in rows {
         state.conversations.push(read_conversation(db, &state.thread, row, &mut results)?);
     }
     state.trim();
-    let is_consistent = results.next::<i64>()? == [state.thread.version];
+    let Some((version, stored_activity)) = results.next::<(i64, Activity)>()?.pop() else {
+        return Ok((state, false));
+    };
+    state.stored_activity = stored_activity;
+    let is_consistent = version == state.thread.version;
     Ok((state, is_consistent))
 }
 
@@ -102,7 +108,7 @@ pub(super) async fn conversation(
     thread: &Thread,
     id: &ConversationId,
 ) -> Result<Option<ConversationState>> {
-    let sql = format!("SELECT {} FROM conversation c WHERE id = $1", Conversation::columns("c"));
+    let sql = format!("SELECT {} FROM conversation c WHERE id = $1", activity::conversation_columns());
     let Some(row) = db.one(&sql, args![id]).await? else { return Ok(None) };
     let mut results = Results::of(db, conversation_queries(&row)).await?;
     read_conversation(db, thread, row, &mut results).map(Some)

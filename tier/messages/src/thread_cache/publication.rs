@@ -30,6 +30,7 @@ pub(super) fn encode(encoder: &mut Encoder, base: Option<&ThreadState>, state: &
     encoder.row(args![""]);
     encoder.row(args![base.map(|base| base.thread.version), state.recent_from, state.older_change]);
     encoder.record(&state.thread);
+    encoder.record(&state.stored_activity);
     encoder.list(&state.conversations, |encoder, conversation| {
         encoder.record(&conversation.row);
         encoder.record(&conversation.totals);
@@ -56,6 +57,7 @@ pub(super) fn decode(decoder: &mut Decoder<'_>) -> Result<Change> {
     }
     let (base, (recent_from, older_change)) = decoder.row()?;
     let thread: Thread = decoder.row()?;
+    let stored_activity = decoder.row()?;
     let conversations = decoder.list(|decoder| {
         Ok(ConversationState {
             row: decoder.row()?,
@@ -77,7 +79,14 @@ pub(super) fn decode(decoder: &mut Decoder<'_>) -> Result<Change> {
     })?;
     Ok(Change::Changed {
         base,
-        state: Box::new(ThreadState { thread, conversations, recent, recent_from, older_change }),
+        state: Box::new(ThreadState {
+            thread,
+            stored_activity,
+            conversations,
+            recent,
+            recent_from,
+            older_change,
+        }),
     })
 }
 

@@ -1,6 +1,7 @@
 //! A thread's state, and the pure functions that change it.
 
 use crate::content::head::{Head, Kind};
+use crate::conversations::activity::Activity;
 use crate::conversations::conversation_row::{Author, Conversation};
 use crate::conversations::thread_row::Thread;
 use crate::delivery::delivery_state::StoredDelivery;
@@ -76,6 +77,8 @@ pub(crate) struct ConversationState {
 #[derive(Debug, Clone, Default, PartialEq)]
 pub(crate) struct ThreadState {
     pub(crate) thread: Thread,
+    /// As it is stored in the thread's row. The conversations have the present values.
+    pub(crate) stored_activity: Activity,
     pub(crate) conversations: Vec<ConversationState>,
     /// All messages from the number `recent_from` on, in order.
     pub(crate) recent: Vec<Arc<StoredMessage>>,
@@ -168,6 +171,17 @@ impl ThreadState {
 
     pub(super) fn conversation_mut(&mut self, id: &ConversationId) -> Option<&mut ConversationState> {
         self.conversations.iter_mut().find(|conversation| conversation.row.id == *id)
+    }
+
+    /// What the thread's row is to store of its last conversation.
+    pub(super) fn activity(&self) -> Activity {
+        self.conversation(&self.thread.conversation).map(|last| Activity::of(&last.row)).unwrap_or_default()
+    }
+
+    /// A conversation as its own row stores it.
+    pub(super) fn stored_row(&self, conversation: &ConversationState) -> Conversation {
+        let row = conversation.row.clone();
+        if row.id == self.thread.conversation { self.stored_activity.rest_of(row) } else { row }
     }
 
     /// The live conversation with an id of the cluster.

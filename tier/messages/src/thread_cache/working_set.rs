@@ -4,7 +4,7 @@
 
 use super::index::Key;
 use super::locks::Lock;
-use super::state::{ConversationState, ThreadState};
+use super::state::ThreadState;
 use crate::conversations::conversation_row::Conversation;
 use crate::conversations::thread_row::Thread;
 use crate::reporting::leg_row::Leg;
@@ -66,6 +66,10 @@ impl WorkingSet for LockedThreads {
         let mut writes = Vec::new();
         for Locked { saved, present, .. } in &mut self.threads {
             if !saved.as_ref().is_some_and(|saved| Arc::ptr_eq(saved, present)) {
+                let activity = present.activity();
+                if present.stored_activity != activity {
+                    Arc::make_mut(present).stored_activity = activity;
+                }
                 add_writes(&mut writes, saved.replace(Arc::clone(present)).as_deref(), present);
             }
         }
@@ -79,10 +83,18 @@ impl WorkingSet for LockedThreads {
 }
 
 fn add_writes(writes: &mut Vec<Write>, saved: Option<&ThreadState>, present: &ThreadState) {
-    writes.extend(thread_write(saved.map(|saved| &saved.thread), &present.thread));
+    writes.extend(thread_write(saved, present));
     for conversation in &present.conversations {
+        let saved_thread = saved;
         let saved = saved.and_then(|saved| saved.conversation(&conversation.row.id));
-        writes.extend(conversation_write(saved, conversation));
+        let saved_row = saved_thread.zip(saved).map(|(thread, saved)| thread.stored_row(saved));
+        let row = present.stored_row(conversation);
+        writes.extend(match saved.zip(saved_row) {
+            Some((saved, saved_row)) => {
+                conversation_update(&saved_row, &row, saved.word_changes != conversation.word_changes)
+            }
+            None => Some(conversation_insert(&row, conversation.has_subject)),
+        });
         for leg in &conversation.legs {
             let saved = saved.and_then(|saved| saved.legs.iter().find(|saved| saved.part == leg.part));
             writes.extend(leg_write(saved, leg));
@@ -99,26 +111,30 @@ fn update(record: &dyn Record, key: &[&str], mut columns: Vec<&str>, further: Op
     Write::update_record(record, key, &columns)
 }
 
-fn thread_write(saved: Option<&Thread>, thread: &Thread) -> Option<Write> {
+fn thread_write(saved: Option<&ThreadState>, present: &ThreadState) -> Option<Write> {
+    let ThreadState { thread, stored_activity, .. } = present;
     let Some(saved) = saved else {
-        return Some(Write::insert("thread", thread.values().without(&["wrapped_key"])).within("id"));
+        let row = thread.values().without(&["wrapped_key"]).and(stored_activity.values());
+        return Some(Write::insert("thread", row).within("id"));
     };
-    let details = (saved.details != thread.details).then_some("details");
-    (saved != thread).then(|| update(thread, &["id"], Thread::CHANGING.to_vec(), details))
-}
-
-fn conversation_write(saved: Option<&ConversationState>, present: &ConversationState) -> Option<Write> {
-    let row = &present.row;
-    let Some(saved) = saved else {
-        let is_indexed = format!("CASE WHEN $has_subject = 1 OR {SEARCHES_MESSAGES} THEN 0 ELSE 1 END");
-        let insert = Write::insert("conversation", row.values().computed("is_indexed", &is_indexed));
-        return Some(insert.bind(values![has_subject = present.has_subject]).within("id"));
-    };
-    let has_new_words = saved.word_changes != present.word_changes;
-    if saved.row == *row && !has_new_words {
+    if saved.thread == *thread && saved.stored_activity == *stored_activity {
         return None;
     }
-    let has_new_details = saved.row.details != row.details;
+    let details = (saved.thread.details != thread.details).then_some("details");
+    Some(update(thread, &["id"], Thread::CHANGING.to_vec(), details).set_all(stored_activity.values()))
+}
+
+fn conversation_insert(row: &Conversation, has_subject: bool) -> Write {
+    let is_indexed = format!("CASE WHEN $has_subject = 1 OR {SEARCHES_MESSAGES} THEN 0 ELSE 1 END");
+    let insert = Write::insert("conversation", row.values().computed("is_indexed", &is_indexed));
+    insert.bind(values![has_subject]).within("id")
+}
+
+fn conversation_update(saved: &Conversation, row: &Conversation, has_new_words: bool) -> Option<Write> {
+    if saved == row && !has_new_words {
+        return None;
+    }
+    let has_new_details = saved.details != row.details;
     let is_indexed = match has_new_details {
         true => "is_indexed = 0".to_owned(),
         false => format!(

@@ -8,7 +8,7 @@ use crate::sql::Json;
 use crate::sql::Value;
 use crate::touchpoints::health_evidence::{self, Evidence};
 use crate::touchpoints::touchpoint_configs::TouchpointConfig;
-use crate::{Db, Result, Tx, Write};
+use crate::{Db, Patience, Result, Tx, Write};
 use channels::Transport;
 use opentelemetry::KeyValue;
 use opentelemetry::metrics::Counter;
@@ -293,7 +293,7 @@ pub async fn save_successes(store: &Store) -> Result {
         return Ok(());
     }
     transact!(store, |tx| {
-        tx.can_wait = true;
+        tx.patience = Patience::Long;
         unsaved.iter().for_each(|request| tx.defer(request.clone()));
         Ok(())
     })

@@ -4,6 +4,8 @@
 use crate::{Db, Error, Result, Tx, Write};
 use channels::Channel;
 
+const SELECT_TOUCHPOINT: &str = "SELECT touchpoint FROM line WHERE address = $1 AND channel = $2";
+
 record! {
     /// The owner of an address.
     pub struct Owner { pub(crate) account: String, pub(crate) channel: Channel, pub(crate) touchpoint: String }
@@ -48,7 +50,10 @@ async fn check_shared(tx: &Tx, address: &str, owner: &Owner, other: &Owner) -> R
 
 /// The touchpoint of a channel that has an address.
 pub async fn touchpoint(db: &Db, channel: Channel, address: &str) -> Result<Option<String>> {
-    db.cached()
-        .one("SELECT touchpoint FROM line WHERE address = $1 AND channel = $2", args![address, channel])
-        .await
+    db.cached().one(SELECT_TOUCHPOINT, args![address, channel]).await
+}
+
+/// As [`touchpoint`], for an address that a verified webhook names. That there is none is cached too.
+pub async fn touchpoint_of_verified(db: &Db, channel: Channel, address: &str) -> Result<Option<String>> {
+    db.cached().even_if_empty().one(SELECT_TOUCHPOINT, args![address, channel]).await
 }

@@ -51,6 +51,13 @@ async fn limit_stored_connections(tx: &Tx, after: String) -> Result<Option<Strin
 
 /// Counts a message against its customer's rate. If that is used up, it returns the time until the next turn instead.
 pub async fn customer_wait_ms(store: &Store, rate: Rate, thread: &Thread) -> Result<Option<i64>> {
+    let now_us = store.now() * 1_000;
+    let has_turn = book_turn(now_us, &thread.id, rate)
+        .only_if("pace.used_until_us <= $latest_us")
+        .bind(values![latest_us = now_us + (rate.burst - 1) * rate.every_us]);
+    if store.apply_if(has_turn).await? {
+        return Ok(None);
+    }
     let tx = store.begin().await?;
     match take_turn(&tx, &thread.id, rate).await? {
         0 => tx.commit().await.map(|()| None),
@@ -59,20 +66,23 @@ pub async fn customer_wait_ms(store: &Store, rate: Rate, thread: &Thread) -> Res
 }
 
 /// Takes the next turn of a thread or bot, and returns the milliseconds until it. A rollback gives it back.
-pub(crate) async fn take_turn(tx: &Tx, id: &str, Rate { every_us, burst }: Rate) -> Result<i64> {
+pub(crate) async fn take_turn(tx: &Tx, id: &str, rate: Rate) -> Result<i64> {
     let now_us = tx.now() * 1_000;
-    let row = values![id, used_until_us = now_us + every_us];
-    let upsert = Write::insert("pace", row)
+    let used_until_us: i64 = book_turn(now_us, id, rate).one(tx).await?.unwrap_or(now_us);
+    let wait_us = used_until_us - rate.burst * rate.every_us - now_us;
+    Ok(if wait_us > 0 { wait_us / 1_000 + 1 } else { 0 })
+}
+
+/// The statement that books the next turn, and returns the time until which the rate is then used.
+fn book_turn(now_us: i64, id: &str, Rate { every_us, .. }: Rate) -> Write {
+    Write::insert("pace", values![id, used_until_us = now_us + every_us])
         .on_conflict_update("id", &[])
         .set(
             "used_until_us = CASE WHEN pace.used_until_us + $every_us > $used_until_us
             THEN pace.used_until_us + $every_us ELSE $used_until_us END",
         )
         .bind(values![every_us])
-        .returning("used_until_us");
-    let used_until_us: i64 = upsert.one(tx).await?.unwrap_or(now_us);
-    let wait_us = used_until_us - burst * every_us - now_us;
-    Ok(if wait_us > 0 { wait_us / 1_000 + 1 } else { 0 })
+        .returning("used_until_us")
 }
 
 /// Deletes the customers' rows that hold nothing up any more.

@@ -1,17 +1,28 @@
 //! Batches, and the caches of two instances.
 
-use crate::harness::{DOMAIN, Shop, draft, shops};
+use crate::harness::{DOMAIN, NOW, Shop, draft, shops};
+use crate::set_aside::{connect, newest_thread, text_message};
+use channels::Channel;
+use channels::email::simulated;
+use channels::incoming::Event;
 use futures::future::join_all;
 use messages::accounts::domains;
+use messages::base::refusals;
 use messages::base::signals::Topic;
 use messages::content::message::{self, View};
-use messages::conversations::conversation::Ending;
+use messages::conversations::agent_actions;
+use messages::conversations::conversation::{self, Conversation, Ending};
 use messages::conversations::routing_events::{Change, End};
 use messages::conversations::threads::{self, Details};
 use messages::customers::contacts::Identity;
+use messages::customers::opt_outs;
 use messages::delivery::ingest::{self, Slot};
+use messages::delivery::sending;
 use messages::maintenance::erasure;
-use messages::{Error, Result, Store, Tx, Write, transact, values};
+use messages::staff::sessions;
+use messages::staff::users::{self, Role, User};
+use messages::{Error, Result, Store, Tx, Write, encryption, transact, values};
+use outside::Cause;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::Duration;
 use tokio::time::timeout;
@@ -122,4 +133,108 @@ async fn without_signals_a_setting_and_an_erased_key_leave_with_the_next_refresh
     change!(shop, erasure::erase(&thread.contact)).unwrap();
     assert!(threads::find(&other.with_cached_rows(), "customer").await.unwrap().is_some(), "it is cached");
     assert_eq!(read().await, ("Renamed".to_owned(), false));
+}
+
+#[tokio::test]
+async fn a_transaction_that_loses_one_of_its_threads_leaves_the_other_and_its_batch_whole() {
+    for shop in shops().await {
+        let store = &shop.store;
+        for handle in ["current", "outdated", "bystander"] {
+            send(store, &shop, handle, "one").await;
+        }
+        // As a commit of another instance whose signal is lost.
+        let tx = store.begin().await.unwrap();
+        tx.run_uncached("UPDATE thread SET version = version + 1 WHERE handle = 'outdated'", Vec::new())
+            .await
+            .unwrap();
+        tx.commit().await.unwrap();
+        let both = transact!(store, |tx| {
+            let numbers =
+                [write(tx, &shop, "current", "two").await?, write(tx, &shop, "outdated", "two").await?];
+            Result::Ok((numbers, tx.holds_locks()))
+        });
+        let (both, bystander) = tokio::join!(both, send(store, &shop, "bystander", "two"));
+        assert_eq!((both, bystander), (Ok(([2, 2], true)), (2, false)));
+        assert_eq!(shop.lines("SELECT last_number FROM thread").await, ["2", "2", "2"]);
+    }
+}
+
+#[tokio::test]
+async fn messages_of_a_served_conversation_leave_its_row_alone() {
+    for shop in shops().await {
+        let thread = shop.assigned("customer", "one").await;
+        let (id, store) = (&thread.conversation, &shop.store);
+        let row = shop.lines("SELECT * FROM conversation").await;
+        let shown = async || {
+            let Conversation { last_text, waits_since, .. } = conversation::get(store, id).await.unwrap();
+            (last_text, waits_since)
+        };
+        let reply =
+            transact!(store, |tx| agent_actions::answer(tx, id, "ana", draft("reply")).await).await.unwrap();
+        assert_eq!(shown().await, (reply, None));
+        shop.clock.advance(5);
+        let (question, _) = send(store, &shop, "customer", "two").await;
+        assert_eq!(shown().await, (question, Some(NOW + 5)));
+        assert_eq!(shop.lines("SELECT * FROM conversation").await, row);
+
+        shop.decide(&thread, Change::Released, NOW + 6).await;
+        assert_eq!(shown().await, (question, Some(NOW + 5)));
+        assert_eq!(shop.lines("SELECT last_text, waits_since FROM thread").await, ["- -"]);
+    }
+}
+
+#[tokio::test]
+async fn mail_and_sms_of_new_and_known_senders_need_no_locks() {
+    for shop in shops().await {
+        let (mailbox, line) = (connect(&shop, Channel::Email).await, connect(&shop, Channel::Sms).await);
+        let store = &shop.store.may_lock(false);
+        for number in 0..2 {
+            let raw = format!(
+                "From: Eva <eva@home.test>\r\nTo: help@shop.test\r\nSubject: Bell {number}\r\n\
+                Message-ID: <{number}@home.test>\r\n\r\nMy bell is broken."
+            );
+            let mail = simulated::receive(&mailbox.settings.own, raw.into(), NOW).unwrap();
+            ingest::take_all(store, &mailbox, mail).await.unwrap();
+            ingest::take(store, &line, Event::Message(Box::new(text_message(1, "My bell is broken."))))
+                .await
+                .unwrap();
+        }
+        assert_eq!(
+            (shop.rows("message").await, shop.rows("thread").await, shop.rows("contact").await),
+            (4, 3, 2)
+        );
+    }
+}
+
+#[tokio::test]
+async fn without_signals_no_reply_leaves_after_an_opt_out() {
+    let shop = Shop::on_sqlite().await;
+    let line = connect(&shop, Channel::Sms).await;
+    let message = text_message(1, "Hello");
+    let from = message.from.clone();
+    ingest::take(&shop.store, &line, Event::Message(Box::new(message))).await.unwrap();
+    let thread = newest_thread(&shop).await;
+    shop.decide(&thread, Change::Assigned("ana".into()), NOW).await;
+    let reply = change!(shop, agent_actions::answer(&thread.conversation, "ana", draft("reply"))).unwrap();
+    let other = shop.open_at(&shop.location).await.unwrap();
+    let attempt = async || transact!(other, |tx| sending::record_attempt(tx, &thread, reply).await).await;
+    assert_eq!((opt_outs::is_withheld(&other, &thread).await, attempt().await), (Ok(false), Ok(())));
+
+    let opt_out = Event::Consent { id: "stop".into(), from, at: NOW, is_allowed: false };
+    ingest::take(&shop.store, &line, opt_out).await.unwrap();
+    assert_eq!(attempt().await, Err(refusals::reply_forbidden(Cause::OptedOut)));
+}
+
+#[tokio::test]
+async fn without_signals_or_refreshes_an_ended_session_leaves_within_two_seconds() {
+    let shop = Shop::on_sqlite().await;
+    let (account, email, name) = (shop.domain.account.clone(), "ana@shop.test".into(), "Ana".into());
+    let user = User { account, email, name, role: Role::Administrator, ..User::default() };
+    let user = change!(shop, users::save(&user)).unwrap();
+    let session = encryption::hash(change!(shop, sessions::begin(&user, "")).unwrap());
+    let other = shop.open_at(&shop.location).await.unwrap();
+    assert!(sessions::user(&other, &session).await.unwrap().is_some());
+    change!(shop, sessions::end(&user, &session)).unwrap();
+    tokio::time::sleep(Duration::from_secs(2)).await;
+    assert!(sessions::user(&other, &session).await.unwrap().is_none());
 }

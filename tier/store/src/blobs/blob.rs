@@ -1,7 +1,7 @@
 //! A blob's row, and how a blob is kept and released.
 
 use crate::encryption::{KEY_BYTES, Key};
-use crate::{Db, Error, Result, Tx, wording};
+use crate::{Db, Error, Result, Tx, Write, wording};
 use serde::{Deserialize, Serialize};
 
 /// A whole blob, with its key: encrypt it wherever it is kept.
@@ -48,9 +48,12 @@ pub(super) async fn row(db: &Db, id: &str, chunk: i64) -> Result<Option<Vec<u8>>
 
 /// Ends a new blob's expiry. It fails if the blob has expired, or is kept already.
 pub async fn keep(tx: &Tx, blob: &Blob) -> Result {
-    let sql = "UPDATE blob SET expires_at = NULL WHERE id = $1 AND expires_at > $2 RETURNING id";
-    if tx.any(sql, args![blob.id, tx.now()]).await? {
-        return Ok(());
+    let id = &blob.id;
+    let sql = "SELECT expires_at FROM blob WHERE id = $1 AND expires_at > $2";
+    if let Some(expires_at) = tx.committed().one::<i64>(sql, args![id, tx.now()]).await?
+        && tx.lock_row("blob", values![id, expires_at]).await?
+    {
+        return Write::update("blob", values![id], values![].computed("expires_at", "NULL")).run(tx).await;
     }
     Err(Error::invalid(wording!(
         "upload_gone",

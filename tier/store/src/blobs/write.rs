@@ -1,7 +1,7 @@
 //! Writes a blob, one chunk at a time.
 
 use super::blob::Blob;
-use crate::{Bucket, Error, Result, Store, Write, encryption, new_id};
+use crate::{Bucket, Error, Result, Store, Tx, Write, encryption, new_id, transact};
 use std::time::Duration;
 use tokio::time::{Instant, sleep, timeout};
 
@@ -123,7 +123,14 @@ impl Writer {
     }
 
     async fn count(&self, row: Option<Vec<u8>>) -> Result {
-        let (tx, id) = (self.store.begin().await?, &self.blob.id);
+        transact!(self.store, |tx| self.count_in(tx, row.as_deref()).await).await
+    }
+
+    async fn count_in(&self, tx: &Tx, row: Option<&[u8]>) -> Result {
+        let id = &self.blob.id;
+        if row.is_some_and(|row| row.len() > SMALL_BYTES) {
+            tx.require_locks("a chunk that would hold up its batch")?;
+        }
         if self.chunks == 0 {
             let chunk_bytes = self.chunk_bytes() as i64;
             let values = values![
@@ -134,7 +141,7 @@ impl Writer {
                 has_objects = row.is_none(),
                 expires_at = tx.now() + LIFE_MS
             ];
-            Write::insert("blob", values).run(&tx).await?;
+            Write::insert("blob", values).run(tx).await?;
         } else {
             let sql = "UPDATE blob SET chunks = chunks + 1 WHERE id = $1 AND expires_at > $2 RETURNING id";
             if !tx.any(sql, args![id, tx.now()]).await? {
@@ -142,10 +149,10 @@ impl Writer {
             }
         }
         if let Some(encrypted) = row {
-            let chunk = values![blob = id, number = self.chunks].with_blob("bytes", encrypted);
-            Write::insert("chunk", chunk).run(&tx).await?;
+            let chunk = values![blob = id, number = self.chunks].with_blob("bytes", encrypted.to_vec());
+            Write::insert("chunk", chunk).run(tx).await?;
         }
-        tx.commit().await
+        Ok(())
     }
 }
 

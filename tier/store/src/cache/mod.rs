@@ -16,7 +16,7 @@ mod signals;
 
 pub use encoding::{Decoder, Encoder, Publication};
 pub use rows::{RowCache, WorkingSet};
-pub use signalled::SignalledValues;
+pub use signalled::{Place, SignalledValues};
 
 use crate::signals::SignalledCache;
 use std::any::{Any, TypeId};

@@ -25,6 +25,11 @@ impl Cache {
         let _ = self.encryption.set(Encryption { key, place: format!("schema {schema_version}") });
     }
 
+    /// Has the cached rows compared with the store's.
+    pub(crate) fn verify_rows_soon(&self) {
+        self.must_verify.store(true, Ordering::Relaxed);
+    }
+
     /// The signals that bring the caches of other instances up to date with a commit.
     pub(crate) fn signals(&self, generations: BTreeSet<&str>, publications: Vec<Publication>) -> Vec<String> {
         let mut signals: Vec<String> = generations.iter().map(|name| format!("{GENERATION}{name}")).collect();
@@ -56,10 +61,6 @@ impl SignalledCache for Cache {
         self.settings.clear();
         self.verify_rows_soon();
         self.gaps.fetch_add(1, Ordering::Relaxed);
-    }
-
-    fn verify_rows_soon(&self) {
-        self.must_verify.store(true, Ordering::Relaxed);
     }
 
     fn clear_rows(&self) {

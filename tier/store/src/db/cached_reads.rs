@@ -3,8 +3,9 @@
 use super::Db;
 use crate::Result;
 use crate::cache::settings::{Entry, Query};
-use crate::sql::{FromRow, Row, Tables, Value};
+use crate::sql::{Dialect, FromRow, Row, Tables, Value};
 use std::any::{Any, TypeId};
+use std::collections::BTreeMap;
 use std::sync::Arc;
 use tokio::time::Instant;
 
@@ -32,11 +33,21 @@ impl Db {
         CachedReads { db: self, keeps_empty_results: false, further_generation: None }
     }
 
+    /// Also compares the [`Clock`](crate::Clock) with PostgreSQL's.
     pub(crate) async fn read_generations(&self) -> Result {
         let began = Instant::now();
-        let rows =
-            self.committed().all::<(String, i64)>("SELECT name, number FROM generation", args![]).await?;
-        self.cache.note_generations(rows.into_iter().collect(), began);
+        let sql = match self.dialect {
+            Dialect::Sqlite => "SELECT name, number FROM generation",
+            Dialect::Postgres => {
+                "SELECT name, number FROM generation
+                UNION ALL SELECT '', (EXTRACT(EPOCH FROM clock_timestamp()) * 1000)::bigint"
+            }
+        };
+        let mut generations = BTreeMap::from_iter(self.committed().all::<(String, i64)>(sql, args![]).await?);
+        if let Some(database_ms) = generations.remove("") {
+            self.clock.compare(database_ms);
+        }
+        self.cache.note_generations(generations, began);
         Ok(())
     }
 }

@@ -45,6 +45,11 @@ pub trait Transaction: Connection {
     /// Returns when the changes are durable.
     async fn commit(&self) -> Result;
 
+    /// Releases its locks before the next transaction starts. A driver with a single writer needs only the drop.
+    async fn roll_back(&self) -> Result {
+        Ok(())
+    }
+
     /// Whether the database has refused a statement. Otherwise a commit that has failed may still take effect.
     fn was_refused(&self) -> bool {
         false

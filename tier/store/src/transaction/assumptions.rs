@@ -2,11 +2,10 @@
 
 use super::Tx;
 use crate::Result;
-use crate::sql::{Column, Dialect, NamedValues, Statement, Value, unnest};
-use std::collections::{BTreeMap, BTreeSet, HashMap};
+use crate::sql::{Dialect, NamedValues, Value};
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-enum Kind {
+pub(super) enum Kind {
     ExclusiveLock,
     SharedLock,
     LockedRow,
@@ -15,13 +14,13 @@ enum Kind {
 }
 
 pub(super) struct Assumption {
-    kind: Kind,
+    pub(super) kind: Kind,
     /// Empty for an advisory lock.
-    table: &'static str,
-    columns: Vec<&'static str>,
-    values: Vec<Value>,
+    pub(super) table: &'static str,
+    pub(super) columns: Vec<&'static str>,
+    pub(super) values: Vec<Value>,
     /// Further conditions of its row, which may select a partial index.
-    conditions: Vec<String>,
+    pub(super) conditions: Vec<String>,
 }
 
 impl Assumption {
@@ -33,7 +32,7 @@ impl Assumption {
     }
 
     /// The query for its row. `value` gives the SQL of each value, by its position from 1.
-    fn select(&self, value: impl Fn(usize) -> String) -> String {
+    pub(super) fn select(&self, value: impl Fn(usize) -> String) -> String {
         let equation = |(number, column)| format!("{column} = {}", value(number));
         let equations: Vec<String> =
             (1..).zip(&self.columns).map(equation).chain(self.conditions.clone()).collect();
@@ -41,7 +40,7 @@ impl Assumption {
     }
 
     /// PostgreSQL's condition that it is wrong. This never waits: a row that is locked counts as changed.
-    fn is_wrong(&self) -> String {
+    pub(super) fn is_wrong(&self) -> String {
         let select = self.select(|number| format!("batch.value{number}"));
         match self.kind {
             Kind::ExclusiveLock => {
@@ -114,66 +113,4 @@ impl Tx {
         }
         Ok(())
     }
-}
-
-/// Takes the locks of a batch, and returns the positions of the transactions that have assumed something wrong.
-pub(super) async fn verify(tx: &Tx, transactions: &[Vec<Assumption>]) -> Result<BTreeSet<usize>> {
-    let numbered = transactions.iter().enumerate();
-    let all: Vec<_> =
-        numbered.flat_map(|(position, own)| own.iter().map(move |one| (position, one))).collect();
-    let mut wrong = rivals(&all);
-    match tx.dialect {
-        Dialect::Sqlite => {
-            for (position, assumption) in all.into_iter().filter(|(_, one)| !one.table.is_empty()) {
-                let select = assumption.select(|number| format!("${number}"));
-                let is_present = tx.any(&select, assumption.values.clone()).await?;
-                if is_present == (assumption.kind == Kind::NoRow) {
-                    wrong.insert(position);
-                }
-            }
-        }
-        Dialect::Postgres => {
-            // Only a statement that starts after the locks were taken sees what their last holders wrote.
-            let (locks, reads): (Vec<_>, Vec<_>) =
-                all.into_iter().partition(|(_, one)| one.kind <= Kind::LockedRow);
-            let statements = [locks, reads].into_iter().filter(|part| !part.is_empty()).map(select_wrong);
-            let positions = tx.query_many(statements.collect()).await?.into_iter().flatten().flatten();
-            wrong.extend(positions.filter_map(i64::read).map(|position| position as usize));
-        }
-    }
-    Ok(wrong)
-}
-
-/// The transactions that want a lock or a free key which an earlier one of the same batch has claimed.
-fn rivals(all: &[(usize, &Assumption)]) -> BTreeSet<usize> {
-    let mut claims = HashMap::new();
-    let mut rivals = BTreeSet::new();
-    for (position, Assumption { kind, table, values, .. }) in all {
-        let is_claim = matches!(kind, Kind::ExclusiveLock | Kind::LockedRow | Kind::NoRow);
-        if is_claim && claims.entry((table, values)).or_insert(position) != &position {
-            rivals.insert(*position);
-        }
-    }
-    rivals
-}
-
-fn select_wrong(assumptions: Vec<(usize, &Assumption)>) -> Statement {
-    let mut groups: BTreeMap<_, Vec<_>> = BTreeMap::new();
-    for (position, one) in assumptions {
-        groups.entry((one.kind, one.table, &one.columns, &one.conditions)).or_default().push((position, one));
-    }
-    let (mut selects, mut parameters) = (Vec::new(), Vec::new());
-    for group in groups.into_values() {
-        let (_, first) = group[0];
-        // The last array has the positions.
-        let count = first.values.len() + 1;
-        let rows = unnest(parameters.len() + 1, count);
-        selects.push(format!("SELECT batch.value{count} FROM {rows} WHERE {}", first.is_wrong()));
-        for column in 0..first.values.len() {
-            parameters.push(Value::Array(group.iter().map(|(_, one)| one.values[column].clone()).collect()));
-        }
-        parameters
-            .push(Value::Array(group.iter().map(|(position, _)| Value::Int(*position as i64)).collect()));
-    }
-    Statement { sql: selects.join(" UNION ALL "), parameters }
 }

@@ -1,9 +1,11 @@
-//! Commits planned transactions together: one round trip verifies their assumptions, and a second writes and commits.
+//! Commits planned transactions together: one round trip verifies their assumptions, and the next writes the rest and
+//! commits.
 //!
 //! An instance has one batch under way at most. The next starts at once if the instance is idle, and otherwise waits a
 //! few milliseconds for more transactions.
 
-use super::{Collected, Shared, Tx, assumptions};
+use super::verification::{self, Plan, Verdict};
+use super::{Collected, Shared, Tx};
 use crate::sql::{Dialect, Statement};
 use crate::{Db, Error, Result, Write};
 use futures::FutureExt;
@@ -20,10 +22,30 @@ const QUEUED_MAX: usize = 10_000;
 /// The time from one batch's start to the next grows by this with each further transaction in it.
 const INTERVAL_PER_TRANSACTION: Duration = Duration::from_millis(4);
 const INTERVAL_MAX: Duration = Duration::from_millis(25);
-/// How long a transaction that [can wait](Tx::can_wait) does so.
-const PATIENCE: Duration = Duration::from_millis(100);
 /// A transaction that has not started after this time fails, so that requests do not pile up behind a stuck database.
 const WAIT_MAX: Duration = Duration::from_secs(8);
+
+/// How long a planned transaction waits for another one whose commit it can share.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
+pub enum Patience {
+    /// A person is waiting for it.
+    #[default]
+    None,
+    /// It is a step on the way to something that a person is waiting for.
+    Short,
+    /// Nobody notices when it commits.
+    Long,
+}
+
+impl Patience {
+    fn duration(self) -> Duration {
+        Duration::from_millis(match self {
+            Self::None => 0,
+            Self::Short => 30,
+            Self::Long => 100,
+        })
+    }
+}
 
 struct Metrics {
     batches: Counter<u64>,
@@ -86,7 +108,8 @@ struct Queued {
     writes: Vec<Write>,
     collected: Collected,
     since: Instant,
-    can_wait: bool,
+    /// The end of its patience.
+    deadline: Instant,
     reply: oneshot::Sender<Outcome>,
 }
 
@@ -96,6 +119,8 @@ struct State {
     /// Whether a task is working through the queue.
     is_running: bool,
     earliest_start: Option<Instant>,
+    /// The first deadline in the queue.
+    deadline: Option<Instant>,
     /// The transactions that have entered the queue so far.
     total: u64,
 }
@@ -103,7 +128,7 @@ struct State {
 /// How busy an instance's batches are.
 #[derive(Debug, Clone, Copy)]
 pub struct WriteLoad {
-    /// How long the oldest urgent transaction has been waiting for its batch.
+    /// How long the batch has been overdue.
     pub delay: Duration,
     /// The planned transactions since the store was opened.
     pub total: u64,
@@ -121,17 +146,17 @@ impl Queue {
         self.state.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    /// Ends the patience of the transactions that can wait.
+    /// Ends the patience of all waiting transactions.
     pub(crate) fn hurry(&self) {
-        self.state().queued.iter_mut().for_each(|queued| queued.can_wait = false);
+        let mut state = self.state();
+        state.deadline = state.deadline.map(|deadline| deadline.min(Instant::now()));
         self.has_changed.notify_one();
     }
 
     pub(crate) fn load(&self) -> WriteLoad {
         let state = self.state();
-        let oldest = state.queued.iter().find(|queued| !queued.can_wait);
         WriteLoad {
-            delay: oldest.map_or(Duration::ZERO, |oldest| oldest.since.elapsed()),
+            delay: state.deadline.map_or(Duration::ZERO, |deadline| deadline.elapsed()),
             total: state.total,
         }
     }
@@ -157,21 +182,18 @@ impl Queue {
 
 impl State {
     fn due(&self) -> Option<Instant> {
-        let oldest = self.queued.front()?.since;
         if self.queued.len() >= TRANSACTIONS_PER_BATCH {
-            Some(oldest)
-        } else if self.queued.iter().all(|queued| queued.can_wait) {
-            Some(oldest + PATIENCE)
-        } else {
-            Some(self.earliest_start.unwrap_or(oldest))
+            return Some(self.queued[0].since);
         }
+        self.deadline.map(|deadline| self.earliest_start.map_or(deadline, |start| start.max(deadline)))
     }
 
     fn take_batch(&mut self) -> Vec<Queued> {
         let batch: Vec<Queued> = self.queued.drain(..self.queued.len().min(TRANSACTIONS_PER_BATCH)).collect();
-        let urgent = batch.iter().filter(|queued| !queued.can_wait).count() as u32;
+        let urgent = batch.iter().filter(|queued| queued.deadline == queued.since).count() as u32;
         let interval = (INTERVAL_PER_TRANSACTION * urgent.saturating_sub(1)).min(INTERVAL_MAX);
         self.earliest_start = Some(Instant::now() + interval);
+        self.deadline = self.queued.iter().map(|queued| queued.deadline).min();
         batch
     }
 }
@@ -179,19 +201,24 @@ impl State {
 /// Commits a planned transaction with the next batch. It stays in the queue if its caller has gone.
 pub(super) async fn commit(tx: Tx) -> Outcome {
     let writes = std::mem::take(&mut tx.work().pending().writes);
-    let (collected, can_wait) = (std::mem::take(&mut *tx.collected()), tx.can_wait);
+    let collected = std::mem::take(&mut *tx.collected());
+    let since = Instant::now();
+    let deadline = since + tx.patience.duration();
     let (reply, outcome) = oneshot::channel();
     {
         let mut state = tx.shared.batches.state();
         if state.queued.len() >= QUEUED_MAX {
             return Err(Failure::too_busy());
         }
-        let is_first_urgent = !can_wait && state.queued.iter().all(|queued| queued.can_wait);
+        let is_most_urgent = state.deadline.is_none_or(|first| deadline < first);
+        if is_most_urgent {
+            state.deadline = Some(deadline);
+        }
         state.total += 1;
-        state.queued.push_back(Queued { writes, collected, since: Instant::now(), can_wait, reply });
+        state.queued.push_back(Queued { writes, collected, since, deadline, reply });
         if !std::mem::replace(&mut state.is_running, true) {
             tokio::spawn(work_through(tx.committed(), Arc::clone(&tx.shared)));
-        } else if is_first_urgent {
+        } else if is_most_urgent {
             tx.shared.batches.has_changed.notify_one();
         }
     }
@@ -231,6 +258,7 @@ async fn write(db: &Db, shared: &Arc<Shared>, batch: &mut Vec<Queued>) -> Outcom
     };
     match &outcome {
         Ok(()) => {
+            shared.note_commit();
             METRICS.batches.add(1, &[]);
             METRICS.batched.add(batch.len() as u64, &[]);
         }
@@ -242,16 +270,37 @@ async fn write(db: &Db, shared: &Arc<Shared>, batch: &mut Vec<Queued>) -> Outcom
     outcome
 }
 
+/// Starts the batch's transaction, and verifies its assumptions in it.
+async fn begin_verified(db: &Db, shared: &Arc<Shared>, batch: &mut Vec<Queued>) -> Result<Tx> {
+    // Each round but the last loses a transaction.
+    loop {
+        let tx = Tx::new(db, shared, Some(shared.database.begin_batch().await?));
+        let plans: Vec<_> = batch
+            .iter()
+            .map(|queued| Plan { assumptions: &queued.collected.assumptions, writes: &queued.writes })
+            .collect();
+        let Verdict { wrong, written } = verification::run(&tx, &plans).await?;
+        let must_roll_back = written.iter().any(|(position, _)| wrong.contains(position));
+        if must_roll_back {
+            tx.connection().roll_back().await?;
+        } else {
+            for (position, index) in written.into_iter().rev() {
+                drop(batch[position].writes.remove(index));
+            }
+        }
+        for position in wrong.into_iter().rev() {
+            let changed = Error::Database("another transaction has changed its rows".to_owned());
+            reply_to(vec![batch.remove(position)], &Err(Failure::RolledBack(changed)));
+        }
+        if !must_roll_back || batch.is_empty() {
+            return Ok(tx);
+        }
+    }
+}
+
 /// Does everything but the commit.
 async fn prepare(db: &Db, shared: &Arc<Shared>, batch: &mut Vec<Queued>) -> Result<Tx> {
-    let transaction = shared.database.begin_batch().await?;
-    let mut tx = Tx::new(db, shared, Some(transaction.clone()));
-    let assumed: Vec<_> =
-        batch.iter_mut().map(|queued| std::mem::take(&mut queued.collected.assumptions)).collect();
-    for position in assumptions::verify(&tx, &assumed).await?.into_iter().rev() {
-        let changed = Error::Database("another transaction has changed its rows".to_owned());
-        reply_to(vec![batch.remove(position)], &Err(Failure::RolledBack(changed)));
-    }
+    let mut tx = begin_verified(db, shared, batch).await?;
     let mut writes = Vec::new();
     for queued in batch {
         let own = std::mem::take(&mut queued.collected);
@@ -267,7 +316,7 @@ async fn prepare(db: &Db, shared: &Arc<Shared>, batch: &mut Vec<Queued>) -> Resu
         Dialect::Postgres => crate::write::merge(writes),
     };
     for Statement { sql, parameters } in statements? {
-        transaction.write(&sql, parameters).await.inspect_err(|_| db.note_failure())?;
+        tx.connection().write(&sql, parameters).await.inspect_err(|_| db.note_failure())?;
     }
     tx.write_shared_rows().await?;
     Ok(tx)

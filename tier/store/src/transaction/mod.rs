@@ -12,14 +12,16 @@
 mod assumptions;
 pub(crate) mod batch;
 mod deferred;
+mod verification;
 mod writes;
 
+pub use batch::Patience;
 pub use deferred::Deferred;
 
 use crate::cache::Publication;
 use crate::db::work::Work;
 use crate::encryption::Key;
-use crate::signals::{GAP, Signals, Topic};
+use crate::signals::{Audience, GAP, Signals, Subscription, Topic};
 use crate::sql::{Database, Dialect, FromRow, Statement, Transaction, Value};
 use crate::{Db, Error, Replay, Result, Write};
 use assumptions::Assumption;
@@ -29,6 +31,8 @@ use futures::future::BoxFuture;
 use std::collections::BTreeSet;
 use std::ops::Deref;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::time::Duration;
+use tokio::time::Instant;
 
 /// Evaluates an expression in a transaction, and commits: `transact!(store, |tx| answer(tx, draft.clone()).await).await`.
 ///
@@ -77,6 +81,22 @@ pub(crate) struct Shared {
     pub(crate) fingerprints: Key,
     pub(crate) batches: batch::Queue,
     pub(crate) database: Arc<dyn Database>,
+    /// When a write of this instance was last known to be durable.
+    pub(crate) committed_at: Mutex<Option<Instant>>,
+}
+
+impl Shared {
+    fn committed_at(&self) -> MutexGuard<'_, Option<Instant>> {
+        self.committed_at.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    pub(crate) fn note_commit(&self) {
+        *self.committed_at() = Some(Instant::now());
+    }
+
+    pub(crate) fn has_committed_within(&self, time: Duration) -> bool {
+        self.committed_at().is_some_and(|at| at.elapsed() < time)
+    }
 }
 
 /// What a transaction has collected for its commit, besides its writes.
@@ -85,7 +105,7 @@ struct Collected {
     /// Only a planned transaction has any.
     assumptions: Vec<Assumption>,
     deferred: deferred::Lists,
-    topics: BTreeSet<String>,
+    topics: BTreeSet<(Audience, String)>,
     effects: Vec<Box<dyn FnOnce() + Send + Sync>>,
     publications: Vec<Publication>,
     last_step: Option<LastStep>,
@@ -100,8 +120,8 @@ pub struct Tx {
     collected: Mutex<Collected>,
     /// Whether the rows that it deletes must leave the database's files too.
     pub purges: bool,
-    /// Whether its commit may wait a moment for another one to share.
-    pub can_wait: bool,
+    /// How long its commit may wait for another one to share.
+    pub patience: Patience,
     /// Dropped last: closing a database waits for its transactions.
     shared: Arc<Shared>,
 }
@@ -116,7 +136,7 @@ impl Tx {
         db.reads_cached_rows = transaction.is_none();
         db.work = Some(Arc::new(Work::new(transaction, Arc::clone(&db.cache))));
         let (collected, shared) = (Mutex::default(), Arc::clone(shared));
-        Self { db, last_writes: Vec::new(), collected, purges: false, can_wait: false, shared }
+        Self { db, last_writes: Vec::new(), collected, purges: false, patience: Patience::None, shared }
     }
 
     fn collected(&self) -> MutexGuard<'_, Collected> {
@@ -127,13 +147,17 @@ impl Tx {
         self.db.work.as_deref().expect("a transaction has its state from the start")
     }
 
+    fn connection(&self) -> &dyn Transaction {
+        self.work().transaction.as_deref().expect("only a planned transaction has no connection")
+    }
+
     /// Starts a locking transaction beside a planned one, which holds no connection and so may wait for it.
     pub async fn begin_beside(&self) -> Result<Self> {
         assert!(self.is_planned(), "on SQLite, a locking transaction would wait for itself");
         Ok(Self::new(&self.db, &self.shared, Some(self.shared.database.begin().await?)))
     }
 
-    /// Commits the transactions that [can wait](Self::can_wait) now, because this one waits for them.
+    /// Commits the [patient](Patience) transactions now, because this one waits for them.
     pub fn hurry_others(&self) {
         self.shared.batches.hurry();
     }
@@ -230,7 +254,13 @@ impl Tx {
 
     /// Wakes a topic's subscribers, at all instances, after the commit.
     pub fn wake(&self, topic: impl Topic) {
-        self.collected().topics.insert(topic.name());
+        self.collected().topics.insert((topic.audience(), topic.name()));
+    }
+
+    /// Subscribes to a topic.
+    #[must_use]
+    pub fn subscribe(&self, topic: impl Topic) -> Subscription {
+        self.shared.signals.subscribe(topic.name())
     }
 
     /// Makes all instances drop the settings that they have cached under this name, within two seconds even without
@@ -343,7 +373,7 @@ impl Tx {
 
     /// Commits a locking transaction, and runs what has waited for that.
     async fn finish(self) -> std::result::Result<(), Failure> {
-        let transaction = self.work().transaction.as_ref().expect("a planned transaction goes to a batch");
+        let transaction = self.connection();
         let commit = if self.purges { transaction.commit_and_purge() } else { transaction.commit() };
         if let Err(error) = commit.await {
             self.note_failure();
@@ -359,10 +389,11 @@ impl Tx {
         let Collected { topics, effects, publications, .. } = std::mem::take(&mut *self.collected());
         generations.iter().for_each(|name| self.cache.invalidate(name));
         effects.into_iter().for_each(|effect| effect());
-        topics.iter().for_each(|topic| self.shared.signals.wake(topic));
+        let own_topics = topics.iter().filter(|(audience, _)| *audience != Audience::CachesElsewhere);
+        own_topics.for_each(|(_, topic)| self.shared.signals.wake(topic));
         if self.shared.database.has_listeners() {
             let mut signals = self.cache.signals(generations, publications);
-            signals.extend(topics);
+            signals.extend(topics.into_iter().map(|(_, topic)| topic));
             self.shared.database.announce(signals);
         }
         Ok(())

@@ -42,12 +42,15 @@ struct Form {
 }
 
 /// An insert, upsert, update or delete that is being built.
+#[derive(Clone)]
 #[must_use = "a write does nothing until it is run"]
 pub struct Write {
     form: Form,
     values: Vec<(&'static str, Value)>,
     /// The name of the value that tells which rows of the table it reads and changes.
     scope: Option<&'static str>,
+    /// How many of the first values are the key of an update or delete.
+    key_length: usize,
     pub(crate) affects_cache: bool,
 }
 
@@ -61,7 +64,7 @@ impl Write {
             conditions: Vec::new(),
             returning: None,
         };
-        Self { form, values, scope: None, affects_cache: true }
+        Self { form, values, scope: None, key_length: 0, affects_cache: true }
     }
 
     fn insert_from(table: &'static str, row: NamedValues, source: Option<&'static str>) -> Self {
@@ -75,6 +78,7 @@ impl Write {
         let conditions = equations(&key);
         let mut write = Self::new(table, action, key.bound);
         write.form.conditions = conditions;
+        write.key_length = write.values.len();
         write.scope = write.values.first().map(|(name, _)| *name);
         write
     }
@@ -136,6 +140,12 @@ impl Write {
         self
     }
 
+    /// Adds further columns to an update.
+    pub fn set_all(mut self, changes: NamedValues) -> Self {
+        self.form.assignments.extend(equations(&changes));
+        self.bind(changes)
+    }
+
     /// Adds a condition that an existing row must meet to be changed.
     pub fn only_if(mut self, condition: &str) -> Self {
         self.form.conditions.push(format!("({condition})"));
@@ -180,6 +190,12 @@ impl Write {
         let fragments = assignments.iter().chain(conditions).chain(expressions);
         let subqueries = fragments.filter(|fragment| fragment.contains("SELECT"));
         subqueries.flat_map(|sql| Tables::of(sql).all).filter(|other| other != table).collect()
+    }
+
+    /// The key of an update that has no other condition.
+    pub(crate) fn key_of_update(&self) -> Option<&[(&'static str, Value)]> {
+        let is_by_key = self.key_length > 0 && self.form.conditions.len() == self.key_length;
+        (self.form.action == Action::Update && is_by_key).then(|| &self.values[..self.key_length])
     }
 
     pub(crate) fn returns_rows(&self) -> bool {

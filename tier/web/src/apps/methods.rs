@@ -18,7 +18,7 @@ use messages::delivery::ingest::Slot;
 use messages::delivery::{app_updates, ingest};
 use messages::touchpoints::touchpoint_configs::{self, TouchpointConfig};
 use messages::transact;
-use messages::{Error, Tx};
+use messages::{Error, Patience, Tx};
 use std::sync::Arc;
 use std::time::Duration;
 use tokio::time::{Instant, sleep_until};
@@ -150,7 +150,7 @@ impl App {
 
     pub(super) async fn acknowledge(&self, request: v1::AcknowledgeRequest) -> Result<v1::Thread> {
         transact!(self.tier.store, |tx| {
-            tx.can_wait = true;
+            tx.patience = Patience::Long;
             let thread = self.lock(tx, &request.thread).await?;
             threads::acknowledge(tx, &thread, request.number.into(), request.read).await?;
             Ok(write_thread(&thread, 0))

@@ -35,6 +35,33 @@ pub(super) fn changes_resource(event: &Event) -> bool {
     }
 }
 
+/// Whether an event is about a queue, agent or touchpoint. Those need locks, which a conversation's events seldom do.
+pub(super) fn needs_locks(event: &Event) -> bool {
+    changes_resource(event)
+        || matches!(
+            event.kind,
+            Some(
+                Kind::QueueDeleted(_)
+                    | Kind::AgentDeleted(_)
+                    | Kind::TouchpointDeleted(_)
+                    | Kind::QueueHours(_)
+                    | Kind::SessionOpened(_)
+                    | Kind::LeaseLost(_)
+                    | Kind::PresenceChanged(_)
+            )
+        )
+}
+
+/// Locks the threads of a batch's events together.
+pub(super) async fn lock_ahead(tx: &Tx, events: &[&Event]) -> Result {
+    let reference = |event: &&Event| match &event.kind {
+        Some(Kind::Arrived(arrived)) => Some(arrived.reference.clone().into()),
+        _ => None,
+    };
+    let routings: Vec<&str> = events.iter().map(|event| event.conversation.as_str()).collect();
+    routing_events::lock_ahead(tx, &routings, &Vec::from_iter(events.iter().filter_map(reference))).await
+}
+
 macro_rules! arrival {
     ($from:ident, $id:ident, $hop:expr) => {
         Arrival {

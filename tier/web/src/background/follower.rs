@@ -10,18 +10,24 @@ use messages::accounts::domains::{self, Domain, EVENTS, Position};
 use messages::accounts::follower_lag;
 use messages::leases::{self, LEASE_MS, Lease};
 use messages::maintenance::restore;
-use messages::{Tx, transact};
+use messages::{Patience, Tx, transact};
+use proto::v1::Event;
 use std::sync::Arc;
 use std::time::Duration;
 use tokio::time::{Instant, timeout};
 
 /// Events of one transaction; their threads are locked meanwhile.
-const BATCH_MAX: usize = 64;
+const BATCH_MAX: usize = 256;
+/// The same if they are known to need locks.
+const LOCKED_MAX: usize = 64;
 const BATCH_MIN: usize = 4;
 /// Batches shrink on a slow database. A long one would outlast the lease, and make writers of its threads time out.
 const BATCH_TIME_MAX: Duration = Duration::from_millis(500);
-/// [`BATCH_MAX`] older events without a pause are a backlog. Their age alone could be a difference between clocks.
+/// This many older events without a pause are a backlog. Their age alone could be a difference between clocks.
+const BACKLOG_EVENTS: usize = 64;
 const BACKLOG_MS: i64 = 3_000;
+/// A batch in which the kinds of events alternate more often takes locks as a whole.
+const PARTS_MAX: usize = 5;
 const RENEW: Duration = Duration::from_millis(LEASE_MS as u64 / 3);
 
 /// Starts to follow each domain whose lease has expired.
@@ -37,10 +43,32 @@ pub(super) async fn take_over(tier: Arc<Tier>) -> Result {
     Ok(())
 }
 
+/// An event or a snapshot, and the position after it.
+struct Item {
+    followed: Followed,
+    place: Position,
+}
+
+impl Item {
+    fn event(&self) -> Option<&Event> {
+        if let Followed::Event(event) = &self.followed { Some(event) } else { None }
+    }
+
+    fn needs_locks(&self) -> bool {
+        self.event().is_none_or(events::needs_locks)
+    }
+}
+
+/// Cuts a batch so that an agent's change of status does not make all conversations around it take locks.
+fn parts(items: &[Item]) -> Vec<&[Item]> {
+    let parts: Vec<&[Item]> = items.chunk_by(|one, next| one.needs_locks() == next.needs_locks()).collect();
+    if parts.len() <= PARTS_MAX { parts } else { items.chunks(LOCKED_MAX).collect() }
+}
+
 /// What one transaction stores.
-struct Batch {
+struct Batch<'a> {
     domain: Domain,
-    followed: Vec<Followed>,
+    items: &'a [Item],
     /// The resources that the events have changed, unless they are deleted by now.
     changed: Vec<Option<Resource>>,
     /// The position after the events.
@@ -78,49 +106,59 @@ impl Follower {
         // Events since the last batch that had room for more.
         let mut unbroken = 0;
         loop {
-            let batch = self.next_batch(&mut source).await?;
-            let (mut changed, mut lag) = (Vec::new(), 0);
-            for followed in &batch {
-                let Followed::Event(event) = followed else { continue };
-                lag = lag.max(self.tier.store.now() - event.wall_ms.cast_signed());
-                if events::changes_resource(event) {
-                    changed.push(directory::fetch(&cluster, &event.subject));
-                }
+            let all = self.next_batch(&mut source).await?;
+            let is_full = all.len() >= self.batch_size.min(BACKLOG_EVENTS);
+            unbroken = if is_full { unbroken + all.len() } else { 0 };
+            let mut took = Duration::ZERO;
+            for part in parts(&all) {
+                let batch = self.prepare(&cluster, part, unbroken >= BACKLOG_EVENTS).await?;
+                took += transact!(self.tier.store, |tx| self.apply(tx, &batch).boxed().await).await?;
+                self.place = batch.place;
             }
-            let changed = futures::future::try_join_all(changed).await?;
-            let domain = domains::get(&self.tier.store, &self.domain).await?;
-            let (place, count) = (Position::from(source.place()), batch.len());
-            unbroken = if count == self.batch_size { unbroken + count } else { 0 };
-            let batch = Batch {
-                domain,
-                followed: batch,
-                changed,
-                place,
-                lag_ms: lag,
-                is_backlog: unbroken >= BATCH_MAX && lag > BACKLOG_MS,
-            };
-            let took = transact!(self.tier.store, |tx| self.apply(tx, &batch).boxed().await).await?;
-            self.batch_size = batch_size_after(self.batch_size, count, took);
-            self.place = place;
+            self.batch_size = batch_size_after(self.batch_size, all.len(), took);
         }
     }
 
+    async fn prepare<'a>(
+        &self,
+        cluster: &Cluster,
+        items: &'a [Item],
+        is_unbroken: bool,
+    ) -> Result<Batch<'a>> {
+        let (mut changed, mut lag_ms) = (Vec::new(), 0);
+        for event in items.iter().filter_map(Item::event) {
+            lag_ms = lag_ms.max(self.tier.store.now() - event.wall_ms.cast_signed());
+            if events::changes_resource(event) {
+                changed.push(directory::fetch(cluster, &event.subject));
+            }
+        }
+        Ok(Batch {
+            changed: futures::future::try_join_all(changed).await?,
+            domain: domains::get(&self.tier.store, &self.domain).await?,
+            items,
+            place: items.last().map_or(self.place, |last| last.place),
+            lag_ms,
+            is_backlog: is_unbroken && lag_ms > BACKLOG_MS,
+        })
+    }
+
     /// Returns the time that the events took. The commit is not counted: a smaller batch would not shorten it.
-    async fn apply(&self, tx: &mut Tx, batch: &Batch) -> Result<Duration> {
+    async fn apply(&self, tx: &mut Tx, batch: &Batch<'_>) -> Result<Duration> {
+        if batch.items.iter().any(Item::needs_locks) {
+            tx.require_locks("a snapshot, or a change of a resource")?;
+        }
+        tx.patience = Patience::Short;
         self.lease.advance(tx, &batch.place, batch.lag_ms).await?;
         for resource in batch.changed.iter().flatten() {
-            tx.require_locks("a change of a resource")?;
             messages::automations::rules::follow_rename(tx, resource).await?;
             cluster_config::save(tx, resource).await?;
         }
         let began = Instant::now();
-        for followed in &batch.followed {
+        events::lock_ahead(tx, &Vec::from_iter(batch.items.iter().filter_map(Item::event))).await?;
+        for Item { followed, .. } in batch.items {
             match followed {
                 Followed::Event(event) => events::apply(tx, &batch.domain, (**event).clone()).await?,
-                Followed::Picture(whole) => {
-                    tx.require_locks("a snapshot")?;
-                    snapshot::apply(tx, &batch.domain, (**whole).clone()).await?
-                }
+                Followed::Picture(whole) => snapshot::apply(tx, &batch.domain, (**whole).clone()).await?,
             }
         }
         if batch.is_backlog {
@@ -146,7 +184,7 @@ impl Follower {
     async fn mark_gaps(&self) -> Result {
         let store = &self.tier.store;
         let Some(conversations) = restore::unmarked(store, &self.domain).await? else { return Ok(()) };
-        for batch in conversations.chunks(BATCH_MAX) {
+        for batch in conversations.chunks(LOCKED_MAX) {
             let mut tx = store.begin().await?;
             self.lease.advance(&tx, &self.place, 0).await?;
             for id in batch {
@@ -160,23 +198,26 @@ impl Follower {
     }
 
     /// Waits for events, and keeps the lease meanwhile.
-    async fn next_batch(&self, source: &mut Follow) -> Result<Vec<Followed>> {
-        let mut batch = {
+    async fn next_batch(&self, source: &mut Follow) -> Result<Vec<Item>> {
+        let mut followed = {
             let mut first = std::pin::pin!(source.next());
             loop {
                 if let Ok(first) = timeout(RENEW, &mut first).await {
-                    break vec![first?];
+                    break first?;
                 }
-                transact!(self.tier.store, |tx| self.lease.advance(tx, &self.place, 0).await).await?;
+                self.lease.renew(&self.tier.store, &self.place).await?;
             }
         };
-        while batch.len() < self.batch_size
-            && matches!(batch.last(), Some(Followed::Event(_)))
-            && let Some(next) = source.next().now_or_never()
-        {
-            batch.push(next?);
+        let mut batch = Vec::new();
+        loop {
+            let is_event = matches!(followed, Followed::Event(_));
+            batch.push(Item { followed, place: source.place().into() });
+            if batch.len() >= self.batch_size || !is_event {
+                return Ok(batch);
+            }
+            let Some(next) = source.next().now_or_never() else { return Ok(batch) };
+            followed = next?;
         }
-        Ok(batch)
     }
 }
 
@@ -193,7 +234,7 @@ mod tests {
     #[test]
     fn a_batch_is_as_large_as_fits_its_time() {
         for (size, count, took_ms, next) in
-            [(64, 1, 2, 64), (64, 64, 2_000, 16), (64, 1, 9_000, 4), (4, 4, 1, 8)]
+            [(256, 1, 1, 256), (64, 64, 2_000, 16), (64, 1, 9_000, 4), (4, 4, 1, 8)]
         {
             assert_eq!(batch_size_after(size, count, Duration::from_millis(took_ms)), next, "{took_ms} ms");
         }

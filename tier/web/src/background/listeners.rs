@@ -72,9 +72,7 @@ impl Listener {
     }
 
     async fn renew(&self) -> Result {
-        let tx = self.tier.store.begin().await?;
-        self.lease.advance(&tx, &self.cursor(), 0).await?;
-        Ok(tx.commit().await?)
+        Ok(self.lease.renew(&self.tier.store, &self.cursor()).await?)
     }
 
     async fn keep_lease(&self) -> Result<Infallible> {

@@ -98,7 +98,7 @@ async fn measure_store(tier: Arc<Tier>) -> Result {
 
 async fn mark_idle(tier: Arc<Tier>) -> Result {
     let at = tier.store.now();
-    while tier.due.has(|due| due.has_idle) && agent_actions::mark_idle(&tier.store, at).await? {}
+    while agent_actions::mark_idle(&tier.store, at).await? {}
     Ok(())
 }
 

@@ -55,9 +55,7 @@ async fn work(store: &Store, lease: &Lease) -> messages::Result {
 async fn hold(store: &Store, lease: &Lease) -> messages::Result {
     loop {
         sleep(Duration::from_millis(LEASE_MS as u64 / 3)).await;
-        let tx = store.begin().await?;
-        lease.advance(&tx, &(), 0).await?;
-        tx.commit().await?;
+        lease.renew(store, &()).await?;
     }
 }
 

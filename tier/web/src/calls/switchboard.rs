@@ -34,7 +34,9 @@ pub(crate) async fn take_over(tier: Arc<Tier>) {
     loop {
         held.retain(|_, task| !task.is_finished());
         let started_at = Instant::now();
-        let free = leases::free(&tier.store, SWITCHBOARDS).await;
+        let has_switchboards = tier.due.has(|due| due.leases.iter().any(|kind| kind == SWITCHBOARDS));
+        let free =
+            if has_switchboards { leases::free(&tier.store, SWITCHBOARDS).await } else { Ok(Vec::new()) };
         // All leases expire in an outage of the store. After one, their holders get the time to renew them.
         if free.is_err() || started_at.elapsed() > RENEW || !tier.is_store_writable.load(Ordering::Relaxed) {
             trusted_from = Instant::now() + LEASE;
@@ -114,9 +116,7 @@ impl Switchboard {
     }
 
     async fn renew(&self) -> Result {
-        let tx = self.tier.store.begin().await?;
-        self.lease.advance(&tx, &(), 0).await?;
-        Ok(tx.commit().await?)
+        Ok(self.lease.renew(&self.tier.store, &()).await?)
     }
 
     /// Runs after each renewal, since a predecessor may store a call late. Without the lease it would end a successor's.

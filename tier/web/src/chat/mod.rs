@@ -28,7 +28,7 @@ use messages::customers::contacts::Identity;
 use messages::delivery::ingest::{self, Slot};
 use messages::touchpoints::touchpoint_configs::{self, TouchpointConfig};
 use messages::voice::sms_links::{self, CallerKey};
-use messages::{Db, Tx, transact};
+use messages::{Db, Patience, Tx, transact};
 use serde_json::json;
 use visitor_token::VisitorToken;
 
@@ -221,7 +221,7 @@ pub(crate) async fn received(Path(key): Path<String>, mut request: Request) -> R
     let visitor = Visitor::of(&mut request, &key).await?;
     let Receipt { number, read } = request.read(BODY_MAX).await?;
     let acknowledged = transact!(request.tier.store, |tx| {
-        tx.can_wait = true;
+        tx.patience = Patience::Long;
         let thread = visitor.lock(tx).await?;
         Ok(threads::acknowledge(tx, &thread, number, read).await?)
     });

@@ -21,7 +21,7 @@ pub(super) struct VisitorPresence {
 impl VisitorPresence {
     pub(super) async fn begin(store: &Store, thread: &ThreadId) -> Self {
         let visit = Self {
-            store: store.clone(),
+            store: store.with_cached_rows(),
             thread: thread.clone(),
             doubts: store.subscribe(OnlineSignal::Gone(thread)),
             agent_types: store.subscribe_direct(Topic::AgentTypes(thread)),

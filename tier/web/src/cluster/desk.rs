@@ -43,6 +43,8 @@ pub(crate) struct State {
     pub(crate) presence: String,
     /// Offers that ring or connect, with their deadlines by this machine's clock.
     pub(crate) offers: Vec<(v1::Offer, Instant)>,
+    /// The conversations that the cluster has assigned since the last welcome.
+    pub(crate) assignments: u64,
     /// The reason for which the session ended permanently.
     pub(crate) ended: Option<String>,
 }
@@ -80,7 +82,10 @@ impl State {
             Some(Notice::Offered(offer)) => self.ring(offer, notice.at_us),
             Some(Notice::Connecting(connecting)) => self.connect(&connecting, notice.at_us),
             Some(Notice::OfferEnded(ended)) => self.offers.retain(|(offer, _)| offer.id != ended.offer),
-            Some(Notice::Assigned(assigned)) => self.offers.retain(|(offer, _)| offer.id != assigned.offer),
+            Some(Notice::Assigned(assigned)) => {
+                self.offers.retain(|(offer, _)| offer.id != assigned.offer);
+                self.assignments += 1;
+            }
             Some(Notice::Presence(intent)) => self.presence = directory::presence(Some(intent)),
             Some(Notice::SessionEnded(end))
                 if matches!(end.reason.as_str(), "replaced" | "logged_out" | "agent_deleted") =>

@@ -120,9 +120,8 @@ async fn fetch_service(cluster: &Cluster, domain: &str) -> Result<HashMap<String
 }
 
 async fn existing(store: &Store, domain: &str, kind: Kind) -> Result<Vec<Resource>> {
-    let mut all = cluster_config::list(store, domain, kind).await?;
-    all.retain(|resource| !resource.deleted);
-    Ok(all)
+    let all = cluster_config::cached_list(store, domain, kind).await?;
+    Ok(all.iter().filter(|resource| !resource.deleted).cloned().collect())
 }
 
 pub(super) async fn queues(store: &Store, domain: &str, routing: &Routing) -> Result<Vec<Queue>> {

@@ -6,10 +6,11 @@ use crate::cluster::Actor;
 use crate::{Problem, Result, Tier};
 use messages::accounts::domains::{self, Domain};
 use messages::base::jobs::failures;
-use messages::leases;
 use messages::lists::conversation_lists::Filter;
+use messages::reporting::live::entries::{Entries, Entry};
 use messages::reporting::live::{current, index, recent_totals};
 use messages::self_service::runs;
+use messages::{Store, leases};
 use std::collections::{HashMap, HashSet};
 use std::sync::Arc;
 use std::time::Duration;
@@ -20,16 +21,19 @@ const ROUTING_MAX: Duration = Duration::from_secs(3);
 /// Figures serve for this many times as long as they took, up to a limit.
 const FIGURES_LIFE_FACTOR: u32 = 100;
 const FIGURES_LIFE_MAX: Duration = Duration::from_secs(5);
+/// Late on a large centre's day they take so long that they must serve longer.
+const FIGURES_LIFE_FACTOR_MIN: u32 = 20;
 
 pub(super) struct SnapshotBuilder {
     tier: Arc<Tier>,
     domain: Domain,
+    entries: Entries,
     figures_due: Instant,
 }
 
 impl SnapshotBuilder {
     pub(super) fn new(tier: Arc<Tier>, domain: Domain) -> Self {
-        Self { tier, domain, figures_due: Instant::now() }
+        Self { tier, entries: Entries::new(&domain.id), domain, figures_due: Instant::now() }
     }
 
     /// The snapshot after a previous one, with which it shares the tables that have not changed.
@@ -38,35 +42,20 @@ impl SnapshotBuilder {
         former: &Snapshot,
         selections: &[Arc<Selection>],
     ) -> Result<Snapshot> {
-        let common = self.common(&former.common).await?;
-        let lists = self.lists(&former.lists, selections).await;
+        let (tier, domain) = (&self.tier, &self.domain);
+        let cluster = tier.cluster.acting(Actor::service(&domain.account));
+        let routing =
+            timeout(ROUTING_MAX, Routing::fetch(&cluster, &domain.id)).await.ok().and_then(Result::ok);
+        let entries = self.entries.read(&tier.store).await?;
+        let common = common(&tier.store, &domain.id, &former.common, routing, entries.as_deref()).await?;
+        let lists = lists(&tier.store, &domain.id, &former.lists, selections, entries.as_deref()).await;
         let began = Instant::now();
         let are_due = began >= self.figures_due;
         let figures = self.figures(&former.figures, selections, are_due).await?;
         if are_due {
-            self.figures_due = began + FIGURES_LIFE_MAX.min(began.elapsed() * FIGURES_LIFE_FACTOR);
+            self.figures_due = began + figures_life(began.elapsed());
         }
         Ok(Snapshot { common, figures, lists })
-    }
-
-    async fn common(&self, former: &Common) -> Result<Common> {
-        let (store, domain) = (&self.tier.store, &self.domain.id);
-        let cluster = self.tier.cluster.acting(Actor::service(&self.domain.account));
-        let routing = timeout(ROUTING_MAX, Routing::fetch(&cluster, domain)).await.ok().and_then(Result::ok);
-        let status = Status {
-            at: store.now(),
-            lag_ms: leases::lag(store, domains::EVENTS, Some(domain)).await?,
-            delayed: failures::late(store, domain).await?,
-            has_routing: routing.is_some(),
-        };
-        let routing = routing.unwrap_or_default();
-        Ok(Common {
-            status,
-            queues: former.queues.next(rows::queues(store, domain, &routing).await?),
-            agents: former.agents.next(rows::agents(store, domain, &routing).await?),
-            loads: former.loads.next(current::load(store, domain).await?),
-            touchpoints: former.touchpoints.next(rows::touchpoints(store, domain).await?),
-        })
     }
 
     /// Until they are due, only those of new selections are read.
@@ -100,29 +89,62 @@ impl SnapshotBuilder {
         }
         Ok(figures)
     }
+}
 
-    /// A list that cannot be read has its problem, and holds no other part up.
-    async fn lists(
-        &self,
-        former: &HashMap<Filter, List>,
-        selections: &[Arc<Selection>],
-    ) -> HashMap<Filter, List> {
-        let filters: HashSet<&Filter> =
-            selections.iter().filter_map(|selection| selection.list.as_ref()).collect();
-        let filters = Vec::from_iter(filters);
-        let listings = match index::listings(&self.tier.store, &self.domain.id, &filters).await {
-            Ok(listings) => listings.into_iter().map(|listing| listing.map_err(Problem::from)).collect(),
-            Err(error) => vec![Err(Problem::from(error)); filters.len()],
+fn figures_life(took: Duration) -> Duration {
+    FIGURES_LIFE_MAX.min(took * FIGURES_LIFE_FACTOR).max(took * FIGURES_LIFE_FACTOR_MIN)
+}
+
+async fn common(
+    store: &Store,
+    domain: &str,
+    former: &Common,
+    routing: Option<Routing>,
+    entries: Option<&[&Entry]>,
+) -> Result<Common> {
+    let status = Status {
+        at: store.now(),
+        lag_ms: leases::lag(store, domains::EVENTS, Some(domain)).await?,
+        delayed: failures::late(store, domain).await?,
+        has_routing: routing.is_some(),
+    };
+    let routing = routing.unwrap_or_default();
+    let loads = match entries {
+        Some(entries) => current::load_of(entries),
+        None => current::load(store, domain).await?,
+    };
+    Ok(Common {
+        status,
+        queues: former.queues.next(rows::queues(store, domain, &routing).await?),
+        agents: former.agents.next(rows::agents(store, domain, &routing).await?),
+        loads: former.loads.next(loads),
+        touchpoints: former.touchpoints.next(rows::touchpoints(store, domain).await?),
+    })
+}
+
+/// A list that cannot be read has its problem, and holds no other part up.
+async fn lists(
+    store: &Store,
+    domain: &str,
+    former: &HashMap<Filter, List>,
+    selections: &[Arc<Selection>],
+    entries: Option<&[&Entry]>,
+) -> HashMap<Filter, List> {
+    let filters: HashSet<&Filter> =
+        selections.iter().filter_map(|selection| selection.list.as_ref()).collect();
+    let filters = Vec::from_iter(filters);
+    let listings = match index::listings(store, domain, entries, &filters).await {
+        Ok(listings) => listings.into_iter().map(|listing| listing.map_err(Problem::from)).collect(),
+        Err(error) => vec![Err(Problem::from(error)); filters.len()],
+    };
+    let mut lists = HashMap::new();
+    for (filter, listing) in filters.into_iter().zip(listings) {
+        let former = former.get(filter).cloned().unwrap_or_default();
+        let list = match listing {
+            Ok(listing) => former.next(listing),
+            Err(problem) => List { problem: Some(problem), ..List::default() },
         };
-        let mut lists = HashMap::new();
-        for (filter, listing) in filters.into_iter().zip(listings) {
-            let former = former.get(filter).cloned().unwrap_or_default();
-            let list = match listing {
-                Ok(listing) => former.next(listing),
-                Err(problem) => List { problem: Some(problem), ..List::default() },
-            };
-            lists.insert(filter.clone(), list);
-        }
-        lists
+        lists.insert(filter.clone(), list);
     }
+    lists
 }

@@ -10,7 +10,9 @@ use crate::touchpoints::touchpoint_configs::TouchpointConfig;
 use crate::{DAY_MS, Db, Result, Store, Tx, Write};
 use opentelemetry::KeyValue;
 use opentelemetry::metrics::Counter;
+use std::collections::{BTreeMap, HashMap};
 use std::sync::LazyLock;
+use store::{Deferred, Replay};
 
 /// With fewer units left, transactions take turns, so that concurrent ones do not pass the limit together.
 const NEARLY_REACHED: i64 = 1_000;
@@ -132,13 +134,7 @@ pub async fn spend(tx: &mut Tx, spending: Spending<'_>) -> Result<bool> {
     if let Some(most) = row.limit().per_customer {
         for customer in customers.iter().filter(|customer| !customer.is_empty()) {
             let key = tx.fingerprint(&format!("{name} {customer}"));
-            let upsert = Write::insert("daily_customer_use", values![day, customer = key, used = amount])
-                .on_conflict_update("day, customer", &[])
-                .set("used = daily_customer_use.used + $used")
-                .only_if("daily_customer_use.used < $used_max")
-                .bind(values![used_max = most * kind.unit()])
-                .returning("customer");
-            if !upsert.any(tx).await? {
+            if !spend_for_customer(tx, &key, amount, most * kind.unit()).await? {
                 count_refusals(kind, CUSTOMER, 1);
                 return Ok(false);
             }
@@ -148,13 +144,38 @@ pub async fn spend(tx: &mut Tx, spending: Spending<'_>) -> Result<bool> {
     Ok(true)
 }
 
+/// What a planned transaction has counted for each customer, which it cannot read from the database.
+#[derive(Default)]
+struct PlannedUses(HashMap<String, i64>);
+
+/// Counts a use for one customer, unless the day's uses have reached `most`.
+async fn spend_for_customer(tx: &Tx, customer: &str, used: i64, most: i64) -> Result<bool> {
+    let day = today(tx);
+    let note = |uses: &mut PlannedUses| {
+        let planned = uses.0.entry(customer.to_owned()).or_default();
+        std::mem::replace(planned, *planned + used)
+    };
+    let planned = if tx.is_planned() { tx.with_notes(note).unwrap_or(0) } else { 0 };
+    if planned > 0 && planned >= most {
+        return Ok(false);
+    }
+    tx.lock_by_commit(customer).await?;
+    let has_reached = values![day, customer].computed("used", &format!(">= {}", most - planned));
+    if !tx.is_absent("daily_customer_use", has_reached).await? {
+        return Ok(false);
+    }
+    let upsert = Write::insert("daily_customer_use", values![day, customer, used])
+        .on_conflict_update("day, customer", &[])
+        .set("used = daily_customer_use.used + $used");
+    upsert.within("customer").run(tx).await.map(|()| true)
+}
+
 /// Counts a use towards its total, even beyond the limit.
-pub(super) fn add_to_total(tx: &mut Tx, spending: Spending<'_>) {
+pub(super) fn add_to_total(tx: &Tx, spending: Spending<'_>) {
     let Spending { subject, domain, kind, amount, .. } = spending;
     let day = today(tx);
-    // All conversations of the subject write this row, so it is locked as late as possible.
-    let increase = Increase { subject: subject.to_owned(), domain: domain.to_owned(), kind, day, amount };
-    tx.write_last(spending.counter_name(), move |tx| Box::pin(increase.write(tx)));
+    let (subject, domain) = (subject.to_owned(), domain.to_owned());
+    tx.defer(Increase { subject, domain, kind, day, amount, replay: tx.replay() });
 }
 
 /// Whether something whose amount is known only afterwards may start.
@@ -180,6 +201,23 @@ struct Increase {
     kind: Kind,
     day: i64,
     amount: i64,
+    replay: Option<Replay>,
+}
+
+impl Deferred for Increase {
+    async fn write_all(increases: Vec<Self>, tx: &mut Tx) -> Result {
+        let mut sums: BTreeMap<(String, Kind, i64), Self> = BTreeMap::new();
+        for increase in increases {
+            let (key, amount) = ((increase.subject.clone(), increase.kind, increase.day), increase.amount);
+            sums.entry(key).or_insert(Self { amount: 0, ..increase }).amount += amount;
+        }
+        for sum in sums.into_values() {
+            tx.set_replay(sum.replay);
+            sum.write(tx).await?;
+        }
+        tx.set_replay(None);
+        Ok(())
+    }
 }
 
 impl Increase {

@@ -4,6 +4,7 @@ use super::enabled::EnabledRule;
 use crate::automations::trigger_event::{Event, TriggerEvent};
 use crate::automations::triggers;
 use crate::base::limits::PAGE;
+use crate::conversations::activity;
 use crate::conversations::conversation;
 use crate::{ConversationId, Result, Store};
 use flows::rule::Trigger;
@@ -19,9 +20,17 @@ fn limit_s(rule: &EnabledRule) -> Option<u32> {
 /// Fires for the waits that have passed the limit of one of a domain's rules since it was enabled.
 pub(super) async fn watch(store: &Store, domain: &str, rules: &[EnabledRule]) -> Result {
     let limits: BTreeSet<u32> = rules.iter().filter_map(limit_s).collect();
+    let is_overdue = |waits_since: &str| {
+        format!(
+            "domain = $1 AND {waits_since} BETWEEN $2 AND $3
+            AND (overdue_since <> {waits_since} OR overdue_s < $4) AND {AWAITS_AGENT}"
+        )
+    };
     let sql = format!(
-        "SELECT id FROM conversation WHERE domain = $1 AND waits_since IS NOT NULL AND waits_since BETWEEN $2 AND $3
-            AND (overdue_since <> waits_since OR overdue_s < $4) AND {AWAITS_AGENT} LIMIT {PAGE}"
+        "SELECT id FROM conversation WHERE waits_since IS NOT NULL AND {}
+        UNION SELECT id FROM conversation c WHERE owner <> '' AND {} LIMIT {PAGE}",
+        is_overdue("waits_since"),
+        is_overdue(&activity::column("waits_since"))
     );
     for rule in rules {
         let limit_s = i64::from(limit_s(rule).unwrap_or(0));
@@ -42,11 +51,12 @@ pub(super) async fn watch(store: &Store, domain: &str, rules: &[EnabledRule]) ->
 async fn fire_overdue(store: &Store, id: &ConversationId, limits: &BTreeSet<u32>) -> Result {
     let mut tx = store.begin().await?;
     let (_, conversation) = conversation::lock(&tx, id).await?;
+    let Some(since) = conversation.waits_since else { return Ok(()) };
     let sql = format!(
-        "SELECT waits_since, CASE WHEN overdue_since = waits_since THEN overdue_s ELSE -1 END FROM conversation
-        WHERE id = $1 AND waits_since IS NOT NULL AND {AWAITS_AGENT}"
+        "SELECT CASE WHEN overdue_since = $2 THEN overdue_s ELSE -1 END FROM conversation
+        WHERE id = $1 AND {AWAITS_AGENT}"
     );
-    let Some((since, passed_s)) = tx.one::<(i64, i64)>(&sql, args![id]).await? else { return Ok(()) };
+    let Some(passed_s) = tx.one::<i64>(&sql, args![id, since]).await? else { return Ok(()) };
     for &limit in limits.iter().filter(|limit| i64::from(**limit) > passed_s) {
         let at = since + i64::from(limit) * 1_000;
         if at > tx.now() {

@@ -5,7 +5,7 @@ use super::record::{
 };
 use super::record::{NewContact, is_new};
 use super::visitor_numbers;
-use super::{search, trusted_identity};
+use super::{labels, search, trusted_identity};
 use crate::base::limits::{self, ADDRESSES_MAX, Fields, MERGED_MAX};
 use crate::base::refusals;
 use crate::base::signals::Topic;
@@ -57,6 +57,16 @@ async fn create_with(tx: &mut Tx, account: &str, identity: &Identity) -> Result<
     if has_two_of_a_kind || addresses.iter().any(|address| address.normal.is_empty()) {
         return Ok(None);
     }
+    if !claim(tx, account, &addresses).await? {
+        return Ok(None);
+    }
+    let mut contact = empty_contact(tx, account, None).await?;
+    trusted_identity::describe_new(&mut contact, identity)?;
+    insert(tx, NewContact { contact, addresses }, Authority::Company).await.map(Some)
+}
+
+/// Whether no contact has any of these addresses. They stay free until the commit.
+pub(super) async fn claim(tx: &Tx, account: &str, addresses: &[Address]) -> Result<bool> {
     // The key of the table `address` settles a race between two planned transactions.
     if !addresses.is_empty() {
         if tx.is_planned() {
@@ -65,24 +75,29 @@ async fn create_with(tx: &mut Tx, account: &str, identity: &Identity) -> Result<
             tx.exclusively(account).await?
         }
     }
-    for address in &addresses {
+    for address in addresses {
         for normal in BTreeSet::from([address.normal.clone(), address.other_form()]) {
             if !tx.is_absent("address", values![account, kind = address.kind, normal]).await? {
-                return Ok(None);
+                return Ok(false);
             }
         }
     }
-    let mut contact = empty_contact(tx, account, None).await?;
-    trusted_identity::describe_new(&mut contact, identity)?;
-    Write::insert_record(&contact).within("id").run(tx).await?;
-    for address in &addresses {
-        insert_address(tx, &contact, address, Authority::Company).await?;
+    Ok(true)
+}
+
+/// Stores a new contact, whose addresses were [claimed](claim).
+pub(super) async fn insert(tx: &Tx, new: NewContact, by: Authority) -> Result<ContactId> {
+    let NewContact { contact, addresses } = &new;
+    Write::insert_record(contact).within("id").run(tx).await?;
+    for address in addresses {
+        insert_address(tx, contact, address, by).await?;
     }
-    let name = search::indexed_name(std::slice::from_ref(&contact));
-    search::add_terms(tx, account, &contact.id, &name, &addresses).await?;
+    let name = search::indexed_name(std::slice::from_ref(contact));
+    search::add_terms(tx, &contact.account, &contact.id, &name, addresses).await?;
+    labels::add_new(tx, contact);
     let id = contact.id.clone();
-    NewContact { contact, addresses }.note(tx);
-    Ok(Some(id))
+    new.note(tx);
+    Ok(id)
 }
 
 async fn find(db: &Db, account: &str, identity: &Identity) -> Result<Option<ContactId>> {
@@ -147,7 +162,7 @@ pub(crate) async fn create(tx: &Tx, account: &str, key_of: Option<&Contact>) -> 
     Ok(contact.id)
 }
 
-async fn empty_contact(tx: &Tx, account: &str, key_of: Option<&Contact>) -> Result<Contact> {
+pub(super) async fn empty_contact(tx: &Tx, account: &str, key_of: Option<&Contact>) -> Result<Contact> {
     let visitor = visitor_numbers::next(tx, account).await?;
     let id = ContactId::from(new_id());
     let master = crate::master_key::current(tx).await?;
@@ -276,13 +291,13 @@ pub async fn split(tx: &mut Tx, id: &ContactId) -> Result {
 }
 
 pub(super) async fn changed(tx: &mut Tx, root: &ContactId) -> Result {
+    let family = family(tx, root).await?;
     if !is_new(tx, root) {
         let sql = "SELECT id, owner FROM conversation WHERE contact IN (SELECT id FROM contact WHERE root = $1) AND stage <> 'ended'";
         for (id, owner) in tx.all::<(String, String)>(sql, args![root]).await? {
             tx.wake(if owner.is_empty() { Topic::InboxRow(&id) } else { Topic::Work(&owner) });
         }
+        family.iter().for_each(|contact| tx.wake(Topic::Contact(&contact.id)));
     }
-    let family = family(tx, root).await?;
-    family.iter().for_each(|contact| tx.wake(Topic::Contact(&contact.id)));
     search::index(tx, &family).await
 }

@@ -2,6 +2,7 @@
 
 pub mod bulk;
 mod changes;
+pub(crate) mod labels;
 mod record;
 pub mod related;
 pub mod search;

@@ -1,5 +1,9 @@
 //! An app's feed: the agents' messages and the notices of all its threads, by one cursor.
 
+mod recent;
+
+pub(crate) use recent::{Position, Recent};
+
 use crate::base::signals::Topic;
 use crate::conversations::conversation::Conversation;
 use crate::delivery::outbox::{self, Task};
@@ -37,7 +41,9 @@ impl Deferred for Entry {
         let feeds: Vec<(String, (i64, Json<Settings>))> = tx.all_uncached(&sql, vec![touchpoints]).await?;
         let mut inserts = Vec::new();
         for (touchpoint, (last_position, settings)) in feeds {
+            tx.wake(Topic::FeedElsewhere(&touchpoint));
             tx.wake(Topic::Feed(&touchpoint));
+            let mut added = Vec::new();
             let has_webhook = !settings.own::<channels::app::Settings>()?.webhook.is_empty();
             let own: Vec<&Self> =
                 entries.iter().filter(|entry| entry.conversation.touchpoint == touchpoint).collect();
@@ -47,10 +53,13 @@ impl Deferred for Entry {
                     "feed",
                     values![touchpoint, position, thread = conversation.thread, number],
                 ));
+                added.push(Position { position, thread: conversation.thread.clone(), number: *number });
                 if has_webhook {
                     outbox::push(tx, conversation, Task::Deliver(position)).await?;
                 }
             }
+            let (db, subscription) = (tx.committed(), tx.subscribe(Topic::FeedElsewhere(&touchpoint)));
+            tx.after_commit(move || Recent::of(&db, &touchpoint, || subscription).add(added));
         }
         tx.apply_all(inserts).await
     }

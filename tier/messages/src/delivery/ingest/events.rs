@@ -11,7 +11,7 @@ use crate::delivery::{sender_threads, set_aside};
 use crate::touchpoints::health::{self, Kind};
 use crate::touchpoints::test_messages;
 use crate::touchpoints::touchpoint_configs::TouchpointConfig;
-use crate::{Result, Store, Tx};
+use crate::{Patience, Result, Store, Tx};
 use channels::incoming::Event;
 
 /// Stores an event.
@@ -24,7 +24,13 @@ pub async fn take(store: &Store, config: &TouchpointConfig, event: Event) -> Res
         Event::Message(message) if test_messages::take_reply(store, config, &message).await? => Ok(()),
         Event::Status(report) if test_messages::take_status(store, config, &report).await? => Ok(()),
         Event::Message(message) => provider_message::take(store, config, *message).await,
-        Event::Status(report) => transact!(store, |tx| statuses::take(tx, config, &report).await).await,
+        Event::Status(report) => {
+            transact!(store, |tx| {
+                tx.patience = Patience::Long;
+                statuses::take(tx, config, &report).await
+            })
+            .await
+        }
         Event::Watermark { to, until, status } => {
             statuses::take_all_until(store, config, &to, until, &status).await
         }

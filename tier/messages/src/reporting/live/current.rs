@@ -1,9 +1,12 @@
 //! The current load of a domain's queues and agents.
 
+use super::entries::Entry;
+use crate::conversations::activity;
+use crate::conversations::conversation::Stage;
 use crate::sql::Json;
 use crate::{Db, Result};
 use channels::Channel;
-use std::collections::HashMap;
+use std::collections::{BTreeMap, HashMap};
 
 record! {
     /// The live conversations of one channel that have the same queues. Each time is that of the longest wait.
@@ -29,20 +32,55 @@ record! {
     }
 }
 
+impl Load {
+    fn add(&mut self, entry: &Entry) {
+        let earliest = |known: Option<i64>, time: i64| Some(known.map_or(time, |known| known.min(time)));
+        let waits_since = entry.waits_since.filter(|_| entry.stage != Stage::Wrapping);
+        self.unanswered += i64::from(waits_since.is_some());
+        if !entry.owner.is_empty() {
+            self.working += 1;
+            if let Some(since) = waits_since {
+                self.held_unanswered += 1;
+                self.held_unanswered_since = earliest(self.held_unanswered_since, since);
+            }
+        } else if entry.stage == Stage::Inbox {
+            self.in_inbox += 1;
+            self.in_inbox_since = earliest(self.in_inbox_since, entry.waiting_at);
+        } else {
+            self.queued += 1;
+            self.queued_since = earliest(self.queued_since, entry.waiting_at);
+        }
+    }
+}
+
+/// As [`load`], from a domain's entries.
+#[must_use]
+pub fn load_of(entries: &[&Entry]) -> Vec<Load> {
+    let mut loads = BTreeMap::new();
+    for entry in entries.iter().filter(|entry| entry.stage != Stage::Flow) {
+        let Entry { queue, queues, channel, .. } = entry;
+        let empty =
+            || Load { queue: queue.clone(), queues: queues.clone(), channel: *channel, ..Load::default() };
+        loads.entry((queue, &queues.0, channel.word())).or_insert_with(empty).add(entry);
+    }
+    loads.into_values().collect()
+}
+
 /// The load of a domain, without the conversations in flows.
 pub async fn load(db: &Db, domain: &str) -> Result<Vec<Load>> {
-    let sql = "SELECT queue, queues, channel,
+    let waits_since = activity::column("waits_since");
+    let sql = format!("SELECT queue, queues, channel,
             COUNT(*) FILTER (WHERE place = 'queue'), MIN(waiting_at) FILTER (WHERE place = 'queue'),
             COUNT(*) FILTER (WHERE place = 'inbox'), MIN(waiting_at) FILTER (WHERE place = 'inbox'),
             COUNT(*) FILTER (WHERE place = 'agent'), COUNT(waits_since),
             COUNT(waits_since) FILTER (WHERE place = 'agent'), MIN(waits_since) FILTER (WHERE place = 'agent')
         FROM (SELECT c.queue, c.queues, c.channel, COALESCE(leg.waiting_at, c.started_at) AS waiting_at,
                 CASE WHEN c.owner <> '' THEN 'agent' WHEN c.stage = 'inbox' THEN 'inbox' ELSE 'queue' END AS place,
-                CASE WHEN c.snoozed_until IS NULL AND c.stage <> 'wrapping' THEN c.waits_since END AS waits_since
+                CASE WHEN c.snoozed_until IS NULL AND c.stage <> 'wrapping' THEN {waits_since} END AS waits_since
             FROM conversation c LEFT JOIN leg ON leg.conversation = c.id AND leg.ended_at IS NULL
             WHERE c.domain = $1 AND c.ended_at IS NULL AND c.stage <> 'flow') live
-        GROUP BY queue, queues, channel";
-    db.all(sql, args![domain]).await
+        GROUP BY queue, queues, channel");
+    db.all(&sql, args![domain]).await
 }
 
 /// The time since which each agent has had its session and status.
@@ -54,5 +92,5 @@ pub async fn presences(db: &Db, domain: &str) -> Result<HashMap<String, i64>> {
 /// The channel of each configured touchpoint.
 pub async fn channels(db: &Db, domain: &str) -> Result<HashMap<String, Channel>> {
     let sql = "SELECT touchpoint, channel FROM entrance WHERE domain = $1";
-    Ok(db.all::<(String, Channel)>(sql, args![domain]).await?.into_iter().collect())
+    Ok(db.cached().all::<(String, Channel)>(sql, args![domain]).await?.iter().cloned().collect())
 }

@@ -1,29 +1,10 @@
-//! Serves many differently filtered lists of a domain's live conversations from one query.
+//! Serves many differently filtered lists of a domain's live conversations from its [entries](super::entries).
 
+use super::entries::Entry;
 use crate::base::limits::PAGE;
 use crate::lists::conversation_lists::{self, Filter, Page, Scope, Summary};
-use crate::sql::Json;
 use crate::{ConversationId, Result, Store};
-use channels::Channel;
 use std::collections::{BTreeSet, HashMap};
-
-/// With more live conversations, each list is a query of its own.
-const ENTRIES_MAX: usize = 20_000;
-
-record! {
-    /// The columns of a conversation that filters look at.
-    pub struct Entry {
-        id: ConversationId,
-        started_at: i64,
-        queue: String,
-        queues: Json<Vec<String>>,
-        channel: Channel,
-        touchpoint: String,
-        owner: String,
-        is_unanswered: bool,
-        tag_lines: String,
-    }
-}
 
 impl Entry {
     /// As the conditions of [`Scope::Live`].
@@ -35,7 +16,7 @@ impl Entry {
             && (filter.queue.is_empty() || self.queues.contains(&filter.queue))
             && (filter.within.is_empty() || filter.within.contains(&self.queue))
             && (filter.tag.is_empty() || self.tag_lines.lines().any(|tag| tag == filter.tag))
-            && (!filter.waiting || self.is_unanswered)
+            && (!filter.waiting || self.waits_since.is_some())
     }
 
     fn position(&self) -> (i64, String) {
@@ -70,8 +51,8 @@ struct Choice<'a> {
 }
 
 impl<'a> Choice<'a> {
-    fn new(entries: &'a [Entry], filter: &Filter) -> Self {
-        let all: Vec<&Entry> = entries.iter().filter(|entry| entry.matches(filter)).collect();
+    fn new(entries: &[&'a Entry], filter: &Filter) -> Self {
+        let all: Vec<&Entry> = entries.iter().copied().filter(|entry| entry.matches(filter)).collect();
         let is_before =
             |entry: &&Entry| filter.after.as_ref().is_some_and(|after| entry.position() <= *after);
         let rest = &all[all.partition_point(is_before)..];
@@ -92,19 +73,6 @@ impl<'a> Choice<'a> {
     }
 }
 
-/// `None` if there are too many.
-async fn entries(store: &Store, domain: &str) -> Result<Option<Vec<Entry>>> {
-    let sql = format!(
-        "SELECT id, started_at, queue, queues, channel, touchpoint, owner,
-            CASE WHEN waits_since IS NOT NULL AND snoozed_until IS NULL THEN 1 ELSE 0 END,
-            (SELECT string_agg(name, '\n') FROM tag WHERE conversation = c.id)
-        FROM conversation c WHERE domain = $1 AND ended_at IS NULL ORDER BY started_at, id LIMIT {}",
-        ENTRIES_MAX + 1
-    );
-    let entries = store.all(&sql, args![domain]).await?;
-    Ok((entries.len() <= ENTRIES_MAX).then_some(entries))
-}
-
 async fn query(store: &Store, domain: &str, filter: &Filter) -> Result<Listing> {
     Ok(Listing {
         page: conversation_lists::page(store, Scope::Live(domain), filter).await?,
@@ -113,10 +81,13 @@ async fn query(store: &Store, domain: &str, filter: &Filter) -> Result<Listing> 
 }
 
 /// A listing for each filter, in their order. A search is a query of its own, and may be refused alone.
-pub async fn listings(store: &Store, domain: &str, filters: &[&Filter]) -> Result<Vec<Result<Listing>>> {
-    let entries =
-        if filters.iter().any(|filter| is_plain(filter)) { entries(store, domain).await? } else { None };
-    let choose = |filter: &&Filter| Some(Choice::new(entries.as_ref().filter(|_| is_plain(filter))?, filter));
+pub async fn listings(
+    store: &Store,
+    domain: &str,
+    entries: Option<&[&Entry]>,
+    filters: &[&Filter],
+) -> Result<Vec<Result<Listing>>> {
+    let choose = |filter: &&Filter| Some(Choice::new(entries.filter(|_| is_plain(filter))?, filter));
     let choices: Vec<Option<Choice<'_>>> = filters.iter().map(choose).collect();
     let chosen = choices.iter().flatten().flat_map(|choice| &choice.page);
     let ids: BTreeSet<ConversationId> = chosen.map(|entry| entry.id.clone()).collect();

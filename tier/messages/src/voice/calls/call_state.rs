@@ -1,5 +1,6 @@
 //! A call as its switchboard reads it.
 
+use crate::conversations::activity;
 use crate::conversations::conversation::{Conversation, Stage};
 use crate::conversations::threads;
 use crate::customers::contacts;
@@ -41,7 +42,7 @@ pub async fn call_state(db: &Db, id: &ConversationId) -> Result<CallState> {
     let sql = format!(
         "SELECT {}, {} FROM call k JOIN conversation c ON c.id = k.conversation WHERE k.conversation = $1",
         Call::columns("k"),
-        Conversation::columns("c")
+        activity::conversation_columns()
     );
     let (call, conversation): (Call, Conversation) =
         db.one(&sql, args![id]).await?.ok_or(Error::Unknown("call"))?;

@@ -1,5 +1,6 @@
 //! The conversations that continue from another, such as a call from a chat.
 
+use crate::conversations::activity;
 use crate::conversations::conversation::Conversation;
 use crate::voice::call_record::{self, Call};
 use crate::{ConversationId, Db, Result};
@@ -27,7 +28,7 @@ pub async fn follow_ups(db: &Db, former: &Conversation) -> Result<Vec<FollowUpCo
     let sql = format!(
         "SELECT {} FROM conversation c WHERE continues = $1 AND continues <> '' AND domain = $2
         ORDER BY id DESC LIMIT {FOLLOW_UPS_MAX}",
-        Conversation::columns("c")
+        activity::conversation_columns()
     );
     let conversations: Vec<Conversation> = db.all(&sql, args![former.id, former.domain]).await?;
     let mut calls = call_record::of_all(db, conversations.iter().collect()).await?;

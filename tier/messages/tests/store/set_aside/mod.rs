@@ -21,7 +21,7 @@ use serde_json::json;
 const ANSWER: &str = "The new bell is on its way. Anything else?";
 
 /// A touchpoint that asks for ratings. No test here runs the jobs that would call its provider.
-async fn connect(shop: &Shop, channel: Channel) -> TouchpointConfig {
+pub async fn connect(shop: &Shop, channel: Channel) -> TouchpointConfig {
     let mut change = touchpoint_config(&format!("touch_1_{}", channel.word()), channel);
     let mut settings = match channel {
         Channel::Email => json!({ "address": "help@shop.test", "blocked": ["@spam.test"] }),
@@ -46,7 +46,7 @@ async fn mail(shop: &Shop, mailbox: &TouchpointConfig, raw: &str) {
     ingest::take_all(&shop.store, mailbox, events).await.unwrap();
 }
 
-fn text_message(customer: usize, text: &str) -> Message {
+pub fn text_message(customer: usize, text: &str) -> Message {
     let address = format!("+34611000{customer:03}");
     let from = Sender {
         kind: AddressKind::Phone,
@@ -70,7 +70,7 @@ async fn all_threads(shop: &Shop) -> Vec<Thread> {
     all
 }
 
-async fn newest_thread(shop: &Shop) -> Thread {
+pub async fn newest_thread(shop: &Shop) -> Thread {
     let id: Option<ThreadId> = shop.store.one("SELECT MAX(id) FROM thread", args![]).await.unwrap();
     threads::get(&shop.store, &id.unwrap()).await.unwrap()
 }

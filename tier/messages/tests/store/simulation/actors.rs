@@ -3,16 +3,20 @@
 
 use super::world::{AGENT, Acknowledged, HANDLE, INSTANCES, World};
 use crate::harness::draft;
-use futures::future::{join_all, join3, join5};
+use futures::future::{join_all, join5};
 use messages::content::message::{self, View};
 use messages::conversations::conversation::{self, Conversation, Ending, Stage};
 use messages::conversations::routing_events::{self, Arrival, Change, End};
 use messages::conversations::threads::{self, Details, Thread};
 use messages::conversations::{agent_actions, customer_actions};
 use messages::customers::contacts::Identity;
+use messages::delivery::app_updates::{self, Updates};
 use messages::delivery::ingest::{self, Slot};
 use messages::lists::desk_summaries;
-use messages::{ConversationId, DAY_MS, Error, Result, Store, Tx, args, transact};
+use messages::reporting::live::current;
+use messages::reporting::live::entries::Entries;
+use messages::{ConversationId, DAY_MS, Error, Patience, Result, Store, Tx, args, transact};
+use std::sync::Arc;
 use std::sync::atomic::Ordering;
 use std::time::Duration;
 use tokio::time::{Instant, sleep, sleep_until};
@@ -34,7 +38,8 @@ pub async fn run_all(world: &World) {
     );
     let readers = join_all((0..INSTANCES).map(|_| reader(world, faults_end + HEALED)));
     let upkeep = join_all((0..INSTANCES).map(|instance| upkeep(world, instance, faults_end + HEALED)));
-    join3(writers, readers, upkeep).await;
+    let live_views = join_all((0..INSTANCES).map(|instance| live_view(world, instance, faults_end + HEALED)));
+    join5(writers, readers, app(world, faults_end + HEALED), live_views, upkeep).await;
 }
 
 fn is_failure<T>(outcome: &Result<T>) -> bool {
@@ -132,7 +137,7 @@ async fn agent(world: &World, until: Instant) {
 
 /// True if the agent owns the conversation.
 async fn see(tx: &mut Tx, id: &ConversationId, number: i64) -> Result<bool> {
-    tx.can_wait = true;
+    tx.patience = Patience::Long;
     agent_actions::see(tx, id, AGENT, number).await?;
     Ok(conversation::get(tx, id).await?.owner == AGENT)
 }
@@ -221,6 +226,39 @@ async fn reader(world: &World, until: Instant) {
         }
     }
     world.history.lock().unwrap().readers.push(got);
+}
+
+/// Follows the feed by its cursor.
+async fn app(world: &World, until: Instant) {
+    let mut cursor = 0;
+    while Instant::now() < until {
+        let is_faulty = world.server.has_faults.load(Ordering::Relaxed);
+        world.server.pause(if is_faulty { 200 } else { 2_000 }).await;
+        let entries = match app_updates::poll(&world.any_instance(), &world.app.touchpoint, cursor).await {
+            Ok(Updates::Entries(entries)) => entries,
+            Ok(Updates::Ahead(last)) => panic!("the cursor {cursor} is beyond {last}"),
+            Err(_) => continue,
+        };
+        cursor = entries.last().map_or(cursor, |last| last.position);
+        world.history.lock().unwrap().feed.extend(entries.iter().map(|entry| entry.message.head.number));
+    }
+}
+
+/// Counts the live conversations in one instance's memory. A restart ends its view.
+async fn live_view(world: &World, instance: usize, until: Instant) {
+    let (mut entries, mut load) = (Entries::new(&world.domain.id), Vec::new());
+    let mut run = world.instance(instance).tickets;
+    while Instant::now() < until {
+        sleep(Duration::from_secs(1)).await;
+        let store = world.instance(instance);
+        if !Arc::ptr_eq(&run, &store.tickets) {
+            (entries, run) = (Entries::new(&world.domain.id), Arc::clone(&store.tickets));
+        }
+        if let Ok(entries) = entries.read(&store).await {
+            load = current::load_of(&entries.unwrap());
+        }
+    }
+    world.history.lock().unwrap().loads.push(load);
 }
 
 async fn upkeep(world: &World, instance: usize, until: Instant) {

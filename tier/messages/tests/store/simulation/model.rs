@@ -4,6 +4,7 @@ use super::world::{AGENT, HANDLE, History, INSTANCES, World};
 use messages::content::message::{self, Author, Kind, Message, View};
 use messages::conversations::threads;
 use messages::lists::{conversation_lists, desk_summaries};
+use messages::reporting::live::current;
 use messages::{ConversationId, Store, args};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -25,6 +26,13 @@ pub async fn check(world: &World) {
     check_clients(&log, &history);
     check_replies(&log);
     check_derived_rows(&store, &log, &history).await;
+    let load = current::load(&store, &world.domain.id).await.unwrap();
+    for shown in &history.loads {
+        assert!(
+            shown.len() == load.len() && load.iter().all(|one| shown.contains(one)),
+            "{shown:?} is not {load:?}"
+        );
+    }
     for instance in 0..INSTANCES {
         check_cache(&world.instance(instance), &log).await;
     }
@@ -76,6 +84,7 @@ async fn check_derived_rows(store: &Store, log: &[Message], history: &History) {
     let for_app = numbers(|Message { head, .. }| {
         head.author != Author::Customer && matches!(head.kind, Kind::Text | Kind::Notice)
     });
+    assert_eq!(history.feed, for_app, "the app has not got each message once");
     assert_eq!(feed, Vec::from_iter((1..).zip(for_app)));
     for (conversation, number) in &history.read_marks {
         let sql = "SELECT number FROM seen WHERE conversation = $1 AND agent = $2";

@@ -3,6 +3,7 @@
 use super::database::{Link, Server};
 use crate::harness::{NOW, Shop};
 use messages::accounts::domains::{self, Domain};
+use messages::reporting::live::current::Load;
 use messages::touchpoints::touchpoint_configs::{self, TouchpointConfig};
 use messages::{Clock, SCHEMA, Store};
 use std::path::Path;
@@ -39,6 +40,10 @@ pub struct History {
     pub read_marks: Vec<(String, i64)>,
     /// The numbers and texts that each reader has got, in their order.
     pub readers: Vec<Vec<(i64, String)>>,
+    /// The numbers of the messages that the app has got from its feed, in their order.
+    pub feed: Vec<i64>,
+    /// The load that the live view of each instance shows at the end.
+    pub loads: Vec<Vec<Load>>,
 }
 
 pub struct World {

@@ -141,8 +141,10 @@ impl SignalListener {
         let mut others = self.shared.others();
         let count = others.len();
         others.retain(|_, heard_at| heard_at.elapsed() < SILENCE_MAX);
-        if others.len() < count {
-            self.signals.with_cache(|cache| cache.verify_rows_soon());
+        let has_lost_one = others.len() < count;
+        drop(others);
+        if has_lost_one {
+            self.signals.wake_all();
         }
     }
 

@@ -126,6 +126,9 @@ impl Connection for Pipeline {
     }
 
     async fn query_many(&self, queries: Vec<Statement>) -> Result<Vec<Vec<Vec<Value>>>> {
+        if queries.is_empty() {
+            return Ok(Vec::new());
+        }
         let mut unsent = self.unsent.lock().await;
         let writes = unsent.steps.len();
         unsent.steps.extend(queries);
@@ -153,6 +156,12 @@ impl Transaction for Pipeline {
     async fn commit(&self) -> Result {
         let commit = Script { sql: "COMMIT", time_max: self.commit_max };
         self.flush(&mut *self.unsent.lock().await, Some(commit)).await?;
+        self.connection.finish();
+        Ok(())
+    }
+
+    async fn roll_back(&self) -> Result {
+        self.script("ROLLBACK").await?;
         self.connection.finish();
         Ok(())
     }

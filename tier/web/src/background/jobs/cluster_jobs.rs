@@ -5,6 +5,7 @@ use crate::cluster::{Actor, Cluster};
 use crate::{Problem, Result, Tier};
 use access::token::Role;
 use channels::Connector;
+use messages::Store;
 use messages::base::jobs;
 use messages::base::signals::Topic;
 use messages::conversations::conversation::{self, Conversation, Ending, Origin, Stage};
@@ -13,7 +14,6 @@ use messages::delivery::outbox::{Job, Start, Task};
 use messages::self_service::runs;
 use messages::touchpoints::touchpoint_configs::{self, Route};
 use messages::voice::calls;
-use messages::{Store, transact};
 use outside::Cause;
 use serde_json::{Value, json};
 use std::time::Duration;
@@ -55,7 +55,7 @@ pub(crate) async fn make(tier: &Tier, store: &Store, job: &mut Job) -> Result {
         None => None,
     };
     let Some(reason) = refusal else {
-        return Ok(transact!(tier.store, |tx| jobs::finish(tx, job).await).await?);
+        return retry::never(&tier.store, job).await;
     };
     let mut tx = tier.store.begin().await?;
     if let Task::Start(start) = &mut job.task

@@ -1,9 +1,10 @@
 //! The jobs for small requests to providers: read receipts, names, and checks of credentials. None is retried, because
 //! the next message or the next hour makes up for a failure.
 
+use super::retry;
 use crate::providers::Opened;
 use crate::{Result, Tier};
-use messages::base::jobs;
+use messages::Store;
 use messages::content::message::{self, View};
 use messages::conversations::threads::{self, Thread};
 use messages::delivery::ingest;
@@ -12,24 +13,22 @@ use messages::touchpoints::health::{self, Kind, Measurement};
 use messages::touchpoints::touchpoint_configs::{self, TouchpointConfig};
 use outside::Checklist;
 
-pub(crate) async fn run(tier: &Tier, job: &Job) -> Result {
+pub(crate) async fn run(tier: &Tier, store: &Store, job: &Job) -> Result {
     if let Some(touchpoint_config) = touchpoint_configs::get(&tier.store, &job.place.destination).await? {
         let opened = Opened::of(tier, &touchpoint_config).await?;
-        let thread = || async { threads::get(&tier.store, &job.place.thread.clone().into()).await };
+        let thread = || async { threads::get(store, &job.place.thread.clone().into()).await };
         match job.task {
-            Task::Receipt(number) => send_receipt(tier, &opened, &thread().await?, number).await?,
+            Task::Receipt(number) => send_receipt(store, &opened, &thread().await?, number).await?,
             Task::FetchName => ask_name(tier, &opened, &touchpoint_config, &thread().await?).await?,
             _ => check(tier, &opened, &touchpoint_config).await?,
         }
     }
-    let tx = tier.store.begin().await?;
-    jobs::finish(&tx, job).await?;
-    Ok(tx.commit().await?)
+    retry::never(store, job).await
 }
 
-async fn send_receipt(tier: &Tier, opened: &Opened, thread: &Thread, number: i64) -> Result {
-    let id = message::get(&tier.store, thread, View::All, number).await?.body.receipt_id;
-    let _ = opened.provider.mark_read(&thread.details(&tier.store)?.reply_to, &id).await;
+async fn send_receipt(store: &Store, opened: &Opened, thread: &Thread, number: i64) -> Result {
+    let id = message::get(store, thread, View::All, number).await?.body.receipt_id;
+    let _ = opened.provider.mark_read(&thread.details(store)?.reply_to, &id).await;
     Ok(())
 }
 

@@ -3,6 +3,7 @@
 use messages::base::jobs;
 use messages::delivery::outbox::Job;
 use messages::{DAY_MS, Result, Store, Tx, encryption};
+use messages::{Patience, transact};
 use outside::Fault;
 
 const FIRST_PAUSE_MS: i64 = 500;
@@ -26,9 +27,11 @@ pub(crate) fn asked_ms(fault: &Fault) -> i64 {
 
 /// Ends a job that has lost its purpose.
 pub(crate) async fn never(store: &Store, job: &Job) -> crate::Result {
-    let tx = store.begin().await?;
-    jobs::finish(&tx, job).await?;
-    Ok(tx.commit().await?)
+    let finished = transact!(store, |tx| {
+        tx.patience = Patience::Short;
+        jobs::finish(tx, job).await
+    });
+    Ok(finished.await?)
 }
 
 /// Puts a job back. False if another instance has taken it meanwhile.

@@ -15,7 +15,7 @@ use messages::fair_pool::Pool;
 use messages::touchpoints::health::{self, Kind, Measurement};
 use messages::touchpoints::rate_limits;
 use messages::touchpoints::touchpoint_configs::{self, TouchpointConfig};
-use messages::{DAY_MS, Store, Tx, transact};
+use messages::{DAY_MS, Patience, Store, Tx, transact};
 use outside::{Cause, Fault, Retry, Scope};
 
 /// Age at which a reply is given up.
@@ -60,8 +60,16 @@ pub(crate) async fn send(tier: &Tier, store: &Store, job: &mut Job, number: i64)
 
     let fault = match outcome {
         Ok(ids) => {
-            health::count_success(store, &touchpoint_config, Kind::Send, measurement);
+            // A success after a failure shows at once.
+            let is_recovery = job.attempts > 1;
+            if !is_recovery {
+                health::count_success(store, &touchpoint_config, Kind::Send, measurement.clone());
+            }
             let accepted = transact!(tier.store, |tx| {
+                tx.patience = Patience::Short;
+                if is_recovery {
+                    health::record_measured(tx, &touchpoint_config, Kind::Send, None, measurement.clone());
+                }
                 sending::accept(tx, &thread, number, &ids).await?;
                 jobs::finish(tx, job).await
             });
@@ -119,6 +127,7 @@ async fn attempt(
     };
     let is_marked = !touchpoint_config.connector()?.capabilities.repeats_are_safe;
     transact!(tier.store, |tx| {
+        tx.patience = Patience::Short;
         sending::record_attempt(tx, thread, number).await?;
         if is_marked { jobs::mark_sending(tx, job).await } else { Ok(()) }
     })

@@ -76,7 +76,7 @@ async fn attempt(tier: Arc<Tier>, mut job: Job, slot: Slot) {
         Task::Fetch(fetch) => (media::fetch(&tier, &job, &fetch).await, Cause::Store),
         Task::ProcessWebhook(id) => (incoming_webhooks::read(&tier, &job, &id).await, Cause::Store),
         Task::Receipt(_) | Task::FetchName | Task::Check => {
-            (provider_requests::run(&tier, &job).await, Cause::Store)
+            (provider_requests::run(&tier, &store, &job).await, Cause::Store)
         }
         Task::RoundTrip(id) => (test_messages::send(&tier, &job, &id).await, Cause::Store),
         Task::Request(turn) => (flow_requests::make(&tier, &job, turn).await, Cause::Cluster),

@@ -27,9 +27,13 @@ pub(super) async fn take(
     let has_message = events.iter().any(|event| matches!(event, Event::Message(_)));
     // A message may start a conversation, and the provider cannot be asked to come back later.
     let is_deferred = has_message && (customer.is_none() || tier.load.refuses_new_conversations());
+    // If its time ran out, the job would not recognise such a message as stored.
+    let has_no_id =
+        events.iter().any(|event| matches!(event, Event::Message(message) if message.id.is_empty()));
     let customer = customer.unwrap_or_default();
     if (1..=EVENTS_MAX).contains(&events.len())
         && !is_deferred
+        && !has_no_id
         && let Ok(_permit) = APPLYING.try_acquire()
         && timeout(APPLYING_MAX, apply(tier, config, &customer, events)).await == Ok(Ok(true))
     {

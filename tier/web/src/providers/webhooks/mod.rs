@@ -78,7 +78,12 @@ async fn sibling(
     let Some(address) = called.connector()?.hook.and_then(|hook| (hook.recipient)(&arrival.body)) else {
         return Ok(None);
     };
-    let named = by_address(tier, called.channel, &address).await?;
+    let Some(named) =
+        provider_addresses::touchpoint_of_verified(&tier.store, called.channel, &address).await?
+    else {
+        return Ok(None);
+    };
+    let named = touchpoint_configs::get(&tier.store, &named).await?;
     Ok(named.filter(|named| named.account == called.account && named.connector == called.connector))
 }
 

@@ -223,6 +223,7 @@ impl Caller {
         }
         let allowed = match conversation.stage {
             _ if self.supervises(&conversation.queue) || self.is(&conversation.owner) => true,
+            Stage::Ended if self.domain.settings.own_history && self.is(&conversation.agent) => true,
             _ if mentions::names(self.store(), conversation, &self.user.id).await? => true,
             Stage::Inbox => self.domain.settings.preview && self.has_in_inbox(conversation).await?,
             Stage::Ended if self.has_in_history(id).await? => true,

@@ -65,6 +65,11 @@ impl InboxFeed {
         Ok(())
     }
 
+    /// As [`Self::renew`], if the agent's queues have changed.
+    pub(super) async fn follow_queues(&mut self, caller: &Caller) -> Result {
+        if caller.queues().await? == self.queues { Ok(()) } else { self.renew(caller).await }
+    }
+
     /// Sends updates from now on, starting with all rows.
     pub(super) async fn start(&mut self, caller: &Caller) -> Result {
         self.sent = Some(HashMap::new());

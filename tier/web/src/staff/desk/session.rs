@@ -154,6 +154,7 @@ impl Desk {
                 summary,
             });
         }
+        work.expect(state.assignments);
         let work = work.read(caller.store(), caller.agent()).await?;
         let status = if state.connected { "here" } else { "connecting" };
         let view = DeskView { epoch: state.epoch, presence: state.presence, offers, work };

@@ -19,7 +19,7 @@ use messages::conversations::agent_actions;
 use messages::lists::desk_summaries::Work;
 use messages::staff::phones;
 use messages::staff::users::Role;
-use messages::{ConversationId, transact};
+use messages::{ConversationId, Patience, transact};
 use serde::{Deserialize, Serialize};
 use std::time::Duration;
 use tokio::sync::Semaphore;
@@ -190,7 +190,7 @@ impl Window {
         let mut user = store.subscribe(Topic::User(&self.caller.user.id));
         let mut work = store.subscribe(Topic::Work(self.caller.agent())).at_most_every(WORK_PAUSE);
         let mut queues = store.subscribe(Topic::Agent(self.caller.agent()));
-        let mut mentions = store.subscribe(Topic::Mentions(&self.caller.user.id));
+        let mut mentions = store.subscribe(Topic::Mentions(&self.caller.user.id)).seldom_unprompted();
         self.show_directory().boxed().await?;
         loop {
             let work_from = self.work_from;
@@ -206,7 +206,7 @@ impl Window {
                 biased;
                 socket_event = self.socket.receive() => self.receive(socket_event?).boxed(),
                 ended = self.desk.changed() => self.show_desk(ended).boxed(),
-                _ = user.changed() => self.review().boxed(),
+                is_signalled = user.changed() => self.review(is_signalled).boxed(),
                 (index, watch_event) = next_watch_event(&mut self.watches) => match watch_event {
                     WatchEvent::Changed => self.show_thread(index).boxed(),
                     WatchEvent::Typing if self.watches[index].open_thread.is_none() => continue,
@@ -218,7 +218,7 @@ impl Window {
                     Ok(Err(error)) => return Err(error.into()),
                     Ok(Ok(())) | Err(_) => continue,
                 },
-                _ = queues.changed() => self.inbox.renew(&self.caller).boxed(),
+                _ = queues.changed() => self.inbox.follow_queues(&self.caller).boxed(),
                 _ = self.inbox.changes.changed(windows(), &self.caller.tier.load) => self.show_inbox().boxed(),
                 signalled = self.directory.changed(windows(), &self.caller.tier.load) => {
                     if signalled { self.show_directory().boxed() } else { continue }
@@ -280,7 +280,7 @@ impl Window {
         }
         self.read_marks.spawn(async move {
             transact!(store, |tx| {
-                tx.can_wait = true;
+                tx.patience = Patience::Long;
                 agent_actions::see(tx, &conversation, &agent, number).await
             })
             .await
@@ -318,12 +318,13 @@ impl Window {
         self.socket.send(ServerMessage::Inbox { update }).await
     }
 
-    async fn review(&mut self) -> Result {
+    async fn review(&mut self, is_signalled: bool) -> Result {
         self.renew_rights().await?;
         if phones::of_user(self.caller.store(), &self.caller.user.id).await?.typed != self.phone {
             self.show_directory().await?;
         }
-        if self.desk.review().await? { self.show_desk(None).await } else { Ok(()) }
+        // If another window takes the desk and that signal is lost, the cluster still ends this one's session.
+        if is_signalled && self.desk.review().await? { self.show_desk(None).await } else { Ok(()) }
     }
 
     async fn show_directory(&mut self) -> Result {

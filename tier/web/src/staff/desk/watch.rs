@@ -134,7 +134,11 @@ impl Watch {
     pub(super) async fn read(&mut self, caller: &Caller) -> Result<(Box<ThreadView>, Span)> {
         self.open_thread = None;
         let store = &caller.store().with_cached_rows();
-        let summary = caller.check_readable(desk_summaries::one(store, &self.conversation).await?).await?;
+        let summary = match std::mem::take(&mut self.is_owned) {
+            true => desk_summaries::followed(store, &self.conversation).await?,
+            false => desk_summaries::one(store, &self.conversation).await?,
+        };
+        let summary = caller.check_readable(summary).await?;
         // History shows what the store has, and would only crowd the cache.
         let store =
             if !self.is_read && summary.conversation.stage == Stage::Ended { caller.store() } else { store };

@@ -1,0 +1,77 @@
+// The work that a message may cost the database at light load. It includes starting and ending conversations, read
+// marks, jobs, the live view and all upkeep.
+
+import assert from "node:assert/strict";
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { after, describe, it } from "node:test";
+import { setTimeout as sleep } from "node:timers/promises";
+import { BINARY, cleanUp, folder, launch, needsPostgres, postgres, serve, until } from "../harness/processes.js";
+import { statementCounter } from "../harness/store/statement-counter.js";
+
+const BUDGET = { statements: 15, transactions: 4 };
+/** A fifth of what release 6142e26c ran. */
+const IDLE_STATEMENTS_PER_S = 10;
+/** By then, conversations end as often as they start. */
+const WARM_UP_MESSAGES = 200;
+const COUNTED_MESSAGES = 400;
+
+/** The channels and queues of `large-centre` in their proportions, at 20 messages a second. */
+const PROFILE = `duration = "10m"
+[arrivals]
+chat = 1.1
+app = 0.7
+sms = 0.4
+[conversations]
+turns = 4
+double_share = 0.25
+customer_typing = "1s"
+agent_typing = "1s"
+wrap_up = "1s"
+[queues]
+offers = 4
+inbox = 1
+flow = 1
+backlog = 0
+[staff]
+agents = 24
+queues_each = 3
+conversations_each = 3
+supervisors = 1`;
+
+describe("the statement budget", needsPostgres, () => {
+  after(cleanUp);
+
+  it("holds for an idle installation, and for a message at light load", async (test) => {
+    const database = await postgres();
+    const { url, counts } = await statementCounter(database);
+    const networks = ["--web-proxies", "127.0.0.1", "--webhook-networks", "127.0.0.1/32"];
+    const server = await serve({ args: ["--store", url, ...networks] });
+    const link = await server.link();
+
+    await sleep(5_000);
+    const [idleFrom, began] = [counts.statements, performance.now()];
+    await sleep(10_000);
+    const idle = ((counts.statements - idleFrom) * 1_000) / (performance.now() - began);
+
+    const profile = join(folder(), "profile.toml");
+    writeFileSync(profile, PROFILE);
+    const generator = launch(BINARY, ["centre", "--profile", profile, "--keep"], { env: { CENTRALITA_LINK: link } });
+    const countsAt = (wanted) =>
+      until(async () => {
+        await sleep(500);
+        const messages = Number(await database.sql("SELECT COUNT(*) FROM message WHERE kind = 'text' AND author <> 'bot'"));
+        return messages >= wanted && { messages, ...counts };
+      }, 180);
+    const first = await countsAt(WARM_UP_MESSAGES);
+    const last = await countsAt(first.messages + COUNTED_MESSAGES);
+    await generator.stop();
+
+    const perMessage = (name) => (last[name] - first[name]) / (last.messages - first.messages);
+    const [statements, transactions] = Object.keys(BUDGET).map(perMessage);
+    const figures = `${statements.toFixed(1)} statements and ${transactions.toFixed(1)} transactions a message, and ${idle.toFixed(1)} statements a second when idle`;
+    test.diagnostic(figures);
+    assert.ok(statements <= BUDGET.statements && transactions <= BUDGET.transactions, figures);
+    assert.ok(idle <= IDLE_STATEMENTS_PER_S, figures);
+  });
+});
