@@ -1696,6 +1696,10 @@ contact_link: string,
  */
 country: string,
 /**
+ * The IANA name of the zone in which reports over long periods are fastest. Without one, that is UTC.
+ */
+time_zone: string,
+/**
  * Reasons for rejecting an offer; without any, the desk's own.
  */
 reject_reasons: Array<string>,

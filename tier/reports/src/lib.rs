@@ -1,7 +1,7 @@
 //! Historical reporting: measures, dashboards, exports and scheduled e-mails.
 //!
 //! The message store records *facts*, such as legs, offers and ratings. Each fact yields the values of a few series
-//! (`facts`), and [`aggregates`] keeps their counts, sums and histograms by hour and by day. A [`Measure`] is a formula
+//! (`facts`), and [`aggregates`] keeps their counts, sums and histograms by hour, day and month. A [`Measure`] is a formula
 //! over those, and [`run_query`] evaluates it for a [`Query`]. [`rows`] lists the facts themselves.
 //!
 //! The code follows the names of the tables. On the screens, a leg is a segment, presence is an agent's status, and a
@@ -12,6 +12,7 @@ extern crate store;
 
 pub mod aggregates;
 pub mod api_keys;
+mod calendar;
 mod dictionary;
 pub mod exports;
 mod facts;
@@ -36,6 +37,8 @@ pub use dictionary::{
 };
 pub use period::{DAYS_MAX, Day, Period, Span, time_zone};
 pub use query::{Filter, GROUPINGS_MAX, Query, Time};
-pub use results::{Key, PreviousPeriod, QueryResult, ROWS_MAX, Row, run_query, run_query_within};
+pub use results::{
+    Cost, Key, PreviousPeriod, QueryResult, ROWS_MAX, Row, cost_of_query, run_query, run_query_within,
+};
 pub use rights::Rights;
 pub use texts::Language;

@@ -4,6 +4,7 @@ use crate::Language;
 use jiff::civil::Date;
 use jiff::tz::TimeZone;
 use jiff::{Timestamp, ToSpan};
+pub use messages::accounts::domains::time_zone;
 use messages::{Error, Result};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
@@ -17,24 +18,13 @@ pub const DAYS_MAX: usize = 1_096;
 /// Zones of these years differ from UTC by whole quarter-hours.
 pub(crate) const YEARS: RangeInclusive<i16> = 1980..=2199;
 
-pub(crate) const HOUR_MS: i64 = 3_600_000;
+pub(crate) const MINUTE_MS: i64 = 60_000;
+pub(crate) const HOUR_MS: i64 = 60 * MINUTE_MS;
 pub(crate) const QUARTER_MS: i64 = HOUR_MS / 4;
 
 /// Rounds a time down to a multiple of `span_ms`.
 pub(crate) fn floor(at: i64, span_ms: i64) -> i64 {
     at - at.rem_euclid(span_ms)
-}
-
-/// Finds a zone by its IANA name, such as `Europe/Madrid`. A fixed offset is rejected, because it ignores summer time.
-pub fn time_zone(zone: &str) -> Result<TimeZone> {
-    store::validation::length("time zone", zone, store::validation::NAME_MAX)?;
-    TimeZone::get(zone).ok().filter(|found| !found.is_unknown()).ok_or_else(|| {
-        Error::invalid(wording!(
-            "report_zone",
-            "'{zone}' is not a time zone: give a name such as Europe/Madrid or UTC",
-            zone
-        ))
-    })
 }
 
 /// Converts Unix milliseconds, clamped to the supported range.

@@ -1,11 +1,10 @@
 //! Maps a period's UTC quarter-hours to the hours, days, weeks and months of its time zone.
 
+use crate::calendar::{Calendar, Piece};
 use crate::period::{HOUR_MS, QUARTER_MS, timestamp};
 use crate::{Dimension, Filter, GROUPINGS_MAX, Key, Language, Period};
 use jiff::ToSpan;
-use jiff::civil::Date;
-use jiff::tz::TimeZone;
-use messages::{DAY_MS, Error, Result};
+use messages::{DAY_MS, Result};
 use std::collections::{HashMap, HashSet};
 use std::ops::Range;
 
@@ -33,20 +32,16 @@ struct LocalDay {
 }
 
 impl LocalDay {
-    fn around(at: i64, number: i64, zone: &TimeZone) -> Result<Self> {
-        let date = zone.to_datetime(timestamp(at)).date();
-        let beginning = |date: Date| {
-            let zoned = date.to_zoned(zone.clone()).map_err(|error| Error::invalid(error.to_string()))?;
-            Ok::<_, Error>(zoned.timestamp().as_millisecond())
-        };
+    fn around(at: i64, number: i64, calendar: &Calendar) -> Result<Self> {
+        let date = calendar.date_at(at);
         let weekday = i64::from(date.weekday().to_monday_one_offset());
-        let week_at = beginning(date.saturating_sub((weekday - 1).days()))?;
+        let week_at = calendar.start_of(date.saturating_sub((weekday - 1).days()))?;
         Ok(Self {
             number,
             weekday,
-            day_at: beginning(date)?,
+            day_at: calendar.start_of(date)?,
             week_at,
-            month_at: beginning(date.first_of_month())?,
+            month_at: calendar.start_of(date.first_of_month())?,
         })
     }
 
@@ -66,9 +61,18 @@ impl LocalDay {
     }
 }
 
+/// A span of the zone's clocks within which a dimension's code stays the same.
+fn step_ms(dimension: Dimension) -> i64 {
+    match dimension {
+        Dimension::QuarterHour | Dimension::HalfHour => QUARTER_MS,
+        Dimension::Hour | Dimension::HourOfDay => HOUR_MS,
+        _ => DAY_MS,
+    }
+}
+
 /// A period under some groupings and filters.
 pub(crate) struct Timeline {
-    zone: TimeZone,
+    calendar: Calendar,
     pub(crate) time: Range<i64>,
     /// In the order of their starts.
     pub(crate) slots: Vec<Slot>,
@@ -85,16 +89,18 @@ impl Timeline {
                 kept.push((*dimension, codes?));
             }
         }
-        let (zone, time) = (period.time_zone()?, period.range()?);
+        let (calendar, time) = (Calendar(period.time_zone()?), period.range()?);
+        let dimensions = groupings.iter().copied().chain(kept.iter().map(|(dimension, _)| *dimension));
+        let step_ms = dimensions.map(step_ms).min().unwrap_or(DAY_MS);
         let (mut slots, mut quarters) = (Vec::<Slot>::new(), Vec::new());
         let (mut numbers, mut day) = (HashMap::new(), LocalDay::default());
-        for at in time.clone().step_by(QUARTER_MS as usize) {
-            let local = at + i64::from(zone.to_offset(timestamp(at)).seconds()) * 1_000;
+        for Piece { time: Range { start: at, end }, local } in calendar.pieces(time.clone(), step_ms) {
+            let quarters_until_end = ((end - time.start) / QUARTER_MS) as usize;
             if day.number != local.div_euclid(DAY_MS) {
-                day = LocalDay::around(at, local.div_euclid(DAY_MS), &zone)?;
+                day = LocalDay::around(at, local.div_euclid(DAY_MS), &calendar)?;
             }
             if !kept.iter().all(|(dimension, codes)| codes.contains(&day.code(*dimension, at, local))) {
-                quarters.push(None);
+                quarters.resize(quarters_until_end, None);
                 continue;
             }
             let codes =
@@ -103,10 +109,10 @@ impl Timeline {
                 slots.push(Slot { codes, time: at..at });
                 slots.len() - 1
             });
-            slots[number].time.end = at + QUARTER_MS;
-            quarters.push(Some(number as u32));
+            slots[number].time.end = end;
+            quarters.resize(quarters_until_end, Some(number as u32));
         }
-        Ok(Self { zone, time, slots, quarters })
+        Ok(Self { calendar, time, slots, quarters })
     }
 
     /// The number of a moment's slot.
@@ -118,6 +124,12 @@ impl Timeline {
     /// The slots of the quarter-hours of some time.
     pub(crate) fn slots_in(&self, time: Range<i64>) -> impl Iterator<Item = Option<usize>> {
         time.step_by(QUARTER_MS as usize).map(|at| self.slot_at(at))
+    }
+
+    /// The slot, or the lack of one, that all quarter-hours of some time share. `None` if they differ.
+    pub(crate) fn common_slot(&self, time: Range<i64>) -> Option<Option<usize>> {
+        let first = self.slot_at(time.start);
+        self.slots_in(time).all(|slot| slot == first).then_some(first)
     }
 
     /// The time ranges that pass the filters, in order.
@@ -143,7 +155,7 @@ impl Timeline {
             Dimension::Day | Dimension::Week => "%Y-%m-%d",
             _ => "%Y-%m-%d %H:%M",
         };
-        let zoned = timestamp(code).to_zoned(self.zone.clone());
+        let zoned = timestamp(code).to_zoned(self.calendar.0.clone());
         Key {
             id: zoned.strftime("%Y-%m-%dT%H:%M:%S%:z").to_string(),
             name: zoned.strftime(pattern).to_string(),

@@ -257,7 +257,7 @@ it("typing and presence cross instances, and write nothing to the store or the l
 
   // Any write gives a row a new `xmin`. Leases are renewed and health is probed all the time.
   const tables = `SELECT tablename FROM pg_tables WHERE schemaname = 'public'
-    AND tablename NOT IN ('lease', 'mark', 'sum_state', 'fact_sum', 'fact_change')`;
+    AND tablename NOT IN ('lease', 'mark', 'sum_state', 'sum_pending', 'fact_sum', 'fact_change')`;
   const rows = (await database.sql(tables)).split("\n").map((name) => `SELECT '${name}', xmin::text FROM ${name}`);
   const stored = () =>
     database.sql(`${rows.join(" UNION ALL ")} ORDER BY 1, 2`, "SELECT position FROM lease ORDER BY 1");

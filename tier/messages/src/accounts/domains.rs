@@ -7,6 +7,7 @@ use crate::customers::address;
 use crate::sql::Json;
 use crate::{Db, Error, Result, Tx, Write, leases};
 use channels::Channel;
+use jiff::tz::TimeZone;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -78,6 +79,8 @@ pub struct Settings {
     pub contact_link: String,
     /// The country of national phone numbers that staff type.
     pub country: String,
+    /// The IANA name of the zone in which reports over long periods are fastest. Without one, that is UTC.
+    pub time_zone: String,
     /// Reasons for rejecting an offer; without any, the desk's own.
     pub reject_reasons: Vec<String>,
     /// Days that ended conversations are kept; 0 keeps them for ever.
@@ -104,6 +107,7 @@ impl Default for Settings {
             farewell_seconds: 120,
             contact_link: String::new(),
             country: String::new(),
+            time_zone: String::new(),
             reject_reasons: Vec::new(),
             retention_days: 0,
             facts_retention_days: 0,
@@ -159,6 +163,10 @@ pub(crate) async fn with_inactivity_timeouts(db: &Db) -> Result<Vec<Domain>> {
 pub async fn configure(tx: &mut Tx, id: &str, mut settings: Settings) -> Result {
     settings.contact_link = contact_link(&settings.contact_link)?;
     settings.country = address::country(&settings.country)?;
+    settings.time_zone = settings.time_zone.trim().to_owned();
+    if !settings.time_zone.is_empty() {
+        time_zone(&settings.time_zone)?;
+    }
     if settings.facts_retention_days > 0
         && !(1..=settings.facts_retention_days).contains(&settings.retention_days)
     {
@@ -181,6 +189,18 @@ pub async fn configure(tx: &mut Tx, id: &str, mut settings: Settings) -> Result 
     check_silence(&mut settings)?;
     tx.wake(Topic::Directory(id));
     tx.run("UPDATE domain SET settings = $2 WHERE id = $1", args![id, Json(settings)]).await
+}
+
+/// Finds a zone by its IANA name, such as `Europe/Madrid`. A fixed offset is rejected, because it ignores summer time.
+pub fn time_zone(zone: &str) -> Result<TimeZone> {
+    store::validation::length("time zone", zone, store::validation::NAME_MAX)?;
+    TimeZone::get(zone).ok().filter(|found| !found.is_unknown()).ok_or_else(|| {
+        Error::invalid(wording!(
+            "report_zone",
+            "'{zone}' is not a time zone: give a name such as Europe/Madrid or UTC",
+            zone
+        ))
+    })
 }
 
 /// The tags without duplicates, ignoring case.

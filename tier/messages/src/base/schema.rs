@@ -184,6 +184,11 @@ pub static SCHEMA: Schema = Schema {
             backfills: &[],
             oldest_reader: 29,
         },
+        Migration {
+            scripts: &[Script::Both(include_str!("../../migrations/unreleased/0030-sum-calendar.sql"))],
+            backfills: &[],
+            oldest_reader: 30,
+        },
     ],
     wrapped: &[
         Wrapped { table: "contact", id: "id", column: "wrapped_key" },

@@ -52,7 +52,10 @@ const TABLES: [(Link, &[&str]); 17] = [
     (Link::None, &["conversation_queue", "inbox_count"]),
     // Facts name a conversation by an id that leads nowhere after its erasure.
     (Link::None, &["leg", "offer", "traffic", "presence", "closure", "passage", "rating"]),
-    (Link::None, &["tagging", "survey", "journey", "bot_talk", "fact_change", "fact_sum", "sum_state"]),
+    (
+        Link::None,
+        &["tagging", "survey", "journey", "bot_talk", "fact_change", "fact_sum", "sum_state", "sum_pending"],
+    ),
     (
         Link::None,
         &["saved_report", "report_schedule", "report_mailing", "report_key", "report_job", "live_layout"],

@@ -32,6 +32,12 @@ function minutesByChannel({ label, hint, min }, value) {
 /** @param {TextKey} name @param {TextKey} hint */
 const days = (name, hint) => field(name, { type: "number", min: 0, max: DAYS_MAX, required: true, hint: t(hint) });
 
+/** @returns {Choice[]} */
+const zoneChoices = () => [
+  ["", "UTC"],
+  ...Intl.supportedValuesOf("timeZone").map((zone) => /** @type {Choice} */ ([zone, zone.replaceAll("_", " ")])),
+];
+
 /** @returns {{title: string, fields: Field[]}[]} */
 export const settingGroups = () => [
   {
@@ -39,6 +45,7 @@ export const settingGroups = () => [
     fields: [
       field("name", { required: true }),
       field("country", { hint: t("country_hint") }),
+      field("time_zone", { type: "select", choices: zoneChoices(), hint: t("time_zone_hint") }),
       field("contact_link", { hint: t("contact_link_hint") }),
     ],
   },

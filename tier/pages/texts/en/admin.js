@@ -367,6 +367,8 @@ export const staff = {
     "For example, https://crm.example.com/{contact.id}. You can also use {contact.email} and {contact.phone}.",
   country: "Country",
   country_hint: "A code such as ES or GB. It applies to phone numbers that have no country code.",
+  time_zone: "Time zone",
+  time_zone_hint: "Reports over long periods are fastest in this zone. Choose the one that most supervisors work in.",
   reject_reasons: "Reasons for rejecting an offer",
   failures: "Failures",
   "about.failures":

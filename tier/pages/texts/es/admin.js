@@ -374,6 +374,8 @@ export const staff = {
     "Por ejemplo, https://crm.example.com/{contact.id}. También puedes usar {contact.email} y {contact.phone}.",
   country: "País",
   country_hint: "Un código como ES o MX. Se aplica a los teléfonos sin prefijo internacional.",
+  time_zone: "Zona horaria",
+  time_zone_hint: "Los informes de periodos largos son más rápidos en esta zona. Elige la más usada en supervisión.",
   reject_reasons: "Motivos para rechazar una oferta",
   failures: "Fallos",
   "about.failures":

@@ -2,7 +2,8 @@
 //!
 //! `cells` is a list of sections:
 //!
-//! 1. One section with a byte for each cell: its quarter of the hour, or 0 in a daily aggregate.
+//! 1. One section with a byte for each cell: its position in time. That is its quarter within an hour, its hour of
+//!    the week in some sets of days and months, and otherwise 0.
 //! 2. One for each dimension: the number of distinct names, the names, and each cell's index into them.
 //! 3. One for each series, which is empty if no cell has a value.
 //!
@@ -27,6 +28,12 @@ record! {
     pub struct Aggregate { pub(crate) began_at: i64, pub(crate) cells: Vec<u8>, pub(crate) spreads: Vec<u8> }
 }
 
+impl Aggregate {
+    pub(crate) fn bytes(&self) -> usize {
+        self.cells.len() + self.spreads.len()
+    }
+}
+
 /// Writes a row's sections, in their order.
 pub(super) struct Encoder {
     cells: Writer,
@@ -34,9 +41,9 @@ pub(super) struct Encoder {
 }
 
 impl Encoder {
-    pub(super) fn new(quarters: &[u8]) -> Self {
+    pub(super) fn new(positions: &[u8]) -> Self {
         let mut cells = Writer::default();
-        cells.section(quarters);
+        cells.section(positions);
         Self { cells, spreads: Writer::default() }
     }
 
@@ -85,8 +92,8 @@ pub(crate) struct Keys<'a> {
 /// A row, split into its sections.
 pub(crate) struct Sections<'a> {
     set: GroupingSet,
-    /// Each cell's quarter of the hour.
-    pub(crate) quarters: &'a [u8],
+    /// Each cell's position in time.
+    pub(crate) positions: &'a [u8],
     keys: Vec<&'a [u8]>,
     series: Vec<&'a [u8]>,
     spreads: Vec<&'a [u8]>,
@@ -109,9 +116,9 @@ impl<'a> Sections<'a> {
         if keys.len() != 1 + set.dimensions.len() + Series::of(set.fact).len() {
             return Err(damaged());
         }
-        let quarters = keys.remove(0);
+        let positions = keys.remove(0);
         let series = keys.split_off(set.dimensions.len());
-        Ok(Self { set, quarters, keys, series, spreads: split(&sum.spreads) })
+        Ok(Self { set, positions, keys, series, spreads: split(&sum.spreads) })
     }
 
     pub(crate) fn keys(&self, dimension: Dimension) -> Result<Keys<'a>> {
@@ -121,7 +128,7 @@ impl<'a> Sections<'a> {
             let count = reader.number()?;
             let names = (0..count).map(|_| str::from_utf8(reader.section()?).ok()).collect::<Option<_>>()?;
             let mut index = || reader.number().filter(|index| *index < count).map(|index| index as usize);
-            Some(Keys { names, indexes: self.quarters.iter().map(|_| index()).collect::<Option<_>>()? })
+            Some(Keys { names, indexes: self.positions.iter().map(|_| index()).collect::<Option<_>>()? })
         };
         read().ok_or_else(damaged)
     }
@@ -132,7 +139,7 @@ impl<'a> Sections<'a> {
             let position = Series::of(self.set.fact).iter().position(|own| *own == series)?;
             let mut counts = Reader(self.series[position]);
             let mut spreads = Reader(self.spreads.get(position).copied().unwrap_or_default());
-            let cells = if counts.0.is_empty() { 0 } else { self.quarters.len() };
+            let cells = if counts.0.is_empty() { 0 } else { self.positions.len() };
             for _ in 0..cells {
                 parts.push(match counts.number()? {
                     0 => Part::default(),

@@ -1,31 +1,45 @@
-//! Hourly and daily aggregates, which queries read instead of the facts.
+//! Aggregates of minutes, hours, days and months, which queries read instead of the facts.
 //!
 //! Every change to a fact records its time range (`messages::reporting::facts::changes`). [`advance`] recomputes the
-//! aggregates of those hours.
+//! aggregates of those minutes, and notes the hours, days and months around them as *pending*. Queries read the parts
+//! of a pending span, until a later round *folds* those into one row.
 
-mod day_rebuild;
+mod changed_minutes;
 mod encoding;
+mod fold;
 mod grouping_set;
 mod histogram;
+mod hour_rebuild;
+mod merger;
+mod pending;
 mod refresh;
 mod state;
+mod stored;
+mod survey;
 mod table;
 mod tally;
+mod upkeep;
 mod varint;
+mod zone_change;
 
-pub(crate) use encoding::{Aggregate, FORMAT, Keys, Sections};
+pub(crate) use encoding::{Aggregate, Keys, Sections};
 pub(crate) use grouping_set::{GroupingSet, Level};
-pub use refresh::{Progress, advance};
-pub(crate) use state::is_building;
-pub use state::{age_ms, as_of};
+pub(crate) use pending::Pending;
+pub use refresh::{Progress, Round, advance};
+pub(crate) use state::State;
+pub(crate) use stored::RowReader;
+pub use survey::Survey;
 pub(crate) use tally::{Part, Tally};
+pub use upkeep::keep_up;
 
 use messages::reporting::facts::changes::{self, ONWARDS};
 use messages::{Result, Store};
+use pending::Folding;
 
-/// Brings a domain's aggregates up to date. Any process may call it while the background job runs.
+/// Brings a domain's aggregates up to date, and folds all days and months that are over. Any process may call it while
+/// the background job runs.
 pub async fn catch_up(store: &Store, domain: &str) -> Result {
-    while advance(store, domain).await? == Progress::Behind {}
+    while refresh::round(store, domain, Folding::WhenOver).await?.progress == Progress::Behind {}
     Ok(())
 }
 

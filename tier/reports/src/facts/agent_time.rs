@@ -2,12 +2,12 @@
 
 use super::Values;
 use crate::dictionary::Series;
-use crate::period::{HOUR_MS, QUARTER_MS, floor};
+use crate::period::{HOUR_MS, floor};
 use messages::{DAY_MS, Db, Result};
 use std::collections::HashMap;
 use std::ops::Range;
 
-/// Longer legs are found through the index `leg_long`.
+/// Legs up to this length are found through the index `leg_short`, and longer ones through `leg_long`.
 const SHORT_LEG_MS: i64 = HOUR_MS;
 /// Longer status intervals are found through the index `presence_long`.
 const SHORT_SPAN_MS: i64 = DAY_MS;
@@ -61,8 +61,7 @@ impl AgentTime {
         let select =
             format!("SELECT {} FROM leg l WHERE domain = $1 AND answered_at < $3", Work::columns("l"));
         let sql = format!(
-            "{select} AND waiting_at >= $2 - {SHORT_LEG_MS} AND waiting_at < $3 AND ended_at > $2
-                AND ended_at - waiting_at <= {SHORT_LEG_MS}
+            "{select} AND ended_at > $2 AND ended_at <= $3 + {SHORT_LEG_MS} AND ended_at - waiting_at <= {SHORT_LEG_MS}
             UNION ALL {select} AND ended_at > $2 AND ended_at - waiting_at > {SHORT_LEG_MS}
             UNION ALL {select} AND ended_at IS NULL AND agent > ''"
         );
@@ -73,8 +72,13 @@ impl AgentTime {
         Ok(Self { time, spans, work })
     }
 
-    /// Calls `take` with the start, keys and values of each interval without a change. None crosses a quarter-hour.
-    pub(crate) fn observe(&self, mut take: impl FnMut(i64, [&str; 2], &Values)) {
+    /// The number of rows that were read.
+    pub(crate) fn rows(&self) -> usize {
+        self.spans.len() + self.work.len()
+    }
+
+    /// Calls `take` with the start, keys and values of each interval without a change. None crosses a multiple of `step_ms`.
+    pub(crate) fn observe(&self, step_ms: i64, mut take: impl FnMut(i64, [&str; 2], &Values)) {
         let loads = self.loads();
         let mut values = Values::default();
         for span in &self.spans {
@@ -85,7 +89,7 @@ impl AgentTime {
             while at < end {
                 let (past, coming) = own.split_at(own.partition_point(|load| load.since <= at));
                 let next_change = coming.first().map_or(end, |load| load.since);
-                let until = next_change.min(end).min(floor(at, QUARTER_MS) + QUARTER_MS);
+                let until = next_change.min(end).min(floor(at, step_ms) + step_ms);
                 span.observe(past.last().copied().unwrap_or_default(), until - at, &mut values);
                 take(at, [&span.agent, &presence], &values);
                 at = until;

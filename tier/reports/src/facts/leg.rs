@@ -1,9 +1,11 @@
 //! Calculates the wait, handle time and service level of one leg, which the screens call a segment.
 
 use super::Values;
+use super::leg_traffic::LegTraffic;
 use super::source::Observed;
 use crate::Time;
 use crate::dictionary::Series;
+use messages::sql::{Parameter, Value};
 
 record! {
     /// A leg's times and counts.
@@ -16,7 +18,6 @@ record! {
         pub(crate) waiting_at: i64,
         pub(crate) answered_at: Option<i64>,
         pub(crate) contact_ended_at: Option<i64>,
-        pub(crate) ended_at: Option<i64>,
         pub(crate) target_ms: Option<i64>,
         pub(crate) short_abandon_ms: Option<i64>,
         pub(crate) has_gap: bool,
@@ -28,6 +29,7 @@ record! {
         pub(crate) business_resolution_ms: Option<i64>,
         pub(crate) talk_ms: Option<i64>,
         pub(crate) hold_ms: Option<i64>,
+        pub(crate) ended_at: Option<i64>,
         pub(crate) business_reply_ms: Option<i64>,
         pub(crate) first_reply_at: Option<i64>,
     }
@@ -40,6 +42,19 @@ fn between(from: Option<i64>, to: Option<i64>) -> Option<i64> {
 impl Leg {
     /// For a SELECT from `leg f`.
     pub(crate) const SELECTED: &str = Self::COLUMNS;
+
+    /// Whether the values of [`Self::SELECTED`] are those of a leg that has not ended.
+    pub(super) fn is_open(columns: &[Value]) -> bool {
+        matches!(columns, [.., Value::Null, _, _])
+    }
+
+    /// Puts the first reply into such values. It is stored on a leg only when that ends.
+    pub(super) fn set_first_reply(columns: &mut [Value], traffic: &LegTraffic) {
+        if let [.., business_reply_ms, first_reply_at] = columns {
+            *business_reply_ms = traffic.business_reply_ms.value();
+            *first_reply_at = traffic.first_reply_at.value();
+        }
+    }
 
     /// An agent started it, so no customer waited.
     fn is_outreach(&self) -> bool {
@@ -140,14 +155,11 @@ impl Leg {
 }
 
 impl Observed for Leg {
-    /// The first reply is stored on a leg when it ends. For an open leg it is looked up in the messages.
+    /// [`Leg::is_open`] and [`Leg::set_first_reply`] rely on the last three.
     const COLUMNS: &str = "f.part, f.origin, f.channel, f.outcome, f.priority, f.waiting_at, f.answered_at,
-        f.contact_ended_at, f.ended_at, f.target_ms, f.short_abandon_ms, f.has_gap, f.agent_messages,
+        f.contact_ended_at, f.target_ms, f.short_abandon_ms, f.has_gap, f.agent_messages,
         f.business_wait_ms, f.business_ms, f.shared_ms, f.resolution_ms, f.business_resolution_ms, f.talk_ms, f.hold_ms,
-        CASE WHEN f.ended_at IS NOT NULL THEN f.business_reply_ms ELSE (SELECT MIN(t.business_ms) FROM traffic t
-            WHERE t.conversation = f.conversation AND t.part = f.part) END,
-        CASE WHEN f.ended_at IS NOT NULL THEN f.first_reply_at ELSE (SELECT MIN(sent_at) FROM traffic t
-            WHERE t.conversation = f.conversation AND t.part = f.part AND t.author = 'agent' AND t.is_earlier = 0) END";
+        f.ended_at, f.business_reply_ms, f.first_reply_at";
 
     fn observe(&self, values: &mut Values) {
         values.count(Series::Leg, true);

@@ -1,14 +1,18 @@
 //! Reads facts from the store, and extracts their dimension keys and series values.
 
 mod agent_time;
+mod fact_row;
 mod leg;
+mod leg_traffic;
 mod series_values;
 mod source;
 
 pub(crate) use agent_time::AgentTime;
+pub(crate) use fact_row::FactRow;
 pub(crate) use leg::Leg;
+pub(crate) use leg_traffic::TrafficOfLegs;
 pub(crate) use series_values::Message;
-pub(crate) use source::{RawRow, Source, TAG_SEPARATOR};
+pub(crate) use source::{Source, TAG_SEPARATOR};
 
 use crate::dictionary::Series;
 

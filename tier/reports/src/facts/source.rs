@@ -5,7 +5,8 @@ use super::{Leg, Values};
 use crate::Dimension;
 use messages::Result;
 use messages::reporting::facts::Fact;
-use messages::sql::{FromRow, Row, Value};
+use messages::sql::{FromRow, Row, Statement};
+use std::ops::Range;
 
 /// A leg's tags are joined into one key, so that a leg with two tags is still one fact.
 pub(crate) const TAG_SEPARATOR: char = '\n';
@@ -14,15 +15,6 @@ const TAGS: &str = "(SELECT string_agg(name, '\n') FROM tagging WHERE tagging.co
 const OWN_LEG: &str = "LEFT JOIN leg l ON l.conversation = f.conversation AND l.part = f.part";
 const FIRST_LEG: &str = "LEFT JOIN leg l ON l.conversation = f.conversation AND l.part = 1";
 const LAST_PART: &str = "(SELECT MAX(part) FROM leg WHERE leg.conversation = f.conversation)";
-
-/// A row whose columns are read later, away from the async threads.
-pub(crate) struct RawRow(pub(crate) Vec<Value>);
-
-impl FromRow for RawRow {
-    fn from_row(row: &mut Row) -> Result<Self> {
-        Ok(Self(std::mem::take(row).collect()))
-    }
-}
 
 /// A fact that can be read from a row and turned into series values.
 pub(super) trait Observed: FromRow {
@@ -38,7 +30,7 @@ pub(crate) struct Source {
     pub(crate) fact: Fact,
     join: &'static str,
     /// The number of a fact's leg.
-    pub(crate) part: &'static str,
+    part: &'static str,
     /// The column that distinguishes the facts of one conversation.
     pub(crate) rank: &'static str,
     columns: &'static str,
@@ -52,7 +44,7 @@ impl Source {
             Fact::Presence => return None,
             Fact::Leg => Self::new::<Leg>(fact, "", "f.part", "f.part"),
             Fact::Offer => Self::new::<Offer>(fact, OWN_LEG, "f.part", "f.id"),
-            Fact::Traffic => Self::new::<Message>(fact, OWN_LEG, "f.part", "f.number"),
+            Fact::Traffic => Self::new::<Message>(fact, "", "f.part", "f.number"),
             Fact::Rating => Self::new::<Rating>(fact, "", LAST_PART, "f.rated_at"),
             Fact::Survey => Self::new::<Survey>(fact, "", LAST_PART, "f.asked_at"),
             Fact::Journey => Self::new::<Journey>(fact, FIRST_LEG, "l.part", "f.began_at"),
@@ -65,6 +57,14 @@ impl Source {
         Self { fact, join, part, rank, columns: T::COLUMNS, observe }
     }
 
+    /// Whether SQL can filter by a dimension. Tags are joined into one key, and a message's leg is read separately.
+    pub(crate) fn can_filter_by(&self, dimension: Dimension) -> bool {
+        !matches!(
+            (self.fact, dimension),
+            (_, Dimension::Tag) | (Fact::Traffic, Dimension::Queue | Dimension::Agent)
+        )
+    }
+
     /// The expression of a key. NULL reads as empty.
     pub(crate) fn key(&self, dimension: Dimension) -> String {
         use Dimension::*;
@@ -75,8 +75,8 @@ impl Source {
             (Fact::Offer, Channel) => "l.channel",
             (Fact::Offer, Touchpoint) => "l.touchpoint",
             (Fact::Offer, DeclineReason) => "CASE WHEN f.outcome = 'declined' THEN f.reason END",
-            (Fact::Traffic | Fact::Journey | Fact::BotTalk, Queue) => "l.queue",
-            (Fact::Traffic, Agent) => "l.agent",
+            (Fact::Journey | Fact::BotTalk, Queue) => "l.queue",
+            (Fact::Traffic, Queue | Agent) => "NULL",
             (Fact::Traffic, Direction) => {
                 "CASE WHEN f.author = 'customer' THEN 'inbound' ELSE 'outbound' END"
             }
@@ -91,15 +91,17 @@ impl Source {
         format!("f.{}", self.fact.time_column())
     }
 
-    /// The end of a SELECT's list, with its FROM: the fact's keys, then the columns for [`Self::observe`].
-    pub(crate) fn keys_and_columns(&self) -> String {
+    /// The query for a domain's facts of some time, to which conditions and an order can be added.
+    pub(crate) fn select(&self, domain: &str, during: &Range<i64>) -> Statement {
         let keys: Vec<String> =
             Dimension::of(self.fact).iter().map(|dimension| self.key(*dimension)).collect();
-        format!("{}, {} FROM {} f {}", keys.join(", "), self.columns, self.fact.word(), self.join)
-    }
-
-    pub(crate) fn read_keys(&self, row: &mut Row) -> Result<Vec<String>> {
-        Dimension::of(self.fact).iter().map(|_| String::from_row(row)).collect()
+        let (Self { join, part, rank, columns, .. }, table, time) = (self, self.fact.word(), self.time());
+        let sql = format!(
+            "SELECT {time}, f.conversation, {rank}, {part}, {}, {columns} FROM {table} f {join}
+            WHERE f.domain = $1 AND {time} >= $2 AND {time} < $3",
+            keys.join(", ")
+        );
+        Statement::new(sql, args![domain, during.start, during.end])
     }
 
     /// Replaces the values by those of the fact in a row.

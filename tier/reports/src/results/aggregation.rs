@@ -1,9 +1,9 @@
 //! Adds stored aggregates into the groups of a query's result.
 
 use super::groups::{Groups, TOTAL};
-use crate::aggregates::{Aggregate, GroupingSet, Keys, Part, Sections, Tally};
+use super::plan::Read;
+use crate::aggregates::{Aggregate, Keys, Part, Sections, Tally};
 use crate::dictionary::{Formula, Series};
-use crate::period::QUARTER_MS;
 use crate::selection::{Selection, values_in};
 use crate::timeline::Timeline;
 use crate::{Dimension, GROUPINGS_MAX};
@@ -90,14 +90,21 @@ impl Aggregation {
         self.series.get(&series)?.of_groups.get(group).filter(|tally| tally.count > 0)
     }
 
-    pub(super) fn add(&mut self, aggregate: &Aggregate, set: GroupingSet, selection: &Selection) -> Result {
+    pub(super) fn add(&mut self, aggregate: &Aggregate, read: &Read, selection: &Selection) -> Result {
+        let set = read.set;
         let sections = Sections::of(aggregate, set)?;
-        let targets = self.targets(&sections, aggregate.began_at, set.fact, selection)?;
+        let slots = sections
+            .positions
+            .iter()
+            .copied()
+            .map(read.slots_of(aggregate.began_at, &self.timeline))
+            .collect();
+        let targets = self.targets(&sections, slots, set.fact, selection)?;
         if targets.is_empty() {
             return Ok(());
         }
         let own = Series::of(set.fact);
-        let mut parts: Vec<Part<'_>> = Vec::with_capacity(sections.quarters.len());
+        let mut parts: Vec<Part<'_>> = Vec::with_capacity(sections.positions.len());
         for (series, tallies) in self.series.range_mut(own[0]..=own[own.len() - 1]) {
             parts.clear();
             sections.read_parts(*series, &mut parts)?;
@@ -113,12 +120,10 @@ impl Aggregation {
     fn targets(
         &mut self,
         sections: &Sections<'_>,
-        began_at: i64,
+        mut slots: Vec<Option<usize>>,
         fact: Fact,
         selection: &Selection,
     ) -> Result<Vec<Target>> {
-        let slot_of = |quarter: &u8| self.timeline.slot_at(began_at + i64::from(*quarter) * QUARTER_MS);
-        let mut slots: Vec<Option<usize>> = sections.quarters.iter().map(slot_of).collect();
         for condition in &selection.0 {
             let keys = sections.keys(condition.dimension)?;
             let holds: Vec<bool> = keys.names.iter().map(|name| condition.holds(name)).collect();

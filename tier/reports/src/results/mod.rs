@@ -8,8 +8,10 @@ mod result;
 
 pub use result::{Key, PreviousPeriod, QueryResult, Row};
 
-use crate::aggregates::{self, Aggregate, FORMAT, GroupingSet};
+use crate::aggregates::{Aggregate, GroupingSet, Level, RowReader, State};
+use crate::calendar::Calendar;
 use crate::names::Names;
+use crate::period::{HOUR_MS, floor};
 use crate::selection::Selection;
 use crate::timeline::Timeline;
 use crate::{Language, Period, Query, Rights, throttle};
@@ -18,19 +20,23 @@ use evaluation::{Evaluation, Figures};
 use messages::fair_pool::{Pool, Shares};
 use messages::reporting::facts::Fact;
 use messages::{Db, Result, Store};
-use plan::Read;
+use plan::{Folded, Read};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 /// The most rows in a result. A year of quarter-hours fits.
 pub const ROWS_MAX: usize = 40_000;
-/// The target size of a batch of aggregates.
-const BATCH_BYTES: usize = 1 << 20;
-const BATCH_ROWS_MIN: usize = 32;
-const BATCH_ROWS_MAX: usize = 2_048;
 
 /// Limits the concurrent queries of a process, by account and domain. Further queries wait.
 static QUERIES: Pool = Pool::new(Shares { total: 24, per_account: 12, per_destination: 12 });
+
+/// The stored aggregates that a query has read.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
+#[allow(missing_docs, reason = "a plain record")]
+pub struct Cost {
+    pub rows: usize,
+    pub bytes: usize,
+}
 
 /// Runs a query within a reader's rights. The names in the result are in `language`.
 pub async fn run_query(
@@ -50,26 +56,48 @@ pub async fn run_query_within(
     language: Language,
     rows_max: usize,
 ) -> Result<QueryResult> {
+    Ok(run(store, rights, query, language, rows_max).await?.0)
+}
+
+/// Runs a query only to count what it reads.
+pub async fn cost_of_query(store: &Store, rights: &Rights, query: &Query) -> Result<Cost> {
+    Ok(run(store, rights, query, Language::default(), ROWS_MAX).await?.1)
+}
+
+async fn run(
+    store: &Store,
+    rights: &Rights,
+    query: &Query,
+    language: Language,
+    rows_max: usize,
+) -> Result<(QueryResult, Cost)> {
     query.check()?;
+    let domain = &rights.domain;
     let sql = "SELECT account FROM domain WHERE id = $1";
-    let account: String = store.one(sql, messages::args![rights.domain]).await?.unwrap_or_default();
-    let _permit = QUERIES.take(&account, &rights.domain, 1).await;
-    let prepared = PreparedQuery::prepare(store, rights, query, language, rows_max).await?;
+    let account: String = store.one(sql, messages::args![domain]).await?.unwrap_or_default();
+    let _permit = QUERIES.take(&account, domain, 1).await;
     let previous_period = query.compares.then(|| query.period.previous());
     let time = previous_period.as_ref().unwrap_or(&query.period).range()?.start..query.period.range()?.end;
-    let is_complete =
-        prepared.as_of.is_some() && !aggregates::is_building(store, &rights.domain, &time).await?;
+    let state = State::read(store, domain, &time).await?;
+    let (as_of, is_complete) = state.as_ref().map_or((0, false), |state| (state.as_of, !state.is_building));
+    let state = state.unwrap_or_default();
+    let calendar = Calendar::named(&state.zone).ok();
+    let folded = calendar.as_ref().map(|calendar| Folded { calendar, pending: &state.pending });
 
-    let Figures { rows, totals, mut is_truncated } = prepared.figures(&query.period).await?;
-    let mut previous = None;
-    if let Some(period) = previous_period {
-        let figures = prepared.figures(&period).await?;
-        is_truncated |= figures.is_truncated;
-        previous = Some(PreviousPeriod { period, rows: figures.rows, totals: figures.totals });
+    let mut prepared = PreparedQuery::prepare(store, rights, query, language, rows_max).await?;
+    let mut figures = prepared.figures_of_both(previous_period.as_ref(), folded).await?;
+    if prepared.has_read_days && !state.has_kept_its_zone(store, domain).await? {
+        figures = prepared.figures_of_both(previous_period.as_ref(), None).await?;
     }
+    let (Figures { rows, totals, mut is_truncated }, previous) = figures;
+    let previous = previous_period.zip(previous).map(|(period, figures)| {
+        is_truncated |= figures.is_truncated;
+        PreviousPeriod { period, rows: figures.rows, totals: figures.totals }
+    });
     let Query { measures, groupings, period, .. } = query.clone();
-    let as_of = prepared.as_of.unwrap_or(0);
-    Ok(QueryResult { measures, groupings, period, rows, totals, previous, as_of, is_complete, is_truncated })
+    let result =
+        QueryResult { measures, groupings, period, rows, totals, previous, as_of, is_complete, is_truncated };
+    Ok((result, prepared.cost))
 }
 
 /// What a query's period and its previous period have in common.
@@ -78,9 +106,11 @@ struct PreparedQuery<'a> {
     domain: &'a str,
     query: &'a Query,
     rows_max: usize,
-    as_of: Option<i64>,
     selections: BTreeMap<Fact, Arc<Selection>>,
     evaluation: Arc<Evaluation>,
+    cost: Cost,
+    /// Whether it has relied on the zone of the days and months.
+    has_read_days: bool,
 }
 
 impl<'a> PreparedQuery<'a> {
@@ -102,11 +132,32 @@ impl<'a> PreparedQuery<'a> {
         let formulas = query.measures.iter().map(|measure| measure.formula_in(query.time)).collect();
         let names = Names::read(db, domain, &query.groupings).await?;
         let evaluation = Arc::new(Evaluation { formulas, known_since, now: db.now(), names, language });
-        let as_of = aggregates::as_of(db, domain).await?;
-        Ok(Self { db, domain, query, rows_max, as_of, selections, evaluation })
+        Ok(Self {
+            db,
+            domain,
+            query,
+            rows_max,
+            selections,
+            evaluation,
+            cost: Cost::default(),
+            has_read_days: false,
+        })
     }
 
-    async fn figures(&self, period: &Period) -> Result<Figures> {
+    /// The figures of the query's period, and of the previous one.
+    async fn figures_of_both(
+        &mut self,
+        previous: Option<&Period>,
+        folded: Option<Folded<'_>>,
+    ) -> Result<(Figures, Option<Figures>)> {
+        let present = self.figures(&self.query.period, folded).await?;
+        Ok(match previous {
+            Some(period) => (present, Some(self.figures(period, folded).await?)),
+            None => (present, None),
+        })
+    }
+
+    async fn figures(&mut self, period: &Period, folded: Option<Folded<'_>>) -> Result<Figures> {
         let (query, period) = (self.query.clone(), period.clone());
         let (evaluation, rows_max) = (Arc::clone(&self.evaluation), self.rows_max);
         let mut aggregation = throttle::compute(move || {
@@ -114,10 +165,10 @@ impl<'a> PreparedQuery<'a> {
             Ok(Aggregation::new(timeline, &query.groupings, &evaluation.formulas, rows_max))
         })
         .await?;
-        for (fact, selection) in &self.selections {
-            let dimensions = aggregation.needs(*fact, selection);
-            for read in plan::plan(&aggregation.timeline, *fact, &dimensions, self.as_of.unwrap_or(0)) {
-                aggregation = self.add(aggregation, read, selection).await?;
+        for (fact, selection) in self.selections.clone() {
+            let dimensions = aggregation.needs(fact, &selection);
+            for read in plan::plan(&aggregation.timeline, fact, &dimensions, folded)? {
+                aggregation = self.add(aggregation, Arc::new(read), &selection).await?;
             }
         }
         let evaluation = Arc::clone(&self.evaluation);
@@ -126,34 +177,26 @@ impl<'a> PreparedQuery<'a> {
 
     /// Reads and adds aggregates in batches, with a permit for each batch.
     async fn add(
-        &self,
+        &mut self,
         mut aggregation: Aggregation,
-        Read { set, mut time }: Read,
+        read: Arc<Read>,
         selection: &Arc<Selection>,
     ) -> Result<Aggregation> {
-        let spreads = if aggregation.needs_distributions(set.fact) { "spreads" } else { "NULL" };
-        let sql = format!(
-            "SELECT began_at, cells, {spreads} FROM fact_sum
-            WHERE domain = $1 AND fact = $2 AND cut = $3 AND began_at >= $4 AND began_at < $5 AND format = {FORMAT}
-            ORDER BY began_at LIMIT $6"
-        );
-        let mut limit = BATCH_ROWS_MIN;
-        while !time.is_empty() {
+        self.has_read_days |= read.set.level != Level::Hour;
+        let mut reader = RowReader::new(read.set, &read.time, aggregation.needs_distributions(read.set.fact));
+        while reader.has_more() {
             let _permit = throttle::permit().await;
-            let row = args![self.domain, set.fact, set.number, time.start, time.end, limit as i64];
-            let batch: Vec<Aggregate> = self.db.all(&sql, row).await?;
-            let Some(last) = batch.last() else { break };
-            time.start = if batch.len() < limit { time.end } else { last.began_at + set.level.ms() };
-            let bytes: usize =
-                batch.iter().map(|aggregate| aggregate.cells.len() + aggregate.spreads.len()).sum();
-            limit = (BATCH_BYTES * batch.len() / bytes.max(1))
-                .clamp(BATCH_ROWS_MIN, BATCH_ROWS_MAX)
-                .min(limit * 4);
-            let selection = Arc::clone(selection);
+            let batch = reader.next(self.db, self.domain).await?;
+            if batch.is_empty() {
+                continue;
+            }
+            self.cost.rows += batch.len();
+            self.cost.bytes += batch.iter().map(Aggregate::bytes).sum::<usize>();
+            let (read, selection) = (Arc::clone(&read), Arc::clone(selection));
             let add_all = move || {
                 batch
                     .iter()
-                    .try_for_each(|aggregate| aggregation.add(aggregate, set, &selection))
+                    .try_for_each(|aggregate| aggregation.add(aggregate, &read, &selection))
                     .map(|()| aggregation)
             };
             aggregation = throttle::compute(add_all).await?;
@@ -170,5 +213,5 @@ async fn recorded_since(db: &Db, domain: &str, fact: Fact) -> Result<i64> {
     }
     let sql = "SELECT MIN(began_at) FROM fact_sum WHERE domain = $1 AND fact = $2 AND cut = $3";
     let first: Option<Option<i64>> = db.one(sql, args![domain, fact, GroupingSet::full(fact).number]).await?;
-    Ok(first.flatten().unwrap_or(i64::MAX))
+    Ok(first.flatten().map_or(i64::MAX, |at| floor(at, HOUR_MS)))
 }

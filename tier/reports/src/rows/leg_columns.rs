@@ -43,7 +43,7 @@ pub(super) const COLUMNS: &[Column<LegRow>] = columns! { "contacts_column", row:
     "rating", Count, Cell::count(row.own.related.score);
     "customer_messages", Count, Cell::count(row.own.details.customer_messages);
     "agent_messages", Count, Cell::count(row.own.leg.agent_messages);
-    "earlier_messages", Count, Cell::count(row.is_leg().then_some(row.own.related.earlier_messages));
+    "earlier_messages", Count, Cell::count(row.is_leg().then_some(row.own.earlier_messages));
     "flow", Text, Cell::text(row.names.of(&row.own.related.flow));
     "bot", Text, Cell::text(row.names.of(&row.own.related.bot));
     "conversation_started_at", Time, Cell::time(row.conversation_started_at());

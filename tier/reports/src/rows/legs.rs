@@ -4,10 +4,10 @@ use super::customers::Customer;
 use super::notes::Note;
 use super::scan::ScannedFact;
 use super::select_in;
-use crate::Dimension;
-use crate::facts::Leg;
+use crate::facts::{Leg, TrafficOfLegs};
 use crate::names::Names;
 use crate::selection::Selection;
+use crate::{Dimension, throttle};
 use messages::{Db, Result};
 use std::collections::{HashMap, HashSet};
 use std::sync::Arc;
@@ -31,7 +31,6 @@ record! {
 record! {
     /// Data about a leg from other tables.
     pub struct Related {
-        pub(super) earlier_messages: i64,
         pub(super) tags: String,
         pub(super) score: Option<i64>,
         pub(super) flow: String,
@@ -39,8 +38,8 @@ record! {
     }
 }
 
-const RELATED: &str = "(SELECT COUNT(*) FROM traffic t WHERE t.conversation = f.conversation AND t.part = f.part AND is_earlier = 1),
-    (SELECT string_agg(name, ', ' ORDER BY name) FROM tagging WHERE tagging.conversation = f.conversation),
+const RELATED: &str =
+    "(SELECT string_agg(name, ', ' ORDER BY name) FROM tagging WHERE tagging.conversation = f.conversation),
     (SELECT score FROM rating WHERE rating.conversation = f.conversation),
     (SELECT flow FROM journey WHERE journey.conversation = f.conversation),
     (SELECT bot FROM bot_talk WHERE bot_talk.conversation = f.conversation ORDER BY position DESC LIMIT 1)";
@@ -51,6 +50,7 @@ pub(super) struct FullLeg {
     pub(super) leg: Leg,
     pub(super) details: Details,
     pub(super) related: Related,
+    pub(super) earlier_messages: i64,
 }
 
 /// A row of the list of legs.
@@ -80,9 +80,17 @@ pub(super) async fn read(db: &Db, conversations: &[String]) -> Result<HashMap<St
     );
     let mut all: Vec<(Leg, (Details, Related))> = select_in(db, &sql, conversations).await?;
     all.sort_by_key(|(leg, _)| leg.part);
+    let _permit = throttle::permit().await;
+    let traffic = TrafficOfLegs::read(db, conversations.iter().map(String::as_str).collect()).await?;
     let mut legs: HashMap<String, Vec<FullLeg>> = HashMap::new();
-    for (leg, (details, related)) in all {
-        legs.entry(details.conversation.clone()).or_default().push(FullLeg { leg, details, related });
+    for (mut leg, (details, related)) in all {
+        let traffic = traffic.of(&details.conversation, leg.part);
+        if leg.ended_at.is_none() {
+            leg.business_reply_ms = traffic.business_reply_ms;
+            leg.first_reply_at = traffic.first_reply_at;
+        }
+        let full = FullLeg { leg, details, related, earlier_messages: traffic.earlier_messages };
+        legs.entry(full.details.conversation.clone()).or_default().push(full);
     }
     Ok(legs)
 }
@@ -123,6 +131,7 @@ fn without_leg(found: &ScannedFact) -> FullLeg {
         leg: Leg { waiting_at: found.place.at, channel, outcome, ..Leg::default() },
         details: Details { conversation, touchpoint, ..Details::default() },
         related: Related { flow: key(Dimension::Flow), bot: key(Dimension::Bot), ..Related::default() },
+        earlier_messages: 0,
     }
 }
 

@@ -26,10 +26,11 @@ pub(super) async fn read(
     db: &Db,
     customers: &HashMap<String, Customer>,
 ) -> Result<HashMap<String, Vec<Note>>> {
-    let sql = "SELECT c.id, m.number FROM conversation c JOIN message m ON m.thread = c.thread AND m.conversation = c.id
-        WHERE m.kind = 'note' AND c.id";
-    let conversations: Vec<String> = customers.keys().cloned().collect();
-    let mut places: Vec<NoteKey> = select_in(db, sql, &conversations).await?;
+    let sql = "SELECT conversation, number FROM message WHERE kind = 'note' AND thread";
+    let threads: Vec<String> =
+        customers.values().map(|customer| customer.conversation.thread.to_string()).collect();
+    let mut places: Vec<NoteKey> = select_in(db, sql, &threads).await?;
+    places.retain(|place| customers.contains_key(&place.conversation));
     places.sort_by(|one, other| (&one.conversation, one.number).cmp(&(&other.conversation, other.number)));
     let mut notes = HashMap::new();
     for own in places.chunk_by(|one, next| one.conversation == next.conversation) {

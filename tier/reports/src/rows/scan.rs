@@ -2,11 +2,11 @@
 //! repeats a fact.
 
 use crate::dictionary::Formula;
-use crate::facts::{RawRow, Source, Values};
-use crate::selection::Selection;
+use crate::facts::{FactRow, Source, Values};
+use crate::selection::{Condition, Selection};
 use crate::{Dimension, throttle};
 use messages::reporting::facts::Fact;
-use messages::sql::{FromRow, Parameter, Statement, Value, marks};
+use messages::sql::{Parameter, Statement, Value, marks};
 use messages::{DAY_MS, Db, Error, Result};
 use std::ops::Range;
 
@@ -72,23 +72,13 @@ pub(super) struct ScannedFact {
 }
 
 impl ScannedFact {
-    fn read(source: Source, line: RawRow) -> Result<Self> {
-        let row = &mut line.0.into_iter();
-        let (at, conversation) = FromRow::from_row(row)?;
-        let rank = match row.next() {
-            Some(Value::Int(number)) => number.to_string(),
-            Some(Value::Text(text)) => text,
+    fn new(fact: Fact, FactRow { at, conversation, rank, part, keys, columns }: FactRow) -> Self {
+        let rank = match rank {
+            Value::Int(number) => number.to_string(),
+            Value::Text(text) => text,
             _ => String::new(),
         };
-        let part = i64::from_row(row)?;
-        let keys = source.read_keys(row)?;
-        Ok(Self {
-            place: Cursor { at, conversation, rank },
-            part,
-            fact: source.fact,
-            keys,
-            columns: row.collect(),
-        })
+        Self { place: Cursor { at, conversation, rank }, part, fact, keys, columns }
     }
 
     /// Empty where its kind lacks the dimension.
@@ -118,8 +108,7 @@ pub(super) struct Scanned {
 
 impl Scan<'_> {
     pub(super) async fn run(&self, db: &Db, after: Option<Cursor>, limit: usize) -> Result<Scanned> {
-        let is_filtered_in_memory =
-            self.formula.is_some() || self.selection.on(Dimension::Tag).next().is_some();
+        let is_filtered_in_memory = self.formula.is_some() || self.conditions_in_memory().next().is_some();
         let at_once = if is_filtered_in_memory { FACTS_AT_ONCE } else { limit + 1 };
         let mut place =
             after.unwrap_or(Cursor::before(if self.is_newest_first { i64::MAX } else { i64::MIN }));
@@ -132,10 +121,10 @@ impl Scan<'_> {
             };
             let Some(time) = time else { return Ok(Scanned { facts, next: None }) };
             let select = self.select(&time, &place, at_once)?;
-            let lines: Vec<RawRow> = db.all(&select.sql, select.parameters).await?;
+            let lines = FactRow::read(db, self.source, select).await?;
             let has_more = lines.len() == at_once;
             for line in lines {
-                let found = ScannedFact::read(self.source, line)?;
+                let found = ScannedFact::new(self.source.fact, line);
                 place = found.place.clone();
                 if !self.keeps(&found)? {
                     continue;
@@ -185,18 +174,11 @@ impl Scan<'_> {
         let time = source.time();
         let rank = source.rank;
         let (beyond, direction) = if self.is_newest_first { ("<", "DESC") } else { (">", "ASC") };
-        let mut select = Statement::default();
-        select.push(
-            &format!("SELECT {time}, f.conversation, {rank}, {}, {}", source.part, source.keys_and_columns()),
-            args![],
-        );
-        select.push(
-            &format!("WHERE f.domain = ? AND {time} >= ? AND {time} < ?"),
-            args![self.domain, during.start, during.end],
-        );
+        let mut select = source.select(self.domain, during);
         let place = vec![after.at.value(), after.conversation.value(), after.rank_in(source.fact)?];
         select.push(&format!("AND ({time} {beyond} ? OR (f.conversation, {rank}) {beyond} (?, ?))"), place);
-        for condition in self.selection.0.iter().filter(|condition| condition.dimension != Dimension::Tag) {
+        for condition in self.selection.0.iter().filter(|condition| source.can_filter_by(condition.dimension))
+        {
             let values: Vec<Value> = condition.values.iter().map(Parameter::value).collect();
             let (key, list) = (source.key(condition.dimension), marks(values.len()));
             let clause = if values.is_empty() {
@@ -211,8 +193,12 @@ impl Scan<'_> {
         Ok(select)
     }
 
+    fn conditions_in_memory(&self) -> impl Iterator<Item = &Condition> {
+        self.selection.0.iter().filter(|condition| !self.source.can_filter_by(condition.dimension))
+    }
+
     fn keeps(&self, found: &ScannedFact) -> Result<bool> {
-        if !self.selection.allows(Dimension::Tag, found.key(Dimension::Tag)) {
+        if !self.conditions_in_memory().all(|condition| condition.holds(found.key(condition.dimension))) {
             return Ok(false);
         }
         let Some(formula) = self.formula else { return Ok(true) };

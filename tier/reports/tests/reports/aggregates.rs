@@ -18,7 +18,7 @@ const ZONES: [&str; 5] = ["UTC", "Europe/Madrid", "Asia/Kathmandu", "America/St_
 const DIMENSIONS: [Dimension; 9] = [Day, Month, Weekday, HourOfDay, Queue, Agent, Channel, Disposition, Tag];
 
 /// Waits are whole seconds up to 100, which histograms keep exactly.
-fn draw_leg(draw: &mut ChaCha8Rng) -> PastLeg {
+pub fn draw_leg(draw: &mut ChaCha8Rng) -> PastLeg {
     let mut among = |words: &[&str]| (*words.choose(draw).unwrap()).to_owned();
     PastLeg {
         queue: among(&["a", "b", "c"]),
@@ -119,6 +119,7 @@ async fn every_grouping_set_equals_a_plain_count_of_the_facts() {
     for (seed, shop) in (1..).zip(shops().await) {
         println!("seed {seed}");
         let draw = &mut ChaCha8Rng::seed_from_u64(seed);
+        shop.set_zone(ZONES[seed as usize]).await;
         let legs: Vec<PastLeg> = (0..600).map(|_| draw_leg(draw)).collect();
         // The last of them change single hours of days that have aggregates already.
         for batch in [&legs[..590]].into_iter().chain(legs[590..].chunks(1)) {
@@ -142,7 +143,7 @@ async fn results_are_incomplete_during_a_rebuild_and_aggregates_expire_with_thei
             .await
             .unwrap()
     };
-    while aggregates::advance(&shop.store, DOMAIN).await.unwrap() == aggregates::Progress::Behind {
+    while aggregates::advance(&shop.store, DOMAIN).await.unwrap().progress == aggregates::Progress::Behind {
         let result = ask(3).await;
         assert!(!result.is_complete || shown(&result.totals) == "3");
     }

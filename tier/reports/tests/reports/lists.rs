@@ -169,3 +169,30 @@ async fn pages_have_each_leg_once_and_in_order() {
         assert!(refusal.unwrap_err().to_string().contains("start again"));
     }
 }
+
+#[tokio::test]
+async fn messages_have_the_keys_of_their_leg_and_an_open_leg_has_its_first_reply() {
+    for shop in shops().await {
+        for (number, (queue, agent)) in (0..).zip([("a", "ana"), ("b", "ben"), ("a", "eva")]) {
+            shop.at(number * 10);
+            let thread = shop.queued(queue).await;
+            shop.decide(&thread, Change::Assigned(agent.into()), shop.at(number * 11 + 1)).await;
+            change!(shop, agent_actions::answer(&thread.conversation, agent, draft("yes"))).unwrap();
+        }
+        let whole = Rights::whole(DOMAIN);
+        assert_eq!(
+            shop.list(&whole, List::Legs, today(), &["first_reply_ms"]).await,
+            ["1000", "2000", "3000"]
+        );
+        assert_eq!(shop.totals(&[Measure::FirstReplyMeanMs]).await, "2000");
+
+        let one_by_one = || RowQuery { limit: Some(1), ..today() };
+        let of_a = Rights { queues: Some(vec!["a".into()]), ..whole.clone() };
+        assert_eq!(
+            shop.list(&of_a, List::Traffic, one_by_one(), &["agent"]).await,
+            ["ana", "ana", "eva", "eva"]
+        );
+        let ben = Rights { agent: Some("ben".into()), ..whole };
+        assert_eq!(shop.list(&ben, List::Traffic, one_by_one(), &["queue"]).await, ["b", "b"]);
+    }
+}

@@ -9,6 +9,8 @@ mod aggregates;
 mod dictionary;
 mod lists;
 mod measures;
+mod random_history;
 mod recording;
+mod rounds;
 mod support;
 mod time_zones;

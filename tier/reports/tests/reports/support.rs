@@ -2,13 +2,14 @@
 
 use crate::harness::{DOMAIN, NOW, Shop, draft};
 use messages::accounts::cluster_config::{self, Kind, Resource};
+use messages::accounts::domains;
 use messages::conversations::conversation::{Ending, Stage};
 use messages::conversations::routing_events::{Change, End, Wait};
 use messages::conversations::threads::Thread;
-use messages::reporting::facts::changes;
+use messages::reporting::facts::changes::{self, Fact};
 use messages::reporting::facts::legs::Cause;
 use messages::sql::{Json, Statement, marks};
-use messages::{args, new_id};
+use messages::{Tx, args, new_id};
 use reports::{
     DataSet, Dimension, Filter, Language, Measure, Period, Query, QueryResult, Rights, Time, aggregates,
 };
@@ -91,7 +92,41 @@ impl Shop {
         self.clock.now()
     }
 
+    pub async fn set_zone(&self, zone: &str) {
+        let settings = domains::Settings { time_zone: zone.into(), ..Default::default() };
+        change!(self, domains::configure(DOMAIN, settings)).unwrap();
+    }
+
+    /// Makes rounds as the background job does, which leaves days and months pending until they are due. Returns the
+    /// number of facts that they have read.
+    pub async fn make_rounds(&self) -> usize {
+        let mut facts_read = 0;
+        loop {
+            let round = aggregates::advance(&self.store, DOMAIN).await.unwrap();
+            facts_read += round.facts_read;
+            if round.progress == aggregates::Progress::Current {
+                return facts_read;
+            }
+        }
+    }
+
+    /// Adds legs as an import does.
     pub async fn add_past(&self, legs: &[PastLeg]) {
+        let tx = self.insert_legs(legs).await;
+        let times = || legs.iter().map(|leg| leg.at);
+        changes::note_bulk(&tx, DOMAIN, times().min().unwrap()..=times().max().unwrap()).await.unwrap();
+        tx.commit().await.unwrap();
+    }
+
+    /// Adds a leg as an ordinary change.
+    pub async fn add_late(&self, leg: PastLeg) {
+        let tx = self.insert_legs(std::slice::from_ref(&leg)).await;
+        changes::note(&tx, DOMAIN, Fact::Leg, leg.at..=leg.at);
+        changes::note(&tx, DOMAIN, Fact::Presence, leg.at..=leg.at + leg.wait_ms + leg.handling_ms);
+        tx.commit().await.unwrap();
+    }
+
+    async fn insert_legs(&self, legs: &[PastLeg]) -> Tx {
         let tx = self.store.begin().await.unwrap();
         for leg in legs {
             let (id, is_answered) = (new_id(), !leg.agent.is_empty());
@@ -112,9 +147,7 @@ impl Shop {
                     .unwrap();
             }
         }
-        let times = || legs.iter().map(|leg| leg.at);
-        changes::note_bulk(&tx, DOMAIN, times().min().unwrap()..=times().max().unwrap()).await.unwrap();
-        tx.commit().await.unwrap();
+        tx
     }
 
     /// Its target is 20 s, and an abandon is short below 5 s.
