@@ -12,12 +12,14 @@ use reports::library::{Report, defaults};
 use reports::{Language, Period, Query};
 use serde::Deserialize;
 use serde_json::json;
+use std::collections::BTreeMap;
 use std::time::Duration;
 use tokio::time::Instant;
 
 const DASHBOARDS: [&str; 4] = ["overview", "queues-dashboard", "agents-dashboard", "channels-dashboard"];
 /// The periods beside the whole year.
-const DAYS: [u64; 2] = [7, 30];
+const DAYS: [u64; 2] = [WEEK_DAYS, 30];
+const WEEK_DAYS: u64 = 7;
 const READERS: [Reader; 2] = [
     Reader { name: "administrator", desk: ADMINISTRATOR, queues: None },
     Reader { name: "supervisor", desk: SUPERVISOR, queues: Some(&SUPERVISED) },
@@ -61,12 +63,22 @@ pub async fn measure(site: &Site, year: Year, args: &Args) -> Result<()> {
         "| dashboard | days | reader | first, ms | median, ms | plain SQL, ms | ratio | tiles | equal figures |"
     );
     println!("| --- | --- | --- | --- | --- | --- | --- | --- | --- |");
+    let mut medians_ms = BTreeMap::new();
     for days in DAYS.into_iter().filter(|days| *days < year.days).chain([year.days]) {
         for reader in READERS {
             for id in DASHBOARDS {
                 let outcome = measure_one(site, id, reader, &year.last_days(days), args).await;
-                outcome.with_context(|| format!("{id}, {days} days, {}", reader.name))?;
+                let median_ms = outcome.with_context(|| format!("{id}, {days} days, {}", reader.name))?;
+                medians_ms.insert((id, reader.name, days), median_ms);
             }
+        }
+    }
+    println!("\n| dashboard | reader | time of {} days, relative to a week |", year.days);
+    println!("| --- | --- | --- |");
+    for Reader { name, .. } in READERS {
+        for id in DASHBOARDS {
+            let ratio = medians_ms[&(id, name, year.days)] / medians_ms[&(id, name, WEEK_DAYS)];
+            println!("| {} | {name} | {ratio:.1} |", id.trim_end_matches("-dashboard"));
         }
     }
     Ok(())
@@ -77,7 +89,8 @@ fn reports_of(id: &str) -> Result<Vec<Report>> {
     Ok(content.tiles().into_iter().map(|tile| tile.report).collect())
 }
 
-async fn measure_one(site: &Site, id: &str, reader: Reader, period: &Period, args: &Args) -> Result<()> {
+/// Returns the median time, in milliseconds.
+async fn measure_one(site: &Site, id: &str, reader: Reader, period: &Period, args: &Args) -> Result<f64> {
     let request = json!({ "reports": reports_of(id)?, "period": period }).to_string();
     let mut http = site.staff(reader.desk).await?;
     let mut ask = async || -> Result<(Results, Duration)> {
@@ -106,7 +119,7 @@ async fn measure_one(site: &Site, id: &str, reader: Reader, period: &Period, arg
         plain.figures.to_string(),
     ];
     println!("| {} |", cells.join(" | "));
-    Ok(())
+    Ok(median_ms)
 }
 
 /// It starts no tile once it has taken `time_max`.

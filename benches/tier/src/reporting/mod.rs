@@ -57,9 +57,10 @@ pub async fn run(stores: &Stores, program: &Path, args: &Args) -> Result<()> {
     Ok(())
 }
 
-/// The year's queues and touchpoints, the agents' membership in those, and a supervisor.
+/// The year's zone, queues and touchpoints, the agents' membership in those, and a supervisor.
 async fn add_centre(site: &Site) -> Result<()> {
     let mut admin = site.staff(ADMINISTRATOR).await?;
+    admin.post("/api/settings/save", json!({ "settings": { "time_zone": year::ZONE } })).await?;
     for number in 1..year::QUEUES {
         admin
             .post("/api/Admin/CreateQueue", json!({ "settings": { "name": format!("Queue {number}") } }))
