@@ -17,6 +17,7 @@ mod facts;
 mod flow_runs;
 mod imports;
 mod inbox;
+mod maintenance;
 mod providers;
 mod set_aside;
 mod simulation;
