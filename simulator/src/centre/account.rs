@@ -179,10 +179,8 @@ pub(super) async fn by_password(stranger: &Caller, email: &str, password: &str) 
 
 async fn sign_in(stranger: &Caller, way: &str, input: Value) -> Result<Caller, Fault> {
     let path = format!("/sign-in/{way}");
-    let response = stranger.send(&path, input.to_string().into()).await?;
-    let cookie = response.headers().get(header::SET_COOKIE).and_then(|cookie| cookie.to_str().ok());
-    let session = cookie.and_then(|cookie| cookie.split(';').next()).ok_or(Fault::Unreadable(path))?;
-    Ok(stranger.clone().with(header::COOKIE, session))
+    let response = stranger.send(&path, input.to_string().as_bytes()).await?;
+    Ok(stranger.clone().with(header::COOKIE, &response.cookie.ok_or(Fault::Unreadable(path))?))
 }
 
 /// The link must not remain a way into a real account.

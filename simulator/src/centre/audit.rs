@@ -2,6 +2,7 @@
 
 use super::http::{Caller, Fault};
 use super::message_marker::{Marker, Side};
+use super::requests::Order;
 use super::responses::{Kind, Live, Message, Page, Row};
 use super::socket::Socket;
 use super::stage::CustomerTraffic;
@@ -26,14 +27,14 @@ impl Reader {
     async fn messages(&mut self, row: &Row) -> Result<Vec<Message>, Fault> {
         self.last_tag += 1;
         let tag = self.last_tag;
-        self.socket.send(json!({ "type": "watch", "tag": tag, "conversation": row.id })).await?;
+        self.socket.send(&Order::Watch { tag, conversation: &row.id, after: 0, change: 0 });
         let news = loop {
             let news = self.socket.next().await?;
             if news.kind == Kind::Thread && news.tag == tag {
                 break news;
             }
         };
-        self.socket.send(json!({ "type": "unwatch", "tag": tag })).await?;
+        self.socket.send(&Order::Unwatch { tag });
         tokio::time::sleep(WATCH_EVERY).await;
         Ok(news.messages)
     }

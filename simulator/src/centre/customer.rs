@@ -1,7 +1,7 @@
 //! A customer's side of a conversation.
 
 use super::account::Ports;
-use super::channels::{Visit, app, chat, mail, sms};
+use super::channels::{Visit, app, chat, mail, sms, whatsapp};
 use super::figures::Measure;
 use super::generators::Share;
 use super::http::Fault;
@@ -18,6 +18,7 @@ pub(super) enum ChannelClient {
     Chat(chat::ChannelClient),
     App(app::ChannelClient),
     Sms(sms::ChannelClient),
+    WhatsApp(whatsapp::ChannelClient),
     Mail(Box<mail::ChannelClient>),
 }
 
@@ -34,6 +35,7 @@ impl TouchpointLoad {
             ChannelClient::Chat(client) => &client.touchpoint,
             ChannelClient::App(client) => &client.touchpoint,
             ChannelClient::Sms(client) => &client.touchpoint,
+            ChannelClient::WhatsApp(client) => &client.touchpoint,
             ChannelClient::Mail(client) => &client.touchpoint,
         }
     }
@@ -84,6 +86,7 @@ impl Conversation {
             }
             ChannelClient::App(client) => self.converse(&client.visit(self.customer).await?).await,
             ChannelClient::Sms(client) => self.converse(client).await,
+            ChannelClient::WhatsApp(client) => self.converse(client).await,
             ChannelClient::Mail(client) => {
                 self.write(&**client, Cue::Bye, Some(Measure::Wait)).await?;
                 self.heard.recv().await;

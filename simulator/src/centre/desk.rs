@@ -2,15 +2,15 @@
 
 use super::handling::{Agent, Handling};
 use super::http::{Fault, PAUSE};
-use super::inbox::{Inbox, SentRows};
+use super::inbox::{Choice, Inbox, SentRows};
 use super::layout::Person;
 use super::message_marker::{Marker, Side};
-use super::responses::{Kind, News, Page, Row};
+use super::requests::{Command, Intent, Order};
+use super::responses::{Kind, News, Row};
 use super::shared::Shared;
 use super::socket::Socket;
 use rand::SeedableRng;
 use rand_chacha::ChaCha8Rng;
-use serde_json::{Value, json};
 use std::collections::BTreeMap;
 use std::convert::Infallible;
 use std::sync::Arc;
@@ -18,7 +18,7 @@ use tokio::sync::{mpsc, oneshot, watch};
 use tokio::task::JoinSet;
 
 /// Further signs of typing are dropped.
-const ORDERS_MAX: usize = 8;
+const TYPING_SIGNS_MAX: usize = 8;
 
 /// A conversation at the desk.
 struct Watch {
@@ -30,22 +30,22 @@ struct Watch {
 }
 
 impl Watch {
-    fn order(&self, tag: u64) -> Value {
-        let Self { conversation, after, change, .. } = self;
-        json!({ "type": "watch", "tag": tag, "conversation": conversation, "after": after, "change": change })
+    fn order(&self, tag: u64) -> Order<'_> {
+        Order::Watch { tag, conversation: &self.conversation, after: self.after, change: self.change }
     }
 }
 
 pub(super) struct Desk {
     agent: Arc<Agent>,
-    orders: mpsc::Receiver<Value>,
+    /// The conversations in which the agent types.
+    typing: mpsc::Receiver<String>,
     /// By tag.
     watches: BTreeMap<u64, Watch>,
     last_tag: u64,
     /// The live offers that it has answered.
     answered: Vec<String>,
     inbox_rows: SentRows,
-    inbox_pages: watch::Sender<Option<Page>>,
+    inbox_pages: watch::Sender<Option<Choice>>,
     has_room: watch::Sender<bool>,
     /// The signal that the agent is available.
     ready: Option<oneshot::Sender<()>>,
@@ -55,18 +55,19 @@ pub(super) struct Desk {
 
 impl Desk {
     pub(super) fn new(shared: &Arc<Shared>, person: Person, seed: u64, ready: oneshot::Sender<()>) -> Self {
-        let (sender, orders) = mpsc::channel(ORDERS_MAX);
+        let (sender, typing) = mpsc::channel(TYPING_SIGNS_MAX);
         let agent = Agent {
             shared: Arc::clone(shared),
             caller: person.caller,
             epoch: watch::Sender::new(0),
-            orders: sender,
+            typing: sender,
+            inboxes: person.inboxes,
         };
         let mut random = ChaCha8Rng::seed_from_u64(seed);
         random.set_stream(person.number);
         let mut desk = Self {
             agent: Arc::new(agent),
-            orders,
+            typing,
             watches: BTreeMap::new(),
             last_tag: 0,
             answered: Vec::new(),
@@ -81,7 +82,6 @@ impl Desk {
             agent: Arc::clone(&desk.agent),
             pages: desk.inbox_pages.subscribe(),
             has_room: desk.has_room.subscribe(),
-            queues: person.inboxes,
             random: ChaCha8Rng::from_rng(&mut desk.random),
         };
         desk.tasks.spawn(inbox.run());
@@ -98,48 +98,50 @@ impl Desk {
 
     async fn listen(&mut self) -> Result<Infallible, Fault> {
         let mut socket = Socket::open(&self.agent.caller, "/api/socket").await?;
-        socket.send(json!({ "type": "desk", "window": "generator", "force": true })).await?;
-        socket.send(json!({ "type": "inbox" })).await?;
+        socket.send(&Order::Desk { window: "generator", force: true });
+        socket.send(&Order::Inbox);
         for (tag, watch) in &self.watches {
-            socket.send(watch.order(*tag)).await?;
+            socket.send(&watch.order(*tag));
         }
         loop {
-            let orders = tokio::select! {
-                news = socket.next() => self.hear(news?)?,
-                Some(order) = self.orders.recv() => vec![order],
-                Some(_) = self.tasks.join_next() => continue,
-            };
-            for order in orders {
-                socket.send(order).await?;
+            tokio::select! {
+                biased;
+                Some(conversation) = self.typing.recv() => socket.send(&Order::Typing { conversation: &conversation }),
+                news = socket.next() => self.hear(news?, &mut socket)?,
             }
+            while self.tasks.try_join_next().is_some() {}
         }
     }
 
-    /// Gives the orders that follow from some news.
-    fn hear(&mut self, news: News) -> Result<Vec<Value>, Fault> {
-        Ok(match news.kind {
-            Kind::Ping => vec![json!({ "type": "awake" })],
-            Kind::Desk if news.status == "here" => self.follow_desk(news),
+    fn hear(&mut self, news: News, socket: &mut Socket) -> Result<(), Fault> {
+        match news.kind {
+            Kind::Ping => socket.send(&Order::Awake),
+            Kind::Desk if news.status == "here" => self.follow_desk(news, socket),
             Kind::Desk if news.status != "connecting" => return Err(Fault::unreached("a desk", news.status)),
-            Kind::Thread => self.follow_thread(&news).into_iter().collect(),
-            // A socket that sends pages follows a new directory with one.
-            Kind::Directory if self.inbox_pages.borrow().is_some() => Vec::new(),
-            Kind::Inbox | Kind::Directory => {
-                self.inbox_pages.send_replace(news.update.map(|update| self.inbox_rows.apply(update)));
-                Vec::new()
+            Kind::Thread => {
+                if let Some(seen) = self.follow_thread(&news) {
+                    socket.send(&seen);
+                }
             }
-            _ => Vec::new(),
-        })
+            // A socket that sends pages follows a new directory with one.
+            Kind::Directory if self.inbox_pages.borrow().is_some() => {}
+            Kind::Inbox | Kind::Directory => {
+                let choice = news.update.map(|update| self.inbox_rows.apply(update, &self.agent.inboxes));
+                self.inbox_pages.send_replace(choice);
+            }
+            _ => {}
+        }
+        Ok(())
     }
 
-    fn follow_desk(&mut self, News { epoch, offers, work, .. }: News) -> Vec<Value> {
+    fn follow_desk(&mut self, News { epoch, offers, work, .. }: News, socket: &mut Socket) {
         if self.agent.epoch.send_if_modified(|former| std::mem::replace(former, epoch) != epoch) {
             self.become_available();
         }
         for offer in offers.iter().filter(|offer| !self.answered.contains(&offer.id)) {
-            let (agent, accept) = (Arc::clone(&self.agent), json!({ "offer": offer.id }));
+            let (agent, offer) = (Arc::clone(&self.agent), offer.id.clone());
             self.tasks.spawn(async move {
-                agent.attempt("Accept", accept).await;
+                agent.attempt(Command::Accept { offer: &offer }).await;
             });
         }
         let has_room = offers.len() + work.len() < self.agent.shared.profile.staff.conversations_each;
@@ -148,27 +150,26 @@ impl Desk {
 
         let gone =
             self.watches.extract_if(.., |_, watch| work.iter().all(|row| row.id != watch.conversation));
-        let mut orders: Vec<Value> = gone.map(|(tag, _)| json!({ "type": "unwatch", "tag": tag })).collect();
+        gone.for_each(|(tag, _)| socket.send(&Order::Unwatch { tag }));
         for row in work {
             if self.watches.values().all(|watch| watch.conversation != row.id) {
-                orders.push(self.open(row));
+                self.open(row, socket);
             }
         }
-        orders
     }
 
     fn become_available(&mut self) {
         let (agent, ready) = (Arc::clone(&self.agent), self.ready.take());
         self.tasks.spawn(async move {
-            match agent.command("SetPresence", json!({ "intent": { "available": {} } })).await {
+            match agent.command(Command::SetPresence { intent: Intent::Available {} }).await {
                 Ok(()) => drop(ready.map(|ready| ready.send(()))),
                 Err(fault) => agent.shared.meter.note_failure(fault),
             }
         });
     }
 
-    /// Starts to handle a conversation, and gives the order to watch it.
-    fn open(&mut self, conversation: Row) -> Value {
+    /// Starts to handle a conversation, and watches it.
+    fn open(&mut self, conversation: Row, socket: &mut Socket) {
         let last = watch::Sender::new(None);
         let watch = Watch { conversation: conversation.id.clone(), after: 0, change: 0, last };
         let random = ChaCha8Rng::from_rng(&mut self.random);
@@ -176,11 +177,11 @@ impl Desk {
             Handling { agent: Arc::clone(&self.agent), conversation, last: watch.last.subscribe(), random };
         self.tasks.spawn(handling.run());
         self.last_tag += 1;
-        self.watches.entry(self.last_tag).or_insert(watch).order(self.last_tag)
+        socket.send(&self.watches.entry(self.last_tag).or_insert(watch).order(self.last_tag));
     }
 
     /// Gives the order that marks the customer's new messages as seen.
-    fn follow_thread(&mut self, news: &News) -> Option<Value> {
+    fn follow_thread(&mut self, news: &News) -> Option<Order<'_>> {
         let (shared, watch) = (&self.agent.shared, self.watches.get_mut(&news.tag)?);
         watch.change = watch.change.max(news.change);
         let (mut last, mut has_unseen) = (None, false);
@@ -198,7 +199,6 @@ impl Desk {
             }
         }
         watch.last.send_replace(Some(last?));
-        has_unseen
-            .then(|| json!({ "type": "seen", "conversation": watch.conversation, "number": watch.after }))
+        has_unseen.then_some(Order::Seen { conversation: &watch.conversation, number: watch.after })
     }
 }

@@ -1,5 +1,6 @@
 //! The figures of a run, as its JSON has them. Those of several generators add up.
 
+use super::usage::{self, Usage, Used};
 use anyhow::{Result, ensure};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
@@ -87,6 +88,9 @@ pub(super) struct Sample {
     pub(super) open_conversations: usize,
     pub(super) p50_ms: BTreeMap<Measure, f64>,
     pub(super) p99_ms: BTreeMap<Measure, f64>,
+    /// By their names.
+    #[serde(default)]
+    pub(super) processes: BTreeMap<String, Used>,
 }
 
 impl Sample {
@@ -94,6 +98,11 @@ impl Sample {
     fn add(&mut self, other: Self) {
         self.messages_per_s += other.messages_per_s;
         self.open_conversations += other.open_conversations;
+        for (name, used) in other.processes {
+            let own = self.processes.entry(name).or_default();
+            own.cores += used.cores;
+            own.memory_mib += used.memory_mib;
+        }
         for (own, others) in [(&mut self.p50_ms, other.p50_ms), (&mut self.p99_ms, other.p99_ms)] {
             for (measure, ms) in others {
                 let slower = own.entry(measure).or_default();
@@ -115,6 +124,9 @@ pub(super) struct Stage {
     /// Acknowledged messages a second, in the second half of the arrivals.
     pub(super) messages_per_s: f64,
     pub(super) times: BTreeMap<Measure, Times>,
+    /// By the processes' names, in the second half of the arrivals too.
+    #[serde(default)]
+    pub(super) usage: BTreeMap<String, Usage>,
     /// Repeated requests and connections, by cause.
     pub(super) retries: BTreeMap<String, u64>,
     /// Requests that were given up, by cause.
@@ -125,6 +137,13 @@ pub(super) struct Stage {
 }
 
 impl Stage {
+    /// The samples of the second half of the arrivals, when the load has built up.
+    pub(super) fn steady_samples(&self) -> Vec<&Sample> {
+        let is_steady =
+            |sample: &&Sample| sample.at_s > self.duration_s / 2.0 && sample.at_s < self.duration_s + 0.5;
+        self.samples.iter().filter(is_steady).collect()
+    }
+
     fn add(&mut self, other: Self) {
         self.conversations += other.conversations;
         self.unfinished += other.unfinished;
@@ -141,6 +160,7 @@ impl Stage {
                 None => self.samples.push(sample),
             }
         }
+        self.usage = usage::of(&self.steady_samples());
     }
 }
 
@@ -246,6 +266,39 @@ mod tests {
         assert_eq!((times.count, times.p50_ms, times.p99_ms, times.max_ms), (100, 1.0, 2.0, 9.0));
         assert!(all.add(report(1, &[])).is_err());
         assert!(all.add(Report { run: "other".into(), ..report(2, &[]) }).is_err());
+    }
+
+    #[test]
+    fn a_process_is_charged_for_the_steady_messages_of_all_generators() {
+        let stage = |names: &[&str]| {
+            let sample = |(at_s, cores)| Sample {
+                at_s,
+                messages_per_s: 250.0,
+                processes: names
+                    .iter()
+                    .map(|name| (name.to_string(), Used { cores, memory_mib: 9.0 }))
+                    .collect(),
+                ..Sample::default()
+            };
+            let samples = [(1.0, 2.0), (2.0, 2.0), (3.0, 0.25), (4.0, 0.75), (5.0, 2.0)].map(sample).into();
+            Stage { duration_s: 4.0, samples, ..Stage::default() }
+        };
+        let mut all = stage(&["generator", "product"]);
+        all.add(stage(&["generator"]));
+        assert_eq!(
+            ["generator", "product"].map(|name| all.usage[name].ms_per_message),
+            [Some(2.0), Some(1.0)]
+        );
+    }
+
+    #[test]
+    fn the_json_of_an_earlier_release_is_read() {
+        let stages = vec![Stage { samples: vec![Sample::default()], ..Stage::default() }];
+        let report = Report { stages, ..Report::default() };
+        let json = serde_json::to_string(&report).unwrap();
+        let earlier = json.replace(r#","processes":{}"#, "").replace(r#","usage":{}"#, "");
+        assert!(earlier.len() < json.len());
+        assert_eq!(serde_json::from_str::<Report>(&earlier).unwrap(), report);
     }
 
     #[test]

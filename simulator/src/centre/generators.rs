@@ -52,15 +52,17 @@ impl Share {
         own * self.count as u64 + self.index as u64
     }
 
-    /// This generator's part of a profile. The first has all mail, since there is one mailbox.
+    /// This generator's part of a profile. The first has all mail for a real mailbox, since there is only one.
     pub(super) fn of(&self, whole: &Profile) -> Result<Profile> {
         let part = |count: usize| (count + self.count - 1 - self.index) / self.count;
         let mut own = whole.clone();
         let (arrivals, queues, staff) = (&mut own.arrivals, &mut own.queues, &mut own.staff);
-        for rate in [&mut arrivals.chat, &mut arrivals.app, &mut arrivals.sms] {
+        for rate in [&mut arrivals.chat, &mut arrivals.app, &mut arrivals.sms, &mut arrivals.whatsapp] {
             *rate /= self.count as f64;
         }
-        if !self.is_first() {
+        if whole.mail.is_none() {
+            arrivals.mail /= self.count as f64;
+        } else if !self.is_first() {
             arrivals.mail = 0.0;
         }
         let counts = [&mut queues.offers, &mut queues.inbox, &mut queues.flow, &mut queues.backlog];
@@ -128,16 +130,17 @@ mod tests {
 
     #[test]
     fn the_parts_of_a_profile_add_up() {
-        let whole = Profile::read(Path::new("large-centre")).unwrap();
+        let whole = Profile::read(Path::new("huge-centre")).unwrap();
         for count in [1, 3, 7] {
             let part = |index| Share { run: String::new(), index, count }.of(&whole).unwrap();
             let parts: Vec<Profile> = (0..count).map(part).collect();
             let sum = |of: fn(&Profile) -> usize| parts.iter().map(of).sum::<usize>();
             assert_eq!(sum(|part| part.staff.agents), whole.staff.agents);
             assert_eq!(sum(|part| part.queues.count()), whole.queues.count());
-            let chats: f64 = parts.iter().map(|part| part.arrivals.chat).sum();
-            assert!((chats - whole.arrivals.chat).abs() < 1e-9);
+            let arrivals: f64 = parts.iter().map(|part| part.arrivals.sum()).sum();
+            assert!((arrivals - whole.arrivals.sum()).abs() < 1e-9);
+            assert!(parts.iter().all(|part| part.arrivals.mail > 0.0));
         }
-        assert!(Share { run: String::new(), index: 99, count: 100 }.of(&whole).is_err());
+        assert!(Share { run: String::new(), index: 399, count: 400 }.of(&whole).is_err());
     }
 }

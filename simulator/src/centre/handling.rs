@@ -4,10 +4,10 @@ use super::figures::Measure;
 use super::http::{ATTEMPT_MAX, Caller, Fault};
 use super::ledger::Timing;
 use super::message_marker::{Cue, Marker, Side};
+use super::requests::{Command, InSession, Reply};
 use super::responses::Row;
 use super::shared::{Shared, type_until};
 use rand_chacha::ChaCha8Rng;
-use serde_json::{Value, json};
 use std::sync::Arc;
 use std::time::Duration;
 use tokio::sync::{mpsc, watch};
@@ -24,17 +24,19 @@ pub(super) struct Agent {
     pub(super) caller: Caller,
     /// The epoch of the desk's session.
     pub(super) epoch: watch::Sender<u64>,
-    /// The way to the desk's socket.
-    pub(super) orders: mpsc::Sender<Value>,
+    /// Tells the desk's socket in which conversation the agent types.
+    pub(super) typing: mpsc::Sender<String>,
+    /// The queues from whose inboxes the agent takes.
+    pub(super) inboxes: Vec<String>,
 }
 
 impl Agent {
     /// A command that a new session has overtaken is given again in that one.
-    pub(super) async fn command(&self, method: &str, mut input: Value) -> Result<(), Fault> {
-        let (path, mut epoch) = (format!("/api/AgentDesk/{method}"), self.epoch.subscribe());
+    pub(super) async fn command(&self, command: Command<'_>) -> Result<(), Fault> {
+        let (path, mut epoch) = (["/api/AgentDesk/", command.method()].concat(), self.epoch.subscribe());
         loop {
-            input["epoch"] = json!(*epoch.borrow_and_update());
-            let outcome = self.caller.post(&path, input.clone()).await;
+            let input = InSession { epoch: *epoch.borrow_and_update(), command };
+            let outcome = self.caller.post(&path, input).await;
             let is_stale = outcome.as_ref().is_err_and(|fault| fault.has_reason("STALE_EPOCH"));
             if !is_stale || timeout(ATTEMPT_MAX, epoch.changed()).await.is_err() {
                 return outcome;
@@ -43,10 +45,10 @@ impl Agent {
     }
 
     /// A command that may come too late: for an offer that is over, or a conversation that another has taken.
-    pub(super) async fn attempt(&self, method: &str, input: Value) -> Option<Fault> {
-        let fault = self.command(method, input).await.err()?;
+    pub(super) async fn attempt(&self, command: Command<'_>) -> Option<Fault> {
+        let fault = self.command(command).await.err()?;
         if fault.is_final() {
-            self.shared.meter.note_late(method);
+            self.shared.meter.note_late(command.method());
         } else {
             self.shared.meter.note_failure(&fault);
         }
@@ -87,18 +89,16 @@ impl Handling {
 
     /// True if the conversation is over with that.
     async fn answer(&mut self, question: Marker) -> bool {
-        let Agent { shared, caller, orders, .. } = &*self.agent;
+        let Agent { shared, caller, typing, .. } = &*self.agent;
         let conversation = &self.conversation.id;
         let due = shared.after(shared.profile.conversations.agent_typing, &mut self.random);
-        type_until(due, || drop(orders.try_send(json!({ "type": "typing", "conversation": conversation }))))
-            .await;
+        type_until(due, || drop(typing.try_send(conversation.clone()))).await;
         if self.last.has_changed().is_err() {
             return false;
         }
         let timing = Timing { measure: Measure::ToCustomer, since: due };
         let mark = shared.ledger.write(question.customer, Side::Agent, question.cue, Some(timing));
-        let message =
-            json!({ "conversation": conversation, "id": uuid::Uuid::now_v7(), "text": mark.text() });
+        let message = Reply { conversation, id: uuid::Uuid::now_v7(), text: &mark.text() };
         let Err(fault) = shared.send(mark, due, caller.post("/api/conversations/send", message)).await else {
             return mark.cue == Cue::Bye;
         };
@@ -109,16 +109,16 @@ impl Handling {
 
     async fn wrap_up(mut self, last: Marker) {
         let (agent, shared) = (&self.agent, &self.agent.shared);
-        let about = json!({ "conversation": self.conversation.routing });
+        let conversation = &self.conversation.routing;
         for _ in 0..WRAP_UPS_MAX {
-            let refusal = agent.attempt("EndContact", about.clone()).await;
+            let refusal = agent.attempt(Command::EndContact { conversation }).await;
             // The next agent ends it.
             if refusal.is_some_and(|refusal| refusal.has_reason("NOT_OWNER")) {
                 return;
             }
             sleep_until(shared.after(shared.profile.conversations.wrap_up, &mut self.random)).await;
             // A repetition after a lost answer is refused too, but then the conversation leaves the desk.
-            let is_refused = agent.attempt("Complete", about.clone()).await.is_some();
+            let is_refused = agent.attempt(Command::Complete { conversation }).await.is_some();
             if !is_refused || timeout(LOOK_EVERY, self.last.wait_for(|_| false)).await.is_ok() {
                 return shared.ledger.complete(last.customer);
             }

@@ -14,7 +14,10 @@ use std::collections::BTreeMap;
 
 /// Calls of the set-up and the removal that run at once.
 const AT_ONCE: usize = 8;
-const CHANNELS: [&str; 4] = ["CHANNEL_CHAT", "CHANNEL_DIGITAL_CONNECT", "CHANNEL_SMS", "CHANNEL_EMAIL"];
+const CHANNELS: [&str; 5] =
+    ["CHANNEL_CHAT", "CHANNEL_DIGITAL_CONNECT", "CHANNEL_SMS", "CHANNEL_WHATSAPP", "CHANNEL_EMAIL"];
+/// Signing in takes minutes for thousands of agents, since the tier hashes each password twice.
+const PROGRESS_EVERY_AGENTS: usize = 500;
 const POINTS: usize = 100;
 const WRAP_UP_MAX_MS: u64 = 3_600_000;
 
@@ -152,6 +155,9 @@ impl<'a> Hiring<'a> {
     ) -> Result<Vec<Person>> {
         let count = profile.staff.queues_each.min(queues.len());
         each(0..profile.staff.agents, async |index| {
+            if index > 0 && index % PROGRESS_EVERY_AGENTS == 0 {
+                eprintln!("  {index} so far");
+            }
             let own: Vec<&Queue> =
                 (0..count).map(|place| &queues[(index * count + place) % queues.len()]).collect();
             let ids: Vec<&str> = own.iter().copied().chain(backlog).map(|queue| queue.id.as_str()).collect();

@@ -45,7 +45,8 @@ impl Marker {
     }
 
     fn read(inside: &str) -> Option<Self> {
-        let [side, customer, index, cue] = inside.split(' ').collect::<Vec<_>>().try_into().ok()?;
+        let mut words = inside.splitn(4, ' ');
+        let [side, customer, index, cue] = [words.next()?, words.next()?, words.next()?, words.next()?];
         Some(Self {
             side: SIDES.iter().find(|(_, word)| *word == side)?.0,
             customer: customer.parse().ok()?,

@@ -1,6 +1,7 @@
 //! Timings and counts of the current stage.
 
 use super::figures::{Measure, Sample, Stage, Times};
+use super::usage::Used;
 use hdrhistogram::Histogram;
 use std::collections::BTreeMap;
 use std::fmt::Display;
@@ -133,7 +134,7 @@ impl Meter {
     }
 
     /// Ends an interval.
-    pub(super) fn sample(&self, open_conversations: usize) -> Sample {
+    pub(super) fn sample(&self, open_conversations: usize, processes: BTreeMap<String, Used>) -> Sample {
         let mut tally = self.tally();
         let recent = std::mem::take(&mut tally.recent);
         let interval = std::mem::replace(&mut tally.sampled_at, Instant::now()).elapsed();
@@ -148,6 +149,7 @@ impl Meter {
             open_conversations,
             p50_ms: at(0.5),
             p99_ms: at(0.99),
+            processes,
         };
         tally.stage.samples.push(sample.clone());
         sample

@@ -3,10 +3,10 @@
 use super::account::{Ports, SetupLink};
 use super::generators::Share;
 use super::http::Endpoint;
+use super::open_files;
 use super::threshold::Threshold;
 use access::tls::Trust;
 use anyhow::Result;
-use rustix::process::{Resource, Rlimit, getrlimit, setrlimit};
 use std::net::IpAddr;
 use std::sync::Arc;
 
@@ -39,7 +39,7 @@ pub struct Options {
 
 impl Options {
     pub(super) fn ports(&self) -> Result<Ports> {
-        allow_many_sockets();
+        open_files::raise_limit();
         let open = |urls: &[String]| -> Result<Vec<_>> {
             urls.iter().map(|url| Endpoint::new(url, &self.trust)).collect()
         };
@@ -48,10 +48,4 @@ impl Options {
         let customers = if self.public_urls.is_empty() { staff.clone() } else { open(&self.public_urls)? };
         Ok(Ports { staff, customers, meter: Arc::default() })
     }
-}
-
-/// Each desk and visitor has a socket, and the usual soft limit is 1,024.
-fn allow_many_sockets() {
-    let maximum = getrlimit(Resource::Nofile).maximum;
-    let _ = setrlimit(Resource::Nofile, Rlimit { current: maximum, maximum });
 }

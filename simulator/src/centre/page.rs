@@ -2,6 +2,7 @@
 
 use super::figures::{Delivery, Measure, Report, Sample, Stage};
 use super::table::{self, Table};
+use super::usage::GENERATOR;
 use crate::report::CannotDraw;
 use crate::report::html::{self, Tile, escaped};
 use crate::report::plots::{self, Axis, BLUE, Curve, ORANGE, Style};
@@ -76,6 +77,11 @@ fn add_plots(page: &mut String, stage: &Stage) -> Result<(), CannotDraw> {
         let median = curve(&|sample| sample.p50_ms.get(measure).copied());
         let high = curve(&|sample| sample.p99_ms.get(measure).copied());
         html::card(page, title, &percentiles(time, &median, &high)?);
+    }
+    for name in stage.usage.keys().filter(|name| *name != GENERATOR) {
+        let memory = curve(&|sample| Some(sample.processes.get(name)?.memory_mib));
+        let plot = plots::curves(time, "MiB", &[("resident", &memory, Style::Filled(BLUE))])?;
+        html::card(page, &format!("Memory of {}", escaped(name)), &plot);
     }
     Ok(())
 }

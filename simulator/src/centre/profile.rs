@@ -5,7 +5,8 @@ use serde::{Deserialize, Deserializer};
 use std::path::Path;
 use std::time::Duration;
 
-const SHIPPED: [(&str, &str); 2] = [
+const SHIPPED: [(&str, &str); 3] = [
+    ("huge-centre", include_str!("../../profiles/huge-centre.toml")),
     ("large-centre", include_str!("../../profiles/large-centre.toml")),
     ("small-centre", include_str!("../../profiles/small-centre.toml")),
 ];
@@ -32,7 +33,14 @@ pub(super) struct Arrivals {
     pub(super) chat: f64,
     pub(super) app: f64,
     pub(super) sms: f64,
+    pub(super) whatsapp: f64,
     pub(super) mail: f64,
+}
+
+impl Arrivals {
+    pub(super) fn sum(&self) -> f64 {
+        self.chat + self.app + self.sms + self.whatsapp + self.mail
+    }
 }
 
 /// All times and counts are means.
@@ -90,7 +98,7 @@ impl Default for Staff {
     }
 }
 
-/// A mailbox that the installation reads. Its replies come to the generator.
+/// A real mailbox for the installation to read, in place of the generator's own. Its replies come to the generator.
 #[derive(Debug, Clone, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(super) struct Mail {
@@ -123,7 +131,8 @@ impl Profile {
             return Self::parse(text);
         }
         let read = || {
-            let bytes = std::fs::read(path).context("give a TOML file, small-centre or large-centre")?;
+            let bytes =
+                std::fs::read(path).context("give a TOML file, small-centre, large-centre or huge-centre")?;
             Self::parse(str::from_utf8(&bytes).context("save the profile as UTF-8")?)
         };
         read().with_context(|| path.display().to_string())
@@ -153,15 +162,15 @@ impl Profile {
 
     fn check(&self) -> Result<()> {
         let Self { arrivals, conversations, queues, staff, .. } = self;
-        let rates = [arrivals.chat, arrivals.app, arrivals.sms, arrivals.mail];
         let seconds = |time: Duration| time.as_secs_f64();
         for (field, value, least, most) in [
             ("duration, in seconds,", seconds(self.duration), 1.0, 604_800.0),
             ("arrivals.chat", arrivals.chat, 0.0, 10_000.0),
             ("arrivals.app", arrivals.app, 0.0, 10_000.0),
             ("arrivals.sms", arrivals.sms, 0.0, 10_000.0),
+            ("arrivals.whatsapp", arrivals.whatsapp, 0.0, 10_000.0),
             ("arrivals.mail", arrivals.mail, 0.0, 10_000.0),
-            ("the sum of arrivals", rates.iter().sum(), 0.001, 10_000.0),
+            ("the sum of arrivals", arrivals.sum(), 0.001, 10_000.0),
             ("conversations.turns", conversations.turns.into(), 1.0, 15.0),
             ("conversations.double_share", conversations.double_share, 0.0, 1.0),
             (
@@ -185,10 +194,6 @@ impl Profile {
             staff.agents * staff.queues_each >= queues.count(),
             "some queues have no agent: raise staff.agents or staff.queues_each"
         );
-        ensure!(
-            arrivals.mail == 0.0 || self.mail.is_some(),
-            "arrivals.mail needs a mailbox: add the table [mail]"
-        );
         Ok(())
     }
 }
@@ -204,6 +209,20 @@ mod tests {
         for (name, _) in SHIPPED {
             Profile::read(Path::new(name)).expect(name);
         }
+    }
+
+    #[test]
+    fn the_huge_centre_has_500_messages_a_second_and_room_for_them() {
+        let Profile { arrivals, conversations: habits, queues, staff, .. } =
+            Profile::read(Path::new("huge-centre")).unwrap();
+        let (turns, flow_share) = (f64::from(habits.turns), queues.flow as f64 / queues.count() as f64);
+        let messages_each = turns * (2.0 + habits.double_share) + flow_share;
+        let messages = (arrivals.sum() - arrivals.mail) * messages_each + arrivals.mail * 2.0;
+        assert!((500.0..510.0).contains(&messages), "{messages}");
+        let length = (habits.customer_typing + habits.agent_typing) * habits.turns + habits.wrap_up;
+        assert!(
+            arrivals.sum() * length.as_secs_f64() < 0.7 * (staff.agents * staff.conversations_each) as f64
+        );
     }
 
     #[test]
@@ -224,7 +243,7 @@ mod tests {
             ("app = 1", "app = nan", "arrivals.app is NaN"),
             ("app = 1", "", "the sum of arrivals"),
             ("app = 1", "fax = 1", "unknown field `fax`"),
-            ("app = 1", "mail = 1", "add the table [mail]"),
+            ("app = 1", "whatsapp = -1", "arrivals.whatsapp is -1"),
             ("offers = 2", "offers = 7", "some queues have no agent"),
             ("agents = 2", "", "staff.agents is 0"),
         ] {

@@ -72,7 +72,7 @@ pub(super) struct InboxUpdate {
 #[derive(Debug, Deserialize)]
 pub(super) struct InboxPage {
     pub(super) ids: Vec<String>,
-    pub(super) next: Option<serde_json::Value>,
+    pub(super) next: Option<Ignored>,
 }
 
 #[derive(Debug, Default, PartialEq, Eq, Deserialize)]

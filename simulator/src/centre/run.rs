@@ -10,7 +10,8 @@ use super::profile::Profile;
 use super::set_up::SetUp;
 use super::shared::Shared;
 use super::stage::CustomerTraffic;
-use super::{audit, cleanup, threshold};
+use super::usage::{self, Process};
+use super::{audit, cleanup, open_files, threshold};
 use anyhow::{Context, Result, bail};
 use std::sync::Arc;
 use std::time::Duration;
@@ -30,22 +31,33 @@ pub async fn remove(options: &Options) -> Result<()> {
     Ok(())
 }
 
-/// Runs a profile, and hands its report to `publish` before the account is emptied, which can take long.
+/// Runs a profile, and hands its report to `publish` before the account is emptied, which can take long. The report
+/// also has the processor time and memory of `processes`.
 ///
 /// # Errors
 /// The set-up, `publish` or the removal has failed.
 pub async fn run(
     options: &Options,
     profile: &Profile,
+    processes: &[Process],
     publish: impl FnOnce(&Report) -> Result<()>,
 ) -> Result<Report> {
     let (share, ports) = (&options.share, Arc::new(options.ports()?));
     let shared = Arc::new(Shared::new(share.of(profile)?, Arc::clone(&ports.meter)));
+    open_files::check(&shared.profile, open_files::raise_limit())?;
+    usage::check(processes)?;
     let account = Account::enter(&ports, &options.link, share.is_first()).await?;
 
     let interrupts = Interrupts::listen()?;
-    let run =
-        Run { options, account: &account, interrupts: &interrupts, shared, ports, tasks: JoinSet::new() };
+    let run = Run {
+        options,
+        processes,
+        account: &account,
+        interrupts: &interrupts,
+        shared,
+        ports,
+        tasks: JoinSet::new(),
+    };
     let outcome = run.measure().await.and_then(|report| publish(&report).map(|()| report));
     let is_whole = outcome.as_ref().is_ok_and(|report| !report.is_interrupted);
     let cleaned = interrupts.before_next(clean_up(options, &account, is_whole)).await;
@@ -76,6 +88,7 @@ async fn clean_up(Options { share, keeps, .. }: &Options, account: &Account, is_
 
 struct Run<'a> {
     options: &'a Options,
+    processes: &'a [Process],
     account: &'a Account,
     interrupts: &'a Interrupts,
     shared: Arc<Shared>,
@@ -124,7 +137,8 @@ impl Run<'_> {
                 break;
             }
             eprintln!("stage {number}, at {speed:.2} times the profile's speed");
-            report.is_interrupted = self.interrupts.before_first(traffic.run(speed)).await.is_none();
+            report.is_interrupted =
+                self.interrupts.before_first(traffic.run(speed, self.processes)).await.is_none();
             let mut stage = traffic.figures();
             stage.breaches = match report.is_interrupted {
                 true => vec!["its stage was cut short".to_owned()],

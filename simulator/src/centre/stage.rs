@@ -5,6 +5,7 @@ use super::customer::{Conversation, TouchpointLoad};
 use super::figures::{Measure, Sample, Stage};
 use super::generators::Share;
 use super::shared::{Pace, Shared};
+use super::usage::{self, Process, Watcher};
 use rand::SeedableRng;
 use rand::distr::Distribution;
 use rand::distr::weighted::WeightedIndex;
@@ -37,7 +38,8 @@ pub(super) struct CustomerTraffic {
 }
 
 impl CustomerTraffic {
-    pub(super) async fn run(&mut self, speed: f64) {
+    pub(super) async fn run(&mut self, speed: f64, processes: &[Process]) {
+        let watcher = Watcher::start(processes).await;
         let shared = Arc::clone(&self.shared);
         (self.arrivals, self.began) = (0, Instant::now());
         shared.pace.send_replace(Pace { speed, is_closing: false });
@@ -48,23 +50,22 @@ impl CustomerTraffic {
         };
         tokio::select! {
             () = play => {}
-            never = sample(&shared) => match never {},
+            never = sample(&shared, watcher) => match never {},
         }
     }
 
     /// The figures of the last stage, also of one that was interrupted.
     pub(super) fn figures(&self) -> Stage {
-        let stage = self.shared.meter.end_stage();
         let duration_s = self.shared.profile.duration.min(self.began.elapsed()).as_secs_f64();
-        let is_steady = |sample: &&Sample| sample.at_s > duration_s / 2.0 && sample.at_s < duration_s + 0.5;
-        let rates: Vec<f64> =
-            stage.samples.iter().filter(is_steady).map(|sample| sample.messages_per_s).collect();
+        let stage = Stage { duration_s, ..self.shared.meter.end_stage() };
+        let steady = stage.steady_samples();
         Stage {
             speed: self.shared.pace.borrow().speed,
-            duration_s,
             conversations: self.arrivals,
             unfinished: self.shared.ledger.open_count() as u64,
-            messages_per_s: rates.iter().fold(0.0, |sum, rate| sum + rate) / rates.len().max(1) as f64,
+            messages_per_s: steady.iter().fold(0.0, |sum, sample| sum + sample.messages_per_s)
+                / steady.len().max(1) as f64,
+            usage: usage::of(&steady),
             ..stage
         }
     }
@@ -115,14 +116,15 @@ pub(super) async fn close(shared: &Shared) {
     }
 }
 
-async fn sample(shared: &Shared) -> Infallible {
+async fn sample(shared: &Shared, mut watcher: Watcher<'_>) -> Infallible {
     let every = (shared.profile.duration / SAMPLES).max(Duration::from_secs(1));
     let mut ticks = interval_at(Instant::now() + every, every);
     ticks.set_missed_tick_behavior(MissedTickBehavior::Skip);
     let mut shown_at_s = 0.0;
     loop {
         ticks.tick().await;
-        let sample = shared.meter.sample(shared.ledger.open_count());
+        let processes = watcher.next().await;
+        let sample = shared.meter.sample(shared.ledger.open_count(), processes);
         if sample.at_s.round() >= shown_at_s + PROGRESS_EVERY_S {
             shown_at_s = sample.at_s.round();
             let trouble = shared.meter.take_trouble().map(|cause| format!("; {cause}")).unwrap_or_default();

@@ -19,7 +19,7 @@ pub(super) async fn run(caller: Caller) {
 
 async fn watch(caller: &Caller, updated_at: &mut Instant) -> Result<Infallible, Fault> {
     let mut socket = Socket::open(caller, "/api/live/socket").await?;
-    socket.send(json!({ "type": "wish", "zone": "UTC", "period": "today", "list": {} })).await?;
+    socket.send(&json!({ "type": "wish", "zone": "UTC", "period": "today", "list": {} }));
     loop {
         if socket.next().await?.kind == Kind::Changes {
             caller.meter.record(Measure::LiveGap, std::mem::replace(updated_at, Instant::now()));

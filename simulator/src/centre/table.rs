@@ -1,6 +1,7 @@
 //! The report's tables and sentences, and their form for a terminal.
 
 use super::figures::{Delivery, Measure, Report, Stage};
+use super::usage::{Memory, Trend, Usage};
 use comfy_table::{CellAlignment, presets};
 
 /// A table whose columns from `first_number` on are numbers.
@@ -15,7 +16,9 @@ pub(super) struct Table {
 pub(super) fn tables(report: &Report) -> Vec<Table> {
     let mut tables = Vec::new();
     tables.extend(report.is_search.then(|| stages(report)));
-    tables.extend(report.main_stage().into_iter().flat_map(|stage| [times(stage), troubles(stage)]));
+    tables.extend(
+        report.main_stage().into_iter().flat_map(|stage| [times(stage), processes(stage), troubles(stage)]),
+    );
     tables.retain(|table| !table.rows.is_empty());
     tables
 }
@@ -38,6 +41,22 @@ fn times(stage: &Stage) -> Table {
     });
     let heads = &["measure", "time of", "count", "p50 ms", "p99 ms", "max ms"];
     Table { title: "Times", heads, first_number: 2, rows: rows.collect() }
+}
+
+fn processes(stage: &Stage) -> Table {
+    let rows = stage.usage.iter().map(|(name, Usage { cores, ms_per_message, memory })| {
+        let Memory { min_mib, max_mib, mib_per_hour, trend } = memory;
+        let trend = match trend {
+            Trend::TooShort => "too short a run to tell".to_owned(),
+            Trend::Level => format!("none: {mib_per_hour:+.0} MiB an hour"),
+            Trend::Rising => format!("rising: {mib_per_hour:+.0} MiB an hour"),
+            Trend::Falling => format!("falling: {mib_per_hour:+.0} MiB an hour"),
+        };
+        let per_message = ms_per_message.map(|ms| format!("{ms:.2}")).unwrap_or_default();
+        vec![name.clone(), format!("{cores:.2}"), per_message, format!("{min_mib:.0} to {max_mib:.0}"), trend]
+    });
+    let heads = &["process", "cores", "ms a message", "memory MiB", "trend of memory"];
+    Table { title: "Processes", heads, first_number: 1, rows: rows.collect() }
 }
 
 fn troubles(stage: &Stage) -> Table {

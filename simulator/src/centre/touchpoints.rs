@@ -1,7 +1,10 @@
-//! The touchpoints of one generator: one for each queue and channel, and one mailbox.
+//! The touchpoints of one generator: one for each queue and channel. A real mailbox serves only the first queue.
 
 use super::account::Ports;
-use super::channels::{app, chat, mail, sms};
+use super::channels::mail::{MailAccount, Mailboxes, imap, replies};
+use super::channels::phone_numbers::CustomerNumbers;
+use super::channels::webhooks::Webhooks;
+use super::channels::{app, chat, mail, sms, whatsapp};
 use super::customer::{ChannelClient, TouchpointLoad};
 use super::generators::Share;
 use super::http::{Caller, Fault};
@@ -15,8 +18,6 @@ use std::sync::Arc;
 use tokio::net::TcpListener;
 use tokio::task::JoinSet;
 
-/// Customers' numbers have eight digits after their prefix, which the generators divide among them.
-const SMS_NUMBERS: u64 = 90_000_000;
 const MAIL_PASSWORD: &str = "CENTRALITA_MAIL_PASSWORD";
 
 pub(super) struct Builder<'a> {
@@ -47,12 +48,9 @@ impl Builder<'_> {
         let arrivals = self.shared.profile.arrivals.clone();
         let mut touchpoint_loads = Vec::new();
         let mut add = |entrances: Vec<ChannelClient>, per_s: f64| {
+            let arrivals_per_s = per_s / entrances.len() as f64;
             touchpoint_loads.extend(entrances.into_iter().zip(queues).map(|(client, queue)| {
-                TouchpointLoad {
-                    client,
-                    has_flow: matches!(queue.way, Assignment::Flow(_)),
-                    arrivals_per_s: per_s / queues.len() as f64,
-                }
+                TouchpointLoad { client, has_flow: matches!(queue.way, Assignment::Flow(_)), arrivals_per_s }
             }));
         };
         if arrivals.chat > 0.0 {
@@ -65,9 +63,11 @@ impl Builder<'_> {
         if arrivals.sms > 0.0 {
             add(self.sms_lines(queues).await?, arrivals.sms);
         }
+        if arrivals.whatsapp > 0.0 {
+            add(self.whatsapp_lines(queues).await?, arrivals.whatsapp);
+        }
         if arrivals.mail > 0.0 {
-            let client = self.mailbox(&queues[0]).await?;
-            touchpoint_loads.push(TouchpointLoad { client, has_flow: false, arrivals_per_s: arrivals.mail });
+            add(self.mailboxes(queues).await?, arrivals.mail);
         }
         Ok(touchpoint_loads)
     }
@@ -86,10 +86,9 @@ impl Builder<'_> {
 
     async fn sms_lines(&mut self, queues: &[Queue]) -> Result<Vec<ChannelClient>> {
         let listener = self.listen().await?;
-        let first_number = SMS_NUMBERS / self.share.count as u64 * self.share.index as u64;
-        let caller = self.ports.of_customer(self.share.number(0));
-        let provider =
-            Arc::new(sms::Provider::new(self.shared, caller, listener.local_addr()?, first_number));
+        let numbers = CustomerNumbers::new(self.share);
+        let webhooks = Webhooks::new(self.ports, self.share.number(0));
+        let provider = Arc::new(sms::Provider::new(self.shared, webhooks, listener.local_addr()?, numbers));
         self.tasks.spawn(Arc::clone(&provider).serve(listener));
         let add = async |(line, queue)| {
             sms::ChannelClient::add(self.admin, queue, &provider, self.share.number(line)).await
@@ -99,17 +98,46 @@ impl Builder<'_> {
         Ok(lines.into_iter().map(ChannelClient::Sms).collect())
     }
 
-    async fn mailbox(&mut self, queue: &Queue) -> Result<ChannelClient> {
-        let mail = self.shared.profile.mail.as_ref().context("the profile has no mailbox")?;
-        let password = std::env::var(MAIL_PASSWORD);
-        let password = password.with_context(|| format!("give the mailbox's password in {MAIL_PASSWORD}"))?;
+    async fn whatsapp_lines(&mut self, queues: &[Queue]) -> Result<Vec<ChannelClient>> {
         let listener = self.listen().await?;
-        let replies = listener.local_addr()?;
-        self.tasks.spawn(mail::serve(Arc::clone(self.shared), listener));
-        let mailbox = mail::ChannelClient::add(self.admin, queue, mail, &password, replies).await;
-        let mailbox = mailbox.with_context(|| self.remedy("mail"))?;
-        self.test(&mailbox.touchpoint, "mail").await?;
-        Ok(ChannelClient::Mail(Box::new(mailbox)))
+        let numbers = CustomerNumbers::new(self.share);
+        let webhooks = Webhooks::new(self.ports, self.share.number(1));
+        let provider =
+            Arc::new(whatsapp::Provider::new(self.shared, webhooks, listener.local_addr()?, numbers));
+        self.tasks.spawn(Arc::clone(&provider).serve(listener));
+        let add = async |(line, queue)| {
+            whatsapp::ChannelClient::add(self.admin, queue, &provider, self.share.number(line)).await
+        };
+        let lines = each((0..).zip(queues), add).await.with_context(|| self.remedy("WhatsApp"))?;
+        self.test(&lines[0].touchpoint, "WhatsApp").await?;
+        Ok(lines.into_iter().map(ChannelClient::WhatsApp).collect())
+    }
+
+    async fn mailboxes(&mut self, queues: &[Queue]) -> Result<Vec<ChannelClient>> {
+        let accounts = self.mail_accounts(queues).await?;
+        let (listener, shared) = (self.listen().await?, Arc::clone(self.shared));
+        let smtp = listener.local_addr()?;
+        self.tasks.spawn(mail::accept(listener, move |stream| replies::serve(Arc::clone(&shared), stream)));
+        let add = async |(account, queue)| mail::ChannelClient::add(self.admin, queue, account, smtp).await;
+        let mailboxes =
+            each(accounts.into_iter().zip(queues), add).await.with_context(|| self.remedy("mail"))?;
+        self.test(&mailboxes[0].touchpoint, "mail").await?;
+        Ok(mailboxes.into_iter().map(|mailbox| ChannelClient::Mail(Box::new(mailbox))).collect())
+    }
+
+    /// The profile's real mailbox, or one of the generator's own for each queue.
+    async fn mail_accounts(&mut self, queues: &[Queue]) -> Result<Vec<MailAccount>> {
+        if let Some(mail) = &self.shared.profile.mail {
+            let password = std::env::var(MAIL_PASSWORD);
+            let password =
+                password.with_context(|| format!("give the mailbox's password in {MAIL_PASSWORD}"))?;
+            return Ok(vec![MailAccount::real(mail, password)]);
+        }
+        let (listener, mailboxes) = (self.listen().await?, Arc::new(Mailboxes::new()));
+        let address = listener.local_addr()?;
+        let accounts = queues.iter().map(|queue| MailAccount::own(&mailboxes, address, queue)).collect();
+        self.tasks.spawn(mail::accept(listener, move |stream| imap::serve(Arc::clone(&mailboxes), stream)));
+        Ok(accounts)
     }
 
     /// Fills an inbox with conversations that nobody takes.

@@ -1,6 +1,6 @@
 //! `centralita-sim centre`: loads a running web tier with customers, agents and supervisors.
 
-use crate::centre::{self, Options, Profile, Report, SetupLink, Share, Threshold};
+use crate::centre::{self, Options, Process, Profile, Report, SetupLink, Share, Threshold};
 use access::tls::Trust;
 use anyhow::{Context, Result, ensure};
 use std::net::{IpAddr, Ipv4Addr};
@@ -13,7 +13,7 @@ pub struct Args {
     /// The setup link of a new account, from `centralita store link`. It serves later runs too.
     #[arg(long, env = "CENTRALITA_LINK", hide_env_values = true, required_unless_present = "merge")]
     link: Option<SetupLink>,
-    /// A TOML file, or one of the shipped profiles: small-centre, large-centre.
+    /// A TOML file, or one of the shipped profiles: small-centre, large-centre, huge-centre.
     #[arg(long, value_name = "FILE|NAME", default_value = "small-centre")]
     profile: PathBuf,
     /// Time for which customers arrive, in place of the profile's.
@@ -31,6 +31,9 @@ pub struct Args {
     /// The source of all that is random.
     #[arg(long, default_value_t = 1)]
     seed: u32,
+    /// The generator's threads. One is cheapest; use more if `lateness` grows and cores are free.
+    #[arg(long, value_name = "N", default_value_t = 1, value_parser = clap::value_parser!(u8).range(1..=64))]
+    threads: u8,
 
     /// Addresses of the pages, separated by commas [default: that of the link].
     #[arg(long = "url", value_name = "URL", value_delimiter = ',', help_heading = "Installation")]
@@ -41,9 +44,12 @@ pub struct Args {
     /// Trusts the authorities in this PEM file, in place of the system's.
     #[arg(long, value_name = "FILE", env = "CENTRALITA_TLS_CA", help_heading = "Installation")]
     tls_ca: Option<PathBuf>,
-    /// This machine's address, at which the tier sends the answers by SMS and mail.
+    /// This machine's address, at which the tier sends the answers by SMS, WhatsApp and mail.
     #[arg(long, value_name = "IP", default_value_t = Ipv4Addr::LOCALHOST.into(), help_heading = "Installation")]
     own_address: IpAddr,
+    /// Reports the processor time and memory of a process on this machine, with its children. May be repeated.
+    #[arg(long = "process", value_name = "NAME=PID", help_heading = "Installation")]
+    processes: Vec<Process>,
     /// Leaves the account as the run has filled it.
     #[arg(long, help_heading = "Installation")]
     keep: bool,
@@ -84,14 +90,17 @@ pub fn run(args: &Args) -> Result<()> {
         return judge(&report);
     };
     let options = options(args, link)?;
-    let runtime = tokio::runtime::Builder::new_multi_thread().enable_all().build()?;
+    let runtime = centre::runtime(args.threads.into())?;
     if args.remove {
         return runtime.block_on(centre::remove(&options));
     }
     let mut profile = Profile::read(&args.profile)?;
     profile.duration = args.duration.unwrap_or(profile.duration);
     check_writable(args)?;
-    judge(&runtime.block_on(centre::run(&options, &profile, |report| publish(args, report)))?)
+    judge(
+        &runtime
+            .block_on(centre::run(&options, &profile, &args.processes, |report| publish(args, report)))?,
+    )
 }
 
 fn options(args: &Args, link: SetupLink) -> Result<Options> {

@@ -108,6 +108,21 @@ authority = """${authority}"""`;
     );
   });
 
+  it("plays WhatsApp and the mailboxes itself, and reports what a process has used", async () => {
+    const text = profile({ arrivals: "whatsapp = 6\nmail = 6", queues: "offers = 1\ninbox = 1\nflow = 1" });
+    const result = await generator(link, text, "--keep", "--process", `tier=${tier.child.pid}`).result;
+    assertWhole(result);
+    const { usage } = result.report.stages[0];
+    assert.deepEqual(Object.keys(usage), ["generator", "tier"]);
+    assert.ok(usage.tier.cores > 0 && usage.tier.memory.min_mib > 1, result.output);
+    assert.match(result.output, /tier .* too short a run to tell/);
+
+    const { call } = await administrator();
+    const { rows } = await call("conversations/history");
+    const queuesOf = (wanted) => new Set(rows.filter(({ channel }) => channel === wanted).map(({ queue }) => queue));
+    assert.ok(queuesOf("whatsapp").size > 1 && queuesOf("email").size > 1);
+  });
+
   it("two generators share a run through a kill of the tier, and their figures add up", async () => {
     const text = profile({ arrivals: "chat = 2\napp = 2" });
     const share = (index) => generator(link, text, "--generators", "2", "--index", `${index}`, "--run", "both");

@@ -6,7 +6,7 @@ use crate::centre::layout::Queue;
 use crate::centre::message_marker::{Customer, Marker};
 use crate::centre::responses::{Identified, Message};
 use crate::centre::shared::Shared;
-use serde::Deserialize;
+use serde::{Deserialize, Serialize};
 use serde_json::json;
 use std::sync::Arc;
 
@@ -18,6 +18,18 @@ pub(in crate::centre) struct ChannelClient {
 #[derive(Deserialize)]
 struct Secrets {
     api_key: String,
+}
+
+#[derive(Serialize)]
+struct Poll {
+    after: i64,
+}
+
+#[derive(Serialize)]
+struct NewMessage<'a> {
+    thread: &'a str,
+    id: &'a str,
+    text: &'a str,
 }
 
 #[derive(Deserialize)]
@@ -59,7 +71,7 @@ impl ChannelClient {
         async move {
             let mut after = 0;
             loop {
-                match app.call("/apps/v1/Poll", json!({ "after": after })).await {
+                match app.call("/apps/v1/Poll", Poll { after }).await {
                     Ok(Updates { updates }) => {
                         for Update { cursor, interaction_id, message } in updates {
                             after = cursor;
@@ -83,7 +95,7 @@ pub(in crate::centre) struct Thread {
 
 impl Thread {
     pub(in crate::centre) async fn write(&self, id: &str, text: &str) -> Result<(), Fault> {
-        self.app.post("/apps/v1/Send", json!({ "thread": self.id, "id": id, "text": text })).await
+        self.app.post("/apps/v1/Send", NewMessage { thread: &self.id, id, text }).await
     }
 }
 

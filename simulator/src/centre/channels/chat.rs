@@ -7,7 +7,7 @@ use crate::centre::message_marker::{Customer, Marker};
 use crate::centre::responses::{self, Message};
 use crate::centre::shared::Shared;
 use crate::centre::socket::Socket;
-use serde::Deserialize;
+use serde::{Deserialize, Serialize};
 use serde_json::json;
 use std::convert::Infallible;
 use std::sync::Arc;
@@ -26,6 +26,22 @@ pub(in crate::centre) struct ChannelClient {
 struct Session {
     ticket: String,
 }
+
+#[derive(Serialize)]
+struct NewMessage {
+    id: String,
+    text: String,
+}
+
+#[derive(Serialize)]
+struct Receipt {
+    number: i64,
+    read: bool,
+}
+
+#[derive(Serialize)]
+#[serde(tag = "type", rename = "typing")]
+struct Typing {}
 
 impl ChannelClient {
     pub(in crate::centre) async fn add(admin: &Caller, queue: &Queue) -> Result<Self, Fault> {
@@ -68,7 +84,7 @@ pub(in crate::centre) struct Visitor {
 impl Visit for Visitor {
     async fn send(&self, mark: Marker) -> Result<(), Fault> {
         self.caller
-            .post(&format!("{}/send", self.path), json!({ "id": id_of(mark), "text": mark.text() }))
+            .post(&format!("{}/send", self.path), NewMessage { id: id_of(mark), text: mark.text() })
             .await
     }
 
@@ -101,12 +117,12 @@ impl Widget {
 
     async fn listen(&mut self) -> Result<Infallible, Fault> {
         let mut socket = Socket::open(&self.caller, &format!("{}/socket", self.path)).await?;
-        socket.send(json!({ "ticket": self.ticket, "thread": self.thread, "after": self.after })).await?;
+        socket.send(&json!({ "ticket": self.ticket, "thread": self.thread, "after": self.after }));
         loop {
             let news = tokio::select! {
                 news = socket.next() => news?,
                 () = self.typing.notified() => {
-                    socket.send(json!({ "type": "typing" })).await?;
+                    socket.send(&Typing {});
                     continue;
                 }
             };
@@ -125,7 +141,7 @@ impl Widget {
         self.shared.hear(self.customer, text, Some(*number));
         if author == "agent" {
             let (caller, path) = (self.caller.clone(), format!("{}/received", self.path));
-            let receipt = json!({ "number": number, "read": true });
+            let receipt = Receipt { number: *number, read: true };
             // The widget does without a receipt that is lost.
             tokio::spawn(async move { caller.post(&path, receipt).await });
         }

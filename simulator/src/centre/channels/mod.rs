@@ -3,7 +3,10 @@
 pub(super) mod app;
 pub(super) mod chat;
 pub(super) mod mail;
+pub(super) mod phone_numbers;
 pub(super) mod sms;
+pub(super) mod webhooks;
+pub(super) mod whatsapp;
 
 use super::account::create;
 use super::http::{Caller, Fault};
@@ -13,6 +16,8 @@ use serde::Deserialize;
 use serde_json::{Value, json};
 
 const RING_MS: u64 = 30_000;
+/// A touchpoint's own rate at its provider must not be the limit that is found.
+const SENDS_PER_SECOND: u16 = 1_000;
 
 /// One customer's way to write. Answers come to [`super::shared::Shared::hear`].
 pub(super) trait Visit: Sync {

@@ -1,12 +1,14 @@
 //! Simulates Twilio for SMS: signs webhooks, receives the replies, and reports their delivery.
 
-use super::{Kind, Visit, add_touchpoint};
+use super::phone_numbers::CustomerNumbers;
+use super::webhooks::Webhooks;
+use super::{Kind, SENDS_PER_SECOND, Visit, add_touchpoint};
 use crate::centre::http::{Caller, Fault};
 use crate::centre::layout::Queue;
-use crate::centre::message_marker::{Customer, Marker};
+use crate::centre::message_marker::Marker;
 use crate::centre::shared::Shared;
 use axum::extract::State;
-use axum::http::{HeaderMap, HeaderName, StatusCode, Uri, header};
+use axum::http::{HeaderMap, StatusCode, header};
 use base64::prelude::{BASE64_STANDARD, Engine};
 use ring::hmac;
 use serde_json::json;
@@ -17,11 +19,8 @@ use tokio::net::TcpListener;
 use uuid::Uuid;
 
 const ACCOUNT: &str = "AC00000000000000000000000000000000";
-/// The touchpoint's own rate must not be the limit that is found.
-const SENDS_PER_SECOND: u16 = 1_000;
 /// Numbers must be valid ones. They reach no network, since the provider is this one.
 const COMPANY_PREFIX: &str = "+1202";
-const CUSTOMER_PREFIX: &str = "+346";
 
 type Fields<'a> = BTreeMap<&'a str, String>;
 
@@ -38,23 +37,26 @@ pub enum ProviderState {
 
 pub(in crate::centre) struct Provider {
     shared: Arc<Shared>,
-    /// The way to the tier's webhooks.
-    caller: Caller,
+    webhooks: Webhooks,
     address: SocketAddr,
     token: String,
-    /// Its generator's customers are counted from here.
-    first_number: u64,
+    /// The header with which the tier must call.
+    authorization: String,
+    signing_key: hmac::Key,
+    numbers: CustomerNumbers,
 }
 
 impl Provider {
     pub(in crate::centre) fn new(
         shared: &Arc<Shared>,
-        caller: Caller,
+        webhooks: Webhooks,
         address: SocketAddr,
-        first_number: u64,
+        numbers: CustomerNumbers,
     ) -> Self {
         let token = Uuid::now_v7().simple().to_string();
-        Self { shared: Arc::clone(shared), caller, address, token, first_number }
+        let authorization = format!("Basic {}", BASE64_STANDARD.encode(format!("{ACCOUNT}:{token}")));
+        let signing_key = hmac::Key::new(hmac::HMAC_SHA1_FOR_LEGACY_USE_ONLY, token.as_bytes());
+        Self { shared: Arc::clone(shared), webhooks, address, token, authorization, signing_key, numbers }
     }
 
     pub(in crate::centre) async fn serve(self: Arc<Self>, listener: TcpListener) {
@@ -64,21 +66,13 @@ impl Provider {
         axum::serve(listener, routes).await.ok();
     }
 
-    fn customer_at(&self, number: &str) -> Option<Customer> {
-        number.strip_prefix(CUSTOMER_PREFIX)?.parse::<u64>().ok()?.checked_sub(self.first_number)
-    }
-
     /// The signature covers the address as the tier knows it.
     async fn deliver(&self, address: &str, fields: &Fields<'_>) -> Result<(), Fault> {
         let address = address.split('#').next().unwrap_or_default();
         let signed = fields.iter().fold(address.to_owned(), |signed, (name, value)| signed + name + value);
-        let key = hmac::Key::new(hmac::HMAC_SHA1_FOR_LEGACY_USE_ONLY, self.token.as_bytes());
-        let signature = BASE64_STANDARD.encode(hmac::sign(&key, signed.as_bytes()));
-        let caller = self.caller.clone().with(HeaderName::from_static("x-twilio-signature"), &signature);
-        let path = address.parse::<Uri>().ok().and_then(|uri| uri.into_parts().path_and_query);
-        let path = path.ok_or_else(|| Fault::Unreadable("a webhook's address".to_owned()))?;
+        let signature = BASE64_STANDARD.encode(hmac::sign(&self.signing_key, signed.as_bytes()));
         let body = form_urlencoded::Serializer::new(String::new()).extend_pairs(fields).finish();
-        caller.send(path.as_str(), body.into()).await.map(drop)
+        self.webhooks.post(address, ("x-twilio-signature", &signature), body.as_bytes()).await
     }
 }
 
@@ -87,8 +81,7 @@ async fn take_answer(
     headers: HeaderMap,
     body: String,
 ) -> (StatusCode, String) {
-    let credentials = format!("Basic {}", BASE64_STANDARD.encode(format!("{ACCOUNT}:{}", provider.token)));
-    if headers.get(header::AUTHORIZATION).is_none_or(|given| *given != *credentials) {
+    if headers.get(header::AUTHORIZATION).is_none_or(|given| *given != *provider.authorization) {
         return (StatusCode::UNAUTHORIZED, String::new());
     }
     let mut state = provider.shared.provider.subscribe();
@@ -98,7 +91,8 @@ async fn take_answer(
     let form: BTreeMap<_, _> = form_urlencoded::parse(body.as_bytes()).collect();
     let [to, text, callback] = ["To", "Body", "StatusCallback"]
         .map(|name| form.get(name).map(ToString::to_string).unwrap_or_default());
-    provider.shared.hear(provider.customer_at(&to).unwrap_or_default(), &text, None);
+    let customer = to.strip_prefix('+').and_then(|digits| provider.numbers.customer_at(digits));
+    provider.shared.hear(customer.unwrap_or_default(), &text, None);
     state.wait_for(|state| *state != ProviderState::Hangs).await.ok();
 
     let sid = format!("SM{}", Uuid::now_v7().simple());
@@ -106,7 +100,7 @@ async fn take_answer(
         Fields::from([("MessageSid", sid.clone()), ("MessageStatus", "delivered".into()), ("To", to)]);
     // A provider does without a report that is refused.
     tokio::spawn(async move { provider.deliver(&callback, &status).await });
-    (StatusCode::CREATED, json!({ "sid": sid, "status": "queued" }).to_string())
+    (StatusCode::CREATED, format!(r#"{{"sid":"{sid}","status":"queued"}}"#))
 }
 
 pub(in crate::centre) struct ChannelClient {
@@ -140,7 +134,7 @@ impl ChannelClient {
 
 impl Visit for ChannelClient {
     async fn send(&self, mark: Marker) -> Result<(), Fault> {
-        let from = format!("{CUSTOMER_PREFIX}{:08}", self.provider.first_number + mark.customer);
+        let from = format!("+{}", self.provider.numbers.of(mark.customer));
         let fields = Fields::from([
             ("MessageSid", format!("SM{}", Uuid::now_v7().simple())),
             ("From", from),
