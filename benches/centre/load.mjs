@@ -1,0 +1,76 @@
+// One run of the load generator against a new installation.
+
+import { existsSync, readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
+import { cleanUp, folder, launch } from "../../tier/tests/harness/processes.js";
+import { install } from "./installation.mjs";
+
+const LARGE_CENTRE = readFileSync(new URL("../../simulator/profiles/large-centre.toml", import.meta.url), "utf8");
+/** Of that profile at its own speed: eight conversations a second, with 9.17 messages each. */
+const MESSAGES_PER_S = 73.3;
+/** After a run, its desks' sessions end and its last figures are summed. */
+const SETTLING_MS = 30_000;
+const IDLE_MS = 30_000;
+
+/** The large centre with pauses of 3 s. */
+const profile = (agents, messagesPerS) =>
+  LARGE_CENTRE.replace(/^(customer_typing|agent_typing|wrap_up) = .*/gm, '$1 = "3s"')
+    .replace(/^(chat|app|sms) = (.*)/gm, (_, channel, rate) => `${channel} = ${(rate * messagesPerS) / MESSAGES_PER_S}`)
+    .replace(/^agents = .*/m, `agents = ${agents}`);
+
+/** Resolves when the first stage begins, or with false if the generator ends before that. */
+const firstStage = (generator) =>
+  new Promise((resolve) => {
+    generator.child.stderr.on("data", () => /^stage 1,/m.test(generator.output) && resolve(true));
+    generator.ended.then(() => resolve(false));
+  });
+
+/** The database's work in the second half of the arrivals, in which the generator also takes its figures. */
+async function steadyRates(site, generator, seconds) {
+  const half = () => Promise.race([sleep(seconds * 500, undefined, { ref: false }), generator.ended]);
+  if (!(await firstStage(generator))) return;
+  await half();
+  return site.rates(half);
+}
+
+/** Gives the function that makes a run. Progress goes to standard error. */
+export function runner(options) {
+  async function run(site, name, { speed = 1, agents = options.agents, messagesPerS = MESSAGES_PER_S, ...more }) {
+    const { seconds = options.seconds, isSearch, endsIdle } = more;
+    const files = join(options.reports ?? folder(), name);
+    const json = join(folder(), "report.json");
+    writeFileSync(`${files}.toml`, profile(agents, messagesPerS));
+    const generator = launch(options.generator, [
+      ...["centre", ...site.generatorFlags, "--profile", `${files}.toml`, "--keep"],
+      ...["--speed", `${speed}`, "--duration", `${seconds}s`, "--json", json, "--html", `${files}.html`],
+      ...(isSearch ? ["--find-limit", "--max", options.threshold] : []),
+    ]);
+    for (const stream of [generator.child.stdout, generator.child.stderr]) stream.pipe(process.stderr);
+    const rates = isSearch ? undefined : await steadyRates(site, generator, seconds);
+    await generator.ended;
+    writeFileSync(`${files}.log`, site.log());
+    // A stage that breaks sets the exit code too, so only the report tells whether there was a run.
+    if (!existsSync(json)) throw new Error(`the run ${name} has failed: see the generator's output above`);
+    writeFileSync(`${files}.json`, readFileSync(json));
+
+    const { stages, delivery, is_interrupted } = JSON.parse(readFileSync(json, "utf8"));
+    if (is_interrupted) throw new Error(`the run ${name} was interrupted`);
+    if (delivery.missing || delivery.repeated || delivery.out_of_order) {
+      console.log(`FAULT in the run ${name}: ${JSON.stringify(delivery)}`);
+      process.exitCode = 1;
+    }
+    const idleRates = endsIdle && (await sleep(SETTLING_MS).then(() => site.rates(() => sleep(IDLE_MS))));
+    return { stages, stage: stages[0], rates, idleRates, delayMs: site.line?.meanMs() };
+  }
+
+  return async (build, purpose, load) => {
+    const name = `${build.name}-${purpose}`;
+    console.error(`\n== ${name}`);
+    try {
+      return await run(await install(build.program, load), name, load);
+    } finally {
+      await cleanUp();
+    }
+  };
+}
