@@ -14,6 +14,7 @@ mod server;
 pub(crate) mod socket;
 mod streamed_response;
 pub(crate) mod upload;
+mod websocket;
 
 pub(crate) use access::header::bearer;
 pub(crate) use body_budget::{BODY_MAX, BodyBudget, CAP_MIB_MIN, Client, FILE_BODY_MAX, VALUES_MAX};

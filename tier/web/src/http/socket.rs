@@ -1,17 +1,18 @@
 //! A browser's WebSocket. Pings tell whether it is there, since browsers put the timers of hidden tabs to sleep.
 
+use super::websocket::{self, WebSocket};
 use super::{Input, Request};
 use crate::api::Nothing;
 use crate::{Problem, Result};
-use axum::extract::FromRequestParts;
-use axum::extract::ws::{Message, WebSocket, WebSocketUpgrade};
 use axum::response::Response;
-use futures::SinkExt;
 use futures::future::BoxFuture;
+use futures::{SinkExt, StreamExt};
+use std::pin::Pin;
 use std::sync::{Arc, LazyLock};
 use std::time::Duration;
 use tokio::sync::Semaphore;
-use tokio::time::{Instant, sleep_until, timeout};
+use tokio::time::{Instant, Sleep, sleep_until, timeout};
+use tokio_tungstenite::tungstenite::Message;
 
 const PING: Duration = Duration::from_secs(3);
 const BEAT: Duration = Duration::from_millis(100);
@@ -25,7 +26,8 @@ const MESSAGES_MAX: u32 = 500;
 
 pub(crate) struct Socket {
     inner: WebSocket,
-    ping_at: Instant,
+    /// It is kept, because a window waits for it anew after each of its other events.
+    ping_timer: Pin<Box<Sleep>>,
     unanswered: u32,
     received: u32,
 }
@@ -74,30 +76,25 @@ pub(crate) async fn upgrade(
     let most = request.tier.config.limits.address_streams;
     slots.push(request.tier.limiter.hold(most, "sockets from this address", &request.client())?);
     let place = places.try_acquire().map_err(|_| Problem::too_many("connections", PING))?;
-    let upgrade =
-        WebSocketUpgrade::from_request_parts(&mut request.head, &()).await.map_err(Problem::invalid)?;
-    let upgrade = upgrade
-        .read_buffer_size(1 << 10)
-        .max_frame_size(MESSAGE_BYTES_MAX)
-        .max_message_size(MESSAGE_BYTES_MAX);
+    let (response, socket) = websocket::accept(&mut request.head, MESSAGE_BYTES_MAX).await?;
     let tier = request.tier;
-    Ok(upgrade.on_upgrade(async move |inner| {
-        let served = serve(Socket { inner, ping_at: next_ping(), unanswered: 0, received: 0 });
-        Arc::clone(&tier).spawn(async move {
-            tier.metrics.socket(kind, 1);
-            served.await;
-            tier.metrics.socket(kind, -1);
-            drop((place, slots));
-        });
-    }))
+    Arc::clone(&tier).spawn(async move {
+        let Some(inner) = socket.await else { return };
+        tier.metrics.socket(kind, 1);
+        serve(Socket { inner, ping_timer: Box::pin(sleep_until(next_ping())), unanswered: 0, received: 0 })
+            .await;
+        tier.metrics.socket(kind, -1);
+        drop((place, slots));
+    });
+    Ok(response)
 }
 
 impl Socket {
     /// Safe to cancel.
     pub(crate) async fn receive(&mut self) -> Result<SocketEvent> {
         let message = tokio::select! {
-            message = self.inner.recv() => message,
-            () = sleep_until(self.ping_at) => return Ok(SocketEvent::Silence),
+            message = self.inner.next() => message,
+            () = self.ping_timer.as_mut() => return Ok(SocketEvent::Silence),
         };
         (self.unanswered, self.received) = (0, self.received + 1);
         match message.filter(|_| self.received <= MESSAGES_MAX) {
@@ -111,7 +108,8 @@ impl Socket {
 
     /// Scripts cannot see pings, so an empty message goes along: it tells the page that the line is alive.
     pub(crate) async fn ping(&mut self) -> Result {
-        (self.ping_at, self.unanswered, self.received) = (next_ping(), self.unanswered + 1, 0);
+        self.ping_timer.as_mut().reset(next_ping());
+        (self.unanswered, self.received) = (self.unanswered + 1, 0);
         if self.unanswered > UNANSWERED_MAX {
             return Err(gone(()));
         }
@@ -120,9 +118,9 @@ impl Socket {
     }
 
     pub(crate) async fn send(&mut self, news: impl serde::Serialize) -> Result {
-        let frame = Message::text(super::json(&news));
+        let text = super::json(&news);
         drop(news);
-        timeout(SEND_MAX, self.inner.send(frame)).await.map_err(gone)?.map_err(gone)
+        timeout(SEND_MAX, websocket::send_text(&mut self.inner, text)).await.map_err(gone)?.map_err(gone)
     }
 
     /// Closes the socket with an error that reconnecting cannot fix.
