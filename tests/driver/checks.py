@@ -63,7 +63,7 @@ WEB_LINTS = Phase(
     "web: lints and types",
     [
         command("npm --prefix tier run --silent check"),
-        command(_BIOME, "mail.mjs", "webhooks.mjs", "flows.mjs", folder=ROOT / "benches"),
+        command(_BIOME, "mail.mjs", "webhooks.mjs", "flows.mjs", "centre", folder=ROOT / "benches"),
     ],
     after=[NODE_MODULES],
 )

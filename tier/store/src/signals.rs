@@ -6,10 +6,11 @@
 use crate::online_status::{OnlineRegistry, OnlineSignal};
 use std::collections::{BTreeSet, HashMap};
 use std::hash::BuildHasher;
+use std::pin::Pin;
 use std::sync::{Arc, Mutex, MutexGuard, OnceLock, PoisonError, Weak};
 use std::time::Duration;
 use tokio::sync::watch;
-use tokio::time::{Instant, sleep_until, timeout_at};
+use tokio::time::{Instant, Sleep, sleep_until};
 
 /// Subscribers read again without a signal after one to two times this, in case one was lost unnoticed.
 const UNPROMPTED_MS: u64 = 30_000;
@@ -144,6 +145,7 @@ impl Signals {
             pause: Duration::ZERO,
             unprompted,
             last: None,
+            timer: None,
         }
     }
 }
@@ -158,6 +160,8 @@ pub struct Subscription {
     pause: Duration,
     unprompted: Duration,
     last: Option<Instant>,
+    /// It may end before the next unprompted reading is due. Setting it for each signal would cost more than that.
+    timer: Option<Pin<Box<Sleep>>>,
 }
 
 /// The signals that were sent for one topic, and no others.
@@ -213,7 +217,15 @@ impl Subscription {
             if last.elapsed() < self.pause {
                 sleep_until(last + self.pause).await;
             }
-            signalled = timeout_at(last + self.unprompted, receiver.changed()).await.is_ok();
+            let due = last + self.unprompted;
+            let timer = self.timer.get_or_insert_with(|| Box::pin(sleep_until(due)));
+            signalled = loop {
+                tokio::select! {
+                    biased;
+                    _ = receiver.changed() => break true,
+                    () = timer.as_mut() => if timer.deadline() >= due { break false } else { timer.as_mut().reset(due) },
+                }
+            };
         }
         self.last = Some(Instant::now());
         signalled

@@ -4,8 +4,9 @@
 import assert from "node:assert/strict";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { after, describe, it } from "node:test";
+import { afterEach, describe, it } from "node:test";
 import { setTimeout as sleep } from "node:timers/promises";
+import { setUp } from "../harness/company.js";
 import { BINARY, cleanUp, folder, launch, needsPostgres, postgres, serve, until } from "../harness/processes.js";
 import { statementCounter } from "../harness/store/statement-counter.js";
 
@@ -14,7 +15,7 @@ const BUDGET = { statements: 15, transactions: 4 };
 const IDLE_STATEMENTS_PER_S = 10;
 /** By then, conversations end as often as they start. */
 const WARM_UP_MESSAGES = 200;
-const COUNTED_MESSAGES = 400;
+const COUNTED_MESSAGES = 600;
 
 /** The channels and queues of `large-centre` in their proportions, at 20 messages a second. */
 const PROFILE = `duration = "10m"
@@ -39,28 +40,40 @@ queues_each = 3
 conversations_each = 3
 supervisors = 1`;
 
+async function countedServer() {
+  const database = await postgres();
+  const { url, counts } = await statementCounter(database);
+  const networks = ["--web-proxies", "127.0.0.1", "--webhook-networks", "127.0.0.1/32"];
+  const server = await serve({ args: ["--store", url, ...networks] });
+  return { database, counts, web: server.web, link: await server.link() };
+}
+
 describe("the statement budget", needsPostgres, () => {
-  after(cleanUp);
+  afterEach(cleanUp);
 
-  it("holds for an idle installation, and for a message at light load", async (test) => {
-    const database = await postgres();
-    const { url, counts } = await statementCounter(database);
-    const networks = ["--web-proxies", "127.0.0.1", "--webhook-networks", "127.0.0.1/32"];
-    const server = await serve({ args: ["--store", url, ...networks] });
-    const link = await server.link();
-
+  it("holds for an idle installation", async (test) => {
+    const { counts, web, link } = await countedServer();
+    await setUp(web, link);
     await sleep(5_000);
-    const [idleFrom, began] = [counts.statements, performance.now()];
+    const [before, began] = [counts.statements, performance.now()];
     await sleep(10_000);
-    const idle = ((counts.statements - idleFrom) * 1_000) / (performance.now() - began);
+    const rate = ((counts.statements - before) * 1_000) / (performance.now() - began);
+    const figure = `${rate.toFixed(1)} statements a second`;
+    test.diagnostic(figure);
+    assert.ok(rate > 0 && rate <= IDLE_STATEMENTS_PER_S, figure);
+  });
 
+  it("holds for a message at light load", async (test) => {
+    const { database, counts, link } = await countedServer();
     const profile = join(folder(), "profile.toml");
     writeFileSync(profile, PROFILE);
     const generator = launch(BINARY, ["centre", "--profile", profile, "--keep"], { env: { CENTRALITA_LINK: link } });
     const countsAt = (wanted) =>
       until(async () => {
         await sleep(500);
-        const messages = Number(await database.sql("SELECT COUNT(*) FROM message WHERE kind = 'text' AND author <> 'bot'"));
+        const messages = Number(
+          await database.sql("SELECT COUNT(*) FROM message WHERE kind = 'text' AND author <> 'bot'"),
+        );
         return messages >= wanted && { messages, ...counts };
       }, 180);
     const first = await countsAt(WARM_UP_MESSAGES);
@@ -69,9 +82,9 @@ describe("the statement budget", needsPostgres, () => {
 
     const perMessage = (name) => (last[name] - first[name]) / (last.messages - first.messages);
     const [statements, transactions] = Object.keys(BUDGET).map(perMessage);
-    const figures = `${statements.toFixed(1)} statements and ${transactions.toFixed(1)} transactions a message, and ${idle.toFixed(1)} statements a second when idle`;
+    const figures = `${statements.toFixed(1)} statements and ${transactions.toFixed(1)} transactions a message`;
     test.diagnostic(figures);
+    assert.ok(transactions > 0 && statements > transactions, figures);
     assert.ok(statements <= BUDGET.statements && transactions <= BUDGET.transactions, figures);
-    assert.ok(idle <= IDLE_STATEMENTS_PER_S, figures);
   });
 });

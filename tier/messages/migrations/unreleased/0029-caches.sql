@@ -8,6 +8,8 @@ ALTER TABLE thread ADD COLUMN waits_since BIGINT;
 ALTER TABLE thread ADD COLUMN idle_due BIGINT;
 ALTER TABLE thread ADD COLUMN answered_at BIGINT;
 ALTER TABLE thread ADD COLUMN warned_at BIGINT;
+-- That agent's read mark. It overrules a row of `seen`.
+ALTER TABLE thread ADD COLUMN seen_number BIGINT;
 
 -- No query for one of these indexes meets the condition of another. If nothing was live at the last ANALYZE, PostgreSQL
 -- would take any of them for empty, and might read all of the wrong one.

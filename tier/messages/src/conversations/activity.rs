@@ -13,20 +13,26 @@ record! {
         idle_due: Option<i64>,
         answered_at: Option<i64>,
         warned_at: Option<i64>,
+        /// The agent's read mark.
+        seen_number: Option<i64>,
     }
 }
 
 impl Activity {
-    pub(crate) const COLUMNS: [&str; 5] =
-        ["last_text", "waits_since", "idle_due", "answered_at", "warned_at"];
+    /// Those that a conversation's row has too.
+    const COLUMNS: [&str; 5] = ["last_text", "waits_since", "idle_due", "answered_at", "warned_at"];
 
     /// What the thread of this last conversation stores.
-    pub(crate) fn of(conversation: &Conversation) -> Self {
+    pub(crate) fn of(conversation: &Conversation, seen_number: Option<i64>) -> Self {
         if conversation.owner.is_empty() {
             return Self::default();
         }
         let &Conversation { last_text, waits_since, idle_due, answered_at, warned_at, .. } = conversation;
-        Self { last_text: Some(last_text), waits_since, idle_due, answered_at, warned_at }
+        Self { last_text: Some(last_text), waits_since, idle_due, answered_at, warned_at, seen_number }
+    }
+
+    pub(crate) fn has_read_mark(&self) -> bool {
+        self.seen_number.is_some()
     }
 
     /// What is left for the row of the thread's last conversation.

@@ -18,7 +18,7 @@ use crate::delivery::reply_restrictions;
 use crate::thread_cache::access::{self as thread_cache, Key};
 use crate::thread_cache::state::{ConversationState, ThreadState};
 use crate::touchpoints::touchpoint_configs;
-use crate::{ConversationId, Db, Error, Result, Store, Tx, Write};
+use crate::{ConversationId, Db, Error, Result, Store, Tx};
 use futures::{StreamExt, TryStreamExt, stream};
 
 /// Conversations that become idle together. PostgreSQL's pool must keep room for other work.
@@ -148,12 +148,7 @@ pub async fn see(tx: &mut Tx, id: &ConversationId, agent: &str, number: i64) -> 
     }
     queue_receipt(tx, &thread, state, number).await?;
     let seen = thread_cache::seen_at(tx, &thread, state, agent, number).await?;
-    thread_cache::change_conversation(tx, id, |state| state.set_seen(seen)).await?;
-    Write::insert("seen", values![conversation = id, agent, number])
-        .on_conflict_update("conversation, agent", &["number"])
-        .uncached()
-        .run(tx)
-        .await
+    thread_cache::change_conversation(tx, id, |state| state.set_seen(seen)).await
 }
 
 /// One receipt covers the messages before it.

@@ -5,6 +5,7 @@ pub use crate::conversations::conversation_row::{Author, Conversation, Ending, O
 use crate::accounts::domains;
 use crate::base::signals::Topic;
 use crate::conversations::activity;
+use crate::conversations::follow_ups;
 use crate::conversations::threads::{Details, Thread};
 use crate::thread_cache::access::{self as thread_cache, Key};
 use crate::thread_cache::state::ConversationState;
@@ -141,6 +142,7 @@ pub(crate) async fn insert(
         row
     })
     .await?;
+    follow_ups::add_new(tx, &row.id);
     if !row.continues.is_empty() {
         tx.wake(Topic::FollowUps(&row.continues));
     }

@@ -43,14 +43,17 @@ record! {
 }
 
 /// Unread are the customer's texts that the owner has not seen; in an inbox, those that no previous owner has.
-const LABELS: &str = "(SELECT name FROM resource WHERE id = c.agent), (SELECT name FROM resource WHERE id = c.queue),
+const LABELS: &str =
+    "(SELECT name FROM resource WHERE id = c.agent), (SELECT name FROM resource WHERE id = c.queue),
     (SELECT name FROM resource WHERE id = c.touchpoint),
     CASE WHEN c.owner = '' AND c.stage <> 'inbox' THEN 0 ELSE (SELECT COUNT(*) FROM message m
       WHERE m.thread = c.thread AND m.conversation = c.id AND m.author = 'customer' AND m.kind = 'text'
-      AND m.number > COALESCE((SELECT MAX(number) FROM seen WHERE conversation = c.id AND c.owner IN ('', agent)), 0)) END,
+      AND m.number > COALESCE((SELECT seen_number FROM thread WHERE id = c.thread AND conversation = c.id),
+        (SELECT MAX(number) FROM seen WHERE conversation = c.id AND c.owner IN ('', agent)), 0)) END,
     CASE WHEN c.owner = '' THEN 0 ELSE (SELECT COUNT(*) FROM message m
       WHERE m.thread = c.thread AND m.conversation = c.id AND m.kind = 'note'
-      AND m.number > COALESCE((SELECT number FROM seen WHERE conversation = c.id AND agent = c.owner), 0)) END,
+      AND m.number > COALESCE((SELECT seen_number FROM thread WHERE id = c.thread AND conversation = c.id),
+        (SELECT number FROM seen WHERE conversation = c.id AND agent = c.owner), 0)) END,
     (SELECT string_agg(name, '\n' ORDER BY name) FROM tag WHERE conversation = c.id),
     (SELECT connector FROM entrance WHERE touchpoint = c.touchpoint),
     own.wrapped_key";

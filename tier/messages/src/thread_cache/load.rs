@@ -135,7 +135,12 @@ fn conversation_queries(row: &Conversation) -> Vec<Statement> {
             "SELECT {} FROM leg WHERE conversation = $1 ORDER BY part DESC LIMIT 2",
             Leg::columns("leg")
         )),
-        by_id("SELECT agent, number FROM seen WHERE conversation = $1 ORDER BY agent"),
+        Statement::new(
+            "SELECT agent, MAX(number) FROM (SELECT agent, number FROM seen WHERE conversation = $1
+                UNION ALL SELECT $2, seen_number FROM thread WHERE id = $3 AND conversation = $1 AND seen_number IS NOT NULL
+            ) marks GROUP BY agent ORDER BY agent",
+            args![row.id, row.owner, row.thread],
+        ),
         by_id("SELECT name FROM tag WHERE conversation = $1 ORDER BY name"),
         unread_candidates(row),
         by_id(

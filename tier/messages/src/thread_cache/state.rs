@@ -175,13 +175,25 @@ impl ThreadState {
 
     /// What the thread's row is to store of its last conversation.
     pub(super) fn activity(&self) -> Activity {
-        self.conversation(&self.thread.conversation).map(|last| Activity::of(&last.row)).unwrap_or_default()
+        let of = |last: &ConversationState| {
+            Activity::of(&last.row, last.seen_by(&last.row.owner).map(|seen| seen.number))
+        };
+        self.conversation(&self.thread.conversation).map(of).unwrap_or_default()
     }
 
     /// A conversation as its own row stores it.
     pub(super) fn stored_row(&self, conversation: &ConversationState) -> Conversation {
         let row = conversation.row.clone();
         if row.id == self.thread.conversation { self.stored_activity.rest_of(row) } else { row }
+    }
+
+    /// The read marks of a conversation that the table `seen` stores: each agent, and the number.
+    pub(super) fn stored_marks<'a>(&self, conversation: &'a ConversationState) -> Vec<(&'a str, i64)> {
+        let has_owners =
+            conversation.row.id == self.thread.conversation && self.stored_activity.has_read_mark();
+        let others =
+            conversation.seen.iter().filter(|seen| !has_owners || seen.agent != conversation.row.owner);
+        others.map(|seen| (seen.agent.as_str(), seen.number)).collect()
     }
 
     /// The live conversation with an id of the cluster.

@@ -1,6 +1,6 @@
 //! The threads that one transaction has locked, and the writes that store its changes to their rows.
 //!
-//! Messages, deliveries and read marks are not compared: the functions that change them add their own writes.
+//! Messages and deliveries are not compared: the functions that change them add their own writes.
 
 use super::index::Key;
 use super::locks::Lock;
@@ -82,19 +82,25 @@ impl WorkingSet for LockedThreads {
     }
 }
 
-fn add_writes(writes: &mut Vec<Write>, saved: Option<&ThreadState>, present: &ThreadState) {
-    writes.extend(thread_write(saved, present));
+fn add_writes(writes: &mut Vec<Write>, saved_thread: Option<&ThreadState>, present: &ThreadState) {
+    writes.extend(thread_write(saved_thread, present));
     for conversation in &present.conversations {
-        let saved_thread = saved;
-        let saved = saved.and_then(|saved| saved.conversation(&conversation.row.id));
-        let saved_row = saved_thread.zip(saved).map(|(thread, saved)| thread.stored_row(saved));
+        let saved = saved_thread.and_then(|thread| thread.conversation(&conversation.row.id));
         let row = present.stored_row(conversation);
-        writes.extend(match saved.zip(saved_row) {
-            Some((saved, saved_row)) => {
-                conversation_update(&saved_row, &row, saved.word_changes != conversation.word_changes)
+        let mut marks = present.stored_marks(conversation);
+        match saved_thread.zip(saved) {
+            Some((thread, saved)) => {
+                let has_new_words = saved.word_changes != conversation.word_changes;
+                writes.extend(conversation_update(&thread.stored_row(saved), &row, has_new_words));
+                let saved_marks = thread.stored_marks(saved);
+                marks.retain(|mark| !saved_marks.contains(mark));
             }
-            None => Some(conversation_insert(&row, conversation.has_subject)),
-        });
+            None => writes.push(conversation_insert(&row, conversation.has_subject)),
+        }
+        for (agent, number) in marks {
+            let insert = Write::insert("seen", values![conversation = row.id, agent, number]);
+            writes.push(insert.on_conflict_update("conversation, agent", &["number"]));
+        }
         for leg in &conversation.legs {
             let saved = saved.and_then(|saved| saved.legs.iter().find(|saved| saved.part == leg.part));
             writes.extend(leg_write(saved, leg));

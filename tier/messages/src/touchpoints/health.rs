@@ -286,16 +286,16 @@ pub fn count_success(store: &Store, config: &TouchpointConfig, kind: Kind, measu
     }
 }
 
-/// Stores the successes that were counted since the last call.
-pub async fn save_successes(store: &Store) -> Result {
+/// Stores the successes that were counted since the last call, and returns their number.
+pub async fn save_successes(store: &Store) -> Result<usize> {
     let unsaved = std::mem::take(&mut *store.extension::<Successes>().unsaved());
     if unsaved.is_empty() {
-        return Ok(());
+        return Ok(0);
     }
     transact!(store, |tx| {
         tx.patience = Patience::Long;
         unsaved.iter().for_each(|request| tx.defer(request.clone()));
-        Ok(())
+        Ok(unsaved.len())
     })
     .await
 }

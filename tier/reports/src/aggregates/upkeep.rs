@@ -51,9 +51,7 @@ async fn busy_domains(store: &Store, record_age: fn(i64)) -> Result<Vec<String>>
 async fn hold(store: &Store, lease: &Lease) -> Result {
     loop {
         sleep(Duration::from_millis(LEASE_MS as u64 / 3)).await;
-        let tx = store.begin().await?;
-        lease.advance(&tx, &(), 0).await?;
-        tx.commit().await?;
+        lease.renew(store, &()).await?;
     }
 }
 

@@ -4,6 +4,7 @@ use super::lock;
 use crate::sql::Value;
 use std::any::{Any, TypeId};
 use std::collections::HashMap;
+use std::hash::{Hash, Hasher};
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
@@ -14,11 +15,18 @@ const ENTRIES_MAX: usize = 100_000;
 /// Bounds the time in which a change by hand, which raises no generation, goes unnoticed.
 const AGE_MAX: Duration = Duration::from_secs(600);
 
-#[derive(PartialEq, Eq, Hash)]
+#[derive(PartialEq, Eq)]
 pub(crate) struct Query {
     pub(crate) row_type: TypeId,
     pub(crate) sql: String,
     pub(crate) parameters: Vec<Value>,
+}
+
+/// Hashing the whole statement would be most of a look-up's time.
+impl Hash for Query {
+    fn hash<H: Hasher>(&self, hasher: &mut H) {
+        (self.sql.len(), &self.parameters).hash(hasher);
+    }
 }
 
 pub(crate) struct Entry {

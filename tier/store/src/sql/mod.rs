@@ -184,6 +184,16 @@ impl Statement {
     }
 }
 
+/// `table.first, table.second`. Usually called through [`record!`].
+#[must_use]
+pub fn qualified(table: &str, columns: &[&str]) -> String {
+    let mut sql = String::with_capacity(columns.iter().map(|column| table.len() + column.len() + 3).sum());
+    for column in columns {
+        sql.extend([if sql.is_empty() { "" } else { ", " }, table, ".", column]);
+    }
+    sql
+}
+
 /// `?, ?, ?`, for a [`Statement`].
 #[must_use]
 pub fn marks(count: usize) -> String {

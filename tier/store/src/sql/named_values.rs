@@ -50,6 +50,19 @@ impl NamedValues {
         self
     }
 
+    /// The list of its columns, and that of the SQL for their values.
+    pub(crate) fn lists(&self) -> (String, String) {
+        let (mut columns, mut expressions) = (String::with_capacity(256), String::with_capacity(256));
+        let bound = self.bound.iter().map(|(column, _)| (*column, "$", *column));
+        let computed = self.computed.iter().map(|(column, expression)| (*column, "", expression.as_str()));
+        for (column, sign, expression) in bound.chain(computed) {
+            let separator = if columns.is_empty() { "" } else { ", " };
+            columns.extend([separator, column]);
+            expressions.extend([separator, sign, expression]);
+        }
+        (columns, expressions)
+    }
+
     /// Each column with the SQL that gives its value.
     pub(crate) fn expressions(&self) -> Vec<(&'static str, String)> {
         let bound = self.bound.iter().map(|(column, _)| (*column, ["$", column].concat()));

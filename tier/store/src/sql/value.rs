@@ -42,7 +42,7 @@ macro_rules! record {
         impl $name {
             #[allow(dead_code, reason = "records of computed columns have no table")]
             pub(crate) fn columns(table: &str) -> String {
-                [$([$($column,)? stringify!($field)][0]),*].map(|column| format!("{table}.{column}")).join(", ")
+                $crate::sql::qualified(table, &[$([$($column,)? stringify!($field)][0]),*])
             }
         }
 

@@ -21,7 +21,7 @@ const TRANSACTIONS_PER_BATCH: usize = 256;
 const QUEUED_MAX: usize = 10_000;
 /// The time from one batch's start to the next grows by this with each further transaction in it.
 const INTERVAL_PER_TRANSACTION: Duration = Duration::from_millis(4);
-const INTERVAL_MAX: Duration = Duration::from_millis(25);
+const INTERVAL_MAX: Duration = Duration::from_millis(40);
 /// A transaction that has not started after this time fails, so that requests do not pile up behind a stuck database.
 const WAIT_MAX: Duration = Duration::from_secs(8);
 
@@ -41,8 +41,8 @@ impl Patience {
     fn duration(self) -> Duration {
         Duration::from_millis(match self {
             Self::None => 0,
-            Self::Short => 30,
-            Self::Long => 100,
+            Self::Short => 50,
+            Self::Long => 150,
         })
     }
 }

@@ -68,9 +68,8 @@ impl Write {
     }
 
     fn insert_from(table: &'static str, row: NamedValues, source: Option<&'static str>) -> Self {
-        let (columns, expressions): (Vec<_>, Vec<_>) = row.expressions().into_iter().unzip();
-        let action =
-            Action::Insert { columns: columns.join(", "), expressions: expressions.join(", "), source };
+        let (columns, expressions) = row.lists();
+        let action = Action::Insert { columns, expressions, source };
         Self::new(table, action, row.bound)
     }
 
@@ -111,7 +110,7 @@ impl Write {
             record.values().bound.into_iter().partition(|(name, _)| key.contains(name));
         changes.retain(|(name, _)| columns.contains(name));
         let mut write = Self::by_key(record.table(), Action::Update, NamedValues::new(key));
-        write.form.assignments = columns.iter().map(|column| [column, " = $", *column].concat()).collect();
+        write.form.assignments.push(assignments(columns.iter().copied()));
         write.bind(NamedValues::new(changes))
     }
 
@@ -140,9 +139,9 @@ impl Write {
         self
     }
 
-    /// Adds further columns to an update.
+    /// Adds further values to an update.
     pub fn set_all(mut self, changes: NamedValues) -> Self {
-        self.form.assignments.extend(equations(&changes));
+        self.form.assignments.push(assignments(changes.bound.iter().map(|(column, _)| *column)));
         self.bind(changes)
     }
 
@@ -249,6 +248,15 @@ impl Form {
         }
         sql
     }
+}
+
+/// One text for many columns, since a batch copies and compares each of its writes' texts.
+fn assignments<'a>(columns: impl Iterator<Item = &'a str>) -> String {
+    let mut sql = String::with_capacity(256);
+    for column in columns {
+        sql.extend([if sql.is_empty() { "" } else { ", " }, column, " = $", column]);
+    }
+    sql
 }
 
 fn equations(values: &NamedValues) -> Vec<String> {

@@ -28,6 +28,8 @@ const BACKLOG_EVENTS: usize = 64;
 const BACKLOG_MS: i64 = 3_000;
 /// A batch in which the kinds of events alternate more often takes locks as a whole.
 const PARTS_MAX: usize = 5;
+/// One command causes several events, which should share a batch.
+const GATHER: Duration = Duration::from_millis(10);
 const RENEW: Duration = Duration::from_millis(LEASE_MS as u64 / 3);
 
 /// Starts to follow each domain whose lease has expired.
@@ -106,7 +108,7 @@ impl Follower {
         // Events since the last batch that had room for more.
         let mut unbroken = 0;
         loop {
-            let all = self.next_batch(&mut source).await?;
+            let all = self.next_batch(&mut source, unbroken > 0).await?;
             let is_full = all.len() >= self.batch_size.min(BACKLOG_EVENTS);
             unbroken = if is_full { unbroken + all.len() } else { 0 };
             let mut took = Duration::ZERO;
@@ -198,7 +200,7 @@ impl Follower {
     }
 
     /// Waits for events, and keeps the lease meanwhile.
-    async fn next_batch(&self, source: &mut Follow) -> Result<Vec<Item>> {
+    async fn next_batch(&self, source: &mut Follow, is_behind: bool) -> Result<Vec<Item>> {
         let mut followed = {
             let mut first = std::pin::pin!(source.next());
             loop {
@@ -208,6 +210,9 @@ impl Follower {
                 self.lease.renew(&self.tier.store, &self.place).await?;
             }
         };
+        if !is_behind {
+            tokio::time::sleep(GATHER).await;
+        }
         let mut batch = Vec::new();
         loop {
             let is_event = matches!(followed, Followed::Event(_));

@@ -74,7 +74,10 @@ async fn refresh_caches(tier: Arc<Tier>) -> Result {
 }
 
 async fn save_successes(tier: Arc<Tier>) -> Result {
-    Ok(messages::touchpoints::health::save_successes(&tier.store).await?)
+    let saved = messages::touchpoints::health::save_successes(&tier.store).await?;
+    // With steady traffic, the health that administrators see is a few seconds old.
+    tokio::time::sleep(Duration::from_millis(250) * saved.saturating_sub(2).min(16) as u32).await;
+    Ok(())
 }
 
 async fn sample(tier: Arc<Tier>) -> Result {

@@ -19,7 +19,7 @@ use tokio::sync::Semaphore;
 /// Apart from the staff's, so that visitors cannot lock agents out.
 static VISITORS: Semaphore = Semaphore::const_new(50_000);
 
-/// Text in one frame, unless a single message has more. A socket keeps a buffer of its largest frame.
+/// Text in one update, unless a single message has more.
 const FRAME_TEXT_BYTES_MAX: usize = 32 << 10;
 
 requests! {
@@ -86,6 +86,7 @@ async fn serve(
     let Hello { ticket, thread, after } = hello.read()?;
     let valid_token = || read_token(tier, key, &ticket);
     let mut settings = store.subscribe(Topic::Directory(domain));
+    let mut settings_changes = store.settings_changes();
     let ticket = valid_token().await?;
     let mut shown = Shown { thread, after, change: 0, is_open: false, since: tier.store.now() };
     let mut changes = store.subscribe(Topic::Thread(&ticket.handle));
@@ -101,7 +102,10 @@ async fn serve(
             _ = changes.changed() => {
                 let news = shown.advance(tier, &ticket, &mut changes).await?;
                 // After the reading, so that no message from after a token's end goes out.
-                valid_token().await?;
+                let changes_now = store.settings_changes();
+                if std::mem::replace(&mut settings_changes, changes_now) != changes_now || ticket.has_expired(store) {
+                    valid_token().await?;
+                }
                 socket.send(news).await?;
                 follow(visit, tier, &shown).await;
             }

@@ -118,7 +118,11 @@ impl VisitorToken {
                 "this chat is for signed-in customers",
             ));
         }
-        if self.expires_at > store.now() { Ok(()) } else { Err(expired()) }
+        if self.has_expired(store) { Err(expired()) } else { Ok(()) }
+    }
+
+    pub(super) fn has_expired(&self, store: &Store) -> bool {
+        self.expires_at <= store.now()
     }
 
     pub(super) async fn identity(&self, db: &Db, touchpoint_config: &TouchpointConfig) -> Result<Identity> {

@@ -18,8 +18,9 @@ use tokio::time::{Instant, timeout};
 
 /// A snapshot does not wait longer for the cluster.
 const ROUTING_MAX: Duration = Duration::from_secs(3);
-/// Figures serve for this many times as long as they took, up to a limit.
+/// Figures serve for this many times as long as they took, within bounds.
 const FIGURES_LIFE_FACTOR: u32 = 100;
+const FIGURES_LIFE_MIN: Duration = Duration::from_secs(2);
 const FIGURES_LIFE_MAX: Duration = Duration::from_secs(5);
 /// Late on a large centre's day they take so long that they must serve longer.
 const FIGURES_LIFE_FACTOR_MIN: u32 = 20;
@@ -92,7 +93,7 @@ impl SnapshotBuilder {
 }
 
 fn figures_life(took: Duration) -> Duration {
-    FIGURES_LIFE_MAX.min(took * FIGURES_LIFE_FACTOR).max(took * FIGURES_LIFE_FACTOR_MIN)
+    (took * FIGURES_LIFE_FACTOR).clamp(FIGURES_LIFE_MIN, FIGURES_LIFE_MAX).max(took * FIGURES_LIFE_FACTOR_MIN)
 }
 
 async fn common(

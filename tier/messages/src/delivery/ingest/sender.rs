@@ -13,6 +13,7 @@ use crate::touchpoints::touchpoint_configs::TouchpointConfig;
 use crate::{Db, Result, Store, Tx};
 use channels::SenderIdentity;
 use channels::incoming::{Envelope, Sender};
+use tokio::sync::OnceCell;
 
 pub(super) struct Customer {
     /// The address that answers go to; in its normal form, if it has one.
@@ -20,7 +21,11 @@ pub(super) struct Customer {
     /// Its id at the provider, beside a number; optional.
     user: String,
     pub(super) is_verified: bool,
-    identity: Identity,
+    /// Of a verified sender: its name and addresses as the provider gives them.
+    given: Identity,
+    /// Those as they apply to its contact. Most messages do not need that, which takes queries.
+    identity: OnceCell<Identity>,
+    account: String,
     /// The address of an unverified e-mail, which chooses the contact without changing it.
     unverified_address: Option<Address>,
     /// Of an unverified sender: its claims, which become suggestions for the contact as a visitor's form does.
@@ -39,7 +44,9 @@ impl Customer {
         let user = Address::read(Kind::User, &sender.user, "").ok();
         let mut customer = Self {
             details: Details { reply_to: address.clone(), ..Details::default() },
-            identity: Identity::default(),
+            given: Identity::default(),
+            identity: OnceCell::new(),
+            account: config.account.clone(),
             unverified_address: None,
             is_verified: sender.is_verified,
             user: user.as_ref().map(|user| user.normal.clone()).unwrap_or_default(),
@@ -47,7 +54,7 @@ impl Customer {
         };
         let addresses: Vec<Address> = user.into_iter().chain(read.clone()).collect();
         if sender.is_verified && !addresses.is_empty() {
-            customer.identity = identity(store, &config.account, name, addresses).await?;
+            customer.given = Identity { name, addresses };
         } else {
             let name = if name.is_empty() { customer.address.clone() } else { name };
             let field = if sender.kind == Kind::Id { "address" } else { sender.kind.word() };
@@ -62,6 +69,11 @@ impl Customer {
             }
         }
         Ok(customer)
+    }
+
+    async fn identity(&self, db: &Db) -> Result<&Identity> {
+        let Identity { name, addresses } = self.given.clone();
+        self.identity.get_or_try_init(|| identity(db, &self.account, name, addresses)).await
     }
 
     /// Records which address the customer wrote to, if the mailbox has aliases.
@@ -111,7 +123,8 @@ impl Customer {
             opt_outs::bind(tx, config, &mut thread, &self.address).await?;
             return Ok(thread);
         }
-        let mut thread = slot.enter(tx, config, &self.identity, &Details::default()).await?;
+        let identity = if slot.is_open() { &self.given } else { self.identity(tx).await? };
+        let mut thread = slot.enter(tx, config, identity, &Details::default()).await?;
         if is_new {
             opt_outs::bind(tx, config, &mut thread, &self.address).await?;
         }
@@ -127,15 +140,16 @@ impl Customer {
         if self.is_verified
             && (sender_threads::bind(tx, thread, &self.keys()).await? || thread.customer_at.is_none())
         {
-            contacts::refresh(tx, &thread.contact, &self.identity).await?;
+            let identity = self.identity(tx).await?;
+            contacts::refresh(tx, &thread.contact, identity).await?;
         }
         Ok(())
     }
 
     /// Takes over the thread and the contact of the sender's previous address.
     pub(super) async fn take_over(&self, tx: &mut Tx, thread: &mut Thread, former: &Self) -> Result {
-        let known = former.identity.addresses.iter().take(1);
-        let addresses = known.chain(&self.identity.addresses).cloned().collect();
+        let known = former.identity(tx).await?.addresses.iter().take(1);
+        let addresses = known.chain(&self.identity(tx).await?.addresses).cloned().collect();
         contacts::refresh(tx, &thread.contact, &Identity { addresses, ..Identity::default() }).await?;
         let details = Details { reply_to: self.address.clone(), ..thread.details(tx)? };
         thread.set_details(tx, &details).await

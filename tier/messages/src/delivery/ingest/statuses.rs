@@ -12,10 +12,20 @@ use channels::incoming::{Report, Sender, Status};
 
 pub(super) async fn take(tx: &mut Tx, config: &TouchpointConfig, report: &Report) -> Result {
     let Report { id, own_id, to, status } = report;
-    let id = ProviderId::lock(tx, &config.touchpoint, id).await?;
-    let place = match id.find(tx).await? {
-        None if !own_id.is_empty() => ProviderId::new(tx, &config.touchpoint, own_id).find(tx).await?,
-        place => place,
+    let id = ProviderId::new(tx, &config.touchpoint, id);
+    // Our own id is known before the provider's, which the send's outcome brings.
+    let own = if own_id.is_empty() {
+        None
+    } else {
+        ProviderId::new(tx, &config.touchpoint, own_id).find(tx).await?
+    };
+    let place = match own {
+        Some(place) => Some(place),
+        None => id.find(tx).await?,
+    };
+    let place = match place {
+        Some(place) => Some(place),
+        None => ProviderId::lock(tx, &config.touchpoint, &report.id).await?.find(tx).await?,
     };
     let Some(place) = place else { return id.keep_early(tx, &Delivery::from(status)).await };
     let thread = threads::lock(tx, &place.thread).await?;

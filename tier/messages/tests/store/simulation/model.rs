@@ -87,8 +87,9 @@ async fn check_derived_rows(store: &Store, log: &[Message], history: &History) {
     assert_eq!(history.feed, for_app, "the app has not got each message once");
     assert_eq!(feed, Vec::from_iter((1..).zip(for_app)));
     for (conversation, number) in &history.read_marks {
-        let sql = "SELECT number FROM seen WHERE conversation = $1 AND agent = $2";
-        let stored: Option<i64> = store.one(sql, args![conversation, AGENT]).await.unwrap();
+        let sql = "SELECT MAX(number) FROM (SELECT number FROM seen WHERE conversation = $1 AND agent = $2
+            UNION ALL SELECT seen_number FROM thread WHERE conversation = $1)";
+        let stored = store.one::<Option<i64>>(sql, args![conversation, AGENT]).await.unwrap().flatten();
         assert!(stored >= Some(*number), "the read mark {number} is lost");
     }
     let sql = "SELECT conversation, agent_messages FROM leg WHERE ended_at IS NOT NULL";

@@ -28,7 +28,7 @@ pub(crate) fn asked_ms(fault: &Fault) -> i64 {
 /// Ends a job that has lost its purpose.
 pub(crate) async fn never(store: &Store, job: &Job) -> crate::Result {
     let finished = transact!(store, |tx| {
-        tx.patience = Patience::Short;
+        tx.patience = Patience::Long;
         jobs::finish(tx, job).await
     });
     Ok(finished.await?)

@@ -9,6 +9,7 @@ use messages::base::limits::PAGE;
 use messages::base::signals::{DirectSignals, Subscription, Topic};
 use messages::content::message::{self, Author, Message, View};
 use messages::conversations::conversation::{self, Conversation, Stage};
+use messages::conversations::follow_ups::Known;
 use messages::conversations::threads::{self, Details};
 use messages::customers::opt_outs;
 use messages::lists::conversation_lists::Summary;
@@ -65,8 +66,6 @@ pub(super) struct Watch {
     /// Its thread, if the last update showed it open.
     pub(super) open_thread: Option<ThreadId>,
     pub(super) is_owned: bool,
-    /// Set if no conversation continued it at the last reading. It signals the first one.
-    has_no_follow_ups: Option<Subscription>,
 }
 
 /// What has happened in a watched conversation.
@@ -97,22 +96,7 @@ impl Watch {
             customer_types: store.subscribe_direct(Topic::CustomerTypes(&thread)),
             open_thread: None,
             is_owned: false,
-            has_no_follow_ups: None,
         })
-    }
-
-    async fn follow_ups(
-        &mut self,
-        store: &Store,
-        conversation: &Conversation,
-    ) -> Result<Vec<FollowUpConversation>> {
-        if self.has_no_follow_ups.as_ref().is_some_and(|changes| !changes.has_pending_signal()) {
-            return Ok(Vec::new());
-        }
-        let changes = store.subscribe(Topic::FollowUps(&conversation.id));
-        let follow_ups = calls::follow_ups(store, conversation).await?;
-        self.has_no_follow_ups = follow_ups.is_empty().then_some(changes);
-        Ok(follow_ups)
     }
 
     async fn watch_event(&mut self) -> WatchEvent {
@@ -172,7 +156,7 @@ impl Watch {
             refusal: refusals.messages,
             file_refusal: refusals.files,
             details: summary.details.clone(),
-            continued_by: self.follow_ups(store, &summary.conversation).await?,
+            continued_by: follow_ups(store, &summary.conversation).await?,
             summary,
             messages,
             changed: changed.messages,
@@ -185,6 +169,18 @@ impl Watch {
         };
         Ok((Box::new(view), span))
     }
+}
+
+async fn follow_ups(store: &Store, conversation: &Conversation) -> Result<Vec<FollowUpConversation>> {
+    let known = Known::of(store, &conversation.id);
+    if known.has_none() {
+        return Ok(Vec::new());
+    }
+    let follow_ups = calls::follow_ups(store, conversation).await?;
+    if follow_ups.is_empty() {
+        known.set_none();
+    }
+    Ok(follow_ups)
 }
 
 /// Waits for an event in any watched conversation, and returns it with that one's index. Safe to cancel.
