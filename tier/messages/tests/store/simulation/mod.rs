@@ -12,9 +12,12 @@ mod world;
 
 use std::panic::AssertUnwindSafe;
 use std::path::Path;
+use std::time::Duration;
+use tokio::time::timeout;
 use world::World;
 
 const SEEDS: u64 = 12;
+const SIMULATED_TIME_MAX: Duration = Duration::from_secs(90);
 
 fn variable(name: &str) -> Option<u64> {
     std::env::var(name).ok().map(|text| text.parse().unwrap_or_else(|_| panic!("{name} must be a number")))
@@ -26,7 +29,7 @@ fn run(template: &Path, seed: u64) -> Vec<String> {
         tokio::runtime::Builder::new_current_thread().enable_time().start_paused(true).build().unwrap();
     let simulate = async {
         let world = World::new(template, seed).await;
-        actors::run_all(&world).await;
+        timeout(SIMULATED_TIME_MAX, actors::run_all(&world)).await.expect("a request never gets an outcome");
         model::check(&world).await;
         world.trace()
     };
