@@ -16,8 +16,9 @@ use tokio::time::Instant;
 
 /// A desk's list is compared with the store's this often, in case a signal was lost unnoticed.
 const WORK_COMPARED_EVERY: Duration = Duration::from_secs(300);
-/// The same once a conversation that the cluster has assigned is missing for this long.
-const MISSING_MAX: Duration = Duration::from_secs(5);
+/// It is also compared at these times after an assignment that has not shown. After that, the conversation has probably
+/// left the agent before it could show.
+const MISSING_COMPARED_AFTER_S: [u64; 4] = [5, 15, 30, 60];
 
 async fn summarise(store: &Store, thread: &ThreadState, state: &ConversationState) -> Result<Summary> {
     let row = &state.row;
@@ -80,7 +81,14 @@ pub struct Work {
     /// The cluster's count of assignments, and how many of those have shown here.
     assigned: u64,
     shown: u64,
-    missing_since: Option<Instant>,
+    missing: Option<Missing>,
+}
+
+/// An assignment that has not shown yet.
+#[derive(Clone, Copy)]
+struct Missing {
+    since: Instant,
+    comparisons: usize,
 }
 
 impl Work {
@@ -88,31 +96,61 @@ impl Work {
         let is_old =
             |(at, gaps): (Instant, u64)| gaps != store.signal_gaps() || at.elapsed() >= WORK_COMPARED_EVERY;
         self.listed.is_none_or(is_old)
-            || self.missing_since.is_some_and(|since| since.elapsed() >= MISSING_MAX)
+    }
+
+    /// The time at which to read again even without a signal, because an assignment has not shown.
+    #[must_use]
+    pub fn due_at(&self) -> Option<Instant> {
+        let Missing { since, comparisons } = self.missing?;
+        Some(since + Duration::from_secs(*MISSING_COMPARED_AFTER_S.get(comparisons)?))
+    }
+
+    /// Counts the conversations that a reading has added.
+    fn count_shown(&mut self, added: usize, was_due: bool) {
+        self.shown += added as u64;
+        let mut missing = self.missing.unwrap_or(Missing { since: Instant::now(), comparisons: 0 });
+        missing.comparisons += usize::from(was_due);
+        if missing.comparisons == MISSING_COMPARED_AFTER_S.len() {
+            self.shown = self.assigned;
+        }
+        self.missing = (self.shown < self.assigned).then_some(missing);
     }
 
     /// Takes the cluster's count of the agent's assignments. It starts again with each session.
     pub fn expect(&mut self, assigned: u64) {
         if assigned < self.assigned {
             self.expire();
+        } else if assigned > self.assigned {
+            self.missing = None;
         }
         self.assigned = assigned;
     }
 
     /// Makes the next reading ask the store.
     pub fn expire(&mut self) {
-        self.listed = None;
+        (self.listed, self.missing) = (None, None);
+    }
+
+    /// Where the cache disagrees with the store, it has missed a signal, and reads that thread again.
+    async fn compare_with_store(&mut self, store: &Store, agent: &str) -> Result {
+        let listed = (Instant::now(), store.signal_gaps());
+        let stored = BTreeSet::from_iter(conversation_lists::live_ids(store, "owner", agent).await?);
+        let cached = BTreeSet::from_iter(thread_cache::owned_by(store, agent));
+        for id in stored.symmetric_difference(&cached) {
+            thread_cache::get_current(store, Key::Conversation(id)).await?;
+        }
+        self.ids.extend(stored);
+        self.listed = Some(listed);
+        Ok(())
     }
 
     /// The conversations, oldest first.
     pub async fn read(&mut self, store: &Store, agent: &str) -> Result<Vec<Summary>> {
         let store = &store.with_cached_rows();
-        let former = self.ids.clone();
-        let is_listed = self.is_due_for_query(store);
-        if is_listed {
-            let listed = (Instant::now(), store.signal_gaps());
-            self.ids.extend(conversation_lists::live_ids(store, "owner", agent).await?);
-            self.listed = Some(listed);
+        let (former, is_first) = (self.ids.clone(), self.listed.is_none());
+        let is_due = self.due_at().is_some_and(|at| at <= Instant::now());
+        if is_due || self.is_due_for_query(store) {
+            self.compare_with_store(store, agent).await?;
         }
         self.ids.extend(thread_cache::owned_by(store, agent));
         let mut work = Vec::new();
@@ -123,10 +161,11 @@ impl Work {
             }
         }
         self.ids = work.iter().map(|summary| summary.conversation.id.clone()).collect();
-        self.shown =
-            if is_listed { self.assigned } else { self.shown + self.ids.difference(&former).count() as u64 };
-        self.missing_since =
-            (self.shown < self.assigned).then(|| self.missing_since.unwrap_or_else(Instant::now));
+        if is_first {
+            self.shown = self.assigned;
+        } else {
+            self.count_shown(self.ids.difference(&former).count(), is_due);
+        }
         work.sort_by_key(|summary| summary.conversation.started_at);
         work.truncate(WORK_MAX);
         Ok(work)

@@ -45,6 +45,11 @@ pub(crate) async fn get(db: &Db, key: Key<'_>) -> Result<Option<Arc<ThreadState>
     }
 }
 
+/// As [`get`], for a reader that has reason to doubt the cached state.
+pub(crate) async fn get_current(db: &Db, key: Key<'_>) -> Result<Option<Arc<ThreadState>>> {
+    read_into_cache(db, key).boxed().await
+}
+
 /// A thread's row, from wherever the reader may take it.
 pub(crate) async fn thread(db: &Db, key: Key<'_>) -> Result<Option<Thread>> {
     let state = if db.reads_cached_rows() { get(db, key).await? } else { locked(db, key).await? };

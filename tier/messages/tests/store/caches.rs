@@ -18,6 +18,7 @@ use messages::customers::contacts::Identity;
 use messages::customers::opt_outs;
 use messages::delivery::ingest::{self, Slot};
 use messages::delivery::sending;
+use messages::lists::desk_summaries::Work;
 use messages::maintenance::erasure;
 use messages::staff::sessions;
 use messages::staff::users::{self, Role, User};
@@ -133,6 +134,38 @@ async fn without_signals_a_setting_and_an_erased_key_leave_with_the_next_refresh
     change!(shop, erasure::erase(&thread.contact)).unwrap();
     assert!(threads::find(&other.with_cached_rows(), "customer").await.unwrap().is_some(), "it is cached");
     assert_eq!(read().await, ("Renamed".to_owned(), false));
+}
+
+#[tokio::test]
+async fn without_signals_a_desk_finds_its_assignment_even_if_the_follower_is_late() {
+    let shop = Shop::on_sqlite().await;
+    let other = shop.open_at(&shop.location).await.unwrap();
+    let thread = shop.assigned("customer", "one").await;
+    // The desk's instance has the thread from before its assignment to Ben.
+    threads::find(&other.with_cached_rows(), "customer").await.unwrap().unwrap();
+    let mut work = Work::default();
+    let read_when_due = async |work: &mut Work| {
+        if let Some(at) = work.due_at() {
+            tokio::time::pause();
+            tokio::time::sleep_until(at).await;
+            tokio::time::resume();
+        }
+        work.read(&other, "ben").await.unwrap().len()
+    };
+    assert_eq!((read_when_due(&mut work).await, work.due_at()), (0, None));
+    work.expect(1);
+    assert_eq!([read_when_due(&mut work).await, read_when_due(&mut work).await], [0, 0]);
+    shop.decide(&thread, Change::Assigned("ben".into()), NOW).await;
+    assert_eq!((read_when_due(&mut work).await, work.due_at()), (1, None));
+
+    // One that never shows is given up.
+    work.expect(2);
+    let mut is_waiting = Vec::new();
+    for _ in 0..5 {
+        read_when_due(&mut work).await;
+        is_waiting.push(work.due_at().is_some());
+    }
+    assert_eq!(is_waiting, [true, true, true, true, false]);
 }
 
 #[tokio::test]

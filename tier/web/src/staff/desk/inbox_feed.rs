@@ -44,6 +44,8 @@ pub(super) struct InboxFeed {
     pub(super) changes: StaggeredSignal,
     /// The rows of the last update. `None` unless the page has asked for updates; it then gets only hints.
     sent: Option<HashMap<ConversationId, Row>>,
+    /// Whether the last update had no conversation, and the queues are still the same.
+    pub(super) is_empty: bool,
 }
 
 fn subscribe(caller: &Caller, queues: &[String]) -> StaggeredSignal {
@@ -55,13 +57,14 @@ fn subscribe(caller: &Caller, queues: &[String]) -> StaggeredSignal {
 
 impl InboxFeed {
     pub(super) fn new(caller: &Caller) -> Self {
-        Self { queues: Vec::new(), changes: subscribe(caller, &[]), sent: None }
+        Self { queues: Vec::new(), changes: subscribe(caller, &[]), sent: None, is_empty: false }
     }
 
     /// Follows the agent's present queues. An update comes at once.
     pub(super) async fn renew(&mut self, caller: &Caller) -> Result {
         self.queues = caller.queues().await?;
         self.changes = subscribe(caller, &self.queues);
+        self.is_empty = false;
         Ok(())
     }
 
@@ -105,6 +108,7 @@ impl InboxFeed {
             Some(_) => inbox_pages::count(store, &caller.domain.id, queues).await?,
             None => oldest.ids.len() as i64,
         };
+        self.is_empty = sent.is_empty();
         Ok(Some(InboxUpdate { oldest, newest, rows, count, queues: queues.clone() }))
     }
 }

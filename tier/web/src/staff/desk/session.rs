@@ -117,7 +117,10 @@ impl Desk {
     /// The whole state of the desk, for the page.
     pub(crate) async fn show(&self, caller: &Caller, work: &mut Work) -> Result<DeskUpdate> {
         let state = match self {
-            Self::Off(reason) => return Ok(DeskUpdate { status: reason.clone(), view: None }),
+            Self::Off(reason) => {
+                work.expire();
+                return Ok(DeskUpdate { status: reason.clone(), view: None });
+            }
             Self::Here { session, .. } => session.state.borrow().clone(),
         };
         let mut offers = Vec::new();

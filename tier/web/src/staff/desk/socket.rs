@@ -24,7 +24,7 @@ use serde::{Deserialize, Serialize};
 use std::time::Duration;
 use tokio::sync::Semaphore;
 use tokio::task::JoinSet;
-use tokio::time::{Instant, sleep_until};
+use tokio::time::{Instant, sleep_until, timeout_at};
 use tracing::{Instrument, Span};
 
 /// More than the default of `account_streams`, so that one account cannot take all.
@@ -193,12 +193,15 @@ impl Window {
         let mut mentions = store.subscribe(Topic::Mentions(&self.caller.user.id)).seldom_unprompted();
         self.show_directory().boxed().await?;
         loop {
-            let work_from = self.work_from;
+            let (work_from, work_due_at) = (self.work_from, self.work.due_at());
             let work_changed = async {
                 if Instant::now() < work_from {
                     sleep_until(work_from).await;
                 }
-                work.changed().await
+                match work_due_at {
+                    Some(at) => drop(timeout_at(at, work.changed()).await),
+                    None => drop(work.changed().await),
+                }
             };
             // Boxed, so that a window at rest holds none of their memory.
             let step = tokio::select! {
@@ -314,7 +317,12 @@ impl Window {
 
     async fn show_inbox(&mut self) -> Result {
         self.apply_settings().await?;
+        let was_empty = self.inbox.is_empty;
         let update = self.inbox.next_update(&self.caller).await?;
+        // In a large team, most conversations are taken before a window's turn has come.
+        if was_empty && self.inbox.is_empty {
+            return Ok(());
+        }
         self.socket.send(ServerMessage::Inbox { update }).await
     }
 
