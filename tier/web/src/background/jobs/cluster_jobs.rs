@@ -26,9 +26,23 @@ const SKILL_MS: u64 = 60_000;
 const REFUSED_PAUSE_MAX_MS: i64 = 60_000;
 /// From a start's response to its event. After that the job gives its place to others, and the start is repeated.
 const ARRIVAL_MAX: Duration = Duration::from_millis(500);
+/// The follower may be late by this much without a fault, as when it takes a domain over.
+const FOLLOWER_LATE_MAX_MS: i64 = 2 * messages::leases::LEASE_MS;
 
 /// Makes a job's request, and ends the job. An error asks for another attempt.
 pub(crate) async fn make(tier: &Tier, store: &Store, job: &mut Job) -> Result {
+    let outcome = send_request(tier, store, job).await;
+    if outcome != Err(not_arrived()) || tier.store.now() - job.created_at >= FOLLOWER_LATE_MAX_MS {
+        return outcome;
+    }
+    // This is no failure yet, so it is not logged as one.
+    let tx = tier.store.begin().await?;
+    let error = Cause::Cluster.with(not_arrived()).job_error();
+    jobs::retry(&tx, job, &error, retry::pause_ms(job.attempts, FOLLOWER_LATE_MAX_MS / 2)).await?;
+    Ok(tx.commit().await?)
+}
+
+async fn send_request(tier: &Tier, store: &Store, job: &mut Job) -> Result {
     let conversation = &conversation::get(store, &job.place.subject.clone().into()).await?;
     if let Task::TakeBack(turn) | Task::CallBack(turn) = job.task
         && !runs::is_at_turn(&tier.store, &conversation.id, turn).await?
