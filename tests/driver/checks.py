@@ -2,6 +2,7 @@
 
 import sys
 from collections.abc import Sequence
+from dataclasses import replace
 from pathlib import Path
 
 from . import runners, tools
@@ -77,6 +78,19 @@ WEB_TESTS = Phase(
     ],
     count=runners.node,
     is_late=True,
+)
+CITUS_TESTS = replace(
+    WEB_TESTS,
+    name="Citus: tests",
+    commands=[
+        command("node tests/store/citus/check-address.js", folder=ROOT / "tier"),
+        command(
+            "node --test --test-concurrency=3 --test-reporter=spec",
+            *_tier_files("store/citus/*.test.js"),
+            *_tier_files("*/*.test.js"),
+            folder=ROOT / "tier",
+        ),
+    ],
 )
 _MAIL_FILES = _tier_files("mail/*.test.js")
 MAIL_TESTS = Phase(

@@ -59,6 +59,7 @@ PARTS = {
     "brief": Part("the checks that compile nothing", [simulator.MANIFEST_CHECKS, *_BRIEF, checks.DRIVER_TESTS]),
     "features": Part("whether a build with `--profile test` shares the tests' dependencies", [checks.FEATURES]),
     "stores": Part("backups in object stores, against an S3 server; a part of change", [checks.STORES_TESTS]),
+    "citus": Part("the web tier's tests on distributed stores, in the cluster that CITUS names", [checks.CITUS_TESTS]),
     "bots": Part("a conversation with a real llama.cpp server: downloads of 1.2 GB", [extras.BOTS]),
     "upgrade": Part("upgrades from the releases, which are built from the history", upgrades.FROM_ALL),
 }

@@ -2,7 +2,7 @@
 
 use crate::schema::{self, Schema, Table};
 use crate::sql::{
-    Column, Connection, Database, FromRow, Purpose, Statement, Transaction, marks, postgres, sqlite,
+    Column, Connection, Database, FromRow, Purpose, Statement, Transaction, citus, marks, postgres, sqlite,
 };
 use crate::{Bucket, Clock, Error, Location, Result, Write};
 use std::sync::Arc;
@@ -22,13 +22,21 @@ const LOOK_PAUSE: Duration = Duration::from_millis(100);
 /// Returns the number of rows.
 pub async fn copy(schema: &Schema, from: &Location, bucket: Option<&Bucket>, to: &Location) -> Result<usize> {
     from.must_exist()?;
-    let source = from.connect(Purpose::Read).await?;
+    let source = citus::in_commit_order(from.connect(Purpose::Read).await?, schema.distributed);
+    // Only a connection tells whether the server has Citus.
+    schema.version(source.as_ref()).await?;
+    let placements = citus::placements(source.as_ref()).await?;
     let snapshot = source.snapshot().await?;
     let version = schema.version(snapshot.as_ref()).await?;
     let target = to.connect(Purpose::Maintain).await?;
     let tx = begin_empty(schema, target.as_ref(), to, version).await?;
     let rows = copy_tables(schema, snapshot.as_ref(), tx.as_ref(), version).await?;
     drop(snapshot);
+    if citus::placements(source.as_ref()).await? != placements {
+        return Err(Error::conflict(
+            "Citus has moved rows between its workers meanwhile: repeat this once it has finished",
+        ));
+    }
     if schema.tables(version)?.iter().any(|table| table.name == "blob") {
         fetch_objects(source.as_ref(), bucket, tx.as_ref()).await?;
     }
@@ -39,10 +47,14 @@ pub async fn copy(schema: &Schema, from: &Location, bucket: Option<&Bucket>, to:
 /// Gives a copy the chunks of its kept blobs that it lacks.
 async fn fetch_objects(source: &dyn Connection, bucket: Option<&Bucket>, copy: &dyn Connection) -> Result {
     let sql = "SELECT id, chunks FROM blob WHERE id > $1 AND has_objects = 1 AND expires_at IS NULL
-        AND chunks > (SELECT COUNT(*) FROM chunk WHERE chunk.blob = blob.id) ORDER BY id LIMIT 1";
+        ORDER BY id LIMIT 1";
     let mut after = String::new();
     while let Some(row) = copy.query(sql, args![after]).await?.pop() {
         let (id, chunks): (String, i64) = FromRow::from_row(&mut row.into_iter())?;
+        after.clone_from(&id);
+        if copy.query("SELECT number FROM chunk WHERE blob = $1", args![id]).await?.len() as i64 >= chunks {
+            continue;
+        }
         let bucket =
             bucket.ok_or_else(|| Error::invalid("this store has files in a bucket: give --store-files"))?;
         copy.query("UPDATE blob SET has_rows = 1 WHERE id = $1", args![id]).await?;
@@ -63,7 +75,6 @@ async fn fetch_objects(source: &dyn Connection, bucket: Option<&Bucket>, copy: &
             let chunk = values![blob = id, number].with_blob("bytes", encrypted);
             Write::insert("chunk", chunk).run_on(copy).await?;
         }
-        after = id;
     }
     Ok(())
 }
@@ -72,7 +83,7 @@ async fn fetch_objects(source: &dyn Connection, bucket: Option<&Bucket>, copy: &
 pub async fn relocate(schema: &Schema, from: &Location, to: &Location) -> Result<usize> {
     from.must_exist()?;
     refuse_if_in_use(from).await?;
-    let source = from.connect(Purpose::Maintain).await?;
+    let source = citus::in_commit_order(from.connect(Purpose::Maintain).await?, schema.distributed);
     let version = schema.version(source.as_ref()).await?;
     if version >= MARKS_SINCE {
         refuse_if_moved(source.as_ref(), from).await?;
@@ -133,6 +144,11 @@ async fn begin_empty(
     if !tx.query("SELECT id FROM key_check", args![]).await?.is_empty() {
         return Err(Error::conflict(format!(
             "{name} is in use as a store: give a new file or an empty database"
+        )));
+    }
+    if schema.version(tx.as_ref()).await? != version {
+        return Err(Error::conflict(format!(
+            "{name} has the tables of a later release than the copy: give a new file or an empty database"
         )));
     }
     Ok(tx)

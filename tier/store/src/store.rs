@@ -6,7 +6,7 @@ use crate::master_key::{self, CHECK};
 use crate::online_status::OnlineRegistry;
 use crate::schema::Schema;
 use crate::signals::{DirectSignals, Signals, Subscription, Topic};
-use crate::sql::{Database, Dialect, Purpose, Statement, Value};
+use crate::sql::{Database, Dialect, Purpose, Statement, Value, citus};
 use crate::transaction::{Shared, batch};
 use crate::{Bucket, Clock, Db, Error, Location, Replay, Result, Tx, Write, copy};
 use std::ops::Deref;
@@ -80,6 +80,8 @@ impl Store {
         clock: Clock,
     ) -> Result<Self> {
         let Connections { location, database, maintained, signals } = connections;
+        let [database, maintained] =
+            [database, maintained].map(|database| citus::in_commit_order(database, schema.distributed));
         schema.migrate_for_serving(maintained.as_ref()).await?;
         copy::refuse_if_moved(database.as_ref(), location).await?;
         let is_new = database.query("SELECT id FROM key_check", args![]).await?.is_empty();
@@ -112,6 +114,7 @@ impl Store {
                 fingerprints,
                 batches: Default::default(),
                 database,
+                distributed: schema.distributed,
                 committed_at: Default::default(),
             })
         };
@@ -245,7 +248,8 @@ impl Store {
             Dialect::Sqlite => "SELECT page_count * page_size FROM pragma_page_count(), pragma_page_size()",
             Dialect::Postgres => "SELECT pg_database_size(current_database())",
         };
-        Ok(self.one(sql, args![]).await?.unwrap_or(0))
+        let own: i64 = self.one(sql, args![]).await?.unwrap_or(0);
+        Ok(own + citus::size_on_workers(self.shared.database.as_ref()).await?)
     }
 
     /// As [`Tx::fingerprint`].

@@ -10,6 +10,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 import { hangReport, watch } from "./hang-report.js";
+import { citusDatabase } from "./store/citus.js";
 import { initialise } from "./store/postgres-template.js";
 
 export const ROOT = fileURLToPath(new URL("../../../", import.meta.url));
@@ -103,12 +104,12 @@ export function launch(program, args, options = {}) {
       child.kill(signal);
       return (await ended)[0];
     },
-    printed: (pattern) =>
+    printed: (pattern, seconds) =>
       until(() => {
         const match = running.output.match(pattern);
         if (!match && child.stdout.closed && child.stderr.closed) throw new Error("ended");
         return match;
-      }).catch((error) => {
+      }, seconds).catch((error) => {
         throw new Error(`${program} ${error.message}:\n${running.output}`);
       }),
   };
@@ -138,7 +139,9 @@ export const succeed = async (...args) =>
 export async function start(args, env, wrapper = []) {
   const [program, ...words] = [...wrapper, BINARY, ...args];
   const server = launch(program, words, { env });
-  const [line] = await server.printed(args[0] === "try" ? /gRPC API/ : /\{.*"ready".*\}/);
+  // Loading a call log is some ten seconds of computing, and browsers may leave it a fifth of a core.
+  const seconds = args.includes("--history") ? 180 : undefined;
+  const [line] = await server.printed(args[0] === "try" ? /gRPC API/ : /\{.*"ready".*\}/, seconds);
   const link = async () => (await server.printed(/http\S+#\S+/))[0];
   defer(() => {
     const logged = server.output.match(/.*(ERROR (web|messages|store)|panicked).*/g) ?? [];
@@ -155,8 +158,13 @@ export async function start(args, env, wrapper = []) {
 /** The flags of a store in the data folder. */
 export const SQLITE = [];
 
-/** The flags of an empty store: on PostgreSQL, unless it is not installed or STORE=sqlite is set. */
+/** The flags of an empty store: on PostgreSQL, unless it is not installed, or STORE=sqlite or CITUS is set. */
 export async function newStore() {
+  if (process.env.CITUS) {
+    const store = ["--store", (await citusDatabase(defer)).url];
+    await succeed("store", "distribute", ...store);
+    return store;
+  }
   if (process.env.STORE === "sqlite" || needsPostgres.skip) return SQLITE;
   return ["--store", (await postgres()).url];
 }

@@ -23,6 +23,7 @@ import {
   succeed,
   until,
 } from "../harness/processes.js";
+import { runSql } from "../harness/store/sql.js";
 
 const canMount = spawnSync("unshare", ["-rm", "mount", "-t", "tmpfs", "none", "/tmp"]).status === 0;
 
@@ -58,6 +59,27 @@ async function eraseCustomer(server, name, beforehand) {
 
 describe("the store", () => {
   afterEach(cleanUp);
+
+  it("only a store with Citus is distributed, and the refusal says what to do", needsPostgres, async () => {
+    const server = await serve({ store: SQLITE });
+    assertRefused(["store", "distribute", "--data", server.data], /SQLite file cannot be distributed.*store move/);
+    assertRefused(["store", "distribute", "--store", (await postgres()).url], /run CREATE EXTENSION citus/);
+  });
+
+  it("a conversation that waits some seconds for the follower causes no warning", async () => {
+    const server = await serve();
+    const firm = await company(await setUp(server.web, await server.link()));
+    const app = await firm.app();
+    // As after the crash of an instance that held the lease.
+    runSql(server, `UPDATE lease SET holder = 'gone', leased_until = ${Date.now() + 3_000} WHERE kind = 'events'`);
+    await app.begin("Carla", "Hello");
+    await until(async () => (await firm.live())[0]?.stage === "inbox");
+    const waits = [...server.output.matchAll(/a call keeps failing.* waited_ms=(\d+)/g)].map(([, ms]) => Number(ms));
+    assert.deepEqual(
+      waits.filter((ms) => ms < 10_000),
+      [],
+    );
+  });
 
   it("a full disk shows in the probes, the log and the metrics", {
     skip: !canMount && "mounts are not allowed",

@@ -7,6 +7,8 @@ use super::{serve, trial};
 use crate::config::{Settings, WebLayer};
 use crate::failure::{Failure, Kind};
 use messages::maintenance::backup;
+use messages::sql::Purpose;
+use messages::sql::citus::Progress;
 use messages::staff::{sessions, users};
 use messages::{BucketName, Location, SCHEMA, blobs, copy, key_rotation};
 use std::path::{Path, PathBuf};
@@ -55,6 +57,8 @@ enum Command {
         /// The database: postgres://…, or a SQLite file.
         to: Location,
     },
+    /// Spread the growing tables over the workers of a Citus cluster, while the store is in use.
+    Distribute,
     /// Move files from the database to the bucket of --store-files, while the store is in use.
     Offload,
     /// Write, read and delete a small object in the bucket of --store-files. A failure names its cause and remedy.
@@ -127,6 +131,7 @@ pub async fn run(
         Command::Restore { file, dry_run: true } => return check(&settings, &file).await,
         Command::Restore { file, .. } => (Location::File(file), own),
         Command::Move { to } => return relocate(&own, &to).await,
+        Command::Distribute => return distribute(&own).await,
         Command::Link { user, account, .. } => return link(&settings, user, account).await,
         Command::Offload => {
             let store = open(&settings).await?.with_bucket(settings.tier.bucket()?);
@@ -160,6 +165,18 @@ async fn relocate(from: &Location, to: &Location) -> Result<(), Failure> {
     let rows = copy::relocate(&SCHEMA, from, to).await?;
     println!("Copied {rows} rows from {from} to {to}. The copy opens with the same key file alone.");
     println!("Start the web tier with --store: the old store no longer opens.");
+    Ok(())
+}
+
+async fn distribute(store: &Location) -> Result<(), Failure> {
+    store.must_exist()?;
+    let report = |progress| match progress {
+        Progress::Skipped(table) => println!("The table {table} is already distributed."),
+        Progress::Started(table) => println!("Copying the table {table} to the workers…"),
+        Progress::Finished(table) => println!("The table {table} is distributed."),
+    };
+    SCHEMA.distribute(store.connect(Purpose::Maintain).await?.as_ref(), report).await?;
+    println!("Distributed {store}. The web tier needs no restart.");
     Ok(())
 }
 

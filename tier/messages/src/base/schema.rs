@@ -5,6 +5,7 @@ use crate::thread_cache::upkeep::ThreadCache;
 use store::cache::Cached;
 use store::schema::{Migration, Schema, Script, Wrapped};
 use store::sql::Dialect;
+use store::sql::citus::DistributedTable;
 
 /// The tables of the message store.
 pub static SCHEMA: Schema = Schema {
@@ -200,6 +201,14 @@ pub static SCHEMA: Schema = Schema {
         Wrapped { table: "set_aside", id: "id", column: "content" },
     ],
     bulky_tables: &["file", "chunk"],
+    distributed: &[
+        DistributedTable { name: "message", key: "thread" },
+        DistributedTable { name: "delivery", key: "thread" },
+        DistributedTable { name: "attachment", key: "thread" },
+        DistributedTable { name: "chunk", key: "blob" },
+        DistributedTable { name: "traffic", key: "conversation" },
+        DistributedTable { name: "word", key: "conversation" },
+    ],
     cached: Cached {
         settings_tables: &[
             "account",

@@ -494,12 +494,12 @@ impl Locked<'_> {
                 FROM message WHERE thread = $1 AND conversation = $2
             )";
         let has_late_text = |state: &ConversationState| state.totals.last_customer_text_at >= Some(late);
-        let mut last: Option<Option<i64>> = None;
+        let mut numbers: Vec<i64> = Vec::new();
         if thread_cache::read_conversation(tx, &conversation.id, has_late_text).await? {
-            let sql = format!("SELECT MAX(number) FROM message WHERE {missed}");
-            last = tx.one(&sql, args![thread.id, conversation.id, late]).await?;
+            let sql = format!("SELECT number FROM message WHERE {missed} ORDER BY number");
+            numbers = tx.all(&sql, args![thread.id, conversation.id, late]).await?;
         }
-        if let Some(last) = last.flatten()
+        if let Some(last) = numbers.last()
             && let Some(config) = touchpoint_configs::get(tx, &thread.touchpoint).await?
         {
             let next = lifecycle::begin_again(tx, &config, thread).await?;
@@ -509,7 +509,7 @@ impl Locked<'_> {
             )
             .await?;
             word_index::renew(tx, &conversation.id).await?;
-            traffic::follow_move(tx, conversation, &next).await?;
+            traffic::follow_move(tx, conversation, &next, &numbers).await?;
             tx.run("UPDATE conversation SET last_text = $2 WHERE id = $1", args![next.id, last]).await?;
         } else if matches!(end_reason, EndReason::Served) {
             let former = crate::maintenance::rerouting::enter_ending(tx, &conversation.id).await?;

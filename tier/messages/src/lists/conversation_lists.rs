@@ -9,7 +9,8 @@ use crate::conversations::conversation::{Conversation, Stage};
 use crate::conversations::thread_details::Details;
 use crate::customers::contacts::labels;
 use crate::lists::inbox::Inboxes;
-use crate::lists::list_search::Search;
+use crate::lists::latest_messages::{self, Latest, READ_MARK};
+use crate::lists::list_search::{Search, WALKED_AT_ONCE};
 use crate::online_status::OnlineStatus;
 use crate::sql::{Statement, marks};
 use crate::voice::call_record::{self, Call};
@@ -19,6 +20,8 @@ use serde::{Deserialize, Serialize};
 
 /// An agent's work is one page.
 pub(super) const WORK_MAX: usize = 1_000;
+/// A list's length counts this many matches of frequent words at most.
+const COUNTED_MATCHES_MAX: usize = 100_000;
 /// The agents whose conversations a search of their names finds.
 const NAMED_AGENTS_MAX: usize = 200;
 
@@ -39,21 +42,13 @@ record! {
 
 record! {
     /// What else a summary is made from.
-    pub struct Sources { tag_lines: String, connector: String, wrapped_key: Vec<u8>, last_body: Vec<u8> }
+    pub struct Sources { tag_lines: String, connector: String, wrapped_key: Vec<u8>, read_mark: i64 }
 }
 
-/// Unread are the customer's texts that the owner has not seen; in an inbox, those that no previous owner has.
+/// The unread messages are counted afterwards.
 const LABELS: &str =
     "(SELECT name FROM resource WHERE id = c.agent), (SELECT name FROM resource WHERE id = c.queue),
-    (SELECT name FROM resource WHERE id = c.touchpoint),
-    CASE WHEN c.owner = '' AND c.stage <> 'inbox' THEN 0 ELSE (SELECT COUNT(*) FROM message m
-      WHERE m.thread = c.thread AND m.conversation = c.id AND m.author = 'customer' AND m.kind = 'text'
-      AND m.number > COALESCE((SELECT seen_number FROM thread WHERE id = c.thread AND conversation = c.id),
-        (SELECT MAX(number) FROM seen WHERE conversation = c.id AND c.owner IN ('', agent)), 0)) END,
-    CASE WHEN c.owner = '' THEN 0 ELSE (SELECT COUNT(*) FROM message m
-      WHERE m.thread = c.thread AND m.conversation = c.id AND m.kind = 'note'
-      AND m.number > COALESCE((SELECT seen_number FROM thread WHERE id = c.thread AND conversation = c.id),
-        (SELECT number FROM seen WHERE conversation = c.id AND agent = c.owner), 0)) END,
+    (SELECT name FROM resource WHERE id = c.touchpoint), 0, 0,
     (SELECT string_agg(name, '\n' ORDER BY name) FROM tag WHERE conversation = c.id),
     (SELECT connector FROM entrance WHERE touchpoint = c.touchpoint),
     own.wrapped_key";
@@ -144,6 +139,9 @@ pub struct Filter {
     pub after: Option<(i64, String)>,
 }
 
+/// A row's time and id.
+type Position = (i64, String);
+
 /// A page of a list.
 #[derive(Debug, Clone, Serialize, ts_rs::TS)]
 pub struct Page {
@@ -214,9 +212,81 @@ async fn agents_named(store: &Store, domain: &str, search: &str) -> Result<Vec<S
     Ok(found.take(NAMED_AGENTS_MAX).map(|agent| agent.id).collect())
 }
 
-async fn select(store: &Store, columns: &str, scope: Scope<'_>, filter: &Filter) -> Result<Statement> {
-    let search = search(store, scope, filter).await?;
-    let narrow = search.as_ref().filter(|search| search.is_narrow);
+/// Appends a list's order, from a position on.
+fn push_order(
+    select: &mut Statement,
+    scope: Scope<'_>,
+    filter: &Filter,
+    after: Option<&Position>,
+    limit: usize,
+) {
+    let time = time_of(scope);
+    let (comparison, order) = if filter.newest_first { ("<", "DESC") } else { (">", "ASC") };
+    if let Some((at, id)) = after {
+        select.push(&format!("AND ({time}, c.id) {comparison} (?, ?)"), args![at, id]);
+    }
+    select.push(&format!("ORDER BY {time} {order}, c.id {order} LIMIT {limit}"), args![]);
+}
+
+/// The rows of a list that a statement must get right: a number of them, from a position on.
+#[derive(Clone, Copy)]
+struct Wanted<'a> {
+    after: Option<&'a Position>,
+    count: usize,
+}
+
+/// Gives a search the conversations that have its words: all of them if they are few, else the wanted ones.
+async fn match_words(
+    store: &Store,
+    search: &mut Search,
+    scope: Scope<'_>,
+    filter: &Filter,
+    wanted: Wanted<'_>,
+) -> Result {
+    if search.match_all(store, matches!(scope, Scope::Ended(_))).await? {
+        return Ok(());
+    }
+    let mut after = wanted.after.cloned();
+    loop {
+        let mut select = select_unsearched(&format!("{}, c.id", time_of(scope)), scope, filter, false);
+        push_order(&mut select, scope, filter, after.as_ref(), WALKED_AT_ONCE);
+        let rows: Vec<(i64, ConversationId)> = store.all(&select.sql, select.parameters).await?;
+        after = rows.last().map(|(at, id)| (*at, id.to_string()));
+        let ids: Vec<ConversationId> = rows.into_iter().map(|(_, id)| id).collect();
+        if search.match_among(store, &ids).await? >= wanted.count || ids.len() < WALKED_AT_ONCE {
+            return Ok(());
+        }
+    }
+}
+
+async fn select(
+    store: &Store,
+    columns: &str,
+    scope: Scope<'_>,
+    filter: &Filter,
+    wanted: Wanted<'_>,
+) -> Result<Statement> {
+    let Some(mut search) = search(store, scope, filter).await? else {
+        return Ok(select_unsearched(columns, scope, filter, false));
+    };
+    match_words(store, &mut search, scope, filter, wanted).await?;
+    let mut select = select_unsearched(columns, scope, filter, search.is_narrow);
+    if search.is_narrow && matches!(scope, Scope::Ended(_)) {
+        search.push_candidates(&mut select);
+    }
+    select.push("AND (TRUE", args![]);
+    search.push_condition(&mut select);
+    if let Scope::Live(domain) = scope {
+        for agent in agents_named(store, domain, &filter.search).await? {
+            select.push("OR c.owner = ?", args![agent]);
+        }
+    }
+    select.push(")", args![]);
+    Ok(select)
+}
+
+/// All conditions but the search. `is_narrow` says that a condition will follow which leads to few conversations.
+fn select_unsearched(columns: &str, scope: Scope<'_>, filter: &Filter, is_narrow: bool) -> Statement {
     let mut select = Statement::default();
     select.push(&format!("SELECT {columns} {FROM} WHERE"), args![]);
     match scope {
@@ -229,7 +299,7 @@ async fn select(store: &Store, columns: &str, scope: Scope<'_>, filter: &Filter)
         Scope::Work(agent) => select.push("c.owner = ? AND c.owner <> ''", args![agent]),
         Scope::Live(domain) => select.push("c.domain = ? AND c.ended_at IS NULL", args![domain]),
         // By the stage, so that a narrower index is used than that of all ended conversations.
-        Scope::Ended(domain) if !filter.contact.is_empty() || narrow.is_some() => {
+        Scope::Ended(domain) if !filter.contact.is_empty() || is_narrow => {
             select.push("c.domain = ? AND c.stage = 'ended'", args![domain])
         }
         Scope::Ended(domain) => select.push("c.domain = ? AND c.ended_at IS NOT NULL", args![domain]),
@@ -249,20 +319,9 @@ async fn select(store: &Store, columns: &str, scope: Scope<'_>, filter: &Filter)
             &filter.queue,
         );
         select.filter("EXISTS (SELECT 1 FROM leg WHERE conversation = c.id AND agent = ?)", &filter.agent);
-        narrow.iter().for_each(|search| search.push_candidates(&mut select));
     } else {
         select.filter("c.queues LIKE '%\"' || ? || '\"%'", &filter.queue);
         select.filter("c.owner = ?", &filter.agent);
-    }
-    if let Some(search) = &search {
-        select.push("AND (TRUE", args![]);
-        search.push_condition(&mut select);
-        if let Scope::Live(domain) = scope {
-            for agent in agents_named(store, domain, &filter.search).await? {
-                select.push("OR c.owner = ?", args![agent]);
-            }
-        }
-        select.push(")", args![]);
     }
     if filter.waiting {
         let waits_since = activity::column("waits_since");
@@ -282,7 +341,7 @@ async fn select(store: &Store, columns: &str, scope: Scope<'_>, filter: &Filter)
             select.push(&format!("AND {} {comparison} ?", time_of(scope)), args![time]);
         }
     }
-    Ok(select)
+    select
 }
 
 /// The length of a list.
@@ -290,13 +349,15 @@ pub async fn count(store: &Store, scope: Scope<'_>, filter: &Filter) -> Result<i
     if let (Scope::Inbox(domain, _), Some(inboxes)) = (scope, indexed(scope, filter)) {
         return inboxes.count(store, domain).await;
     }
-    let select = select(store, "COUNT(*)", scope, filter).await?;
+    let select =
+        select(store, "COUNT(*)", scope, filter, Wanted { after: None, count: COUNTED_MATCHES_MAX }).await?;
     Ok(store.one(&select.sql, select.parameters).await?.unwrap_or(0))
 }
 
 /// The length of a list, if it is `max` at most. A longer one is not read to its end.
 pub async fn count_up_to(store: &Store, scope: Scope<'_>, filter: &Filter, max: i64) -> Result<Option<i64>> {
-    let select = select(store, "c.id", scope, filter).await?;
+    let select =
+        select(store, "c.id", scope, filter, Wanted { after: None, count: max as usize + 1 }).await?;
     let sql = format!("SELECT COUNT(*) FROM ({} LIMIT {}) found", select.sql, max + 1);
     Ok(store.one(&sql, select.parameters).await?.filter(|count| *count <= max))
 }
@@ -306,10 +367,10 @@ pub async fn ids_of_work(store: &Store, agent: &str, filter: &Filter) -> Result<
     if *filter == Filter::default() {
         return live_ids(store, "owner", agent).await;
     }
-    let select = select(store, "c.id", Scope::Work(agent), filter).await?;
-    let order = if filter.newest_first { "DESC" } else { "ASC" };
-    let sql = format!("{} ORDER BY c.started_at {order}, c.id {order} LIMIT {WORK_MAX}", select.sql);
-    store.all(&sql, select.parameters).await
+    let scope = Scope::Work(agent);
+    let mut select = select(store, "c.id", scope, filter, Wanted { after: None, count: WORK_MAX }).await?;
+    push_order(&mut select, scope, filter, None, WORK_MAX);
+    store.all(&select.sql, select.parameters).await
 }
 
 /// An agent's conversations, oldest first.
@@ -340,37 +401,34 @@ pub(super) async fn live_ids(store: &Store, column: &str, value: &str) -> Result
 
 /// A page of a list.
 pub async fn page(store: &Store, scope: Scope<'_>, filter: &Filter) -> Result<Page> {
-    let columns = format!(
-        "{}, {}, {LABELS}, (SELECT body FROM message WHERE thread = c.thread AND number = {})",
-        activity::conversation_columns(),
-        labels::COLUMNS,
-        activity::column("last_text")
-    );
-    let (time, limit) = (time_of(scope), if matches!(scope, Scope::Work(_)) { WORK_MAX } else { PAGE });
+    let columns = format!("{}, {}, {LABELS}, {READ_MARK}", activity::conversation_columns(), labels::COLUMNS);
+    let limit = if matches!(scope, Scope::Work(_)) { WORK_MAX } else { PAGE };
+    let wanted = Wanted { after: filter.after.as_ref(), count: limit + 1 };
     let mut select = match indexed(scope, filter) {
         Some(inboxes) => {
             let mut select = Statement::default();
             select.push(&format!("SELECT {columns} {FROM} WHERE c.id IN ("), args![]);
-            inboxes.push_page(&mut select, filter.after.as_ref(), filter.newest_first, limit + 1);
+            inboxes.push_page(&mut select, wanted.after, filter.newest_first, wanted.count);
             select.push(")", args![]);
             select
         }
-        None => select(store, &columns, scope, filter).await?,
+        None => select(store, &columns, scope, filter, wanted).await?,
     };
-    let (comparison, order) = if filter.newest_first { ("<", "DESC") } else { (">", "ASC") };
-    if let Some((at, id)) = &filter.after {
-        select.push(&format!("AND ({time}, c.id) {comparison} (?, ?)"), args![at, id]);
-    }
-    let sql = format!("{} ORDER BY {time} {order}, c.id {order} LIMIT {}", select.sql, limit + 1);
-    let rows: Vec<(Conversation, (Labels, Sources))> = store.all(&sql, select.parameters).await?;
+    push_order(&mut select, scope, filter, wanted.after, wanted.count);
+    let mut rows: Vec<(Conversation, (Labels, Sources))> = store.all(&select.sql, select.parameters).await?;
     let next = (rows.len() > limit)
         .then(|| &rows[limit - 1].0)
         .map(|last| (last.ended_at.unwrap_or(last.started_at), last.id.to_string()));
+    rows.truncate(limit);
+    let marks: Vec<_> =
+        rows.iter().map(|(conversation, (_, sources))| (conversation, sources.read_mark)).collect();
+    let mut latest = latest_messages::read(store, &marks).await?;
     let mut calls =
         call_record::of_all(store, rows.iter().map(|(conversation, _)| conversation).collect()).await?;
-    let summaries = rows.into_iter().take(limit).map(|(conversation, (labels, sources))| {
+    let summaries = rows.into_iter().map(|(conversation, (labels, sources))| {
         let call = calls.remove(&conversation.id);
-        summarise(store, conversation, labels, sources, call)
+        let latest = latest.remove(&conversation.id).unwrap_or_default();
+        summarise(store, conversation, labels, sources, latest, call)
     });
     Ok(Page { rows: summaries.collect::<Result<_>>()?, next })
 }
@@ -394,14 +452,17 @@ fn summarise(
     conversation: Conversation,
     labels: Labels,
     sources: Sources,
+    latest: Latest,
     call: Option<Call>,
 ) -> Result<Summary> {
     let key = store.keys.unwrap_key(&conversation.contact, &sources.wrapped_key)?;
     let details: Details = key.decrypt_json(&conversation.thread, conversation.details.clone())?;
-    let preview = match sources.last_body {
+    let preview = match latest.last_body {
         none if none.is_empty() => String::new(),
         encrypted => Body::open(&key, &conversation.thread, conversation.last_text, encrypted)?.preview(),
     };
+    let unread_notes = if conversation.owner.is_empty() { 0 } else { latest.unread_notes };
+    let labels = Labels { unread: latest.unread_texts, unread_notes, ..labels };
     let tags = sources.tag_lines.lines().map(str::to_owned).collect();
     let connector = registry::named(&sources.connector);
     Ok(Summary { labels, preview, tags, ..Summary::of(store, conversation, details, connector, call) })

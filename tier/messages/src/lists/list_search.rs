@@ -1,19 +1,28 @@
 //! A list's search: for the contact, or for words of the subject and the messages.
+//!
+//! The index of words may be on other servers than the conversations. So its matches are looked up first, and enter
+//! the list's statement as ids.
 
 use crate::customers::contacts::search::Reading;
 use crate::lists::word_index::{self, Query};
-use crate::sql::Statement;
-use crate::{Result, Store};
+use crate::sql::{Dialect, Statement, Value};
+use crate::{ConversationId, Result, Store};
+use std::collections::BTreeSet;
 
-/// With fewer contacts and conversations than this, a search of the past starts at them. With more, walking the past by
-/// its time finds a page sooner.
+/// With fewer contacts or matches than this, a search starts at them. With more, walking the list by its time finds a page
+/// sooner.
 const FEW: i64 = 3_000;
+/// The conversations of a list that are looked up in the index at once.
+pub(super) const WALKED_AT_ONCE: usize = 1_000;
 
 pub(crate) struct Search {
+    dialect: Dialect,
     account: String,
     readings: Vec<Reading>,
     words: Query,
-    /// Whether it has few candidates.
+    /// The conversations that are known to have the words.
+    matches: BTreeSet<ConversationId>,
+    /// Whether it finds few contacts.
     pub(crate) is_narrow: bool,
 }
 
@@ -31,14 +40,36 @@ impl Search {
         }
         let in_messages = !subjects_only && word_index::setting(store, &account).await?.is_enabled;
         let words = Query::read(store, &account, text, in_messages, FEW).await?;
-        let mut search = Self { account, readings, words, is_narrow: false };
+        let (dialect, matches) = (store.dialect, BTreeSet::new());
+        let mut search = Self { dialect, account, readings, words, matches, is_narrow: false };
         let mut count = Statement::default();
         count.push("SELECT COUNT(*) FROM (", args![]);
         search.push_contacts(&mut count);
         count.push("LIMIT ?) found", args![FEW]);
-        let contacts: i64 = store.one(&count.sql, count.parameters).await?.unwrap_or(0);
-        search.is_narrow = contacts < FEW && search.words.candidates() < FEW;
+        search.is_narrow = store.one::<i64>(&count.sql, count.parameters).await?.unwrap_or(0) < FEW;
         Ok(Some(search))
+    }
+
+    /// Takes all matches of the words if they are few, and says whether it did. Frequent words may still have few
+    /// matches together, which is worth finding out only for a long list.
+    pub(crate) async fn match_all(&mut self, store: &Store, is_list_long: bool) -> Result<bool> {
+        if self.words.candidates() >= FEW && !is_list_long {
+            return Ok(false);
+        }
+        let matches = self.words.conversations(store, None, FEW).await?;
+        let are_few = matches.len() < FEW as usize;
+        if are_few {
+            self.matches = matches;
+        }
+        Ok(are_few)
+    }
+
+    /// Takes the matches among some conversations, and returns the count of all that it has taken.
+    pub(crate) async fn match_among(&mut self, store: &Store, ids: &[ConversationId]) -> Result<usize> {
+        if !ids.is_empty() {
+            self.matches.extend(self.words.conversations(store, Some(ids), ids.len() as i64).await?);
+        }
+        Ok(self.matches.len())
     }
 
     fn push_contacts(&self, select: &mut Statement) {
@@ -51,8 +82,8 @@ impl Search {
 
     /// Appends a condition that leads from the indexes to the conversations `c` that may match.
     pub(crate) fn push_candidates(&self, select: &mut Statement) {
-        select.push("AND c.id IN (", args![]);
-        self.words.push_candidates(select);
+        let matches = format!("AND c.id IN (SELECT item.value FROM {}", self.dialect.items("?"));
+        select.push(&matches, vec![Value::array(&self.matches)]);
         select.push(
             "UNION SELECT id FROM conversation WHERE contact IN (SELECT id FROM contact WHERE root IN (",
             args![],
@@ -63,8 +94,8 @@ impl Search {
 
     /// Appends its condition on the conversation `c` and the contact `root`.
     pub(crate) fn push_condition(&self, select: &mut Statement) {
-        select.push("AND (", args![]);
-        self.words.push_condition(select);
+        let matches = format!("AND (c.id IN (SELECT item.value FROM {})", self.dialect.items("?"));
+        select.push(&matches, vec![Value::array(&self.matches)]);
         select.push("OR EXISTS (SELECT 1 FROM term WHERE term.contact = root.id AND (FALSE", args![]);
         for reading in &self.readings {
             select.push("OR", args![]);

@@ -4,5 +4,6 @@ pub mod conversation_lists;
 pub mod desk_summaries;
 pub(crate) mod inbox;
 pub mod inbox_pages;
+mod latest_messages;
 pub(crate) mod list_search;
 pub mod word_index;

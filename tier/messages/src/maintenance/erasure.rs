@@ -5,6 +5,7 @@ use crate::content::attachments;
 use crate::conversations::{conversation, threads};
 use crate::customers::contacts;
 use crate::delivery::provider_ids;
+use crate::sql::Value;
 use crate::{ContactId, ConversationId, Error, Result, Store, ThreadId, Tx};
 
 /// How a table's rows are linked to a customer.
@@ -88,11 +89,11 @@ pub async fn erase(tx: &mut Tx, contact: &ContactId) -> Result {
 pub(crate) async fn delete_contact(tx: &mut Tx, contact: &ContactId) -> Result {
     let root = contacts::lock_root(tx, contact).await?.id;
     let family = "SELECT id FROM contact WHERE root = $1";
-    let threads = format!("SELECT id FROM thread WHERE contact IN ({family})");
-    let conversations = format!("SELECT id FROM conversation WHERE contact IN ({family})");
     // A thread that is being made for one of them is waited for.
-    tx.run(&format!("{family} {}", tx.dialect.locking("FOR UPDATE")), args![root]).await?;
-    let thread_ids: Vec<ThreadId> = tx.all(&threads, args![root]).await?;
+    let contact_ids: Vec<ContactId> =
+        tx.all(&format!("{family} {}", tx.dialect.locking("FOR UPDATE")), args![root]).await?;
+    let ids_in = |table| format!("SELECT id FROM {table} WHERE contact IN ({family})");
+    let thread_ids: Vec<ThreadId> = tx.all(&ids_in("thread"), args![root]).await?;
     for id in &thread_ids {
         threads::lock(tx, id).await?.wake(tx);
     }
@@ -102,23 +103,25 @@ pub(crate) async fn delete_contact(tx: &mut Tx, contact: &ContactId) -> Result {
             "this contact, or one that is erased with it, has a live conversation: close it, then erase again"
         )));
     }
-    attachments::delete(tx, &format!("thread IN ({threads})"), args![root]).await?;
-    provider_ids::remember(tx, &format!("thread IN ({threads})"), args![root]).await?;
+    let conversation_ids: Vec<ConversationId> = tx.all(&ids_in("conversation"), args![root]).await?;
+    let (threads, is_listed) = (Value::array(&thread_ids), tx.dialect.is_in("$1"));
+    attachments::delete(tx, &format!("thread {is_listed}"), vec![threads.clone()]).await?;
+    provider_ids::remember(tx, &format!("thread {is_listed}"), vec![threads.clone()]).await?;
     for (link, tables) in TABLES {
         let (column, ids) = match link {
-            Link::Thread => ("thread", threads.as_str()),
-            Link::Conversation => ("conversation", conversations.as_str()),
-            Link::Contact => ("contact", family),
-            Link::Own => ("id", family),
+            Link::Thread => ("thread", threads.clone()),
+            Link::Conversation => ("conversation", Value::array(&conversation_ids)),
+            Link::Contact => ("contact", Value::array(&contact_ids)),
+            Link::Own => ("id", Value::array(&contact_ids)),
             Link::None => continue,
         };
         for table in tables {
-            let sql = format!("DELETE FROM {table} WHERE {column} IN ({ids})");
+            let sql = format!("DELETE FROM {table} WHERE {column} {is_listed}");
             // Without threads, it has no cached rows.
             if thread_ids.is_empty() {
-                tx.run_uncached(&sql, args![root]).await?
+                tx.run_uncached(&sql, vec![ids.clone()]).await?
             } else {
-                tx.run(&sql, args![root]).await?
+                tx.run(&sql, vec![ids.clone()]).await?
             }
         }
     }
@@ -148,13 +151,10 @@ pub async fn expire(store: &Store, domain: &str, before: i64) -> Result<bool> {
 /// A thread goes with its last conversation, and an anonymous contact with its last thread.
 async fn delete(tx: &mut Tx, id: &ConversationId) -> Result {
     let (thread, _) = conversation::lock(tx, id).await?;
-    let own =
-        "thread = $1 AND number IN (SELECT number FROM message WHERE thread = $1 AND conversation = $2)";
-    attachments::delete(tx, own, args![thread.id, id]).await?;
-    provider_ids::remember(tx, own, args![thread.id, id]).await?;
-    for table in ["file", "delivery", "provider_id", "feed", "unanswered", "mention", "set_aside", "message"]
-    {
-        tx.run(&format!("DELETE FROM {table} WHERE {own}"), args![thread.id, id]).await?;
+    let sql = "SELECT number FROM message WHERE thread = $1 AND conversation = $2";
+    let numbers: Vec<i64> = tx.all(sql, args![thread.id, id]).await?;
+    if !numbers.is_empty() {
+        delete_messages(tx, &thread.id, &numbers).await?;
     }
     tx.run("DELETE FROM rating_request WHERE conversation = $1", args![id]).await?;
     for table in ["job", "failed_job"] {
@@ -171,6 +171,18 @@ async fn delete(tx: &mut Tx, id: &ConversationId) -> Result {
         tx.run("DELETE FROM provider_id WHERE thread = $1", args![thread.id]).await?;
     }
     delete_if_anonymous(tx, &thread.contact).await
+}
+
+async fn delete_messages(tx: &Tx, thread: &ThreadId, numbers: &[i64]) -> Result {
+    let own = format!("thread = $1 AND number {}", tx.dialect.is_in("$2"));
+    let parameters = || args![thread, Value::array(numbers)];
+    attachments::delete(tx, &own, parameters()).await?;
+    provider_ids::remember(tx, &own, parameters()).await?;
+    for table in ["file", "delivery", "provider_id", "feed", "unanswered", "mention", "set_aside", "message"]
+    {
+        tx.run(&format!("DELETE FROM {table} WHERE {own}"), parameters()).await?;
+    }
+    Ok(())
 }
 
 /// For a contact that has just lost a conversation. It is deleted if it has no thread left and is anonymous, or known

@@ -5,6 +5,7 @@ mod backfill;
 pub use backfill::Backfill;
 
 use crate::cache::Cached;
+use crate::sql::citus::{self, DistributedTable, Progress};
 use crate::sql::{Column, Connection, Database, Dialect, Transaction};
 use crate::{Error, Result, Write};
 
@@ -17,6 +18,8 @@ pub struct Schema {
     pub wrapped: &'static [Wrapped],
     /// Tables whose rows take megabytes.
     pub bulky_tables: &'static [&'static str],
+    /// The tables that Citus may spread over its workers. Those of one key stand together.
+    pub distributed: &'static [DistributedTable],
     /// What instances keep in memory.
     pub cached: Cached,
 }
@@ -121,6 +124,17 @@ impl Schema {
     pub async fn migrate(&self, database: &dyn Database, to: usize) -> Result {
         self.raise(database, to).await?;
         self.version(database).await.map(drop)
+    }
+
+    /// Brings a database up to date, and spreads its growing tables over Citus's workers while it is in use.
+    pub async fn distribute(&self, database: &dyn Database, report: impl FnMut(Progress)) -> Result {
+        if database.dialect() == Dialect::Sqlite {
+            return Err(Error::invalid(
+                "a SQLite file cannot be distributed: first `centralita store move` it to PostgreSQL with Citus",
+            ));
+        }
+        self.migrate(database, self.latest()).await?;
+        citus::distribute(database, self.distributed, report).await
     }
 
     /// Brings a database up to date. A newer one will do if its migrations allow this release.

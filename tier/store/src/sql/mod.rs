@@ -4,6 +4,7 @@
 mod value;
 #[macro_use]
 mod named_values;
+pub mod citus;
 pub(crate) mod postgres;
 pub(crate) mod sqlite;
 mod tables;
@@ -89,6 +90,10 @@ pub trait Database: Connection {
     fn announce(&self, signals: Vec<String>);
     /// Whether another instance receives signals.
     fn has_listeners(&self) -> bool;
+    /// Whether the server has loaded Citus, so that tables may become distributed at any time.
+    fn has_citus(&self) -> bool {
+        false
+    }
 }
 
 /// The kind of a database.
@@ -114,6 +119,25 @@ impl Dialect {
             Self::Sqlite => format!("json_each({parameter}) item"),
             Self::Postgres => format!("unnest({parameter}) item (value)"),
         }
+    }
+
+    /// The SQL after `FROM` that joins a table to `batch`, whose columns `value1`, `value2` and so on are the first
+    /// `count` parameters. Each is a [`Value::Array`] of numbers or texts, and the first has the table's keys. Further
+    /// conditions may follow with `AND`.
+    #[must_use]
+    pub fn join_batch(self, table: &str, key: &str, count: usize) -> String {
+        if self == Self::Postgres {
+            // Citus asks only those workers that the list of keys leads to.
+            return format!(
+                "{} JOIN {table} ON {key} = batch.value1 WHERE {key} = ANY($1)",
+                unnest(1, count)
+            );
+        }
+        let others: String =
+            (2..=count).map(|number| format!(", ${number} ->> key AS value{number}")).collect();
+        format!(
+            "(SELECT value AS value1{others} FROM json_each($1)) batch CROSS JOIN {table} WHERE {key} = batch.value1"
+        )
     }
 
     /// The end of a condition that a value is in a parameter, which is a [`Value::Array`] of numbers or texts.

@@ -101,7 +101,7 @@ pub enum Value {
     Text(String),
     /// Bytes.
     Blob(Vec<u8>),
-    /// One or more values of one type, as a parameter. See [`Dialect::is_in`](super::Dialect::is_in).
+    /// Values of one type, as a parameter; an empty one counts as texts. See [`Dialect::is_in`](super::Dialect::is_in).
     Array(Vec<Value>),
 }
 

@@ -2,7 +2,7 @@
 
 use super::Tx;
 use crate::Result;
-use crate::sql::{Dialect, NamedValues, Value};
+use crate::sql::{Dialect, NamedValues, Value, unnest};
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Kind {
@@ -33,26 +33,44 @@ impl Assumption {
 
     /// The query for its row. `value` gives the SQL of each value, by its position from 1.
     pub(super) fn select(&self, value: impl Fn(usize) -> String) -> String {
+        format!("SELECT 1 FROM {} WHERE {}", self.table, self.condition(value))
+    }
+
+    fn condition(&self, value: impl Fn(usize) -> String) -> String {
         let equation = |(number, column)| format!("{column} = {}", value(number));
         let equations: Vec<String> =
             (1..).zip(&self.columns).map(equation).chain(self.conditions.clone()).collect();
-        format!("SELECT 1 FROM {} WHERE {}", self.table, equations.join(" AND "))
+        equations.join(" AND ")
     }
 
-    /// PostgreSQL's condition that it is wrong. This never waits: a row that is locked counts as changed.
-    pub(super) fn is_wrong(&self) -> String {
-        let select = self.select(|number| format!("batch.value{number}"));
+    /// PostgreSQL's query for the last column of those `rows` whose assumption is wrong. Its other columns have the
+    /// values, from the parameter `first` on. This never waits: a row that is locked counts as changed.
+    pub(super) fn select_wrong(&self, first: usize) -> String {
+        let count = self.values.len() + 1;
+        let rows = format!("SELECT batch.value{count} FROM {}", unnest(first, count));
+        let value = |number| format!("batch.value{number}");
+        let try_lock = |function| format!("{rows} WHERE NOT {function}(hashtextextended(batch.value1, 0))");
         match self.kind {
-            Kind::ExclusiveLock => {
-                "NOT pg_try_advisory_xact_lock(hashtextextended(batch.value1, 0))".to_owned()
+            Kind::ExclusiveLock => try_lock("pg_try_advisory_xact_lock"),
+            Kind::SharedLock => try_lock("pg_try_advisory_xact_lock_shared"),
+            Kind::LockedRow => {
+                format!("{rows} WHERE NOT EXISTS ({} FOR UPDATE SKIP LOCKED)", self.select(value))
             }
-            Kind::SharedLock => {
-                "NOT pg_try_advisory_xact_lock_shared(hashtextextended(batch.value1, 0))".to_owned()
-            }
-            Kind::LockedRow => format!("NOT EXISTS ({select} FOR UPDATE SKIP LOCKED)"),
-            Kind::Row => format!("NOT EXISTS ({select})"),
-            Kind::NoRow => format!("EXISTS ({select})"),
+            Kind::Row => format!("{rows} WHERE NOT EXISTS ({})", self.select(value)),
+            Kind::NoRow => format!("{rows} WHERE EXISTS ({})", self.select(value)),
         }
+    }
+
+    /// As [`Self::select_wrong`], for the absence of rows of a distributed table. Citus runs no subquery for each value,
+    /// and asks only those workers that the list of keys leads to.
+    pub(super) fn select_wrong_on_workers(&self, first: usize) -> String {
+        debug_assert_eq!(self.kind, Kind::NoRow, "no other assumption about {} can be verified", self.table);
+        let (count, table, key) = (self.values.len() + 1, self.table, self.columns[0]);
+        format!(
+            "SELECT batch.value{count} FROM {} JOIN {table} ON {} WHERE {key} = ANY(${first})",
+            unnest(first, count),
+            self.condition(|number| format!("batch.value{number}"))
+        )
     }
 }
 

@@ -12,6 +12,7 @@ use futures::FutureExt;
 use opentelemetry::metrics::Counter;
 use std::collections::VecDeque;
 use std::panic::AssertUnwindSafe;
+use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, LazyLock, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 use tokio::sync::{Notify, oneshot};
@@ -139,6 +140,8 @@ pub struct WriteLoad {
 pub(crate) struct Queue {
     state: Mutex<State>,
     has_changed: Notify,
+    /// Whether the last batch has failed. Of a series of failures, only the first is logged.
+    is_failing: AtomicBool,
 }
 
 impl Queue {
@@ -256,16 +259,17 @@ async fn write(db: &Db, shared: &Arc<Shared>, batch: &mut Vec<Queued>) -> Outcom
         Ok(tx) => tx.finish().await,
         Err(failure) => Err(failure),
     };
+    let was_failing = shared.batches.is_failing.swap(outcome.is_err(), Ordering::Relaxed);
     match &outcome {
         Ok(()) => {
             shared.note_commit();
             METRICS.batches.add(1, &[]);
             METRICS.batched.add(batch.len() as u64, &[]);
         }
-        Err(Failure::RolledBack(error)) => {
+        Err(Failure::RolledBack(error)) if !was_failing => {
             tracing::info!(%error, "a batch failed, and is repeated one by one")
         }
-        Err(Failure::Final(_)) => {}
+        Err(_) => {}
     }
     outcome
 }

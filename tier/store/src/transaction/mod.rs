@@ -22,6 +22,7 @@ use crate::cache::Publication;
 use crate::db::work::Work;
 use crate::encryption::Key;
 use crate::signals::{Audience, GAP, Signals, Subscription, Topic};
+use crate::sql::citus::DistributedTable;
 use crate::sql::{Database, Dialect, FromRow, Statement, Transaction, Value};
 use crate::{Db, Error, Replay, Result, Write};
 use assumptions::Assumption;
@@ -81,6 +82,7 @@ pub(crate) struct Shared {
     pub(crate) fingerprints: Key,
     pub(crate) batches: batch::Queue,
     pub(crate) database: Arc<dyn Database>,
+    pub(crate) distributed: &'static [DistributedTable],
     /// When a write of this instance was last known to be durable.
     pub(crate) committed_at: Mutex<Option<Instant>>,
 }

@@ -5,7 +5,7 @@
 
 use super::Tx;
 use super::assumptions::{Assumption, Kind};
-use crate::sql::{Column, Dialect, NamedValues, Statement, Value, unnest};
+use crate::sql::{Column, Dialect, NamedValues, Statement, Value};
 use crate::{Result, Write};
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 
@@ -105,7 +105,12 @@ pub(super) async fn run(tx: &Tx, plans: &[Plan<'_>]) -> Result<Verdict> {
             // Only a statement that starts after the locks were taken sees what their last holders wrote.
             let (locks, reads): (Vec<_>, Vec<_>) =
                 queries.into_iter().partition(|(_, one)| one.kind <= Kind::LockedRow);
-            statements.extend([locks, reads].into_iter().filter(|part| !part.is_empty()).map(select_wrong));
+            let is_distributed = |table| tx.shared.distributed.iter().any(|other| other.name == table);
+            let (distributed, reads): (Vec<_>, Vec<_>) =
+                reads.into_iter().partition(|(_, one)| is_distributed(one.table));
+            statements.extend(select_wrong(locks, Assumption::select_wrong));
+            statements.extend(select_wrong(reads, Assumption::select_wrong));
+            statements.extend(select_wrong(distributed, Assumption::select_wrong_on_workers));
             let mut results = db.query_many(statements).await?;
             wrong.extend(numbers(results.split_off(update_count)));
             numbers(results)
@@ -142,8 +147,11 @@ fn rivals(plans: &[Plan<'_>]) -> BTreeSet<usize> {
     rivals
 }
 
-/// PostgreSQL's query for the transactions that have assumed something wrong.
-fn select_wrong(assumptions: Vec<(usize, &Assumption)>) -> Statement {
+/// PostgreSQL's query for the transactions that have assumed something wrong; `None` without assumptions.
+fn select_wrong(
+    assumptions: Vec<(usize, &Assumption)>,
+    select: fn(&Assumption, usize) -> String,
+) -> Option<Statement> {
     let mut groups: BTreeMap<_, Vec<_>> = BTreeMap::new();
     for (position, one) in assumptions {
         groups.entry((one.kind, one.table, &one.columns, &one.conditions)).or_default().push((position, one));
@@ -151,15 +159,13 @@ fn select_wrong(assumptions: Vec<(usize, &Assumption)>) -> Statement {
     let (mut selects, mut parameters) = (Vec::new(), Vec::new());
     for group in groups.into_values() {
         let (_, first) = group[0];
-        // The last array has the positions.
-        let count = first.values.len() + 1;
-        let rows = unnest(parameters.len() + 1, count);
-        selects.push(format!("SELECT batch.value{count} FROM {rows} WHERE {}", first.is_wrong()));
+        selects.push(select(first, parameters.len() + 1));
         for column in 0..first.values.len() {
             parameters.push(Value::Array(group.iter().map(|(_, one)| one.values[column].clone()).collect()));
         }
+        // The last array has the positions.
         parameters
             .push(Value::Array(group.iter().map(|(position, _)| Value::Int(*position as i64)).collect()));
     }
-    Statement { sql: selects.join(" UNION ALL "), parameters }
+    (!selects.is_empty()).then(|| Statement { sql: selects.join(" UNION ALL "), parameters })
 }

@@ -21,7 +21,8 @@ export function needsPhones() {
   if (!PROGRAMS.every((name) => onPath(name))) return { skip: "the phones need `./test voice`" };
   if (spawnSync("unshare", [...UNSHARE, "true"]).status !== 0) return { skip: "no network namespace can be made" };
   const again = [process.execPath, ...process.execArgv, ...process.argv.slice(1)];
-  const env = { ...process.env, TEST_NAMESPACE: "own" };
+  // No existing Citus cluster can be reached from there.
+  const env = { ...process.env, TEST_NAMESPACE: "own", CITUS: "" };
   process.exit(spawnSync("unshare", [...UNSHARE, ...again], { stdio: "inherit", env }).status ?? 1);
 }
 

@@ -2,6 +2,8 @@
 
 use super::rule_run::RuleRun;
 use crate::automations::trigger_event::{Event, TriggerEvent};
+use crate::conversations::conversation::Author;
+use crate::{ConversationId, ThreadId};
 use crate::{Result, Tx};
 use base64::prelude::{BASE64_URL_SAFE_NO_PAD, Engine};
 use flows::action::Action;
@@ -36,18 +38,11 @@ impl RequestKeys {
 
     async fn of(tx: &Tx, rule_run: &RuleRun, moment: &str) -> Result<Self> {
         let RuleRun { conversation, rule, flow, event, .. } = rule_run;
+        let sql = "SELECT COUNT(*) FROM firing WHERE conversation = $1 AND rule || '' = $2 AND event = $3";
+        let count: i64 = tx.one(sql, args![conversation, rule, event]).await?.unwrap_or(0);
         // An e-mail that is read again starts a conversation with a new id, but keeps its own id.
-        let sql = "SELECT
-            (SELECT COUNT(*) FROM firing WHERE conversation = $2 AND rule || '' = $3 AND event = $4), id
-            FROM (SELECT id FROM provider_id WHERE thread = $1 AND number =
-                    (SELECT MIN(number) FROM message WHERE thread = $1 AND conversation = $2 AND kind = 'text')
-                AND EXISTS (SELECT 1 FROM message WHERE thread = $1 AND number = provider_id.number AND author = 'customer')
-                UNION ALL SELECT '') ids";
-        let rows: Vec<(i64, String)> =
-            tx.all(sql, args![rule_run.trigger_event.thread, conversation, rule, event]).await?;
-        // Databases differ in how they sort texts, and a backup can be restored into either.
-        let (count, first_message) = rows.into_iter().max().unwrap_or_default();
-        let origin = if first_message.is_empty() { conversation.to_string() } else { first_message };
+        let first_message = first_provider_id(tx, &rule_run.trigger_event.thread, conversation).await?;
+        let origin = first_message.unwrap_or_else(|| conversation.to_string());
         Ok(Self { cause: format!("{origin} {rule} {flow} {event} {count} {moment}") })
     }
 
@@ -58,4 +53,19 @@ impl RequestKeys {
         bytes.copy_from_slice(&BASE64_URL_SAFE_NO_PAD.decode(hash).expect("a fingerprint is base64")[..16]);
         uuid::Builder::from_custom_bytes(bytes).into_uuid().to_string()
     }
+}
+
+/// The provider's id of a conversation's first text, if its customer wrote that.
+async fn first_provider_id(
+    tx: &Tx,
+    thread: &ThreadId,
+    conversation: &ConversationId,
+) -> Result<Option<String>> {
+    let sql = "SELECT number, author FROM message WHERE thread = $1 AND conversation = $2 AND kind = 'text'
+        ORDER BY number LIMIT 1";
+    let first: Option<(i64, Author)> = tx.one(sql, args![thread, conversation]).await?;
+    let Some((number, Author::Customer)) = first else { return Ok(None) };
+    let sql = "SELECT id FROM provider_id WHERE thread = $1 AND number = $2 AND id <> ''";
+    // Databases differ in how they sort texts, and a backup can be restored into either.
+    Ok(tx.all::<String>(sql, args![thread, number]).await?.into_iter().max())
 }

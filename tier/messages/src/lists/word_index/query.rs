@@ -3,8 +3,8 @@
 use super::spellings;
 use super::words::{self, Part};
 use crate::base::limits;
-use crate::sql::Statement;
-use crate::{Result, Store};
+use crate::sql::{Statement, Value};
+use crate::{ConversationId, Result, Store};
 use std::collections::{BTreeMap, BTreeSet};
 
 const WORDS_MAX: usize = 16;
@@ -59,26 +59,30 @@ impl Query {
         self.0.iter().map(|words| words[0].count).sum()
     }
 
-    /// Appends a statement that lists those conversations.
-    pub(crate) fn push_candidates(&self, select: &mut Statement) {
-        select.push("SELECT conversation FROM word WHERE", args![]);
-        if self.0.is_empty() {
-            return select.push("FALSE", args![]);
-        }
-        let hashes = self.0.iter().flat_map(|words| args![words[0].in_subject, words[0].in_messages]);
-        select.push(&format!("hash IN ({})", vec!["?, ?"; self.0.len()].join(", ")), hashes.collect());
-    }
-
-    /// Appends the condition that the conversation `c` has all words of a spelling.
-    pub(crate) fn push_condition(&self, select: &mut Statement) {
-        select.push("(FALSE", args![]);
+    /// Up to `max` conversations that have all words of a spelling, in no order. `among` confines them.
+    pub(crate) async fn conversations(
+        &self,
+        store: &Store,
+        among: Option<&[ConversationId]>,
+        max: i64,
+    ) -> Result<BTreeSet<ConversationId>> {
+        let mut found = BTreeSet::new();
         for words in &self.0 {
-            select.push("OR TRUE", args![]);
-            for word in words {
-                let sql = "AND EXISTS (SELECT 1 FROM word WHERE hash IN (?, ?) AND conversation = c.id)";
-                select.push(sql, args![word.in_subject, word.in_messages]);
+            let mut select = Statement::default();
+            let hashes = |word: &Word| args![word.in_subject, word.in_messages];
+            select.push("SELECT conversation FROM word rarest WHERE hash IN (?, ?)", hashes(&words[0]));
+            if let Some(ids) = among {
+                select
+                    .push(&format!("AND conversation {}", store.dialect.is_in("?")), vec![Value::array(ids)]);
             }
+            for word in &words[1..] {
+                let sql = "AND EXISTS (SELECT 1 FROM word WHERE hash IN (?, ?) AND conversation = rarest.conversation)";
+                select.push(sql, hashes(word));
+            }
+            // A conversation may have the word in its subject and in its messages.
+            select.push("LIMIT ?", args![2 * max]);
+            found.extend(store.all::<ConversationId>(&select.sql, select.parameters).await?);
         }
-        select.push(")", args![]);
+        Ok(found.into_iter().take(max as usize).collect())
     }
 }

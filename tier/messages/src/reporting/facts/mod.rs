@@ -32,20 +32,13 @@ struct Table {
 }
 
 /// The facts of a stored conversation stay: its next segment is numbered by them.
-const TABLES: [Table; 11] = [
+const TABLES: [Table; 10] = [
     Table {
         name: "leg",
         key: "conversation, part",
         is_old: "waiting_at < $2 AND NOT EXISTS (SELECT 1 FROM conversation c WHERE c.id = fact.conversation)",
         time: "waiting_at, COALESCE(ended_at, waiting_at)",
         summed_in: &Fact::ALL,
-    },
-    Table {
-        name: "traffic",
-        key: "conversation, number",
-        is_old: "sent_at < $2 AND NOT EXISTS (SELECT 1 FROM conversation c WHERE c.id = fact.conversation)",
-        time: "sent_at, sent_at",
-        summed_in: &[Fact::Traffic],
     },
     Table {
         name: "tagging",
@@ -140,6 +133,10 @@ pub async fn expire(store: &Store, domain: &str, before: i64) -> Result<bool> {
             }
         }
         tx.commit().await?;
+    }
+    // This goes through all old rows, so once is enough.
+    if !has_more {
+        traffic::expire(store, domain, before, EXPIRED_MAX).await?;
     }
     Ok(has_more)
 }

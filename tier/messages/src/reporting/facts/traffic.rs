@@ -4,8 +4,10 @@ use super::changes::{self, Fact};
 use super::closed_hours;
 use crate::ConversationId;
 use crate::conversations::conversation::{Author, Conversation};
+use crate::sql::Value;
 use crate::thread_cache::access::{self as thread_cache, Key};
-use crate::{Result, ThreadId, Tx, Write};
+use crate::{Result, Store, ThreadId, Tx, Write};
+use std::collections::BTreeSet;
 
 /// A message as reports count it.
 pub(crate) struct Message {
@@ -73,17 +75,56 @@ pub(crate) async fn set_failure(tx: &Tx, thread: &ThreadId, number: i64, failure
     Write::update("traffic", values![conversation, number], changes).uncached().run(tx).await
 }
 
-/// Follows the messages that have moved from a conversation into the next one of its thread.
-pub(crate) async fn follow_move(tx: &Tx, from: &Conversation, to: &Conversation) -> Result {
+/// Follows the messages with these numbers, which have moved from a conversation into the next one of its thread.
+pub(crate) async fn follow_move(tx: &Tx, from: &Conversation, to: &Conversation, numbers: &[i64]) -> Result {
+    const KEPT: &str =
+        "number, touchpoint, channel, sent_at, author, is_earlier, has_file, reply_ms, business_ms,
+        has_provider, failure";
     changes::note_where(tx, Fact::Traffic, "conversation = $2", &from.id).await?;
-    Write::update("traffic", values![], values![conversation = to.id, part = 1, domain = to.domain])
-        .only_if("conversation = $previous")
-        .only_if(
-            "number IN (SELECT number FROM message WHERE thread = $thread AND conversation = $conversation)",
-        )
-        .bind(values![previous = from.id, thread = to.thread])
-        .run(tx)
-        .await?;
+    // The new rows may belong on another server, so an update will not do.
+    let moved = format!("FROM traffic WHERE conversation = $1 AND number {}", tx.dialect.is_in("$2"));
+    let copy =
+        format!("INSERT INTO traffic (conversation, domain, part, {KEPT}) SELECT $3, $4, 1, {KEPT} {moved}");
+    tx.run(&copy, args![from.id, Value::array(numbers), to.id, to.domain]).await?;
+    tx.run(&format!("DELETE {moved}"), args![from.id, Value::array(numbers)]).await?;
     changes::note_all_of(tx, &[Fact::Traffic], &to.id);
     Ok(())
+}
+
+/// Deletes a domain's rows from before a time, unless their conversations are still stored.
+pub(super) async fn expire(store: &Store, domain: &str, before: i64, page: usize) -> Result {
+    let sql = format!(
+        "SELECT sent_at, conversation FROM traffic
+        WHERE domain = $1 AND sent_at < $2 AND sent_at >= $3 AND (sent_at, conversation) > ($3, $4)
+        ORDER BY sent_at, conversation LIMIT {page}"
+    );
+    let mut after = (i64::MIN, String::new());
+    loop {
+        let rows: Vec<(i64, String)> = store.all(&sql, args![domain, before, after.0, after.1]).await?;
+        let Some(last) = rows.last() else { return Ok(()) };
+        after = last.clone();
+        let mut gone: BTreeSet<String> = rows.into_iter().map(|(_, conversation)| conversation).collect();
+        let sql = format!("SELECT id FROM conversation WHERE id {}", store.dialect.is_in("$1"));
+        for stored in store.all::<String>(&sql, vec![Value::array(&gone)]).await? {
+            gone.remove(&stored);
+        }
+        if !gone.is_empty() {
+            delete_older(store, domain, &gone, before).await?;
+        }
+    }
+}
+
+async fn delete_older(store: &Store, domain: &str, conversations: &BTreeSet<String>, before: i64) -> Result {
+    // Appending to the domain keeps the index by time out of the plan.
+    let sql = format!(
+        "DELETE FROM traffic WHERE conversation {} AND domain || '' = $2 AND sent_at < $3 RETURNING sent_at",
+        store.dialect.is_in("$1")
+    );
+    let tx = store.begin().await?;
+    // No cached thread has these conversations.
+    let times: Vec<i64> = tx.all_uncached(&sql, args![Value::array(conversations), domain, before]).await?;
+    if let Some((first, last)) = times.iter().min().zip(times.iter().max()) {
+        changes::note(&tx, domain, Fact::Traffic, *first..=*last);
+    }
+    tx.commit().await
 }

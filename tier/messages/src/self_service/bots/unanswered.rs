@@ -1,5 +1,6 @@
 //! The questions that a bot could not answer. Each is a reference to its encrypted message.
 
+use crate::Write;
 use crate::base::limits::PAGE;
 use crate::content::message::{self, View};
 use crate::conversations::threads;
@@ -29,11 +30,10 @@ pub struct Question {
 
 /// Records a customer's message as unanswered, unless the bot or the message is gone. A repeat changes nothing.
 pub async fn note(tx: &mut Tx, bot_id: &str, thread: &ThreadId, number: i64) -> Result {
-    let sql = "INSERT INTO unanswered (thread, number, bot, asked_at)
-        SELECT message.thread, message.number, bot.id, message.sent_at FROM message, bot
-        WHERE message.thread = $1 AND message.number = $2 AND bot.id = $3
-        ON CONFLICT DO NOTHING";
-    tx.run(sql, args![thread, number, bot_id]).await?;
+    let sql = "SELECT sent_at FROM message WHERE thread = $1 AND number = $2";
+    let Some(asked_at) = tx.one::<i64>(sql, args![thread, number]).await? else { return Ok(()) };
+    let row = values![thread, number, bot = bot_id, asked_at];
+    Write::insert_select("unanswered", row, "FROM bot WHERE id = $bot").on_conflict_ignore().run(tx).await?;
     // Conversations must not wait for each other here.
     let unless_locked = tx.dialect.locking("FOR UPDATE SKIP LOCKED");
     let sql = format!(

@@ -41,7 +41,7 @@ impl CustomerMessage {
 
 record! {
     /// The delivery of a question.
-    pub struct QuestionDelivery { number: i64, state: State, left_at: Option<i64>, sends_running: i64 }
+    pub struct QuestionDelivery { number: i64, state: State, left_at: Option<i64> }
 }
 
 /// The relation of a message to the open question.
@@ -80,11 +80,15 @@ impl LockedRun<'_> {
 
     /// Until the customer writes, the prompt is the run's latest message.
     async fn delivery_of(&self, prompt: Prompt) -> Result<Option<QuestionDelivery>> {
-        let sql = "SELECT m.number, d.state, d.left_at,
-                (SELECT COUNT(*) FROM job WHERE job.thread = $1 AND job.kind = 'send' AND job.is_running = 1)
+        let sql = "SELECT m.number, d.state, d.left_at
             FROM message m JOIN delivery d ON d.thread = m.thread AND d.number = m.number
             WHERE m.thread = $1 AND m.author = $2 AND m.number <= $3 ORDER BY m.number DESC LIMIT 1";
         self.tx.one(sql, args![self.thread.id, Author::Bot, prompt.message.unwrap_or(i64::MAX)]).await
+    }
+
+    async fn is_sending(&self) -> Result<bool> {
+        let sql = "SELECT 1 FROM job WHERE thread = $1 AND kind = 'send' AND is_running = 1 LIMIT 1";
+        self.tx.any(sql, args![self.thread.id]).await
     }
 
     async fn timing(
@@ -109,7 +113,7 @@ impl LockedRun<'_> {
         }
         // An answer can arrive before the outcome of the attempt that has sent the question.
         let is_unsent =
-            delivery.state == State::Queued && (delivery.left_at.is_none() || delivery.sends_running == 0);
+            delivery.state == State::Queued && (delivery.left_at.is_none() || !self.is_sending().await?);
         // An e-mail that replies to ours has seen it, even if its sender's clock is slow.
         let trusts_time = !incoming.is_mail || follows_own_message;
         let is_early =

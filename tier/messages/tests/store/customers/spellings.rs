@@ -8,6 +8,7 @@ use messages::customers::contacts;
 use messages::delivery::ingest;
 use messages::lists::conversation_lists::{self, Filter, Scope};
 use messages::lists::word_index;
+use messages::sql::Purpose;
 use messages::staff::people;
 use messages::staff::users::{self, Role, User};
 use std::collections::BTreeMap;
@@ -66,6 +67,46 @@ async fn an_answer_within_a_quote_is_found() {
         ingest::take(&shop.store, &shop.app, Event::Message(Box::new(message))).await.unwrap();
         index(&shop).await;
         assert_eq!(found(&shop, "turquoise").await.len(), 1);
+    }
+}
+
+#[tokio::test]
+async fn frequent_words_are_found_page_by_page_in_a_long_list() {
+    for shop in shops().await {
+        let mut expected = Vec::new();
+        for customer in 0..110 {
+            shop.clock.advance(1);
+            let has_both = customer % 20 != 0;
+            let text = if has_both { "my parcel is late" } else { "my parcel is here" };
+            let thread = shop.write(&format!("customer {customer}"), draft(text)).await;
+            expected.extend(has_both.then_some(thread.conversation));
+        }
+        index(&shop).await;
+        // Older conversations without the words fill the list's start, and those of another domain have all of them.
+        let numbers = "(WITH RECURSIVE n (i) AS (VALUES (1) UNION ALL SELECT i + 1 FROM n WHERE i < 3000) SELECT i FROM n) n";
+        let database = shop.location.connect(Purpose::Maintain).await.unwrap();
+        let tx = database.begin().await.unwrap();
+        let padding = format!(
+            "INSERT INTO word SELECT hash, 'other ' || i FROM (SELECT DISTINCT hash FROM word) known, {numbers};
+            CREATE TEMPORARY TABLE copies AS
+                SELECT conversation.*, i FROM conversation, {numbers} WHERE id = '{}' AND i <= 980;
+            UPDATE copies SET id = 'older ' || i, started_at = 0;
+            ALTER TABLE copies DROP COLUMN i;
+            INSERT INTO conversation SELECT * FROM copies",
+            expected[0]
+        );
+        tx.script(&padding).await.unwrap();
+        tx.commit().await.unwrap();
+
+        let (scope, mut filter) =
+            (Scope::Live(DOMAIN), Filter { search: "late parcel".into(), ..Filter::default() });
+        assert_eq!(conversation_lists::count(&shop.store, scope, &filter).await, Ok(104));
+        let first = conversation_lists::page(&shop.store, scope, &filter).await.unwrap();
+        filter.after = first.next;
+        let second = conversation_lists::page(&shop.store, scope, &filter).await.unwrap();
+        let ids: Vec<_> =
+            first.rows.iter().chain(&second.rows).map(|row| row.conversation.id.clone()).collect();
+        assert_eq!((ids, second.next), (expected, None));
     }
 }
 

@@ -1,5 +1,6 @@
 //! The crate `store`, tested with the real schema.
 
+mod citus;
 mod files;
 mod jobs;
 mod migration;

@@ -6,7 +6,7 @@ use crate::sql::Purpose;
 use crate::{Error, Result};
 use deadpool_postgres::ClientWrapper;
 use futures::stream::{FuturesUnordered, StreamExt};
-use std::sync::atomic::{AtomicUsize, Ordering};
+use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
 use std::sync::{Arc, Once};
 use std::time::Duration;
 use tokio::time::{sleep, timeout};
@@ -85,6 +85,8 @@ pub(super) struct Dialer {
     servers: Vec<Server>,
     /// The server that answered last.
     preferred: AtomicUsize,
+    /// Whether that server has loaded Citus. It does so only at its start, which ends all connections.
+    pub(super) has_citus: AtomicBool,
     attempts: Attempts,
     connector: MakeRustlsConnect,
     pub(super) connect_max: Duration,
@@ -115,6 +117,7 @@ impl Dialer {
         Ok(Self {
             servers,
             preferred: AtomicUsize::new(first),
+            has_citus: AtomicBool::new(false),
             attempts: address.tls.attempts(),
             connector: address.tls.connector()?,
             connect_max,
@@ -169,6 +172,10 @@ impl Dialer {
             (connected, _) => connected.map_err(|error| explain(&error))?,
         };
         let backend = Backend::of(&client).await.map_err(|error| error.to_string())?;
+        let sql = "SELECT 1 WHERE current_setting('citus.version', true) IS NOT NULL";
+        let answer = client.simple_query(sql).await.map_err(|error| explain(&error))?;
+        let has_citus = answer.iter().any(|message| matches!(message, SimpleQueryMessage::Row(_)));
+        self.has_citus.store(has_citus, Ordering::Relaxed);
         Ok(Session { client, backend })
     }
 

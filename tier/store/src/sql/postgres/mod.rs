@@ -22,6 +22,7 @@ use listener::Announcer;
 use pool::{Options, Pool};
 use shared_state::SharedState;
 use std::sync::Arc;
+use std::sync::atomic::Ordering;
 use std::time::Duration;
 use transaction::Pipeline;
 
@@ -62,7 +63,12 @@ const BATCH_POOL: Options = Options {
         LIMIT_UNREAD_ANSWERS,
         LIMIT_IDLE_TRANSACTIONS,
         "SET lock_timeout = '250ms'",
-        "SET plan_cache_mode = force_generic_plan",
+        // Citus needs the values to find the workers.
+        "SELECT set_config('plan_cache_mode', 'force_generic_plan', false) \
+            WHERE current_setting('citus.version', true) IS NULL",
+        // Citus keeps one connection to each worker. It would open further ones for each batch anew.
+        "SELECT set_config('citus.max_adaptive_executor_pool_size', '1', false) \
+            WHERE current_setting('citus.version', true) IS NOT NULL",
         "SET enable_seqscan = off; SET enable_bitmapscan = off",
         "SET enable_hashjoin = off; SET enable_mergejoin = off; SET jit = off",
     ],
@@ -151,5 +157,9 @@ impl Database for Postgres {
 
     fn has_listeners(&self) -> bool {
         self.announcer.as_ref().is_some_and(Announcer::has_listeners)
+    }
+
+    fn has_citus(&self) -> bool {
+        self.pool.shared.dialer.has_citus.load(Ordering::Relaxed)
     }
 }
