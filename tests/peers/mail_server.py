@@ -92,6 +92,8 @@ def start(options: argparse.Namespace, ports: Ports) -> None:
     home.chmod(0o755)
     postfix.configure(home, ports, options.size)
     dovecot.configure(home, ports)
+    # A Dovecot that had to be killed leaves this file, and counts as running until its process is reaped.
+    (home / "run/master.pid").unlink(missing_ok=True)
     certificates.make(home)
     if not come_up(processes.launch(home, commands(options)), ports):
         processes.stop(home)
