@@ -119,10 +119,15 @@ it("2,000 webhooks and their statuses: each message once and in order, no state 
     return ((await jobs()) === "0" && !acts.length) || sleep(500);
   }, PATIENCE_S);
 
-  await until(
-    () =>
-      all("customer").length >= MESSAGES &&
-      all("agent").filter(({ delivery }) => delivery.state === "read").length === sent().length,
+  const stateOf = (text) => all("agent").find((one) => one.text === text)?.delivery.state;
+  const unread = () => sent().filter((text) => stateOf(text) !== "read");
+  // The assertions say what is missing.
+  await until(() => all("customer").length >= MESSAGES && !unread().length).catch(({ message }) =>
+    t.diagnostic(message),
+  );
+  assert.deepEqual(
+    unread().map((text) => `${text} is ${stateOf(text)}`),
+    [],
   );
   assert.deepEqual(
     all("customer")

@@ -164,7 +164,7 @@ record! {
 
 /// A page of the changes after one, in order, of the messages up to a number.
 pub(crate) async fn changes(db: &Db, thread: &Thread, after: i64, last_number: i64) -> Result<Vec<Change>> {
-    let state = thread_cache::at_hand(db, Key::Id(&thread.id)).await?;
+    let state = thread_cache::at_hand_for(db, thread).await?;
     if let Some(state) = state.filter(|state| state.older_change <= after) {
         let stored = state.recent.iter().filter_map(|message| message.delivery.as_ref());
         let wanted = stored.filter(|stored| stored.change > after && stored.number <= last_number);
@@ -191,9 +191,12 @@ pub(crate) async fn note_attempt(tx: &mut Tx, thread: &Thread, number: i64) -> R
     Ok(())
 }
 
-/// The messages that had left by a time, and may be further than their state says.
-pub(crate) async fn left_until(db: &Db, thread: &Thread, until: i64) -> Result<Vec<i64>> {
-    let sql = "SELECT number FROM delivery WHERE thread = $1 AND left_at <= $2
-        AND (state IN ('perhaps_sent', 'sent', 'delivered') OR state = 'queued' AND cause = '') ORDER BY number";
-    db.all(sql, args![thread.id, until]).await
+/// The messages whose last attempt had started by a time, and that may be further than their state says.
+pub(crate) async fn left_until(db: &Db, thread: &Thread, until: i64) -> Result<Vec<StoredDelivery>> {
+    let sql = format!(
+        "SELECT {} FROM delivery WHERE thread = $1 AND left_at <= $2
+        AND state IN ('queued', 'perhaps_sent', 'sent', 'delivered') ORDER BY number",
+        StoredDelivery::columns("delivery")
+    );
+    db.all(&sql, args![thread.id, until]).await
 }

@@ -20,3 +20,4 @@ pub mod sending;
 pub mod set_aside;
 pub mod stored_webhooks;
 pub mod unread_reminders;
+mod watermarks;

@@ -9,7 +9,7 @@ use crate::customers::opt_outs;
 use crate::delivery::delivery_status::{self, Delivery, Source, State};
 use crate::delivery::outbox::{self, Task};
 use crate::delivery::provider_ids::{self, ProviderId};
-use crate::delivery::reply_window;
+use crate::delivery::{reply_window, watermarks};
 use crate::touchpoints::provider_watch;
 use crate::{DAY_MS, Result, Store, Tx};
 use outside::{Cause, Fault};
@@ -37,7 +37,7 @@ pub async fn accept(tx: &mut Tx, thread: &Thread, number: i64, ids: &[String]) -
     let thread = threads::lock(tx, &thread.id).await?;
     // Retention may have deleted it meanwhile.
     message::get(tx, &thread, View::All, number).await?;
-    delivery_status::record(tx, &thread, number, &Delivery::of(State::Sent), Source::Provider).await?;
+    confirm(tx, &thread, number, &Delivery::of(State::Sent)).await?;
     for id in locked {
         id.bind(tx, &thread.id, number).await?;
         for status in id.take_early(tx).await? {
@@ -65,9 +65,11 @@ pub async fn refuse(tx: &mut Tx, thread: &Thread, number: i64, state: State, fau
 /// Records a provider's status for a reply in a locked thread, and returns whether it is new. A failure that no agent
 /// will see goes to the administrators.
 pub(crate) async fn report(tx: &mut Tx, thread: &Thread, number: i64, status: &Delivery) -> Result<bool> {
-    let is_news = delivery_status::record(tx, thread, number, status, Source::Provider).await?;
-    if !is_news || status.state != State::Failed {
-        return Ok(is_news);
+    if status.state != State::Failed {
+        return confirm(tx, thread, number, status).await;
+    }
+    if !delivery_status::record(tx, thread, number, status, Source::Provider).await? {
+        return Ok(false);
     }
     let refused = message::get(tx, thread, View::All, number).await?;
     if status.cause == Cause::WindowClosed.word() {
@@ -80,6 +82,16 @@ pub(crate) async fn report(tx: &mut Tx, thread: &Thread, number: i64, status: &D
             .await?;
     }
     Ok(true)
+}
+
+/// Records a status which shows that the provider has the reply, and returns whether it is new.
+async fn confirm(tx: &mut Tx, thread: &Thread, number: i64, status: &Delivery) -> Result<bool> {
+    let watermarks = watermarks::take_waiting(tx, thread, number).await?;
+    let is_news = delivery_status::record(tx, thread, number, status, Source::Provider).await?;
+    for watermark in &watermarks {
+        delivery_status::record(tx, thread, number, watermark, Source::Provider).await?;
+    }
+    Ok(is_news)
 }
 
 /// Records the outcome of an attempt.

@@ -37,6 +37,15 @@ pub(crate) async fn at_hand(db: &Db, key: Key<'_>) -> Result<Option<Arc<ThreadSt
     Ok(locked.or_else(|| db.reads_cached_rows().then(|| cached(db, key)).flatten()))
 }
 
+/// As [`at_hand`], unless it is older than a row that the reader has. After the cache has dropped a thread, a late
+/// signal can bring back an earlier version.
+pub(crate) async fn at_hand_for(db: &Db, thread: &Thread) -> Result<Option<Arc<ThreadState>>> {
+    let key = Key::Id(&thread.id);
+    let is_recent = |state: &Arc<ThreadState>| state.thread.version >= thread.version;
+    let locked = locked(db, key).await?;
+    Ok(locked.or_else(|| db.reads_cached_rows().then(|| cached(db, key)).flatten().filter(is_recent)))
+}
+
 /// A thread's state for a reader that accepts cached rows. It is read into the cache if it is missing.
 pub(crate) async fn get(db: &Db, key: Key<'_>) -> Result<Option<Arc<ThreadState>>> {
     match at_hand(db, key).await? {

@@ -1,9 +1,9 @@
 //! Applies the delivery statuses that a provider reports for our messages.
 
 use crate::conversations::threads;
-use crate::delivery::delivery_status::{self, Delivery};
+use crate::delivery::delivery_status::Delivery;
 use crate::delivery::provider_ids::ProviderId;
-use crate::delivery::{sender_threads, sending};
+use crate::delivery::{sender_threads, sending, watermarks};
 use crate::touchpoints::health::{self, Kind};
 use crate::touchpoints::test_messages;
 use crate::touchpoints::touchpoint_configs::TouchpointConfig;
@@ -53,15 +53,12 @@ pub(super) async fn take_all_until(
     status: &Status,
 ) -> Result {
     let mut tx = store.begin().await?;
-    let mut numbers = Vec::new();
+    let mut has_reply = false;
     if let Some(thread) = sender_threads::find(&tx, &config.touchpoint, &[to.key()]).await? {
         let thread = threads::lock(&tx, &thread.id).await?;
-        numbers = delivery_status::left_until(&tx, &thread, until).await?;
-        for number in &numbers {
-            sending::report(&mut tx, &thread, *number, &Delivery::from(status)).await?;
-        }
+        has_reply = watermarks::apply(&mut tx, &thread, until, &Delivery::from(status)).await?;
     }
-    if numbers.is_empty() {
+    if !has_reply {
         test_messages::take_watermark(&mut tx, config, to, until, status).await?;
     }
     tx.commit().await

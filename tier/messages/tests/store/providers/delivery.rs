@@ -13,6 +13,7 @@ use messages::conversations::conversation::Ending;
 use messages::conversations::routing_events::{self, Change, End};
 use messages::conversations::threads::{self, Thread};
 use messages::customers::contacts;
+use messages::delivery::delivery_status::{Delivery, State};
 use messages::delivery::{ingest, sending};
 use messages::maintenance::erasure;
 use messages::touchpoints::health::{self, Kind};
@@ -67,6 +68,42 @@ async fn the_window_runs_from_the_senders_time() {
             async |text| change!(shop, agent_actions::answer(&thread.conversation, "ana", draft(text)));
         assert_eq!(answer("late").await, Err(refusals::reply_forbidden(Cause::WindowClosed)));
         assert_eq!(answer("last").await, Ok(number), "a retry learns that it was stored");
+    }
+}
+
+#[tokio::test]
+async fn a_watermark_counts_only_for_an_attempt_that_the_provider_confirms() {
+    for shop in shops().await {
+        let config = shop.test_channel().await;
+        let thread = shop.receive(&config, Message::default()).await;
+        let state = async |number| {
+            let thread = threads::get(&shop.store, &thread.id).await.unwrap();
+            message::get(&shop.store, &thread, View::All, number).await.unwrap().delivery.unwrap().state
+        };
+        let mut numbers = Vec::new();
+        for text in ["confirmed", "overtaken", "lost", "repeated"] {
+            let number =
+                change!(shop, agent_actions::answer(&thread.conversation, "ana", draft(text))).unwrap();
+            change!(shop, sending::record_attempt(&thread, number)).unwrap();
+            numbers.push(number);
+        }
+        let [confirmed, overtaken, lost, repeated] = numbers[..] else { unreachable!() };
+        change!(shop, sending::accept(&thread, confirmed, &["a".to_owned()])).unwrap();
+        change!(shop, sending::settle(&thread, lost, &Delivery::of(State::PerhapsSent))).unwrap();
+
+        let to = Sender { address: "eva".into(), ..Sender::default() };
+        let watermark = Event::Watermark { to, until: shop.store.now(), status: Status::Read };
+        ingest::take(&shop.store, &config, watermark).await.unwrap();
+        assert_eq!(state(confirmed).await, State::Read);
+        assert_eq!(state(overtaken).await, State::Queued);
+        assert_eq!(state(lost).await, State::PerhapsSent);
+
+        change!(shop, sending::accept(&thread, overtaken, &["b".to_owned()])).unwrap();
+        assert_eq!(state(overtaken).await, State::Read);
+        shop.clock.advance(1);
+        change!(shop, sending::record_attempt(&thread, repeated)).unwrap();
+        change!(shop, sending::accept(&thread, repeated, &["c".to_owned()])).unwrap();
+        assert_eq!(state(repeated).await, State::Sent, "it has left after the watermark");
     }
 }
 
