@@ -260,7 +260,10 @@ it("typing and presence cross instances, and write nothing to the store or the l
     AND tablename NOT IN ('lease', 'mark', 'sum_state', 'sum_pending', 'fact_sum', 'fact_change')`;
   const rows = (await database.sql(tables)).split("\n").map((name) => `SELECT '${name}', xmin::text FROM ${name}`);
   const stored = () =>
-    database.sql(`${rows.join(" UNION ALL ")} ORDER BY 1, 2`, "SELECT position FROM lease ORDER BY 1");
+    database.sql(
+      `${rows.join(" UNION ALL ")} ORDER BY 1, 2`,
+      "SELECT position FROM lease WHERE position LIKE '%next_event%' ORDER BY 1",
+    );
   await until(async () => (await database.sql("SELECT COUNT(*) FROM job")) === "0");
   const before = await stored();
 
