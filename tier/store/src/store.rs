@@ -229,6 +229,8 @@ impl Store {
     /// Unless a write has just succeeded, commits one that leaves nothing behind. Its row is its own, so no other
     /// instance can hold it up.
     pub async fn check_writable(&self) -> Result {
+        // A commit on the coordinator says nothing of the workers.
+        citus::check_workers(self.shared.database.as_ref()).await?;
         let has_failed = self.take_failure();
         if !has_failed && self.shared.has_committed_within(COMMIT_COUNTS_FOR) {
             return Ok(());

@@ -78,6 +78,17 @@ pub(crate) async fn size_on_workers(database: &dyn Database) -> Result<i64> {
     Ok(from_catalog::<i64>(database, sql).await?.into_iter().sum())
 }
 
+/// Fails if a worker that has shards refuses a connection, and waits while one hangs.
+pub(crate) async fn check_workers(database: &dyn Database) -> Result {
+    let sql = "SELECT nodename || ':' || nodeport FROM pg_dist_node
+        WHERE CASE WHEN noderole = 'primary' AND groupid <> 0 AND groupid IN (SELECT groupid FROM pg_dist_placement)
+        THEN NOT citus_check_connection_to_node(nodename, nodeport) END";
+    match from_catalog::<String>(database, sql).await?.first() {
+        Some(worker) => Err(Error::Database(format!("the Citus worker {worker} does not answer: check it"))),
+        None => Ok(()),
+    }
+}
+
 /// Spreads tables over the workers while they are in use. After a failure, another run goes on with the same table.
 pub(crate) async fn distribute(
     database: &dyn Database,

@@ -8,6 +8,6 @@ mod commit_order_test;
 mod rule;
 
 pub use catalog::Progress;
-pub(crate) use catalog::{distribute, placements, size_on_workers};
+pub(crate) use catalog::{check_workers, distribute, placements, size_on_workers};
 pub(crate) use commit_order::in_commit_order;
 pub use rule::{DistributedTable, Reach, reach};
