@@ -25,8 +25,9 @@ const STARTING: Limits = Limits { all: 128, per_account: 64 };
 const LOCKING: Limits = Limits { all: 8, per_account: 4 };
 /// The longest wait for a permit.
 const WAIT_MAX: Duration = Duration::from_secs(3);
-/// How long a domain's follower counts as keeping up after the store has said so.
+/// How long the store's word on a domain's follower counts. Refused customers keep trying, and must not each cost a query.
 const KEEPS_UP_FOR: Duration = Duration::from_secs(1);
+const IS_BEHIND_FOR: Duration = Duration::from_millis(250);
 
 struct Gate {
     limits: Limits,
@@ -68,25 +69,31 @@ impl Gate {
 pub(crate) struct Admission {
     starting: Gate,
     locking: Gate,
-    /// The time at which each domain's follower was last found to keep up.
-    kept_up_at: Mutex<HashMap<String, Instant>>,
+    /// By domain.
+    followers: Mutex<HashMap<String, FollowerState>>,
+}
+
+#[derive(Clone, Copy)]
+struct FollowerState {
+    is_behind: bool,
+    known_until: Instant,
 }
 
 impl Default for Admission {
     fn default() -> Self {
-        Self { starting: Gate::new(STARTING), locking: Gate::new(LOCKING), kept_up_at: Mutex::default() }
+        Self { starting: Gate::new(STARTING), locking: Gate::new(LOCKING), followers: Mutex::default() }
     }
 }
 
 async fn is_follower_behind(tier: &Tier, domain: &str) -> Result<bool> {
-    let times = || tier.admission.kept_up_at.lock().unwrap_or_else(PoisonError::into_inner);
-    if times().get(domain).is_some_and(|at| at.elapsed() < KEEPS_UP_FOR) {
-        return Ok(false);
+    let followers = || tier.admission.followers.lock().unwrap_or_else(PoisonError::into_inner);
+    let known = followers().get(domain).copied().filter(|state| Instant::now() < state.known_until);
+    if let Some(state) = known {
+        return Ok(state.is_behind);
     }
     let is_behind = follower_lag::exists(&tier.store, domain).await?;
-    if !is_behind {
-        times().insert(domain.to_owned(), Instant::now());
-    }
+    let known_until = Instant::now() + if is_behind { IS_BEHIND_FOR } else { KEEPS_UP_FOR };
+    followers().insert(domain.to_owned(), FollowerState { is_behind, known_until });
     Ok(is_behind)
 }
 

@@ -235,7 +235,7 @@ pub enum View<'a> {
 
 /// A page of messages after a number, in order.
 pub async fn after(db: &Db, thread: &Thread, view: View<'_>, number: i64) -> Result<Vec<Message>> {
-    let state = thread_cache::at_hand(db, Key::Id(&thread.id)).await?;
+    let state = thread_cache::at_hand_for(db, thread).await?;
     match state.as_ref().and_then(|state| state.messages_after(number)) {
         Some(stored) => open_cached(db, thread, view, stored.iter().map(AsRef::as_ref)),
         None => select(db, thread, view, "AND number > ?", number).await,
@@ -248,7 +248,7 @@ pub async fn get(db: &Db, thread: &Thread, view: View<'_>, number: i64) -> Resul
 }
 
 async fn find(db: &Db, thread: &Thread, view: View<'_>, number: i64) -> Result<Option<Message>> {
-    let state = thread_cache::at_hand(db, Key::Id(&thread.id)).await?;
+    let state = thread_cache::at_hand_for(db, thread).await?;
     let mut found = match state.as_ref().and_then(|state| state.message(number)) {
         Some(stored) => open_cached(db, thread, view, [stored].into_iter())?,
         None => select(db, thread, view, "AND number = ?", number).await?,

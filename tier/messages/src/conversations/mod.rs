@@ -15,6 +15,7 @@ pub mod mentions;
 pub(crate) mod notices;
 pub mod outbound;
 pub mod ratings;
+pub mod read_ahead;
 pub mod routing_events;
 pub mod snoozes;
 pub mod tags;

@@ -49,6 +49,16 @@ pub async fn find(db: &Db, handle: &str) -> Result<Option<Thread>> {
     thread_cache::thread(db, Key::Handle(handle)).await
 }
 
+/// Brings a cached thread up to a reader's last message and change. The reader may come from an instance that has
+/// failed before it could send its signal, and must not be shown an earlier state.
+pub async fn catch_up(db: &Db, id: &ThreadId, number: i64, change: i64) -> Result {
+    let cached = thread_cache::at_hand(db, Key::Id(id)).await?;
+    if cached.is_some_and(|state| state.thread.last_number < number || state.thread.last_change < change) {
+        thread_cache::get_current(db, Key::Id(id)).await?;
+    }
+    Ok(())
+}
+
 /// Locks a thread by its id.
 pub async fn lock(tx: &Tx, id: &ThreadId) -> Result<Thread> {
     let state = thread_cache::lock(tx, Key::Id(id)).await?;

@@ -12,6 +12,7 @@ use messages::base::signals::Topic;
 use messages::content::message::{self, View};
 use messages::conversations::agent_actions;
 use messages::conversations::conversation::{self, Conversation, Ending};
+use messages::conversations::read_ahead::{self, Subjects};
 use messages::conversations::routing_events::{Change, End};
 use messages::conversations::threads::{self, Details};
 use messages::customers::contacts::Identity;
@@ -166,6 +167,33 @@ async fn without_signals_a_desk_finds_its_assignment_even_if_the_follower_is_lat
         is_waiting.push(work.due_at().is_some());
     }
     assert_eq!(is_waiting, [true, true, true, true, false]);
+}
+
+#[tokio::test]
+async fn without_signals_a_reader_gets_nothing_older_than_it_has() {
+    let shop = Shop::on_sqlite().await;
+    let other = shop.open_at(&shop.location).await.unwrap().with_cached_rows();
+    shop.write("customer", draft("one")).await;
+    threads::find(&other, "customer").await.unwrap();
+    let thread = shop.write("customer", draft("two")).await;
+    let thread = threads::get(&shop.store, &thread.id).await.unwrap();
+    assert_eq!(message::after(&other, &thread, View::All, 1).await.unwrap().len(), 1);
+
+    assert_eq!(threads::get(&other, &thread.id).await.unwrap().last_number, 1, "it is cached");
+    threads::catch_up(&other, &thread.id, 2, 0).await.unwrap();
+    assert_eq!(threads::get(&other, &thread.id).await.unwrap().last_number, 2);
+}
+
+#[tokio::test]
+async fn events_that_were_read_ahead_find_their_thread_in_the_cache() {
+    let shop = Shop::on_sqlite().await;
+    let thread = shop.assigned("customer", "one").await;
+    let routing = conversation::get(&shop.store, &thread.conversation).await.unwrap().routing;
+    let other = shop.open_at(&shop.location).await.unwrap();
+    let subjects = Subjects { routings: [routing, "unknown".to_owned()].into(), ..Subjects::default() };
+    read_ahead::fill_caches(&other, DOMAIN, &subjects).await.unwrap();
+    shop.store.write("DELETE FROM thread", Vec::new()).await.unwrap();
+    assert!(threads::find(&other.with_cached_rows(), "customer").await.unwrap().is_some());
 }
 
 #[tokio::test]

@@ -6,6 +6,7 @@ use crate::cluster::directory;
 use messages::accounts::cluster_config;
 use messages::accounts::domains::Domain;
 use messages::conversations::conversation::{Ending, Stage};
+use messages::conversations::read_ahead::Subjects;
 use messages::conversations::routing_events::{self, Arrival, Change, End, Wait};
 use messages::reporting::facts::legs::{self, Cause};
 use messages::reporting::facts::offers::{self, Offer, Outcome};
@@ -15,6 +16,7 @@ use messages::{Result, Tx};
 use proto::v1::{
     self, Event, event::Kind, queue_hours::State, transfer_destination::Target, waiting_place::Place,
 };
+use std::collections::BTreeSet;
 
 /// Whether the event's subject must be read again.
 pub(super) fn changes_resource(event: &Event) -> bool {
@@ -50,6 +52,28 @@ pub(super) fn needs_locks(event: &Event) -> bool {
                     | Kind::PresenceChanged(_)
             )
         )
+}
+
+/// What a batch's events are about.
+pub(super) fn subjects<'a>(events: impl Iterator<Item = &'a Event>) -> Subjects {
+    let (mut subjects, mut arrived) = (Subjects::default(), BTreeSet::new());
+    for event in events.filter(|event| !event.conversation.is_empty()) {
+        match &event.kind {
+            Some(Kind::Arrived(arrival)) => {
+                arrived.insert(&event.conversation);
+                subjects.arrivals.insert(arrival.reference.clone().into());
+            }
+            Some(Kind::Assigned(assigned)) => drop(subjects.agents.insert(assigned.agent.clone())),
+            Some(Kind::Waiting(waiting)) => {
+                subjects.queues.extend(wait(waiting.clone()).into_iter().flat_map(|wait| wait.queues));
+            }
+            _ => {}
+        }
+        if !arrived.contains(&event.conversation) {
+            subjects.routings.insert(event.conversation.clone());
+        }
+    }
+    subjects
 }
 
 /// Locks the threads of a batch's events together.

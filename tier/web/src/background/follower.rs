@@ -8,6 +8,7 @@ use futures::FutureExt;
 use messages::accounts::cluster_config::{self, Resource};
 use messages::accounts::domains::{self, Domain, EVENTS, Position};
 use messages::accounts::follower_lag;
+use messages::conversations::read_ahead;
 use messages::leases::{self, LEASE_MS, Lease};
 use messages::maintenance::restore;
 use messages::{Patience, Tx, transact};
@@ -17,7 +18,7 @@ use std::time::Duration;
 use tokio::time::{Instant, timeout};
 
 /// Events of one transaction; their threads are locked meanwhile.
-const BATCH_MAX: usize = 256;
+const BATCH_MAX: usize = 512;
 /// The same if they are known to need locks.
 const LOCKED_MAX: usize = 64;
 const BATCH_MIN: usize = 4;
@@ -26,8 +27,12 @@ const BATCH_TIME_MAX: Duration = Duration::from_millis(500);
 /// This many older events without a pause are a backlog. Their age alone could be a difference between clocks.
 const BACKLOG_EVENTS: usize = 64;
 const BACKLOG_MS: i64 = 3_000;
-/// A batch in which the kinds of events alternate more often takes locks as a whole.
-const PARTS_MAX: usize = 5;
+/// A batch is cut into this many parts, or into more if they have `PART_MIN` events on average. Otherwise it takes locks as
+/// a whole.
+const PARTS_ALWAYS: usize = 5;
+const PART_MIN: usize = 4;
+/// In a smaller batch, events make their own reads.
+const READ_AHEAD_MIN: usize = 24;
 /// One command causes several events, which should share a batch.
 const GATHER: Duration = Duration::from_millis(10);
 const RENEW: Duration = Duration::from_millis(LEASE_MS as u64 / 3);
@@ -62,9 +67,10 @@ impl Item {
 }
 
 /// Cuts a batch so that an agent's change of status does not make all conversations around it take locks.
-fn parts(items: &[Item]) -> Vec<&[Item]> {
-    let parts: Vec<&[Item]> = items.chunk_by(|one, next| one.needs_locks() == next.needs_locks()).collect();
-    if parts.len() <= PARTS_MAX { parts } else { items.chunks(LOCKED_MAX).collect() }
+fn parts<T>(items: &[T], needs_locks: impl Fn(&T) -> bool) -> Vec<&[T]> {
+    let parts: Vec<&[T]> = items.chunk_by(|one, next| needs_locks(one) == needs_locks(next)).collect();
+    let is_worth_cutting = parts.len() <= PARTS_ALWAYS.max(items.len() / PART_MIN);
+    if is_worth_cutting { parts } else { items.chunks(LOCKED_MAX).collect() }
 }
 
 /// What one transaction stores.
@@ -111,12 +117,17 @@ impl Follower {
             let all = self.next_batch(&mut source, unbroken > 0).await?;
             let is_full = all.len() >= self.batch_size.min(BACKLOG_EVENTS);
             unbroken = if is_full { unbroken + all.len() } else { 0 };
-            let mut took = Duration::ZERO;
-            for part in parts(&all) {
+            let (began, mut took) = (Instant::now(), Duration::ZERO);
+            if all.len() >= READ_AHEAD_MIN || unbroken > 0 {
+                let subjects = events::subjects(all.iter().filter_map(Item::event));
+                read_ahead::fill_caches(&self.tier.store, &self.domain, &subjects).await?;
+            }
+            for part in parts(&all, Item::needs_locks) {
                 let batch = self.prepare(&cluster, part, unbroken >= BACKLOG_EVENTS).await?;
                 took += transact!(self.tier.store, |tx| self.apply(tx, &batch).boxed().await).await?;
                 self.place = batch.place;
             }
+            tracing::debug!(events = all.len(), applying = ?took, in_all = ?began.elapsed(), "followed events");
             self.batch_size = batch_size_after(self.batch_size, all.len(), took);
         }
     }
@@ -237,9 +248,23 @@ mod tests {
     use super::*;
 
     #[test]
+    fn a_batch_is_cut_around_its_events_that_need_locks_unless_they_are_many() {
+        for (events, expected) in [
+            ("....".to_owned(), vec![4]),
+            ("..LL.".to_owned(), vec![2, 2, 1]),
+            (".L.L.L".to_owned(), vec![6]),
+            (".......L".repeat(4), [7, 1].repeat(4)),
+            (".L".repeat(40), vec![64, 16]),
+        ] {
+            let parts = parts(events.as_bytes(), |event| *event == b'L');
+            assert_eq!(parts.iter().map(|part| part.len()).collect::<Vec<_>>(), expected, "{events}");
+        }
+    }
+
+    #[test]
     fn a_batch_is_as_large_as_fits_its_time() {
         for (size, count, took_ms, next) in
-            [(256, 1, 1, 256), (64, 64, 2_000, 16), (64, 1, 9_000, 4), (4, 4, 1, 8)]
+            [(512, 2, 1, 512), (64, 64, 2_000, 16), (64, 1, 9_000, 4), (4, 4, 1, 8)]
         {
             assert_eq!(batch_size_after(size, count, Duration::from_millis(took_ms)), next, "{took_ms} ms");
         }

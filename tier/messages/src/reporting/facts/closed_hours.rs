@@ -21,12 +21,12 @@ record! {
 }
 
 /// A queue's hours from a time on.
-pub(super) struct Hours {
+pub(crate) struct Hours {
     from: i64,
     closures: Arc<Vec<Closure>>,
 }
 
-pub(super) async fn since(db: &Db, queue: &str, from: i64) -> Result<Hours> {
+pub(crate) async fn since(db: &Db, queue: &str, from: i64) -> Result<Hours> {
     let sql = "SELECT began_at, ended_at FROM closure WHERE queue = $1
         AND began_at >= COALESCE((SELECT MAX(began_at) FROM closure WHERE queue = $1 AND began_at <= $2), $2)";
     // From the start of the day, so that a queue's segments share few cached results.

@@ -83,8 +83,9 @@ impl Watch {
         after: i64,
         change: i64,
     ) -> Result<Self> {
-        let thread =
-            conversation::find(&store.with_cached_rows(), &conversation).await?.unwrap_or_default().thread;
+        let cached = store.with_cached_rows();
+        let thread = conversation::find(&cached, &conversation).await?.unwrap_or_default().thread;
+        threads::catch_up(&cached, &thread, after, change).await?;
         Ok(Self {
             tag,
             conversation,
