@@ -29,25 +29,44 @@ const ARRIVAL_MAX: Duration = Duration::from_millis(500);
 /// The follower may be late by this much without a fault, as when it takes a domain over.
 const FOLLOWER_LATE_MAX_MS: i64 = 2 * messages::leases::LEASE_MS;
 
+/// The reason why a job needs another attempt.
+enum Setback {
+    /// The follower has not stored the conversation's arrival yet.
+    NotArrived,
+    Problem(Problem),
+}
+
+impl<E: Into<Problem>> From<E> for Setback {
+    fn from(error: E) -> Self {
+        Self::Problem(error.into())
+    }
+}
+
+type Attempt<T = ()> = std::result::Result<T, Setback>;
+
 /// Makes a job's request, and ends the job. An error asks for another attempt.
 pub(crate) async fn make(tier: &Tier, store: &Store, job: &mut Job) -> Result {
-    let outcome = send_request(tier, store, job).await;
-    if outcome != Err(not_arrived()) || tier.store.now() - job.created_at >= FOLLOWER_LATE_MAX_MS {
-        return outcome;
+    let problem = match send_request(tier, store, job).await {
+        Ok(()) => return Ok(()),
+        Err(Setback::Problem(problem)) => return Err(problem),
+        Err(Setback::NotArrived) => Problem::unavailable("its arrival is not among the followed events yet"),
+    };
+    if tier.store.now() - job.created_at >= FOLLOWER_LATE_MAX_MS {
+        return Err(problem);
     }
     // This is no failure yet, so it is not logged as one.
     let tx = tier.store.begin().await?;
-    let error = Cause::Cluster.with(not_arrived()).job_error();
+    let error = Cause::Cluster.with(problem).job_error();
     jobs::retry(&tx, job, &error, retry::pause_ms(job.attempts, FOLLOWER_LATE_MAX_MS / 2)).await?;
     Ok(tx.commit().await?)
 }
 
-async fn send_request(tier: &Tier, store: &Store, job: &mut Job) -> Result {
+async fn send_request(tier: &Tier, store: &Store, job: &mut Job) -> Attempt {
     let conversation = &conversation::get(store, &job.place.subject.clone().into()).await?;
     if let Task::TakeBack(turn) | Task::CallBack(turn) = job.task
         && !runs::is_at_turn(&tier.store, &conversation.id, turn).await?
     {
-        return retry::never(&tier.store, job).await;
+        return Ok(retry::never(&tier.store, job).await?);
     }
     let is_booked = conversation.is_call && calls::get(&tier.store, &conversation.id).await?.is_booked;
     let refusal = match request(&job.task, conversation, is_booked)? {
@@ -69,7 +88,7 @@ async fn send_request(tier: &Tier, store: &Store, job: &mut Job) -> Result {
         None => None,
     };
     let Some(reason) = refusal else {
-        return retry::never(&tier.store, job).await;
+        return Ok(retry::never(&tier.store, job).await?);
     };
     let mut tx = tier.store.begin().await?;
     if let Task::Start(start) = &mut job.task
@@ -104,7 +123,7 @@ async fn send_request(tier: &Tier, store: &Store, job: &mut Job) -> Result {
 }
 
 /// The follower ends a start's job. A write of that job would wait for the follower's commit, with a connection of the store.
-async fn await_arrival(tier: &Tier, job: &Job, conversation: &Conversation) -> Result {
+async fn await_arrival(tier: &Tier, job: &Job, conversation: &Conversation) -> Attempt {
     let mut changes = tier.store.subscribe(Topic::Thread(&conversation.thread));
     let deadline = Instant::now() + ARRIVAL_MAX;
     let cached = tier.store.with_cached_rows();
@@ -113,7 +132,7 @@ async fn await_arrival(tier: &Tier, job: &Job, conversation: &Conversation) -> R
             return Ok(());
         }
     }
-    if jobs::exists(&tier.store, job).await? { Err(not_arrived()) } else { Ok(()) }
+    if jobs::exists(&tier.store, job).await? { Err(Setback::NotArrived) } else { Ok(()) }
 }
 
 async fn service(tier: &Tier, domain: &str) -> Result<Actor> {
@@ -135,16 +154,12 @@ async fn acting(tier: &Tier, task: &Task, domain: &str) -> Result<Cluster> {
     }))
 }
 
-fn not_arrived() -> Problem {
-    Problem::unavailable("its arrival is not among the followed events yet")
-}
-
 /// `None` if the task is out of date. `is_booked` marks a callback.
 fn request(
     task: &Task,
     conversation: &Conversation,
     is_booked: bool,
-) -> Result<Option<(&'static str, Value)>> {
+) -> Attempt<Option<(&'static str, Value)>> {
     let about = json!({ "conversation": conversation.routing });
     Ok(match (task, conversation.stage) {
         (Task::Start(start), Stage::Starting) => Some(start_request(start, conversation)),
@@ -152,7 +167,7 @@ fn request(
         // Its next wait asks again.
         (Task::Prioritise(_), Stage::Starting | Stage::Assigned | Stage::Transferring) => None,
         (_, Stage::Starting | Stage::Transferring) => {
-            return Err(not_arrived());
+            return Err(Setback::NotArrived);
         }
         (Task::Idle, _) => Some((
             "Supervisor/SetIdle",
@@ -207,15 +222,15 @@ async fn classify_refusal(
     job: &mut Job,
     conversation: &Conversation,
     problem: Problem,
-) -> Result<Option<String>> {
+) -> Attempt<Option<String>> {
     match (problem.reason.as_str(), &mut job.task) {
         ("REQUEST_TOO_OLD", Task::Start(_)) if has_started(tier, conversation).await? => {
-            return Err(not_arrived());
+            return Err(Setback::NotArrived);
         }
         ("FULL", Task::Start(_)) => return Ok(Some(problem.to_string())),
         // The cluster would repeat these refusals for the same id.
         ("REQUEST_TOO_OLD" | "REQUEST_ID_REUSED" | "FULL" | "LEVEL_TOO_LOW" | "QUARANTINED", _) => {}
-        _ if problem.is_transient() => return Err(problem),
+        _ if problem.is_transient() => return Err(problem.into()),
         // The conversation has ended or moved, and the store will say which.
         ("WRONG_STATE" | "UNKNOWN_CONVERSATION", Task::Leave) => {}
         // An agent is being connected, which ends the run unless it fails.
@@ -234,7 +249,7 @@ async fn classify_refusal(
         _ => return Ok(None),
     }
     job.request_id = client::request_id();
-    Err(problem)
+    Err(problem.into())
 }
 
 async fn has_started(tier: &Tier, Conversation { id, domain, .. }: &Conversation) -> Result<bool> {
