@@ -1,5 +1,6 @@
 //! The topics on which instances signal changes to each other.
 
+pub use store::cache::SignalledValues;
 pub use store::signals::{DirectSignals, Subscription};
 
 use store::signals::Audience;

@@ -1,13 +1,15 @@
 //! Rows that know which of them have changed, so that a viewer's work grows with the changes and not with the rows.
 
-use serde::Serialize;
+use serde::{Serialize, Serializer};
+use serde_json::value::RawValue;
 use std::collections::{BTreeMap, BTreeSet};
-use std::sync::Arc;
+use std::marker::PhantomData;
 use std::sync::atomic::{AtomicU64, Ordering};
+use std::sync::{Arc, OnceLock};
 use ts_rs::TS;
 
 /// A row of a table.
-pub(super) trait Keyed: Clone + PartialEq {
+pub(super) trait Keyed: Clone + PartialEq + Serialize {
     fn key(&self) -> String;
 }
 
@@ -19,18 +21,40 @@ pub(super) struct Table<Row> {
     /// The serial of the state before, and the keys at which that differs.
     parent: u64,
     touched: Vec<String>,
+    /// The changes since that state, for readers who see them all.
+    all_changes: OnceLock<Arc<RawValue>>,
 }
 
 impl<Row> Default for Table<Row> {
     fn default() -> Self {
-        Self { serial: 0, rows: BTreeMap::new(), parent: 0, touched: Vec::new() }
+        Self {
+            serial: 0,
+            rows: BTreeMap::new(),
+            parent: 0,
+            touched: Vec::new(),
+            all_changes: OnceLock::new(),
+        }
     }
 }
 
 /// Rows by their keys. One without a value is gone.
-#[derive(Debug, PartialEq, Serialize, TS)]
+#[derive(Serialize, TS)]
 #[ts(rename = "LiveRows")]
-pub(super) struct Rows<Row>(BTreeMap<String, Option<Row>>);
+pub(super) struct Rows<Row>(#[ts(as = "BTreeMap<String, Option<Row>>")] SharedJson<Row>);
+
+struct SharedJson<Row>(Arc<RawValue>, PhantomData<Row>);
+
+impl<Row> Serialize for SharedJson<Row> {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        self.0.serialize(serializer)
+    }
+}
+
+impl<Row> Rows<Row> {
+    fn new(json: Arc<RawValue>) -> Self {
+        Self(SharedJson(json, PhantomData))
+    }
+}
 
 impl<Row: Keyed> Table<Row> {
     /// The state with these rows: the same one, if nothing differs.
@@ -42,7 +66,7 @@ impl<Row: Keyed> Table<Row> {
             return Arc::clone(self);
         }
         let serial = LAST_SERIAL.fetch_add(1, Ordering::Relaxed) + 1;
-        Arc::new(Self { serial, rows, parent: self.serial, touched })
+        Arc::new(Self { serial, rows, parent: self.serial, touched, all_changes: OnceLock::new() })
     }
 
     fn differences(&self, other: &BTreeMap<String, Row>) -> Vec<String> {
@@ -54,22 +78,42 @@ impl<Row: Keyed> Table<Row> {
         self.rows.get(key)
     }
 
-    /// The changes since any previous state, for a reader who sees only some rows. `None` without any.
-    pub(super) fn since(&self, former: &Self, sees: impl Fn(&Row) -> bool) -> Option<Rows<Row>> {
+    fn all_since(&self, former: &Self) -> Option<Rows<Row>> {
+        if self.parent != former.serial || self.serial == former.serial {
+            return self.visible_since(former, |_| true);
+        }
+        let rows = || self.touched.iter().map(|key| (key, self.get(key))).collect();
+        let json = self.all_changes.get_or_init(|| to_json(&rows()));
+        Some(Rows::new(Arc::clone(json)))
+    }
+
+    /// The changes since any previous state, for a reader who sees some rows, or all without a filter. `None` without any.
+    pub(super) fn since(&self, former: &Self, sees: Option<impl Fn(&Row) -> bool>) -> Option<Rows<Row>> {
+        match sees {
+            Some(sees) => self.visible_since(former, sees),
+            None => self.all_since(former),
+        }
+    }
+
+    fn visible_since(&self, former: &Self, sees: impl Fn(&Row) -> bool) -> Option<Rows<Row>> {
         if self.serial == former.serial {
             return None;
         }
-        let touched =
-            if self.parent == former.serial { self.touched.clone() } else { former.differences(&self.rows) };
+        let is_child = self.parent == former.serial;
+        let touched = if is_child { &self.touched } else { &former.differences(&self.rows) };
         let mut changes = BTreeMap::new();
         for key in touched {
-            let row = self.get(&key).filter(|row| sees(row));
-            if row.is_some() || former.get(&key).is_some_and(&sees) {
-                changes.insert(key, row.cloned());
+            let row = self.get(key).filter(|row| sees(row));
+            if row.is_some() || former.get(key).is_some_and(&sees) {
+                changes.insert(key, row);
             }
         }
-        (!changes.is_empty()).then_some(Rows(changes))
+        (!changes.is_empty()).then(|| Rows::new(to_json(&changes)))
     }
+}
+
+fn to_json<Row: Serialize>(rows: &BTreeMap<&String, Option<&Row>>) -> Arc<RawValue> {
+    serde_json::value::to_raw_value(rows).expect("rows are plain data").into()
 }
 
 #[cfg(test)]
@@ -87,8 +131,9 @@ mod tests {
         #[test]
         fn a_reader_who_skips_states_has_exactly_its_rows(
             states in prop::collection::vec((prop::collection::btree_map(0..5u8, 0..4u8, 0..5), any::<bool>()), 1..20),
+            sees_all in any::<bool>(),
         ) {
-            let sees = |row: &(u8, u8)| row.1 != 0;
+            let sees = |row: &(u8, u8)| sees_all || row.1 != 0;
             let mut table = Arc::new(Table::default());
             let mut read = Arc::clone(&table);
             let mut copy = BTreeMap::new();
@@ -97,7 +142,10 @@ mod tests {
                 if !is_read {
                     continue;
                 }
-                for (key, row) in table.since(&read, sees).into_iter().flat_map(|rows| rows.0) {
+                let changes = table.since(&read, (!sees_all).then_some(sees));
+                let changes: Option<BTreeMap<String, Option<(u8, u8)>>> =
+                    changes.map(|rows| serde_json::from_str(&serde_json::to_string(&rows).unwrap()).unwrap());
+                for (key, row) in changes.into_iter().flatten() {
                     let replaced = match row {
                         Some(row) => copy.insert(key, row),
                         None => copy.remove(&key),

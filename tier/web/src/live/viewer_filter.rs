@@ -17,12 +17,17 @@ use std::sync::Arc;
 pub(crate) struct Rights<'a>(pub(crate) &'a [String]);
 
 impl Rights<'_> {
+    /// A test of rows, unless the viewer sees them all.
+    fn filter<Row>(self, sees: impl Fn(&Row) -> bool) -> Option<impl Fn(&Row) -> bool> {
+        (!self.0.is_empty()).then_some(sees)
+    }
+
     fn have(self, queue: &String) -> bool {
-        self.0.is_empty() || self.0.contains(queue)
+        self.0.contains(queue)
     }
 
     fn have_any(self, queues: &[String]) -> bool {
-        self.0.is_empty() || queues.iter().any(|queue| self.0.contains(queue))
+        queues.iter().any(|queue| self.0.contains(queue))
     }
 }
 
@@ -84,23 +89,26 @@ impl ViewerFilter {
         let sees_flow = |row: &ActiveRuns| {
             rights.have_any(now.touchpoints.get(&row.touchpoint).map_or(&[], |touchpoint| &touchpoint.queues))
         };
+        let sees_load = |row: &Load| rights.have(&row.queue) || rights.have_any(&row.queues);
+        let sees_touchpoint = |row: &Touchpoint| rights.have_any(&row.queues);
+        let sees_queue_tally = |row: &QueueTally| rights.have(&row.queue);
+        let sees_agent_tally = |row: &AgentTally| rights.have(&row.queue);
+        let sees_curve = |row: &Curve| rights.have(&row.queue);
+        let sees_conversation = |row: &Summary| rights.have(&row.conversation.queue);
         Changes {
             status: now.status,
-            queues: now.queues.since(&then.queues, |row| rights.have(&row.id)),
-            agents: now.agents.since(&then.agents, |row| rights.have_any(&row.queues)),
-            loads: now
-                .loads
-                .since(&then.loads, |row| rights.have(&row.queue) || rights.have_any(&row.queues)),
-            touchpoints: now.touchpoints.since(&then.touchpoints, |row| rights.have_any(&row.queues)),
-            flows: self.flows.since(&former.flows, sees_flow),
-            queue_tallies: self.queue_tallies.since(&former.queue_tallies, |row| rights.have(&row.queue)),
-            agent_tallies: day.agent_tallies.since(&former_day.agent_tallies, |row| rights.have(&row.queue)),
-            curves: day.curves.since(&former_day.curves, |row| rights.have(&row.queue)),
-            former_curves: day.former_curves.since(&former_day.former_curves, |row| rights.have(&row.queue)),
-            conversations: self
-                .list
-                .rows
-                .since(&former.list.rows, |row| rights.have(&row.conversation.queue)),
+            queues: now.queues.since(&then.queues, rights.filter(|row: &Queue| rights.have(&row.id))),
+            agents: now.agents.since(&then.agents, rights.filter(|row: &Agent| rights.have_any(&row.queues))),
+            loads: now.loads.since(&then.loads, rights.filter(sees_load)),
+            touchpoints: now.touchpoints.since(&then.touchpoints, rights.filter(sees_touchpoint)),
+            flows: self.flows.since(&former.flows, rights.filter(sees_flow)),
+            queue_tallies: self.queue_tallies.since(&former.queue_tallies, rights.filter(sees_queue_tally)),
+            agent_tallies: day
+                .agent_tallies
+                .since(&former_day.agent_tallies, rights.filter(sees_agent_tally)),
+            curves: day.curves.since(&former_day.curves, rights.filter(sees_curve)),
+            former_curves: day.former_curves.since(&former_day.former_curves, rights.filter(sees_curve)),
+            conversations: self.list.rows.since(&former.list.rows, rights.filter(sees_conversation)),
             outline: (self.list.outline != former.list.outline).then(|| Outline::clone(&self.list.outline)),
             list_problem: self.list.problem.as_ref().map(Problem::refusal),
         }

@@ -9,7 +9,8 @@ use super::watch::{ThreadView, Watch, WatchEvent, next_watch_event};
 use crate::http::Request;
 use crate::http::socket::{self, Socket, SocketEvent, Throttle};
 use crate::problem::Refusal;
-use crate::staff::{Caller, Directory};
+use crate::staff::Caller;
+use crate::staff::directory::{self, Directory};
 use crate::{Problem, Result};
 use axum::response::Response;
 use futures::FutureExt;
@@ -36,7 +37,7 @@ const UNANSWERED_MAX: u32 = 3;
 const WORK_PAUSE: Duration = Duration::from_millis(100);
 /// Long enough for a message's read mark to be committed.
 const UNREAD_PAUSE: Duration = Duration::from_millis(200);
-/// A directory takes some fifteen statements.
+/// A directory takes some ten statements.
 const DIRECTORIES: Pace = Pace { per_window: Duration::from_millis(10), pause_min: WORK_PAUSE };
 /// Administrators are few, and see their own changes at once.
 const OWN_DIRECTORIES: Pace = Pace { per_window: Duration::ZERO, pause_min: WORK_PAUSE };
@@ -337,7 +338,7 @@ impl Window {
 
     async fn show_directory(&mut self) -> Result {
         self.renew_rights().await?;
-        let directory = Box::new(crate::staff::directory(&self.caller).await?);
+        let directory = Box::new(directory::read(&self.caller).await?);
         self.phone.clone_from(&directory.phone);
         // The settings may have changed what its rows show.
         self.inbox.renew(&self.caller).await?;

@@ -1,0 +1,177 @@
+//! The facts that all screens use. A page gets them when it loads, and again after each change.
+
+use super::desk::phone_lines::{self, CallLine};
+use super::{Caller, auth, connections};
+use crate::api::answers;
+use crate::{Result, http};
+use channels::{Capabilities, Channel, SenderIdentity};
+use messages::Store;
+use messages::accounts::cluster_config::{self, Kind, Resource};
+use messages::accounts::domains::{self, Domain};
+use messages::automations::connections::health::Notice;
+use messages::base::signals::{SignalledValues, Topic};
+use messages::content::uploads::Rules;
+use messages::staff::users::{Role, User};
+use messages::touchpoints::health::{self, Health};
+use messages::touchpoints::touchpoint_configs::{self, TouchpointConfig};
+use serde_json::value::{RawValue, to_raw_value};
+use std::collections::BTreeMap;
+use std::time::Duration;
+
+/// The time after which the shared part is read again, in case a signal was lost.
+const SHARED_LIFE: Duration = Duration::from_secs(2);
+
+answers! {
+    /// The facts that all screens use.
+    pub(super) struct Directory {
+        user: User,
+        /// The user's signature for e-mails, as HTML.
+        signature: String,
+        /// The user's agent in this domain; empty if there is none.
+        agent: String,
+        domain: Domain,
+        /// All that the user may open.
+        domains: Vec<Domain>,
+        #[ts(as = "Vec<Resource>")]
+        queues: Box<RawValue>,
+        #[ts(as = "Vec<Resource>")]
+        touchpoints: Box<RawValue>,
+        /// The touchpoints at which an agent can start a written conversation.
+        #[ts(as = "Vec<String>")]
+        apps: Box<RawValue>,
+        /// The lines at which the user's agent can call, its likeliest first.
+        lines: Vec<CallLine>,
+        /// The user's extension or number, as it was typed; optional.
+        pub(super) phone: String,
+        /// By touchpoint, where it has a connector.
+        #[ts(as = "BTreeMap<String, TouchpointCapabilities>")]
+        carriage: Box<RawValue>,
+        /// The channels whose conversations can wait in an inbox.
+        inbox_channels: Vec<Channel>,
+        /// For administrators: the touchpoints with a lasting failure.
+        notices: Vec<Health>,
+        /// The same of connections and rules.
+        automation_notices: Vec<Notice>,
+        /// For administrators: the end of the day, while a daily limit is reached.
+        daily_limit_until: Option<i64>,
+        /// The connections whose records stand beside a conversation.
+        crms: Vec<connections::Crm>,
+        /// Whether a search finds the words of messages.
+        searches_messages: bool,
+        #[serde(flatten)]
+        rules: messages::automations::rules::definitions::Usage,
+        public_url: Option<String>,
+        now: i64,
+        /// The version of the pages.
+        version: String,
+    }
+
+    /// What can be sent through a touchpoint.
+    struct TouchpointCapabilities {
+        #[serde(flatten)]
+        capabilities: Capabilities,
+        channel: Channel,
+        files: Rules,
+        /// The link by which a customer starts to write to it; optional.
+        link: String,
+        #[serde(flatten)]
+        sender_identity: SenderIdentity,
+    }
+}
+
+/// The part that is the same for a domain's users. In a large centre it has over a megabyte, so they share its JSON.
+#[derive(Clone)]
+struct SharedPart {
+    queues: Box<RawValue>,
+    touchpoints: Box<RawValue>,
+    apps: Box<RawValue>,
+    carriage: Box<RawValue>,
+    phone_lines: Vec<TouchpointConfig>,
+}
+
+fn json(value: &impl serde::Serialize) -> Box<RawValue> {
+    to_raw_value(value).expect("settings are plain data")
+}
+
+impl SharedPart {
+    /// Administrators are few, and must see their own changes at any instance.
+    async fn for_caller(caller: &Caller) -> Result<Self> {
+        let (store, domain) = (caller.store(), &caller.domain.id);
+        if caller.user.role == Role::Administrator {
+            return Self::read(store, domain).await;
+        }
+        let cache = store.extension::<SignalledValues<String, Self>>();
+        let place = cache.place(domain, SHARED_LIFE, || store.subscribe(Topic::Directory(domain)));
+        place.value.get_or_try_init(|| Self::read(store, domain)).await.cloned()
+    }
+
+    async fn read(store: &Store, domain: &str) -> Result<Self> {
+        let configs = touchpoint_configs::list(store, domain).await?;
+        let mut carriage = BTreeMap::new();
+        for config in &configs {
+            let Ok(connector) = config.connector() else { continue };
+            let carried = TouchpointCapabilities {
+                capabilities: config.capabilities()?,
+                channel: config.channel,
+                files: config.settings.file_rules(),
+                link: config.line().link,
+                sender_identity: (connector.sender_identity)(&config.settings.own),
+            };
+            carriage.insert(&config.touchpoint, carried);
+        }
+        let apps: Vec<_> = carriage
+            .iter()
+            .filter(|(_, one)| one.capabilities.agent_may_begin && !one.capabilities.has_calls)
+            .map(|(id, _)| id)
+            .collect();
+        let queues = cluster_config::list(store, domain, Kind::Queue).await?;
+        Ok(Self {
+            queues: json(&cluster_config::with_unique_names(queues)),
+            touchpoints: json(&cluster_config::list(store, domain, Kind::Touchpoint).await?),
+            apps: json(&apps),
+            carriage: json(&carriage),
+            phone_lines: configs.iter().filter(|config| config.calls().is_some()).cloned().collect(),
+        })
+    }
+}
+
+pub(super) async fn read(caller: &Caller) -> Result<Directory> {
+    let (store, domain) = (caller.store(), &caller.domain.id);
+    let mut domains = domains::list(store, &caller.user.account).await?;
+    domains.retain(|domain| auth::access::has_domain(&caller.user, domain));
+    let shared = SharedPart::for_caller(caller).await?;
+    let is_administrator = caller.user.role == Role::Administrator;
+    Ok(Directory {
+        user: caller.user.clone(),
+        signature: messages::staff::signatures::get(store, &caller.user.id).await?,
+        agent: caller.agent().to_owned(),
+        domain: caller.domain.clone(),
+        domains,
+        queues: shared.queues,
+        touchpoints: shared.touchpoints,
+        apps: shared.apps,
+        lines: phone_lines::list(caller, &shared.phone_lines).await?,
+        phone: messages::staff::phones::of_user(store, &caller.user.id).await?.typed,
+        carriage: shared.carriage,
+        inbox_channels: Channel::WITH_INBOX.into(),
+        notices: if is_administrator { health::lasting(store, Some(domain)).await? } else { Vec::new() },
+        automation_notices: if is_administrator {
+            messages::automations::connections::health::lasting(store, Some(domain)).await?
+        } else {
+            Vec::new()
+        },
+        daily_limit_until: if is_administrator {
+            messages::accounts::daily_limits::reached_until(store, domain).await?
+        } else {
+            None
+        },
+        crms: connections::crms(caller).await?,
+        searches_messages: messages::lists::word_index::setting(store, &caller.user.account)
+            .await?
+            .is_enabled,
+        rules: messages::automations::rules::definitions::usage(store, domain).await?,
+        public_url: caller.tier.public_url.clone(),
+        now: store.now(),
+        version: http::assets::version().to_owned(),
+    })
+}
