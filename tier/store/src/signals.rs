@@ -4,12 +4,16 @@
 //! changed. So the subscribers of every instance find the change in their own cache.
 
 use crate::online_status::{OnlineRegistry, OnlineSignal};
-use std::collections::{BTreeSet, HashMap};
+use futures::task::AtomicWaker;
+use std::collections::{BTreeMap, BTreeSet, HashMap};
+use std::future::poll_fn;
 use std::hash::BuildHasher;
 use std::pin::Pin;
+use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard, OnceLock, PoisonError, Weak};
+use std::task::{Context, Poll};
 use std::time::Duration;
-use tokio::sync::watch;
+use tokio::task::coop::cooperative;
 use tokio::time::{Instant, Sleep, sleep_until};
 
 /// Subscribers read again without a signal after one to two times this, in case one was lost unnoticed.
@@ -48,11 +52,35 @@ impl Topic for OnlineSignal<'_> {
     }
 }
 
+/// How often a topic's subscribers were woken.
+#[derive(Default)]
+struct Counts {
+    /// By its own signals.
+    signals: AtomicU64,
+    /// By those, and after gaps.
+    wakings: AtomicU64,
+}
+
+/// A topic's subscribers. Each keeps its waker here for as long as it lives. A window waits for a dozen topics anew after
+/// each event, and entering a list of waiters for each would cost more than most events do.
+#[derive(Default)]
+struct Subscribers {
+    counts: Arc<Counts>,
+    wakers: BTreeMap<u64, Arc<AtomicWaker>>,
+}
+
+impl Subscribers {
+    fn wake(&self) {
+        self.counts.wakings.fetch_add(1, Ordering::SeqCst);
+        self.wakers.values().for_each(|waker| waker.wake());
+    }
+}
+
 /// The topics that have subscribers.
 #[derive(Default)]
 struct Topics {
-    /// Each with the count of its own signals.
-    senders: HashMap<String, watch::Sender<u64>>,
+    subscribers: HashMap<String, Subscribers>,
+    last_subscription: u64,
     /// For each topic, the groups of topics that it belongs to. A group is a topic too.
     groups: HashMap<String, BTreeSet<String>>,
 }
@@ -104,15 +132,16 @@ impl Signals {
         self.online_status.receive(topic);
         let topics = self.topics();
         let groups = topics.groups.get(topic).into_iter().flatten().map(String::as_str);
-        for subscribers in groups.chain([topic]).filter_map(|name| topics.senders.get(name)) {
-            subscribers.send_modify(|count| *count += 1);
+        for subscribers in groups.chain([topic]).filter_map(|name| topics.subscribers.get(name)) {
+            subscribers.counts.signals.fetch_add(1, Ordering::SeqCst);
+            subscribers.wake();
         }
     }
 
     pub(crate) fn wake_all(&self) {
         self.with_cache(|cache| cache.note_gap());
         self.online_status.note_gap();
-        self.topics().senders.values().for_each(|subscribers| subscribers.send_modify(|_| {}));
+        self.topics().subscribers.values().for_each(Subscribers::wake);
     }
 
     pub(crate) fn subscribe_direct(&self, topic: String) -> DirectSignals {
@@ -133,7 +162,12 @@ impl Signals {
         for member in &members {
             topics.groups.entry(member.clone()).or_default().insert(topic.clone());
         }
-        let receiver = Some(topics.senders.entry(topic.clone()).or_default().subscribe());
+        topics.last_subscription += 1;
+        let (id, waker) = (topics.last_subscription, Arc::default());
+        let subscribers = topics.subscribers.entry(topic.clone()).or_default();
+        subscribers.wakers.insert(id, Arc::clone(&waker));
+        let counts = Arc::clone(&subscribers.counts);
+        let seen = counts.wakings.load(Ordering::SeqCst);
         drop(topics);
         let spread = std::hash::RandomState::new().hash_one(&topic) % UNPROMPTED_MS;
         let unprompted = Duration::from_millis(UNPROMPTED_MS + spread);
@@ -141,7 +175,10 @@ impl Signals {
             signals: self.clone(),
             topic,
             members,
-            receiver,
+            id,
+            waker,
+            counts,
+            seen,
             pause: Duration::ZERO,
             unprompted,
             last: None,
@@ -156,7 +193,11 @@ pub struct Subscription {
     topic: String,
     /// Empty unless the topic is a group.
     members: Vec<String>,
-    receiver: Option<watch::Receiver<u64>>,
+    id: u64,
+    waker: Arc<AtomicWaker>,
+    counts: Arc<Counts>,
+    /// The count of wakings at the last return for a signal.
+    seen: u64,
     pause: Duration,
     unprompted: Duration,
     last: Option<Instant>,
@@ -182,7 +223,7 @@ impl DirectSignals {
 
 impl Subscription {
     fn count(&self) -> u64 {
-        self.receiver.as_ref().map_or(0, |receiver| *receiver.borrow())
+        self.counts.signals.load(Ordering::SeqCst)
     }
 
     /// Merges signals that come closer together than this.
@@ -207,39 +248,49 @@ impl Subscription {
     /// Whether a signal has come that [`Self::changed`] has not returned for.
     #[must_use]
     pub fn has_pending_signal(&self) -> bool {
-        self.receiver.as_ref().is_none_or(|receiver| receiver.has_changed().unwrap_or(true))
+        self.counts.wakings.load(Ordering::SeqCst) != self.seen
     }
 
     /// Returns when it is time to read: at once the first time. True after a signal. Safe to cancel.
     pub async fn changed(&mut self) -> bool {
         let mut signalled = false;
-        if let (Some(last), Some(receiver)) = (self.last, &mut self.receiver) {
-            if last.elapsed() < self.pause {
+        if let Some(last) = self.last {
+            if !self.pause.is_zero() && last.elapsed() < self.pause {
                 sleep_until(last + self.pause).await;
             }
             let due = last + self.unprompted;
-            let timer = self.timer.get_or_insert_with(|| Box::pin(sleep_until(due)));
-            signalled = loop {
-                tokio::select! {
-                    biased;
-                    _ = receiver.changed() => break true,
-                    () = timer.as_mut() => if timer.deadline() >= due { break false } else { timer.as_mut().reset(due) },
-                }
-            };
+            signalled = cooperative(poll_fn(|context| self.poll_changed(context, due))).await;
         }
         self.last = Some(Instant::now());
         signalled
+    }
+
+    fn poll_changed(&mut self, context: &mut Context<'_>, due: Instant) -> Poll<bool> {
+        self.waker.register(context.waker());
+        let wakings = self.counts.wakings.load(Ordering::SeqCst);
+        if std::mem::replace(&mut self.seen, wakings) != wakings {
+            return Poll::Ready(true);
+        }
+        let timer = self.timer.get_or_insert_with(|| Box::pin(sleep_until(due)));
+        while timer.as_mut().poll(context).is_ready() {
+            if timer.deadline() >= due {
+                return Poll::Ready(false);
+            }
+            timer.as_mut().reset(due);
+        }
+        Poll::Pending
     }
 }
 
 impl Drop for Subscription {
     fn drop(&mut self) {
-        self.receiver = None;
         let mut topics = self.signals.topics();
-        if !topics.senders.get(&self.topic).is_some_and(watch::Sender::is_closed) {
+        let Some(subscribers) = topics.subscribers.get_mut(&self.topic) else { return };
+        subscribers.wakers.remove(&self.id);
+        if !subscribers.wakers.is_empty() {
             return;
         }
-        topics.senders.remove(&self.topic);
+        topics.subscribers.remove(&self.topic);
         for member in &self.members {
             let Some(groups) = topics.groups.get_mut(member) else { continue };
             groups.remove(&self.topic);
