@@ -12,6 +12,7 @@ use messages::leases::{self, LEASE_MS, Lease};
 use messages::touchpoints::credentials;
 use messages::touchpoints::health::{self, Kind};
 use messages::touchpoints::touchpoint_configs::{self, LISTENERS, TouchpointConfig};
+use messages::{Patience, transact};
 use outside::{Fault, Retry};
 use std::convert::Infallible;
 use std::sync::atomic::{AtomicI64, Ordering};
@@ -71,8 +72,13 @@ impl Listener {
         self.cursor.lock().unwrap_or_else(PoisonError::into_inner).clone()
     }
 
+    /// The renewals of hundreds of mailboxes share their commits.
     async fn renew(&self) -> Result {
-        Ok(self.lease.renew(&self.tier.store, &self.cursor()).await?)
+        let renewed = transact!(self.tier.store, |tx| {
+            tx.patience = Patience::Long;
+            self.lease.advance(tx, &self.cursor(), 0).await
+        });
+        Ok(renewed.await?)
     }
 
     async fn keep_lease(&self) -> Result<Infallible> {

@@ -12,12 +12,16 @@ use lettre::transport::smtp::commands::{Auth, Data, Ehlo, Mail, Rcpt};
 use lettre::transport::smtp::extension::{ClientId, MailBodyParameter, MailParameter};
 use lettre::transport::smtp::response::Response;
 use outside::{Cause, Fault};
+use std::collections::BTreeMap;
 use std::error::Error as _;
 use std::fmt::Display;
+use std::sync::{Mutex, PoisonError};
 use std::time::Duration;
 
 /// An e-mail's outcome is stored only after this wait, so it is short.
 const QUIT_MAX: Duration = Duration::from_secs(2);
+/// The servers whose TLS parameters are kept.
+const TLS_PARAMETERS_MAX: usize = 100;
 
 pub(in crate::email) struct Session {
     server: Server,
@@ -82,12 +86,25 @@ async fn present_token(
     if response.has_code(334) { connection.command("\r\n").await } else { Ok(response) }
 }
 
+/// Building the parameters reads all of the system's certificates, which costs more than the rest of a send.
 fn tls(server: &Server) -> Result<TlsParameters, Error> {
-    let mut parameters = TlsParameters::builder(server.host.clone());
-    for certificate in outside::tls::certificates(&server.authority) {
-        parameters = parameters.add_root_certificate(Certificate::from_der(certificate.to_vec())?);
+    static BUILT: Mutex<BTreeMap<(String, String), TlsParameters>> = Mutex::new(BTreeMap::new());
+    let built = || BUILT.lock().unwrap_or_else(PoisonError::into_inner);
+    let key = (server.host.clone(), server.authority.clone());
+    if let Some(parameters) = built().get(&key) {
+        return Ok(parameters.clone());
     }
-    parameters.build_rustls()
+    let mut builder = TlsParameters::builder(server.host.clone());
+    for certificate in outside::tls::certificates(&server.authority) {
+        builder = builder.add_root_certificate(Certificate::from_der(certificate.to_vec())?);
+    }
+    let parameters = builder.build_rustls()?;
+    let mut built = built();
+    if built.len() >= TLS_PARAMETERS_MAX {
+        built.clear();
+    }
+    built.insert(key, parameters.clone());
+    Ok(parameters)
 }
 
 fn size_limit(greeting: &Response) -> Option<usize> {
