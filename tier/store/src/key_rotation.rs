@@ -1,5 +1,6 @@
 //! Rotates the master key while instances run, in three steps: add, rewrap, retire.
 
+use crate::cache::{CLEAR_ROWS, NOTICED_WITHIN};
 use crate::encryption::Key;
 use crate::keys::{Keys, file};
 use crate::master_key::{CHECK, check, current};
@@ -56,7 +57,7 @@ pub async fn rewrap(store: &Store) -> Result<usize> {
     }
     // Cached rows still hold their keys under an older master key.
     let tx = store.begin().await?;
-    tx.invalidate(crate::cache::CLEAR_ROWS);
+    tx.invalidate(CLEAR_ROWS);
     tx.commit().await?;
     Ok(count)
 }
@@ -77,6 +78,8 @@ pub async fn retire(store: &Store, path: &Path, archive: &Path) -> Result {
         }
     }
     file::create(archive, &store.keys.all())?;
+    // Right after a rewrap, instances still need an older key for cached values, and for requests that have read them.
+    tokio::time::sleep(2 * NOTICED_WITHIN).await;
     file::replace(path, &[newest])
 }
 

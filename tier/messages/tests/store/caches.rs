@@ -23,7 +23,7 @@ use messages::lists::desk_summaries::Work;
 use messages::maintenance::erasure;
 use messages::staff::sessions;
 use messages::staff::users::{self, Role, User};
-use messages::{Error, Result, Store, Tx, Write, encryption, transact, values};
+use messages::{Error, Result, Store, Tx, Write, encryption, key_rotation, transact, values};
 use outside::Cause;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::Duration;
@@ -135,6 +135,31 @@ async fn without_signals_a_setting_and_an_erased_key_leave_with_the_next_refresh
     change!(shop, erasure::erase(&thread.contact)).unwrap();
     assert!(threads::find(&other.with_cached_rows(), "customer").await.unwrap().is_some(), "it is cached");
     assert_eq!(read().await, ("Renamed".to_owned(), false));
+}
+
+#[tokio::test]
+async fn without_signals_a_master_key_is_retired_only_when_no_cache_needs_it() {
+    let shop = Shop::on_sqlite().await;
+    messages::refresh_caches(&shop.store).await.unwrap();
+    shop.write("customer", draft("one")).await;
+    let (cached, key_file) = (shop.store.with_cached_rows(), shop.folder.path().join("key"));
+    key_rotation::add(&key_file).unwrap();
+    let command = shop.open_at(&shop.location).await.unwrap();
+    key_rotation::rewrap(&command).await.unwrap();
+    let refresh_every_second = async {
+        for _ in 0..PATIENCE.as_secs() {
+            tokio::time::sleep(Duration::from_secs(1)).await;
+            messages::refresh_caches(&shop.store).await.unwrap();
+        }
+    };
+    let archive = shop.folder.path().join("old");
+    tokio::select! {
+        retired = key_rotation::retire(&command, &key_file, &archive) => retired.unwrap(),
+        () = refresh_every_second => panic!("the key was not retired"),
+    }
+    let thread = threads::find(&cached, "customer").await.unwrap().unwrap();
+    let with_the_last_key = shop.open_at(&shop.location).await.unwrap();
+    assert_eq!(thread.details(&with_the_last_key).map(drop), Ok(()));
 }
 
 #[tokio::test]

@@ -31,6 +31,9 @@ pub const VERIFY_ROWS: &str = "verify-rows";
 /// The generation that makes all instances drop their cached rows.
 pub const CLEAR_ROWS: &str = "clear-rows";
 
+/// The time after which a raised generation has reached every instance, even one that gets no signals.
+pub(crate) const NOTICED_WITHIN: Duration = Duration::from_secs(2);
+
 /// How long a reading of the generations counts, from its start.
 const TRUSTED_FOR: Duration = Duration::from_millis(1_800);
 /// Between two comparisons of all cached rows, in case a signal was lost unnoticed.
