@@ -14,18 +14,19 @@ const COUNTS = `SELECT (SELECT sum(calls) FROM pg_stat_statements(false)), sum(x
   pg_current_wal_lsn() - '0/0' FROM pg_stat_database`;
 const range = (length) => [...Array(length).keys()];
 
-async function startDatabase() {
+async function startDatabase(furtherSettings) {
   const database = await postgres();
-  const settings = Object.entries(DATABASE_SETTINGS).map(([name, value]) => `ALTER SYSTEM SET ${name} = '${value}'`);
-  await database.sql(...settings, "CREATE EXTENSION pg_stat_statements");
+  const settings = Object.entries({ ...DATABASE_SETTINGS, ...furtherSettings });
+  const changes = settings.map(([name, value]) => `ALTER SYSTEM SET ${name} = '${value}'`);
+  await database.sql(...changes, "CREATE EXTENSION pg_stat_statements");
   await database.stop();
   await database.start();
   return { ...database, pid: (await database.sql("SELECT pg_read_file('postmaster.pid')")).split("\n")[0] };
 }
 
 /** The first instance is also the node. `delayMs` is added to each round trip to the database. */
-export async function install(program, { instances = 1, delayMs = 0 } = {}) {
-  const [database, data, node] = [await startDatabase(), folder(), await freeAddress()];
+export async function install(program, { instances = 1, delayMs = 0, databaseSettings } = {}) {
+  const [database, data, node] = [await startDatabase(databaseSettings), folder(), await freeAddress()];
   const line = delayMs ? await delayLine(database.address, delayMs) : undefined;
   const store = line ? database.url.replace(database.address, line.address) : database.url;
   const started = [];

@@ -34,6 +34,12 @@ async function steadyRates(site, generator, seconds) {
   return site.rates(half);
 }
 
+/** The clock ticks of all processors so far, and those that a virtual machine's host has given to others. */
+function processorTicks() {
+  const ticks = readFileSync("/proc/stat", "utf8").split(/\s+/, 9).slice(1).map(Number);
+  return { all: ticks.reduce((sum, count) => sum + count), stolen: ticks.at(-1) };
+}
+
 /** Gives the function that makes a run. Progress goes to standard error. */
 export function runner(options) {
   async function run(site, name, { speed = 1, agents = options.agents, messagesPerS = MESSAGES_PER_S, ...more }) {
@@ -41,6 +47,7 @@ export function runner(options) {
     const files = join(options.reports ?? folder(), name);
     const json = join(folder(), "report.json");
     writeFileSync(`${files}.toml`, profile(agents, messagesPerS));
+    const before = processorTicks();
     const generator = launch(options.generator, [
       ...["centre", ...site.generatorFlags, "--profile", `${files}.toml`, "--keep"],
       ...["--speed", `${speed}`, "--duration", `${seconds}s`, "--json", json, "--html", `${files}.html`],
@@ -49,6 +56,8 @@ export function runner(options) {
     for (const stream of [generator.child.stdout, generator.child.stderr]) stream.pipe(process.stderr);
     const rates = isSearch ? undefined : await steadyRates(site, generator, seconds);
     await generator.ended;
+    const after = processorTicks();
+    const stolenShare = (after.stolen - before.stolen) / (after.all - before.all);
     writeFileSync(`${files}.log`, site.log());
     // A stage that breaks sets the exit code too, so only the report tells whether there was a run.
     if (!existsSync(json)) throw new Error(`the run ${name} has failed: see the generator's output above`);
@@ -61,14 +70,15 @@ export function runner(options) {
       process.exitCode = 1;
     }
     const idleRates = endsIdle && (await sleep(SETTLING_MS).then(() => site.rates(() => sleep(IDLE_MS))));
-    return { stages, stage: stages[0], rates, idleRates, delayMs: site.line?.meanMs() };
+    return { stages, stage: stages[0], rates, idleRates, stolenShare, delayMs: site.line?.meanMs() };
   }
 
   return async (build, purpose, load) => {
     const name = `${build.name}-${purpose}`;
     console.error(`\n== ${name}`);
     try {
-      return await run(await install(build.program, load), name, load);
+      const site = await install(build.program, { ...load, databaseSettings: options.databaseSettings });
+      return await run(site, name, load);
     } finally {
       await cleanUp();
     }

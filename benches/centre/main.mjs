@@ -23,6 +23,7 @@ function readOptions() {
       speed: text("1"),
       "against-speed": text("1"),
       agents: text("500"),
+      "database-setting": { type: "string", multiple: true, default: [] },
       reports: { type: "string" },
     },
   });
@@ -34,6 +35,11 @@ function readOptions() {
     if (Number(values[flag]) >= least) return Number(values[flag]);
     throw new Error(`--${flag} must be a number from ${least} on`);
   };
+  const setting = (given) => {
+    const match = /^(\w+)=([^']+)$/.exec(given);
+    if (match) return match.slice(1);
+    throw new Error(`--database-setting must have the form NAME=VALUE, without quotation marks: ${given}`);
+  };
   const builds = [{ name: "this", program: program("binary"), speed: number("speed", 0.125) }];
   if (values.against)
     builds.push({ name: "other", program: program("against"), speed: number("against-speed", 0.125) });
@@ -44,6 +50,7 @@ function readOptions() {
     threshold: values.max,
     seconds: Math.round(number("seconds", 4)),
     agents: Math.round(number("agents", 20)),
+    databaseSettings: Object.fromEntries(values["database-setting"].map(setting)),
     reports: values.reports,
   };
 }

@@ -16,6 +16,7 @@ const LOAD = {
   speed: ({ stage }) => stage.speed,
   "to the desk, median, ms": (run) => toDesk(run).p50_ms,
   "to the desk, p99, ms": (run) => toDesk(run).p99_ms,
+  "steal time in the whole run, %": ({ stolenShare }) => stolenShare * 100,
 };
 const COSTS = {
   ...LOAD,

@@ -45,7 +45,9 @@ async function describe(running) {
 /** The last log lines, background tasks, jobs and threads of each running process. */
 export const hangReport = async () => (await Promise.all([...watched].map(describe))).join("\n\n");
 
-// For a wait that has no limit of its own.
-setTimeout(async () => {
-  console.error(`${process.argv[1]} is still running, and may hang.\n${await hangReport()}`);
-}, SUSPECT_AFTER_MS).unref();
+// For a test's wait that has no limit of its own. Benchmarks use this harness too, and run longer.
+if (process.argv[1]?.endsWith(".test.js")) {
+  setTimeout(async () => {
+    console.error(`${process.argv[1]} is still running, and may hang.\n${await hangReport()}`);
+  }, SUSPECT_AFTER_MS).unref();
+}
