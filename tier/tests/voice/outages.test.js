@@ -28,7 +28,7 @@ async function twoInstances() {
   const instance = async () => start(["web", "--web", await freeAddress(), ...shared]);
   const instances = [await instance(), await instance()];
   const balancer = await relay(...instances.map(({ web }) => web));
-  return { instances, account: await setUp(balancer.url, await instances[0].link()) };
+  return { database, instances, account: await setUp(balancer.url, await instances[0].link()) };
 }
 
 /** Longer than the time between two renewals of a registration, so that one is overdue at the thaw. */
@@ -39,7 +39,7 @@ const holds = (port) => (instance) => portsOf(instance).includes(`udp ${port}`);
 
 /** Ana talks to Rosa, who has called; Ben to Pepe, whom he has called; and Luz waits. */
 async function busyCentre() {
-  const [{ instances, account }, pbx] = await Promise.all([twoInstances(), startPbx()]);
+  const [{ database, instances, account }, pbx] = await Promise.all([twoInstances(), startPbx()]);
   const numbers = ["201", "202", "+34600111222", "+34600111333", "+34600111444"];
   const [ana, ben, rosa, pepe, luz] = await Promise.all(numbers.map((number) => phone(number)));
   const firm = await company(account, PATIENT);
@@ -64,6 +64,7 @@ async function busyCentre() {
   const survivor = { admin: user({ ...account, web: other.web }, firm.domain) };
   const leadsToOther = async () => (await pbx.portsOf(line.user)).some((port) => holds(port)(other));
   return {
+    database,
     holder,
     line,
     luz,
@@ -106,10 +107,14 @@ describe("calls under outages", { ...needsPostgres, ...needsPhones() }, () => {
 
   it("a holder that wakes from a freeze leaves the sound and its successor's registration alone", async (t) => {
     const centre = await busyCentre();
-    const { holder, line, luz } = centre;
+    const { database, holder, line, luz } = centre;
     holder.child.kill("SIGSTOP");
     await Promise.all([centre.succession(t), sleep(FREEZE_MS)]);
+    // Its calls are to find themselves ended before it finds its lease lost.
+    const leasesLocked = database.sql("BEGIN", "LOCK lease IN SHARE MODE", "SELECT pg_sleep(2)", "COMMIT");
+    await until(() => database.sql("SELECT pid FROM pg_stat_activity WHERE wait_event = 'PgSleep'"));
     holder.child.kill("SIGCONT");
+    await leasesLocked;
     await until(() => !holds(line.port)(holder));
     assert.ok(await centre.leadsToOther(), "the exchange still leads to the successor");
     await luz.isIdle();

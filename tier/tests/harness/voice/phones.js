@@ -15,6 +15,8 @@ const TONE_S = 300;
 /** Half a second. */
 const FRAMES_HEARD = 25;
 const SOUND_PORTS = 20;
+/** During a call, baresip prints its bit rate ten times a second. */
+const STATUS_LINES = /\s*\[[\d:]+\] audio=\S+ \(bit\/s\) */g;
 let phones = 0;
 
 const configuration = (home, port) => `
@@ -108,7 +110,8 @@ export async function phone(number, { answers = false, name = "" } = {}) {
     const call = calls.find((one) => one.id === id);
     Object.assign(call, { state: STATES[type], end: type === "CALL_CLOSED" ? param : undefined });
   });
-  const fail = (what) => assert.fail(`${number} ${what}: ${JSON.stringify(calls)}\n${program.output.slice(-6000)}`);
+  const lastLines = () => program.output.replace(STATUS_LINES, "").slice(-6000);
+  const fail = (what) => assert.fail(`${number} ${what}: ${JSON.stringify(calls)}\n${lastLines()}`);
   const reaches = (state) =>
     until(() => calls.findLast((call) => call.state === state)).catch(() => fail(`has no call that is ${state}`));
 

@@ -106,6 +106,7 @@ impl<'a> DialerLifecycle<'a> {
     pub(super) async fn open(
         tier: &Arc<Tier>,
         holder: &str,
+        lease_renewed_at: watch::Receiver<Instant>,
         setup: &'a Setup,
         settings: &Settings,
     ) -> std::result::Result<(Self, Inputs), Fault> {
@@ -123,6 +124,7 @@ impl<'a> DialerLifecycle<'a> {
         let shared = Shared {
             tier: Arc::clone(tier),
             holder: holder.to_owned(),
+            lease_renewed_at,
             dialer,
             parties: PartyEvents::default(),
             touchpoint: watch::Sender::new(Arc::new(Touchpoint {

@@ -7,6 +7,7 @@ use super::refusals::Refusals;
 use crate::{Problem, Result, Tier};
 use channels::voice::Settings;
 use messages::accounts::cluster_config;
+use messages::leases::LEASE_MS;
 use messages::touchpoints::health::{self, Kind};
 use messages::touchpoints::touchpoint_configs::TouchpointConfig;
 use outside::Cause;
@@ -19,6 +20,8 @@ use tokio_util::task::TaskTracker;
 use tokio_util::task::task_tracker::TaskTrackerToken;
 use voice::Dialer;
 
+/// Time for which a renewal of the switchboard's lease rules out a successor.
+pub(super) const LEASE: Duration = Duration::from_millis(LEASE_MS as u64);
 /// Time for one attempt at the store or the cluster.
 const ATTEMPT_MAX: Duration = Duration::from_secs(10);
 /// The pause between attempts while the store or the cluster is unavailable.
@@ -34,6 +37,7 @@ pub(super) struct Shared {
     pub(super) tier: Arc<Tier>,
     /// The switchboard's name in the store.
     pub(super) holder: String,
+    pub(super) lease_renewed_at: watch::Receiver<Instant>,
     pub(super) dialer: Arc<dyn Dialer>,
     pub(super) parties: PartyEvents,
     /// As it was last enabled.
@@ -66,6 +70,12 @@ impl Shared {
         let slot = self.slots.token();
         let limit = self.touchpoint().settings.concurrent_calls;
         limit.is_none_or(|limit| self.slots.len() <= limit as usize).then_some(slot)
+    }
+
+    /// Returns at once while the lease is valid. Otherwise it awaits a renewal, for one attempt's time at most.
+    pub(super) async fn await_valid_lease(&self) {
+        let mut renewals = self.lease_renewed_at.clone();
+        let _ = timeout(ATTEMPT_MAX, renewals.wait_for(|renewed_at| renewed_at.elapsed() < LEASE)).await;
     }
 
     pub(super) fn log(&self, entry: Entry) {

@@ -1,7 +1,7 @@
 //! One instance at a time carries a touchpoint's calls. They live in its memory, so its lease outlasts an outage of the store.
 
 use super::dialer_lifecycle::{DialerLifecycle, Setup};
-use super::shared::{PAUSE, with_timeout};
+use super::shared::{LEASE, PAUSE, with_timeout};
 use crate::{Problem, Result, Tier};
 use messages::base::signals::Topic;
 use messages::leases::{self, LEASE_MS, Lease};
@@ -12,12 +12,11 @@ use std::collections::HashMap;
 use std::sync::Arc;
 use std::sync::atomic::Ordering;
 use std::time::{Duration, Instant};
-use tokio::sync::Notify;
+use tokio::sync::watch;
 use tokio::task::JoinHandle;
 use tokio::time::{sleep, timeout};
 use tokio_util::sync::CancellationToken;
 
-const LEASE: Duration = Duration::from_millis(LEASE_MS as u64);
 const RENEW: Duration = Duration::from_millis(LEASE_MS as u64 / 3);
 /// A holder that cannot reach the store for this long may be the only one that cannot, and have a successor.
 const UNRENEWED_MAX: Duration = Duration::from_secs(60);
@@ -57,6 +56,7 @@ pub(crate) async fn take_over(tier: Arc<Tier>) {
 
 async fn take(tier: &Arc<Tier>, free: Vec<String>, held: &mut HashMap<String, JoinHandle<()>>) -> Result {
     for touchpoint in free {
+        let asked_at = Instant::now();
         if !held.contains_key(&touchpoint)
             && let Some((lease, ())) = leases::take(&tier.store, SWITCHBOARDS, &touchpoint).await?
         {
@@ -65,7 +65,7 @@ async fn take(tier: &Arc<Tier>, free: Vec<String>, held: &mut HashMap<String, Jo
                 tier: Arc::clone(tier),
                 lease,
                 holder: messages::new_id(),
-                renewed: Notify::new(),
+                renewed_at: watch::Sender::new(asked_at),
                 stop,
             };
             held.insert(touchpoint, tier.tasks.spawn(switchboard.run()));
@@ -79,7 +79,8 @@ struct Switchboard {
     lease: Lease,
     /// Its name in the store's calls.
     holder: String,
-    renewed: Notify,
+    /// The time at which its last successful renewal was asked for.
+    renewed_at: watch::Sender<Instant>,
     /// The tier stops, or the lease is lost.
     stop: CancellationToken,
 }
@@ -99,15 +100,18 @@ impl Switchboard {
 
     /// Returns why it is lost.
     async fn keep_lease(&self) -> Problem {
-        let (mut renewed_at, mut pause) = (Instant::now(), RENEW);
+        let mut pause = RENEW;
         loop {
             sleep(pause).await;
+            let asked_at = Instant::now();
             match with_timeout(self.renew()).await {
                 Ok(()) => {
-                    (renewed_at, pause) = (Instant::now(), RENEW);
-                    self.renewed.notify_waiters();
+                    self.renewed_at.send_replace(asked_at);
+                    pause = RENEW;
                 }
-                Err(problem) if problem.is_transient() && renewed_at.elapsed() < UNRENEWED_MAX => {
+                Err(problem)
+                    if problem.is_transient() && self.renewed_at.borrow().elapsed() < UNRENEWED_MAX =>
+                {
                     pause = PAUSE
                 }
                 Err(problem) => return problem,
@@ -122,13 +126,14 @@ impl Switchboard {
     /// Runs after each renewal, since a predecessor may store a call late. Without the lease it would end a successor's.
     async fn end_orphans(&self) {
         let touchpoint = &self.lease.subject;
+        let mut renewals = self.renewed_at.subscribe();
         loop {
             if let Ok(calls @ 1..) =
                 calls::interrupt_orphans(&self.tier.store, touchpoint, &self.holder).await
             {
                 tracing::warn!(touchpoint, calls, "ended the calls of a former switchboard");
             }
-            self.renewed.notified().await;
+            let _ = renewals.changed().await;
         }
     }
 
@@ -147,11 +152,9 @@ impl Switchboard {
             self.tier.calls.unreachable(&self.lease.subject, false);
             return self.await_change(setup, REOPEN_LATE).await;
         };
-        match self
-            .stop
-            .run_until_cancelled(DialerLifecycle::open(&self.tier, &self.holder, setup, settings))
-            .await
-        {
+        let opening =
+            DialerLifecycle::open(&self.tier, &self.holder, self.renewed_at.subscribe(), setup, settings);
+        match self.stop.run_until_cancelled(opening).await {
             Some(Ok((opening, inputs))) => opening.serve(inputs, &self.stop).await,
             Some(Err(fault)) => {
                 let pause = if fault.cause.retry() == Retry::AfterFix { REOPEN_LATE } else { REOPEN_SOON };

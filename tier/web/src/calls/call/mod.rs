@@ -158,6 +158,12 @@ impl Call {
             let step = snapshot.next();
             let progress = stored_values::progress(snapshot.progress());
             let done = match step {
+                // After a freeze, it may be a successor that has ended the call. The sound is then to go on, and the
+                // switchboard closes as soon as it finds its lease lost.
+                Some(Step::Finish(Ending::Elsewhere)) if self.party_states.talker().is_some() => {
+                    self.shared.await_valid_lease().await;
+                    return Ending::Elsewhere;
+                }
                 Some(Step::Finish(ending)) => return ending,
                 Some(Step::Ring { role: Role::Phone(_), .. }) | None if !may_retry => {
                     self.wait(&mut signals).await
