@@ -242,6 +242,7 @@ describe("flows", () => {
     await pulled.begin("b", "inbox");
     const { rows } = await until(async () => {
       const inbox = await ana.call("conversations/inbox");
+      assert.equal(inbox.count, inbox.rows.length);
       return inbox.count === 2 && inbox;
     });
     const [anas, bens] = [await ana.desk(), await ben.desk()];

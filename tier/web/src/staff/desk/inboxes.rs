@@ -34,8 +34,15 @@ impl Listing {
         if filter.subjects_only {
             rows.iter_mut().for_each(|row| row.preview.clear());
         }
+        // A second query could find another number than the page shows.
+        let is_whole_list = filter.after.is_none() && next.is_none();
+        let count = if is_whole_list {
+            rows.len() as i64
+        } else {
+            conversation_lists::count(store, scope, filter).await?
+        };
         let rows = serde_json::value::to_raw_value(&rows).expect("summaries have text keys");
-        Ok(Self { rows, next, count: conversation_lists::count(store, scope, filter).await? })
+        Ok(Self { rows, next, count })
     }
 }
 
