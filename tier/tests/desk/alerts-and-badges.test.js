@@ -21,11 +21,16 @@ import { company, meet } from "../harness/company.js";
 import { until } from "../harness/processes.js";
 import { sharedAccount } from "../harness/shared-account.js";
 
-/** Moves the page's clock alone, which its marks follow. */
+/** Moves the page's clock, which its marks follow. Each directory sets that clock anew, so their times move too. */
 const later = (page, ms) =>
   page.evaluate((ms) => {
-    const { now } = Date;
+    const [{ now }, { parse }] = [Date, JSON];
     Date.now = () => now() + ms;
+    JSON.parse = (...input) => {
+      const value = parse(...input);
+      if (value?.type === "directory") value.directory.now += ms;
+      return value;
+    };
   }, ms);
 
 describe("a day at the desk", needsBrowser, () => {
