@@ -6,7 +6,7 @@ import signal
 import sys
 from typing import NoReturn
 
-from . import cache, checkout, console, skips, system
+from . import cache, checkout, console, runners, skips, system
 from .checkout import RECORDS, ROOT, TOOLS, Refusal
 from .parts import PARTS, Part
 from .phase import Phase, with_preparations
@@ -57,11 +57,20 @@ def show_missing(tools: list[Tool]) -> None:
         console.show(f"Missing: {', '.join(tool.name for tool in tools)}. To install:\n  {system.remedy(tools)}")
 
 
+def repeat_errors(results: list[Result]) -> None:
+    """An end-to-end test's error has pages of logs, so the end of the output would show only the last one."""
+    for result in results:
+        if result.tally.failed and result.phase.count is runners.node and result.phase.log.exists():
+            for error in runners.node_errors(result.phase.log.read_text(errors="replace")):
+                console.show(f"\n{error}")
+
+
 def run_phases(phases: list[Phase], records: Records) -> list[Result]:
     schedule = Schedule(with_preparations(sorted(phases, key=lambda phase: phase.is_late)), records.note)
     for number in (signal.SIGINT, signal.SIGTERM, signal.SIGHUP):
         signal.signal(number, lambda *_: schedule.stop())
     results = schedule.run()
+    repeat_errors(results)
     console.show("\nbegan   took  phase")
     for result in sorted(results, key=lambda result: result.began_s):
         times = f"{console.clock(result.began_s):>5}  {console.clock(result.took_s):>5}"

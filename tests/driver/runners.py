@@ -8,6 +8,8 @@ from .tally import Tally, skipped
 IGNORED = "marked #[ignore]"
 NO_REASON = "no reason given"
 COLOUR = re.compile(r"\x1b\[[0-9;]*m")
+ERROR_LINES = 10
+ERROR_COLUMNS = 300
 
 
 def one_check(_output: str) -> Tally:
@@ -47,6 +49,17 @@ def node(output: str) -> Tally:
         tally += skipped(NO_REASON if reason == "SKIP" else reason)
     unexplained = max(0, totals["skipped"] - tally.skipped.total())
     return tally + skipped(NO_REASON, unexplained) + skipped("marked todo", totals["todo"])
+
+
+def node_errors(output: str) -> list[str]:
+    """The start of each error that the `spec` reporter lists at its end, and its place in the test."""
+    _, _, listed = COLOUR.sub("", output).partition("\u2716 failing tests:")
+    errors = []
+    for failure in re.split(r"^test at .*\n", listed, flags=re.MULTILINE)[1:]:
+        lines = [line[:ERROR_COLUMNS] for line in failure.splitlines() if line.strip()]
+        places = [line for line in lines[ERROR_LINES:] if re.search(r"\.test\.js:\d+", line)]
+        errors.append("\n".join([*lines[:ERROR_LINES], *places[:1]]))
+    return errors
 
 
 def libtest(output: str) -> Tally:

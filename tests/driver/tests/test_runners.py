@@ -29,6 +29,16 @@ def test_a_skipped_group_of_node_counts() -> None:
     assert runners.node(sample("node.txt")) == Tally(1, 1, reasons)
 
 
+def test_each_error_of_node_is_cut_to_its_start_and_its_place() -> None:
+    log = "  a line of the server's log\n" * 50
+    stack = "      at until (harness/processes.js:59:9)\n      at async b.test.js:12:5\n"
+    output = f"{sample('node.txt')}\ntest at b.test.js:9:3\n\u2716 hangs (60000ms)\n  Error: never seen\n{log}{stack}"
+    short, long = runners.node_errors(output)
+    assert short == "\u2716 breaks (4.427853ms)\n  Error: x"
+    assert long.splitlines()[:2] == ["\u2716 hangs (60000ms)", "  Error: never seen"]
+    assert long.splitlines()[runners.ERROR_LINES :] == ["      at async b.test.js:12:5"]
+
+
 def test_cargo_test() -> None:
     line = "test result: FAILED. 7 passed; 1 failed; 2 ignored; 0 measured; 0 filtered out; finished in 0.00s"
     assert runners.libtest(line) == Tally(7, 1, Counter({"marked #[ignore]": 2}))
