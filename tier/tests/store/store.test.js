@@ -63,7 +63,7 @@ describe("the store", () => {
   it("only a store with Citus is distributed, and the refusal says what to do", needsPostgres, async () => {
     const server = await serve({ store: SQLITE });
     assertRefused(["store", "distribute", "--data", server.data], /SQLite file cannot be distributed.*store move/);
-    assertRefused(["store", "distribute", "--store", (await postgres()).url], /run CREATE EXTENSION citus/);
+    assertRefused(["store", "distribute", "--store", (await postgres()).url], /install it.*CREATE EXTENSION citus/);
   });
 
   it("a conversation that waits some seconds for the follower causes no warning", async () => {

@@ -19,7 +19,8 @@ pub enum Progress {
 const REQUIREMENTS: [(&str, &str); 5] = [
     (
         "EXISTS (SELECT 1 FROM pg_extension WHERE extname = 'citus')",
-        "the database has no Citus: run CREATE EXTENSION citus in it, on the coordinator and on each worker",
+        "the database has no Citus: install it on the coordinator and on each worker, add it to \
+        shared_preload_libraries, and run CREATE EXTENSION citus in this database on each of them",
     ),
     (
         "EXISTS (SELECT 1 FROM pg_dist_node WHERE groupid = 0)",
