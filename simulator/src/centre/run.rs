@@ -76,6 +76,7 @@ async fn clean_up(Options { share, keeps, .. }: &Options, account: &Account, is_
     }
     if *keeps {
         eprintln!("the account stays as it is: --remove empties it");
+        eprintln!("to look at it, sign in as admin@{}, with the part of the link after the #", account.site);
         return Ok(());
     }
     if share.count > 1 {

@@ -117,8 +117,9 @@ authority = """${authority}"""`;
     assert.ok(usage.tier.cores > 0 && usage.tier.memory.min_mib > 1, result.output);
     assert.match(result.output, /tier .* too short a run to tell/);
 
-    const { call } = await administrator();
-    const { rows } = await call("conversations/history");
+    const [, email] = result.output.match(/sign in as (\S+), with the part of the link after the #/);
+    const cookie = await signIn(tier.web, "password", { email, password: link.split("#")[1] });
+    const { rows } = await user({ web: tier.web, cookie }, "").call("conversations/history");
     const queuesOf = (wanted) => new Set(rows.filter(({ channel }) => channel === wanted).map(({ queue }) => queue));
     assert.ok(queuesOf("whatsapp").size > 1 && queuesOf("email").size > 1);
   });
