@@ -52,7 +52,10 @@ export const call = (name, input) => post(url(`/api/${name}`), input ?? {});
  * @template {MethodOf<"AgentDesk">} Method
  * @param {Method} method @param {Json} input
  */
-export const command = (method, input) => call(`AgentDesk/${method}`, { ...input, epoch: desk.epoch });
+export async function command(method, input) {
+  if (QUIET.includes(desk.status)) throw new Problem({ reason: "DESK_NOT_HERE" }, 400);
+  return call(`AgentDesk/${method}`, { ...input, epoch: desk.epoch });
+}
 
 /** For lists that the next signal reads again. @param {unknown} error */
 export function unlessTemporary(error) {

@@ -243,6 +243,24 @@ print(services.RoutingStub(channel).Start(call, metadata=[("authorization", "Bea
     await see(log(second), "Hello");
   });
 
+  it("a second window pages through a long inbox, and assigns only once it has the desk", async () => {
+    const firm = await company(account);
+    const [app, ana] = [await firm.app(), await firm.agent("Ana")];
+    for (let from = 0; from < 120; from += 10)
+      await Promise.all(Array.from({ length: 10 }, (_, at) => app.begin(`Customer ${from + at}`, "Hello")));
+    await ana.desk();
+    const second = await ana.page();
+    await see(second, "Your desk is open in another window");
+    await second.getByRole("heading", { name: "Inbox 120" }).waitFor();
+    await press(second, "Next page");
+    await button(second, "First page").waitFor();
+    assert.equal(await second.locator(".lists .scroll").evaluate(({ scrollTop }) => scrollTop), 0);
+
+    await item(second, "Inbox").first().click();
+    await press(second, "Assign to me");
+    await see(second, "Open your desk in this window first");
+  });
+
   it("a cut of 20 s in the middle of writing loses and doubles nothing", async () => {
     const firm = await company(account);
     const line = await relay(account.web);

@@ -154,7 +154,7 @@ export function lists(selected, open, signal) {
       h("h2", {}, t(name), " ", h("span", "tag", count)),
       rows.length
         ? h("div", { role: "listbox", "aria-label": t(name), onkeydown: arrows }, rows.map(item))
-        : h("p", "none", isFiltered() ? t("no_match") : none),
+        : h("p", "none", none),
     );
   }
 
@@ -170,7 +170,8 @@ export function lists(selected, open, signal) {
     );
     const waiting = arranged(inbox.rows.filter((one) => !desk.work.some(({ id }) => id === one.id)));
     const isElsewhere = QUIET.includes(desk.status) && inbox.mine.length > 0;
-    const noWork = isElsewhere ? t("work_elsewhere") : desk.at ? t("no_work") : "";
+    const noMatch = isFiltered() && t("no_match");
+    const noWork = isElsewhere ? t("work_elsewhere") : noMatch || (desk.at ? t("no_work") : "");
     shown = [...mine, ...waiting];
     arrivals.delete(selected());
     bulk?.show();
@@ -179,7 +180,7 @@ export function lists(selected, open, signal) {
     patch(
       both,
       section("assigned_to_you", mine, isElsewhere ? inbox.mine.length : desk.work.length, "Alt+J", noWork),
-      section("inbox", waiting, inbox.count, "Alt+B", t("inbox_empty")),
+      section("inbox", waiting, inbox.count, "Alt+B", noMatch || t("inbox_empty")),
       h(
         "div",
         "buttons",
@@ -207,6 +208,7 @@ export function lists(selected, open, signal) {
   /** @param {Page["next"]} position */
   function turn(position) {
     after = position;
+    both.scrollTop = 0;
     chosen = { ...chosen, ...filters?.read(), search: search.value.trim() };
     return refresh();
   }
