@@ -133,7 +133,9 @@ impl Switchboard {
             {
                 tracing::warn!(touchpoint, calls, "ended the calls of a former switchboard");
             }
-            let _ = renewals.changed().await;
+            // A renewal from before a stall or a freeze proves nothing.
+            let checked_at = Instant::now();
+            let _ = renewals.wait_for(|at| *at > checked_at && at.elapsed() < LEASE).await;
         }
     }
 
