@@ -53,7 +53,7 @@ export const call = (name, input) => post(url(`/api/${name}`), input ?? {});
  * @param {Method} method @param {Json} input
  */
 export async function command(method, input) {
-  if (QUIET.includes(desk.status)) throw new Problem({ reason: "DESK_NOT_HERE" }, 400);
+  if (QUIET.includes(desk.status)) throw new Problem({ reason: "STALE_EPOCH" }, 400);
   return call(`AgentDesk/${method}`, { ...input, epoch: desk.epoch });
 }
 

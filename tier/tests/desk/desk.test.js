@@ -258,7 +258,7 @@ print(services.RoutingStub(channel).Start(call, metadata=[("authorization", "Bea
 
     await item(second, "Inbox").first().click();
     await press(second, "Assign to me");
-    await see(second, "Open your desk in this window first");
+    await see(second, "Your desk is not active in this window");
   });
 
   it("a cut of 20 s in the middle of writing loses and doubles nothing", async () => {

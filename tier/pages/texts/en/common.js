@@ -236,7 +236,6 @@ export const staff = {
   "problem.ENDED": "This conversation has ended.",
   "problem.TAKEN": "Another agent has already taken this conversation.",
   "problem.OFFER_OVER": "This offer has expired.",
-  "problem.DESK_NOT_HERE": "Open your desk in this window first.",
   "problem.NO_CAPACITY": "The agent has no spare capacity.",
   "problem.STALE_EPOCH": "Your desk is not active in this window.",
   "problem.VERSION_MISMATCH": "This has changed since you opened it. Cancel, and open it again.",

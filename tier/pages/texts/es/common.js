@@ -240,7 +240,6 @@ export const staff = {
   "problem.ENDED": "Esta conversación ha terminado.",
   "problem.TAKEN": "Otro agente ya ha tomado esta conversación.",
   "problem.OFFER_OVER": "Esta oferta ha caducado.",
-  "problem.DESK_NOT_HERE": "Primero abre tu puesto en esta ventana.",
   "problem.NO_CAPACITY": "El agente no tiene capacidad libre.",
   "problem.STALE_EPOCH": "Tu puesto no está activo en esta ventana.",
   "problem.VERSION_MISMATCH": "Ha cambiado desde que lo abriste. Cancela y vuelve a abrirlo.",
