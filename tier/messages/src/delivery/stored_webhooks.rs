@@ -18,12 +18,22 @@ fn key(store: &Store) -> Key {
     store.tickets.derive("arrivals")
 }
 
+/// Where a webhook joins a backlog.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Urgency {
+    /// At its end.
+    Normal,
+    /// Ahead of the normal ones, because it continues a conversation.
+    Urgent,
+}
+
 /// Stores a webhook with its job. The jobs of one `customer`, who is optional, run in their order.
 pub async fn keep(
     store: &Store,
     config: &TouchpointConfig,
     arrival: &VerifiedWebhook,
     customer: &str,
+    urgency: Urgency,
 ) -> Result {
     let id = new_id();
     let body = key(store).encrypt(&id, &arrival.body);
@@ -37,7 +47,10 @@ pub async fn keep(
             tx.require_locks("a large webhook")?;
         }
         Write::insert("arrival", row()).run(tx).await?;
-        jobs::push(tx, &place, &task, None).await
+        match urgency {
+            Urgency::Normal => jobs::push(tx, &place, &task, None).await,
+            Urgency::Urgent => jobs::push_urgent(tx, &place, &task).await,
+        }
     })
     .await
 }

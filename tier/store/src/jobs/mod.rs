@@ -12,8 +12,8 @@ mod worker;
 pub use holds::{HELD_UNTIL, postpone_all, push_held, release};
 pub use job::{Job, JobError, Place, Queued, Task};
 pub use queue::{
-    Backlog, backlog, backlogs, exists, finish, has_any, is_own, mark_sending, postpone, push, retry,
-    withdraw, withdraw_quietly,
+    Backlog, backlog, backlogs, exists, finish, has_any, is_own, mark_sending, postpone, push, push_urgent,
+    retry, try_lock, withdraw, withdraw_quietly,
 };
 pub use take::{Limits, renew, take};
 pub use worker::{Slot, Worker, wake_due};

@@ -5,11 +5,26 @@ use super::worker::NewJob;
 use crate::sql::Json;
 use crate::{Db, Error, Result, Store, Tx, Write, new_id};
 
+/// An urgent job counts as due since so long ago. It does not overtake jobs that have waited even longer.
+const HEAD_START_MS: i64 = 3_600_000;
+
 /// Queues a job that falls due at once, or at a time. The caller has locked its thread.
 pub async fn push(tx: &mut Tx, place: &Place, task: &impl Task, not_before: Option<i64>) -> Result {
+    let Some(due_at) = not_before else { return push_due(tx, place, task, Timing::of(task, tx.now())).await };
     let id = new_id();
-    let (stored, timing) = (Stored::new(&id, task), Timing::of(task, not_before.unwrap_or(tx.now())));
-    if not_before.is_some() || tx.replay().is_some() {
+    insert(tx, &id, place, &Stored::new(&id, task), Timing::of(task, due_at)).await
+}
+
+/// Queues a job ahead of its lane's backlog, but still behind the earlier jobs of its thread.
+pub async fn push_urgent(tx: &mut Tx, place: &Place, task: &impl Task) -> Result {
+    let timing = Timing { due_at: tx.now() - HEAD_START_MS, ..Timing::of(task, tx.now()) };
+    push_due(tx, place, task, timing).await
+}
+
+async fn push_due(tx: &mut Tx, place: &Place, task: &impl Task, timing: Timing) -> Result {
+    let id = new_id();
+    let stored = Stored::new(&id, task);
+    if tx.replay().is_some() {
         return insert(tx, &id, place, &stored, timing).await;
     }
     insert_row(tx, &id, place, &stored, timing).await?;
@@ -107,6 +122,13 @@ pub async fn exists<T: Task>(db: &Db, job: &Job<T>) -> Result<bool> {
 /// Locks a job. False if it is gone, or another instance has taken it meanwhile.
 pub async fn is_own<T: Task>(tx: &Tx, job: &Job<T>) -> Result<bool> {
     tx.lock_row("job", values![id = job.id, attempts = job.attempts]).await
+}
+
+/// As [`is_own`], but it does not wait. False also if another transaction holds the job.
+pub async fn try_lock<T: Task>(tx: &Tx, job: &Job<T>) -> Result<bool> {
+    let locking = tx.dialect.locking("FOR UPDATE SKIP LOCKED");
+    let sql = format!("SELECT id FROM job WHERE id = $1 AND attempts = $2 {locking}");
+    tx.any(&sql, args![job.id, job.attempts]).await
 }
 
 /// Records that a send which must not be repeated is about to start. It fails if another instance has taken the job.

@@ -18,5 +18,5 @@ mod thread_writing;
 pub use batch::{only_customer, take_all, take_all_in_order};
 pub use events::take;
 pub use release::release;
-pub use sender::name_sender;
+pub use sender::{has_open_conversation, name_sender};
 pub use thread_writing::{Slot, write};

@@ -178,6 +178,19 @@ async fn identity(db: &Db, account: &str, name: String, mut addresses: Vec<Addre
     Ok(Identity { name: readable.map_or(name, |address| address.normal.clone()), addresses })
 }
 
+/// Whether a sender has a conversation under way. It reads the caches and locks nothing, so the answer is only good for
+/// deciding which message to serve first.
+pub async fn has_open_conversation(
+    store: &Store,
+    config: &TouchpointConfig,
+    sender: &Sender,
+) -> Result<bool> {
+    let customer = Customer::of(store, config, sender).await?;
+    let handle = customer.handle(&store.plan(), config).await?;
+    let thread = threads::find(&store.with_cached_rows(), &handle).await?;
+    Ok(thread.is_some_and(|thread| thread.open))
+}
+
 /// Gives a thread's contact the name that its provider has returned.
 pub async fn name_sender(tx: &mut Tx, config: &TouchpointConfig, thread: &Thread, name: &str) -> Result {
     let user = Address::read(Kind::User, &thread.details(tx)?.reply_to, "")?;

@@ -60,6 +60,19 @@ async fn a_backlog_takes_only_the_places_of_its_destination_and_account() {
 }
 
 #[tokio::test]
+async fn trying_to_lock_a_job_does_not_wait_for_its_holder() {
+    let Some(shop) = Shop::on_postgres().await else { return };
+    shop.push(&place("a1", ""), 0..1).await;
+    let job = shop.take().await.remove(0);
+    let holder = shop.store.begin().await.unwrap();
+    assert_eq!(jobs::try_lock(&holder, &job).await, Ok(true));
+    assert_eq!(change!(shop, jobs::try_lock(&job)), Ok(false));
+    holder.commit().await.unwrap();
+    assert_eq!(change!(shop, jobs::try_lock(&job)), Ok(true));
+    assert_eq!(change!(shop, jobs::try_lock(&Job { attempts: 2, ..job.clone() })), Ok(false));
+}
+
+#[tokio::test]
 async fn a_held_job_keeps_its_place_until_it_yields() {
     for shop in shops().await {
         let (tickets, posts) = (place("a1", "thread"), place("b1", "thread"));

@@ -2,4 +2,5 @@
 
 mod delivery;
 mod error_texts;
+mod stored_webhooks;
 mod test_messages;

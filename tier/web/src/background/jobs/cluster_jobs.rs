@@ -56,6 +56,11 @@ pub(crate) async fn make(tier: &Tier, store: &Store, job: &mut Job) -> Result {
     }
     // This is no failure yet, so it is not logged as one.
     let tx = tier.store.begin().await?;
+    // The follower holds a start's job while it stores the arrival. Dozens of jobs that waited for it would take all
+    // connections. If the follower fails, the end of the lease brings the job back.
+    if matches!(job.task, Task::Start(_)) && !jobs::try_lock(&tx, job).await? {
+        return Ok(());
+    }
     let error = Cause::Cluster.with(problem).job_error();
     jobs::retry(&tx, job, &error, retry::pause_ms(job.attempts, FOLLOWER_LATE_MAX_MS / 2)).await?;
     Ok(tx.commit().await?)
