@@ -27,6 +27,8 @@ pub struct Store {
     pub(crate) db: Db,
     shared: Arc<Shared>,
     may_lock: bool,
+    /// Set if this handle and its clones have a limit on their locking transactions.
+    locking_turns: Option<Arc<Semaphore>>,
     /// Chunks take turns, so that a shared commit carries one at most and messages do not wait for ten.
     pub(crate) chunk_turns: Arc<Semaphore>,
     pub(crate) schema: &'static Schema,
@@ -123,7 +125,8 @@ impl Store {
             backfill.run(&maintaining, &for_backfills).await?;
         }
         let (shared, chunk_turns) = (share(database), Arc::new(Semaphore::new(1)));
-        Ok(Self { db, shared, may_lock: true, chunk_turns, schema, tickets: Arc::new(tickets) })
+        let tickets = Arc::new(tickets);
+        Ok(Self { db, shared, may_lock: true, locking_turns: None, chunk_turns, schema, tickets })
     }
 
     /// Sets the bucket for new files.
@@ -141,7 +144,13 @@ impl Store {
         if !self.may_lock {
             return Err(Error::NeedsLocks);
         }
-        Ok(Tx::new(self, &self.shared, Some(self.shared.database.begin().await?)))
+        let turn = match self.locking_turns.clone() {
+            Some(turns) => turns.acquire_owned().await.ok(),
+            None => None,
+        };
+        let mut tx = Tx::new(self, &self.shared, Some(self.shared.database.begin().await?));
+        tx.turn = turn;
+        Ok(tx)
     }
 
     /// Starts a planned transaction. Usually called through [`transact!`](crate::transact).
@@ -154,6 +163,13 @@ impl Store {
     #[must_use]
     pub fn may_lock(&self, may_lock: bool) -> Self {
         Self { may_lock, ..self.clone() }
+    }
+
+    /// A handle that runs at most so many locking transactions at once. It lets bulk work fill whole batches, and still
+    /// leave connections for others.
+    #[must_use]
+    pub fn with_locking_limit(&self, limit: usize) -> Self {
+        Self { locking_turns: Some(Arc::new(Semaphore::new(limit))), ..self.clone() }
     }
 
     /// Makes up for lost signals. An instance that serves calls it every second. `verify_rows` is awaited when the

@@ -33,6 +33,7 @@ use std::collections::BTreeSet;
 use std::ops::Deref;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
+use tokio::sync::OwnedSemaphorePermit;
 use tokio::time::Instant;
 
 /// Evaluates an expression in a transaction, and commits: `transact!(store, |tx| answer(tx, draft.clone()).await).await`.
@@ -124,6 +125,8 @@ pub struct Tx {
     pub purges: bool,
     /// How long its commit may wait for another one to share.
     pub patience: Patience,
+    /// Its place within [`crate::Store::with_locking_limit`].
+    pub(crate) turn: Option<OwnedSemaphorePermit>,
     /// Dropped last: closing a database waits for its transactions.
     shared: Arc<Shared>,
 }
@@ -138,7 +141,8 @@ impl Tx {
         db.reads_cached_rows = transaction.is_none();
         db.work = Some(Arc::new(Work::new(transaction, Arc::clone(&db.cache))));
         let (collected, shared) = (Mutex::default(), Arc::clone(shared));
-        Self { db, last_writes: Vec::new(), collected, purges: false, patience: Patience::None, shared }
+        let patience = Patience::None;
+        Self { db, last_writes: Vec::new(), collected, purges: false, patience, turn: None, shared }
     }
 
     fn collected(&self) -> MutexGuard<'_, Collected> {

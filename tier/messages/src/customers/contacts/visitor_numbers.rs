@@ -5,17 +5,21 @@ use crate::{Error, Result, Tx};
 use std::collections::{BTreeSet, HashMap};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
-use tokio::time::Instant;
+use tokio::time::{Instant, timeout};
 
 const BLOCK_MAX: i64 = 128;
 /// A block that is used up within this time is followed by one twice as large.
 const BUSY: Duration = Duration::from_secs(10);
+/// The longest wait for the block that another transaction is taking.
+const BLOCK_WAIT_MAX: Duration = Duration::from_secs(1);
 
 #[derive(Default)]
 struct Supply {
     free: BTreeSet<i64>,
     /// The size of the last block, and the time at which it was taken.
     last_block: Option<(i64, Instant)>,
+    /// Held while a block is taken. Otherwise each of a burst of new contacts would take one, with a connection.
+    taking_block: Arc<tokio::sync::Mutex<()>>,
 }
 
 #[derive(Default)]
@@ -26,6 +30,10 @@ struct Supplies {
 impl Supplies {
     fn lock(&self) -> MutexGuard<'_, HashMap<String, Supply>> {
         self.by_account.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    fn take_free(&self, account: &str) -> Option<i64> {
+        self.lock().get_mut(account)?.free.pop_first()
     }
 }
 
@@ -53,8 +61,7 @@ impl Drop for Loan {
 /// The number for a new contact.
 pub(super) async fn next(tx: &Tx, account: &str) -> Result<i64> {
     let supplies = tx.extension::<Supplies>();
-    let free = supplies.lock().get_mut(account).and_then(|supply| supply.free.pop_first());
-    let number = match free {
+    let number = match supplies.take_free(account) {
         Some(number) => number,
         None if tx.is_planned() => take_block(tx, &supplies, account).await?,
         None => return reserve(tx, account, 1).await,
@@ -64,8 +71,13 @@ pub(super) async fn next(tx: &Tx, account: &str) -> Result<i64> {
     Ok(number)
 }
 
-/// Returns a new block's first number, and adds the others to the supply.
+/// Returns a number of a new block, and leaves the others in the supply.
 async fn take_block(planned: &Tx, supplies: &Supplies, account: &str) -> Result<i64> {
+    let taking_block = Arc::clone(&supplies.lock().entry(account.to_owned()).or_default().taking_block);
+    let _turn = timeout(BLOCK_WAIT_MAX, taking_block.lock()).await;
+    if let Some(number) = supplies.take_free(account) {
+        return Ok(number);
+    }
     let last_block = supplies.lock().get(account).and_then(|supply| supply.last_block);
     let size =
         last_block.filter(|(_, at)| at.elapsed() < BUSY).map_or(1, |(size, _)| (size * 2).min(BLOCK_MAX));

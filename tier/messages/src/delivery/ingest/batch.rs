@@ -8,11 +8,15 @@ use channels::incoming::{Event, ThreadKey};
 use futures::{StreamExt, TryStreamExt, stream};
 use std::collections::BTreeMap;
 
-/// The most groups that are stored at once. PostgreSQL's pool must keep room for other work.
-const AT_ONCE: usize = 8;
+/// The most groups that are stored at once. An e-mail waits for three batches in turn: those of its HTML, its original and
+/// its message. So this limits a mailbox's rate.
+const AT_ONCE: usize = 64;
+/// Those of them that may hold a connection. PostgreSQL's pool must keep room for other work.
+const LOCKING_AT_ONCE: usize = 8;
 
 /// Stores events. After a failure some may be stored, and the whole can be repeated.
 pub async fn take_all(store: &Store, config: &TouchpointConfig, events: Vec<Event>) -> Result {
+    let store = &store.with_locking_limit(LOCKING_AT_ONCE);
     let take_group = |group: Vec<Event>| async move {
         for event in group {
             take(store, config, event).await?;

@@ -97,3 +97,20 @@ async fn a_commit_whose_caller_has_gone_still_sends_its_signals() {
     timeout(Duration::from_secs(60), signs.next()).await.unwrap();
     assert_eq!(shop.lines("SELECT name FROM account").await, ["late"]);
 }
+
+/// SQLite has only one writer anyway.
+#[tokio::test]
+async fn a_locking_limit_holds_up_only_the_locking_transactions_of_its_handle() {
+    let Some(shop) = Shop::on_postgres().await else { return };
+    let limited = shop.store.with_locking_limit(2);
+    let (first, _second) = (limited.begin().await.unwrap(), limited.clone().begin().await.unwrap());
+    assert!(timeout(Duration::from_millis(500), limited.begin()).await.is_err());
+
+    shop.store.begin().await.unwrap().commit().await.unwrap();
+    let planned = limited.plan();
+    follower_lag::note(&planned, DOMAIN).await.unwrap();
+    planned.commit().await.unwrap();
+
+    first.commit().await.unwrap();
+    assert!(timeout(Duration::from_secs(30), limited.begin()).await.is_ok());
+}
