@@ -14,6 +14,8 @@ use tokio::time::Instant;
 const ENTRIES_MAX: usize = 100_000;
 /// Bounds the time in which a change by hand, which raises no generation, goes unnoticed.
 const AGE_MAX: Duration = Duration::from_secs(600);
+/// Some queries are about one customer, so nothing ever replaces their expired entries.
+const SWEPT_EVERY: Duration = Duration::from_secs(60);
 
 #[derive(PartialEq, Eq)]
 pub(crate) struct Query {
@@ -44,6 +46,7 @@ struct State {
     /// The count of changes at each generation's last one.
     changed_at: HashMap<String, u64>,
     cleared_at: u64,
+    swept_at: Option<Instant>,
 }
 
 #[derive(Default)]
@@ -84,9 +87,37 @@ impl Entries {
 
     pub(crate) fn insert(&self, query: Query, entry: Entry) {
         let mut state = lock(&self.state);
+        if state.swept_at.is_none_or(|at| at.elapsed() >= SWEPT_EVERY) {
+            state.entries.retain(|_, entry| entry.read_at.elapsed() < AGE_MAX);
+            state.swept_at = Some(Instant::now());
+        }
         if state.entries.len() >= ENTRIES_MAX {
             state.entries.clear();
         }
         state.entries.insert(query, entry);
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn query(customer: u64) -> Query {
+        Query { row_type: TypeId::of::<()>(), sql: String::new(), parameters: args![customer.to_string()] }
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn a_steady_flow_of_customers_does_not_fill_the_cache() {
+        let entries = Entries::default();
+        for second in 0..3_600 {
+            let entry =
+                Entry { rows: Arc::new(()), generations: Vec::new(), changes: 0, read_at: Instant::now() };
+            entries.insert(query(second), entry);
+            tokio::time::advance(Duration::from_secs(1)).await;
+        }
+        let count = lock(&entries.state).entries.len() as u64;
+        assert!(count <= (AGE_MAX + SWEPT_EVERY).as_secs(), "{count} entries");
+        let oldest_current = 3_600 - AGE_MAX.as_secs() + 1;
+        assert!(entries.get(&query(oldest_current)).is_some());
     }
 }
