@@ -9,6 +9,7 @@ use super::working_set::{Locked, LockedThreads};
 use crate::base::signals::Topic;
 use crate::{Db, Result, Store, ThreadId, Tx};
 use std::collections::HashMap;
+use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use store::cache::{Decoder, RowCache, WorkingSet};
 
@@ -18,6 +19,8 @@ const VERSIONS_PER_QUERY: usize = 1_000;
 #[derive(Default)]
 pub(crate) struct ThreadCache {
     index: Mutex<Index>,
+    /// The store's count of gaps in the signals at the last comparison of versions.
+    compared_gaps: AtomicU64,
 }
 
 impl ThreadCache {
@@ -33,6 +36,7 @@ impl ThreadCache {
 /// Drops the states whose versions differ from the store's, and wakes their readers.
 pub(crate) async fn remove_outdated(store: &Store) -> Result {
     let cache = store.row_cache::<ThreadCache>();
+    let gaps = store.signal_gaps();
     cache.index().remove_unused();
     let cached = {
         let mut index = cache.index();
@@ -46,6 +50,12 @@ pub(crate) async fn remove_outdated(store: &Store) -> Result {
             let removed = cache.index().remove_version(id, *version);
             removed.iter().for_each(|state| wake_readers(store, state));
         }
+    }
+    // The gap woke the readers before this comparison. A state that they then found outdated may have been replaced
+    // since, by a change that does not concern them.
+    if cache.compared_gaps.swap(gaps, Ordering::Relaxed) != gaps {
+        let (states, _) = cache.index().contents();
+        states.iter().for_each(|state| wake_readers(store, state));
     }
     Ok(())
 }

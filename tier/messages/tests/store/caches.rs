@@ -8,7 +8,6 @@ use channels::incoming::Event;
 use futures::future::join_all;
 use messages::accounts::domains;
 use messages::base::refusals;
-use messages::base::signals::Topic;
 use messages::content::message::{self, View};
 use messages::conversations::agent_actions;
 use messages::conversations::conversation::{self, Conversation, Ending};
@@ -27,7 +26,6 @@ use messages::{Error, Result, Store, Tx, Write, encryption, key_rotation, transa
 use outside::Cause;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::Duration;
-use tokio::time::timeout;
 
 const PATIENCE: Duration = Duration::from_secs(20);
 
@@ -38,7 +36,7 @@ async fn write(tx: &mut Tx, shop: &Shop, handle: &str, text: &str) -> Result<i64
 }
 
 /// The message's number, and whether it needed locks.
-async fn send(store: &Store, shop: &Shop, handle: &str, text: &str) -> (i64, bool) {
+pub async fn send(store: &Store, shop: &Shop, handle: &str, text: &str) -> (i64, bool) {
     transact!(store, |tx| write(tx, shop, handle, text).await.map(|number| (number, tx.holds_locks())))
         .await
         .unwrap()
@@ -91,26 +89,6 @@ async fn a_locked_thread_holds_up_no_other_of_its_batch() {
         outcome
     };
     assert_eq!(tokio::join!(waiting, free), (((2, true), 1), ((2, false), 0)));
-}
-
-#[tokio::test]
-async fn another_instance_continues_a_thread_from_the_published_state() {
-    let Some(shop) = Shop::on_postgres().await else { return };
-    let other = shop.open_at(&shop.location).await.unwrap();
-    let mut changes = other.subscribe_direct(Topic::Thread("customer"));
-    // The two instances know of each other once a signal has come through.
-    while timeout(Duration::from_millis(50), changes.next()).await.is_err() {
-        shop.store.signal(Topic::Thread("customer"));
-    }
-    let mut changes = other.subscribe_direct(Topic::Thread("second"));
-    send(&shop.store, &shop, "second", "one").await;
-    timeout(PATIENCE, changes.next()).await.unwrap();
-    // Only the signal can have brought this text.
-    shop.store.any("UPDATE message SET body = 'damaged'", Vec::new()).await.unwrap();
-    let cached = other.with_cached_rows();
-    let thread = threads::find(&cached, "second").await.unwrap().unwrap();
-    assert_eq!(message::after(&cached, &thread, View::All, 0).await.unwrap()[0].body.text, "one");
-    assert_eq!(send(&other, &shop, "second", "two").await, (2, false));
 }
 
 /// Two instances on one SQLite file exchange no signals at all.

@@ -87,7 +87,7 @@ pub struct Shop {
     pub domain: Domain,
     pub app: TouchpointConfig,
     pub folder: TempDir,
-    _server: Option<Postgres>,
+    server: Option<Postgres>,
 }
 
 pub async fn shops() -> Vec<Shop> {
@@ -127,7 +127,7 @@ impl Shop {
     }
 
     async fn open(server: Option<(Postgres, Location)>) -> Self {
-        let (folder, (_server, location)) = (TempDir::new().unwrap(), server.unzip());
+        let (folder, (server, location)) = (TempDir::new().unwrap(), server.unzip());
         let location = location.unwrap_or(Location::File(folder.path().join("store")));
         let clock = Clock::stopped_at(NOW);
         let store = messages::open(&location, &folder.path().join("key"), clock.clone()).await.unwrap();
@@ -139,7 +139,7 @@ impl Shop {
             .await
             .unwrap();
         tx.commit().await.unwrap();
-        Self { store, clock, location, domain, app, folder, _server }
+        Self { store, clock, location, domain, app, folder, server }
     }
 
     /// A place for another store, in the same kind of database.
@@ -151,6 +151,10 @@ impl Shop {
                 Location::Postgres(format!("{url}_other"))
             }
         }
+    }
+
+    pub fn restart_postgres(&self) {
+        self.server.as_ref().unwrap().control(&["restart", "-m", "fast"]).unwrap();
     }
 
     /// Another store with the same key and clock.

@@ -20,4 +20,5 @@ mod inbox;
 mod maintenance;
 mod providers;
 mod set_aside;
+mod signals;
 mod simulation;

@@ -59,8 +59,8 @@ impl SignalledCache for Cache {
 
     fn note_gap(&self) {
         self.settings.clear();
-        self.verify_rows_soon();
         self.gaps.fetch_add(1, Ordering::Relaxed);
+        self.verify_rows_soon();
     }
 
     fn clear_rows(&self) {

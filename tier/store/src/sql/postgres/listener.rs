@@ -2,14 +2,15 @@
 //! server, and then looks for the next one.
 //!
 //! An instance that has heard from no other sends only its heartbeat. When another appears, it reports a gap.
+//! Notifications have consecutive numbers, so the next heartbeat reveals a lost one.
 
 use super::connect::{Listener, Session};
-use super::notification::{self, Joiner};
+use super::instances::{Arrival, Instances};
+use super::notification::{self, Joiner, Notification};
 use super::pool::Pool;
 use super::shared_state::{Generation, SharedState};
 use crate::Result;
 use crate::signals::{GAP, Signals};
-use std::collections::HashMap;
 use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
@@ -21,21 +22,18 @@ const WAITING_BYTES_MAX: usize = 32 << 20;
 /// Between notifications, so that a busy instance sends full ones.
 const GATHER: Duration = Duration::from_millis(5);
 const HEARTBEAT: Duration = Duration::from_secs(1);
-/// An instance that is silent for this long has stopped.
-const SILENCE_MAX: Duration = Duration::from_secs(10);
 const RECONNECT: Duration = Duration::from_millis(250);
 
 #[derive(Default)]
 struct Shared {
-    /// The time at which each other instance was last heard.
-    others: Mutex<HashMap<String, Instant>>,
+    instances: Mutex<Instances>,
     waiting_bytes: AtomicUsize,
     has_dropped_signals: AtomicBool,
 }
 
 impl Shared {
-    fn others(&self) -> MutexGuard<'_, HashMap<String, Instant>> {
-        self.others.lock().unwrap_or_else(PoisonError::into_inner)
+    fn instances(&self) -> MutexGuard<'_, Instances> {
+        self.instances.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }
 
@@ -47,7 +45,7 @@ pub(super) struct Announcer {
 
 impl Announcer {
     pub(super) fn has_listeners(&self) -> bool {
-        !self.shared.others().is_empty()
+        self.shared.instances().has_others()
     }
 
     pub(super) fn send(&self, signals: &[String]) {
@@ -120,30 +118,41 @@ impl SignalListener {
         let (replies, joiner) = (self.sender.clone(), Mutex::new(Joiner::default()));
         Arc::new(move |payload| {
             if payload.starts_with(&own) {
-                return;
+                return shared.instances().hear_own();
             }
             let whole = joiner.lock().unwrap_or_else(PoisonError::into_inner).add(payload);
-            let Some((sender, text)) = whole else { return };
-            let mut others = shared.others();
-            let was_alone = others.is_empty();
-            let is_new = others.insert(sender.to_owned(), Instant::now()).is_none();
-            drop(others);
-            // The reply makes this instance known to the other one at once.
-            if let Some(replies) = replies.upgrade().filter(|_| is_new) {
-                queue(&shared, &replies, if was_alone { GAP } else { "" }.to_owned());
+            let Some(Notification { sender, number, text }) = whole else { return };
+            let arrival = shared.instances().hear(sender, number, Instant::now());
+            // A reply makes this instance known to the other one at once.
+            let reply = match arrival {
+                Arrival::FirstInstance => Some(GAP),
+                Arrival::FurtherInstance => Some(""),
+                Arrival::InOrder | Arrival::AfterGap => None,
+            };
+            if let Some((reply, replies)) = reply.zip(replies.upgrade()) {
+                queue(&shared, &replies, reply.to_owned());
+            }
+            if arrival != Arrival::InOrder {
+                signals.wake_all();
             }
             text.split(' ').for_each(|signal| signals.receive(signal));
         })
     }
 
-    /// An instance that has stopped may have done so between a commit and its signals.
-    fn forget_silent_instances(&self) {
-        let mut others = self.shared.others();
-        let count = others.len();
-        others.retain(|_, heard_at| heard_at.elapsed() < SILENCE_MAX);
-        let has_lost_one = others.len() < count;
-        drop(others);
-        if has_lost_one {
+    /// An instance that has stopped may have done so between a commit and its signals. And while this instance does not
+    /// hear itself, it hears no other.
+    fn make_up_for_silence(&self) {
+        let (mut instances, now) = (self.shared.instances(), Instant::now());
+        let has_lost_one = instances.forget_silent(now);
+        let misses_own = instances.misses_own(now);
+        drop(instances);
+        if misses_own {
+            tracing::warn!(
+                "the database delivers no notifications, so changes of other instances show late; \
+                 check that a proxy or connection pooler passes LISTEN and NOTIFY on"
+            );
+        }
+        if has_lost_one || misses_own {
             self.signals.wake_all();
         }
     }
@@ -160,10 +169,11 @@ impl SignalListener {
             if self.shared.has_dropped_signals.swap(false, Ordering::Relaxed) {
                 texts.push(GAP.to_owned());
             }
-            let payloads = notification::split(&self.own, &texts.join(" "));
+            let number = self.shared.instances().next_number(Instant::now());
+            let payloads = notification::split(&self.own, number, &texts.join(" "));
             state.run(generation, session, client.execute(&notify, &[&payloads])).await?;
             texts.clear();
-            self.forget_silent_instances();
+            self.make_up_for_silence();
             sleep(GATHER).await;
             tokio::select! {
                 count = self.outgoing.recv_many(&mut texts, COMMITS_PER_STATEMENT) => if count == 0 {

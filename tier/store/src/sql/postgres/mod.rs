@@ -2,6 +2,7 @@
 
 mod address;
 mod connect;
+mod instances;
 mod listener;
 mod notification;
 mod pool;
