@@ -200,3 +200,25 @@ impl Index {
         }
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_full_index_drops_the_states_that_were_used_longest_ago_with_their_keys() {
+        const STATE_BYTES: usize = 1 << 20;
+        let mut index = Index::default();
+        for number in 0..2 * BYTES_MAX / STATE_BYTES {
+            let mut state = ThreadState::default();
+            state.thread.id = crate::new_id().into();
+            state.thread.handle = number.to_string();
+            state.thread.details = vec![0; STATE_BYTES];
+            index.insert(Arc::new(state));
+            assert!(index.get(Key::Handle("0")).is_some(), "the one in use stays");
+            assert!(index.entries.len() <= BYTES_MAX / STATE_BYTES);
+        }
+        assert!(index.get(Key::Handle("1")).is_none());
+        assert_eq!(index.handles.len(), index.entries.len());
+    }
+}
