@@ -111,7 +111,7 @@ describe("calls under outages", { ...needsPostgres, ...needsPhones() }, () => {
     holder.child.kill("SIGSTOP");
     await Promise.all([centre.succession(t), sleep(FREEZE_MS)]);
     // Its calls are to find themselves ended before it finds its lease lost.
-    const leasesLocked = database.sql("BEGIN", "LOCK lease IN SHARE MODE", "SELECT pg_sleep(2)", "COMMIT");
+    const leasesLocked = database.sql("BEGIN", "LOCK lease IN SHARE MODE", "SELECT pg_sleep(3)", "COMMIT");
     await until(() => database.sql("SELECT pid FROM pg_stat_activity WHERE wait_event = 'PgSleep'"));
     holder.child.kill("SIGCONT");
     await leasesLocked;

@@ -26,9 +26,11 @@ const ANSWER_TIME: Duration = Duration::from_secs(8);
 const RECONNECT_PAUSE: Duration = Duration::from_secs(1);
 /// PBXs ban an address that keeps trying a wrong password.
 const REFUSED_PAUSE: Duration = Duration::from_secs(120);
-/// A renewal that is this late shows that the process was frozen. It then waits as long again, so that an instance that
-/// has a successor by now is stopped first, and does not replace that one's registration.
+/// A renewal that is this late shows that the process was frozen.
 const FREEZE_THRESHOLD: Duration = Duration::from_secs(2);
+/// The renewal then waits for this long, so that an instance that has a successor by now is stopped first, and does not
+/// replace that one's registration. The check of its lease may wait 4 s for a lock, and its calls take 1 s to close.
+const PAUSE_AFTER_FREEZE: Duration = Duration::from_secs(6);
 
 /// The REGISTER or OPTIONS requests of an account.
 pub struct Registration {
@@ -175,7 +177,7 @@ impl RegistrationTask {
             let due = Instant::now() + pause;
             sleep_until(due).await;
             if due.elapsed() >= FREEZE_THRESHOLD {
-                sleep(FREEZE_THRESHOLD).await;
+                sleep(PAUSE_AFTER_FREEZE).await;
             }
         }
     }
