@@ -65,7 +65,7 @@ pub(crate) async fn thread(db: &Db, key: Key<'_>) -> Result<Option<Thread>> {
     match state {
         Some(state) => Ok(Some(state.thread.clone())),
         None if db.reads_cached_rows() => Ok(None),
-        None => load::thread(db, key, "").await,
+        None => load::thread(db, key).await,
     }
 }
 
@@ -73,7 +73,7 @@ async fn read_into_cache(db: &Db, key: Key<'_>) -> Result<Option<Arc<ThreadState
     let (cache, db) = (db.row_cache::<ThreadCache>(), &db.committed());
     for _ in 0..READINGS_MAX {
         let resets = cache.index().resets;
-        let Some(thread) = load::thread(db, key, "").await? else { return Ok(None) };
+        let Some(thread) = load::thread(db, key).await? else { return Ok(None) };
         // Its last change may have brought it here meanwhile, or the key is that of an earlier conversation.
         if let Some(known) =
             cached(db, Key::Id(&thread.id)).filter(|known| known.thread.version >= thread.version)
@@ -156,7 +156,7 @@ async fn hold(tx: &Tx, name: &str) -> Result {
 
 async fn lock_row(tx: &Tx, key: Key<'_>) -> Result<Option<Arc<ThreadState>>> {
     let connection = tx.committed();
-    let Some(thread) = load::thread(&connection, key, tx.dialect.locking("FOR UPDATE")).await? else {
+    let Some(thread) = load::locked_thread(&connection, key).await? else {
         return Ok(None);
     };
     if let Some(state) = locked(tx, Key::Id(&thread.id)).await? {

@@ -27,8 +27,23 @@ impl Results {
     }
 }
 
-/// A thread's row. `locking` is a locking clause, or empty.
-pub(super) async fn thread(db: &Db, key: Key<'_>, locking: &str) -> Result<Option<Thread>> {
+/// A thread's row.
+pub(super) async fn thread(db: &Db, key: Key<'_>) -> Result<Option<Thread>> {
+    select_thread(db, key, "").await
+}
+
+/// Locks a thread's row, and returns it.
+pub(super) async fn locked_thread(db: &Db, key: Key<'_>) -> Result<Option<Thread>> {
+    match select_thread(db, key, db.dialect.locking("FOR UPDATE")).await? {
+        // After a wait for the lock, PostgreSQL returns the newest row, but reads other tables as they were before the
+        // wait. So it finds no key if the thread has moved to a new contact meanwhile.
+        Some(locked) if locked.wrapped_key.is_empty() => thread(db, Key::Id(&locked.id)).await,
+        locked => Ok(locked),
+    }
+}
+
+/// `locking` is a locking clause, or empty.
+async fn select_thread(db: &Db, key: Key<'_>, locking: &str) -> Result<Option<Thread>> {
     let (condition, value): (_, &str) = match key {
         Key::Id(id) => ("id = $1", id),
         Key::Handle(handle) => ("handle = $1", handle),

@@ -75,7 +75,7 @@ pub(super) async fn reload_outdated(db: &Db) -> Result {
     };
     while let Some(id) = db.with_working_set(next).flatten() {
         let connection = db.committed();
-        let state = match load::thread(&connection, Key::Id(&id), "").await? {
+        let state = match load::thread(&connection, Key::Id(&id)).await? {
             Some(thread) => Some(Arc::new(load::state(&connection, thread).await?.0)),
             None => None,
         };

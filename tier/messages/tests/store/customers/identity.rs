@@ -135,6 +135,27 @@ async fn a_thread_with_a_changed_customer_belongs_to_that_customer_alone() {
     }
 }
 
+/// SQLite has only one writer, which waits before it reads anything.
+#[tokio::test]
+async fn a_transaction_that_waits_for_a_change_of_customer_gets_the_new_contacts_key() {
+    let Some(shop) = Shop::on_postgres().await else { return };
+    let forwarded = receive(&shop, &mailbox(&shop, "all").await, "From: sam@shop.test").await;
+    let address = Address::guess("ida@a.test", "").unwrap();
+    let mut changing = shop.store.begin().await.unwrap();
+    customer_change::apply(&mut changing, &forwarded.conversation, &address, "Ida", "Ana").await.unwrap();
+
+    let commit_once_awaited = async {
+        while shop.lines("SELECT pid FROM pg_locks WHERE NOT granted").await.is_empty() {}
+        changing.commit().await.unwrap();
+    };
+    let wait = async { change!(shop, threads::lock(&forwarded.id)).unwrap() };
+    let (locked, ()) = tokio::join!(wait, commit_once_awaited);
+    let cached = threads::get(&shop.store.with_cached_rows(), &forwarded.id).await.unwrap();
+    let customers =
+        [locked, cached].map(|thread| thread.details(&shop.store).map(|details| details.reply_to));
+    assert_eq!(customers, [Ok("ida@a.test".to_owned()), Ok("ida@a.test".to_owned())]);
+}
+
 #[tokio::test]
 async fn a_contact_is_deleted_after_its_days_without_a_conversation() {
     for shop in shops().await {
