@@ -4,6 +4,7 @@ import { pageData } from "../lib/dom.js";
 import { connect, Problem, post, randomId } from "../lib/net.js";
 import { inTab } from "../lib/storage.js";
 import { applyInboxUpdate, inboxFeed } from "./inbox-feed.js";
+import { reloadAfterWork } from "./postponed-reload.js";
 
 /** @type {Directory} */
 export const directory = pageData;
@@ -74,13 +75,6 @@ addEventListener("pagehide", () => inTab.set("window", windowId));
 
 /** @param {boolean} force takes the desk from another window */
 export const claimDesk = (force) => socket.send({ type: "desk", window: windowId, force });
-
-/** A change of many people may include the user, and must not end halfway for that. */
-function reloadAfterWork() {
-  const work = document.querySelector("dialog[open]:has(progress)");
-  if (work) work.addEventListener("close", () => location.reload());
-  else location.reload();
-}
 
 /** @type {Record<string, (message: Json) => void>} */
 const HANDLERS = {

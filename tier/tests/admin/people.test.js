@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { describe, it } from "node:test";
+import { setTimeout as sleep } from "node:timers/promises";
 import { staff as sentences } from "../../pages/texts/en/audit.js";
 import {
   assertAccessible,
@@ -25,6 +26,19 @@ const names = (page) => page.locator("td.tick + td").evaluateAll((all) => all.ma
 const shows = (page, wanted) => until(async () => String(await names(page)) === String(wanted));
 const agentsOf = async ({ admin }) => (await admin.call("Admin/ListAgents", { limit: 1000 })).agents;
 const address = (name) => `${name}@${crypto.randomUUID().slice(0, 8)}.example`;
+
+/** Time for a reload that must not happen. */
+const RELOAD_MS = 1500;
+
+/** Opens Billing's members. `hasDesk` tells whether the page was told that its administrator has gained a desk. */
+async function billingMembers(firm) {
+  const page = await firm.admin.page("/admin/queues");
+  const frames = [];
+  page.on("websocket", (socket) => socket.on("framereceived", ({ payload }) => frames.push(JSON.parse(payload))));
+  await page.reload();
+  await go(row(page, "Billing"), "0 members");
+  return { page, hasDesk: () => frames.some(({ directory }) => directory?.agent) };
+}
 
 it("each audited call has its sentence", () => {
   const table = readFileSync(`${ROOT}docs/reference/access.md`, "utf8");
@@ -216,16 +230,25 @@ describe("people", () => {
   it("a queue lists its members and takes many at once", needsBrowser, async () => {
     const firm = await company(account);
     await addPeople(firm.admin, 40);
-    const page = await firm.admin.page("/admin/queues");
-    await go(row(page, "Billing"), "0 members");
+    const { page, hasDesk } = await billingMembers(firm);
     await see(page, "no members yet");
     await press(page, "Add people");
     await page.getByRole("dialog").waitFor();
     await page.keyboard.type("admin@\n.example");
     await press(page, "Select all 40");
     await assertAccessible(page);
-    // The administrator gains a desk, so the page loads again.
-    await Promise.all([page.waitForEvent("load"), press(page.getByRole("dialog"), "Add")]);
+    // The administrator gains a desk, so the page loads again, but only once the change has its answer.
+    const steps = [];
+    page.on("load", () => steps.push("reload"));
+    await page.route("**/people/join?*", async (route) => {
+      const [response] = await Promise.all([route.fetch(), until(hasDesk)]);
+      await sleep(RELOAD_MS);
+      steps.push("answer");
+      await route.fulfill({ response });
+    });
+    await press(page.getByRole("dialog"), "Add");
+    await until(() => steps.length === 2);
+    assert.deepEqual(steps, ["answer", "reload"]);
     await see(page, "1–41 of 41");
     await page.getByLabel("Admin: select").check();
     await press(page, "Remove from this queue");
@@ -233,6 +256,28 @@ describe("people", () => {
     await assertAccessible(page);
     await go(page, "All queues");
     await row(page, /Billing 40 members/).waitFor();
+  });
+
+  it("the report of a change that gives its administrator a desk stays until it is closed", needsBrowser, async () => {
+    // The shared account's administrator may have a desk already.
+    const firm = await company(await setUp(account.web, await account.cluster.link(), address("admin")));
+    const { page, hasDesk } = await billingMembers(firm);
+    await press(page, "Add people");
+    await page
+      .getByRole("dialog")
+      .getByRole("checkbox", { name: /admin@/ })
+      .check();
+    const leftOut = [{ name: "Ana", refusal: { reason: "LIMIT", message: "She is in too many queues" } }];
+    await page.route("**/people/join?*", async (route) => {
+      const [response] = await Promise.all([route.fetch(), until(hasDesk)]);
+      await route.fulfill({ response, json: leftOut });
+    });
+    await press(page.getByRole("dialog"), "Add");
+    await until(hasDesk);
+    await sleep(RELOAD_MS);
+    await see(page.getByRole("dialog"), "She is in too many queues");
+    await Promise.all([page.waitForEvent("load"), press(page.getByRole("dialog"), "Close")]);
+    await row(page, /admin@/).waitFor();
   });
 
   it("queues are made many at once, told apart, and shown under their schedule", needsBrowser, async () => {

@@ -5,6 +5,7 @@ import { h } from "../../lib/dom.js";
 import { Problem } from "../../lib/net.js";
 import { number, t } from "../../lib/text.js";
 import { explain, toast } from "../../lib/ui.js";
+import { postponeReload } from "../../shell/postponed-reload.js";
 
 /** @typedef {{name: string, cause: string}} LeftOut */
 
@@ -54,8 +55,14 @@ export function byCause(leftOut) {
 
 /** @param {string} title @param {string[]} ids @param {number} size @param {(ids: string[]) => Promise<LeftOut[]>} work */
 export async function changeAll(title, ids, size, work) {
+  // A change that includes the user reloads the page. It must finish first, and its report must be read.
+  const allowReload = postponeReload();
   const { results, done, stop } = await inBatches(title, ids, size, work);
   const summary = t("changed_count", { count: done - results.length });
-  if (!stop && !results.length) return toast(summary);
-  dialog(title, h("div", "stack", h("p", {}, summary), stop && h("p", "bad", stop), byCause(results)));
+  if (!stop && !results.length) {
+    toast(summary);
+    return allowReload();
+  }
+  const report = h("div", "stack", h("p", {}, summary), stop && h("p", "bad", stop), byCause(results));
+  dialog(title, report).addEventListener("close", allowReload);
 }
