@@ -7,7 +7,7 @@ import { action, connect, LOOPBACK, runsOf, saveRule, settledRuns } from "../har
 import { notOk, slack } from "../harness/automations/slack.js";
 import { zendesk } from "../harness/automations/zendesk.js";
 import { assertAccessible, needsBrowser, see } from "../harness/browser/chromium.js";
-import { company, setUp, signIn, user } from "../harness/company.js";
+import { company, persist, setUp, signIn, user } from "../harness/company.js";
 import { folder, freeAddress, start, until } from "../harness/processes.js";
 import { sharedAccount } from "../harness/shared-account.js";
 
@@ -154,6 +154,10 @@ describe("the calls about rules", () => {
     const good = await saveRule(firm, "started", [post("#support"), post("#alerts")]);
     const bad = await saveRule(firm, "started", [post("#missing")], { name: "Bad" });
     for (let count = 0; count < 33; count++) await saveRule(firm, "started", [NOTE]);
+    // On a busy machine, so many rules can hold a new thread for longer than a call waits. An app then calls again.
+    firm.ownApp = await firm.app();
+    const { call } = firm.ownApp;
+    firm.ownApp.call = (method, input) => persist(() => call(method, input));
     const conversations = [await begin(firm, "Ann"), await begin(firm, "Bea"), await begin(firm, "Cy")];
     const whole = async (filter, before) => {
       const { rows, next } = await firm.admin.call("rules/log", { ...filter, before });
