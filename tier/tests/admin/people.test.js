@@ -30,14 +30,19 @@ const address = (name) => `${name}@${crypto.randomUUID().slice(0, 8)}.example`;
 /** Time for a reload that must not happen. */
 const RELOAD_MS = 1500;
 
-/** Opens Billing's members. `hasDesk` tells whether the page was told that its administrator has gained a desk. */
-async function billingMembers(firm) {
-  const page = await firm.admin.page("/admin/queues");
+/** Opens a page. `hasDesk` tells whether it was told that its administrator has gained a desk. */
+async function watchedPage(firm, path) {
+  const page = await firm.admin.page(path);
   const frames = [];
   page.on("websocket", (socket) => socket.on("framereceived", ({ payload }) => frames.push(JSON.parse(payload))));
   await page.reload();
-  await go(row(page, "Billing"), "0 members");
   return { page, hasDesk: () => frames.some(({ directory }) => directory?.agent) };
+}
+
+async function billingMembers(firm) {
+  const watched = await watchedPage(firm, "/admin/queues");
+  await go(row(watched.page, "Billing"), "0 members");
+  return watched;
 }
 
 it("each audited call has its sentence", () => {
@@ -278,6 +283,26 @@ describe("people", () => {
     await see(page.getByRole("dialog"), "She is in too many queues");
     await Promise.all([page.waitForEvent("load"), press(page.getByRole("dialog"), "Close")]);
     await row(page, /admin@/).waitFor();
+  });
+
+  it("invitations are all made, and their links stay, while their sender gains a desk", needsBrowser, async () => {
+    const firm = await company(await setUp(account.web, await account.cluster.link(), address("admin")));
+    const [admin] = (await firm.admin.call("people", { filter: {} })).rows;
+    await addPeople(firm.admin, 12);
+    const { page, hasDesk } = await watchedPage(firm, "/admin/people");
+    // The desk arrives during the first of two batches.
+    async function joinBilling(route) {
+      await firm.admin.call("people/join", { people: [admin.id], queues: [firm.billing] });
+      await until(hasDesk);
+      await route.continue();
+    }
+    await page.route("**/people/invite?*", joinBilling, { times: 1 });
+    await page.getByLabel("Select this page").check();
+    await press(page.locator(".selection"), "Invite");
+    await until(hasDesk);
+    await sleep(RELOAD_MS);
+    await until(async () => (await page.locator(".given-link").count()) === 12);
+    await Promise.all([page.waitForEvent("load"), press(page.getByRole("dialog"), "Close")]);
   });
 
   it("queues are made many at once, told apart, and shown under their schedule", needsBrowser, async () => {

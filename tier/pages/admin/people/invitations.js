@@ -4,6 +4,7 @@ import { dialog } from "../../lib/dialog.js";
 import { h } from "../../lib/dom.js";
 import { language, t } from "../../lib/text.js";
 import { button, copy, iconButton, toast } from "../../lib/ui.js";
+import { postponeReload } from "../../shell/postponed-reload.js";
 import { call } from "../../shell/session.js";
 import { byCause, causeOf, inBatches } from "../components/bulk-changes.js";
 
@@ -42,6 +43,8 @@ function toCopy(links, life) {
 
 /** @param {TextKey} title @param {"people/invite" | "people/reset"} name @param {string[]} ids @param {TextKey} life */
 async function give(title, name, ids, life) {
+  // A reload would stop the batches, and lose the links, which are shown only once.
+  const allowReload = postponeReload();
   const work = (/** @type {string[]} */ people) => call(name, { people, language: ownLanguage });
   const { results, done, stop } = await inBatches(t(title), ids, PEOPLE_PER_CALL, work);
   const mailed = results.filter(({ link, refusal }) => !link && !refusal);
@@ -54,9 +57,13 @@ async function give(title, name, ids, life) {
   ]
     .filter(Boolean)
     .join(" ");
-  if (!stop && !links.length && !leftOut.length) return toast(summary);
+  if (!stop && !links.length && !leftOut.length) {
+    toast(summary);
+    return allowReload();
+  }
   const content = [summary && h("p", {}, summary), stop && h("p", "bad", stop), byCause(leftOut)];
-  dialog(t(title), h("div", "stack", content, links.length > 0 && toCopy(links, life)));
+  const report = h("div", "stack", content, links.length > 0 && toCopy(links, life));
+  dialog(t(title), report).addEventListener("close", allowReload);
 }
 
 /** @param {string[]} ids */
