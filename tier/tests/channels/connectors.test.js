@@ -181,6 +181,22 @@ describe("a provider's channel", () => {
     );
   });
 
+  it("shows a successful send at once in the health, the request log and the diagnostics", async () => {
+    const sends = (log) => log.filter(({ kind }) => kind === "send").length;
+    const counts = {
+      "entrances/health": (all) =>
+        all.filter(({ direction, succeeded_at }) => direction === "out" && succeeded_at).length,
+      "entrances/log": sends,
+      "entrances/diagnostics": ({ exchanges }) => sends(exchanges),
+    };
+    const { firm, desk, channel, begin, reaches } = await office(account);
+    const conversation = await begin();
+    for (const [earlier, [call, count]] of Object.entries(counts).entries()) {
+      await reaches((await desk.say(conversation, call)).number, "sent");
+      assert.equal(count(await firm.admin.call(call, { touchpoint: channel.touchpoint })), earlier + 1, call);
+    }
+  });
+
   it("repeats a send after a clear refusal, and never after a lost answer", async () => {
     const { firm, desk, channel, begin, reaches } = await office(account);
     const conversation = await begin();

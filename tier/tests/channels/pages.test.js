@@ -77,13 +77,14 @@ describe("the test channel's pages", () => {
     await press(page, "Install");
     const hook = await page.getByRole("dialog").locator("code").textContent();
     await page.keyboard.press("Escape");
-    assert.equal((await provider.post(hook, [{ type: "message", id: "1", from: "a@example.com" }])).status, 200);
     await press(page, "Health");
     await press(page, "Test");
     await see(page, "The test has passed. However, 1 of its 2 checks could not be made.");
     await see(page.getByRole("listitem").filter({ hasText: "Not verified" }), "Only a real message can verify this.");
-    await see(page.getByRole("heading", { name: "Receiving" }), "Working");
     await see(page.getByRole("heading", { name: "Sending" }), "Nothing sent yet");
+    // The open dialog shows the first message without a further press.
+    assert.equal((await provider.post(hook, [{ type: "message", id: "1", from: "a@example.com" }])).status, 200);
+    await see(page.getByRole("heading", { name: "Receiving" }), "Working");
   });
 
   it("an app's webhook has a test too", needsBrowser, async () => {

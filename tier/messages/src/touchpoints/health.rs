@@ -286,9 +286,12 @@ pub fn count_success(store: &Store, config: &TouchpointConfig, kind: Kind, measu
     }
 }
 
-/// Stores the successes that were counted since the last call, and returns their number.
+/// Stores the successes that were counted since the last call, and returns their number. It first waits for a call that
+/// is under way, so a read that follows has every success of this instance.
 pub async fn save_successes(store: &Store) -> Result<usize> {
-    let unsaved = std::mem::take(&mut *store.extension::<Successes>().unsaved());
+    let successes = store.extension::<Successes>();
+    let _saving = successes.saving.lock().await;
+    let unsaved = std::mem::take(&mut *successes.unsaved());
     if unsaved.is_empty() {
         return Ok(0);
     }
@@ -301,11 +304,14 @@ pub async fn save_successes(store: &Store) -> Result<usize> {
 }
 
 #[derive(Default)]
-struct Successes(Mutex<Vec<Request>>);
+struct Successes {
+    unsaved: Mutex<Vec<Request>>,
+    saving: tokio::sync::Mutex<()>,
+}
 
 impl Successes {
     fn unsaved(&self) -> MutexGuard<'_, Vec<Request>> {
-        self.0.lock().unwrap_or_else(PoisonError::into_inner)
+        self.unsaved.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }
 

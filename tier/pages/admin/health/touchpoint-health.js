@@ -3,8 +3,8 @@
 import { dialog } from "../../lib/dialog.js";
 import { h, patch } from "../../lib/dom.js";
 import { dateTime, moment, t, word } from "../../lib/text.js";
-import { button, facts } from "../../lib/ui.js";
-import { call } from "../../shell/session.js";
+import { attempt, button, facts } from "../../lib/ui.js";
+import { call, unlessTemporary } from "../../shell/session.js";
 import { touchpointErrorTexts } from "./error-texts.js";
 import { diagnosticsButton, requestLog } from "./request-log.js";
 import { roundTripButton } from "./round-trip-test.js";
@@ -13,6 +13,8 @@ import { reportArea } from "./test-report.js";
 import { testTouchpoint } from "./touchpoint-test.js";
 
 /** @typedef {import("./error-texts.js").ErrorTexts} ErrorTexts */
+
+const REFRESH_MS = 5000;
 
 /** @param {Api.Health[]} directions */
 export function healthTag(directions) {
@@ -64,9 +66,15 @@ export async function showHealth({ id: touchpoint, name, config }, connector) {
   const directions = transport === "provider" ? ["in", "out"] : ["out"];
   const isLine = transport === "calls";
   const words = touchpointErrorTexts(config);
+  let loadsBegun = 0;
+  let shownLoad = 0;
 
   async function load() {
+    const thisLoad = ++loadsBegun;
     const [all, log] = await Promise.all([call("entrances/health"), call("entrances/log", { touchpoint })]);
+    // A slow refresh must not replace what a later test has found.
+    if (thisLoad < shownLoad) return;
+    shownLoad = thisLoad;
     const own = all.filter((one) => one.touchpoint === touchpoint);
     const of = (/** @type {Api.Direction} */ way) => own.find(({ direction }) => direction === way);
     const settle = button(t("settled"), () => call("entrances/settle", { touchpoint }).then(load));
@@ -93,5 +101,7 @@ export async function showHealth({ id: touchpoint, name, config }, connector) {
   const tools = h("div", "bar test-tools", tester, realTraffic, diagnostics);
   const content = h("div", "stack", tools, report, state);
   const element = dialog(`${t("health")}: ${name}`, content, "wide");
+  const timer = setInterval(() => document.hidden || attempt(() => load().catch(unlessTemporary)), REFRESH_MS);
   await new Promise((closed) => element.addEventListener("close", closed));
+  clearInterval(timer);
 }

@@ -75,7 +75,7 @@ async fn refresh_caches(tier: Arc<Tier>) -> Result {
 
 async fn save_successes(tier: Arc<Tier>) -> Result {
     let saved = messages::touchpoints::health::save_successes(&tier.store).await?;
-    // With steady traffic, the health that administrators see is a few seconds old.
+    // With steady traffic, other instances see the successes a few seconds late.
     tokio::time::sleep(Duration::from_millis(250) * saved.saturating_sub(2).min(16) as u32).await;
     Ok(())
 }

@@ -157,6 +157,20 @@ async fn a_failure_is_lasting_after_five_minutes_or_at_once_if_it_needs_an_admin
 }
 
 #[tokio::test]
+async fn saving_successes_waits_for_a_save_that_is_under_way() {
+    for shop in shops().await {
+        health::count_success(&shop.store, &shop.app, Kind::Send, health::Measurement::default());
+        let in_background = health::save_successes(&shop.store);
+        let reader = async {
+            health::save_successes(&shop.store).await.unwrap();
+            health::log(&shop.store, &shop.app.touchpoint).await.unwrap()
+        };
+        let (saved, log) = tokio::join!(biased; in_background, reader);
+        assert_eq!((saved, log.len()), (Ok(1), 1));
+    }
+}
+
+#[tokio::test]
 async fn the_new_tables_are_copied_erased_and_deleted_with_their_touchpoint() {
     for shop in shops().await {
         let touchpoint_config = shop.test_channel().await;

@@ -182,11 +182,14 @@ pub(crate) async fn own(caller: &Caller, touchpoint: &str) -> Result<TouchpointC
 }
 
 pub(crate) async fn health(caller: &Caller, _: Nothing) -> Result<Vec<Health>> {
+    health::save_successes(caller.store()).await?;
     Ok(health::list(caller.store(), &caller.domain.id).await?)
 }
 
 pub(crate) async fn log(caller: &Caller, request: OfTouchpoint) -> Result<Vec<LoggedRequest>> {
-    Ok(health::log(caller.store(), &own(caller, &request.touchpoint).await?.touchpoint).await?)
+    let touchpoint_config = own(caller, &request.touchpoint).await?;
+    health::save_successes(caller.store()).await?;
+    Ok(health::log(caller.store(), &touchpoint_config.touchpoint).await?)
 }
 
 pub(crate) async fn settle(caller: &Caller, request: OfTouchpoint) -> Result<Nothing> {

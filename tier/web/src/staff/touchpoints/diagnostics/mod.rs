@@ -77,6 +77,7 @@ pub(crate) async fn of_touchpoint(caller: &Caller, request: OfTouchpoint) -> Res
     let diagnosed = |health::Health { direction, succeeded_at, failing_since, is_lasting, cause, .. }| {
         DiagnosedHealth { direction, succeeded_at, failing_since, is_lasting, cause }
     };
+    health::save_successes(store).await?;
     let subject = Subject {
         provider: connector.name,
         settings: settings::shown(connector.form, &touchpoint_config.settings.own, &credentials),
