@@ -9,16 +9,20 @@ export function addLag(mostMs) {
   window.fetch = (path, options) =>
     options?.keepalive ? fetchAtOnce(path, options) : pause().then(() => fetchAtOnce(path, options));
 
-  const atOnce = Object.getOwnPropertyDescriptor(WebSocket.prototype, "onmessage");
-  Object.defineProperty(WebSocket.prototype, "onmessage", {
-    set(listener) {
-      let turn = Promise.resolve();
-      const late = (event) => {
-        turn = Promise.all([turn, pause()]).then(() => {
-          if (atOnce.get.call(this) === late) queueMicrotask(() => listener(event));
-        });
-      };
-      atOnce.set.call(this, listener && late);
-    },
-  });
+  // The close waits too, or it would overtake the last message.
+  const turns = new WeakMap();
+  for (const handler of ["onmessage", "onclose"]) {
+    const atOnce = Object.getOwnPropertyDescriptor(WebSocket.prototype, handler);
+    Object.defineProperty(WebSocket.prototype, handler, {
+      set(listener) {
+        const late = (event) => {
+          const turn = Promise.all([turns.get(this), pause()]).then(() => {
+            if (atOnce.get.call(this) === late) queueMicrotask(() => listener(event));
+          });
+          turns.set(this, turn);
+        };
+        atOnce.set.call(this, listener && late);
+      },
+    });
+  }
 }
