@@ -162,7 +162,7 @@ pub struct Quoted {
     pub envelope: Envelope,
     pub written_at: i64,
     pub text: String,
-    /// For a forward, the unsanitised HTML. May be empty.
+    /// The unsanitised HTML. May be empty.
     pub html: String,
     /// For a forward, the attachments.
     pub files: Vec<OutgoingFile>,

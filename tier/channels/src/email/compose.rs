@@ -84,11 +84,11 @@ impl Content {
             self.text += &(head + &text);
         } else {
             let head = format!("\n\nOn {date}, {from} wrote:\n");
-            let style = "margin:0 0 0 .8ex;border-left:1px solid #ccc;padding-left:1ex";
+            let (text, body) = quoted_parts(text, &html);
             self.html += &format!(
-                "<div class=\"gmail_quote\">{}<blockquote type=\"cite\" dir=\"auto\" style=\"{style}\">{}</blockquote></div>",
+                "<div class=\"gmail_quote\">{}<blockquote type=\"cite\" dir=\"auto\" style=\"{}\">{body}</blockquote></div>",
                 escaped(&head),
-                escaped(&text)
+                html::QUOTE_STYLE
             );
             self.text += &head;
             self.text.extend(text.lines().map(|line| format!("> {line}\n")));
@@ -107,6 +107,17 @@ impl Content {
         let both = within("multipart/alternative", MimePart::new("text/plain", self.text), vec![html]);
         within("multipart/mixed", both, self.attachments)
     }
+}
+
+/// The text and the HTML of a quote. Both come from the HTML if it has any words, since that is what the agent read.
+fn quoted_parts(text: String, html: &str) -> (String, String) {
+    let cleaned = html::clean_quote(html);
+    let words = html::to_text(&cleaned);
+    if words.is_empty() {
+        let body = escaped(&text);
+        return (text, body);
+    }
+    (words, cleaned)
 }
 
 pub(super) fn reply(settings: &Settings, message: Outgoing) -> ComposedEmail {

@@ -1,10 +1,14 @@
 //! Converts HTML to plain text.
 
+use super::formats::{Format, Formats};
 use super::sanitise::is_link;
+use super::table::Table;
 use super::tokens::{Tag, Token, tokens};
 
 /// Deeper quotes and lists are written like these.
 const DEPTH_MAX: usize = 8;
+const STRIKE_MARK: &str = "~~";
+const INDENT: &str = "    ";
 const PARAGRAPHS: [&str; 9] = ["p", "h1", "h2", "h3", "h4", "h5", "h6", "pre", "hr"];
 const BLOCKS: [&str; 17] = [
     "div",
@@ -26,20 +30,26 @@ const BLOCKS: [&str; 17] = [
     "summary",
 ];
 
-/// The text of a document of any size: links as `text <address>`, items after `- ` or their number, quotes after `> `.
+/// The text of a document of any size: links as `text <address>`, items after `- ` or their number, quotes after `> `,
+/// struck-out words between `~~`, and the columns of a table between `|`.
 #[must_use]
 pub fn to_text(html: &str) -> String {
     let mut writer = TextWriter::default();
-    for token in tokens(html) {
-        match token {
-            Token::Text { text, .. } => writer.write(&text),
-            Token::Open(tag) => writer.open(&tag),
-            Token::Close(tag) => writer.close(&tag),
-            Token::StyleSheet(_) => {}
+    let mut tokens = tokens(html);
+    while let Some(token) = tokens.next() {
+        let table = match &token {
+            Token::Open(tag) if tag.is("table") => Table::read(html, tag),
+            _ => None,
+        };
+        match table {
+            Some(table) => {
+                writer.write_table(&table);
+                tokens.find(|token| matches!(token, Token::Close(tag) if tag.is("table")));
+            }
+            None => writer.take(&token),
         }
     }
-    writer.end_link();
-    writer.text.trim_end().to_owned()
+    writer.finish()
 }
 
 /// The gap before the next character.
@@ -54,36 +64,71 @@ enum Gap {
 
 enum List {
     Bullets,
-    Numbers { last: usize },
+    /// `style` is the list's `type`, such as `a` for letters.
+    Numbers {
+        next: usize,
+        style: String,
+    },
 }
 
 struct Link {
     address: String,
-    text_at: usize,
+    /// Where its first character is, once it has one.
+    text_at: Option<usize>,
 }
 
 #[derive(Default)]
-struct TextWriter {
+pub(super) struct TextWriter {
     text: String,
     gap: Gap,
     bullet: String,
     quotes: usize,
     lists: Vec<List>,
     link: Option<Link>,
+    formats: Formats,
+    /// Whether the text has a mark for struck-out words that is not closed yet.
+    is_strike_open: bool,
     is_preformatted: bool,
     /// Word writes each line as a paragraph.
     is_in_word_line: bool,
 }
 
 impl TextWriter {
+    pub fn take(&mut self, token: &Token) {
+        match token {
+            Token::Text { text, .. } => self.write(&self.formats.with_script(text)),
+            Token::Open(tag) => self.open(tag),
+            Token::Close(tag) => self.close(tag),
+            Token::StyleSheet(_) => {}
+        }
+    }
+
+    pub fn finish(mut self) -> String {
+        self.end_link();
+        self.end_strike();
+        self.text.trim_end().to_owned()
+    }
+
+    fn write_table(&mut self, table: &Table) {
+        for line in table.caption.lines().map(str::to_owned).chain(table.lines()) {
+            self.gap = self.gap.max(Gap::Line);
+            line.chars().for_each(|character| self.put(character));
+        }
+        self.gap = self.gap.max(Gap::Line);
+    }
+
     fn open(&mut self, tag: &Tag) {
+        self.formats.open(tag);
         match tag.name.as_str() {
             "br" => self.break_line(),
             "p" => self.is_in_word_line = tag.get("class").contains("Mso"),
             "pre" => self.is_preformatted = true,
             "blockquote" => self.quotes += 1,
             "ul" if self.lists.len() < DEPTH_MAX => self.lists.push(List::Bullets),
-            "ol" if self.lists.len() < DEPTH_MAX => self.lists.push(List::Numbers { last: 0 }),
+            "ol" if self.lists.len() < DEPTH_MAX => {
+                let next = tag.get("start").parse::<u16>().map_or(1, usize::from);
+                self.lists.push(List::Numbers { next, style: tag.get("type").to_owned() });
+            }
             "li" => self.start_item(),
             "a" => self.start_link(tag.get("href")),
             "img" if !tag.get("alt").trim().is_empty() => self.write(&format!("[{}]", tag.get("alt"))),
@@ -93,6 +138,7 @@ impl TextWriter {
     }
 
     fn close(&mut self, tag: &Tag) {
+        self.formats.close(tag);
         match tag.name.as_str() {
             "pre" => self.is_preformatted = false,
             "blockquote" => self.quotes = self.quotes.saturating_sub(1),
@@ -122,9 +168,9 @@ impl TextWriter {
     fn start_item(&mut self) {
         self.bullet = "  ".repeat(self.lists.len().saturating_sub(1));
         match self.lists.last_mut() {
-            Some(List::Numbers { last }) => {
-                *last += 1;
-                self.bullet.push_str(&format!("{last}. "));
+            Some(List::Numbers { next, style }) => {
+                self.bullet.push_str(&format!("{}. ", item_number(*next, style)));
+                *next += 1;
             }
             _ => self.bullet.push_str("- "),
         }
@@ -132,16 +178,14 @@ impl TextWriter {
 
     fn start_link(&mut self, address: &str) {
         self.end_link();
-        self.link =
-            is_link(address).then(|| Link { address: address.trim().to_owned(), text_at: self.text.len() });
+        self.link = is_link(address).then(|| Link { address: address.trim().to_owned(), text_at: None });
     }
 
     fn end_link(&mut self) {
-        let Some(link) = self.link.take() else { return };
-        let shown = self.text[link.text_at..].trim_start_matches(['>', ' ', '\n']);
-        if !shown.is_empty() && without_scheme(shown) != without_scheme(&link.address) {
+        let Some(Link { address, text_at: Some(text_at) }) = self.link.take() else { return };
+        if without_scheme(&self.text[text_at..]) != without_scheme(&address) {
             self.text.push_str(" <");
-            self.text.extend(link.address.split_whitespace());
+            self.text.extend(address.split_whitespace());
             self.text.push('>');
         }
     }
@@ -162,6 +206,10 @@ impl TextWriter {
     fn put(&mut self, character: char) {
         let gap = std::mem::take(&mut self.gap);
         let starts_line = self.text.is_empty() || gap >= Gap::Line;
+        let is_struck = self.formats.count(Format::Struck) > 0;
+        if starts_line || !is_struck {
+            self.end_strike();
+        }
         match gap {
             _ if self.text.is_empty() => {}
             Gap::None => {}
@@ -171,10 +219,34 @@ impl TextWriter {
         }
         if starts_line {
             self.text.push_str(&"> ".repeat(self.quotes.min(DEPTH_MAX)));
+            self.text.push_str(&INDENT.repeat(self.formats.count(Format::Indented).min(DEPTH_MAX)));
             self.text.push_str(&std::mem::take(&mut self.bullet));
+        }
+        if is_struck && !std::mem::replace(&mut self.is_strike_open, true) {
+            self.text.push_str(STRIKE_MARK);
+        }
+        if let Some(link) = &mut self.link {
+            link.text_at.get_or_insert(self.text.len());
         }
         self.text.push(character);
     }
+
+    fn end_strike(&mut self) {
+        if std::mem::take(&mut self.is_strike_open) {
+            self.text.push_str(STRIKE_MARK);
+        }
+    }
+}
+
+/// A list item's number in the list's style, so that "see point b" still refers to something.
+fn item_number(number: usize, style: &str) -> String {
+    const ROMAN_ONES: [&str; 10] = ["", "i", "ii", "iii", "iv", "v", "vi", "vii", "viii", "ix"];
+    let written = match (style, u8::try_from(number)) {
+        ("a" | "A", Ok(letter @ 1..=26)) => char::from(b'a' + letter - 1).to_string(),
+        ("i" | "I", Ok(1..=39)) => "x".repeat(number / 10) + ROMAN_ONES[number % 10],
+        _ => number.to_string(),
+    };
+    if matches!(style, "A" | "I") { written.to_ascii_uppercase() } else { written }
 }
 
 fn without_scheme(address: &str) -> &str {

@@ -1,4 +1,4 @@
-use channels::html::{clean, clean_folded, clean_reply, fits, to_text};
+use channels::html::{clean, clean_folded, clean_quote, clean_reply, fits, to_text};
 
 #[test]
 fn formatting_stays_and_active_content_is_removed() {
@@ -86,11 +86,57 @@ fn a_reply_keeps_only_what_the_editor_offers() {
         ("<style>p{}</style><h1>a</h1><ul><li><u>b", "a<ul><li><u>b</u></li></ul>"),
         (r#"<a href="tel:+34600">a</a><a href="cid:1">b</a>"#, r#"<a href="tel:+34600">a</a><a>b</a>"#),
         (
-            r#"<img src="cid:0" alt="a" width="1"><img src="https://a.test/">"#,
-            r#"<img src="cid:0" alt="a"><img>"#,
+            r#"<img src="cid:0" alt="a" width="1" height="1"><img src="https://a.test/" width="100%">"#,
+            r#"<img src="cid:0" alt="a" width="1" style="max-width:100%"><img style="max-width:100%">"#,
+        ),
+        ("<s>a</s><sup>b</sup><sub>c</sub>", "<s>a</s><sup>b</sup><sub>c</sub>"),
+        (
+            r#"<ol start="3" type="a"></ol><ol start="x" type="x">"#,
+            r#"<ol start="3" type="a"></ol><ol></ol>"#,
+        ),
+        (
+            r#"<div style="margin-left:40px"><div style="margin-left:40px;position:fixed">a"#,
+            r#"<div style="margin-left:40px"><div>a</div></div>"#,
         ),
     ] {
         assert_eq!(clean_reply(html), expected);
+    }
+}
+
+#[test]
+fn a_table_in_a_reply_keeps_its_shape_and_gets_only_our_styles() {
+    let cleaned = clean_reply(
+        r#"<table style="position:fixed" background="https://a.test/"><tr><th colspan="2" align="left">a
+        <tr><td rowspan="2" style="color:red"><td colspan="99999" align="x" onclick="f()">b</table>
+        <blockquote style="top:0" cite="https://a.test/">c"#,
+    );
+    for kept in
+        [r#"<th colspan="2" align="left" style="border:"#, r#"<td rowspan="2" style="border:"#, "<td style"]
+    {
+        assert!(cleaned.contains(kept), "{kept} in {cleaned}");
+    }
+    for removed in ["fixed", "a.test", "color:red", "99999", "onclick", "top:0"] {
+        assert!(!cleaned.contains(removed), "{removed} in {cleaned}");
+    }
+    assert_eq!(clean_reply(&cleaned), cleaned);
+}
+
+#[test]
+fn a_quote_keeps_its_formats_but_cannot_reach_the_reply() {
+    for (html, expected) in [
+        (
+            "<table border=1 width=9000><tr><td colspan=2></table>",
+            r#"<table border="1"><tbody><tr><td colspan="2"></td></tr></tbody></table>"#,
+        ),
+        (
+            r#"<span style="Text-Decoration: line-through; position:fixed; color:rgb(1, 2, 3)">a</span>"#,
+            r#"<span style="text-decoration:line-through;color:rgb(1, 2, 3)">a</span>"#,
+        ),
+        (r#"<p style="margin:-90px;background:url(https://a.test/);color:\72 ed">a"#, "<p>a</p>"),
+        (r#"<style>div{display:none}</style></blockquote></div><p class="a" id="b">a"#, "<p>a</p>"),
+        (r#"<img src="cid:0"><a href="javascript:f()">a</a><script>f()</script>"#, "<a>a</a>"),
+    ] {
+        assert_eq!(clean_quote(html), expected);
     }
 }
 
@@ -105,6 +151,8 @@ fn the_plain_text_keeps_lines_links_lists_and_quotes() {
         ("<ul><li>a<ol><li>b<li>c</ol><li>d</ul>", "- a\n  1. b\n  2. c\n- d"),
         ("a<blockquote>b<blockquote>c</blockquote></blockquote>d", "a\n> b\n> > c\nd"),
         ("<table><tr><td>a<td>b<tr><td>c</table>", "a b\nc"),
+        ("<ol type=a start=2><li>a<li>b</ol><ol type=I start=14><li>c</ol>", "b. a\nc. b\nXIV. c"),
+        (r#"a<div style="margin-left:40px"><div>b</div>c</div>d"#, "a\n    b\n    c\nd"),
         ("<?xml:namespace prefix=o /><?a b><title/>a<script>b<c</script>d", "ad"),
         ("<pre>a\n  b</pre>", "a\n  b"),
         ("1 < 2 &amp; &euro;&#241;&#xF1; & &é; <img alt='a > b'><!-- c -->", "1 < 2 & €ññ & &é; [a > b]"),

@@ -46,6 +46,8 @@ fn repetition_takes_linear_time() {
         ("From: mailer-daemon@a.test\n\n", "a@b "),
         ("Content-Type: text/html\n\n", "<blockquote><ul><li>a"),
         ("Content-Type: text/html\n\n", "<a b "),
+        ("Content-Type: text/html\n\n", "<table><tr><td><s><sup>a"),
+        ("Content-Type: text/html\n\n<table>", "<tr><td colspan=999 rowspan=999>a<td>b"),
         ("Content-Type: text/html\n\n<a ", "b=\"c\" "),
         ("Content-Type: text/html\n\n<style>", "</"),
     ] {

@@ -8,6 +8,7 @@ mod headers;
 mod html;
 mod legacy_clients;
 mod limits;
+mod plain_text;
 mod texts;
 
 use channels::email::read::{Mail, read};

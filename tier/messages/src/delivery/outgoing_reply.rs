@@ -10,6 +10,9 @@ use channels::incoming::Envelope;
 use channels::{Outgoing, OutgoingFile, Quoted};
 use outside::Cause;
 
+/// An e-mail with more HTML than this is quoted as plain text.
+const QUOTED_HTML_BYTES_MAX: usize = 256 << 10;
+
 /// A reply, with the message that it quotes. Its files are not read yet.
 pub struct OutgoingReply {
     message: Message,
@@ -99,6 +102,9 @@ async fn quote(db: &Db, thread: &Thread, message: Message, is_forward: bool) -> 
     if is_forward {
         quoted.html = html(db, thread, &message).await?;
         quoted.files = files(db, thread, &message).await?;
+    } else if message.body.html.as_ref().is_some_and(|html| html.size <= QUOTED_HTML_BYTES_MAX) {
+        // A reply must not wait for a file store that is away, so it then quotes the plain text.
+        quoted.html = html(db, thread, &message).await.unwrap_or_default();
     }
     let Message { head, body, .. } = message;
     Ok(Quoted {
