@@ -24,6 +24,7 @@ static CUSTOMERS: LazyLock<Builder<'static>> = LazyLock::new(|| {
         .add_generic_attributes(["align", "valign", "bgcolor", "color", "width", "height"])
         .add_tag_attributes("table", ["border", "cellpadding", "cellspacing"])
         .add_tag_attributes("font", ["face", "size"])
+        .add_tag_attributes("ol", ["type"])
         .add_tag_attributes("hr", ["data-marker"])
         .url_schemes(["https", "http", "mailto", "tel", "data", "cid"].into())
         .url_relative(UrlRelative::Deny)

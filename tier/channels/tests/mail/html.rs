@@ -6,6 +6,7 @@ fn formatting_stays_and_active_content_is_removed() {
     for (html, expected) in [
         (r#"<p style="color:red" onclick="f()">a</p>"#, r#"<p style="color:red">a</p>"#),
         ("<title>t</title><script>f()</script><b>a", "<b>a</b>"),
+        ("<ol type=a><li>b", r#"<ol type="a"><li>b</li></ol>"#),
         (r#"<meta http-equiv="refresh" content="0"><link rel="preconnect" href="https://a.test">"#, ""),
         (r#"<form action="https://a.test"><input>a</form><iframe src="/desk"></iframe>"#, "a"),
         (r#"<img src="/api/download/history">"#, "<img>"),
