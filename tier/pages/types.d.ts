@@ -20,6 +20,7 @@ type TextKey =
   | keyof typeof import("./texts/en/history.js").staff
   | keyof typeof import("./texts/en/imports.js").staff
   | keyof typeof import("./texts/en/live.js").staff
+  | keyof typeof import("./texts/en/mail-editor.js").staff
   | keyof typeof import("./texts/en/reports.js").staff
   | keyof typeof import("./texts/en/settings.js").staff
   | keyof typeof import("./texts/en/sign-in.js").staff
@@ -79,6 +80,8 @@ interface Outgoing {
   form?: Fields;
   letter?: Api.StaffMessage["letter"];
   template?: Api.FilledTemplate;
+  /** It waits for this after its files are uploaded, and is not sent on `false`. A reload ends the wait. */
+  mayLeave?: Promise<boolean>;
 }
 
 interface Field {

@@ -1,10 +1,13 @@
 // The list of keyboard shortcuts.
 
 import "../desk/load-styles.js";
+import { usesEmailEditor } from "../desk/email/reply-headers.js";
 import { dialog } from "../lib/dialog.js";
 import { h } from "../lib/dom.js";
-import { t } from "../lib/text.js";
+import { addTexts, t } from "../lib/text.js";
 import { directory } from "./session.js";
+
+await addTexts("mail-editor");
 
 const CONTROL = /Mac|iP/.test(navigator.platform) ? "⌘" : "Ctrl";
 
@@ -62,6 +65,24 @@ const GROUPS = [
 ];
 
 /** @type {Group} */
+const MAIL = [
+  "keys_mail",
+  [
+    ["send", `${CONTROL}+Enter`],
+    ["enlarge_editor", "Alt+F"],
+    ["link", `${CONTROL}+K`],
+    ["strike", `${CONTROL}+Shift+X`],
+    ["superscript", `${CONTROL}+.`],
+    ["subscript", `${CONTROL}+,`],
+    ["bullets", `${CONTROL}+Shift+8`],
+    ["numbers", `${CONTROL}+Shift+7`],
+    ["quote", `${CONTROL}+Shift+9`],
+    ["indent", `${CONTROL}+]`],
+    ["outdent", `${CONTROL}+[`],
+  ],
+];
+
+/** @type {Group} */
 const CALLS = [
   "keys_calls",
   [
@@ -84,7 +105,8 @@ const line = ([name, ...keys]) => [
 ];
 
 export function listShortcuts() {
-  const listed = directory.lines.length ? [...GROUPS, CALLS] : GROUPS;
+  const hasMail = Object.keys(directory.carriage).some(usesEmailEditor);
+  const listed = [...GROUPS, ...(hasMail ? [MAIL] : []), ...(directory.lines.length ? [CALLS] : [])];
   const groups = listed.map(([title, acts]) => h("section", {}, h("h3", {}, t(title)), h("dl", {}, acts.map(line))));
   dialog(t("shortcuts"), h("div", { class: "keys", tabindex: 0 }, groups), "wide");
 }

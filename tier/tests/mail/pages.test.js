@@ -16,6 +16,18 @@ import {
   write,
 } from "../harness/browser/chromium.js";
 import { company } from "../harness/company.js";
+import {
+  allowEditing,
+  body,
+  deskWithMailbox,
+  heading,
+  line,
+  mailWith,
+  paste,
+  receive,
+  sendNow,
+  typeAll,
+} from "../harness/mail/desk.js";
 import { ANA, BEN, LOOPBACK, MODERN, mailServer, needsMail, SALES, SUPPORT } from "../harness/mail/servers.js";
 import { listen, until } from "../harness/processes.js";
 import { sharedAccount } from "../harness/shared-account.js";
@@ -23,53 +35,10 @@ import { sharedAccount } from "../harness/shared-account.js";
 const PNG = "iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mNk+M9QDwADhgGAWjR9awAAAABJRU5ErkJggg==";
 const OTHER = "desk@other.test";
 
-const body = (page) => page.getByRole("textbox", { name: "E-mail body" });
-const line = (page, name) => page.locator(".email-editor").getByLabel(name, { exact: true });
-const heading = (page) => Promise.all(["To", "Cc", "Bcc", "Subject"].map((name) => line(page, name).inputValue()));
-const mailWith = (page, text) => log(page).locator(".message", { hasText: text }).last();
-const typeAll = async (page, ...parts) => {
-  for (const part of parts)
-    await (/^(Control|Enter)/.test(part) ? page.keyboard.press(part) : page.keyboard.type(part));
-};
-
-/** Each value is a text of that type, but an image's is base64. */
-const paste = (field, data) =>
-  field.evaluate((element, data) => {
-    const clipboardData = new DataTransfer();
-    for (const [type, value] of Object.entries(data)) {
-      if (type.startsWith("text/")) clipboardData.setData(type, value);
-      else
-        clipboardData.items.add(
-          new File([Uint8Array.from(atob(value), (one) => one.charCodeAt(0))], "image.png", { type }),
-        );
-    }
-    element.dispatchEvent(new ClipboardEvent("paste", { clipboardData, bubbles: true, cancelable: true }));
-  }, data);
-
-/** Chromium's own editing tries styles on the way, which the page's policy stops. All else still fails the test. */
-function allowEditing(page) {
-  const [report] = page.context().listeners("console");
-  page.context().off("console", report);
-  page.context().on("console", (line) => line.text().startsWith("Applying inline style") || report(line));
-  return page;
-}
-
 describe("the pages of e-mail", { skip: needsBrowser.skip || needsMail.skip }, () => {
   const account = sharedAccount({ args: LOOPBACK });
 
-  async function mailbox(settings) {
-    const [firm, mail] = [await company(account), await mailServer()];
-    await mail.touchpoint(firm, settings);
-    const agent = await firm.agent("Eva");
-    return { firm, mail, agent, page: allowEditing(await agent.page()) };
-  }
-
-  async function receive({ mail, page }, letter) {
-    const [id] = await mail.send(letter);
-    await press(page, "Accept");
-    await body(page).waitFor();
-    return id;
-  }
+  const mailbox = (settings) => deskWithMailbox(account, settings);
 
   async function openForm(firm) {
     const page = allowEditing(await firm.admin.page("/admin/touchpoints"));
@@ -184,7 +153,7 @@ describe("the pages of e-mail", { skip: needsBrowser.skip || needsMail.skip }, (
       .setInputFiles({ name: "c.txt", mimeType: "text/plain", buffer: Buffer.from("C") });
     await line(page, "Bcc").fill(`"Sales, all" <${SALES}>`);
     await assertAccessible(page);
-    await page.keyboard.press("Control+Enter");
+    await sendNow(page);
 
     const [automatic, answer] = await mail.expect(ANA, "Bell", 2);
     assert.match(automatic.text, /We have it/);
@@ -231,7 +200,8 @@ describe("the pages of e-mail", { skip: needsBrowser.skip || needsMail.skip }, (
     await write(page, "A private note");
     await press(mailWith(page, "It is bent."), "Forward");
     assert.deepEqual(await heading(page), ["", "", "", "Fwd: Frame"]);
-    await typeAll(page, OTHER, "Enter", "Is it ours?", "Control+Enter");
+    await typeAll(page, OTHER, "Enter", "Is it ours?");
+    await sendNow(page);
     const [forward] = await mail.expect(OTHER, "Frame");
     assert.deepEqual(
       forward.files.map(({ name }) => name),
@@ -244,9 +214,11 @@ describe("the pages of e-mail", { skip: needsBrowser.skip || needsMail.skip }, (
     await press(mailWith(page, "Our fault."), "Reply");
     await see(page, "Quotes correspondence with a third party");
     await assertAccessible(page);
-    await typeAll(page, "Thank you", "Control+Enter");
+    await typeAll(page, "Thank you");
+    await sendNow(page);
     await mail.expect(OTHER, "Frame", 2);
-    await typeAll(page, "We replace it.", "Control+Enter");
+    await typeAll(page, "We replace it.");
+    await sendNow(page);
     const all = await mail.expect(ANA, "Frame");
     assert.equal(all.length, 1);
     assert.match(all[0].text, /We replace it/);
@@ -281,7 +253,7 @@ describe("the pages of e-mail", { skip: needsBrowser.skip || needsMail.skip }, (
     await see(page, /^Not sent\..*ben at home/);
     assert.deepEqual(await heading(page), [ANA, "ben at home", "", "Re: Lamp"]);
     await line(page, "Cc").fill(BEN);
-    await press(page, "Send");
+    await sendNow(page);
     const [{ text, files }] = await mail.expect(BEN, "Lamp");
     assert.deepEqual(
       [text.match(/Half|The Shop/g), files.map(({ data }) => data).sort()],
@@ -304,7 +276,7 @@ describe("the pages of e-mail", { skip: needsBrowser.skip || needsMail.skip }, (
     await page
       .locator(".email-editor input[type=file]")
       .setInputFiles({ name: "a.txt", mimeType: "text/plain", buffer: Buffer.from("A") });
-    await press(page, "Send");
+    await sendNow(page);
     await see(log(page), "Failed to send");
     assert.equal(await button(page, "Edit and send again").count(), 1);
     await body(page).fill("Another thought");
@@ -312,7 +284,7 @@ describe("the pages of e-mail", { skip: needsBrowser.skip || needsMail.skip }, (
     await see(body(page).locator("b"), "Leather <b>");
     assert.deepEqual(await heading(page), [ANA, "nobody@customer.test", "", "Re: Saddle"]);
     await line(page, "Cc").fill(BEN);
-    await press(page, "Send");
+    await sendNow(page);
     const [{ headers, text, html, files }] = await mail.expect(BEN, "Saddle");
     assert.deepEqual(
       [headers["in-reply-to"], text.match(/Leather|The Shop|Another/g)],
@@ -338,7 +310,8 @@ describe("the pages of e-mail", { skip: needsBrowser.skip || needsMail.skip }, (
     const top = () => page.locator(".thread").evaluate(({ scrollTop }) => scrollTop);
     assert.ok((await top()) < 50);
     await page.keyboard.press("Alt+M");
-    await typeAll(page, "Read", "Control+Enter");
+    await typeAll(page, "Read");
+    await sendNow(page);
     const [answer] = await mail.expect(ANA, "Long");
     await mail.send({ ...mail.replyTo(answer), text: `Good\n\nOn Monday, Eva wrote:\n${"> Words\n".repeat(80)}` });
     const toggle = mailWith(page, "Good").getByLabel("Quoted text");
@@ -385,7 +358,7 @@ describe("the pages of e-mail", { skip: needsBrowser.skip || needsMail.skip }, (
     await page.getByLabel("thing").waitFor();
     await submit(page, { thing: "<i>It</i>" }, "Insert");
     await see(body(page), "is ready.");
-    await page.keyboard.press("Control+Enter");
+    await sendNow(page);
     const [{ headers, html }] = await mail.expect(BEN, "Your order");
     assert.deepEqual([headers.subject, headers["in-reply-to"]], ["Your order", undefined]);
     assert.match(html, /Dear Ben &lt;Ruiz&gt;,.*<b>&lt;i&gt;It&lt;\/i&gt;<\/b>/);

@@ -118,11 +118,24 @@ export function editor(conversation, reader, signal) {
   const insertEmoji = async () => box.insert((await (await import("./emoji-picker.js")).pickEmoji()) ?? "");
   const emoji = button(t("emoji"), insertEmoji, { icon: "emoji", look: "icon add-emoji", keys: "Alt+Y" });
   const segments = h("div", "segments", modes);
-  /** @param {Omit<Outgoing, "id">} content @returns {undefined} */
-  function send(content) {
+  /** @param {Omit<Outgoing, "id">} content */
+  function enqueue(content) {
+    // Messages leave in order, so an e-mail that can still be undone would hold this one up.
+    letter?.sendNow();
     const mentions = note ? aids?.mentionedIn(content.text) : [];
-    reader.thread.expect(sending.add({ ...content, conversation, note, mentions }));
+    const message = sending.add({ ...content, conversation, note, mentions });
+    reader.thread.expect(message);
+    return message;
   }
+  const send = (/** @type {Omit<Outgoing, "id">} */ content) => void enqueue(content);
+
+  /** @param {Outgoing} message */
+  async function editAgain(message) {
+    await restore(message);
+    switchTo(false);
+    focus();
+  }
+
   /** @type {ReturnType<typeof import("../email/editor.js").emailEditor> | undefined} */
   let letter;
   const element = h("div", { hidden: true });
@@ -179,7 +192,12 @@ export function editor(conversation, reader, signal) {
       attempt(() => loadMail().then(() => isEmail && showEmailEditor(problem)));
       return;
     }
-    letter ??= mailModule.emailEditor(conversation, reader, { send, template: insertTemplate });
+    letter ??= mailModule.emailEditor(
+      conversation,
+      reader,
+      { send: enqueue, editAgain, template: insertTemplate },
+      signal,
+    );
     if (!element.contains(letter.element)) {
       letter.modes.append(segments);
       element.replaceChildren(letter.element);
@@ -209,10 +227,7 @@ export function editor(conversation, reader, signal) {
   };
   reader.oneditagain = async (message) => {
     const { copyOf } = await import("./edit-failed-message.js");
-    const copy = await copyOf(conversation, message, usesEmailEditor(reader.news?.summary.touchpoint));
-    await restore(copy);
-    switchTo(false);
-    focus();
+    await editAgain(await copyOf(conversation, message, usesEmailEditor(reader.news?.summary.touchpoint)));
   };
 
   return {
@@ -239,6 +254,7 @@ export function editor(conversation, reader, signal) {
     },
     /** A last message must arrive before the conversation ends or moves. */
     async flushed() {
+      letter?.sendNow();
       for (const until = Date.now() + FLUSH_MS; waiting().length; await sleep(20)) {
         if (Date.now() <= until) continue;
         throw new Problem({ reason: waiting().some(({ upload }) => upload?.share) ? "UPLOADING" : "OFFLINE" });

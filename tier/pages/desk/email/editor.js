@@ -5,19 +5,21 @@ import { ask } from "../../lib/dialog.js";
 import { h, patch } from "../../lib/dom.js";
 import { icon } from "../../lib/icons.js";
 import { fileError, PLAIN_RULES } from "../../lib/messages/composer.js";
+import { withControl } from "../../lib/messages/format-toolbar.js";
 import { escaped, fromPlain, parse, reduce, toPlain } from "../../lib/messages/html-sanitizer.js";
-import { richText, withControl } from "../../lib/messages/rich-text.js";
+import { EMPTY_LINE, richText } from "../../lib/messages/rich-text.js";
 import { fillTemplate } from "../../lib/placeholders.js";
-import { isolated, moment, number, t } from "../../lib/text.js";
+import { isolated, moment, t } from "../../lib/text.js";
 import { attempt, button, iconButton } from "../../lib/ui.js";
 import { directory } from "../../shell/session.js";
+import { addressSuggestions } from "./address-suggestions.js";
 import { deleteEmailDraft, knownImage, loadEmailDraft, saveEmailDraft, showImage, toMessage } from "./drafts.js";
 import { defaultHeaders, isWithThirdParty, replyHeaders } from "./reply-headers.js";
+import { sendWithUndo } from "./send-with-undo.js";
 
 export { restoreEmailDraft } from "./drafts.js";
 
 const LINES = /** @type {const} */ (["to", "cc", "bcc", "subject"]);
-const EMPTY_LINE = "<div><br></div>";
 
 /**
  * Everything that the editor shows except the body, which the browser edits in place.
@@ -27,6 +29,8 @@ const EMPTY_LINE = "<div><br></div>";
  * @property {boolean} isChosen whether the agent chose what to reply to; otherwise it is the customer's last e-mail
  * @property {boolean} isTyped whether the agent typed in a header
  * @property {boolean} showsCopies whether Cc and Bcc are shown
+ * @property {boolean} isLarge whether the editor has the room of the lists and the contact too
+ * @property {boolean} isEditedSinceSend
  * @property {string} emptyBody the body of a new e-mail, which holds only the signatures
  * @property {string} error
  */
@@ -36,31 +40,45 @@ const withHeaders = (headers) => ({ headers, showsCopies: Boolean(headers.cc || 
 
 /**
  * @param {string} conversation @param {import("../conversation/reader.js").Reader} reader
- * @param {{send(content: Omit<Outgoing, "id">): void, template(): Promise<void>}} on
+ * @param {import("./send-with-undo.js").Sender & {template(): Promise<void>}} on @param {AbortSignal} signal
  */
-export function emailEditor(conversation, reader, on) {
+export function emailEditor(conversation, reader, on, signal) {
   /** @type {State} */
   const state = {
     ...withHeaders(defaultHeaders([], undefined)),
     files: [],
     isChosen: false,
     isTyped: false,
+    isLarge: false,
+    isEditedSinceSend: false,
     emptyBody: "",
     error: "",
   };
   const capabilities = () => directory.carriage[reader.news?.summary.touchpoint ?? ""];
   const rules = () => capabilities() ?? PLAIN_RULES;
 
-  const body = richText({ label: t("mail_text"), picture: knownImage, onfiles: paste });
+  const body = richText({
+    label: t("mail_text"),
+    picture: knownImage,
+    onfiles: paste,
+    onlostimages: () => render({ error: t("pasted_images_lost") }),
+  });
+  const suggestions = addressSuggestions(
+    reader,
+    () => state.headers,
+    () => render(),
+  );
+  const outgoing = sendWithUndo(reader, on, signal);
   const picker = h("input", { type: "file", multiple: true, hidden: true, onchange: () => attach(picker.files) });
   const [aboveBody, belowBody, modes, actions] = [h("div", "headers"), h("div"), h("div", "modes"), h("div", "ends")];
   const element = h(
     "form",
     { class: "composer email-editor", onsubmit: (event) => event.preventDefault() },
     aboveBody,
+    suggestions.element,
     body.field,
     belowBody,
-    h("div", "tools", modes, body.toolbar, picker, actions),
+    h("div", "tools", body.sizes, modes, body.toolbar, picker, actions),
   );
 
   /** @param {Partial<State>} changes */
@@ -68,7 +86,8 @@ export function emailEditor(conversation, reader, on) {
     Object.assign(state, changes);
     const copiesButton = !state.showsCopies && button(`${t("cc")}, ${t("bcc")}`, showCopies);
     const [to, ...others] = LINES.map(headerLine);
-    patch(aboveBody, quoteNotice(), h("div", "line", to, copiesButton), others);
+    element.classList.toggle("large", state.isLarge);
+    patch(aboveBody, quoteNotice(), h("div", "line", to, copiesButton, sizeButton()), others);
     patch(
       belowBody,
       h("div", "chosen", state.files.map(fileButton)),
@@ -77,6 +96,19 @@ export function emailEditor(conversation, reader, on) {
     patch(actions, actionButtons());
     if (body.read() === state.emptyBody) body.field.dataset.hint = t("write_reply");
     else delete body.field.dataset.hint;
+  }
+
+  function sizeButton() {
+    const [name, label] = state.isLarge
+      ? /** @type {const} */ (["shrink", t("shrink_editor")])
+      : /** @type {const} */ (["enlarge", t("enlarge_editor")]);
+    return iconButton(name, label, () => resize(!state.isLarge), "Alt+F");
+  }
+
+  /** @param {boolean} isLarge */
+  function resize(isLarge) {
+    render({ isLarge });
+    body.enter();
   }
 
   function quoteNotice() {
@@ -91,11 +123,17 @@ export function emailEditor(conversation, reader, on) {
 
   /** @param {(typeof LINES)[number]} name */
   function headerLine(name) {
+    function oninput(/** @type {Event} */ event) {
+      edit({ headers: { ...state.headers, [name]: inputOf(name).value }, isTyped: true });
+      if (name !== "subject" && event instanceof InputEvent) suggestions.suggest(inputOf(name));
+    }
+    const forAddresses = { inputmode: "email", autocapitalize: "none", spellcheck: "false" };
     const input = h("input", {
+      name,
       autocomplete: "off",
-      ...(name === "subject" ? { dir: "auto" } : { inputmode: "email", autocapitalize: "none", spellcheck: "false" }),
+      ...(name === "subject" ? { dir: "auto" } : { ...forAddresses, ...suggestions.attributesOf(name) }),
       value: state.headers[name],
-      oninput: () => edit({ headers: { ...state.headers, [name]: inputOf(name).value }, isTyped: true }),
+      oninput,
     });
     const hidden = (name === "cc" || name === "bcc") && !state.showsCopies;
     return h("label", { class: "line", hidden }, h("span", {}, t(name)), input);
@@ -146,7 +184,7 @@ export function emailEditor(conversation, reader, on) {
 
   /** Shows a change that the agent made, and saves the draft. @param {Partial<State>} changes */
   function edit(changes = {}) {
-    render({ error: "", ...changes });
+    render({ error: "", isEditedSinceSend: true, ...changes });
     const draft = { heading: state.headers, html: body.read(), isWritten: isWritten() };
     if (hasDraft()) saveEmailDraft(conversation, draft, state.files);
     else deleteEmailDraft(conversation);
@@ -199,6 +237,7 @@ export function emailEditor(conversation, reader, on) {
 
   function reset() {
     deleteEmailDraft(conversation);
+    state.isLarge = false;
     load();
     body.enter();
   }
@@ -218,19 +257,26 @@ export function emailEditor(conversation, reader, on) {
   }
 
   function send() {
+    // A second press skips the wait. It must not send the next draft, which has just appeared.
+    if (outgoing.isWaiting() && !state.isEditedSinceSend) return outgoing.sendNow();
     const message = toMessage({ heading: state.headers, html: body.read() }, state.files);
     render({ error: validate(message) });
     if (!message.letter.to.length) inputOf("to").focus();
     if (state.error) return;
-    on.send(message);
+    outgoing.send(message);
+    state.isEditedSinceSend = false;
     reset();
   }
 
   body.field.oninput = () => edit();
   element.onkeydown = (event) => {
-    if (event.isComposing) return;
+    if (event.isComposing || event.defaultPrevented) return;
     const isInLine = event.target instanceof HTMLInputElement;
-    if (event.key === "Enter" && (event.ctrlKey || event.metaKey)) send();
+    const isSend = event.key === "Enter" && (event.ctrlKey || event.metaKey);
+    // Keys that are held down must not skip the time to undo.
+    if (isSend && event.repeat) return event.preventDefault();
+    if (isSend) send();
+    else if (event.key === "Escape" && state.isLarge) resize(false);
     else if (event.key === "Enter" && isInLine) body.enter();
     else if (event.key === "/" && event.target === body.field && isUntouched()) attempt(on.template);
     else return;
@@ -249,6 +295,8 @@ export function emailEditor(conversation, reader, on) {
     modes,
     load,
     enter: body.enter,
+    /** Sends the e-mail that can still be undone, if there is one. */
+    sendNow: outgoing.sendNow,
     /** @param {Awaited<ReturnType<typeof import("../editor/reply-templates.js").chooseTemplate>>} template */
     insert(template) {
       if (!template) return body.enter();

@@ -35,7 +35,7 @@ export const bare = (address) => (address.match(/<([^<>]*)>\s*$/)?.[1] ?? addres
 const mailbox = (address) => bare(address).replace(/\+[^@]*@/, "@");
 
 /** @param {string} address */
-const isOurs = (address) =>
+export const isOurs = (address) =>
   Object.values(directory.carriage)
     .flatMap((one) => [one.address, ...one.aliases])
     .some((own) => mailbox(own) === mailbox(address));

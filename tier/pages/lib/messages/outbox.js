@@ -6,7 +6,7 @@ import { inTab } from "../storage.js";
 import { namesOf, Upload } from "./upload.js";
 
 /** A file cannot be stored in the tab. Its name can, and its token once the server has it. @param {Outgoing} message */
-const storable = ({ files, upload, ...message }) =>
+const storable = ({ files, upload, mayLeave, ...message }) =>
   upload ? { ...message, former: { names: namesOf(upload.files), tokens: upload.next ? [] : upload.tokens } } : message;
 
 /**
@@ -24,11 +24,12 @@ export function outbox(key, on) {
     inTab.set(key, waiting.length && waiting.filter(({ upload }) => !upload?.isCancelled).map(storable));
 
   /** @param {Outgoing} message */
-  async function deliver({ files, upload, former, ...message }) {
+  async function deliver({ files, upload, former, mayLeave, ...message }) {
     if (former && !former.tokens.length) throw new Problem({ reason: "FILE_LOST", about: former.names }, 400);
     for (let attempt = 0; !upload?.isCancelled; attempt++) {
       try {
         while (upload?.next) await on.upload(upload, upload.next, message).then(save);
+        if ((await mayLeave) === false) return;
         return await on.send({ ...message, uploads: (upload ?? former)?.tokens ?? [] });
       } catch (error) {
         if (upload?.isCancelled) break;
@@ -42,17 +43,24 @@ export function outbox(key, on) {
     if (message.text) throw new Problem({ reason: "CANCELLED" }, 400);
   }
 
+  /** @param {Outgoing} message */
+  function remove(message) {
+    if (waiting.includes(message)) waiting.splice(waiting.indexOf(message), 1);
+    save();
+  }
+
   const drain = coalesce(async () => {
     while (waiting.length) {
-      await deliver(waiting[0]).catch((error) => on.refused(waiting[0], Problem.of(error)));
-      waiting.shift();
-      save();
+      const [message] = waiting;
+      await deliver(message).catch((error) => waiting.includes(message) && on.refused(message, Problem.of(error)));
+      remove(message);
     }
   });
   queueMicrotask(drain);
 
   return {
     waiting,
+    remove,
     /** @param {Omit<Outgoing, "id">} content */
     add(content) {
       const message = {

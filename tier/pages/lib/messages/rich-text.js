@@ -1,31 +1,29 @@
 // A field for formatted text, with its toolbar. It edits by `execCommand`, since only that can be undone.
 
 import { ask } from "../dialog.js";
-import { focus, h } from "../dom.js";
+import { h } from "../dom.js";
 import { isEmail } from "../email-input.js";
 import { field as formField } from "../form.js";
-import { icon } from "../icons.js";
 import { t } from "../text.js";
+import { formatWhileTyping, withLinks } from "./auto-format.js";
+import { formatToolbar } from "./format-toolbar.js";
 import { escaped, isLink, parse, reduce, toPlain } from "./html-sanitizer.js";
+import { parsePasted } from "./pasted-html.js";
+import { pictureSizes } from "./picture-sizes.js";
 
-/** Each with its command, and its key beside Ctrl. @type {[TextKey & import("../icons.js").Icon, string, string][]} */
-const TOOLS = [
-  ["bold", "bold", "B"],
-  ["italic", "italic", "I"],
-  ["underline", "underline", "U"],
-  ["link", "", "K"],
-  ["bullets", "insertUnorderedList", "Shift+8"],
-  ["numbers", "insertOrderedList", "Shift+7"],
-];
-const CONTROL = /Mac|iPhone|iPad/.test(navigator.platform) ? "⌘" : "Ctrl";
+export const EMPTY_LINE = "<div><br></div>";
 
-/** @param {string} keys */
-export const withControl = (keys) => `${CONTROL}+${keys}`;
-
-/** @param {KeyboardEvent} event */
-function keysOf({ key, code, shiftKey }) {
-  const name = /^[a-z]$/i.test(key) ? key.toUpperCase() : code.replace(/Key|Digit/, "");
-  return shiftKey ? `Shift+${name}` : name;
+/**
+ * Sanitised HTML as the field holds it. Browsers can only outdent a `blockquote`, and only put the caret beside a table
+ * if a line is there.
+ * @param {string} reduced
+ */
+function toEditable(reduced) {
+  const body = parse(reduced);
+  for (const indented of body.querySelectorAll("div[data-style]"))
+    indented.replaceWith(h("blockquote", "indent", [...indented.childNodes]));
+  if (/<\/table>(\s|<\/\w+>)*$/.test(reduced)) body.append(...parse(EMPTY_LINE).childNodes);
+  return body;
 }
 
 /** @param {string} typed */
@@ -36,8 +34,9 @@ const toLink = (typed) => (!typed || isLink(typed) ? typed : isEmail(typed) ? `m
  * @param {string} options.label
  * @param {(source: string) => string | undefined} [options.picture] keeps an image, as in `reduce`
  * @param {(files: File[]) => void} [options.onfiles] gets pasted files
+ * @param {() => void} [options.onlostimages] is called when pasted HTML had images, which cannot be kept
  */
-export function richText({ label, picture, onfiles }) {
+export function richText({ label, picture, onfiles, onlostimages }) {
   /** The selection, while the focus is elsewhere. @type {Range | undefined} */
   let left;
   let isDragging = false;
@@ -50,29 +49,28 @@ export function richText({ label, picture, onfiles }) {
     "aria-multiline": true,
     "aria-label": label,
   });
-  const buttons = TOOLS.map(([name, command, keys], at) =>
-    h(
-      "button",
-      {
-        type: "button",
-        class: "icon",
-        tabindex: at ? -1 : 0,
-        title: `${t(name)} (${withControl(keys)})`,
-        "aria-label": t(name),
-        "aria-pressed": command ? false : null,
-        onmousedown: (event) => event.preventDefault(),
-        onclick: () => (command ? run(command) : link()),
-      },
-      icon(name),
-    ),
-  );
-  const toolbar = h("div", { class: "formats", role: "toolbar", "aria-label": t("formatting") }, buttons);
+  const tools = formatToolbar(apply);
+  const sizes = pictureSizes(field, announceChange);
+
+  /** For the changes that the browser does not report itself. */
+  function announceChange() {
+    field.dispatchEvent(new Event("input"));
+  }
 
   function selected() {
     const selection = getSelection();
     const range = selection?.rangeCount ? selection.getRangeAt(0) : undefined;
     return range && field.contains(range.commonAncestorContainer) ? range : undefined;
   }
+
+  /** The innermost element of a kind around the start of the selection. @param {string} selector */
+  function around(selector) {
+    const start = selected()?.startContainer;
+    const found = (start instanceof Element ? start : start?.parentElement)?.closest(selector);
+    return found && found !== field && field.contains(found) ? found : undefined;
+  }
+
+  const isInQuote = () => Boolean(around("blockquote:not(.indent)"));
 
   /** That of the text before the caret. */
   function lengthBefore() {
@@ -91,8 +89,41 @@ export function richText({ label, picture, onfiles }) {
   }
 
   function showState() {
-    for (const [at, [, command]] of TOOLS.entries())
-      if (command) buttons[at].ariaPressed = String(document.queryCommandState(command));
+    tools.show((command) => (command === "quote" ? isInQuote() : document.queryCommandState(command)));
+    sizes.show(selected());
+  }
+
+  /** @param {string} command one of the browser's, or "link" or "quote" */
+  function apply(command) {
+    enter();
+    if (command === "link") link();
+    else if (command === "quote" && isInQuote()) run("outdent");
+    else if (command === "quote" || command === "indent") indent(command);
+    else run(command);
+  }
+
+  /** The browser makes the same element for both, so a class tells them apart. @param {"quote" | "indent"} kind */
+  function indent(kind) {
+    // Within a list the browser would only nest the item.
+    if (kind === "quote" && around("li"))
+      run(around("ul, ol")?.matches("ol") ? "insertOrderedList" : "insertUnorderedList");
+    const former = new Set(field.querySelectorAll("blockquote"));
+    run("indent");
+    for (const added of [...field.querySelectorAll("blockquote")].filter((one) => !former.has(one))) {
+      added.removeAttribute("style");
+      if (kind === "indent") added.classList.add("indent");
+    }
+    showState();
+    announceChange();
+  }
+
+  /** Enter on an empty line ends a quote or an indent, as it ends a list. @param {InputEvent} event */
+  function leaveQuote(event) {
+    const line = around("div, p, li, td, th, blockquote");
+    const isEmpty = line && !line.matches("li, td, th") && !line.textContent && !line.querySelector("img");
+    if (event.inputType !== "insertParagraph" || !isEmpty || !around("blockquote")) return;
+    event.preventDefault();
+    run("outdent");
   }
 
   /** @param {string} command @param {string} [value] */
@@ -106,17 +137,41 @@ export function richText({ label, picture, onfiles }) {
     showState();
   }
 
+  /** @param {Node} parsed */
+  function insertParsed(parsed) {
+    enter();
+    const reduced = reduce(parsed, picture);
+    if (!reduced) return;
+    // A table within a cell would have no plain-text form, so it goes below.
+    const table = reduced.includes("<table>") && around("table");
+    if (table) {
+      getSelection()?.collapse(table, table.childNodes.length);
+      getSelection()?.modify("move", "forward", "character");
+    }
+    run("insertHTML", toEditable(reduced).innerHTML);
+  }
+
   /** @param {string} html */
-  function insert(html) {
-    const reduced = reduce(parse(html), picture);
-    if (reduced) run("insertHTML", reduced);
-    else enter();
+  const insert = (html) => insertParsed(parse(html));
+
+  /** @param {string} html */
+  function insertPasted(html) {
+    const pasted = parsePasted(html);
+    insertParsed(pasted);
+    if ([...pasted.querySelectorAll("img")].some((image) => !picture?.(image.getAttribute("src") ?? "")))
+      onlostimages?.();
+  }
+
+  /** @param {string} text */
+  function insertPlain(text) {
+    const linked = withLinks(text);
+    if (linked) insert(linked);
+    else run("insertText", text);
   }
 
   async function link() {
     enter();
-    const start = selected()?.startContainer;
-    const former = (start instanceof Element ? start : start?.parentElement)?.closest("a");
+    const former = around("a");
     if (former) getSelection()?.selectAllChildren(former);
     const hasLabel = selected()?.collapsed === false;
     const values = await ask(t("link"), {
@@ -137,21 +192,21 @@ export function richText({ label, picture, onfiles }) {
     const [html, text] = ["text/html", "text/plain"].map((type) => data?.getData(type) ?? "");
     // Office programs put an image of copied text on the clipboard too.
     if (data?.files.length && !text) onfiles?.([...data.files]);
-    else if (html) insert(html);
-    else if (text) run("insertText", text);
+    else if (html) insertPasted(html);
+    else if (text) insertPlain(text);
   }
 
   field.onblur = () => {
     left = selected()?.cloneRange() ?? left;
   };
   field.onkeyup = field.onpointerup = showState;
-  field.onkeydown = (event) => {
-    if (!(event.ctrlKey || event.metaKey) || event.altKey) return;
-    const tool = buttons[TOOLS.findIndex(([, , keys]) => keys === keysOf(event))];
-    if (!tool) return;
-    event.preventDefault();
-    tool.click();
+  field.onclick = ({ target }) => {
+    if (target instanceof HTMLImageElement) selected()?.selectNode(target);
+    showState();
   };
+  field.onkeydown = tools.onshortcut;
+  field.onbeforeinput = leaveQuote;
+  formatWhileTyping(field, { selected, around, apply, run });
   field.onpaste = (event) => {
     event.preventDefault();
     take(event.clipboardData);
@@ -164,21 +219,19 @@ export function richText({ label, picture, onfiles }) {
     event.preventDefault();
     if (!event.dataTransfer?.files.length) take(event.dataTransfer);
   };
-  toolbar.onkeydown = (event) => {
-    const step = { ArrowLeft: -1, ArrowRight: 1 }[event.key];
-    const at = buttons.findIndex((one) => one.matches(":focus"));
-    if (step) focus(buttons.at((at + step) % buttons.length));
-  };
 
   return {
     field,
-    toolbar,
+    toolbar: tools.element,
+    /** The choice of sizes, which shows while an image is selected. */
+    sizes: sizes.element,
     enter,
     insert,
     read: () => reduce(field, picture),
     /** @param {string} html */
     write(html) {
-      field.replaceChildren(...parse(reduce(parse(html), picture)).childNodes);
+      field.replaceChildren(...toEditable(reduce(parse(html), picture)).childNodes);
+      sizes.show(undefined);
       left = new Range();
       left.setStart(field.firstChild ?? field, 0);
       if (document.activeElement === field) getSelection()?.collapse(left.startContainer);

@@ -1,6 +1,7 @@
 // A page's own timers, held so that a slow machine misses nothing that shows for a few seconds.
 
 export const UNDO_MS = 4000;
+export const UNDO_SEND_MS = 5000;
 export const TYPING_MS = 6000;
 
 /** Timers of this length that a page or frame sets from now on wait for the returned function. */

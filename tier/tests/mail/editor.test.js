@@ -1,0 +1,318 @@
+// The editor of e-mails in a browser: what is pasted or typed there, and what the customer receives.
+
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { describe, it } from "node:test";
+import { assertAccessible, button, log, needsBrowser, press, see } from "../harness/browser/chromium.js";
+import { holdTimers, UNDO_SEND_MS } from "../harness/browser/timers.js";
+import { body, deskWithMailbox, heading, line, paste, receive, sendNow, typeAll } from "../harness/mail/desk.js";
+import { ANA, BEN, LOOPBACK, needsMail } from "../harness/mail/servers.js";
+import { until } from "../harness/processes.js";
+import { sharedAccount } from "../harness/shared-account.js";
+
+const sample = (file) => readFileSync(new URL(`clipboard/${file}`, import.meta.url), "utf8");
+const clipboard = (name) => ({ "text/html": sample(`${name}.html.txt`), "text/plain": sample(`${name}.plain.txt`) });
+const FILE = { name: "a.txt", mimeType: "text/plain", buffer: Buffer.from("A") };
+
+/** The lines of a received e-mail's plain text that are not empty, without the reference at its end. */
+const linesOf = ({ text }) =>
+  text
+    .split(/\r?\n/)
+    .filter((one) => one.trim())
+    .slice(0, -1);
+/** Those that the agent wrote. */
+const ownLinesOf = (mail) =>
+  linesOf(mail).slice(
+    0,
+    linesOf(mail).findIndex((one) => one.endsWith("wrote:")),
+  );
+
+/** Opens a received e-mail's HTML in a page of its own, as a mail program would. */
+async function display(page, { html }) {
+  const shown = await page.context().newPage();
+  await shown.setContent(html);
+  return shown;
+}
+
+/** A table's rows. Each cell is its text, after a mark for a header and its spans. */
+const cellsOf = (table) =>
+  table.evaluate(({ rows }) =>
+    [...rows].map(({ cells }) =>
+      [...cells].map(({ localName, colSpan, rowSpan, textContent }) =>
+        [localName === "th" && "#", colSpan * rowSpan > 1 && `${colSpan}x${rowSpan}`, textContent.trim()]
+          .filter(Boolean)
+          .join(" "),
+      ),
+    ),
+  );
+const textsOf = (page, selector) => page.locator(selector).allInnerTexts();
+
+describe("the editor of e-mails", { skip: needsBrowser.skip || needsMail.skip }, () => {
+  const account = sharedAccount({ args: LOOPBACK });
+
+  async function answering(letter = {}) {
+    const desk = await deskWithMailbox(account);
+    await receive(desk, letter);
+    await body(desk.page).click();
+    return desk;
+  }
+
+  async function sent({ mail, page }) {
+    await sendNow(page);
+    return (await mail.expect(ANA))[0];
+  }
+
+  it("a range from a spreadsheet keeps its columns, and a single cell joins the sentence", async () => {
+    const desk = await answering();
+    const { page } = desk;
+    await typeAll(page, "We refunded ");
+    await paste(body(page), clipboard("calc-cell"));
+    await typeAll(page, " today:", "Enter");
+    await paste(body(page), clipboard("calc"));
+    await typeAll(page, "Regards");
+    await page.reload();
+    await see(body(page), "Regards");
+    await assertAccessible(page);
+    await body(page).focus();
+    const answer = await sent(desk);
+    assert.deepEqual(ownLinesOf(answer), [
+      "We refunded 84.10 today:",
+      "Statement for December",
+      "Date  | Item           | Charged   | Refunded | Balance",
+      "3 Dec | Tiles, 10 m2   | 84.10     |          | 84.10",
+      "4 Dec | Tiles returned |           | 84.10    | 0.00",
+      "      | Delivery       | ~~12.50~~ |          |",
+      "Total                  | 96.60     | 84.10    | 0.00",
+      "Regards",
+    ]);
+    const shown = await display(page, answer);
+    assert.deepEqual(await cellsOf(shown.locator("table")), [
+      ["5x1 Statement for December"],
+      ["Date", "Item", "Charged", "Refunded", "Balance"],
+      ["3 Dec", "Tiles, 10 m2", "84.10", "", "84.10"],
+      ["1x2 4 Dec", "Tiles returned", "", "84.10", "0.00"],
+      ["Delivery", "12.50", "", ""],
+      ["2x1 Total", "96.60", "84.10", "0.00"],
+    ]);
+    assert.deepEqual(await textsOf(shown, "td[align=right] s"), ["12.50"]);
+  });
+
+  it("a page from a word processor keeps its meaning", async () => {
+    const desk = await answering();
+    await paste(body(desk.page), clipboard("writer"));
+    const answer = await sent(desk);
+    assert.deepEqual(ownLinesOf(answer), [
+      "Your offer",
+      "The price is ~~99 €~~ 79 € for 10² litres of H₂O. See our terms <https://shop.test/terms>.",
+      "> Goods can be returned within 30 days.",
+      "    This also applies to offers.",
+      "a. Sign the form",
+      "b. Send it back",
+      "Delivery:",
+      "Zone     | Standard | Express",
+      "Mainland |          | 9.90",
+      "Islands  | On request",
+      "~~Gift wrapping~~",
+    ]);
+    const shown = await display(desk.page, answer);
+    assert.deepEqual(await cellsOf(shown.locator("table")), [
+      ["# Zone", "# Standard", "# Express"],
+      ["Mainland", "", "9.90"],
+      ["Islands", "2x1 On request"],
+    ]);
+    assert.deepEqual(await textsOf(shown, "s, sup, sub"), ["99 €", "2", "2", "Gift wrapping"]);
+    assert.deepEqual(await textsOf(shown, "ol[type=a] li"), ["Sign the form", "Send it back"]);
+  });
+
+  it("formats that come from styles are kept, and hidden notes, images and layout are not", async () => {
+    const desk = await answering();
+    const { page } = desk;
+    await paste(body(page), {
+      "text/plain": "Prices",
+      "text/html": `<style><!-- .old { text-decoration: line-through } td { text-decoration: none } o|p, .x { color: red }
+        comment { display: none } .up { vertical-align: super } --></style>
+        <table role="presentation"><tr><td>New</td><td>prices<img src="https://pixel.test/"></td></tr><tr><td><table>
+        <tr><td class="old">99</td><td>10<span class="up">3</span><comment>Internal note</comment></td></tr>
+        <tr style="display:none"><td>Cost</td><td>40</td></tr>
+        <tr style="text-decoration:line-through"><td onclick="run()">CO<span style="vertical-align:sub">2</span></td><td>5</td></tr>
+        </table></td></tr></table>`,
+    });
+    await see(page, "The images in the pasted text were left out.");
+    await body(page).getByText("5").click();
+    await paste(body(page), { "text/plain": "a b", "text/html": "<table><tr><td>a</td><td>b</td></tr></table>" });
+    const answer = await sent(desk);
+    assert.deepEqual(ownLinesOf(answer), ["New prices", "~~99~~  | 10³", "~~CO₂~~ | ~~5~~", "a | b"]);
+    assert.equal(await (await display(page, answer)).locator("table").count(), 2);
+    assert.doesNotMatch(answer.html, /Internal|Cost|pixel|run\(/);
+  });
+
+  it("a reply quotes the customer's table, whose styles cannot reach the reply", async () => {
+    const desk = await answering({
+      text: "Date Charged Refunded 3 Dec 84.10",
+      html: `<style>div { display: none }</style><p style="position:fixed;top:0">Was <s>99</s></p><img src="data:image/png;base64,">
+        <table border="1"><tr><th>Date<th>Charged<th>Refunded<tr><td>3 Dec<td><td>84.10</table>`,
+    });
+    await typeAll(desk.page, "Correct.");
+    const answer = await sent(desk);
+    assert.deepEqual(linesOf(answer).slice(-2), ["> Date  | Charged | Refunded", "> 3 Dec |         | 84.10"]);
+    const shown = await display(desk.page, answer);
+    assert.deepEqual((await cellsOf(shown.locator("blockquote table")))[1], ["3 Dec", "", "84.10"]);
+    assert.deepEqual(await textsOf(shown, "blockquote s"), ["99"]);
+    assert.doesNotMatch(answer.html, /fixed|display|<img/);
+  });
+
+  it("keys and typing make formats, quotes, indents, lists and links", async () => {
+    const desk = await answering();
+    const { page } = desk;
+    await typeAll(
+      page,
+      "Now ",
+      "Control+Shift+X",
+      "99",
+      "Control+Shift+X",
+      " per m",
+      "Control+.",
+      "2",
+      "Control+.",
+      "Enter",
+    );
+    await typeAll(page, "> You wrote this", "Enter", "and this");
+    assert.equal(await button(page, "Quote").getAttribute("aria-pressed"), "true");
+    await typeAll(page, "Enter", "Enter", "Indented", "Control+]", "Control+]", "Control+[", "Enter", "Enter");
+    await typeAll(page, "1. One", "Enter", "Nested");
+    await press(page, "Increase indent");
+    await typeAll(page, "Enter", "Enter", "Two", "Enter", "Enter", "- Point", "Enter", "Enter");
+    await typeAll(page, "See (www.shop.test/a), or help@shop.test", "Enter", "Not https://plain.test ", "Control+z");
+    await typeAll(page, "Control+End", "Enter");
+    await paste(body(page), { "text/plain": "Pasted https://shop.test/b" });
+    await page.reload();
+    await body(page).focus();
+    const answer = await sent(desk);
+    assert.deepEqual(ownLinesOf(answer), [
+      "Now ~~99~~ per m²",
+      "> You wrote this",
+      "> and this",
+      "    Indented",
+      "1. One",
+      "  1. Nested",
+      "2. Two",
+      "- Point",
+      "See (www.shop.test/a), or help@shop.test",
+      "Not https://plain.test",
+      "Pasted https://shop.test/b",
+    ]);
+    assert.deepEqual(
+      [...answer.html.matchAll(/href="(.*?)"/g)].map(([, address]) => address),
+      ["https://www.shop.test/a", "mailto:help@shop.test", "https://shop.test/b"],
+    );
+  });
+
+  it("a wide image is fitted, and gets the size that the agent chooses", async () => {
+    const desk = await answering();
+    const { page } = desk;
+    const png = (await page.screenshot({ clip: { x: 0, y: 0, width: 1000, height: 100 } })).toString("base64");
+    await paste(body(page), { "image/png": png });
+    await body(page).locator("img[width='640']").click();
+    assert.equal(await button(page, "Large").getAttribute("aria-pressed"), "true");
+    await assertAccessible(page);
+    await typeAll(page, "Tab", "Enter");
+    await body(page).locator("img[width='160']").waitFor();
+    const answer = await sent(desk);
+    assert.match(answer.html, /<img src="cid:[^>]* width="160"/);
+    assert.equal(answer.files[0].data, png);
+  });
+
+  it("addresses of the conversation and of contacts are suggested", async () => {
+    const { firm, page } = await answering({ cc: BEN });
+    await firm.admin.call("contacts/create", { name: "Rosalía Known", email: "rk@customer.test.example" });
+    await press(page, "Cc, Bcc");
+    await typeAll(page, "be");
+    await see(page.getByRole("option", { name: BEN, selected: true }), "In this conversation");
+    await assertAccessible(page);
+    await typeAll(page, "Enter");
+    const known = page.getByRole("option", { name: "Rosalía Known" });
+    await line(page, "Bcc").pressSequentially("rk@customer.test");
+    await known.waitFor();
+    await typeAll(page, "Enter");
+    await line(page, "Cc").press("End");
+    await typeAll(page, "rosal");
+    await known.click();
+    assert.deepEqual((await heading(page)).slice(1, 3), [`${BEN}, rk@customer.test.example, `, "rk@customer.test"]);
+    await page.getByRole("listbox", { name: "Suggested addresses" }).waitFor({ state: "hidden" });
+  });
+
+  it("the large editor leaves the customer's e-mail its full height on a laptop, and fills a phone", async () => {
+    const { page } = await answering();
+    const height = async (part) => (await part.boundingBox()).height;
+    await page.setViewportSize({ width: 1366, height: 650 });
+    await paste(body(page), { "text/plain": "A line\n".repeat(40) });
+    await typeAll(page, "Alt+F");
+    assert.ok((await height(page.locator(".thread"))) > 450 && (await height(body(page))) > 280);
+    await assertAccessible(page);
+    await page.setViewportSize({ width: 360, height: 700 });
+    assert.ok((await height(body(page))) > 250);
+    await assertAccessible(page);
+    await typeAll(page, "Escape");
+    await log(page).waitFor();
+  });
+
+  it("an undone e-mail is a draft again, and only its second version leaves", async () => {
+    const { mail, page } = await answering();
+    const releaseTimers = await holdTimers(page, UNDO_SEND_MS);
+    await line(page, "Subject").fill("Your refund");
+    await page.locator(".email-editor [type=file]").setInputFiles(FILE);
+    await typeAll(page, "Control+b", "We refund 10", "Control+Enter");
+    await see(page, /Sending in \d s/);
+    await assertAccessible(page);
+    await typeAll(page, "Alt+Z");
+    await see(body(page).locator("b"), "We refund 10");
+    assert.equal(await log(page).getByText("We refund").count(), 0);
+    await typeAll(page, "Control+End", "0", "Control+Enter");
+    await releaseTimers();
+    const all = await mail.expect(ANA, "Your refund");
+    assert.deepEqual(
+      all.map((one) => [ownLinesOf(one), one.files.length]),
+      [[["We refund 100"], 1]],
+    );
+    await button(page, "Send now").waitFor({ state: "detached" });
+  });
+
+  it("a waiting e-mail leaves once when the agent reloads, ends the conversation or closes the tab", async () => {
+    const desk = await answering({ subject: "First" });
+    const { mail, page } = desk;
+    async function startSending(text) {
+      await holdTimers(page, UNDO_SEND_MS);
+      await body(page).click();
+      await typeAll(page, text, "Control+Enter");
+      await button(page, "Send now").waitFor();
+    }
+    await startSending("Reloaded");
+    await page.reload();
+    await mail.expect(ANA);
+
+    await startSending("Ended");
+    await press(page, "End");
+    await press(page, "End now");
+    await mail.expect(ANA, "", 2);
+
+    await receive(desk, { subject: "Second" });
+    await see(page.locator(".head"), "Second");
+    const uploaded = page.waitForResponse(/\/api\/uploads/);
+    await page.locator(".email-editor [type=file]").setInputFiles(FILE);
+    await startSending("Closed");
+    await (await uploaded).finished();
+    await until(() => page.evaluate(() => /"tokens":\["/.test(Object.values(sessionStorage).join())));
+    const asked = page.waitForEvent("dialog");
+    await page.close({ runBeforeUnload: true });
+    await (await asked).accept();
+    const all = await mail.expect(ANA, "", 3);
+    assert.deepEqual(
+      all.map((one) => [...ownLinesOf(one), one.files.length]),
+      [
+        ["Reloaded", 0],
+        ["Ended", 0],
+        ["Closed", 1],
+      ],
+    );
+  });
+});

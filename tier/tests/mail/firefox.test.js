@@ -1,0 +1,49 @@
+// The editor of e-mails in Firefox, whose editing commands differ from those of Chromium.
+
+import assert from "node:assert/strict";
+import { afterEach, describe, it } from "node:test";
+import { assertNoErrors, control, needsFirefox, open } from "../harness/browser/firefox.js";
+import { company, PASSWORD } from "../harness/company.js";
+import { ANA, LOOPBACK, mailServer, needsMail } from "../harness/mail/servers.js";
+import { sharedAccount } from "../harness/shared-account.js";
+
+describe("the editor of e-mails in Firefox", { skip: needsFirefox.skip || needsMail.skip }, () => {
+  const account = sharedAccount({ args: LOOPBACK });
+  afterEach(assertNoErrors);
+
+  it("typing makes links, quotes, indents and lists", async () => {
+    const [firm, mail] = [await company(account), await mailServer()];
+    await mail.touchpoint(firm);
+    const { email } = await firm.agent("Eva");
+    const page = await open(`${account.web}/desk?domain=${firm.domain}`);
+    const { keyboard } = page;
+    async function withControl(key) {
+      await keyboard.down("Control");
+      await keyboard.press(key);
+      await keyboard.up("Control");
+    }
+    await page.locator("[autocomplete=username]").click();
+    await keyboard.type(email);
+    await page.locator("[type=password]").click();
+    await keyboard.type(`${PASSWORD}\n`);
+    await page.waitForSelector("header nav");
+    await mail.send({});
+    await control(page, "button", "Accept").click();
+    await page.locator(".email-editor .rich").click();
+    await keyboard.type("See www.shop.test, or help@shop.test\n> Quoted\n\nIndented");
+    await withControl("]");
+    await keyboard.type("\n\n1. One\nTwo\n\nEnd");
+    await withControl("Enter");
+    await control(page, "button", "Send now").click();
+    const [{ text, html }] = await mail.expect(ANA);
+    assert.deepEqual(text.split(/[\r\n]+/).slice(0, 6), [
+      "See www.shop.test, or help@shop.test",
+      "> Quoted",
+      "    Indented",
+      "1. One",
+      "2. Two",
+      "End",
+    ]);
+    assert.deepEqual(html.match(/(?<=">)[^<]*(?=<\/a>)/g), ["www.shop.test", "help@shop.test"]);
+  });
+});
