@@ -29,7 +29,9 @@ function result({ outcome }) {
 function reference(action, id, domain) {
   const isAboutContact = action.startsWith("contacts/") || action === "download/person";
   if (isAboutContact) return h("a", { href: url(`/contacts/${id}`) }, t("contact"));
-  if (!ABOUT_CONVERSATION.test(action)) return null;
+  // A case has the id of its first conversation.
+  const isAboutCase = /^cases\/(merge|split|link)$/.test(action);
+  if (!isAboutCase && !ABOUT_CONVERSATION.test(action)) return null;
   // A link into another workspace needs a full page load.
   const target = domain === directory.domain.id ? null : "_self";
   return h("a", { href: url(`/history/${id}`, { domain }), target }, t("conversation"));

@@ -12,7 +12,8 @@ import { queues } from "./queues/list.js";
 import { hours } from "./queues/opening-hours.js";
 import { templates } from "./reply-templates.js";
 import { dailyLimits } from "./settings/daily-limits.js";
-import { settings, weights } from "./settings/screen.js";
+import { settings } from "./settings/screen.js";
+import { weights } from "./settings/weights.js";
 import { touchpoints } from "./touchpoints/list.js";
 
 /** @typedef {(element: HTMLElement, id: string, signal: AbortSignal) => unknown} Section the id is the rest of the address */
@@ -20,6 +21,12 @@ import { touchpoints } from "./touchpoints/list.js";
 /** In the order in which a new account needs them. @type {Record<string, Record<string, Section>>} */
 const GROUPS = {
   centre: { queues, people, touchpoints, templates, bots, hours, weights },
+  cases: {
+    cases: async (element) => (await import("./cases/settings.js")).caseSettings(element),
+    sla: async (element, id, signal) => (await import("./cases/sla-list.js")).slaPolicies(element, id, signal),
+    fields: async (element, _, signal) => (await import("./cases/fields.js")).customFields(element, signal),
+    macros: async (element, id, signal) => (await import("../rules/view.js")).rules(element, id, signal),
+  },
   integrations: {
     rules: async (element, id, signal) => (await import("../rules/view.js")).rules(element, id, signal),
     runs: async (element, id, signal) => (await import("../rules/view.js")).runs(element, id, signal),

@@ -21,7 +21,7 @@ export const ADMINISTRATION = {
   admin: { path: "/admin/queues", hasVariants: true, steps: (page) => see(page, "Longest idle") },
   people: { path: "/admin/people", steps: rowsLoaded },
   touchpoints: { path: "/admin/touchpoints", steps: rowsLoaded },
-  "channel-weights": { path: "/admin/weights", size: SHORT, steps: (page) => see(page, "WhatsApp") },
+  "channel-weights": { path: "/admin/weights", size: { height: 900 }, steps: (page) => see(page, "WhatsApp") },
   settings: { path: "/admin/settings", steps: (page) => see(page, /^Save$/) },
   "daily-limits": { path: "/admin/daily-limits", size: { height: 900 }, steps: rowsLoaded },
   connections: { path: "/admin/connections", size: SHORT, steps: (page) => see(page, "Help desk (simulated)") },

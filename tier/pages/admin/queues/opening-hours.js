@@ -75,20 +75,44 @@ const USUAL = {
   week: [{ days: DAYS.slice(0, 5).map(([day]) => day), from: "09:00", until: "17:00" }],
 };
 
-/** The schedules, each with the queues that keep to it. */
+/** The schedules, each with the queues and SLA policies that keep to it. */
 async function load() {
-  const [schedules, queues] = await Promise.all([listAll("Schedules"), listAll("Queues")]);
+  const [schedules, queues, { policies }] = await Promise.all([
+    listAll("Schedules"),
+    listAll("Queues"),
+    call("sla-policies"),
+  ]);
   return schedules.map((row) => ({
     ...row,
     queues: queues.filter(({ hours }) => hours?.hours?.schedule === row.name),
+    policies: policies.filter(({ schedule }) => schedule === row.name),
   }));
 }
 
-/** @param {{queues: {name: string}[]}} row */
-const usedBy = ({ queues }) =>
-  queues.length
-    ? truncatedTags(queues.map(({ name }) => name))
+/** @param {Record<"queues" | "policies", {name: string}[]>} row */
+const usedBy = ({ queues, policies }) =>
+  queues.length || policies.length
+    ? truncatedTags([...queues, ...policies].map(({ name }) => name))
     : h("a", { href: url("/admin/queues") }, t("schedule_unused"));
+
+/** The form of a schedule, or of a new one. @param {Json} [row] @returns {import("../../lib/dialog.js").Question} */
+export const scheduleQuestion = (row) => ({
+  fields: [
+    field("name", { required: true, when: () => !row }),
+    field("zone", { type: "select", choices: Intl.supportedValuesOf("timeZone").map((zone) => [zone, zone]) }),
+    field("week", { type: "rows", fields: [field("days", { type: "several", choices: DAYS }), ...TIMES] }),
+    field("dates", {
+      type: "rows",
+      hint: t("dates_hint"),
+      fields: [field("date", { type: "date", required: true }), ...TIMES],
+    }),
+  ],
+  values: row ? { name: row.name, ...toValues(row.schedule) } : USUAL,
+  async action(values) {
+    if (!row && (await listAll("Schedules")).some(({ name }) => name === values.name)) throw new Error(t("name_taken"));
+    await call("Admin/SetSchedule", { name: values.name, schedule: toSchedule(values) });
+  },
+});
 
 /** @param {HTMLElement} element */
 export const hours = (element) =>
@@ -101,23 +125,6 @@ export const hours = (element) =>
       [t("until"), (row) => row.until_ms && dateTime(row.until_ms), "", (row) => row.until_ms ?? 0],
       [t("used_by"), usedBy],
     ],
-    edit: (row) => ({
-      fields: [
-        field("name", { required: true, when: () => !row }),
-        field("zone", { type: "select", choices: Intl.supportedValuesOf("timeZone").map((zone) => [zone, zone]) }),
-        field("week", { type: "rows", fields: [field("days", { type: "several", choices: DAYS }), ...TIMES] }),
-        field("dates", {
-          type: "rows",
-          hint: t("dates_hint"),
-          fields: [field("date", { type: "date", required: true }), ...TIMES],
-        }),
-      ],
-      values: row ? { name: row.name, ...toValues(row.schedule) } : USUAL,
-      async action(values) {
-        if (!row && (await listAll("Schedules")).some(({ name }) => name === values.name))
-          throw new Error(t("name_taken"));
-        await call("Admin/SetSchedule", { name: values.name, schedule: toSchedule(values) });
-      },
-    }),
+    edit: scheduleQuestion,
     remove: ({ name }) => call("Admin/SetSchedule", { name }),
   });

@@ -3,44 +3,32 @@
 import { ask, form } from "../../lib/dialog.js";
 import { h } from "../../lib/dom.js";
 import { field, fields } from "../../lib/form.js";
+import { Problem } from "../../lib/net.js";
 import { addStyles } from "../../lib/styles.js";
 import { t } from "../../lib/text.js";
 import { attempt, button, toast } from "../../lib/ui.js";
 import { call, directory, navigate, url } from "../../shell/session.js";
-import { channelChoices } from "../components/editable-table.js";
 import { callGroups, callValues, saveCallValues } from "./calls.js";
 import { settingGroups, settingsCard } from "./field-groups.js";
 import { showSearchSetting } from "./message-search.js";
+import { HANDLING_OF_NEW_DOMAINS } from "./weights.js";
 
-/** @param {HTMLElement} element */
-export async function weights(element) {
-  const present = (await call("Admin/GetDomain")).settings?.weights ?? [];
-  const channels = channelChoices.filter(([name]) => name !== "CHANNEL_VOICE");
-  element.append(
-    h(
-      "div",
-      "card padded narrow",
-      form({
-        fields: channels.map(([name, label]) => ({ name, label, type: "number", min: 1, max: 100, required: true })),
-        values: Object.fromEntries(present.map(({ channel, points }) => [channel, points])),
-        async action(values) {
-          await call("Admin/ChangeDomain", {
-            settings: { weights: channels.map(([channel]) => ({ channel, points: values[channel] })) },
-            mask: ["weights"],
-          });
-          toast(t("saved"));
-        },
-      }),
-    ),
-  );
+/** @param {Json} settings */
+async function createDomain(settings) {
+  try {
+    return await call("Admin/CreateDomain", { settings: { ...settings, handling: HANDLING_OF_NEW_DOMAINS } });
+  } catch (error) {
+    // Such a cluster has only the basic settings.
+    if (Problem.of(error).reason !== "LEVEL_TOO_LOW") throw error;
+    return call("Admin/CreateDomain", { settings });
+  }
 }
 
 const addDomain = () =>
   ask(t("new_domain"), {
     text: t("new_domain_text"),
     fields: [field("name", { required: true })],
-    action: async (settings) =>
-      location.assign(url("/admin", { domain: (await call("Admin/CreateDomain", { settings })).id })),
+    action: async (settings) => location.assign(url("/admin", { domain: (await createDomain(settings)).id })),
   });
 
 /** Asks before a retention gets shorter. @param {"retention" | "contact_retention" | "facts_retention"} kind @param {Json} settings */
@@ -68,7 +56,7 @@ const isSame = (one, other) => JSON.stringify(one) === JSON.stringify(other);
  * Asks before a link leads away from a form with changes. A save that is under way is awaited.
  * @param {HTMLElement} page @param {() => boolean} hasChanges @param {() => Promise<unknown>} lastSave
  */
-function guardLeaving(page, hasChanges, lastSave) {
+export function guardLeaving(page, hasChanges, lastSave = async () => {}) {
   /** @param {MouseEvent} event */
   async function onclick(event) {
     if (!page.isConnected) return removeEventListener("click", onclick, true);

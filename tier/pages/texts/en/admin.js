@@ -4,10 +4,24 @@ export const staff = {
   // Queues
   sections: "Sections",
   "sections.centre": "Contact centre",
+  "sections.cases": "Cases",
+  "section.cases": "Case settings",
+  "about.cases":
+    "A case is one matter of one customer. It keeps its number and its owner across conversations, until it is closed.",
+  "section.sla": "SLA policies",
+  "about.sla":
+    "A service level agreement (SLA) policy gives cases their deadlines. The first policy in the list that matches a case applies.",
+  "section.fields": "Fields",
+  "about.fields":
+    "Your own fields for cases, contacts and companies. They are shared by all workspaces of the account.",
+  "section.macros": "Macros",
+  "about.macros":
+    "A macro lets an agent do several things in one click, such as sending a reply and setting the case to pending.",
   "sections.integrations": "Integrations",
   "sections.general": "General",
   "section.rules": "Automations",
-  "about.rules": "Rules react to events. They can create a ticket, post to Slack, send an e-mail or send a webhook.",
+  "about.rules":
+    "Rules react to events. They can reply, change a case, create a ticket, post to Slack, send an e-mail or send a webhook.",
   "section.runs": "Automation log",
   "about.runs": "All rule runs of the last 30 days, with their requests and responses.",
   connections: "Connections",

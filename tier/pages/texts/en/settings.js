@@ -103,4 +103,55 @@ export const staff = {
     "At the limit, an action fails and can be retried from the log, a look-up takes its error exit, and desks show no records.",
   "daily_limit_kind.look_ups": "Look-ups without a connection",
   "daily_limit_effect.look_ups": "At the limit, these look-ups take their error exit in all flows of the workspace.",
+
+  // Channel weights
+  idle_weight: "{channel}, while awaiting the customer",
+  idle_weight_none: "Keeps its weight",
+  idle_weight_hint:
+    "A conversation awaits its customer when it is snoozed, or a minute after the agent’s reply. With a weight of 0 for that time, the agent can take other work until the customer writes again.",
+
+  // Case settings
+  reopening_title: "When a case comes back",
+  reopen_days: "Days in which a reply reopens a solved case",
+  reopen_days_hint: "After that, the case is closed and a reply starts a new one. The maximum is 30.",
+  owner_wait_minutes: "Minutes to wait for the case’s owner",
+  owner_wait_minutes_hint:
+    "A case that comes back goes to its owner first, and to its queue after this time. It goes to the queue immediately if the owner is signed out, or if you enter 0.",
+  case_numbers_title: "Case numbers",
+  number_in_subject: "Add the case number to the subject of e-mails",
+  number_in_subject_hint:
+    "Gmail shows an e-mail with a changed subject as a new thread. You can instead put {case.number} in a mailbox’s automatic reply.",
+  idle_title: "Agents’ capacity",
+  idle_text:
+    "A case that is pending or on hold takes no capacity. For an open conversation that awaits its customer, you choose the weight here:",
+  leases_title: "When an agent is disconnected",
+  leases_hint:
+    "Choose what happens to an agent’s open conversations when their desk is closed or loses its connection. Cases that are pending or on hold keep their owner.",
+  lease_ending: "Open conversations",
+  "lease_ending.LEASE_LOSS_REQUEUE": "Return to the queue",
+  "lease_ending.LEASE_LOSS_KEEP": "Stay with the agent",
+  "lease_ending.LEASE_LOSS_CLOSE": "Are ended",
+  lease_grace: "After",
+
+  // Fields
+  field_new: "New field",
+  field_none_yet: "No fields yet. Add one for what agents should record, such as a product or an order number.",
+  field_entity: "Belongs to",
+  "field_entity.case": "Cases",
+  "field_entity.contact": "Contacts",
+  "field_entity.company": "Companies",
+  field_type: "Type",
+  field_type_hint:
+    "Choice and yes/no fields can also be used in filters, SLA policies and reports. The type cannot be changed later.",
+  "field_type.text": "Text",
+  "field_type.number": "Number",
+  "field_type.date": "Date",
+  "field_type.choice": "Choice",
+  "field_type.yes_no": "Yes or no",
+  field_choices: "Choices",
+  field_choices_changed_hint:
+    "One per line. If you rename or remove a choice, stored values, rules and SLA policies keep the old one.",
+  field_variable: "Variable",
+  field_delete_text:
+    "Delete “{name}”? Its values are no longer shown, but stay stored. Check the rules, flows and SLA policies that use it.",
 };

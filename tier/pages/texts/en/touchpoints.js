@@ -98,7 +98,8 @@ export const staff = {
     "Enter its name as it appears in the Authentication-Results header. Leave empty for Microsoft 365.",
   "mail.signature": "Signature",
   "mail.auto_reply": "Automatic reply",
-  "mail.auto_reply_hint": "It is sent once per conversation. Leave empty to send none.",
+  "mail.auto_reply_hint":
+    "It is sent once per case. {case.number} becomes the case’s number. Leave empty to send none.",
   "mail.blocked": "Blocked senders",
   "mail.blocked_hint": "One per line: an address, or a domain such as @example.com.",
   "mail.inbox_user_hint":

@@ -5,11 +5,24 @@ export const staff = {
   // Queues
   sections: "Secciones",
   "sections.centre": "Centro de contacto",
+  "sections.cases": "Casos",
+  "section.cases": "Ajustes de casos",
+  "about.cases":
+    "Un caso es un asunto de un cliente. Conserva su número y su responsable de una conversación a otra, hasta que se cierra.",
+  "section.sla": "Políticas de SLA",
+  "about.sla":
+    "Una política de acuerdo de nivel de servicio (SLA) fija los plazos de los casos. Se aplica la primera de la lista que coincida con el caso.",
+  "section.fields": "Campos",
+  "about.fields":
+    "Tus propios campos para casos, contactos y empresas. Los comparten todos los espacios de trabajo de la cuenta.",
+  "section.macros": "Macros",
+  "about.macros":
+    "Con una macro, un agente hace varias cosas en un clic, como enviar una respuesta y dejar el caso pendiente.",
   "sections.integrations": "Integraciones",
   "sections.general": "General",
   "section.rules": "Automatizaciones",
   "about.rules":
-    "Las reglas reaccionan a eventos. Pueden crear un ticket, publicar en Slack, enviar un correo o enviar un webhook.",
+    "Las reglas reaccionan a eventos. Pueden responder, cambiar un caso, crear un ticket, publicar en Slack, enviar un correo o enviar un webhook.",
   "section.runs": "Registro de ejecuciones",
   "about.runs": "Todas las ejecuciones de reglas de los últimos 30 días, con sus peticiones y respuestas.",
   connections: "Conexiones",

@@ -107,4 +107,56 @@ export const staff = {
   "daily_limit_kind.look_ups": "Consultas sin conexión",
   "daily_limit_effect.look_ups":
     "Al llegar al límite, estas consultas siguen por su salida de error en todos los flujos del espacio de trabajo.",
+
+  // Channel weights
+  idle_weight: "{channel}, mientras espera al cliente",
+  idle_weight_none: "Conserva su peso",
+  idle_weight_hint:
+    "Una conversación espera al cliente cuando está pospuesta, o un minuto después de la respuesta del agente. Con un peso de 0 durante ese tiempo, el agente puede atender otras hasta que el cliente vuelva a escribir.",
+
+  // Case settings
+  reopening_title: "Cuando un caso vuelve",
+  reopen_days: "Días en los que una respuesta reabre un caso resuelto",
+  reopen_days_hint: "Después, el caso queda cerrado y una respuesta crea otro. El máximo es 30.",
+  owner_wait_minutes: "Minutos de espera al responsable del caso",
+  owner_wait_minutes_hint:
+    "Un caso que vuelve va primero a su responsable, y a su cola pasado este tiempo. Va a la cola de inmediato si el responsable está desconectado o si escribes 0.",
+  case_numbers_title: "Números de caso",
+  number_in_subject: "Añadir el número de caso al asunto de los correos",
+  number_in_subject_hint:
+    "Gmail muestra un correo con el asunto cambiado como un hilo nuevo. También puedes poner {case.number} en la respuesta automática de un buzón.",
+  idle_title: "Capacidad de los agentes",
+  idle_text:
+    "Un caso pendiente o en espera no ocupa capacidad. El peso de una conversación abierta que espera al cliente se elige aquí:",
+  leases_title: "Cuando un agente se desconecta",
+  leases_hint:
+    "Elige qué ocurre con las conversaciones abiertas de un agente cuando cierra su puesto o pierde la conexión. Los casos pendientes o en espera conservan su responsable.",
+  lease_ending: "Conversaciones abiertas",
+  "lease_ending.LEASE_LOSS_REQUEUE": "Vuelven a la cola",
+  "lease_ending.LEASE_LOSS_KEEP": "Siguen con el agente",
+  "lease_ending.LEASE_LOSS_CLOSE": "Se terminan",
+  lease_grace: "Después de",
+
+  // Fields
+  field_new: "Nuevo campo",
+  field_none_yet:
+    "Aún no hay campos. Añade uno para lo que deban anotar los agentes, como un producto o un número de pedido.",
+  field_entity: "Pertenece a",
+  "field_entity.case": "Casos",
+  "field_entity.contact": "Contactos",
+  "field_entity.company": "Empresas",
+  field_type: "Tipo",
+  field_type_hint:
+    "Los campos de opciones y de sí/no también sirven en filtros, políticas de SLA e informes. El tipo no se puede cambiar después.",
+  "field_type.text": "Texto",
+  "field_type.number": "Número",
+  "field_type.date": "Fecha",
+  "field_type.choice": "Opciones",
+  "field_type.yes_no": "Sí o no",
+  field_choices: "Opciones",
+  field_choices_changed_hint:
+    "Una por línea. Si renombras o quitas una opción, los valores guardados, las reglas y las políticas de SLA conservan la anterior.",
+  field_variable: "Variable",
+  field_delete_text:
+    "¿Eliminar «{name}»? Sus valores dejan de mostrarse, pero siguen guardados. Revisa las reglas, los flujos y las políticas de SLA que lo usan.",
 };

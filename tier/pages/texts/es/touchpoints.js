@@ -102,7 +102,8 @@ export const staff = {
   "mail.checker_hint": "Su nombre en la cabecera Authentication-Results. Déjalo vacío para Microsoft 365.",
   "mail.signature": "Firma",
   "mail.auto_reply": "Respuesta automática",
-  "mail.auto_reply_hint": "Se envía una vez por conversación. Déjala vacía para no enviarla.",
+  "mail.auto_reply_hint":
+    "Se envía una vez por caso. {case.number} se sustituye por el número del caso. Déjala vacía para no enviarla.",
   "mail.blocked": "Remitentes bloqueados",
   "mail.blocked_hint": "Uno por línea: una dirección, o un dominio como @example.com.",
   "mail.inbox_user_hint":

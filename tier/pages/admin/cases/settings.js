@@ -1,0 +1,81 @@
+// The workspace's settings for cases, and what becomes of the work of an agent who is disconnected.
+
+import { form } from "../../lib/dialog.js";
+import { h } from "../../lib/dom.js";
+import { field, fields } from "../../lib/form.js";
+import { addStyles } from "../../lib/styles.js";
+import { choices, t } from "../../lib/text.js";
+import { toast } from "../../lib/ui.js";
+import { call, directory, url } from "../../shell/session.js";
+import { channelChoices } from "../components/editable-table.js";
+import { settingsCard } from "../settings/field-groups.js";
+import { guardLeaving } from "../settings/screen.js";
+
+const REOPEN_DAYS_MAX = 30;
+const OWNER_WAIT_MINUTES_MAX = 23 * 60;
+const KEEP = "LEASE_LOSS_KEEP";
+const LEASE_ENDINGS = ["LEASE_LOSS_REQUEUE", KEEP, "LEASE_LOSS_CLOSE"];
+
+/** @returns {Field[]} */
+const reopeningFields = () => [
+  field("reopen_days", { type: "number", min: 0, max: REOPEN_DAYS_MAX, required: true, hint: t("reopen_days_hint") }),
+  field("owner_wait_minutes", {
+    type: "number",
+    min: 0,
+    max: OWNER_WAIT_MINUTES_MAX,
+    required: true,
+    hint: t("owner_wait_minutes_hint"),
+  }),
+];
+
+/** @type {Required<Field>["control"]} */
+function leaseControl({ label }, lease) {
+  const list = [
+    field("lease_ending", { name: "then", type: "select", choices: choices("lease_ending", LEASE_ENDINGS) }),
+    field("lease_grace", { name: "grace_ms", type: "duration", required: true, when: ({ then }) => then !== KEEP }),
+  ];
+  const form = fields(list, lease);
+  /** A hidden time is not validated. */
+  const read = () => (form.read().then === KEEP ? { ...form.read(), grace_ms: lease.grace_ms } : form.read());
+  return { element: h("fieldset", "field lease", h("legend", {}, label), form.element), read };
+}
+
+/** @param {Cluster.DomainSettings_Lease[]} leases */
+function leaseForm(leases) {
+  const list = channelChoices.map(([name, label]) => ({ name, label, control: leaseControl }));
+  const { element, read } = fields(list, Object.fromEntries(leases.map((lease) => [lease.channel, lease])));
+  return { element, read: () => Object.values(read()) };
+}
+
+/** @param {HTMLElement} element */
+export async function caseSettings(element) {
+  const [domain] = await Promise.all([call("Admin/GetDomain"), addStyles("screens"), addStyles("admin/cases")]);
+  const { number_in_subject, ...ofReopening } = directory.domain.settings.cases;
+  const reopening = fields(reopeningFields(), ofReopening);
+  const inSubject = field("number_in_subject", { type: "checkbox", hint: t("number_in_subject_hint") });
+  const numbers = fields([inSubject], { number_in_subject });
+  const leases = leaseForm(domain.settings?.leases ?? []);
+  const read = () => ({ cases: { ...reopening.read(), ...numbers.read() }, leases: leases.read() });
+  let saved = read();
+
+  async function action() {
+    const typed = read();
+    if (JSON.stringify(typed.leases) !== JSON.stringify(saved.leases))
+      await call("Admin/ChangeDomain", { settings: { leases: typed.leases }, mask: ["leases"] });
+    await call("settings/save", { settings: { ...directory.domain.settings, cases: typed.cases } });
+    saved = typed;
+    toast(t("saved"));
+  }
+
+  const page = form({ action });
+  const toWeights = h("a", { href: url("/admin/weights") }, t("weights"));
+  page.classList.add("settings");
+  page.prepend(
+    settingsCard(t("reopening_title"), reopening.element),
+    settingsCard(t("case_numbers_title"), numbers.element),
+    settingsCard(t("idle_title"), h("p", {}, t("idle_text"), " ", toWeights)),
+    settingsCard(t("leases_title"), h("small", {}, t("leases_hint")), leases.element),
+  );
+  element.append(page);
+  guardLeaving(page, () => JSON.stringify(read()) !== JSON.stringify(saved));
+}

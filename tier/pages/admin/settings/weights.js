@@ -1,0 +1,74 @@
+// The capacity that a conversation takes on each channel: usually, and while it awaits its customer.
+
+import { form } from "../../lib/dialog.js";
+import { h } from "../../lib/dom.js";
+import { addStyles } from "../../lib/styles.js";
+import { t } from "../../lib/text.js";
+import { toast } from "../../lib/ui.js";
+import { call } from "../../shell/session.js";
+import { channelChoices } from "../components/editable-table.js";
+
+const WRITTEN_CHANNELS = channelChoices.filter(([name]) => name !== "CHANNEL_VOICE");
+
+/** The same as the server's `handling_of_new_domains`: only a chat keeps its weight while it awaits its customer. */
+export const HANDLING_OF_NEW_DOMAINS = {
+  channels: WRITTEN_CHANNELS.filter(([name]) => name !== "CHANNEL_CHAT").map(([channel]) => ({
+    channel,
+    idle_weight: 0,
+  })),
+};
+
+/** @param {string} channel */
+const idleName = (channel) => `idle ${channel}`;
+
+/** @param {Cluster.Handling | undefined} handling @param {string} channel */
+const handlingOf = (handling, channel) => handling?.channels.find((one) => one.channel === channel);
+
+/** @param {Choice} choice @returns {Field[]} */
+const channelFields = ([name, label]) => [
+  { name, label, type: "number", min: 1, max: 100, required: true },
+  {
+    name: idleName(name),
+    label: t("idle_weight", { channel: label }),
+    type: "number",
+    min: 0,
+    max: 100,
+    placeholder: t("idle_weight_none"),
+  },
+];
+
+/** The handling is replaced as a whole, so it keeps its other parts. @param {Cluster.Handling | undefined} handling @param {Json} values */
+function withIdleWeights(handling, values) {
+  const channels = channelChoices.map(([channel]) => {
+    const own = { ...handlingOf(handling, channel), channel };
+    return idleName(channel) in values ? { ...own, idle_weight: values[idleName(channel)] ?? undefined } : own;
+  });
+  return { ...handling, channels: channels.filter((one) => one.idle_weight != null || one.connect_ms != null) };
+}
+
+/** @param {Json} values */
+async function save(values) {
+  const { handling } = await call("Admin/GetDomain");
+  /** @type {Json} */
+  const settings = { weights: WRITTEN_CHANNELS.map(([channel]) => ({ channel, points: values[channel] })) };
+  const changesIdleWeight = WRITTEN_CHANNELS.some(
+    ([channel]) => values[idleName(channel)] !== (handlingOf(handling, channel)?.idle_weight ?? null),
+  );
+  if (changesIdleWeight) settings.handling = withIdleWeights(handling, values);
+  await call("Admin/ChangeDomain", { settings, mask: Object.keys(settings) });
+  toast(t("saved"));
+}
+
+/** @param {HTMLElement} element */
+export async function weights(element) {
+  const [{ settings, handling }] = await Promise.all([call("Admin/GetDomain"), addStyles("admin/cases")]);
+  const usual = (settings?.weights ?? []).map(({ channel, points }) => [channel, points]);
+  const idle = WRITTEN_CHANNELS.map(([channel]) => [idleName(channel), handlingOf(handling, channel)?.idle_weight]);
+  const page = form({
+    text: t("idle_weight_hint"),
+    fields: WRITTEN_CHANNELS.flatMap(channelFields),
+    values: Object.fromEntries([...usual, ...idle]),
+    action: save,
+  });
+  element.append(h("div", "card padded channel-weights", page));
+}
