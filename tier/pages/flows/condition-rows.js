@@ -1,6 +1,7 @@
 // Conditions as rows of field, operator and value: written as CEL, and read back from it.
 
 import { CHANNELS } from "../shell/labels.js";
+import { fieldIn, valuesIn } from "./case-variables.js";
 import { choices, t, word } from "./texts.js";
 
 /**
@@ -18,7 +19,7 @@ import { choices, t, word } from "./texts.js";
  * @typedef {object} Vocabulary
  * @property {Sorts} sorts
  * @property {(field: string) => string} labelOf
- * @property {(field: string) => Choice[]} valuesOf none for a value that is typed
+ * @property {(field: string, key?: string) => Choice[]} valuesOf none for a value that is typed
  */
 
 /** @type {Vocabulary} */
@@ -31,6 +32,9 @@ export const OF_FLOWS = {
     "data.dialled": "entry",
     data: "map",
     "contact.properties": "map",
+    "case.fields": "map",
+    "company.name": "text",
+    "company.fields": "map",
     channel: "choice",
     "contact.name": "text",
     "contact.email": "text",
@@ -45,7 +49,7 @@ export const OF_FLOWS = {
     "queue.wait_s": "figure",
   },
   labelOf: (field) => word("row_field", field),
-  valuesOf: (field) => (field === "channel" ? choices("channel", CHANNELS) : []),
+  valuesOf: (field, key) => (field === "channel" ? choices("channel", CHANNELS) : valuesIn(field, key)),
 };
 
 /** @type {Record<string, (text: string, value: string) => string>} */
@@ -88,6 +92,9 @@ export const isOfQueue = (sort) => sort === "opening" || sort === "figure";
 
 /** @param {Sort} sort */
 export const hasKey = (sort) => sort === "map" || isOfQueue(sort);
+
+/** A typed field is shown by its label. @param {string} field @param {string} key */
+export const keyLabel = (field, key) => fieldIn(field, key)?.label ?? key;
 
 /** @param {string} operator */
 export function valueKind(operator) {
@@ -195,8 +202,8 @@ export function readRows(source, vocabulary = OF_FLOWS) {
 
 /** @param {Row} row @param {Vocabulary} vocabulary */
 function describeRow({ field, key, operator, value, values = [] }, { sorts, labelOf, valuesOf }) {
-  const name = isOfQueue(sorts[field]) ? `${labelOf(field)} (${key})` : key || labelOf(field);
-  const labels = new Map(valuesOf(field));
+  const name = isOfQueue(sorts[field]) ? `${labelOf(field)} (${key})` : keyLabel(field, key) || labelOf(field);
+  const labels = new Map(valuesOf(field, key));
   const cited = (/** @type {string} */ one) => `“${labels.get(one) ?? one}”`;
   const shown = { text: cited(value), number: value, several: values.map(cited).join(", "), none: "" };
   return `${name} ${word("operator", operator)} ${shown[valueKind(operator)]}`.trim();

@@ -4,7 +4,8 @@ import { searchable } from "../admin/components/searchable-choices.js";
 import { focus, h } from "../lib/dom.js";
 import { fields } from "../lib/form.js";
 import { button, toast } from "../lib/ui.js";
-import { hasKey, isOfQueue, OF_FLOWS, OPERATORS, readRows, valueKind, writeRows } from "./condition-rows.js";
+import { fieldsIn, isSetUp } from "./case-variables.js";
+import { hasKey, isOfQueue, keyLabel, OF_FLOWS, OPERATORS, readRows, valueKind, writeRows } from "./condition-rows.js";
 import { announce, list, single } from "./controls.js";
 import { choices, field, t } from "./texts.js";
 
@@ -32,7 +33,7 @@ export function several(one, values) {
 /** @param {Terms} terms @param {Row} row */
 function valuePart({ sorts, valuesOf }, row) {
   const kind = valueKind(row.operator);
-  const known = valuesOf(row.field);
+  const known = valuesOf(row.field, row.key);
   if (kind === "none") return undefined;
   if (kind === "several") return several(field("value", { choices: known }), row.values);
   if (kind === "text")
@@ -50,7 +51,9 @@ function rowParts(terms, row) {
   const sort = terms.sorts[row.field];
   const keys = terms.keysOf(row.field);
   /** @type {Partial<Field>} */
-  const key = keys.length ? { type: "select", choices: keys.map((name) => [name, name]) } : { placeholder: t("entry") };
+  const key = keys.length
+    ? { type: "select", choices: keys.map((name) => [name, keyLabel(row.field, name)]) }
+    : { placeholder: t("entry") };
   /** @type {Choice[]} */
   const offered = [...new Set([...terms.offered, row.field])].map((name) => [name, terms.labelOf(name)]);
   return {
@@ -60,7 +63,7 @@ function rowParts(terms, row) {
       field("operator", { type: "select", choices: choices("operator", OPERATORS[sort]) }),
       row.operator,
     ),
-    value: valuePart(terms, row),
+    value: valuePart(terms, { ...row, key: row.key || keys[0] }),
   };
 }
 
@@ -89,12 +92,13 @@ function rowControl(terms, first) {
   }
   const show = () => element.replaceChildren(...Object.values(parts).flatMap((part) => part?.element ?? []));
   element.onchange = ({ target }) => {
-    const changed = /** @type {const} */ (["field", "operator"]).find((name) => parts[name].input === target);
-    if (!changed) return;
-    shown = fitted(terms, read(), shown);
+    const changed = /** @type {const} */ (["field", "key", "operator"]).find((name) => parts[name]?.input === target);
+    if (!changed || (changed === "key" && !fieldsIn(shown.field).length)) return;
+    // Each typed field has its own values.
+    shown = changed === "key" ? { ...read(), value: "" } : fitted(terms, read(), shown);
     parts = rowParts(terms, shown);
     show();
-    parts[changed].input.focus();
+    parts[changed]?.input.focus();
   };
   show();
   return { element, read };
@@ -155,6 +159,7 @@ export const conditionIn = (terms) => ({
 /** @param {FlowEditor} editor @param {string} name */
 function keysOf({ names, draft }, name) {
   if (isOfQueue(OF_FLOWS.sorts[name])) return names.queues;
+  if (fieldsIn(name).length) return fieldsIn(name).map((one) => one.name);
   // A sub-flow may set further variables.
   const knowsAll = !draft.flow.steps.some(({ kind }) => kind === "sub_flow");
   return name === "vars" && knowsAll ? draft.variables : [];
@@ -164,7 +169,7 @@ function keysOf({ names, draft }, name) {
 export const condition = (editor) =>
   conditionIn({
     ...OF_FLOWS,
-    offered: Object.keys(OF_FLOWS.sorts),
+    offered: Object.keys(OF_FLOWS.sorts).filter(isSetUp),
     keysOf: (name) => keysOf(editor, name),
     expressionHint: t("expression_hint"),
     firstRow: { field: "message", key: "", operator: "contains", value: "" },

@@ -26,7 +26,7 @@ const TABS = {
   step: { keys: "Alt+S", panel: stepPanel },
   flow: { keys: "Alt+O", panel: flowPanel },
   test: { keys: "Alt+T", panel: chatPanel },
-  cases: { keys: "Alt+C", panel: casesPanel },
+  saved_tests: { keys: "Alt+C", panel: casesPanel },
   problems: { keys: "Alt+P", panel: problemsPanel },
 };
 /** @typedef {keyof typeof TABS} Tab */
@@ -224,7 +224,7 @@ export class Editor {
     /** @type {Partial<Record<Tab, number>>} */
     const faults = {
       problems: review?.problems.length,
-      cases: review?.tests.cases.filter(({ mismatches }) => mismatches.length).length,
+      saved_tests: review?.tests.cases.filter(({ mismatches }) => mismatches.length).length,
     };
     /** @param {Tab} tab */
     const tabButton = (tab) =>

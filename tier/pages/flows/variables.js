@@ -4,6 +4,7 @@ import { pick } from "../lib/dialog.js";
 import { h } from "../lib/dom.js";
 import { fold } from "../lib/folding.js";
 import { button } from "../lib/ui.js";
+import { fieldsIn, isSetUp } from "./case-variables.js";
 import { announce, single } from "./controls.js";
 import { t, word } from "./texts.js";
 
@@ -11,14 +12,26 @@ import { t, word } from "./texts.js";
 
 const FIXED = ["contact.email", "contact.phone", "contact.id", "message", "channel", "touchpoint", "subject", "page"];
 const OF_CALLS = ["data.caller", "data.dialled"];
+const OF_CASES = ["case.number", "company.name"];
 const MAPS = ["form", "data", "contact.properties"];
+
+/** @param {string} map */
+const fieldVariables = (map) =>
+  fieldsIn(map).map(({ name, label }) => ({
+    label: `{${map}.${name}}`,
+    detail: `${word("row_field", map)}: ${label}`,
+  }));
 
 /** @param {string[]} names the flow's own variables @returns {Variable[]} */
 function variableChoices(names) {
   const variables = [
     { label: `{contact.name|${t("nameless")}}`, detail: t("contact_name_variable") },
     ...names.map((name) => ({ label: `{vars.${name}}`, detail: word("row_field", "vars") })),
-    ...[...FIXED, ...OF_CALLS].map((name) => ({ label: `{${name}}`, detail: word("row_field", name) })),
+    ...[...FIXED, ...OF_CASES.filter(isSetUp), ...OF_CALLS].map((name) => ({
+      label: `{${name}}`,
+      detail: word("row_field", name),
+    })),
+    ...["case.fields", "company.fields"].flatMap(fieldVariables),
     ...MAPS.map((name) => ({ label: `{${name}.${t("variable_key")}}`, detail: word("row_field", name) })),
   ];
   return variables.map((variable) => ({ ...variable, value: variable.label }));

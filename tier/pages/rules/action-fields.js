@@ -10,6 +10,7 @@ import { fields } from "../lib/form.js";
 import { button } from "../lib/ui.js";
 import { call, directory } from "../shell/session.js";
 import { SERVICES } from "./actions.js";
+import { assignFields, setFieldsFields, stateFields } from "./case-action-fields.js";
 import { choices, field, t, word } from "./texts.js";
 import { zendeskName } from "./zendesk-names.js";
 
@@ -187,6 +188,10 @@ const FIELDS = {
   ],
   priority: () => [field("priority", { ...level, hint: t("level_hint") })],
   note: (offer) => [field("text", offering(offer.variables))],
+  reply: (offer) => [field("text", offering(offer.variables))],
+  state: stateFields,
+  assign: assignFields,
+  fields: setFieldsFields,
 };
 
 /** The settings of an action, without its kind. @param {import("./actions.js").Kind} kind @param {Offer} offer @returns {Field[]} */

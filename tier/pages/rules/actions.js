@@ -1,13 +1,19 @@
 // The kinds of actions: their first settings, services, icons and sentences.
 
+import { isSetUp } from "../flows/case-variables.js";
 import { icon } from "../lib/icons.js";
-import { fill } from "../lib/text.js";
+import { fill, span } from "../lib/text.js";
+import { agentName, fieldLabel, fieldValueText, queueName, stateName } from "./case-names.js";
 import { t, word } from "./texts.js";
 
 /** @typedef {Api.RuleAction["kind"]} Kind */
 
 /** @type {{[K in Kind]: Omit<Extract<Api.RuleAction, {kind: K}>, "kind">}} */
 const SETTINGS = {
+  reply: { text: "" },
+  state: { state: "pending", reminder_s: 0 },
+  assign: { queue: "", agent: "" },
+  fields: { fields: {} },
   ticket: {
     connection: "",
     subject: "",
@@ -30,6 +36,8 @@ const SETTINGS = {
 
 export const ACTION_KINDS = /** @type {Kind[]} */ (Object.keys(SETTINGS));
 
+export const offeredKinds = () => ACTION_KINDS.filter((kind) => kind !== "fields" || isSetUp("case.fields"));
+
 /** The service that an action reaches; the others stay within the conversation. @type {Partial<Record<Kind, Api.Service>>} */
 export const SERVICES = { ticket: "zendesk", case: "salesforce", slack: "slack", mail: "mail", call: "http" };
 
@@ -43,6 +51,10 @@ const SIGNS = {
   tag: "tag",
   priority: "flag",
   note: "edit",
+  reply: "reply",
+  state: "check",
+  assign: "transfer",
+  fields: "bullets",
 };
 
 /** @param {Kind} kind @param {object} [settings] @returns {Api.RuleAction} */
@@ -54,6 +66,11 @@ export const actionName = (kind) => word("action", kind);
 
 /** @param {string} kind */
 export const actionIcon = (kind) => icon(SIGNS[/** @type {Kind} */ (kind)] ?? "send");
+
+/** @param {[name: string, value: string]} entry */
+function describeFieldValue([name, value]) {
+  return t(value ? "sets_field" : "clears_field", { name: fieldLabel(name), value: fieldValueText(name, value) });
+}
 
 /** An action in a few words. @param {Api.RuleAction} action @param {string} connection its name */
 export function describeAction(action, connection) {
@@ -71,6 +88,14 @@ export function describeAction(action, connection) {
     }
     case "priority":
       return does({ priority: action.priority });
+    case "state": {
+      const reminder = action.reminder_s > 0 && t("with_reminder", { time: span(action.reminder_s * 1000, true) });
+      return [does({ state: stateName(action.state) }), reminder].filter(Boolean).join(", ");
+    }
+    case "assign":
+      return does({ names: [agentName(action.agent), queueName(action.queue)].filter(Boolean).join(", ") || "…" });
+    case "fields":
+      return Object.entries(action.fields).map(describeFieldValue).join(", ");
     default:
       return does();
   }

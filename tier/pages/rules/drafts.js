@@ -3,6 +3,7 @@
 import { randomId } from "../lib/net.js";
 import { inBrowser } from "../lib/storage.js";
 import { directory, url } from "../shell/session.js";
+import { sectionPath } from "./macros.js";
 
 /** @typedef {Pick<Api.RuleRow, "id" | "revision" | "rule" | "is_enabled" | "is_manual">} Draft a new rule has no id */
 
@@ -21,7 +22,7 @@ export function keepDraft(place, draft) {
 }
 
 /** Each new rule has an address of its own, and so a draft. @param {{recipe?: string, copy?: string}} start */
-export const newRuleAddress = (start = {}) => url(`/admin/rules/${NEW}-${randomId().slice(0, 8)}`, start);
+export const newRuleAddress = (start = {}) => url(`${sectionPath()}/${NEW}-${randomId().slice(0, 8)}`, start);
 
 /** @param {string} place */
 export const isNew = (place) => place.startsWith(NEW);

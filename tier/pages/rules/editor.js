@@ -9,6 +9,7 @@ import { button, empty, explain, once, toast } from "../lib/ui.js";
 import { call, navigate, url } from "../shell/session.js";
 import { drafts, isNew, keepDraft } from "./drafts.js";
 import { ruleForm } from "./form.js";
+import { sectionPath } from "./macros.js";
 import { controlIn } from "./problems.js";
 import { fromRecipe } from "./recipes.js";
 import { showRuleTest } from "./test-dialog.js";
@@ -54,7 +55,7 @@ class Editor {
     const head = h(
       "div",
       "bar rule-head",
-      h("a", { class: "back", href: url("/admin/rules"), "aria-label": t("all_rules") }, icon("back")),
+      h("a", { class: "back", href: url(sectionPath()), "aria-label": t("all_rules") }, icon("back")),
       h(
         "div",
         "grow",
@@ -157,7 +158,7 @@ class Editor {
     } catch (error) {
       return this.#refused(draft, Problem.of(error));
     }
-    this.#leave(url("/admin/rules"));
+    this.#leave(url(sectionPath()));
     toast(t(draft.is_enabled ? "saved_on" : "saved_off", { name: draft.rule.name }));
   }
 
@@ -187,7 +188,7 @@ class Editor {
 
   async #cancel() {
     const question = { text: t("discard_text"), verb: t("discard_changes"), danger: true, action() {} };
-    if (!this.#isChanged || (await ask(t("discard_changes"), question))) this.#leave(url("/admin/rules"));
+    if (!this.#isChanged || (await ask(t("discard_changes"), question))) this.#leave(url(sectionPath()));
   }
 
   #reopen() {
@@ -206,5 +207,5 @@ export function showEditor(element, place, listed, signal) {
   const kept = drafts().get(place);
   const draft = kept ?? original(place, listed.rules);
   if (draft) new Editor(place, draft, listed, Boolean(kept)).mount(element, signal);
-  else element.append(empty("close", t("no_such_rule"), h("a", { href: url("/admin/rules") }, t("all_rules"))));
+  else element.append(empty("close", t("no_such_rule"), h("a", { href: url(sectionPath()) }, t("all_rules"))));
 }

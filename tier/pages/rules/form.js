@@ -4,7 +4,8 @@ import { addConnection } from "../admin/connections/dialog.js";
 import { conditionIn } from "../flows/condition.js";
 import { h } from "../lib/dom.js";
 import { actionList } from "./action-list.js";
-import { ACTION_KINDS } from "./actions.js";
+import { offeredKinds } from "./actions.js";
+import { isInMacros, isMacro } from "./macros.js";
 import { mark, placedFields, problemText } from "./problems.js";
 import { field, t } from "./texts.js";
 import { triggerForm } from "./triggers.js";
@@ -41,7 +42,7 @@ export function ruleForm(draft, { names: table, connections }) {
 
   const head = placedFields([field("name")], { name: rule.name });
   let condition = conditionForm(rule.condition);
-  const kinds = () => (kind() === "queue" ? WITHOUT_CONVERSATION : ACTION_KINDS);
+  const kinds = () => (kind() === "queue" ? WITHOUT_CONVERSATION : offeredKinds());
   const actions = actionList(rule.actions, offerOf(connections, names), kinds);
   const mayChooseManual = () => !["manual", "queue"].includes(kind());
   const switches = placedFields(
@@ -95,7 +96,7 @@ export function ruleForm(draft, { names: table, connections }) {
     "div",
     "stack",
     head.element,
-    part(t("rule_when"), trigger.element),
+    !(isInMacros() && isMacro(rule)) && part(t("rule_when"), trigger.element),
     part(t("rule_if"), condition.element),
     part(t("rule_then"), actions.element),
     switches.element,

@@ -14,6 +14,7 @@ import { attempt, button, iconButton, once, toast } from "../lib/ui.js";
 import { call, navigate, unlessTemporary, url } from "../shell/session.js";
 import { actionIcon, describeAction } from "./actions.js";
 import { drafts, keepDraft, newRuleAddress } from "./drafts.js";
+import { isInMacros, isMacro, sectionPath } from "./macros.js";
 import { fromRecipe, RECIPE_NAMES } from "./recipes.js";
 import { field, t, word } from "./texts.js";
 import { describeTrigger } from "./triggers.js";
@@ -33,7 +34,13 @@ const recipeCard = (name) =>
     h("small", {}, word("about_recipe", name)),
   );
 
-const recipes = () => h("div", "recipes", RECIPE_NAMES.map(recipeCard));
+/** The section of automations shows macros too. @param {Api.Rule} rule */
+const isInSection = (rule) => !isInMacros() || isMacro(rule);
+
+function recipes() {
+  const names = RECIPE_NAMES.filter((name) => isInSection(fromRecipe(name)));
+  return h("div", "recipes", names.map(recipeCard));
+}
 
 function chooseRecipe() {
   const element = dialog(t("recipes"), recipes(), "wide");
@@ -46,7 +53,7 @@ function sentence({ trigger, condition, actions }, connections) {
   /** @param {Api.RuleAction} action */
   const nameOf = (action) => connections.find(({ id }) => "connection" in action && id === action.connection)?.name;
   return [
-    { label: t("rule_when"), text: describeTrigger(trigger) },
+    { label: t("rule_when"), text: isInMacros() ? "" : describeTrigger(trigger) },
     { label: t("rule_if"), text: describeCondition(condition, OF_RULES) },
     { label: t("rule_then"), text: actions.map((action) => describeAction(action, nameOf(action) ?? "")).join(" · ") },
   ].filter(({ text }) => text);
@@ -71,9 +78,9 @@ function runsOf(row) {
 
 /** The drafts that no rule of the list stands for. @param {Api.RuleRow[]} rules */
 function unsavedRules(rules) {
-  const apart = [...drafts()].filter(([place]) => !rules.some(({ id }) => id === place));
+  const apart = [...drafts()].filter(([place, { rule }]) => isInSection(rule) && !rules.some(({ id }) => id === place));
   const links = apart.map(([place, { rule }]) =>
-    h("a", { href: url(`/admin/rules/${place}`) }, rule.name || t("new_rule")),
+    h("a", { href: url(`${sectionPath()}/${place}`) }, rule.name || t("new_rule")),
   );
   return links.length > 0 && h("p", "notice", t("unsaved_rules"), links);
 }
@@ -84,6 +91,8 @@ export function showList(element, listed, signal) {
   const fromRecipes = button(t("recipes"), chooseRecipe);
   const list = h("div", { class: "stack", tabindex: -1 });
 
+  const rows = () => listed.rules.filter(({ rule }) => isInSection(rule));
+
   const load = coalesce(async () => {
     listed = await call("rules");
     show();
@@ -92,14 +101,14 @@ export function showList(element, listed, signal) {
   /** @param {Api.RuleRow} row */
   async function toggle({ id, is_enabled, rule }) {
     const { problems } = await call("rules/enable", { id, is_enabled: !is_enabled });
-    if (problems.length) toast(t("stays_off"), " ", h("a", { href: url(`/admin/rules/${id}`) }, rule.name));
+    if (problems.length) toast(t("stays_off"), " ", h("a", { href: url(`${sectionPath()}/${id}`) }, rule.name));
     await load();
   }
 
   /** @param {string} id @param {number} to its new index */
   async function move(id, to) {
-    if (to < 0 || to >= listed.rules.length) return;
-    await call("rules/move", { id, before: listed.rules.filter((row) => row.id !== id)[to]?.id ?? "" });
+    if (to < 0 || to >= rows().length) return;
+    await call("rules/move", { id, before: rows().filter((row) => row.id !== id)[to]?.id ?? "" });
     await load();
   }
 
@@ -110,7 +119,7 @@ export function showList(element, listed, signal) {
         field("position", {
           type: "number",
           min: 1,
-          max: listed.rules.length,
+          max: rows().length,
           required: true,
           hint: t("position_hint"),
         }),
@@ -132,7 +141,7 @@ export function showList(element, listed, signal) {
     const up = signButton(t("move_up"), sign("move_up"), () => attempt(() => move(row.id, at - 1)));
     const down = signButton(t("move_down"), icon("down"), () => attempt(() => move(row.id, at + 1)));
     up.ariaDisabled = String(at === 0);
-    down.ariaDisabled = String(at === listed.rules.length - 1);
+    down.ariaDisabled = String(at === rows().length - 1);
     const label = `${t("position")} ${at + 1}`;
     const onclick = once(() => askPosition(row, at));
     return [
@@ -158,9 +167,9 @@ export function showList(element, listed, signal) {
         h(
           "div",
           "tags",
-          h("a", { class: "rule-name", href: url(`/admin/rules/${id}`) }, rule.name),
+          h("a", { class: "rule-name", href: url(`${sectionPath()}/${id}`) }, rule.name),
           !is_enabled && h("span", "tag", t("is_off")),
-          row.is_manual && h("span", "tag", t("by_agents")),
+          row.is_manual && !isInMacros() && h("span", "tag", t(isMacro(rule) ? "macro" : "by_agents")),
           deletedValues(rule.condition).map((name) => h("span", "tag warm", t("value_gone", { name }))),
           drafts().has(id) && h("span", "tag warm", t("unsaved_changes")),
         ),
@@ -176,7 +185,8 @@ export function showList(element, listed, signal) {
   }
 
   function show() {
-    const { rules, connections } = listed;
+    const { connections } = listed;
+    const rules = rows();
     const fits = matcher(search.value);
     const found = rules
       .map((row, at) => ({ row, at, parts: sentence(row.rule, connections) }))

@@ -3,6 +3,7 @@
 import { writeRows } from "../flows/condition-rows.js";
 import { directory } from "../shell/session.js";
 import { newAction } from "./actions.js";
+import { isInMacros } from "./macros.js";
 import { t, word } from "./texts.js";
 import { OF_RULES } from "./variables.js";
 
@@ -10,6 +11,7 @@ import { OF_RULES } from "./variables.js";
 const only = (field, operator, value = "", key = "") =>
   writeRows({ join: "all", rows: [{ field, key, operator, value }] }, OF_RULES);
 
+const DAY_S = 86_400;
 const subject = t("recipe_subject");
 
 /** A rule can add only the tags of the domain's list. */
@@ -20,6 +22,31 @@ function vipMark() {
 
 /** @returns {Record<string, {trigger: Api.RuleTrigger, condition?: string, actions: Api.RuleAction[]}>} */
 const recipes = () => ({
+  reply_pending: {
+    trigger: { kind: "manual" },
+    actions: [newAction("reply", { text: t("recipe_ask") }), newAction("state", { state: "pending" })],
+  },
+  reply_solve: {
+    trigger: { kind: "manual" },
+    actions: [newAction("reply", { text: t("recipe_solved") }), newAction("state", { state: "solved" })],
+  },
+  hold: {
+    trigger: { kind: "manual" },
+    actions: [newAction("state", { state: "on_hold", reminder_s: 2 * DAY_S })],
+  },
+  solve_pending: {
+    trigger: { kind: "time_passed", state: "pending", after_s: 5 * DAY_S },
+    actions: [newAction("state", { state: "solved" })],
+  },
+  remind_pending: {
+    trigger: { kind: "time_passed", state: "pending", after_s: 2 * DAY_S },
+    actions: [newAction("reply", { text: t("recipe_reminder") })],
+  },
+  missed_deadline: {
+    trigger: { kind: "deadline", is_missed: true },
+    condition: only("conversation.priority", "below", "9"),
+    actions: [newAction("priority", { priority: 9 }), newAction("note", { text: t("recipe_missed") })],
+  },
   ticket: {
     trigger: { kind: "started" },
     actions: [newAction("ticket", { subject, comment: t("recipe_opening") })],
@@ -78,6 +105,7 @@ export const RECIPE_NAMES = Object.keys(recipes());
 
 /** An empty rule for a name that no recipe has. @param {string} name @returns {Api.Rule} */
 export function fromRecipe(name) {
-  if (!RECIPE_NAMES.includes(name)) return { name: "", trigger: { kind: "started" }, condition: "", actions: [] };
+  const kind = isInMacros() ? "manual" : "started";
+  if (!RECIPE_NAMES.includes(name)) return { name: "", trigger: { kind }, condition: "", actions: [] };
   return { name: word("recipe", name), condition: "", ...recipes()[name] };
 }

@@ -3,14 +3,18 @@
 import * as ofFlows from "../flows/texts.js";
 import { addStyles } from "../lib/styles.js";
 import { fill, language } from "../lib/text.js";
+import { isInMacros } from "./macros.js";
 
 /** @type {[{rules: Fields}, unknown]} */
 const [{ rules }] = await Promise.all([import(`../texts/${language}/rules.js`), addStyles("admin/rules")]);
 
 /** @typedef {FlowTextKey | keyof typeof import("../texts/en/rules.js").rules} Key */
 
-/** @param {Key} key @param {Record<string, unknown>} [values] */
-export const t = (key, values) => fill(rules[key] ?? ofFlows.labelOf(key), values);
+/** The section of macros has its own wording for some texts. @param {Key} key @param {Record<string, unknown>} [values] */
+export function t(key, values) {
+  const ofMacros = isInMacros() ? rules[`macros.${key}`] : undefined;
+  return fill(ofMacros ?? rules[key] ?? ofFlows.labelOf(key), values);
+}
 
 /** The text for a value from the server. @param {string} group @param {string} value */
 export const word = (group, value, otherwise = value) =>

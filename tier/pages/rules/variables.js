@@ -1,9 +1,11 @@
 // The names that rules can read, as placeholders and as the fields of a condition's rows.
 
 import { compare } from "../admin/components/searchable-choices.js";
+import { fieldsIn, isSetUp, valuesIn } from "../flows/case-variables.js";
 import { readRows } from "../flows/condition-rows.js";
 import { CHANNELS } from "../shell/labels.js";
 import { directory } from "../shell/session.js";
+import { CASE_STATES, stateChoices } from "./case-names.js";
 import { choices, t, word } from "./texts.js";
 
 /** In the order in which people look for them. @type {import("../flows/condition-rows.js").Sorts} */
@@ -13,6 +15,11 @@ const SORTS = {
   channel: "choice",
   touchpoint: "choice",
   "conversation.tags": "list",
+  "case.state": "choice",
+  "case.fields": "map",
+  "company.name": "text",
+  "company.fields": "map",
+  "deadline.target": "choice",
   disposition: "choice",
   "rating.score": "number",
   "rating.comment": "text",
@@ -37,6 +44,7 @@ const SORTS = {
   form: "map",
   data: "map",
   vars: "map",
+  "case.number": "text",
   "ticket.id": "text",
   "case.id": "text",
   "queue.waiting": "number",
@@ -44,9 +52,29 @@ const SORTS = {
   "queue.available": "number",
 };
 const DIRECTIONS = ["inbound", "outbound", "external"];
-const ENDINGS = ["completed", "abandoned", "closed", "expired", "automatic", "owner_lost", "moved", "refused"];
+const ENDINGS = [
+  "completed",
+  "abandoned",
+  "closed",
+  "expired",
+  "automatic",
+  "owner_lost",
+  "moved",
+  "refused",
+  "pending",
+  "on_hold",
+];
+const SLA_TARGETS = ["first_reply", "next_reply", "resolution"];
 /** The picker starts with these. */
-const COMMON_VARIABLES = ["contact.name", "contact.email", "link", "transcript", "message", "agent.name"];
+const COMMON_VARIABLES = [
+  "contact.name",
+  "contact.email",
+  "case.number",
+  "link",
+  "transcript",
+  "message",
+  "agent.name",
+];
 
 /** @param {string} name */
 const labelOf = (name) => word("name", name, word("row_field", name));
@@ -69,10 +97,12 @@ const VALUES = {
   disposition: () => asChoices(present(directory.queues).flatMap(({ dispositions }) => dispositions)),
   "conversation.direction": () => choices("conversation_direction", DIRECTIONS),
   "conversation.ending": () => choices("ending", ENDINGS),
+  "case.state": () => stateChoices(CASE_STATES),
+  "deadline.target": () => choices("deadline_target", SLA_TARGETS),
 };
 
 /** @type {import("../flows/condition-rows.js").Vocabulary} */
-export const OF_RULES = { sorts: SORTS, labelOf, valuesOf: (name) => VALUES[name]?.() ?? [] };
+export const OF_RULES = { sorts: SORTS, labelOf, valuesOf: (name, key) => VALUES[name]?.() ?? valuesIn(name, key) };
 
 /** Conditions hold names, which may have been deleted since. @param {string} condition */
 export function deletedValues(condition) {
@@ -88,10 +118,10 @@ export const namesAt = (table, event) => table.filter(({ events }) => events.inc
 
 /** @param {string[]} names @returns {import("../flows/condition.js").Terms} */
 export function termsFor(names) {
-  const offered = Object.keys(SORTS).filter((name) => names.includes(name));
+  const offered = Object.keys(SORTS).filter((name) => names.includes(name) && isSetUp(name));
   const firstRow = { field: offered[0], key: "", operator: "is", value: "" };
   const hints = { whenEmpty: t("condition_hint"), expressionHint: t("expression_hint") };
-  return { ...OF_RULES, ...hints, offered, firstRow, keysOf: () => [] };
+  return { ...OF_RULES, ...hints, offered, firstRow, keysOf: (name) => fieldsIn(name).map((one) => one.name) };
 }
 
 /** @param {string} name */
@@ -100,12 +130,17 @@ function placeholderOf(name) {
   return SORTS[name] === "map" ? `{${name}.${t("variable_key")}}` : `{${name}}`;
 }
 
+/** @param {string} label @param {string} value */
+const variable = (label, value) => ({ label, detail: value, value });
+
+/** A map of typed fields has one for each field. @param {string} name */
+function variablesOf(name) {
+  const ofFields = fieldsIn(name).map((one) => variable(`${labelOf(name)}: ${one.label}`, `{${name}.${one.name}}`));
+  return ofFields.length ? ofFields : [variable(labelOf(name), placeholderOf(name))];
+}
+
 /** @param {string[]} names @returns {import("../flows/variables.js").Variable[]} */
 export function variablesFor(names) {
   const ordered = new Set([...COMMON_VARIABLES.filter((name) => names.includes(name)), ...names]);
-  return [...ordered].map((name) => ({
-    label: labelOf(name),
-    detail: placeholderOf(name),
-    value: placeholderOf(name),
-  }));
+  return [...ordered].filter(isSetUp).flatMap(variablesOf);
 }

@@ -122,7 +122,7 @@ describe("automations at the desk", needsBrowser, () => {
     await see(card(ana), "Customer ID");
     await press(ana, "More");
     await ana.getByRole("menuitem", { name: "Tags" }).waitFor();
-    assert.equal(await ana.getByRole("menuitem", { name: "Run a rule" }).count(), 0);
+    assert.equal(await ana.getByRole("menuitem", { name: "Run a macro" }).count(), 0);
     await ana.keyboard.press("Escape");
     assert.deepEqual(
       requested.filter((address) => /automations|records/.test(address)),
@@ -145,7 +145,7 @@ describe("automations at the desk", needsBrowser, () => {
     assert.match(await automations.getByRole("link", { name: "Ticket #1" }).getAttribute("href"), /\/tickets\/1$/);
     await see(log(ana), "Tickets · Rule · note");
 
-    await choose(ana, "Run a rule");
+    await choose(ana, "Run a macro");
     await press(dialog(ana), /^Escalate/);
     await see(toast(ana), /Escalate.” is done/);
     assert.deepEqual(

@@ -44,7 +44,7 @@ async function builtIn(names) {
   return {
     recipes: RECIPE_NAMES.map(fromRecipe),
     unlabelled: names.filter(({ name }) => OF_RULES.labelOf(name) === name),
-    rows: ["rated", "queue"].flatMap(ofTrigger),
+    rows: ["rated", "deadline", "queue"].flatMap(ofTrigger),
   };
 }
 
@@ -146,13 +146,16 @@ describe("automations in a browser", needsBrowser, () => {
   it("recipes and rows pass the server's check, and each name has a label, in both languages", async () => {
     const firm = await company(account);
     const { names } = await firm.admin.call("rules");
+    await firm.admin.call("companies/save", { company: { name: "Acme" } });
+    for (const entity of ["case", "company"])
+      await firm.admin.call("fields/save", { field: { entity, label: "A", kind: "text" } });
     for (const [locale, tags] of Object.entries({ en: [], es: ["Cliente VIP"] })) {
       await firm.admin.call("settings/save", { settings: { tags } });
       const page = await firm.admin.page("/admin/rules", { locale });
       await page.locator(".recipe").first().waitFor();
       const { recipes, unlabelled, rows } = await page.evaluate(builtIn, names);
       assert.deepEqual(unlabelled, []);
-      assert.equal(recipes.length, 11);
+      assert.equal(recipes.length, 17);
       const added = recipes.flatMap(({ actions }) => actions.flatMap(({ add = [] }) => add));
       assert.deepEqual(added, tags);
       for (const rule of recipes) assert.deepEqual(await problemsButConnections(firm, rule), [], rule.name);

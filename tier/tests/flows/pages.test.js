@@ -172,13 +172,13 @@ async function buildByKeyboard(page) {
   await see(log(page), "Assigned: Billing");
   await page.locator(".present", { hasText: "To billing" }).waitFor();
   await assertAccessible(page);
-  await push(button(page, "Save as test case"));
+  await push(button(page, "Save as a test"));
   await enter("Name", "An invoice");
   await keys("Enter");
   await dialog(page).waitFor({ state: "detached" });
   await keys("Alt+C");
   await see(page.getByRole("group", { name: "An invoice" }), "Passed");
-  await see(page, "3 exits are not covered by a test case");
+  await see(page, "3 exits are not covered by a test");
 }
 
 async function publishByKeyboard(page, number) {

@@ -24,7 +24,7 @@ const KEYS = [
   ["Alt+S", "step"],
   ["Alt+O", "flow"],
   ["Alt+T", "test"],
-  ["Alt+C", "cases"],
+  ["Alt+C", "saved_tests"],
   ["Alt+P", "problems"],
   ["Alt+U", "publish"],
 ];

@@ -3,9 +3,10 @@
 import { addConnection } from "../../admin/connections/dialog.js";
 import { h } from "../../lib/dom.js";
 import { fields } from "../../lib/form.js";
+import { span } from "../../lib/text.js";
 import { facts } from "../../lib/ui.js";
 import { actionFields } from "../../rules/action-fields.js";
-import { ACTION_KINDS, actionIcon, actionName, describeAction, newAction } from "../../rules/actions.js";
+import { actionIcon, actionName, describeAction, newAction, offeredKinds } from "../../rules/actions.js";
 import { word as ruleWord } from "../../rules/texts.js";
 import { namesAt, variablesFor } from "../../rules/variables.js";
 import { seconds } from "../controls.js";
@@ -48,7 +49,8 @@ const actionStepFields = (editor, action) => [
 ];
 
 /** @param {Field} setting @param {Json} value @returns {string} */
-function settingText({ choices }, value) {
+function settingText({ name, choices }, value) {
+  if (name === "reminder_s") return value ? span(value * 1000, true) : "";
   if (typeof value === "boolean") return value ? t("yes") : "";
   if (Array.isArray(value)) return value.join(", ");
   if (typeof value === "object")
@@ -79,11 +81,17 @@ export const actionStep = {
   defaults: () => ({ action: newAction("note"), variable: "", wait_s: 0 }),
   exits: (step) => ({ required: ["next"], optional: step.wait_s > 0 ? ["error"] : [] }),
   mainExit: "next",
-  variants: () => ACTION_KINDS.map((kind) => ({ action: newAction(kind) })),
+  // A conversation in a flow has no queue or agent to leave. The Assign step routes it.
+  variants: () =>
+    offeredKinds()
+      .filter((kind) => kind !== "assign")
+      .map((kind) => ({ action: newAction(kind) })),
   title: ({ action }) => actionName(action.kind),
   description: ({ action }) => ruleWord("about_action", action.kind),
   variables: (step) => [step.variable],
   fields: (editor, step) => actionStepFields(editor, step.action),
   summary: ({ action }) =>
-    action.kind === "note" ? action.text : describeAction(action, "connection" in action ? action.connection : ""),
+    action.kind === "note" || action.kind === "reply"
+      ? action.text
+      : describeAction(action, "connection" in action ? action.connection : ""),
 };

@@ -3,6 +3,7 @@
 import { ask } from "../../lib/dialog.js";
 import { fields } from "../../lib/form.js";
 import { CHANNELS } from "../../shell/labels.js";
+import { isSetUp } from "../case-variables.js";
 import { list, oneOf, pairs } from "../controls.js";
 import { choices, field, t } from "../texts.js";
 
@@ -72,6 +73,17 @@ const splitChoices = (flow, taken) => ({
   },
 });
 
+/** A flow's file has the case and the company only if a test sets them. @param {Json} values */
+function withCaseAndCompany({ case_number, case_fields, company_name, company_fields, ...others }) {
+  const hasCase = case_number || Object.keys(case_fields).length > 0;
+  const hasCompany = company_name || Object.keys(company_fields).length > 0;
+  return {
+    ...others,
+    case: hasCase ? { state: "open", ...others.case, number: case_number, fields: case_fields } : undefined,
+    company: hasCompany ? { name: company_name, fields: company_fields } : undefined,
+  };
+}
+
 /** @param {Api.FlowCase} sample @param {Json} values @returns {Api.FlowCase} */
 function withValues(sample, values) {
   const { name, id, email, phone, properties, caller, dialled, queues, is_agent_available, has_callbacks, ...facts } =
@@ -94,6 +106,12 @@ export function editTestSettings(editor) {
   const queues = Object.entries(figures.queues).map(([queue, one]) => ({ queue, ...one }));
   const { caller = "", dialled = "", ...headers } = facts.data;
   const ofCall = isCall(facts) ? { caller, dialled, data: headers } : { caller: SAMPLE_CALLER };
+  const ofCase = {
+    case_number: facts.case?.number,
+    case_fields: facts.case?.fields,
+    company_name: facts.company?.name,
+    company_fields: facts.company?.fields,
+  };
   const asked = ask(t("test_settings"), {
     fields: [
       field("channel", { type: "select", choices: choices("channel", CHANNELS) }),
@@ -105,20 +123,24 @@ export function editTestSettings(editor) {
       field("row_field.contact.id", { name: "id" }),
       field("row_field.contact.email", { name: "email" }),
       field("row_field.contact.phone", { name: "phone" }),
+      field("row_field.case.number", { name: "case_number" }),
+      field("row_field.company.name", { name: "company_name", when: () => isSetUp("company.name") }),
       field("subject"),
       field("page"),
       field("country", { hint: t("country_hint") }),
       field("is_agent_available", { type: "checkbox" }),
       field("properties", pairs("field", "value")),
+      field("case_fields", { ...pairs("field", "value"), when: () => isSetUp("case.fields") }),
+      field("company_fields", { ...pairs("field", "value"), when: () => isSetUp("company.fields") }),
       field("form", pairs("field", "value")),
       field("site_data", { name: "data", ...pairs("field", "value") }),
       field("queues", { control: queueFigures(editor.names.queues), hint: t("figures_hint") }),
       field("shares", { name: "splits", ...splitChoices(editor.draft.flow, facts.splits) }),
     ],
-    values: { ...facts, ...facts.contact, ...figures, ...ofCall, queues },
+    values: { ...facts, ...facts.contact, ...figures, ...ofCall, ...ofCase, queues },
     verb: t("apply"),
     action(values) {
-      editor.sample = withValues(editor.sample, values);
+      editor.sample = withValues(editor.sample, withCaseAndCompany(values));
     },
   });
   document.querySelector("dialog[open]")?.classList.add("wide");

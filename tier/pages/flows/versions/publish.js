@@ -31,7 +31,7 @@ export function showRefusal(editor, { problems, tests }, text) {
       lead(
         t("failed_case", { name }),
         mismatches.map(mismatchText).join(" "),
-        leaving(() => editor.show("cases")),
+        leaving(() => editor.show("saved_tests")),
       ),
     );
   dialog(t("not_published"), h("div", "leads", h("p", {}, text), faults, failures));
