@@ -31,6 +31,9 @@ export const dimensionOf = (id) => known(library.dictionary.dimensions, id);
 /** @param {Api.ReportDataSet} id */
 export const dataSetOf = (id) => known(library.dictionary.data_sets, id);
 
+/** Whether a conversation or a case can count in several rows. @param {Dimension} dimension */
+export const hasSeveralValues = (dimension) => dimension === "tag" || dimension === "field";
+
 /** The values that a filter can have. @param {Dimension} dimension @returns {Api.ReportKey[]} */
 export function valuesOf(dimension) {
   const all = [...dimensionOf(dimension).values, ...(choices.values[dimension] ?? [])];

@@ -62,6 +62,12 @@ const SUBJECTS = [
   [["bot_talks", "bot_solved", "bot_handed_over", "bot_left", "bot_failed"], { columns: BOT }],
   [["bot_mean_ms"], { columns: BOT, count: "bot_talks" }],
   [["bot_solved_rate"], { columns: BOT, note: "reports_drill_solved", count: "bot_solved" }],
+  [["cases_solved", "cases_reopened"], { note: "reports_drill_cases" }],
+  [["reopen_rate"], { note: "reports_drill_reopened", count: "cases_reopened" }],
+  [["first_contact_resolution"], { note: "reports_drill_first_contact" }],
+  [["case_resolution_mean_ms", "case_resolution_p50_ms", "case_resolution_p90_ms"], { note: "reports_drill_lasting" }],
+  [["sla_targets", "sla_missed"], { note: "reports_drill_targets" }],
+  [["sla_attainment"], { note: "reports_drill_met" }],
 ];
 
 /** @param {Measure} measure @param {Api.ReportTime} time */

@@ -1,6 +1,6 @@
 // The choices of a report that go together.
 
-import { dataSetOf, measureOf } from "../library.js";
+import { dataSetOf, hasSeveralValues, measureOf } from "../library.js";
 import { isStep } from "../time-labels.js";
 
 export const GROUPINGS_MAX = 3;
@@ -46,7 +46,7 @@ export const validFilters = ({ data_set, measures }) =>
 export function fitsChart({ measures, groupings }, chart) {
   const isDrawable = groupings.length === 1 || groupings.length === 2;
   const hasTime = groupings.some((one) => isStep(one) || one === "weekday" || one === "hour_of_day");
-  const addsUp = measures.every((one) => measureOf(one).adds_up) && !groupings.slice(1).includes("tag");
+  const addsUp = measures.every((one) => measureOf(one).adds_up) && !groupings.slice(1).some(hasSeveralValues);
   return {
     table: groupings.length > 0,
     figures: groupings.length === 0,

@@ -3,7 +3,7 @@
 import { written } from "../../charts/units.js";
 import { h } from "../../lib/dom.js";
 import { locale, t } from "../../lib/text.js";
-import { library, measureOf } from "../library.js";
+import { hasSeveralValues, library, measureOf } from "../library.js";
 import { isRunning } from "../time-labels.js";
 import { drillDownLink } from "../url-state.js";
 
@@ -15,9 +15,9 @@ const CHANGE_MIN = 0.0005;
 /** @param {Api.ReportQuestion} question @param {Measure} measure @param {string[]} keys an id for each grouping, or none for the total @param {number} value */
 export function drillDown({ period, time, groupings, filters }, measure, keys, value) {
   const ofKeys = keys.map((id, at) => ({ dimension: groupings[at], values: [id] }));
-  // A conversation has several tags, so a key of them does not make their filter needless.
+  // A row may have several tags or field values, so a key of them does not make their filter needless.
   const kept = filters.filter(
-    ({ dimension }) => dimension === "tag" || !ofKeys.some((key) => key.dimension === dimension),
+    ({ dimension }) => hasSeveralValues(dimension) || !ofKeys.some((key) => key.dimension === dimension),
   );
   return drillDownLink({ measure, period, time, filters: [...kept, ...ofKeys], value });
 }

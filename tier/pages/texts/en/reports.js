@@ -97,6 +97,14 @@ export const staff = {
   reports_drill_positive: "The list shows only the ratings of 4 or 5.",
   reports_drill_rated: "The list shows only the requests that received a rating.",
   reports_drill_solved: "The list shows only the sessions that the bot solved.",
+  reports_drill_cases: "The list shows the last segment of the conversation in which each case was solved.",
+  reports_drill_reopened:
+    "The list shows only the cases that were reopened, each by the segment in which it had been solved.",
+  reports_drill_first_contact:
+    "The list shows only the cases that were solved in their first conversation and not reopened.",
+  reports_drill_lasting: "The list shows the last segment of each solved case that was not reopened.",
+  reports_drill_targets: "The list shows the last segment of the conversation in which each target was met or missed.",
+  reports_drill_met: "The list shows only the targets that were met, each by the last segment of its conversation.",
   "reports_list_order.newest": "Newest first",
   "reports_list_order.oldest": "Oldest first",
   reports_all_columns: "All columns",

@@ -99,6 +99,15 @@ export const staff = {
   reports_drill_positive: "La lista solo muestra las valoraciones de 4 o 5.",
   reports_drill_rated: "La lista solo muestra las solicitudes que recibieron valoración.",
   reports_drill_solved: "La lista solo muestra las sesiones que resolvió el bot.",
+  reports_drill_cases: "La lista muestra el último segmento de la conversación en la que se resolvió cada caso.",
+  reports_drill_reopened:
+    "La lista solo muestra los casos reabiertos, cada uno con el segmento en el que se había resuelto.",
+  reports_drill_first_contact: "La lista solo muestra los casos resueltos en su primera conversación y no reabiertos.",
+  reports_drill_lasting: "La lista muestra el último segmento de cada caso resuelto que no se ha reabierto.",
+  reports_drill_targets:
+    "La lista muestra el último segmento de la conversación en la que se cumplió o incumplió cada objetivo.",
+  reports_drill_met:
+    "La lista solo muestra los objetivos cumplidos, cada uno con el último segmento de su conversación.",
   "reports_list_order.newest": "Primero lo más reciente",
   "reports_list_order.oldest": "Primero lo más antiguo",
   reports_all_columns: "Todas las columnas",
