@@ -193,5 +193,6 @@ PACKAGING_TESTS = pytest(
 )
 
 _HARNESS = [f"../{file.relative_to(ROOT)}" for file in _tier_files("harness/*/*.py")]
-DRIVER_LINTS = _python_lints("driver: lints and types", "tests", "../docs/source_links.py", untyped=_HARNESS)
+_UNTYPED = [*_HARNESS, "../node/tests/deadline_oracle.py"]
+DRIVER_LINTS = _python_lints("driver: lints and types", "tests", "../docs/source_links.py", untyped=_UNTYPED)
 DRIVER_TESTS = pytest("driver: tests", "tests", after=[], uses=[])

@@ -24,6 +24,20 @@ interface Calls {
   "conversations/block": { request: BlockRequest, answer: Nothing };
   "conversations/automations": { request: AutomationsRequest, answer: ConversationAutomations };
   "conversations/run-rule": { request: RunRule, answer: Id<string> };
+  "cases": { request: CaseListRequest, answer: CasePage };
+  "cases/count": { request: CountRequest, answer: Array<number> };
+  "cases/views": { request: Nothing, answer: Array<CaseView> };
+  "cases/save-view": { request: SaveView, answer: Id<string> };
+  "cases/delete-view": { request: Id<string>, answer: Nothing };
+  "cases/get": { request: CaseRequest, answer: CaseDetail };
+  "cases/messages": { request: MessagesRequest, answer: MessagePage };
+  "cases/update": { request: UpdateCase, answer: Nothing };
+  "cases/merge": { request: MergeCases, answer: Nothing };
+  "cases/split": { request: SplitCase, answer: Id<CaseId> };
+  "cases/link": { request: LinkCases, answer: Nothing };
+  "cases/ask": { request: AskThirdParty, answer: Id<ConversationId> };
+  "cases/take": { request: TakeCase, answer: Id<ConversationId> };
+  "cases/take-next": { request: TakeNext, answer: Id<ConversationId> };
   "calls/start": { request: StartCall, answer: Id<ConversationId> };
   "calls/hold": { request: HoldCall, answer: Nothing };
   "calls/get": { request: AboutCall, answer: Call };
@@ -39,6 +53,9 @@ interface Calls {
   "contacts/detach": { request: Detach, answer: Nothing };
   "contacts/merge": { request: Merge, answer: Nothing };
   "contacts/split": { request: Id<ContactId>, answer: Nothing };
+  "contacts/set-company": { request: SetCompany, answer: Nothing };
+  "companies": { request: CompanySearch, answer: CompanyPage };
+  "companies/get": { request: Id<string>, answer: Company };
   "reports/library": { request: LibraryRequest, answer: ReportLibrary };
   "reports/choices": { request: Nothing, answer: ReportChoices };
   "reports/ask": { request: AskReports, answer: ReportResults };
@@ -49,6 +66,7 @@ interface Calls {
   "reports/schedule": { request: ScheduleDraft, answer: ReportSchedule };
   "reports/unschedule": { request: Id<string>, answer: Nothing };
   "reports/send-now": { request: SendReportNow, answer: ReportSchedule };
+  "me/load": { request: Nothing, answer: DeskLoad };
   "me/hand-back": { request: Nothing, answer: Nothing };
   "me/password": { request: ChangePassword, answer: Nothing };
   "me/signature": { request: Signature, answer: Nothing };
@@ -60,6 +78,9 @@ interface Calls {
   "live/save-layout": { request: LiveLayout, answer: LiveLayout };
   "agents/join": { request: AgentAndQueues, answer: Nothing };
   "agents/leave": { request: AgentAndQueues, answer: Nothing };
+  "cases/backlog": { request: Nothing, answer: Backlog };
+  "companies/save": { request: SaveCompany, answer: Id<string> };
+  "contacts/list": { request: BrowseContacts, answer: ContactPage };
   "contacts/blocked": { request: Nothing, answer: Array<Blocked> };
   "contacts/unblock": { request: Id<ContactId>, answer: Nothing };
   "set-aside": { request: SetAsideFilter, answer: SetAsidePage };
@@ -71,6 +92,14 @@ interface Calls {
   "conversations/history": { request: ListRequest, answer: Page };
   "contacts/erase": { request: ContactsOfPerson, answer: Nothing };
   "contacts/related": { request: Id<ContactId>, answer: RelatedContacts };
+  "companies/delete": { request: Id<string>, answer: Nothing };
+  "cases/import": { request: ImportCases, answer: Array<CaseImportOutcome> };
+  "sla-policies": { request: Nothing, answer: SlaPolicies };
+  "sla-policies/save": { request: SavePolicy, answer: Id<string> };
+  "sla-policies/move": { request: MovePolicy, answer: Nothing };
+  "sla-policies/delete": { request: Id<string>, answer: Nothing };
+  "fields/save": { request: SaveField, answer: Id<string> };
+  "fields/delete": { request: DeleteField, answer: Nothing };
   "audit": { request: AuditRequest, answer: AuditPage };
   "failures": { request: Jobs, answer: Failures };
   "failures/retry": { request: Jobs, answer: Count };
@@ -329,6 +358,37 @@ filters: Array<ReportFilter>,
  */
 time: ReportTime | null, language: MailLanguage, };
 
+type AskThirdParty = { id: CaseId,
+/**
+ * The side conversation that it continues; optional.
+ */
+conversation: ConversationId,
+/**
+ * The mailbox that sends it.
+ */
+touchpoint: string, to: Array<string>, subject: string, text: string,
+/**
+ * Uploaded for the case's latest conversation, if that is at the same mailbox.
+ */
+uploads: Array<string>,
+/**
+ * The page repeats it on retries.
+ */
+message_id: string, };
+
+/**
+ * Gives the case to another queue, another agent, or both.
+ */
+type AssignAction = {
+/**
+ * A queue's id or name; optional.
+ */
+queue: string,
+/**
+ * An agent's id or name; optional.
+ */
+agent: string, };
+
 /**
  * Gives the conversation to agents.
  */
@@ -418,6 +478,8 @@ type AutomationNotice = { kind: AutomationKind, id: string, name: string, cause:
 type AutomationsRequest = { conversation: ConversationId, };
 
 type AvailableAgent = { id: string, name: string, queues: Array<string>, load: AgentLoad, };
+
+type Backlog = { queues: Array<QueueBacklog>, };
 
 /**
  * A block that is in force.
@@ -821,6 +883,16 @@ type BotTrial = { reply: BotReply | null, failure: BotFailure | null,
  */
 scores: Array<BotScore>, threshold: number | null, };
 
+type BrowseContacts = {
+/**
+ * Optional.
+ */
+company: string,
+/**
+ * `next` of the previous page.
+ */
+after: string, };
+
 /**
  * A touchpoint's account at its provider.
  */
@@ -1035,7 +1107,7 @@ has_profile: boolean,
  */
 repeats_are_safe: boolean, };
 
-type Card = { contact: Contact, addresses: Array<Address>, unattached: Array<Unattached>, block: Block | null, held?: Held, };
+type Card = { contact: Contact, addresses: Array<Address>, unattached: Array<Unattached>, block: Block | null, company: Company | null, held?: Held, };
 
 /**
  * The kind of a card.
@@ -1058,6 +1130,226 @@ replaces_subject: boolean, description: string, status: string, origin: string,
  * Further fields, by their API names.
  */
 fields: { [key in string]: string }, };
+
+type CaseDetail = { may_change: boolean,
+/**
+ * Those that the user may read, oldest first.
+ */
+conversations: Array<Summary>,
+/**
+ * The number of the others.
+ */
+withheld: number, linked: Array<CaseRow>,
+/**
+ * The numbers of the cases that were merged into it.
+ */
+merged: Array<number>,
+/**
+ * Its own, or that of its first conversation; optional.
+ */
+subject: string, fields: { [key in string]: string }, owner_name: string, company_name: string, policy_name: string, deadlines: Array<SlaDeadline>,
+/**
+ * Its latest conversation with the customer, which has the customer's name, the last text and the tags.
+ */
+latest: Summary, id: CaseId, number: number, state: CaseState, state_since: number, created_at: number, closes_at: number | null, contact: ContactId, company: string,
+/**
+ * The latest conversation with the customer.
+ */
+conversation: ConversationId, channel: Channel, touchpoint: string,
+/**
+ * With its side conversations.
+ */
+conversation_count: number, queue: string, owner: string,
+/**
+ * Whether it is open while neither an agent nor a flow is working on it.
+ */
+is_waiting: boolean, priority: number, reminder_at: number | null, due_at: number | null, merged_into: CaseId, external_id: string, revision: number, };
+
+/**
+ * The conditions of a list. All must hold, and an empty one always does.
+ */
+type CaseFilter = {
+/**
+ * Without any: open, pending and on hold.
+ */
+states: Array<CaseState>, queues: Array<string>,
+/**
+ * Agents' ids. An empty text stands for no owner.
+ */
+owners: Array<string>,
+/**
+ * Only those of the agent who reads the list.
+ */
+is_mine: boolean,
+/**
+ * Only open ones that nobody is working on.
+ */
+is_waiting: boolean, channels: Array<Channel>, priority_min: number,
+/**
+ * Only those that are due within this many minutes, or overdue.
+ */
+due_within_minutes: number | null, company: string,
+/**
+ * A root contact.
+ */
+contact: ContactId,
+/**
+ * A tag of the latest conversation.
+ */
+tag: string,
+/**
+ * Values of choice and yes/no fields.
+ */
+fields: { [key in string]: string },
+/**
+ * A case's number or outside id, a customer, or whole words of a subject or a message.
+ */
+search: string, };
+
+/**
+ * The id of a case, which is that of its first conversation. People use its number.
+ */
+type CaseId = string;
+
+/**
+ * What has become of one of the cases to import.
+ */
+type CaseImportOutcome = { external_id: string,
+/**
+ * Absent if it was refused.
+ */
+stored: ImportedCaseResult | null,
+/**
+ * The reason for the refusal.
+ */
+problem: string, };
+
+/**
+ * What a conversation shows of its case.
+ */
+type CaseLabel = { number: number, state: CaseState, priority: number, conversation_count: number,
+/**
+ * Whether it has links, fields or a subject of its own.
+ */
+has_details: boolean,
+/**
+ * The next deadline whose clock runs.
+ */
+deadline: SlaDeadline | null,
+/**
+ * It rises with each change of the case.
+ */
+revision: number, };
+
+type CaseListRequest = { filter: CaseFilter, order: CaseOrder,
+/**
+ * `next` of the previous page.
+ */
+offset: number, };
+
+/**
+ * The order of a list.
+ */
+type CaseOrder = "priority" | "due" | "oldest" | "newest" | "longest_in_state" | "latest_change";
+
+/**
+ * A page of a list.
+ */
+type CasePage = { rows: Array<CaseRow>,
+/**
+ * The offset of the next page, if there is one.
+ */
+next: number | null, };
+
+/**
+ * By its id, or else by its number.
+ */
+type CaseRequest = { id: CaseId, number: number, };
+
+/**
+ * A case as lists show it.
+ */
+type CaseRow = {
+/**
+ * Its own, or that of its first conversation; optional.
+ */
+subject: string, fields: { [key in string]: string }, owner_name: string, company_name: string, policy_name: string, deadlines: Array<SlaDeadline>,
+/**
+ * Its latest conversation with the customer, which has the customer's name, the last text and the tags.
+ */
+latest: Summary, id: CaseId, number: number, state: CaseState, state_since: number, created_at: number, closes_at: number | null, contact: ContactId, company: string,
+/**
+ * The latest conversation with the customer.
+ */
+conversation: ConversationId, channel: Channel, touchpoint: string,
+/**
+ * With its side conversations.
+ */
+conversation_count: number, queue: string, owner: string,
+/**
+ * Whether it is open while neither an agent nor a flow is working on it.
+ */
+is_waiting: boolean, priority: number, reminder_at: number | null, due_at: number | null, merged_into: CaseId, external_id: string, revision: number, };
+
+/**
+ * How cases come back, and how customers learn their numbers.
+ */
+type CaseSettings = {
+/**
+ * The days for which a reply reopens a solved case.
+ */
+reopen_days: number,
+/**
+ * The minutes for which a case that comes back waits for its owner. With 0 it goes to its queue at once.
+ */
+owner_wait_minutes: number,
+/**
+ * Whether the subject of an e-mail ends with the case's number.
+ */
+number_in_subject: boolean, };
+
+/**
+ * Whose turn it is.
+ */
+type CaseState = "open" | "pending" | "on_hold" | "solved" | "closed";
+
+/**
+ * Changes of a case. Whatever is absent stays as it is.
+ */
+type CaseUpdate = { state: CaseState | null,
+/**
+ * With the state pending or on hold: the time at which the case comes back by itself.
+ */
+until: number | null,
+/**
+ * The last text that the user has seen. A later one from the customer keeps the case open.
+ */
+last_text: number | null, priority: number | null,
+/**
+ * An agent's id, or an empty text for no owner.
+ */
+owner: string | null, queue: string | null,
+/**
+ * A company's id, or an empty text for none.
+ */
+company: string | null, subject: string | null,
+/**
+ * An empty value removes its field.
+ */
+fields: { [key in string]: string }, };
+
+/**
+ * A saved view.
+ */
+type CaseView = {
+/**
+ * Empty for a new one.
+ */
+id: string, name: string, is_shared: boolean, filter: CaseFilter, order: CaseOrder,
+/**
+ * The names that the page has for them, in their order.
+ */
+columns: Array<string>, };
 
 /**
  * The cause of a failed attempt. Pages have its texts as `cause.WORD` and `remedy.WORD`.
@@ -1164,6 +1456,31 @@ disposition: string, };
 type Colleague = { id: string, name: string, };
 
 type ColleagueSearch = { query: string, };
+
+/**
+ * A company.
+ */
+type Company = {
+/**
+ * Empty for a new one.
+ */
+id: string, name: string,
+/**
+ * E-mail from these domains is the company's, unless its contact belongs to another.
+ */
+domains: Array<string>, fields: { [key in string]: string }, };
+
+type CompanyPage = { rows: Array<Company>, next: string | null, };
+
+type CompanySearch = {
+/**
+ * A part of the name.
+ */
+search: string,
+/**
+ * `next` of the previous page.
+ */
+after: string, };
 
 type CompareVersions = { id: string,
 /**
@@ -1316,6 +1633,12 @@ type Contact = { id: ContactId, visitor: number, name: string, link: string, mer
  */
 type ContactId = string;
 
+type ContactPage = { rows: Array<ListedContact>,
+/**
+ * The names of their companies, by id.
+ */
+companies: { [key in string]: string }, next: string | null, };
+
 type ContactsOfPerson = { id: ContactId,
 /**
  * Other contacts that are the same person.
@@ -1348,6 +1671,8 @@ type ConversationId = string;
 type ConversationLink = { connection_name: string, service: Service, id: string, url: string, };
 
 type Count = { count: number, };
+
+type CountRequest = { filters: Array<CaseFilter>, };
 
 /**
  * A connection whose records desks show.
@@ -1401,6 +1726,25 @@ fields: Array<CrmField>,
  * Its latest open tickets or cases.
  */
 open: Array<CrmOpenItem>, };
+
+/**
+ * The definition of a field.
+ */
+type CustomField = { entity: CustomFieldEntity,
+/**
+ * Its name in placeholders, rules and files. It never changes. A new field may leave it to be made from the label.
+ */
+name: string, label: string, kind: CustomFieldKind, choices: Array<string>, };
+
+/**
+ * What a field belongs to.
+ */
+type CustomFieldEntity = "case" | "contact" | "company";
+
+/**
+ * The type of a field.
+ */
+type CustomFieldKind = "text" | "number" | "date" | "choice" | "yes_no";
 
 /**
  * The most that may be used in a day.
@@ -1466,6 +1810,8 @@ about: string,
  */
 span: ReportSpan, content: ReportContent, };
 
+type DeleteField = { entity: CustomFieldEntity, name: string, };
+
 /**
  * A message's state, with the cause of its last error.
  */
@@ -1475,6 +1821,15 @@ type Delivery = { state: DeliveryState, cause: string, detail: string, };
  * The state of a message. It moves only forward in this list.
  */
 type DeliveryState = "queued" | "perhaps_sent" | "sent" | "failed" | "delivered" | "read" | "received";
+
+/**
+ * In capacity points.
+ */
+type DeskLoad = { load: number, capacity: number,
+/**
+ * Whether no further conversation can be offered.
+ */
+is_full: boolean, };
 
 /**
  * The desk of a window that holds it.
@@ -1618,7 +1973,11 @@ crms: Array<Crm>,
 /**
  * Whether a search finds the words of messages.
  */
-searches_messages: boolean, public_url: string | null, now: number,
+searches_messages: boolean,
+/**
+ * The typed fields of cases, contacts and companies, in their order.
+ */
+fields: Array<CustomField>, has_companies: boolean, has_sla_policies: boolean, public_url: string | null, now: number,
 /**
  * The version of the pages.
  */
@@ -1714,7 +2073,11 @@ facts_retention_days: number,
 /**
  * Days that a contact without a stored conversation is kept; 0 keeps it for ever.
  */
-contact_retention_days: number, };
+contact_retention_days: number,
+/**
+ * How cases come back.
+ */
+cases: CaseSettings, };
 
 type EarlierKey = { key: ImportKey, line: number, };
 
@@ -1750,9 +2113,9 @@ html: string, };
 type EnableRule = { id: string, is_enabled: boolean, };
 
 /**
- * The way in which a conversation has ended. All but the first and the last three are the cluster's.
+ * The way in which a conversation has ended. Those from `Completed` to `Moved` are the cluster's.
  */
-type Ending = "" | "completed" | "abandoned" | "closed" | "expired" | "owner_lost" | "moved" | "refused" | "unknown" | "automatic";
+type Ending = "" | "completed" | "abandoned" | "closed" | "expired" | "owner_lost" | "moved" | "refused" | "unknown" | "automatic" | "pending" | "on_hold" | "imported";
 
 /**
  * The subject, sender and recipients of a message, on channels that have them.
@@ -1795,6 +2158,15 @@ connections: Array<ConnectionTrouble>, rows: Array<Failure>,
  * The rows' conversations, unless they have moved to another domain.
  */
 conversations: Array<Summary>, next: string | null, };
+
+/**
+ * Sets fields of the case.
+ */
+type FieldsAction = {
+/**
+ * By their names. An empty value removes its field.
+ */
+fields: { [key in string]: string }, };
 
 /**
  * A queue's segments that started within a period. Means are in milliseconds.
@@ -1845,7 +2217,7 @@ values: { [key in string]: string }, };
  */
 type Filter = {
 /**
- * A search for the contact, or for whole words of the subject and the messages; in the live list also for the owner.
+ * A search for a case's number, for the contact, or for whole words of the subject and the messages; in the live list also for the owner.
  */
 search: string,
 /**
@@ -1984,6 +2356,11 @@ inputs: Array<FlowInput>,
 expect: FlowExpectation, };
 
 /**
+ * The organisation that a customer belongs to.
+ */
+type FlowCompany = { name: string, fields: { [key in string]: string }, };
+
+/**
  * The language of "Did you mean …?".
  */
 type FlowConfirm = "auto" | "en" | "es" | "de" | "fr" | "it" | "pt" | "never";
@@ -2015,6 +2392,19 @@ properties: { [key in string]: string }, };
  * The runs that have taken an exit; for the empty exit, those that have ended at the step.
  */
 type FlowCount = { step: string, exit: string, count: number, };
+
+/**
+ * A customer's matter.
+ */
+type FlowCustomerCase = {
+/**
+ * The number that its customer can quote.
+ */
+number: string,
+/**
+ * One of [`CASE_STATES`](crate::action::CASE_STATES).
+ */
+state: string, fields: { [key in string]: string }, };
 
 /**
  * The dates that answer a question.
@@ -2111,6 +2501,14 @@ now?: string,
  */
 contact: FlowContact,
 /**
+ * The conversation's case.
+ */
+case?: FlowCustomerCase,
+/**
+ * That case's company.
+ */
+company?: FlowCompany,
+/**
  * The answers in the form before a chat.
  */
 form: { [key in string]: string },
@@ -2123,7 +2521,7 @@ data: { [key in string]: string },
  */
 seed: number,
 /**
- * For a case: the share that a split takes, by the step's name.
+ * For a test: the share that a split takes, by the step's name.
  */
 splits: { [key in string]: string }, };
 
@@ -2137,7 +2535,7 @@ type FlowFault = { "code": "format", format: number, } | { "code": "missing", fi
  */
 type FlowFigures = {
 /**
- * By name. In a case, one that is missing has the defaults.
+ * By name. In a test, one that is missing has the defaults.
  */
 queues: { [key in string]: FlowQueue },
 /**
@@ -2645,6 +3043,12 @@ type Id<T = string> = { id: T, };
 
 type ImportAssignment = { title: string, column: ImportColumn | null, };
 
+type ImportCases = {
+/**
+ * The mailbox through which their customers are answered.
+ */
+touchpoint: string, cases: Array<ImportedCase>, };
+
 /**
  * A value that a row sets.
  */
@@ -2658,7 +3062,7 @@ column: string,
  */
 before: string, after: string, };
 
-type ImportColumn = "name" | "first_name" | "last_name" | "email" | "role" | "queues" | "phone" | "id" | "contact" | "link" | { "field": string } | "collection" | "channel" | "language" | "text";
+type ImportColumn = "name" | "first_name" | "last_name" | "email" | "role" | "queues" | "phone" | "id" | "contact" | "link" | { "field": string } | "collection" | "channel" | "language" | "text" | "company" | "subject" | "state" | "created" | "updated" | "owner" | "priority" | "mailbox" | "sent" | "author" | "author_name" | "message_id";
 
 /**
  * A place between two rows, with all that is needed to read on from it.
@@ -2706,7 +3110,7 @@ type ImportKey = number;
 /**
  * The content of a file.
  */
-type ImportKind = "people" | "contacts" | "templates";
+type ImportKind = "people" | "contacts" | "templates" | "cases";
 
 /**
  * The choices of an import.
@@ -2781,11 +3185,58 @@ assigned: Array<ImportAssignment>,
  */
 entry: string, };
 
+/**
+ * A case as another system had it.
+ */
+type ImportedCase = {
+/**
+ * Its id there. If the workspace has this id already, only the messages that it lacks are added.
+ */
+external_id: string, subject: string, state: CaseState, customer_name: string, customer_email: string, created_at: number,
+/**
+ * When it entered its state; by default, the time of its last message.
+ */
+updated_at: number | null,
+/**
+ * A queue's id; by default, the mailbox's first queue.
+ */
+queue: string,
+/**
+ * An agent's id; optional.
+ */
+owner: string, priority: number, fields: { [key in string]: string }, messages: Array<ImportedMessage>, };
+
+/**
+ * What an import has stored.
+ */
+type ImportedCaseResult = { id: CaseId, number: number, is_new: boolean, added_messages: number, };
+
 type ImportedExamples = {
 /**
  * The numbers of those that are new.
  */
 answers: number, examples: number, };
+
+/**
+ * A message of such a case.
+ */
+type ImportedMessage = { sent_at: number,
+/**
+ * `customer` or `agent`.
+ */
+author: Author,
+/**
+ * The author's name; optional.
+ */
+name: string, text: string,
+/**
+ * Whether only staff have seen it.
+ */
+is_note: boolean,
+/**
+ * The `Message-ID` of an e-mail, so that a later reply to it finds the case; optional.
+ */
+message_id: string, };
 
 type Inbox = {
 /**
@@ -2889,6 +3340,8 @@ type LeftOut = { name: string, refusal: Refusal, };
 
 type LibraryRequest = { language: MailLanguage, };
 
+type LinkCases = { id: CaseId, other: CaseId, is_linked: boolean, };
+
 type ListPeople = { filter: PeopleFilter,
 /**
  * From 0.
@@ -2902,6 +3355,15 @@ type ListZendeskNames = {
  * Its id, as in a rule, or its name, as in a flow.
  */
 connection: string, list: ZendeskList, };
+
+/**
+ * A contact in that list.
+ */
+type ListedContact = { addresses: Array<Address>,
+/**
+ * The id of its company; optional.
+ */
+company: string, id: ContactId, visitor: number, name: string, link: string, merged_into: ContactId, root: ContactId, unverified_name: string, };
 
 type ListedMention = { summary: Summary, conversation: ConversationId,
 /**
@@ -3212,7 +3674,7 @@ type LiveWidget = { kind: LiveWidgetKind, width: LiveWidth, height: LiveHeight, 
 /**
  * The content of a widget.
  */
-type LiveWidgetKind = "service_level" | "waiting" | "places" | "unanswered" | "queues" | "today" | "flows" | "touchpoints" | "conversations" | "agents";
+type LiveWidgetKind = "service_level" | "waiting" | "places" | "unanswered" | "queues" | "today" | "flows" | "touchpoints" | "conversations" | "agents" | "backlog";
 
 /**
  * A widget's share of a wide screen.
@@ -3383,6 +3845,8 @@ type Mark = "unverified" | "long" | "crowded" | "too_large" | "unreadable" | "en
 
 type Merge = { id: ContactId, into: ContactId, };
 
+type MergeCases = { id: CaseId, into: CaseId, };
+
 type Merged = { may_split: boolean, id: ContactId, visitor: number, name: string, link: string, merged_into: ContactId, root: ContactId, unverified_name: string, };
 
 /**
@@ -3537,6 +4001,8 @@ missing?: Missing, };
  */
 type MessageKind = "text" | "earlier" | "notice" | "note" | "aside" | "event";
 
+type MessagePage = { details: Details, messages: Array<Message>, has_more: boolean, };
+
 /**
  * A message to the customer.
  */
@@ -3546,10 +4012,22 @@ type MessageStep = { text: string,
  */
 buttons: Array<string>, };
 
+type MessagesRequest = { conversation: ConversationId,
+/**
+ * The number of the last message that the page has.
+ */
+after: number, };
+
 /**
  * The reason why a file is not there.
  */
 type Missing = "fetching" | "too_large" | "wrong_type" | "empty" | "lost";
+
+type MovePolicy = { id: string,
+/**
+ * Counted from 0.
+ */
+position: number, };
 
 type MoveRule = { id: string,
 /**
@@ -3809,7 +4287,7 @@ type PersonSkill = { name: string, level: number, };
 type PersonState = "active" | "invited" | "expired" | "new" | "no_sign_in" | "disabled";
 
 /**
- * Sets the conversation's priority.
+ * Sets the priority of the case, and of its conversation.
  */
 type PriorityAction = { priority: number, };
 
@@ -3888,6 +4366,15 @@ timeout_s: number,
  * How long to wait for more messages before reading them as one.
  */
 pause_s: number, };
+
+/**
+ * One queue's unsolved cases. A case's age counts from its creation.
+ */
+type QueueBacklog = {
+/**
+ * Empty for the cases in no queue.
+ */
+queue: string, open: number, pending: number, on_hold: number, overdue: number, due_within_hour: number, under_1_day: number, from_1_to_3_days: number, from_3_to_7_days: number, from_7_to_30_days: number, over_30_days: number, oldest_at: number, };
 
 /**
  * The widget has the messages up to a number.
@@ -3990,6 +4477,11 @@ after: FlowOutcome | null,
  * Then, the step that needs an input which these runs never had.
  */
 step: string, count: number, conversations: Array<ConversationId>, };
+
+/**
+ * Replies to the customer on the conversation's channel.
+ */
+type ReplyAction = { text: string, };
 
 /**
  * A definition that can be run for any period.
@@ -4116,7 +4608,7 @@ tiles: Array<ReportTile>, };
 /**
  * The subject of a query.
  */
-type ReportDataSet = "legs" | "agents" | "traffic" | "ratings" | "flows" | "deliveries";
+type ReportDataSet = "legs" | "agents" | "traffic" | "ratings" | "flows" | "deliveries" | "cases";
 
 /**
  * A data set, with the measures and dimensions that it has.
@@ -4148,7 +4640,7 @@ traffic_columns: Array<ReportColumn>, };
 /**
  * A property of facts. The ID of a time interval is its start in RFC 3339, with the zone's offset.
  */
-type ReportDimension = "quarter_hour" | "half_hour" | "hour" | "day" | "week" | "month" | "weekday" | "hour_of_day" | "queue" | "agent" | "channel" | "touchpoint" | "direction" | "priority" | "outcome" | "disposition" | "tag" | "decline_reason" | "presence" | "author" | "score" | "flow" | "bot" | "cause";
+type ReportDimension = "quarter_hour" | "half_hour" | "hour" | "day" | "week" | "month" | "weekday" | "hour_of_day" | "queue" | "agent" | "channel" | "touchpoint" | "direction" | "priority" | "outcome" | "disposition" | "tag" | "decline_reason" | "presence" | "author" | "score" | "flow" | "bot" | "cause" | "company" | "field" | "sla_policy" | "sla_target";
 
 /**
  * A dimension, with its title and its fixed values.
@@ -4251,7 +4743,7 @@ cells: Array<ReportCell>, };
 /**
  * A metric that reports can show.
  */
-type ReportMeasure = "arrived" | "conversations" | "answered" | "abandoned" | "short_abandons" | "overflowed" | "transferred" | "open" | "uncertain" | "in_time" | "service_level" | "abandonment" | "wait_mean_ms" | "wait_p50_ms" | "wait_p90_ms" | "wait_p95_ms" | "wait_max_ms" | "answer_mean_ms" | "abandon_mean_ms" | "handled" | "handling_ms" | "handling_mean_ms" | "handling_p50_ms" | "handling_p90_ms" | "shared_handling_mean_ms" | "wrap_up_mean_ms" | "calls" | "talk_ms" | "talk_mean_ms" | "hold_mean_ms" | "first_reply_mean_ms" | "first_reply_p50_ms" | "first_reply_p90_ms" | "first_reply_accepted_mean_ms" | "no_reply" | "resolution_mean_ms" | "resolution_p50_ms" | "resolution_p90_ms" | "offers" | "accepted" | "declined" | "missed" | "acceptance" | "presence_ms" | "busy_ms" | "idle_ms" | "occupancy" | "concurrency" | "load" | "messages" | "customer_messages" | "agent_messages" | "bot_messages" | "earlier_messages" | "file_messages" | "reply_mean_ms" | "reply_p50_ms" | "reply_p90_ms" | "deliveries" | "failed_deliveries" | "failure_rate" | "ratings" | "rating_mean" | "positive_ratings" | "negative_ratings" | "satisfaction" | "rating_requests" | "response_rate" | "runs" | "runs_assigned" | "runs_closed" | "runs_fallback" | "runs_left" | "flow_mean_ms" | "bot_talks" | "bot_solved" | "bot_handed_over" | "bot_left" | "bot_failed" | "bot_solved_rate" | "bot_mean_ms";
+type ReportMeasure = "arrived" | "conversations" | "answered" | "abandoned" | "short_abandons" | "overflowed" | "transferred" | "open" | "uncertain" | "in_time" | "service_level" | "abandonment" | "wait_mean_ms" | "wait_p50_ms" | "wait_p90_ms" | "wait_p95_ms" | "wait_max_ms" | "answer_mean_ms" | "abandon_mean_ms" | "handled" | "handling_ms" | "handling_mean_ms" | "handling_p50_ms" | "handling_p90_ms" | "shared_handling_mean_ms" | "wrap_up_mean_ms" | "calls" | "talk_ms" | "talk_mean_ms" | "hold_mean_ms" | "first_reply_mean_ms" | "first_reply_p50_ms" | "first_reply_p90_ms" | "first_reply_accepted_mean_ms" | "no_reply" | "resolution_mean_ms" | "resolution_p50_ms" | "resolution_p90_ms" | "offers" | "accepted" | "declined" | "missed" | "acceptance" | "presence_ms" | "busy_ms" | "idle_ms" | "occupancy" | "concurrency" | "load" | "messages" | "customer_messages" | "agent_messages" | "bot_messages" | "earlier_messages" | "file_messages" | "reply_mean_ms" | "reply_p50_ms" | "reply_p90_ms" | "deliveries" | "failed_deliveries" | "failure_rate" | "ratings" | "rating_mean" | "positive_ratings" | "negative_ratings" | "satisfaction" | "rating_requests" | "response_rate" | "runs" | "runs_assigned" | "runs_closed" | "runs_fallback" | "runs_left" | "flow_mean_ms" | "bot_talks" | "bot_solved" | "bot_handed_over" | "bot_left" | "bot_failed" | "bot_solved_rate" | "bot_mean_ms" | "cases_solved" | "cases_reopened" | "reopen_rate" | "first_contact_resolution" | "case_resolution_mean_ms" | "case_resolution_p50_ms" | "case_resolution_p90_ms" | "sla_targets" | "sla_missed" | "sla_attainment";
 
 /**
  * A measure, with its title and definition.
@@ -4634,14 +5126,14 @@ actions: Array<RuleAction>, };
 /**
  * The kind and settings of an action.
  */
-type RuleAction = { "kind": "ticket" } & TicketAction | { "kind": "case" } & CaseAction | { "kind": "slack" } & SlackAction | { "kind": "mail" } & MailAction | { "kind": "call" } & CallAction | { "kind": "tag" } & TagAction | { "kind": "priority" } & PriorityAction | { "kind": "note" } & NoteAction;
+type RuleAction = { "kind": "ticket" } & TicketAction | { "kind": "case" } & CaseAction | { "kind": "slack" } & SlackAction | { "kind": "mail" } & MailAction | { "kind": "call" } & CallAction | { "kind": "tag" } & TagAction | { "kind": "priority" } & PriorityAction | { "kind": "note" } & NoteAction | { "kind": "reply" } & ReplyAction | { "kind": "assign" } & AssignAction | { "kind": "fields" } & FieldsAction | { "kind": "state" } & StateAction;
 
 type RuleConnection = { id: string, name: string, service: Service, };
 
 /**
  * The event that triggers actions.
  */
-type RuleEvent = "started" | "assigned" | "transferred" | "ended" | "rated" | "overdue" | "delivery_failed" | "queue" | "manual" | "flow";
+type RuleEvent = "started" | "assigned" | "transferred" | "ended" | "rated" | "overdue" | "delivery_failed" | "queue" | "manual" | "flow" | "message" | "state_changed" | "field_changed" | "deadline" | "time_passed";
 
 type RuleList = { rules: Array<RuleRow>,
 /**
@@ -4837,7 +5329,27 @@ measure: RuleMeasure,
 /**
  * The threshold.
  */
-above: number, } | { "kind": "manual" };
+above: number, } | { "kind": "manual" } | { "kind": "message" } | { "kind": "state_changed",
+/**
+ * One of [`CASE_STATES`](crate::action::CASE_STATES); empty: any.
+ */
+state: string, } | { "kind": "field_changed",
+/**
+ * A field's name, or `priority`, `owner`, `queue`, `company` or `subject`; empty: any.
+ */
+field: string, } | { "kind": "deadline",
+/**
+ * Whether the rule waits until the deadline is missed.
+ */
+is_missed: boolean, } | { "kind": "time_passed",
+/**
+ * Any state but `closed`.
+ */
+state: string,
+/**
+ * That time.
+ */
+after_s: number, };
 
 /**
  * The parts of which pages make a contact's name.
@@ -4856,6 +5368,8 @@ type SaveBot = { bot: Bot,
  * The key of its server. Absent keeps the current one, and an empty one removes it.
  */
 key: string | null, };
+
+type SaveCompany = { company: Company, };
 
 /**
  * The settings that an administrator gives a connection.
@@ -4898,6 +5412,8 @@ kind: DailyLimitKind,
  * An absent number stands for the default.
  */
 limit: DailyLimit, };
+
+type SaveField = { field: CustomField, };
 
 type SaveFlow = {
 /**
@@ -4944,6 +5460,8 @@ user: string,
  * An extension or a number, as typed. Empty: none.
  */
 phone: string, };
+
+type SavePolicy = { policy: SlaPolicy, };
 
 type SaveProfile = { touchpoint: string, profile: BusinessProfile,
 /**
@@ -5008,6 +5526,8 @@ password: string,
  * Unbinds the user from the identity provider.
  */
 reset_sso: boolean, };
+
+type SaveView = { view: CaseView, };
 
 /**
  * A bot that was stored.
@@ -5299,6 +5819,12 @@ preview: string,
  */
 conversation: ConversationId | null, };
 
+type SetCompany = { id: ContactId,
+/**
+ * Empty for none.
+ */
+company: string, };
+
 /**
  * Gives a value to a variable, or to a property of the contact.
  */
@@ -5510,6 +6036,78 @@ type SimulatedUse = { channel: Channel,
 act: SimulatedAct | null, };
 
 /**
+ * The time that is allowed for something.
+ */
+type SlaAllowance = { "counts": "calendar_time", ms: number, } | { "counts": "opening_hours", ms: number, } | { "counts": "working_days", days: number, };
+
+/**
+ * All must hold. An empty one always does.
+ */
+type SlaConditions = { queues: Array<string>, channels: Array<Channel>, priority_min: number, companies: Array<string>,
+/**
+ * Values of the case's choice and yes/no fields.
+ */
+case_fields: { [key in string]: string },
+/**
+ * The same of its company.
+ */
+company_fields: { [key in string]: string }, };
+
+/**
+ * A target that is still to be met.
+ */
+type SlaDeadline = { target: SlaTargetKind,
+/**
+ * Absent while the clock is paused.
+ */
+due_at: number | null, warning_at: number | null, };
+
+type SlaPolicies = {
+/**
+ * The first one whose conditions hold applies to a case.
+ */
+policies: Array<SlaPolicy>,
+/**
+ * The names of the companies in their conditions, by id.
+ */
+companies: { [key in string]: string }, };
+
+/**
+ * A promise of response and resolution times.
+ */
+type SlaPolicy = {
+/**
+ * Empty for a new one.
+ */
+id: string, name: string, applies_to: SlaConditions,
+/**
+ * The name of the schedule that opening hours and working days follow.
+ */
+schedule: string, first_reply: SlaTarget | null, next_reply: SlaTarget | null, resolution: SlaTarget | null,
+/**
+ * The warning comes when this share of a target's time is used up.
+ */
+warning_percent: number,
+/**
+ * A warning raises a lower priority to this one.
+ */
+warning_priority: number | null, };
+
+/**
+ * The time that is allowed for one kind of target.
+ */
+type SlaTarget = { allowance: SlaAllowance,
+/**
+ * Pending, on hold, or both. With neither, the clock never pauses, not even while the case is solved.
+ */
+pauses_in: Array<CaseState>, };
+
+/**
+ * What has to happen in time.
+ */
+type SlaTargetKind = "first_reply" | "next_reply" | "resolution";
+
+/**
  * Posts to Slack.
  */
 type SlackAction = { connection: string,
@@ -5550,6 +6148,12 @@ transferred: Tune,
  * A customer writes.
  */
 answer: Tune, };
+
+type SplitCase = {
+/**
+ * The first conversation of the new case.
+ */
+conversation: ConversationId, };
 
 /**
  * Each exit takes its share of the runs.
@@ -5616,6 +6220,19 @@ id: string,
 address: string, language: MailLanguage, };
 
 /**
+ * Moves the case to a state.
+ */
+type StateAction = {
+/**
+ * One of [`CASE_STATES`].
+ */
+state: string,
+/**
+ * For `pending` and `on_hold`: the time after which the case comes back by itself; 0: never.
+ */
+reminder_s: number, };
+
+/**
  * Another flow, until it returns. Both have the same variables.
  */
 type SubFlowStep = { flow: string, };
@@ -5643,7 +6260,15 @@ call: Call | null,
 /**
  * The number of a call's customer; empty if it is withheld.
  */
-number: string, id: ConversationId, thread: ThreadId, contact: ContactId, domain: string, touchpoint: string, channel: Channel, origin: Origin, routing: string, hop: number, continues: ConversationId, stage: Stage, owner: string, agent: string, queue: string, queues: Array<string>, priority: number, started_at: number, wrap_up_until: number | null, ended_at: number | null, ending: Ending, disposition: string, last_text: number, idle: boolean, has_run: boolean, waits_since: number | null, snoozed_until: number | null, root: ContactId, name: string, visitor: number, agent_name: string, queue_name: string, touchpoint_name: string, unread: number, unread_notes: number, };
+number: string,
+/**
+ * Absent for a short time after the upgrade from a release without cases.
+ */
+case: CaseLabel | null, id: ConversationId, thread: ThreadId, contact: ContactId, domain: string, touchpoint: string, channel: Channel, origin: Origin, routing: string, hop: number, continues: ConversationId, stage: Stage, owner: string, agent: string, queue: string, queues: Array<string>, priority: number, started_at: number, wrap_up_until: number | null, ended_at: number | null, ending: Ending, disposition: string, last_text: number, idle: boolean, has_run: boolean, waits_since: number | null, snoozed_until: number | null, case_id: CaseId,
+/**
+ * Whether it is with a third party.
+ */
+is_side: boolean, root: ContactId, name: string, visitor: number, agent_name: string, queue_name: string, touchpoint_name: string, unread: number, unread_notes: number, };
 
 /**
  * The settings of a touchpoint that asks for ratings.
@@ -5676,6 +6301,14 @@ add: Array<string>,
 remove: Array<string>, };
 
 type TagRequest = { conversation: ConversationId, add: Array<string>, remove: Array<string>, };
+
+type TakeCase = { id: CaseId,
+/**
+ * That of the desk's session.
+ */
+epoch: number, };
+
+type TakeNext = { list: CaseListRequest, epoch: number, };
 
 /**
  * A template. A new one has no id.
@@ -5994,7 +6627,7 @@ type TriedAction = { kind: string, connection_name: string,
  */
 request: ShownRequest | null,
 /**
- * A note's text, with its placeholders filled.
+ * The text of a note or a reply, with its placeholders filled.
  */
 text: string,
 /**
@@ -6067,6 +6700,8 @@ type Unattached = {
  * The other contact that has it.
  */
 holder: Contact | null, kind: AddressKind, normal: string, typed: string, };
+
+type UpdateCase = { id: CaseId, update: CaseUpdate, };
 
 type UpdateContact = { id: ContactId, name: string, link: string, properties: { [key in string]: string }, };
 

@@ -1,4 +1,4 @@
-//! `import`: people, contacts or templates from a CSV file, whether the web tier runs or not.
+//! `import`: people, contacts, templates or cases from a CSV file, whether the web tier runs or not.
 
 use super::message_store::{domain, open};
 use super::serve;
@@ -25,10 +25,12 @@ const PROGRESS_ROWS: u32 = 5_000;
 enum Content {
     /// Columns: name, email, role, queues.
     People,
-    /// Columns: name, email, phone, id, link, field:NAME.
+    /// Columns: name, email, phone, id, link, company_name, field:NAME.
     Contacts,
     /// Columns: name, collection, channel, language, text.
     Templates,
+    /// A message in each row. Columns: id, subject, state, email, created, sent, author, text, and more.
+    Cases,
 }
 
 /// Import a CSV file.
@@ -92,6 +94,7 @@ pub async fn run(args: Args) -> Result<(), Failure> {
             Content::People => imports::Kind::People,
             Content::Contacts => imports::Kind::Contacts,
             Content::Templates => imports::Kind::Templates,
+            Content::Cases => imports::Kind::Cases,
         },
         options: Options { create_queues: args.create_queues, keep_columns: args.keep_columns },
         is_dry_run: args.dry_run,

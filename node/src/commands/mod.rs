@@ -4,6 +4,7 @@ pub mod bot;
 pub mod certs;
 pub mod config;
 pub mod ctl;
+pub mod deadline;
 pub mod demo;
 mod diagnostics;
 pub mod doctor;

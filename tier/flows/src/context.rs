@@ -28,10 +28,39 @@ choice! {
         Manual,
         /// A flow has reached an action step.
         Flow,
+        /// A customer's message has arrived.
+        Message,
+        /// A case has entered another state.
+        StateChanged,
+        /// A field of a case has changed, or its priority, owner, queue, company or subject.
+        FieldChanged,
+        /// A case's deadline is near, or was missed.
+        Deadline,
+        /// A case has stayed in one state for a time.
+        TimePassed,
     }
 }
 
 impl Event {
+    /// All events.
+    pub const ALL: [Self; 15] = [
+        Self::Started,
+        Self::Assigned,
+        Self::Transferred,
+        Self::Ended,
+        Self::Rated,
+        Self::Overdue,
+        Self::DeliveryFailed,
+        Self::Queue,
+        Self::Manual,
+        Self::Flow,
+        Self::Message,
+        Self::StateChanged,
+        Self::FieldChanged,
+        Self::Deadline,
+        Self::TimePassed,
+    ];
+
     /// Its name in JSON, in conditions and in the store.
     #[must_use]
     pub fn word(self) -> &'static str {
@@ -46,6 +75,11 @@ impl Event {
             Self::Queue => "queue",
             Self::Manual => "manual",
             Self::Flow => "flow",
+            Self::Message => "message",
+            Self::StateChanged => "state_changed",
+            Self::FieldChanged => "field_changed",
+            Self::Deadline => "deadline",
+            Self::TimePassed => "time_passed",
         }
     }
 }
@@ -81,6 +115,17 @@ pub struct Context {
     pub ticket: Record,
     /// Its case in Salesforce.
     pub case: Record,
+    /// The deadline that is near, or was missed.
+    pub deadline: Deadline,
+}
+
+/// A deadline of an SLA policy.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
+pub struct Deadline {
+    /// `first_reply`, `next_reply` or `resolution`.
+    pub target: String,
+    /// As in RFC 3339.
+    pub due_at: String,
 }
 
 /// A conversation at the moment of an event.

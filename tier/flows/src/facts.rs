@@ -61,13 +61,21 @@ part! {
         now: String,
         /// The customer.
         contact: Contact,
+        /// The conversation's case.
+        #[serde(skip_serializing_if = "is_default")]
+        #[ts(as = "Option<Case>", optional)]
+        case: Case,
+        /// That case's company.
+        #[serde(skip_serializing_if = "is_default")]
+        #[ts(as = "Option<Company>", optional)]
+        company: Company,
         /// The answers in the form before a chat.
         form: Fields,
         /// Data of the site or app; of a call, its numbers and headers.
         data: Fields,
         /// Decides the splits.
         seed: u32,
-        /// For a case: the share that a split takes, by the step's name.
+        /// For a test: the share that a split takes, by the step's name.
         splits: Fields,
     }
 
@@ -85,10 +93,27 @@ part! {
         properties: Fields,
     }
 
+    /// A customer's matter.
+    #[ts(rename = "FlowCustomerCase")]
+    pub struct Case {
+        /// The number that its customer can quote.
+        number: String,
+        /// One of [`CASE_STATES`](crate::action::CASE_STATES).
+        state: String,
+        fields: Fields,
+    }
+
+    /// The organisation that a customer belongs to.
+    #[ts(rename = "FlowCompany")]
+    pub struct Company {
+        name: String,
+        fields: Fields,
+    }
+
     /// The current state of some queues and of an agent.
     #[ts(rename = "FlowFigures")]
     pub struct Figures {
-        /// By name. In a case, one that is missing has the defaults.
+        /// By name. In a test, one that is missing has the defaults.
         queues: BTreeMap<String, QueueFigures>,
         /// Whether the agent of an assignment is available.
         is_agent_available: bool = true,
@@ -110,6 +135,10 @@ part! {
         #[ts(optional)]
         wait_s: Option<i64>,
     }
+}
+
+fn is_default<T: Default + PartialEq>(value: &T) -> bool {
+    *value == T::default()
 }
 
 impl Figures {

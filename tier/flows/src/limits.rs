@@ -70,6 +70,8 @@ pub const RECORDING_BYTES_MAX: usize = 128 << 10;
 
 /// One wait.
 pub const WAIT_MAX_S: u32 = 7 * 86_400;
+/// The longest time that a rule waits for in one state of a case, and the longest until a reminder.
+pub const CASE_WAIT_MAX_S: u32 = 365 * 86_400;
 /// A whole run.
 pub const RUN_MAX_S: u32 = 30 * 86_400;
 /// A look-up.

@@ -2,7 +2,10 @@
 
 use crate::context::{Context, Event};
 use crate::facts::Value;
-use Event::{Assigned, DeliveryFailed, Ended, Flow, Manual, Overdue, Queue, Rated, Started, Transferred};
+use Event::{
+    Assigned, Deadline, DeliveryFailed, Ended, FieldChanged, Flow, Manual, Message, Overdue, Queue, Rated,
+    Started, StateChanged, TimePassed, Transferred,
+};
 use serde::Serialize;
 
 /// A name that conditions and placeholders can use.
@@ -39,11 +42,37 @@ pub(crate) const TAGS: &str = "conversation.tags";
 pub(crate) const NOTES: &str = "notes";
 pub(crate) const TRANSCRIPT: &str = "transcript";
 
-const ALWAYS: &[Event] =
-    &[Started, Assigned, Transferred, Ended, Rated, Overdue, DeliveryFailed, Queue, Manual, Flow];
-const CONVERSATION: &[Event] =
-    &[Started, Assigned, Transferred, Ended, Rated, Overdue, DeliveryFailed, Manual, Flow];
-const UNDER_WAY: &[Event] = &[Assigned, Transferred, Ended, Rated, Overdue, DeliveryFailed, Manual];
+const ALWAYS: &[Event] = &Event::ALL;
+const CONVERSATION: &[Event] = &[
+    Started,
+    Assigned,
+    Transferred,
+    Ended,
+    Rated,
+    Overdue,
+    DeliveryFailed,
+    Manual,
+    Flow,
+    Message,
+    StateChanged,
+    FieldChanged,
+    Deadline,
+    TimePassed,
+];
+const UNDER_WAY: &[Event] = &[
+    Assigned,
+    Transferred,
+    Ended,
+    Rated,
+    Overdue,
+    DeliveryFailed,
+    Manual,
+    Message,
+    StateChanged,
+    FieldChanged,
+    Deadline,
+    TimePassed,
+];
 const OVER: &[Event] = &[Ended, Rated, Manual];
 const RATED: &[Event] = &[Rated, Manual];
 
@@ -70,6 +99,11 @@ pub static TERMS: &[Term] = &[
     of_flows("contact.phone", TermKind::Text),
     of_flows("contact.id", TermKind::Text),
     of_flows("contact.properties", TermKind::Map),
+    of_flows("case.number", TermKind::Text),
+    of_flows("case.state", TermKind::Text),
+    of_flows("case.fields", TermKind::Map),
+    of_flows("company.name", TermKind::Text),
+    of_flows("company.fields", TermKind::Map),
     of_flows("channel", TermKind::Text),
     of_flows("touchpoint", TermKind::Text),
     of_flows("subject", TermKind::Text),
@@ -96,6 +130,8 @@ pub static TERMS: &[Term] = &[
     term!("rating.score", Number, RATED, rating.score),
     term!("rating.comment", Text, RATED, rating.comment),
     term!("failure", Text, &[DeliveryFailed], failure),
+    term!("deadline.target", Text, &[Deadline], deadline.target),
+    term!("deadline.due_at", Text, &[Deadline], deadline.due_at),
     term!("queue.name", Text, &[Queue], queue.name),
     term!("queue.waiting", Number, &[Queue], queue.waiting),
     term!("queue.longest_wait_s", Number, &[Queue], queue.longest_wait_s),

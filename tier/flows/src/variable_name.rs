@@ -31,6 +31,11 @@ pub(crate) enum Name {
     Data(String),
     Contact(&'static str),
     Property(String),
+    CaseNumber,
+    CaseState,
+    CaseField(String),
+    Company,
+    CompanyField(String),
     /// One that only rules and actions know.
     OfRules(&'static Term),
 }
@@ -46,7 +51,15 @@ impl Name {
         if let Some(property) = dotted.strip_prefix("contact.properties.") {
             return Some(Self::Property(property.to_owned()));
         }
+        match (root, rest.strip_prefix("fields.")) {
+            ("case", Some(field)) => return Some(Self::CaseField(field.to_owned())),
+            ("company", Some(field)) => return Some(Self::CompanyField(field.to_owned())),
+            _ => {}
+        }
         match root {
+            "case" if rest == "number" => Some(Self::CaseNumber),
+            "case" if rest == "state" => Some(Self::CaseState),
+            "company" if rest == "name" => Some(Self::Company),
             "vars" => Some(Self::Variable(rest.to_owned())),
             "form" => Some(Self::Form(rest.to_owned())),
             "data" => Some(Self::Data(rest.to_owned())),
@@ -65,6 +78,11 @@ impl Name {
             Self::Data(name) => format!("data.{name}"),
             Self::Contact(name) => format!("contact.{name}"),
             Self::Property(name) => format!("contact.properties.{name}"),
+            Self::CaseNumber => "case.number".to_owned(),
+            Self::CaseState => "case.state".to_owned(),
+            Self::CaseField(name) => format!("case.fields.{name}"),
+            Self::Company => "company.name".to_owned(),
+            Self::CompanyField(name) => format!("company.fields.{name}"),
             Self::OfRules(term) => term.name.to_owned(),
         }
     }
@@ -80,6 +98,11 @@ impl Name {
             Self::Form(name) => facts.form.get(name)?,
             Self::Data(name) => facts.data.get(name)?,
             Self::Property(name) => facts.contact.properties.get(name)?,
+            Self::CaseNumber => &facts.case.number,
+            Self::CaseState => &facts.case.state,
+            Self::CaseField(name) => facts.case.fields.get(name)?,
+            Self::Company => &facts.company.name,
+            Self::CompanyField(name) => facts.company.fields.get(name)?,
             Self::Text("message") => message,
             Self::Text("channel") => &facts.channel,
             Self::Text("touchpoint") => &facts.touchpoint,

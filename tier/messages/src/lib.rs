@@ -12,6 +12,7 @@
 //! | [`customers`] | contacts, their addresses, verification, blocks and opt-outs |
 //! | [`touchpoints`] | the settings, credentials and health of numbers, mailboxes, chats and apps |
 //! | [`conversations`] | threads and conversations, from their start to their rating |
+//! | [`cases`] | a customer's matter across conversations, with its SLA deadlines |
 //! | `thread_cache` | the state of threads in memory, and its versions |
 //! | [`content`] | messages and their files, and redaction |
 //! | [`delivery`] | how messages come in from customers and go out to them |
@@ -28,6 +29,7 @@
 pub mod accounts;
 pub mod automations;
 pub mod base;
+pub mod cases;
 pub mod content;
 pub mod conversations;
 pub mod customers;
@@ -44,7 +46,7 @@ pub mod voice;
 #[macro_use]
 extern crate store;
 
-pub use base::ids::{ContactId, ConversationId, ThreadId};
+pub use base::ids::{CaseId, ContactId, ConversationId, ThreadId};
 pub use base::schema::SCHEMA;
 pub use store::{
     Bucket, BucketName, Clock, DAY_MS, Db, Error, Location, Patience, Result, Store, Tx, Wording, Write,
@@ -57,6 +59,7 @@ pub async fn open(location: &Location, key_file: &std::path::Path, clock: Clock)
     automations::rules::start_counting();
     accounts::daily_limits::start_counting();
     automations::rule_runs::start_counting();
+    cases::metrics::start_counting();
     content::message::start_counting();
     conversations::ratings::start_counting();
     self_service::runs::start_counting();

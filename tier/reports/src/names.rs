@@ -1,7 +1,8 @@
-//! The names of a domain's queues, agents, touchpoints, flows and bots.
+//! The names of a domain's queues, agents, touchpoints, flows, bots, companies and SLA policies.
 
 use crate::Dimension;
 use messages::accounts::cluster_config::{self, Kind};
+use messages::cases::policies;
 use messages::{Db, Result};
 use std::collections::HashMap;
 
@@ -20,6 +21,17 @@ impl Names {
                 Dimension::Flow | Dimension::Bot => {
                     let sql = format!("SELECT id, name FROM {} WHERE domain = $1", dimension.word());
                     names.extend(db.all::<(String, String)>(&sql, args![domain]).await?);
+                    continue;
+                }
+                Dimension::Company => {
+                    let sql = "SELECT id, name FROM company WHERE account = (SELECT account FROM domain WHERE id = $1)";
+                    names.extend(db.all::<(String, String)>(sql, args![domain]).await?);
+                    continue;
+                }
+                Dimension::SlaPolicy => {
+                    names.extend(
+                        policies::list(db, domain).await?.into_iter().map(|policy| (policy.id, policy.name)),
+                    );
                     continue;
                 }
                 _ => continue,

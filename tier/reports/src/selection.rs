@@ -31,9 +31,9 @@ impl Condition {
     }
 }
 
-/// The values in a stored key: itself, or each of its tags.
+/// The values in a stored key: itself, or each of its tags or fields.
 pub(crate) fn values_in(dimension: Dimension, key: &str) -> impl Iterator<Item = &str> {
-    key.splitn(if dimension == Dimension::Tag { usize::MAX } else { 1 }, TAG_SEPARATOR)
+    key.splitn(if dimension.has_several_values() { usize::MAX } else { 1 }, TAG_SEPARATOR)
 }
 
 /// Conditions that must all hold. Time filters are handled by the timeline.

@@ -31,6 +31,7 @@ mod staff;
 pub use access::Network;
 pub use background::Diagnostics;
 pub use channels::email::SystemMailer;
+pub use cluster::schedules::read_schedule;
 pub use config::{ClientAuth, Config, Extension, Limits, Origin};
 pub use example::Example;
 pub use problem::Problem;

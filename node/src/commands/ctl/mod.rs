@@ -37,7 +37,7 @@ mod partial_update;
 mod policy;
 mod queue_name;
 mod replicas;
-mod schedule;
+pub(super) mod schedule;
 mod set;
 mod settings;
 mod simultaneous_offers;

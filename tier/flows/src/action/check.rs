@@ -1,10 +1,10 @@
 //! The checks of one action, in a rule or in a flow.
 
-use super::{Action, Call, Case, Mail, TICKET_PRIORITIES, TICKET_STATUSES, Tag, Ticket};
+use super::{Action, CASE_STATES, Call, Case, Mail, TICKET_PRIORITIES, TICKET_STATUSES, Tag, Ticket};
 use crate::Fault;
 use crate::check::settings::{Check, is_path};
 use crate::facts::Fields;
-use crate::limits::{ENTRIES_MAX, NAME_MAX, RECIPIENTS_MAX, TEXT_MAX};
+use crate::limits::{CASE_WAIT_MAX_S, ENTRIES_MAX, NAME_MAX, RECIPIENTS_MAX, TEXT_MAX};
 use crate::variable_name::is_identifier;
 use std::collections::BTreeMap;
 
@@ -45,6 +45,12 @@ impl Findings {
     fn one_of(&mut self, field: &'static str, text: &str, choices: &[&str]) {
         let fits = text.is_empty() || has_placeholder(text) || choices.contains(&text);
         self.at(field).unless(fits, Fault::NotOneOf { field, choices: choices.join(", ") });
+    }
+
+    /// As [`Self::one_of`], for a setting that is required and has no placeholders.
+    pub(crate) fn exactly_one_of(&mut self, field: &'static str, text: &str, choices: &[&str]) {
+        self.at(field)
+            .unless(choices.contains(&text), Fault::NotOneOf { field, choices: choices.join(", ") });
     }
 
     fn ticket(&mut self, ticket: &Ticket) {
@@ -112,6 +118,16 @@ pub(crate) fn findings(action: &Action) -> Findings {
         Action::Tag(tag) => found.tag(tag),
         Action::Priority(_) => {}
         Action::Note(note) => found.required("text", &note.text),
+        Action::Reply(reply) => found.required("text", &reply.text),
+        Action::Assign(_) => found.at("queue").unless(!is_empty, Fault::Missing { field: "queue" }),
+        Action::Fields(set) => {
+            found.at("fields").unless(!set.fields.is_empty(), Fault::Missing { field: "fields" });
+            found.entries("fields", &set.fields);
+        }
+        Action::State(set) => {
+            found.exactly_one_of("state", &set.state, &CASE_STATES);
+            found.at("reminder_s").range("reminder_s", set.reminder_s, 0..=CASE_WAIT_MAX_S);
+        }
     }
     found
 }

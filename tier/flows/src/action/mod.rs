@@ -25,6 +25,10 @@ pub enum Action {
     Tag(Tag),
     Priority(Priority),
     Note(Note),
+    Reply(Reply),
+    Assign(Reassign),
+    Fields(SetFields),
+    State(SetState),
 }
 
 part! {
@@ -126,7 +130,7 @@ part! {
         remove: Vec<String>,
     }
 
-    /// Sets the conversation's priority.
+    /// Sets the priority of the case, and of its conversation.
     #[ts(rename = "PriorityAction")]
     pub struct Priority {
         priority: u8,
@@ -136,6 +140,37 @@ part! {
     #[ts(rename = "NoteAction")]
     pub struct Note {
         text: String,
+    }
+
+    /// Replies to the customer on the conversation's channel.
+    #[ts(rename = "ReplyAction")]
+    pub struct Reply {
+        text: String,
+    }
+
+    /// Gives the case to another queue, another agent, or both.
+    #[ts(rename = "AssignAction")]
+    pub struct Reassign {
+        /// A queue's id or name; optional.
+        queue: String,
+        /// An agent's id or name; optional.
+        agent: String,
+    }
+
+    /// Sets fields of the case.
+    #[ts(rename = "FieldsAction")]
+    pub struct SetFields {
+        /// By their names. An empty value removes its field.
+        fields: Fields,
+    }
+
+    /// Moves the case to a state.
+    #[ts(rename = "StateAction")]
+    pub struct SetState {
+        /// One of [`CASE_STATES`].
+        state: String,
+        /// For `pending` and `on_hold`: the time after which the case comes back by itself; 0: never.
+        reminder_s: u32,
     }
 }
 
@@ -154,6 +189,8 @@ choice! {
     }
 }
 
+/// The states of a case.
+pub const CASE_STATES: [&str; 5] = ["open", "pending", "on_hold", "solved", "closed"];
 /// Zendesk's statuses.
 pub const TICKET_STATUSES: [&str; 6] = ["new", "open", "pending", "hold", "solved", "closed"];
 /// Zendesk's priorities.
@@ -205,6 +242,10 @@ impl Action {
             Self::Tag(_) => "tag",
             Self::Priority(_) => "priority",
             Self::Note(_) => "note",
+            Self::Reply(_) => "reply",
+            Self::Assign(_) => "assign",
+            Self::Fields(_) => "fields",
+            Self::State(_) => "state",
         }
     }
 
@@ -217,7 +258,8 @@ impl Action {
             Self::Slack(_) => Some("slack"),
             Self::Mail(_) => Some("mail"),
             Self::Call(_) => Some("http"),
-            Self::Tag(_) | Self::Priority(_) | Self::Note(_) => None,
+            Self::Tag(_) | Self::Priority(_) | Self::Note(_) | Self::Reply(_) => None,
+            Self::Assign(_) | Self::Fields(_) | Self::State(_) => None,
         }
     }
 
@@ -230,7 +272,8 @@ impl Action {
             | Self::Slack(Slack { connection, .. })
             | Self::Mail(Mail { connection, .. })
             | Self::Call(Call { connection, .. }) => Some(connection),
-            Self::Tag(_) | Self::Priority(_) | Self::Note(_) => None,
+            Self::Tag(_) | Self::Priority(_) | Self::Note(_) | Self::Reply(_) => None,
+            Self::Assign(_) | Self::Fields(_) | Self::State(_) => None,
         }
     }
 
@@ -242,7 +285,8 @@ impl Action {
             | Self::Slack(Slack { connection, .. })
             | Self::Mail(Mail { connection, .. })
             | Self::Call(Call { connection, .. }) => Some(connection),
-            Self::Tag(_) | Self::Priority(_) | Self::Note(_) => None,
+            Self::Tag(_) | Self::Priority(_) | Self::Note(_) | Self::Reply(_) => None,
+            Self::Assign(_) | Self::Fields(_) | Self::State(_) => None,
         }
     }
 

@@ -1,6 +1,6 @@
 //! The texts of an action that may have placeholders, each with the name of its field.
 
-use super::{Action, Call, Case, Mail, Note, Slack, Tag, Ticket};
+use super::{Action, Call, Case, Mail, Note, Reassign, Reply, SetFields, Slack, Tag, Ticket};
 use crate::template::{Budget, Template, TooLong};
 use crate::variable_name::Scope;
 
@@ -43,8 +43,10 @@ macro_rules! texts {
                 .chain(named("body", body.$values()))
                 .collect(),
             Action::Tag(Tag { add, remove }) => named("add", add).chain(named("remove", remove)).collect(),
-            Action::Priority(_) => Vec::new(),
-            Action::Note(Note { text }) => vec![("text", text)],
+            Action::Priority(_) | Action::State(_) => Vec::new(),
+            Action::Note(Note { text }) | Action::Reply(Reply { text }) => vec![("text", text)],
+            Action::Assign(Reassign { queue, agent }) => vec![("queue", queue), ("agent", agent)],
+            Action::Fields(SetFields { fields }) => named("fields", fields.$values()).collect(),
         }
     };
 }

@@ -125,6 +125,8 @@ impl Expression {
                 path.get(2).is_none_or(|field| QUEUE_FIELDS.contains(field))
             }
             ["contact"] | ["contact", "properties", _] => true,
+            ["case" | "company", "fields"] | ["case" | "company", "fields", _] => true,
+            ["case", "number" | "state"] | ["company", "name"] => true,
             ["contact", field] => CONTACT_FIELDS.contains(&field),
             [root] => TEXTS.contains(&root) || MAPS.contains(&root),
             [root, _] => MAPS.contains(&root),
@@ -157,6 +159,8 @@ impl Expression {
                 "form" => context.add_variable(root, &scope.facts.form),
                 "data" => context.add_variable(root, &scope.facts.data),
                 "contact" => context.add_variable(root, &scope.facts.contact),
+                "case" => context.add_variable(root, &scope.facts.case),
+                "company" => context.add_variable(root, &scope.facts.company),
                 "queues" => context.add_variable(root, &figures.queues),
                 text => context.add_variable(root, Name::read(text).and_then(|name| name.value(scope))),
             };

@@ -2,12 +2,14 @@
 
 use super::{Rule, Trigger};
 use crate::Fault;
-use crate::action::Action;
 use crate::action::check::{Findings, findings};
+use crate::action::{Action, CASE_STATES};
 use crate::context::{Context, Event};
 use crate::expression::Expression;
 use crate::facts::Value;
-use crate::limits::{ACTIONS_MAX, NAME_MAX, OVERDUE_MIN_S, THRESHOLD_MAX, WAIT_MAX_S, WATCHED_QUEUES_MAX};
+use crate::limits::{
+    ACTIONS_MAX, CASE_WAIT_MAX_S, NAME_MAX, OVERDUE_MIN_S, THRESHOLD_MAX, WAIT_MAX_S, WATCHED_QUEUES_MAX,
+};
 use crate::rule_variables::Term;
 use crate::template::Template;
 use serde::Serialize;
@@ -24,6 +26,8 @@ pub struct Known {
     pub tags: BTreeSet<String>,
     /// The ids of the queues.
     pub queues: BTreeSet<String>,
+    /// The names of the fields of cases.
+    pub case_fields: BTreeSet<String>,
 }
 
 /// An error of a rule, and its place.
@@ -94,6 +98,11 @@ fn of_action(action: &Action, event: Event, known: &Known) -> Findings {
             !post.channel.trim().is_empty() || !known.without_channel.contains(&post.connection);
         found.at("channel").unless(has_channel, Fault::Missing { field: "channel" });
     }
+    if let Action::Fields(set) = action {
+        for name in set.fields.keys().filter(|name| !known.case_fields.contains(*name)) {
+            found.at("fields").faults.push(Fault::UnknownName { name: name.clone() });
+        }
+    }
     for name in action.listed_tags() {
         found.at("add").unless(known.tags.contains(name), Fault::UnknownTag { name: name.clone() });
     }
@@ -120,6 +129,15 @@ fn check_trigger(found: &mut Findings, trigger: &Trigger, known: &Known) {
             for queue in queues.iter().take(WATCHED_QUEUES_MAX) {
                 check.unless(known.queues.contains(queue), Fault::UnknownQueue { name: queue.clone() });
             }
+        }
+        Trigger::StateChanged { state } if !state.is_empty() => {
+            found.exactly_one_of("state", state, &CASE_STATES)
+        }
+        Trigger::FieldChanged { field } => found.at("field").length("field", field, NAME_MAX),
+        Trigger::TimePassed { state, after_s } => {
+            // Nothing can be done with a closed case.
+            found.exactly_one_of("state", state, &CASE_STATES[..CASE_STATES.len() - 1]);
+            found.at("after_s").range("after_s", *after_s, OVERDUE_MIN_S..=CASE_WAIT_MAX_S);
         }
         _ => {}
     }

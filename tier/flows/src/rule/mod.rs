@@ -5,7 +5,7 @@ mod evaluation;
 mod renaming;
 
 pub use crate::action::Needs;
-pub use crate::context::{Agent, Context, Conversation, Event, Queue, Rating, Record};
+pub use crate::context::{Agent, Context, Conversation, Deadline, Event, Queue, Rating, Record};
 pub use crate::rule_variables::{TERMS, Term, TermKind};
 pub use check::{Known, RuleProblem, check};
 pub use renaming::{QUEUE_NAMES, TOUCHPOINT_NAMES};
@@ -66,6 +66,35 @@ pub enum Trigger {
     },
     /// Only when an agent runs it.
     Manual,
+    /// A customer's message arrives.
+    Message,
+    /// A case enters a state.
+    StateChanged {
+        /// One of [`CASE_STATES`](crate::action::CASE_STATES); empty: any.
+        #[serde(default)]
+        state: String,
+    },
+    /// A field of a case changes.
+    FieldChanged {
+        /// A field's name, or `priority`, `owner`, `queue`, `company` or `subject`; empty: any.
+        #[serde(default)]
+        field: String,
+    },
+    /// A case's deadline is near.
+    Deadline {
+        /// Whether the rule waits until the deadline is missed.
+        #[serde(default)]
+        is_missed: bool,
+    },
+    /// A case has stayed in one state for a time.
+    TimePassed {
+        /// Any state but `closed`.
+        #[serde(default)]
+        state: String,
+        /// That time.
+        #[serde(default)]
+        after_s: u32,
+    },
 }
 
 choice! {
@@ -93,6 +122,11 @@ impl Trigger {
             Self::DeliveryFailed => Event::DeliveryFailed,
             Self::Queue { .. } => Event::Queue,
             Self::Manual => Event::Manual,
+            Self::Message => Event::Message,
+            Self::StateChanged { .. } => Event::StateChanged,
+            Self::FieldChanged { .. } => Event::FieldChanged,
+            Self::Deadline { .. } => Event::Deadline,
+            Self::TimePassed { .. } => Event::TimePassed,
         }
     }
 

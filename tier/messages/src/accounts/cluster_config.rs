@@ -45,6 +45,9 @@ record! {
         /// An agent's capacity, in points.
         #[serde(skip)]
         pub capacity: Option<i64>,
+        /// 1 if a touchpoint's conversations start in an inbox, otherwise 0.
+        #[serde(skip)]
+        pub has_inbox: Option<i64>,
     }
 }
 
@@ -124,15 +127,17 @@ pub async fn save(tx: &mut Tx, resource: &Resource) -> Result {
         "target_ms",
         "short_abandon_ms",
         "capacity",
+        "has_inbox",
     ];
     let existing = Resource { deleted: false, ..resource.clone() };
     Write::insert_record(&existing).on_conflict_update("id", &changed).run(tx).await
 }
 
-/// The queues without service targets and the agents without capacity, as an earlier release stored them.
+/// The resources that lack a service target, a capacity or their mode, as an earlier release stored them.
 pub async fn incomplete(db: &Db, domain: &str) -> Result<Vec<String>> {
     let sql = "SELECT id FROM resource
-        WHERE domain = $1 AND deleted = 0 AND (kind = 'queue' AND short_abandon_ms IS NULL OR kind = 'agent' AND capacity IS NULL)";
+        WHERE domain = $1 AND deleted = 0 AND (kind = 'queue' AND short_abandon_ms IS NULL OR kind = 'agent' AND capacity IS NULL
+            OR kind = 'touchpoint' AND has_inbox IS NULL)";
     db.all(sql, args![domain]).await
 }
 
@@ -186,4 +191,10 @@ pub(crate) async fn are_served(db: &Db, domain: &str, queues: &[String], by_offe
         }
     }
     Ok(queues.is_empty())
+}
+
+/// Whether an agent has a session.
+pub async fn is_online(db: &Db, agent: &str) -> Result<bool> {
+    let sql = "SELECT id FROM resource WHERE id = $1 AND online = 1";
+    db.cached().even_if_empty().depending_on(STATUSES).any(sql, args![agent]).await
 }

@@ -3,6 +3,7 @@
 use crate::accounts::sounds_and_icons::{PrioritySign, Sounds};
 use crate::base::limits::{self, FIELDS_MAX};
 use crate::base::signals::Topic;
+use crate::cases::settings::CaseSettings;
 use crate::customers::address;
 use crate::sql::Json;
 use crate::{Db, Error, Result, Tx, Write, leases};
@@ -89,6 +90,8 @@ pub struct Settings {
     pub facts_retention_days: u16,
     /// Days that a contact without a stored conversation is kept; 0 keeps it for ever.
     pub contact_retention_days: u16,
+    /// How cases come back.
+    pub cases: CaseSettings,
 }
 
 impl Default for Settings {
@@ -112,6 +115,7 @@ impl Default for Settings {
             retention_days: 0,
             facts_retention_days: 0,
             contact_retention_days: 0,
+            cases: CaseSettings::default(),
         }
     }
 }
@@ -187,6 +191,7 @@ pub async fn configure(tx: &mut Tx, id: &str, mut settings: Settings) -> Result 
     settings.priority_signs.dedup_by_key(|sign| sign.level);
     settings.reply_target_minutes.retain(|_, minutes| *minutes > 0);
     check_silence(&mut settings)?;
+    settings.cases.check()?;
     tx.wake(Topic::Directory(id));
     tx.run("UPDATE domain SET settings = $2 WHERE id = $1", args![id, Json(settings)]).await
 }

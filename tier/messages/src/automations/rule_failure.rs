@@ -14,5 +14,7 @@ words! {
         TooManyTags = "too_many_tags",
         /// A priority was set after the conversation had ended.
         ConversationOver = "conversation_over",
+        /// The case cannot take the change, or its channel the reply. The detail says why.
+        CaseRefused = "case_refused",
     }
 }

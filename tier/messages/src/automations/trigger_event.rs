@@ -2,6 +2,8 @@
 
 pub use flows::rule::Event;
 
+use crate::cases::row::Case;
+use crate::cases::state::State;
 use crate::conversations::conversation::Conversation;
 use crate::thread_cache::access::{self as thread_cache, Key};
 use crate::{ConversationId, Db, Result, ThreadId};
@@ -40,6 +42,30 @@ pub struct TriggerEvent {
     /// The threshold that a queue has passed.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub alarm: Option<Alarm>,
+    /// For an event of a case: its state.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub state: Option<State>,
+    /// The names of the case's fields that have changed.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub fields: Vec<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub deadline: Option<DeadlineAlert>,
+    /// The time in its state that a case has reached.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub passed_s: Option<u32>,
+    /// The rules whose actions have led to it. None of them runs for it, which stops a loop.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub caused_by: Vec<String>,
+}
+
+/// A deadline that is near, or missed.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[allow(missing_docs)]
+pub struct DeadlineAlert {
+    /// `first_reply`, `next_reply` or `resolution`.
+    pub target: String,
+    pub due_at: i64,
+    pub is_missed: bool,
 }
 
 /// A message that has not arrived.
@@ -80,6 +106,22 @@ impl TriggerEvent {
         }
     }
 
+    /// An event of a case. Its rules act on its latest conversation.
+    pub(crate) fn of_case(case: &Case, event: Event, at: i64) -> Self {
+        Self {
+            event,
+            at,
+            domain: case.domain.clone(),
+            thread: case.thread.clone(),
+            conversation: case.conversation.clone(),
+            queue: case.queue.clone(),
+            agent: case.owner.clone(),
+            priority: case.priority,
+            state: Some(case.state),
+            ..Self::default()
+        }
+    }
+
     /// An event of a conversation as it is now.
     pub async fn present(db: &Db, conversation: &Conversation, event: Event) -> Result<Self> {
         Self::of(conversation, event, db.now()).with_last_number(db).await
@@ -101,8 +143,16 @@ impl TriggerEvent {
         Ok(Self { last_number: thread.map_or(0, |thread| thread.last_number), ..self })
     }
 
+    pub(crate) fn is_in_state(&self, word: &str) -> bool {
+        self.state.is_some_and(|state| state.word() == word)
+    }
+
     /// The time by which a rule must have been enabled, if the store noted the event at `noted_at`.
     pub(crate) fn enabled_before(&self, noted_at: i64) -> i64 {
-        if self.event == Event::Overdue { self.at } else { noted_at.min(self.at + SKEW_MS) }
+        if matches!(self.event, Event::Overdue | Event::TimePassed) {
+            self.at
+        } else {
+            noted_at.min(self.at + SKEW_MS)
+        }
     }
 }

@@ -26,12 +26,25 @@ pub(crate) async fn fire_undelivered(tx: &mut Tx, thread: &ThreadId, number: i64
     raise(tx, TriggerEvent { undelivered, ..trigger_event }).await
 }
 
+/// The rules whose action a transaction is running.
+#[derive(Default)]
+struct Causes(Vec<String>);
+
+/// Sets the rules that the following events of a transaction are caused by.
+pub(crate) fn set_causes(tx: &Tx, rules: Vec<String>) {
+    tx.with_notes(|causes: &mut Causes| causes.0 = rules);
+}
+
 /// Queues the evaluation of an event, if a rule waits for it.
-pub(crate) async fn raise(tx: &mut Tx, trigger_event: TriggerEvent) -> Result {
-    let sql = "SELECT MIN(armed_at) FROM rule WHERE domain = $1 AND event = $2 AND is_enabled = 1";
-    let armed_at: Option<Option<i64>> =
-        tx.cached().one(sql, args![trigger_event.domain, trigger_event.event.word()]).await?;
-    if armed_at.flatten().is_some_and(|armed_at| armed_at <= trigger_event.enabled_before(tx.now())) {
+pub(crate) async fn raise(tx: &mut Tx, mut trigger_event: TriggerEvent) -> Result {
+    let sql = "SELECT event, MIN(armed_at) FROM rule WHERE domain = $1 AND is_enabled = 1 GROUP BY event";
+    let armed = tx.cached().even_if_empty().all::<(String, i64)>(sql, args![trigger_event.domain]).await?;
+    let enabled_before = trigger_event.enabled_before(tx.now());
+    if armed
+        .iter()
+        .any(|(event, armed_at)| event == trigger_event.event.word() && *armed_at <= enabled_before)
+    {
+        trigger_event.caused_by = tx.with_notes(|causes: &mut Causes| causes.0.clone()).unwrap_or_default();
         // A conversation's first message is stored after its start.
         tx.write_last("decisions".to_owned(), |tx| Box::pin(queue(tx, trigger_event)));
     }

@@ -18,11 +18,17 @@ pub struct DueWork {
     pub has_snoozes: bool,
     /// Whether the search has words to index.
     pub has_words: bool,
+    /// Whether a case has a warning, a deadline or a reminder.
+    pub has_case_timers: bool,
+    /// Whether a domain's deadlines are to be calculated anew.
+    pub has_recalculations: bool,
+    /// Whether a conversation of an earlier release has no case yet.
+    pub lacks_cases: bool,
 }
 
 words! {
     /// The table in which work falls due.
-    pub enum Source { Job = "job", Lease = "lease", Run = "run", Snooze = "snooze", Words = "words" }
+    pub enum Source { Job = "job", Lease = "lease", Run = "run", Snooze = "snooze", Words = "words", CaseTimer = "case_timer", Recalculation = "recalculation", Backfill = "backfill" }
 }
 
 record! {
@@ -41,6 +47,9 @@ fn sql() -> String {
     let others = "SELECT 'run', '', MIN(due_at) FROM run WHERE due_at IS NOT NULL
         UNION ALL SELECT 'lease', kind, MIN(leased_until) FROM lease GROUP BY kind
         UNION ALL SELECT 'snooze', '', MIN(snoozed_until) FROM conversation WHERE snoozed_until IS NOT NULL
+        UNION ALL SELECT 'case_timer', '', MIN(timer_at) FROM support_case WHERE timer_at IS NOT NULL
+        UNION ALL SELECT 'recalculation', '', 0 WHERE EXISTS (SELECT 1 FROM mark WHERE name LIKE 'recalculate deadlines %')
+        UNION ALL SELECT 'backfill', '', 0 WHERE (SELECT MIN(id) FROM conversation WHERE case_id = '' AND case_id <> id) IS NOT NULL
         UNION ALL SELECT 'words', '', 0 WHERE (SELECT MAX(id) FROM conversation WHERE is_indexed = 0) IS NOT NULL
         UNION ALL SELECT 'words', '', 0 WHERE EXISTS (SELECT 1 FROM account WHERE reindex_below <> '')";
     format!("{others} UNION ALL {}", Lane::ALL.map(of_lane).join(" UNION ALL "))
@@ -60,6 +69,9 @@ pub async fn read(db: &Db) -> Result<DueWork> {
             Source::Run => due.next_run_at = at,
             Source::Snooze => due.has_snoozes = is_due,
             Source::Words => due.has_words = true,
+            Source::CaseTimer => due.has_case_timers = is_due,
+            Source::Recalculation => due.has_recalculations = true,
+            Source::Backfill => due.lacks_cases = true,
         }
     }
     Ok(due)

@@ -58,3 +58,8 @@ id_type! {
     /// The store's id of a conversation. The cluster's is its `routing`.
     pub struct ConversationId;
 }
+
+id_type! {
+    /// The id of a case, which is that of its first conversation. People use its number.
+    pub struct CaseId;
+}

@@ -8,6 +8,7 @@ pub(crate) mod job_lanes;
 pub mod jobs;
 pub mod limits;
 pub(crate) mod name_comparison;
+pub(crate) mod number_blocks;
 pub mod refusals;
 pub(crate) mod schema;
 pub mod signals;

@@ -166,18 +166,27 @@ pub(crate) async fn repeated(tx: &mut Tx, thread: &Thread, draft: &Draft) -> Res
     tx.committed().one(sql, args![thread.id, author, sender_id]).await
 }
 
-/// Stores a message in a locked thread, and returns its number.
-pub(crate) async fn append(
-    tx: &mut Tx,
+/// Stores only the row of a message in a locked thread, and returns its number. Nothing is sent or counted.
+pub(crate) async fn insert(
+    tx: &Tx,
     thread: &Thread,
     conversation: &Conversation,
-    draft: Draft,
+    draft: &Draft,
+    sent_at: i64,
 ) -> Result<i64> {
-    let key = thread.key(tx)?;
-    let sent_at = tx.now();
+    insert_with(tx, (thread, &thread.key(tx)?), conversation, draft, sent_at).await
+}
+
+async fn insert_with(
+    tx: &Tx,
+    (thread, key): (&Thread, &crate::encryption::Key),
+    conversation: &Conversation,
+    draft: &Draft,
+    sent_at: i64,
+) -> Result<i64> {
     let (number, insert) = thread_cache::change(tx, &thread.id, |state| {
         let number = state.thread.last_number + 1;
-        let Draft { author, kind, .. } = draft;
+        let Draft { author, kind, .. } = *draft;
         let sender_id = draft.sender_id.replace('\0', "\u{fffd}");
         let head = Head { number, conversation: conversation.id.clone(), sent_at, author, kind, sender_id };
         let body = key.encrypt_json(&place(&thread.id, number), &draft.body);
@@ -186,7 +195,19 @@ pub(crate) async fn append(
         (number, Write::insert("message", row).within("thread").uncached())
     })
     .await?;
-    insert.run(tx).await?;
+    insert.run(tx).await.map(|()| number)
+}
+
+/// Stores a message in a locked thread, sends it if it is for the customer, and returns its number.
+pub(crate) async fn append(
+    tx: &mut Tx,
+    thread: &Thread,
+    conversation: &Conversation,
+    draft: Draft,
+) -> Result<i64> {
+    let key = thread.key(tx)?;
+    let sent_at = tx.now();
+    let number = insert_with(tx, (thread, &key), conversation, &draft, sent_at).await?;
     let span = match conversation.routing.as_str() {
         "" => tracing::Span::none(),
         id => tracing::debug_span!(

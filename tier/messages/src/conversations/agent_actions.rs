@@ -6,7 +6,8 @@ use crate::accounts::cluster_config;
 use crate::base::limits;
 use crate::base::refusals;
 use crate::base::signals::Topic;
-use crate::content::message::{self, Author, Draft, Kind};
+use crate::cases::tracking;
+use crate::content::message::{self, Author, Draft, Kind, Mark};
 use crate::content::uploads;
 use crate::conversations::activity;
 use crate::conversations::conversation::{self, Conversation, Origin, Stage};
@@ -34,6 +35,16 @@ pub async fn answer(tx: &mut Tx, id: &ConversationId, agent: &str, draft: Draft)
         return Ok(number);
     }
     check_serves(tx, &thread, &conversation, agent).await?;
+    add_reply(tx, &thread, &conversation, draft).await
+}
+
+/// Stores a person's reply in a locked thread, and returns its number. The caller has checked the author's right.
+pub(crate) async fn add_reply(
+    tx: &mut Tx,
+    thread: &Thread,
+    conversation: &Conversation,
+    mut draft: Draft,
+) -> Result<i64> {
     if conversation.origin == Origin::External {
         return Err(Error::conflict(wording!(
             "carried_elsewhere",
@@ -43,13 +54,25 @@ pub async fn answer(tx: &mut Tx, id: &ConversationId, agent: &str, draft: Draft)
     if conversation.is_call {
         return Err(refusals::not_for_calls());
     }
+    if let Some(envelope) = &mut draft.body.envelope {
+        envelope.subject = tracking::numbered_subject(tx, conversation, &envelope.subject).await?;
+    }
+    let is_to_customer = !draft.body.marks.contains(&Mark::Forward);
     let number = thread.last_number + 1;
-    let parts = fit_channel(tx, &thread, draft).await?;
+    let parts = fit_channel(tx, thread, draft).await?;
     let preview = parts.first().map(|first| first.body.preview()).unwrap_or_default();
     for part in parts {
-        message::append(tx, &thread, &conversation, part).await?;
+        message::append(tx, thread, conversation, part).await?;
     }
-    conversation::note_text(tx, id, preview, |row| row.note_reply(number, tx.now())).await?;
+    let is_open = thread.is_open_for(&conversation.id);
+    conversation::note_text(tx, &conversation.id, preview, |row| match is_open {
+        true => row.note_reply(number, tx.now()),
+        false => row.last_text = number,
+    })
+    .await?;
+    if is_to_customer {
+        tracking::note_reply(tx, conversation).await?;
+    }
     conversation.wake(tx);
     Ok(number)
 }

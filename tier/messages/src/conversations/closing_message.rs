@@ -3,7 +3,7 @@
 use crate::base::limits::PAGE;
 use crate::content::message::{self, Body, Draft, Kind, Mark, View};
 use crate::conversations::conversation::{Author, Conversation};
-use crate::conversations::threads::Thread;
+use crate::conversations::threads::{Details, Thread};
 use crate::delivery::{email_replies, reply_restrictions};
 use crate::touchpoints::touchpoint_configs::TouchpointConfig;
 use crate::{Db, Result, Tx};
@@ -24,7 +24,9 @@ pub(crate) async fn send(
         body.buttons = buttons;
     }
     if capabilities.has_letters {
-        let Some(envelope) = reply_envelope(tx, thread).await? else { return Ok(false) };
+        let Some(mut envelope) = reply_envelope(tx, thread).await? else { return Ok(false) };
+        envelope.subject =
+            crate::cases::tracking::numbered_subject(tx, conversation, &envelope.subject).await?;
         body.envelope = Some(envelope);
     }
     if reply_restrictions::find(tx, config, thread, &body).await?.is_some() {
@@ -57,4 +59,11 @@ async fn reply_envelope(db: &Db, thread: &Thread) -> Result<Option<Envelope>> {
         references: parent.body.envelope.as_ref().map(email_replies::references_to).unwrap_or_default(),
         ..Envelope::default()
     }))
+}
+
+/// The same for a reply that a person has asked for, which the customer gets in any case.
+pub(crate) async fn envelope_of_person(db: &Db, thread: &Thread) -> Result<Envelope> {
+    let Details { subject, reply_to, .. } = thread.details(db)?;
+    let new = Envelope { id: email_replies::new_id(), subject, to: vec![reply_to], ..Envelope::default() };
+    Ok(reply_envelope(db, thread).await?.unwrap_or(new))
 }

@@ -108,7 +108,7 @@ pub(crate) async fn lock_routed(tx: &Tx, routing: &str) -> Result<Option<(Thread
     Ok(state.routed(routing).map(|conversation| (state.thread.clone(), conversation.row.clone())))
 }
 
-/// Adds the next conversation to a locked thread.
+/// Adds the next conversation to a locked thread. The caller stores its case, or lets it join another.
 pub(crate) async fn insert(
     tx: &Tx,
     thread: &mut Thread,
@@ -122,6 +122,7 @@ pub(crate) async fn insert(
         let id = ConversationId::from(new_id());
         let row = Conversation {
             continues: std::mem::replace(&mut state.thread.conversation, id.clone()),
+            case_id: id.to_string().into(),
             id,
             thread: state.thread.id.clone(),
             contact: state.thread.contact.clone(),

@@ -1,7 +1,7 @@
 //! A conversation's row, and how messages change it.
 
 use crate::sql::Json;
-use crate::{ContactId, ConversationId, ThreadId};
+use crate::{CaseId, ContactId, ConversationId, ThreadId};
 use channels::Channel;
 
 /// The time after a reply until the conversation counts as idle. The cluster then logs two entries per pause instead of
@@ -44,7 +44,7 @@ words! {
 }
 
 words! {
-    /// The way in which a conversation has ended. All but the first and the last three are the cluster's.
+    /// The way in which a conversation has ended. Those from `Completed` to `Moved` are the cluster's.
     #[derive(ts_rs::TS)]
     pub enum Ending {
         /// It has not ended.
@@ -61,6 +61,12 @@ words! {
         Unknown = "unknown",
         /// It needed no agent: a flow closed it, or it was a keyword such as STOP.
         Automatic = "automatic",
+        /// Its case was set to pending.
+        Pending = "pending",
+        /// Its case was put on hold.
+        OnHold = "on_hold",
+        /// It took place in another system.
+        Imported = "imported",
     }
 }
 
@@ -94,6 +100,9 @@ record! {
         pub has_run: bool,
         pub waits_since: Option<i64>,
         pub snoozed_until: Option<i64>,
+        pub case_id: CaseId,
+        /// Whether it is with a third party.
+        pub is_side: bool,
         #[serde(skip)]
         pub is_call: bool,
         #[serde(skip)]
@@ -117,7 +126,7 @@ record! {
 
 impl Conversation {
     /// The columns that change in the cache, besides the details.
-    pub(crate) const CHANGING: [&str; 25] = [
+    pub(crate) const CHANGING: [&str; 26] = [
         "domain",
         "routing",
         "hop",
@@ -137,6 +146,7 @@ impl Conversation {
         "has_run",
         "waits_since",
         "snoozed_until",
+        "case_id",
         "is_call",
         "transfer_to",
         "given_priority",

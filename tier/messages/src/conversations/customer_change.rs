@@ -59,6 +59,9 @@ async fn move_thread(tx: &mut Tx, thread: &Thread, customer: &ContactId, name: &
         "UPDATE conversation SET contact = $3, first_contact = COALESCE(NULLIF(first_contact, ''), contact)
         WHERE contact = $1 AND thread = $2";
     tx.run(sql, args![former.id, thread.id, contact]).await?;
+    let sql = "UPDATE support_case SET contact = $3
+        WHERE contact = $1 AND id IN (SELECT id FROM conversation WHERE contact = $3 AND thread = $2)";
+    tx.run(sql, args![former.id, thread.id, contact]).await?;
     let sql = "UPDATE rating_request SET contact = $3 WHERE contact = $1 AND thread = $2";
     tx.run(sql, args![former.id, thread.id, contact]).await?;
     contacts::merge(tx, &contact, customer, Authority::Agent).await?;

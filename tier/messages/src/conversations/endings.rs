@@ -2,6 +2,7 @@
 
 use crate::automations::trigger_event::Event;
 use crate::automations::triggers;
+use crate::cases::tracking::{self, End};
 use crate::content::message::{self, Draft, Kind};
 use crate::conversations::conversation::{self, Conversation, Ending, Stage};
 use crate::conversations::threads::{self, Thread};
@@ -20,6 +21,27 @@ pub(crate) async fn end_contact(
 
 /// Ends the contact with a given notice. A call gets its outcome in place of the notice.
 pub(crate) async fn end_contact_with(
+    tx: &mut Tx,
+    thread: &mut Thread,
+    conversation: &Conversation,
+    notice: Draft,
+) -> Result {
+    close_thread(tx, thread, conversation, notice).await?;
+    tracking::end(tx, conversation, End::Deliberate).await
+}
+
+/// Ends a contact that the cluster has refused or lost. That solves no case.
+pub(crate) async fn interrupt(
+    tx: &mut Tx,
+    thread: &mut Thread,
+    conversation: &Conversation,
+    notice: &str,
+) -> Result {
+    close_thread(tx, thread, conversation, Draft::event(Kind::Notice, notice, "", "")).await?;
+    tracking::end(tx, conversation, End::Interrupted).await
+}
+
+async fn close_thread(
     tx: &mut Tx,
     thread: &mut Thread,
     conversation: &Conversation,

@@ -2,6 +2,9 @@
 
 use crate::automations::trigger_event::{Event, TriggerEvent};
 use crate::automations::triggers;
+use crate::cases::row::Case;
+use crate::cases::state::State;
+use crate::cases::{changes, locking, returning, tracking};
 use crate::content::message::{Draft, Kind};
 use crate::conversations::conversation::{self, Conversation, Ending, Origin, Stage};
 use crate::conversations::endings::{end_contact_with, end_unrouted, end_unseen};
@@ -12,19 +15,30 @@ use crate::self_service::runs::{self, RunEvent};
 use crate::touchpoints::touchpoint_configs::TouchpointConfig;
 use crate::voice::call_record::{self, Direction};
 use crate::{Db, Result, Tx};
+use channels::Channel;
 
-/// Starts a customer's conversation: in its touchpoint's flow, or else with a start at the cluster.
+/// Starts a customer's conversation: with the owner of a case that it continues, in its touchpoint's flow, or else with a
+/// plain start at the cluster.
 pub(crate) async fn begin(
     tx: &mut Tx,
     config: &TouchpointConfig,
     thread: &mut Thread,
 ) -> Result<Conversation> {
     let former = conversation::find(tx, &thread.conversation).await?;
+    let has_calls = config.capabilities()?.has_calls;
+    let has_flow = !config.settings.flow.is_empty();
+    let mut case = tracking::continued(tx, former.as_ref().filter(|_| !has_calls)).await?;
+    if let Some(case) =
+        case.take_if(|case| goes_to_owner(case, config) && !(has_flow && case.state == State::Solved))
+    {
+        return return_to_owner(tx, config, thread, case, Origin::Inbound).await;
+    }
     let mut conversation = insert(tx, config, thread, Origin::Inbound).await?;
-    if config.capabilities()?.has_calls {
+    if has_calls {
         call_record::insert(tx, &mut conversation, Direction::Inbound, "").await?;
     }
     let start = plain_start(tx, config, thread, former)?;
+    tracking::begin(tx, thread, &mut conversation, case, (!has_flow).then_some(&start)).await?;
     fire_started(tx, &conversation, &start).await?;
     if !runs::begin(tx, config, thread, &mut conversation).await? {
         outbox::push_start(tx, &conversation, start).await?;
@@ -32,8 +46,13 @@ pub(crate) async fn begin(
     Ok(conversation)
 }
 
-/// Starts a conversation without the flow, for a customer who has been through it. The route that the flow chose
-/// applies again.
+/// A visitor who chats again after a solved case should not wait for one particular agent.
+fn goes_to_owner(case: &Case, config: &TouchpointConfig) -> bool {
+    case.state != State::Solved || Channel::WITH_INBOX.contains(&config.channel)
+}
+
+/// Starts a conversation without the flow, for a customer who has been through it. Unless its case has an owner, the
+/// route that the flow chose applies again.
 pub(crate) async fn begin_again(
     tx: &mut Tx,
     config: &TouchpointConfig,
@@ -41,17 +60,44 @@ pub(crate) async fn begin_again(
 ) -> Result<Conversation> {
     let chosen = runs::chosen_route(tx, &thread.conversation).await?;
     let former = conversation::find(tx, &thread.conversation).await?;
+    let mut case = tracking::continued(tx, former.as_ref()).await?;
+    if let Some(case) = case.take_if(|case| goes_to_owner(case, config) && !case.owner.is_empty()) {
+        return return_to_owner(tx, config, thread, case, Origin::Inbound).await;
+    }
     let mut start = plain_start(tx, config, thread, former)?;
     if let Some(Start { route, assignment, .. }) = chosen {
         (start.route, start.assignment) = (route, assignment);
     }
-    let conversation = insert(tx, config, thread, Origin::Inbound).await?;
+    let mut conversation = insert(tx, config, thread, Origin::Inbound).await?;
+    tracking::begin(tx, thread, &mut conversation, case, Some(&start)).await?;
     fire_started(tx, &conversation, &start).await?;
     outbox::push_start(tx, &conversation, start).await?;
     Ok(conversation)
 }
 
-/// Starts a conversation for an agent and its epoch. It continues the given conversation, or else the thread's last.
+/// Starts the next conversation of a locked case, which asks for its owner first. One that the customer has not caused,
+/// such as a reminder, is outbound, so that reports do not count it as demand.
+pub(crate) async fn return_to_owner(
+    tx: &mut Tx,
+    config: &TouchpointConfig,
+    thread: &mut Thread,
+    mut case: Case,
+    origin: Origin,
+) -> Result<Conversation> {
+    let former = conversation::find(tx, &thread.conversation).await?;
+    let mut start = plain_start(tx, config, thread, former)?;
+    let place = returning::route(tx, config, &case, &mut start).await?;
+    let mut conversation = insert(tx, config, thread, origin).await?;
+    tracking::join(tx, &mut case, &mut conversation).await?;
+    place.note_in(&mut case);
+    changes::save(tx, &mut case).await?;
+    fire_started(tx, &conversation, &start).await?;
+    outbox::push_start(tx, &conversation, start).await?;
+    Ok(conversation)
+}
+
+/// Starts a conversation for an agent and its epoch. It continues the given conversation and its case, or else the
+/// thread's last conversation, and that one's case if it is unsolved.
 pub(crate) async fn begin_outbound(
     tx: &mut Tx,
     config: &TouchpointConfig,
@@ -59,13 +105,22 @@ pub(crate) async fn begin_outbound(
     desk: (String, u64),
     continues: Option<Conversation>,
 ) -> Result<Conversation> {
-    let former = continues.or(conversation::find(tx, &thread.conversation).await?);
+    let last = conversation::find(tx, &thread.conversation).await?;
+    let case = match &continues {
+        Some(named) if named.case_id.is_empty() => None,
+        Some(named) => {
+            Some(locking::lock(tx, &named.case_id).await?).filter(|case| case.can_continue(tx.now()))
+        }
+        None => tracking::continued(tx, last.as_ref()).await?.filter(|case| case.state != State::Solved),
+    };
+    let former = continues.or(last);
     let continues = former.as_ref().map(|former| former.id.clone()).unwrap_or_default();
     let mut conversation = insert(tx, config, thread, Origin::Outbound).await?;
     if config.capabilities()?.has_calls {
         call_record::insert(tx, &mut conversation, Direction::Outbound, &desk.0).await?;
     }
     let start = Start { desk: Some(desk), ..plain_start(tx, config, thread, former)? };
+    tracking::begin(tx, thread, &mut conversation, case, Some(&start)).await?;
     fire_started(tx, &conversation, &start).await?;
     outbox::push_start(tx, &conversation, start).await?;
     conversation::set_continues(tx, &conversation.id, &continues).await?;
@@ -111,6 +166,7 @@ fn plain_start(
 /// Gives a new thread a conversation that has ended already, and that the cluster never sees.
 pub(crate) async fn begin_ended(tx: &mut Tx, config: &TouchpointConfig, thread: &mut Thread) -> Result {
     let mut conversation = insert(tx, config, thread, Origin::Inbound).await?;
+    tracking::begin_closed(tx, thread, &conversation).await?;
     end_unseen(tx, &mut conversation, Ending::Automatic).await?;
     thread.open = false;
     threads::change(tx, &thread.id, |row| row.open = false).await

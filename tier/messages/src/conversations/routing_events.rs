@@ -5,6 +5,8 @@ use crate::accounts::domains::Domain;
 use crate::automations::trigger_event::Event;
 use crate::automations::triggers;
 use crate::base::signals::Topic;
+use crate::cases::state::State;
+use crate::cases::tracking;
 use crate::content::message::{self, Author, Draft, Kind};
 use crate::conversations::activity;
 use crate::conversations::conversation::{self, Conversation, Ending, Origin, Stage};
@@ -62,6 +64,28 @@ pub struct End {
     pub reason: String,
     /// Notes from a third-party desk.
     pub notes: String,
+}
+
+/// The start of the reason with which the tier closes a conversation whose case has left the state open.
+const CASE_REASON: &str = "case ";
+
+impl End {
+    /// The reason for closing a conversation because its case has entered a state.
+    #[must_use]
+    pub fn reason_for(state: State) -> String {
+        format!("{CASE_REASON}{}", state.word())
+    }
+
+    /// Turns such a reason into the ending. The thread shows the case's own event instead of the reason.
+    fn apply_case_state(&mut self) {
+        let Some(state) = self.reason.strip_prefix(CASE_REASON).and_then(State::from_word) else { return };
+        self.reason.clear();
+        self.ending = match state {
+            State::Pending => Ending::Pending,
+            State::OnHold => Ending::OnHold,
+            State::Open | State::Solved | State::Closed => self.ending,
+        };
+    }
 }
 
 /// The place where a conversation waits.
@@ -163,6 +187,9 @@ pub async fn arrive(
     let is_unanswered = conversation.origin == Origin::Inbound && conversation.agent.is_empty();
     if is_unanswered && conversation.is_written() && thread.is_open_for(&conversation.id) {
         conversation::await_answer(tx, &conversation.id, at).await?;
+        if conversation.has_run {
+            tracking::await_reply(tx, &conversation).await?;
+        }
     }
     note_move(tx, &mut conversation, domain, arrival, at).await?;
     let group = Group::of(&conversation);
@@ -236,6 +263,7 @@ async fn external(
     let mut conversation =
         conversation::insert(tx, &mut thread, &domain.id, arrival.channel, Origin::External, at).await?;
     conversation.priority = arrival.priority;
+    tracking::begin(tx, &thread, &mut conversation, None, None).await?;
     conversation.is_enquiry = mark_enquiry(tx, &conversation.id, arrival).await?;
     contacts::note_address(tx, &thread.id, &domain.account, &identity).await?;
     if is_lost {
@@ -268,6 +296,15 @@ async fn apply_change(mut locked: Locked<'_>, change: Change) -> Result {
         Change::Ended(end) if !locked.is_taken_back(end) => locked.notify_run(RunEvent::Left).await?,
         _ => {}
     }
+    let former_priority = locked.conversation.priority;
+    let concerns_case = matches!(
+        change,
+        Change::Waiting(_)
+            | Change::Offered(_)
+            | Change::Assigned(_)
+            | Change::Priority(_)
+            | Change::Ended(_)
+    );
     match change {
         Change::Waiting(wait) => locked.wait(wait).await?,
         Change::CameFrom(queues) => locked.enter(Stage::Queued, queues).await.map(drop)?,
@@ -300,7 +337,11 @@ async fn apply_change(mut locked: Locked<'_>, change: Change) -> Result {
         Change::Ended(end) => locked.end(end).await?,
     }
     inbox::follow(locked.tx, &locked.conversation, group).await?;
-    locked.conversation.save(locked.tx).await
+    locked.conversation.save(locked.tx).await?;
+    if concerns_case && locked.thread.is_open_for(&locked.conversation.id) {
+        tracking::follow(locked.tx, &locked.conversation, former_priority).await?;
+    }
+    Ok(())
 }
 
 /// The way in which the contact with a customer ends.
@@ -482,10 +523,9 @@ impl Locked<'_> {
         }
         match end_reason {
             EndReason::Closed(reason) => notices::close(tx, thread, conversation, reason).await?,
-            EndReason::Refused => endings::end_contact(tx, thread, conversation, "refused").await?,
-            EndReason::Served | EndReason::Lost => {
-                endings::end_contact(tx, thread, conversation, "ended").await?
-            }
+            EndReason::Refused => endings::interrupt(tx, thread, conversation, "refused").await?,
+            EndReason::Lost => endings::interrupt(tx, thread, conversation, "ended").await?,
+            EndReason::Served => endings::end_contact(tx, thread, conversation, "ended").await?,
         }
         let missed =
             "thread = $1 AND conversation = $2 AND author = 'customer' AND kind = 'text' AND sent_at >= $3
@@ -503,6 +543,7 @@ impl Locked<'_> {
             && let Some(config) = touchpoint_configs::get(tx, &thread.touchpoint).await?
         {
             let next = lifecycle::begin_again(tx, &config, thread).await?;
+            tracking::await_reply(tx, &next).await?;
             tx.run(
                 &format!("UPDATE message SET conversation = $4 WHERE {missed}"),
                 args![thread.id, conversation.id, late, next.id],
@@ -533,6 +574,7 @@ impl Locked<'_> {
         if end.disposition.is_empty() {
             end.disposition.clone_from(&self.conversation.disposition);
         }
+        end.apply_case_state();
         let reason = Reason::of(&end.reason);
         let end_reason = match end.ending {
             Ending::Completed | Ending::Abandoned => EndReason::Served,
@@ -556,7 +598,7 @@ impl Locked<'_> {
         }
         let outcome = self.outcome(end.ending).await?;
         legs::end(self.tx, &self.conversation.id, outcome, &end.disposition, self.at).await?;
-        if end.ending != Ending::Moved {
+        if !matches!(end.ending, Ending::Moved | Ending::Pending | Ending::OnHold) {
             legs::resolve(self.tx, &self.conversation, self.at).await?;
         }
         let conversation = &mut self.conversation;

@@ -2,9 +2,11 @@
 //!
 //! A conversation that the customer started gives access to the history of that *person*: the contacts that the company
 //! itself has merged. An agent's own actions (starting, merging, attaching an address) verify nothing, and give access
-//! only within the agent's queues. A caller's number can be forged, so a call gives access only to a contact that it
+//! only within the agent's queues. But taking up a case that the customer started in one of those is like taking its
+//! first conversation. A caller's number can be forged, so a call gives access only to a contact that it
 //! has created. An unverified e-mail gives access to the other unverified e-mails from its address.
 
+use crate::accounts::cluster_config;
 use crate::conversations::conversation::Conversation;
 use crate::customers::contacts::{self, Contact, verified_contact};
 use crate::{ContactId, Db, Result, ThreadId, encryption};
@@ -20,8 +22,8 @@ struct Person {
 }
 
 record! {
-    /// A live conversation of the agent.
-    pub struct Held { contact: ContactId, thread: ThreadId, is_unverified: bool }
+    /// A live conversation of the agent. `case_queue` is the last one in which its customer wrote about its case.
+    pub struct Held { contact: ContactId, thread: ThreadId, is_unverified: bool, case_queue: String }
 }
 
 /// An agent's rights to one root contact.
@@ -41,7 +43,11 @@ impl ContactAccess {
     pub async fn of(db: &Db, agent: &str, root: &ContactId) -> Result<Self> {
         let family = "SELECT id FROM contact WHERE root = $1";
         let sql = format!(
-            "SELECT contact, thread, CASE WHEN origin = 'outbound' OR k.has_new_contact = 0 THEN 1 ELSE 0 END
+            "SELECT contact, thread, CASE WHEN origin = 'outbound' OR k.has_new_contact = 0 THEN 1 ELSE 0 END,
+               COALESCE((SELECT earlier.queue FROM conversation earlier
+                 WHERE earlier.contact = c.contact AND earlier.thread = c.thread AND earlier.case_id = c.case_id
+                   AND earlier.origin = 'inbound' AND earlier.id < c.id AND earlier.case_id <> '' AND k.conversation IS NULL
+                 ORDER BY earlier.id DESC LIMIT 1), '')
              FROM conversation c LEFT JOIN call k ON k.conversation = c.id
              WHERE contact IN ({family}) AND stage <> 'ended' AND owner = $2 AND owner <> ''"
         );
@@ -57,7 +63,8 @@ impl ContactAccess {
             verified: Vec::new(),
             may_change: false,
         };
-        let proofs = held.iter().filter(|held| !held.is_unverified);
+        let queues = cluster_config::settings_of(db, agent).await?.queues.0;
+        let proofs = held.iter().filter(|held| !held.is_unverified || queues.contains(&held.case_queue));
         rights.verified = proofs.map(|held| rights.person(&held.contact, &held.thread)).collect();
         for person in rights.verified.iter().filter(|person| person.contact == *root) {
             // Through an agent's address, only a contact that no other customer has used, such as one made manually.

@@ -12,7 +12,7 @@ use channels::html;
 use channels::incoming::Envelope;
 
 /// The most recipients of an e-mail, in all.
-const RECIPIENTS_MAX: usize = 50;
+pub(crate) const RECIPIENTS_MAX: usize = 50;
 /// The most characters of its HTML.
 const HTML_MAX: usize = 5 * TEXT_MAX;
 /// The ids that it names: the first of its thread, and the latest.
@@ -74,13 +74,17 @@ pub(crate) fn is_with_others(message: &Message) -> bool {
     message.body.marks.iter().any(|mark| matches!(mark, Mark::Forward | Mark::ThirdParty))
 }
 
-fn read_all(typed: &[String]) -> Result<Vec<String>> {
+pub(crate) fn read_recipients(typed: &[String]) -> Result<Vec<String>> {
     let given = typed.iter().filter(|text| !text.trim().is_empty());
     let mut all: Vec<String> =
         given.map(|text| Ok(Address::read(Kind::Email, text, "")?.normal)).collect::<Result<_>>()?;
     let mut seen = std::collections::BTreeSet::new();
     all.retain(|address| seen.insert(address.clone()));
     Ok(all)
+}
+
+pub(crate) fn no_recipient() -> Error {
+    Error::invalid(wording!("no_recipient", "the recipient is missing: give an address under To"))
 }
 
 /// The last message between the company and the customer.
@@ -110,16 +114,13 @@ pub async fn address(
     let mut envelope = Envelope {
         id: new_id(),
         subject: limits::name("subject", &email.subject)?,
-        to: read_all(&email.to)?,
-        cc: read_all(&email.cc)?,
-        bcc: read_all(&email.bcc)?,
+        to: read_recipients(&email.to)?,
+        cc: read_recipients(&email.cc)?,
+        bcc: read_recipients(&email.bcc)?,
         ..Envelope::default()
     };
     if envelope.to.is_empty() {
-        return Err(Error::invalid(wording!(
-            "no_recipient",
-            "the recipient is missing: give an address under To"
-        )));
+        return Err(no_recipient());
     }
 
     let quoted = match email.about {

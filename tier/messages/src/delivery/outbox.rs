@@ -5,6 +5,7 @@ pub use outside::Cause;
 
 use crate::automations::trigger_event::TriggerEvent;
 use crate::base::jobs::{self, JobError, Place};
+use crate::cases::state::State;
 use crate::conversations::conversation::Conversation;
 use crate::maintenance::rerouting;
 use crate::touchpoints::touchpoint_configs::TouchpointConfig;
@@ -33,6 +34,16 @@ pub struct Unread {
     pub first: i64,
     /// The last number that the e-mail covers, once the limits have admitted it.
     pub last: Option<i64>,
+}
+
+/// Where a conversation is transferred to, by the id of an agent or a queue.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+#[allow(missing_docs)]
+pub enum Destination {
+    Agent(String),
+    Queue(String),
+    Inbox(String),
 }
 
 /// A call to make.
@@ -84,6 +95,10 @@ pub enum Task {
     MoveToInbox(Box<Assign>),
     /// It gets this priority.
     Prioritise(i64),
+    /// Its case was reassigned.
+    Transfer(Destination),
+    /// It ends, because its case has entered this state.
+    EndWithCase(State),
     /// The rules are tested for a trigger event.
     #[serde(rename = "Decide")]
     EvaluateRules(Box<TriggerEvent>),
@@ -99,6 +114,7 @@ impl Task {
     fn lane(&self) -> Lane {
         match self {
             Self::Start(_) | Self::Idle | Self::Wake | Self::Leave => Lane::Cluster,
+            Self::Transfer(_) | Self::EndWithCase(_) => Lane::Cluster,
             Self::TakeBack(_) | Self::CallBack(_) | Self::MoveToInbox(_) | Self::Prioritise(_) => {
                 Lane::Cluster
             }
@@ -169,6 +185,8 @@ impl jobs::Task for Task {
             Self::CallBack(_) => "call_back",
             Self::MoveToInbox(_) => "shelve",
             Self::Prioritise(_) => "prioritise",
+            Self::Transfer(_) => "transfer",
+            Self::EndWithCase(_) => "end_with_case",
             Self::EvaluateRules(_) => "decide",
             Self::RunLocalAction(_) => "act",
             Self::RunRemoteAction(_) => "perform",
@@ -186,7 +204,7 @@ pub type Job = jobs::Job<Task>;
 
 /// Queues a task of a conversation whose thread is locked.
 pub(crate) async fn push(tx: &mut Tx, conversation: &Conversation, task: Task) -> Result {
-    if tx.replay().is_some() && matches!(task, Task::Start(_) | Task::Leave) {
+    if tx.replay().is_some() && matches!(task, Task::Start(_) | Task::Leave | Task::EndWithCase(_)) {
         rerouting::mark_conversation(tx, &conversation.id).await?;
     }
     let place = place(tx, conversation, &task).await?;

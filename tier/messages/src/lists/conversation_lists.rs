@@ -3,6 +3,7 @@
 use crate::accounts::cluster_config::{self, Kind};
 use crate::base::limits::PAGE;
 use crate::base::name_comparison::fold;
+use crate::cases::row::{Case, CaseLabel};
 use crate::content::message::Body;
 use crate::conversations::activity;
 use crate::conversations::conversation::{Conversation, Stage};
@@ -42,7 +43,7 @@ record! {
 
 record! {
     /// What else a summary is made from.
-    pub struct Sources { tag_lines: String, connector: String, wrapped_key: Vec<u8>, read_mark: i64 }
+    pub struct Sources { tag_lines: String, connector: String, wrapped_key: Vec<u8>, read_mark: i64, #[serde(skip)] case: Case }
 }
 
 /// The unread messages are counted afterwards.
@@ -53,7 +54,8 @@ const LABELS: &str =
     (SELECT connector FROM entrance WHERE touchpoint = c.touchpoint),
     own.wrapped_key";
 const FROM: &str =
-    "FROM conversation c JOIN contact own ON own.id = c.contact JOIN contact root ON root.id = own.root";
+    "FROM conversation c JOIN contact own ON own.id = c.contact JOIN contact root ON root.id = own.root
+    LEFT JOIN support_case k ON k.id = c.case_id";
 
 /// A conversation as a list shows it.
 #[derive(Debug, Clone, PartialEq, Serialize, ts_rs::TS)]
@@ -80,6 +82,8 @@ pub struct Summary {
     pub call: Option<Call>,
     /// The number of a call's customer; empty if it is withheld.
     pub number: String,
+    /// Absent for a short time after the upgrade from a release without cases.
+    pub case: Option<CaseLabel>,
 }
 
 /// The conversations that a list is taken from.
@@ -105,7 +109,7 @@ pub enum Scope<'a> {
 #[derive(Debug, Clone, Default, PartialEq, Eq, Hash, Deserialize, ts_rs::TS)]
 #[serde(default)]
 pub struct Filter {
-    /// A search for the contact, or for whole words of the subject and the messages; in the live list also for the owner.
+    /// A search for a case's number, for the contact, or for whole words of the subject and the messages; in the live list also for the owner.
     pub search: String,
     /// Whether the reader must not learn of the messages' words.
     #[serde(skip)]
@@ -401,7 +405,8 @@ pub(super) async fn live_ids(store: &Store, column: &str, value: &str) -> Result
 
 /// A page of a list.
 pub async fn page(store: &Store, scope: Scope<'_>, filter: &Filter) -> Result<Page> {
-    let columns = format!("{}, {}, {LABELS}, {READ_MARK}", activity::conversation_columns(), labels::COLUMNS);
+    let (own, case) = (activity::conversation_columns(), Case::columns("k"));
+    let columns = format!("{own}, {}, {LABELS}, {READ_MARK}, {case}", labels::COLUMNS);
     let limit = if matches!(scope, Scope::Work(_)) { WORK_MAX } else { PAGE };
     let wanted = Wanted { after: filter.after.as_ref(), count: limit + 1 };
     let mut select = match indexed(scope, filter) {
@@ -439,7 +444,7 @@ pub async fn summary(store: &Store, id: &ConversationId) -> Result<Summary> {
 }
 
 /// Those of some conversations that exist, as a list shows them.
-pub(crate) async fn summaries(store: &Store, ids: &[ConversationId]) -> Result<Vec<Summary>> {
+pub async fn summaries(store: &Store, ids: &[ConversationId]) -> Result<Vec<Summary>> {
     let mut summaries = Vec::new();
     for ids in ids.chunks(PAGE) {
         summaries.extend(page(store, Scope::Several(ids), &Filter::default()).await?.rows);
@@ -465,11 +470,12 @@ fn summarise(
     let labels = Labels { unread: latest.unread_texts, unread_notes, ..labels };
     let tags = sources.tag_lines.lines().map(str::to_owned).collect();
     let connector = registry::named(&sources.connector);
-    Ok(Summary { labels, preview, tags, ..Summary::of(store, conversation, details, connector, call) })
+    let case = (!sources.case.id.is_empty()).then(|| sources.case.label(store.now()));
+    Ok(Summary { labels, preview, tags, case, ..Summary::of(store, conversation, details, connector, call) })
 }
 
 impl Summary {
-    /// A summary without labels, preview and tags.
+    /// A summary without labels, preview, tags and case.
     pub(super) fn of(
         store: &Store,
         conversation: Conversation,
@@ -490,6 +496,7 @@ impl Summary {
             labels: Labels::default(),
             preview: String::new(),
             tags: Vec::new(),
+            case: None,
         }
     }
 }

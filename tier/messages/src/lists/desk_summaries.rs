@@ -39,7 +39,8 @@ async fn summarise(store: &Store, thread: &ThreadState, state: &ConversationStat
     let connector = touchpoint_configs::connector(store, &row.touchpoint).await?;
     let call = call_record::of_all(store, vec![row]).await?.remove(&row.id);
     let summary = Summary::of(store, row.clone(), row.details(store, &thread.thread)?, connector, call);
-    Ok(Summary { labels, preview: state.totals.preview.clone(), tags: state.tags.clone(), ..summary })
+    let case = thread.case(&row.case_id).map(|case| case.label(store.now()));
+    Ok(Summary { labels, preview: state.totals.preview.clone(), tags: state.tags.clone(), case, ..summary })
 }
 
 /// One conversation. An ended one comes from the store, since the rights to it depend on its contact.

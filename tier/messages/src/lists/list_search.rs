@@ -1,8 +1,9 @@
-//! A list's search: for the contact, or for words of the subject and the messages.
+//! A list's search: for a case's number, for the contact, or for words of the subject and the messages.
 //!
 //! The index of words may be on other servers than the conversations. So its matches are looked up first, and enter
 //! the list's statement as ids.
 
+use crate::cases::locking;
 use crate::customers::contacts::search::Reading;
 use crate::lists::word_index::{self, Query};
 use crate::sql::{Dialect, Statement, Value};
@@ -15,6 +16,13 @@ const FEW: i64 = 3_000;
 /// The conversations of a list that are looked up in the index at once.
 pub(super) const WALKED_AT_ONCE: usize = 1_000;
 
+/// The number in a search such as `1042` or `#1042`.
+#[must_use]
+pub fn case_number(text: &str) -> Option<i64> {
+    let digits = text.trim().trim_matches(['[', ']']).trim_start_matches('#').trim();
+    digits.parse().ok().filter(|_| digits.bytes().all(|byte| byte.is_ascii_digit()))
+}
+
 pub(crate) struct Search {
     dialect: Dialect,
     account: String,
@@ -22,6 +30,8 @@ pub(crate) struct Search {
     words: Query,
     /// The conversations that are known to have the words.
     matches: BTreeSet<ConversationId>,
+    /// Those of the case whose number it is.
+    numbered: Vec<ConversationId>,
     /// Whether it finds few contacts.
     pub(crate) is_narrow: bool,
 }
@@ -41,7 +51,13 @@ impl Search {
         let in_messages = !subjects_only && word_index::setting(store, &account).await?.is_enabled;
         let words = Query::read(store, &account, text, in_messages, FEW).await?;
         let (dialect, matches) = (store.dialect, BTreeSet::new());
-        let mut search = Self { dialect, account, readings, words, matches, is_narrow: false };
+        let mut numbered = Vec::new();
+        if let Some(number) = case_number(text)
+            && let Some(case) = locking::numbered(store, &account, number).await?
+        {
+            numbered = store.all(locking::CONVERSATION_IDS, args![case.id]).await?;
+        }
+        let mut search = Self { dialect, account, readings, words, matches, numbered, is_narrow: false };
         let mut count = Statement::default();
         count.push("SELECT COUNT(*) FROM (", args![]);
         search.push_contacts(&mut count);
@@ -83,7 +99,7 @@ impl Search {
     /// Appends a condition that leads from the indexes to the conversations `c` that may match.
     pub(crate) fn push_candidates(&self, select: &mut Statement) {
         let matches = format!("AND c.id IN (SELECT item.value FROM {}", self.dialect.items("?"));
-        select.push(&matches, vec![Value::array(&self.matches)]);
+        select.push(&matches, vec![Value::array(self.matches.iter().chain(&self.numbered))]);
         select.push(
             "UNION SELECT id FROM conversation WHERE contact IN (SELECT id FROM contact WHERE root IN (",
             args![],
@@ -95,7 +111,7 @@ impl Search {
     /// Appends its condition on the conversation `c` and the contact `root`.
     pub(crate) fn push_condition(&self, select: &mut Statement) {
         let matches = format!("AND (c.id IN (SELECT item.value FROM {})", self.dialect.items("?"));
-        select.push(&matches, vec![Value::array(&self.matches)]);
+        select.push(&matches, vec![Value::array(self.matches.iter().chain(&self.numbered))]);
         select.push("OR EXISTS (SELECT 1 FROM term WHERE term.contact = root.id AND (FALSE", args![]);
         for reading in &self.readings {
             select.push("OR", args![]);

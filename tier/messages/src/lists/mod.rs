@@ -5,5 +5,5 @@ pub mod desk_summaries;
 pub(crate) mod inbox;
 pub mod inbox_pages;
 mod latest_messages;
-pub(crate) mod list_search;
+pub mod list_search;
 pub mod word_index;

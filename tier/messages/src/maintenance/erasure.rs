@@ -1,6 +1,7 @@
 //! Erasure of a contact, and retention by age.
 
 use crate::base::limits::PAGE;
+use crate::cases::erasure as cases;
 use crate::content::attachments;
 use crate::conversations::{conversation, threads};
 use crate::customers::contacts;
@@ -19,6 +20,8 @@ enum Link {
     Contact,
     /// The row is the contact.
     Own,
+    /// It goes with the last conversation of its case.
+    Case,
     /// It holds no data of a customer.
     None,
 }
@@ -26,7 +29,8 @@ enum Link {
 const OF_CONVERSATION: &[&str] = &["seen", "run", "tag", "word", "firing", "deed", "outside_link", "call"];
 
 /// Every table, in the order of erasure.
-const TABLES: [(Link, &[&str]); 17] = [
+const TABLES: [(Link, &[&str]); 20] = [
+    (Link::Case, &["support_case", "case_link"]),
     (
         Link::Thread,
         &[
@@ -61,6 +65,8 @@ const TABLES: [(Link, &[&str]); 17] = [
         Link::None,
         &["saved_report", "report_schedule", "report_mailing", "report_key", "report_job", "live_layout"],
     ),
+    (Link::None, &["solution", "sla_result"]),
+    (Link::None, &["case_view", "sla_policy", "schedule", "custom_field", "company", "company_domain"]),
     (Link::None, &["staff", "signature", "provider_subject", "session", "link", "guess", "desk", "audit"]),
     (Link::None, &["key_check", "generation", "mark", "account", "domain", "lease"]),
     (Link::None, &["resource", "entrance", "former_secret", "credential", "health", "exchange", "template"]),
@@ -104,6 +110,7 @@ pub(crate) async fn delete_contact(tx: &mut Tx, contact: &ContactId) -> Result {
         )));
     }
     let conversation_ids: Vec<ConversationId> = tx.all(&ids_in("conversation"), args![root]).await?;
+    cases::release(tx, &conversation_ids).await?;
     let (threads, is_listed) = (Value::array(&thread_ids), tx.dialect.is_in("$1"));
     attachments::delete(tx, &format!("thread {is_listed}"), vec![threads.clone()]).await?;
     provider_ids::remember(tx, &format!("thread {is_listed}"), vec![threads.clone()]).await?;
@@ -113,7 +120,7 @@ pub(crate) async fn delete_contact(tx: &mut Tx, contact: &ContactId) -> Result {
             Link::Conversation => ("conversation", Value::array(&conversation_ids)),
             Link::Contact => ("contact", Value::array(&contact_ids)),
             Link::Own => ("id", Value::array(&contact_ids)),
-            Link::None => continue,
+            Link::Case | Link::None => continue,
         };
         for table in tables {
             let sql = format!("DELETE FROM {table} WHERE {column} {is_listed}");
@@ -128,10 +135,11 @@ pub(crate) async fn delete_contact(tx: &mut Tx, contact: &ContactId) -> Result {
     Ok(())
 }
 
-/// Deletes a page of a domain's conversations that ended before a time. True if there may be more.
+/// Deletes a page of a domain's conversations that ended before a time, unless their cases are unsolved. True if there may be more.
 pub async fn expire(store: &Store, domain: &str, before: i64) -> Result<bool> {
     let sql = format!(
-        "SELECT id FROM conversation WHERE domain = $1 AND ended_at < $2 ORDER BY ended_at LIMIT {PAGE}"
+        "SELECT id FROM conversation c WHERE domain = $1 AND ended_at < $2 AND NOT {} ORDER BY ended_at LIMIT {PAGE}",
+        cases::IS_UNSOLVED
     );
     let expired: Vec<ConversationId> = store.all(&sql, args![domain, before]).await?;
     for id in &expired {
@@ -151,6 +159,7 @@ pub async fn expire(store: &Store, domain: &str, before: i64) -> Result<bool> {
 /// A thread goes with its last conversation, and an anonymous contact with its last thread.
 async fn delete(tx: &mut Tx, id: &ConversationId) -> Result {
     let (thread, _) = conversation::lock(tx, id).await?;
+    cases::release(tx, std::slice::from_ref(id)).await?;
     let sql = "SELECT number FROM message WHERE thread = $1 AND conversation = $2";
     let numbers: Vec<i64> = tx.all(sql, args![thread.id, id]).await?;
     if !numbers.is_empty() {

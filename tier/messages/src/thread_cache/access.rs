@@ -4,11 +4,12 @@ pub(crate) use super::index::Key;
 
 use super::state::{ConversationState, Seen, ThreadState};
 use super::upkeep::{ThreadCache, prepare_commit, reload_outdated};
-use super::working_set::LockedThreads;
+use super::working_set::{LockedThreads, Unsaved};
 use super::{load, locks};
+use crate::cases::row::Case;
 use crate::content::head::Head;
 use crate::conversations::thread_row::Thread;
-use crate::{ConversationId, Db, Error, Result, ThreadId, Tx};
+use crate::{CaseId, ConversationId, Db, Error, Result, ThreadId, Tx};
 use futures::FutureExt;
 use futures::future::try_join_all;
 use std::collections::BTreeSet;
@@ -23,12 +24,38 @@ fn cached(db: &Db, key: Key<'_>) -> Option<Arc<ThreadState>> {
 
 /// A thread that this transaction has locked.
 pub(crate) async fn locked(db: &Db, key: Key<'_>) -> Result<Option<Arc<ThreadState>>> {
+    bring_up_to_date(db).await?;
+    let find = |set: &mut LockedThreads| set.find(key).map(|locked| Arc::clone(&locked.present));
+    Ok(db.with_working_set(find).flatten())
+}
+
+async fn bring_up_to_date(db: &Db) -> Result {
     let is_outdated = |set: &mut LockedThreads| set.threads.iter().any(|locked| locked.is_outdated);
     if db.with_working_set(is_outdated) == Some(true) {
         reload_outdated(db).boxed().await?;
     }
-    let find = |set: &mut LockedThreads| set.find(key).map(|locked| Arc::clone(&locked.present));
-    Ok(db.with_working_set(find).flatten())
+    Ok(())
+}
+
+/// A case that this transaction has locked, by its row or by its only thread.
+pub(crate) async fn locked_case(db: &Db, id: &CaseId) -> Result<Option<Case>> {
+    bring_up_to_date(db).await?;
+    Ok(db.with_working_set(|set: &mut LockedThreads| set.case(id).cloned()).flatten())
+}
+
+/// Keeps a case whose row this transaction has just locked.
+pub(crate) fn hold_case(tx: &Tx, case: &Case) {
+    with_set(tx, |set| set.set_case(case, None));
+}
+
+/// Adds a new case, which is locked.
+pub(crate) fn create_case(tx: &Tx, case: &Case) {
+    with_set(tx, |set| set.set_case(case, Some(Unsaved::Insert)));
+}
+
+/// Replaces a locked case.
+pub(crate) fn put_case(tx: &Tx, case: &Case) {
+    with_set(tx, |set| set.set_case(case, Some(Unsaved::Update)));
 }
 
 /// A state that needs no query: a locked one, or a cached one if the reader accepts those.

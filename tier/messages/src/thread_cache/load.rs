@@ -2,6 +2,7 @@
 
 use super::index::Key;
 use super::state::{ConversationState, RECENT_BYTES_MAX, RECENT_MAX, Seen, StoredMessage, ThreadState};
+use crate::cases::row::Case;
 use crate::content::body::Body;
 use crate::content::head::Head;
 use crate::conversations::activity::{self, Activity};
@@ -102,12 +103,19 @@ pub(super) async fn state(db: &Db, thread: Thread) -> Result<(ThreadState, bool)
     state.drop_oldest_messages(last_unread.map_or(0, |position| position + 1));
 
     let mut queries: Vec<Statement> = rows.iter().flat_map(conversation_queries).collect();
+    let sql = format!(
+        "SELECT {} FROM support_case k WHERE id {} ORDER BY id",
+        Case::columns("k"),
+        db.dialect.is_in("$1")
+    );
+    queries.push(Statement::new(sql, vec![Value::array(rows.iter().map(|row| &row.case_id))]));
     let sql = format!("SELECT version, {} FROM thread WHERE id = $1", Activity::columns("thread"));
     queries.push(Statement::new(sql, args![state.thread.id]));
     let mut results = Results::of(db, queries).await?;
     for row in rows {
         state.conversations.push(read_conversation(db, &state.thread, row, &mut results)?);
     }
+    state.cases = results.next()?;
     state.trim();
     let Some((version, stored_activity)) = results.next::<(i64, Activity)>()?.pop() else {
         return Ok((state, false));

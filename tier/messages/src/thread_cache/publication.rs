@@ -39,6 +39,7 @@ pub(super) fn encode(encoder: &mut Encoder, base: Option<&ThreadState>, state: &
         encoder.list(&conversation.tags, |encoder, tag| encoder.row(args![tag]));
         encoder.list(conversation.run.as_slice(), |encoder, run| encoder.record(run));
     });
+    encoder.list(&state.cases, |encoder, case| encoder.record(case));
     let is_known = |message: &&Arc<StoredMessage>| {
         base.is_some_and(|base| base.recent.iter().any(|known| Arc::ptr_eq(known, message)))
     };
@@ -69,6 +70,7 @@ pub(super) fn decode(decoder: &mut Decoder<'_>) -> Result<Change> {
             ..ConversationState::default()
         })
     })?;
+    let cases = decoder.list(Decoder::row)?;
     let recent = decoder.list(|decoder| {
         let head: Head = decoder.row()?;
         Ok(Arc::new(StoredMessage {
@@ -83,6 +85,7 @@ pub(super) fn decode(decoder: &mut Decoder<'_>) -> Result<Change> {
             thread,
             stored_activity,
             conversations,
+            cases,
             recent,
             recent_from,
             older_change,

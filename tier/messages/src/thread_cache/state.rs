@@ -1,5 +1,6 @@
 //! A thread's state, and the pure functions that change it.
 
+use crate::cases::row::Case;
 use crate::content::head::{Head, Kind};
 use crate::conversations::activity::Activity;
 use crate::conversations::conversation_row::{Author, Conversation};
@@ -7,7 +8,7 @@ use crate::conversations::thread_row::Thread;
 use crate::delivery::delivery_state::StoredDelivery;
 use crate::reporting::leg_row::Leg;
 use crate::self_service::run_row::Row as Run;
-use crate::{ConversationId, encryption};
+use crate::{CaseId, ConversationId, encryption};
 use std::sync::Arc;
 
 /// The latest messages that a state keeps.
@@ -16,9 +17,12 @@ pub(super) const RECENT_BYTES_MAX: usize = 16 << 10;
 /// The low bits of a version are random. A restore or a failover may take a version back, and the next change then does
 /// not get the same one.
 const RANDOM_BITS: u32 = 20;
-/// About the memory of a conversation or a message without its texts.
+/// What each change adds to a version.
+pub(crate) const VERSION_STEP: i64 = 1 << RANDOM_BITS;
+/// About the memory of a conversation, a message or a case without its texts.
 const CONVERSATION_BYTES: usize = 2_000;
 const MESSAGE_BYTES: usize = 300;
+const CASE_BYTES: usize = 1_000;
 
 /// A message as it is stored.
 #[derive(Debug, Clone, PartialEq)]
@@ -80,6 +84,8 @@ pub(crate) struct ThreadState {
     /// As it is stored in the thread's row. The conversations have the present values.
     pub(crate) stored_activity: Activity,
     pub(crate) conversations: Vec<ConversationState>,
+    /// Copies of the cases of those conversations. Only [`Self::exact_case`] is sure to be up to date.
+    pub(crate) cases: Vec<Case>,
     /// All messages from the number `recent_from` on, in order.
     pub(crate) recent: Vec<Arc<StoredMessage>>,
     pub(crate) recent_from: i64,
@@ -173,6 +179,22 @@ impl ThreadState {
         self.conversations.iter_mut().find(|conversation| conversation.row.id == *id)
     }
 
+    pub(crate) fn case(&self, id: &CaseId) -> Option<&Case> {
+        self.cases.iter().find(|case| case.id == *id)
+    }
+
+    /// A case that has no other thread, and so changes only under this thread's lock.
+    pub(super) fn exact_case(&self, id: &CaseId) -> Option<&Case> {
+        self.case(id).filter(|case| case.thread == self.thread.id && !case.has_several_threads)
+    }
+
+    /// Replaces its copy of a case. [`Self::trim`] drops it if no conversation belongs to it.
+    pub(super) fn set_case(&mut self, case: &Case) {
+        self.cases.retain(|other| other.id != case.id);
+        self.cases.push(case.clone());
+        self.cases.sort_by(|one, other| one.id.cmp(&other.id));
+    }
+
     /// What the thread's row is to store of its last conversation.
     pub(super) fn activity(&self) -> Activity {
         let of = |last: &ConversationState| {
@@ -238,6 +260,7 @@ impl ThreadState {
     pub(super) fn trim(&mut self) {
         let last = &self.thread.conversation;
         self.conversations.retain(|one| one.row.ended_at.is_none() || one.row.id == *last);
+        self.cases.retain(|case| self.conversations.iter().any(|one| one.row.case_id == case.id));
         for conversation in &mut self.conversations {
             // A new segment may correct the outcome of the one before it.
             conversation.legs.drain(..conversation.legs.len().saturating_sub(2));
@@ -265,6 +288,7 @@ impl ThreadState {
         };
         let conversations: usize = self.conversations.iter().map(of_conversation).sum();
         let messages: usize = self.recent.iter().map(|message| MESSAGE_BYTES + message.body.len()).sum();
-        CONVERSATION_BYTES + self.thread.details.len() + conversations + messages
+        let cases: usize = self.cases.iter().map(|case| CASE_BYTES + case.content.len()).sum();
+        CONVERSATION_BYTES + self.thread.details.len() + conversations + cases + messages
     }
 }

@@ -100,10 +100,12 @@ pub(super) async fn reload_outdated(db: &Db) -> Result {
 /// Arranges for a transaction's states to enter the cache, and to be published, after its commit.
 pub(super) async fn prepare_commit(tx: &Tx) -> Result {
     reload_outdated(tx).await?;
-    let LockedThreads { threads, deleted, locks } = tx.with_working_set(std::mem::take).unwrap_or_default();
+    let LockedThreads { threads, cases, deleted, locks } =
+        tx.with_working_set(std::mem::take).unwrap_or_default();
     let mut states = Vec::new();
     for Locked { base, saved, mut present, .. } in threads {
         drop(saved);
+        cases.iter().for_each(|locked| Arc::make_mut(&mut present).set_case(&locked.case));
         Arc::make_mut(&mut present).trim();
         states.push(Arc::clone(&present));
         tx.publish(Box::new(move |encoder| publication::encode(encoder, base.as_deref(), &present)));
@@ -123,7 +125,18 @@ pub(super) async fn prepare_commit(tx: &Tx) -> Result {
 
 impl RowCache for ThreadCache {
     fn tables(&self) -> &'static [&'static str] {
-        &["thread", "conversation", "message", "delivery", "leg", "traffic", "seen", "tag", "run"]
+        &[
+            "thread",
+            "conversation",
+            "message",
+            "delivery",
+            "leg",
+            "traffic",
+            "seen",
+            "tag",
+            "run",
+            "support_case",
+        ]
     }
 
     fn working_set(&self) -> Box<dyn WorkingSet> {

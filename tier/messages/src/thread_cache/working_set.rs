@@ -5,12 +5,13 @@
 use super::index::Key;
 use super::locks::Lock;
 use super::state::ThreadState;
+use crate::cases::row::Case;
 use crate::conversations::conversation_row::Conversation;
 use crate::conversations::thread_row::Thread;
 use crate::reporting::leg_row::Leg;
 use crate::self_service::run_row::Row as Run;
 use crate::sql::Record;
-use crate::{ThreadId, Write};
+use crate::{CaseId, ThreadId, Write};
 use std::sync::Arc;
 use store::cache::WorkingSet;
 
@@ -29,9 +30,22 @@ pub(super) struct Locked {
     pub(super) is_outdated: bool,
 }
 
+/// A case that the transaction has locked by its row, or has changed.
+pub(super) struct LockedCase {
+    pub(super) case: Case,
+    pub(super) unsaved: Option<Unsaved>,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Unsaved {
+    Insert,
+    Update,
+}
+
 #[derive(Default)]
 pub(super) struct LockedThreads {
     pub(super) threads: Vec<Locked>,
+    pub(super) cases: Vec<LockedCase>,
     /// Those that a statement has deleted.
     pub(super) deleted: Vec<ThreadId>,
     /// A planned transaction's turns. They end once its states are in the cache.
@@ -41,6 +55,19 @@ pub(super) struct LockedThreads {
 impl LockedThreads {
     pub(super) fn find(&mut self, key: Key<'_>) -> Option<&mut Locked> {
         self.threads.iter_mut().find(|locked| key.fits(&locked.present))
+    }
+
+    /// A case that this transaction has locked, by its row or by its only thread.
+    pub(super) fn case(&self, id: &CaseId) -> Option<&Case> {
+        let own = self.cases.iter().map(|locked| &locked.case).find(|case| case.id == *id);
+        own.or_else(|| self.threads.iter().find_map(|locked| locked.present.exact_case(id)))
+    }
+
+    pub(super) fn set_case(&mut self, case: &Case, unsaved: Option<Unsaved>) {
+        match self.cases.iter_mut().find(|locked| locked.case.id == case.id) {
+            Some(locked) => *locked = LockedCase { case: case.clone(), unsaved: locked.unsaved.or(unsaved) },
+            None => self.cases.push(LockedCase { case: case.clone(), unsaved }),
+        }
     }
 
     /// Adds a thread at its next version. `stored` is `None` for a new one.
@@ -73,10 +100,17 @@ impl WorkingSet for LockedThreads {
                 add_writes(&mut writes, saved.replace(Arc::clone(present)).as_deref(), present);
             }
         }
+        for LockedCase { case, unsaved } in &mut self.cases {
+            writes.extend(unsaved.take().map(|unsaved| match unsaved {
+                Unsaved::Insert => Write::insert_record(case).within("id"),
+                Unsaved::Update => Write::update_record(case, &["id"], &Case::CHANGING),
+            }));
+        }
         writes
     }
 
     fn mark_outdated(&mut self) -> bool {
+        self.cases.retain(|locked| locked.unsaved.is_some());
         self.threads.iter_mut().for_each(|locked| locked.is_outdated = true);
         !self.threads.is_empty() || !self.deleted.is_empty()
     }

@@ -54,7 +54,7 @@ fn of_hours(fact: Fact) -> Choices {
         Fact::Presence => &[&[Presence]],
         Fact::Traffic => &[&[Channel, Direction, Author]],
         Fact::Rating => &[&[Score]],
-        Fact::Survey | Fact::Journey | Fact::BotTalk => &[],
+        Fact::Survey | Fact::Journey | Fact::BotTalk | Fact::Solution | Fact::SlaResult => &[],
     }
 }
 
@@ -90,6 +90,18 @@ fn of_days(fact: Fact) -> Choices {
         Fact::Survey => &[&[Queue, Channel, Touchpoint], &[Queue, Agent]],
         Fact::Journey => &[&[Queue, Channel, Touchpoint, Outcome, Flow]],
         Fact::BotTalk => &[&[Queue, Channel, Touchpoint, Outcome, Flow, Bot]],
+        Fact::Solution => &[
+            &[Queue, Channel, Touchpoint, Priority, SlaPolicy],
+            &[Queue, Field],
+            &[Queue, Agent],
+            &[Queue, Company],
+        ],
+        Fact::SlaResult => &[
+            &[Queue, Channel, Touchpoint, Priority, SlaPolicy, SlaTarget],
+            &[Queue, Field, SlaTarget],
+            &[Queue, Agent, SlaTarget],
+            &[Queue, Company, SlaTarget],
+        ],
     }
 }
 

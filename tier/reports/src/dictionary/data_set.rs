@@ -16,6 +16,7 @@ words! {
         Ratings = "ratings",
         Flows = "flows",
         Deliveries = "deliveries",
+        Cases = "cases",
     }
 }
 
@@ -33,6 +34,7 @@ impl DataSet {
             Self::Ratings => text!("data_set.ratings.title"),
             Self::Flows => text!("data_set.flows.title"),
             Self::Deliveries => text!("data_set.deliveries.title"),
+            Self::Cases => text!("data_set.cases.title"),
         };
         text.in_language(language)
     }
@@ -47,6 +49,7 @@ impl DataSet {
             Self::Ratings => text!("data_set.ratings.about"),
             Self::Flows => text!("data_set.flows.about"),
             Self::Deliveries => text!("data_set.deliveries.about"),
+            Self::Cases => text!("data_set.cases.about"),
         };
         text.in_language(language)
     }
@@ -174,6 +177,18 @@ impl DataSet {
                 BotMeanMs,
             ],
             Self::Deliveries => &[Deliveries, FailedDeliveries, FailureRate],
+            Self::Cases => &[
+                CasesSolved,
+                CasesReopened,
+                ReopenRate,
+                FirstContactResolution,
+                CaseResolutionMeanMs,
+                CaseResolutionP50Ms,
+                CaseResolutionP90Ms,
+                SlaTargets,
+                SlaMissed,
+                SlaAttainment,
+            ],
         }
     }
 
@@ -190,6 +205,9 @@ impl DataSet {
             Self::Ratings => &[Queue, Agent, Channel, Touchpoint, Score],
             Self::Flows => &[Queue, Channel, Touchpoint, Outcome, Flow, Bot],
             Self::Deliveries => &[Queue, Agent, Channel, Touchpoint, Author, Cause],
+            Self::Cases => {
+                &[Queue, Agent, Channel, Touchpoint, Priority, Company, Field, SlaPolicy, SlaTarget]
+            }
         };
         dimension.is_time() || own.contains(&dimension)
     }

@@ -41,6 +41,11 @@ words! {
         Flow = "flow",
         Bot = "bot",
         Cause = "cause",
+        Company = "company",
+        /// The value of a choice or yes/no field, as in `Product: Bicycle`. A case is in the row of each of its values.
+        Field = "field",
+        SlaPolicy = "sla_policy",
+        SlaTarget = "sla_target",
     }
 }
 
@@ -76,6 +81,10 @@ impl Dimension {
             Self::Flow => text!("dimension.flow"),
             Self::Bot => text!("dimension.bot"),
             Self::Cause => text!("dimension.cause"),
+            Self::Company => text!("dimension.company"),
+            Self::Field => text!("dimension.field"),
+            Self::SlaPolicy => text!("dimension.sla_policy"),
+            Self::SlaTarget => text!("dimension.sla_target"),
         };
         text.in_language(language)
     }
@@ -84,6 +93,11 @@ impl Dimension {
     #[must_use]
     pub fn is_time(self) -> bool {
         self <= Self::HourOfDay
+    }
+
+    /// Whether a fact can have several values, which are joined into one key.
+    pub(crate) fn has_several_values(self) -> bool {
+        matches!(self, Self::Tag | Self::Field)
     }
 
     /// A fact's dimensions other than time, in stored order. Increase `aggregates::FORMAT` when you change them.
@@ -98,6 +112,10 @@ impl Dimension {
             Fact::Survey => &[Queue, Agent, Channel, Touchpoint],
             Fact::Journey => &[Queue, Channel, Touchpoint, Outcome, Flow],
             Fact::BotTalk => &[Queue, Channel, Touchpoint, Outcome, Flow, Bot],
+            Fact::Solution => &[Queue, Agent, Channel, Touchpoint, Priority, Company, Field, SlaPolicy],
+            Fact::SlaResult => {
+                &[Queue, Agent, Channel, Touchpoint, Priority, Company, Field, SlaPolicy, SlaTarget]
+            }
         }
     }
 

@@ -121,4 +121,15 @@ measures! {
     BotFailed = "bot_failed", Count, Down, Count(BotFailed);
     BotSolvedRate = "bot_solved_rate", Share, Up, Share(BotSolved, WithBot);
     BotMeanMs = "bot_mean_ms", Ms, Neither, Mean(WithBot);
+
+    CasesSolved = "cases_solved", Count, Up, Count(Solution);
+    CasesReopened = "cases_reopened", Count, Down, Count(Reopened);
+    ReopenRate = "reopen_rate", Share, Down, Share(Reopened, Solution);
+    FirstContactResolution = "first_contact_resolution", Share, Up, Share(FirstContact, CaseResolution);
+    CaseResolutionMeanMs = "case_resolution_mean_ms", Ms, Down, Mean(CaseResolution);
+    CaseResolutionP50Ms = "case_resolution_p50_ms", Ms, Down, Percentile(CaseResolution, 50);
+    CaseResolutionP90Ms = "case_resolution_p90_ms", Ms, Down, Percentile(CaseResolution, 90);
+    SlaTargets = "sla_targets", Count, Neither, Count(SlaResult);
+    SlaMissed = "sla_missed", Count, Down, Count(SlaMissed);
+    SlaAttainment = "sla_attainment", Share, Up, Share(SlaMet, SlaResult);
 }

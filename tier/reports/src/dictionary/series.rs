@@ -86,6 +86,16 @@ pub(crate) enum Series {
     BotHandedOver,
     BotLeft,
     BotFailed,
+
+    Solution,
+    Reopened,
+    /// Only a solution that has lasted has a value.
+    CaseResolution,
+    FirstContact,
+
+    SlaResult,
+    SlaMet,
+    SlaMissed,
 }
 
 impl Series {
@@ -100,6 +110,8 @@ impl Series {
             Fact::Survey => (Self::Request, Self::AnsweredRequest),
             Fact::Journey => (Self::Run, Self::InFlow),
             Fact::BotTalk => (Self::WithBot, Self::BotFailed),
+            Fact::Solution => (Self::Solution, Self::FirstContact),
+            Fact::SlaResult => (Self::SlaResult, Self::SlaMissed),
         };
         &Self::VARIANTS[first as usize..=last as usize]
     }
@@ -126,6 +138,7 @@ impl Series {
                 | Resolution
                 | BusinessResolution
                 | Reply
+                | CaseResolution
         )
     }
 

@@ -27,6 +27,7 @@ const OUTCOMES: &[Value] = values!["outcome":
     "completed", "abandoned", "closed", "expired", "owner_lost", "moved", "refused", "unknown", "automatic",
     "transferred", "overflow", "desk_lost", "agent_gone", "busy", "no_answer", "wrong_number", "cancelled",
     "agent_unreached", "interrupted", "assigned", "fallback", "left", "solved", "handed_over", "failed",
+    "pending", "on_hold",
 ];
 
 const PRESENCES: &[Value] = values!["presence":
@@ -49,6 +50,8 @@ const CAUSES: &[Value] = values!["cause":
     "provider_busy", "no_answer", "private_address", "bad_address", "store",
 ];
 
+const SLA_TARGETS: &[Value] = values!["sla_target": "first_reply", "next_reply", "resolution"];
+
 impl Dimension {
     fn fixed_values(self) -> &'static [Value] {
         match self {
@@ -61,6 +64,7 @@ impl Dimension {
             Self::Author => AUTHORS,
             Self::Score => SCORES,
             Self::Cause => CAUSES,
+            Self::SlaTarget => SLA_TARGETS,
             _ => &[],
         }
     }

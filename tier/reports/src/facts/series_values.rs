@@ -1,4 +1,4 @@
-//! Extracts the series values of an offer, message, rating, flow run or bot session.
+//! Extracts the series values of an offer, message, rating, flow run, bot session, solved case or SLA target.
 
 use super::Values;
 use super::source::Observed;
@@ -110,5 +110,33 @@ impl Observed for BotTalk {
         values.count(Series::BotHandedOver, self.outcome == "handed_over");
         values.count(Series::BotLeft, self.outcome == "left");
         values.count(Series::BotFailed, self.outcome == "failed");
+    }
+}
+
+record! {
+    pub struct Solution { resolution_ms: i64, is_first_contact: bool, is_reopened: bool }
+}
+
+impl Observed for Solution {
+    const COLUMNS: &str = "f.resolution_ms, f.is_first_contact, f.is_reopened";
+
+    fn observe(&self, values: &mut Values) {
+        values.count(Series::Solution, true);
+        values.count(Series::Reopened, self.is_reopened);
+        values.add(Series::CaseResolution, (!self.is_reopened).then_some(self.resolution_ms));
+        values.count(Series::FirstContact, self.is_first_contact && !self.is_reopened);
+    }
+}
+
+record! {
+    pub struct SlaResult { is_met: bool }
+}
+
+impl Observed for SlaResult {
+    const COLUMNS: &str = "f.is_met";
+
+    fn observe(&self, values: &mut Values) {
+        values.count(Series::SlaResult, true);
+        values.count(if self.is_met { Series::SlaMet } else { Series::SlaMissed }, true);
     }
 }

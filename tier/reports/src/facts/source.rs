@@ -1,6 +1,6 @@
 //! The SQL that reads each kind of fact. Aggregates and lists share it, so that a figure agrees with its drill-down.
 
-use super::series_values::{BotTalk, Journey, Message, Offer, Rating, Survey};
+use super::series_values::{BotTalk, Journey, Message, Offer, Rating, SlaResult, Solution, Survey};
 use super::{Leg, Values};
 use crate::Dimension;
 use messages::Result;
@@ -49,6 +49,8 @@ impl Source {
             Fact::Survey => Self::new::<Survey>(fact, "", LAST_PART, "f.asked_at"),
             Fact::Journey => Self::new::<Journey>(fact, FIRST_LEG, "l.part", "f.began_at"),
             Fact::BotTalk => Self::new::<BotTalk>(fact, FIRST_LEG, "l.part", "f.position"),
+            Fact::Solution => Self::new::<Solution>(fact, "", LAST_PART, "f.id"),
+            Fact::SlaResult => Self::new::<SlaResult>(fact, "", LAST_PART, "f.id"),
         })
     }
 
@@ -57,11 +59,11 @@ impl Source {
         Self { fact, join, part, rank, columns: T::COLUMNS, observe }
     }
 
-    /// Whether SQL can filter by a dimension. Tags are joined into one key, and a message's leg is read separately.
+    /// Whether SQL can filter by a dimension. Tags and fields are joined into one key, and a message's leg is read separately.
     pub(crate) fn can_filter_by(&self, dimension: Dimension) -> bool {
         !matches!(
             (self.fact, dimension),
-            (_, Dimension::Tag) | (Fact::Traffic, Dimension::Queue | Dimension::Agent)
+            (_, Dimension::Tag | Dimension::Field) | (Fact::Traffic, Dimension::Queue | Dimension::Agent)
         )
     }
 
@@ -70,7 +72,7 @@ impl Source {
         use Dimension::*;
         let expression = match (self.fact, dimension) {
             (Fact::Leg, Direction) => "f.origin",
-            (Fact::Leg, Priority) => "CAST(f.priority AS TEXT)",
+            (_, Priority) => "CAST(f.priority AS TEXT)",
             (Fact::Leg, Tag) => TAGS,
             (Fact::Offer, Channel) => "l.channel",
             (Fact::Offer, Touchpoint) => "l.touchpoint",
@@ -82,6 +84,9 @@ impl Source {
             }
             (Fact::Traffic, Cause) => "f.failure",
             (Fact::Rating, Score) => "CAST(f.score AS TEXT)",
+            (_, Field) => "f.fields",
+            (_, SlaPolicy) => "f.policy",
+            (_, SlaTarget) => "f.target",
             (_, column) => return format!("f.{}", column.word()),
         };
         expression.to_owned()

@@ -3,9 +3,14 @@
 use super::{Reader, Scope};
 use crate::{Dimension, Key};
 use messages::accounts::cluster_config::{self, Kind, Resource};
+use messages::cases::policies;
+use messages::customers::custom_fields::{self, Field};
 use messages::self_service::{bots, flows};
 use messages::{Db, Result};
 use std::collections::{BTreeMap, BTreeSet};
+
+/// Further companies are reached by clicking a row that is grouped by company.
+const COMPANIES_MAX: usize = 2_000;
 
 impl Reader<'_> {
     /// The values within the user's rights, by dimension. Deleted queues, agents and touchpoints come last.
@@ -27,7 +32,20 @@ impl Reader<'_> {
             queues.iter().flat_map(|queue| queue.dispositions.iter()).collect();
         let flows = flows::list(db, &domain.id).await?.into_iter();
         let bots = bots::names(db, &domain.id).await?.into_iter();
+        let fields = custom_fields::list(db, &domain.account).await?;
+        let values_of = |field: &Field| {
+            field.listed_values().iter().map(|value| field.report_key(value)).collect::<Vec<_>>()
+        };
+        let field_values: BTreeSet<String> = fields.iter().flat_map(values_of).collect();
+        let sql = format!(
+            "SELECT id, name FROM company WHERE account = $1 ORDER BY folded_name LIMIT {COMPANIES_MAX}"
+        );
+        let companies = db.all::<(String, String)>(&sql, args![domain.account]).await?.into_iter();
+        let policies = policies::list(db, &domain.id).await?.into_iter();
         Ok(BTreeMap::from([
+            (Dimension::Field, keys_of_words(&field_values)),
+            (Dimension::Company, companies.map(|(id, name)| Key { id, name }).collect()),
+            (Dimension::SlaPolicy, policies.map(|policy| Key { id: policy.id, name: policy.name }).collect()),
             (Dimension::Disposition, keys_of_words(dispositions)),
             (Dimension::Queue, keys_of_resources(queues)),
             (Dimension::Agent, keys_of_resources(agents)),

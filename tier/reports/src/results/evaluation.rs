@@ -62,7 +62,7 @@ impl Evaluation {
             }
             let id = aggregation.groups.keys.text(code as u32);
             let name = match dimension {
-                Dimension::Disposition | Dimension::Tag | Dimension::DeclineReason => id,
+                Dimension::Disposition | Dimension::Tag | Dimension::Field | Dimension::DeclineReason => id,
                 _ => self.names.of(id),
             };
             let name = dimension.name_of(name, self.language);

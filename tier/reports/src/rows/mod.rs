@@ -104,7 +104,8 @@ pub async fn page(
         None => Disclosure::All,
     };
     let customers = customers::read(store, &conversations, disclosure, language).await?;
-    let names = Arc::new(Names::read(store, &rights.domain, Dimension::ALL).await?);
+    let named = [Dimension::Queue, Dimension::Agent, Dimension::Touchpoint, Dimension::Flow, Dimension::Bot];
+    let names = Arc::new(Names::read(store, &rights.domain, &named).await?);
     let rows = match list {
         List::Traffic => throttle::compute(move || traffic::rows(facts, &customers, &names)).await?,
         List::Legs => {

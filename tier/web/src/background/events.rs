@@ -2,9 +2,10 @@
 
 use super::jobs::assignments::INBOX_SUPERVISOR;
 use crate::calls::REQUEUER;
-use crate::cluster::directory;
+use crate::cluster::{directory, schedules};
 use messages::accounts::cluster_config;
 use messages::accounts::domains::Domain;
+use messages::cases::policies;
 use messages::conversations::conversation::{Ending, Stage};
 use messages::conversations::read_ahead::Subjects;
 use messages::conversations::routing_events::{self, Arrival, Change, End, Wait};
@@ -47,6 +48,7 @@ pub(super) fn needs_locks(event: &Event) -> bool {
                     | Kind::AgentDeleted(_)
                     | Kind::TouchpointDeleted(_)
                     | Kind::QueueHours(_)
+                    | Kind::ScheduleChanged(_)
                     | Kind::SessionOpened(_)
                     | Kind::LeaseLost(_)
                     | Kind::PresenceChanged(_)
@@ -119,6 +121,10 @@ pub(super) async fn apply(tx: &mut Tx, domain: &Domain, event: Event) -> Result 
         }
         Kind::HoursChanged(hours) if hours.schedule.is_none() => {
             closed_hours::set_open(tx, &domain.id, subject, true, at).await
+        }
+        Kind::ScheduleChanged(changed) => {
+            let schedule = changed.schedule.map(schedules::read_schedule);
+            policies::save_schedule(tx, &domain.id, &changed.name, schedule.as_ref()).await
         }
         Kind::AgentCreated(_) => {
             let change = presence::Change { online: Some(false), presence: None };

@@ -1,13 +1,14 @@
 //! Follows a domain's events at the cluster, on one instance at a time. Their effects commit together with the position.
 
 use super::{events, snapshot};
-use crate::cluster::{Actor, Cluster, directory};
+use crate::cluster::{Actor, Cluster, directory, schedules};
 use crate::{Result, Tier};
 use client::{Follow, Followed};
 use futures::FutureExt;
 use messages::accounts::cluster_config::{self, Resource};
 use messages::accounts::domains::{self, Domain, EVENTS, Position};
 use messages::accounts::follower_lag;
+use messages::cases::policies;
 use messages::conversations::read_ahead;
 use messages::leases::{self, LEASE_MS, Lease};
 use messages::maintenance::restore;
@@ -110,6 +111,7 @@ impl Follower {
         let account = domains::get(&self.tier.store, &self.domain).await?.account;
         let cluster = self.tier.cluster.acting(Actor::service(&account));
         self.complete_resources(&cluster).await?;
+        self.copy_schedules(&cluster).await?;
         let mut source = cluster.client.follow(&self.domain, self.place.into());
         // Events since the last batch that had room for more.
         let mut unbroken = 0;
@@ -126,6 +128,9 @@ impl Follower {
                 let batch = self.prepare(&cluster, part, unbroken >= BACKLOG_EVENTS).await?;
                 took += transact!(self.tier.store, |tx| self.apply(tx, &batch).boxed().await).await?;
                 self.place = batch.place;
+            }
+            if all.iter().any(|item| item.event().is_none()) {
+                self.copy_schedules(&cluster).await?;
             }
             tracing::debug!(events = all.len(), applying = ?took, in_all = ?began.elapsed(), "followed events");
             self.batch_size = batch_size_after(self.batch_size, all.len(), took);
@@ -191,6 +196,15 @@ impl Follower {
             tx.commit().await?;
         }
         Ok(())
+    }
+
+    /// Events keep the schedules up to date, but a snapshot has none, and an earlier release stored none.
+    async fn copy_schedules(&self, cluster: &Cluster) -> Result {
+        let schedules = schedules::all(cluster, &self.domain).await?;
+        let tx = self.tier.store.begin().await?;
+        self.lease.advance(&tx, &self.place, 0).await?;
+        policies::replace_schedules(&tx, &self.domain, &schedules).await?;
+        Ok(tx.commit().await?)
     }
 
     /// After a restore of the store, before the events that came since its backup.

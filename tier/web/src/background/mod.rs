@@ -32,7 +32,7 @@ use messages::reporting::facts;
 use messages::self_service::runs;
 use messages::staff::login_attempts;
 use messages::touchpoints::{provider_watch, rate_limits};
-use messages::{DAY_MS, Store, blobs};
+use messages::{DAY_MS, Store, blobs, cases};
 use periodic_tasks::{clean_up, clean_up_accounts, clean_up_domains, repeat};
 use std::sync::Arc;
 use std::time::Duration;
@@ -57,6 +57,9 @@ pub(crate) fn start(tier: &Arc<Tier>) {
     repeat(tier, "size", Duration::from_secs(30), measure_store);
     repeat(tier, "silences", Duration::from_secs(5), mark_idle);
     repeat(tier, "snoozes", Duration::from_secs(2), end_snoozes);
+    repeat(tier, "case timers", Duration::from_secs(1), fire_case_timers);
+    repeat(tier, "deadlines", Duration::from_secs(1), recalculate_deadlines);
+    repeat(tier, "earlier cases", Duration::from_secs(1), backfill_cases);
     repeat(tier, "time-outs", Duration::from_secs(5), time_out);
     repeat(tier, "thresholds", Duration::from_secs(2), watch_thresholds);
     repeat(tier, "words", Duration::from_secs(2), index_words);
@@ -109,6 +112,25 @@ async fn end_snoozes(tier: Arc<Tier>) -> Result {
     while tier.due.has(|due| due.has_snoozes)
         && messages::conversations::snoozes::wake_due(&tier.store).await?
     {}
+    Ok(())
+}
+
+async fn fire_case_timers(tier: Arc<Tier>) -> Result {
+    while tier.due.has(|due| due.has_case_timers) && cases::timers::fire_due(&tier.store).await? {}
+    Ok(())
+}
+
+async fn recalculate_deadlines(tier: Arc<Tier>) -> Result {
+    while tier.due.has(|due| due.has_recalculations) && cases::recalculation::advance(&tier.store).await? {
+        tier.load.yield_to_conversations().await;
+    }
+    Ok(())
+}
+
+async fn backfill_cases(tier: Arc<Tier>) -> Result {
+    while tier.due.has(|due| due.lacks_cases) && cases::backfill::advance(&tier.store).await? {
+        tier.load.yield_to_conversations().await;
+    }
     Ok(())
 }
 

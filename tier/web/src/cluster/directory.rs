@@ -66,7 +66,9 @@ pub(crate) fn agent(agent: v1::Agent) -> Resource {
 
 pub(crate) fn touchpoint(touchpoint: v1::Touchpoint) -> Resource {
     let settings = touchpoint.settings.unwrap_or_default();
-    let with_queues = |queues| named(Kind::Touchpoint, touchpoint.id, settings.address, queues);
+    let has_inbox = Some(matches!(settings.mode, Some(Mode::Simplified(_))).into());
+    let with_queues =
+        |queues| Resource { has_inbox, ..named(Kind::Touchpoint, touchpoint.id, settings.address, queues) };
     match settings.mode {
         Some(Mode::Simplified(mode)) => with_queues(mode.queues),
         Some(Mode::ToQueue(mode)) => with_queues(mode.queues),
@@ -192,4 +194,10 @@ pub(crate) async fn save_domain(tier: &Tier, account: &str, id: &str, name: &str
     let tx = tier.store.begin().await?;
     domains::add(&tx, id, account, name).await?;
     Ok(tx.commit().await?)
+}
+
+/// The handling that a new workspace starts with: a written conversation that awaits its customer takes no capacity.
+pub(crate) fn handling_of_new_domains() -> serde_json::Value {
+    let idle = |channel| serde_json::json!({ "channel": routed_as(channel).as_str_name(), "idle_weight": 0 });
+    serde_json::json!({ "channels": Channel::WITH_INBOX.map(idle) })
 }

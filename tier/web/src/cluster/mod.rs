@@ -3,6 +3,7 @@
 pub(crate) mod desk;
 pub(crate) mod directory;
 pub(crate) mod json;
+pub(crate) mod schedules;
 mod tokens;
 
 pub(crate) use tokens::Actor;

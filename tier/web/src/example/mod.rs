@@ -3,6 +3,7 @@
 //! The rest of the crate does not depend on this module, which plugs itself in through an [`Extension`]. It is not a
 //! crate of its own because it uses private parts of the tier: requests, pages, rate limits and desk sessions.
 
+mod backlog;
 mod call_log;
 mod calls;
 mod colleague;
@@ -91,6 +92,7 @@ impl Example {
         // These conversations come after the rules, so that they fill the rules' log.
         if customers > 0 {
             past_conversations::write(tier).await?;
+            backlog::write(tier).await?;
         }
         Ok(())
     }

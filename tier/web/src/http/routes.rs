@@ -14,7 +14,7 @@ use axum::routing::{any, get, post};
 use std::sync::Arc;
 use std::time::Duration;
 
-const SCREENS: [&str; 7] = ["desk", "live", "history", "reports", "contacts", "flows", "admin"];
+const SCREENS: [&str; 8] = ["desk", "cases", "live", "history", "reports", "contacts", "flows", "admin"];
 
 const DEFAULT_HEADERS: [(HeaderName, &str); 4] = [
     (header::X_CONTENT_TYPE_OPTIONS, "nosniff"),

@@ -8,6 +8,8 @@ use crate::{Problem, Result};
 use messages::base::limits::{self, ADDRESSES_MAX};
 use messages::customers::address::{Address, Kind, spreadsheet_cell};
 use messages::customers::contacts::bulk::{self, Values};
+use messages::customers::custom_fields::{self, Entity};
+use messages::staff::people::fold;
 use messages::{ContactId, wording};
 use tokio::time::{Instant, sleep};
 
@@ -78,6 +80,9 @@ async fn check_row(
 ) -> Result<Write> {
     record.check()?;
     let mut given = read(record, &job.domain.settings.country, notes)?;
+    let account = &job.domain.account;
+    given.properties =
+        custom_fields::read_values(job.store, account, Entity::Contact, &given.properties).await?;
     restore_ids(job, &mut given).await?;
     shared_addresses::leave_to_earlier_rows(&mut given, record, row, seen)?;
     let mut holders = holders(job, record, &given).await?;
@@ -120,6 +125,7 @@ fn read(record: &Record, country: &str, notes: &mut Vec<Problem>) -> Result<Valu
     Ok(Values {
         name: limits::name("name", &record.name())?,
         link: limits::link("link", record.get(Column::Link))?,
+        company: limits::name("company", record.get(Column::Company))?,
         properties: record.fields().map(|(name, value)| (name.to_owned(), value.to_owned())).collect(),
         addresses,
     })
@@ -215,6 +221,9 @@ fn new_values(present: &Values, mut given: Values) -> Values {
             given.clear();
         }
     }
+    if fold(&given.company) == fold(&present.company) {
+        given.company.clear();
+    }
     given.addresses.retain(|address| !has(&present.addresses, address));
     for (name, value) in std::mem::take(&mut given.properties) {
         // A title in another letter case is no second field.
@@ -230,9 +239,11 @@ fn new_values(present: &Values, mut given: Values) -> Values {
 
 fn changes(present: &Values, new_values: &Values) -> Changes {
     let mut changes = Changes::default();
-    for (column, before, after) in
-        [("name", &present.name, &new_values.name), ("link", &present.link, &new_values.link)]
-    {
+    for (column, before, after) in [
+        ("name", &present.name, &new_values.name),
+        ("link", &present.link, &new_values.link),
+        ("company", &present.company, &new_values.company),
+    ] {
         if !after.is_empty() {
             changes.compare(column, before, after);
         }

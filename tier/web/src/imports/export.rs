@@ -4,13 +4,14 @@ use super::Kind;
 use super::contacts::ADDRESS_COLUMNS;
 use super::people::Queues;
 use super::sheet::{COLUMNS_MAX, FIELD_PREFIX};
-use crate::Result;
 use crate::cluster::Cluster;
 use crate::people::PeopleEditor;
+use crate::{Problem, Result};
 use futures::stream::{self, BoxStream, StreamExt};
 use messages::Store;
 use messages::accounts::domains::Domain;
 use messages::base::limits;
+use messages::customers::companies;
 use messages::customers::contacts::bulk::{self, Listed};
 use messages::staff::reply_templates;
 use reports::file_formats::formula_injection;
@@ -37,6 +38,7 @@ pub(crate) fn sample(kind: Kind) -> Parts {
         Kind::People => include_str!("samples/people.csv"),
         Kind::Contacts => include_str!("samples/contacts.csv"),
         Kind::Templates => include_str!("samples/templates.csv"),
+        Kind::Cases => include_str!("samples/cases.csv"),
     };
     whole(text.as_bytes().to_vec())
 }
@@ -51,6 +53,7 @@ pub(crate) async fn all(kind: Kind, store: &Store, cluster: &Cluster, domain: &D
         Kind::People => people(&PeopleEditor::new(store, cluster, domain)).await,
         Kind::Contacts => contacts(store.clone(), domain.account.clone()).await,
         Kind::Templates => texts(store, &domain.id).await,
+        Kind::Cases => Err(Problem::unknown("download")),
     }
 }
 
@@ -86,24 +89,26 @@ async fn contacts(store: Store, account: String) -> Result<Parts> {
         after = bulk::gather_fields(&store, &account, &last, &mut fields).await?;
         limits::count("columns", CONTACT_TITLES.len() + fields.len(), COLUMNS_MAX)?;
     }
-    let titles = CONTACT_TITLES.map(str::to_owned).into_iter();
+    let has_companies = companies::exist(&store, &account).await?;
+    let titles = CONTACT_TITLES.into_iter().chain(has_companies.then_some("company_name")).map(str::to_owned);
     let header = csv([titles.chain(fields.iter().map(|name| format!("{FIELD_PREFIX}{name}")))]);
     let first = (store, account, fields, Some(String::new()));
-    let pages = stream::try_unfold(first, |(store, account, fields, after)| async move {
+    let pages = stream::try_unfold(first, move |(store, account, fields, after)| async move {
         let Some(after) = after else { return Ok(None) };
         let page = bulk::page(&store, &account, &after).await?;
-        let rows = csv(page.contacts.into_iter().map(|contact| cells(contact, &fields)));
+        let rows = csv(page.contacts.into_iter().map(|contact| cells(contact, has_companies, &fields)));
         Result::Ok(Some((rows, (store, account, fields, page.next))))
     });
     Ok(whole(header).chain(pages).boxed())
 }
 
 /// Several addresses have a line each: an id may have any other separator.
-fn cells(Listed { id, mut values }: Listed, fields: &BTreeSet<String>) -> Vec<String> {
+fn cells(Listed { id, mut values }: Listed, has_companies: bool, fields: &BTreeSet<String>) -> Vec<String> {
     let addresses = ADDRESS_COLUMNS.map(|(kind, _)| values.normals(kind).join("\n"));
     let mut cells = vec![values.name];
     cells.extend(addresses);
     cells.extend([values.link, id.to_string()]);
+    cells.extend(has_companies.then_some(values.company));
     cells.extend(fields.iter().map(|name| values.properties.remove(name).unwrap_or_default()));
     cells
 }

@@ -1,8 +1,9 @@
-//! Imports and exports of people, contacts and templates as CSV.
+//! Imports and exports of people, contacts and templates as CSV, and imports of cases.
 //!
 //! A file goes in parts, and nothing of it is stored between them: its holder, a page or the command, keeps the
 //! [`sheet::Cursor`] and the keys of earlier rows. So any instance can take any part, and memory does not grow with the file.
 
+mod cases;
 mod command;
 mod contacts;
 pub(crate) mod export;
@@ -38,11 +39,15 @@ pub enum Kind {
     Contacts,
     /// A text of a template in each row.
     Templates,
+    /// A message of another system's case in each row.
+    Cases,
 }
 
 impl Kind {
     pub(crate) fn from_word(word: &str) -> Option<Self> {
-        [Self::People, Self::Contacts, Self::Templates].into_iter().find(|kind| kind.word() == word)
+        [Self::People, Self::Contacts, Self::Templates, Self::Cases]
+            .into_iter()
+            .find(|kind| kind.word() == word)
     }
 
     fn word(self) -> &'static str {
@@ -50,11 +55,12 @@ impl Kind {
             Self::People => "people",
             Self::Contacts => "contacts",
             Self::Templates => "templates",
+            Self::Cases => "cases",
         }
     }
 
     fn file_rows_max(self) -> u32 {
-        if self == Self::Contacts { 250_000 } else { 10_000 }
+        if matches!(self, Self::Contacts | Self::Cases) { 250_000 } else { 10_000 }
     }
 
     /// So many are written within about a second.
@@ -109,6 +115,7 @@ impl Job<'_> {
         match self.kind {
             Kind::People => people::run(self, &records, seen, step, &mut part).await?,
             Kind::Contacts => contacts::run(self, &records, seen, step, &mut part).await?,
+            Kind::Cases => cases::run(self, &records, step, &mut part).await?,
             Kind::Templates => templates::run(self, &records, seen, step, &mut part).await?,
         }
         if let Some(Row { line, .. }) = part.rows.iter().find(|row| !row.notes.is_empty()) {

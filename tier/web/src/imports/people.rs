@@ -64,7 +64,7 @@ impl Queues {
     }
 
     /// The queues of a name: none, one, or those among its namesakes that the person is in.
-    fn find(&self, name: &str, present: &[String]) -> Result<Vec<String>> {
+    pub(super) fn find(&self, name: &str, present: &[String]) -> Result<Vec<String>> {
         let mut ids = self.ids.get(&fold(name)).cloned().unwrap_or_default();
         if ids.len() <= 1 {
             return Ok(ids);

@@ -25,6 +25,13 @@ pub(crate) struct Load {
     places: BTreeMap<Channel, u32>,
 }
 
+impl Load {
+    /// Whether an available agent has no room for a conversation of any channel.
+    pub(crate) fn is_full(&self) -> bool {
+        self.conversations > 0 && !self.places.is_empty() && self.places.values().all(|count| *count == 0)
+    }
+}
+
 /// A conversation that an agent has, or that rings there.
 struct Work {
     channel: v1::Channel,

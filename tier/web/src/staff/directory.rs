@@ -11,6 +11,7 @@ use messages::accounts::domains::{self, Domain};
 use messages::automations::connections::health::Notice;
 use messages::base::signals::{SignalledValues, Topic};
 use messages::content::uploads::Rules;
+use messages::customers::{companies, custom_fields};
 use messages::staff::users::{Role, User};
 use messages::touchpoints::health::{self, Health};
 use messages::touchpoints::touchpoint_configs::{self, TouchpointConfig};
@@ -58,6 +59,10 @@ answers! {
         crms: Vec<connections::Crm>,
         /// Whether a search finds the words of messages.
         searches_messages: bool,
+        /// The typed fields of cases, contacts and companies, in their order.
+        fields: Vec<custom_fields::Field>,
+        has_companies: bool,
+        has_sla_policies: bool,
         #[serde(flatten)]
         rules: messages::automations::rules::definitions::Usage,
         public_url: Option<String>,
@@ -169,6 +174,9 @@ pub(super) async fn read(caller: &Caller) -> Result<Directory> {
         searches_messages: messages::lists::word_index::setting(store, &caller.user.account)
             .await?
             .is_enabled,
+        fields: custom_fields::list(store, &caller.user.account).await?,
+        has_companies: companies::exist(store, &caller.user.account).await?,
+        has_sla_policies: !messages::cases::policies::list(store, domain).await?.is_empty(),
         rules: messages::automations::rules::definitions::usage(store, domain).await?,
         public_url: caller.tier.public_url.clone(),
         now: store.now(),

@@ -1,7 +1,7 @@
 //! The table of the staff's endpoints.
 
 use super::auth::passwords;
-use super::contacts::personal_data;
+use super::contacts::{companies, personal_data};
 use super::desk::{
     conversation_actions, conversations, dialling, mentions, outbound, provider_templates,
     sender_verification, session,
@@ -13,7 +13,7 @@ use super::reports::report_keys;
 use super::rules::zendesk_names;
 use super::settings::{audit, daily_limits, desk_settings, failures, search};
 use super::touchpoints::{diagnostics, profiles, settings, test_call, test_messages};
-use super::{Caller, connections, contacts, live, reports, rules};
+use super::{Caller, cases, connections, contacts, live, reports, rules};
 use crate::Result;
 #[cfg(test)]
 use crate::api::typescript::Types;
@@ -76,6 +76,20 @@ pub(super) const ENDPOINTS: &[Endpoint] = endpoints! {
         "conversations/block" => conversation_actions::block,
         "conversations/automations" => rules::desk::automations,
         "conversations/run-rule" => rules::desk::run_rule,
+        "cases" => cases::lists::list,
+        "cases/count" => cases::lists::count,
+        "cases/views" => cases::lists::views,
+        "cases/save-view" => cases::lists::save_view,
+        "cases/delete-view" => cases::lists::delete_view,
+        "cases/get" => cases::detail::get,
+        "cases/messages" => cases::detail::messages,
+        "cases/update" => cases::changes::update,
+        "cases/merge" => cases::changes::merge,
+        "cases/split" => cases::changes::split,
+        "cases/link" => cases::changes::link,
+        "cases/ask" => cases::changes::ask,
+        "cases/take" => cases::take::take,
+        "cases/take-next" => cases::take::take_next,
         "calls/start" => dialling::start,
         "calls/hold" => dialling::hold,
         "calls/get" => dialling::get,
@@ -91,6 +105,9 @@ pub(super) const ENDPOINTS: &[Endpoint] = endpoints! {
         "contacts/detach" => contacts::detach,
         "contacts/merge" => contacts::merge,
         "contacts/split" => contacts::split,
+        "contacts/set-company" => companies::set_for_contact,
+        "companies" => companies::list,
+        "companies/get" => companies::get,
         "reports/library" => reports::library,
         "reports/choices" => reports::choices,
         "reports/ask" => reports::ask,
@@ -101,6 +118,7 @@ pub(super) const ENDPOINTS: &[Endpoint] = endpoints! {
         "reports/schedule" => reports::schedules::save,
         "reports/unschedule" => reports::schedules::delete,
         "reports/send-now" => reports::schedules::send_now,
+        "me/load" => cases::take::load,
         "me/hand-back" => session::hand_back,
         "me/password" => users::change_password,
         "me/signature" => users::save_signature,
@@ -113,6 +131,9 @@ pub(super) const ENDPOINTS: &[Endpoint] = endpoints! {
         "live/save-layout" => live::save_layout,
         "agents/join" => live::staffing::join,
         "agents/leave" => live::staffing::leave,
+        "cases/backlog" => cases::lists::backlog,
+        "companies/save" => companies::save,
+        "contacts/list" => companies::browse,
         "contacts/blocked" => conversation_actions::blocked,
         "contacts/unblock" => conversation_actions::unblock,
         "set-aside" => set_aside::list,
@@ -125,6 +146,14 @@ pub(super) const ENDPOINTS: &[Endpoint] = endpoints! {
     Administrator:
         "contacts/erase" => personal_data::erase,
         "contacts/related" => personal_data::related,
+        "companies/delete" => companies::delete,
+        "cases/import" => cases::changes::import,
+        "sla-policies" => cases::settings::policies,
+        "sla-policies/save" => cases::settings::save_policy,
+        "sla-policies/move" => cases::settings::move_policy,
+        "sla-policies/delete" => cases::settings::delete_policy,
+        "fields/save" => cases::settings::save_field,
+        "fields/delete" => cases::settings::delete_field,
         "audit" => audit::list,
         "failures" => failures::list,
         "failures/retry" => failures::retry,

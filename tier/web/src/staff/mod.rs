@@ -3,6 +3,7 @@
 #[cfg(test)]
 mod access_table;
 pub(crate) mod auth;
+mod cases;
 mod cluster_proxy;
 mod connections;
 pub(crate) mod contacts;
@@ -48,6 +49,8 @@ pub(crate) async fn handle(Path(name): Path<String>, mut request: Request) -> Re
     let is_large = matches!(
         name.as_str(),
         "conversations/send"
+            | "cases/ask"
+            | "cases/import"
             | "entrances/save-profile"
             | "bots/save"
             | "bots/import"

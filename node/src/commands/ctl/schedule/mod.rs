@@ -35,6 +35,54 @@ Omitted days, dates and zone are unchanged. The zone's rules are stored for twen
 again if they change.
 Assign a schedule to a queue with `centralita ctl hours queue_1_1 office`.";
 
+/// The flags that give opening hours.
+#[derive(Debug, clap::Args)]
+pub(in crate::commands) struct OpeningHours {
+    /// Weekdays and all their times, or closed. Repeatable.
+    #[arg(long = "week", value_name = "DAYS TIMES", value_parser = words::week)]
+    week: Vec<words::Openings>,
+    /// A date or a range (2026-12-24..2026-12-26) with its own times; closed by default. Repeatable.
+    #[arg(long = "date", value_name = "DATE [TIMES]", value_parser = words::date)]
+    dates: Vec<words::Dates>,
+}
+
+impl OpeningHours {
+    fn is_empty(&self) -> bool {
+        self.week.is_empty() && self.dates.is_empty()
+    }
+
+    /// A schedule of these hours alone. Without any, it is always open.
+    pub(in crate::commands) fn alone(&self, zone: &str) -> Result<v1::Schedule, Failure> {
+        let whole_day = |day| v1::WeekOpening { day, from_s: 0, to_s: crate::commands::time_of_day::DAY_S };
+        let week = if self.is_empty() { (1..=7).map(whole_day).collect() } else { Vec::new() };
+        self.over(zone.to_owned(), week, BTreeMap::new())
+    }
+
+    /// A week and dates, with these hours in place of the days that they name.
+    fn over(
+        &self,
+        zone: String,
+        mut week: Vec<v1::WeekOpening>,
+        mut dates: BTreeMap<String, v1::ScheduleDate>,
+    ) -> Result<v1::Schedule, Failure> {
+        week.retain(|one| !self.week.iter().any(|given| given.days.contains(&one.day)));
+        week.extend(self.week.iter().flat_map(Openings::each));
+        let given_dates = || self.dates.iter().flat_map(|range| &range.0);
+        dates.retain(|date, _| !given_dates().any(|given| given.date == *date));
+        for one in given_dates() {
+            let of = dates.entry(one.date.clone());
+            let of = of.or_insert_with(|| v1::ScheduleDate { date: one.date.clone(), openings: Vec::new() });
+            of.openings.extend(one.openings.iter().copied());
+        }
+        if week.is_empty() && dates.is_empty() {
+            return Err(Failure::new(Kind::Config, "the schedule would never be open").remedy(
+                "give opening hours: --week 'mon-fri 09:00-18:00', --date '2026-12-24 09:00-13:00'",
+            ));
+        }
+        Ok(v1::Schedule { zone, week, dates: dates.into_values().collect() })
+    }
+}
+
 /// Shows a schedule, or makes or changes it.
 #[derive(Debug, clap::Args)]
 pub(super) struct Schedule {
@@ -45,12 +93,8 @@ pub(super) struct Schedule {
     /// IANA time zone: Europe/Madrid, UTC.
     #[arg(long)]
     zone: Option<String>,
-    /// Weekdays and all their times, or closed. Repeatable.
-    #[arg(long = "week", value_name = "DAYS TIMES", value_parser = words::week)]
-    week: Vec<words::Openings>,
-    /// A date or a range (2026-12-24..2026-12-26) with its own times; closed by default. Repeatable.
-    #[arg(long = "date", value_name = "DATE [TIMES]", value_parser = words::date)]
-    dates: Vec<words::Dates>,
+    #[command(flatten)]
+    hours: OpeningHours,
     /// First remove all days and dates, one kind (week, dates), a date or a range. Repeatable.
     #[arg(long, value_name = "PART", num_args = 0..=1, require_equals = true, value_parser = words::part)]
     clear: Option<Vec<words::Part>>,
@@ -96,7 +140,7 @@ impl Schedule {
 
     /// Whether it is to be changed, not shown.
     fn changes(&self) -> bool {
-        let given = self.zone.is_some() || !self.week.is_empty() || !self.dates.is_empty();
+        let given = self.zone.is_some() || !self.hours.is_empty();
         given || self.clear.is_some() || self.file.is_some() || self.none
     }
 
@@ -126,21 +170,7 @@ impl Schedule {
                 Part::Range(range) => dates.retain(|date, _| !range.contains(date)),
             }
         }
-        week.retain(|one| !self.week.iter().any(|given| given.days.contains(&one.day)));
-        week.extend(self.week.iter().flat_map(Openings::each));
-        let given_dates = || self.dates.iter().flat_map(|range| &range.0);
-        dates.retain(|date, _| !given_dates().any(|given| given.date == *date));
-        for one in given_dates() {
-            let of = dates.entry(one.date.clone());
-            let of = of.or_insert_with(|| v1::ScheduleDate { date: one.date.clone(), openings: Vec::new() });
-            of.openings.extend(one.openings.iter().copied());
-        }
-        if week.is_empty() && dates.is_empty() {
-            return Err(Failure::new(Kind::Config, "the schedule would never be open").remedy(
-                "give opening hours: --week 'mon-fri 09:00-18:00', --date '2026-12-24 09:00-13:00'",
-            ));
-        }
-        Ok(v1::Schedule { zone, week, dates: dates.into_values().collect() })
+        self.hours.over(zone, week, dates)
     }
 }
 

@@ -26,9 +26,7 @@ fn count(event: Event, state: State, rule_runs: u64) {
 
 /// Creates each series at zero, because a rate misses the first increase of a new series.
 pub(crate) fn start_counting() {
-    use Event::{Assigned, DeliveryFailed, Ended, Flow, Manual, Overdue, Queue, Rated, Started, Transferred};
-    for event in [Started, Assigned, Transferred, Ended, Rated, Overdue, DeliveryFailed, Queue, Manual, Flow]
-    {
+    for event in Event::ALL {
         [State::Waiting, State::Failed, State::Stopped].into_iter().for_each(|state| count(event, state, 0));
     }
 }

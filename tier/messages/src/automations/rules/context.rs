@@ -3,7 +3,7 @@
 use super::ticket_links::links;
 use super::transcript::Transcript;
 use crate::accounts::{cluster_config, domains};
-use crate::automations::trigger_event::{Event, TriggerEvent};
+use crate::automations::trigger_event::{DeadlineAlert, Event, TriggerEvent};
 use crate::conversations::conversation::{self, Conversation};
 use crate::conversations::threads::{self, Details, Thread};
 use crate::self_service::runs;
@@ -36,6 +36,14 @@ pub async fn read(db: &Db, trigger_event: &TriggerEvent, needs: Needs, base_url:
         case: record("case"),
         ..Context::default()
     };
+    runs::add_case(db, &thread, &conversation, &mut context.facts).await?;
+    if let Some(state) = trigger_event.state {
+        state.word().clone_into(&mut context.facts.case.state);
+    }
+    if let Some(DeadlineAlert { target, due_at, .. }) = trigger_event.deadline.clone() {
+        let due_at = jiff::Timestamp::from_second(due_at / 1_000).unwrap_or_default().to_string();
+        context.deadline = rule::Deadline { target, due_at };
+    }
     if conversation.has_run {
         context.vars = runs::variables(db, &thread, &conversation.id).await?;
     }

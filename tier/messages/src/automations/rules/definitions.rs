@@ -2,10 +2,11 @@
 
 use super::manual_control::wake_action_runs;
 use crate::accounts::cluster_config::{self, Kind};
-use crate::accounts::domains;
+use crate::accounts::domains::{self, Domain};
 use crate::automations::connections::{self, health};
 use crate::base::limits;
 use crate::base::signals::Topic;
+use crate::customers::custom_fields::{self, Entity};
 use crate::sql::Json;
 use crate::{Db, Error, Result, Tx, Write, new_id};
 use flows::rule::{self, Known, Rule, RuleProblem, Trigger};
@@ -98,10 +99,16 @@ pub async fn review(db: &Db, domain: &str, rule: &Rule) -> Result<Vec<RuleProble
     let without_channel =
         connections.iter().filter(|one| automations::lacks_channel(one.service, &one.settings));
     let queues = cluster_config::list(db, domain, Kind::Queue).await?.into_iter();
+    let Domain { account, settings, .. } = domains::get(db, domain).await?;
     let known = Known {
+        case_fields: custom_fields::of(db, &account, Entity::Case)
+            .await?
+            .into_iter()
+            .map(|field| field.name)
+            .collect(),
         without_channel: without_channel.map(|one| one.id.clone()).collect(),
         connections: connections.into_iter().map(|one| (one.id, one.service.word().to_owned())).collect(),
-        tags: domains::get(db, domain).await?.settings.0.tags.into_iter().collect(),
+        tags: settings.0.tags.into_iter().collect(),
         queues: queues.filter(|queue| !queue.deleted).map(|queue| queue.id).collect(),
     };
     Ok(rule::check(rule, &known))

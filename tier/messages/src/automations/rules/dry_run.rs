@@ -6,7 +6,7 @@ use crate::automations::trigger_event::TriggerEvent;
 use crate::base::limits::TEXT_MAX;
 use crate::{ConversationId, Db, Result, new_id};
 use automations::{Connection, Request, ShownRequest};
-use flows::action::Action;
+use flows::action::{Action, Note, Reply};
 use flows::rule::{Context, Rule, RuleProblem};
 use serde::Serialize;
 
@@ -32,7 +32,7 @@ pub struct Tried {
     connection_name: String,
     /// Absent for an action within the product, and if `cause` is set.
     request: Option<ShownRequest>,
-    /// A note's text, with its placeholders filled.
+    /// The text of a note or a reply, with its placeholders filled.
     text: String,
     /// The cause for which there is no request; optional.
     cause: String,
@@ -59,8 +59,8 @@ async fn try_action(
     conversation: &ConversationId,
 ) -> Result<Tried> {
     let mut tried = Tried { kind: action.kind(), ..Tried::default() };
-    if let Action::Note(note) = action {
-        tried.text = format!("{:.TEXT_MAX$}", context.text(&note.text));
+    if let Action::Note(Note { text }) | Action::Reply(Reply { text }) = action {
+        tried.text = format!("{:.TEXT_MAX$}", context.text(text));
     }
     let Some(id) = action.connection() else { return Ok(tried) };
     let stored = connections::get(db, id).await?;

@@ -42,8 +42,16 @@ impl EnabledRule {
         let row =
             args![trigger_event.domain, trigger_event.event.word(), trigger_event.enabled_before(noted_at)];
         let mut rules: Vec<Self> = db.all(&sql, row).await?;
-        rules.retain(|rule| match rule.content.trigger {
-            Trigger::Overdue { after_s } => trigger_event.overdue_s == Some(after_s),
+        rules.retain(|rule| match &rule.content.trigger {
+            Trigger::Overdue { after_s } => trigger_event.overdue_s == Some(*after_s),
+            Trigger::StateChanged { state } => state.is_empty() || trigger_event.is_in_state(state),
+            Trigger::FieldChanged { field } => field.is_empty() || trigger_event.fields.contains(field),
+            Trigger::Deadline { is_missed } => {
+                trigger_event.deadline.as_ref().is_some_and(|deadline| deadline.is_missed == *is_missed)
+            }
+            Trigger::TimePassed { state, after_s } => {
+                trigger_event.is_in_state(state) && trigger_event.passed_s == Some(*after_s)
+            }
             Trigger::Queue { .. } => trigger_event.alarm.as_ref().is_some_and(|alarm| alarm.rule == rule.id),
             _ => true,
         });

@@ -1,13 +1,12 @@
-//! The actions that need no connection. Each is a part of its action run's transaction, and so happens once.
+//! The actions that tag a conversation or add a note. Each is a part of its action run's transaction, and so happens once.
 
 use crate::accounts::domains;
 use crate::automations::rule_runs::RuleFailure;
 use crate::base::jobs::JobError;
 use crate::base::limits::{TAGS_MAX, TEXT_MAX};
 use crate::content::message::{self, Draft, Kind};
-use crate::conversations::conversation::{self, Author, Stage};
+use crate::conversations::conversation::{self, Author};
 use crate::conversations::tags;
-use crate::delivery::outbox::{self, Task};
 use crate::{ConversationId, Result, Tx};
 use flows::action::{Note, Tag};
 use flows::limits::NAME_MAX;
@@ -38,21 +37,6 @@ pub(super) async fn tag(tx: &mut Tx, id: &ConversationId, tag: &Tag, context: &C
         return Ok(Some(job_error(RuleFailure::TooManyTags, "")));
     }
     tags::change(tx, id, &add, &remove).await.map(|()| None)
-}
-
-/// Only a waiting conversation has a place in line, so any other gets it at its next wait.
-pub(super) async fn prioritise(tx: &mut Tx, id: &ConversationId, priority: i64) -> Result<Refusal> {
-    let conversation = conversation::get(tx, id).await?;
-    match conversation.stage {
-        Stage::Wrapping | Stage::Ended => return Ok(Some(job_error(RuleFailure::ConversationOver, ""))),
-        Stage::Queued | Stage::Inbox | Stage::Offered => {
-            outbox::push(tx, &conversation, Task::Prioritise(priority)).await?;
-        }
-        Stage::Starting | Stage::Flow | Stage::Assigned | Stage::Transferring => {}
-    }
-    tx.run("UPDATE conversation SET given_priority = $2 WHERE id = $1", args![id, priority])
-        .await
-        .map(|()| None)
 }
 
 /// Adds a note in the name of a rule or flow.

@@ -1,6 +1,7 @@
-//! Limits that stop loops of rules. No action triggers a rule by itself, but a service may respond with a new message.
+//! Limits that stop loops of rules. A rule never runs for an event that it has caused itself, directly or through
+//! other rules. A service may still respond with a new message, so rule runs are counted too.
 
-use crate::automations::trigger_event::TriggerEvent;
+use crate::automations::trigger_event::{Event, TriggerEvent};
 use crate::conversations::threads::Thread;
 use crate::customers::contacts;
 use crate::sql::Json;
@@ -54,6 +55,9 @@ pub(super) async fn judge(
     if has_reported(db, rule, trigger_event).await? {
         return Ok(Verdict::Dropped);
     }
+    if trigger_event.caused_by.iter().any(|cause| cause == rule) {
+        return Ok(Verdict::Stopped);
+    }
     let select = "SELECT COUNT(*), COUNT(*) FILTER (WHERE state = 'stopped') FROM firing";
     // Without the `||`, a planner may walk all rule runs of the rule.
     let sql = format!("{select} WHERE conversation = $1 AND rule || '' = $2");
@@ -62,7 +66,10 @@ pub(super) async fn judge(
     let sql = format!("{select} WHERE customer = $1 AND rule = $2 AND fired_at > $3");
     let of_customer: Count =
         db.one(&sql, args![customer, rule, db.now() - DAY_MS / 24]).await?.unwrap_or_default();
-    Ok(of_conversation.verdict(PER_CONVERSATION_MAX).max(of_customer.verdict(PER_CUSTOMER_MAX)))
+    // A long conversation has many messages without any loop.
+    let per_conversation_max =
+        if trigger_event.event == Event::Message { i64::MAX } else { PER_CONVERSATION_MAX };
+    Ok(of_conversation.verdict(per_conversation_max).max(of_customer.verdict(PER_CUSTOMER_MAX)))
 }
 
 /// Whether a rule has fired for this message before: one that is sent again manually may fail again.

@@ -1,10 +1,11 @@
 //! Defines, evaluates and executes rules.
 //!
 //! A change queues a trigger event (`triggers`). Evaluating it creates rule runs and action runs
-//! ([`crate::automations::rule_runs`]). A tag, priority or note is applied in the transaction that ends the previous
+//! ([`crate::automations::rule_runs`]). An action within the product is applied in the transaction that ends the previous
 //! action. A request is a job: see [`attempts`].
 
 pub mod attempts;
+mod case_actions;
 pub mod context;
 pub mod definitions;
 pub mod dry_run;
@@ -26,6 +27,7 @@ mod renames;
 pub mod requests;
 pub mod retries;
 mod ticket_links;
+mod time_in_state;
 pub mod time_triggers;
 mod transcript;
 

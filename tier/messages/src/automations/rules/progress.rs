@@ -2,9 +2,10 @@
 
 use super::enabled::EnabledRule;
 use super::local_actions::{self, Refusal};
-use super::{context, metrics};
+use super::{case_actions, context, metrics};
 use crate::automations::connections::health;
 use crate::automations::rule_runs::{ActionRun, LogCipher, RequestKeys, RuleFailure, RuleRun, State};
+use crate::automations::triggers;
 use crate::base::jobs::{self, JobError};
 use crate::conversations::threads::{self, Thread};
 use crate::delivery::delivery_status;
@@ -136,16 +137,20 @@ impl<'a> Progress<'a> {
         }
         action_run.tries += 1;
         let (id, context) = (&action_run.conversation, self.context(&action_run.action).await?);
+        let RuleRun { rule, name, fired_by, trigger_event, .. } = &self.rule_run;
+        triggers::set_causes(self.tx, trigger_event.caused_by.iter().chain([rule]).cloned().collect());
         let refusal: Refusal = match &*action_run.action {
             Action::Tag(tag) => local_actions::tag(self.tx, id, tag, &context).await?,
-            Action::Priority(action) => {
-                local_actions::prioritise(self.tx, id, action.priority.into()).await?
+            Action::Note(note) => local_actions::note(self.tx, id, name, note, &context).await?,
+            Action::Reply(reply) => {
+                case_actions::reply(self.tx, id, fired_by, &context.text(&reply.text)).await?
             }
-            Action::Note(note) => {
-                local_actions::note(self.tx, id, &self.rule_run.name, note, &context).await?
+            other => {
+                let by = if fired_by.is_empty() { name } else { fired_by };
+                case_actions::change(self.tx, id, by, other, &context).await?
             }
-            _ => unreachable!("any other action has a connection"),
         };
+        triggers::set_causes(self.tx, Vec::new());
         if !action_run.rule.is_empty() && matches!(*action_run.action, Action::Tag(_)) {
             let rule_failure = refusal.as_ref().and_then(|refusal| RuleFailure::from_word(&refusal.cause));
             health::record_rule_failure(self.tx, &action_run.rule, action_run.position, rule_failure);

@@ -3,12 +3,12 @@
 pub use super::queue_thresholds::queue_event;
 
 use super::enabled::EnabledRule;
-use super::{overdue, queue_thresholds};
+use super::{overdue, queue_thresholds, time_in_state};
 use crate::automations::trigger_event::Event;
 use crate::{Result, Store};
 use std::collections::BTreeMap;
 
-/// Fires for the waits and the queues that have passed a threshold. A failure in one domain does not stop the others.
+/// Fires for the waits, the queues and the cases that have passed a threshold. A failure in one domain does not stop the others.
 pub async fn look(store: &Store) -> Result {
     let mut outcome = Ok(());
     for (domain, rules) in by_domain(EnabledRule::all(store, Event::Overdue).await?) {
@@ -16,6 +16,9 @@ pub async fn look(store: &Store) -> Result {
     }
     for (domain, rules) in by_domain(EnabledRule::all(store, Event::Queue).await?) {
         outcome = outcome.and(queue_thresholds::watch(store, &domain, &rules).await);
+    }
+    for (domain, rules) in by_domain(EnabledRule::all(store, Event::TimePassed).await?) {
+        outcome = outcome.and(time_in_state::watch(store, &domain, &rules).await);
     }
     outcome
 }

@@ -3,9 +3,10 @@
 use super::changes::{attach, update};
 use super::record::{self, Authority, Contact};
 use super::search;
-use super::visitor_numbers;
 use crate::base::limits::Fields;
+use crate::base::number_blocks::{self, Counter};
 use crate::customers::address::{Address, Kind};
+use crate::customers::companies;
 use crate::{ContactId, Db, Error, Result, Tx, Write, master_key, new_id, wording};
 use std::collections::{BTreeSet, HashMap};
 
@@ -20,7 +21,9 @@ pub struct Values {
     pub name: String,
     /// An optional link.
     pub link: String,
-    /// The company's own fields.
+    /// The name of its company; optional. A company that does not exist yet is created.
+    pub company: String,
+    /// Its fields.
     pub properties: Fields,
     pub addresses: Vec<Address>,
 }
@@ -28,7 +31,13 @@ pub struct Values {
 impl Values {
     fn of(db: &Db, family: &[Contact], addresses: Vec<Address>) -> Result<Self> {
         let Contact { name, link, .. } = Contact::default().filled_from(family);
-        Ok(Self { name, link, properties: record::properties(db, family)?, addresses })
+        Ok(Self {
+            name,
+            link,
+            properties: record::properties(db, family)?,
+            addresses,
+            company: String::new(),
+        })
     }
 
     /// The normal forms of the addresses of one kind.
@@ -46,7 +55,9 @@ impl Values {
 
 /// The values of a root contact.
 pub async fn values(db: &Db, root: &ContactId) -> Result<Values> {
-    Values::of(db, &record::family(db, root).await?, record::addresses(db, root).await?)
+    let values = Values::of(db, &record::family(db, root).await?, record::addresses(db, root).await?)?;
+    let company = companies::find(db, &companies::of_contact(db, root).await?).await?;
+    Ok(Values { company: company.unwrap_or_default().name, ..values })
 }
 
 /// The root of one of an account's contacts, by an optional id.
@@ -71,7 +82,7 @@ pub async fn add(tx: &Tx, account: &str, contacts: &[&Values]) -> Result {
     }
     tx.exclusively(account).await?;
     let count = contacts.len() as i64;
-    let last_visitor = visitor_numbers::reserve(tx, account, count).await?;
+    let last_visitor = number_blocks::reserve(tx, Counter::Contacts, account, count).await?;
     let master = master_key::current(tx).await?;
     for (values, visitor) in contacts.iter().zip(last_visitor - count + 1..) {
         let id = ContactId::from(new_id());
@@ -85,6 +96,7 @@ pub async fn add(tx: &Tx, account: &str, contacts: &[&Values]) -> Result {
             visitor,
             name = values.name,
             link = values.link,
+            company = companies::find_or_add(tx, account, &values.company).await?,
             properties,
             wrapped_key = wrapped
         ];
@@ -115,7 +127,11 @@ async fn add_address(tx: &Tx, account: &str, contact: &ContactId, address: &Addr
 
 /// Adds addresses and fields to a contact, and replaces its name and link unless the new ones are empty.
 pub async fn amend(tx: &mut Tx, id: &ContactId, news: &Values) -> Result {
-    let root = record::lock_root(tx, id).await?.id;
+    let Contact { id: root, account, .. } = record::lock_root(tx, id).await?;
+    if !news.company.is_empty() {
+        let company = companies::find_or_add(tx, &account, &news.company).await?;
+        companies::set_for_contact(tx, &account, &root, &company).await?;
+    }
     let Values { name, link, mut properties, .. } =
         Values::of(tx, &record::family(tx, &root).await?, Vec::new())?;
     properties.extend(news.properties.clone());
@@ -179,10 +195,16 @@ pub async fn page(db: &Db, account: &str, after: &str) -> Result<Page> {
     for (root, address) in db.all::<(String, Address)>(sql, args![account, after, last.root]).await? {
         addresses.entry(root).or_default().push(address);
     }
+    // The root's own company comes last, and so replaces those of the contacts that were merged into it.
+    let sql = "SELECT c.root, company.name FROM contact c JOIN company ON company.id = c.company
+        WHERE c.root > $2 AND c.root <= $3 AND c.account = $1 AND c.company <> '' ORDER BY c.id = c.root, c.id DESC";
+    let mut company_names: HashMap<String, String> =
+        db.all::<(String, String)>(sql, args![account, after, last.root]).await?.into_iter().collect();
     let mut contacts = Vec::new();
     for family in all.chunk_by(|one, other| one.root == other.root) {
         let id = family[0].root.clone();
-        let values = Values::of(db, family, addresses.remove(&id.to_string()).unwrap_or_default())?;
+        let mut values = Values::of(db, family, addresses.remove(&id.to_string()).unwrap_or_default())?;
+        values.company = company_names.remove(&id.to_string()).unwrap_or_default();
         if !values.are_anonymous() {
             contacts.push(Listed { id, values });
         }

@@ -4,12 +4,13 @@ use super::record::{
     Authority, Contact, Identity, addresses, family, get, holder, insert_address, lock_root, properties,
 };
 use super::record::{NewContact, is_new};
-use super::visitor_numbers;
 use super::{labels, search, trusted_identity};
 use crate::base::limits::{self, ADDRESSES_MAX, Fields, MERGED_MAX};
+use crate::base::number_blocks::{self, Counter};
 use crate::base::refusals;
 use crate::base::signals::Topic;
 use crate::customers::address::Address;
+use crate::customers::custom_fields::{self, Entity};
 use crate::sql::Json;
 use crate::thread_cache::access as thread_cache;
 use crate::{ContactId, Db, Error, Result, ThreadId, Tx, Write, encryption, new_id};
@@ -163,7 +164,7 @@ pub(crate) async fn create(tx: &Tx, account: &str, key_of: Option<&Contact>) -> 
 }
 
 pub(super) async fn empty_contact(tx: &Tx, account: &str, key_of: Option<&Contact>) -> Result<Contact> {
-    let visitor = visitor_numbers::next(tx, account).await?;
+    let visitor = number_blocks::next(tx, Counter::Contacts, account).await?;
     let id = ContactId::from(new_id());
     let master = crate::master_key::current(tx).await?;
     let wrapped_key = match key_of {
@@ -191,6 +192,12 @@ pub async fn update(tx: &mut Tx, id: &ContactId, name: &str, link: &str, propert
         if own.is_empty() && wanted == inherited { String::new() } else { wanted.to_owned() }
     };
     let (own_properties, inherited_properties) = (root.properties(tx)?, self::properties(tx, &merged)?);
+    // A value from before its field was defined stays until it is changed.
+    let (mut properties, typed): (Fields, Fields) =
+        properties.clone().into_iter().partition(|(field, value)| {
+            own_properties.get(field).or(inherited_properties.get(field)) == Some(value)
+        });
+    properties.extend(custom_fields::read_values(tx, &root.account, Entity::Contact, &typed).await?);
     let mut kept = properties.clone();
     kept.retain(|field, value| {
         own_properties.contains_key(field) || inherited_properties.get(field) != Some(value)
@@ -213,8 +220,11 @@ pub async fn update(tx: &mut Tx, id: &ContactId, name: &str, link: &str, propert
 pub(crate) async fn set_property(tx: &mut Tx, id: &ContactId, name: &str, value: &str) -> Result {
     let root = lock_root(tx, id).await?;
     let mut properties = root.properties(tx)?;
-    properties.insert(name.to_owned(), value.to_owned());
-    properties.retain(|field, value| field != name || !value.is_empty());
+    let typed = Fields::from([(name.to_owned(), value.to_owned())]);
+    for (name, value) in custom_fields::read_values(tx, &root.account, Entity::Contact, &typed).await? {
+        properties.remove(&name);
+        properties.extend((!value.is_empty()).then_some((name, value)));
+    }
     limits::fields(&properties)?;
     save(tx, &root, &root.name, &root.link, &properties).await?;
     changed(tx, &root.id).await

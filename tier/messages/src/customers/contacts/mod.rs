@@ -1,5 +1,6 @@
 //! Contacts. A merged contact keeps its threads, addresses and key, so a split restores it exactly.
 
+pub mod browse;
 pub mod bulk;
 mod changes;
 pub(crate) mod labels;
@@ -9,7 +10,6 @@ pub mod search;
 pub mod trusted_identity;
 pub(crate) mod unverified;
 mod verified;
-mod visitor_numbers;
 
 pub use changes::*;
 pub use record::*;

@@ -5,6 +5,7 @@ use super::sender::Customer;
 use super::size_limits::{self, Fitted};
 use super::thread_writing::{Slot, put_aside, write};
 use super::{auto_reply, email_threading, media};
+use crate::cases::side_conversations;
 use crate::content::message::{self, Body, Mark, View};
 use crate::conversations::threads::{self, Thread};
 use crate::conversations::{conversation, lifecycle, ratings};
@@ -107,6 +108,12 @@ async fn add(
         }
         return Ok(());
     }
+    if let Some(thread) = slot.known.as_ref().filter(|_| !is_aside)
+        && let Some(side) = side_conversations::of(tx, thread).await?
+    {
+        let number = side_conversations::receive(tx, thread, &side, draft).await?;
+        return finish(tx, message, thread, number).await;
+    }
     let keyword =
         crate::self_service::runs::unless_offered(tx, slot.known.as_ref(), &draft.body.text, keyword).await?;
     let effect = match keyword {
@@ -121,7 +128,8 @@ async fn add(
     let is_aside = is_aside || rating.as_ref().is_some_and(|reply| !reply.needs_agent);
     let begins = !is_aside && !slot.is_open() && !draft.body.marks.contains(&Mark::ThirdParty);
     let mut thread = match slot.known {
-        Some(thread) if is_aside => thread,
+        // A third party changes neither the thread's subject nor its contact.
+        Some(thread) if is_aside || draft.body.marks.contains(&Mark::ThirdParty) => thread,
         _ => customer.enter(tx, config, slot, envelope.subject.clone()).await?,
     };
     if key == ThreadKey::Sender {
@@ -196,6 +204,11 @@ pub(super) async fn deliver_released(
     };
     if is_senders_thread {
         customer.bind(&mut tx, &mut thread).await?;
+    }
+    if let Some(side) = side_conversations::of(&tx, &thread).await? {
+        let number = side_conversations::receive(&mut tx, &thread, &side, draft).await?;
+        finish(&mut tx, &message, &thread, number).await?;
+        return Ok((tx, side.id));
     }
     if !thread.open {
         lifecycle::begin_again(&mut tx, config, &mut thread).await?;

@@ -1,7 +1,11 @@
 //! Finds or creates a customer's thread, and stores an incoming message in it.
 
 use super::thanks_after_close;
+use crate::automations::trigger_event::Event;
+use crate::automations::triggers;
+use crate::cases::tracking;
 use crate::content::message::{self, Author, Draft, Mark};
+use crate::conversations::conversation::{Conversation, Origin, Stage};
 use crate::conversations::threads::{self, Details, Thread};
 use crate::conversations::{conversation, lifecycle};
 use crate::customers::blocks;
@@ -72,7 +76,7 @@ pub async fn write(tx: &mut Tx, config: &TouchpointConfig, thread: &mut Thread, 
     let is_own = !draft.body.marks.contains(&Mark::ThirdParty);
     let mut conversation = match (thread.open, is_own) {
         (true, _) => conversation::get(tx, &thread.conversation).await?,
-        (false, true) => lifecycle::begin(tx, config, thread).await?,
+        (false, true) => begin(tx, config, thread, &draft).await?,
         (false, false) => lifecycle::begin_again(tx, config, thread).await?,
     };
     let heard = (is_own && conversation.has_run && conversation.agent.is_empty())
@@ -85,11 +89,33 @@ pub async fn write(tx: &mut Tx, config: &TouchpointConfig, thread: &mut Thread, 
         outbox::push(tx, &conversation, Task::Wake).await?;
     }
     conversation.wake(tx);
+    if is_own {
+        // No agent owes a reply to a message that a flow takes.
+        if conversation.stage != Stage::Flow {
+            tracking::await_reply(tx, &conversation).await?;
+        }
+        triggers::fire(tx, &conversation, Event::Message, tx.now()).await?;
+    }
     if let Some(heard) = heard {
         conversation.last_text = number;
         runs::receive_message(tx, thread, &mut conversation, heard).await?;
     }
     Ok(number)
+}
+
+/// A customer can continue a case on another channel by quoting its number. An e-mail cannot, since its sender is easily
+/// forged: it finds its case by its headers.
+async fn begin(
+    tx: &mut Tx,
+    config: &TouchpointConfig,
+    thread: &mut Thread,
+    first: &Draft,
+) -> Result<Conversation> {
+    let text = if config.capabilities()?.has_letters { "" } else { &first.body.text };
+    match tracking::quoted(tx, thread, &config.domain, text).await? {
+        Some(case) => lifecycle::return_to_owner(tx, config, thread, case, Origin::Inbound).await,
+        None => lifecycle::begin(tx, config, thread).await,
+    }
 }
 
 /// Adds a message to a thread's last conversation, which it neither wakes nor starts again.

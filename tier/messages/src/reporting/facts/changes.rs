@@ -24,12 +24,14 @@ words! {
         Survey = "survey",
         Journey = "journey",
         BotTalk = "bot_talk",
+        Solution = "solution",
+        SlaResult = "sla_result",
     }
 }
 
 impl Fact {
     /// All.
-    pub const ALL: [Self; 8] = [
+    pub const ALL: [Self; 10] = [
         Self::Leg,
         Self::Offer,
         Self::Presence,
@@ -38,6 +40,8 @@ impl Fact {
         Self::Survey,
         Self::Journey,
         Self::BotTalk,
+        Self::Solution,
+        Self::SlaResult,
     ];
 
     /// The column that dates it.
@@ -50,6 +54,7 @@ impl Fact {
             Self::Rating => "rated_at",
             Self::Survey => "asked_at",
             Self::Presence | Self::Journey | Self::BotTalk => "began_at",
+            Self::Solution | Self::SlaResult => "happened_at",
         }
     }
 }

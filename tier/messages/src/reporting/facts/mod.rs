@@ -1,6 +1,7 @@
 //! Facts for reports, recorded as they happen. They hold no personal data of customers, so erasure and the retention of
 //! conversations leave them alone, and past totals stay the same.
 
+pub(crate) mod cases;
 pub mod changes;
 pub mod closed_hours;
 pub mod flow_runs;
@@ -32,7 +33,7 @@ struct Table {
 }
 
 /// The facts of a stored conversation stay: its next segment is numbered by them.
-const TABLES: [Table; 10] = [
+const TABLES: [Table; 12] = [
     Table {
         name: "leg",
         key: "conversation, part",
@@ -89,6 +90,20 @@ const TABLES: [Table; 10] = [
         is_old: "rated_at < $2",
         time: "rated_at, rated_at",
         summed_in: &[Fact::Rating],
+    },
+    Table {
+        name: "solution",
+        key: "case_id, id",
+        is_old: "happened_at < $2",
+        time: "happened_at, happened_at",
+        summed_in: &[Fact::Solution],
+    },
+    Table {
+        name: "sla_result",
+        key: "case_id, id",
+        is_old: "happened_at < $2",
+        time: "happened_at, happened_at",
+        summed_in: &[Fact::SlaResult],
     },
     Table {
         name: "presence",

@@ -27,6 +27,7 @@ words! {
         Touchpoints = "touchpoints",
         Conversations = "conversations",
         Agents = "agents",
+        Backlog = "backlog",
     }
 }
 
@@ -140,6 +141,7 @@ impl Default for Layout {
                 widget(Kind::Places, Width::Quarter, Height::Medium),
                 widget(Kind::Unanswered, Width::Quarter, Height::Medium),
                 widget(Kind::Queues, Width::Full, Height::Medium),
+                widget(Kind::Backlog, Width::Full, Height::Short),
                 widget(Kind::Today, Width::Half, Height::Short),
                 widget(Kind::Flows, Width::Quarter, Height::Short),
                 widget(Kind::Touchpoints, Width::Quarter, Height::Short),

@@ -38,7 +38,9 @@ pub(crate) async fn begin(
     let Some(VersionSet { version, sub_versions }) = versions else { return Ok(false) };
     (conversation.stage, conversation.has_run) = (Stage::Flow, true);
 
-    let run = Run::new(variables::first(tx, touchpoint_config, thread).await?, tx.now());
+    let mut facts = variables::first(tx, touchpoint_config, thread).await?;
+    variables::add_case(tx, thread, conversation, &mut facts).await?;
+    let run = Run::new(facts, tx.now());
     let place = Row { conversation: conversation.id.clone(), ..Row::default() }.place();
     let state = thread.key(tx)?.encrypt_json(&place, &run);
     let row = Row {
@@ -92,6 +94,7 @@ pub(crate) async fn receive_message(
     let reads_contact = locked.compiled.program.reads_contact && !locked.run.place.step.is_empty();
     let mut facts =
         variables::refreshed(locked.tx, locked.thread, locked.run.facts.clone(), reads_contact).await?;
+    variables::add_case(locked.tx, locked.thread, locked.conversation, &mut facts).await?;
     if locked.compiled.program.asks_dates {
         facts.set_now(locked.tx.now());
     }

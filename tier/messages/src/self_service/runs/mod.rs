@@ -21,4 +21,4 @@ pub use inputs::{TAKE_BACK_REASON, answer, finish_action, interrupt, postpone, r
 pub(crate) use locked_run::start_counting;
 pub use queries::{EndedRun, Pending, View, is_at_turn, pending, recent, variables, view};
 pub(crate) use redaction::redact;
-pub use variables::contact;
+pub use variables::{add_case, contact};

@@ -1,6 +1,8 @@
 //! Collects the conversation and contact data that a flow can read.
 
 use crate::accounts::cluster_config;
+use crate::cases::{content, locking};
+use crate::conversations::conversation::Conversation;
 use crate::conversations::threads::{Details, Thread};
 use crate::customers::address::Kind;
 use crate::customers::contacts::{self, trusted_identity};
@@ -35,6 +37,12 @@ pub(super) async fn refreshed(
         data.insert(CALLER.to_owned(), reply_to);
     }
     Ok(Facts { subject, page, form, data, ..facts })
+}
+
+/// Adds a conversation's case, and that case's company.
+pub async fn add_case(db: &Db, thread: &Thread, conversation: &Conversation, facts: &mut Facts) -> Result {
+    let Some(case) = locking::find(db, &conversation.case_id).await? else { return Ok(()) };
+    content::add_to_facts(db, &case, !thread.details(db)?.is_sender_unverified(), facts).await
 }
 
 /// A thread's customer. An unverified sender may be a forger, and so learns nothing about the contact.

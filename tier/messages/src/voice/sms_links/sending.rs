@@ -128,6 +128,7 @@ async fn begin_ended(
     let mut conversation =
         conversation::insert(tx, thread, &sender.domain, sender.channel, Origin::Outbound, tx.now()).await?;
     conversation::set_continues(tx, &conversation.id, &call.id).await?;
+    crate::cases::tracking::begin_closed(tx, thread, &conversation).await?;
     endings::end_unseen(tx, &mut conversation, Ending::Automatic).await?;
     thread.open = false;
     threads::change(tx, &thread.id, |row| row.open = false).await?;

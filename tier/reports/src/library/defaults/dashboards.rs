@@ -63,6 +63,13 @@ pub(super) fn all(language: Language) -> Vec<Entry> {
             channels(),
         ),
         dashboard(
+            "cases-dashboard",
+            Audience::Managers,
+            text!("report.cases-dashboard.name"),
+            text!("report.cases-dashboard.about"),
+            cases(),
+        ),
+        dashboard(
             "my-figures",
             Audience::Agents,
             text!("report.my-figures.name"),
@@ -183,6 +190,22 @@ fn channels() -> Vec<Part> {
         full(
             text!("tile.deliveries"),
             figures(DataSet::Deliveries, &[Deliveries, FailedDeliveries, FailureRate]),
+        ),
+    ]
+}
+
+fn cases() -> Vec<Part> {
+    let data = DataSet::Cases;
+    let main =
+        [CasesSolved, CaseResolutionP50Ms, FirstContactResolution, ReopenRate, SlaAttainment, SlaMissed];
+    vec![
+        full(text!("tile.cases"), figures(data, &main)),
+        half(text!("tile.cases_solved"), lines(data, &[CasesSolved, CasesReopened])),
+        half(text!("tile.sla_attainment"), lines(data, &[SlaAttainment]).compared()),
+        full(text!("tile.queues"), table(data, &[By::Queue], &main).highest_first(CasesSolved)),
+        full(
+            text!("tile.sla_targets"),
+            table(data, &[By::SlaPolicy, By::SlaTarget], &[SlaTargets, SlaMissed, SlaAttainment]),
         ),
     ]
 }

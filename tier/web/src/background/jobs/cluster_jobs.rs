@@ -20,6 +20,8 @@ use std::time::Duration;
 use tokio::time::{Instant, timeout_at};
 use tracing::{Instrument, Span};
 
+/// The supervisor in whose name a conversation follows its case.
+const CASE_SUPERVISOR: &str = "case";
 /// Time for which a route's skill is required.
 const SKILL_MS: u64 = 60_000;
 /// Between the starts of a conversation that the cluster refuses.
@@ -152,9 +154,11 @@ async fn acting(tier: &Tier, task: &Task, domain: &str) -> Result<Cluster> {
         Task::Start(Start { desk: Some((agent, _)), .. }) => {
             Actor { role: Role::Agent, agent: Some(agent.clone()), ..service }
         }
-        Task::Idle | Task::MoveToInbox(_) | Task::Prioritise(_) => {
-            Actor { role: Role::Supervisor, ..service }
-        }
+        Task::Idle
+        | Task::MoveToInbox(_)
+        | Task::Prioritise(_)
+        | Task::Transfer(_)
+        | Task::EndWithCase(_) => Actor { role: Role::Supervisor, ..service },
         _ => service,
     }))
 }
@@ -190,6 +194,19 @@ fn request(
         (Task::Prioritise(priority), _) => Some((
             "Supervisor/Reprioritise",
             json!({ "conversation": conversation.routing, "supervisor": "rule", "priority": priority }),
+        )),
+        (Task::Transfer(target), _) => Some((
+            "Supervisor/Transfer",
+            json!({ "conversation": conversation.routing, "supervisor": CASE_SUPERVISOR, "target": target }),
+        )),
+        // Its agent still gets the queue's wrap-up.
+        (Task::EndWithCase(state), Stage::Assigned) if state.is_finished() => Some((
+            "Supervisor/EndContact",
+            json!({ "conversation": conversation.routing, "supervisor": CASE_SUPERVISOR }),
+        )),
+        (Task::EndWithCase(state), _) => Some((
+            "Supervisor/ForceClose",
+            json!({ "conversation": conversation.routing, "supervisor": CASE_SUPERVISOR, "reason": End::reason_for(*state) }),
         )),
         // The other lanes have their own workers.
         _ => None,
@@ -237,7 +254,7 @@ async fn classify_refusal(
         ("REQUEST_TOO_OLD" | "REQUEST_ID_REUSED" | "FULL" | "LEVEL_TOO_LOW" | "QUARANTINED", _) => {}
         _ if problem.is_transient() => return Err(problem.into()),
         // The conversation has ended or moved, and the store will say which.
-        ("WRONG_STATE" | "UNKNOWN_CONVERSATION", Task::Leave) => {}
+        ("WRONG_STATE" | "UNKNOWN_CONVERSATION", Task::Leave | Task::EndWithCase(_)) => {}
         // An agent is being connected, which ends the run unless it fails.
         ("WRONG_STATE", Task::CallBack(_)) => {}
         // Its flow continues, and takes the exit `error`.

@@ -66,7 +66,7 @@ pub(crate) async fn send(tier: &Tier, store: &Store, job: &mut Job, number: i64)
                 health::count_success(store, &touchpoint_config, Kind::Send, measurement.clone());
             }
             let accepted = transact!(tier.store, |tx| {
-                tx.patience = Patience::Short;
+                tx.patience = Patience::Long;
                 if is_recovery {
                     health::record_measured(tx, &touchpoint_config, Kind::Send, None, measurement.clone());
                 }

@@ -98,6 +98,8 @@ async fn attempt(tier: Arc<Tier>, mut job: Job, slot: Slot) {
         | Task::TakeBack(_)
         | Task::CallBack(_)
         | Task::MoveToInbox(_)
+        | Task::Transfer(_)
+        | Task::EndWithCase(_)
         | Task::Prioritise(_) => (cluster_jobs::make(&tier, &store, &mut job).await, Cause::Cluster),
     };
     let Err(problem) = outcome else { return };

@@ -7,7 +7,7 @@ use messages::staff::people::fold;
 use serde::{Deserialize, Serialize};
 use std::collections::{HashMap, HashSet};
 
-/// Before the name of a contact's field in a title.
+/// Before the name of a contact's or a case's field in a title.
 pub(in crate::imports) const FIELD_PREFIX: &str = "field:";
 
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize, ts_rs::TS)]
@@ -21,7 +21,7 @@ pub(crate) enum Column {
     Role,
     Queues,
     Phone,
-    /// The company's id of a customer.
+    /// A customer's or a case's id in another system.
     Id,
     /// Our id of a contact.
     Contact,
@@ -31,6 +31,19 @@ pub(crate) enum Column {
     Channel,
     Language,
     Text,
+    Company,
+    Subject,
+    State,
+    Created,
+    Updated,
+    Owner,
+    Priority,
+    Mailbox,
+    Sent,
+    /// Whether a message is the customer's, an agent's or a note.
+    Author,
+    AuthorName,
+    MessageId,
 }
 
 /// The columns that the user has chosen, by their titles. `None` leaves one out.
@@ -69,6 +82,26 @@ const OF_CONTACTS: Titles = &[
     ),
     (Column::Contact, "centralitaid"),
     (Column::Link, "link url enlace"),
+    // A plain `company` has always been an unknown column, which an import may keep as a field.
+    (Column::Company, "companyname nombredeempresa nombredelaempresa"),
+];
+const OF_CASES: Titles = &[
+    (Column::Id, "id caseid ticketid externalid casenumber ticketnumber idcaso iddelcaso"),
+    (Column::Subject, "subject title asunto titulo"),
+    (Column::State, "state status estado"),
+    (Column::Name, "requester requestername customer cliente solicitante"),
+    (Column::Email, "requesteremail customeremail contactemail correodelcliente"),
+    (Column::Created, "created createdat createddate createdtime creado fechadecreacion"),
+    (Column::Updated, "updated updatedat solvedat closedat actualizado"),
+    (Column::Queues, "queue group cola grupo"),
+    (Column::Owner, "owner assignee agent responsable propietario agente"),
+    (Column::Priority, "priority prioridad"),
+    (Column::Mailbox, "mailbox buzon"),
+    (Column::Sent, "sent sentat date enviado fecha"),
+    (Column::Author, "author autor"),
+    (Column::AuthorName, "authorname nombredelautor"),
+    (Column::Text, "text body message comment description texto mensaje comentario descripcion"),
+    (Column::MessageId, "messageid"),
 ];
 const OF_TEMPLATES: Titles = &[
     (Column::Name, "name title template shortcode nombre titulo plantilla"),
@@ -84,11 +117,13 @@ impl Column {
             Kind::People => &[OF_ANYONE, OF_PEOPLE],
             Kind::Contacts => &[OF_ANYONE, OF_CONTACTS],
             Kind::Templates => &[OF_TEMPLATES],
+            Kind::Cases => &[OF_ANYONE, OF_CASES],
         };
         if let Some((prefix, name)) = title.split_at_checked(FIELD_PREFIX.len())
             && prefix.eq_ignore_ascii_case(FIELD_PREFIX)
         {
-            return (kind == Kind::Contacts && !name.is_empty()).then(|| Self::Field(name.trim().to_owned()));
+            let has_fields = matches!(kind, Kind::Contacts | Kind::Cases);
+            return (has_fields && !name.is_empty()).then(|| Self::Field(name.trim().to_owned()));
         }
         let word = word_of(title);
         // The number may be within the title, as in `Phone 1 - Value` and `E-mail 2 Address`.
@@ -101,7 +136,8 @@ impl Column {
     }
 
     fn may_repeat(&self, kind: Kind) -> bool {
-        matches!(self, Self::Phone | Self::Queues | Self::LastName)
+        matches!(self, Self::Phone | Self::LastName)
+            || *self == Self::Queues && kind == Kind::People
             || *self == Self::Email && kind == Kind::Contacts
     }
 }
@@ -120,6 +156,7 @@ pub(super) fn count_known(kind: Kind, assigned: &Assigned, titles: &[String]) ->
         Kind::People => has(Column::Email),
         Kind::Contacts => has(Column::Email) || has(Column::Phone) || has(Column::Id) || has(Column::Contact),
         Kind::Templates => has(Column::Name) && has(Column::Text),
+        Kind::Cases => has(Column::Id) && has(Column::Email) && has(Column::State),
     };
     if suffices { known.len() } else { 0 }
 }

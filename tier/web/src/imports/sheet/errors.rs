@@ -54,6 +54,10 @@ pub(super) fn no_header(kind: Kind) -> Problem {
             "import_templates_header",
             "the file has no header with the columns name and text: start it with a line such as name,text"
         ),
+        Kind::Cases => wording!(
+            "import_cases_header",
+            "the file has no header with the columns id, email and state: start it with a line such as id,subject,state,email,created,text"
+        ),
     })
 }
 

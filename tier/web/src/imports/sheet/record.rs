@@ -48,7 +48,7 @@ impl Record {
             {
                 error.get_or_insert_with(|| errors::failed_formula(&text));
             }
-            let is_free_text = kind == Kind::Templates || matches!(column, Column::Field(_));
+            let is_free_text = kind == Kind::Templates || matches!(column, Column::Field(_) | Column::Text);
             let is_absent = text.is_empty() || !is_free_text && NULLS.contains(&text.as_str());
             if !is_absent {
                 cells.push((column.clone(), text));
@@ -72,7 +72,7 @@ impl Record {
         self.all(column).next().unwrap_or_default()
     }
 
-    /// The names and values of a contact's fields.
+    /// The names and values of the row's fields.
     pub(in crate::imports) fn fields(&self) -> impl Iterator<Item = (&str, &str)> {
         self.cells.iter().filter_map(|(column, text)| match column {
             Column::Field(name) => Some((name.as_str(), text.as_str())),

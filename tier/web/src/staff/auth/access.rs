@@ -7,6 +7,8 @@ use crate::{Problem, Result, Tier};
 use access::token;
 use messages::accounts::cluster_config;
 use messages::accounts::domains::{self, Domain};
+use messages::cases::locking;
+use messages::cases::row::Case;
 use messages::conversations::conversation::{Conversation, Stage};
 use messages::conversations::{agent_actions, mentions};
 use messages::customers::contact_access::ContactAccess;
@@ -197,6 +199,49 @@ impl Caller {
         Ok(conversation.stage == Stage::Inbox && is_among(self.queues().await?))
     }
 
+    fn owns_case(&self, case: &Case) -> bool {
+        self.is(&case.owner) && (!case.state.is_finished() || self.domain.settings.own_history)
+    }
+
+    /// A case is open to its supervisors and its owner, and to the agents of its queue while nobody is working on it.
+    pub(crate) fn may_change_case(&self, case: &Case, queues: &[String]) -> bool {
+        let is_free = (case.is_waiting || case.state.is_paused()) && queues.contains(&case.queue);
+        self.supervises(&case.queue) || self.owns_case(case) || is_free
+    }
+
+    /// The same, but those agents read it only where the preview is enabled.
+    pub(crate) fn may_read_case(&self, case: &Case, queues: &[String]) -> bool {
+        self.may_change_case(case, if self.domain.settings.preview { queues } else { &[] })
+    }
+
+    /// Whether the user may read a conversation as a part of its case, while no agent has that conversation.
+    async fn reads_through_case(&self, conversation: &Conversation) -> Result<bool> {
+        if !conversation.owner.is_empty() {
+            return Ok(false);
+        }
+        let Some(case) = locking::find(self.store(), &conversation.case_id).await? else { return Ok(false) };
+        let queues = self.queues().await?;
+        let is_withheld = self.domain.settings.past_within_queues
+            && conversation.stage == Stage::Ended
+            && !conversation.is_side
+            && !queues.contains(&conversation.queue);
+        // A conversation that waits for an offer is not for the whole queue to read.
+        let is_routed = !matches!(conversation.stage, Stage::Inbox | Stage::Ended);
+        Ok(!is_withheld && self.may_read_case(&case, if is_routed { &[] } else { &queues }))
+    }
+
+    /// Whether the user may add notes and tags to an ended conversation and run macros on it, because its case is pending,
+    /// on hold or open without a conversation.
+    pub(crate) async fn may_act_through_case(&self, conversation: &Conversation) -> Result<bool> {
+        if conversation.stage != Stage::Ended {
+            return Ok(false);
+        }
+        let case = locking::find(self.store(), &conversation.case_id).await?;
+        let is_latest =
+            case.is_some_and(|case| !case.state.is_finished() && case.conversation == conversation.id);
+        Ok(is_latest && self.reads_through_case(conversation).await?)
+    }
+
     async fn has_in_history(&self, id: &ConversationId) -> Result<bool> {
         Ok(self.domain.settings.own_history
             && agent_actions::has_handled(self.store(), id, self.agent()).await?)
@@ -209,7 +254,8 @@ impl Caller {
     }
 
     /// A conversation that the user may read. Supervisors read their queues'; agents their own, their inboxes' where the
-    /// preview is enabled, and ended ones of their history or by [`Self::reads_past`]. A mention opens one too.
+    /// preview is enabled, and ended ones of their history or by [`Self::reads_past`]. A mention opens one too, and
+    /// so does its case.
     pub(crate) async fn readable(&self, id: &ConversationId) -> Result<Summary> {
         self.check_readable(conversation_lists::summary(self.store(), id).await?).await
     }
@@ -225,7 +271,8 @@ impl Caller {
             _ if self.supervises(&conversation.queue) || self.is(&conversation.owner) => true,
             Stage::Ended if self.domain.settings.own_history && self.is(&conversation.agent) => true,
             _ if mentions::names(self.store(), conversation, &self.user.id).await? => true,
-            Stage::Inbox => self.domain.settings.preview && self.has_in_inbox(conversation).await?,
+            Stage::Inbox if self.domain.settings.preview && self.has_in_inbox(conversation).await? => true,
+            _ if self.reads_through_case(conversation).await? => true,
             Stage::Ended if self.has_in_history(id).await? => true,
             Stage::Ended if self.continues_call(conversation).await? => true,
             Stage::Ended => {

@@ -245,11 +245,17 @@ pub(crate) async fn open_account(tier: &Tier, id: &str, name: &str, administrato
     directory::sync_domains(tier, &account).await?;
     if domains::list(&tier.store, &account).await?.is_empty() {
         let role = access::token::Role::Administrator;
-        let domain = tier
-            .cluster
-            .acting(Actor { role, name: administrator.to_owned(), ..Actor::service(&account) })
-            .create("Admin/CreateDomain", json!({ "account": account, "settings": { "name": name } }))
-            .await?;
+        let cluster =
+            tier.cluster.acting(Actor { role, name: administrator.to_owned(), ..Actor::service(&account) });
+        let create = |settings| {
+            cluster.create("Admin/CreateDomain", json!({ "account": account, "settings": settings }))
+        };
+        let domain =
+            match create(json!({ "name": name, "handling": directory::handling_of_new_domains() })).await {
+                // Such a cluster has only the basic settings, and an administrator can add the others later.
+                Err(problem) if problem.reason == "LEVEL_TOO_LOW" => create(json!({ "name": name })).await?,
+                created => created?,
+            };
         directory::save_domain(tier, &account, &domain, name).await?;
     }
     Ok(account)

@@ -1,6 +1,7 @@
 //! The endpoints for contacts. All staff can find names and addresses; the rest is for supervisors of all queues, and for
 //! agents who have access to the contact.
 
+pub(crate) mod companies;
 pub(crate) mod personal_data;
 
 use crate::api::{Id, Nothing, answers, requests};
@@ -8,6 +9,7 @@ use crate::staff::{Caller, done};
 use crate::{Problem, Result};
 use messages::base::limits;
 use messages::customers::address::{Address, Kind};
+use messages::customers::companies::{self as stored_companies, Company};
 use messages::customers::contact_access::ContactAccess;
 use messages::customers::contacts::search::{self, Match};
 use messages::customers::contacts::trusted_identity::{self, Unattached};
@@ -74,6 +76,7 @@ answers! {
         addresses: Vec<Address>,
         unattached: Vec<Unattached>,
         block: Option<messages::customers::blocks::Block>,
+        company: Option<Company>,
         #[serde(skip_serializing_if = "Option::is_none")]
         #[ts(optional)]
         held: Option<Held>,
@@ -109,7 +112,13 @@ pub(crate) async fn get(caller: &Caller, Id { id }: Id<ContactId>) -> Result<Car
     let (store, contact) = (caller.store(), caller.contact(&id).await?);
     let reach = caller.reach(&contact.id).await?;
     let is_held = caller.supervises_all() || reach.holds();
+    let mut company = None;
+    if stored_companies::exist(store, &contact.account).await? {
+        company =
+            stored_companies::find(store, &stored_companies::of_contact(store, &contact.id).await?).await?;
+    }
     Ok(Card {
+        company,
         addresses: contacts::addresses(store, &contact.id).await?,
         unattached: trusted_identity::unattached(store, &contact).await?,
         block: messages::customers::blocks::of(store, &contact.id).await?,

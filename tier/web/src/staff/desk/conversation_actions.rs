@@ -57,7 +57,9 @@ async fn begin(caller: &Caller, id: &ConversationId) -> Result<Tx> {
 /// Open also to the last owner, and to the agents of the inbox in which it waits.
 pub(crate) async fn tag(caller: &Caller, request: TagRequest) -> Result<Nothing> {
     let conversation = find(caller, &request.conversation).await?;
-    let is_open = caller.is(&conversation.agent) || caller.has_in_inbox(&conversation).await?;
+    let is_open = caller.is(&conversation.agent)
+        || caller.has_in_inbox(&conversation).await?
+        || caller.may_act_through_case(&conversation).await?;
     let mut tx =
         if is_open { caller.store().begin().await? } else { begin(caller, &conversation.id).await? };
     tags::change(&mut tx, &conversation.id, &request.add, &request.remove).await?;

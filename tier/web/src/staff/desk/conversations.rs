@@ -117,7 +117,9 @@ async fn check_may_note(caller: &Caller, conversation: &Conversation) -> Result 
     if caller.supervises(&conversation.queue) || caller.is(&conversation.agent) {
         return Ok(());
     }
-    if mentions::names(caller.store(), conversation, &caller.user.id).await? {
+    if mentions::names(caller.store(), conversation, &caller.user.id).await?
+        || caller.may_act_through_case(conversation).await?
+    {
         return Ok(());
     }
     Err(refusals::not_owner(

@@ -60,8 +60,10 @@ impl From<StoredRule> for OfferedRule {
     }
 }
 
-fn may_run_rules(caller: &Caller, conversation: &Conversation) -> bool {
-    caller.supervises(&conversation.queue) || caller.is(&conversation.owner)
+async fn may_run_rules(caller: &Caller, conversation: &Conversation) -> Result<bool> {
+    Ok(caller.supervises(&conversation.queue)
+        || caller.is(&conversation.owner)
+        || caller.may_act_through_case(conversation).await?)
 }
 
 pub(in crate::staff) async fn automations(
@@ -70,7 +72,7 @@ pub(in crate::staff) async fn automations(
 ) -> Result<ConversationAutomations> {
     let (store, domain) = (caller.store(), &caller.domain.id);
     let conversation = caller.readable(&request.conversation).await?.conversation;
-    let offered = if may_run_rules(caller, &conversation) {
+    let offered = if may_run_rules(caller, &conversation).await? {
         manual_rules::offered(store, domain).await?
     } else {
         Vec::new()
@@ -100,7 +102,7 @@ pub(in crate::staff) async fn run_rule(
     RunRule { conversation, rule }: RunRule,
 ) -> Result<Id> {
     let conversation = find(caller, &conversation).await?;
-    if !may_run_rules(caller, &conversation) {
+    if !may_run_rules(caller, &conversation).await? {
         return Err(
             refusals::not_owner(cluster_config::name(caller.store(), &conversation.owner).await?).into()
         );

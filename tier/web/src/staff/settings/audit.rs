@@ -25,6 +25,8 @@ const EXEMPT: &str = "agents templates users entrances audit failures live live/
     live/layout live/save-layout agents/load conversations/total set-aside set-aside/count \
     reports/library reports/choices reports/ask reports/schedules report-keys daily-limits \
     contacts/search contacts/get contacts/related contacts/create me/hand-back \
+    cases cases/count cases/views cases/get cases/messages cases/update cases/ask cases/take cases/take-next \
+    cases/backlog companies companies/get contacts/list sla-policies me/load \
     conversations/inbox conversations/send conversations/history Supervisor/ExplainWait";
 const EXEMPT_PREFIXES: [&str; 3] = ["AgentDesk/", "Admin/List", "Admin/Get"];
 /// The fields that name an action's subject. None holds a secret or a customer's data.
@@ -36,6 +38,12 @@ const OWN_SUBJECTS: &[(&str, &str)] = &[
     ("people/", "/queues"),
     ("people/", "/people"),
     ("contacts/erase", "/also"),
+    ("cases/link", "/other"),
+    ("cases/save-view", "/view/name"),
+    ("companies/save", "/company/name"),
+    ("sla-policies/save", "/policy/name"),
+    ("fields/save", "/field/label"),
+    ("fields/delete", "/name"),
     ("queues/add", "/names"),
     ("Admin/SetSchedule", "/name"),
     ("connections/save", "/name"),

@@ -17,7 +17,7 @@ use messages::customers::opt_outs;
 use messages::delivery::set_aside;
 use messages::lists::conversation_lists::{self, Summary};
 use messages::self_service::runs;
-use messages::{ContactId, ConversationId, Store};
+use messages::{ContactId, ConversationId, Store, cases};
 use serde::Serialize;
 
 #[derive(Serialize)]
@@ -41,6 +41,8 @@ struct ConversationFile<'a> {
     summary: &'a Summary,
     details: &'a Details,
     flow_variables: Variables,
+    /// The subject and the fields of the case that it has started.
+    case_content: Option<cases::content::Content>,
     /// The tickets, cases and posts that rules created in other systems.
     external_links: Vec<String>,
     has_opted_out: bool,
@@ -84,7 +86,12 @@ async fn add_conversation(archive: &mut Archive, store: &Store, folder: &str, id
     let thread = threads::get(store, &summary.conversation.thread).await?;
     let links = rules::links(store, id).await?;
     let external_links = links.into_iter().map(|link| link.url).collect();
+    let case_content = match cases::locking::find(store, &id.to_string().into()).await? {
+        Some(case) => Some(cases::content::read(store, &case).await?),
+        None => None,
+    };
     let file = ConversationFile {
+        case_content,
         summary: &summary,
         details: &summary.details,
         flow_variables: runs::variables(store, &thread, id).await?,

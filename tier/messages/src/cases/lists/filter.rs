@@ -1,0 +1,273 @@
+//! The conditions and the order of a list of cases, as SQL.
+//!
+//! Unsolved cases are few enough to be sorted in any way. Finished ones have no bound, so a list that has any follows
+//! the order of an index.
+
+use crate::base::limits::{self, Fields};
+use crate::cases::settings::REOPEN_DAYS_MAX;
+use crate::cases::state::{FINISHED, State, UNSOLVED};
+use crate::lists::list_search::{self, Search};
+use crate::sql::{Statement, Value};
+use crate::{ContactId, DAY_MS, Error, Result, Store};
+use channels::Channel;
+use serde::{Deserialize, Serialize};
+use std::collections::HashMap;
+use std::sync::{Mutex, PoisonError};
+use std::time::Duration;
+use tokio::time::Instant;
+
+/// The most queues or owners that a filter names.
+const NAMED_MAX: usize = 200;
+/// A list with finished cases is not counted further.
+const FINISHED_COUNT_MAX: i64 = 10_000;
+/// A count of at least this many cases is shared between users for a while, because it takes a scan.
+const SHARED_COUNT_MIN: i64 = 1_000;
+const SHARED_COUNT_LIFE: Duration = Duration::from_secs(10);
+const SHARED_COUNTS_MAX: usize = 10_000;
+
+words! {
+    /// The order of a list.
+    #[derive(ts_rs::TS)]
+    pub enum CaseOrder {
+        /// The highest priority first, then the nearest deadline, then the oldest.
+        Priority = "priority",
+        /// The nearest deadline first.
+        Due = "due",
+        Oldest = "oldest",
+        Newest = "newest",
+        /// The longest time in its state first.
+        LongestInState = "longest_in_state",
+        /// The latest change of state first.
+        LatestChange = "latest_change",
+    }
+}
+
+/// The conditions of a list. All must hold, and an empty one always does.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ts_rs::TS)]
+#[serde(default)]
+#[allow(missing_docs)]
+pub struct CaseFilter {
+    /// Without any: open, pending and on hold.
+    pub states: Vec<State>,
+    pub queues: Vec<String>,
+    /// Agents' ids. An empty text stands for no owner.
+    pub owners: Vec<String>,
+    /// Only those of the agent who reads the list.
+    pub is_mine: bool,
+    /// Only open ones that nobody is working on.
+    pub is_waiting: bool,
+    pub channels: Vec<Channel>,
+    pub priority_min: u8,
+    /// Only those that are due within this many minutes, or overdue.
+    pub due_within_minutes: Option<u32>,
+    pub company: String,
+    /// A root contact.
+    pub contact: ContactId,
+    /// A tag of the latest conversation.
+    pub tag: String,
+    /// Values of choice and yes/no fields.
+    pub fields: Fields,
+    /// A case's number or outside id, a customer, or whole words of a subject or a message.
+    pub search: String,
+}
+
+/// The cases of a domain that a user's lists may show.
+#[derive(Debug, Clone, Default)]
+#[allow(missing_docs)]
+pub struct Visibility {
+    pub account: String,
+    pub domain: String,
+    /// Whether it is all of them.
+    pub is_unlimited: bool,
+    /// All cases of these queues.
+    pub supervised_queues: Vec<String>,
+    /// The unsolved cases of these.
+    pub own_queues: Vec<String>,
+    /// The unsolved cases of this agent, and with `has_history` its finished ones too.
+    pub agent: String,
+    pub has_history: bool,
+    /// Whether a search must leave out the words of messages.
+    pub subjects_only: bool,
+}
+
+impl CaseFilter {
+    pub(super) fn check(&self) -> Result {
+        limits::count("queues", self.queues.len(), NAMED_MAX)?;
+        limits::count("agents", self.owners.len(), NAMED_MAX)?;
+        limits::count("fields", self.states.len().max(self.channels.len()), limits::FIELDS_MAX)?;
+        let texts = self.queues.iter().chain(&self.owners).chain([&self.company, &self.tag, &self.search]);
+        texts
+            .map(String::as_str)
+            .chain([&*self.contact])
+            .try_for_each(|text| limits::length("search", text, limits::NAME_MAX))?;
+        limits::fields(&self.fields)
+    }
+
+    fn has_finished(&self) -> bool {
+        self.states.iter().any(|state| state.is_finished())
+    }
+
+    fn has_unsolved(&self) -> bool {
+        self.states.is_empty() || self.states.iter().any(|state| !state.is_finished())
+    }
+
+    /// The clause that sorts its cases.
+    pub(super) fn order_by(&self, order: CaseOrder) -> String {
+        let is_narrow =
+            !(self.contact.is_empty() && self.company.is_empty() && self.search.trim().is_empty());
+        let due = format!("COALESCE(k.due_at, {})", i64::MAX);
+        let columns = match order {
+            _ if is_narrow && self.has_finished() => {
+                format!("CASE WHEN k.{FINISHED} THEN 1 ELSE 0 END, k.number + 0 DESC")
+            }
+            _ if self.has_finished() && self.has_unsolved() => "k.number DESC".to_owned(),
+            _ if self.has_finished() => "k.state_since DESC, k.id".to_owned(),
+            CaseOrder::Priority => format!("k.priority DESC, {due}, k.created_at, k.number"),
+            CaseOrder::Due => format!("{due}, k.priority DESC, k.created_at, k.number"),
+            CaseOrder::Oldest => "k.created_at, k.number".to_owned(),
+            CaseOrder::Newest => "k.created_at DESC, k.number DESC".to_owned(),
+            CaseOrder::LongestInState => "k.state_since, k.number".to_owned(),
+            CaseOrder::LatestChange => "k.state_since DESC, k.number DESC".to_owned(),
+        };
+        format!("ORDER BY {columns}")
+    }
+}
+
+/// The query for some columns of the cases `k` that match, without an order.
+pub(super) async fn select(
+    store: &Store,
+    columns: &str,
+    user: &Visibility,
+    filter: &CaseFilter,
+) -> Result<Statement> {
+    filter.check()?;
+    let (is_in, now) = (store.dialect.is_in("?"), store.now());
+    let mut select = Statement::default();
+    select.push(&format!("SELECT {columns} FROM support_case k WHERE k.domain = ?"), args![user.domain]);
+    select.push("AND k.merged_into = ''", args![]);
+    push_states(&mut select, user, filter, now);
+    if !user.is_unlimited {
+        push_visibility(&mut select, user, &is_in);
+    }
+    let channels: Vec<String> = filter.channels.iter().map(|channel| channel.word().to_owned()).collect();
+    for (column, values) in [("queue", &filter.queues), ("owner", &filter.owners), ("channel", &channels)] {
+        if !values.is_empty() {
+            select.push(&format!("AND k.{column} {is_in}"), vec![Value::array(values)]);
+        }
+    }
+    if filter.is_mine {
+        select.push("AND k.owner = ? AND k.owner <> ''", args![user.agent]);
+    }
+    if filter.is_waiting {
+        select.push("AND k.is_waiting = 1", args![]);
+    }
+    if filter.priority_min > 0 {
+        select.push("AND k.priority >= ?", args![i64::from(filter.priority_min)]);
+    }
+    if let Some(minutes) = filter.due_within_minutes {
+        select.push("AND k.due_at <= ?", args![now + i64::from(minutes) * 60_000]);
+    }
+    select.filter("k.company = ? AND k.company <> ''", &filter.company);
+    select.filter("k.contact IN (SELECT id FROM contact WHERE root = ?)", &filter.contact);
+    select.filter(
+        "EXISTS (SELECT 1 FROM tag WHERE tag.conversation = k.conversation AND tag.name = ?)",
+        &filter.tag,
+    );
+    for (name, value) in &filter.fields {
+        let entry = format!("{}:{}", serde_json::json!(name), serde_json::json!(value));
+        let pattern = entry.replace('!', "!!").replace('%', "!%").replace('_', "!_");
+        select.push("AND k.choices LIKE ? ESCAPE '!'", args![format!("%{pattern}%")]);
+    }
+    push_search(store, &mut select, user, filter.search.trim()).await?;
+    Ok(select)
+}
+
+fn push_states(select: &mut Statement, user: &Visibility, filter: &CaseFilter, now: i64) {
+    match (filter.has_unsolved(), filter.has_finished()) {
+        (true, true) => select.push("AND k.account = ?", args![user.account]),
+        (true, false) => select.push(&format!("AND k.{UNSOLVED}"), args![]),
+        (false, _) => select.push(&format!("AND k.{FINISHED}"), args![]),
+    }
+    if filter.states == [State::Solved] {
+        select.push("AND k.state_since > ?", args![now - i64::from(REOPEN_DAYS_MAX) * DAY_MS]);
+    }
+    if filter.states.is_empty() {
+        return;
+    }
+    select.push("AND (FALSE", args![]);
+    for state in &filter.states {
+        match state {
+            State::Solved => select.push("OR k.state = 'solved' AND k.closes_at > ?", args![now]),
+            State::Closed => {
+                select.push("OR k.state = 'closed' OR k.state = 'solved' AND k.closes_at <= ?", args![now])
+            }
+            unsolved => select.push(&format!("OR k.state = '{}'", unsolved.word()), args![]),
+        }
+    }
+    select.push(")", args![]);
+}
+
+fn push_visibility(select: &mut Statement, user: &Visibility, is_in: &str) {
+    select.push(&format!("AND (k.queue {is_in}"), vec![Value::array(&user.supervised_queues)]);
+    select.push(&format!("OR k.{UNSOLVED} AND k.queue {is_in}"), vec![Value::array(&user.own_queues)]);
+    if !user.agent.is_empty() {
+        let states = if user.has_history { String::new() } else { format!("AND k.{UNSOLVED}") };
+        select.push(&format!("OR k.owner = ? {states}"), args![user.agent]);
+    }
+    select.push(")", args![]);
+}
+
+async fn push_search(store: &Store, select: &mut Statement, user: &Visibility, text: &str) -> Result {
+    if text.is_empty() {
+        return Ok(());
+    }
+    select.push("AND k.id IN (SELECT id FROM support_case", args![]);
+    select.push("WHERE domain = ? AND external_id = ? AND external_id <> ''", args![user.domain, text]);
+    if let Some(mut search) = Search::read(store, user.account.clone(), text, user.subjects_only).await? {
+        let is_complete = search.is_narrow && search.match_all(store, true).await?;
+        if !is_complete && list_search::case_number(text).is_none() {
+            return Err(Error::invalid(wording!(
+                "search_too_wide",
+                "too many cases match: add another word"
+            )));
+        }
+        select.push("UNION SELECT c.case_id FROM conversation c WHERE TRUE", args![]);
+        search.push_candidates(select);
+    }
+    select.push(")", args![]);
+    Ok(())
+}
+
+/// A statement with its parameters.
+type CountQuery = (String, Vec<Value>);
+
+/// Large counts by their queries, each with the time at which it was read.
+#[derive(Default)]
+struct SharedCounts(Mutex<HashMap<CountQuery, (i64, Instant)>>);
+
+/// The length of a list. A long one may be some seconds old, and one with finished cases stops at 10,000.
+pub async fn count(store: &Store, user: &Visibility, filter: &CaseFilter) -> Result<i64> {
+    let select = select(store, "1", user, filter).await?;
+    let limit = if filter.has_finished() { format!("LIMIT {FINISHED_COUNT_MAX}") } else { String::new() };
+    let sql = format!("SELECT COUNT(*) FROM ({} {limit}) found", select.sql);
+
+    // The parameters that are times differ with each call, and the filter says all that they do.
+    let texts = select.parameters.iter().filter(|value| !matches!(value, Value::Int(_))).cloned().collect();
+    let key = (format!("{sql} {filter:?}"), texts);
+    let shared = store.extension::<SharedCounts>();
+    let counts = || shared.0.lock().unwrap_or_else(PoisonError::into_inner);
+    let known =
+        counts().get(&key).filter(|(_, at)| at.elapsed() < SHARED_COUNT_LIFE).map(|(count, _)| *count);
+    if let Some(count) = known {
+        return Ok(count);
+    }
+    let count = store.one(&sql, select.parameters).await?.unwrap_or(0);
+    if count >= SHARED_COUNT_MIN {
+        let mut counts = counts();
+        counts.retain(|_, (_, at)| at.elapsed() < SHARED_COUNT_LIFE);
+        if counts.len() < SHARED_COUNTS_MAX {
+            counts.insert(key, (count, Instant::now()));
+        }
+    }
+    Ok(count)
+}

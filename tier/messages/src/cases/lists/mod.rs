@@ -1,0 +1,9 @@
+//! Lists of cases, saved views, and the backlog by age.
+
+pub mod backlog;
+mod filter;
+mod rows;
+pub mod views;
+
+pub use filter::{CaseFilter, CaseOrder, Visibility, count};
+pub use rows::{CasePage, CaseRow, describe, page};

@@ -1,0 +1,44 @@
+//! The counters of cases and of SLA targets.
+
+use crate::Tx;
+use opentelemetry::KeyValue;
+use opentelemetry::metrics::Counter;
+use std::sync::LazyLock;
+
+words! {
+    /// What has happened to a case.
+    pub enum CaseEvent { Created = "created", Paused = "paused", Solved = "solved", Reopened = "reopened" }
+}
+
+words! {
+    /// What has happened to a target.
+    pub enum SlaEvent { Warned = "warned", Met = "met", Missed = "missed" }
+}
+
+static CASES: LazyLock<Counter<u64>> = LazyLock::new(|| {
+    let meter = opentelemetry::global::meter("centralita");
+    meter.u64_counter("centralita.cases").with_description("Changes of cases, by event.").build()
+});
+
+static TARGETS: LazyLock<Counter<u64>> = LazyLock::new(|| {
+    let meter = opentelemetry::global::meter("centralita");
+    meter.u64_counter("centralita.sla.targets").with_description("Targets of SLA policies, by event.").build()
+});
+
+pub(crate) fn count_case(tx: &Tx, event: CaseEvent) {
+    tx.after_commit(move || CASES.add(1, &[KeyValue::new("event", event.word())]));
+}
+
+pub(crate) fn count_target(tx: &Tx, event: SlaEvent) {
+    tx.after_commit(move || TARGETS.add(1, &[KeyValue::new("event", event.word())]));
+}
+
+/// Creates each series at zero, because a rate misses the first increase of a new series.
+pub(crate) fn start_counting() {
+    for event in [CaseEvent::Created, CaseEvent::Paused, CaseEvent::Solved, CaseEvent::Reopened] {
+        CASES.add(0, &[KeyValue::new("event", event.word())]);
+    }
+    for event in [SlaEvent::Warned, SlaEvent::Met, SlaEvent::Missed] {
+        TARGETS.add(0, &[KeyValue::new("event", event.word())]);
+    }
+}

@@ -1,0 +1,186 @@
+//! Merges, splits and links cases. Conversations stay in their threads, so no customer ever sees another's messages.
+
+use crate::base::ids::CaseId;
+use crate::base::limits;
+use crate::cases::row::{CONVERSATIONS_MAX, Case};
+use crate::cases::state::State;
+use crate::cases::{actions, changes, content, locking, tracking};
+use crate::conversations::conversation::{self, Conversation, Stage};
+use crate::customers::contacts;
+use crate::{ConversationId, Db, Error, Result, Tx, Write};
+
+const LINKS_MAX: usize = 50;
+
+async fn lock_two(tx: &Tx, one: &CaseId, other: &CaseId) -> Result<(Case, Case)> {
+    if one == other {
+        return Err(Error::invalid(wording!("same_case", "this is the same case: choose another")));
+    }
+    let (one, other) = locking::lock_pair(tx, one, other).await?;
+    if one.domain == other.domain { Ok((one, other)) } else { Err(Error::Unknown("case")) }
+}
+
+async fn move_conversation(tx: &Tx, id: &ConversationId, case: &CaseId) -> Result {
+    let (thread, conversation) = conversation::lock(tx, id).await?;
+    thread.wake(tx);
+    conversation.wake(tx);
+    conversation::change(tx, id, |row| row.case_id = case.clone()).await
+}
+
+/// Moves all conversations of a case into another. The first one closes, and its number then leads to the other.
+pub async fn merge(tx: &mut Tx, id: &CaseId, into: &CaseId, by: &str) -> Result {
+    let (mut source, mut target) = lock_two(tx, id, into).await?;
+    actions::check_not_closed(tx, &source)?;
+    actions::check_not_closed(tx, &target)?;
+    target.conversation_count += source.conversation_count;
+    limits::count("conversations", target.conversation_count as usize, CONVERSATIONS_MAX as usize)?;
+
+    let mut fields = content::read(tx, &target).await?;
+    let is_same_customer =
+        contacts::get(tx, &source.contact).await?.root == contacts::get(tx, &target.contact).await?.root;
+    // Another customer's texts would escape that customer's erasure.
+    let inherited =
+        if is_same_customer { content::read(tx, &source).await?.fields } else { source.choices.0.clone() };
+    fields.fields = inherited.into_iter().chain(fields.fields).collect();
+    content::write(tx, &mut target, fields).await?;
+
+    let open = locking::open_conversations(tx, &source).await?.pop();
+    let is_target_idle = locking::open_conversations(tx, &target).await?.is_empty();
+    for conversation in locking::conversations(tx, id).await? {
+        move_conversation(tx, &conversation.id, into).await?;
+    }
+    target.has_several_threads |= source.has_several_threads || source.thread != target.thread;
+    target.priority = target.priority.max(source.priority);
+    if open.is_some() || is_target_idle && target.state.is_finished() && !source.state.is_finished() {
+        take_over_work(tx, &mut target, &source, open.as_ref().filter(|_| is_target_idle)).await?;
+    }
+    changes::refresh(tx, &mut target).await?;
+    actions::add_event(tx, &target, "case_merged", by, &source.number.to_string()).await?;
+
+    changes::enter(tx, &mut source, State::Closed).await?;
+    (source.merged_into, source.has_several_threads) = (into.clone(), true);
+    changes::save(tx, &mut source).await?;
+    for earlier in merged_into(tx, id).await? {
+        let mut earlier = locking::lock(tx, &earlier.id).await?;
+        earlier.merged_into = into.clone();
+        changes::save(tx, &mut earlier).await?;
+    }
+    Ok(())
+}
+
+/// Unsolved work stays unsolved, and a customer who awaits a reply keeps waiting from the same time.
+async fn take_over_work(
+    tx: &mut Tx,
+    target: &mut Case,
+    source: &Case,
+    latest: Option<&Conversation>,
+) -> Result {
+    let is_taken_whole = latest.is_some() || target.state.is_finished();
+    changes::enter(tx, target, source.state).await?;
+    target.sla.0.awaits_since = target.sla.awaits_since.into_iter().chain(source.sla.awaits_since).min();
+    if is_taken_whole {
+        latest.into_iter().for_each(|latest| target.point_at(latest));
+        (target.is_waiting, target.uses_inbox) = (source.is_waiting, source.uses_inbox);
+        (target.inbox_at, target.reminder_at) = (source.inbox_at, source.reminder_at);
+        for (own, theirs) in [(&mut target.owner, &source.owner), (&mut target.queue, &source.queue)] {
+            if !theirs.is_empty() {
+                own.clone_from(theirs);
+            }
+        }
+    }
+    Ok(())
+}
+
+/// The cases that were merged into one.
+pub async fn merged_into(db: &Db, id: &CaseId) -> Result<Vec<Case>> {
+    let columns = Case::columns("k");
+    let sql = format!(
+        "SELECT {columns} FROM support_case k WHERE merged_into = $1 AND merged_into <> '' ORDER BY number"
+    );
+    db.all(&sql, args![id]).await
+}
+
+/// Moves a conversation and the later ones of its thread into a case of their own, and returns that. If the conversation
+/// came with a merged case, that case comes back with its number.
+pub async fn split(tx: &mut Tx, id: &ConversationId, by: &str) -> Result<CaseId> {
+    tx.require_locks("a split")?;
+    let mut former = locking::lock(tx, &conversation::get(tx, id).await?.case_id).await?;
+    actions::check_not_closed(tx, &former)?;
+    let all = locking::conversations(tx, &former.id).await?;
+    let position = all.iter().position(|one| one.id == *id).ok_or(Error::Unknown("conversation"))?;
+    let is_moved = |(at, one): &(usize, &Conversation)| *at >= position && one.thread == all[position].thread;
+    let (moved, kept): (Vec<_>, Vec<_>) = all.iter().enumerate().partition(is_moved);
+    let has_first = moved.iter().any(|(_, one)| *one.id == *former.id);
+    let last_kept =
+        kept.iter().rfind(|(_, one)| !one.is_side).filter(|_| !has_first && !all[position].is_side);
+    let (Some((_, last_kept)), Some((_, last_moved))) = (last_kept, moved.last()) else {
+        return Err(Error::conflict(wording!(
+            "case_cannot_split",
+            "a case keeps its first conversation and its side conversations: choose a later one"
+        )));
+    };
+
+    let (thread, first) = conversation::lock(tx, id).await?;
+    let own_id = CaseId::from(id.to_string());
+    let is_restored = locking::find(tx, &own_id).await?.is_some();
+    let mut own = if is_restored {
+        locking::lock(tx, &own_id).await?
+    } else {
+        tracking::new_case(tx, &thread, &first).await?
+    };
+    for (_, conversation) in &moved {
+        move_conversation(tx, &conversation.id, &own_id).await?;
+    }
+    own.point_at(last_moved);
+    own.conversation_count = moved.len() as i64;
+    (own.merged_into, own.has_several_threads) = (CaseId::default(), true);
+    (own.queue, own.owner) = (former.queue.clone(), former.owner.clone());
+    (own.priority, own.uses_inbox) = (former.priority, former.uses_inbox);
+    own.sla.0.has_reply |= moved.iter().any(|(_, one)| one.stage == Stage::Ended && !one.agent.is_empty());
+    changes::enter(tx, &mut own, State::Open).await?;
+    own.is_waiting = last_moved.owner.is_empty();
+    own.inbox_at = former.inbox_at.take_if(|_| former.conversation == last_moved.id);
+    if is_restored {
+        changes::refresh(tx, &mut own).await?
+    } else {
+        tracking::add(tx, &mut own).await?
+    }
+    actions::add_event(tx, &own, "case_split_from", by, &former.number.to_string()).await?;
+
+    // Nobody has said that the earlier matter is solved, so it stays as it is.
+    if former.conversation == last_moved.id {
+        former.sla.0.stop_reply_clock();
+    }
+    former.point_at(last_kept);
+    former.conversation_count = kept.len() as i64;
+    former.is_waiting = former.state == State::Open && last_kept.owner.is_empty();
+    changes::refresh(tx, &mut former).await?;
+    actions::add_event(tx, &former, "case_split_into", by, &own.number.to_string()).await?;
+    Ok(own_id)
+}
+
+/// Links two related cases, or removes their link.
+pub async fn link(tx: &mut Tx, one: &CaseId, other: &CaseId, is_linked: bool) -> Result {
+    let (mut first, mut second) = lock_two(tx, one, other).await?;
+    for (case, other) in [(&mut first, other), (&mut second, one)] {
+        let row = values![case_id = case.id, other];
+        let write = if is_linked {
+            Write::insert("case_link", row).on_conflict_ignore()
+        } else {
+            Write::delete("case_link", row)
+        };
+        write.run(tx).await?;
+        let links = linked(tx, &case.id).await?.len();
+        limits::count("linked cases", links, LINKS_MAX)?;
+        case.has_links = links > 0;
+        changes::refresh(tx, case).await?;
+    }
+    Ok(())
+}
+
+/// The cases that one is linked to, by number.
+pub async fn linked(db: &Db, id: &CaseId) -> Result<Vec<Case>> {
+    let ids: Vec<CaseId> = db.all("SELECT other FROM case_link WHERE case_id = $1", args![id]).await?;
+    let mut cases = if ids.is_empty() { Vec::new() } else { locking::several(db, &ids).await? };
+    cases.sort_by_key(|case| case.number);
+    Ok(cases)
+}

@@ -1,0 +1,76 @@
+//! Where a case waits when it comes back: for its owner first, and then in its queue.
+
+use crate::accounts::cluster_config::{self, Resource};
+use crate::accounts::domains;
+use crate::cases::row::Case;
+use crate::delivery::routing_start::Start;
+use crate::touchpoints::touchpoint_configs::TouchpointConfig;
+use crate::{Db, Result};
+use channels::Channel;
+use flows::format::{Accept, Assign};
+
+/// A customer in a chat does not wait longer for the owner.
+const LIVE_WAIT_MAX_S: u32 = 20;
+/// The cluster cannot widen a wait to an inbox, so a timer moves the conversation there. If that timer is late by this
+/// much, the cluster offers the conversation to the queue instead.
+const TIMER_MARGIN_S: u32 = 300;
+
+/// Changes a plain start so that it leads to the case's owner and queue. Call it before the new conversation joins.
+pub(crate) async fn route(
+    db: &Db,
+    config: &TouchpointConfig,
+    case: &Case,
+    start: &mut Start,
+) -> Result<Place> {
+    let touchpoint = cluster_config::settings_of(db, &config.touchpoint).await?;
+    let has_inbox = touchpoint.has_inbox == Some(1);
+    let uses_inbox = has_inbox || case.uses_inbox && case.touchpoint == config.touchpoint;
+    let is_usable = |resource: &Resource| resource.domain == config.domain && !resource.deleted;
+
+    let has_queue = is_usable(&cluster_config::settings_of(db, &case.queue).await?);
+    let is_usual = start.route.queue.is_empty() && touchpoint.queues.first() == Some(&case.queue);
+    if has_queue && !is_usual && touchpoint.dedicated_agent.is_empty() {
+        start.route.queue.clone_from(&case.queue);
+    }
+    start.route.priority = start.route.priority.max(case.priority.try_into().ok().filter(|own| *own > 0));
+
+    let mut wait_s =
+        u32::from(domains::get(db, &config.domain).await?.settings.cases.owner_wait_minutes) * 60;
+    if !Channel::WITH_INBOX.contains(&config.channel) {
+        wait_s = wait_s.min(LIVE_WAIT_MAX_S);
+    }
+    let asks_owner = wait_s > 0
+        && touchpoint.dedicated_agent.is_empty()
+        && is_usable(&cluster_config::settings_of(db, &case.owner).await?)
+        && cluster_config::is_online(db, &case.owner).await?;
+
+    let queues = match start.route.queue.as_str() {
+        "" => touchpoint.queues.0,
+        queue => vec![queue.to_owned()],
+    };
+    let plain = Assign { queues, priority: start.route.priority, ..Assign::default() };
+    let agent = case.owner.clone();
+    start.assignment = match (asks_owner, uses_inbox) {
+        (true, true) => {
+            Some(Assign { agent, insist_s: wait_s + TIMER_MARGIN_S, accept: Accept::Automatic, ..plain })
+        }
+        (true, false) => Some(Assign { agent, insist_s: wait_s, ..plain }),
+        (false, true) if !has_inbox => Some(Assign { accept: Accept::Inbox, ..plain }),
+        (false, _) => None,
+    }
+    .map(Box::new);
+    let inbox_at = (asks_owner && uses_inbox).then(|| db.now() + i64::from(wait_s) * 1_000);
+    Ok(Place { uses_inbox, inbox_at })
+}
+
+/// What a case must remember of its return.
+pub(crate) struct Place {
+    uses_inbox: bool,
+    inbox_at: Option<i64>,
+}
+
+impl Place {
+    pub(crate) fn note_in(self, case: &mut Case) {
+        (case.uses_inbox, case.inbox_at, case.is_waiting) = (self.uses_inbox, self.inbox_at, true);
+    }
+}

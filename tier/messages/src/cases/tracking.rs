@@ -1,0 +1,249 @@
+//! Keeps a case in step with its conversations. All threads here are locked.
+//!
+//! A chat that is solved at once writes its case three times: at its start, its assignment and its end. Its queue is
+//! predicted at the start, and messages write the case only if an SLA policy times them.
+
+use crate::accounts::{cluster_config, domains};
+use crate::base::ids::CaseId;
+use crate::base::number_blocks::{self, Counter};
+use crate::cases::metrics::{self, CaseEvent};
+use crate::cases::row::Case;
+use crate::cases::state::State;
+use crate::cases::{changes, locking};
+use crate::conversations::conversation::{self, Conversation, Origin, Stage};
+use crate::conversations::tags;
+use crate::conversations::threads::Thread;
+use crate::customers::{companies, contacts};
+use crate::delivery::routing_start::Start;
+use crate::thread_cache::access as thread_cache;
+use crate::{Result, Tx};
+
+/// The numbers in a message that are looked up.
+const QUOTED_MAX: usize = 3;
+/// The digits of a case's number.
+const DIGITS: std::ops::RangeInclusive<usize> = 4..=10;
+
+/// The case of a thread's last conversation, if a new one may continue it.
+pub(crate) async fn continued(tx: &Tx, former: Option<&Conversation>) -> Result<Option<Case>> {
+    let Some(former) = former else { return Ok(None) };
+    Ok(locking::lock_of(tx, former).await?.filter(|case| case.can_continue(tx.now())))
+}
+
+/// The case whose number a text quotes, if that is a case of the same customer. A number alone opens nothing.
+pub(crate) async fn quoted(tx: &Tx, thread: &Thread, domain: &str, text: &str) -> Result<Option<Case>> {
+    let words = text.split(|letter: char| !letter.is_alphanumeric());
+    let numbers = words.filter(|word| DIGITS.contains(&word.len())).filter_map(|word| word.parse().ok());
+    let numbers: Vec<i64> = numbers.take(QUOTED_MAX).collect();
+    if numbers.is_empty() || contacts::is_new(tx, &thread.contact) {
+        return Ok(None);
+    }
+    let customer = contacts::get(tx, &thread.contact).await?;
+    for number in numbers {
+        let Some(case) = locking::numbered(tx, &customer.account, number).await? else { continue };
+        if case.domain == domain
+            && case.can_continue(tx.now())
+            && contacts::get(tx, &case.contact).await?.root == customer.root
+        {
+            tx.require_locks("a quoted case")?;
+            return Ok(Some(locking::lock(tx, &case.id).await?).filter(|case| case.can_continue(tx.now())));
+        }
+    }
+    Ok(None)
+}
+
+/// A case for a new conversation. It is not stored yet.
+pub(crate) async fn new_case(tx: &Tx, thread: &Thread, conversation: &Conversation) -> Result<Case> {
+    let account = domains::get(tx, &conversation.domain).await?.account;
+    let mut case = Case {
+        id: CaseId::from(conversation.id.to_string()),
+        number: number_blocks::next(tx, Counter::Cases, &account).await?,
+        company: companies::of_thread(tx, &account, thread).await?,
+        contact: conversation.contact.clone(),
+        created_at: conversation.started_at,
+        state_since: conversation.started_at,
+        priority: conversation.priority,
+        conversation_count: 1,
+        account,
+        ..Case::default()
+    };
+    case.point_at(conversation);
+    Ok(case)
+}
+
+/// Stores such a case.
+pub(crate) async fn add(tx: &Tx, case: &mut Case) -> Result {
+    thread_cache::create_case(tx, case);
+    changes::refresh(tx, case).await
+}
+
+/// Adds a new conversation to the locked case that it continues, or else to a new one. `start` is its start at the
+/// cluster, unless a flow or another service has it.
+pub(crate) async fn begin(
+    tx: &mut Tx,
+    thread: &Thread,
+    conversation: &mut Conversation,
+    continued: Option<Case>,
+    start: Option<&Start>,
+) -> Result {
+    if let Some(mut case) = continued {
+        join(tx, &mut case, conversation).await?;
+        case.is_waiting = start.is_some_and(|start| start.desk.is_none());
+        return changes::save(tx, &mut case).await;
+    }
+    let mut case = new_case(tx, thread, conversation).await?;
+    if let Some(start) = start {
+        predict_place(tx, &mut case, start).await?;
+    }
+    metrics::count_case(tx, CaseEvent::Created);
+    add(tx, &mut case).await
+}
+
+/// Gives a conversation that only holds a message a case, which is closed.
+pub(crate) async fn begin_closed(tx: &Tx, thread: &Thread, conversation: &Conversation) -> Result {
+    add(tx, &mut Case { state: State::Closed, ..new_case(tx, thread, conversation).await? }).await
+}
+
+async fn predict_place(tx: &Tx, case: &mut Case, start: &Start) -> Result {
+    let touchpoint = cluster_config::settings_of(tx, &case.touchpoint).await?;
+    let routed = Some(&start.route.queue).filter(|queue| !queue.is_empty());
+    case.queue = routed.or(touchpoint.queues.first()).cloned().unwrap_or_default();
+    case.uses_inbox = touchpoint.has_inbox == Some(1);
+    case.priority = start.route.priority.map_or(case.priority, i64::from);
+    case.is_waiting = start.desk.is_none();
+    Ok(())
+}
+
+/// Adds a new conversation to a locked case, which opens. The caller saves the case.
+pub(crate) async fn join(tx: &mut Tx, case: &mut Case, conversation: &mut Conversation) -> Result {
+    // A case's tags are those of its latest conversation.
+    let mut kept =
+        thread_cache::read_conversation(tx, &case.conversation, |state| state.tags.clone()).await?;
+    conversation.case_id = case.id.clone();
+    conversation::change(tx, &conversation.id, |row| row.case_id = case.id.clone()).await?;
+    if !kept.is_empty() {
+        let listed = domains::get(tx, &conversation.domain).await?.settings.0.tags;
+        kept.retain(|tag| listed.contains(tag));
+        tags::change(tx, &conversation.id, &kept, &[]).await?;
+    }
+    if case.domain != conversation.domain {
+        (case.owner, case.queue) = Default::default();
+    }
+    case.point_at(conversation);
+    case.conversation_count += 1;
+    changes::enter(tx, case, State::Open).await
+}
+
+/// Follows a conversation that the cluster has just changed.
+pub(crate) async fn follow(tx: &mut Tx, conversation: &Conversation, former_priority: i64) -> Result {
+    let case = locking::lock_of(tx, conversation).await?;
+    let Some(mut case) = case.filter(|case| case.state == State::Open) else { return Ok(()) };
+    let former = case.clone();
+    match conversation.stage {
+        Stage::Assigned => {
+            case.owner.clone_from(&conversation.owner);
+            (case.is_waiting, case.inbox_at) = (false, None);
+        }
+        _ if case.conversation != conversation.id => return Ok(()),
+        Stage::Queued | Stage::Inbox => {
+            // An agent who has given it up no longer owns it.
+            if case.owner == conversation.agent {
+                case.owner.clear();
+            }
+            case.is_waiting = true;
+            case.inbox_at.take_if(|_| conversation.stage == Stage::Inbox);
+            case.uses_inbox = conversation.stage == Stage::Inbox || case.inbox_at.is_some();
+        }
+        Stage::Flow => case.is_waiting = false,
+        Stage::Offered => {}
+        Stage::Starting | Stage::Transferring | Stage::Wrapping | Stage::Ended => return Ok(()),
+    }
+    if case.conversation == conversation.id {
+        case.domain.clone_from(&conversation.domain);
+        // An agent's own conversation has waited in no queue, so its touchpoint's does not replace the case's.
+        if case.queue.is_empty() || conversation.queues.contains(&conversation.queue) {
+            case.queue.clone_from(&conversation.queue);
+        }
+        // The case may have a higher priority, which its conversation is still to get.
+        if conversation.priority != former_priority
+            || conversation.priority > case.priority && conversation.given_priority.is_none()
+        {
+            case.priority = conversation.priority;
+        }
+    }
+    changes::save(tx, &mut case).await?;
+    let changed = [
+        ("owner", case.owner != former.owner),
+        ("queue", case.queue != former.queue),
+        ("priority", case.priority != former.priority),
+    ];
+    let changed =
+        changed.into_iter().filter(|(_, has_changed)| *has_changed).map(|(name, _)| name.to_owned());
+    changes::trigger_fields(tx, &case, changed.collect()).await
+}
+
+/// Starts the clock for a reply, unless it runs.
+pub(crate) async fn await_reply(tx: &Tx, conversation: &Conversation) -> Result {
+    let Some(mut case) = timed_case(tx, conversation).await? else { return Ok(()) };
+    case.sla.0.awaits_since.get_or_insert(tx.now());
+    changes::save(tx, &mut case).await
+}
+
+/// Stops that clock, because a person has replied to the customer.
+pub(crate) async fn note_reply(tx: &Tx, conversation: &Conversation) -> Result {
+    let Some(mut case) = timed_case(tx, conversation).await? else { return Ok(()) };
+    if let Some((target, is_met)) = case.sla.reply.result(tx.now()) {
+        changes::record_result(tx, &case, target, is_met, tx.now()).await?;
+    }
+    case.sla.0.has_reply = true;
+    case.sla.0.stop_reply_clock();
+    changes::save(tx, &mut case).await
+}
+
+async fn timed_case(tx: &Tx, conversation: &Conversation) -> Result<Option<Case>> {
+    Ok(locking::lock_of(tx, conversation).await?.filter(|case| case.sla.follows_messages))
+}
+
+/// The way in which the contact with a customer has ended.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum End {
+    /// An agent, the customer or a flow has ended it.
+    Deliberate,
+    /// The cluster has refused or lost it, or its time there has run out.
+    Interrupted,
+}
+
+/// Follows the end of the contact with the customer. An interruption leaves a written request open for the next agent.
+pub(crate) async fn end(tx: &mut Tx, conversation: &Conversation, end: End) -> Result {
+    let case = locking::lock_of(tx, conversation).await?;
+    let Some(mut case) = case.filter(|case| case.state == State::Open) else { return Ok(()) };
+    if let Some(other) = locking::open_conversations(tx, &case).await?.pop() {
+        case.point_at(&other);
+        return changes::save(tx, &mut case).await;
+    }
+    case.point_at(conversation);
+    if !conversation.agent.is_empty() {
+        case.owner.clone_from(&conversation.agent);
+    }
+    let can_wait = conversation.origin != Origin::External
+        && channels::Channel::WITH_INBOX.contains(&conversation.channel);
+    let has_content = conversation.last_text > 0 || case.conversation_count > 1;
+    if end == End::Interrupted && can_wait && has_content {
+        (case.is_waiting, case.inbox_at) = (true, None);
+    } else {
+        let is_solved = !case.owner.is_empty() && !conversation.is_enquiry;
+        changes::enter(tx, &mut case, if is_solved { State::Solved } else { State::Closed }).await?;
+    }
+    changes::save(tx, &mut case).await
+}
+
+/// An e-mail's subject with its case's number, if the workspace wants that.
+pub(crate) async fn numbered_subject(tx: &Tx, conversation: &Conversation, subject: &str) -> Result<String> {
+    if !domains::get(tx, &conversation.domain).await?.settings.cases.number_in_subject {
+        return Ok(subject.to_owned());
+    }
+    let mark = locking::find(tx, &conversation.case_id).await?.map(|case| format!("[#{}]", case.number));
+    Ok(match mark.filter(|mark| !subject.contains(mark)) {
+        Some(mark) => format!("{subject:.240} {mark}").trim_start().to_owned(),
+        None => subject.to_owned(),
+    })
+}

@@ -1,0 +1,137 @@
+//! The endpoints that bring a case to the agent's desk.
+
+use super::changeable;
+use super::lists::{CaseListRequest, visibility};
+use crate::api::{Id, answers, requests};
+use crate::background::jobs::assignments::INBOX_SUPERVISOR;
+use crate::cluster::{Actor, directory};
+use crate::live::capacity::Rules;
+use crate::staff::Caller;
+use crate::staff::desk::outbound::started;
+use crate::{Problem, Result};
+use channels::Channel;
+use messages::accounts::cluster_config;
+use messages::base::refusals;
+use messages::cases::actions;
+use messages::cases::lists::{self, CaseFilter, CaseRow};
+use messages::cases::row::Case;
+use messages::conversations::conversation::{Conversation, Stage};
+use messages::staff::users::Role;
+use messages::{CaseId, ConversationId, wording};
+use serde_json::json;
+
+/// The cluster's reasons for which another case of the list may still be free.
+const PASSED_OVER: [&str; 6] =
+    ["TAKEN", "NOT_OWNER", "WRONG_STATE", "NOT_ALLOWED", "UNKNOWN_CONVERSATION", "CONFLICT"];
+
+requests! {
+    pub(crate) struct TakeCase {
+        id: CaseId,
+        /// That of the desk's session.
+        epoch: u64,
+    }
+
+    pub(crate) struct TakeNext {
+        list: CaseListRequest,
+        epoch: u64,
+    }
+}
+
+answers! {
+    /// In capacity points.
+    pub(crate) struct DeskLoad {
+        load: u32,
+        capacity: i64,
+        /// Whether no further conversation can be offered.
+        is_full: bool,
+    }
+}
+
+/// Returns the conversation that the agent now owns.
+pub(crate) async fn take(caller: &Caller, TakeCase { id, epoch }: TakeCase) -> Result<Id<ConversationId>> {
+    let case = changeable(caller, &id).await?;
+    take_case(caller, &case, epoch).await.map(|id| Id { id })
+}
+
+async fn take_case(caller: &Caller, case: &Case, epoch: u64) -> Result<ConversationId> {
+    let agent = caller.require_agent()?;
+    let mut tx = caller.store().begin().await?;
+    let (conversation, is_new) = actions::take(&mut tx, &case.id, (agent.to_owned(), epoch)).await?;
+    tx.commit().await?;
+    if is_new {
+        return started(caller.store(), conversation).await;
+    }
+    match conversation.stage {
+        _ if caller.is(&conversation.owner) => return Ok(conversation.id),
+        _ if !conversation.owner.is_empty() => {
+            return Err(refusals::not_owner(
+                cluster_config::name(caller.store(), &conversation.owner).await?,
+            )
+            .into());
+        }
+        Stage::Inbox => {}
+        Stage::Queued if caller.is(&case.owner) && Channel::WITH_INBOX.contains(&conversation.channel) => {
+            move_to_inbox(caller, &conversation).await?;
+        }
+        _ => {
+            let message =
+                wording!("case_is_offered", "this case is being routed: it rings at the next free agent");
+            return Err(messages::Error::conflict(message).into());
+        }
+    }
+    assign(caller, &conversation, epoch).await?;
+    started(caller.store(), conversation).await
+}
+
+/// The cluster lets agents pull only from an inbox, so an owner's case that waits for an offer passes through there.
+async fn move_to_inbox(caller: &Caller, conversation: &Conversation) -> Result {
+    let queues = caller.queues().await?;
+    let Some(queue) = conversation.queues.iter().find(|queue| queues.contains(queue)) else {
+        return Err(Problem::forbidden(wording!("outside_queues", "this is outside your queues")));
+    };
+    let domain = Some(caller.domain.id.clone());
+    let actor =
+        Actor { role: access::token::Role::Supervisor, domain, ..Actor::service(&caller.user.account) };
+    let request = json!({ "conversation": conversation.routing, "supervisor": INBOX_SUPERVISOR, "target": { "inbox": queue } });
+    caller.tier.cluster.acting(actor).command(&caller.domain.id, "Supervisor/Transfer", request).await
+}
+
+async fn assign(caller: &Caller, conversation: &Conversation, epoch: u64) -> Result {
+    let request = json!({ "agent": caller.agent(), "epoch": epoch, "conversation": conversation.routing });
+    caller.cluster(Role::Agent)?.command(&caller.domain.id, "AgentDesk/Assign", request).await
+}
+
+/// Takes the first case of a list that is free. Without one, the id is empty.
+pub(crate) async fn take_next(
+    caller: &Caller,
+    TakeNext { list, epoch }: TakeNext,
+) -> Result<Id<ConversationId>> {
+    caller.require_agent()?;
+    // A supervisor's lists have other queues too.
+    let user =
+        lists::Visibility { is_unlimited: false, supervised_queues: Vec::new(), ..visibility(caller).await? };
+    let filter = CaseFilter { is_waiting: true, ..list.filter };
+    let is_free = |CaseRow { case, latest, .. }: &&CaseRow| match latest.conversation.stage {
+        Stage::Inbox => true,
+        Stage::Queued => caller.is(&case.owner),
+        Stage::Ended => latest.conversation.is_written() && (case.owner.is_empty() || caller.is(&case.owner)),
+        _ => false,
+    };
+    for row in lists::page(caller.store(), &user, &filter, list.order, 0).await?.rows.iter().filter(is_free) {
+        match take_case(caller, &row.case, epoch).await {
+            Err(problem) if PASSED_OVER.contains(&problem.reason.as_str()) => {}
+            outcome => return outcome.map(|id| Id { id }),
+        }
+    }
+    Ok(Id::default())
+}
+
+/// The points that the agent's conversations hold, which only the cluster knows.
+pub(crate) async fn load(caller: &Caller, _: crate::api::Nothing) -> Result<DeskLoad> {
+    let cluster = caller.tier.cluster.acting(Actor::service(&caller.user.account));
+    let agent = directory::fetch_agent(&cluster, caller.require_agent()?)
+        .await?
+        .ok_or_else(|| Problem::unknown("agent"))?;
+    let is_full = Rules::fetch(&cluster, &caller.domain.id).await?.load(&agent).is_full();
+    Ok(DeskLoad { is_full, load: agent.load, capacity: directory::agent(agent).capacity.unwrap_or_default() })
+}
