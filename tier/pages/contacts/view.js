@@ -1,4 +1,4 @@
-// Finding, making and erasing contacts.
+// Finding, making and erasing contacts, and the way to companies.
 
 import { startConversation } from "../desk/actions/start-conversation.js";
 import { contactCard } from "../desk/contact/card.js";
@@ -8,14 +8,16 @@ import { h, patch } from "../lib/dom.js";
 import { field } from "../lib/form.js";
 import { coalesce } from "../lib/net.js";
 import { addStyles } from "../lib/styles.js";
-import { t, word } from "../lib/text.js";
-import { attempt, button, iconButton, table } from "../lib/ui.js";
-import { nameOf } from "../shell/labels.js";
+import { addTexts, t, word } from "../lib/text.js";
+import { attempt, button, iconButton } from "../lib/ui.js";
 import { call, directory, navigate, url } from "../shell/session.js";
 import { showBlocked } from "./blocked.js";
+import { caseTimeline } from "./case-timeline.js";
+import { companyList, companyPage } from "./companies.js";
+import { contactTable, newestContacts } from "./contact-list.js";
 import { erasePerson, exportPerson } from "./personal-data.js";
 
-await addStyles("screens");
+await Promise.all([addTexts("customers"), addStyles("screens"), addStyles("cases")]);
 
 const KINDS = ["email", "phone", "id"];
 let query = "";
@@ -30,7 +32,8 @@ const create = () =>
 
 /** @param {HTMLElement} element @param {string} id */
 function showOne(element, id) {
-  const card = contactCard(readInDialog);
+  const past = h("div", "card contact");
+  const card = contactCard(readInDialog, undefined, past);
   const dial = async () => (await import("../calls/dial.js")).callCustomer({ contact: id });
   element.append(
     h(
@@ -47,7 +50,7 @@ function showOne(element, id) {
         directory.apps.length > 0 &&
         button(t("new_conversation"), () => startConversation(id), { look: "primary" }),
     ),
-    h("div", "card narrow", card.element),
+    h("div", "customer-page", h("div", "card", card.element), h("div", "stack", caseTimeline({ contact: id }), past)),
   );
   card.show(id);
 }
@@ -66,9 +69,10 @@ function blockedPage(element) {
 const link = (path, label) => h("a", { class: "button", href: url(path) }, t(label));
 
 /** @type {View} */
-export function view(element, [id]) {
+export function view(element, [id, company]) {
   const { role } = directory.user;
   if (id === "blocked") return blockedPage(element);
+  if (id === "companies") return company ? companyPage(element, company) : companyList(element);
   if (id) return showOne(element, id);
   const input = h("input", {
     type: "search",
@@ -81,20 +85,14 @@ export function view(element, [id]) {
   const results = h("div", "stack");
   const search = coalesce(async () => {
     query = input.value;
+    const isBrowsing = !query.trim() && role !== "agent";
+    if (isBrowsing) return results.replaceChildren(h("h2", {}, t("contacts_newest")), await newestContacts());
     /** @type {Match[]} */
     const found = await call("contacts/search", { query });
     const rows = found.map(({ contact, addresses }) => ({ ...contact, addresses }));
     patch(
       results,
-      table(
-        t("contacts"),
-        rows,
-        [
-          [t("name"), (row) => h("a", { href: url(`/contacts/${row.id}`) }, nameOf(row))],
-          [t("address"), (row) => row.addresses.map(({ typed }) => typed).join(" · ")],
-        ],
-        t(query ? "no_match" : "type_to_search"),
-      ),
+      contactTable(rows, t(query ? "no_match" : "type_to_search")),
       found.at(-1)?.more && h("p", "muted", t("more_matches")),
     );
   });
@@ -103,6 +101,7 @@ export function view(element, [id]) {
       "div",
       "bar heading",
       h("h1", "grow", t("contacts")),
+      (role !== "agent" || directory.has_companies) && link("/contacts/companies", "company_list"),
       role !== "agent" && link("/contacts/blocked", "blocked_contacts"),
       role === "administrator" && link("/admin/import/contacts", "contacts_import_export"),
       button(t("new_contact"), create, { icon: "plus", look: "primary" }),

@@ -3,6 +3,7 @@
 /** @type {Record<string, string>} */
 export const HELP_PAGES = {
   "/desk": "desk/desk",
+  "/cases": "desk/backlog",
   "/live": "supervise/supervising",
   "/live/wall": "supervise/wallboard",
   "/reports": "supervise/reports",
@@ -18,7 +19,11 @@ export const HELP_PAGES = {
   "/admin/bots": "administer/bots",
   "/admin/hours": "administer/opening-hours",
   "/admin/weights": "administer/channel-weights",
+  "/admin/cases": "administer/cases",
+  "/admin/sla": "administer/sla-policies",
+  "/admin/fields": "administer/fields",
   "/admin/rules": "administer/automations",
+  "/admin/macros": "administer/macros",
   "/admin/runs": "administer/automation-log",
   "/admin/connections": "administer/connections",
   "/admin/import": "administer/import",

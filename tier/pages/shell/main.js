@@ -36,6 +36,12 @@ const SCREENS = [
     load: async () => ({ view: directory.agent ? deskView : noDesk }),
   },
   {
+    name: "cases",
+    sign: "inbox",
+    isAllowed: () => role !== "agent" || Boolean(directory.agent),
+    load: () => addScreenParts().then(() => import("../cases/view.js")),
+  },
+  {
     name: "live",
     sign: "live",
     isAllowed: () => role !== "agent",
@@ -84,8 +90,14 @@ const openAccount = async () => (await import("./account.js")).openAccount();
 const listMentions = async () => (await import("../desk/lists/mentions.js")).listMentions();
 const listShortcuts = async () => (await import("./shortcuts.js")).listShortcuts();
 
+/** On the other screens, its key adds something. */
+async function takeNextCase() {
+  if (!directory.agent || !["desk", "cases"].includes(current.name)) return;
+  await (await import("../cases/take.js")).takeNext();
+}
+
 /** The shortcuts that need no control on the screen. @type {Record<string, () => unknown>} */
-const ANYWHERE = { H: listShortcuts, Q: listMentions, V: () => emit("rule") };
+const ANYWHERE = { H: listShortcuts, N: takeNextCase, Q: listMentions, V: () => emit("rule") };
 
 function showFrame() {
   const count = desk.work.filter((one) => one.unread || one.unread_notes).length + desk.offers.length + arrivals.size;
@@ -150,7 +162,8 @@ function trouble() {
 async function route() {
   const [name, ...path] = location.pathname.slice(1).split("/");
   const screens = allowedScreens();
-  const home = role === "administrator" && !directory.queues.length ? screens[screens.length - 1] : screens[0];
+  const usual = screens.find((screen) => screen.name !== "cases") ?? screens[0];
+  const home = role === "administrator" && !directory.queues.length ? screens[screens.length - 1] : usual;
   current = screens.find((screen) => screen.name === name) ?? home;
   leaving.abort();
   leaving = new AbortController();
@@ -197,8 +210,9 @@ addEventListener("click", (event) => {
 // A shortcut presses the first visible control that declares it.
 addEventListener("keydown", (event) => {
   if (event.ctrlKey || event.metaKey || event.repeat || event.defaultPrevented) return;
-  if (event.key === "Dead" || document.querySelector("dialog[open]")) return;
   const isTyping = document.activeElement?.matches("input, textarea, select, [contenteditable]");
+  // On a Mac, Option+N starts an accent. Only a text field needs that.
+  if ((event.key === "Dead" && isTyping) || document.querySelector("dialog[open]")) return;
   if (event.key === "?" && !isTyping) attempt(listShortcuts);
   if (!event.altKey) return;
   const key = /^[a-z]$/i.test(event.key) ? event.key.toUpperCase() : event.code.replace("Key", "");

@@ -1,4 +1,4 @@
-// The pictures of Live, Reports and History.
+// The pictures of Cases, Live, Reports and History.
 
 import { fill, press, see } from "../harness/browser/chromium.js";
 
@@ -6,6 +6,15 @@ const chartsLoaded = (page) => page.locator(".board:not([aria-busy=true]) chart-
 
 /** @type {Record<string, import("./main.js").Picture>} */
 export const SUPERVISION = {
+  cases: {
+    path: "/cases",
+    hasVariants: true,
+    async steps(page) {
+      await page.getByRole("link", { name: /^All unsolved \d/ }).click();
+      await page.getByRole("table", { name: "All unsolved" }).waitFor();
+      await page.waitForLoadState("networkidle");
+    },
+  },
   live: { path: "/live", size: { height: 1500 }, hasVariants: true, steps: (page) => see(page, /^ASA$/) },
   wallboard: { path: "/live/wall", steps: (page) => see(page, "Workshop") },
   reports: {

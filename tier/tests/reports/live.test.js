@@ -180,7 +180,8 @@ describe("a supervisor's calls", () => {
 describe("the live view's page", needsBrowser, () => {
   const widget = (page, name) => page.getByRole("region", { name, exact: true });
   const row = (page, list, name) => widget(page, list).getByRole("row", { name });
-  const firstCells = (page, list) => widget(page, list).locator("td:first-child :is(a, button)").allTextContents();
+  const firstCells = (page, list) =>
+    widget(page, list).locator("td:first-child :is(a, button):not(.case-number)").allTextContents();
   const lists = (page, list, ...wanted) => until(async () => String(await firstCells(page, list)) === String(wanted));
 
   it("shows the queue in trouble first, also on a phone, and fixes it", async () => {
@@ -290,7 +291,7 @@ describe("the live view's page", needsBrowser, () => {
     await press(page, "Add a widget");
     await page.getByRole("menuitem", { name: "Waiting" }).press("Enter");
     await widget(page, "Unanswered").locator(".grip").dragTo(widget(page, "Spare capacity"));
-    await see(page, "Unanswered: place 3 of 9");
+    await see(page, "Unanswered: place 3 of 10");
     await press(page, "Done");
     await press(page, "Thresholds");
     await fill(page.getByRole("group", { name: "Waiting conversations" }), { Warning: "", Critical: "1" });
@@ -300,7 +301,7 @@ describe("the live view's page", needsBrowser, () => {
     await page.reload();
     await row(page, "Queues", /^Support Critical/).waitFor();
     const titles = await page.locator(".widget h2").allTextContents();
-    assert.deepEqual([titles[0], titles.at(-1), titles.length], ["Queues", "Waiting", 9]);
+    assert.deepEqual([titles[0], titles.at(-1), titles.length], ["Queues", "Waiting", 10]);
     await saved(({ widgets: [{ width, height }] }) => width === "three_quarters" && height === "tall");
     await press(row(page, "Queues", "Support"), "More");
     await page.getByRole("menuitem", { name: "Thresholds of this queue" }).click();
@@ -310,7 +311,7 @@ describe("the live view's page", needsBrowser, () => {
     await press(page, "Edit layout");
     await press(page, "Restore the default");
     await submit(page, {}, "Restore the default");
-    await saved(({ widgets, own_thresholds }) => widgets.length === 10 && own_thresholds[firm.support]);
+    await saved(({ widgets, own_thresholds }) => widgets.length === 11 && own_thresholds[firm.support]);
   });
 
   it("on the wallboard has no customers and no controls, and tells when it is stale", async () => {

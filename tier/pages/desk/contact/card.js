@@ -72,10 +72,20 @@ const conversationFacts = ({ summary, details }) =>
     [t("visitor_country"), countryName(details.country)],
   ]);
 
-/** @param {(conversation: string) => unknown} read */
+/** The card does without them if the request fails. @param {string} contact */
+async function unsolvedCases(contact) {
+  const page = await call("cases", { filter: { contact } }).catch(() => undefined);
+  return page?.rows ?? [];
+}
+
+/**
+ * @param {(conversation: string) => unknown} read @param {HTMLElement} [element]
+ * @param {HTMLElement} [pastElement] a place outside the card for the previous conversations
+ */
 export function contactCard(
   read,
   element = h("section", { class: "contact", "aria-label": t("contact"), tabindex: 0 }),
+  pastElement = undefined,
 ) {
   let id = "";
   let loadedFor = "";
@@ -83,6 +93,10 @@ export function contactCard(
   let card;
   /** @type {Context | undefined} */
   let context;
+  /** The contact's unsolved cases. @type {Api.CaseRow[]} */
+  let unsolved = [];
+  /** @type {typeof import("../../contacts/card-parts.js") | undefined} */
+  let parts;
   let runStage = "";
   /** @type {(() => Child) | undefined} */
   let runSection;
@@ -90,9 +104,15 @@ export function contactCard(
   let automations;
 
   const load = coalesce(async () => {
-    card = await call("contacts/get", { id });
+    const [fresh, cases] = await Promise.all([call("contacts/get", { id }), context ? unsolvedCases(id) : []]);
+    unsolved = cases;
+    const needsParts = otherCases().length > 0 || directory.has_companies || directory.fields.length > 0;
+    if (needsParts) parts ??= await import("../../contacts/card-parts.js").catch(() => undefined);
+    card = fresh;
     render();
   });
+
+  const otherCases = () => unsolved.filter((one) => one.id !== context?.summary.case_id);
 
   const loadRun = coalesce(async () => {
     const flows = await import("../../flows/run-card.js");
@@ -179,6 +199,20 @@ export function contactCard(
     const typed = usesEmailEditor(context?.summary.touchpoint) ? {} : context?.details.form;
     const dataTitle = usesEmailEditor(context?.summary.touchpoint) ? "mail_data" : "site_data";
     const former = held?.former.filter((one) => one.id !== context?.summary.id) ?? [];
+    const properties = parts?.labelledProperties(held?.properties ?? {}) ?? Object.entries(held?.properties ?? {});
+    const past = section(
+      held?.may_change === false ? "previous_in_queues" : "previous_conversations",
+      former.map((one) =>
+        h(
+          "button",
+          { class: "former", key: one.id, onclick: () => attempt(() => read(one.id)) },
+          h("span", "clip", one.subject || one.preview || one.touchpoint_name),
+          h("small", {}, [dateTime(one.started_at), one.disposition].filter(Boolean).join(" · ")),
+          one.call && h("span", "tags", channel(one.channel), callBadge(one)),
+        ),
+      ),
+    );
+    if (pastElement) patch(pastElement, past);
     patch(
       element,
       h(
@@ -197,6 +231,7 @@ export function contactCard(
             ),
         ),
         blockNotice(known),
+        parts?.otherCasesNotice(contact, otherCases()),
         addresses.map((address) =>
           entry(
             word("address", address.kind),
@@ -210,7 +245,8 @@ export function contactCard(
           ),
         ),
         known.unattached?.map((address) => unattached(known, address)),
-        Object.entries(held?.properties ?? {}).map(([name, value]) => entry(name, value)),
+        known.company && parts && entry(t("company"), parts.companyDetails(known.company)),
+        properties.map(([name, value]) => entry(name, value)),
         mayChange === false && h("small", {}, t("contact_withheld")),
         mayChange && [
           h(
@@ -224,6 +260,12 @@ export function contactCard(
               t("merge"),
               changing(({ merge }) => merge(contact)),
             ),
+            parts &&
+              directory.has_companies &&
+              button(
+                t(known.company ? "company_change" : "company_set"),
+                changing(({ setCompany }) => setCompany(contact)),
+              ),
           ),
         ],
       ),
@@ -241,18 +283,7 @@ export function contactCard(
         "notes",
         (context?.notes ?? []).map((note) => entry(noteHeading(note), note.text || note.file?.name || "████")),
       ),
-      section(
-        held?.may_change === false ? "previous_in_queues" : "previous_conversations",
-        former.map((one) =>
-          h(
-            "button",
-            { class: "former", key: one.id, onclick: () => attempt(() => read(one.id)) },
-            h("span", "clip", one.subject || one.preview || one.touchpoint_name),
-            h("small", {}, [dateTime(one.started_at), one.disposition].filter(Boolean).join(" · ")),
-            one.call && h("span", "tags", channel(one.channel), callBadge(one)),
-          ),
-        ),
-      ),
+      !pastElement && past,
       section(
         "merged_contacts",
         (held?.merged ?? []).map((one) =>
@@ -276,7 +307,7 @@ export function contactCard(
     /** @param {string} contact @param {Context} [within] */
     show(contact, within) {
       [id, context] = [contact, within];
-      const state = `${contact} ${within?.summary.owner} ${within?.summary.name}`;
+      const state = `${contact} ${within?.summary.owner} ${within?.summary.name} ${within?.summary.case_id}`;
       if (state !== loadedFor || !card) attempt(() => load().catch(unlessTemporary));
       loadedFor = state;
       const stage = within?.summary.has_run ? within.summary.stage : "";

@@ -6,7 +6,7 @@ import { field } from "../../lib/form.js";
 import { Problem } from "../../lib/net.js";
 import { choices, t } from "../../lib/text.js";
 import { nameOf } from "../../shell/labels.js";
-import { call } from "../../shell/session.js";
+import { call, directory } from "../../shell/session.js";
 
 /**
  * @template [Other=never]
@@ -33,23 +33,42 @@ export function pickContact(title, except = "", others = () => []) {
 }
 
 /** @param {Card} card */
-export const edit = ({ contact, held }) =>
-  ask(t("edit_contact"), {
+export async function edit({ contact, held }) {
+  const { customFieldInputs, definedFields, readCustomFields } = await import("../../lib/custom-fields.js");
+  const definitions = definedFields(directory.fields, "contact");
+  const properties = held?.properties ?? {};
+  const free = Object.entries(properties).filter(([name]) => !definitions.some((one) => one.name === name));
+
+  /** @param {Json} values */
+  function save(values) {
+    const typed = Object.entries(readCustomFields(definitions, values)).filter(([, value]) => value);
+    const rows = values.properties.map((/** @type {Fields} */ row) => [row.field, row.value]);
+    const { name, link } = values;
+    return call("contacts/update", { id: contact.id, name, link, properties: Object.fromEntries([...rows, ...typed]) });
+  }
+
+  await ask(t("edit_contact"), {
     fields: [
       field("name"),
       field("link", { hint: t("link_hint") }),
-      field("properties", { type: "rows", fields: [field("field", { required: true }), field("value")] }),
-    ],
-    values: {
-      ...contact,
-      properties: Object.entries(held?.properties ?? {}).map(([field, value]) => ({ field, value })),
-    },
-    action: (values) =>
-      call("contacts/update", {
-        ...values,
-        properties: Object.fromEntries(values.properties.map((/** @type {Fields} */ row) => [row.field, row.value])),
+      ...customFieldInputs(definitions, properties),
+      field(definitions.length ? "contact_other_fields" : "properties", {
+        name: "properties",
+        type: "rows",
+        fields: [field("field", { required: true }), field("value")],
       }),
+    ],
+    values: { ...contact, properties: free.map(([field, value]) => ({ field, value })) },
+    action: save,
   });
+}
+
+/** @param {Contact} contact */
+export async function setCompany({ id }) {
+  const { pickCompany } = await import("../../contacts/company-dialogs.js");
+  const company = await pickCompany(t("company"));
+  if (company) await call("contacts/set-company", { id, company: company.id });
+}
 
 /** @param {Contact} contact @param {Contact} [known] */
 export async function merge(contact, known) {

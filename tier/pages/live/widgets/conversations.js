@@ -8,6 +8,7 @@ import { h, patch } from "../../lib/dom.js";
 import { Problem } from "../../lib/net.js";
 import { number, span, t, word } from "../../lib/text.js";
 import { button, explain } from "../../lib/ui.js";
+import { caseLink } from "../../shell/case-labels.js";
 import { channel, nameOf, priority, routeTags } from "../../shell/labels.js";
 import { now } from "../../shell/session.js";
 import { address } from "../filter.js";
@@ -38,11 +39,12 @@ function columns(selection, steady) {
       onclick: ({ shiftKey }) => selection.toggle(one.id, shiftKey),
     });
     const link = h("a", { href: address(`/live/${one.id}`) }, nameOf(one));
+    const topic = one.subject || one.preview || numberOf(one);
     return h(
       "div",
       "bar who",
       box,
-      h("div", {}, link, h("small", "clip", one.preview || one.subject || numberOf(one))),
+      h("div", {}, link, h("small", "clip", one.case && [caseLink(one.case.number), " "], topic)),
     );
   }
 

@@ -1,6 +1,7 @@
 // The kinds of widgets.
 
 import { agents } from "./agents.js";
+import { backlog } from "./backlog.js";
 import { conversations } from "./conversations.js";
 import { flows, touchpoints } from "./flows-and-touchpoints.js";
 import { queues } from "./queues.js";
@@ -17,6 +18,7 @@ export const WIDGETS = {
   places: { make: places, width: "quarter", isTile: true },
   unanswered: { make: unanswered, width: "quarter", isTile: true },
   queues: { make: queues, width: "full" },
+  backlog: { make: backlog, width: "full" },
   today: { make: today, width: "half" },
   flows: { make: flows, width: "quarter" },
   touchpoints: { make: touchpoints, width: "quarter" },

@@ -20,6 +20,7 @@ export const staff = {
   "live_widget.places": "Spare capacity",
   "live_widget.unanswered": "Unanswered",
   "live_widget.queues": "Queues",
+  "live_widget.backlog": "Backlog",
   "live_widget.today": "Today by the half hour",
   "live_widget.flows": "In flows",
   "live_widget.touchpoints": "Touchpoints",
@@ -78,6 +79,22 @@ export const staff = {
   live_pause_text:
     "The queue will not offer conversations to agents until you resume it. New customers can still join it and wait.",
   live_report: "Today’s report",
+
+  // The backlog
+  live_backlog_none: "There are no unsolved cases.",
+  live_backlog_total: { one: "{count} unsolved case", other: "{count} unsolved cases" },
+  live_backlog_all_channels: "on all channels",
+  live_backlog_all_queues: "All queues",
+  live_backlog_no_queue: "No queue",
+  live_backlog_list: "List these cases",
+  live_backlog_overdue: "Overdue",
+  live_backlog_due_soon: "Due within 1 h",
+  live_backlog_oldest: "Oldest",
+  "live_backlog_age.under_1_day": "Under 1 day",
+  "live_backlog_age.from_1_to_3_days": "1–3 days",
+  "live_backlog_age.from_3_to_7_days": "3–7 days",
+  "live_backlog_age.from_7_to_30_days": "7–30 days",
+  "live_backlog_age.over_30_days": "Over 30 days",
 
   // Agents
   "live_group.free": "With capacity",

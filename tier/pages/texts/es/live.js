@@ -21,6 +21,7 @@ export const staff = {
   "live_widget.places": "Capacidad libre",
   "live_widget.unanswered": "Sin responder",
   "live_widget.queues": "Colas",
+  "live_widget.backlog": "Casos sin resolver",
   "live_widget.today": "Hoy, cada media hora",
   "live_widget.flows": "En flujos",
   "live_widget.touchpoints": "Puntos de contacto",
@@ -82,6 +83,22 @@ export const staff = {
   live_pause_text:
     "La cola no ofrecerá conversaciones a los agentes hasta que la reanudes. Los clientes pueden seguir entrando y esperar.",
   live_report: "Informe de hoy",
+
+  // The backlog
+  live_backlog_none: "No hay casos sin resolver.",
+  live_backlog_total: { one: "{count} caso sin resolver", other: "{count} casos sin resolver" },
+  live_backlog_all_channels: "en todos los canales",
+  live_backlog_all_queues: "Todas las colas",
+  live_backlog_no_queue: "Sin cola",
+  live_backlog_list: "Ver estos casos",
+  live_backlog_overdue: "Vencidos",
+  live_backlog_due_soon: "Vencen en 1 h",
+  live_backlog_oldest: "Más antiguo",
+  "live_backlog_age.under_1_day": "Menos de 1 día",
+  "live_backlog_age.from_1_to_3_days": "1–3 días",
+  "live_backlog_age.from_3_to_7_days": "3–7 días",
+  "live_backlog_age.from_7_to_30_days": "7–30 días",
+  "live_backlog_age.over_30_days": "Más de 30 días",
 
   // Agents
   "live_group.free": "Con capacidad",

@@ -1,0 +1,42 @@
+// Taking a case to the desk: a chosen one, or the next of a list.
+
+import { Problem } from "../lib/net.js";
+import { inTab } from "../lib/storage.js";
+import { addTexts, t } from "../lib/text.js";
+import { toast } from "../lib/ui.js";
+import { call, desk, directory, navigate, QUIET, url } from "../shell/session.js";
+
+/** @typedef {{name: string, filter: Partial<Api.CaseFilter>, order: Api.CaseOrder}} WorkedList */
+
+const STORAGE_KEY = `worked-list.${directory.user.id}.${directory.domain.id}`;
+let isTaking = false;
+
+/** Later presses of "Take the next" at the desk go on with this list. @param {WorkedList} list */
+export const workThrough = (list) => inTab.set(STORAGE_KEY, list);
+
+/** A second press meanwhile takes nothing. @param {(epoch: number) => Promise<{id: string}>} request */
+async function take(request) {
+  if (isTaking) return;
+  if (QUIET.includes(desk.status)) throw new Problem({ reason: "STALE_EPOCH" }, 400);
+  isTaking = true;
+  try {
+    const { id } = await request(desk.epoch);
+    if (id) navigate(url(`/desk/${id}`));
+    return id;
+  } finally {
+    isTaking = false;
+  }
+}
+
+/** @param {string} id */
+export const takeCase = (id) => take((epoch) => call("cases/take", { id, epoch }));
+
+/** Without a list that the agent is working through, it takes the most urgent case of their queues. */
+export async function takeNext() {
+  /** @type {WorkedList} */
+  const { name, filter, order } = inTab.get(STORAGE_KEY) ?? { name: "", filter: {}, order: "priority" };
+  const id = await take((epoch) => call("cases/take-next", { list: { filter, order }, epoch }));
+  if (id !== "") return;
+  await addTexts("backlog");
+  toast(t(name ? "backlog_none_to_take_in" : "backlog_none_to_take", { name }));
+}

@@ -1,0 +1,14 @@
+// The Cases screen: a list of cases, or one case by its number.
+
+import { addStyles } from "../lib/styles.js";
+import { addTexts } from "../lib/text.js";
+import { ListScreen } from "./list-screen.js";
+
+await Promise.all([addTexts("backlog", "customers"), addStyles("screens"), addStyles("cases")]);
+
+/** @type {View} */
+export async function view(element, [number], signal) {
+  if (!number) return new ListScreen(signal).show(element);
+  const { casePage } = await import("./case-page.js");
+  if (!signal.aborted) await casePage(element, number, signal);
+}

@@ -1,0 +1,88 @@
+// The views that everybody has, and the list of all views with their counts.
+
+import { arrows, h } from "../lib/dom.js";
+import { number, t } from "../lib/text.js";
+import { directory } from "../shell/session.js";
+import { casesUrl, setConditions } from "./address.js";
+import { STATES, UNSOLVED } from "./case-row.js";
+
+/** The server counts no further in a list with solved or closed cases. */
+const FINISHED_COUNT_MAX = 10_000;
+
+/**
+ * @typedef {object} ListView
+ * @property {string} id
+ * @property {string} name
+ * @property {"built_in" | "shared" | "own"} group
+ * @property {Partial<Api.CaseFilter>} filter
+ * @property {Api.CaseOrder} order
+ * @property {string[]} [columns] a built-in view has the user's usual ones
+ */
+
+/**
+ * @param {"waiting" | "mine" | "due_soon" | "overdue" | "pending" | "on_hold" | "unsolved" | "solved" | "all"} id
+ * @param {ListView["filter"]} filter @param {Api.CaseOrder} order @returns {ListView}
+ */
+const builtIn = (id, filter, order) => ({ id, name: t(`backlog_view.${id}`), group: "built_in", filter, order });
+
+/** @param {Api.CaseView} view @returns {ListView} */
+const saved = (view) => ({ ...view, group: view.is_shared ? "shared" : "own", filter: setConditions(view.filter) });
+
+/** The first is the one that the screen opens with. @param {Api.CaseView[]} savedViews */
+export function allViews(savedViews) {
+  const views = [
+    builtIn("waiting", { is_waiting: true }, "priority"),
+    directory.agent && builtIn("mine", { is_mine: true }, "priority"),
+    directory.has_sla_policies && builtIn("due_soon", { due_within_minutes: 60 }, "due"),
+    directory.has_sla_policies && builtIn("overdue", { due_within_minutes: 0 }, "due"),
+    builtIn("pending", { states: ["pending"] }, "longest_in_state"),
+    builtIn("on_hold", { states: ["on_hold"] }, "longest_in_state"),
+    builtIn("unsolved", {}, "priority"),
+    builtIn("solved", { states: ["solved"] }, "latest_change"),
+    builtIn("all", { states: STATES }, "newest"),
+  ];
+  return [...views.flatMap((view) => view || []), ...savedViews.map(saved)];
+}
+
+/** The server chooses the order of such a list. @param {ListView["filter"]} filter */
+export const hasFinishedCases = ({ states = [] }) => states.some((state) => !UNSOLVED.includes(state));
+
+/** @param {number} count @param {ListView["filter"]} filter */
+export const countText = (count, filter) =>
+  number(count) + (hasFinishedCases(filter) && count >= FINISHED_COUNT_MAX ? "+" : "");
+
+/** @param {ListView[]} views @param {ListView} current @param {Map<string, number>} counts by the views' ids */
+export function viewList(views, current, counts) {
+  /** @param {ListView} view */
+  function link({ id, name, filter }) {
+    const count = counts.get(id);
+    const isCurrent = id === current.id;
+    const attributes = {
+      key: id,
+      href: casesUrl({ view: id }),
+      title: name,
+      tabindex: isCurrent ? 0 : -1,
+      "data-item": true,
+      "aria-current": isCurrent ? "page" : null,
+      "aria-keyshortcuts": isCurrent ? "Alt+J" : null,
+    };
+    const look = id === "overdue" && count ? "bad" : "";
+    return h(
+      "a",
+      attributes,
+      h("span", "grow clip", name),
+      " ",
+      count != null && h("b", look, countText(count, filter)),
+    );
+  }
+
+  /** @param {ListView["group"]} name */
+  function group(name) {
+    const links = views.filter((view) => view.group === name).map(link);
+    const heading = name !== "built_in" && h("small", { key: name }, t(`backlog_views.${name}`));
+    return links.length > 0 && [heading, links];
+  }
+
+  const attributes = { "aria-label": t("backlog_views"), onkeydown: arrows };
+  return h("nav", attributes, group("built_in"), group("shared"), group("own"));
+}

@@ -1,0 +1,86 @@
+// The Cases screen.
+
+/** @type {Translation<typeof import("../en/backlog.js").staff>} */
+export const staff = {
+  // Views
+  backlog_views: "Vistas",
+  "backlog_views.shared": "Vistas compartidas",
+  "backlog_views.own": "Mis vistas",
+  "backlog_view.waiting": "Esperan a un agente",
+  "backlog_view.mine": "Mis casos",
+  "backlog_view.due_soon": "Vencen en 1 h",
+  "backlog_view.overdue": "Vencidos",
+  "backlog_view.pending": "Pendientes",
+  "backlog_view.on_hold": "En espera",
+  "backlog_view.unsolved": "Todos sin resolver",
+  "backlog_view.solved": "Resueltos hace poco",
+  "backlog_view.all": "Todos los casos",
+  backlog_view_options: "Opciones de la vista",
+  backlog_save_as: "Guardar como vista nueva",
+  backlog_save_changes: "Guardar esta vista",
+  backlog_save_text: "Una vista guarda sus filtros, su orden y sus columnas. No guarda la búsqueda.",
+  backlog_share: "Compartir con todo el espacio de trabajo",
+  backlog_share_hint: "Cada persona ve solo los casos a los que tiene acceso.",
+  backlog_reset: "Descartar los cambios",
+  backlog_delete_view: "Eliminar esta vista",
+  backlog_delete_own_text: "¿Eliminar la vista «{name}»? Sus casos no cambian.",
+  backlog_delete_shared_text: "¿Eliminar la vista «{name}» para todos? Sus casos no cambian.",
+  backlog_refresh: "Actualizar",
+
+  // The table
+  backlog_empty: "No hay casos en esta vista.",
+  backlog_range: "{range} de {total}",
+  backlog_columns: "Columnas",
+  backlog_columns_shown: "Columnas después del asunto",
+  backlog_columns_hint: "Aparecen en el orden en que las selecciones.",
+  backlog_columns_too_many: "Selecciona como máximo {count} columnas.",
+  backlog_number: "Número",
+  backlog_state: "Estado",
+  backlog_owner: "Responsable",
+  backlog_due: "Plazo",
+  backlog_policy: "Política de SLA",
+  backlog_in_state: "Tiempo en el estado",
+  backlog_reminder: "Recordatorio",
+  backlog_external_id: "ID externo",
+  "backlog_order.priority": "Mayor prioridad primero",
+  "backlog_order.due": "Plazo más cercano primero",
+  "backlog_order.oldest": "Más antiguos primero",
+  "backlog_order.newest": "Más recientes primero",
+  "backlog_order.longest_in_state": "Más tiempo en su estado",
+  "backlog_order.latest_change": "Último cambio de estado",
+
+  // Filters and search
+  backlog_search: "Número, cliente o palabras",
+  backlog_search_all: "Buscar en todos los casos",
+  backlog_filter: "Filtrar",
+  backlog_filter_by: "Filtrar por",
+  backlog_priority_min: "Prioridad mínima",
+  backlog_due_within: "En menos de {time}",
+  backlog_only_waiting: "Esperan a un agente",
+  backlog_only_mine: "Solo mis casos",
+
+  // Taking
+  backlog_take: "Tomar",
+  backlog_take_next: "Tomar el siguiente",
+  backlog_filtered_view: "{name}, con tus filtros",
+  backlog_none_to_take: "No te espera ningún caso en tus colas.",
+  backlog_none_to_take_in: "No te espera ningún caso en «{name}». Elige otra vista en Casos.",
+
+  // Actions on many cases
+  backlog_apply: "Aplicar",
+  backlog_priority_hint: "Un número de 0 a {count}. Las prioridades más altas van primero.",
+  backlog_set_state: { one: "Pasar {count} caso a «{state}»", other: "Pasar {count} casos a «{state}»" },
+  "backlog_state_effect.open": "Cada caso vuelve a su responsable o a su cola.",
+  "backlog_state_effect.pending": "Las conversaciones en curso terminan. Un caso se reabre cuando su cliente responde.",
+  "backlog_state_effect.on_hold": "Las conversaciones en curso terminan. Un caso se reabre cuando llega una respuesta.",
+  "backlog_state_effect.solved":
+    "Las conversaciones en curso terminan. Un caso se reabre si su cliente responde pronto.",
+  "backlog_state_effect.closed": "Un caso cerrado no se puede cambiar ni reabrir. Una respuesta inicia un caso nuevo.",
+  backlog_reminder_hint: "Opcional. Los casos se reabren ese día a las 9:00.",
+  backlog_run_macro: "Ejecutar una macro",
+  backlog_macro_text: {
+    one: "¿Ejecutar «{name}» en {count} caso? Las respuestas que envíe no se pueden deshacer.",
+    other: "¿Ejecutar «{name}» en {count} casos? Las respuestas que envíe no se pueden deshacer.",
+  },
+  backlog_no_macros: "No puedes ejecutar una macro en estos casos. Toma primero un caso o consulta a un supervisor.",
+};

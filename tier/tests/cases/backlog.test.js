@@ -1,0 +1,254 @@
+// The Cases screen and the backlog in Live.
+
+import assert from "node:assert/strict";
+import { describe, it } from "node:test";
+import { saveRule } from "../harness/automations/rules.js";
+import { button, fill, needsBrowser, press, see, submit } from "../harness/browser/chromium.js";
+import { assertUsable, choose, focused } from "../harness/browser/desk.js";
+import { companyWithMailbox, listsCases, pickByKeys, pressKeys, subjects } from "../harness/cases/backlog.js";
+import { calendarTime, caseOf, caseWhen, DAY_MS, MINUTE_MS } from "../harness/cases/company.js";
+import { allowEditing, body, sendNow } from "../harness/mail/desk.js";
+import { until } from "../harness/processes.js";
+import { sharedAccount } from "../harness/shared-account.js";
+
+const LAPTOP = { viewport: { width: 1366, height: 768 } };
+const account = sharedAccount();
+
+const link = (page, name) => page.getByRole("link", { name, exact: true });
+const titled = (...titles) => titles.map((subject) => ({ subject }));
+
+describe("an agent's lists of cases", () => {
+  it("leave out other queues, and a number tells nothing of what such a case says", async () => {
+    const firm = await companyWithMailbox(account);
+    const ana = await firm.agent("Ana");
+    await firm.admin.call("fields/save", { field: { entity: "case", label: "Diagnosis", kind: "text" } });
+    const [, secret, solved] = await firm.addCases([
+      { subject: "Flat tyre" },
+      { subject: "Unpaid invoice", queue: firm.billing, fields: { diagnosis: "Insolvent" } },
+      { subject: "Old repair", state: "solved" },
+    ]);
+    const everyState = { states: ["open", "pending", "on_hold", "solved", "closed"] };
+    const listed = async (filter) => (await ana.call("cases", { filter })).rows.map(({ subject }) => subject);
+    assert.deepEqual(await listed(everyState), ["Flat tyre"]);
+    const probes = [
+      { queues: [firm.billing] },
+      { search: "invoice" },
+      { contact: (await caseOf(firm, secret.id)).contact, search: "invoice" },
+    ];
+    for (const filter of probes) assert.deepEqual(await listed(filter), []);
+    assert.deepEqual(await ana.call("cases/count", { filters: [everyState, ...probes] }), [1, 0, 0, 0]);
+
+    for (const { number } of [secret, solved]) {
+      const { rows } = await ana.call("cases", { filter: { search: `#${number}` } });
+      assert.equal(rows[0].number, number);
+      assert.doesNotMatch(JSON.stringify(rows), /Unpaid|Insolvent|Old repair|Dear Sir/);
+    }
+    await assert.rejects(ana.call("cases/update", { id: secret.id, update: { priority: 9 } }), {
+      code: "case_not_yours",
+    });
+    await assert.rejects(ana.call("cases/backlog"), { status: 403 });
+    const { epoch } = await ana.desk();
+    await assert.rejects(ana.call("cases/take", { id: secret.id, epoch }), { code: "case_not_yours" });
+    const next = await ana.call("cases/take-next", { list: { filter: { queues: [firm.billing] } }, epoch });
+    assert.equal(next.id, "");
+  });
+});
+
+describe("the Cases screen", needsBrowser, () => {
+  it("has 25 subjects on a laptop, the urgent one first, and keeps its place", async () => {
+    const firm = await companyWithMailbox(account);
+    const policy = { name: "Standard", first_reply: calendarTime(45 * MINUTE_MS) };
+    await firm.admin.call("sla-policies/save", { policy });
+    const mails = Array.from({ length: 59 }, (_, at) => ({ subject: `Order ${at + 1}`, customer: `Buyer ${at % 7}` }));
+    const stored = await firm.addCases([...mails, { subject: "Brakes failed", priority: 9 }]);
+    const page = await (await firm.agent("Ana")).page("/cases", LAPTOP);
+    await focused(link(page, "Brakes failed"));
+    await link(page, "Waiting for an agent 60").waitFor();
+    await see(page, "1–50 of 60");
+    const list = await page.locator(".case-rows").boundingBox();
+    const last = await page.locator("tbody tr").nth(24).boundingBox();
+    assert.ok(last.y + last.height <= list.y + list.height, `the 25th row ends at ${last.y + last.height}`);
+    await see(page.getByRole("row", { name: /Order 1 / }), "overdue");
+    await assertUsable(page);
+
+    await pressKeys(page, "ArrowDown", "ArrowDown", "x");
+    await firm.admin.call("cases/update", { id: stored[1].id, update: { priority: 20 } });
+    await pressKeys(page, "r");
+    await until(async () => (await subjects(page))[0] === "Order 2");
+    await focused(link(page, "Order 2"));
+    assert.ok(await page.getByLabel("Select Order 2", { exact: true }).isChecked());
+
+    await page.locator(".case-rows").evaluate((rows) => rows.scrollTo(0, 400));
+    await firm.admin.call("cases/update", { id: stored[29].id, update: { subject: "Renamed" } });
+    await pressKeys(page, "r");
+    await link(page, "Renamed").waitFor();
+    assert.equal(await page.locator(".case-rows").evaluate((rows) => rows.scrollTop), 400);
+
+    await pressKeys(page, "ArrowRight");
+    await see(page, "51–60 of 60");
+    await focused(link(page, "Order 50"));
+    await pressKeys(page, "ArrowDown", "Enter");
+    await page.getByRole("heading", { name: /Order 51/ }).waitFor();
+    await page.goBack();
+    await focused(link(page, "Order 51"));
+
+    await press(page, "Age");
+    await until(async () => (await subjects(page))[0] === "Order 1");
+    await fill(page, { Order: "Newest first" });
+    await page.reload();
+    await until(async () => (await subjects(page))[1] === "Order 59");
+    await page.setViewportSize({ width: 390, height: 740 });
+    await assertUsable(page);
+    await pressKeys(page, "/");
+    await page.keyboard.type(`#${stored[6].number}`);
+    await pressKeys(page, "Enter");
+    await page.getByRole("heading", { name: /Order 7$/ }).waitFor();
+  });
+
+  it("saves filters and columns as a view, which agents cannot change if it is shared", async () => {
+    const firm = await companyWithMailbox(account);
+    const field = { entity: "case", label: "Product", kind: "choice", choices: ["Bicycle", "Helmet"] };
+    await firm.admin.call("fields/save", { field });
+    await firm.addCases([
+      { subject: "Cracked shell", fields: { product: "Helmet" } },
+      { subject: "Bent wheel", fields: { product: "Bicycle" } },
+      { subject: "Helmet refund", fields: { product: "Helmet" }, queue: firm.billing },
+    ]);
+    const page = await firm.admin.page("/cases", LAPTOP);
+    await focused(link(page, "Cracked shell"));
+    assert.equal(await page.getByRole("columnheader", { name: "Due" }).count(), 0);
+    await pressKeys(page, "f");
+    await pickByKeys(page, "Filter by", "prod");
+    await pickByKeys(page, "Product", "hel");
+    await listsCases(page, "Cracked shell", "Helmet refund");
+    await choose(page, "Columns", "View options");
+    await submit(page, { Product: true, Owner: false });
+    await press(page, "Save as a new view");
+    await submit(page, { Name: "Helmets", "Share with everyone in this workspace": true });
+    await link(page, "Helmets 2").waitFor();
+
+    const ana = await (await firm.agent("Ana")).page("/cases", LAPTOP);
+    await link(ana, "Helmets 1").waitFor();
+    await focused(link(ana, "Cracked shell"));
+    await pressKeys(ana, "v", "End", "Enter");
+    await listsCases(ana, "Cracked shell");
+    await ana.getByRole("cell", { name: "Helmet", exact: true }).waitFor();
+    assert.equal(await ana.getByRole("columnheader", { name: "Owner" }).count(), 0);
+    await press(ana, "Remove Product: Helmet");
+    await listsCases(ana, "Cracked shell", "Bent wheel");
+    await button(ana, "Save as a new view").waitFor();
+    assert.equal(await button(ana, "Save this view").count(), 0);
+
+    await choose(page, "Delete this view", "View options");
+    await submit(page, {}, "Delete");
+    await listsCases(page, "Cracked shell", "Bent wheel", "Helmet refund");
+    await ana.goto(`${ana.url().replace(/&filter=.*/, "")}&filter={"queues":7,&order=up&offset=-3`);
+    await listsCases(ana, "Cracked shell", "Bent wheel");
+    await ana.getByRole("heading", { name: "Waiting for an agent" }).waitFor();
+  });
+
+  it("changes many cases by keyboard, and tells which were refused", async () => {
+    const firm = await companyWithMailbox(account);
+    await firm.admin.call("settings/save", { settings: { tags: ["Outage"] } });
+    await saveRule(firm, "manual", [{ kind: "state", state: "solved" }], { name: "Outage is over", is_manual: true });
+    const [first, second, moved, fourth] = await firm.addCases(titled("First", "Second", "Third", "Fourth"));
+    const ana = await firm.agent("Ana");
+    const page = await ana.page("/cases", LAPTOP);
+    await focused(link(page, "First"));
+    await pressKeys(page, "x", "ArrowDown", "ArrowDown", "Shift+X", "a", "s", "Enter");
+    await pickByKeys(page, "State", "pend");
+    await firm.admin.call("cases/update", { id: moved.id, update: { queue: firm.billing } });
+    await press(page.getByRole("dialog", { name: "Set 3 cases to “Pending”" }), "Apply");
+    const refusals = page.getByRole("dialog", { name: "Not done: 1 of 3" });
+    await see(refusals, `#${moved.number} Third: This case is with another agent or queue`);
+    await pressKeys(page, "Escape");
+    await listsCases(page, "Fourth");
+    await focused(link(page, "Fourth"));
+
+    await pressKeys(page, "a", "o", "Enter");
+    await pickByKeys(page, "Owner", "ana");
+    await caseWhen(firm, fourth.id, ({ owner }) => owner === ana.agent);
+    await link(page, "My cases 1").waitFor();
+    await link(page, "Pending 2").click();
+    await listsCases(page, "First", "Second");
+    await pressKeys(page, "Control+a", "a");
+    await pressKeys(page, "t", "Enter");
+    await submit(page, { Outage: true });
+    for (const { id } of [first, second]) await caseWhen(firm, id, ({ latest }) => latest.tags.includes("Outage"));
+    await pressKeys(page, "Control+a", "a", "r", "Enter");
+    await pickByKeys(page, "Run a macro", "over");
+    await submit(page, {}, "Apply");
+    for (const { id } of [first, second]) await caseWhen(firm, id, ({ state }) => state === "solved");
+  });
+
+  it("lets an agent answer one mail after another without the mouse", async () => {
+    const firm = await companyWithMailbox(account);
+    await firm.admin.call("Admin/ChangeQueue", {
+      queue: firm.support,
+      settings: { name: "Support" },
+      mask: ["wrap_up_max_ms", "dispositions"],
+    });
+    const ben = await firm.agent("Ben");
+    const [routine, ofBen, urgent, important] = await firm.addCases([
+      { subject: "Routine" },
+      { subject: "Of Ben", priority: 9, owner: ben.agent },
+      { subject: "Urgent", priority: 8 },
+      { subject: "Important", priority: 5 },
+    ]);
+    const page = allowEditing(await (await firm.agent("Ana")).page("/cases", LAPTOP));
+    await page.getByLabel("Status").waitFor();
+    await focused(link(page, "Of Ben"));
+    await pressKeys(page, "f");
+    await pickByKeys(page, "Filter by", "minimum");
+    await page.keyboard.type("5");
+    await pressKeys(page, "Enter");
+    await listsCases(page, "Of Ben", "Urgent", "Important");
+    for (const { id, number } of [urgent, important]) {
+      await pressKeys(page, "Alt+n");
+      await see(page.locator(".head"), `#${number}`);
+      await focused(body(page));
+      await page.keyboard.type("We are on it.");
+      await sendNow(page);
+      await see(page.getByRole("log"), /^Sent$/);
+      await pressKeys(page, "Alt+w");
+      await button(page, "Undo").waitFor();
+      await pressKeys(page, "Alt+w");
+      await caseWhen(firm, id, ({ state }) => state === "solved");
+    }
+    await pressKeys(page, "Alt+n");
+    await see(page, "No case is waiting for you in “Waiting for an agent, with your filters”");
+    assert.equal((await caseOf(firm, ofBen.id)).owner, ben.agent);
+
+    await link(page, "Cases").press("Enter");
+    await press(page, "Discard changes");
+    await listsCases(page, "Of Ben", "Routine");
+    await pressKeys(page, "End", "t");
+    await see(page.locator(".head"), `#${routine.number}`);
+  });
+});
+
+describe("Live", needsBrowser, () => {
+  it("counts the backlog of each queue, leads to its cases, and names a conversation's case", async () => {
+    const firm = await companyWithMailbox(account);
+    const policy = { name: "Standard", first_reply: calendarTime(DAY_MS, ["pending"]) };
+    await firm.admin.call("sla-policies/save", { policy });
+    const [, fresh] = await firm.addCases([
+      { subject: "Forgotten", created_at: Date.now() - 10 * DAY_MS },
+      { subject: "Fresh" },
+      { subject: "Awaited", state: "pending", queue: firm.billing },
+      { subject: "Done", state: "solved" },
+    ]);
+    const ana = await firm.agent("Ana");
+    await ana.call("cases/take", { id: fresh.id, epoch: (await ana.desk()).epoch });
+    const page = await firm.admin.page("/live", { viewport: { width: 1366, height: 1300 } });
+    const widget = (name) => page.getByRole("region", { name, exact: true });
+    const support = widget("Backlog").getByRole("row", { name: "Support 2 0 0 1 0 1 0 0 1 0 10 d" });
+    await support.waitFor();
+    await widget("Backlog").getByRole("row", { name: "All queues 2 1 0 1 0 2 0 0 1 0 10 d" }).waitFor();
+    await see(widget("Conversations"), new RegExp(`#${fresh.number} .*Fresh`));
+    await assertUsable(page);
+    await support.locator("[data-label=Overdue] a").click();
+    await listsCases(page, "Forgotten");
+    await button(page, "Remove Queue: Support").waitFor();
+  });
+});
