@@ -104,22 +104,42 @@ impl Conversation {
             self.type_next(visit).await;
         }
         let turns = self.random.random_range(1..2 * habits.turns);
+        let mut needs_agent = true;
         for turn in 1..=turns {
-            // Only the first turn waits for an agent.
-            let mut measure = Some(if turn == 1 { Measure::Wait } else { Measure::ToDesk });
+            let mut measure = Some(if needs_agent { Measure::Wait } else { Measure::ToDesk });
             if self.random.random_bool(habits.double_share) {
                 self.write(visit, Cue::More, measure).await?;
                 measure = measure.filter(|measure| *measure != Measure::Wait);
                 self.due = Instant::now();
             }
             let is_last = turn == turns || self.shared.pace.borrow().is_closing;
-            self.write(visit, if is_last { Cue::Bye } else { Cue::Over }, measure).await?;
-            if self.answer().await != Some(Cue::Over) {
+            let cue = if is_last { Cue::Bye } else { self.draw_cue() };
+            self.write(visit, cue, measure).await?;
+            if self.answer().await.is_none_or(|cue| cue == Cue::Bye) {
+                break;
+            }
+            needs_agent = cue != Cue::Over;
+            if needs_agent && self.heard.recv().await.is_none() {
                 break;
             }
             self.type_next(visit).await;
         }
         Ok(())
+    }
+
+    /// How a turn ends that is not the last. A chat stays live, and a flow would ask a returning customer again.
+    fn draw_cue(&mut self) -> Cue {
+        let habits = &self.shared.profile.conversations;
+        let TouchpointLoad { client, has_flow, .. } = &*self.touchpoint_load;
+        let share = habits.pending_share + habits.reopen_share;
+        if share == 0.0 || *has_flow || matches!(client, ChannelClient::Chat(_)) {
+            return Cue::Over;
+        }
+        match self.random.random::<f64>() {
+            drawn if drawn < habits.pending_share => Cue::Pending,
+            drawn if drawn < share => Cue::Reopen,
+            _ => Cue::Over,
+        }
     }
 
     async fn write(&self, visit: &impl Visit, cue: Cue, measure: Option<Measure>) -> Result<(), Fault> {

@@ -2,12 +2,13 @@
 
 use super::figures::Measure;
 use super::http::{ATTEMPT_MAX, Caller, Fault};
-use super::ledger::Timing;
+use super::ledger::{Received, Timing};
 use super::message_marker::{Cue, Marker, Side};
 use super::requests::{Command, InSession, Reply};
 use super::responses::Row;
 use super::shared::{Shared, type_until};
 use rand_chacha::ChaCha8Rng;
+use serde_json::json;
 use std::sync::Arc;
 use std::time::Duration;
 use tokio::sync::{mpsc, watch};
@@ -74,17 +75,39 @@ impl Handling {
             }
             let Some(mark) = *self.last.borrow_and_update() else { continue };
             let is_over = match (mark.side, mark.cue) {
-                (Side::Agent, Cue::Bye) => true,
-                (Side::Customer, Cue::Over | Cue::Bye) if answered != Some(mark) => {
+                (Side::Agent, cue) if cue.ends_conversation() => true,
+                (Side::Customer, cue) if cue != Cue::More && answered != Some(mark) => {
                     answered = Some(mark);
                     self.answer(mark).await
                 }
                 _ => shared.ledger.has_left(mark.customer),
             };
             if is_over {
-                return self.wrap_up(mark).await;
+                return self.finish(mark).await;
             }
         }
+    }
+
+    async fn finish(self, last: Marker) {
+        let shared = Arc::clone(&self.agent.shared);
+        let is_done = match last.cue {
+            Cue::Pending if self.set_pending().await => true,
+            _ => self.wrap_up().await,
+        };
+        let comes_back =
+            matches!(last.cue, Cue::Pending | Cue::Reopen) && !shared.ledger.has_left(last.customer);
+        match (is_done, comes_back) {
+            (false, _) => {}
+            (true, false) => shared.ledger.complete(last.customer),
+            (true, true) => shared.ledger.tell(last.customer, Received::Ended),
+        }
+    }
+
+    /// False if that has failed.
+    async fn set_pending(&self) -> bool {
+        let request = json!({ "id": self.conversation.case_id, "update": { "state": "pending" } });
+        let outcome = self.agent.caller.post("/api/cases/update", request).await;
+        outcome.map_err(|fault| self.agent.shared.meter.note_failure(fault)).is_ok()
     }
 
     /// True if the conversation is over with that.
@@ -100,28 +123,30 @@ impl Handling {
         let mark = shared.ledger.write(question.customer, Side::Agent, question.cue, Some(timing));
         let message = Reply { conversation, id: uuid::Uuid::now_v7(), text: &mark.text() };
         let Err(fault) = shared.send(mark, due, caller.post("/api/conversations/send", message)).await else {
-            return mark.cue == Cue::Bye;
+            return mark.cue.ends_conversation();
         };
         shared.meter.note_failure(fault);
         shared.ledger.leave(question.customer);
         true
     }
 
-    async fn wrap_up(mut self, last: Marker) {
+    /// False if the conversation has not ended at this desk.
+    async fn wrap_up(mut self) -> bool {
         let (agent, shared) = (&self.agent, &self.agent.shared);
         let conversation = &self.conversation.routing;
         for _ in 0..WRAP_UPS_MAX {
             let refusal = agent.attempt(Command::EndContact { conversation }).await;
             // The next agent ends it.
             if refusal.is_some_and(|refusal| refusal.has_reason("NOT_OWNER")) {
-                return;
+                return false;
             }
             sleep_until(shared.after(shared.profile.conversations.wrap_up, &mut self.random)).await;
             // A repetition after a lost answer is refused too, but then the conversation leaves the desk.
             let is_refused = agent.attempt(Command::Complete { conversation }).await.is_some();
             if !is_refused || timeout(LOOK_EVERY, self.last.wait_for(|_| false)).await.is_ok() {
-                return shared.ledger.complete(last.customer);
+                return true;
             }
         }
+        false
     }
 }

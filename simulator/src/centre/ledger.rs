@@ -44,6 +44,8 @@ pub(super) type Place = Option<i64>;
 pub(super) enum Received {
     Question,
     Answer(Cue),
+    /// The case is pending or solved, so the next message starts another conversation.
+    Ended,
 }
 
 struct Entry {
@@ -207,8 +209,12 @@ impl Ledger {
     }
 
     pub(super) fn note_question(&self, customer: Customer) {
+        self.tell(customer, Received::Question);
+    }
+
+    pub(super) fn tell(&self, customer: Customer, news: Received) {
         if let Some(ear) = self.records().open.get(&customer).and_then(|one| one.ear.as_ref()) {
-            let _ = ear.send(Received::Question);
+            let _ = ear.send(news);
         }
     }
 

@@ -21,12 +21,29 @@ pub(super) enum Cue {
     Over,
     /// The turn is the conversation's last.
     Bye,
+    /// The agent answers and sets the case to pending. The customer then writes again.
+    Pending,
+    /// The agent answers and solves the case. The customer then reopens it.
+    Reopen,
 }
 
 const SIDES: [(Side, &str); 2] = [(Side::Customer, "customer"), (Side::Agent, "agent")];
-const CUES: [(Cue, &str); 3] = [(Cue::More, "more"), (Cue::Over, "over"), (Cue::Bye, "bye")];
+const CUES: [(Cue, &str); 5] = [
+    (Cue::More, "more"),
+    (Cue::Over, "over"),
+    (Cue::Bye, "bye"),
+    (Cue::Pending, "pending"),
+    (Cue::Reopen, "reopen"),
+];
 
-/// A customer's number in this generator. Each has one conversation.
+impl Cue {
+    /// Whether the agent gives the conversation up after such an answer.
+    pub(super) fn ends_conversation(self) -> bool {
+        matches!(self, Self::Bye | Self::Pending | Self::Reopen)
+    }
+}
+
+/// A customer's number in this generator. Each has one case.
 pub(super) type Customer = u64;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

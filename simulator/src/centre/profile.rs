@@ -51,6 +51,10 @@ pub(super) struct Conversations {
     pub(super) turns: u32,
     /// The share of turns in which the customer writes twice.
     pub(super) double_share: f64,
+    /// The share of turns after which the case is pending until the customer writes again.
+    pub(super) pending_share: f64,
+    /// The share of turns after which the case is solved, and then reopened by the customer.
+    pub(super) reopen_share: f64,
     #[serde(deserialize_with = "duration")]
     pub(super) customer_typing: Duration,
     #[serde(deserialize_with = "duration")]
@@ -62,7 +66,15 @@ pub(super) struct Conversations {
 impl Default for Conversations {
     fn default() -> Self {
         let typing = Duration::from_secs(10);
-        Self { turns: 4, double_share: 0.25, customer_typing: typing, agent_typing: typing, wrap_up: typing }
+        Self {
+            turns: 4,
+            double_share: 0.25,
+            pending_share: 0.0,
+            reopen_share: 0.0,
+            customer_typing: typing,
+            agent_typing: typing,
+            wrap_up: typing,
+        }
     }
 }
 
@@ -173,6 +185,13 @@ impl Profile {
             ("the sum of arrivals", arrivals.sum(), 0.001, 10_000.0),
             ("conversations.turns", conversations.turns.into(), 1.0, 15.0),
             ("conversations.double_share", conversations.double_share, 0.0, 1.0),
+            ("conversations.pending_share", conversations.pending_share, 0.0, 1.0),
+            (
+                "conversations.reopen_share",
+                conversations.reopen_share,
+                0.0,
+                1.0 - conversations.pending_share,
+            ),
             (
                 "conversations.customer_typing, in seconds,",
                 seconds(conversations.customer_typing),

@@ -17,6 +17,9 @@ pub(super) struct Row {
     /// The cluster's id; empty while a flow has it.
     pub(super) routing: String,
     pub(super) contact: String,
+    /// Release 6142e26c has no cases.
+    #[serde(default)]
+    pub(super) case_id: String,
     pub(super) queue: String,
     pub(super) stage: String,
 }

@@ -14,7 +14,7 @@ import { BINARY, cleanUp, folder, launch, listen } from "../harness/processes.js
 const PROXY = ["--web-proxies", "127.0.0.1"];
 const NOTHING_AMISS = { missing: 0, repeated: 0, out_of_order: 0 };
 
-const profile = ({ arrivals = "app = 2", queues = "offers = 2", more = "" } = {}) => `duration = "3s"
+const profile = ({ arrivals = "app = 2", queues = "offers = 2", habits = "", more = "" } = {}) => `duration = "3s"
 [arrivals]
 ${arrivals}
 [conversations]
@@ -22,6 +22,7 @@ turns = 2
 customer_typing = "200ms"
 agent_typing = "200ms"
 wrap_up = "100ms"
+${habits}
 [queues]
 ${queues}
 [staff]
@@ -106,6 +107,20 @@ authority = """${authority}"""`;
       Object.entries(left).filter(([, list]) => list.length),
       [],
     );
+  });
+
+  it("plays cases that are pending, and cases that are reopened", async () => {
+    const habits = "pending_share = 0.5\nreopen_share = 0.5";
+    const text = profile({ arrivals: "app = 4\nsms = 3", queues: "offers = 1\ninbox = 1", habits });
+    const result = await generator(link, text, "--keep").result;
+    assertWhole(result);
+    const { call } = await administrator();
+    const { rows } = await call("conversations/history");
+    const isContinued = ({ id, case_id }) => rows.some((later) => later.case_id === case_id && later.id > id);
+    assert.deepEqual(new Set(rows.filter(isContinued).map(({ ending }) => ending)), new Set(["pending", "completed"]));
+    assert.deepEqual((await call("cases")).rows, []);
+    const removal = launch(BINARY, ["centre", "--link", link, "--remove"]);
+    assert.equal((await removal.ended)[0], 0, removal.output);
   });
 
   it("plays WhatsApp and the mailboxes itself, and reports what a process has used", async () => {
