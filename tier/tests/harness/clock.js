@@ -2,7 +2,7 @@
 
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { company, setUp } from "./company.js";
+import { company, PASSWORD, setUp, signIn, user } from "./company.js";
 import { folder, serve, until } from "./processes.js";
 
 export const HOUR_MS = 3_600_000;
@@ -18,6 +18,11 @@ export async function companyWithClock(args, store, settings) {
     Number((await (await fetch(server.web, { headers: { cookie: account.cookie } })).text()).match(/"now":(\d+)/)[1]);
   return Object.assign(firm, {
     now: () => Date.now() + aheadMs,
+    /** A user with a new session, for a test whose days outlast the old one. */
+    async signInAgain(email = "admin@example.com") {
+      const cookie = await signIn(server.web, "password", { email, password: PASSWORD });
+      return user({ web: server.web, cookie }, firm.domain);
+    },
     async advance(ms) {
       aheadMs += ms;
       const wanted = firm.now();

@@ -42,7 +42,7 @@ const RETIRED = {
     [/\bmural\b/i, "wallboard"],
     [/\bhuecos?\b/i, "variable"],
     [/\bcircunstancias\b/i, "ajustes de la prueba"],
-    [/(?<!Mi |su |tu )\bdominios?\b(?! SIP| como @)/i, "espacio de trabajo"],
+    [/(?<!Mi |su |tu )\bdominios?\b(?! SIP| como @| de correo)/i, "espacio de trabajo"],
   ],
 };
 

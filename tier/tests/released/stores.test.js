@@ -35,6 +35,25 @@ function holdsTo(release, kind) {
     await assert.rejects(admin.call("contacts/get", { id: known.erased }), { status: 404 });
   });
 
+  it("gives each conversation a case, which is open if the conversation is", async () => {
+    const ended = (await admin.call("conversations/history")).rows;
+    assert.ok(ended.length > 0);
+    const caseOf = (id) =>
+      until(() => admin.call("cases/get", { id }).catch(({ status }) => assert.equal(status, 404)));
+    const numbers = new Set();
+    for (const { id, contact } of ended) {
+      const found = await caseOf(id);
+      assert.deepEqual([found.contact, found.conversations[0].id], [contact, id]);
+      assert.match(found.state, /solved|closed/);
+      numbers.add(found.number);
+    }
+    assert.equal(numbers.size, ended.length);
+    const { openApp, waiting } = known.conversations;
+    for (const id of [openApp, waiting]) assert.equal((await caseOf(id)).state, "open");
+    const listed = (await admin.call("cases")).rows.map(({ id }) => id);
+    assert.ok(listed.includes(waiting));
+  });
+
   it("takes the old passwords, but not that of a disabled user", async () => {
     for (const email of Object.keys(known.passwords)) await signedIn(email);
     await assert.rejects(post(`${web}/sign-in/password`, known.disabled), { status: 401 });

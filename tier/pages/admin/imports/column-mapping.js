@@ -9,8 +9,28 @@ import { button, table } from "../../lib/ui.js";
 /** @type {Record<Api.ImportKind, Meaning[]>} */
 const MEANINGS = {
   people: ["none", "name", "first_name", "last_name", "email", "role", "queues", "phone"],
-  contacts: ["none", "name", "first_name", "last_name", "email", "phone", "id", "link", "field", "contact"],
+  contacts: ["none", "name", "first_name", "last_name", "email", "phone", "id", "link", "company", "field", "contact"],
   templates: ["none", "name", "collection", "channel", "language", "text"],
+  cases: [
+    "none",
+    "id",
+    "subject",
+    "state",
+    "name",
+    "email",
+    "created",
+    "updated",
+    "queues",
+    "owner",
+    "priority",
+    "mailbox",
+    "field",
+    "sent",
+    "author",
+    "author_name",
+    "text",
+    "message_id",
+  ],
 };
 
 /** @param {Api.ImportColumn | null} column @returns {Meaning} */
@@ -34,7 +54,8 @@ export function columnChooser({ kind, headings, assigned }, isOpen, onChange) {
 
   /** @param {Api.ImportHeading} heading */
   function choice({ title, column }) {
-    const options = MEANINGS[kind].map((value) => h("option", { value }, word("import_column", value)));
+    const label = (/** @type {Meaning} */ value) => (kind === "cases" && value === "field" ? "case_field" : value);
+    const options = MEANINGS[kind].map((value) => h("option", { value }, word("import_column", label(value))));
     const select = h("select", { "aria-label": title }, options);
     select.value = meaningOf(column);
     select.onchange = () => {

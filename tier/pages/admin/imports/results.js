@@ -4,6 +4,7 @@ import { h, patch } from "../../lib/dom.js";
 import { Problem } from "../../lib/net.js";
 import { number, t, word } from "../../lib/text.js";
 import { button, explain, table } from "../../lib/ui.js";
+import { caseStateName } from "../../shell/case-labels.js";
 
 const PAGE = 50;
 const FIELD = "field:";
@@ -17,7 +18,10 @@ const OUTCOMES = ["bad", "noted", "changed", "new", "unchanged"];
 export const sentence = (refusal) => explain(new Problem(refusal));
 
 /** @param {string} column @param {string} value */
-const shown = (column, value) => (column === "role" || column === "channel" ? word(column, value) : value);
+function shown(column, value) {
+  if (column === "state") return caseStateName(/** @type {Api.CaseState} */ (value));
+  return column === "role" || column === "channel" ? word(column, value) : value;
+}
 
 /** @param {Api.ImportChange} change */
 function change({ column, before, after }) {

@@ -10,7 +10,7 @@ import { FileImport, Report } from "./file-upload.js";
 import { rowsOf, sentence } from "./results.js";
 
 /** @type {Api.ImportKind[]} */
-const KINDS = ["people", "contacts", "templates"];
+const KINDS = ["people", "contacts", "templates", "cases"];
 const NAMED_QUEUES_MAX = 12;
 
 /** @param {Event} event */
@@ -194,7 +194,7 @@ class Screen {
         button(t("import_choose"), () => input.click()),
         h("span", "muted grow", t("import_drop")),
         download(`sample-${this.kind}`, t("import_sample")),
-        download(this.kind, word("import_export", this.kind)),
+        this.kind !== "cases" && download(this.kind, word("import_export", this.kind)),
       ),
       input,
     );

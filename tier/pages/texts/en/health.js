@@ -164,7 +164,7 @@ export const staff = {
   "remedy.condition": "Correct the condition, then press “Test” in the rule to check it.",
   "cause.daily_limit": "A daily limit of the connection or of a recipient is reached",
   "remedy.daily_limit": "If the traffic is genuine, raise it under “Daily limits”, and retry.",
-  "cause.too_often": "The rule has run too often for this conversation or customer",
+  "cause.too_often": "The rule would run in a loop, or has run too often for this conversation or customer",
   "remedy.too_often": "Check whether the rule’s own actions trigger it again, or narrow its condition.",
   "cause.rule_off": "The rule was turned off or deleted before this was done",
   "remedy.rule_off": "If it is still wanted, turn the rule on and retry.",
@@ -176,4 +176,6 @@ export const staff = {
   "remedy.too_many_tags": "Remove some, and retry.",
   "cause.conversation_over": "The conversation had already ended",
   "remedy.conversation_over": "Set the priority in a rule with an earlier trigger.",
+  "cause.case_refused": "The case could not be changed, or the reply could not be sent",
+  "remedy.case_refused": "Check the case, correct the rule if needed, and retry.",
 };

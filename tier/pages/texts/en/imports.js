@@ -5,12 +5,15 @@ export const staff = {
   "import_kind.people": "People",
   "import_kind.contacts": "Contacts",
   "import_kind.templates": "Templates",
+  "import_kind.cases": "Cases",
   "import_about.people":
     "Use a CSV file with the columns name, email, role, queues and phone. People are matched by e-mail address. An empty cell keeps the current value.",
   "import_about.contacts":
     "Use a CSV file with the columns name, email, phone, id and link. Contacts are matched by e-mail address, phone number or ID. An import adds and replaces values, but never removes any.",
   "import_about.templates":
     "Use a CSV file with the columns name, collection, channel, language and text. Each row holds a template’s text for one channel and language.",
+  "import_about.cases":
+    "Use a CSV file with one message in each row, and the columns id, subject, state, email, created, sent, author and text. Cases are matched by their ID in the old system. An import sends nothing and triggers no rules.",
   "import_export.people": "Export people",
   "import_export.contacts": "Export contacts",
   "import_export.templates": "Export templates",
@@ -64,6 +67,7 @@ export const staff = {
   "import_column.first_name": "First name",
   "import_column.last_name": "Last name",
   "import_column.field": "Contact property",
+  "import_column.case_field": "Case field",
   "import_column.contact": "Centralita ID",
   "import_column.name": "Name",
   "import_column.email": "E-mail",
@@ -77,5 +81,17 @@ export const staff = {
   "import_column.channel": "Channel",
   "import_column.language": "Language",
   "import_column.text": "Text",
+  "import_column.company": "Company",
+  "import_column.subject": "Subject",
+  "import_column.state": "State",
+  "import_column.created": "Created",
+  "import_column.updated": "Last change of state",
+  "import_column.owner": "Owner",
+  "import_column.priority": "Priority",
+  "import_column.mailbox": "Mailbox",
+  "import_column.sent": "Sent",
+  "import_column.author": "Written by (customer, agent or note)",
+  "import_column.author_name": "Author’s name",
+  "import_column.message_id": "Message-ID",
   "import_column.formatting": "Its formatting is lost.",
 };

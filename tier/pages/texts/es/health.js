@@ -170,7 +170,8 @@ export const staff = {
   "remedy.condition": "Corrige la condición y pulsa «Probar» en la regla para comprobarla.",
   "cause.daily_limit": "Se ha alcanzado un límite diario de la conexión o de un destinatario",
   "remedy.daily_limit": "Si el tráfico es legítimo, súbelo en «Límites diarios» y reintenta.",
-  "cause.too_often": "La regla se ha ejecutado demasiadas veces para esta conversación o este cliente",
+  "cause.too_often":
+    "La regla entraría en un bucle, o se ha ejecutado demasiadas veces para esta conversación o este cliente",
   "remedy.too_often": "Comprueba si sus acciones la desencadenan de nuevo, o restringe su condición.",
   "cause.rule_off": "La regla se desactivó o se eliminó antes de hacer esto",
   "remedy.rule_off": "Si aún hace falta, activa la regla y reinténtalo.",
@@ -182,4 +183,6 @@ export const staff = {
   "remedy.too_many_tags": "Quita algunas y reinténtalo.",
   "cause.conversation_over": "La conversación ya había terminado",
   "remedy.conversation_over": "Fija la prioridad en una regla con un desencadenante anterior.",
+  "cause.case_refused": "No se ha podido cambiar el caso o enviar la respuesta",
+  "remedy.case_refused": "Revisa el caso, corrige la regla si hace falta y reinténtalo.",
 };

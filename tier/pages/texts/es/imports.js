@@ -6,12 +6,15 @@ export const staff = {
   "import_kind.people": "Personas",
   "import_kind.contacts": "Contactos",
   "import_kind.templates": "Plantillas",
+  "import_kind.cases": "Casos",
   "import_about.people":
     "Un archivo CSV con las columnas nombre, correo, rol, colas y teléfono. El correo identifica a la persona, y una celda vacía conserva el valor actual.",
   "import_about.contacts":
     "Un archivo CSV con las columnas nombre, correo, teléfono, id y enlace. Los contactos se identifican por su correo, teléfono o ID. La importación añade y sustituye valores, pero nunca los quita.",
   "import_about.templates":
     "Un archivo CSV con las columnas nombre, colección, canal, idioma y texto. Cada fila es un texto de una plantilla.",
+  "import_about.cases":
+    "Un archivo CSV con un mensaje en cada fila y las columnas id, asunto, estado, correo, creado, enviado, autor y texto. Los casos se identifican por su ID en el sistema anterior. La importación no envía nada ni activa ninguna regla.",
   "import_export.people": "Exportar personas",
   "import_export.contacts": "Exportar contactos",
   "import_export.templates": "Exportar plantillas",
@@ -65,6 +68,7 @@ export const staff = {
   "import_column.first_name": "Nombre de pila",
   "import_column.last_name": "Apellidos",
   "import_column.field": "Propiedad del contacto",
+  "import_column.case_field": "Campo del caso",
   "import_column.contact": "ID de Centralita",
   "import_column.name": "Nombre",
   "import_column.email": "Correo",
@@ -78,5 +82,17 @@ export const staff = {
   "import_column.channel": "Canal",
   "import_column.language": "Idioma",
   "import_column.text": "Texto",
+  "import_column.company": "Empresa",
+  "import_column.subject": "Asunto",
+  "import_column.state": "Estado",
+  "import_column.created": "Creado",
+  "import_column.updated": "Último cambio de estado",
+  "import_column.owner": "Responsable",
+  "import_column.priority": "Prioridad",
+  "import_column.mailbox": "Buzón",
+  "import_column.sent": "Enviado",
+  "import_column.author": "Escrito por (cliente, agente o nota)",
+  "import_column.author_name": "Nombre del autor",
+  "import_column.message_id": "Message-ID",
   "import_column.formatting": "Pierde su formato.",
 };

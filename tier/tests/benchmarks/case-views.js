@@ -1,0 +1,112 @@
+// The time in which the views of the Cases screen open, on PostgreSQL with a large centre's cases.
+// Usage: node tests/benchmarks/case-views.js [CASES [UNSOLVED]]
+
+import { DAY_MS, simulatedMailbox } from "../harness/cases/company.js";
+import { company, setUp } from "../harness/company.js";
+import { addQueues } from "../harness/people.js";
+import { cleanUp, postgres, serve } from "../harness/processes.js";
+
+const CASES = Number(process.argv[2] ?? 1_000_000);
+const UNSOLVED = Number(process.argv[3] ?? 50_000);
+/** The other cases and conversations are copies of these, and share their customers and texts. */
+const ORIGINALS = 100;
+const QUEUES = 20;
+const RUNS = 11;
+
+/** Copies the originals of a table, with other values in some columns. `n` counts the copies. */
+async function copy(database, table, values) {
+  const names = await database.sql(
+    `SELECT string_agg(column_name, ',') FROM information_schema.columns WHERE table_name = '${table}'`,
+  );
+  const columns = names.trim().split(",");
+  await database.sql(`INSERT INTO ${table} (${columns})
+    SELECT ${columns.map((name) => values[name] ?? `original.${name}`)}
+    FROM generate_series(1::bigint, ${CASES - ORIGINALS}) n
+    JOIN (SELECT *, row_number() OVER () - 1 AS place FROM ${table}) original ON place = n % ${ORIGINALS}`);
+}
+
+async function fillCentre() {
+  const database = await postgres();
+  const server = await serve({ args: ["--store", database.url, "--web-limits", "user_calls=1000000"] });
+  const firm = await company(await setUp(server.web, await server.link()));
+  const queues = [...(await addQueues(firm.admin, QUEUES - 2)).values()];
+  const ana = await firm.agent("Ana", queues.slice(0, 3));
+  const field = { entity: "case", label: "Topic", kind: "choice", choices: ["Billing", "Repair"] };
+  await firm.admin.call("fields/save", { field });
+  const now = Date.now();
+  const cases = Array.from({ length: ORIGINALS }, (_, at) => ({
+    external_id: `${at}`,
+    subject: `Order ${at}`,
+    state: "closed",
+    customer_email: `customer${at}@example.com`,
+    created_at: now - DAY_MS,
+    queue: queues[at % QUEUES],
+    fields: { topic: at % 3 ? "Billing" : "Repair" },
+    messages: [{ sent_at: now - DAY_MS, author: "customer", text: "Where is my order?" }],
+  }));
+  await firm.admin.call("cases/import", { touchpoint: await simulatedMailbox(firm), cases });
+
+  // The unsolved cases are spread over the whole table, which is the worst order for reading them.
+  const isUnsolved = `(n * 7919) % ${CASES} < ${UNSOLVED}`;
+  const id = "'copy-' || lpad(n::text, 9, '0')";
+  const createdAt = `${now} - (${CASES} - n) * 30000`;
+  await copy(database, "conversation", { id, case_id: id, started_at: createdAt });
+  await copy(database, "support_case", {
+    id,
+    conversation: id,
+    number: "100000 + n",
+    external_id: "''",
+    state: `CASE WHEN ${isUnsolved} THEN 'open' ELSE 'solved' END`,
+    is_waiting: `CASE WHEN ${isUnsolved} AND n % 7 > 0 THEN 1 ELSE 0 END`,
+    owner: `CASE WHEN n % 997 = 0 THEN '${ana.agent}' ELSE '' END`,
+    priority: "n % 11",
+    created_at: createdAt,
+    state_since: createdAt,
+    closes_at: `CASE WHEN NOT ${isUnsolved} THEN ${createdAt} + ${4 * DAY_MS} END`,
+    due_at: `CASE WHEN ${isUnsolved} THEN ${now} + (n % 1000 - 100) * 600000 END`,
+  });
+  await database.sql("VACUUM ANALYZE");
+  return { admin: firm.admin, ana, queue: queues[0] };
+}
+
+async function timed(call) {
+  const times = [];
+  while (times.length < RUNS) {
+    const start = performance.now();
+    await call();
+    times.push(Math.round(performance.now() - start));
+  }
+  const sorted = times.toSorted((one, other) => one - other);
+  return `${times[0]} | ${sorted[RUNS >> 1]} | ${sorted.at(-1)}`;
+}
+
+try {
+  const { admin, ana, queue } = await fillCentre();
+  const views = [
+    ["all unsolved, by priority", admin, {}, "priority"],
+    ["all unsolved, by due time", admin, {}, "due"],
+    ["all unsolved, page 100", admin, {}, "priority", 4_950],
+    ["overdue", admin, { due_within_minutes: 0 }, "due"],
+    ["one queue and one field", admin, { queues: [queue], fields: { topic: "Repair" } }, "priority"],
+    ["solved", admin, { states: ["solved"] }, "latest_change"],
+    ["closed", admin, { states: ["closed"] }, "latest_change"],
+    ["a case's number", admin, { search: "100500" }, "priority"],
+    ["an agent's waiting cases", ana, { is_waiting: true }, "priority"],
+    ["an agent's own cases", ana, { is_mine: true }, "priority"],
+  ];
+  console.log(`${CASES} cases, ${UNSOLVED} of them open; ms of ${RUNS} runs for a page and its count`);
+  console.log("| view | first | median | slowest |\n| --- | --- | --- | --- |");
+  for (const [name, { call }, filter, order, offset] of views) {
+    const open = async () => {
+      const [{ rows }] = await Promise.all([
+        call("cases", { filter, order, offset }),
+        call("cases/count", { filters: [filter] }),
+      ]);
+      if (rows.length === 0) throw new Error(`the view '${name}' is empty`);
+    };
+    console.log(`| ${name} | ${await timed(open)} |`);
+  }
+  console.log(`| the backlog in Live | ${await timed(() => admin.call("cases/backlog"))} |`);
+} finally {
+  await cleanUp();
+}

@@ -1,0 +1,100 @@
+// SLA clocks in a running installation. The arithmetic of deadlines has its own tests.
+
+import assert from "node:assert/strict";
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { afterEach, describe, it } from "node:test";
+import { setTimeout as sleep } from "node:timers/promises";
+import {
+  agentAtDesk,
+  appCustomer,
+  calendarTime,
+  caseOf,
+  caseWhen,
+  MINUTE_MS,
+  threadOf,
+} from "../harness/cases/company.js";
+import { companyWithClock, HOUR_MS } from "../harness/clock.js";
+import { company, setUp } from "../harness/company.js";
+import { cleanUp, folder, freeAddress, needsPostgres, postgres, start, until } from "../harness/processes.js";
+
+const dueAt = ({ deadlines }, target) => deadlines.find((one) => one.target === target)?.due_at;
+
+describe("deadlines", () => {
+  afterEach(cleanUp);
+
+  it("follow replies, pauses and changes of the policy, and a warning raises the priority", async () => {
+    const firm = await companyWithClock();
+    const policy = {
+      name: "Standard",
+      first_reply: calendarTime(HOUR_MS),
+      next_reply: calendarTime(2 * HOUR_MS),
+      resolution: calendarTime(10 * HOUR_MS, ["pending"]),
+      warning_priority: 7,
+    };
+    policy.id = (await firm.admin.call("sla-policies/save", { policy })).id;
+    const app = await firm.app({ auto_reply: "Your case is {case.number}." });
+    const [ana, carla] = [await agentAtDesk(firm, "Ana"), await appCustomer(firm, app, "Carla")];
+    const id = await carla.write("Where is my order?");
+    const fresh = await caseOf(firm, id);
+    assert.ok(Math.abs(dueAt(fresh, "first_reply") - fresh.created_at - HOUR_MS) < MINUTE_MS);
+    assert.equal(dueAt(fresh, "resolution"), fresh.created_at + 10 * HOUR_MS);
+
+    await firm.advance(50 * MINUTE_MS);
+    await caseWhen(firm, id, ({ priority, latest }) => priority === 7 && latest.priority === 7);
+    await ana.desk.say(await ana.take(id), "Which order is it?");
+    await ana.leave(id, { state: "pending" });
+    const pending = await caseOf(firm, id);
+    assert.deepEqual([pending.due_at, dueAt(pending, "first_reply")], [null, undefined]);
+
+    await firm.advance(20 * HOUR_MS);
+    await carla.write("Order 57102");
+    const open = await caseOf(firm, id);
+    const paused = open.state_since - pending.state_since;
+    assert.equal(dueAt(open, "resolution"), fresh.created_at + 10 * HOUR_MS + paused);
+    assert.ok(Math.abs(dueAt(open, "next_reply") - open.state_since - 2 * HOUR_MS) < MINUTE_MS);
+
+    await firm.admin.call("sla-policies/save", { policy: { ...policy, resolution: calendarTime(40 * HOUR_MS) } });
+    await caseWhen(firm, id, (changed) => dueAt(changed, "resolution") === fresh.created_at + 40 * HOUR_MS);
+    const alerts = (await threadOf(firm, id)).filter(({ event }) => event?.startsWith("sla_"));
+    assert.deepEqual(
+      alerts.map(({ event, name }) => [event, name]),
+      [["sla_warning", "first_reply"]],
+    );
+  });
+
+  it("warn once and are missed once, while instances are killed", needsPostgres, async (test) => {
+    const CASES = 150;
+    const node = await start(["serve", "--data", folder(), "--shards", "1", "--listen", await freeAddress()]);
+    const [database, data, clock] = [await postgres(), folder(), join(folder(), "clock")];
+    const flags = ["--cluster", node.address, "--store", database.url, "--data", data];
+    const instance = async () => start(["web", ...flags, "--web", await freeAddress()], { TEST_CLOCK_FILE: clock });
+    const first = await instance();
+    const firm = await company(await setUp(first.web, await first.link()));
+    await firm.admin.call("sla-policies/save", { policy: { name: "Standard", first_reply: calendarTime(HOUR_MS) } });
+    const app = await firm.app();
+    for (let number = 0; number < CASES; number++) await app.begin(`Customer ${number}`, "Hello");
+    const count = async (sql) => Number(await database.sql(`SELECT COUNT(*) FROM ${sql}`));
+    await until(async () => (await count("conversation WHERE stage = 'inbox'")) === CASES);
+    const events = () => count("message WHERE kind = 'event'");
+    const eventsBefore = await events();
+
+    // A warning and a miss are two events in each thread.
+    let instances = [first, await instance()];
+    const killedAt = [];
+    writeFileSync(clock, `${2 * HOUR_MS}`);
+    for (let last = 0; killedAt.length < 4 && last < 2 * CASES; ) {
+      await until(async () => (await events()) - eventsBefore > last);
+      await Promise.all(instances.map((one) => one.stop("SIGKILL")));
+      last = (await events()) - eventsBefore;
+      killedAt.push(last);
+      instances = await Promise.all([instance(), instance()]);
+    }
+    test.diagnostic(`killed after ${killedAt.join(", ")} of ${2 * CASES} alerts`);
+    await until(async () => (await count("support_case WHERE timer_at IS NOT NULL")) === 0);
+    await sleep(1_000);
+    assert.equal((await events()) - eventsBefore, 2 * CASES);
+    assert.equal(await count("(SELECT DISTINCT case_id FROM sla_result WHERE is_met = 0) missed"), CASES);
+    assert.equal(await count("sla_result"), CASES);
+  });
+});
