@@ -29,7 +29,11 @@ function edit(template, isRich) {
     fields: [
       field("name", { required: true }),
       field("collection"),
-      field("texts", { type: "rows", fields: text, hint: t("variables_in_templates_hint") }),
+      field("texts", {
+        type: "rows",
+        fields: text,
+        hint: `${t("variables_in_templates_hint")} ${t("case_number_hint")}`,
+      }),
     ],
     values: { ...template, texts: template?.texts.map(shown) ?? [{}] },
     action: (values) => call("templates/save", { template: { ...values, texts: values.texts.map(stored) } }),

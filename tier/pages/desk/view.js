@@ -3,10 +3,13 @@
 import { h, patch } from "../lib/dom.js";
 import { t } from "../lib/text.js";
 import { button, empty } from "../lib/ui.js";
+import { inboxFeed } from "../shell/inbox-feed.js";
 import { command, desk, on, QUIET, url } from "../shell/session.js";
 import { conversationPanel } from "./conversation/panel.js";
 import { byWait } from "./lists/badges.js";
 import { lists } from "./lists/lists.js";
+
+const takeNext = async () => (await import("../cases/take.js")).takeNext();
 
 /** @type {View} */
 export function view(element, [first = ""], signal) {
@@ -41,6 +44,7 @@ export function view(element, [first = ""], signal) {
     // Not on a phone, where the conversation would replace the lists.
     if (fresh && !selected && stage.checkVisibility()) open(fresh.id, false);
     const away = desk.status === "here" && desk.presence !== "available";
+    const take = Boolean(inboxFeed.latest?.count) && button(t("take_next_case"), takeNext, { keys: "Alt+N" });
     idle.hidden = QUIET.includes(desk.status);
     patch(
       idle,
@@ -52,12 +56,12 @@ export function view(element, [first = ""], signal) {
               look: "primary",
             }),
           )
-        : empty("chat", t("ready"), h("p", {}, t("ready_text"))),
+        : empty("chat", t("ready"), h("p", {}, t("ready_text")), take),
     );
   }
 
   signal.addEventListener("abort", () => closing.abort());
-  on(["desk"], follow, signal);
+  on(["desk", "inbox"], follow, signal);
   element.append(h("h1", "unseen", t("desk")), side.element, stage);
   open(first, Boolean(first));
   follow();

@@ -17,7 +17,7 @@ import { highlightWords } from "./search-highlights.js";
 import { changePriority, isRouted, supervisorActions } from "./supervisor-actions.js";
 
 /** @param {string} conversation */
-function addNote(conversation) {
+export function addNote(conversation) {
   const id = randomId();
   const asked = ask(t("note"), {
     fields: [field("text", { type: "textarea", required: true, hint: t("note_mentions_hint") })],

@@ -7,6 +7,7 @@ import { coalesce } from "../lib/net.js";
 import { addStyles } from "../lib/styles.js";
 import { dateTime, span, t, word } from "../lib/text.js";
 import { attempt, button, iconButton, table } from "../lib/ui.js";
+import { caseLink } from "../shell/case-labels.js";
 import { channel, nameOf } from "../shell/labels.js";
 import { call, directory, unlessTemporary, url } from "../shell/session.js";
 import { showConversation } from "./conversation.js";
@@ -16,6 +17,8 @@ import { addSetAsideLink } from "./set-aside/link.js";
 await addStyles("screens");
 
 const TAGS_SHOWN = 3;
+/** @type {Fields} */
+const ENDING_LOOKS = { completed: "tag good", pending: "tag", on_hold: "tag", imported: "tag" };
 const isOwn = directory.user.role === "agent";
 
 /**
@@ -28,7 +31,7 @@ let place = { query: "", pages: [] };
 function outcome(one) {
   const { call, ending, disposition } = one;
   if (call) return [callBadge(one), disposition && h("span", "tag", disposition)];
-  return h("span", ending === "completed" ? "tag good" : "tag warm", disposition || word("ending", ending));
+  return h("span", ENDING_LOOKS[ending] ?? "tag warm", disposition || word("ending", ending));
 }
 
 /** @param {Summary[]} rows @param {() => Promise<unknown>} reload */
@@ -47,6 +50,7 @@ function list(rows, reload) {
     rows,
     [
       [t("contact"), who],
+      [t("case"), (one) => one.case && caseLink(one.case.number)],
       [t("ended"), (one) => dateTime(one.ended_at ?? 0)],
       [t("channel"), (one) => h("span", "tags", channel(one.channel), directionBadge(one))],
       [t("queue"), (one) => one.queue_name],

@@ -57,6 +57,8 @@ const PATHS = {
   pause: "M9 5v14M15 5v14",
   play: "M8 5l11 7-11 7z",
   help: "M12 3a9 9 0 1 0 .01 0zM9.5 9.5a2.5 2.5 0 1 1 2.5 2.5v1.5M12 17h.1",
+  pending: "M6 3h12M6 21h12M8 3v4l4 5-4 5v4M16 3v4l-4 5 4 5v4",
+  merge: "M6 4v3c0 5 6 4 6 9M18 4v3c0 5-6 4-6 9v5M9 18l3 3 3-3",
   muted: "M4 9h3l5-4v14l-5-4H4zM16 9l5 6M21 9l-5 6",
 };
 

@@ -9,7 +9,7 @@
  */
 
 const BRACES = /\{\{([^{}]+)\}\}|\{([^{}]+)\}/g;
-const VARIABLE = /^(?:(contact|agent)\.name|link\.(.+)|(?:vars|form|data)\.(.+))$/i;
+const VARIABLE = /^(?:(contact|agent)\.name|(case\.number)|link\.(.+)|(?:vars|form|data)\.(.+))$/i;
 
 /** Names match without regard to case. @param {string} name */
 export const keyOf = (name) => name.trim().normalize().toLowerCase();
@@ -19,9 +19,9 @@ function readSingle(content) {
   const [name, ...rest] = content.split("|");
   const match = name.trim().match(VARIABLE);
   if (!match) return undefined;
-  const [whole, person, touchpoint, field] = match;
+  const [whole, person, caseNumber, touchpoint, field] = match;
   const fallback = rest.length ? rest.join("|").trim() : undefined;
-  return { key: keyOf(person ?? field ?? `link ${touchpoint}`), label: field ?? whole, fallback };
+  return { key: keyOf(person ?? caseNumber ?? field ?? `link ${touchpoint}`), label: field ?? whole, fallback };
 }
 
 /** Reads the earlier spelling, such as `{{contact}}`. @param {string} name */
@@ -48,7 +48,7 @@ export const placeholdersIn = (template) =>
 
 /**
  * The values that the agent is not asked for, by their keys. A channel's name stands for its first touchpoint.
- * @param {{agent: string, contact: string}} names
+ * @param {{agent: string, contact: string, "case.number"?: string}} names
  * @param {{name: string, channel?: string, link?: string | null}[]} touchpoints
  */
 export function knownValues(names, touchpoints) {

@@ -15,7 +15,18 @@ import {
   submit,
   write,
 } from "../harness/browser/chromium.js";
-import { arrive, assertUsable, automatic, choose, focused, item, lists, MINE, open } from "../harness/browser/desk.js";
+import {
+  arrive,
+  assertUsable,
+  automatic,
+  choose,
+  focused,
+  item,
+  lists,
+  MINE,
+  names,
+  open,
+} from "../harness/browser/desk.js";
 import { holdTimers, UNDO_MS } from "../harness/browser/timers.js";
 import { company, meet } from "../harness/company.js";
 import { until } from "../harness/processes.js";
@@ -43,18 +54,18 @@ describe("actions at the desk", needsBrowser, () => {
     return { firm, app, ana };
   }
 
-  it("End can be undone, stops when the customer writes, and keeps an early disposition", async () => {
+  it("Solve can be undone, stops when the customer writes, and keeps an early disposition", async () => {
     const { firm, app, ana } = await atWork({ farewell_seconds: 600 }, "Carla");
     await choose(ana, "Disposition");
     await submit(ana, { Disposition: "Spam" });
     await see(ana.getByRole("region", { name: "Contact" }), "Spam");
     await holdTimers(ana, UNDO_MS);
-    await press(ana, "End");
+    await press(ana, "Solve");
     await button(ana, "Undo").waitFor();
     await assertUsable(ana);
     await ana.keyboard.press("Alt+z");
     await focused(editor(ana));
-    await press(ana, "End");
+    await press(ana, "Solve");
     await button(ana, "Undo").waitFor();
     await app.begin("Carla", "One more thing");
     await see(ana, /Not ended: .Carla. has just written/);
@@ -79,7 +90,7 @@ describe("actions at the desk", needsBrowser, () => {
   it("a reload within the seconds of Undo still ends the conversation", async () => {
     const { ana } = await atWork({}, "Carla");
     await holdTimers(ana, UNDO_MS);
-    await press(ana, "End");
+    await press(ana, "Solve");
     await button(ana, "Undo").waitFor();
     await ana.reload();
     await button(ana, "Complete").waitFor();
@@ -104,19 +115,24 @@ describe("actions at the desk", needsBrowser, () => {
     await lists(ana, MINE, "Carla");
   });
 
-  it("a snoozed conversation goes to the end of the list, until its customer writes", async () => {
-    const { app, ana } = await atWork({}, "Carla", "Diego");
+  it("a snoozed chat goes to the end of the list, until its customer writes", async () => {
+    const firm = await company(account);
+    const ana = await (await firm.agent("Ana")).page();
+    const visitor = await (await firm.chat()).visit();
+    await meet(visitor, ana);
+    await arrive(await firm.app({}, automatic(firm.support)), ana, MINE, "Diego");
+    const [name] = await names(ana, MINE);
     await choose(ana, "Snooze");
     await search(ana, "45");
     await button(ana, /^For 45 min/).waitFor();
     await assertUsable(ana);
     await ana.keyboard.press("Enter");
     await see(log(ana), "I am Diego");
-    await lists(ana, MINE, "Diego", "Carla");
-    await see(item(ana, MINE, "Carla"), /Snoozed, 4\d min/);
-    await app.begin("Carla", "Any news?");
-    await see(item(ana, MINE, "Carla"), "Waiting for you");
-    await open(ana, "Carla");
+    await lists(ana, MINE, "Diego", name);
+    await see(item(ana, MINE, name), /Snoozed, 4\d min/);
+    await write(visitor, "Any news?");
+    await see(item(ana, MINE, name), "Waiting for you");
+    await open(ana, name);
     await see(log(ana), "Ana snoozed it until");
 
     await choose(ana, "Snooze");
@@ -126,7 +142,7 @@ describe("actions at the desk", needsBrowser, () => {
     await see(ana, "Choose a time within the next 30 days");
     await submit(ana, { Date: new Date(Date.now() + 3 * 86_400_000).toISOString().slice(0, 10) }, "Snooze");
     await see(log(ana), "I am Diego");
-    await open(ana, "Carla");
+    await open(ana, name);
     await choose(ana, "Unsnooze");
     await item(ana, MINE, "Snoozed").waitFor({ state: "detached" });
   });
@@ -206,11 +222,12 @@ describe("actions at the desk", needsBrowser, () => {
     assert.deepEqual(await firm.admin.call("contacts/blocked"), []);
   });
 
-  it("many conversations are selected, tagged, assigned, snoozed, transferred and ended", async () => {
+  it("many conversations are selected, tagged, assigned, transferred, ended and put on hold", async () => {
     const firm = await company(account);
     await firm.admin.call("settings/save", { settings: { tags: ["Outage"] } });
     const ana = await (await firm.agent("Ana")).page();
-    await arrive(await firm.app(), ana, "Inbox", "Carla", "Diego", "Emma");
+    const app = await firm.app();
+    await arrive(app, ana, "Inbox", "Carla", "Diego", "Emma");
     const act = (name) => choose(ana, name, "Actions");
     await ana.keyboard.press("Alt+b");
     await ana.keyboard.press("x");
@@ -237,9 +254,8 @@ describe("actions at the desk", needsBrowser, () => {
     await selectMine();
     release();
     await item(ana, MINE, "Outage").nth(1).waitFor();
-    await act("Snooze");
-    await press(ana, /^Until tomorrow/);
-    await item(ana, MINE, "Snoozed").nth(1).waitFor();
+    await see(ana, "2 selected");
+    await press(ana, "Clear the selection");
 
     await item(ana, MINE, "Carla").click({ modifiers: ["Control"] });
     await act("Transfer");
@@ -263,6 +279,14 @@ describe("actions at the desk", needsBrowser, () => {
       rows.map(({ name, disposition }) => `${name} ${disposition}`),
       ["Emma Solved", "Diego Spam"],
     );
+
+    await arrive(app, ana, "Inbox", "Fina", "Gus");
+    await item(ana, "Inbox", "Fina").press("Control+a");
+    await act("On hold");
+    await press(ana, /^Until tomorrow/);
+    const onHold = async () => (await firm.admin.call("cases", { filter: { states: ["on_hold"] } })).rows;
+    await until(async () => (await onHold()).filter((row) => row.reminder_at && row.owner_name === "Ana").length === 2);
+    await lists(ana, MINE);
   });
 
   it("emoji, formats and links reach both sides, and markup stays text", async () => {

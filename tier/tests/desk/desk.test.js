@@ -63,9 +63,9 @@ describe("the desk", needsBrowser, () => {
 
     await meet(visitor, ana, "One more thing");
     await button(ana, /Solved/).waitFor();
-    await press(ana, "Continues a previous conversation");
-    await see(ana.getByRole("dialog"), "Refund of 20");
-    assert.deepEqual(await bubbles(ana.getByRole("dialog")), [
+    const earlier = ana.locator(".case-part");
+    await see(earlier, "Refund of 20");
+    assert.deepEqual(await earlier.locator(".bubble").allTextContents(), [
       "My invoice is wrong",
       "Ben knows more",
       "Charged twice",
@@ -191,7 +191,7 @@ describe("the desk", needsBrowser, () => {
     for (const name of ["Carla", "Diego"]) await app.begin(name, name);
     await item(ana, "Assigned to you", "Carla").waitFor();
     await item(ana, "Assigned to you", "Diego").click();
-    await press(ana, "End");
+    await press(ana, "Solve");
     await ana.getByLabel("Notes").fill("Half a note");
     const { id, routing } = (await firm.live())[1];
     await firm.admin.call("Supervisor/ForceClose", { conversation: routing });

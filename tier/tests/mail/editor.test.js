@@ -291,7 +291,7 @@ describe("the editor of e-mails", { skip: needsBrowser.skip || needsMail.skip },
     await mail.expect(ANA);
 
     await startSending("Ended");
-    await press(page, "End");
+    await press(page, "Solve");
     await press(page, "End now");
     await mail.expect(ANA, "", 2);
 

@@ -26,7 +26,7 @@ async function complete(page) {
 }
 
 async function end(page) {
-  await press(page, "End");
+  await press(page, /^(End|Solve)$/);
   await complete(page);
 }
 

@@ -1,4 +1,4 @@
-// Running a rule manually. Its result comes as a notice, also when the agent has gone on to another conversation.
+// Running a macro, which is a rule that staff start themselves. Its result comes as a notice, also when the agent has gone on to another conversation.
 
 import { pick } from "../../lib/dialog.js";
 import { fold } from "../../lib/folding.js";
@@ -32,20 +32,34 @@ async function follow(conversation, id) {
   }
 }
 
-/** @param {string} conversation */
-export async function runRule(conversation) {
+/** @typedef {import("../contact/rule-runs.js").Automations["rules"][number]} Macro */
+
+/** @param {Macro} macro */
+export const describeMacro = ({ actions }) =>
+  [...new Set(actions)].map((kind) => word("action_kind", kind)).join(" · ");
+
+/**
+ * A macro may end the conversation, so the user's messages leave first.
+ * @param {string} conversation @param {Macro} macro @param {() => Promise<void>} flushed
+ */
+export async function runMacro(conversation, macro, flushed) {
+  await flushed();
+  const { id } = await call("conversations/run-rule", { conversation, rule: macro.id });
+  toast(t("manual_run_started", { name: isolated(macro.name) }));
+  follow(conversation, id);
+}
+
+/** @param {string} conversation @param {() => Promise<void>} flushed */
+export async function chooseMacro(conversation, flushed) {
   const { rules } = await call("conversations/automations", { conversation });
   if (!rules.length) return toast(t("manual_run_none"));
   const choices = rules.map((rule) => ({
     label: rule.name,
-    detail: [...new Set(rule.actions)].map((kind) => word("action_kind", kind)).join(" · "),
+    detail: describeMacro(rule),
     value: rule,
   }));
   const rule = await pick(t("run_rule"), async (query) =>
     choices.filter(({ label }) => fold(label).includes(fold(query))),
   );
-  if (!rule) return;
-  const { id } = await call("conversations/run-rule", { conversation, rule: rule.id });
-  toast(t("manual_run_started", { name: isolated(rule.name) }));
-  follow(conversation, id);
+  if (rule) await runMacro(conversation, rule, flushed);
 }

@@ -6,6 +6,7 @@ import { t } from "../../lib/text.js";
 import { attempt, button, explain } from "../../lib/ui.js";
 import { command, desk, directory, on, socket } from "../../shell/session.js";
 import { play } from "../../shell/sounds.js";
+import { canWait } from "../case/can-wait.js";
 import { editor } from "../editor/editor.js";
 import { inbox } from "../lists/lists.js";
 import { Reader } from "./reader.js";
@@ -30,7 +31,9 @@ const endings = new Map();
 /** @param {string} id @param {{back(): void, next(): void}} go @param {AbortSignal} signal */
 export function conversationPanel(id, go, signal) {
   const reader = new Reader(id, signal);
-  const writing = editor(id, reader, signal);
+  const writing = editor(id, reader, () => pause("pending"), signal);
+  /** @type {ReturnType<typeof import("../case/at-desk.js").caseAtDesk> | undefined} */
+  let ownCase;
   /** @type {HTMLElement | undefined} */
   let wrapping;
   /** The command by which the agent has just given the conversation up. */
@@ -50,6 +53,24 @@ export function conversationPanel(id, go, signal) {
     return receipt;
   }
 
+  /** The conversation ends, and its case waits. @param {"pending" | "on_hold"} state @param {number | null} [until] */
+  async function pause(state, until, seen = reader.thread.seen) {
+    const one = reader.news?.summary;
+    const hadDraft = writing.hasReply();
+    await writing.flushed();
+    // A refused reply has come back as a draft, with its reason.
+    if (!one || (writing.hasReply() && !hadDraft)) return;
+    await (await loadActions()).pauseCase(one, { state, until, last_text: seen });
+    leftBy = state;
+    if (!signal.aborted) show();
+  }
+
+  async function hold() {
+    const { seen } = reader.thread;
+    const until = await (await loadActions()).askHold();
+    if (until !== undefined) await pause("on_hold", until, seen);
+  }
+
   /** Of several inboxes, to one of the agent's own. @param {Summary} one */
   async function sendBack(one) {
     const own = one.queues.find((queue) => inbox.queues.includes(queue)) ?? one.queue;
@@ -58,8 +79,8 @@ export function conversationPanel(id, go, signal) {
 
   /** @param {Summary} one */
   function more(one) {
-    const open = async () =>
-      (await loadActions()).showMore(reader.actions.firstElementChild ?? reader.actions, one, reader, go.next);
+    const anchor = () => reader.actions.firstElementChild ?? reader.actions;
+    const open = async () => (await loadActions()).showMore(anchor(), one, reader, go.next, ownCase?.menuItems(one));
     const element = button(t("more_actions"), open, { icon: "more", look: "icon more", keys: "Alt+X" });
     element.ariaHasPopup = "menu";
     return element;
@@ -84,7 +105,11 @@ export function conversationPanel(id, go, signal) {
         directory.inbox_channels.includes(one.channel) &&
         button(t("send_back"), () => sendBack(one), { icon: "inbox", look: "shrinks" }),
       button(t("transfer"), () => transfer(one), { icon: "transfer", look: "shrinks", keys: "Alt+T" }),
-      button(t("end"), () => end(one), { icon: "check", keys: "Alt+W" }),
+      canWait(one) && [
+        button(t("set_on_hold"), hold, { icon: "pause", look: "shrinks", keys: "Alt+L" }),
+        button(t("set_pending"), () => pause("pending"), { icon: "pending", look: "shrinks-last", keys: "Alt+S" }),
+      ],
+      button(t(canWait(one) ? "solve" : "end"), () => end(one), { icon: "check", keys: "Alt+W" }),
     ];
 
   /** The stage of a conversation that is not the agent's. @param {Summary | undefined} one */
@@ -117,6 +142,7 @@ export function conversationPanel(id, go, signal) {
     patch(reader.actions, here && mine && !ending && [more(mine), isLive && actions(mine)]);
     patch(reader.notice, mine ? ending?.notice() : standing(one));
     writing.show(isLive);
+    if (!reader.problem && one) ownCase?.show(one, here && Boolean(mine));
     if (mine?.stage === "wrapping")
       wrapping ??= reader.foot.appendChild(
         acts.wrapUp(
@@ -143,6 +169,7 @@ export function conversationPanel(id, go, signal) {
     }
   }
 
+  reader.flushed = writing.flushed;
   reader.thread.onseen = show;
   reader.onchange = (fresh) => {
     if (desk.status === "here" && fresh.some(({ author }) => author === "customer")) play("answer");
@@ -158,7 +185,9 @@ export function conversationPanel(id, go, signal) {
   );
   on(["desk", "refused", "second", "ending"], show, signal);
   attempt(async () => {
-    writing.equip(await loadActions());
+    const loaded = await loadActions();
+    writing.equip(loaded);
+    ownCase = loaded.caseAtDesk(reader, pause, signal);
     if (!signal.aborted) show();
   });
   on(

@@ -2,31 +2,18 @@
 
 import { h, patch } from "../../lib/dom.js";
 import { icon } from "../../lib/icons.js";
-import { Thread } from "../../lib/messages/thread.js";
 import { Problem } from "../../lib/net.js";
-import { dateTime, fill, moment, t, word } from "../../lib/text.js";
+import { moment, t, word } from "../../lib/text.js";
 import { attempt, button, explain, once } from "../../lib/ui.js";
+import { caseLink, deadlineTag, priorityOf } from "../../shell/case-labels.js";
 import { avatar, channel, clippedName, priority, routeTags } from "../../shell/labels.js";
 import { desk, directory, navigate, on, url, watch } from "../../shell/session.js";
 import { usesEmailEditor } from "../email/reply-headers.js";
 import { onlineBadge, tagBadges } from "../lists/badges.js";
 import { callBadge, callerBadges, numberOf, simulatedBadge } from "../lists/call-badges.js";
-import { messageParts } from "./message-parts.js";
+import { hasFormats, staffThread } from "./staff-thread.js";
 
 const TYPING_MS = 6000;
-/** Their customers see *marks* as formats too. */
-const FORMATTED_CHANNELS = ["chat", "whatsapp"];
-const STARS = 5;
-
-/** @param {Message} message @returns {Child} */
-function sentence({ event = "", name = "", text, rating = 0, is_closed }) {
-  if (is_closed && text) return t("event.told", { text });
-  if (event === "snoozed") return t("event.snoozed", { name, time: dateTime(Number(text)) });
-  if (event === "call_ended" || event === "call_tried") return t(`event.${event}`, { text: word("call", text) });
-  if (event !== "rated") return fill(word("event", event), { name, text });
-  const stars = h("span", { class: "stars", "aria-hidden": true }, "★".repeat(rating).padEnd(STARS, "☆"));
-  return [stars, t("event.rated", { rating }), text && h("q", { dir: "auto" }, text)];
-}
 
 /** @param {string} id */
 export async function readInDialog(id) {
@@ -45,10 +32,14 @@ export class Reader {
   problem;
   /** @type {(fresh: Message[]) => void} */
   onchange = () => {};
-  /** @type {Parameters<typeof messageParts>[1]} */
+  /** @type {NonNullable<import("./staff-thread.js").Source["answer"]>} */
   onanswer = () => {};
-  /** @type {Parameters<typeof messageParts>[3]} */
+  /** @type {NonNullable<import("./staff-thread.js").Source["editAgain"]>} */
   oneditagain = async () => {};
+  /** Resolves when the user's messages have left. */
+  flushed = async () => {};
+  /** The case, once the desk has loaded it. Its conversations are then a part of the thread. @type {Api.CaseDetail | undefined} */
+  case;
   /** The messages with a heading. @type {Message[]} */
   mails = [];
   /** All of them, by their numbers. @type {Map<number, Message>} */
@@ -58,7 +49,10 @@ export class Reader {
   actions = h("div", "actions");
   notice = h("div", { role: "status" });
   foot = h("div", "foot");
-  #aside = h("section", { class: "contact", "aria-label": t("contact"), tabindex: 0 });
+  /** The place above the contact card. */
+  aboveCard = h("div");
+  #cardPlace = h("div");
+  #aside = h("section", { class: "contact", "aria-label": t("contact"), tabindex: 0 }, this.aboveCard, this.#cardPlace);
   /** It loads with the first conversation. @type {ReturnType<typeof import("../contact/card.js").contactCard> | undefined} */
   #card;
   /** @type {ReturnType<typeof import("../email/unverified-sender.js").unverifiedSenderNotice> | undefined} */
@@ -70,30 +64,11 @@ export class Reader {
 
   /** @param {string} id @param {AbortSignal} signal */
   constructor(id, signal) {
-    this.thread = new Thread({
-      isCustomer: false,
-      parts: messageParts(
-        id,
-        (mail, way) => this.onanswer(mail, way),
-        () => this.news?.details,
-        (message) => this.oneditagain(message),
-      ),
-      label: t("messages"),
-      author: ({ name, author, kind, marks }) =>
-        [
-          name || word("author", marks?.includes("third_party") ? "third_party" : author),
-          author === "bot" && name && word("author", author),
-          author === "system" && name && t("author.rule"),
-          word("kind", kind, ""),
-        ]
-          .filter(Boolean)
-          .join(" · "),
-      event: sentence,
-      isPlain: ({ kind }) => kind !== "note" && !this.isFormatted,
-      state: (state) => word("state", state),
-      unseen: (count) => t("new_messages", { count }),
-      fileUrl: async (number, position) =>
-        url("/api/download/file", { conversation: id, number: `${number}`, position: `${position}` }),
+    this.thread = staffThread(id, {
+      summary: () => this.news?.summary,
+      details: () => this.news?.details,
+      answer: (mail, way) => this.onanswer(mail, way),
+      editAgain: (message) => this.oneditagain(message),
     });
     const toggle = button(
       t("contact"),
@@ -121,7 +96,7 @@ export class Reader {
   }
 
   get isFormatted() {
-    return FORMATTED_CHANNELS.includes(this.news?.summary.channel ?? "");
+    return hasFormats(this.news?.summary);
   }
 
   #showTyping() {
@@ -133,24 +108,25 @@ export class Reader {
   /** @param {Summary} one */
   showTitle(one) {
     this.#titled = one;
-    const subject = one.subject && h("span", "clip muted", one.subject);
+    const subject = this.case?.subject || one.subject;
     patch(
       this.title,
       avatar(one),
       h(
         "div",
         "about",
-        h("h2", "clip", clippedName(one)),
+        h("div", "bar", h("h2", "clip", clippedName(one)), one.case && caseLink(one.case.number)),
         h(
           "div",
           "tags",
+          deadlineTag(one.case?.deadline),
           channel(one.channel),
           one.call && [numberOf(one), callerBadges(one), callBadge(one), simulatedBadge(one)],
           onlineBadge(one),
           routeTags(one),
-          priority(one.priority),
+          priority(priorityOf(one)),
           tagBadges(one, 2),
-          subject,
+          subject && h("span", "clip muted", subject),
         ),
       ),
     );
@@ -176,13 +152,21 @@ export class Reader {
   async #showCard(summary, details) {
     const { contactCard } = await import("../contact/card.js");
     const notes = [...this.messages.values()].filter(({ kind }) => kind === "note");
-    this.#card ??= contactCard(readInDialog, this.#aside);
+    this.#card ??= contactCard(readInDialog, this.#cardPlace);
     this.#card.show(summary.root, { summary, details, notes, change: this.news?.change });
   }
 
   async runRule() {
     if (this.news && directory.has_manual_rules)
-      await (await import("../actions/run-rule.js")).runRule(this.news.summary.id);
+      await (await import("../actions/run-rule.js")).chooseMacro(this.news.summary.id, this.flushed);
+  }
+
+  /** @param {Api.CaseDetail} detail */
+  showCase(detail) {
+    this.case = detail;
+    if (!this.news) return;
+    patch(this.thread.intro, this.#links(this.news));
+    this.showTitle(this.#titled ?? this.news.summary);
   }
 
   reloadContact() {
@@ -196,20 +180,25 @@ export class Reader {
       isOfCall && this.middle.closest(".desk") && desk.work.some((one) => one.id === id)
         ? navigate(url(`/desk/${id}`))
         : readInDialog(id);
-    const later = continued_by.map((one) => {
-      const values = { channel: word("channel", one.channel), time: moment(one.started_at) };
-      const onclick = once(() => open(one.id, one.call));
-      const label = t(one.call ? "linked_call" : "continued_in", values);
-      return h(
-        "button",
-        { type: "button", key: one.id, onclick },
-        icon(one.call ? "phone" : "forward"),
-        label,
-        one.call?.outcome && callBadge(one),
-      );
-    });
+    /** @param {string} id */
+    const isInThread = (id) => this.case?.conversations.some((one) => one.id === id);
+    const later = continued_by
+      .filter((one) => one.call || !isInThread(one.id))
+      .map((one) => {
+        const values = { channel: word("channel", one.channel), time: moment(one.started_at) };
+        const onclick = once(() => open(one.id, one.call));
+        const label = t(one.call ? "linked_call" : "continued_in", values);
+        return h(
+          "button",
+          { type: "button", key: one.id, onclick },
+          icon(one.call ? "phone" : "forward"),
+          label,
+          one.call?.outcome && callBadge(one),
+        );
+      });
     const former = t(call ? "call_belongs" : "continues");
-    return [continues && button(former, () => open(continues, call), { icon: "history" }), later];
+    const hasFormer = continues && (call || !isInThread(continues));
+    return [hasFormer && button(former, () => open(continues, call), { icon: "history" }), later];
   }
 
   /** @param {ThreadNews} news */

@@ -8,6 +8,7 @@ import { inTab } from "../../lib/storage.js";
 import { t, word } from "../../lib/text.js";
 import { attempt, button, explain, iconButton, toast } from "../../lib/ui.js";
 import { call, desk, directory, emit, on, url } from "../../shell/session.js";
+import { canWait } from "../case/can-wait.js";
 import { hasEmailDraft, usesEmailEditor } from "../email/reply-headers.js";
 import { replyWindow } from "./reply-window.js";
 
@@ -58,8 +59,11 @@ export const sending = outbox(`outbox.${directory.user.id}.${directory.domain.id
   },
 });
 
-/** @param {string} conversation @param {import("../conversation/reader.js").Reader} reader @param {AbortSignal} signal */
-export function editor(conversation, reader, signal) {
+/**
+ * @param {string} conversation @param {import("../conversation/reader.js").Reader} reader
+ * @param {() => Promise<void>} setPending @param {AbortSignal} signal
+ */
+export function editor(conversation, reader, setPending, signal) {
   let note = false;
   let isEmail = false;
   /** @type {typeof import("../actions/index.js") | undefined} */
@@ -129,6 +133,18 @@ export function editor(conversation, reader, signal) {
   }
   const send = (/** @type {Omit<Outgoing, "id">} */ content) => void enqueue(content);
 
+  /** An editor that cannot send says why, and the case stays open. @param {() => void} submit */
+  function sendAndSetPendingButton(submit) {
+    async function act() {
+      const before = waiting().length;
+      submit();
+      if (waiting().length > before || (before > 0 && !hasReply(conversation))) await setPending();
+    }
+    const element = button(t("send_and_pending"), act, { icon: "pending", look: "icon", keys: "Alt+Enter" });
+    element.hidden = note || !canWait(reader.news?.summary);
+    return element;
+  }
+
   /** @param {Outgoing} message */
   async function editAgain(message) {
     await restore(message);
@@ -139,10 +155,12 @@ export function editor(conversation, reader, signal) {
   /** @type {ReturnType<typeof import("../email/editor.js").emailEditor> | undefined} */
   let letter;
   const element = h("div", { hidden: true });
+  const sendAndSetPending = sendAndSetPendingButton(() => box.element.requestSubmit());
   const box = composer({
     text: t,
     rules,
     tools: [timeLeft, approved, emoji, iconButton("template", t("templates"), insertTemplate, "Alt+P")],
+    besideSend: sendAndSetPending,
     send,
     onchange: showLength,
   });
@@ -153,6 +171,7 @@ export function editor(conversation, reader, signal) {
     box.lock(isClosed ? text : "");
     box.explainFiles(fileRefusal ? word("problem", fileRefusal.toUpperCase()) : "");
     timeLeft.textContent = isClosed ? "" : text;
+    sendAndSetPending.hidden = note || !canWait(reader.news?.summary);
     approved.hidden = !takesTemplates;
     approved.firstElementChild?.classList.toggle("primary", isClosed);
     showLength(box.field.value);
@@ -195,7 +214,7 @@ export function editor(conversation, reader, signal) {
     letter ??= mailModule.emailEditor(
       conversation,
       reader,
-      { send: enqueue, editAgain, template: insertTemplate },
+      { send: enqueue, editAgain, template: insertTemplate, besideSend: sendAndSetPendingButton },
       signal,
     );
     if (!element.contains(letter.element)) {
@@ -239,6 +258,7 @@ export function editor(conversation, reader, signal) {
       timeLeft.after(length.element);
       aids.addKeyHandlers(conversation, box, { isNote: () => note, isFormatted: () => note || reader.isFormatted });
     },
+    hasReply: () => hasReply(conversation),
     isUnsent: () => hasDrafts() || waiting().length > 0,
     /** A draft stays visible after the right to send it has gone. @param {boolean} mayWrite */
     show(mayWrite) {

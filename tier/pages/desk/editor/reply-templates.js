@@ -31,7 +31,7 @@ export async function chooseTemplate(one, details) {
   const { text, html } = chosen;
 
   // The agent's name is the one that customers see; the user's own name is private.
-  const names = { agent: one.agent_name, contact: one.name };
+  const names = { agent: one.agent_name, contact: one.name, "case.number": `${one.case?.number ?? ""}` };
   const touchpoints = directory.touchpoints.map(({ id, name }) => ({ ...directory.carriage[id], name }));
   const known = knownValues(names, touchpoints);
   const given = Object.entries({ ...details.data, ...details.form, contact: details.form.name });

@@ -40,7 +40,8 @@ const withHeaders = (headers) => ({ headers, showsCopies: Boolean(headers.cc || 
 
 /**
  * @param {string} conversation @param {import("../conversation/reader.js").Reader} reader
- * @param {import("./send-with-undo.js").Sender & {template(): Promise<void>}} on @param {AbortSignal} signal
+ * @param {import("./send-with-undo.js").Sender & {template(): Promise<void>, besideSend(send: () => void): Child}} on
+ * @param {AbortSignal} signal
  */
 export function emailEditor(conversation, reader, on, signal) {
   /** @type {State} */
@@ -162,6 +163,7 @@ export function emailEditor(conversation, reader, on, signal) {
       discardButton,
       iconButton("template", t("templates"), on.template, "Alt+P"),
       iconButton("file", t("attach"), pick),
+      on.besideSend(send),
       sendButton,
     ];
   }
@@ -270,7 +272,7 @@ export function emailEditor(conversation, reader, on, signal) {
 
   body.field.oninput = () => edit();
   element.onkeydown = (event) => {
-    if (event.isComposing || event.defaultPrevented) return;
+    if (event.isComposing || event.defaultPrevented || event.altKey) return;
     const isInLine = event.target instanceof HTMLInputElement;
     const isSend = event.key === "Enter" && (event.ctrlKey || event.metaKey);
     // Keys that are held down must not skip the time to undo.

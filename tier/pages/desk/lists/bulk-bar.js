@@ -12,6 +12,8 @@ import { askSnooze, snooze } from "../actions/snooze.js";
 import { askTags, changeTags } from "../actions/tags.js";
 import { askTransfer, sendNote } from "../actions/transfer.js";
 import { dispositionField, saveDisposition } from "../actions/wrap-up.js";
+import { canWait } from "../case/can-wait.js";
+import { askHold, updateCaseOf } from "../case/pause.js";
 import { applyToMany, Selection } from "./selection.js";
 
 /** The list is updated slightly after a command, because routing events arrive with a delay. */
@@ -50,6 +52,12 @@ async function close(one, chosen) {
   if (stageAtDesk(one) === "wrapping") await command("Complete", { ...about, disposition });
 }
 
+/** @param {Summary} one @param {"pending" | "on_hold"} state @param {number | null} [until] */
+async function pause(one, state, until) {
+  await take(one);
+  await updateCaseOf(one, { state, until, last_text: one.last_text });
+}
+
 /** Each asks for its input and returns the action, or nothing if the agent cancels. @type {Record<string, (rows: Summary[]) => Promise<Act | undefined>>} */
 const PLANS = {
   assign: async () => take,
@@ -68,7 +76,14 @@ const PLANS = {
   },
   async snooze() {
     const until = await askSnooze();
-    return until ? (one) => take(one).then(() => snooze(one, until)) : undefined;
+    return until
+      ? (one) => (canWait(one) ? pause(one, "on_hold", until) : take(one).then(() => snooze(one, until)))
+      : undefined;
+  },
+  pending: async () => (one) => pause(one, "pending"),
+  async hold() {
+    const until = await askHold();
+    return until === undefined ? undefined : (one) => pause(one, "on_hold", until);
   },
   async close(rows) {
     const values = await ask(t("end_many"), {
@@ -99,11 +114,14 @@ export function bulkBar(listed, onchange) {
 
   function showActions() {
     const hasInbox = selection.rows.some((one) => !stageAtDesk(one));
+    const allCanWait = selection.rows.every(canWait);
     openMenu(element.lastElementChild ?? element, [
       hasInbox && { label: t("assign"), icon: "person", act: run(PLANS.assign) },
       { label: t("transfer"), icon: "transfer", act: run(PLANS.transfer) },
       { label: t("tags"), icon: "tag", act: run(PLANS.tag) },
-      { label: t("snooze"), icon: "history", act: run(PLANS.snooze) },
+      allCanWait && { label: t("set_pending"), icon: "pending", act: run(PLANS.pending) },
+      allCanWait && { label: t("set_on_hold"), icon: "pause", act: run(PLANS.hold) },
+      !allCanWait && { label: t("snooze"), icon: "history", act: run(PLANS.snooze) },
       { label: t("end_many"), icon: "check", act: run(PLANS.close) },
     ]);
   }

@@ -6,11 +6,13 @@ import { coalesce } from "../../lib/net.js";
 import { t } from "../../lib/text.js";
 import { attempt, button, iconButton } from "../../lib/ui.js";
 import { arrivals, inboxList, noteInbox } from "../../shell/alerts.js";
+import { deadlineTag, priorityOf } from "../../shell/case-labels.js";
 import { inboxFeed } from "../../shell/inbox-feed.js";
 import { avatar, channel, clippedName, period, priority, routeTags } from "../../shell/labels.js";
 import { call, desk, directory, on, QUIET, unlessTemporary } from "../../shell/session.js";
 import { byWait, leftBadge, tagBadges, timeBadge } from "./badges.js";
 import { callBadge, numberOf } from "./call-badges.js";
+import { deskLoad } from "./desk-load.js";
 
 /** The inbox as last read. @type {Page & {count: number, mine: string[], queues: string[]}} */
 export let inbox = { rows: [], next: null, count: 0, mine: [], queues: [] };
@@ -22,6 +24,12 @@ const isFiltered = () => Object.values(chosen).some(Boolean);
 /** @param {string} look @param {string} label @param {Child} content */
 const badge = (look, label, content) =>
   h("b", { class: look, role: "img", "aria-label": label, title: label }, content);
+
+/** E-mails tend to begin alike, so their subject comes first. @param {Summary} one */
+function excerpt(one) {
+  if (one.channel !== "email" || !one.subject) return one.preview || one.subject || numberOf(one);
+  return [h("bdi", "subject", one.subject), one.preview && ` · ${one.preview}`];
+}
 
 /** @param {Summary} one */
 function describe(one) {
@@ -35,7 +43,7 @@ function describe(one) {
       h(
         "span",
         "bar",
-        h("span", { class: "clip grow muted", dir: "auto" }, one.preview || one.subject || numberOf(one)),
+        h("span", { class: "clip grow muted", dir: "auto" }, excerpt(one)),
         notes > 0 && badge("count notes", t("unread_notes", { count: notes }), icon("edit")),
         unread > 0
           ? badge("count", t("unread", { count: unread }), unread)
@@ -44,9 +52,10 @@ function describe(one) {
       h(
         "span",
         "tags",
+        one.case && [h("span", "tag plain", `#${one.case.number}`), deadlineTag(one.case.deadline)],
         channel(one.channel),
         routeTags(one),
-        priority(one.priority),
+        priority(priorityOf(one)),
         one.stage === "wrapping"
           ? h("span", "tag warm", t("stage.wrapping"))
           : (callBadge(one) ?? leftBadge(one) ?? (one.idle && !one.snoozed_until && h("span", "tag", t("awaiting")))),
@@ -87,6 +96,7 @@ export function lists(selected, open, signal) {
   );
   const bar = h("div", "bar", search, toggle, begin);
   const both = h("div", "scroll");
+  const workload = deskLoad(show, signal);
 
   /** @param {boolean} isShown */
   async function unfold(isShown) {
@@ -152,6 +162,7 @@ export function lists(selected, open, signal) {
       "section",
       { key: name },
       h("h2", {}, t(name), " ", h("span", "tag", count)),
+      name === "assigned_to_you" && workload(),
       rows.length
         ? h("div", { role: "listbox", "aria-label": t(name), onkeydown: arrows }, rows.map(item))
         : h("p", "none", none),

@@ -51,9 +51,10 @@ export function fileError({ name, size }, rules, text) {
  * @param {() => Rules} options.rules
  * @param {(content: {text: string, files?: File[]}) => string | undefined} options.send may return a reason against it
  * @param {Child} [options.tools]
+ * @param {Child} [options.besideSend]
  * @param {(text: string) => void} [options.onchange]
  */
-export function composer({ text, rules, send, tools, onchange }) {
+export function composer({ text, rules, send, tools, besideSend, onchange }) {
   let key = "";
   let fileRefusal = "";
   /** @type {File[]} */
@@ -75,7 +76,15 @@ export function composer({ text, rules, send, tools, onchange }) {
     chosen,
     error,
     sizer,
-    h("div", "tools", tools, picker, clip, h("button", { class: "icon primary", ...named("send") }, icon("send"))),
+    h(
+      "div",
+      "tools",
+      tools,
+      picker,
+      clip,
+      besideSend,
+      h("button", { class: "icon primary", ...named("send") }, icon("send")),
+    ),
   );
 
   function changed() {
@@ -154,6 +163,7 @@ export function composer({ text, rules, send, tools, onchange }) {
     if (document.querySelector("dialog[open]")) field.addEventListener("focus", restore, { once: true });
   };
   field.onkeydown = (event) => {
+    if (event.altKey && besideSend) return;
     // 229: Safari's Enter that confirms a composed character.
     if (event.key === "Enter" && !event.shiftKey && !event.isComposing && event.keyCode !== 229) submit(event);
   };

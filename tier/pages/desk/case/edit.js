@@ -1,0 +1,38 @@
+// The dialog for a case's subject, priority and fields.
+
+import "./load-assets.js";
+import { customFieldInputs, definedFields, readCustomFields } from "../../lib/custom-fields.js";
+import { ask } from "../../lib/dialog.js";
+import { field } from "../../lib/form.js";
+import { t } from "../../lib/text.js";
+import { call, directory } from "../../shell/session.js";
+
+const PRIORITY_MAX = 255;
+
+/**
+ * Only what the user has changed is sent, so that a colleague's or a rule's changes meanwhile are kept.
+ * @param {Api.CaseDetail} detail @param {import("./menu-items.js").Context} context
+ */
+export async function editCase(detail, { reload }) {
+  const definitions = definedFields(directory.fields, "case");
+
+  /** @param {Json} values */
+  function save(values) {
+    const entered = Object.entries(readCustomFields(definitions, values));
+    const fields = Object.fromEntries(entered.filter(([name, value]) => value !== (detail.fields[name] ?? "")));
+    const subject = values.subject === detail.subject ? undefined : values.subject;
+    const priority = values.priority === detail.priority ? undefined : values.priority;
+    return call("cases/update", { id: detail.id, update: { subject, priority, fields } });
+  }
+
+  const saved = await ask(t("edit_case"), {
+    fields: [
+      field("subject", { hint: t("case_subject_hint") }),
+      field("priority", { type: "number", min: 0, max: PRIORITY_MAX, required: true, hint: t("case_priority_hint") }),
+      ...customFieldInputs(definitions, detail.fields),
+    ],
+    values: { subject: detail.subject, priority: detail.priority },
+    action: save,
+  });
+  if (saved) await reload();
+}

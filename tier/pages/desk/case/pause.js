@@ -1,0 +1,27 @@
+// Setting a case to pending or on hold, which ends its conversation and frees the agent's capacity.
+
+import "./load-assets.js";
+import { h } from "../../lib/dom.js";
+import { t } from "../../lib/text.js";
+import { toast } from "../../lib/ui.js";
+import { caseUrl } from "../../shell/case-labels.js";
+import { call } from "../../shell/session.js";
+import { askUntil } from "../actions/snooze.js";
+
+const HOLD_DAYS_MAX = 365;
+
+/** @typedef {{state: "pending" | "on_hold", until?: number | null, last_text: number}} Pause */
+
+/** The time at which the case comes back; null for none, and undefined if the user cancels. */
+export const askHold = () =>
+  askUntil({ title: t("hold_title"), hint: t("hold_hint"), days: HOLD_DAYS_MAX, withoutTime: t("hold_without_time") });
+
+/** @param {Summary} one @param {Partial<Api.CaseUpdate>} update */
+export const updateCaseOf = (one, update) => call("cases/update", { id: one.case_id, update });
+
+/** The conversation leaves the desk, so a notice says where its case is. @param {Summary} one @param {Pause} pause */
+export async function pauseCase(one, pause) {
+  await updateCaseOf(one, pause);
+  const number = one.case?.number ?? 0;
+  toast(`${t(`case_is.${pause.state}`, { number })} `, h("a", { href: caseUrl(number) }, t("open")));
+}

@@ -1,0 +1,64 @@
+// The messages of one conversation as staff see them, with its events as sentences.
+
+import { h } from "../../lib/dom.js";
+import { Thread } from "../../lib/messages/thread.js";
+import { dateTime, fill, t, word } from "../../lib/text.js";
+import { url } from "../../shell/session.js";
+import { messageParts } from "./message-parts.js";
+
+/** Their customers see *marks* as formats too. */
+const FORMATTED_CHANNELS = ["chat", "whatsapp"];
+const STARS = 5;
+
+/**
+ * @typedef {object} Source
+ * @property {() => Summary | undefined} summary
+ * @property {() => Details | undefined} details
+ * @property {Parameters<typeof messageParts>[1]} [answer]
+ * @property {Parameters<typeof messageParts>[3]} [editAgain]
+ */
+
+/** @param {Summary | undefined} one */
+export const hasFormats = (one) => FORMATTED_CHANNELS.includes(one?.channel ?? "");
+
+/** @param {Message} message @returns {Child} */
+function sentence({ event = "", name = "", text, rating = 0, is_closed }) {
+  const time = () => dateTime(Number(text));
+  const plain = fill(word("event", event), { name, text });
+  if (is_closed && text) return t("event.told", { text });
+  if (event === "snoozed") return t("event.snoozed", { name, time: time() });
+  if (event === "call_ended" || event === "call_tried") return t(`event.${event}`, { text: word("call", text) });
+  if (event === "sla_warning" || event === "sla_missed")
+    return t(`event.${event}`, { name: word("deadline_target", name), time: time() });
+  if ((event === "case_pending" || event === "case_on_hold") && text)
+    return t("event_until", { event: plain, time: time() });
+  if (event !== "rated") return plain;
+  const stars = h("span", { class: "stars", "aria-hidden": true }, "★".repeat(rating).padEnd(STARS, "☆"));
+  return [stars, t("event.rated", { rating }), text && h("q", { dir: "auto" }, text)];
+}
+
+/** @param {Message} message */
+const author = ({ name, author, kind, marks }) =>
+  [
+    name || word("author", marks?.includes("third_party") ? "third_party" : author),
+    author === "bot" && name && word("author", author),
+    author === "system" && name && t("author.rule"),
+    word("kind", kind, ""),
+  ]
+    .filter(Boolean)
+    .join(" · ");
+
+/** @param {string} conversation @param {Source} source */
+export const staffThread = (conversation, { summary, details, answer = () => {}, editAgain = async () => {} }) =>
+  new Thread({
+    isCustomer: false,
+    parts: messageParts(conversation, answer, details, editAgain),
+    label: t("messages"),
+    author,
+    event: sentence,
+    isPlain: ({ kind }) => kind !== "note" && !hasFormats(summary()),
+    state: (state) => word("state", state),
+    unseen: (count) => t("new_messages", { count }),
+    fileUrl: async (number, position) =>
+      url("/api/download/file", { conversation, number: `${number}`, position: `${position}` }),
+  });
