@@ -26,8 +26,8 @@ sms = 0.4
 [conversations]
 turns = 4
 double_share = 0.25
-pending_share = 0.1
-reopen_share = 0.05
+pending_share = 0.05
+reopen_share = 0.025
 customer_typing = "1s"
 agent_typing = "1s"
 wrap_up = "1s"

@@ -26,6 +26,10 @@ const INTERVAL_MAX: Duration = Duration::from_millis(40);
 /// A transaction that has not started after this time fails, so that requests do not pile up behind a stuck database.
 const WAIT_MAX: Duration = Duration::from_secs(8);
 
+/// An instance is busy if this many transactions without patience have come within [`BUSY_PERIOD`].
+const BUSY_COUNT: usize = 20;
+const BUSY_PERIOD: Duration = Duration::from_secs(2);
+
 /// How long a planned transaction waits for another one whose commit it can share.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub enum Patience {
@@ -39,11 +43,12 @@ pub enum Patience {
 }
 
 impl Patience {
-    fn duration(self) -> Duration {
+    /// On a busy instance a short wait may last longer, because it nearly always ends early.
+    fn duration(self, is_busy: bool) -> Duration {
         Duration::from_millis(match self {
             Self::None => 0,
-            Self::Short => 50,
-            Self::Long => 150,
+            Self::Short if !is_busy => 50,
+            Self::Short | Self::Long => 150,
         })
     }
 }
@@ -124,6 +129,8 @@ struct State {
     deadline: Option<Instant>,
     /// The transactions that have entered the queue so far.
     total: u64,
+    /// When the latest ones without patience came.
+    urgent_times: VecDeque<Instant>,
 }
 
 /// How busy an instance's batches are.
@@ -184,6 +191,16 @@ impl Queue {
 }
 
 impl State {
+    /// The end of the patience of a transaction that comes now.
+    fn deadline_for(&mut self, patience: Patience, now: Instant) -> Instant {
+        if patience == Patience::None {
+            self.urgent_times.push_front(now);
+            self.urgent_times.truncate(BUSY_COUNT);
+        }
+        let is_busy = self.urgent_times.get(BUSY_COUNT - 1).is_some_and(|at| now - *at < BUSY_PERIOD);
+        now + patience.duration(is_busy)
+    }
+
     fn due(&self) -> Option<Instant> {
         if self.queued.len() >= TRANSACTIONS_PER_BATCH {
             return Some(self.queued[0].since);
@@ -206,13 +223,13 @@ pub(super) async fn commit(tx: Tx) -> Outcome {
     let writes = std::mem::take(&mut tx.work().pending().writes);
     let collected = std::mem::take(&mut *tx.collected());
     let since = Instant::now();
-    let deadline = since + tx.patience.duration();
     let (reply, outcome) = oneshot::channel();
     {
         let mut state = tx.shared.batches.state();
         if state.queued.len() >= QUEUED_MAX {
             return Err(Failure::too_busy());
         }
+        let deadline = state.deadline_for(tx.patience, since);
         let is_most_urgent = state.deadline.is_none_or(|first| deadline < first);
         if is_most_urgent {
             state.deadline = Some(deadline);
@@ -324,4 +341,22 @@ async fn prepare(db: &Db, shared: &Arc<Shared>, batch: &mut Vec<Queued>) -> Resu
     }
     tx.write_shared_rows().await?;
     Ok(tx)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn short_patience_is_longer_only_while_urgent_transactions_are_frequent() {
+        for (interval_ms, pause_ms, patience_ms) in [(50, 0, 150), (200, 0, 50), (50, 2_000, 50)] {
+            let (mut state, mut now) = (State::default(), Instant::now());
+            for _ in 0..2 * BUSY_COUNT {
+                now += Duration::from_millis(interval_ms);
+                assert_eq!(state.deadline_for(Patience::None, now), now);
+            }
+            now += Duration::from_millis(pause_ms);
+            assert_eq!(state.deadline_for(Patience::Short, now) - now, Duration::from_millis(patience_ms));
+        }
+    }
 }
