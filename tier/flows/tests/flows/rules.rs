@@ -17,6 +17,7 @@ fn rule(trigger: Json, condition: &str, actions: Json) -> Rule {
 fn faults(rule: &Rule) -> String {
     let services = ["zendesk", "salesforce", "slack", "mail", "http"];
     let known = Known {
+        case_fields: Default::default(),
         connections: services.map(|word| (word.to_owned(), word.to_owned())).into(),
         without_channel: [].into(),
         tags: ["vip".to_owned()].into(),

@@ -240,7 +240,8 @@ pub(crate) async fn resume(tx: &mut Tx, mut case: Case, event: &str, name: &str)
         changes::refresh(tx, &mut case).await?;
     } else if let Some((config, mut thread)) = free_thread(tx, &case).await? {
         let id = case.id.clone();
-        lifecycle::return_to_owner(tx, &config, &mut thread, case, Origin::Outbound).await?;
+        let next = lifecycle::return_to_owner(tx, &config, &mut thread, case, Origin::Outbound).await?;
+        conversation::await_answer(tx, &next.id, tx.now()).await?;
         case = locking::lock(tx, &id).await?;
     } else {
         changes::enter(tx, &mut case, State::Open).await?;

@@ -8,8 +8,10 @@ use crate::conversations::conversation::{self, Conversation};
 use crate::sql::Value;
 use crate::{ContactId, ConversationId, Result, Tx};
 
-/// The SQL for a conversation `c` that retention must keep, because its case is not solved yet.
-pub(crate) const IS_UNSOLVED: &str = "EXISTS (SELECT 1 FROM support_case k WHERE k.id = c.case_id AND k.state IN ('open', 'pending', 'on_hold'))";
+/// The SQL for a conversation `c` that retention must keep, because its case is unsolved and has been so since then.
+pub(crate) const IS_UNSOLVED: &str = "EXISTS (SELECT 1 FROM support_case k
+    WHERE k.id = c.case_id AND k.state IN ('open', 'pending', 'on_hold')
+    AND (k.conversation = c.id OR c.is_side = 1 OR c.ending IN ('pending', 'on_hold', 'imported')))";
 
 /// Call it before the conversations are deleted, with their threads locked.
 pub(crate) async fn release(tx: &Tx, deleted: &[ConversationId]) -> Result {

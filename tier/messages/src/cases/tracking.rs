@@ -57,7 +57,7 @@ pub(crate) async fn new_case(tx: &Tx, thread: &Thread, conversation: &Conversati
     let mut case = Case {
         id: CaseId::from(conversation.id.to_string()),
         number: number_blocks::next(tx, Counter::Cases, &account).await?,
-        company: companies::of_thread(tx, &account, thread).await?,
+        company: company_of(tx, &account, thread).await?,
         contact: conversation.contact.clone(),
         created_at: conversation.started_at,
         state_since: conversation.started_at,
@@ -68,6 +68,20 @@ pub(crate) async fn new_case(tx: &Tx, thread: &Thread, conversation: &Conversati
     };
     case.point_at(conversation);
     Ok(case)
+}
+
+/// The company of a thread's customer: that of its contact, or else that of its e-mail domain.
+async fn company_of(tx: &Tx, account: &str, thread: &Thread) -> Result<String> {
+    if !companies::exist(tx, account).await? {
+        return Ok(String::new());
+    }
+    if !contacts::is_new(tx, &thread.contact) {
+        let own = companies::of_contact(tx, &thread.contact).await?;
+        if !own.is_empty() {
+            return Ok(own);
+        }
+    }
+    companies::of_address(tx, account, &thread.details(tx)?.reply_to).await
 }
 
 /// Stores such a case.

@@ -51,8 +51,8 @@ fn goes_to_owner(case: &Case, config: &TouchpointConfig) -> bool {
     case.state != State::Solved || Channel::WITH_INBOX.contains(&config.channel)
 }
 
-/// Starts a conversation without the flow, for a customer who has been through it. Unless its case has an owner, the
-/// route that the flow chose applies again.
+/// Starts a conversation without the flow, for a customer who has been through it. The route that the flow chose
+/// applies again, unless the case's owner has dealt with the request.
 pub(crate) async fn begin_again(
     tx: &mut Tx,
     config: &TouchpointConfig,
@@ -61,7 +61,8 @@ pub(crate) async fn begin_again(
     let chosen = runs::chosen_route(tx, &thread.conversation).await?;
     let former = conversation::find(tx, &thread.conversation).await?;
     let mut case = tracking::continued(tx, former.as_ref()).await?;
-    if let Some(case) = case.take_if(|case| goes_to_owner(case, config) && !case.owner.is_empty()) {
+    let keeps_route = |case: &Case| case.owner.is_empty() || chosen.is_some() && case.state == State::Open;
+    if let Some(case) = case.take_if(|case| goes_to_owner(case, config) && !keeps_route(case)) {
         return return_to_owner(tx, config, thread, case, Origin::Inbound).await;
     }
     let mut start = plain_start(tx, config, thread, former)?;

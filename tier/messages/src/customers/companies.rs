@@ -2,9 +2,7 @@
 
 use crate::base::folding::fold;
 use crate::base::limits::{self, Fields, PAGE};
-use crate::conversations::threads::Thread;
 use crate::customers::address::{Address, Kind};
-use crate::customers::contacts;
 use crate::customers::custom_fields::{self, Entity};
 use crate::sql::{Statement, Value};
 use crate::{ContactId, Db, Error, Result, Tx, Write, master_key, new_id};
@@ -182,9 +180,6 @@ pub async fn delete(tx: &Tx, account: &str, id: &str) -> Result {
 
 /// The id of the company that staff have given a contact; empty if there is none.
 pub async fn of_contact(db: &Db, contact: &ContactId) -> Result<String> {
-    if contacts::is_new(db, contact) {
-        return Ok(String::new());
-    }
     let sql =
         "SELECT company FROM contact WHERE root = (SELECT root FROM contact WHERE id = $1) AND company <> ''
         ORDER BY id <> root, id LIMIT 1";
@@ -203,15 +198,11 @@ pub async fn set_for_contact(tx: &Tx, account: &str, root: &ContactId, company: 
     .await
 }
 
-/// The company of a thread's customer: that of its contact, or else that of its e-mail domain.
-pub(crate) async fn of_thread(db: &Db, account: &str, thread: &Thread) -> Result<String> {
-    if !exist(db, account).await? {
+/// The id of the company that has an e-mail address's domain; empty if there is none.
+pub(crate) async fn of_address(db: &Db, account: &str, address: &str) -> Result<String> {
+    if domain_of(address).is_empty() {
         return Ok(String::new());
     }
-    let (own, address) = (of_contact(db, &thread.contact).await?, thread.details(db)?.reply_to);
-    if !own.is_empty() || domain_of(&address).is_empty() {
-        return Ok(own);
-    }
     let sql = "SELECT company FROM company_domain WHERE account = $1 AND name = $2";
-    Ok(db.one(sql, args![account, domain_of(&address)]).await?.unwrap_or_default())
+    Ok(db.one(sql, args![account, domain_of(address)]).await?.unwrap_or_default())
 }

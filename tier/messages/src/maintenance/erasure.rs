@@ -135,7 +135,8 @@ pub(crate) async fn delete_contact(tx: &mut Tx, contact: &ContactId) -> Result {
     Ok(())
 }
 
-/// Deletes a page of a domain's conversations that ended before a time, unless their cases are unsolved. True if there may be more.
+/// Deletes a page of a domain's conversations that ended before a time, except those that an unsolved case needs.
+/// True if there may be more.
 pub async fn expire(store: &Store, domain: &str, before: i64) -> Result<bool> {
     let sql = format!(
         "SELECT id FROM conversation c WHERE domain = $1 AND ended_at < $2 AND NOT {} ORDER BY ended_at LIMIT {PAGE}",

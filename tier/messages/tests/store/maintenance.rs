@@ -2,8 +2,11 @@
 
 use crate::harness::{DOMAIN, NOW, Shop, draft, shops};
 use messages::base::limits::Fields;
+use messages::cases::actions::{self, Update};
+use messages::cases::state::State;
 use messages::content::message::{self, View};
 use messages::conversations::agent_actions;
+use messages::conversations::conversation::Ending;
 use messages::conversations::routing_events::{Change, End};
 use messages::customers::contacts;
 use messages::maintenance::erasure;
@@ -113,8 +116,16 @@ async fn retention_takes_ended_conversations_and_at_last_the_anonymous_contact()
             erasure::expire(&shop.store, DOMAIN, before).await.unwrap();
             assert_eq!(shop.texts(&new, View::Customer).await, left);
         }
-        shop.decide(&new, Change::Ended(End::default()), NOW).await;
+        // A request that has ended without anyone's decision is still to be answered.
+        shop.decide(&new, Change::Ended(End { ending: Ending::Expired, ..End::default() }), NOW).await;
         erasure::expire(&shop.store, DOMAIN, i64::MAX).await.unwrap();
+        assert_eq!(shop.texts(&new, View::Customer).await, ["new"]);
+
+        let case = old.conversation.to_string().into();
+        let solve = Update { state: Some(State::Solved), ..Update::default() };
+        change!(shop, actions::update(&case, &solve, "Ana")).unwrap();
+        erasure::expire(&shop.store, DOMAIN, i64::MAX).await.unwrap();
+        assert_eq!(shop.rows("support_case").await, 0);
         for table in PERSONAL {
             assert_eq!(shop.rows(table).await, 0, "{table}");
         }

@@ -5,6 +5,7 @@ use channels::Channel;
 use messages::content::message::{self, Draft, View};
 use messages::content::uploads::{Receiver, Rules, Upload};
 use messages::conversations::agent_actions;
+use messages::conversations::conversation::Ending;
 use messages::conversations::routing_events::{Change, End};
 use messages::conversations::threads::Thread;
 use messages::maintenance::erasure;
@@ -98,7 +99,8 @@ async fn erasure_and_retention_take_the_keys_at_once_and_the_chunks_by_the_sweep
         let mut threads = Vec::new();
         for (handle, ended_at) in [("erased", NOW), ("old", 0), ("kept", NOW)] {
             let thread = shop.write(handle, shop.with_files(handle, &[b"a", &bytes(CHUNK + 1)]).await).await;
-            shop.decide(&thread, Change::Ended(End::default()), ended_at).await;
+            let end = End { ending: Ending::Abandoned, ..End::default() };
+            shop.decide(&thread, Change::Ended(end), ended_at).await;
             threads.push(thread);
         }
         change!(shop, erasure::erase(&threads[0].contact)).unwrap();

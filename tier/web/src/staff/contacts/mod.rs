@@ -148,8 +148,8 @@ async fn former(caller: &Caller, root: &ContactId, reach: &ContactAccess) -> Res
     let mut former = Vec::new();
     for _ in 0..PAST_PAGES_MAX {
         let page = conversation_lists::page(caller.store(), Scope::Ended(&caller.domain.id), &filter).await?;
-        former
-            .extend(page.rows.into_iter().filter(|row| caller.reads_past(reach, &queues, &row.conversation)));
+        let with_customer = page.rows.into_iter().filter(|row| !row.conversation.is_side);
+        former.extend(with_customer.filter(|row| caller.reads_past(reach, &queues, &row.conversation)));
         filter.after = page.next;
         if filter.after.is_none() || former.len() >= limits::PAGE {
             break;
