@@ -12,9 +12,8 @@ type PluralText = Partial<Record<Intl.LDMLPluralRule, string>> & { other: string
 type Translation<English> = Record<keyof English, string | PluralText>;
 type TextKey =
   | keyof typeof import("./texts/en/admin.js").staff
-  | keyof typeof import("./texts/en/backlog.js").staff
   | keyof typeof import("./texts/en/bots.js").staff
-  | keyof typeof import("./texts/en/case.js").staff
+  | keyof typeof import("./texts/en/cases.js").staff
   | keyof typeof import("./texts/en/common.js").staff
   | keyof typeof import("./texts/en/connections.js").staff
   | keyof typeof import("./texts/en/customers.js").staff
@@ -27,7 +26,6 @@ type TextKey =
   | keyof typeof import("./texts/en/reports.js").staff
   | keyof typeof import("./texts/en/settings.js").staff
   | keyof typeof import("./texts/en/sign-in.js").staff
-  | keyof typeof import("./texts/en/sla.js").staff
   | keyof typeof import("./texts/en/touchpoints.js").staff;
 type FlowTextKey = TextKey | keyof typeof import("./texts/en/flows.js").flows;
 

@@ -37,6 +37,6 @@ export async function takeNext() {
   const { name, filter, order } = inTab.get(STORAGE_KEY) ?? { name: "", filter: {}, order: "priority" };
   const id = await take((epoch) => call("cases/take-next", { list: { filter, order }, epoch }));
   if (id !== "") return;
-  await addTexts("backlog");
+  await addTexts("cases");
   toast(t(name ? "backlog_none_to_take_in" : "backlog_none_to_take", { name }));
 }

@@ -4,7 +4,7 @@ import { addStyles } from "../lib/styles.js";
 import { addTexts } from "../lib/text.js";
 import { ListScreen } from "./list-screen.js";
 
-await Promise.all([addTexts("backlog", "customers"), addStyles("screens"), addStyles("cases")]);
+await Promise.all([addTexts("cases", "customers"), addStyles("screens"), addStyles("cases")]);
 
 /** @type {View} */
 export async function view(element, [number], signal) {

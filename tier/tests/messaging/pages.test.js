@@ -71,7 +71,7 @@ async function accept(page) {
 }
 
 async function wrapUp(page) {
-  await press(page, "End");
+  await press(page, "Solve");
   await fill(page, { Disposition: "Solved" });
   await press(page, "Complete");
   await see(page, "Ready for the next one");
@@ -160,8 +160,7 @@ describe("messaging in a browser", needsBrowser, () => {
     await choose(page, "Other channel");
     await submit(page, { Touchpoint: "WhatsApp: Shop" }, "Start");
     await see(page, "only an approved template can be sent");
-    await press(page, "Continues a previous conversation");
-    await see(dialog(page), "Continued at Shop");
+    await see(log(page), "Continued at Shop");
   });
 
   it("WhatsApp: set-up, the window closing and opening, a template, and wrap-up", async () => {
@@ -359,7 +358,7 @@ describe("messaging in a browser", needsBrowser, () => {
           .locator("img")
           .evaluate(({ naturalWidth }) => naturalWidth === 20),
       );
-      await press(desk, "End");
+      await press(desk, "Solve");
     }
 
     await page.goto(new URL("/admin/touchpoints", page.url()).href);

@@ -22,7 +22,7 @@ const RETIRED = {
     [/\bcall an address\b/i, "send webhook"],
     [/\bcircumstances\b/i, "test settings"],
     [/\btime is up\b/i, "timeout"],
-    [/(?<!SIP |My |its )\bdomains?\b(?! such as @)/i, "workspace"],
+    [/(?<!SIP |My |its |e-mail )\bdomains?\b(?! such as @)/i, "workspace"],
     [/\bfacts\b/i, "reporting data"],
     [/\bmend(s|ed)?\b/i, "fix or correct"],
     [/\bexchanges?\b(?! Online)/i, "PBX or request"],

@@ -4,7 +4,7 @@ import { ask, dialog } from "../../lib/dialog.js";
 import { h, patch } from "../../lib/dom.js";
 import { icon } from "../../lib/icons.js";
 import { addStyles } from "../../lib/styles.js";
-import { addTexts, t, word } from "../../lib/text.js";
+import { t, word } from "../../lib/text.js";
 import { button, empty, facts, iconButton } from "../../lib/ui.js";
 import { call, navigate, url } from "../../shell/session.js";
 import { listAll } from "../components/editable-table.js";
@@ -13,7 +13,7 @@ import { showEditor } from "./sla-editor.js";
 import { fromStarter, STARTERS } from "./sla-starters.js";
 import { describeTarget, needsSchedule, TARGET_KINDS } from "./sla-targets.js";
 
-await Promise.all([addTexts("sla"), addStyles("screens"), addStyles("admin/rules"), addStyles("admin/cases")]);
+await Promise.all([addStyles("screens"), addStyles("admin/rules"), addStyles("admin/cases")]);
 
 const NEW = "new";
 

@@ -4,4 +4,4 @@ import "../load-styles.js";
 import { addStyles } from "../../lib/styles.js";
 import { addTexts } from "../../lib/text.js";
 
-await Promise.all([addTexts("case"), addStyles("desk/case")]);
+await Promise.all([addTexts("cases"), addStyles("desk/case")]);
