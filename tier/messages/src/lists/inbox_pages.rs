@@ -7,9 +7,9 @@ use crate::base::limits::PAGE;
 use crate::base::signals::Topic;
 use crate::lists::conversation_lists;
 use crate::sql::Json;
-use crate::{ConversationId, Result, Store};
+use crate::{ConversationId, Error, Result, Store};
 use serde_json::value::RawValue;
-use std::collections::BTreeSet;
+use std::collections::{BTreeSet, HashMap};
 use std::sync::Arc;
 use std::time::Duration;
 use store::cache::SignalledValues;
@@ -71,22 +71,51 @@ pub async fn rows(
         cache.place(&(id.clone(), has_preview), LIFE, || store.subscribe(Topic::InboxRow(id)))
     };
     let places: Vec<_> = ids.iter().map(|id| (id, place(id))).collect();
-    let missing = places.iter().filter(|(_, place)| !place.value.initialized());
-    let missing: Vec<ConversationId> = missing.map(|(id, _)| (*id).clone()).collect();
-    for mut summary in conversation_lists::summaries(store, &missing).await? {
+    let read_missing = || async {
+        let missing = places.iter().filter(|(_, place)| !place.value.initialized());
+        let missing: Vec<ConversationId> = missing.map(|(id, _)| (*id).clone()).collect();
+        let rows = read_rows(store, &missing, has_preview).await?;
+        for (id, place) in &places {
+            if let Some(row) = rows.get(*id) {
+                // Another desk may have read it meanwhile, or be reading it.
+                let _ = place.value.set(Arc::clone(row));
+            }
+        }
+        Result::Ok(rows)
+    };
+    // A queue's desks all lack the same row at the same moment, so they wait for the one that reads it.
+    let mut read = HashMap::new();
+    if let Some((id, place)) = places.iter().find(|(_, place)| !place.value.initialized()) {
+        let read_first = async {
+            read = read_missing().await?;
+            read.get(*id).cloned().ok_or(Error::Unknown("conversation"))
+        };
+        match place.value.get_or_try_init(|| read_first).await {
+            Ok(_) | Err(Error::Unknown("conversation")) => {}
+            Err(error) => return Err(error),
+        }
+    }
+    if read.is_empty() {
+        read = read_missing().await?;
+    }
+    let rows = places.iter().filter_map(|(id, place)| Some((*id, place.value.get().or(read.get(*id))?)));
+    Ok(rows.map(|(id, row)| (id.clone(), Arc::clone(row))).collect())
+}
+
+async fn read_rows(
+    store: &Store,
+    ids: &[ConversationId],
+    has_preview: bool,
+) -> Result<HashMap<ConversationId, Row>> {
+    let mut rows = HashMap::new();
+    for mut summary in conversation_lists::summaries(store, ids).await? {
         if !has_preview {
             summary.preview.clear();
         }
         let row = serde_json::value::to_raw_value(&summary).expect("summaries have text keys");
-        if let Some((_, place)) = places.iter().find(|(id, _)| **id == summary.conversation.id) {
-            // Another desk may have read it meanwhile.
-            let _ = place.value.set(row.into());
-        }
+        rows.insert(summary.conversation.id, row.into());
     }
-    Ok(places
-        .into_iter()
-        .filter_map(|(id, place)| Some((id.clone(), Arc::clone(place.value.get()?))))
-        .collect())
+    Ok(rows)
 }
 
 /// The number of conversations in any of some inboxes.

@@ -45,6 +45,12 @@ pub(super) async fn take(tx: &Tx, name: &str) -> Option<Lock> {
 
 async fn wait(tx: &Tx, turns: Turns) -> Option<OwnedMutexGuard<()>> {
     let mut turn = std::pin::pin!(turns.lock_owned());
+    let patience = tx.patience_with_others();
+    if !patience.is_zero()
+        && let Ok(guard) = timeout(patience, &mut turn).await
+    {
+        return Some(guard);
+    }
     for _ in 0..HURRIES_MAX {
         tx.hurry_others();
         if let Ok(guard) = timeout(HURRY_EVERY, &mut turn).await {

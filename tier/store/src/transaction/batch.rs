@@ -29,6 +29,7 @@ const WAIT_MAX: Duration = Duration::from_secs(8);
 /// An instance is busy if this many transactions without patience have come within [`BUSY_PERIOD`].
 const BUSY_COUNT: usize = 20;
 const BUSY_PERIOD: Duration = Duration::from_secs(2);
+const BUSY_FACTOR: u32 = 3;
 
 /// How long a planned transaction waits for another one whose commit it can share.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
@@ -43,13 +44,14 @@ pub enum Patience {
 }
 
 impl Patience {
-    /// On a busy instance a short wait may last longer, because it nearly always ends early.
-    fn duration(self, is_busy: bool) -> Duration {
-        Duration::from_millis(match self {
+    /// On a busy instance a wait may last longer, because it nearly always ends early.
+    pub(super) fn duration(self, is_busy: bool) -> Duration {
+        let quiet = Duration::from_millis(match self {
             Self::None => 0,
-            Self::Short if !is_busy => 50,
-            Self::Short | Self::Long => 150,
-        })
+            Self::Short => 50,
+            Self::Long => 150,
+        });
+        if is_busy { quiet * BUSY_FACTOR } else { quiet }
     }
 }
 
@@ -163,6 +165,10 @@ impl Queue {
         self.has_changed.notify_one();
     }
 
+    pub(crate) fn is_busy(&self) -> bool {
+        self.state().is_busy(Instant::now())
+    }
+
     pub(crate) fn load(&self) -> WriteLoad {
         let state = self.state();
         WriteLoad {
@@ -197,8 +203,11 @@ impl State {
             self.urgent_times.push_front(now);
             self.urgent_times.truncate(BUSY_COUNT);
         }
-        let is_busy = self.urgent_times.get(BUSY_COUNT - 1).is_some_and(|at| now - *at < BUSY_PERIOD);
-        now + patience.duration(is_busy)
+        now + patience.duration(self.is_busy(now))
+    }
+
+    fn is_busy(&self, now: Instant) -> bool {
+        self.urgent_times.get(BUSY_COUNT - 1).is_some_and(|at| now - *at < BUSY_PERIOD)
     }
 
     fn due(&self) -> Option<Instant> {

@@ -163,6 +163,13 @@ impl Tx {
         Ok(Self::new(&self.db, &self.shared, Some(self.shared.database.begin().await?)))
     }
 
+    /// How long it should wait for another transaction before it hurries that. On a busy instance, a batch comes soon.
+    #[must_use]
+    pub fn patience_with_others(&self) -> std::time::Duration {
+        let can_wait = self.patience == Patience::Long && self.shared.batches.is_busy();
+        if can_wait { Patience::Long } else { Patience::None }.duration(false)
+    }
+
     /// Commits the [patient](Patience) transactions now, because this one waits for them.
     pub fn hurry_others(&self) {
         self.shared.batches.hurry();
