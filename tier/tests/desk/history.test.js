@@ -12,7 +12,9 @@ const TAGS = ["Refund", "VIP"];
 const row = (page, name) => page.getByRole("row", { name });
 const go = (page, name) => page.getByRole("link", { name, exact: true }).click();
 const shows = (page, ...names) =>
-  until(async () => String((await page.locator("td a").allTextContents()).sort()) === String(names));
+  until(
+    async () => String((await page.locator('td a:not([href*="/cases/"])').allTextContents()).sort()) === String(names),
+  );
 
 async function tag(page, name) {
   await page.getByRole("dialog").getByRole("checkbox", { name }).click();

@@ -59,6 +59,7 @@ describe("writing and reading", needsBrowser, () => {
     await ana.reload();
     await log(ana).locator(".bubble").first().waitFor();
     await until(async () => (await editor(ana).inputValue()) === "Owes us");
+    await editor(ana).and(ana.locator(":focus")).waitFor();
     await editor(ana).press("End");
     await ana.keyboard.type(" money\n");
     await log(ana).locator(".note", { hasText: "Owes us money" }).waitFor();

@@ -34,7 +34,8 @@ describe("the editor of e-mails in Firefox", { skip: needsFirefox.skip || needsM
     await withControl("]");
     await keyboard.type("\n\n1. One\nTwo\n\nEnd");
     await withControl("Enter");
-    await control(page, "button", "Send now").click();
+    // The second press is "Send now", and does nothing if the time to undo is over.
+    await withControl("Enter");
     const [{ text, html }] = await mail.expect(ANA);
     assert.deepEqual(text.split(/[\r\n]+/).slice(0, 6), [
       "See www.shop.test, or help@shop.test",

@@ -160,7 +160,7 @@ describe("messaging in a browser", needsBrowser, () => {
     await choose(page, "Other channel");
     await submit(page, { Touchpoint: "WhatsApp: Shop" }, "Start");
     await see(page, "only an approved template can be sent");
-    await see(log(page), "Continued at Shop");
+    await see(page, "Continued at Shop");
   });
 
   it("WhatsApp: set-up, the window closing and opening, a template, and wrap-up", async () => {
@@ -347,7 +347,7 @@ describe("messaging in a browser", needsBrowser, () => {
       await see(phone, "A simulated phone");
       await phone.getByLabel("Text").fill(`By ${channel}`);
       await press(phone, "Send");
-      await desk.getByText(`By ${channel}`).click();
+      await desk.getByRole("listbox", { name: "Inbox" }).getByText(`By ${channel}`).click();
       await press(desk, "Assign to me");
       await write(desk, `Answer by ${channel}`);
       await see(phone, `Answer by ${channel}`);
