@@ -225,6 +225,47 @@ describe("the Cases screen", needsBrowser, () => {
     await pressKeys(page, "End", "t");
     await see(page.locator(".head"), `#${routine.number}`);
   });
+
+  it("keys alone edit, merge and solve a case, and an unsent reply is not left by mistake", async () => {
+    const firm = await companyWithMailbox(account);
+    const [first, second] = await firm.addCases([{ subject: "Flat tyre", priority: 5 }, { subject: "Still flat" }]);
+    const page = allowEditing(await (await firm.agent("Ana")).page("/cases", LAPTOP));
+    const dialog = page.getByRole("dialog");
+    await page.getByLabel("Status").waitFor();
+    await focused(link(page, "Flat tyre"));
+    await pressKeys(page, "Alt+n");
+    await focused(body(page));
+    await page.keyboard.type("We are on it.");
+    for (const key of ["Alt+s", "Alt+l", "Alt+w"]) {
+      await pressKeys(page, key);
+      await see(dialog, "Your reply has not been sent");
+      await pressKeys(page, "Escape");
+      await page.locator("dialog").waitFor({ state: "detached" });
+      await page.keyboard.type("!");
+    }
+    assert.match(await body(page).innerText(), /^We are on it\.!!!/);
+    assert.equal((await caseOf(firm, first.id)).state, "open");
+
+    await choose(page, "Edit the case");
+    await fill(dialog, { Priority: "7" });
+    await dialog.getByLabel("Subject").press("Control+Enter");
+    await caseWhen(firm, first.id, ({ priority }) => priority === 7);
+    await choose(page, "Ask a third party");
+    await fill(dialog, { To: `workshop@${firm.site}`, Text: "Do you have a tube?" });
+    await dialog.getByLabel("Text", { exact: true }).press("Control+Enter");
+    await see(page.locator(".case-part.side"), "Do you have a tube?");
+    await choose(page, "Merge into another case");
+    await button(dialog, /Still flat/).press("Enter");
+    await focused(button(dialog, "Merge"));
+    await pressKeys(page, "Enter");
+    await see(page.locator(".head"), `#${second.number}`);
+
+    await pressKeys(page, "Alt+w");
+    await press(dialog, "Continue without sending");
+    await page.locator(".wrap-up textarea").press("Control+Enter");
+    await page.locator(".wrap-up").waitFor({ state: "hidden" });
+    await caseWhen(firm, second.id, ({ state }) => state === "solved");
+  });
 });
 
 describe("Live", needsBrowser, () => {

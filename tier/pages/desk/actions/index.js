@@ -13,7 +13,7 @@ import { editTags } from "./tags.js";
 import { dispose } from "./wrap-up.js";
 
 export { caseAtDesk } from "../case/at-desk.js";
-export { askHold, pauseCase } from "../case/pause.js";
+export { askHold, askToLeaveUnsent, pauseCase } from "../case/pause.js";
 export { addKeyHandlers, mentionedIn } from "../editor/key-handlers.js";
 export { lengthCounter } from "../editor/length-counter.js";
 export { chooseTemplate } from "../editor/reply-templates.js";

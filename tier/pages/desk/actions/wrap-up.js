@@ -6,6 +6,8 @@ import { h } from "../../lib/dom.js";
 import { field } from "../../lib/form.js";
 import { span, t } from "../../lib/text.js";
 import { call, directory, now, on } from "../../shell/session.js";
+import { canWait } from "../case/can-wait.js";
+import { submitOnControlEnter } from "../case/submit-by-keys.js";
 import { sending } from "../editor/editor.js";
 
 /** The dispositions that the queues of all these conversations allow; any text if none has a list. @param {Summary[]} rows */
@@ -49,6 +51,7 @@ export function wrapUp(one, deadline, complete, signal) {
       return complete({ disposition: disposition || undefined });
     },
   });
+  if (canWait(one)) submitOnControlEnter(element);
   const notes = /** @type {HTMLTextAreaElement} */ (element.querySelector("textarea"));
   const timer = h("span", { class: "muted", role: "timer" });
   const section = h(

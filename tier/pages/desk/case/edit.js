@@ -6,6 +6,7 @@ import { ask } from "../../lib/dialog.js";
 import { field } from "../../lib/form.js";
 import { t } from "../../lib/text.js";
 import { call, directory } from "../../shell/session.js";
+import { submitOnControlEnter } from "./submit-by-keys.js";
 
 const PRIORITY_MAX = 255;
 
@@ -25,7 +26,7 @@ export async function editCase(detail, { reload }) {
     return call("cases/update", { id: detail.id, update: { subject, priority, fields } });
   }
 
-  const saved = await ask(t("edit_case"), {
+  const saving = ask(t("edit_case"), {
     fields: [
       field("subject", { hint: t("case_subject_hint") }),
       field("priority", { type: "number", min: 0, max: PRIORITY_MAX, required: true, hint: t("case_priority_hint") }),
@@ -34,5 +35,6 @@ export async function editCase(detail, { reload }) {
     values: { subject: detail.subject, priority: detail.priority },
     action: save,
   });
-  if (saved) await reload();
+  submitOnControlEnter(document.querySelector("dialog[open] form"));
+  if (await saving) await reload();
 }

@@ -1,6 +1,7 @@
 // Setting a case to pending or on hold, which ends its conversation and frees the agent's capacity.
 
 import "./load-assets.js";
+import { ask } from "../../lib/dialog.js";
 import { h } from "../../lib/dom.js";
 import { t } from "../../lib/text.js";
 import { toast } from "../../lib/ui.js";
@@ -15,6 +16,10 @@ const HOLD_DAYS_MAX = 365;
 /** The time at which the case comes back; null for none, and undefined if the user cancels. */
 export const askHold = () =>
   askUntil({ title: t("hold_title"), hint: t("hold_hint"), days: HOLD_DAYS_MAX, withoutTime: t("hold_without_time") });
+
+/** Whether the agent wants to give the case up although their reply is still a draft. */
+export const askToLeaveUnsent = () =>
+  ask(t("unsent_reply"), { text: t("unsent_reply_text"), verb: t("unsent_reply_leave"), danger: true, action() {} });
 
 /** @param {Summary} one @param {Partial<Api.CaseUpdate>} update */
 export const updateCaseOf = (one, update) => call("cases/update", { id: one.case_id, update });

@@ -2,6 +2,7 @@
 
 import "./load-assets.js";
 import { ask, pick } from "../../lib/dialog.js";
+import { focus } from "../../lib/dom.js";
 import { dateTime, isolated, t } from "../../lib/text.js";
 import { toast } from "../../lib/ui.js";
 import { caseStateName } from "../../shell/case-labels.js";
@@ -44,13 +45,15 @@ export async function mergeCase(detail, { reload, flushed }) {
   const values = { number: detail.number, into: into.number };
   const names = { one: isolated(nameOf(detail.latest)), other: isolated(nameOf(into.latest)) };
   const customersDiffer = detail.latest.root !== into.latest.root;
-  const merged = await ask(t("merge_case"), {
+  const merging = ask(t("merge_case"), {
     text: [customersDiffer && t("merge_case_warning", names), t("merge_case_text", values)].filter(Boolean).join(" "),
     verb: t(customersDiffer ? "merge_case_anyway" : "merge"),
     danger: customersDiffer,
     action: () => flushed().then(() => call("cases/merge", { id: detail.id, into: into.id })),
   });
-  if (!merged) return;
+  // A dialog starts on its Close button, where Enter cancels. That suits only the warning.
+  if (!customersDiffer) focus(document.querySelector("dialog[open] .primary"));
+  if (!(await merging)) return;
   toast(t("merge_case_done", values));
   await reload();
 }

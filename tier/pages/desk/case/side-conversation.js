@@ -10,6 +10,7 @@ import { named } from "../../shell/labels.js";
 import { call, directory, url } from "../../shell/session.js";
 import { replyHeaders, splitAddresses } from "../email/reply-headers.js";
 import { mailboxes } from "./menu-items.js";
+import { submitOnControlEnter } from "./submit-by-keys.js";
 
 /** @param {File | undefined} file @param {string} conversation */
 async function upload(file, conversation) {
@@ -40,7 +41,7 @@ export async function askThirdParty(detail, { reload, hold }, continued) {
     await call("cases/ask", { id: detail.id, conversation: continued?.side.id, ...mail });
   }
 
-  const sent = await ask(t(continued ? "continue_side_conversation" : "ask_third_party"), {
+  const asking = ask(t(continued ? "continue_side_conversation" : "ask_third_party"), {
     text: t("ask_third_party_text"),
     fields: [
       field("to", { required: true, hint: t("ask_third_party_to") }),
@@ -54,6 +55,8 @@ export async function askThirdParty(detail, { reload, hold }, continued) {
     verb: t("send"),
     action: send,
   });
+  submitOnControlEnter(document.querySelector("dialog[open] form"));
+  const sent = await asking;
   if (!sent) return;
   await reload();
   if (sent.hold_until_reply) await hold();

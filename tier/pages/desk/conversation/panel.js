@@ -71,6 +71,12 @@ export function conversationPanel(id, go, signal) {
     if (until !== undefined) await pause("on_hold", until, seen);
   }
 
+  /** An e-mail cannot be sent once its conversation has ended. @param {Summary} one @param {() => Promise<unknown>} act */
+  const unlessUnsent = (one, act) => async () => {
+    const isUnsent = canWait(one) && writing.hasUnsentEmail();
+    if (!isUnsent || (await (await loadActions()).askToLeaveUnsent())) await act();
+  };
+
   /** Of several inboxes, to one of the agent's own. @param {Summary} one */
   async function sendBack(one) {
     const own = one.queues.find((queue) => inbox.queues.includes(queue)) ?? one.queue;
@@ -106,10 +112,18 @@ export function conversationPanel(id, go, signal) {
         button(t("send_back"), () => sendBack(one), { icon: "inbox", look: "shrinks" }),
       button(t("transfer"), () => transfer(one), { icon: "transfer", look: "shrinks", keys: "Alt+T" }),
       canWait(one) && [
-        button(t("set_on_hold"), hold, { icon: "pause", look: "shrinks", keys: "Alt+L" }),
-        button(t("set_pending"), () => pause("pending"), { icon: "pending", look: "shrinks-last", keys: "Alt+S" }),
+        button(t("set_on_hold"), unlessUnsent(one, hold), { icon: "pause", look: "shrinks", keys: "Alt+L" }),
+        button(
+          t("set_pending"),
+          unlessUnsent(one, () => pause("pending")),
+          { icon: "pending", look: "shrinks-last", keys: "Alt+S" },
+        ),
       ],
-      button(t(canWait(one) ? "solve" : "end"), () => end(one), { icon: "check", keys: "Alt+W" }),
+      button(
+        t(canWait(one) ? "solve" : "end"),
+        unlessUnsent(one, () => end(one)),
+        { icon: "check", keys: "Alt+W" },
+      ),
     ];
 
   /** The stage of a conversation that is not the agent's. @param {Summary | undefined} one */

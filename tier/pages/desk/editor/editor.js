@@ -259,6 +259,7 @@ export function editor(conversation, reader, setPending, signal) {
       aids.addKeyHandlers(conversation, box, { isNote: () => note, isFormatted: () => note || reader.isFormatted });
     },
     hasReply: () => hasReply(conversation),
+    hasUnsentEmail: () => hasEmailDraft(conversation),
     isUnsent: () => hasDrafts() || waiting().length > 0,
     /** A draft stays visible after the right to send it has gone. @param {boolean} mayWrite */
     show(mayWrite) {

@@ -284,6 +284,8 @@ export function emailEditor(conversation, reader, on, signal) {
     else return;
     event.preventDefault();
   };
+  // A dialog that closes gives the focus back without the caret, so typing would have no effect.
+  addEventListener("close", () => document.activeElement === body.field && body.enter(), { capture: true, signal });
   element.ondragover = (event) => event.preventDefault();
   element.ondrop = (event) => {
     if (!event.dataTransfer?.files.length) return;

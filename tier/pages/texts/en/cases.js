@@ -7,6 +7,9 @@ export const staff = {
   hold_hint: "Or type a duration, such as 45 min or 2 d. A reply brings the case back earlier.",
   "case_is.pending": "Case #{number} is pending.",
   "case_is.on_hold": "Case #{number} is on hold.",
+  unsent_reply: "Your reply has not been sent",
+  unsent_reply_text: "If you continue, the customer will not receive it. To send it first, press Cancel.",
+  unsent_reply_leave: "Continue without sending",
 
   // The thread
   case_part_loading: "Loading…",

@@ -7,6 +7,9 @@ export const staff = {
   hold_hint: "O escribe una duración, como 45 min o 2 d. El caso vuelve antes si llega una respuesta.",
   "case_is.pending": "El caso n.º {number} queda pendiente.",
   "case_is.on_hold": "El caso n.º {number} queda en espera.",
+  unsent_reply: "Tu respuesta no se ha enviado",
+  unsent_reply_text: "Si continúas, el cliente no la recibirá. Para enviarla antes, pulsa Cancelar.",
+  unsent_reply_leave: "Continuar sin enviar",
 
   // The thread
   case_part_loading: "Cargando…",
