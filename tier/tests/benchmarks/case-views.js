@@ -8,7 +8,7 @@ import { cleanUp, postgres, serve } from "../harness/processes.js";
 
 const CASES = Number(process.argv[2] ?? 1_000_000);
 const UNSOLVED = Number(process.argv[3] ?? 50_000);
-/** The other cases and conversations are copies of these, and share their customers and texts. */
+/** The other cases and conversations are copies of these, and share their texts. */
 const ORIGINALS = 100;
 const QUEUES = 20;
 const RUNS = 11;
@@ -50,10 +50,13 @@ async function fillCentre() {
   const isUnsolved = `(n * 7919) % ${CASES} < ${UNSOLVED}`;
   const id = "'copy-' || lpad(n::text, 9, '0')";
   const createdAt = `${now} - (${CASES} - n) * 30000`;
-  await copy(database, "conversation", { id, case_id: id, started_at: createdAt });
+  // No view shows the older solved cases, so their many customers need not exist.
+  const contact = `CASE WHEN ${isUnsolved} OR n > ${CASES - UNSOLVED} THEN original.contact ELSE 'contact-' || n END`;
+  await copy(database, "conversation", { id, case_id: id, contact, started_at: createdAt });
   await copy(database, "support_case", {
     id,
     conversation: id,
+    contact,
     number: "100000 + n",
     external_id: "''",
     state: `CASE WHEN ${isUnsolved} THEN 'open' ELSE 'solved' END`,
@@ -90,7 +93,7 @@ try {
     ["one queue and one field", admin, { queues: [queue], fields: { topic: "Repair" } }, "priority"],
     ["solved", admin, { states: ["solved"] }, "latest_change"],
     ["closed", admin, { states: ["closed"] }, "latest_change"],
-    ["a case's number", admin, { search: "100500" }, "priority"],
+    ["a case's number", admin, { search: `${100_000 + CASES - 2 * ORIGINALS}` }, "priority"],
     ["an agent's waiting cases", ana, { is_waiting: true }, "priority"],
     ["an agent's own cases", ana, { is_mine: true }, "priority"],
   ];
