@@ -58,7 +58,9 @@ describe(`a random day, SEED=${SEED}`, needsPostgres, () => {
     const shown = results.flatMap(({ answer }) => answer.measures.filter((_, column) => answer.totals[column] > 0));
     const zeros = names.filter((name) => !shown.includes(name));
     const ofCarriedCalls = ["calls", "talk_ms", "talk_mean_ms", "hold_mean_ms"];
-    assert.deepEqual(zeros, ["uncertain", ...ofCarriedCalls], "the day must have something for each measure");
+    const ofLaterDays = ["cases_reopened", "reopen_rate", "sla_missed"];
+    const expected = ["uncertain", ...ofCarriedCalls, ...ofLaterDays];
+    assert.deepEqual(zeros, expected, "the day must have something for each measure");
     const cells = results.reduce((sum, { answer }) => sum + (answer.rows.length + 1) * answer.measures.length, 0);
     t.diagnostic(`${visits.length} conversations, ${centre.events.length} events, ${cells} figures`);
   });

@@ -235,7 +235,8 @@ pub(crate) async fn end(tx: &mut Tx, conversation: &Conversation, end: End) -> R
         return changes::save(tx, &mut case).await;
     }
     case.point_at(conversation);
-    if !conversation.agent.is_empty() {
+    // An agent who has passed it on to a queue has not solved it.
+    if !conversation.agent.is_empty() && !case.is_waiting {
         case.owner.clone_from(&conversation.agent);
     }
     let can_wait = conversation.origin != Origin::External

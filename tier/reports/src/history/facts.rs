@@ -2,6 +2,7 @@
 
 use super::bulk::{insert, row};
 use channels::Channel;
+use messages::cases::policy::TargetKind;
 use messages::conversations::conversation::{Author, Origin};
 use messages::reporting::facts::flow_runs::BotOutcome;
 use messages::reporting::facts::{changes, offers};
@@ -177,6 +178,47 @@ row! {
     }
 }
 
+row! {
+    /// A solved case.
+    pub struct Solution in "solution" {
+        case_id: String,
+        id: String,
+        conversation: String,
+        queue: String,
+        agent: String,
+        channel: Channel,
+        touchpoint: String,
+        priority: i64,
+        company: String,
+        fields: String,
+        policy: String,
+        happened_at: i64,
+        resolution_ms: i64,
+        is_first_contact: bool,
+        is_reopened: bool,
+    }
+}
+
+row! {
+    /// An SLA target that was met or missed.
+    pub struct SlaResult in "sla_result" {
+        case_id: String,
+        id: String,
+        conversation: String,
+        queue: String,
+        agent: String,
+        channel: Channel,
+        touchpoint: String,
+        priority: i64,
+        company: String,
+        fields: String,
+        policy: String,
+        happened_at: i64,
+        target: TargetKind,
+        is_met: bool,
+    }
+}
+
 /// Facts of conversations that the store does not have.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 #[allow(missing_docs, reason = "a list for each table")]
@@ -191,6 +233,8 @@ pub struct Facts {
     pub ratings: Vec<Rating>,
     pub journeys: Vec<Journey>,
     pub bot_talks: Vec<BotTalk>,
+    pub solutions: Vec<Solution>,
+    pub sla_results: Vec<SlaResult>,
 }
 
 impl Facts {
@@ -206,6 +250,8 @@ impl Facts {
         insert(tx, domain, &self.ratings).await?;
         insert(tx, domain, &self.journeys).await?;
         insert(tx, domain, &self.bot_talks).await?;
+        insert(tx, domain, &self.solutions).await?;
+        insert(tx, domain, &self.sla_results).await?;
         match self.time() {
             Some(time) => changes::note_bulk(tx, domain, time).await,
             None => Ok(()),
@@ -224,6 +270,8 @@ impl Facts {
         self.ratings.extend(other.ratings);
         self.journeys.extend(other.journeys);
         self.bot_talks.extend(other.bot_talks);
+        self.solutions.extend(other.solutions);
+        self.sla_results.extend(other.sla_results);
     }
 
     /// From the first moment of what is summed to the last.
@@ -235,7 +283,9 @@ impl Facts {
             .chain(self.surveys.iter().map(|survey| survey.asked_at..=survey.asked_at))
             .chain(self.ratings.iter().map(|rating| rating.rated_at..=rating.rated_at))
             .chain(self.journeys.iter().map(|run| run.began_at..=run.ended_at))
-            .chain(self.bot_talks.iter().map(|talk| talk.began_at..=talk.ended_at));
+            .chain(self.bot_talks.iter().map(|talk| talk.began_at..=talk.ended_at))
+            .chain(self.solutions.iter().map(|case| case.happened_at..=case.happened_at))
+            .chain(self.sla_results.iter().map(|result| result.happened_at..=result.happened_at));
         spans.reduce(|all, span| *all.start().min(span.start())..=*all.end().max(span.end()))
     }
 }

@@ -117,6 +117,8 @@ export class Centre {
     this.instances = [first];
     this.firm = await company(await setUp(first.web, await first.link()), DOMAIN);
     await this.call("settings/save", { settings: { tags: TAGS } });
+    const policy = { name: "Within a day", resolution: { allowance: { counts: "calendar_time", ms: 86_400_000 } } };
+    this.policy = (await this.call("sla-policies/save", { policy })).id;
   }
 
   async #startInstance() {

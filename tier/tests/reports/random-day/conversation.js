@@ -268,6 +268,7 @@ export class Visit {
   async keepView() {
     this.stopWatching();
     this.view ??= await this.shown(() => true);
+    this.case ??= await this.centre.call("cases/get", { id: this.id });
     this.stopWatching();
   }
 }

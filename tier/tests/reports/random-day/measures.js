@@ -204,6 +204,22 @@ const TALKS = {
   bot_mean_ms: meanLength,
 };
 
+const resolutionTimes = (solutions) => solutions.map(({ resolutionMs }) => resolutionMs);
+const none = counting(() => false);
+// No customer comes back, and no deadline passes. cases/three-days.test.js counts both.
+const SOLUTIONS = {
+  cases_solved: all,
+  cases_reopened: none,
+  reopen_rate: ratioOf(none, all),
+  first_contact_resolution: ratioOf(all, all),
+  case_resolution_mean_ms: meanOf(resolutionTimes),
+  case_resolution_p50_ms: percentileOf(resolutionTimes, 50),
+  case_resolution_p90_ms: percentileOf(resolutionTimes, 90),
+  sla_targets: all,
+  sla_missed: none,
+  sla_attainment: ratioOf(all, all),
+};
+
 const BY_LIST = {
   legs: LEGS,
   offers: OFFERS,
@@ -213,6 +229,7 @@ const BY_LIST = {
   surveys: SURVEYS,
   runs: RUNS,
   talks: TALKS,
+  solutions: SOLUTIONS,
 };
 
 /** By name: the day's `list` that a measure counts, and its `value` for some rows of that list and a reading. */

@@ -114,6 +114,18 @@ function runOf(visit, legs) {
   return { run, talk: { ...known, bot, outcome: botOutcome, lengthMs } };
 }
 
+/** A case is solved when the contact with an agent ends. The tier's clock dates that, so its page gives the time. */
+function solutionsOf(visit, legs) {
+  const last = legs.at(-1);
+  if (!last?.answeredAt || !(last.contactEndedAt ?? last.endedAt)) return [];
+  const { centre, case: shown } = visit;
+  // The day's only outbound conversation is at the touchpoint of Billing.
+  const queue = legs.findLast((leg) => leg.queue)?.queue ?? centre.queues.Billing;
+  const keys = { ...placeOf(visit), queue, agent: last.agent, priority: last.priority, company: "", field: "" };
+  const resolutionMs = shown.state_since - shown.created_at;
+  return [{ ...keys, sla_policy: centre.policy, sla_target: "resolution", resolutionMs }];
+}
+
 const presenceOf = ({ intent, reason }) => (intent === "unavailable" ? `${intent}:${reason}` : intent);
 
 /** The spans in which an agent is signed in with one presence. */
@@ -141,13 +153,14 @@ function closuresOf(events) {
 }
 
 export function record({ events, desks }, visits) {
-  const day = { legs: [], messages: [], offers: [], surveys: [], runs: [], talks: [] };
+  const day = { legs: [], messages: [], offers: [], surveys: [], runs: [], talks: [], solutions: [] };
   for (const visit of visits) {
     const legs = legsOf(visit);
     day.legs.push(...legs);
     day.messages.push(...messagesOf(visit, legs));
     day.offers.push(...offersOf(visit));
     day.surveys.push(...surveysOf(visit, legs));
+    day.solutions.push(...solutionsOf(visit, legs));
     const { run, talk } = visit.run ? runOf(visit, legs) : {};
     if (run) day.runs.push(run);
     if (talk) day.talks.push(talk);

@@ -13,6 +13,7 @@ use jiff::{Timestamp, ToSpan};
 use messages::Store;
 use messages::accounts::cluster_config::{self, Kind, Resource};
 use messages::accounts::domains;
+use messages::cases::policies;
 use messages::self_service::bots;
 use messages::touchpoints::touchpoint_configs;
 use model::{Agent, Centre, Flow, Queue, Touchpoint};
@@ -85,6 +86,11 @@ async fn centre(store: &Store, note: Note) -> Result<Centre> {
         agents: in_order(store, Kind::Agent).await?.map(agent).collect(),
         touchpoints: touchpoints(store).await?,
         tags: domains::get(store, DOMAIN).await?.settings.0.tags,
+        mail_policy: policies::list(store, DOMAIN)
+            .await?
+            .last()
+            .map(|policy| policy.id.clone())
+            .unwrap_or_default(),
         // One of the last seven days, or the day before them.
         bad_day: note.to.nth_weekday(-1, Weekday::Tuesday).ok(),
     })

@@ -19,6 +19,8 @@ pub(crate) struct Centre {
     pub(crate) touchpoints: Vec<Touchpoint>,
     /// The tags that agents give, the most usual first.
     pub(crate) tags: Vec<String>,
+    /// The id of the SLA policy for e-mail; optional.
+    pub(crate) mail_policy: String,
     /// A day with more customers, fewer agents and a failing provider.
     pub(crate) bad_day: Option<Date>,
 }

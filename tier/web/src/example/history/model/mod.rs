@@ -3,6 +3,7 @@
 
 mod bot;
 mod calendar;
+mod cases;
 mod centre;
 mod concurrent_handling;
 mod conversation;
@@ -56,6 +57,7 @@ pub(crate) fn simulate(centre: &Centre, date: Date, until: i64) -> Result<Facts>
         }
     }
     concurrent_handling::divide(&mut facts.legs);
+    cases::solve(&mut facts, &centre.mail_policy);
     facts.presence = queueing.presence(until);
     facts.closures = closures(centre, day, until);
     Ok(facts)

@@ -31,6 +31,7 @@ fn centre(agents: usize) -> Centre {
             touchpoint(Channel::WhatsApp, None),
         ],
         tags: vec!["Refund".to_owned()],
+        mail_policy: String::new(),
         bad_day: Some(BAD_DAY),
     }
 }
