@@ -201,7 +201,8 @@ describe("administrators and supervisors", needsBrowser, () => {
     await assertAccessible(page);
 
     await go(page, "History");
-    const shows = (names) => until(async () => String(await page.locator("td a").allTextContents()) === names);
+    const customers = page.locator("td a:not(.case-number)");
+    const shows = (names) => until(async () => String(await customers.allTextContents()) === names);
     for (const [label, value, names] of [
       ["Queue", "Billing", "Diego"],
       ["Agent", "Ana", "Carla"],

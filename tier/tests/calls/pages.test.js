@@ -115,7 +115,7 @@ describe("calls at the desk", needsBrowser, () => {
     const history = await firm.admin.page("/history");
     await history
       .getByRole("row", { name: /\+34611000002.*Outbound.*Answered.*Solved/ })
-      .getByRole("link")
+      .getByRole("link", { name: /^Visitor/ })
       .click();
     await press(history, "Related conversation");
     await see(dialog(history), "Here is the link");
@@ -159,7 +159,7 @@ describe("calls at the desk", needsBrowser, () => {
     const weights = [{ channel: "CHANNEL_DIGITAL_CONNECT", points: 60 }];
     const { ana, number } = await withCarla({ phone: "2486", settings: { weights, overdraft: false } });
     await glimpse(ana, "needs 51 points, and you have 40 free", () => press(ana, "Call"));
-    await press(ana, "End");
+    await press(ana, "Solve");
     await press(ana, "Complete");
     await see(ana, "Nothing is assigned to you");
 

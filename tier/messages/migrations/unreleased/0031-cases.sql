@@ -42,6 +42,11 @@ CREATE INDEX support_case_by_merge ON support_case (merged_into) WHERE merged_in
 CREATE INDEX support_case_by_timer ON support_case (timer_at) WHERE timer_at IS NOT NULL;
 CREATE INDEX support_case_by_owner ON support_case (owner) WHERE state IN ('open', 'pending', 'on_hold');
 CREATE INDEX support_case_unsolved ON support_case (domain, state, state_since) WHERE state IN ('open', 'pending', 'on_hold');
+-- The two orders in which agents work through a backlog. A case without a deadline comes last.
+CREATE INDEX support_case_by_priority ON support_case (domain, priority DESC, (COALESCE(due_at, 9223372036854775807)), created_at, number)
+  WHERE state IN ('open', 'pending', 'on_hold');
+CREATE INDEX support_case_by_due_time ON support_case (domain, (COALESCE(due_at, 9223372036854775807)), priority DESC, created_at, number)
+  WHERE state IN ('open', 'pending', 'on_hold');
 CREATE INDEX support_case_finished ON support_case (domain, state_since) WHERE state IN ('solved', 'closed');
 
 ALTER TABLE account ADD COLUMN last_case BIGINT NOT NULL DEFAULT 1000;
