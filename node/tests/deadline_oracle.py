@@ -100,7 +100,8 @@ def main():
         open_minutes = schedule.open_minutes() if is_open_at_night else None
         for turn in range(DEADLINES_EACH):
             around = datetime.combine(schedule.near, time(), ZoneInfo("UTC"))
-            start = (around + timedelta(minutes=15 * draw.randint(-4 * 96, 96) + draw.choice([0, 0, 7]))).astimezone(zone)
+            offset = timedelta(minutes=15 * draw.randint(-4 * 96, 96) + draw.choice([0, 0, 7]))
+            start = (around + offset).astimezone(zone)
             if open_minutes is not None:
                 minutes = draw.randint(1, 5 * schedule.minutes_a_day)
                 last = open_minutes[open_minutes.searchsorted(pd.Timestamp(start)) + minutes - 1]
