@@ -14,7 +14,7 @@ Examples:
       --date 2026-12-25 --from 2026-12-24T13:00 --after 8h
   centralita deadline --zone Europe/Madrid --week 'mon-fri 09:00-18:00' --after 15wd
 
---week and --date are those of `centralita ctl schedule`. Without either, every hour counts.
+--week and --date are written as for a schedule. Without either, every hour counts.
 Working days start with the day after --from, and the time is up when the last of them closes.";
 
 const AFTER: &str = "it looks like 8h, 90m or 1h30m for opening hours, or 15wd for working days";

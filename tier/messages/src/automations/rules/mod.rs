@@ -20,14 +20,11 @@ mod loop_limits;
 mod manual_control;
 pub mod manual_rules;
 mod metrics;
-mod overdue;
 mod progress;
-mod queue_thresholds;
 mod renames;
 pub mod requests;
 pub mod retries;
 mod ticket_links;
-mod time_in_state;
 pub mod time_triggers;
 mod transcript;
 

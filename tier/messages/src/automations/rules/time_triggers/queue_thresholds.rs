@@ -1,8 +1,8 @@
 //! Triggers rules for queues that pass a threshold. Before the next alarm, the queue must fall below it and some time
 //! must pass.
 
-use super::enabled::EnabledRule;
 use crate::accounts::cluster_config::{self, Kind};
+use crate::automations::rules::enabled::EnabledRule;
 use crate::automations::trigger_event::{Alarm, Event, TriggerEvent};
 use crate::automations::triggers;
 use crate::reporting::live::current::{self, Load};

@@ -1,9 +1,12 @@
 //! The triggers that depend on the passing of time. Every instance checks them, and a row decides which instance fires.
 
-pub use super::queue_thresholds::queue_event;
+mod overdue;
+mod queue_thresholds;
+mod time_in_state;
+
+pub use queue_thresholds::queue_event;
 
 use super::enabled::EnabledRule;
-use super::{overdue, queue_thresholds, time_in_state};
 use crate::automations::trigger_event::Event;
 use crate::{Result, Store};
 use std::collections::BTreeMap;

@@ -1,6 +1,6 @@
 //! Cases that have stayed in one state for a time. A case keeps the longest time that it has been found to pass.
 
-use super::enabled::EnabledRule;
+use crate::automations::rules::enabled::EnabledRule;
 use crate::automations::trigger_event::{Event, TriggerEvent};
 use crate::automations::triggers;
 use crate::base::limits::PAGE;

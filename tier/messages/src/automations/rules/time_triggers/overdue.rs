@@ -1,6 +1,6 @@
 //! Customers who have waited too long for a reply. A conversation keeps the greatest limit that its wait has passed.
 
-use super::enabled::EnabledRule;
+use crate::automations::rules::enabled::EnabledRule;
 use crate::automations::trigger_event::{Event, TriggerEvent};
 use crate::automations::triggers;
 use crate::base::limits::PAGE;
