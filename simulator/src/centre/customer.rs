@@ -119,9 +119,6 @@ impl Conversation {
                 break;
             }
             needs_agent = cue != Cue::Over;
-            if needs_agent && self.heard.recv().await.is_none() {
-                break;
-            }
             self.type_next(visit).await;
         }
         Ok(())
@@ -153,11 +150,19 @@ impl Conversation {
         type_until(self.due, || visit.show_typing()).await;
     }
 
+    /// Waits for the answer, and for the end of a conversation that it is to come back from. Either may come first.
     /// `None` if the agent has given up.
     async fn answer(&mut self) -> Option<Cue> {
+        let (mut answer, mut has_ended) = (None, false);
         loop {
-            if let Received::Answer(cue) = self.heard.recv().await? {
-                return Some(cue);
+            match self.heard.recv().await? {
+                Received::Answer(cue) => answer = Some(cue),
+                Received::Ended => has_ended = true,
+                Received::Question => {}
+            }
+            let awaits_end = matches!(answer, Some(Cue::Pending | Cue::Reopen)) && !has_ended;
+            if answer.is_some() && !awaits_end {
+                return answer;
             }
         }
     }
