@@ -13,7 +13,7 @@ const row = (page, name) => page.getByRole("row", { name });
 const go = (page, name) => page.getByRole("link", { name, exact: true }).click();
 const shows = (page, ...names) =>
   until(
-    async () => String((await page.locator('td a:not([href*="/cases/"])').allTextContents()).sort()) === String(names),
+    async () => String((await page.locator('td a:not([href^="/cases"])').allTextContents()).sort()) === String(names),
   );
 
 async function tag(page, name) {
