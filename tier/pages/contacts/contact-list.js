@@ -39,7 +39,7 @@ export function newestContacts(company = "") {
     return page;
   }
 
-  const none = t(company ? "company_no_contacts" : "nothing_yet");
+  const none = t(company ? "company_no_contacts" : "contact_list_empty");
   return pagedList(
     read,
     (rows) => contactTable(rows, none, showsCompanies ? names : undefined),

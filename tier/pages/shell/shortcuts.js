@@ -34,6 +34,7 @@ const GROUPS = [
       ["set_on_hold", "Alt+L"],
       ["keys_solve", "Alt+W"],
       ["undo", "Alt+Z"],
+      ["keys_submit", `${CONTROL}+Enter`],
     ],
   ],
   [

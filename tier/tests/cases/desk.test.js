@@ -189,7 +189,8 @@ describe("a case at the desk", needsBrowser, () => {
 
   it("a refused e-mail keeps its case open, and a side conversation is continued", needsMail, async () => {
     const desk = await deskWithMailbox(account);
-    const { agent, mail, page } = desk;
+    const { agent, firm, mail, page } = desk;
+    await saveRule(firm, "manual", [{ kind: "state", state: "solved" }], { name: "Settle", is_manual: true });
     await receive(desk, { subject: "Broken spoke" });
     const number = await shownNumber(page);
     await body(page).click();
@@ -202,12 +203,21 @@ describe("a case at the desk", needsBrowser, () => {
     await button(page, "Send and set to pending").locator(":scope:not([data-busy])").waitFor();
     assert.equal((await agent.call("cases/get", { number })).state, "open");
 
+    const unsent = page.getByRole("dialog", { name: "Your reply has not been sent" });
+    await press(region(page, "Macros"), "Settle");
+    await press(unsent, "Cancel");
+
     await choose(page, "Ask a third party");
     await page
       .getByRole("dialog")
       .getByLabel("Attach a file")
       .setInputFiles({ name: "spoke.txt", mimeType: "text/plain", buffer: Buffer.from("28") });
-    await submit(page, { To: BEN, Text: "Do you stock this spoke?" }, "Send");
+    await fill(dialog(page), { To: BEN, Text: "Do you stock this spoke?" });
+    await fill(dialog(page), { "Put the case on hold until they reply": true });
+    await press(dialog(page), "Send");
+    await press(unsent, "Cancel");
+    assert.equal((await agent.call("cases/get", { number })).state, "open");
+    await see(body(page), "One moment.");
     const [first] = await mail.expect(BEN);
     assert.match(JSON.stringify(first), /spoke\.txt/);
     await mail.send({ ...mail.replyTo(first), from: `Ben <${BEN}>`, text: "Which length?" });
@@ -218,6 +228,10 @@ describe("a case at the desk", needsBrowser, () => {
     assert.equal(second.headers.subject, "Re: Broken spoke");
     await see(page.locator(".case-part.side"), "It is 292 mm.");
     assert.equal(await page.locator(".case-part.side").count(), 1);
+
+    await press(region(page, "Macros"), "Settle");
+    await press(unsent, "Continue without sending");
+    await caseIn(agent, number, "solved");
   });
 
   // Fields belong to the whole account, so this test comes after those that need none.

@@ -118,6 +118,8 @@ function describeValues(entity, wanted) {
   return Object.entries(wanted).map(([name, value]) => {
     const definition = choiceFields(entity).find((one) => one.name === name);
     if (!definition) return `${name} (${t("sla_deleted")}): ${value}`;
+    const isOffered = customFieldChoices(definition).some(([choice]) => choice === value);
+    if (!isOffered) return `${definition.label}: ${value} (${t("sla_deleted")})`;
     return `${definition.label}: ${customFieldText(definition, value)}`;
   });
 }

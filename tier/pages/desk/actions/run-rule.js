@@ -6,6 +6,7 @@ import { backOff, sleep } from "../../lib/net.js";
 import { fill, isolated, t, word } from "../../lib/text.js";
 import { toast } from "../../lib/ui.js";
 import { call } from "../../shell/session.js";
+import { mayEnd } from "../case/pause.js";
 import { failureTexts } from "../contact/rule-runs.js";
 
 /** About two minutes. Later results appear only on the contact card. */
@@ -44,6 +45,7 @@ export const describeMacro = ({ actions }) =>
  */
 export async function runMacro(conversation, macro, flushed) {
   await flushed();
+  if (macro.actions.includes("state") && !(await mayEnd(conversation))) return;
   const { id } = await call("conversations/run-rule", { conversation, rule: macro.id });
   toast(t("manual_run_started", { name: isolated(macro.name) }));
   follow(conversation, id);

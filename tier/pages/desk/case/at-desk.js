@@ -9,6 +9,7 @@ import { call, directory } from "../../shell/session.js";
 import { canWait } from "./can-wait.js";
 import { macroSection } from "./macros.js";
 import { caseMenuItems } from "./menu-items.js";
+import { mayEnd } from "./pause.js";
 
 const RETRY_MS = 5000;
 
@@ -28,9 +29,13 @@ export function caseAtDesk(reader, pause, signal) {
   const panel = h("div");
   const macros = macroSection(reader);
   /** @type {import("./menu-items.js").Context} */
-  const context = { reload: () => load(), flushed: () => reader.flushed(), hold: () => pause("on_hold") };
+  const context = { reload: () => load(), flushed: () => reader.flushed(), hold };
 
   const read = () => call("cases/get", { id: reader.news?.summary.case_id });
+
+  async function hold() {
+    if (reader.news && (await mayEnd(reader.news.summary.id))) await pause("on_hold");
+  }
 
   const load = coalesce(async () => {
     const [detail, { caseThread }, { caseSections }] = await Promise.all([

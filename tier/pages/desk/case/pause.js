@@ -8,6 +8,7 @@ import { toast } from "../../lib/ui.js";
 import { caseUrl } from "../../shell/case-labels.js";
 import { call } from "../../shell/session.js";
 import { askUntil } from "../actions/snooze.js";
+import { hasEmailDraft } from "../email/reply-headers.js";
 
 const HOLD_DAYS_MAX = 365;
 
@@ -20,6 +21,9 @@ export const askHold = () =>
 /** Whether the agent wants to give the case up although their reply is still a draft. */
 export const askToLeaveUnsent = () =>
   ask(t("unsent_reply"), { text: t("unsent_reply_text"), verb: t("unsent_reply_leave"), danger: true, action() {} });
+
+/** An e-mail cannot be sent once its conversation has ended, so a draft needs the agent's consent. @param {string} conversation */
+export const mayEnd = async (conversation) => !hasEmailDraft(conversation) || Boolean(await askToLeaveUnsent());
 
 /** @param {Summary} one @param {Partial<Api.CaseUpdate>} update */
 export const updateCaseOf = (one, update) => call("cases/update", { id: one.case_id, update });

@@ -15,6 +15,9 @@ const PARTS_AT_ONCE = 5;
 /** A window may follow only so many conversations through its socket. */
 const WATCHED_MAX = 8;
 
+/** Taking a case continues it with a conversation that has nothing to split off yet. @param {Summary} one */
+const isMerelyTaken = (one) => one.origin === "outbound" && Boolean(one.continues) && !one.call && !one.last_text;
+
 /**
  * @typedef {object} Part
  * @property {HTMLElement} element
@@ -55,7 +58,7 @@ export function caseThread(context, signal, reader) {
       "div",
       "divider",
       h("h3", {}, channel(one.channel), hasSeveralCustomers && h("bdi", {}, nameOf(one)), dateTime(one.started_at)),
-      !isFirst && isChangeable(detail) && button(t("split_case"), split),
+      !isFirst && !isMerelyTaken(one) && isChangeable(detail) && button(t("split_case"), split),
     );
   }
 

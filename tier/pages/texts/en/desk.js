@@ -144,6 +144,7 @@ export const staff = {
   keys_calls: "Calls",
   keys_hold: "Hold, or resume",
   keys_solve: "Solve, or end",
+  keys_submit: "Submit a case’s form",
   keys_move: "Move",
   keys_select: "Select",
   keys_select_range: "Select up to here",

@@ -141,6 +141,7 @@ export const staff = {
   keys_calls: "Llamadas",
   keys_hold: "Poner en espera o retomar",
   keys_solve: "Resolver o finalizar",
+  keys_submit: "Enviar un formulario del caso",
   keys_move: "Moverse",
   keys_select: "Seleccionar",
   keys_select_range: "Seleccionar hasta aquí",
