@@ -4,12 +4,14 @@ import assert from "node:assert/strict";
 import { after, before, describe, it } from "node:test";
 import { agentAtDesk, appCustomer, caseOf, caseWhen, DAY_MS, MINUTE_MS, threadOf } from "../harness/cases/company.js";
 import { companyWithClock } from "../harness/clock.js";
+import { whatsappLine } from "../harness/messaging/meta.js";
+import { LOOPBACK, newNumber } from "../harness/messaging/mock-provider.js";
 import { cleanUp, until } from "../harness/processes.js";
 
 describe("a case", () => {
   let [firm, app, ana] = [];
   before(async () => {
-    firm = await companyWithClock();
+    firm = await companyWithClock(LOOPBACK);
     app = await firm.app();
     ana = await agentAtDesk(firm, "Ana");
   });
@@ -73,6 +75,26 @@ describe("a case", () => {
     await until(() => ana.holds(latest.id));
     assert.ok((await threadOf(firm, id)).some(({ event }) => event === "case_reminder"));
     await ana.leave(id, { state: "pending" });
+  });
+
+  it("is continued on WhatsApp by its customer's quoted number, but not by an order's or by a stranger", async () => {
+    const whatsapp = await whatsappLine(firm);
+    async function pendingCase(name) {
+      const phone = newNumber();
+      await app.call("Start", { customer: { id: `${firm.domain} ${name}`, name, phone } });
+      return { phone, ...(await caseOf(firm, (await answered(name, { state: "pending" })).id)) };
+    }
+    /** The conversation that a first message starts. */
+    async function write(number, text) {
+      await whatsapp.write({ number, name: "Customer" }, text, firm.now());
+      return until(async () => (await firm.live()).find(({ preview }) => preview === text));
+    }
+    const [gus, hugo] = [await pendingCase("Gus"), await pendingCase("Hugo")];
+    assert.notEqual((await write(hugo.phone, `Where is order #${hugo.number}?`)).case_id, hugo.id);
+    assert.notEqual((await write(newNumber(), `About case ${gus.number}`)).case_id, gus.id);
+    assert.equal((await write(gus.phone, `It is case ${gus.number}`)).case_id, gus.id);
+    await until(() => ana.desk.work.some((one) => one.case_id === gus.id && one.stage === "assigned"));
+    await ana.leave(gus.id, { state: "solved" });
   });
 
   it("is merged, split and linked, and no customer sees another's messages", async () => {

@@ -9,7 +9,7 @@
 //! | [`calendar`], [`policy`], [`sla`] | the pure arithmetic of deadlines |
 //! | [`policies`], [`recalculation`] | stored SLA policies, and new deadlines after a change |
 //! | [`locking`], `changes`, [`content`] | how a transaction reads and changes a case |
-//! | `tracking`, `returning` | how a case follows its conversations, and where it waits when it comes back |
+//! | `tracking`, `quoted_numbers`, `returning` | how a case follows its conversations, and where it waits when it comes back |
 //! | [`actions`], [`relations`], [`side_conversations`] | what staff and rules do with a case |
 //! | [`timers`] | warnings, missed deadlines and reminders |
 //! | [`lists`] | lists, saved views and the backlog by age |
@@ -27,6 +27,7 @@ pub mod locking;
 pub(crate) mod metrics;
 pub mod policies;
 pub mod policy;
+mod quoted_numbers;
 pub mod recalculation;
 pub mod relations;
 pub(crate) mod returning;

@@ -9,7 +9,7 @@ use crate::base::number_blocks::{self, Counter};
 use crate::cases::metrics::{self, CaseEvent};
 use crate::cases::row::Case;
 use crate::cases::state::State;
-use crate::cases::{changes, locking};
+use crate::cases::{changes, locking, quoted_numbers};
 use crate::conversations::conversation::{self, Conversation, Origin, Stage};
 use crate::conversations::tags;
 use crate::conversations::threads::Thread;
@@ -17,11 +17,6 @@ use crate::customers::{companies, contacts};
 use crate::delivery::routing_start::Start;
 use crate::thread_cache::access as thread_cache;
 use crate::{Result, Tx};
-
-/// The numbers in a message that are looked up.
-const QUOTED_MAX: usize = 3;
-/// The digits of a case's number.
-const DIGITS: std::ops::RangeInclusive<usize> = 4..=10;
 
 /// The case of a thread's last conversation, if a new one may continue it.
 pub(crate) async fn continued(tx: &Tx, former: Option<&Conversation>) -> Result<Option<Case>> {
@@ -31,9 +26,7 @@ pub(crate) async fn continued(tx: &Tx, former: Option<&Conversation>) -> Result<
 
 /// The case whose number a text quotes, if that is a case of the same customer. A number alone opens nothing.
 pub(crate) async fn quoted(tx: &Tx, thread: &Thread, domain: &str, text: &str) -> Result<Option<Case>> {
-    let words = text.split(|letter: char| !letter.is_alphanumeric());
-    let numbers = words.filter(|word| DIGITS.contains(&word.len())).filter_map(|word| word.parse().ok());
-    let numbers: Vec<i64> = numbers.take(QUOTED_MAX).collect();
+    let numbers = quoted_numbers::find(text);
     if numbers.is_empty() || contacts::is_new(tx, &thread.contact) {
         return Ok(None);
     }
