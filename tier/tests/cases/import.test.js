@@ -105,6 +105,21 @@ describe("an import", () => {
     assert.match(rows[0].notes[0].message, /no owner/);
   });
 
+  it("takes a message without an author for the request only if it began the case", async () => {
+    const file = [
+      "id,state,email,created,sent,text",
+      "70,open,a@example.com,2026-03-04 09:00,,Where is my order?",
+      "70,open,a@example.com,2026-03-04 09:00,2026-03-04 11:00,This customer is difficult",
+    ];
+    const [request, later] = outcomes(await rowsOf("apply", "cases", file.join("\n")));
+    assert.deepEqual([request, later], ["new", "a message has no author: write customer, agent or note"]);
+    const thread = await threadOf(firm, (await find("70"))[0].id);
+    assert.deepEqual(
+      thread.map(({ author, text }) => [author, text]),
+      [["customer", "Where is my order?"]],
+    );
+  });
+
   it("of contacts reads typed fields and creates companies, and its export comes back unchanged", async () => {
     await firm.admin.call("fields/save", { field: { entity: "contact", label: "Renewal", kind: "date" } });
     const file =

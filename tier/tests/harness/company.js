@@ -161,11 +161,13 @@ export async function company(account, settings = {}) {
   await persist(() =>
     admin.call("Admin/ChangeQueue", { queue: billing, settings: { name: "Billing" }, mask: ["name"] }),
   );
-  // Dialogs and tests read the store's copy, which follows the cluster.
-  await until(async () => {
-    const page = await fetch(`${web}/?domain=${domain}`, { headers: { cookie: account.cookie } });
-    return (await page.text()).includes(`"${billing}"`);
-  });
+  /** Waits for the store's copy of a queue or a touchpoint, which follows the cluster. Dialogs and imports read it. */
+  const copied = (id) =>
+    until(async () => {
+      const page = await fetch(`${web}/?domain=${domain}`, { headers: { cookie: account.cookie } });
+      return (await page.text()).includes(`"id":"${id}"`);
+    });
+  await copied(billing);
   const offered = { to_queue: { queues: [support], accept: { manual: { ring_ms: 120_000 } } } };
 
   async function entrance(channel, mode, settings) {
@@ -186,6 +188,7 @@ export async function company(account, settings = {}) {
     support,
     billing,
     offered,
+    copied,
     live: async () => (await admin.call("live")).conversations.rows,
     async agent(name, queues = [support], role = "agent") {
       const agent = await create("Agent", { name, queues });

@@ -132,6 +132,12 @@ async fn check(db: &Db, mailbox: &TouchpointConfig, case: &ImportedCase) -> Resu
         limits::length("message", &message.text, TEXT_MAX)?;
         limits::name("name", &message.name)?;
         limits::length("id", &message.message_id, limits::VALUE_MAX)?;
+        if message.author == Author::System && !message.is_note {
+            return Err(Error::invalid(wording!(
+                "import_missing_author",
+                "a message has no author: write customer, agent or note"
+            )));
+        }
     }
     let times = case.messages.iter().map(|message| message.sent_at).chain(case.updated_at);
     if times.chain([case.created_at]).any(|at| !(1..=db.now() + DAY_MS).contains(&at)) {
@@ -163,6 +169,13 @@ pub async fn add(tx: &mut Tx, mailbox: &TouchpointConfig, imported: &ImportedCas
     let last_at = messages.last().map(|last| last.sent_at);
     let updated_at = imported.updated_at.or(last_at).unwrap_or_default().max(imported.created_at);
     let touchpoint = cluster_config::settings_of(tx, &mailbox.touchpoint).await?;
+    // The store learns of a new touchpoint a moment after the cluster. Without it, the case would have no queue.
+    if touchpoint.id.is_empty() {
+        return Err(Error::conflict(wording!(
+            "import_mailbox_not_ready",
+            "the mailbox is still being set up: try again in a moment"
+        )));
+    }
     let queue = Some(&imported.queue).filter(|queue| !queue.is_empty()).or(touchpoint.queues.first());
 
     let mut thread = create_thread(tx, mailbox, imported, address).await?;

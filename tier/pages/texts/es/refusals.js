@@ -305,6 +305,8 @@ export const refusals = {
   import_no_state: "«{typed}» no es un estado. Escribe open, pending, on hold, solved o closed.",
   import_no_priority: "«{typed}» no es una prioridad. Escribe un número, o normal, high o urgent.",
   import_no_author: "«{typed}» no es un tipo de autor. Escribe customer, agent o note.",
+  import_missing_author: "Un mensaje no tiene autor. Escribe customer, agent o note.",
+  import_mailbox_not_ready: "El buzón aún se está configurando. Inténtalo de nuevo en un momento.",
   import_unclear_time: "«{typed}» no es una fecha clara. Escríbela con el año primero, como en 2026-03-04 09:15.",
   import_no_date: "La fila no tiene fecha. Rellena la columna created o sent.",
   import_which_mailbox:

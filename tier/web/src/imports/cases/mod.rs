@@ -106,7 +106,7 @@ fn read(job: &Job<'_>, names: &Names, record: &Record, notes: &mut Vec<Problem>)
             "the row has no date: fill the column created or sent"
         )));
     };
-    let message = read_message(record, sent_at.unwrap_or(created_at))?;
+    let message = read_message(record, created_at, sent_at.unwrap_or(created_at))?;
     Ok(ImportedCase {
         external_id: cells::id(record.get(Column::Id)),
         subject: record.get(Column::Subject).to_owned(),
@@ -124,8 +124,10 @@ fn read(job: &Job<'_>, names: &Names, record: &Record, notes: &mut Vec<Problem>)
 }
 
 /// A row without a text has only its case.
-fn read_message(record: &Record, sent_at: i64) -> Result<Option<ImportedMessage>> {
-    let (author, is_note) = cells::author(record.get(Column::Author))?.unwrap_or((Author::Customer, false));
+fn read_message(record: &Record, created_at: i64, sent_at: i64) -> Result<Option<ImportedMessage>> {
+    // An export with one row for each case has the request, and no author. Any later message must name its own.
+    let unnamed = if sent_at == created_at { Author::Customer } else { Author::System };
+    let (author, is_note) = cells::author(record.get(Column::Author))?.unwrap_or((unnamed, false));
     let message = ImportedMessage {
         sent_at,
         author,
