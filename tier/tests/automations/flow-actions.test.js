@@ -5,6 +5,7 @@ import { describe, it } from "node:test";
 import { connect, LOOPBACK } from "../harness/automations/rules.js";
 import { zendesk } from "../harness/automations/zendesk.js";
 import { assertAccessible, needsBrowser, press, see } from "../harness/browser/chromium.js";
+import { caseWhen } from "../harness/cases/company.js";
 import { company } from "../harness/company.js";
 import { assign, chatVisitor, endedRun, flowOf, pathOf, publish, say, step } from "../harness/flows.js";
 import { until } from "../harness/processes.js";
@@ -36,6 +37,29 @@ describe("actions in flows", () => {
     await firm.admin.call("settings/save", { settings: { tags: ["filed"] } });
     return { firm, crm: await connect(firm, await zendesk(), { name: "Help desk" }) };
   }
+
+  it("a flow sets a field of its case, tells it with the case's number, and sets the case to pending", async () => {
+    const firm = await company(account);
+    const field = { entity: "case", label: "Product", kind: "choice", choices: ["Bicycle", "Helmet"] };
+    await firm.admin.call("fields/save", { field });
+    const flow = flowOf([
+      act(
+        "set",
+        { kind: "fields", fields: { product: "{message}" } },
+        { next: "tell", error: "agent" },
+        { wait_s: 60 },
+      ),
+      say("tell", "Case {case.number} is about your {case.fields.product}", "wait"),
+      act("wait", { kind: "state", state: "pending" }, { next: "agent" }, { wait_s: 60 }),
+      assign("agent", "Support"),
+    ]);
+    const visitor = await chatVisitor(await firm.chat({ flow: await publish(firm, flow) }));
+    const answer = await visitor.ask("helmet");
+    const id = await visitor.conversation();
+    const { number, fields, latest } = await caseWhen(firm, id, ({ state }) => state === "pending");
+    assert.equal(answer, `Case ${number} is about your Helmet`);
+    assert.deepEqual([fields, latest.stage], [{ product: "Helmet" }, "ended"]);
+  });
 
   it("a flow makes a ticket and tells its number; its tag and priority reach the agent", async () => {
     const { firm, crm } = await firmWithZendesk();

@@ -195,7 +195,21 @@ pub async fn finish_action(
 ) -> Result {
     let input =
         result.map_or_else(|cause| Input::Failure(format!("the action has failed: {cause}")), Input::Done);
+    refresh_case(tx, id, turn).await?;
     answer(tx, id, turn, input).await.map(drop)
+}
+
+/// Lets the next steps read what an action has changed in the case.
+async fn refresh_case(tx: &mut Tx, id: &ConversationId, turn: i64) -> Result {
+    let (mut thread, mut conversation) = conversation::lock(tx, id).await?;
+    let locked = LockedRun::of(tx, &mut thread, &mut conversation).await?;
+    let Some(mut locked) = locked.filter(|locked| locked.run.turn == turn) else { return Ok(()) };
+    let mut facts = locked.run.facts.clone();
+    variables::add_case(locked.tx, locked.thread, locked.conversation, &mut facts).await?;
+    if facts != locked.run.facts {
+        locked.apply(Input::Facts(Box::new(facts))).await?;
+    }
+    Ok(())
 }
 
 /// Sets the deadline for a result that will be posted later.
