@@ -12,6 +12,7 @@ import {
   caseOf,
   caseWhen,
   MINUTE_MS,
+  simulatedMailbox,
   threadOf,
 } from "../harness/cases/company.js";
 import { companyWithClock, HOUR_MS } from "../harness/clock.js";
@@ -61,6 +62,53 @@ describe("deadlines", () => {
       alerts.map(({ event, name }) => [event, name]),
       [["sla_warning", "first_reply"]],
     );
+  });
+
+  it("follow the customer's company, and that company's fields", async () => {
+    const firm = await companyWithClock();
+    const { admin } = firm;
+    await admin.call("fields/save", { field: { entity: "company", label: "Plan", kind: "choice", choices: ["Gold"] } });
+    const addCompany = async (company) => (await admin.call("companies/save", { company })).id;
+    const acme = await addCompany({ name: "Acme", domains: ["acme.test"] });
+    const globex = { name: "Globex", domains: ["globex.test"] };
+    globex.id = await addCompany(globex);
+    for (const [name, hours, applies_to] of [
+      ["Acme's contract", 1, { companies: [acme] }],
+      ["Gold", 2, { company_fields: { plan: "Gold" } }],
+      ["Standard", 8, {}],
+    ])
+      await admin.call("sla-policies/save", {
+        policy: { name, applies_to, resolution: calendarTime(hours * HOUR_MS) },
+      });
+
+    const created_at = firm.now();
+    const cases = ["a@acme.test", "b@globex.test"].map((email) => ({
+      external_id: email,
+      customer_email: email,
+      created_at,
+    }));
+    const outcomes = await admin.call("cases/import", { touchpoint: await simulatedMailbox(firm), cases });
+    const [ofAcme, ofGlobex] = outcomes.map(({ stored }) => stored.id);
+    const dueAfter = (id, hours) => caseWhen(firm, id, ({ due_at }) => due_at === created_at + hours * HOUR_MS);
+    assert.equal((await dueAfter(ofAcme, 1)).policy_name, "Acme's contract");
+    assert.equal((await dueAfter(ofGlobex, 8)).policy_name, "Standard");
+
+    await addCompany({ ...globex, fields: { plan: "gold" } });
+    assert.equal((await dueAfter(ofGlobex, 2)).policy_name, "Gold");
+    await admin.call("contacts/set-company", { id: (await caseOf(firm, ofAcme)).contact, company: globex.id });
+    assert.equal((await dueAfter(ofAcme, 2)).policy_name, "Gold");
+  });
+
+  it("of a later policy count from the unanswered request of a case that was only taken", async () => {
+    const firm = await companyWithClock();
+    const created_at = firm.now() - HOUR_MS;
+    const messages = [{ sent_at: created_at, author: "customer", text: "Where is my order?" }];
+    const cases = [{ external_id: "1", customer_email: "ida@example.com", created_at, messages }];
+    const [{ stored }] = await firm.admin.call("cases/import", { touchpoint: await simulatedMailbox(firm), cases });
+    await (await agentAtDesk(firm, "Ana")).take(stored.id);
+    await firm.admin.call("sla-policies/save", { policy: { name: "Late", first_reply: calendarTime(4 * HOUR_MS) } });
+    const timed = await caseWhen(firm, stored.id, ({ policy_name }) => policy_name);
+    assert.equal(dueAt(timed, "first_reply"), created_at + 4 * HOUR_MS);
   });
 
   it("warn once and are missed once, while instances are killed", needsPostgres, async (test) => {

@@ -61,10 +61,13 @@ async fn take_replies_from_conversation(tx: &Tx, case: &mut Case) -> Result {
     };
     let Some(conversation) = thread.conversation(&case.conversation) else { return Ok(()) };
     let sla = &mut case.sla.0;
-    sla.has_reply |= conversation.totals.first_reply_at.is_some()
+    let has_reply = conversation.totals.first_reply_at.is_some()
         || conversation.legs.iter().any(|leg| leg.first_reply_at.is_some());
+    sla.has_reply |= has_reply;
     if case.state == State::Open && thread.thread.is_open_for(&case.conversation) {
-        sla.awaits_since = conversation.row.waits_since;
+        // The customer may still await the reply to an earlier conversation, such as an imported one.
+        let earlier = sla.awaits_since.filter(|_| case.conversation_count > 1 && !has_reply);
+        sla.awaits_since = earlier.or(conversation.row.waits_since);
     } else if !conversation.row.agent.is_empty() && conversation.totals.unanswered_since.is_none() {
         sla.awaits_since = None;
     }
