@@ -170,7 +170,8 @@ describe("the Cases screen", needsBrowser, () => {
     await caseWhen(firm, fourth.id, ({ owner }) => owner === ana.agent);
     await link(page, "My cases 1").waitFor();
     await link(page, "Pending 2").click();
-    await listsCases(page, "First", "Second");
+    // The two were changed at the same time, so either may have waited longer.
+    await until(async () => String((await subjects(page)).sort()) === "First,Second");
     await pressKeys(page, "Control+a", "a");
     await pressKeys(page, "t", "Enter");
     await submit(page, { Outage: true });

@@ -14,15 +14,21 @@ export async function companyWithClock(args, store, settings) {
   const account = await setUp(server.web, await server.link());
   const firm = await company(account, settings);
   let aheadMs = 0;
-  const shown = async () =>
-    Number((await (await fetch(server.web, { headers: { cookie: account.cookie } })).text()).match(/"now":(\d+)/)[1]);
+  let { cookie } = account;
+  const newSession = (email = "admin@example.com") => signIn(server.web, "password", { email, password: PASSWORD });
+
+  /** The time on the staff's page. It has none once the clock has ended the session. */
+  async function shown() {
+    const page = await fetch(server.web, { headers: { cookie } });
+    const now = (await page.text()).match(/"now":(\d+)/)?.[1];
+    if (!now) cookie = await newSession();
+    return Number(now);
+  }
+
   return Object.assign(firm, {
     now: () => Date.now() + aheadMs,
     /** A user with a new session, for a test whose days outlast the old one. */
-    async signInAgain(email = "admin@example.com") {
-      const cookie = await signIn(server.web, "password", { email, password: PASSWORD });
-      return user({ web: server.web, cookie }, firm.domain);
-    },
+    signInAgain: async (email) => user({ web: server.web, cookie: await newSession(email) }, firm.domain),
     async advance(ms) {
       aheadMs += ms;
       const wanted = firm.now();

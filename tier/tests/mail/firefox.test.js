@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { afterEach, describe, it } from "node:test";
-import { assertNoErrors, control, needsFirefox, open } from "../harness/browser/firefox.js";
+import { assertNoErrors, needsFirefox, open, withAlt } from "../harness/browser/firefox.js";
 import { company, PASSWORD } from "../harness/company.js";
 import { ANA, LOOPBACK, mailServer, needsMail } from "../harness/mail/servers.js";
 import { sharedAccount } from "../harness/shared-account.js";
@@ -28,7 +28,9 @@ describe("the editor of e-mails in Firefox", { skip: needsFirefox.skip || needsM
     await keyboard.type(`${PASSWORD}\n`);
     await page.waitForSelector("header nav");
     await mail.send({});
-    await control(page, "button", "Accept").click();
+    // On a busy machine, a click by the button's accessible name can miss an offer that is on the screen.
+    await page.waitForSelector(".offer .primary");
+    await withAlt(page, "a");
     await page.locator(".email-editor .rich").click();
     await keyboard.type("See www.shop.test, or help@shop.test\n> Quoted\n\nIndented");
     await withControl("]");
