@@ -19,6 +19,9 @@ export class CaseTable {
   position = { id: "", index: 0 };
   /** The request whose rows are drawn. */
   #drawn = "";
+  /** @type {Api.CaseRow[] | undefined} */
+  #drawnRows;
+  #drawnColumns = "";
   /** Moving rows moves the focus, which must not change the position. */
   #isDrawing = false;
 
@@ -166,8 +169,19 @@ export class CaseTable {
     }
   }
 
-  /** @param {Child} whenEmpty */
+  /** The rows are slow to draw, so a new count or selection leaves them as they are. @param {Child} whenEmpty */
   draw(whenEmpty) {
+    const columns = columnsNamed(this.list.columns);
+    const names = String(columns.map(({ name }) => name));
+    const { rows } = this.list;
+    if (!rows.length || rows !== this.#drawnRows || names !== this.#drawnColumns) this.#drawRows(columns, whenEmpty);
+    this.#drawnRows = rows;
+    this.#drawnColumns = names;
+    this.#tickBoxes();
+  }
+
+  /** @param {import("./columns.js").Column[]} columns @param {Child} whenEmpty */
+  #drawRows(columns, whenEmpty) {
     const { rows, view, answered } = this.list;
     const isFirstDraw = this.#drawn === "";
     const isOtherList = !isFirstDraw && this.#drawn !== answered;
@@ -179,7 +193,6 @@ export class CaseTable {
     }
     const { current } = this;
     if (current) this.position = { id: current.id, index: rows.indexOf(current) };
-    const columns = columnsNamed(this.list.columns);
     const lines = rows.map((row, index) => this.#line(row, index, columns));
     const table = h(
       "table",
@@ -190,7 +203,6 @@ export class CaseTable {
     this.#isDrawing = true;
     patch(this.element, rows.length ? table : whenEmpty);
     this.#isDrawing = false;
-    this.#tickBoxes();
     if (hadFocus) this.#focusCurrent(isFirstDraw);
   }
 }

@@ -1,6 +1,8 @@
 // The time in which the views of the Cases screen open, on PostgreSQL with a large centre's cases.
 // Usage: node tests/benchmarks/case-views.js [CASES [UNSOLVED]]
 
+import { setTimeout as sleep } from "node:timers/promises";
+import { needsBrowser } from "../harness/browser/chromium.js";
 import { DAY_MS, simulatedMailbox } from "../harness/cases/company.js";
 import { company, setUp } from "../harness/company.js";
 import { addQueues } from "../harness/people.js";
@@ -12,6 +14,8 @@ const UNSOLVED = Number(process.argv[3] ?? 50_000);
 const ORIGINALS = 100;
 const QUEUES = 20;
 const RUNS = 11;
+/** The pause between two clicks, in which a view gets its count. */
+const READING_MS = 700;
 
 /** Copies the originals of a table, with other values in some columns. `n` counts the copies. */
 async function copy(database, table, values) {
@@ -72,15 +76,54 @@ async function fillCentre() {
   return { admin: firm.admin, ana, queue: queues[0] };
 }
 
-async function timed(call) {
+/** The table's cells for a measurement that returns milliseconds. */
+async function repeated(measure) {
   const times = [];
-  while (times.length < RUNS) {
-    const start = performance.now();
-    await call();
-    times.push(Math.round(performance.now() - start));
-  }
+  while (times.length < RUNS) times.push(Math.round(await measure()));
   const sorted = times.toSorted((one, other) => one - other);
   return `${times[0]} | ${sorted[RUNS >> 1]} | ${sorted.at(-1)}`;
+}
+
+const timed = (call) =>
+  repeated(async () => {
+    const start = performance.now();
+    await call();
+    return performance.now() - start;
+  });
+
+/** In the page: the time from a click on a view until the frame that has its rows is drawn. */
+async function clickView(id) {
+  const firstRow = () => document.querySelector("td.subject a")?.href;
+  const nextFrame = () => new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
+  const [former, start] = [firstRow(), performance.now()];
+  document.querySelector(`.case-views a[href*="view=${id}"]`).click();
+  while (!firstRow() || firstRow() === former) {
+    if (performance.now() - start > 30_000) throw new Error(`the view '${id}' has no rows of its own`);
+    await nextFrame();
+  }
+  await nextFrame();
+  return performance.now() - start;
+}
+
+/** Each view is opened from another, whose first row differs. */
+async function measureInBrowser(ana, admin) {
+  for (const [name, user, view, other] of [
+    ["all unsolved", admin, "unsolved", "solved"],
+    ["solved", admin, "solved", "unsolved"],
+    ["an agent's waiting cases", ana, "waiting", "all"],
+  ]) {
+    const page = await user.page("/cases");
+    await page.locator("td.subject").first().waitFor();
+    async function open() {
+      await page.locator(`.case-views a[href*="view=${other}"]`).click();
+      await sleep(READING_MS);
+      const ms = await page.evaluate(clickView, view);
+      await sleep(READING_MS);
+      return ms;
+    }
+    console.log(`| in a browser: ${name} | ${await repeated(open)} |`);
+    await page.close();
+  }
 }
 
 try {
@@ -110,6 +153,7 @@ try {
     console.log(`| ${name} | ${await timed(open)} |`);
   }
   console.log(`| the backlog in Live | ${await timed(() => admin.call("cases/backlog"))} |`);
+  if (!needsBrowser.skip) await measureInBrowser(ana, admin);
 } finally {
   await cleanUp();
 }
