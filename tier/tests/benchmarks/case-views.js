@@ -56,7 +56,8 @@ async function fillCentre() {
   const createdAt = `${now} - (${CASES} - n) * 30000`;
   // No view shows the older solved cases, so their many customers need not exist.
   const contact = `CASE WHEN ${isUnsolved} OR n > ${CASES - UNSOLVED} THEN original.contact ELSE 'contact-' || n END`;
-  await copy(database, "conversation", { id, case_id: id, contact, started_at: createdAt });
+  // Otherwise the server would spend the whole run on a search index of the copies.
+  await copy(database, "conversation", { id, case_id: id, contact, started_at: createdAt, is_indexed: "1" });
   await copy(database, "support_case", {
     id,
     conversation: id,
@@ -93,15 +94,16 @@ const timed = (call) =>
 
 /** In the page: the time from a click on a view until the frame that has its rows is drawn. */
 async function clickView(id) {
-  const firstRow = () => document.querySelector("td.subject a")?.href;
-  const nextFrame = () => new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
+  const table = document.querySelector(".case-rows");
+  const firstRow = () => table.querySelector("td.subject a")?.href;
   const [former, start] = [firstRow(), performance.now()];
-  document.querySelector(`.case-views a[href*="view=${id}"]`).click();
-  while (!firstRow() || firstRow() === former) {
-    if (performance.now() - start > 30_000) throw new Error(`the view '${id}' has no rows of its own`);
-    await nextFrame();
-  }
-  await nextFrame();
+  await new Promise((resolve, reject) => {
+    const observer = new MutationObserver(() => firstRow() !== former && resolve(observer.disconnect()));
+    observer.observe(table, { childList: true, subtree: true });
+    setTimeout(() => reject(new Error(`the view '${id}' has no rows of its own`)), 30_000);
+    document.querySelector(`.case-views a[href*="view=${id}"]`).click();
+  });
+  await new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
   return performance.now() - start;
 }
 
