@@ -106,18 +106,21 @@ describe("an import", () => {
   });
 
   it("takes a message without an author for the request only if it began the case", async () => {
-    const file = [
-      "id,state,email,created,sent,text",
-      "70,open,a@example.com,2026-03-04 09:00,,Where is my order?",
-      "70,open,a@example.com,2026-03-04 09:00,2026-03-04 11:00,This customer is difficult",
-    ];
-    const [request, later] = outcomes(await rowsOf("apply", "cases", file.join("\n")));
-    assert.deepEqual([request, later], ["new", "a message has no author: write customer, agent or note"]);
-    const thread = await threadOf(firm, (await find("70"))[0].id);
-    assert.deepEqual(
-      thread.map(({ author, text }) => [author, text]),
-      [["customer", "Where is my order?"]],
-    );
+    const refused = "a message has no author: write customer, agent or note";
+    const [early, late] = ["2026-03-04 09:00", "2026-03-04 11:00"];
+    for (const [id, columns, first, second, expected, stored] of [
+      ["70", "created,sent", `${early},`, `${early},${late}`, ["new", refused], [["customer", "Request"]]],
+      ["71", "created", early, early, ["new", refused], [["customer", "Request"]]],
+      ["72", "sent", early, late, [refused, refused], []],
+    ]) {
+      const row = (times, text) => `${id},open,a@example.com,${times},${text}`;
+      const file = [`id,state,email,${columns},text`, row(first, "Request"), row(second, "Remark")].join("\n");
+      assert.deepEqual(outcomes(await rowsOf("apply", "cases", file)), expected, columns);
+      assert.equal(outcomes(await rowsOf("apply", "cases", file))[1], refused, `${columns}, repeated`);
+      const threads = await Promise.all((await find(id)).map((found) => threadOf(firm, found.id)));
+      const messages = threads.flat().map(({ author, text }) => [author, text]);
+      assert.deepEqual(messages, stored, columns);
+    }
   });
 
   it("of contacts reads typed fields and creates companies, and its export comes back unchanged", async () => {

@@ -98,6 +98,15 @@ pub fn other_customer() -> Error {
     Error::conflict(wording!("import_other_customer", "a case with this id belongs to another customer"))
 }
 
+/// The refusal of a message that could be the customer's, a reply or a note.
+#[must_use]
+pub fn missing_author() -> Error {
+    Error::invalid(wording!(
+        "import_missing_author",
+        "a message has no author: write customer, agent or note"
+    ))
+}
+
 /// What an import of a case would add.
 #[derive(Debug, Clone, Copy)]
 #[allow(missing_docs)]
@@ -133,10 +142,7 @@ async fn check(db: &Db, mailbox: &TouchpointConfig, case: &ImportedCase) -> Resu
         limits::name("name", &message.name)?;
         limits::length("id", &message.message_id, limits::VALUE_MAX)?;
         if message.author == Author::System && !message.is_note {
-            return Err(Error::invalid(wording!(
-                "import_missing_author",
-                "a message has no author: write customer, agent or note"
-            )));
+            return Err(missing_author());
         }
     }
     let times = case.messages.iter().map(|message| message.sent_at).chain(case.updated_at);

@@ -27,7 +27,7 @@ pub(super) async fn run(job: &Job<'_>, records: &[Record], step: Step, part: &mu
     let mut writes: Vec<Write<'_>> = Vec::new();
     for record in records {
         let mut row = Row::of(record);
-        match check_row(job, &names, record, &mut row).await {
+        match check_row(job, &names, record, &writes, &mut row).await {
             Ok((mailbox, case)) if row.has_effect() => {
                 let write = Write { mailbox, case, places: vec![part.rows.len()] };
                 gather(&mut writes, write).or_else(|problem| row.refuse(problem))?;
@@ -73,6 +73,7 @@ async fn check_row<'a>(
     job: &Job<'_>,
     names: &'a Names,
     record: &Record,
+    earlier: &[Write<'_>],
     row: &mut Row,
 ) -> Result<(&'a TouchpointConfig, ImportedCase)> {
     record.check()?;
@@ -80,6 +81,11 @@ async fn check_row<'a>(
     let case = read(job, names, record, &mut row.notes)?;
     row.name = super::report::shown(format!("{} {}", case.external_id, case.subject).trim());
     let missing = import::preview(job.store, mailbox, &case).await?;
+    let is_first_row =
+        missing.is_new && earlier.iter().all(|other| other.case.external_id != case.external_id);
+    if !is_first_row && missing.has_new_messages && record.get(Column::Author).is_empty() {
+        return Err(import::missing_author().into());
+    }
 
     let mut changes = Changes::default();
     if missing.is_new {
@@ -126,7 +132,8 @@ fn read(job: &Job<'_>, names: &Names, record: &Record, notes: &mut Vec<Problem>)
 /// A row without a text has only its case.
 fn read_message(record: &Record, created_at: i64, sent_at: i64) -> Result<Option<ImportedMessage>> {
     // An export with one row for each case has the request, and no author. Any later message must name its own.
-    let unnamed = if sent_at == created_at { Author::Customer } else { Author::System };
+    let is_request = sent_at == created_at && !record.get(Column::Created).is_empty();
+    let unnamed = if is_request { Author::Customer } else { Author::System };
     let (author, is_note) = cells::author(record.get(Column::Author))?.unwrap_or((unnamed, false));
     let message = ImportedMessage {
         sent_at,
