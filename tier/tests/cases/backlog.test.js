@@ -260,6 +260,8 @@ describe("the Cases screen", needsBrowser, () => {
     await focused(button(dialog, "Merge"));
     await pressKeys(page, "Enter");
     await see(page.locator(".head"), `#${second.number}`);
+    // The socket can bring the new number before the dialog closes, and an open dialog turns the shortcuts off.
+    await page.locator("dialog").waitFor({ state: "detached" });
 
     await pressKeys(page, "Alt+w");
     await press(dialog, "Continue without sending");
