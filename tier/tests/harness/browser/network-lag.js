@@ -1,13 +1,19 @@
 // A slow, uneven line between a page and its server. It shows the tests, and the pages, that rely on a quick answer.
 
-/** Runs in the page. Each call and each message of a socket waits up to `mostMs`; a socket keeps its order. */
+/** Runs in the page. Each request, answer and message of a socket waits up to `mostMs`; a socket keeps its order. */
 export function addLag(mostMs) {
   const wait = window.setTimeout.bind(window);
   const pause = () => new Promise((wake) => wait(wake, Math.random() * mostMs));
 
   const fetchAtOnce = window.fetch.bind(window);
-  window.fetch = (path, options) =>
-    options?.keepalive ? fetchAtOnce(path, options) : pause().then(() => fetchAtOnce(path, options));
+  window.fetch = async (path, options) => {
+    if (options?.keepalive) return fetchAtOnce(path, options);
+    await pause();
+    const response = await fetchAtOnce(path, options);
+    // The socket can show the result of a call before its answer has closed the dialog.
+    await pause();
+    return response;
+  };
 
   // The close waits too, or it would overtake the last message.
   const turns = new WeakMap();
