@@ -8,6 +8,7 @@ mod automations;
 mod bots;
 mod caches;
 mod calls;
+mod case_import;
 mod connections;
 mod conversations;
 mod customers;
