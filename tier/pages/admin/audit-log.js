@@ -30,7 +30,7 @@ function reference(action, id, domain) {
   const isAboutContact = action.startsWith("contacts/") || action === "download/person";
   if (isAboutContact) return h("a", { href: url(`/contacts/${id}`) }, t("contact"));
   // A case has the id of its first conversation.
-  const isAboutCase = /^cases\/(merge|split|link)$/.test(action);
+  const isAboutCase = /^cases\/(update|merge|split|link)$/.test(action);
   if (!isAboutCase && !ABOUT_CONVERSATION.test(action)) return null;
   // A link into another workspace needs a full page load.
   const target = domain === directory.domain.id ? null : "_self";

@@ -138,6 +138,26 @@ describe("a case", () => {
       );
   });
 
+  it("has its changes in the audit log without their values, but not its daily changes of state", async () => {
+    const { id } = await answered("Lea", { state: "pending" });
+    for (const update of [
+      { queue: firm.billing, owner: "" },
+      { state: "on_hold", priority: 3, subject: "Lea's secret" },
+      { state: "solved" },
+      { state: "closed" },
+    ])
+      await firm.admin.call("cases/update", { id, update });
+    const entries = (await firm.admin.call("audit")).rows.filter(({ subject }) => subject.includes(id));
+    assert.deepEqual(
+      entries.map(({ action, subject }) => [action, subject.replace(`${firm.domain}, ${id}, `, "")]).reverse(),
+      [
+        ["cases/update", `${firm.billing}, case without owner`],
+        ["cases/update", "case priority, case subject"],
+        ["cases/update", "case closed"],
+      ],
+    );
+  });
+
   it("reopens for some days after it is solved, and then a new one starts", async () => {
     const { id, write } = await answered("Kim", { state: "solved" });
     await firm.advance(3 * DAY_MS);

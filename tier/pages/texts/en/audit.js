@@ -132,6 +132,7 @@ export const staff = {
   "audit_action.companies/delete": "Deleted a company",
 
   // Cases
+  "audit_action.cases/update": "Changed a case",
   "audit_action.cases/merge": "Merged two cases",
   "audit_action.cases/split": "Split a case",
   "audit_action.cases/link": "Linked or unlinked two cases",
@@ -161,6 +162,12 @@ export const staff = {
   "subject.command line": "The command line",
   "subject.rule on": "On",
   "subject.rule off": "Off",
+  "subject.case closed": "Closed",
+  "subject.case without owner": "No owner",
+  "subject.case priority": "Priority",
+  "subject.case company": "Company",
+  "subject.case subject": "Subject",
+  "subject.case fields": "Fields",
   "subject.further failures are left out for up to an hour": "Further failures are left out for up to an hour",
   "refusal.WRONG_PASSWORD": "Wrong password",
   "refusal.DISABLED": "User is disabled",

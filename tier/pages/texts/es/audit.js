@@ -133,6 +133,7 @@ export const staff = {
   "audit_action.companies/delete": "Eliminó una empresa",
 
   // Cases
+  "audit_action.cases/update": "Cambió un caso",
   "audit_action.cases/merge": "Fusionó dos casos",
   "audit_action.cases/split": "Dividió un caso",
   "audit_action.cases/link": "Vinculó o desvinculó dos casos",
@@ -162,6 +163,12 @@ export const staff = {
   "subject.command line": "La línea de comandos",
   "subject.rule on": "Activada",
   "subject.rule off": "Desactivada",
+  "subject.case closed": "Cerrado",
+  "subject.case without owner": "Sin responsable",
+  "subject.case priority": "Prioridad",
+  "subject.case company": "Empresa",
+  "subject.case subject": "Asunto",
+  "subject.case fields": "Campos",
   "subject.further failures are left out for up to an hour":
     "Los fallos siguientes se omiten durante una hora como máximo",
   "refusal.WRONG_PASSWORD": "Contraseña incorrecta",

@@ -7,8 +7,11 @@ use crate::staff::Caller;
 use messages::Store;
 use messages::accounts::audit;
 use messages::base::limits;
+use messages::cases::actions::Update;
+use messages::cases::state::State;
 use messages::lists::conversation_lists;
 use messages::staff::users::User;
+use serde::Deserialize;
 use serde_json::Value;
 use std::collections::BTreeMap;
 
@@ -25,7 +28,7 @@ const EXEMPT: &str = "agents templates users entrances audit failures live live/
     live/layout live/save-layout agents/load conversations/total set-aside set-aside/count \
     reports/library reports/choices reports/ask reports/schedules report-keys daily-limits \
     contacts/search contacts/get contacts/related contacts/create me/hand-back \
-    cases cases/count cases/views cases/get cases/messages cases/update cases/ask cases/take cases/take-next \
+    cases cases/count cases/views cases/get cases/messages cases/ask cases/take cases/take-next \
     cases/backlog companies companies/get contacts/list sla-policies me/load \
     conversations/inbox conversations/send conversations/history Supervisor/ExplainWait";
 const EXEMPT_PREFIXES: [&str; 3] = ["AgentDesk/", "Admin/List", "Admin/Get"];
@@ -39,6 +42,8 @@ const OWN_SUBJECTS: &[(&str, &str)] = &[
     ("people/", "/people"),
     ("contacts/erase", "/also"),
     ("cases/link", "/other"),
+    ("cases/update", "/update/owner"),
+    ("cases/update", "/update/queue"),
     ("cases/save-view", "/view/name"),
     ("companies/save", "/company/name"),
     ("sla-policies/save", "/policy/name"),
@@ -84,9 +89,31 @@ fn texts_at<'a>(input: &'a Input, field: &str) -> Vec<&'a str> {
     }
 }
 
+/// Whether a request only moves a case between the states of daily work. The case's thread shows who did that.
+fn only_changes_state(update: &Update) -> bool {
+    let Update { state, until, last_text, .. } = *update;
+    state.is_some_and(|state| state != State::Closed)
+        && *update == Update { state, until, last_text, ..Update::default() }
+}
+
+/// What a request changes in a case, without the values, which could be a customer's data.
+fn changed_parts(update: &Update) -> Vec<&'static str> {
+    let parts = [
+        ("case closed", update.state == Some(State::Closed)),
+        ("case without owner", update.owner.as_deref() == Some("")),
+        ("case priority", update.priority.is_some()),
+        ("case company", update.company.is_some()),
+        ("case subject", update.subject.is_some()),
+        ("case fields", !update.fields.is_empty()),
+    ];
+    parts.into_iter().filter_map(|(part, is_changed)| is_changed.then_some(part)).collect()
+}
+
 /// The subject of a request's entry; `None` if the request is exempt.
 pub(crate) async fn subject(caller: &Caller, name: &str, input: &Input) -> Result<Option<String>> {
-    if !covers(name) {
+    let case_update =
+        (name == "cases/update").then(|| Update::deserialize(&input.0["update"]).ok()).flatten();
+    if !covers(name) || case_update.as_ref().is_some_and(only_changes_state) {
         return Ok(None);
     }
     let mut parts = vec![caller.domain.id.as_str()];
@@ -100,6 +127,7 @@ pub(crate) async fn subject(caller: &Caller, name: &str, input: &Input) -> Resul
     if name.starts_with("rules/") {
         parts.extend(input.0["is_enabled"].as_bool().map(|is_on| if is_on { "rule on" } else { "rule off" }));
     }
+    parts.extend(case_update.as_ref().map(changed_parts).unwrap_or_default());
     // Each part is cut, so that a long one cannot push another out.
     let parts = parts.into_iter().filter(|part| !part.is_empty());
     let mut parts: Vec<String> = parts.map(|part| format!("{part:.*}", limits::NAME_MAX)).collect();
