@@ -8,6 +8,7 @@ import { assertAccessible, fill, log, needsBrowser, press, see, submit } from ".
 import { company, user } from "../harness/company.js";
 import { LOOPBACK, mailServer, needsMail } from "../harness/mail/servers.js";
 import { until } from "../harness/processes.js";
+import { NOON_ZONE } from "../harness/reports/company.js";
 import { sharedAccount } from "../harness/shared-account.js";
 
 const DAY_MS = 86_400_000;
@@ -170,8 +171,7 @@ describe("the administration of cases", needsBrowser, () => {
     const { id: conversation, case_id: id } = await firm.talk();
     await firm.admin.call("cases/update", { id, update: { fields: { product: "Helmet" } } });
 
-    const page = await firm.admin.page("/admin/macros");
-
+    const page = await firm.admin.page("/admin/macros", { timezoneId: NOON_ZONE });
     await follow(page, /^Reply and solve/);
     await press(page, "Add a row");
     await fill(page.locator(".condition"), { Field: "Case field" });
