@@ -23,6 +23,10 @@ type TextKey =
   | keyof typeof import("./texts/en/imports.js").staff
   | keyof typeof import("./texts/en/live.js").staff
   | keyof typeof import("./texts/en/mail-editor.js").staff
+  | keyof typeof import("./texts/en/organisation/administration.js").staff
+  | keyof typeof import("./texts/en/organisation/provisioning.js").staff
+  | keyof typeof import("./texts/en/organisation/rights.js").staff
+  | keyof typeof import("./texts/en/organisation/second-factor.js").staff
   | keyof typeof import("./texts/en/reports.js").staff
   | keyof typeof import("./texts/en/settings.js").staff
   | keyof typeof import("./texts/en/sign-in.js").staff
@@ -123,6 +127,8 @@ interface Field {
   endings?: string[];
   placeholder?: string;
   choices?: Choice[];
+  /** The label of the button that adds one of its rows. */
+  addLabel?: string;
   /** The fields of each row. */
   fields?: Field[];
   /** Shows the field only for some values of the others. */

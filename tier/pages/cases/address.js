@@ -27,6 +27,7 @@ const IS_SET = {
   is_mine: (value) => value === true,
   queues: isList,
   owners: isList,
+  teams: isList,
   channels: isList,
   priority_min: (value) => Number.isInteger(value) && value > 0,
   due_within_minutes: (value) => Number.isInteger(value) && value >= 0,

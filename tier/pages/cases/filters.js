@@ -7,6 +7,7 @@ import { icon } from "../lib/icons.js";
 import { span, t, word } from "../lib/text.js";
 import { caseStateName } from "../shell/case-labels.js";
 import { CHANNELS } from "../shell/labels.js";
+import { has, readsContacts, teamChoices, teamName } from "../shell/rights.js";
 import { call, directory } from "../shell/session.js";
 import { queueName, STATES } from "./case-row.js";
 import { askPriority, pickChoice, pickOwner, pickQueue } from "./pickers.js";
@@ -73,6 +74,7 @@ const deletedFieldCondition = (name) => ({
 /** @param {Filter} filter @returns {Condition[]} */
 function conditions(filter) {
   const { tags } = directory.domain.settings;
+  const teams = has("conversations.view") ? teamChoices("conversations.view") : [];
   const fields = definedFields(directory.fields, "case").filter((one) => customFieldChoices(one).length > 0);
   const deletedFields = Object.keys(filter.fields ?? {}).filter((name) => !fields.some((one) => one.name === name));
   return [
@@ -84,6 +86,14 @@ function conditions(filter) {
       isList: true,
       ask: pickOwner,
       text: (id) => (id ? (names.get(id) ?? "…") : t("customer_case_no_owner")),
+    },
+    {
+      name: "teams",
+      label: t("agent_team"),
+      isList: true,
+      isHidden: !teams.length,
+      ask: (label) => pickChoice(label, teams),
+      text: (id) => teamName(id) || "–",
     },
     { name: "channels", label: t("channel"), isList: true, ...among(CHANNELS, (name) => word("channel", name)) },
     {
@@ -101,7 +111,7 @@ function conditions(filter) {
     {
       name: "company",
       label: t("company"),
-      isHidden: !directory.has_companies,
+      isHidden: !directory.has_companies || !readsContacts(),
       ask: async (label) => (await pickCompany(label, false))?.id,
       text: (id) => names.get(id) ?? "…",
     },

@@ -5,6 +5,7 @@ import { focus, h, patch } from "../lib/dom.js";
 import { number, t } from "../lib/text.js";
 import { attempt, button, empty, iconButton } from "../lib/ui.js";
 import { caseUrl } from "../shell/case-labels.js";
+import { changesConversations } from "../shell/rights.js";
 import { directory, navigate, on } from "../shell/session.js";
 import { ORDERS, readAddress } from "./address.js";
 import { openBulkMenu } from "./bulk-actions.js";
@@ -33,6 +34,12 @@ const KEYS = [
   ["V", "backlog_views"],
   ["← →", "page"],
 ];
+
+/** @param {TextKey} action */
+function isOffered(action) {
+  if (action.startsWith("backlog_take")) return Boolean(directory.agent);
+  return changesConversations() || (action !== "keys_select" && action !== "actions");
+}
 
 /** The list and the row at which the user left the screen. @type {{address: CaseList["address"], position: CaseTable["position"]} | undefined} */
 let left;
@@ -289,7 +296,7 @@ export class ListScreen {
   #drawFooter() {
     const { rows, total, page, filter, address } = this.list;
     const offset = address.offset ?? 0;
-    const keys = KEYS.filter(([, action]) => directory.agent || !action.startsWith("backlog_take"));
+    const keys = KEYS.filter(([, action]) => isOffered(action));
     const range = `${number(offset + 1)}–${number(offset + rows.length)}`;
     const place = total === undefined ? range : t("backlog_range", { range, total: countText(total, filter) });
     /** @param {"back" | "next"} sign @param {TextKey} label @param {unknown} isPossible @param {() => unknown} turn */

@@ -6,6 +6,7 @@ import { icon } from "../lib/icons.js";
 import { t } from "../lib/text.js";
 import { attempt } from "../lib/ui.js";
 import { caseUrl } from "../shell/case-labels.js";
+import { changesConversations } from "../shell/rights.js";
 import { caseTitle } from "./case-row.js";
 import { columnsNamed } from "./columns.js";
 import { hasFinishedCases } from "./views.js";
@@ -50,6 +51,7 @@ export class CaseTable {
 
   /** @param {Api.CaseRow[]} rows */
   select(rows) {
+    if (!changesConversations()) return;
     this.selection.set(/** @type {Json} */ (rows));
   }
 
@@ -80,7 +82,7 @@ export class CaseTable {
     const target = { ArrowDown: index + 1, ArrowUp: index - 1, Home: 0, End: rows.length - 1 }[key];
     if (target !== undefined) return () => this.#moveTo(target);
     if (repeat) return undefined;
-    const toggle = () => current && this.selection.toggle(current.id, shiftKey);
+    const toggle = () => changesConversations() && current && this.selection.toggle(current.id, shiftKey);
     /** @type {Record<string, () => unknown>} */
     const actions = { x: toggle, " ": toggle, escape: () => this.select([]), ...this.keys };
     return actions[key.toLowerCase()];
@@ -114,11 +116,12 @@ export class CaseTable {
     return h(
       "tr",
       {},
-      h(
-        "th",
-        { class: "tick", scope: "col" },
-        h("input", { type: "checkbox", "aria-label": t("select_all"), onclick }),
-      ),
+      changesConversations() &&
+        h(
+          "th",
+          { class: "tick", scope: "col" },
+          h("input", { type: "checkbox", "aria-label": t("select_all"), onclick }),
+        ),
       h("th", { scope: "col" }, t("subject")),
       columns.map((column) => this.#heading(column)),
     );
@@ -150,7 +153,7 @@ export class CaseTable {
     return h(
       "tr",
       { key: row.id, class: isCurrent ? "is-current" : null, onclick: () => this.#moveTo(index) },
-      h("td", "tick", box),
+      changesConversations() && h("td", "tick", box),
       h("td", "subject", link),
       columns.map(({ name, label, cell }) =>
         h("td", { key: name, "data-column": name, "data-label": label }, cell(row)),

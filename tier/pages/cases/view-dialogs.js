@@ -3,7 +3,8 @@
 import { ask } from "../lib/dialog.js";
 import { field } from "../lib/form.js";
 import { t } from "../lib/text.js";
-import { call, directory } from "../shell/session.js";
+import { has } from "../shell/rights.js";
+import { call } from "../shell/session.js";
 import { optionalColumns } from "./columns.js";
 
 /** A saved view has no room for more, beside the subject. */
@@ -11,7 +12,7 @@ const COLUMNS_MAX = 19;
 
 /** @typedef {import("./views.js").ListView} ListView */
 
-const mayShare = () => directory.user.role !== "agent";
+const mayShare = () => has("reports.share");
 
 /** @param {ListView} view */
 export const mayChangeView = ({ group }) => group === "own" || (group === "shared" && mayShare());

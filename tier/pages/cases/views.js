@@ -2,6 +2,7 @@
 
 import { arrows, h } from "../lib/dom.js";
 import { number, t } from "../lib/text.js";
+import { isForTeamsOnly } from "../shell/rights.js";
 import { directory } from "../shell/session.js";
 import { casesUrl, setConditions } from "./address.js";
 import { STATES, UNSOLVED } from "./case-row.js";
@@ -30,14 +31,18 @@ const saved = (view) => ({ ...view, group: view.is_shared ? "shared" : "own", fi
 
 /** The first is the one that the screen opens with. @param {Api.CaseView[]} savedViews */
 export function allViews(savedViews) {
+  // The cases of a team have owners, so few of them wait.
+  const startsWithAll = isForTeamsOnly("conversations.view") && !directory.agent;
+  const unsolved = builtIn("unsolved", {}, "priority");
   const views = [
+    startsWithAll && unsolved,
     builtIn("waiting", { is_waiting: true }, "priority"),
     directory.agent && builtIn("mine", { is_mine: true }, "priority"),
     directory.has_sla_policies && builtIn("due_soon", { due_within_minutes: 60 }, "due"),
     directory.has_sla_policies && builtIn("overdue", { due_within_minutes: 0 }, "due"),
     builtIn("pending", { states: ["pending"] }, "longest_in_state"),
     builtIn("on_hold", { states: ["on_hold"] }, "longest_in_state"),
-    builtIn("unsolved", {}, "priority"),
+    !startsWithAll && unsolved,
     builtIn("solved", { states: ["solved"] }, "latest_change"),
     builtIn("all", { states: STATES }, "newest"),
   ];

@@ -6,6 +6,7 @@ import { h } from "../lib/dom.js";
 import { coalesce } from "../lib/net.js";
 import { t } from "../lib/text.js";
 import { attempt, button, facts, iconButton, table } from "../lib/ui.js";
+import { has, readsConversations } from "../shell/rights.js";
 import { call, directory, navigate, url } from "../shell/session.js";
 import { caseTimeline } from "./case-timeline.js";
 import { deleteCompany, editCompany } from "./company-dialogs.js";
@@ -17,7 +18,7 @@ const LISTED_FIELDS_MAX = 3;
 
 /** @typedef {[string, (company: Api.Company) => Child]} Column */
 
-const mayEdit = () => directory.user.role !== "agent";
+const mayEdit = () => has("contacts.manage");
 const toList = () => navigate(url("/contacts/companies"));
 
 /** @param {string} id */
@@ -88,7 +89,10 @@ function details({ domains, fields }) {
 
 /** @param {HTMLElement} element @param {string} id */
 export async function companyPage(element, id) {
-  const [company, contacts] = await Promise.all([call("companies/get", { id }), mayEdit() && newestContacts(id)]);
+  const [company, contacts] = await Promise.all([
+    call("companies/get", { id }),
+    has("contacts.view") && newestContacts(id),
+  ]);
 
   async function edit() {
     if (await editCompany(company)) await companyPage(element, id);
@@ -101,15 +105,20 @@ export async function companyPage(element, id) {
       "bar heading",
       iconButton("back", t("back"), toList),
       h("h1", "grow", company.name),
-      h("a", { class: "button", href: casesUrl({ view: "unsolved", filter: { company: id } }) }, t("company_in_cases")),
-      directory.user.role === "administrator" && button(t("company_delete"), () => deleteCompany(company, toList)),
+      readsConversations() &&
+        h(
+          "a",
+          { class: "button", href: casesUrl({ view: "unsolved", filter: { company: id } }) },
+          t("company_in_cases"),
+        ),
+      has("customer_data.manage") && button(t("company_delete"), () => deleteCompany(company, toList)),
       mayEdit() && button(t("company_edit"), edit, { look: "primary" }),
     ),
     h(
       "div",
       "customer-page",
       h("div", "stack", details(company), contacts && [h("h2", {}, t("contacts")), contacts]),
-      caseTimeline({ company: id }),
+      readsConversations() && caseTimeline({ company: id }),
     ),
   );
   if (hadFocus) element.closest("main")?.focus();

@@ -26,7 +26,7 @@ export function contactTable(rows, none, companies) {
   return table(t("contacts"), rows, columns, none);
 }
 
-/** All contacts, or one company's. Only supervisors and administrators may browse them. */
+/** All contacts, or one company's. It needs the right `contacts.view`. */
 export function newestContacts(company = "") {
   /** @type {Partial<Fields>} */
   const names = {};

@@ -10,6 +10,7 @@ import { coalesce } from "../lib/net.js";
 import { addStyles } from "../lib/styles.js";
 import { addTexts, t, word } from "../lib/text.js";
 import { attempt, button, iconButton } from "../lib/ui.js";
+import { has, hasAny, readsConversations } from "../shell/rights.js";
 import { call, directory, navigate, url } from "../shell/session.js";
 import { showBlocked } from "./blocked.js";
 import { caseTimeline } from "./case-timeline.js";
@@ -41,7 +42,7 @@ function showOne(element, id) {
       "bar heading",
       iconButton("back", t("back"), toList),
       h("h1", "grow", t("contact")),
-      directory.user.role === "administrator" && [
+      has("customer_data.manage") && [
         button(t("export_person"), () => exportPerson(id)),
         button(t("erase"), () => erasePerson(id, toList)),
       ],
@@ -50,7 +51,12 @@ function showOne(element, id) {
         directory.apps.length > 0 &&
         button(t("new_conversation"), () => startConversation(id), { look: "primary" }),
     ),
-    h("div", "customer-page", h("div", "card", card.element), h("div", "stack", caseTimeline({ contact: id }), past)),
+    h(
+      "div",
+      "customer-page",
+      h("div", "card", card.element),
+      h("div", "stack", readsConversations() && caseTimeline({ contact: id }), past),
+    ),
   );
   card.show(id);
 }
@@ -70,7 +76,6 @@ const link = (path, label) => h("a", { class: "button", href: url(path) }, t(lab
 
 /** @type {View} */
 export function view(element, [id, company]) {
-  const { role } = directory.user;
   if (id === "blocked") return blockedPage(element);
   if (id === "companies") return company ? companyPage(element, company) : companyList(element);
   if (id) return showOne(element, id);
@@ -85,7 +90,7 @@ export function view(element, [id, company]) {
   const results = h("div", "stack");
   const search = coalesce(async () => {
     query = input.value;
-    const isBrowsing = !query.trim() && role !== "agent";
+    const isBrowsing = !query.trim() && has("contacts.view");
     if (isBrowsing) return results.replaceChildren(h("h2", {}, t("contacts_newest")), await newestContacts());
     /** @type {Match[]} */
     const found = await call("contacts/search", { query });
@@ -101,10 +106,10 @@ export function view(element, [id, company]) {
       "div",
       "bar heading",
       h("h1", "grow", t("contacts")),
-      (role !== "agent" || directory.has_companies) && link("/contacts/companies", "company_list"),
-      role !== "agent" && link("/contacts/blocked", "blocked_contacts"),
-      role === "administrator" && link("/admin/import/contacts", "contacts_import_export"),
-      button(t("new_contact"), create, { icon: "plus", look: "primary" }),
+      (has("contacts.manage") || directory.has_companies) && link("/contacts/companies", "company_list"),
+      has("contacts.manage") && link("/contacts/blocked", "blocked_contacts"),
+      has("customer_data.manage") && link("/admin/import/contacts", "contacts_import_export"),
+      hasAny("contacts.edit", "contacts.manage") && button(t("new_contact"), create, { icon: "plus", look: "primary" }),
     ),
     input,
     results,

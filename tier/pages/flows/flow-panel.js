@@ -2,7 +2,7 @@
 
 import { h, patch } from "../lib/dom.js";
 import { button } from "../lib/ui.js";
-import { url } from "../shell/session.js";
+import { adminLink } from "../shell/admin-link.js";
 import { liveForm, oneOf, pairs, uniqueName } from "./controls.js";
 import { exportFlow } from "./import-export.js";
 import { problemText } from "./problems.js";
@@ -27,7 +27,7 @@ export function flowPanel({ draft, names, otherFlows }) {
     "div",
     "stack",
     form,
-    h("p", "muted", t("attach_hint"), " ", h("a", { href: url("/admin/touchpoints") }, t("touchpoints"))),
+    h("p", "muted", t("attach_hint"), " ", adminLink("touchpoints", t("touchpoints"))),
     h(
       "div",
       "tags",

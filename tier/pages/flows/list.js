@@ -6,6 +6,7 @@ import { fold } from "../lib/folding.js";
 import { addStyles } from "../lib/styles.js";
 import { moment } from "../lib/text.js";
 import { button, iconButton, table, toast } from "../lib/ui.js";
+import { adminLink } from "../shell/admin-link.js";
 import { call, directory, url } from "../shell/session.js";
 import { single } from "./controls.js";
 import { createFlow, exportFlow, importFlow } from "./import-export.js";
@@ -36,7 +37,7 @@ const starterChoice = (names) => ({
 
 async function newFlow() {
   const names = await call("flows/names");
-  if (!names.queues.length) return toast(t("no_queue"), " ", h("a", { href: url("/admin/queues") }, t("queues")));
+  if (!names.queues.length) return toast(t("no_queue"), " ", adminLink("queues", t("queues")));
   await ask(t("new_flow"), {
     fields: [
       field("name", { required: true }),
@@ -120,7 +121,7 @@ export async function showList(element) {
       h(
         "div",
         "buttons",
-        h("a", { class: "button", href: url("/admin/connections") }, t("connections")),
+        adminLink("connections", t("connections"), "button"),
         button(t("import"), importFlow),
         button(t("new_flow"), newFlow, { icon: "plus", look: "primary" }),
       ),

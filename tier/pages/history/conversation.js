@@ -12,6 +12,7 @@ import { field } from "../lib/form.js";
 import { randomId } from "../lib/net.js";
 import { t } from "../lib/text.js";
 import { iconButton } from "../lib/ui.js";
+import { has } from "../shell/rights.js";
 import { call, directory, navigate, url } from "../shell/session.js";
 import { highlightWords } from "./search-highlights.js";
 import { changePriority, isRouted, supervisorActions } from "./supervisor-actions.js";
@@ -48,13 +49,16 @@ function showMore(anchor, one, reader) {
 export function showConversation(element, conversation, { back, words = "" }, signal) {
   const reader = new Reader(conversation, signal);
   const mark = highlightWords(reader.thread, words, signal);
-  const supervises = directory.user.role !== "agent";
   const download = () => h("a", { href: url("/api/download/transcript", { conversation }), download: true }).click();
 
   /** @param {Summary} one */
   function actions(one) {
     const transcript = iconButton("download", t("download"), download);
-    if (!supervises) return [iconButton("tag", t("tags"), () => editTags(one)), transcript];
+    if (!reader.news?.is_supervised) {
+      const isOwn = Boolean(directory.agent) && one.agent === directory.agent;
+      const mayTag = isOwn || !has("conversations.view");
+      return [mayTag && iconButton("tag", t("tags"), () => editTags(one)), transcript];
+    }
     const more = iconButton(
       "more",
       t("more_actions"),
@@ -63,7 +67,7 @@ export function showConversation(element, conversation, { back, words = "" }, si
     );
     more.ariaHasPopup = "menu";
     const note = iconButton("edit", t("note"), () => addNote(conversation), "Alt+O");
-    return [supervisorActions(one, "shrinks"), note, transcript, more];
+    return [supervisorActions(one, "shrinks", true), note, transcript, more];
   }
 
   reader.onchange = () => {

@@ -6,11 +6,20 @@ import { field, fields } from "../lib/form.js";
 import { coalesce } from "../lib/net.js";
 import { choices, t } from "../lib/text.js";
 import { attempt, button } from "../lib/ui.js";
-import { anyCurrent, anyOf, CHANNELS, nameOf, period } from "../shell/labels.js";
+import { anyCurrent, anyOf, CHANNELS, nameOf, period, teamFilter } from "../shell/labels.js";
+import { isForTeamsOnly, readsContacts } from "../shell/rights.js";
 import { call, directory, on, unlessTemporary, url } from "../shell/session.js";
 
-const NAMES = ["search", "contact", "queue", "agent", "channel", "disposition", "tag"];
+const NAMES = ["search", "contact", "queue", "team", "agent", "channel", "disposition", "tag"];
 const TIMES = ["from", "from_time", "until", "until_time"];
+
+/** A team lead with a desk can switch to their own conversations. */
+export const maySwitchToOwn = () =>
+  isForTeamsOnly("conversations.view") && Boolean(directory.agent) && directory.domain.settings.own_history;
+
+/** The part of the address that has that choice. @returns {Fields} */
+export const ownInAddress = () =>
+  maySwitchToOwn() && new URLSearchParams(location.search).has("own") ? { own: "1" } : {};
 
 /** @returns {Fields} */
 export function inAddress() {
@@ -38,7 +47,7 @@ const filterFields = (agents) => [
     "queue",
     anyEver(() => directory.queues),
   ),
-  ...(agents ? [field("agent", anyEver(agents))] : []),
+  ...(agents ? [teamFilter("conversations.view"), field("agent", anyEver(agents))] : []),
   field("channel", anyOf(choices("channel", CHANNELS))),
   field("disposition", dispositions().length ? anyName(dispositions) : {}),
   field("tag", {
@@ -80,7 +89,7 @@ export async function historyFilters(isOwn, onchange, signal) {
   function choose(values) {
     if (signal.aborted) return;
     const filled = Object.entries(values).filter(([, value]) => value);
-    history.replaceState(null, "", url("/history", Object.fromEntries(filled)));
+    history.replaceState(null, "", url("/history", { ...Object.fromEntries(filled), ...ownInAddress() }));
     showButtons();
     return onchange();
   }
@@ -107,10 +116,11 @@ export async function historyFilters(isOwn, onchange, signal) {
   function showButtons() {
     patch(
       buttons,
-      button(contactLabel || t("by_contact"), toggleContact, {
-        icon: contact ? "close" : "person",
-        look: contact && "active",
-      }),
+      readsContacts() &&
+        button(contactLabel || t("by_contact"), toggleContact, {
+          icon: contact ? "close" : "person",
+          look: contact && "active",
+        }),
       Object.keys(inAddress()).length > 0 && button(t("clear_filters"), clear),
     );
   }

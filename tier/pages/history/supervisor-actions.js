@@ -68,8 +68,10 @@ const askPriority = (priority, action = () => {}) =>
 /** @param {Summary} one */
 export const changePriority = (one) => askPriority(one.priority, (values) => supervise(one, "Reprioritise", values));
 
-/** @param {Summary} one @param {string} look */
-export function supervisorActions(one, look) {
+/** @param {Summary} one @param {string} look @param {boolean} isManaged whether the user may change it */
+export function supervisorActions(one, look, isManaged) {
+  const copying = button(t("copy_details"), () => copy(details(one)), { icon: "copy", look });
+  if (!isManaged) return [copying];
   const move = () => transfer(one, (target) => supervise(one, "Transfer", { target }));
   const end = () => askClose(t("close_conversation"), (values) => close(one, values));
   return [
@@ -77,7 +79,7 @@ export function supervisorActions(one, look) {
       button(t("leave_flow"), () => call("conversations/leave-flow", { id: one.id }), { icon: "person", look }),
     isRouted(one) && one.stage !== "wrapping" && button(t("transfer"), move, { icon: "transfer", look }),
     isRouted(one) && button(t("close_conversation"), end, { icon: "close", look }),
-    button(t("copy_details"), () => copy(details(one)), { icon: "copy", look }),
+    copying,
   ];
 }
 

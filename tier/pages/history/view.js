@@ -9,9 +9,10 @@ import { dateTime, span, t, word } from "../lib/text.js";
 import { attempt, button, iconButton, table } from "../lib/ui.js";
 import { caseLink } from "../shell/case-labels.js";
 import { channel, nameOf } from "../shell/labels.js";
+import { areaOf, has, hasForQueue } from "../shell/rights.js";
 import { call, directory, unlessTemporary, url } from "../shell/session.js";
 import { showConversation } from "./conversation.js";
-import { chosenFilter, historyFilters, inAddress } from "./filters.js";
+import { chosenFilter, historyFilters, inAddress, maySwitchToOwn, ownInAddress } from "./filters.js";
 import { addSetAsideLink } from "./set-aside/link.js";
 
 await addStyles("screens");
@@ -19,7 +20,13 @@ await addStyles("screens");
 const TAGS_SHOWN = 3;
 /** @type {Fields} */
 const ENDING_LOOKS = { completed: "tag good", pending: "tag", on_hold: "tag", imported: "tag" };
-const isOwn = directory.user.role === "agent";
+
+const showsOwn = () => !has("conversations.view") || "own" in ownInAddress();
+const listQuery = () => ({ ...inAddress(), ...ownInAddress() });
+
+/** The page does not know the team of a row's agent, so the server decides for a lead. @param {Summary} one */
+const mayTag = ({ queue }) =>
+  showsOwn() || hasForQueue("conversations.manage", queue) || areaOf("conversations.manage").teams.length > 0;
 
 /**
  * The start of each page after the first, and the filters of those pages. They stay while a conversation is read.
@@ -38,11 +45,12 @@ function outcome(one) {
 function list(rows, reload) {
   /** @param {Summary} one */
   const who = (one) => [
-    h("a", { href: url(`/history/${one.id}`, inAddress()) }, nameOf(one)),
+    h("a", { href: url(`/history/${one.id}`, listQuery()) }, nameOf(one)),
     h("small", "clip", one.subject || one.preview || numberOf(one)),
   ];
   /** @param {Summary} one */
   const retag = (one) =>
+    mayTag(one) &&
     (one.tags.length > 0 || directory.domain.settings.tags.length > 0) &&
     iconButton("tag", t("edit_tags"), () => editTags(one).then(reload));
   return table(
@@ -66,21 +74,29 @@ function list(rows, reload) {
 /** A search may have missed what the user looks for. */
 function searchLimits() {
   if (!inAddress().search || directory.searches_messages) return null;
-  const remedy =
-    directory.user.role === "administrator"
-      ? h("a", { href: url("/admin/settings") }, t("message_search_settings"))
-      : t("message_search_ask");
+  const remedy = has("account.manage")
+    ? h("a", { href: url("/admin/settings") }, t("message_search_settings"))
+    : t("message_search_ask");
   return h("p", "muted", t("message_search_off"), " ", remedy);
 }
 
 const download = () =>
   h("a", { href: url("/api/download/history", { filter: JSON.stringify(chosenFilter()) }), download: true }).click();
 
+/** @param {boolean} isOwn */
+const switchLink = (isOwn) =>
+  h(
+    "a",
+    { class: "button", href: url("/history", isOwn ? {} : { own: "1" }) },
+    t(isOwn ? "history_show_teams" : "history_show_own"),
+  );
+
 /** @type {View} */
 export async function view(element, [id], signal) {
   if (id === "set-aside") return (await import("./set-aside/list.js")).showSetAside(element);
   if (id)
-    return showConversation(element, id, { back: url("/history", inAddress()), words: inAddress().search }, signal);
+    return showConversation(element, id, { back: url("/history", listQuery()), words: inAddress().search }, signal);
+  const isOwn = showsOwn();
   const results = h("div", { class: "stack", tabindex: -1 });
   const total = h("p", { class: "muted", role: "status" });
 
@@ -94,6 +110,8 @@ export async function view(element, [id], signal) {
 
   function recount() {
     total.textContent = "";
+    // For a team lead, the server counts only the teams' conversations.
+    if (isOwn && has("conversations.view")) return;
     attempt(() => count().catch(unlessTemporary));
   }
 
@@ -128,7 +146,8 @@ export async function view(element, [id], signal) {
       "bar heading",
       h("h1", "grow", t(isOwn ? "own_history" : "history")),
       total,
-      !isOwn && button(t("download_csv"), download, { icon: "download" }),
+      maySwitchToOwn() && switchLink(isOwn),
+      !isOwn && has("conversations.export") && button(t("download_csv"), download, { icon: "download" }),
     ),
     filters,
     results,

@@ -4,12 +4,13 @@ import { h, patch } from "../lib/dom.js";
 import { field, fields } from "../lib/form.js";
 import { choices, t } from "../lib/text.js";
 import { button } from "../lib/ui.js";
-import { anyCurrent, anyOf, CHANNELS, named } from "../shell/labels.js";
+import { anyCurrent, anyOf, CHANNELS, named, teamFilter } from "../shell/labels.js";
+import { areaOf, has, hasForQueue } from "../shell/rights.js";
 import { directory, on, url } from "../shell/session.js";
 
 /** @type {Api.LivePeriod[]} */
 export const PERIODS = ["15", "30", "60", "today"];
-export const NO_FILTER = { search: "", queue: "", channel: "", agent: "", tag: "", waiting: "" };
+export const NO_FILTER = { search: "", queue: "", team: "", channel: "", agent: "", tag: "", waiting: "" };
 /** Characters of each part, so that the whole fits into one message of the socket. */
 const PART_MAX = 256;
 const TYPING_MS = 200;
@@ -42,20 +43,22 @@ export const allows =
     (!filter.queue || queue === filter.queue || Boolean(queues?.includes(filter.queue))) &&
     (!filter.channel || !channel || channel === filter.channel);
 
+/** A team's agents may be in any queue. */
 function ownQueues() {
-  const bound = directory.user.queues;
-  return named(directory.queues.filter(({ id }) => !bound.length || bound.includes(id)));
+  const hasTeams = areaOf("live.view").teams.length > 0;
+  return named(directory.queues.filter(({ id }) => hasTeams || hasForQueue("live.view", id)));
 }
 
 const filterFields = () => [
-  field("search", { type: "search", placeholder: t("live_search_hint") }),
+  field("search", { type: "search", placeholder: t(has("conversations.view") ? "live_search_hint" : "agent") }),
   field("queue", anyCurrent(ownQueues)),
+  teamFilter("live.view"),
   field("channel", anyOf(choices("channel", CHANNELS))),
   field("tag", {
     ...anyCurrent(() => directory.domain.settings.tags.map((tag) => [tag, tag])),
-    when: ({ tag }) => Boolean(tag) || directory.domain.settings.tags.length > 0,
+    when: ({ tag }) => has("conversations.view") && (Boolean(tag) || directory.domain.settings.tags.length > 0),
   }),
-  field("only_waiting", { name: "waiting", type: "checkbox" }),
+  field("only_waiting", { name: "waiting", type: "checkbox", when: () => has("conversations.view") }),
 ];
 
 /** @param {LiveControls["choose"]} choose @param {AbortSignal} signal */
@@ -68,11 +71,12 @@ export function filterBar(choose, signal) {
   const element = h("search", { class: "filters live-filters", tabindex: -1, oninput }, form.element, buttons);
 
   /** @param {Partial<LiveFilter>} filter */
-  const written = ({ search, queue, channel, tag, waiting }) => JSON.stringify([search, queue, channel, tag, waiting]);
+  const written = ({ search, queue, team, channel, tag, waiting }) =>
+    JSON.stringify([search, queue, team, channel, tag, waiting]);
 
   function apply() {
-    const { search, queue, channel, tag, waiting } = form.read();
-    const parts = { search: cut(search), queue, channel, tag, waiting: waiting ? "1" : "" };
+    const { search, queue, team, channel, tag, waiting } = form.read();
+    const parts = { search: cut(search), queue, team, channel, tag, waiting: waiting ? "1" : "" };
     shown = written(parts);
     if (!signal.aborted) choose(parts);
   }

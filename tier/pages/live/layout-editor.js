@@ -7,10 +7,11 @@ import { icon } from "../lib/icons.js";
 import { t, word } from "../lib/text.js";
 import { attempt, button, iconButton } from "../lib/ui.js";
 import { editThresholds } from "./thresholds.js";
+import { isUsable } from "./usable-widgets.js";
 import { WIDGETS } from "./widgets/index.js";
 
 const SIZES = { width: ["quarter", "half", "three_quarters", "full"], height: ["short", "medium", "tall"] };
-const KINDS = /** @type {Api.LiveWidgetKind[]} */ (Object.keys(WIDGETS));
+const KINDS = /** @type {Api.LiveWidgetKind[]} */ (Object.keys(WIDGETS)).filter(isUsable);
 
 /** @param {Api.LiveWidgetKind} kind */
 const titleOf = (kind) => t(`live_widget.${kind}`);

@@ -5,6 +5,7 @@ import { h } from "../lib/dom.js";
 import { fields } from "../lib/form.js";
 import { t } from "../lib/text.js";
 import { button } from "../lib/ui.js";
+import { isForTeamsOnly } from "../shell/rights.js";
 
 /** @param {keyof Api.LiveThresholds | "away_ms"} name @returns {Field} */
 function pair(name) {
@@ -31,7 +32,7 @@ const queueFields = () => /** @type {const} */ (["waiting", "wait_ms", "inbox_ms
 export const editThresholds = (layout, controls) =>
   ask(t("live_thresholds"), {
     text: t("live_thresholds_text"),
-    fields: [...queueFields(), pair("away_ms")],
+    fields: [...(isForTeamsOnly("live.view") ? [] : queueFields()), pair("away_ms")],
     values: { ...layout.thresholds, away_ms: layout.away_ms },
     action: ({ away_ms, ...thresholds }) => controls.save({ ...layout, thresholds, away_ms }),
   });

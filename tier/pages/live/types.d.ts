@@ -10,7 +10,7 @@ type LiveTableName = Exclude<keyof Api.LiveChanges, "status" | "outline" | "list
 type LiveRow<Name extends LiveTableName> = NonNullable<NonNullable<Api.LiveChanges[Name]>[string]>;
 
 /** The filter in the address. An empty part allows all. */
-type LiveFilter = Record<"search" | "queue" | "channel" | "agent" | "tag" | "waiting" | "period", string>;
+type LiveFilter = Record<"search" | "queue" | "team" | "channel" | "agent" | "tag" | "waiting" | "period", string>;
 
 /** 0 is fine, 1 a warning, and 2 critical. */
 type LiveLevel = 0 | 1 | 2;

@@ -13,6 +13,7 @@ import { LayoutEditor } from "./layout-editor.js";
 import { queueStates } from "./queue-state.js";
 import { Feed } from "./snapshot-feed.js";
 import { delayTags, staleNotice } from "./stale-notice.js";
+import { isUsable, usableLayout } from "./usable-widgets.js";
 import { openWallboard, showWallboard } from "./wallboard.js";
 
 await Promise.all([addTexts("live"), addStyles("screens"), addStyles("live")]);
@@ -24,12 +25,14 @@ let place = { query: "", after: /** @type {Page["next"]} */ (null), scrollTop: 0
 function shownWidgets({ widgets }) {
   const { agent, search, tag, waiting } = chosenFilter();
   const lacksList = (agent || search || tag || waiting) && !widgets.some(({ kind }) => kind === "conversations");
-  return lacksList ? widgets.concat({ kind: "conversations", width: "full", height: "medium" }) : widgets;
+  return lacksList && isUsable("conversations")
+    ? widgets.concat({ kind: "conversations", width: "full", height: "medium" })
+    : widgets;
 }
 
 /** @param {HTMLElement} element @param {AbortSignal} signal */
 async function showBoard(element, signal) {
-  let layout = await call("live/layout");
+  let layout = usableLayout(await call("live/layout"));
   if (signal.aborted) return;
   if (place.query !== location.search) place = { query: location.search, after: null, scrollTop: 0 };
   let stored = layout;
@@ -79,7 +82,7 @@ async function showBoard(element, signal) {
     wish();
     const turn = saving.then(async () => {
       try {
-        stored = await call("live/save-layout", wanted);
+        stored = usableLayout(await call("live/save-layout", wanted));
       } finally {
         if (layout === shown) {
           layout = stored;

@@ -3,12 +3,14 @@
 import { h, patch } from "../lib/dom.js";
 import { backOff, sleep } from "../lib/net.js";
 import { moment, t, word } from "../lib/text.js";
+import { teamName } from "../shell/rights.js";
 import { call, directory, navigate, now, on, unlessTemporary } from "../shell/session.js";
 import { address, chosenFilter, NO_FILTER, periodOf } from "./filter.js";
 import { Grid } from "./grid.js";
 import { queueStates } from "./queue-state.js";
 import { Feed } from "./snapshot-feed.js";
 import { delayTags, staleNotice } from "./stale-notice.js";
+import { usableLayout } from "./usable-widgets.js";
 import { WIDGETS } from "./widgets/index.js";
 
 const COLUMNS = { quarter: 1, half: 2, three_quarters: 3, full: 4 };
@@ -49,7 +51,7 @@ function leaveAtEscape(signal) {
 async function awaitLayout(signal) {
   for (let attempt = 0; !signal.aborted; attempt++) {
     const layout = await call("live/layout").catch(unlessTemporary);
-    if (layout) return layout;
+    if (layout) return usableLayout(layout);
     await sleep(backOff(attempt));
   }
 }
@@ -62,8 +64,8 @@ export async function showWallboard(element, signal) {
 
 /** @param {HTMLElement} element @param {Api.LiveLayout} layout @param {AbortSignal} signal */
 function fillWall(element, layout, signal) {
-  const { queue, channel, period } = chosenFilter();
-  const filter = { ...NO_FILTER, queue, channel, period };
+  const { queue, team, channel, period } = chosenFilter();
+  const filter = { ...NO_FILTER, queue, team, channel, period };
   const widgets = layout.widgets.filter(({ kind }) => kind !== "conversations");
   const heading = h("div", "bar");
   const alert = h("div", { role: "alert" });
@@ -72,7 +74,12 @@ function fillWall(element, layout, signal) {
 
   function draw() {
     const { picture } = feed;
-    const title = [directory.domain.name, picture?.queues.get(queue)?.name, channel && word("channel", channel)];
+    const title = [
+      directory.domain.name,
+      picture?.queues.get(queue)?.name,
+      teamName(team),
+      channel && word("channel", channel),
+    ];
     patch(
       heading,
       h("h1", "grow clip", title.filter(Boolean).join(" · ")),

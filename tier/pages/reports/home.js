@@ -5,7 +5,7 @@ import { t, word } from "../lib/text.js";
 import { button } from "../lib/ui.js";
 import { directory, navigate } from "../shell/session.js";
 import { sign } from "./icons.js";
-import { entries, library } from "./library.js";
+import { entries, isInUse, library } from "./library.js";
 import { historyNote } from "./results/loader.js";
 import { scheduleList } from "./schedules.js";
 import { linkTo } from "./url-state.js";
@@ -34,6 +34,12 @@ function card(entry) {
   );
 }
 
+/** The reports on teams and on own statuses are listed once the workspace has any. @param {ReportEntry} entry */
+function isRelevant({ id }) {
+  if (id === "teams") return isInUse("team");
+  return id !== "status-overruns" || directory.statuses.length > 0;
+}
+
 /** @param {TextKey} title @param {ReportEntry[]} list @param {Child} [otherwise] */
 function shelf(title, list, otherwise) {
   if (!list.length && !otherwise) return null;
@@ -48,7 +54,7 @@ function shelf(title, list, otherwise) {
 /** @param {HTMLElement} element @param {AbortSignal} signal */
 export function showHome(element, signal) {
   const all = entries();
-  const defaults = all.filter(({ saved }) => !saved);
+  const defaults = all.filter((one) => !one.saved && isRelevant(one));
   const isOwn = (/** @type {ReportEntry} */ { saved }) => saved?.owner === directory.user.id;
   const parts = [
     h(

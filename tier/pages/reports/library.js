@@ -40,6 +40,9 @@ export function valuesOf(dimension) {
   return [...new Map(all.map((key) => [key.id, key])).values()];
 }
 
+/** Teams are offered only where there are some, or have been. @param {Dimension} dimension */
+export const isInUse = (dimension) => dimension !== "team" || valuesOf("team").length > 0;
+
 /** @returns {ReportEntry[]} */
 export const entries = () => [
   ...library.defaults.map((one) => ({ ...one, zone: "" })),

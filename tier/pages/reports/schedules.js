@@ -6,6 +6,7 @@ import { ask, dialog } from "../lib/dialog.js";
 import { h, patch } from "../lib/dom.js";
 import { dateTime, number, t, word, choices as words } from "../lib/text.js";
 import { attempt, iconButton, once, table, toast } from "../lib/ui.js";
+import { has } from "../shell/rights.js";
 import { call, directory, unlessTemporary } from "../shell/session.js";
 import { separatorField, USUAL_SEPARATOR } from "./download.js";
 import { choices, entryOf, library } from "./library.js";
@@ -47,7 +48,7 @@ function planFields(plan) {
       name: "addresses",
       label: t("reports_addresses"),
       type: "lines",
-      when: () => directory.user.role === "administrator",
+      when: () => has("reports.manage"),
     },
     {
       name: "attachment",

@@ -8,6 +8,7 @@ import { h } from "../lib/dom.js";
 import { fold } from "../lib/folding.js";
 import { fields } from "../lib/form.js";
 import { button } from "../lib/ui.js";
+import { has } from "../shell/rights.js";
 import { call, directory } from "../shell/session.js";
 import { SERVICES } from "./actions.js";
 import { assignFields, setFieldsFields, stateFields } from "./case-action-fields.js";
@@ -117,7 +118,12 @@ const tagsToAdd = {
       former.element.replaceWith(boxes.element);
       announce(element);
     }
-    const element = h("div", "tag-choice", boxes.element, button(t("new_tag"), add, { icon: "plus" }));
+    const element = h(
+      "div",
+      "tag-choice",
+      boxes.element,
+      has("settings.manage") && button(t("new_tag"), add, { icon: "plus" }),
+    );
     return { element, read: () => boxes.read() };
   },
 };

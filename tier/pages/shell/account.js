@@ -1,4 +1,4 @@
-// The user's own settings, password and sessions.
+// The user's own settings, password, second factor and sessions.
 
 import "../desk/load-styles.js";
 import { listMentions } from "../desk/lists/mentions.js";
@@ -10,12 +10,14 @@ import { richControl } from "../lib/messages/rich-text.js";
 import { inBrowser } from "../lib/storage.js";
 import { choices, dateTime, language, t } from "../lib/text.js";
 import { button } from "../lib/ui.js";
+import { readsConversations } from "./rights.js";
+import { showSecondFactor } from "./second-factor/own.js";
 import { call, command, desk, directory, socket, url } from "./session.js";
 import { listShortcuts } from "./shortcuts.js";
 import { enabledSounds, TUNES } from "./sounds.js";
 
 /** Open conversations would wait for the grace time before others get them. */
-async function signOut() {
+export async function signOut() {
   const count = directory.agent ? await countWork() : 0;
   if (!count) return endSession(false);
   document.querySelector("dialog")?.close();
@@ -94,6 +96,7 @@ async function allowNotifications() {
 export async function openAccount() {
   const phone = directory.agent && directory.lines.length ? await import("../calls/agent-phone.js") : undefined;
   const sessions = h("div", "stack");
+  const secondFactor = h("div", { class: "stack", tabindex: -1 });
   const preferences = form(
     {
       fields: [
@@ -150,11 +153,18 @@ export async function openAccount() {
     h(
       "div",
       "stack",
-      h("div", "tags", button(t("mentions"), instead(listMentions)), button(t("shortcuts"), instead(listShortcuts))),
+      h(
+        "div",
+        "tags",
+        readsConversations() && button(t("mentions"), instead(listMentions)),
+        button(t("shortcuts"), instead(listShortcuts)),
+      ),
       preferences,
+      h("h3", {}, t("second_factor_title")),
+      secondFactor,
       h("h3", {}, t("sessions")),
       sessions,
     ),
   );
-  await showSessions(sessions);
+  await Promise.all([showSessions(sessions), showSecondFactor(secondFactor, () => showSessions(sessions))]);
 }

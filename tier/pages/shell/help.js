@@ -2,6 +2,7 @@
 
 /** @type {Record<string, string>} */
 export const HELP_PAGES = {
+  "/": "administer/roles",
   "/desk": "desk/desk",
   "/cases": "desk/backlog",
   "/live": "supervise/supervising",
@@ -10,10 +11,16 @@ export const HELP_PAGES = {
   "/history": "supervise/history",
   "/history/set-aside": "supervise/set-aside",
   "/contacts": "desk/contacts",
+  "/people": "supervise/teams",
   "/flows": "administer/flows",
   "/admin": "administer/administration",
   "/admin/queues": "administer/queues",
   "/admin/people": "administer/people",
+  "/admin/teams": "administer/teams",
+  "/admin/roles": "administer/roles",
+  "/admin/statuses": "administer/statuses",
+  "/admin/sign-in": "administer/sign-in-security",
+  "/admin/provisioning": "administer/provisioning",
   "/admin/touchpoints": "administer/touchpoints",
   "/admin/templates": "administer/templates",
   "/admin/bots": "administer/bots",
@@ -27,6 +34,7 @@ export const HELP_PAGES = {
   "/admin/runs": "administer/automation-log",
   "/admin/connections": "administer/connections",
   "/admin/import": "administer/import",
+  "/admin/api-keys": "administer/api-keys",
   "/admin/report-keys": "administer/reporting-keys",
   "/admin/settings": "administer/desk-settings",
   "/admin/daily-limits": "administer/daily-limits",

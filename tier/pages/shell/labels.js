@@ -4,19 +4,13 @@ import { h } from "../lib/dom.js";
 import { icon } from "../lib/icons.js";
 import { t, word } from "../lib/text.js";
 import { attempt } from "../lib/ui.js";
+import { ownStatus, statusName, teamChoices } from "./rights.js";
 import { directory } from "./session.js";
 
 export { priority } from "./priority-icon.js";
 
 export const CHANNELS = ["chat", "digital_connect", "voice", "sms", "email", "whatsapp", "messenger"];
-const PRESENCES = [
-  "available",
-  "draining",
-  "unavailable:break",
-  "unavailable:lunch",
-  "unavailable:meeting",
-  "unavailable:away",
-];
+const DEFAULT_REASONS = ["break", "lunch", "meeting", "away"];
 
 /** @typedef {{name: string, unverified_name?: string, visitor: number}} Named */
 
@@ -71,6 +65,14 @@ export const anyOf = (choices) => ({ type: "select", choices: [["", t("all")], .
 /** The same, of choices that may change. @param {() => Choice[]} choices @returns {Partial<Field>} */
 export const anyCurrent = (choices) => ({ type: "select", current: () => [["", t("all")], ...choices()] });
 
+/** A filter by team, which is hidden where there is none to choose. @param {Api.Right} right @returns {Field} */
+export const teamFilter = (right) => ({
+  name: "team",
+  label: t("agent_team"),
+  ...anyCurrent(() => teamChoices(right)),
+  when: ({ team }) => Boolean(team) || teamChoices(right).length > 0,
+});
+
 /** A time without a date is today's. @param {string | undefined} date @param {string} time */
 function instant(date, time) {
   const [hours, minutes] = time.split(":").map(Number);
@@ -86,20 +88,25 @@ export const period = ({ from, until, from_time, until_time }) => ({
   until: until || until_time ? instant(until, until_time || "23:59") + 60_000 : null,
 });
 
-/** @param {string} presence */
-export const presenceName = (presence) => word("presence", presence.replace("unavailable:", "") || "away");
+/** The statuses that can be chosen: the domain's own, or else the default ones. */
+export function offeredPresences() {
+  const reasons = directory.statuses.length ? directory.statuses.map(({ reason }) => reason) : DEFAULT_REASONS;
+  return ["available", "draining", ...reasons.map((reason) => `unavailable:${reason}`)];
+}
+
+/** Puts a dot in the status's colour before its name or menu. @param {string} presence @param {Child} content */
+export const withStatusDot = (presence, content) =>
+  h("span", { class: `presence ${presence.split(":")[0]}`, "data-colour": ownStatus(presence)?.colour }, content);
 
 /** @param {string} label @param {string} presence @param {(intent: object) => unknown} set */
 export function presenceSelect(label, presence, set) {
   /** @param {Event} event */
   function onchange(event) {
-    const [kind, reason] = /** @type {HTMLSelectElement} */ (event.target).value.split(":");
+    // The reason of an own status may have colons too.
+    const [kind, reason] = /** @type {HTMLSelectElement} */ (event.target).value.split(/:(.*)/s);
     attempt(() => set({ [kind]: kind === "draining" ? { next: "away" } : { reason } }));
   }
-  const options = [...new Set([...PRESENCES, presence])].map((value) => h("option", { value }, presenceName(value)));
-  return h(
-    "span",
-    `presence ${presence.split(":")[0]}`,
-    h("select", { "aria-label": label, value: presence, onchange }, options),
-  );
+  const values = [...new Set([...offeredPresences(), presence])];
+  const options = values.map((value) => h("option", { value }, statusName(value)));
+  return withStatusDot(presence, h("select", { "aria-label": label, value: presence, onchange }, options));
 }

@@ -1,5 +1,6 @@
 // The frame of the staff's screens: navigation, status, notices and shortcuts.
 
+import { ADMIN_RIGHTS, SECTION_RIGHTS } from "../admin/section-rights.js";
 import { view as deskView } from "../desk/view.js";
 import { h, patch } from "../lib/dom.js";
 import { icon } from "../lib/icons.js";
@@ -12,10 +13,10 @@ import { helpUrl } from "./help.js";
 import { avatar, presenceSelect } from "./labels.js";
 import { offers } from "./offers.js";
 import { reloadWhenOutdated } from "./reload-on-upgrade.js";
+import { has, hasAny, readsContacts, readsConversations } from "./rights.js";
 import { claimDesk, command, desk, directory, emit, line, mentions, navigate, on, QUIET, url } from "./session.js";
 import { maySound, play, startAudioAtGestures } from "./sounds.js";
-
-const { role } = directory.user;
+import { statusTimer } from "./status-timer.js";
 
 const ADMIN_TEXTS = ["admin", "bots", "health", "imports", "settings", "touchpoints"];
 
@@ -27,67 +28,108 @@ function noDesk(element) {
   element.append(h("h1", "unseen", t("desk")), empty("person", t("no_desk_yet"), h("p", {}, t("no_desk_yet_text"))));
 }
 
-/** @type {{name: TextKey, sign: import("../lib/icons.js").Icon, isAllowed(): boolean, load(): Promise<{view: View}>}[]} */
+/** @type {View} */
+function noRights(element) {
+  const signOut = button(t("sign_out"), async () => (await import("./account.js")).signOut());
+  const title = t("no_rights");
+  element.className = "stage";
+  element.append(h("h1", "unseen", title), empty("person", title, h("p", {}, t("no_rights_text")), signOut));
+}
+
+/**
+ * @typedef {object} Screen
+ * @property {string} name the first step of its address
+ * @property {TextKey} title
+ * @property {import("../lib/icons.js").Icon} sign
+ * @property {() => boolean} isAllowed
+ * @property {() => Promise<{view: View}>} load
+ */
+
+/** @type {Screen[]} */
 const SCREENS = [
   {
     name: "desk",
+    title: "desk",
     sign: "chat",
-    isAllowed: () => Boolean(directory.agent) || role === "agent",
+    // A supervisor without a desk has other screens to work on.
+    isAllowed: () => Boolean(directory.agent) || (has("desk.use") && !has("conversations.view")),
     load: async () => ({ view: directory.agent ? deskView : noDesk }),
   },
   {
     name: "cases",
+    title: "cases",
     sign: "inbox",
-    isAllowed: () => role !== "agent" || Boolean(directory.agent),
+    isAllowed: () => has("conversations.view") || Boolean(directory.agent),
     load: () => addScreenParts().then(() => import("../cases/view.js")),
   },
   {
     name: "live",
+    title: "live",
     sign: "live",
-    isAllowed: () => role !== "agent",
+    isAllowed: () => has("live.view"),
     load: () => addScreenParts().then(() => import("../live/view.js")),
   },
   {
     name: "reports",
+    title: "reports",
     sign: "reports",
-    isAllowed: () => role !== "agent" || Boolean(directory.agent),
+    isAllowed: () => has("reports.view") || (has("reports.view_own") && Boolean(directory.agent)),
     load: () => addScreenParts().then(() => import("../reports/view.js")),
   },
   {
     name: "history",
+    title: "history",
     sign: "history",
-    isAllowed: () => role !== "agent" || (Boolean(directory.agent) && directory.domain.settings.own_history),
+    isAllowed: () => has("conversations.view") || (Boolean(directory.agent) && directory.domain.settings.own_history),
     load: () => addScreenParts().then(() => import("../history/view.js")),
   },
   {
     name: "contacts",
+    title: "contacts",
     sign: "person",
-    isAllowed: () => true,
+    isAllowed: readsContacts,
     load: () => addScreenParts().then(() => import("../contacts/view.js")),
   },
   {
+    name: "people",
+    title: "people_screen",
+    sign: "people",
+    isAllowed: () => has("people.view") && !hasAny(...SECTION_RIGHTS.people),
+    load: () => addAdminParts().then(() => import("../admin/people/screen.js")),
+  },
+  {
     name: "flows",
+    title: "flows",
     sign: "transfer",
-    isAllowed: () => role === "administrator",
+    isAllowed: () => has("flows.manage"),
     load: () => addAdminParts().then(() => import("../flows/view.js")),
   },
   {
     name: "admin",
+    title: "admin",
     sign: "admin",
-    isAllowed: () => role === "administrator",
+    isAllowed: () => hasAny(...ADMIN_RIGHTS),
     load: () => addAdminParts().then(() => import("../admin/view.js")),
   },
 ];
+/** @type {Screen} */
+const NO_SCREEN = {
+  name: "",
+  title: "no_rights",
+  sign: "person",
+  isAllowed: () => true,
+  load: async () => ({ view: noRights }),
+};
 const allowedScreens = () => SCREENS.filter(({ isAllowed }) => isAllowed());
 
 const top = h("header", { class: "top", tabindex: -1 });
 const notice = h("div", { role: "alert" });
 const main = h("main", { tabindex: -1 });
-let [current] = allowedScreens();
+let [current = NO_SCREEN] = allowedScreens();
 let leaving = new AbortController();
 
 const openAccount = async () => (await import("./account.js")).openAccount();
-const listMentions = async () => (await import("../desk/lists/mentions.js")).listMentions();
+const listMentions = async () => readsConversations() && (await import("../desk/lists/mentions.js")).listMentions();
 const listShortcuts = async () => (await import("./shortcuts.js")).listShortcuts();
 
 /** On the other screens, its key adds something. */
@@ -102,13 +144,13 @@ const ANYWHERE = { H: listShortcuts, N: takeNextCase, Q: listMentions, V: () => 
 function showFrame() {
   const count = desk.work.filter((one) => one.unread || one.unread_notes).length + desk.offers.length + arrivals.size;
   const total = count + mentions.unseen;
-  document.title = `${total ? `(${total}) ` : ""}${t(current.name)} · Centralita`;
-  const link = (/** @type {typeof current} */ { name, sign }) =>
+  document.title = `${total ? `(${total}) ` : ""}${t(current.title)} · Centralita`;
+  const link = (/** @type {Screen} */ { name, title, sign }) =>
     h(
       "a",
-      { href: url(`/${name}`), title: t(name), "aria-current": name === current.name ? "page" : null },
+      { href: url(`/${name}`), title: t(title), "aria-current": name === current.name ? "page" : null },
       icon(sign),
-      h("span", "name", t(name)),
+      h("span", "name", t(title)),
       name === "desk" && count > 0 && h("b", "count", count),
     );
   patch(
@@ -124,6 +166,7 @@ function showFrame() {
       ),
     desk.presence && !maySound() && iconButton("muted", t("enable_sounds"), () => play("answer")),
     helpLink(),
+    desk.status === "here" && statusTimer(),
     desk.status === "here" &&
       presenceSelect(t("presence"), desk.presence, (intent) => command("SetPresence", { intent })),
     h(
@@ -162,8 +205,8 @@ function trouble() {
 async function route() {
   const [name, ...path] = location.pathname.slice(1).split("/");
   const screens = allowedScreens();
-  const usual = screens.find((screen) => screen.name !== "cases") ?? screens[0];
-  const home = role === "administrator" && !directory.queues.length ? screens[screens.length - 1] : usual;
+  const usual = screens.find((screen) => screen.name !== "cases") ?? screens[0] ?? NO_SCREEN;
+  const home = has("routing.manage") && !directory.queues.length ? screens[screens.length - 1] : usual;
   current = screens.find((screen) => screen.name === name) ?? home;
   leaving.abort();
   leaving = new AbortController();

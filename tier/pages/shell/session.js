@@ -76,6 +76,13 @@ addEventListener("pagehide", () => inTab.set("window", windowId));
 /** @param {boolean} force takes the desk from another window */
 export const claimDesk = (force) => socket.send({ type: "desk", window: windowId, force });
 
+/** Equal for equal rights, in whatever order they are listed. @param {Directory} directory */
+const rightsText = ({ rights }) =>
+  Object.entries(rights)
+    .map(([right, { is_whole, queues, teams }]) => [right, is_whole, queues, teams].join(" "))
+    .sort()
+    .join();
+
 /** @type {Record<string, (message: Json) => void>} */
 const HANDLERS = {
   inbox({ update }) {
@@ -95,7 +102,7 @@ const HANDLERS = {
     emit("desk");
   },
   directory({ directory: fresh }) {
-    if (fresh.agent !== directory.agent || fresh.user.role !== directory.user.role) reloadAfterWork();
+    if (fresh.agent !== directory.agent || rightsText(fresh) !== rightsText(directory)) reloadAfterWork();
     Object.assign(directory, fresh);
     skew = directory.now - Date.now();
     line.lost = false;

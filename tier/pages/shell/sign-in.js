@@ -1,12 +1,13 @@
-// Signing in by password, link or single sign-on; choosing a password; and the setup of an account.
+// Signing in by password, link or single sign-on; the second factor; choosing a password; and the setup of an account.
 
 import { form } from "../lib/dialog.js";
 import { focus, h, pageData } from "../lib/dom.js";
 import { field } from "../lib/form.js";
-import { post } from "../lib/net.js";
+import { Problem, post } from "../lib/net.js";
 import { inTab } from "../lib/storage.js";
 import { addTexts, language, t, word } from "../lib/text.js";
 import { button, explain } from "../lib/ui.js";
+import { codeField, recoveryCodesQuestion, setupQuestion } from "./second-factor/questions.js";
 
 await addTexts("sign-in");
 
@@ -54,6 +55,45 @@ const newPassword = (label) =>
     hint: t("password_hint"),
   });
 
+/** @typedef {{email: string, password: string}} Credentials */
+
+/** @param {Credentials} credentials */
+const backButton = ({ email }) => button(t("back"), () => askPassword("", email), { look: "quiet" });
+
+/** The server keeps nothing between the steps, so the password goes with the code. @param {Credentials} credentials */
+const askCode = (credentials) =>
+  show(
+    t("second_factor_enter"),
+    {
+      fields: [codeField()],
+      verb: t("sign_in"),
+      action: ({ code }) => post("/sign-in/password", { ...credentials, code }).then(enter),
+    },
+    [h("small", {}, t("second_factor_lost")), backButton(credentials)],
+  );
+
+/** @param {Credentials} credentials */
+async function setUpSecondFactor(credentials) {
+  /** @param {string} code */
+  async function confirm(code) {
+    const { recovery_codes } = await post("/sign-in/password", { ...credentials, code });
+    if (!recovery_codes) return enter();
+    show(t("recovery_codes"), recoveryCodesQuestion(recovery_codes, credentials.email, enter));
+    focus(document.querySelector("main button"));
+  }
+  const question = setupQuestion(await post("/sign-in/second-factor", credentials), confirm);
+  const text = `${t("second_factor_required")} ${question.text}`;
+  show(t("second_factor_set_up"), { ...question, text }, backButton(credentials));
+}
+
+/** Goes on with the step that a refusal of a right password asks for. @param {unknown} error @param {Credentials} credentials */
+function askSecondFactor(error, credentials) {
+  const { reason } = Problem.of(error);
+  if (reason === "CODE_NEEDED") return askCode(credentials);
+  if (reason === "SECOND_FACTOR_NEEDED") return setUpSecondFactor(credentials);
+  throw error;
+}
+
 function askPassword(text = "", known = "") {
   show(
     t("sign_in"),
@@ -62,7 +102,7 @@ function askPassword(text = "", known = "") {
       fields: [email, field("password", { type: "password", required: true, autocomplete: "current-password" })],
       values: { email: known },
       verb: t("sign_in"),
-      action: (values) => post("/sign-in/password", values).then(enter),
+      action: (values) => post("/sign-in/password", values).then(enter, (error) => askSecondFactor(error, values)),
     },
     [ssoButton(), button(t("sign_in_forgot"), () => askAddress(typedEmail()), { look: "quiet" })],
   );
@@ -98,8 +138,9 @@ function askNewPassword({ name, email: address, is_invited }) {
       async action({ password }) {
         // biome-ignore lint/suspicious/noDocumentCookie: the pages go on in the language of the mail
         document.cookie = `centralita_language=${language}; path=/; max-age=31536000; samesite=lax`;
-        await post("/sign-in/new-password", { link: passwordLink, password });
-        enter();
+        await post("/sign-in/new-password", { link: passwordLink, password }).then(enter, (error) =>
+          askSecondFactor(error, { email: address, password }),
+        );
       },
     },
     ssoButton(),

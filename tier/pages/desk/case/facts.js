@@ -8,6 +8,7 @@ import { dateTime, t, word } from "../../lib/text.js";
 import { facts, iconButton } from "../../lib/ui.js";
 import { caseStateName, deadlineTag } from "../../shell/case-labels.js";
 import { named, nameOf } from "../../shell/labels.js";
+import { readsContacts } from "../../shell/rights.js";
 import { call, directory, url } from "../../shell/session.js";
 import { caseSection, isChangeable } from "./side-panel.js";
 
@@ -54,7 +55,10 @@ export function caseFacts(detail, update) {
     h("div", "bar", h("bdi", "grow", value), isChangeable(detail) && iconButton("edit", t(label), change));
   const queueName = directory.queues.find(({ id }) => id === detail.queue)?.name;
   const pairs = facts([
-    [t("contact"), h("a", { href: url(`/contacts/${latest.root}`) }, nameOf(latest))],
+    [
+      t("contact"),
+      readsContacts() ? h("a", { href: url(`/contacts/${latest.root}`) }, nameOf(latest)) : nameOf(latest),
+    ],
     [t("company"), detail.company_name],
     [t("case_state_fact"), t("case_state_since", { state: caseStateName(state), time: dateTime(detail.state_since) })],
     [t("case_returns"), reminder_at && dateTime(reminder_at)],

@@ -7,6 +7,7 @@ import { fillContactLink } from "../../lib/placeholders.js";
 import { dateTime, isolated, language, moment, span, t, word } from "../../lib/text.js";
 import { attempt, button, facts, iconButton } from "../../lib/ui.js";
 import { avatar, CHANNELS, channel, nameOf } from "../../shell/labels.js";
+import { areaOf, has, readsContacts } from "../../shell/rights.js";
 import { call, directory, unlessTemporary } from "../../shell/session.js";
 import { usesEmailEditor } from "../email/reply-headers.js";
 import { tagBadges } from "../lists/badges.js";
@@ -72,6 +73,13 @@ const conversationFacts = ({ summary, details }) =>
     [t("visitor_country"), countryName(details.country)],
   ]);
 
+/** A user who may not read contacts gets the name that the conversation has. @param {string} id @param {Context} [context] @returns {Promise<Card>} */
+async function readCard(id, context) {
+  if (readsContacts() || !context) return call("contacts/get", { id });
+  const { name, unverified_name, visitor } = context.summary;
+  return /** @type {Json} */ ({ contact: { id, name, unverified_name, visitor }, addresses: [] });
+}
+
 /** The card does without them if the request fails. @param {string} contact */
 async function unsolvedCases(contact) {
   const page = await call("cases", { filter: { contact } }).catch(() => undefined);
@@ -104,7 +112,7 @@ export function contactCard(
   let automations;
 
   const load = coalesce(async () => {
-    const [fresh, cases] = await Promise.all([call("contacts/get", { id }), context ? unsolvedCases(id) : []]);
+    const [fresh, cases] = await Promise.all([readCard(id, context), context ? unsolvedCases(id) : []]);
     unsolved = cases;
     const needsParts = otherCases().length > 0 || directory.has_companies || directory.fields.length > 0;
     if (needsParts) parts ??= await import("../../contacts/card-parts.js").catch(() => undefined);
@@ -184,7 +192,7 @@ export function contactCard(
       "p",
       "notice",
       t(block.until ? "blocked_by_until" : "blocked_by", values),
-      directory.user.role !== "agent" && button(t("unblock"), unblock),
+      has("contacts.manage") && button(t("unblock"), unblock),
     );
   }
 
@@ -193,6 +201,7 @@ export function contactCard(
     if (!known) return;
     const { contact, addresses, held } = known;
     const mayChange = held?.may_change;
+    const isPartial = mayChange === false && !areaOf("contacts.view").is_whole;
     const data = Object.entries(context?.details.data ?? {}).filter(([, value]) => value);
     const isFromNetwork = context?.summary.call && context.summary.call.direction !== "outbound";
     // An e-mail's sender is confirmed above its thread.
@@ -201,7 +210,7 @@ export function contactCard(
     const former = held?.former.filter((one) => one.id !== context?.summary.id) ?? [];
     const properties = parts?.labelledProperties(held?.properties ?? {}) ?? Object.entries(held?.properties ?? {});
     const past = section(
-      held?.may_change === false ? "previous_in_queues" : "previous_conversations",
+      isPartial ? "previous_in_queues" : "previous_conversations",
       former.map((one) =>
         h(
           "button",
@@ -247,7 +256,7 @@ export function contactCard(
         known.unattached?.map((address) => unattached(known, address)),
         known.company && parts && entry(t("company"), parts.companyDetails(known.company)),
         properties.map(([name, value]) => entry(name, value)),
-        mayChange === false && h("small", {}, t("contact_withheld")),
+        isPartial && h("small", {}, t("contact_withheld")),
         mayChange && [
           h(
             "div",

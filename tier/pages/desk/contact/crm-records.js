@@ -4,7 +4,8 @@ import { h, webLink } from "../../lib/dom.js";
 import { backOff, coalesce, Problem, sleep } from "../../lib/net.js";
 import { fill, isolated, t, word } from "../../lib/text.js";
 import { button, facts } from "../../lib/ui.js";
-import { call, directory, url } from "../../shell/session.js";
+import { has } from "../../shell/rights.js";
+import { call, url } from "../../shell/session.js";
 import { asyncSection } from "./async-section.js";
 
 /** @typedef {Api.Calls["conversations/records"]["answer"]} Finding */
@@ -82,7 +83,7 @@ export function recordSection(conversation, { id, name, service }) {
     if (found.kind === "one") return shown(found.record, service);
     const line = h("p", "muted grow", fill(word("record", found.kind), { name: isolated(name) }));
     if (!["slow", "paused", "daily_limit", "failed"].includes(found.kind)) return line;
-    const mayMend = found.kind === "failed" && directory.user.role === "administrator";
+    const mayMend = found.kind === "failed" && has("automations.manage");
     const health = mayMend && h("a", { href: url("/admin/connections") }, t("record_connection"));
     return [h("div", "bar", line, button(t("retry"), again)), health];
   }

@@ -4,7 +4,8 @@ import { causeOf } from "../../admin/connections/error-texts.js";
 import { h, webLink } from "../../lib/dom.js";
 import { coalesce, Problem } from "../../lib/net.js";
 import { fill, moment, t, word } from "../../lib/text.js";
-import { call, directory, url } from "../../shell/session.js";
+import { has } from "../../shell/rights.js";
+import { call, url } from "../../shell/session.js";
 import { asyncSection } from "./async-section.js";
 
 /** @typedef {Api.Calls["conversations/automations"]["answer"]} Automations */
@@ -63,7 +64,6 @@ export function runsSection(conversation) {
   /** @param {Automations} automations */
   function content({ links, runs }) {
     if (!links.length && !runs.length) return null;
-    const isAdministrator = directory.user.role === "administrator";
     return [
       h("h3", {}, t("rule_runs")),
       links.map(linkLine),
@@ -73,7 +73,7 @@ export function runsSection(conversation) {
           { open: element.querySelector("details")?.open },
           h("summary", {}, t("rule_run_count", { count: runs.length }), " ", warning(runs)),
           h("ol", "runs", runs.map(runLine)),
-          isAdministrator && h("a", { href: url("/admin/runs", { conversation }) }, t("rule_run_log")),
+          has("automations.manage") && h("a", { href: url("/admin/runs", { conversation }) }, t("rule_run_log")),
         ),
     ];
   }

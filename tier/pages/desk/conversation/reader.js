@@ -7,6 +7,7 @@ import { moment, t, word } from "../../lib/text.js";
 import { attempt, button, explain, once } from "../../lib/ui.js";
 import { caseLink, deadlineTag, priorityOf } from "../../shell/case-labels.js";
 import { avatar, channel, clippedName, priority, routeTags } from "../../shell/labels.js";
+import { changesConversations } from "../../shell/rights.js";
 import { desk, directory, navigate, on, url, watch } from "../../shell/session.js";
 import { usesEmailEditor } from "../email/reply-headers.js";
 import { onlineBadge, tagBadges } from "../lists/badges.js";
@@ -157,7 +158,7 @@ export class Reader {
   }
 
   async runRule() {
-    if (this.news && directory.has_manual_rules)
+    if (this.news && directory.has_manual_rules && changesConversations())
       await (await import("../actions/run-rule.js")).chooseMacro(this.news.summary.id, this.flushed);
   }
 

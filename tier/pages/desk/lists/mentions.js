@@ -8,6 +8,7 @@ import { randomId } from "../../lib/net.js";
 import { isolated, moment, t } from "../../lib/text.js";
 import { once } from "../../lib/ui.js";
 import { nameOf } from "../../shell/labels.js";
+import { changesConversations } from "../../shell/rights.js";
 import { call, desk, navigate, url } from "../../shell/session.js";
 import { Reader } from "../conversation/reader.js";
 import { mentionedIn, offerColleagues } from "../editor/key-handlers.js";
@@ -35,7 +36,7 @@ function readAndNote(conversation) {
     },
   });
   offerColleagues(/** @type {HTMLTextAreaElement} */ (note.querySelector("textarea")));
-  reader.foot.append(h("div", "wrap-up", note));
+  if (changesConversations()) reader.foot.append(h("div", "wrap-up", note));
   dialog(t("conversation"), reader.middle, "wide flush").addEventListener("close", () => closing.abort());
 }
 

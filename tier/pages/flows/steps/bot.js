@@ -1,13 +1,13 @@
 // The “Bot” step in the editor.
 
 import { h } from "../../lib/dom.js";
-import { url } from "../../shell/session.js";
+import { adminLink } from "../../shell/admin-link.js";
 import { oneOf, seconds, whole } from "../controls.js";
 import { pathIcon } from "../icons.js";
 import { field, t } from "../texts.js";
 import { withVariables } from "../variables.js";
 
-export const noBotYet = () => h("p", "remark", t("no_bot"), " ", h("a", { href: url("/admin/bots") }, t("create_bot")));
+export const noBotYet = () => h("p", "remark", t("no_bot"), " ", adminLink("bots", t("create_bot")));
 
 /** @type {import("./definition.js").StepDefinition<"bot">} */
 export const botStep = {

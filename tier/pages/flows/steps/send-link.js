@@ -1,7 +1,7 @@
 // The “Link by SMS” step in the editor.
 
 import { h } from "../../lib/dom.js";
-import { url } from "../../shell/session.js";
+import { adminLink } from "../../shell/admin-link.js";
 import { oneOf } from "../controls.js";
 import { pathIcon } from "../icons.js";
 import { field, t } from "../texts.js";
@@ -45,8 +45,7 @@ export const sendLinkStep = {
   defaults: () => ({ sender: "", text: t("starter.link_text"), leads_to: "", page: "" }),
   exits: () => ({ optional: ["error"] }),
   notice: (names) =>
-    !sendersOf(names).length &&
-    h("p", "remark", t("needs_sms"), " ", h("a", { href: url("/admin/touchpoints") }, t("touchpoints"))),
+    !sendersOf(names).length && h("p", "remark", t("needs_sms"), " ", adminLink("touchpoints", t("touchpoints"))),
   fields: sendLinkFields,
   summary: (step) => step.leads_to,
 };

@@ -3,7 +3,8 @@
 import { h, patch } from "../../lib/dom.js";
 import { knownValues, placeholdersIn } from "../../lib/placeholders.js";
 import { attempt, button, facts } from "../../lib/ui.js";
-import { call, directory, url } from "../../shell/session.js";
+import { adminLink } from "../../shell/admin-link.js";
+import { call, directory } from "../../shell/session.js";
 import { announce, oneOf, single } from "../controls.js";
 import { pathIcon } from "../icons.js";
 import { field, t, word } from "../texts.js";
@@ -65,8 +66,7 @@ const templateChoice = (library, step) => (one) => {
   function notice() {
     const current = library.get(step.template);
     if (step.template && !current) return h("p", "remark", t("template_missing"));
-    if (!library.size)
-      return h("p", "remark", t("needs_template"), " ", h("a", { href: url("/admin/templates") }, t("templates")));
+    if (!library.size) return h("p", "remark", t("needs_template"), " ", adminLink("templates", t("templates")));
     const isOutdated = current && contentOf(current) !== contentOf(step.texts);
     return isOutdated && h("p", "remark", t("template_changed"), " ", button(t("update_from_template"), update));
   }

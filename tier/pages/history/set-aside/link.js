@@ -3,12 +3,12 @@
 import { h } from "../../lib/dom.js";
 import { t } from "../../lib/text.js";
 import { attempt } from "../../lib/ui.js";
-import { call, directory, unlessTemporary, url } from "../../shell/session.js";
+import { has } from "../../shell/rights.js";
+import { call, unlessTemporary, url } from "../../shell/session.js";
 
 /** Adds the link after an element, if the user may see the list and it is not empty. @param {HTMLElement} element */
 export function addSetAsideLink(element) {
-  const { role, queues } = directory.user;
-  if (role === "agent" || queues.length > 0) return;
+  if (!has("set_aside.manage")) return;
 
   async function add() {
     const { count } = await call("set-aside/count");

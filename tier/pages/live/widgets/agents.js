@@ -4,14 +4,16 @@ import { h, patch } from "../../lib/dom.js";
 import { fold } from "../../lib/folding.js";
 import { number, span, t } from "../../lib/text.js";
 import { button, iconButton } from "../../lib/ui.js";
-import { presenceName, presenceSelect, queueTags } from "../../shell/labels.js";
-import { call } from "../../shell/session.js";
-import { grouped, isAvailable, longest, mean, sum } from "../aggregates.js";
-import { LOOKS, levelOf, levelTag, marked } from "../alert-levels.js";
+import { offeredPresences, presenceSelect, queueTags, withStatusDot } from "../../shell/labels.js";
+import { has, statusName } from "../../shell/rights.js";
+import { call, directory } from "../../shell/session.js";
+import { grouped, isAvailable, mean, sum } from "../aggregates.js";
+import { LOOKS, levelTag } from "../alert-levels.js";
 import { allows } from "../filter.js";
 import { byName, loadsWithin, mainChannel } from "../queue-state.js";
 import { SortedTable } from "../sorted-table.js";
-import { changeQueues } from "../staffing.js";
+import { changeQueues, managesAgent, managesQueues } from "../staffing.js";
+import { statusTime, statusTimeCell } from "../status-time.js";
 import { annotated, none, pressable, segments } from "../widget-parts.js";
 
 const ROWS_AT_ONCE = 50;
@@ -43,13 +45,10 @@ function agentStates({ picture, filter, layout }) {
     const tallies = talliesOf(agent.id);
     const total = (/** @type {"handled" | "handling_ms" | "replied" | "first_reply_ms"} */ name) =>
       sum(tallies, (one) => one[name]);
-    const presenceMs = longest([agent.since]);
-    const isAway = agent.is_online && agent.presence.startsWith("unavailable");
     return {
       ...agent,
-      presenceMs,
+      ...statusTime(agent, layout.away_ms),
       group: groupOf(agent),
-      level: levelOf(isAway ? presenceMs : null, layout.away_ms),
       places: agent.load?.places[channel],
       handled: total("handled"),
       handlingMs: mean(total("handling_ms"), total("handled")),
@@ -59,6 +58,7 @@ function agentStates({ picture, filter, layout }) {
 
   return [...picture.agents.values()]
     .filter((agent) => isAllowed(agent) && (!filter.agent || filter.agent === agent.id))
+    .filter(({ team }) => !filter.team || filter.team === team)
     .filter(({ name }) => !filter.search || words.every((word) => fold(name).includes(word)))
     .map(stateOf)
     .sort(
@@ -68,8 +68,10 @@ function agentStates({ picture, filter, layout }) {
 }
 
 /** @param {AgentState} one */
-function presence({ id, name, is_online, presence }) {
+function presence(one) {
+  const { id, name, is_online, presence } = one;
   if (!is_online) return h("span", "muted", t("offline"));
+  if (!managesAgent(one)) return withStatusDot(presence, h("span", {}, statusName(presence)));
   const set = (/** @type {object} */ intent) => call("Supervisor/SetPresence", { agent: id, intent });
   return presenceSelect(`${t("presence")}: ${name}`, presence, set);
 }
@@ -98,14 +100,27 @@ function queues({ queues }) {
 /** @param {LiveControls} controls @param {() => LivePicture} picture @returns {LiveColumn<AgentState>[]} */
 function columns(controls, picture) {
   /** @param {AgentState} one @param {Child} text */
-  const toConversations = ({ id }, text) =>
-    pressable(text, () => controls.list({ agent: id, search: "", tag: "", waiting: "" }), t("live_list_of_agent"));
+  function toConversations({ id }, text) {
+    const list = () => controls.list({ agent: id, search: "", tag: "", waiting: "" });
+    return has("conversations.view") ? pressable(text, list, t("live_list_of_agent")) : text;
+  }
+  const teamNames = new Map(directory.teams.map(({ id, name }) => [id, name]));
+  /** @param {AgentState} one */
+  const teamOf = ({ team }) => teamNames.get(team) ?? null;
+  /** @type {LiveColumn<AgentState>} */
+  const actions = {
+    label: t("actions"),
+    cell: (one) =>
+      managesAgent(one) && iconButton("transfer", t("live_change_queues"), () => changeQueues(one, picture())),
+    look: "controls",
+  };
   return [
     { label: t("agent"), cell: (one) => toConversations(one, one.name), order: (one) => one.name },
-    { label: t("presence"), cell: presence, order: (one) => (one.is_online ? presenceName(one.presence) : null) },
+    ...(teamNames.size ? [{ label: t("agent_team"), cell: teamOf, order: teamOf }] : []),
+    { label: t("presence"), cell: presence, order: (one) => (one.is_online ? statusName(one.presence) : null) },
     {
       label: t("live_presence_for"),
-      cell: (one) => marked(span(one.presenceMs), one.level),
+      cell: statusTimeCell,
       order: (one) => (one.is_online ? one.presenceMs : null),
       look: "figure",
     },
@@ -130,24 +145,45 @@ function columns(controls, picture) {
       order: (one) => one.handlingMs,
       look: "figure",
     },
-    {
-      label: t("actions"),
-      cell: (one) => iconButton("transfer", t("live_change_queues"), () => changeQueues(one, picture())),
-      look: "controls",
-    },
+    ...(managesQueues() ? [actions] : []),
   ];
+}
+
+/** Those who are over their status's expected length are counted in a further group. */
+function shownGroups() {
+  const hasLengths = directory.statuses.some(({ expected_minutes }) => expected_minutes > 0);
+  return hasLengths ? /** @type {const} */ ([...GROUPS, "over"]) : GROUPS;
+}
+
+/** @param {AgentState} one */
+const groupsOf = ({ group, overMs }) => (overMs ? [group, "over"] : [group]);
+
+/**
+ * The statuses of those who are signed in, with their counts. One that was deleted is listed while an agent has it.
+ * @param {AgentState[]} agents @param {string} chosen @param {(presence: string) => void} choose
+ */
+function statusFilter(agents, chosen, choose) {
+  const online = agents.filter(({ is_online }) => is_online);
+  const inStatus = grouped(online, ({ presence }) => [presence]);
+  const listed = new Set([...offeredPresences(), ...online.map(({ presence }) => presence), chosen]);
+  const options = [...listed]
+    .filter(Boolean)
+    .map((value) => h("option", { key: value, value }, `${statusName(value)} (${number(inStatus(value).length)})`));
+  const onchange = (/** @type {Event} */ { target }) => choose(/** @type {HTMLSelectElement} */ (target).value);
+  const all = h("option", { value: "" }, t("live_all_statuses"));
+  return h("select", { "aria-label": t("live_status_filter"), value: chosen, onchange }, all, options);
 }
 
 /** The size of each group, and those who have been away too long. @param {HTMLElement} body @param {LiveScene} scene */
 function showOnWall(body, scene) {
   const agents = agentStates(scene);
-  const inGroup = grouped(agents, ({ group }) => [group]);
-  const counts = GROUPS.map((group) =>
+  const inGroup = grouped(agents, groupsOf);
+  const counts = shownGroups().map((group) =>
     h("div", {}, annotated(number(inGroup(group).length), t(`live_group.${group}`))),
   );
   const absent = agents.filter(({ level }) => level).slice(0, ABSENT_ON_WALL_MAX);
   const tags = absent.map((one) =>
-    levelTag(one.level, `${one.name}: ${presenceName(one.presence)}, ${span(one.presenceMs)}`),
+    levelTag(one.level, `${one.name}: ${statusName(one.presence)}, ${span(one.presenceMs)}`),
   );
   patch(body, h("div", "counts", counts, h("span", "tags", tags)));
 }
@@ -158,7 +194,8 @@ export function agents(slot) {
   if (!controls) return (scene) => showOnWall(body, scene);
   /** @type {LivePicture} */
   let picture;
-  let chosen = "";
+  /** A group or a status; choosing one clears the other. */
+  let chosen = { group: "", presence: "" };
   let shown = ROWS_AT_ONCE;
   const table = new SortedTable(
     t("agents"),
@@ -166,9 +203,9 @@ export function agents(slot) {
     slot,
   );
 
-  /** @param {string} group */
-  function choose(group) {
-    chosen = group;
+  /** @param {Partial<typeof chosen>} choice */
+  function choose({ group = "", presence = "" }) {
+    chosen = { group, presence };
     shown = ROWS_AT_ONCE;
     steady.forget();
     slot.redraw();
@@ -181,16 +218,24 @@ export function agents(slot) {
 
   return (scene) => {
     picture = scene.picture;
+    // Teams come and go while the screen is open.
+    table.columns = columns(controls, () => picture);
     const all = agentStates(scene);
-    const inGroup = grouped(all, ({ group }) => ["", group]);
-    const groups = /** @type {const} */ (["", ...GROUPS]).map((group) => {
+    const inGroup = grouped(all, (one) => ["", ...groupsOf(one)]);
+    const groups = /** @type {const} */ (["", ...shownGroups()]).map((group) => {
       const label = t(group ? `live_group.${group}` : "all");
       return /** @type {Choice} */ ([group, `${label} ${number(inGroup(group).length)}`]);
     });
-    const found = table.sort(inGroup(chosen));
+    const hasStatus = (/** @type {AgentState} */ one) => one.is_online && one.presence === chosen.presence;
+    const found = table.sort(chosen.presence ? all.filter(hasStatus) : inGroup(chosen.group));
     const rows = steady.keep(found.slice(0, shown), all);
     const rest = found.length - shown;
-    patch(tools, segments(t("presence"), groups, chosen, choose));
+    const hasStatusFilter = directory.statuses.length > 0 || chosen.presence !== "";
+    patch(
+      tools,
+      hasStatusFilter && statusFilter(all, chosen.presence, (presence) => choose({ presence })),
+      segments(t("presence"), groups, chosen.presence || chosen.group, (group) => choose({ group })),
+    );
     patch(
       body,
       rows.length ? table.draw(rows, ({ level }) => LOOKS[level]) : none(t("no_match")),

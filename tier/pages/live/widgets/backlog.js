@@ -5,6 +5,7 @@ import { h, patch } from "../../lib/dom.js";
 import { number, span, t } from "../../lib/text.js";
 import { explain } from "../../lib/ui.js";
 import { caseStateName } from "../../shell/case-labels.js";
+import { has } from "../../shell/rights.js";
 import { call, directory, now } from "../../shell/session.js";
 import { sum } from "../aggregates.js";
 import { allows } from "../filter.js";
@@ -95,7 +96,8 @@ export function backlog(slot) {
   let nextReadAt = 0;
   /** The filter with which the present counts were drawn. */
   let drawnFor = "";
-  const table = new SortedTable(t("live_widget.backlog"), columns(Boolean(controls)), { ...slot, redraw });
+  const hasLinks = Boolean(controls) && has("conversations.view");
+  const table = new SortedTable(t("live_widget.backlog"), columns(hasLinks), { ...slot, redraw });
 
   function redraw() {
     drawnFor = "";
@@ -119,7 +121,7 @@ export function backlog(slot) {
     // With hundreds of queues, the table is too large to draw every second.
     if (drawnFor === JSON.stringify(filter)) return;
     drawnFor = JSON.stringify(filter);
-    table.columns = columns(Boolean(controls));
+    table.columns = columns(hasLinks);
     const rows = queueRows((counts ?? []).filter(allows(filter)));
     const total = [
       t("live_backlog_total", { count: sum(rows, unsolved) }),

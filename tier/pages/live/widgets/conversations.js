@@ -10,6 +10,7 @@ import { number, span, t, word } from "../../lib/text.js";
 import { button, explain } from "../../lib/ui.js";
 import { caseLink } from "../../shell/case-labels.js";
 import { channel, nameOf, priority, routeTags } from "../../shell/labels.js";
+import { areaOf, has, hasForQueue } from "../../shell/rights.js";
 import { now } from "../../shell/session.js";
 import { address } from "../filter.js";
 import { SortedTable } from "../sorted-table.js";
@@ -27,8 +28,8 @@ function stage(one) {
   return h("span", "tags", h("span", look, word("stage", one.stage)), isOverdue(one) && waits);
 }
 
-/** @param {Selection} selection @param {LiveSlot["steady"]} steady @returns {LiveColumn<Summary>[]} */
-function columns(selection, steady) {
+/** @param {Selection} selection @param {LiveSlot["steady"]} steady @param {(one: Summary) => boolean} isManaged @returns {LiveColumn<Summary>[]} */
+function columns(selection, steady, isManaged) {
   /** @param {Summary} one */
   function who(one) {
     const box = h("input", {
@@ -43,7 +44,7 @@ function columns(selection, steady) {
     return h(
       "div",
       "bar who",
-      box,
+      isManaged(one) && box,
       h("div", {}, link, h("small", "clip", one.case && [caseLink(one.case.number), " "], topic)),
     );
   }
@@ -66,7 +67,11 @@ function columns(selection, steady) {
     { label: t("agent"), cell: (one) => one.owner && one.agent_name },
     { label: t("author.customer"), cell: onlineBadge },
     { label: t("age"), cell: (one) => span(now() - one.started_at), look: "figure" },
-    { label: t("actions"), cell: (one) => !steady.isGone(one.id) && supervisorActions(one, "icon"), look: "controls" },
+    {
+      label: t("actions"),
+      cell: (one) => !steady.isGone(one.id) && supervisorActions(one, "icon", isManaged(one)),
+      look: "controls",
+    },
   ];
 }
 
@@ -75,8 +80,14 @@ export function conversations(slot) {
   const { tools, body, steady, controls } = slot;
   /** Leaves out the rows that are kept only to stop the list from moving. @type {Summary[]} */
   let listed = [];
+  /** @type {LivePicture["agents"]} */
+  let agents = new Map();
+  /** @param {Summary} one */
+  const isManaged = ({ queue, owner }) =>
+    hasForQueue("conversations.manage", queue) ||
+    areaOf("conversations.manage").teams.includes(agents.get(owner)?.team ?? "");
   const selection = new Selection(() => listed, slot.redraw);
-  const table = new SortedTable(t("conversations"), columns(selection, steady), slot);
+  const table = new SortedTable(t("conversations"), columns(selection, steady, isManaged), slot);
   body.addEventListener("keydown", ({ key }) => key === "Escape" && selection.set([]));
 
   /** Those that failed stay selected, for another try. */
@@ -103,9 +114,11 @@ export function conversations(slot) {
     }
   }
 
-  return ({ picture: { conversations, outline, list_problem } }) => {
+  return ({ picture }) => {
+    const { conversations, outline, list_problem } = picture;
+    agents = picture.agents;
     const rows = steady.keep(outline.ids.flatMap((id) => conversations.get(id) ?? []));
-    listed = rows.filter(({ id }) => !steady.isGone(id));
+    listed = rows.filter((one) => !steady.isGone(one.id) && isManaged(one));
     const shown = number(outline.ids.length);
     const count = number(outline.count);
     patch(
@@ -115,7 +128,7 @@ export function conversations(slot) {
       outline.next && button(t("next_page"), () => controls?.turn(outline.next)),
     );
     const reason = list_problem ? explain(new Problem(list_problem)) : t("no_conversations");
-    patch(body, rows.length ? [toolbar(), table.draw(rows)] : none(reason));
+    patch(body, rows.length ? [has("conversations.manage") && toolbar(), table.draw(rows)] : none(reason));
     tickBoxes();
   };
 }

@@ -5,6 +5,7 @@ import { ask } from "../../lib/dialog.js";
 import { h, patch } from "../../lib/dom.js";
 import { number, span, t, word } from "../../lib/text.js";
 import { button, iconButton } from "../../lib/ui.js";
+import { hasForQueue } from "../../shell/rights.js";
 import { call, navigate, url } from "../../shell/session.js";
 import { LOOKS, levelTag, marked, worst } from "../alert-levels.js";
 import { PERIODS, periodOf } from "../filter.js";
@@ -57,9 +58,13 @@ function columns(controls, scene) {
   function showMore(one, controls) {
     const report = url("/reports/queues-dashboard", { span: "today", queue: one.id });
     openMenu(document.querySelector(`[data-queue="${one.id}"]`) ?? document.body, [
-      { label: t("live_add_agent"), icon: "person", act: () => addAgent(one, scene().picture) },
+      hasForQueue("agents.manage", one.id) && {
+        label: t("live_add_agent"),
+        icon: "person",
+        act: () => addAgent(one, scene().picture),
+      },
       { label: t("live_own_thresholds"), icon: "flag", act: () => editOwnThresholds(one, scene().layout, controls) },
-      { label: t("live_report"), icon: "live", act: () => navigate(report) },
+      hasForQueue("reports.view", one.id) && { label: t("live_report"), icon: "live", act: () => navigate(report) },
     ]);
   }
 
@@ -72,7 +77,7 @@ function columns(controls, scene) {
     const pausing = one.is_paused
       ? button(t("live_resume"), () => setPaused(one, false))
       : button(t("live_pause"), () => askPause(one));
-    return [pausing, more];
+    return [hasForQueue("agents.manage", one.id) && pausing, more];
   }
 
   /** @param {TextKey} label @param {"working" | "arrived" | "answered" | "abandoned"} name @returns {LiveColumn<LiveQueueState>} */

@@ -2,6 +2,7 @@
 
 import { h, patch } from "../../lib/dom.js";
 import { number, span, t, word } from "../../lib/text.js";
+import { has } from "../../shell/rights.js";
 import { busiestChannel, isAvailable, serviceLevel, spareCapacity, totalLoad } from "../aggregates.js";
 import { LOOKS, levelTag, worst } from "../alert-levels.js";
 import { allows, NO_FILTER } from "../filter.js";
@@ -91,7 +92,8 @@ export const places = tile(({ picture, filter, queues }) => {
 export const unanswered = tile(({ picture, filter, queues }, controls) => {
   const { unanswered, heldUnanswered, replyMs } = totalLoad(loadsWithin(picture, filter));
   const { queue, channel } = filter;
-  const list = controls && (() => controls.list({ ...NO_FILTER, queue, channel, waiting: "1" }));
+  const lister = has("conversations.view") ? controls : undefined;
+  const list = lister && (() => lister.list({ ...NO_FILTER, queue, channel, waiting: "1" }));
   return {
     figure: pressable(number(unanswered), list, t("live_list_them")),
     level: worst(queues.map(({ levels }) => levels.reply)),

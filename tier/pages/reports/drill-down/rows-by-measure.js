@@ -46,7 +46,7 @@ const SUBJECTS = [
   [["offers", "accepted", "declined", "missed"], { columns: OFFER, note: "reports_drill_offers" }],
   [["acceptance"], { columns: OFFER, note: "reports_drill_accepted", count: "accepted" }],
   [
-    ["presence_ms", "busy_ms", "idle_ms", "occupancy", "concurrency", "load"],
+    ["presence_ms", "busy_ms", "idle_ms", "paid_ms", "productive_ms", "overrun_ms", "occupancy", "concurrency", "load"],
     { columns: ["assigned_at", "ended_at"], note: "reports_drill_time" },
   ],
   [["earlier_messages"], { columns: ["is_earlier"] }],

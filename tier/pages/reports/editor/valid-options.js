@@ -1,6 +1,6 @@
 // The choices of a report that go together.
 
-import { dataSetOf, hasSeveralValues, measureOf } from "../library.js";
+import { dataSetOf, hasSeveralValues, isInUse, measureOf } from "../library.js";
 import { isStep } from "../time-labels.js";
 
 export const GROUPINGS_MAX = 3;
@@ -35,7 +35,9 @@ export function validGroupings({ data_set, measures, groupings }, at) {
   const isFree = (/** @type {Dimension} */ one) => !others.includes(one) && !(isStep(one) && others.some(isStep));
   const hasValues = (/** @type {Dimension} */ one) =>
     measures.every((measure) => measureOf(measure).dimensions.includes(one));
-  return dataSetOf(data_set).dimensions.filter((one) => one === groupings[at] || (isFree(one) && hasValues(one)));
+  return dataSetOf(data_set).dimensions.filter(
+    (one) => one === groupings[at] || (isFree(one) && hasValues(one) && isInUse(one)),
+  );
 }
 
 /** @param {OneReport} report */

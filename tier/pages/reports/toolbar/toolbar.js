@@ -10,7 +10,7 @@ import { filterButton, mayFilter, moreFilters } from "./filters.js";
 import { pickZone, zoneName } from "./time-zones.js";
 
 /** These have a button before they are set. @type {Dimension[]} */
-const USUAL = ["queue", "agent", "channel", "touchpoint"];
+const USUAL = ["queue", "team", "agent", "channel", "touchpoint"];
 
 /** @param {string} label @param {Choice[]} choices @param {string} value @param {(value: Json) => unknown} choose */
 export function select(label, choices, value, choose) {

@@ -80,6 +80,12 @@ export const staff = {
 
   // Status and offers
   presence: "Status",
+  people_screen: "People",
+  no_rights: "You have no access yet",
+  no_rights_text: "Ask an administrator to give you a role. Your screens will open here automatically.",
+  status_time_spent: "{spent} of {expected} min",
+  status_time: "Time in this status, and its expected length",
+  status_time_over: "You have been in this status for longer than expected",
   "presence.available": "Available",
   "presence.draining": "Finishing up",
   "presence.break": "Break",

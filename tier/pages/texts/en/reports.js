@@ -5,6 +5,7 @@ export const staff = {
   reports_all: "All reports",
   "reports_scope.domain": "Figures of all channels, for any period.",
   "reports_scope.queues": "Figures of your queues, for any period.",
+  "reports_scope.teams": "Figures of your teams, and of any queues that you supervise, for any period.",
   "reports_scope.own": "Your own figures, for any period.",
   reports_dashboards: "Dashboards",
   reports_defaults: "Default reports",

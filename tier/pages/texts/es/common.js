@@ -81,6 +81,12 @@ export const staff = {
 
   // Status and offers
   presence: "Estado",
+  people_screen: "Personas",
+  no_rights: "Todavía no tienes acceso",
+  no_rights_text: "Pide a un administrador que te asigne un rol. Tus pantallas se abrirán aquí automáticamente.",
+  status_time_spent: "{spent} de {expected} min",
+  status_time: "Tiempo en este estado y su duración prevista",
+  status_time_over: "Llevas en este estado más tiempo del previsto",
   "presence.available": "Disponible",
   "presence.draining": "Terminando",
   "presence.break": "Pausa",

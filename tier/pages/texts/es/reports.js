@@ -6,6 +6,7 @@ export const staff = {
   reports_all: "Todos los informes",
   "reports_scope.domain": "Cifras de todos los canales, para cualquier periodo.",
   "reports_scope.queues": "Cifras de tus colas, para cualquier periodo.",
+  "reports_scope.teams": "Cifras de tus equipos y de las colas que supervises, para cualquier periodo.",
   "reports_scope.own": "Tus propias cifras, para cualquier periodo.",
   reports_dashboards: "Paneles",
   reports_defaults: "Informes predefinidos",

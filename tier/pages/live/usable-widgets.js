@@ -1,0 +1,17 @@
+// The widgets that have something to show under the user's rights.
+
+import { has, isForTeamsOnly } from "../shell/rights.js";
+
+/** A team lead gets no figures of queues. @param {Api.LiveWidgetKind} kind */
+export function isUsable(kind) {
+  if (kind === "conversations") return has("conversations.view");
+  return kind === "agents" || !isForTeamsOnly("live.view");
+}
+
+/** A layout that was made for queues starts with the agents for a team lead. @param {Api.LiveLayout} layout @returns {Api.LiveLayout} */
+export function usableLayout(layout) {
+  const widgets = layout.widgets.filter(({ kind }) => isUsable(kind));
+  if (widgets.length === layout.widgets.length || !isForTeamsOnly("live.view")) return { ...layout, widgets };
+  const others = widgets.filter(({ kind }) => kind !== "agents");
+  return { ...layout, widgets: [{ kind: "agents", width: "full", height: "tall" }, ...others] };
+}

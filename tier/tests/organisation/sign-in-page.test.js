@@ -1,0 +1,115 @@
+// The second factor in a browser: on the sign-in page, after a password link, and in the account's dialog.
+
+import assert from "node:assert/strict";
+import { execFileSync } from "node:child_process";
+import { readFileSync } from "node:fs";
+import { describe, it } from "node:test";
+import { assertAccessible, button, fill, needsBrowser, newPage, press, see } from "../harness/browser/chromium.js";
+import { company, PASSWORD } from "../harness/company.js";
+import { onPath } from "../harness/processes.js";
+import { sharedAccount } from "../harness/shared-account.js";
+
+const account = sharedAccount();
+const needsTools = { skip: needsBrowser.skip || (!onPath("oathtool") && "oathtool is not installed") };
+
+/** The code of the key that the page shows. */
+async function firstCode(page) {
+  const secret = await page.locator(".authenticator-setup code").textContent();
+  return String(execFileSync("oathtool", ["--totp", "--base32", secret])).trim();
+}
+
+async function shownRecoveryCodes(page) {
+  const codes = page.getByRole("list", { name: "Recovery codes" }).getByRole("listitem");
+  await codes.first().waitFor();
+  return codes.allTextContents();
+}
+
+async function enterPassword(email) {
+  const page = await newPage();
+  await page.goto(`${account.web}/sign-in`);
+  await fill(page, { "E-mail": email, Password: PASSWORD });
+  await press(page, "Sign in");
+  return page;
+}
+
+async function enterCode(page, code) {
+  await fill(page, { Code: code });
+  await press(page, "Sign in");
+}
+
+const deskOpens = (page) => page.getByLabel("Status").waitFor();
+
+describe("the second factor's pages", needsTools, () => {
+  it("set it up where it is required, and then ask for a code, also after a password link", async (t) => {
+    const firm = await company(account);
+    const ana = await firm.agent("Ana");
+    await firm.admin.call("sign-in-rule/save", { rule: "second_factor" });
+    t.after(() => firm.admin.call("sign-in-rule/save", { rule: "any" }));
+
+    const page = await enterPassword(ana.email);
+    await page.getByRole("img", { name: /QR code/ }).waitFor();
+    await assertAccessible(page);
+    await fill(page, { Code: "12345" });
+    await press(page, "Confirm");
+    await see(page, "This code is wrong");
+    const code = await firstCode(page);
+    await fill(page, { Code: code });
+    await press(page, "Confirm");
+    const recoveryCodes = await shownRecoveryCodes(page);
+    await assertAccessible(page);
+    const [download] = await Promise.all([page.waitForEvent("download"), press(page, "Download")]);
+    const [heading, , ...saved] = readFileSync(await download.path(), "utf8")
+      .trim()
+      .split("\n");
+    assert.ok(heading.includes(ana.email));
+    assert.deepEqual(saved, recoveryCodes);
+    await press(page, "I have saved them");
+    await deskOpens(page);
+    await page.close();
+
+    const second = await enterPassword(ana.email);
+    assert.equal(await second.getByLabel("Code").getAttribute("autocomplete"), "one-time-code");
+    await enterCode(second, code);
+    await see(second, "has been used already");
+    await enterCode(second, recoveryCodes[0]);
+    await second.getByRole("navigation").waitFor();
+    await second.close();
+
+    const [{ link }] = await firm.admin.call("people/reset", { people: [ana.id] });
+    const third = await newPage();
+    await third.goto(link);
+    await fill(third, { "New password": "another long password" });
+    await press(third, "Save and sign in");
+    await enterCode(third, recoveryCodes[1]);
+    await third.getByRole("navigation").waitFor();
+  });
+
+  it("let users set it up, renew the recovery codes and remove it", async () => {
+    const ana = await (await company(account)).agent("Ana");
+    const page = await ana.page();
+    const topDialog = page.getByRole("dialog").last();
+    await press(page, "Account");
+    await press(page, "Set up a second factor");
+    await fill(topDialog, { "Current password": PASSWORD });
+    await press(topDialog, "Continue");
+    await fill(topDialog, { Code: await firstCode(page) });
+    await press(topDialog, "Confirm");
+    const first = await shownRecoveryCodes(page);
+    await press(page, "I have saved them");
+    await see(page, `You have ${first.length} recovery codes left.`);
+    await assertAccessible(page);
+
+    await press(page, "Get new recovery codes");
+    await fill(topDialog, { Code: first[0] });
+    await press(topDialog, "Confirm");
+    const renewed = await shownRecoveryCodes(page);
+    assert.notDeepEqual(renewed, first);
+    await press(page, "I have saved them");
+
+    await press(page, "Remove the second factor");
+    await fill(topDialog, { Code: renewed[0] });
+    await press(topDialog, "Remove");
+    await button(page, "Set up a second factor").waitFor();
+    assert.equal((await ana.call("me/second-factor")).is_on, false);
+  });
+});
