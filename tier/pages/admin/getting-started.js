@@ -5,7 +5,8 @@ import { icon } from "../lib/icons.js";
 import { coalesce } from "../lib/net.js";
 import { t, word } from "../lib/text.js";
 import { attempt } from "../lib/ui.js";
-import { call, on, unlessTemporary, url } from "../shell/session.js";
+import { call, on, unlessTemporary } from "../shell/session.js";
+import { sectionLink } from "./navigation.js";
 
 /** @type {{name: keyof Api.FirstSteps, section: string}[]} */
 const STEPS = [
@@ -32,7 +33,7 @@ export async function firstSteps(heading, signal) {
         "li",
         { class: done[name] ? "done" : null, "aria-current": name === next.name ? "step" : null },
         h("span", "mark", done[name] ? [icon("check"), h("span", "unseen", t("step_done"))] : at + 1),
-        name === next.name ? h("a", { href: url(`/admin/${section}`) }, word("step", name)) : word("step", name),
+        name === next.name ? sectionLink(section, word("step", name)) : word("step", name),
       ),
     );
     patch(card, h("ol", {}, items), h("p", "muted", word("step_hint", next.name)));

@@ -2,11 +2,12 @@
 
 import { h } from "../lib/dom.js";
 import { word } from "../lib/text.js";
+import { has } from "../shell/rights.js";
 import { audit } from "./audit-log.js";
 import { bots } from "./bots/list.js";
 import { firstSteps } from "./getting-started.js";
 import { failures } from "./health/failed-jobs.js";
-import { navigation, titleOf } from "./navigation.js";
+import { mayOpen, navigation, titleOf } from "./navigation.js";
 import { people } from "./people/list.js";
 import { queues } from "./queues/list.js";
 import { hours } from "./queues/opening-hours.js";
@@ -20,7 +21,16 @@ import { touchpoints } from "./touchpoints/list.js";
 
 /** In the order in which a new account needs them. @type {Record<string, Record<string, Section>>} */
 const GROUPS = {
-  centre: { queues, people, touchpoints, templates, bots, hours, weights },
+  centre: { queues, touchpoints, templates, bots, hours, weights },
+  organisation: {
+    people,
+    teams: async (element) => (await import("./organisation/teams.js")).teamsPage(element),
+    roles: async (element) => (await import("./organisation/roles.js")).rolesPage(element),
+    statuses: async (element) => (await import("./organisation/statuses.js")).statusesPage(element),
+    "sign-in": async (element) => (await import("./organisation/sign-in-rule.js")).signInPage(element),
+    provisioning: async (element, id, signal) =>
+      (await import("./provisioning/page.js")).provisioningPage(element, id, signal),
+  },
   cases: {
     cases: async (element) => (await import("./cases/settings.js")).caseSettings(element),
     sla: async (element, id, signal) => (await import("./cases/sla-list.js")).slaPolicies(element, id, signal),
@@ -32,6 +42,7 @@ const GROUPS = {
     runs: async (element, id, signal) => (await import("../rules/view.js")).runs(element, id, signal),
     connections: async (element, _, signal) => (await import("./connections/list.js")).connections(element, signal),
     import: async (element, kind) => (await import("./imports/screen.js")).imports(element, kind),
+    "api-keys": async (element) => (await import("./organisation/api-keys.js")).apiKeysPage(element),
     "report-keys": async (element) => (await import("./reporting-api-keys.js")).reportKeys(element),
   },
   general: { settings, "daily-limits": dailyLimits, failures, audit },
@@ -43,12 +54,14 @@ const WITH_FIRST_STEPS = ["queues", "people", "touchpoints"];
 
 /** @type {View} */
 export async function view(element, [wanted, id], signal) {
-  const names = Object.keys(SECTIONS);
-  const current = names.find((name) => name === (FORMER[wanted] ?? wanted)) ?? names[0];
+  const names = Object.keys(SECTIONS).filter(mayOpen);
+  const found = names.find((name) => name === (FORMER[wanted] ?? wanted));
+  const current = found ?? names[0];
   const heading = h("div", {}, h("h1", {}, titleOf(current)), h("p", "muted", word("about", current, "")));
   const content = h("div", "stack", heading);
   element.classList.add("admin");
   element.append(navigation(GROUPS, current), content);
-  const shown = SECTIONS[current](content, id, signal);
-  await Promise.all([shown, WITH_FIRST_STEPS.includes(current) && firstSteps(heading, signal)]);
+  const shown = SECTIONS[current](content, found ? id : "", signal);
+  const hasFirstSteps = WITH_FIRST_STEPS.includes(current) && has("routing.manage");
+  await Promise.all([shown, hasFirstSteps && firstSteps(heading, signal)]);
 }

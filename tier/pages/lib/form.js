@@ -119,7 +119,8 @@ const CONTROLS = {
   rows(field, value) {
     /** @type {Set<Control>} */
     const rows = new Set();
-    const more = button(t("add"), () => focus(add({}).querySelector("input, select, textarea")), { icon: "plus" });
+    const addEmpty = () => focus(add({}).querySelector("input, select, textarea"));
+    const more = button(field.addLabel ?? t("add"), addEmpty, { icon: "plus" });
     const element = group(field, more);
     /** @param {Json} values */
     function add(values) {

@@ -47,7 +47,9 @@ async function billingMembers(firm) {
 
 it("each audited call has its sentence", () => {
   const table = readFileSync(`${ROOT}docs/reference/access.md`, "utf8");
-  const actions = [...table.matchAll(/^\| `(?:GET|POST) \/api\/(\S+)` \|.* yes \|$/gm)].map(([, action]) => action);
+  const actions = [...table.matchAll(/^\| `(?:GET|POST) \/api\/(\S+)` \|.* yes \|[^|]*\|$/gm)].map(
+    ([, action]) => action,
+  );
   assert.ok(actions.length > 50);
   assert.deepEqual(
     actions.filter((action) => !sentences[`audit_action.${action}`]),
@@ -191,11 +193,15 @@ describe("people", () => {
     await shows(page, [people[0].name, people[1].name]);
     await search.focus();
     for (const key of ["ArrowDown", "Space", "ArrowDown", "Space"]) await page.keyboard.press(key);
-    await press(page, "Set role");
+    await press(page, "More");
+    await press(dialog, "Set role");
+    await page.getByRole("dialog", { name: "Set role" }).waitFor();
     await submit(page, { Role: "Supervisor" });
     await row(page, /Ben Okafor 2.*Supervisor/).waitFor();
     await page.getByLabel("Ben Okafor 2: select").check();
-    await press(page, "Disable");
+    await press(page, "More");
+    await press(dialog, "Disable");
+    await page.getByRole("dialog", { name: "Disable" }).waitFor();
     await submit(page, {}, "Disable");
     await row(page, /Ben Okafor 2.*Disabled/).waitFor();
     await page.getByLabel("Ana Ruiz 1: select").press("Enter");

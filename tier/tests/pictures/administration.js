@@ -20,6 +20,15 @@ async function createFlow(page, name) {
 export const ADMINISTRATION = {
   admin: { path: "/admin/queues", hasVariants: true, steps: (page) => see(page, "Longest idle") },
   people: { path: "/admin/people", steps: rowsLoaded },
+  statuses: { path: "/admin/statuses", steps: (page) => see(page, "Add a status") },
+  "sign-in-rule": { path: "/admin/sign-in", size: SHORT, steps: (page) => see(page, /^Save$/) },
+  "api-key": {
+    path: "/admin/api-keys",
+    async steps(page) {
+      await press(page, "New key");
+      await fill(dialog(page), { Name: "Intranet", Role: "Read-only" });
+    },
+  },
   touchpoints: { path: "/admin/touchpoints", steps: rowsLoaded },
   "channel-weights": { path: "/admin/weights", size: { height: 900 }, steps: (page) => see(page, "WhatsApp") },
   settings: { path: "/admin/settings", steps: (page) => see(page, /^Save$/) },

@@ -8,6 +8,7 @@ import { icon } from "../../lib/icons.js";
 import { choices, t, word } from "../../lib/text.js";
 import { button } from "../../lib/ui.js";
 import { CHANNELS, named } from "../../shell/labels.js";
+import { hasAny } from "../../shell/rights.js";
 import { call, directory } from "../../shell/session.js";
 import { searchable } from "../components/searchable-choices.js";
 
@@ -38,6 +39,7 @@ const companiesControl =
     const chosen = new Map(ids.map((/** @type {string} */ id) => [id, names[id] ?? t("sla_deleted")]));
     const tags = h("div", "tags");
     const more = button(t("sla_add_company"), add, { icon: "plus" });
+    more.disabled = !hasAny("contacts.search", "contacts.view");
 
     async function add() {
       const company = await pick(t("sla_add_company"), findCompanies);

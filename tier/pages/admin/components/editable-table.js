@@ -66,6 +66,7 @@ export const optional = (choices, none = "–") => ({ type: "select", choices: [
 
 /** @typedef {[label: string, cell: (row: Json) => Child, look?: string, rank?: (row: Json) => number]} Column without a rank it sorts by its text */
 /** @typedef {(title: string, change: (row: Json) => Promise<unknown>) => Promise<void>} ChangeSelected */
+/** @typedef {{ids: string[], reload: () => Promise<void>}} Selected for an action that makes its own batches */
 
 /** The words that a cell shows. @param {Child} child @returns {string} */
 function textOf(child) {
@@ -85,6 +86,49 @@ function arranged(rows, columns, { search, order, descending }) {
   return (descending ? keyed.reverse() : keyed).map(({ row }) => row);
 }
 
+/** The page that a query asks for, or else the last. @param {Json[]} rows @param {Column[]} columns @param {import("./paged-table.js").Query} query */
+function pageOf(rows, columns, query) {
+  const found = arranged(rows, columns, query);
+  const page = Math.max(0, Math.min(query.page, Math.ceil(found.length / PAGE) - 1));
+  return { rows: found.slice(page * PAGE, (page + 1) * PAGE), total: found.length, page };
+}
+
+/**
+ * A list of rows in memory, without a selection. `reload` reads them, and `changing` does so after an action.
+ * @param {object} kind
+ * @param {string} kind.title
+ * @param {() => Promise<Json[]>} kind.load
+ * @param {Column[]} kind.columns
+ * @param {(row: Json) => Child} [kind.controls]
+ * @param {string} [kind.none] the text of an empty list
+ */
+export function localListing({ title, load, columns, controls, none }) {
+  /** @type {Json[]} */
+  let rows = [];
+  const actions = controls ? [{ label: t("actions"), cell: controls, look: "controls" }] : [];
+  const list = listing({
+    title,
+    none,
+    columns: [...columns.map(([label, cell, look]) => ({ label, cell, look, order: label })), ...actions],
+    find: async (query) => pageOf(rows, columns, query),
+    findIds: async () => [],
+    open() {},
+  });
+
+  async function reload() {
+    rows = await load();
+    await list.refresh();
+  }
+
+  /** @param {() => unknown} change */
+  const changing = (change) => async () => {
+    await change();
+    await reload();
+  };
+
+  return { ...list, reload, changing };
+}
+
 /**
  * @param {HTMLElement} element
  * @param {object} kind
@@ -95,7 +139,7 @@ function arranged(rows, columns, { search, order, descending }) {
  * @param {(row: Json) => Promise<unknown>} [kind.remove]
  * @param {(row: Json) => [TextKey, () => unknown][]} [kind.actions]
  * @param {[TextKey, () => unknown][]} [kind.tools] further buttons above the list
- * @param {[TextKey, (changeSelected: ChangeSelected) => unknown][]} [kind.inBulk] further buttons for a selection
+ * @param {[TextKey, (changeSelected: ChangeSelected, selected: Selected) => unknown][]} [kind.inBulk] further buttons for a selection
  */
 export async function collection(element, { add, load, columns, edit, remove, actions, tools = [], inBulk = [] }) {
   let rows = await load();
@@ -147,9 +191,14 @@ export async function collection(element, { add, load, columns, edit, remove, ac
     if (isSure) await changerOf(ids)(t("delete"), remove);
   }
 
+  async function reload() {
+    rows = await load();
+    await list.settle();
+  }
+
   /** @param {string[]} ids */
   const forSelection = (ids) => [
-    inBulk.map(([label, action]) => button(t(label), () => action(changerOf(ids)))),
+    inBulk.map(([label, action]) => button(t(label), () => action(changerOf(ids), { ids, reload }))),
     remove && button(t("delete"), () => removeAll(ids, remove)),
   ];
 
@@ -159,11 +208,7 @@ export async function collection(element, { add, load, columns, edit, remove, ac
       ...shown.map(([label, cell, look]) => ({ label, cell, look, order: label })),
       { label: t("actions"), cell: controls, look: "controls" },
     ],
-    async find(query) {
-      const found = arranged(rows, shown, query);
-      const page = Math.max(0, Math.min(query.page, Math.ceil(found.length / PAGE) - 1));
-      return { rows: found.slice(page * PAGE, (page + 1) * PAGE), total: found.length, page };
-    },
+    find: async (query) => pageOf(rows, shown, query),
     findIds: async (query) => arranged(rows, shown, query).map(({ id }) => id),
     open,
     inBulk: remove || inBulk.length ? forSelection : undefined,

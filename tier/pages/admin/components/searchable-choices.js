@@ -34,9 +34,10 @@ const searchIn = (label, handlers) =>
 
 /**
  * A multiple choice. Enter in the search selects the first match, and the arrow keys move between checkboxes.
+ * "Select all" is offered for no more matches than the field's `max`.
  * @param {Field} field @param {string[] | undefined} value @returns {import("../../lib/form.js").Control}
  */
-export function chooser({ label, hint, choices = [] }, value) {
+export function chooser({ label, hint, choices = [], max = Number.POSITIVE_INFINITY }, value) {
   // In the order of choosing, which is that of preference.
   const chosen = new Set(value);
   const all = sorted(choices);
@@ -105,7 +106,7 @@ export function chooser({ label, hint, choices = [] }, value) {
     patch(boxes, matches.length ? matches.slice(0, BOXES_SHOWN).map(box) : h("p", "muted", t("no_match")));
     for (const input of boxes.querySelectorAll("input")) input.checked = chosen.has(input.value);
     const hidden = matches.length - BOXES_SHOWN;
-    const mayTakeAll = matches.length > 1 && matches.some(({ value }) => !chosen.has(value));
+    const mayTakeAll = matches.length > 1 && matches.length <= max && matches.some(({ value }) => !chosen.has(value));
     patch(
       foot,
       h("small", "grow", hidden > 0 && t("more_rows", { count: hidden })),

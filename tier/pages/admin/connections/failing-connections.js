@@ -4,6 +4,7 @@ import { h } from "../../lib/dom.js";
 import { addTexts, moment, t } from "../../lib/text.js";
 import { table } from "../../lib/ui.js";
 import { call, url } from "../../shell/session.js";
+import { mayOpen, sectionLink } from "../navigation.js";
 import { causeOf, remedyOf } from "./error-texts.js";
 
 await addTexts("health", "connections");
@@ -18,8 +19,8 @@ const reasonsOf = ({ cause, has_backlog }) => [has_backlog ? BACKLOG : "", cause
 /** @param {Api.ConnectionTrouble} one @param {number} count @param {Api.RunState} state @param {string} look */
 function counted({ id }, count, state, look) {
   if (!count) return "–";
-  const href = url("/admin/runs", { connection: id, state });
-  return h("a", { href, class: `tag ${look}` }, count < COUNTED_MAX ? count : `${COUNTED_MAX - 1}+`);
+  const href = mayOpen("runs") ? url("/admin/runs", { connection: id, state }) : null;
+  return h(href ? "a" : "span", { href, class: `tag ${look}` }, count < COUNTED_MAX ? count : `${COUNTED_MAX - 1}+`);
 }
 
 /** @param {Api.ConnectionTrouble[]} troubles */
@@ -29,7 +30,7 @@ export async function failingConnections(troubles) {
   return [
     h("h2", {}, t("failing_actions")),
     table(t("failing_actions"), troubles, [
-      [t("failing_connection"), ({ name }) => h("a", { href: url("/admin/connections") }, name)],
+      [t("failing_connection"), ({ name }) => sectionLink("connections", name)],
       [t("late"), (one) => counted(one, one.late, "waiting", "warm")],
       [t("failing_failed"), (one) => counted(one, one.failed, "failed", "bad")],
       [t("failing_unclear"), (one) => counted(one, one.unclear, "unclear", "warm")],
@@ -42,7 +43,7 @@ export async function failingConnections(troubles) {
       [t("remedy"), (one) => reasonsOf(one).map((cause) => h("p", {}, remedyOf(cause, services.get(one.id)))), "prose"],
       [
         t("actions"),
-        ({ id }) => h("a", { href: url("/admin/runs", { connection: id }) }, t("failing_runs")),
+        ({ id }) => mayOpen("runs") && h("a", { href: url("/admin/runs", { connection: id }) }, t("failing_runs")),
         "unbroken",
       ],
     ]),

@@ -6,6 +6,7 @@ import { h, patch } from "../../lib/dom.js";
 import { coalesce } from "../../lib/net.js";
 import { t } from "../../lib/text.js";
 import { attempt, button, empty, iconButton, table, toast } from "../../lib/ui.js";
+import { has } from "../../shell/rights.js";
 import { call, unlessTemporary, url } from "../../shell/session.js";
 import { signInOutcome } from "../components/oauth-sign-in.js";
 import { compare } from "../components/searchable-choices.js";
@@ -28,12 +29,15 @@ const title = ({ name, service }) => [
   name !== serviceName(service) && h("small", {}, serviceName(service)),
 ];
 
+/** @param {string} id @param {string} label */
+const flowLink = (id, label) => (has("flows.manage") ? h("a", { href: url(`/flows/${id}`) }, label) : label);
+
 /** @param {Connection} connection */
 function users({ id: connection, rules, flows, shows_records }) {
   const all = [
     ...(shows_records ? [h("div", {}, t("connection_at_desk"))] : []),
     ...rules.map(({ id, name }) => h("div", {}, h("a", { href: url(`/admin/rules/${id}`) }, name))),
-    ...flows.map(({ id, name }) => h("div", {}, h("a", { href: url(`/flows/${id}`) }, t("connection_flow", { name })))),
+    ...flows.map(({ id, name }) => h("div", {}, flowLink(id, t("connection_flow", { name })))),
   ];
   if (all.length <= USERS_SHOWN + 1) return all.length ? all : "–";
   const rest = all.splice(USERS_SHOWN);

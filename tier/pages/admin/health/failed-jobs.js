@@ -5,7 +5,9 @@ import { h, patch } from "../../lib/dom.js";
 import { dateTime, moment, t, word } from "../../lib/text.js";
 import { attempt, button, empty, iconButton, table, toast } from "../../lib/ui.js";
 import { nameOf } from "../../shell/labels.js";
+import { has } from "../../shell/rights.js";
 import { call, directory, unlessTemporary, url } from "../../shell/session.js";
+import { sectionLink } from "../navigation.js";
 import { touchpointErrorTexts } from "./error-texts.js";
 
 const REFRESH_MS = 5000;
@@ -22,7 +24,10 @@ const cause = ({ cause, detail }) =>
   cause ? [h("div", {}, word("cause", cause)), h("small", { lang: "en" }, detail)] : t("cause_waiting");
 
 /** @param {Summary | undefined} one */
-const customer = (one) => (one ? h("a", { href: url(`/history/${one.id}`) }, nameOf(one)) : "–");
+function customer(one) {
+  if (!one) return "–";
+  return has("conversations.view") ? h("a", { href: url(`/history/${one.id}`) }, nameOf(one)) : nameOf(one);
+}
 
 /** @param {number} count @param {string} look */
 const counted = (count, look) => (count ? h("span", `tag ${look}`, count) : "–");
@@ -66,11 +71,7 @@ export async function failures(element) {
         [
           t("touchpoint"),
           (one) => [
-            h(
-              "div",
-              {},
-              h("a", { href: url(one.lane === "rule" ? "/admin/rules" : "/admin/touchpoints") }, touchpoint(one)),
-            ),
+            h("div", {}, sectionLink(one.lane === "rule" ? "rules" : "touchpoints", touchpoint(one))),
             h("small", {}, word("lane", one.lane)),
           ],
         ],

@@ -1,25 +1,44 @@
 // The one form of a person: sign-in, role and desk.
 
+import { ask } from "../../lib/dialog.js";
 import { field } from "../../lib/form.js";
 import { LANGUAGE_CHOICES } from "../../lib/languages.js";
 import { choices, t } from "../../lib/text.js";
 import { button, toast } from "../../lib/ui.js";
 import { CHANNELS, named } from "../../shell/labels.js";
+import { hasAny } from "../../shell/rights.js";
 import { call, directory } from "../../shell/session.js";
 import { askWithSearch } from "../components/editable-table.js";
 import { compare } from "../components/searchable-choices.js";
+import { mayArrangeTeams, teamField } from "../organisation/team-field.js";
 import { phoneWarning } from "../touchpoints/phone-line.js";
+import { showPerson } from "./details.js";
 import { invite, ownLanguage, resetPassword } from "./invitations.js";
-
-export const ROLES = ["agent", "supervisor", "administrator"];
+import { furtherRoleFields, mainRoleChoices, roleValues } from "./roles.js";
 
 /** @type {Api.PersonDetails} */
-const NOBODY = { user: null, desk: null, language: null, sso: false, phone: "" };
+const NOBODY = {
+  user: null,
+  desk: null,
+  language: null,
+  sso: false,
+  phone: "",
+  has_second_factor: false,
+  may_change: true,
+};
 
 export const queueChoices = () => named(directory.queues).sort(([, one], [, other]) => compare(one, other));
 
-/** @param {Api.PersonDetails} known */
-function userFields({ user, desk }) {
+export const skillFields = () => [
+  field("skill", { name: "name", required: true }),
+  field("level", { type: "number", min: 1, max: 100, required: true }),
+];
+
+export const capacityField = () =>
+  field("capacity", { type: "number", min: 1, max: 100, required: true, hint: t("capacity_hint") });
+
+/** @param {Api.RoleList} roles @param {Api.PersonDetails} known */
+function userFields(roles, { user, desk }) {
   // An agent of another service may stay without a sign-in.
   const isOptional = !user && Boolean(desk);
   const signsIn = (/** @type {Json} */ { email }) => !isOptional || Boolean(email);
@@ -28,8 +47,11 @@ function userFields({ user, desk }) {
     first: [
       field("name", { required: true }),
       field("email", { type: "email", required: !isOptional, hint: isOptional ? t("give_sign_in_hint") : "" }),
-      field("role", { type: "select", choices: choices("role", ROLES), when: signsIn }),
+      field("role", { type: "select", choices: mainRoleChoices(), when: signsIn }),
       field("mail_language", { name: "language", type: "select", choices: LANGUAGE_CHOICES, when: signsIn }),
+      teamField(user?.team, {
+        when: (values) => signsIn(values) && directory.teams.length > 0 && mayArrangeTeams(roles),
+      }),
       field("has_desk", {
         type: "checkbox",
         when: () => !isOptional && !hasDeskElsewhere({ user, desk }),
@@ -51,6 +73,7 @@ function userFields({ user, desk }) {
         hint: t("bound_queues"),
         when: ({ role }) => role === "supervisor",
       }),
+      ...furtherRoleFields(roles, signsIn),
       field(user ? "new_password" : "password", {
         name: "password",
         type: "password",
@@ -69,10 +92,6 @@ const hasDeskElsewhere = ({ user, desk }) => Boolean(user?.agent) && !desk;
 function deskFields(known, warnOfPhone) {
   const when = (/** @type {Json} */ { has_desk }) => has_desk;
   const isUnfolded = (/** @type {Json} */ { has_desk, more_of_desk }) => has_desk && more_of_desk;
-  const skill = [
-    field("skill", { name: "name", required: true }),
-    field("level", { type: "number", min: 1, max: 100, required: true }),
-  ];
   return [
     field("sip.agent_phone", {
       name: "phone",
@@ -81,10 +100,10 @@ function deskFields(known, warnOfPhone) {
       when: ({ has_desk, email }) => has_desk && (!known.desk || Boolean(email)),
     }),
     field("queues", { type: "several", choices: queueChoices(), when }),
-    field("skills", { type: "rows", fields: skill, when }),
+    field("skills", { type: "rows", fields: skillFields(), when }),
     field("more_of_desk", { type: "checkbox", when }),
     field("public_name", { hint: t("public_name_hint"), when: isUnfolded }),
-    field("capacity", { type: "number", min: 1, max: 100, required: true, hint: t("capacity_hint"), when: isUnfolded }),
+    { ...capacityField(), when: isUnfolded },
     field("channels", {
       type: "several",
       choices: choices("channel", CHANNELS),
@@ -105,6 +124,7 @@ function toValues({ user, desk, language, phone }) {
     domains: [directory.domain.id],
     ...user,
     ...desk,
+    ...roleValues(user),
     name,
     queues: desk?.queues,
     supervised_queues: user?.queues,
@@ -123,10 +143,12 @@ function toRequest(values, agent) {
   const { id, name, email, role, domains, disabled, queues, skills, channels, capacity } = values;
   const user = { id, name, email, role, domains, disabled, queues: values.supervised_queues };
   const desk = { name: values.public_name || name, queues, skills, channels, capacity };
-  const { password, language, reset_sso, phone } = values;
+  const { password, language, reset_sso, phone, team } = values;
   return {
     user: email ? user : null,
     desk: values.has_desk ? desk : null,
+    assignments: values.further_roles.map((/** @type {Json} */ row) => row.assignment),
+    team,
     agent,
     password,
     language,
@@ -135,22 +157,42 @@ function toRequest(values, agent) {
   };
 }
 
-/** @param {string} id */
-const userActions = (id) => [
-  button(t("reset_password"), () => resetPassword(id), { look: "quiet" }),
-  button(t("end_sessions"), () => call("users/sign-out", { id }).then(() => toast(t("sessions_ended"))), {
+/** @param {Api.User} user */
+async function resetSecondFactor({ id, name }) {
+  const isDone = await ask(t("reset_second_factor"), {
+    text: t("reset_second_factor_text", { name }),
+    verb: t("reset_second_factor"),
+    danger: true,
+    action: () => call("people/reset-second-factor", { id }),
+  });
+  if (isDone) toast(t("second_factor_was_reset"));
+}
+
+/** @param {Api.User} user @param {boolean} hasSecondFactor */
+const userActions = (user, hasSecondFactor) => [
+  hasSecondFactor && button(t("reset_second_factor"), () => resetSecondFactor(user), { look: "quiet" }),
+  button(t("reset_password"), () => resetPassword(user.id), { look: "quiet" }),
+  button(t("end_sessions"), () => call("users/sign-out", { id: user.id }).then(() => toast(t("sessions_ended"))), {
     look: "quiet",
   }),
 ];
 
-/** A new sign-in without a password is invited. @param {Api.ListedPerson} [person] */
-export async function editPerson(person) {
+/** Without a right to read the phone lines, the form cannot warn of a number that they refuse. */
+const touchpointConfigs = () =>
+  hasAny("touchpoints.manage", "routing.manage", "settings.manage") ? call("entrances") : [];
+
+/**
+ * The form, or only the details for a user who may not change the person. A new sign-in without a password is invited.
+ * @param {Api.RoleList} roles @param {Api.ListedPerson} [person]
+ */
+export async function openPerson(roles, person) {
   const [known, configs] = await Promise.all([
     person ? call("people/get", { id: person.id }) : NOBODY,
-    call("entrances"),
+    touchpointConfigs(),
   ]);
+  if (person && !known.may_change) return showPerson(roles, person, known);
   const warnOfPhone = (/** @type {Json} */ { has_desk, phone }) => (has_desk ? phoneWarning(configs, phone) : "");
-  const { first, last } = userFields(known);
+  const { first, last } = userFields(roles, known);
   let id = "";
   const saved = await askWithSearch(person?.name ?? t("new_person"), {
     fields: [
@@ -161,7 +203,7 @@ export async function editPerson(person) {
       field("disabled", { type: "checkbox", when: () => Boolean(known.user) }),
     ],
     values: toValues(known),
-    more: known.user && userActions(known.user.id),
+    more: known.user && userActions(known.user, known.has_second_factor),
     async action(values) {
       ({ id } = await call("people/save", toRequest(values, known.user ? "" : (person?.agent ?? ""))));
     },

@@ -4,16 +4,21 @@ import { ask } from "../../lib/dialog.js";
 import { h } from "../../lib/dom.js";
 import { choices, moment, t, word } from "../../lib/text.js";
 import { attempt, button, iconButton } from "../../lib/ui.js";
+import { areaOf, has, hasAny, teamName } from "../../shell/rights.js";
 import { call, directory, navigate, url } from "../../shell/session.js";
 import { listing } from "../components/paged-table.js";
 import { compare } from "../components/searchable-choices.js";
 import { truncatedTags } from "../components/truncated-tags.js";
-import { addMembers, changesOf, leave } from "./bulk-actions.js";
-import { editPerson, queueChoices, ROLES } from "./form.js";
+import { roleChoices } from "../organisation/assignment-field.js";
+import { NO_TEAM, teamChoices } from "../organisation/team-field.js";
+import { addMembers, allowedChanges, chooseChange, leave } from "./bulk-actions.js";
+import { openPerson, queueChoices } from "./form.js";
 import { invite } from "./invitations.js";
+import { roleNames } from "./roles.js";
 
 /** @typedef {Api.ListedPerson} Person */
-/** @typedef {{queue?: string, role?: string, state?: string}} Filters */
+/** @typedef {{queue?: string, team?: string, role?: string, state?: string}} Filters */
+/** @typedef {import("./bulk-actions.js").Change} Change */
 
 /** @type {Record<Api.PersonState, string>} */
 const LOOKS = { active: "", invited: "good", expired: "warm", new: "warm", no_sign_in: "", disabled: "" };
@@ -36,16 +41,22 @@ function queuesOf({ agent, queues }) {
  * @param {object} kind
  * @param {string} kind.title
  * @param {Filters} kind.filters read at each query
- * @param {(ids: string[]) => [TextKey, () => Promise<unknown>][]} kind.changes those of a selection; each tells whether it was made
+ * @param {Api.RoleList} kind.roles
+ * @param {Change[]} kind.changes those of a selection; each tells whether it was made
  * @param {boolean} [kind.hasCalls] whether the domain carries calls
  * @param {string} [kind.none] the text of a list that is empty although the user has set no filter
  * @param {(filter: Json) => void} [kind.onquery]
  * @param {Partial<import("../components/paged-table.js").Query>} [first]
  */
-function peopleList({ title, filters, changes, none, onquery, hasCalls }, first) {
+function peopleList({ title, filters, roles, changes, none, onquery, hasCalls }, first) {
+  const mayChange = has("people.manage");
+
   /** @param {import("../components/paged-table.js").Query} query @returns {Json} */
   const filterOf = ({ page, ...query }) =>
     Object.fromEntries(Object.entries({ ...query, ...filters }).filter(([, value]) => value));
+
+  /** @param {import("../components/paged-table.js").Query} query */
+  const requestOf = (query) => ({ ...filterOf(query), ...(filters.team === NO_TEAM && { team: "" }) });
 
   /** @param {() => unknown} change */
   const changing = (change) => async () => {
@@ -64,13 +75,15 @@ function peopleList({ title, filters, changes, none, onquery, hasCalls }, first)
 
   /** @param {Person} person */
   const controls = (person) => [
-    INVITABLE.includes(person.state) &&
+    mayChange &&
+      INVITABLE.includes(person.state) &&
       button(
         t("invite"),
         changing(() => invite([person.id])),
       ),
     // Among a queue's members it would read as "remove from this queue".
-    person.state === "no_sign_in" &&
+    mayChange &&
+      person.state === "no_sign_in" &&
       !filters.queue &&
       iconButton(
         "bin",
@@ -78,11 +91,16 @@ function peopleList({ title, filters, changes, none, onquery, hasCalls }, first)
         changing(() => removeAgent(person)),
       ),
     button(
-      t("edit"),
-      changing(() => editPerson(person)),
+      t(mayChange ? "edit" : "open"),
+      changing(() => openPerson(roles, person)),
     ),
   ];
 
+  /** @param {string[]} ids @returns {Child} */
+  const bulkButtons = (ids) =>
+    changes.map(([label, make]) => button(t(label), async () => (await make(ids)) && list.settle()));
+
+  const team = { label: t("team"), order: "team", cell: (/** @type {Person} */ one) => teamName(one.team) };
   const phone = { label: t("sip.agent_phone"), cell: (/** @type {Person} */ one) => one.phone, look: "unbroken" };
   /** @type {import("../components/paged-table.js").Kind<Person>} */
   const kind = {
@@ -90,7 +108,8 @@ function peopleList({ title, filters, changes, none, onquery, hasCalls }, first)
     none,
     columns: [
       { label: t("name"), order: "name", cell: ({ name, email }) => [h("div", {}, name), h("small", {}, email)] },
-      { label: t("role"), order: "role", cell: ({ role }) => role && word("role", role) },
+      { label: t("role"), order: "role", cell: (person) => roleNames(roles, person).join(", ") },
+      ...(directory.teams.length ? [team] : []),
       { label: t("queues"), order: "queues", cell: queuesOf, look: "prose" },
       ...(hasCalls ? [phone] : []),
       { label: t("last_sign_in"), order: "state", cell: signInStatus, look: "unbroken" },
@@ -98,16 +117,23 @@ function peopleList({ title, filters, changes, none, onquery, hasCalls }, first)
     ],
     find(query) {
       onquery?.(filterOf(query));
-      return call("people", { filter: filterOf(query), page: query.page });
+      return call("people", { filter: requestOf(query), page: query.page });
     },
-    findIds: async (query) => (await call("people/names", filterOf(query))).map(({ id }) => id),
-    open: (person) => changing(() => editPerson(person))(),
-    inBulk: (ids) =>
-      changes(ids).map(([label, change]) => button(t(label), async () => (await change()) && list.settle())),
+    findIds: async (query) => (await call("people/names", requestOf(query))).map(({ id }) => id),
+    open: (person) => changing(() => openPerson(roles, person))(),
+    inBulk: changes.length ? bulkButtons : undefined,
     isFiltered: () => !none && Object.values(filters).some(Boolean),
   };
   const list = listing(kind, { order: "name", ...first });
   return { ...list, changing };
+}
+
+/** A team's lead sees only the people of that team. @returns {Choice[]} */
+function visibleTeams() {
+  const area = areaOf("people.view");
+  const seesAnyTeam = hasAny("people.manage", "teams.manage") || area.is_whole || area.queues.length > 0;
+  if (seesAnyTeam) return [[NO_TEAM, t("no_team")], ...teamChoices()];
+  return teamChoices().filter(([id]) => area.teams.includes(id));
 }
 
 /** The address keeps the search, the filters and the order. @param {HTMLElement} element */
@@ -117,19 +143,24 @@ export async function people(element) {
     order = "name",
     descending,
     queue,
+    team,
     role,
     state,
   } = Object.fromEntries(new URLSearchParams(location.search));
   /** @type {Filters} */
-  const filters = { queue, role, state };
+  const filters = { queue, team, role, state };
   /** @param {Json} filter */
   function onquery({ order, ...filter }) {
     if (!element.isConnected) return;
     history.replaceState(null, "", url(location.pathname, order === "name" ? filter : { ...filter, order }));
   }
-  const hasCalls = (await call("entrances")).some(({ channel }) => channel === "voice");
+  const hasCalls = Object.values(directory.carriage).some((one) => one?.channel === "voice");
+  const roles = await call("roles");
+  const { usual, more } = allowedChanges(roles);
+  /** @type {Change[]} */
+  const changes = more.length ? [...usual, ["more_actions", (ids) => chooseChange(more, ids)]] : usual;
   const list = peopleList(
-    { title: t("people"), filters, changes: changesOf, onquery, hasCalls },
+    { title: t("people"), filters, roles, changes, onquery, hasCalls },
     { search, order, descending: Boolean(descending) },
   );
 
@@ -154,15 +185,21 @@ export async function people(element) {
         "list-filters",
         list.search,
         filter("queue", "filter_queue", "any_queue", queueChoices()),
-        filter("role", "filter_role", "any_role", choices("role", ROLES)),
+        directory.teams.length > 0 && filter("team", "filter_team", "any_team", visibleTeams()),
+        filter("role", "filter_role", "any_role", [...roleChoices(roles), ["none", t("without_role")]]),
         filter("state", "filter_state", "any_state", choices("person", Object.keys(LOOKS))),
       ),
-      h(
-        "div",
-        "buttons",
-        button(t("import"), () => navigate(url("/admin/import/people"))),
-        button(t("new_person"), list.changing(editPerson), { icon: "plus", look: "primary", keys: "Alt+N" }),
-      ),
+      has("people.manage") &&
+        h(
+          "div",
+          "buttons",
+          button(t("import"), () => navigate(url("/admin/import/people"))),
+          button(
+            t("new_person"),
+            list.changing(() => openPerson(roles)),
+            { icon: "plus", look: "primary", keys: "Alt+N" },
+          ),
+        ),
     ),
     list.element,
   );
@@ -174,7 +211,8 @@ export async function members(element, queue) {
   const list = peopleList({
     title,
     filters: { queue: queue.id },
-    changes: (ids) => [["leave_this_queue", () => leave(ids, [queue.id])]],
+    roles: await call("roles"),
+    changes: has("people.manage") ? [["leave_this_queue", (ids) => leave(ids, [queue.id])]] : [],
     none: t("no_members"),
   });
   const add = list.changing(() => addMembers(queue));
@@ -185,7 +223,7 @@ export async function members(element, queue) {
       "div",
       "bar toolbar",
       list.search,
-      button(t("add_members"), add, { icon: "plus", look: "primary", keys: "Alt+N" }),
+      has("people.manage") && button(t("add_members"), add, { icon: "plus", look: "primary", keys: "Alt+N" }),
     ),
     list.element,
   );

@@ -7,6 +7,7 @@ import { Problem } from "../../lib/net.js";
 import { addStyles } from "../../lib/styles.js";
 import { t } from "../../lib/text.js";
 import { attempt, button, toast } from "../../lib/ui.js";
+import { has } from "../../shell/rights.js";
 import { call, directory, navigate, url } from "../../shell/session.js";
 import { callGroups, callValues, saveCallValues } from "./calls.js";
 import { settingGroups, settingsCard } from "./field-groups.js";
@@ -75,6 +76,17 @@ export function guardLeaving(page, hasChanges, lastSave = async () => {}) {
 /** @param {HTMLElement} element */
 export async function settings(element) {
   await addStyles("screens");
+  const newDomain = has("account.manage") && button(t("new_domain"), addDomain);
+  if (has("settings.manage")) await domainSettings(element, newDomain);
+  else element.append(h("div", {}, newDomain));
+  if (!has("account.manage")) return;
+  const search = h("div", "settings");
+  element.append(search);
+  await attempt(() => showSearchSetting(search));
+}
+
+/** @param {HTMLElement} element @param {Child} more further buttons */
+async function domainSettings(element, more) {
   const stored = () => ({ name: directory.domain.name, ...directory.domain.settings });
   const groups = settingGroups().map((group) => ({ ...group, ...fields(group.fields, stored()) }));
   const ofCalls = await callValues();
@@ -105,12 +117,10 @@ export async function settings(element) {
     return lastSave;
   }
 
-  const page = form({ action }, button(t("new_domain"), addDomain));
+  const page = form({ action }, more);
   page.classList.add("settings");
   page.prepend(...[...groups, ...groupsOfCalls].map(({ title, element }) => settingsCard(title, element)));
-  const search = h("div", "settings");
-  element.append(page, search);
+  element.append(page);
   const hasChanges = () => !isSame([saved, savedCalls], [read(), readCalls()]);
   guardLeaving(page, hasChanges, () => lastSave);
-  await attempt(() => showSearchSetting(search));
 }

@@ -8,6 +8,7 @@ import { touchpointErrorTexts } from "../health/error-texts.js";
 import { testCallButton } from "../health/test-call.js";
 import { reportArea } from "../health/test-report.js";
 import { testTouchpoint } from "../health/touchpoint-test.js";
+import { mayOpen } from "../navigation.js";
 import { connectTime } from "../settings/calls.js";
 
 const LOOK_MS = 2000;
@@ -48,9 +49,10 @@ export function phoneWarning(configs, phone) {
   return isAllowed ? "" : t("sip.phone_forbidden", { phone });
 }
 
-/** A link that closes its dialog. @param {string} path @param {string} label */
-function linkOut(path, label) {
-  const link = h("a", { href: url(path) }, label);
+/** A link to a section, which closes its dialog. @param {string} section @param {string} label */
+function linkOut(section, label) {
+  if (!mayOpen(section)) return null;
+  const link = h("a", { href: url(`/admin/${section}`) }, label);
   link.addEventListener("click", () => link.closest("dialog")?.close());
   return link;
 }
@@ -75,7 +77,7 @@ function connecting() {
   const element = h("div");
   attempt(async () => {
     const ms = connectTime((await call("Admin/GetDomain")).handling);
-    const link = linkOut("/admin/settings", t("sip.change_connect"));
+    const link = linkOut("settings", t("sip.change_connect"));
     patch(element, ms ? t("sip.connect_is", { time: span(ms) }) : t("sip.connect_is_none"), " ", link);
   });
   return element;
@@ -94,7 +96,7 @@ export function lineSetUp(config) {
       "ol",
       "steps",
       h("li", {}, t("sip.step_route")),
-      h("li", {}, t("sip.step_phones"), " ", linkOut("/admin/people", t("people"))),
+      h("li", {}, t("sip.step_phones"), " ", linkOut("people", t("people"))),
       h("li", {}, t("sip.step_call")),
     ),
     facts([
