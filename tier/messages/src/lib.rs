@@ -9,6 +9,7 @@
 //! | [`base`] | ids, limits, the schema, signals, text folding and the job queue |
 //! | [`accounts`] | accounts and domains: settings, daily limits and the audit log |
 //! | [`staff`] | users, sessions, signatures and reply templates |
+//! | [`organisation`] | teams, roles and their rights, statuses and API keys |
 //! | [`customers`] | contacts, their addresses, verification, blocks and opt-outs |
 //! | [`touchpoints`] | the settings, credentials and health of numbers, mailboxes, chats and apps |
 //! | [`conversations`] | threads and conversations, from their start to their rating |
@@ -36,6 +37,7 @@ pub mod customers;
 pub mod delivery;
 pub mod lists;
 pub mod maintenance;
+pub mod organisation;
 pub mod reporting;
 pub mod self_service;
 pub mod staff;

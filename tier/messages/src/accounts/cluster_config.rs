@@ -51,6 +51,12 @@ record! {
     }
 }
 
+/// The domain of a queue, an agent or another of the cluster's ids: `dom_1` for `queue_1_2`.
+#[must_use]
+pub fn domain_of(id: &str) -> String {
+    format!("dom_{}", id.split('_').nth(1).unwrap_or_default())
+}
+
 /// A resource; an empty one if it is not known.
 pub async fn get(db: &Db, id: &str) -> Result<Resource> {
     Ok(db

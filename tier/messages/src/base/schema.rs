@@ -195,6 +195,21 @@ pub static SCHEMA: Schema = Schema {
             backfills: &[],
             oldest_reader: 31,
         },
+        Migration {
+            scripts: &[Script::Both(include_str!("../../migrations/unreleased/0032-organisation.sql"))],
+            backfills: &[],
+            oldest_reader: 32,
+        },
+        Migration {
+            scripts: &[Script::Both(include_str!("../../migrations/unreleased/0033-provisioning.sql"))],
+            backfills: &[],
+            oldest_reader: 33,
+        },
+        Migration {
+            scripts: &[Script::Both(include_str!("../../migrations/unreleased/0034-api-requests.sql"))],
+            backfills: &[],
+            oldest_reader: 34,
+        },
     ],
     wrapped: &[
         Wrapped { table: "contact", id: "id", column: "wrapped_key" },
@@ -205,6 +220,7 @@ pub static SCHEMA: Schema = Schema {
         Wrapped { table: "bot_secret", id: "bot", column: "sealed" },
         Wrapped { table: "connection", id: "id", column: "credentials" },
         Wrapped { table: "set_aside", id: "id", column: "content" },
+        Wrapped { table: "second_factor", id: "staff", column: "secret" },
     ],
     bulky_tables: &["file", "chunk"],
     distributed: &[
@@ -218,12 +234,14 @@ pub static SCHEMA: Schema = Schema {
     cached: Cached {
         settings_tables: &[
             "account",
+            "api_key",
             "closure",
             "company",
             "company_domain",
             "consent",
             "credential",
             "custom_field",
+            "custom_role",
             "domain",
             "entrance",
             "flow",
@@ -236,6 +254,7 @@ pub static SCHEMA: Schema = Schema {
             "session",
             "sla_policy",
             "staff",
+            "team",
         ],
         rows: ThreadCache::create,
     },

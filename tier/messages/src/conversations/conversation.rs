@@ -13,6 +13,12 @@ use crate::{ConversationId, Db, Error, Result, Tx, new_id};
 use channels::Channel;
 
 impl Conversation {
+    /// The agent whose team it counts for: its owner, or once it has ended the last one.
+    #[must_use]
+    pub fn handler(&self) -> &str {
+        if self.stage == Stage::Ended { &self.agent } else { &self.owner }
+    }
+
     /// Its thread's context, as it was during this conversation.
     pub(crate) fn details(&self, db: &Db, thread: &Thread) -> Result<Details> {
         thread.key(db)?.decrypt_json(&thread.id, self.details.clone())

@@ -13,6 +13,7 @@ use crate::lists::inbox::Inboxes;
 use crate::lists::latest_messages::{self, Latest, READ_MARK};
 use crate::lists::list_search::{Search, WALKED_AT_ONCE};
 use crate::online_status::OnlineStatus;
+use crate::organisation::area::Area;
 use crate::sql::{Statement, marks};
 use crate::voice::call_record::{self, Call};
 use crate::{ContactId, ConversationId, Error, Result, Store};
@@ -126,9 +127,11 @@ pub struct Filter {
     pub touchpoint: String,
     /// The current queue; of ended conversations, that of any segment.
     pub queue: String,
-    /// The queues that the reader is bound to, of which one must be the current or last; empty: all.
+    /// The area that the reader is limited to, which must have the current or last queue or agent; without it, all.
     #[serde(skip)]
-    pub within: Vec<String>,
+    pub within: Option<Area>,
+    /// A team, of which the owner is a member now; of ended conversations, the last agent.
+    pub team: String,
     /// The owner; of ended conversations, that of any segment.
     pub agent: String,
     /// A disposition.
@@ -171,16 +174,17 @@ fn indexed<'a>(scope: Scope<'a>, filter: &'a Filter) -> Option<Inboxes<'a>> {
         touchpoint,
         queue,
         within,
+        team,
         agent,
         disposition,
         from,
         until,
         ..
     } = filter;
-    let has_other_conditions = [search, tag, agent, disposition].iter().any(|text| !text.is_empty())
+    let has_other_conditions = [search, tag, team, agent, disposition].iter().any(|text| !text.is_empty())
         || *waiting
         || !contact.is_empty()
-        || !within.is_empty()
+        || within.is_some()
         || from.or(*until).is_some();
     let queues =
         if queue.is_empty() { own } else { std::slice::from_ref(own.iter().find(|own| *own == queue)?) };
@@ -332,10 +336,20 @@ fn select_unsearched(columns: &str, scope: Scope<'_>, filter: &Filter, is_narrow
         select.push(&format!("AND {waits_since} IS NOT NULL AND c.snoozed_until IS NULL"), args![]);
     }
     select.filter("EXISTS (SELECT 1 FROM tag WHERE conversation = c.id AND name = ?)", &filter.tag);
-    if !filter.within.is_empty() {
-        let queues = filter.within.iter().flat_map(|queue| args![queue]).collect();
-        select.push(&format!("AND c.queue IN ({})", marks(filter.within.len())), queues);
+    let agent = if matches!(scope, Scope::Ended(_)) { "c.agent" } else { "c.owner" };
+    let members = "SELECT agent FROM staff WHERE team <> '' AND agent <> '' AND team";
+    if let Some(Area { queues, teams, .. }) = &filter.within {
+        let values = |ids: &[String]| ids.iter().flat_map(|id| args![id]).collect();
+        select.push("AND (FALSE", args![]);
+        if !queues.is_empty() {
+            select.push(&format!("OR c.queue IN ({})", marks(queues.len())), values(queues));
+        }
+        if !teams.is_empty() {
+            select.push(&format!("OR {agent} IN ({members} IN ({}))", marks(teams.len())), values(teams));
+        }
+        select.push(")", args![]);
     }
+    select.filter(&format!("{agent} IN ({members} = ?)"), &filter.team);
     select.filter("own.root = ?", &filter.contact);
     select.filter("c.channel = ?", &filter.channel);
     select.filter("c.touchpoint = ?", &filter.touchpoint);

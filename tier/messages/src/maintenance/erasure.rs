@@ -29,7 +29,7 @@ enum Link {
 const OF_CONVERSATION: &[&str] = &["seen", "run", "tag", "word", "firing", "deed", "outside_link", "call"];
 
 /// Every table, in the order of erasure.
-const TABLES: [(Link, &[&str]); 20] = [
+const TABLES: [(Link, &[&str]); 23] = [
     (Link::Case, &["support_case", "case_link"]),
     (
         Link::Thread,
@@ -68,6 +68,9 @@ const TABLES: [(Link, &[&str]); 20] = [
     (Link::None, &["solution", "sla_result"]),
     (Link::None, &["case_view", "sla_policy", "schedule", "custom_field", "company", "company_domain"]),
     (Link::None, &["staff", "signature", "provider_subject", "session", "link", "guess", "desk", "audit"]),
+    (Link::None, &["custom_role", "team", "team_change", "api_key", "second_factor", "recovery_code"]),
+    (Link::None, &["scim_user", "scim_group", "scim_member", "claimed_groups"]),
+    (Link::None, &["group_mapping", "mapping_result", "mapping_due"]),
     (Link::None, &["key_check", "generation", "mark", "account", "domain", "lease"]),
     (Link::None, &["resource", "entrance", "former_secret", "credential", "health", "exchange", "template"]),
     (
@@ -80,7 +83,7 @@ const TABLES: [(Link, &[&str]); 20] = [
     // A webhook belongs to no contact yet, and goes once its job has run.
     (Link::None, &["arrival"]),
     // These have fingerprints alone. An opt-out must outlast its contact.
-    (Link::None, &["consent", "early_status", "auto_reply", "past_id", "daily_customer_use"]),
+    (Link::None, &["consent", "early_status", "auto_reply", "past_id", "daily_customer_use", "api_request"]),
 ];
 
 /// Erases a contact and all that are merged with it: rows, files and keys.

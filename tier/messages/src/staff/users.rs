@@ -1,14 +1,18 @@
 //! Users of the pages, and their passwords.
 
+use crate::accounts::cluster_config::domain_of;
 use crate::base::limits;
 use crate::base::signals::Topic;
 use crate::customers::backfill;
 use crate::fair_pool::{Pool, Shares};
-use crate::sql::Json;
+use crate::organisation::assignments::Assignment;
+use crate::organisation::team_changes;
+use crate::sql::{Json, Value};
 use crate::staff::oidc_subjects;
 use crate::{Db, Error, Result, Store, Tx, Write, encryption, new_id};
 use argon2::Argon2;
 use argon2::password_hash::{PasswordHasher, PasswordVerifier, phc::PasswordHash};
+use std::collections::HashMap;
 use tokio::sync::Semaphore;
 use unicode_normalization::UnicodeNormalization;
 
@@ -21,9 +25,15 @@ static HASHING: Semaphore = Semaphore::const_new(2);
 static HASHING_LINE: Pool = Pool::new(Shares { total: 64, per_account: 1, per_destination: 1 });
 
 words! {
-    /// A user's role. Each includes those before it.
+    /// A user's main role.
     #[derive(ts_rs::TS)]
-    pub enum Role { Agent = "agent", Supervisor = "supervisor", Administrator = "administrator" }
+    pub enum Role {
+        Agent = "agent",
+        Supervisor = "supervisor",
+        Administrator = "administrator",
+        /// The user has only the roles of the assignments, and of the teams that the user leads.
+        None = "none",
+    }
 }
 
 record! {
@@ -44,6 +54,12 @@ record! {
         /// The queues that a supervisor is bound to; empty: all.
         pub queues: Json<Vec<String>>,
         pub disabled: bool,
+        /// The further roles. Requests of earlier releases lack this field and the next, so both have their own.
+        #[serde(skip_deserializing)]
+        pub assignments: Json<Vec<Assignment>>,
+        /// Empty without one.
+        #[serde(skip_deserializing)]
+        pub team: String,
     }
 }
 
@@ -55,11 +71,21 @@ impl User {
             self.queues.0.clear();
         }
     }
+
+    /// Whether the user was given a domain, or has a desk in it. Roles may open further ones.
+    #[must_use]
+    pub fn is_listed_in(&self, domain: &str) -> bool {
+        self.domains.iter().any(|own| own == domain)
+            || !self.agent.is_empty() && domain_of(&self.agent) == domain
+    }
 }
 
 async fn by(db: &Db, column: &str, value: &str) -> Result<Vec<User>> {
     db.all(
-        &format!("SELECT {} FROM staff WHERE {column} = $1 ORDER BY LOWER(name), id", User::columns("staff")),
+        &format!(
+            "SELECT {} FROM staff WHERE {column} = $1 AND is_deleted = 0 ORDER BY LOWER(name), id",
+            User::columns("staff")
+        ),
         args![value],
     )
     .await
@@ -89,12 +115,19 @@ pub async fn list(db: &Db, account: &str) -> Result<Vec<User>> {
     by(db, "account", account).await
 }
 
+/// The names of some users, by their ids.
+pub async fn names(db: &Db, ids: &[&String]) -> Result<HashMap<String, String>> {
+    let sql = format!("SELECT id, name FROM staff WHERE id {}", db.dialect.is_in("$1"));
+    Ok(db.all::<(String, String)>(&sql, vec![Value::array(ids)]).await?.into_iter().collect())
+}
+
 /// Creates or replaces a user, and returns the id. An account keeps at least one administrator.
 pub async fn save(tx: &mut Tx, user: &User) -> Result<String> {
     let (email, name) =
         (backfill::stored_email(tx, &user.email).await?, limits::required("name", &user.name)?);
     tx.exclusively("users").await?;
-    let id = if user.id.is_empty() { new_id() } else { get(tx, &user.account, &user.id).await?.id };
+    let former = if user.id.is_empty() { None } else { Some(get(tx, &user.account, &user.id).await?) };
+    let id = former.as_ref().map_or_else(new_id, |former| former.id.clone());
     if tx.any("SELECT id FROM staff WHERE email = $2 AND id <> $1", args![id, email]).await? {
         return Err(Error::conflict(wording!("email_taken", "another user has this e-mail address")));
     }
@@ -108,14 +141,15 @@ pub async fn save(tx: &mut Tx, user: &User) -> Result<String> {
         )));
     }
     // With another address the user may be another person.
-    let has_moved = tx.any("SELECT id FROM staff WHERE id = $1 AND email <> $2", args![id, email]).await?;
+    let has_moved = former.as_ref().is_some_and(|former| former.email != email);
     if has_moved {
         oidc_subjects::forget(tx, &id).await?;
     }
     if has_moved || user.disabled {
         end_password_links(tx, &id).await?;
     }
-    let changed = ["email", "name", "role", "agent", "domains", "disabled", "queues"];
+    let changed = ["email", "name", "role", "agent", "domains", "disabled", "queues", "assignments", "team"];
+    record_team(tx, &former.unwrap_or_default(), user).await?;
     let checked = User { id: id.clone(), email, name, ..user.clone() };
     Write::insert_record(&checked).on_conflict_update("id", &changed).run(tx).await?;
     if !tx
@@ -132,6 +166,30 @@ pub async fn save(tx: &mut Tx, user: &User) -> Result<String> {
     }
     tx.wake(Topic::User(&id));
     Ok(id)
+}
+
+/// Refuses an unknown team, and records the move of the user's agent.
+async fn record_team(tx: &Tx, former: &User, user: &User) -> Result {
+    let sql = "SELECT id FROM team WHERE id = $1 AND account = $2 AND is_deleted = 0";
+    if user.team != former.team
+        && !user.team.is_empty()
+        && !tx.any(sql, args![user.team, user.account]).await?
+    {
+        return Err(Error::Unknown("team"));
+    }
+    if user.agent != former.agent && !former.agent.is_empty() {
+        team_changes::record(tx, &former.agent, "").await?;
+    }
+    if (user.team != former.team || user.agent != former.agent) && !user.agent.is_empty() {
+        team_changes::record(tx, &user.agent, &user.team).await?;
+    }
+    Ok(())
+}
+
+/// A user whom nobody else can change until the transaction ends. Read a user this way to save a change of it.
+pub async fn lock(tx: &Tx, account: &str, id: &str) -> Result<User> {
+    tx.exclusively("users").await?;
+    get(tx, account, id).await
 }
 
 /// Refuses a user that [`save`] would refuse, and stores nothing.

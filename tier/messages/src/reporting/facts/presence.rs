@@ -2,6 +2,7 @@
 
 use super::changes::{self, Fact, ONWARDS};
 use crate::accounts::cluster_config;
+use crate::organisation::statuses::{self, Status};
 use crate::{Result, Tx, Write};
 
 /// A change of an agent. An absent part stays as it is.
@@ -47,6 +48,8 @@ pub async fn record(tx: &Tx, domain: &str, agent: &str, change: Change<'_>, at: 
         return Ok(());
     }
     end(tx, domain, agent, at).await?;
+    let statuses = if next.intent == "unavailable" { statuses::list(tx, domain).await? } else { Vec::new() };
+    let status = statuses.iter().find(|status| status.reason == next.reason);
     let row = values![
         agent,
         domain,
@@ -54,6 +57,9 @@ pub async fn record(tx: &Tx, domain: &str, agent: &str, change: Change<'_>, at: 
         intent = next.intent,
         reason = next.reason,
         capacity = next.capacity,
+        expected_ms = status.and_then(Status::expected_ms),
+        is_paid = status.map(|status| i64::from(status.is_paid)),
+        is_productive = status.map(|status| i64::from(status.is_productive)),
         began_at = at
     ]
     .computed("number", "COALESCE(MAX(number), 0) + 1");

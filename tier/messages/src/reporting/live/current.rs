@@ -89,6 +89,11 @@ pub async fn presences(db: &Db, domain: &str) -> Result<HashMap<String, i64>> {
     Ok(db.all::<(String, i64)>(sql, args![domain]).await?.into_iter().collect())
 }
 
+/// The same of one agent.
+pub async fn presence_since(db: &Db, agent: &str) -> Result<Option<i64>> {
+    db.one("SELECT began_at FROM presence WHERE agent = $1 ORDER BY number DESC LIMIT 1", args![agent]).await
+}
+
 /// The channel of each configured touchpoint.
 pub async fn channels(db: &Db, domain: &str) -> Result<HashMap<String, Channel>> {
     let sql = "SELECT touchpoint, channel FROM entrance WHERE domain = $1";

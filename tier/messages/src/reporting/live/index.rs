@@ -14,7 +14,7 @@ impl Entry {
             && allows(&filter.touchpoint, &self.touchpoint)
             && allows(&filter.agent, &self.owner)
             && (filter.queue.is_empty() || self.queues.contains(&filter.queue))
-            && (filter.within.is_empty() || filter.within.contains(&self.queue))
+            && filter.within.as_ref().is_none_or(|area| area.has_work(&self.queue, &self.owner))
             && (filter.tag.is_empty() || self.tag_lines.lines().any(|tag| tag == filter.tag))
             && (!filter.waiting || self.waits_since.is_some())
     }
@@ -26,9 +26,10 @@ impl Entry {
 
 /// Whether entries have all that a filter asks about.
 fn is_plain(filter: &Filter) -> bool {
-    let Filter { search, contact, disposition, from, until, newest_first, .. } = filter;
+    let Filter { search, contact, team, disposition, from, until, newest_first, .. } = filter;
     search.is_empty()
         && contact.is_empty()
+        && team.is_empty()
         && disposition.is_empty()
         && from.or(*until).is_none()
         && !newest_first

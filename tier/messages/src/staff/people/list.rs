@@ -5,11 +5,15 @@ use super::password_links::INVITATION_MS;
 use crate::accounts::cluster_config::{self, Kind};
 use crate::accounts::domains::Domain;
 use crate::base::limits;
+use crate::organisation::area::Area;
+use crate::organisation::permissions::Organisation;
+use crate::organisation::roles::BuiltInRole;
+use crate::organisation::teams;
 use crate::sql::Json;
-use crate::staff::users::Role;
+use crate::staff::users::{Role, User};
 use crate::{Db, Result};
 use serde::{Deserialize, Serialize};
-use std::collections::HashMap;
+use std::collections::{BTreeSet, HashMap, HashSet};
 use ts_rs::TS;
 
 words! {
@@ -33,7 +37,7 @@ words! {
     /// The column by which people are sorted.
     #[derive(TS)]
     #[ts(rename = "PeopleOrder")]
-    pub enum Order { Name = "name", Role = "role", Queues = "queues", State = "state" }
+    pub enum Order { Name = "name", Role = "role", Team = "team", Queues = "queues", State = "state" }
 }
 
 /// A row of the list.
@@ -49,6 +53,10 @@ pub struct Person {
     pub email: String,
     /// Absent without a user.
     pub role: Option<Role>,
+    /// The ids of the further roles, and `team_lead` for one who leads a team.
+    pub further_roles: Vec<String>,
+    /// Empty without one.
+    pub team: String,
     /// Empty without a desk in this domain.
     pub agent: String,
     /// The user's extension or number, as it was typed; optional.
@@ -64,14 +72,19 @@ pub struct Person {
 #[serde(default)]
 #[ts(rename = "PeopleFilter")]
 pub struct Filter {
-    /// Words that are each in the name, the address or a queue's name.
+    /// Words that are each in the name, the address, or the name of the team or a queue.
     pub search: String,
     /// The members of this queue.
     pub queue: String,
     /// Those who are not members of this queue.
     pub outside: String,
-    /// Users of this role.
-    pub role: Option<Role>,
+    /// The holders of the role with this id.
+    pub role: String,
+    /// The members of this team; with the empty id, those who are in none.
+    pub team: Option<String>,
+    /// The people that the reader may see; without it, all.
+    #[serde(skip)]
+    pub within: Option<Area>,
     /// People in this state.
     pub state: Option<State>,
     /// Equal rows go by name.
@@ -82,14 +95,7 @@ pub struct Filter {
 
 record! {
     pub struct UserRow {
-        id: String,
-        name: String,
-        email: String,
-        role: Role,
-        agent: String,
         typed_phone: String,
-        domains: Json<Vec<String>>,
-        disabled: bool,
         invited_at: Option<i64>,
         signed_in_at: Option<i64>,
     }
@@ -100,9 +106,9 @@ record! {
 }
 
 impl UserRow {
-    fn state(&self, now: i64) -> State {
+    fn state(&self, user: &User, now: i64) -> State {
         match self.invited_at {
-            _ if self.disabled => State::Disabled,
+            _ if user.disabled => State::Disabled,
             _ if self.signed_in_at.is_some() => State::Active,
             Some(at) if now < at + INVITATION_MS => State::Invited,
             Some(_) => State::Expired,
@@ -119,24 +125,32 @@ async fn all(db: &Db, domain: &Domain) -> Result<Vec<Person>> {
     );
     let agents: Vec<AgentRow> = db.all(&sql, args![domain.id]).await?;
     let mut agents: HashMap<String, AgentRow> = agents.into_iter().map(|row| (row.id.clone(), row)).collect();
-    let sql = format!("SELECT {} FROM staff WHERE account = $1", UserRow::columns("staff"));
+    let columns = format!("{}, {}", User::columns("staff"), UserRow::columns("staff"));
+    let sql = format!("SELECT {columns} FROM staff WHERE account = $1 AND is_deleted = 0");
+    let organisation = Organisation::of(db, &domain.account).await?;
+    let leads: HashSet<String> =
+        teams::list(db, &domain.id).await?.into_iter().flat_map(|team| team.leads.0).collect();
     let (mut people, now) = (Vec::new(), db.now());
-    for user in db.all::<UserRow>(&sql, args![domain.account]).await? {
-        let desk = agents.remove(&user.agent);
-        if desk.is_none() && user.role != Role::Administrator && !user.domains.contains(&domain.id) {
+    for (user, row) in db.all::<(User, UserRow)>(&sql, args![domain.account]).await? {
+        if !organisation.has_domain(&user, &domain.id) {
             continue;
         }
-        let desk = desk.unwrap_or_default();
+        let desk = agents.remove(&user.agent).unwrap_or_default();
+        let assigned = user.assignments.iter().map(|assignment| assignment.role.as_str());
+        let of_lead = leads.contains(&user.id).then_some(BuiltInRole::TeamLead.word());
+        let further_roles: BTreeSet<&str> = assigned.chain(of_lead).collect();
         people.push(Person {
-            state: user.state(now),
+            state: row.state(&user, now),
+            further_roles: further_roles.into_iter().map(str::to_owned).collect(),
             id: user.id,
             name: user.name,
             email: user.email,
             role: Some(user.role),
+            team: user.team,
             agent: desk.id,
-            phone: user.typed_phone,
+            phone: row.typed_phone,
             queues: desk.queues.0,
-            signed_in_at: user.signed_in_at,
+            signed_in_at: row.signed_in_at,
         });
     }
     people.extend(agents.into_values().map(|agent| Person {
@@ -150,12 +164,32 @@ async fn all(db: &Db, domain: &Domain) -> Result<Vec<Person>> {
     Ok(people)
 }
 
-/// The folded names of queues, by their ids.
-struct QueueNames(HashMap<String, String>);
+/// The folded names of queues and teams, by their ids.
+struct Names(HashMap<String, String>);
 
-impl QueueNames {
-    fn of<'a>(&'a self, person: &'a Person) -> impl Iterator<Item = &'a str> {
+impl Names {
+    fn of_team(&self, person: &Person) -> &str {
+        self.0.get(&person.team).map_or("", String::as_str)
+    }
+
+    fn of_queues<'a>(&'a self, person: &'a Person) -> impl Iterator<Item = &'a str> {
         person.queues.iter().filter_map(|id| self.0.get(id)).map(String::as_str)
+    }
+}
+
+impl Person {
+    fn holds(&self, role: &str) -> bool {
+        let is_main = self.role.is_some_and(|main| main.word() == role);
+        match Role::from_word(role) {
+            Some(Role::None) => is_main && self.further_roles.is_empty(),
+            _ => is_main || self.further_roles.iter().any(|further| further == role),
+        }
+    }
+
+    /// Whether the person is in one of an area's teams or queues.
+    #[must_use]
+    pub fn is_within(&self, area: &Area) -> bool {
+        area.has_team(&self.team) || area.has_any_queue(&self.queues)
     }
 }
 
@@ -163,15 +197,18 @@ impl Filter {
     fn admits(&self, person: &Person) -> bool {
         (self.queue.is_empty() || person.queues.contains(&self.queue))
             && !person.queues.contains(&self.outside)
-            && self.role.is_none_or(|role| person.role == Some(role))
+            && (self.role.is_empty() || person.holds(&self.role))
+            && self.team.as_ref().is_none_or(|team| person.team == *team)
+            && self.within.as_ref().is_none_or(|area| person.is_within(area))
             && self.state.is_none_or(|state| person.state == state)
     }
 }
 
-fn has_words(person: &Person, queues: &QueueNames, words: &str) -> bool {
+fn has_words(person: &Person, names: &Names, words: &str) -> bool {
     let (name, email) = (fold(&person.name), fold(&person.email));
     words.split_whitespace().all(|word| {
-        name.contains(word) || email.contains(word) || queues.of(person).any(|queue| queue.contains(word))
+        let own = [name.as_str(), email.as_str(), names.of_team(person)];
+        own.into_iter().chain(names.of_queues(person)).any(|text| text.contains(word))
     })
 }
 
@@ -179,14 +216,17 @@ fn has_words(person: &Person, queues: &QueueNames, words: &str) -> bool {
 pub async fn find(db: &Db, domain: &Domain, filter: &Filter) -> Result<Vec<Person>> {
     let words = fold(&limits::name("name", &filter.search)?);
     let queues = cluster_config::list(db, &domain.id, Kind::Queue).await?;
-    let queues = QueueNames(queues.into_iter().map(|queue| (queue.id, fold(&queue.name))).collect());
+    let queues = queues.into_iter().map(|queue| (queue.id, fold(&queue.name)));
+    let teams = teams::list(db, &domain.id).await?.into_iter().map(|team| (team.id, fold(&team.name)));
+    let names = Names(queues.chain(teams).collect());
     let mut people = all(db, domain).await?;
-    people.retain(|person| filter.admits(person) && (words.is_empty() || has_words(person, &queues, &words)));
+    people.retain(|person| filter.admits(person) && (words.is_empty() || has_words(person, &names, &words)));
     people.sort_by_cached_key(|person| (fold(&person.name), person.id.clone()));
     match filter.order {
         Order::Name => {}
         Order::Role => people.sort_by_key(|person| person.role),
-        Order::Queues => people.sort_by_cached_key(|person| queues.of(person).min().map(str::to_owned)),
+        Order::Team => people.sort_by_cached_key(|person| names.of_team(person).to_owned()),
+        Order::Queues => people.sort_by_cached_key(|person| names.of_queues(person).min().map(str::to_owned)),
         Order::State => people.sort_by_key(|person| (person.state, person.signed_in_at)),
     }
     if filter.descending {
