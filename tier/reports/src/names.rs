@@ -1,8 +1,9 @@
-//! The names of a domain's queues, agents, touchpoints, flows, bots, companies and SLA policies.
+//! The names of a domain's queues, agents, teams, statuses, touchpoints, flows, bots, companies and SLA policies.
 
 use crate::Dimension;
 use messages::accounts::cluster_config::{self, Kind};
 use messages::cases::policies;
+use messages::organisation::{statuses, teams};
 use messages::{Db, Result};
 use std::collections::HashMap;
 
@@ -26,6 +27,18 @@ impl Names {
                 Dimension::Company => {
                     let sql = "SELECT id, name FROM company WHERE account = (SELECT account FROM domain WHERE id = $1)";
                     names.extend(db.all::<(String, String)>(sql, args![domain]).await?);
+                    continue;
+                }
+                Dimension::Team => {
+                    let teams = teams::list_with_deleted(db, domain).await?.into_iter();
+                    names.extend(teams.map(|team| (team.id, team.name)));
+                    continue;
+                }
+                Dimension::Presence => {
+                    let statuses = statuses::list(db, domain).await?.into_iter();
+                    names.extend(
+                        statuses.map(|status| (format!("unavailable:{}", status.reason), status.name)),
+                    );
                     continue;
                 }
                 Dimension::SlaPolicy => {

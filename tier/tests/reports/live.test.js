@@ -115,7 +115,7 @@ describe("the live view's snapshot", () => {
       assert.ok(JSON.stringify(all.news).includes(foreign), foreign);
       assert.ok(!JSON.stringify(own.news).includes(foreign), foreign);
     }
-    assert.equal((await until(() => agents.refused)).code, "needs_role");
+    assert.equal((await until(() => agents.refused)).code, "needs_right");
     assert.deepEqual(agents.news, []);
 
     await bind(firm, sam, [firm.billing]);

@@ -59,7 +59,8 @@ describe(`a random day, SEED=${SEED}`, needsPostgres, () => {
     const zeros = names.filter((name) => !shown.includes(name));
     const ofCarriedCalls = ["calls", "talk_ms", "talk_mean_ms", "hold_mean_ms"];
     const ofLaterDays = ["cases_reopened", "reopen_rate", "sla_missed"];
-    const expected = ["uncertain", ...ofCarriedCalls, ...ofLaterDays];
+    // No break here lasts a minute: organisation/statuses.test.js has an overrun.
+    const expected = ["uncertain", ...ofCarriedCalls, "overrun_ms", ...ofLaterDays];
     assert.deepEqual(zeros, expected, "the day must have something for each measure");
     const cells = results.reduce((sum, { answer }) => sum + (answer.rows.length + 1) * answer.measures.length, 0);
     t.diagnostic(`${visits.length} conversations, ${centre.events.length} events, ${cells} figures`);

@@ -58,7 +58,8 @@ fn of_hours(fact: Fact) -> Choices {
     }
 }
 
-/// The sets of days and months. A supervisor's queries need `Queue`, or for agents' time `Agent`.
+/// The sets of days and months. A supervisor's queries need `Queue`, or for agents' time `Agent`. An agent
+/// seldom changes teams, so `Team` adds few cells beside `Agent`.
 fn of_days(fact: Fact) -> Choices {
     match fact {
         Fact::Leg => &[
@@ -66,40 +67,40 @@ fn of_days(fact: Fact) -> Choices {
             &[Channel],
             &[Queue],
             &[Queue, Channel, Touchpoint, Direction],
-            &[Agent],
+            &[Agent, Team],
             &[Queue, Priority, Outcome, Disposition],
             &[Queue, Tag],
-            &[Queue, Agent, Channel],
+            &[Queue, Agent, Team, Channel],
         ],
         Fact::Offer => &[
             &[DeclineReason],
             &[Queue, DeclineReason],
-            &[Agent],
+            &[Agent, Team],
             &[Queue, Channel, Touchpoint, DeclineReason],
-            &[Queue, Agent],
+            &[Queue, Agent, Team],
         ],
-        Fact::Presence => &[&[Presence], &[Agent, Presence]],
+        Fact::Presence => &[&[Presence], &[Agent, Team, Presence]],
         Fact::Traffic => &[
             &[Channel, Direction, Author],
             &[Queue, Channel],
             &[Queue, Channel, Touchpoint, Direction, Author, Cause],
-            &[Agent],
-            &[Queue, Agent],
+            &[Agent, Team],
+            &[Queue, Agent, Team],
         ],
-        Fact::Rating => &[&[Channel, Score], &[Queue, Channel, Touchpoint, Score], &[Queue, Agent]],
-        Fact::Survey => &[&[Queue, Channel, Touchpoint], &[Queue, Agent]],
+        Fact::Rating => &[&[Channel, Score], &[Queue, Channel, Touchpoint, Score], &[Queue, Agent, Team]],
+        Fact::Survey => &[&[Queue, Channel, Touchpoint], &[Queue, Agent, Team]],
         Fact::Journey => &[&[Queue, Channel, Touchpoint, Outcome, Flow]],
         Fact::BotTalk => &[&[Queue, Channel, Touchpoint, Outcome, Flow, Bot]],
         Fact::Solution => &[
             &[Queue, Channel, Touchpoint, Priority, SlaPolicy],
             &[Queue, Field],
-            &[Queue, Agent],
+            &[Queue, Agent, Team],
             &[Queue, Company],
         ],
         Fact::SlaResult => &[
             &[Queue, Channel, Touchpoint, Priority, SlaPolicy, SlaTarget],
             &[Queue, Field, SlaTarget],
-            &[Queue, Agent, SlaTarget],
+            &[Queue, Agent, Team, SlaTarget],
             &[Queue, Company, SlaTarget],
         ],
     }
@@ -109,7 +110,7 @@ fn of_days(fact: Fact) -> Choices {
 fn of_days_by_hour(fact: Fact) -> Choices {
     match fact {
         Fact::Leg => &[&[], &[Queue]],
-        Fact::Presence => &[&[], &[Agent]],
+        Fact::Presence => &[&[], &[Agent, Team]],
         _ => &[],
     }
 }

@@ -12,7 +12,7 @@ use messages::Result;
 use messages::reporting::facts::Fact;
 
 /// The most dimensions that any kind of fact has.
-const DIMENSIONS_MAX: usize = 9;
+const DIMENSIONS_MAX: usize = 10;
 
 /// The row of a cell, and its position in time within that.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]

@@ -130,6 +130,9 @@ impl DataSet {
                 PresenceMs,
                 BusyMs,
                 IdleMs,
+                PaidMs,
+                ProductiveMs,
+                OverrunMs,
                 Occupancy,
                 Concurrency,
                 Load,
@@ -198,15 +201,15 @@ impl DataSet {
         use Dimension::*;
         let own: &[Dimension] = match self {
             Self::Legs => {
-                &[Queue, Agent, Channel, Touchpoint, Direction, Priority, Outcome, Disposition, Tag]
+                &[Queue, Agent, Team, Channel, Touchpoint, Direction, Priority, Outcome, Disposition, Tag]
             }
-            Self::Agents => &[Queue, Agent, Channel, Touchpoint, DeclineReason, Presence],
-            Self::Traffic => &[Queue, Agent, Channel, Touchpoint, Direction, Author],
-            Self::Ratings => &[Queue, Agent, Channel, Touchpoint, Score],
+            Self::Agents => &[Queue, Agent, Team, Channel, Touchpoint, DeclineReason, Presence],
+            Self::Traffic => &[Queue, Agent, Team, Channel, Touchpoint, Direction, Author],
+            Self::Ratings => &[Queue, Agent, Team, Channel, Touchpoint, Score],
             Self::Flows => &[Queue, Channel, Touchpoint, Outcome, Flow, Bot],
-            Self::Deliveries => &[Queue, Agent, Channel, Touchpoint, Author, Cause],
+            Self::Deliveries => &[Queue, Agent, Team, Channel, Touchpoint, Author, Cause],
             Self::Cases => {
-                &[Queue, Agent, Channel, Touchpoint, Priority, Company, Field, SlaPolicy, SlaTarget]
+                &[Queue, Agent, Team, Channel, Touchpoint, Priority, Company, Field, SlaPolicy, SlaTarget]
             }
         };
         dimension.is_time() || own.contains(&dimension)

@@ -25,6 +25,8 @@ words! {
         HourOfDay = "hour_of_day",
         Queue = "queue",
         Agent = "agent",
+        /// The team that the agent was in at the time.
+        Team = "team",
         Channel = "channel",
         Touchpoint = "touchpoint",
         Direction = "direction",
@@ -67,6 +69,7 @@ impl Dimension {
             Self::HourOfDay => text!("dimension.hour_of_day"),
             Self::Queue => text!("dimension.queue"),
             Self::Agent => text!("dimension.agent"),
+            Self::Team => text!("dimension.team"),
             Self::Channel => text!("dimension.channel"),
             Self::Touchpoint => text!("dimension.touchpoint"),
             Self::Direction => text!("dimension.direction"),
@@ -104,17 +107,19 @@ impl Dimension {
     pub(crate) fn of(fact: Fact) -> &'static [Self] {
         use Dimension::*;
         match fact {
-            Fact::Leg => &[Queue, Agent, Channel, Touchpoint, Direction, Priority, Outcome, Disposition, Tag],
-            Fact::Offer => &[Queue, Agent, Channel, Touchpoint, DeclineReason],
-            Fact::Presence => &[Agent, Presence],
-            Fact::Traffic => &[Queue, Agent, Channel, Touchpoint, Direction, Author, Cause],
-            Fact::Rating => &[Queue, Agent, Channel, Touchpoint, Score],
-            Fact::Survey => &[Queue, Agent, Channel, Touchpoint],
+            Fact::Leg => {
+                &[Queue, Agent, Team, Channel, Touchpoint, Direction, Priority, Outcome, Disposition, Tag]
+            }
+            Fact::Offer => &[Queue, Agent, Team, Channel, Touchpoint, DeclineReason],
+            Fact::Presence => &[Agent, Presence, Team],
+            Fact::Traffic => &[Queue, Agent, Team, Channel, Touchpoint, Direction, Author, Cause],
+            Fact::Rating => &[Queue, Agent, Team, Channel, Touchpoint, Score],
+            Fact::Survey => &[Queue, Agent, Team, Channel, Touchpoint],
             Fact::Journey => &[Queue, Channel, Touchpoint, Outcome, Flow],
             Fact::BotTalk => &[Queue, Channel, Touchpoint, Outcome, Flow, Bot],
-            Fact::Solution => &[Queue, Agent, Channel, Touchpoint, Priority, Company, Field, SlaPolicy],
+            Fact::Solution => &[Queue, Agent, Team, Channel, Touchpoint, Priority, Company, Field, SlaPolicy],
             Fact::SlaResult => {
-                &[Queue, Agent, Channel, Touchpoint, Priority, Company, Field, SlaPolicy, SlaTarget]
+                &[Queue, Agent, Team, Channel, Touchpoint, Priority, Company, Field, SlaPolicy, SlaTarget]
             }
         }
     }

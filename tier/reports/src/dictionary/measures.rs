@@ -83,6 +83,9 @@ measures! {
     PresenceMs = "presence_ms", Ms, Neither, Sum(Online);
     BusyMs = "busy_ms", Ms, Neither, Sum(Busy);
     IdleMs = "idle_ms", Ms, Neither, Sum(Idle);
+    PaidMs = "paid_ms", Ms, Neither, Sum(Paid);
+    ProductiveMs = "productive_ms", Ms, Neither, Sum(Productive);
+    OverrunMs = "overrun_ms", Ms, Down, Sum(Overrun);
     Occupancy = "occupancy", Share, Neither, Ratio(Busy, BusyOrIdle);
     Concurrency = "concurrency", Number, Neither, Ratio(Held, Busy);
     Load = "load", Share, Neither, Ratio(Points, Capacity);

@@ -50,6 +50,10 @@ pub(crate) enum Series {
     Busy,
     Idle,
     BusyOrIdle,
+    Paid,
+    Productive,
+    /// The time in a status beyond its expected length.
+    Overrun,
     /// Conversations × time.
     Held,
     /// Points × time.

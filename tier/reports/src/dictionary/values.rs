@@ -92,6 +92,7 @@ impl Dimension {
         match self {
             Self::Queue => text!("no_value.queue"),
             Self::Agent => text!("no_value.agent"),
+            Self::Team => text!("no_value.team"),
             Self::Outcome => text!("no_value.outcome"),
             Self::Disposition => text!("no_value.disposition"),
             Self::Tag => text!("no_value.tag"),

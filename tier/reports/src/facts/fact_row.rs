@@ -2,7 +2,7 @@
 
 use super::leg::Leg;
 use super::leg_traffic::TrafficOfLegs;
-use super::source::Source;
+use super::source::{Source, team_of_leg};
 use crate::{Dimension, throttle};
 use messages::reporting::facts::Fact;
 use messages::sql::{FromRow, Row, Statement, Value};
@@ -19,7 +19,7 @@ impl FromRow for RawRow {
 }
 
 record! {
-    pub struct LegKeys { conversation: String, part: i64, queue: String, agent: String }
+    pub struct LegKeys { conversation: String, part: i64, queue: String, agent: String, team: String }
 }
 
 /// A fact of any kind that has one time.
@@ -76,8 +76,9 @@ async fn add_first_replies(db: &Db, legs: &mut [FactRow]) -> Result {
 async fn add_keys_of_legs(db: &Db, messages: &mut [FactRow]) -> Result {
     let conversations: BTreeSet<&str> =
         messages.iter().map(|message| message.conversation.as_str()).collect();
+    let (team, is_listed) = (team_of_leg("l"), db.dialect.is_in("$1"));
     let sql =
-        format!("SELECT {} FROM leg l WHERE conversation {}", LegKeys::columns("l"), db.dialect.is_in("$1"));
+        format!("SELECT conversation, part, queue, agent, {team} FROM leg l WHERE conversation {is_listed}");
     let legs: Vec<LegKeys> = db.all(&sql, vec![Value::array(conversations)]).await?;
     let legs: HashMap<(&str, i64), &LegKeys> =
         legs.iter().map(|leg| ((leg.conversation.as_str(), leg.part), leg)).collect();
@@ -87,6 +88,7 @@ async fn add_keys_of_legs(db: &Db, messages: &mut [FactRow]) -> Result {
             match dimension {
                 Dimension::Queue => key.clone_from(&leg.queue),
                 Dimension::Agent => key.clone_from(&leg.agent),
+                Dimension::Team => key.clone_from(&leg.team),
                 _ => {}
             }
         }

@@ -4,6 +4,7 @@ use super::series_values::{BotTalk, Journey, Message, Offer, Rating, SlaResult, 
 use super::{Leg, Values};
 use crate::Dimension;
 use messages::Result;
+use messages::organisation::team_changes::team_at;
 use messages::reporting::facts::Fact;
 use messages::sql::{FromRow, Row, Statement};
 use std::ops::Range;
@@ -15,6 +16,11 @@ const TAGS: &str = "(SELECT string_agg(name, '\n') FROM tagging WHERE tagging.co
 const OWN_LEG: &str = "LEFT JOIN leg l ON l.conversation = f.conversation AND l.part = f.part";
 const FIRST_LEG: &str = "LEFT JOIN leg l ON l.conversation = f.conversation AND l.part = 1";
 const LAST_PART: &str = "(SELECT MAX(part) FROM leg WHERE leg.conversation = f.conversation)";
+
+/// The expression for the team of a leg's agent, at the time when the agent took it.
+pub(crate) fn team_of_leg(leg: &str) -> String {
+    team_at(&format!("{leg}.agent"), &format!("COALESCE({leg}.answered_at, {leg}.waiting_at)"))
+}
 
 /// A fact that can be read from a row and turned into series values.
 pub(super) trait Observed: FromRow {
@@ -63,7 +69,8 @@ impl Source {
     pub(crate) fn can_filter_by(&self, dimension: Dimension) -> bool {
         !matches!(
             (self.fact, dimension),
-            (_, Dimension::Tag | Dimension::Field) | (Fact::Traffic, Dimension::Queue | Dimension::Agent)
+            (_, Dimension::Tag | Dimension::Field)
+                | (Fact::Traffic, Dimension::Queue | Dimension::Agent | Dimension::Team)
         )
     }
 
@@ -78,7 +85,9 @@ impl Source {
             (Fact::Offer, Touchpoint) => "l.touchpoint",
             (Fact::Offer, DeclineReason) => "CASE WHEN f.outcome = 'declined' THEN f.reason END",
             (Fact::Journey | Fact::BotTalk, Queue) => "l.queue",
-            (Fact::Traffic, Queue | Agent) => "NULL",
+            (Fact::Traffic, Queue | Agent | Team) => "NULL",
+            (Fact::Leg, Team) => return team_of_leg("f"),
+            (_, Team) => return team_at("f.agent", &self.time()),
             (Fact::Traffic, Direction) => {
                 "CASE WHEN f.author = 'customer' THEN 'inbound' ELSE 'outbound' END"
             }

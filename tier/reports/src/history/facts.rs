@@ -4,6 +4,7 @@ use super::bulk::{insert, row};
 use channels::Channel;
 use messages::cases::policy::TargetKind;
 use messages::conversations::conversation::{Author, Origin};
+use messages::organisation::statuses::Status;
 use messages::reporting::facts::flow_runs::BotOutcome;
 use messages::reporting::facts::{changes, offers};
 use messages::{Result, Tx};
@@ -88,6 +89,9 @@ row! {
         began_at: i64,
         ended_at: i64,
         capacity: i64,
+        expected_ms: Option<i64>,
+        is_paid: Option<i64>,
+        is_productive: Option<i64>,
     }
 }
 
@@ -95,6 +99,14 @@ row! {
 pub const CAPACITY: i64 = 100;
 
 impl Presence {
+    /// Takes the settings of its status, if that is one of a domain's own.
+    pub fn apply_status(&mut self, statuses: &[Status]) {
+        let status = statuses.iter().find(|status| status.reason == self.reason);
+        self.expected_ms = status.and_then(Status::expected_ms);
+        self.is_paid = status.map(|status| status.is_paid.into());
+        self.is_productive = status.map(|status| status.is_productive.into());
+    }
+
     /// Its number is negative, so it comes before the spans that the tier records from 1 on.
     pub fn past(agent: &str, intent: &'static str, reason: &'static str, time: Range<i64>) -> Self {
         Self {
@@ -106,6 +118,9 @@ impl Presence {
             began_at: time.start,
             ended_at: time.end,
             capacity: CAPACITY,
+            expected_ms: None,
+            is_paid: None,
+            is_productive: None,
         }
     }
 }

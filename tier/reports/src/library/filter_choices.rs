@@ -5,6 +5,8 @@ use crate::{Dimension, Key};
 use messages::accounts::cluster_config::{self, Kind, Resource};
 use messages::cases::policies;
 use messages::customers::custom_fields::{self, Field};
+use messages::organisation::statuses::{self, Status};
+use messages::organisation::teams;
 use messages::self_service::{bots, flows};
 use messages::{Db, Result};
 use std::collections::{BTreeMap, BTreeSet};
@@ -20,11 +22,17 @@ impl Reader<'_> {
             cluster_config::with_unique_names(cluster_config::list(db, &domain.id, Kind::Queue).await?);
         let mut agents =
             cluster_config::with_unique_names(cluster_config::list(db, &domain.id, Kind::Agent).await?);
+        let area = self.area();
+        let mut teams = teams::list_with_deleted(db, &domain.id).await?;
+        teams.retain(|team| area.has_team(&team.id) || !area.queues.is_empty());
+        teams.sort_by_key(|team| team.is_deleted);
         match self.scope() {
             Scope::Own => agents.retain(|agent| agent.id == user.agent),
-            Scope::Queues => {
-                queues.retain(|queue| user.queues.contains(&queue.id));
-                agents.retain(|agent| agent.queues.iter().any(|queue| user.queues.contains(queue)));
+            Scope::Queues | Scope::Teams => {
+                agents.retain(|agent| area.has_any_queue(&agent.queues) || area.has_member(&agent.id));
+                let members = agents.iter().filter(|agent| area.has_member(&agent.id));
+                let of_members: BTreeSet<&String> = members.flat_map(|agent| agent.queues.iter()).collect();
+                queues.retain(|queue| area.has_queue(&queue.id) || of_members.contains(&queue.id));
             }
             Scope::Domain => {}
         }
@@ -41,6 +49,7 @@ impl Reader<'_> {
             "SELECT id, name FROM company WHERE account = $1 ORDER BY folded_name LIMIT {COMPANIES_MAX}"
         );
         let companies = db.all::<(String, String)>(&sql, args![domain.account]).await?.into_iter();
+        let statuses = statuses::list(db, &domain.id).await?.into_iter();
         let policies = policies::list(db, &domain.id).await?.into_iter();
         Ok(BTreeMap::from([
             (Dimension::Field, keys_of_words(&field_values)),
@@ -48,6 +57,8 @@ impl Reader<'_> {
             (Dimension::SlaPolicy, policies.map(|policy| Key { id: policy.id, name: policy.name }).collect()),
             (Dimension::Disposition, keys_of_words(dispositions)),
             (Dimension::Queue, keys_of_resources(queues)),
+            (Dimension::Team, teams.into_iter().map(|team| Key { id: team.id, name: team.name }).collect()),
+            (Dimension::Presence, statuses.map(key_of_status).collect()),
             (Dimension::Agent, keys_of_resources(agents)),
             (
                 Dimension::Touchpoint,
@@ -59,6 +70,10 @@ impl Reader<'_> {
             (Dimension::Bot, bots.map(|(id, name)| Key { id, name }).collect()),
         ]))
     }
+}
+
+fn key_of_status(Status { reason, name, .. }: Status) -> Key {
+    Key { id: format!("unavailable:{reason}"), name }
 }
 
 fn keys_of_resources(mut resources: Vec<Resource>) -> Vec<Key> {

@@ -6,8 +6,10 @@ mod filter_choices;
 mod reader;
 mod report;
 pub mod saved;
+mod scope;
 
 pub use content::{Content, RowList, TILES_MAX, Tile, Width};
-pub use reader::{Named, Reader, Scope};
+pub use reader::{Named, Reader};
 pub(crate) use report::is_step;
 pub use report::{Chart, Ranking, Report, ShownReport, View};
+pub use scope::Scope;

@@ -1,23 +1,13 @@
 //! Decides which reports and data a user may see.
 
-use super::{Content, defaults, saved};
+use super::{Content, Scope, defaults, saved};
 use crate::{Language, Rights};
 use messages::accounts::domains::Domain;
-use messages::staff::users::{Role, User};
+use messages::organisation::area::Area;
+use messages::organisation::permissions::Permissions;
+use messages::organisation::rights::Right;
+use messages::staff::users::User;
 use messages::{Db, Error, Result};
-
-words! {
-    /// The facts that a user's reports count.
-    #[derive(ts_rs::TS)]
-    #[ts(rename = "ReportScope")]
-    pub enum Scope {
-        /// Only the user's own work.
-        Own = "own",
-        /// Only the queues that a supervisor is limited to.
-        Queues = "queues",
-        Domain = "domain",
-    }
-}
 
 /// A user who has access to a domain.
 #[derive(Debug, Clone, Copy)]
@@ -25,6 +15,7 @@ words! {
 pub struct Reader<'a> {
     pub user: &'a User,
     pub domain: &'a Domain,
+    pub permissions: &'a Permissions,
 }
 
 /// A default or saved report.
@@ -35,14 +26,35 @@ pub struct Named {
     pub content: Content,
 }
 
-impl Reader<'_> {
+impl<'a> Reader<'a> {
     /// The facts that the user's reports count.
     #[must_use]
     pub fn scope(self) -> Scope {
-        match self.user.role {
-            Role::Agent => Scope::Own,
-            Role::Supervisor if !self.user.queues.is_empty() => Scope::Queues,
-            Role::Supervisor | Role::Administrator => Scope::Domain,
+        match self.area() {
+            _ if !self.permissions.has(Right::ViewReports) => Scope::Own,
+            Area { is_whole: true, .. } => Scope::Domain,
+            Area { teams, .. } if teams.is_empty() => Scope::Queues,
+            _ => Scope::Teams,
+        }
+    }
+
+    pub(super) fn area(self) -> Area {
+        self.permissions.area(Right::ViewReports)
+    }
+
+    /// Whether the user may see any report.
+    #[must_use]
+    pub fn has_reports(self) -> bool {
+        self.permissions.has(Right::ViewReports) || self.permissions.has(Right::ViewOwnReports)
+    }
+
+    /// The user as the author of saved reports.
+    #[must_use]
+    pub fn author(self) -> saved::Author<'a> {
+        saved::Author {
+            id: &self.user.id,
+            may_share: self.permissions.has(Right::Share),
+            manages_reports: self.permissions.has(Right::ManageReports),
         }
     }
 
@@ -50,24 +62,34 @@ impl Reader<'_> {
     #[must_use]
     pub fn rights(self) -> Rights {
         let whole = Rights::whole(&self.domain.id);
+        let Area { queues, teams, .. } = self.area();
         match self.scope() {
             Scope::Own => Rights { agent: Some(self.user.agent.clone()), ..whole },
-            Scope::Queues => Rights { queues: Some(self.user.queues.0.clone()), ..whole },
+            Scope::Queues => Rights { queues: Some(queues), ..whole },
+            Scope::Teams => {
+                let has_own = self.permissions.has(Right::ViewOwnReports) && !self.user.agent.is_empty();
+                let own_agent = has_own.then(|| self.user.agent.clone());
+                let queues = Some(queues).filter(|queues| !queues.is_empty());
+                Rights { queues, teams: Some(teams), own_agent, ..whole }
+            }
             Scope::Domain => whole,
         }
     }
 
-    /// Lists show customers' names, so agents may open them only if they may see their own history.
+    /// Lists show customers' names, so they are for users who may read the conversations behind their figures.
     #[must_use]
     pub fn may_list_rows(self) -> bool {
-        self.user.role > Role::Agent || self.domain.settings.own_history
+        match self.scope() {
+            Scope::Own => self.domain.settings.own_history,
+            _ => self.permissions.area(Right::ViewConversations).includes(&self.area()),
+        }
     }
 
     /// The default reports that are of use to the user. The first is the one to open with.
     #[must_use]
     pub fn defaults(self, language: Language) -> Vec<defaults::Entry> {
         let mut entries = defaults::all(language);
-        entries.retain(|entry| entry.audience.has(self.user.role) && self.may_open(&entry.content));
+        entries.retain(|entry| entry.audience.has(self.scope()) && self.may_open(&entry.content));
         entries
     }
 
@@ -76,7 +98,7 @@ impl Reader<'_> {
         let named = match defaults::find(id, language) {
             Some(entry) => Named { name: entry.name.to_owned(), content: entry.content },
             None => {
-                let draft = saved::get(db, &self.domain.id, self.user, id).await?.draft;
+                let draft = saved::get(db, &self.domain.id, self.author(), id).await?.draft;
                 Named { name: draft.name, content: draft.definition.content }
             }
         };

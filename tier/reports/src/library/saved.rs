@@ -7,7 +7,6 @@ use crate::{Span, schedules};
 use messages::base::limits;
 use messages::sql::{FromRow, Json, Row};
 use messages::staff::people::fold;
-use messages::staff::users::{Role, User};
 use messages::{Db, Error, Result, Tx, Write, args, new_id, values, wording};
 use serde::{Deserialize, Serialize};
 
@@ -92,15 +91,24 @@ impl FromRow for Saved {
     }
 }
 
+/// The user who opens or changes saved reports.
+#[derive(Debug, Clone, Copy)]
+#[allow(missing_docs, reason = "a plain record")]
+pub struct Author<'a> {
+    pub id: &'a str,
+    pub may_share: bool,
+    pub manages_reports: bool,
+}
+
 impl Saved {
-    fn is_open_to(&self, user: &User) -> bool {
+    fn is_open_to(&self, user: Author<'_>) -> bool {
         self.draft.is_shared || self.may_be_changed_by(user)
     }
 
-    /// Its owner may change it; an administrator too, if it is shared or its owner is disabled.
+    /// Its owner may change it; one who manages reports too, if it is shared or its owner is disabled.
     #[must_use]
-    pub fn may_be_changed_by(&self, user: &User) -> bool {
-        self.owner == user.id || user.role == Role::Administrator && (self.draft.is_shared || self.is_orphan)
+    pub fn may_be_changed_by(&self, user: Author<'_>) -> bool {
+        self.owner == user.id || user.manages_reports && (self.draft.is_shared || self.is_orphan)
     }
 }
 
@@ -110,22 +118,22 @@ pub async fn all(db: &Db, domain: &str) -> Result<Vec<Saved>> {
 }
 
 /// The saved reports that a user can open: own and shared ones by name, then those of disabled users.
-pub async fn list(db: &Db, domain: &str, user: &User) -> Result<Vec<Saved>> {
+pub async fn list(db: &Db, domain: &str, user: Author<'_>) -> Result<Vec<Saved>> {
     let sql = format!(
-        "{SELECT} AND (r.owner = $2 OR r.is_shared = 1 OR u.disabled = 1 AND $3 = 'administrator')
+        "{SELECT} AND (r.owner = $2 OR r.is_shared = 1 OR u.disabled = 1 AND $3 = 1)
         ORDER BY u.disabled * (1 - r.is_shared), LOWER(r.name), r.id LIMIT {}",
         OWN_MAX + SHARED_MAX + ORPHANS_LISTED_MAX
     );
-    db.all(&sql, args![domain, user.id, user.role]).await
+    db.all(&sql, args![domain, user.id, user.manages_reports]).await
 }
 
 /// A saved report that a user can open.
-pub async fn get(db: &Db, domain: &str, user: &User, id: &str) -> Result<Saved> {
+pub async fn get(db: &Db, domain: &str, user: Author<'_>, id: &str) -> Result<Saved> {
     let saved: Option<Saved> = db.one(&format!("{SELECT} AND r.id = $2"), args![domain, id]).await?;
     saved.filter(|saved| saved.is_open_to(user)).ok_or(Error::Unknown("saved report"))
 }
 
-async fn get_for_change(tx: &Tx, domain: &str, user: &User, id: &str) -> Result<Saved> {
+async fn get_for_change(tx: &Tx, domain: &str, user: Author<'_>, id: &str) -> Result<Saved> {
     let saved = get(tx, domain, user, id).await?;
     if !saved.may_be_changed_by(user) {
         let owner = saved.owner_name;
@@ -139,10 +147,10 @@ async fn get_for_change(tx: &Tx, domain: &str, user: &User, id: &str) -> Result<
 }
 
 /// Creates a report, or replaces the one with the draft's ID and revision.
-pub async fn save(tx: &Tx, domain: &str, user: &User, draft: Draft) -> Result<Saved> {
+pub async fn save(tx: &Tx, domain: &str, user: Author<'_>, draft: Draft) -> Result<Saved> {
     let mut draft = checked(draft)?;
     schedules::lock(tx, domain).await?;
-    let mut owner = user.id.clone();
+    let mut owner = user.id.to_owned();
     let mut was_shared = false;
     if draft.id.is_empty() {
         draft.id = new_id();
@@ -160,10 +168,10 @@ pub async fn save(tx: &Tx, domain: &str, user: &User, draft: Draft) -> Result<Sa
             owner = previous.owner;
         }
     }
-    if draft.is_shared && user.role < Role::Supervisor {
+    if draft.is_shared && !user.may_share {
         return Err(Error::invalid(wording!(
             "report_not_shareable",
-            "only supervisors and administrators share reports: save it for yourself"
+            "you have no right to share reports: save it for yourself"
         )));
     }
     check_room(tx, domain, &owner, &draft).await?;
@@ -222,7 +230,7 @@ async fn check_room(tx: &Tx, domain: &str, owner: &str, draft: &Draft) -> Result
 }
 
 /// Deletes a report with all its schedules.
-pub async fn delete(tx: &Tx, domain: &str, user: &User, id: &str) -> Result {
+pub async fn delete(tx: &Tx, domain: &str, user: Author<'_>, id: &str) -> Result {
     schedules::lock(tx, domain).await?;
     get_for_change(tx, domain, user, id).await?;
     schedules::delete_of_report(tx, domain, id, None).await?;

@@ -4,7 +4,7 @@ use super::groups::{Groups, TOTAL};
 use super::plan::Read;
 use crate::aggregates::{Aggregate, Keys, Part, Sections, Tally};
 use crate::dictionary::{Formula, Series};
-use crate::selection::{Selection, values_in};
+use crate::selection::{Condition, Selection, values_in};
 use crate::timeline::Timeline;
 use crate::{Dimension, GROUPINGS_MAX};
 use messages::Result;
@@ -78,7 +78,7 @@ impl Aggregation {
     /// The dimensions that a grouping set must have.
     pub(super) fn needs(&self, fact: Fact, selection: &Selection) -> Vec<Dimension> {
         let grouped = self.groupings.iter().filter(|grouping| !grouping.is_time() && self.has_rows_of(fact));
-        grouped.copied().chain(selection.0.iter().map(|condition| condition.dimension)).collect()
+        grouped.copied().chain(selection.dimensions()).collect()
     }
 
     pub(super) fn needs_distributions(&self, fact: Fact) -> bool {
@@ -124,12 +124,11 @@ impl Aggregation {
         fact: Fact,
         selection: &Selection,
     ) -> Result<Vec<Target>> {
-        for condition in &selection.0 {
-            let keys = sections.keys(condition.dimension)?;
-            let holds: Vec<bool> = keys.names.iter().map(|name| condition.holds(name)).collect();
-            for (slot, index) in slots.iter_mut().zip(keys.indexes) {
-                *slot = slot.filter(|_| holds[index]);
-            }
+        for condition in &selection.required {
+            keep_any(&mut slots, sections, std::slice::from_ref(condition))?;
+        }
+        if !selection.alternatives.is_empty() {
+            keep_any(&mut slots, sections, &selection.alternatives)?;
         }
         let has_rows = self.has_rows_of(fact);
         let grouped = if has_rows { self.grouped(sections, selection)? } else { Vec::new() };
@@ -175,4 +174,16 @@ impl Aggregation {
         }
         Ok(grouped)
     }
+}
+
+/// Leaves out the cells for which none of some conditions holds.
+fn keep_any(slots: &mut [Option<usize>], sections: &Sections<'_>, conditions: &[Condition]) -> Result {
+    let mut kept = vec![false; slots.len()];
+    for condition in conditions {
+        let keys = sections.keys(condition.dimension)?;
+        let holds: Vec<bool> = keys.names.iter().map(|name| condition.holds(name)).collect();
+        kept.iter_mut().zip(keys.indexes).for_each(|(is_kept, index)| *is_kept |= holds[index]);
+    }
+    slots.iter_mut().zip(kept).for_each(|(slot, is_kept)| *slot = slot.filter(|_| is_kept));
+    Ok(())
 }

@@ -4,7 +4,7 @@ use super::customers::Customer;
 use super::notes::Note;
 use super::scan::ScannedFact;
 use super::select_in;
-use crate::facts::{Leg, TrafficOfLegs};
+use crate::facts::{Leg, TrafficOfLegs, team_of_leg};
 use crate::names::Names;
 use crate::selection::Selection;
 use crate::{Dimension, throttle};
@@ -35,6 +35,7 @@ record! {
         pub(super) score: Option<i64>,
         pub(super) flow: String,
         pub(super) bot: String,
+        team: String,
     }
 }
 
@@ -74,9 +75,10 @@ pub(super) struct Sources {
 /// Returns each conversation's legs in order, by conversation ID.
 pub(super) async fn read(db: &Db, conversations: &[String]) -> Result<HashMap<String, Vec<FullLeg>>> {
     let sql = format!(
-        "SELECT {}, {}, {RELATED} FROM leg f WHERE f.conversation",
+        "SELECT {}, {}, {RELATED}, {} FROM leg f WHERE f.conversation",
         Leg::SELECTED,
-        Details::columns("f")
+        Details::columns("f"),
+        team_of_leg("f")
     );
     let mut all: Vec<(Leg, (Details, Related))> = select_in(db, &sql, conversations).await?;
     all.sort_by_key(|(leg, _)| leg.part);
@@ -101,8 +103,11 @@ impl Sources {
         let mut seen = HashSet::new();
         let facts = facts.iter().filter(|found| seen.insert((&found.place.conversation, found.part)));
         let is_allowed = |row: &LegRow| {
-            let Details { queue, agent, .. } = &row.own.details;
-            rights.allows(Dimension::Queue, queue) && rights.allows(Dimension::Agent, agent)
+            rights.allows(|dimension| match dimension {
+                Dimension::Queue => &row.own.details.queue,
+                Dimension::Team => &row.own.related.team,
+                _ => &row.own.details.agent,
+            })
         };
         facts.map(|found| self.row(found)).filter(is_allowed).collect()
     }

@@ -3,7 +3,7 @@
 
 use crate::dictionary::Formula;
 use crate::facts::{FactRow, Source, Values};
-use crate::selection::{Condition, Selection};
+use crate::selection::Selection;
 use crate::{Dimension, throttle};
 use messages::reporting::facts::Fact;
 use messages::sql::{Parameter, Statement, Value, marks};
@@ -108,7 +108,7 @@ pub(super) struct Scanned {
 
 impl Scan<'_> {
     pub(super) async fn run(&self, db: &Db, after: Option<Cursor>, limit: usize) -> Result<Scanned> {
-        let is_filtered_in_memory = self.formula.is_some() || self.conditions_in_memory().next().is_some();
+        let is_filtered_in_memory = self.formula.is_some() || !self.is_filtered_by_sql();
         let at_once = if is_filtered_in_memory { FACTS_AT_ONCE } else { limit + 1 };
         let mut place =
             after.unwrap_or(Cursor::before(if self.is_newest_first { i64::MAX } else { i64::MIN }));
@@ -177,7 +177,8 @@ impl Scan<'_> {
         let mut select = source.select(self.domain, during);
         let place = vec![after.at.value(), after.conversation.value(), after.rank_in(source.fact)?];
         select.push(&format!("AND ({time} {beyond} ? OR (f.conversation, {rank}) {beyond} (?, ?))"), place);
-        for condition in self.selection.0.iter().filter(|condition| source.can_filter_by(condition.dimension))
+        for condition in
+            self.selection.required.iter().filter(|condition| source.can_filter_by(condition.dimension))
         {
             let values: Vec<Value> = condition.values.iter().map(Parameter::value).collect();
             let (key, list) = (source.key(condition.dimension), marks(values.len()));
@@ -193,12 +194,13 @@ impl Scan<'_> {
         Ok(select)
     }
 
-    fn conditions_in_memory(&self) -> impl Iterator<Item = &Condition> {
-        self.selection.0.iter().filter(|condition| !self.source.can_filter_by(condition.dimension))
+    fn is_filtered_by_sql(&self) -> bool {
+        self.selection.alternatives.is_empty()
+            && self.selection.dimensions().all(|dimension| self.source.can_filter_by(dimension))
     }
 
     fn keeps(&self, found: &ScannedFact) -> Result<bool> {
-        if !self.conditions_in_memory().all(|condition| condition.holds(found.key(condition.dimension))) {
+        if !self.selection.allows(|dimension| found.key(dimension)) {
             return Ok(false);
         }
         let Some(formula) = self.formula else { return Ok(true) };

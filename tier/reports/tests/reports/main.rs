@@ -13,4 +13,5 @@ mod random_history;
 mod recording;
 mod rounds;
 mod support;
+mod teams;
 mod time_zones;

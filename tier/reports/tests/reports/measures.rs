@@ -13,7 +13,7 @@ use reports::Measure::*;
 use reports::{Query, Rights, Time};
 
 impl Shop {
-    async fn set_presence(&self, agent: &str, presence: &str, seconds: i64) {
+    pub async fn set_presence(&self, agent: &str, presence: &str, seconds: i64) {
         let change = presence::Change { online: Some(!presence.is_empty()), presence: Some(presence) };
         change!(self, presence::record(DOMAIN, agent, change, self.at(seconds))).unwrap();
     }

@@ -32,6 +32,12 @@ export const AGENTS = {
   Dan: { capacity: 50, queues: ["Billing", "Sales"] },
   Eva: { capacity: 100, queues: ["Nights"] },
 };
+const TEAMS = { Ana: "North", Ben: "North", Cleo: "South" };
+export const STATUSES = {
+  "unavailable:lunch": { name: "lunch", expected_minutes: 30 },
+  "unavailable:training": { name: "training", is_paid: true, is_productive: true },
+};
+
 /** No agent is excluded or signed off, and a lost desk keeps its work: every story can go on. */
 const DOMAIN = {
   exclude_rejected_ms: 0,
@@ -56,6 +62,8 @@ export class Centre {
   events = [];
   /** By name. */
   queues = {};
+  /** The teams' ids, by their names. */
+  teams = {};
   /** By the agent's id. */
   desks = new Map();
   #turn = 0;
@@ -117,6 +125,9 @@ export class Centre {
     this.instances = [first];
     this.firm = await company(await setUp(first.web, await first.link()), DOMAIN);
     await this.call("settings/save", { settings: { tags: TAGS } });
+    await this.call("statuses/save", { statuses: Object.values(STATUSES) });
+    for (const name of new Set(Object.values(TEAMS)))
+      this.teams[name] = (await this.call("teams/save", { team: { name } })).id;
     const policy = { name: "Within a day", resolution: { allowance: { counts: "calendar_time", ms: 86_400_000 } } };
     this.policy = (await this.call("sla-policies/save", { policy })).id;
   }
@@ -215,9 +226,11 @@ export class Centre {
     const settings = { name, capacity, queues: queues.map((queue) => this.queues[queue]) };
     const { id: agent } = await this.call("Admin/CreateAgent", { settings });
     const email = `${agent}@example.com`;
-    await this.call("users/save", { user: { name, email, role: "agent", agent }, password: PASSWORD });
+    const { id } = await this.call("users/save", { user: { name, email, role: "agent", agent }, password: PASSWORD });
+    const team = this.teams[TEAMS[name]] ?? "";
+    await this.call("people/set-team", { people: [id], team });
     const cookie = await signIn(instance.web, "password", { email, password: PASSWORD });
-    const desk = { name, agent, capacity };
+    const desk = { name, agent, capacity, team };
     desk.call = (method, input) => this.call(method, input, cookie);
     desk.command = (method, input) => desk.call(`AgentDesk/${method}`, { ...input, epoch: desk.epoch });
     const url = `${instance.web}/api/socket?domain=${this.firm.domain}`;

@@ -1,5 +1,7 @@
 // Every measure, counted plainly from the formula that the dictionary gives for it.
 
+import { STATUSES } from "./centre.js";
+
 const sum = (values) => values.reduce((total, value) => total + value, 0);
 const ratio = (part, whole) => (whole ? part / whole : null);
 const mean = (values) => ratio(sum(values), values.length);
@@ -134,11 +136,20 @@ const overTime = (of) => (spans, reading) =>
   );
 const ratioOf = (part, whole) => (rows, reading) => ratio(part(rows, reading), whole(rows, reading));
 const isAtWork = (held, { presence }) => held.length > 0 || presence === "available";
+const isWorking = (held, { presence }) => held.length > 0 || !presence.startsWith("unavailable");
+const statusOf = ({ presence }) => STATUSES[presence];
+function overrunMs(span, now) {
+  const expectedMs = (statusOf(span)?.expected_minutes ?? Number.POSITIVE_INFINITY) * 60_000;
+  return Math.max(0, (span.endedAt ?? now) - span.beganAt - expectedMs);
+}
 const busy = overTime((held) => held.length > 0);
 const SPANS = {
   presence_ms: overTime(() => 1),
   busy_ms: busy,
   idle_ms: overTime((held, { presence }) => held.length === 0 && presence === "available"),
+  paid_ms: overTime((held, span) => isWorking(held, span) || !statusOf(span) || Boolean(statusOf(span).is_paid)),
+  productive_ms: overTime((held, span) => isWorking(held, span) || Boolean(statusOf(span)?.is_productive)),
+  overrun_ms: (spans, { now }) => sum(spans.map((span) => overrunMs(span, now))),
   occupancy: ratioOf(busy, overTime(isAtWork)),
   concurrency: ratioOf(overTime(all), busy),
   load: ratioOf(

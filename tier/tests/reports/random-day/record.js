@@ -167,6 +167,7 @@ export function record({ events, desks }, visits) {
   }
   day.ratings = day.surveys.filter(({ score }) => score);
   day.spans = [...desks.values()].flatMap((desk) => spansOf(desk, events));
+  for (const row of Object.values(day).flat()) row.team = desks.get(row.agent)?.team ?? "";
   day.closures = closuresOf(events);
   return day;
 }

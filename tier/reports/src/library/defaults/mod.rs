@@ -7,9 +7,8 @@ mod tables;
 
 pub use released_titles::{all_for_programs, id_by_name};
 
-use super::Content;
+use super::{Content, Scope};
 use crate::{Language, Span};
-use messages::staff::users::Role;
 use serde::Serialize;
 
 /// The users whose library lists a default report. It grants no access: see [`crate::Rights`].
@@ -21,10 +20,10 @@ pub(super) enum Audience {
 }
 
 impl Audience {
-    pub(super) fn has(self, role: Role) -> bool {
+    pub(super) fn has(self, scope: Scope) -> bool {
         match self {
-            Self::Agents => role == Role::Agent,
-            Self::Managers => role > Role::Agent,
+            Self::Agents => scope == Scope::Own,
+            Self::Managers => scope != Scope::Own,
             Self::All => true,
         }
     }

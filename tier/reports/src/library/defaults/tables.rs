@@ -50,6 +50,21 @@ pub(super) fn all(language: Language) -> Vec<Entry> {
             table(DataSet::Agents, &[By::Agent, By::Presence], &[PresenceMs, BusyMs]),
         ),
         report(
+            "teams",
+            Audience::Managers,
+            text!("report.teams.name"),
+            text!("report.teams.about"),
+            Report { groupings: vec![By::Team], ..agents() },
+        ),
+        report(
+            "status-overruns",
+            Audience::Managers,
+            text!("report.status-overruns.name"),
+            text!("report.status-overruns.about"),
+            table(DataSet::Agents, &[By::Agent], &[OverrunMs, PresenceMs, PaidMs, ProductiveMs])
+                .highest_first(OverrunMs),
+        ),
+        report(
             "channels",
             Audience::Managers,
             text!("report.channels.name"),

@@ -38,7 +38,9 @@ fn in_query(name: &str, about: &str, schema: Value) -> Value {
 fn filter(dimension: Dimension) -> Value {
     let values = match dimension {
         Dimension::Queue | Dimension::Agent | Dimension::Touchpoint => "IDs or names",
-        Dimension::Flow | Dimension::Bot | Dimension::Company | Dimension::SlaPolicy => "IDs",
+        Dimension::Team | Dimension::Flow | Dimension::Bot | Dimension::Company | Dimension::SlaPolicy => {
+            "IDs"
+        }
         _ => "values, as they appear in rows",
     };
     let about =
