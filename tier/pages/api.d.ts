@@ -4,26 +4,32 @@ declare namespace Api {
 
 interface Calls {
   "agents": { request: Nothing, answer: Array<Resource> };
-  "agents/load": { request: Nothing, answer: Array<AvailableAgent> };
   "templates": { request: Nothing, answer: Array<Template> };
+  "phones/save": { request: SavePhone, answer: SavedPhone };
+  "me/password": { request: ChangePassword, answer: Nothing };
+  "me/signature": { request: Signature, answer: Nothing };
+  "me/sessions": { request: Nothing, answer: Sessions };
+  "me/end-session": { request: Id<string>, answer: Nothing };
+  "me/second-factor": { request: Nothing, answer: OwnSecondFactor };
+  "me/second-factor/start": { request: CurrentPassword, answer: AuthenticatorSetup };
+  "me/second-factor/confirm": { request: SecondFactorCode, answer: RecoveryCodes };
+  "me/second-factor/renew-codes": { request: SecondFactorCode, answer: RecoveryCodes };
+  "me/second-factor/remove": { request: SecondFactorCode, answer: Nothing };
   "templates/approved": { request: OfTouchpoint, answer: Array<ApprovedTemplate> };
   "conversations/inbox": { request: ListRequest, answer: Inbox };
-  "conversations/send": { request: StaffMessage, answer: Sent };
   "conversations/start": { request: Outbound, answer: Id<ConversationId> };
+  "conversations/own-history": { request: ListRequest, answer: Page };
+  "cases/take": { request: TakeCase, answer: Id<ConversationId> };
+  "cases/take-next": { request: TakeNext, answer: Id<ConversationId> };
+  "calls/start": { request: StartCall, answer: Id<ConversationId> };
+  "calls/hold": { request: HoldCall, answer: Nothing };
+  "me/load": { request: Nothing, answer: DeskLoad };
+  "me/hand-back": { request: Nothing, answer: Nothing };
   "conversations/claim": { request: OfConversation, answer: Claim | null };
-  "conversations/confirm": { request: OfConversation, answer: Nothing };
-  "conversations/change-customer": { request: ChangeCustomer, answer: Nothing };
   "conversations/run": { request: Id<ConversationId>, answer: FlowRun };
   "conversations/records": { request: FindRecord, answer: CrmFinding };
-  "conversations/own-history": { request: ListRequest, answer: Page };
   "conversations/total": { request: ListRequest, answer: HistoryTotal };
-  "conversations/tag": { request: TagRequest, answer: Nothing };
-  "conversations/snooze": { request: SnoozeRequest, answer: Nothing };
-  "conversations/dispose": { request: DisposeRequest, answer: Nothing };
-  "conversations/redact": { request: RedactRequest, answer: Nothing };
-  "conversations/block": { request: BlockRequest, answer: Nothing };
   "conversations/automations": { request: AutomationsRequest, answer: ConversationAutomations };
-  "conversations/run-rule": { request: RunRule, answer: Id<string> };
   "cases": { request: CaseListRequest, answer: CasePage };
   "cases/count": { request: CountRequest, answer: Array<number> };
   "cases/views": { request: Nothing, answer: Array<CaseView> };
@@ -31,22 +37,29 @@ interface Calls {
   "cases/delete-view": { request: Id<string>, answer: Nothing };
   "cases/get": { request: CaseRequest, answer: CaseDetail };
   "cases/messages": { request: MessagesRequest, answer: MessagePage };
+  "calls/get": { request: AboutCall, answer: Call };
+  "mentions": { request: Nothing, answer: Array<ListedMention> };
+  "mentions/see": { request: SeeMentions, answer: Nothing };
+  "agents/load": { request: Nothing, answer: Array<AvailableAgent> };
+  "colleagues": { request: ColleagueSearch, answer: Array<Colleague> };
+  "conversations/send": { request: StaffMessage, answer: Sent };
+  "conversations/tag": { request: TagRequest, answer: Nothing };
+  "conversations/snooze": { request: SnoozeRequest, answer: Nothing };
+  "conversations/dispose": { request: DisposeRequest, answer: Nothing };
+  "conversations/redact": { request: RedactRequest, answer: Nothing };
+  "conversations/block": { request: BlockRequest, answer: Nothing };
+  "conversations/run-rule": { request: RunRule, answer: Id<string> };
   "cases/update": { request: UpdateCase, answer: Nothing };
   "cases/merge": { request: MergeCases, answer: Nothing };
   "cases/split": { request: SplitCase, answer: Id<CaseId> };
   "cases/link": { request: LinkCases, answer: Nothing };
   "cases/ask": { request: AskThirdParty, answer: Id<ConversationId> };
-  "cases/take": { request: TakeCase, answer: Id<ConversationId> };
-  "cases/take-next": { request: TakeNext, answer: Id<ConversationId> };
-  "calls/start": { request: StartCall, answer: Id<ConversationId> };
-  "calls/hold": { request: HoldCall, answer: Nothing };
-  "calls/get": { request: AboutCall, answer: Call };
-  "phones/save": { request: SavePhone, answer: SavedPhone };
-  "colleagues": { request: ColleagueSearch, answer: Array<Colleague> };
-  "mentions": { request: Nothing, answer: Array<ListedMention> };
-  "mentions/see": { request: SeeMentions, answer: Nothing };
   "contacts/search": { request: Search, answer: Array<Found> };
   "contacts/get": { request: Id<ContactId>, answer: Card };
+  "companies": { request: CompanySearch, answer: CompanyPage };
+  "companies/get": { request: Id<string>, answer: Company };
+  "conversations/confirm": { request: OfConversation, answer: Nothing };
+  "conversations/change-customer": { request: ChangeCustomer, answer: Nothing };
   "contacts/create": { request: NewContact, answer: Id<ContactId> };
   "contacts/update": { request: UpdateContact, answer: Nothing };
   "contacts/attach": { request: Attach, answer: Nothing };
@@ -54,8 +67,10 @@ interface Calls {
   "contacts/merge": { request: Merge, answer: Nothing };
   "contacts/split": { request: Id<ContactId>, answer: Nothing };
   "contacts/set-company": { request: SetCompany, answer: Nothing };
-  "companies": { request: CompanySearch, answer: CompanyPage };
-  "companies/get": { request: Id<string>, answer: Company };
+  "contacts/list": { request: BrowseContacts, answer: ContactPage };
+  "companies/save": { request: SaveCompany, answer: Id<string> };
+  "contacts/blocked": { request: Nothing, answer: Array<Blocked> };
+  "contacts/unblock": { request: Id<ContactId>, answer: Nothing };
   "reports/library": { request: LibraryRequest, answer: ReportLibrary };
   "reports/choices": { request: Nothing, answer: ReportChoices };
   "reports/ask": { request: AskReports, answer: ReportResults };
@@ -66,77 +81,52 @@ interface Calls {
   "reports/schedule": { request: ScheduleDraft, answer: ReportSchedule };
   "reports/unschedule": { request: Id<string>, answer: Nothing };
   "reports/send-now": { request: SendReportNow, answer: ReportSchedule };
-  "me/load": { request: Nothing, answer: DeskLoad };
-  "me/hand-back": { request: Nothing, answer: Nothing };
-  "me/password": { request: ChangePassword, answer: Nothing };
-  "me/signature": { request: Signature, answer: Nothing };
-  "me/sessions": { request: Nothing, answer: Sessions };
-  "me/end-session": { request: Id<string>, answer: Nothing };
   "live": { request: ListRequest, answer: Overview };
   "live/figures": { request: Period, answer: Array<Figures> };
   "live/layout": { request: Nothing, answer: LiveLayout };
   "live/save-layout": { request: LiveLayout, answer: LiveLayout };
+  "cases/backlog": { request: Nothing, answer: Backlog };
+  "conversations/history": { request: ListRequest, answer: Page };
+  "conversations/leave-flow": { request: Id<ConversationId>, answer: Nothing };
   "agents/join": { request: AgentAndQueues, answer: Nothing };
   "agents/leave": { request: AgentAndQueues, answer: Nothing };
-  "cases/backlog": { request: Nothing, answer: Backlog };
-  "companies/save": { request: SaveCompany, answer: Id<string> };
-  "contacts/list": { request: BrowseContacts, answer: ContactPage };
-  "contacts/blocked": { request: Nothing, answer: Array<Blocked> };
-  "contacts/unblock": { request: Id<ContactId>, answer: Nothing };
   "set-aside": { request: SetAsideFilter, answer: SetAsidePage };
   "set-aside/count": { request: Nothing, answer: SetAsideCount };
   "set-aside/open": { request: Id<string>, answer: SetAsideMessage };
   "set-aside/release": { request: Id<string>, answer: ReleasedMessage };
   "set-aside/delete": { request: Id<string>, answer: Nothing };
-  "conversations/leave-flow": { request: Id<ConversationId>, answer: Nothing };
-  "conversations/history": { request: ListRequest, answer: Page };
-  "contacts/erase": { request: ContactsOfPerson, answer: Nothing };
-  "contacts/related": { request: Id<ContactId>, answer: RelatedContacts };
-  "companies/delete": { request: Id<string>, answer: Nothing };
-  "cases/import": { request: ImportCases, answer: Array<CaseImportOutcome> };
-  "sla-policies": { request: Nothing, answer: SlaPolicies };
-  "sla-policies/save": { request: SavePolicy, answer: Id<string> };
-  "sla-policies/move": { request: MovePolicy, answer: Nothing };
-  "sla-policies/delete": { request: Id<string>, answer: Nothing };
-  "fields/save": { request: SaveField, answer: Id<string> };
-  "fields/delete": { request: DeleteField, answer: Nothing };
-  "audit": { request: AuditRequest, answer: AuditPage };
-  "failures": { request: Jobs, answer: Failures };
-  "failures/retry": { request: Jobs, answer: Count };
-  "failures/dismiss": { request: Jobs, answer: Count };
-  "first-steps": { request: Nothing, answer: FirstSteps };
   "people": { request: ListPeople, answer: PeoplePage };
   "people/names": { request: PeopleFilter, answer: Array<PersonName> };
   "people/get": { request: Id<string>, answer: PersonDetails };
+  "teams": { request: Nothing, answer: Array<ListedTeam> };
+  "roles": { request: Nothing, answer: RoleList };
+  "users": { request: Nothing, answer: Array<ListedUser> };
   "people/save": { request: SavePerson, answer: Id<string> };
   "people/delete": { request: Id<string>, answer: Nothing };
   "people/join": { request: PeopleAndQueues, answer: Array<LeftOut> };
   "people/leave": { request: PeopleAndQueues, answer: Array<LeftOut> };
+  "people/set-skills": { request: PeopleAndSkills, answer: Array<LeftOut> };
+  "people/set-capacity": { request: PeopleAndCapacity, answer: Array<LeftOut> };
   "people/set-role": { request: PeopleAndRole, answer: Array<LeftOut> };
+  "people/add-role": { request: PeopleAndAssignment, answer: Array<LeftOut> };
+  "people/remove-role": { request: PeopleAndAssignment, answer: Array<LeftOut> };
   "people/disable": { request: SomePeople, answer: Array<LeftOut> };
   "people/enable": { request: SomePeople, answer: Array<LeftOut> };
   "people/invite": { request: Recipients, answer: Array<GivenLink> };
   "people/reset": { request: Recipients, answer: Array<GivenLink> };
-  "queues/add": { request: AddQueues, answer: AddedQueues };
-  "users": { request: Nothing, answer: Array<ListedUser> };
+  "people/reset-second-factor": { request: Id<string>, answer: Nothing };
   "users/save": { request: SaveUser, answer: Id<string> };
   "users/sign-out": { request: Id<string>, answer: Nothing };
-  "templates/save": { request: SaveTemplate, answer: Nothing };
-  "templates/delete": { request: Id<string>, answer: Nothing };
-  "bots": { request: Nothing, answer: Array<BotSummary> };
-  "bots/get": { request: Id<string>, answer: Bot };
-  "bots/save": { request: SaveBot, answer: SavedBot };
-  "bots/delete": { request: Id<string>, answer: Nothing };
-  "bots/renew": { request: Id<string>, answer: SavedBot };
-  "bots/import": { request: ImportExamples, answer: ImportedExamples };
-  "bots/ask": { request: AskBot, answer: BotTrial };
-  "bots/unanswered": { request: Id<string>, answer: Array<UnansweredQuestion> };
-  "bots/settle": { request: SettleQuestion, answer: Nothing };
-  "imports/preview": { request: ImportSlice, answer: ImportPart };
-  "imports/apply": { request: ImportSlice, answer: ImportPart };
-  "search/settings": { request: Nothing, answer: SearchSetting };
-  "search/save": { request: SaveSearch, answer: Nothing };
-  "calls/test": { request: MakeTestCall, answer: TestCallResult };
+  "people/set-team": { request: PeopleAndTeam, answer: Array<LeftOut> };
+  "teams/save": { request: SaveTeam, answer: Id<string> };
+  "teams/delete": { request: Id<string>, answer: Nothing };
+  "first-steps": { request: Nothing, answer: FirstSteps };
+  "queues/add": { request: AddQueues, answer: AddedQueues };
+  "queues/change": { request: ChangeQueues, answer: Array<LeftOut> };
+  "sla-policies": { request: Nothing, answer: SlaPolicies };
+  "sla-policies/save": { request: SavePolicy, answer: Id<string> };
+  "sla-policies/move": { request: MovePolicy, answer: Nothing };
+  "sla-policies/delete": { request: Id<string>, answer: Nothing };
   "connectors": { request: Nothing, answer: Array<Connector> };
   "entrances": { request: Nothing, answer: Array<TouchpointView> };
   "entrances/save": { request: SaveTouchpoint, answer: TouchpointView };
@@ -148,6 +138,33 @@ interface Calls {
   "entrances/settle": { request: OfTouchpoint, answer: Nothing };
   "entrances/profile": { request: OfTouchpoint, answer: BusinessAccount };
   "entrances/save-profile": { request: SaveProfile, answer: Nothing };
+  "calls/test": { request: MakeTestCall, answer: TestCallResult };
+  "round-trips/start": { request: StartRoundTrip, answer: RoundTrip };
+  "round-trips/latest": { request: Id<string>, answer: LatestRoundTrip };
+  "flows": { request: Nothing, answer: Array<FlowRow> };
+  "bots": { request: Nothing, answer: Array<BotSummary> };
+  "flows/names": { request: Nothing, answer: FlowNames };
+  "flows/get": { request: Id<string>, answer: OpenedFlow };
+  "flows/save": { request: SaveFlow, answer: FlowRevision };
+  "flows/check": { request: CheckFlow, answer: FlowReview };
+  "flows/publish": { request: FlowRevision, answer: FlowPublication };
+  "flows/go-back": { request: OfVersion, answer: FlowPublication };
+  "flows/version": { request: OfVersion, answer: Flow };
+  "flows/compare": { request: CompareVersions, answer: Array<FlowDifference> };
+  "flows/delete": { request: Id<string>, answer: Nothing };
+  "flows/try": { request: TryFlow, answer: TriedFlow };
+  "flows/replay": { request: Id<string>, answer: FlowReplay };
+  "bots/get": { request: Id<string>, answer: Bot };
+  "bots/save": { request: SaveBot, answer: SavedBot };
+  "bots/delete": { request: Id<string>, answer: Nothing };
+  "bots/renew": { request: Id<string>, answer: SavedBot };
+  "bots/import": { request: ImportExamples, answer: ImportedExamples };
+  "bots/ask": { request: AskBot, answer: BotTrial };
+  "bots/unanswered": { request: Id<string>, answer: Array<UnansweredQuestion> };
+  "bots/settle": { request: SettleQuestion, answer: Nothing };
+  "templates/save": { request: SaveTemplate, answer: Nothing };
+  "templates/delete": { request: Id<string>, answer: Nothing };
+  "connections": { request: Nothing, answer: ConnectionList };
   "rules": { request: Nothing, answer: RuleList };
   "rules/check": { request: CheckRule, answer: RuleReview };
   "rules/zendesk-names": { request: ListZendeskNames, answer: ZendeskNames };
@@ -160,19 +177,6 @@ interface Calls {
   "rules/log": { request: RuleLogRequest, answer: RuleLog };
   "rules/firing": { request: Id<string>, answer: OpenedRun };
   "rules/retry": { request: RetryActionRuns, answer: RetriedActionRuns };
-  "flows": { request: Nothing, answer: Array<FlowRow> };
-  "flows/names": { request: Nothing, answer: FlowNames };
-  "flows/get": { request: Id<string>, answer: OpenedFlow };
-  "flows/save": { request: SaveFlow, answer: FlowRevision };
-  "flows/check": { request: CheckFlow, answer: FlowReview };
-  "flows/publish": { request: FlowRevision, answer: FlowPublication };
-  "flows/go-back": { request: OfVersion, answer: FlowPublication };
-  "flows/version": { request: OfVersion, answer: Flow };
-  "flows/compare": { request: CompareVersions, answer: Array<FlowDifference> };
-  "flows/delete": { request: Id<string>, answer: Nothing };
-  "flows/try": { request: TryFlow, answer: TriedFlow };
-  "flows/replay": { request: Id<string>, answer: FlowReplay };
-  "connections": { request: Nothing, answer: ConnectionList };
   "connections/save": { request: SaveConnection, answer: SavedConnection };
   "connections/delete": { request: Id<string>, answer: Nothing };
   "connections/test": { request: Id<string>, answer: ConnectionTest };
@@ -180,15 +184,42 @@ interface Calls {
   "connections/diagnostics": { request: Id<string>, answer: ProviderDiagnostics };
   "connections/renew": { request: Id<string>, answer: SigningSecret };
   "connections/resume": { request: Id<string>, answer: Nothing };
-  "round-trips/start": { request: StartRoundTrip, answer: RoundTrip };
-  "round-trips/latest": { request: Id<string>, answer: LatestRoundTrip };
+  "settings/save": { request: SaveSettings, answer: Nothing };
+  "statuses/save": { request: SaveStatuses, answer: Array<AgentStatus> };
   "daily-limits": { request: Nothing, answer: Array<DailyLimitEntry> };
   "daily-limits/save": { request: SaveDailyLimit, answer: Nothing };
+  "failures": { request: Jobs, answer: Failures };
+  "failures/retry": { request: Jobs, answer: Count };
+  "failures/dismiss": { request: Jobs, answer: Count };
+  "imports/preview": { request: ImportSlice, answer: ImportPart };
+  "imports/apply": { request: ImportSlice, answer: ImportPart };
+  "cases/import": { request: ImportCases, answer: Array<CaseImportOutcome> };
+  "api-keys": { request: Nothing, answer: Array<ApiKey> };
+  "api-keys/create": { request: ApiKeySettings, answer: NewApiKey };
+  "api-keys/revoke": { request: Id<string>, answer: Nothing };
   "report-keys": { request: Nothing, answer: Array<ReportingKey> };
   "report-keys/create": { request: ReportingKeySettings, answer: NewReportingKey };
   "report-keys/change": { request: ReportingKeyChange, answer: Nothing };
   "report-keys/revoke": { request: Id<string>, answer: Nothing };
-  "settings/save": { request: SaveSettings, answer: Nothing };
+  "contacts/erase": { request: ContactsOfPerson, answer: Nothing };
+  "contacts/related": { request: Id<ContactId>, answer: RelatedContacts };
+  "companies/delete": { request: Id<string>, answer: Nothing };
+  "roles/save": { request: SaveRole, answer: Id<string> };
+  "roles/delete": { request: Id<string>, answer: Nothing };
+  "provisioning": { request: Nothing, answer: ProvisioningSettings };
+  "provisioning/status": { request: Nothing, answer: ProvisioningStatus };
+  "provisioning/groups": { request: FindGroups, answer: ProvisionedGroups };
+  "provisioning/save-mapping": { request: SaveMapping, answer: Id<string> };
+  "provisioning/delete-mapping": { request: Id<string>, answer: Nothing };
+  "provisioning/save-claim": { request: SaveGroupsClaim, answer: Nothing };
+  "provisioning/retry": { request: Nothing, answer: Nothing };
+  "sign-in-rule": { request: Nothing, answer: SignInSettings };
+  "sign-in-rule/save": { request: SaveSignInRule, answer: Nothing };
+  "audit": { request: AuditRequest, answer: AuditPage };
+  "fields/save": { request: SaveField, answer: Id<string> };
+  "fields/delete": { request: DeleteField, answer: Nothing };
+  "search/settings": { request: Nothing, answer: SearchSetting };
+  "search/save": { request: SaveSearch, answer: Nothing };
 }
 
 interface ChatCalls {
@@ -296,9 +327,72 @@ conversations: number, points: number, capacity: number,
 places: { [key in Channel]?: number }, };
 
 /**
+ * A status that agents can choose.
+ */
+type AgentStatus = {
+/**
+ * The reason in `unavailable:REASON`. A new status has none, and gets its name. A rename leaves it as it is.
+ */
+reason: string,
+/**
+ * The name that staff see.
+ */
+name: string,
+/**
+ * The colour of its dot.
+ */
+colour: StatusColour,
+/**
+ * The live view marks an agent who stays longer, and reports add up the excess. With 0 there is no such limit.
+ */
+expected_minutes: number,
+/**
+ * Whether its time counts as paid.
+ */
+is_paid: boolean,
+/**
+ * Whether its time counts as productive, as training might.
+ */
+is_productive: boolean, };
+
+/**
  * The effect of a message on an earlier one.
  */
 type Amendment = "reaction" | "edit" | "deletion";
+
+/**
+ * A key, without its secret.
+ */
+type ApiKey = { id: string, name: string,
+/**
+ * The secret's last characters.
+ */
+ending: string, assignment: RoleAssignment,
+/**
+ * The e-mail address of the user who created it.
+ */
+created_by: string, created_at: number, expires_at: number,
+/**
+ * To the minute.
+ */
+used_at: number | null, };
+
+/**
+ * The parts of a key that its creator chooses.
+ */
+type ApiKeySettings = {
+/**
+ * The name of the system that uses the key.
+ */
+name: string,
+/**
+ * Its role.
+ */
+assignment: RoleAssignment,
+/**
+ * The days until it expires.
+ */
+days: number, };
 
 /**
  * The limits that the job queue applies.
@@ -329,6 +423,23 @@ blanks: Array<TemplatePlaceholder>,
  * The extensions of the file that it needs; empty if it has none.
  */
 file_types: Array<string>, };
+
+/**
+ * A whole domain, or some of its queues and teams. The default is empty.
+ */
+type Area = {
+/**
+ * If so, the lists are empty.
+ */
+is_whole: boolean,
+/**
+ * The ids of its queues.
+ */
+queues: Array<string>,
+/**
+ * The ids of its teams.
+ */
+teams: Array<string>, };
 
 type AskBot = { id: string, text: string,
 /**
@@ -459,6 +570,19 @@ actor: string,
  * Selects only sign-ins, or everything except sign-ins.
  */
 sign_ins: boolean | null, };
+
+/**
+ * What an authenticator app needs.
+ */
+type AuthenticatorSetup = {
+/**
+ * In base32, for typing.
+ */
+secret: string,
+/**
+ * The rows of a QR code with the same secret, in which `1` is dark.
+ */
+qr_code: Array<string>, };
 
 /**
  * The side that wrote a message.
@@ -894,6 +1018,11 @@ company: string,
 after: string, };
 
 /**
+ * A role that every account has. Its word is its id.
+ */
+type BuiltInRole = "agent" | "supervisor" | "administrator" | "team_lead" | "planner" | "author" | "reviewer" | "read_only" | "provisioning";
+
+/**
  * A touchpoint's account at its provider.
  */
 type BusinessAccount = { profile: BusinessProfile,
@@ -1178,6 +1307,10 @@ states: Array<CaseState>, queues: Array<string>,
  */
 owners: Array<string>,
 /**
+ * Only those whose owners are now in these teams.
+ */
+teams: Array<string>,
+/**
  * Only those of the agent who reads the list.
  */
 is_mine: boolean,
@@ -1363,6 +1496,24 @@ type ChangeCustomer = { conversation: ConversationId, email: string,
 name: string, };
 
 type ChangePassword = { current: string, password: string, };
+
+type ChangeQueues = { queues: Array<string>,
+/**
+ * Absent: each queue keeps its own.
+ */
+target: QueueServiceTarget | null,
+/**
+ * It has no effect beside a `target`.
+ */
+remove_target: boolean,
+/**
+ * These replace each queue's own. Absent: they stay.
+ */
+dispositions: Array<string> | null, add_dispositions: Array<string>, remove_dispositions: Array<string>,
+/**
+ * Absent: it stays.
+ */
+disposition_required: boolean | null, };
 
 /**
  * A channel, by the cluster's name in lower case.
@@ -1727,6 +1878,8 @@ fields: Array<CrmField>,
  */
 open: Array<CrmOpenItem>, };
 
+type CurrentPassword = { password: string, };
+
 /**
  * The definition of a field.
  */
@@ -1745,6 +1898,11 @@ type CustomFieldEntity = "case" | "contact" | "company";
  * The type of a field.
  */
 type CustomFieldKind = "text" | "number" | "date" | "choice" | "yes_no";
+
+/**
+ * A role that an account has defined. A new one has no id.
+ */
+type CustomRole = { id: string, name: string, description: string, rights: Array<Right>, };
 
 /**
  * The most that may be used in a day.
@@ -1829,7 +1987,11 @@ type DeskLoad = { load: number, capacity: number,
 /**
  * Whether no further conversation can be offered.
  */
-is_full: boolean, };
+is_full: boolean,
+/**
+ * The time since which the agent has had its status.
+ */
+status_since: number | null, };
 
 /**
  * The desk of a window that holds it.
@@ -1923,6 +2085,10 @@ type Direction = "in" | "out" | "standing";
  */
 type Directory = { user: User,
 /**
+ * The rights that the user holds in this domain, and where.
+ */
+rights: { [key in Right]?: Area },
+/**
  * The user's signature for e-mails, as HTML.
  */
 signature: string,
@@ -1933,7 +2099,11 @@ agent: string, domain: Domain,
 /**
  * All that the user may open.
  */
-domains: Array<Domain>, queues: Array<Resource>, touchpoints: Array<Resource>,
+domains: Array<Domain>, queues: Array<Resource>, touchpoints: Array<Resource>, teams: Array<TeamName>,
+/**
+ * The domain's own. Without any, the desk offers its default ones.
+ */
+statuses: Array<AgentStatus>,
 /**
  * The touchpoints at which an agent can start a written conversation.
  */
@@ -2245,6 +2415,10 @@ touchpoint: string,
  */
 queue: string,
 /**
+ * A team, of which the owner is a member now; of ended conversations, the last agent.
+ */
+team: string,
+/**
  * The owner; of ended conversations, that of any segment.
  */
 agent: string,
@@ -2268,6 +2442,12 @@ newest_first: boolean,
  * `next` of the previous page.
  */
 after: [number, string] | null, };
+
+type FindGroups = {
+/**
+ * A part of the name.
+ */
+search: string, };
 
 type FindRecord = { conversation: ConversationId, connection: string, };
 
@@ -2967,6 +3147,24 @@ type GivenLink = { name: string, email: string,
 link: string, refusal: Refusal | null, };
 
 /**
+ * A mapping. A new one has no id.
+ */
+type GroupMapping = { id: string,
+/**
+ * Case is ignored, and a `*` at the end stands for any text. Empty: everybody who is provisioned.
+ */
+group_name: string, assignment: RoleAssignment | null, team_position: TeamPosition,
+/**
+ * Empty: the team whose name is the text that `*` has matched.
+ */
+team: string, queues: Array<string>, skills: Array<MappedSkill>, };
+
+/**
+ * A group with the number of its members.
+ */
+type GroupSize = { name: string, members: number, };
+
+/**
  * A touchpoint's health in one direction.
  */
 type Health = { touchpoint: string, direction: Direction, succeeded_at: number | null, failing_since: number | null,
@@ -3062,7 +3260,7 @@ column: string,
  */
 before: string, after: string, };
 
-type ImportColumn = "name" | "first_name" | "last_name" | "email" | "role" | "queues" | "phone" | "id" | "contact" | "link" | { "field": string } | "collection" | "channel" | "language" | "text" | "company" | "subject" | "state" | "created" | "updated" | "owner" | "priority" | "mailbox" | "sent" | "author" | "author_name" | "message_id";
+type ImportColumn = "name" | "first_name" | "last_name" | "email" | "role" | "queues" | "phone" | "id" | "contact" | "link" | { "field": string } | "collection" | "channel" | "language" | "text" | "company" | "subject" | "state" | "created" | "updated" | "owner" | "priority" | "mailbox" | "sent" | "author" | "author_name" | "message_id" | "team" | "lead_of" | "skills" | "capacity" | "target_percent" | "target_seconds" | "dispositions" | "disposition_required" | "wrap_up_seconds";
 
 /**
  * A place between two rows, with all that is needed to read on from it.
@@ -3110,7 +3308,7 @@ type ImportKey = number;
 /**
  * The content of a file.
  */
-type ImportKind = "people" | "contacts" | "templates" | "cases";
+type ImportKind = "people" | "contacts" | "templates" | "cases" | "queues";
 
 /**
  * The choices of an import.
@@ -3120,6 +3318,10 @@ type ImportOptions = {
  * For people: an unknown queue is created, and its rows are not refused.
  */
 create_queues: boolean,
+/**
+ * For people: the same for an unknown team.
+ */
+create_teams: boolean,
 /**
  * For contacts: an unknown column is a field, and is not left out.
  */
@@ -3131,7 +3333,11 @@ type ImportPart = { headings: Array<ImportHeading>, rows: Array<ImportRow>, note
 /**
  * The queues that rows name and the domain lacked.
  */
-missing_queues: Array<string>, next: ImportCursor,
+missing_queues: Array<string>,
+/**
+ * The same for teams.
+ */
+missing_teams: Array<string>, next: ImportCursor,
 /**
  * The import's entry in the audit log, once something was stored.
  */
@@ -3334,7 +3540,7 @@ round_trip: RoundTrip | null,
 link: string, simulated: SimulatedTester | null, };
 
 /**
- * A person whom a change has left out.
+ * A person or a queue that a change has left out.
  */
 type LeftOut = { name: string, refusal: Refusal, };
 
@@ -3408,6 +3614,14 @@ email: string,
  */
 role: Role | null,
 /**
+ * The ids of the further roles, and `team_lead` for one who leads a team.
+ */
+further_roles: Array<string>,
+/**
+ * Empty without one.
+ */
+team: string,
+/**
  * Empty without a desk in this domain.
  */
 agent: string,
@@ -3419,6 +3633,28 @@ phone: string,
  * The desk's queues.
  */
 queues: Array<string>, state: PersonState, signed_in_at: number | null, };
+
+type ListedRight = { id: Right, level: RightLevel, };
+
+type ListedRole = { id: string,
+/**
+ * Pages have the names and descriptions of the built-in ones.
+ */
+is_built_in: boolean, name: string, description: string, rights: Array<Right>, };
+
+type ListedTeam = {
+/**
+ * In the order of `leads`.
+ */
+lead_names: Array<string>,
+/**
+ * The number of its members who are not disabled.
+ */
+members: number, id: string, name: string,
+/**
+ * The ids of the users who lead it.
+ */
+leads: Array<string>, };
 
 type ListedUser = {
 /**
@@ -3436,9 +3672,21 @@ domains: Array<string>,
 /**
  * The queues that a supervisor is bound to; empty: all.
  */
-queues: Array<string>, disabled: boolean, };
+queues: Array<string>, disabled: boolean,
+/**
+ * The further roles. Requests of earlier releases lack this field and the next, so both have their own.
+ */
+assignments: Array<RoleAssignment>,
+/**
+ * Empty without one.
+ */
+team: string, };
 
-type LiveAgent = { id: string, name: string, queues: Array<string>, is_online: boolean, presence: string,
+type LiveAgent = { id: string, name: string,
+/**
+ * Empty without one.
+ */
+team: string, queues: Array<string>, is_online: boolean, presence: string,
 /**
  * The last change of those two.
  */
@@ -3839,6 +4087,24 @@ type MakeTestCall = { touchpoint: string,
 number: string, };
 
 /**
+ * A skill that a mapping gives.
+ */
+type MappedSkill = {
+/**
+ * Its name.
+ */
+name: string,
+/**
+ * Of several mappings' levels, the highest counts.
+ */
+level: number, };
+
+/**
+ * Why a user did not get all that the groups give, in the form in which pages translate a refusal.
+ */
+type MappingRefusal = { reason: string, message: string, about: string, code: string, values: { [key in string]: string }, };
+
+/**
  * A remark on a message.
  */
 type Mark = "unverified" | "long" | "crowded" | "too_large" | "unreadable" | "encrypted" | "automatic" | "bounce" | "forward" | "third_party" | "forwarded" | "group" | "elsewhere" | "keyword" | "stop" | "start";
@@ -4035,6 +4301,19 @@ type MoveRule = { id: string,
  */
 before: string, };
 
+/**
+ * A newly created key.
+ */
+type NewApiKey = {
+/**
+ * The id by which the audit log names it.
+ */
+id: string,
+/**
+ * Its secret, which cannot be read again.
+ */
+secret: string, };
+
 type NewContact = { name: string,
 /**
  * The company's id of the customer.
@@ -4183,6 +4462,16 @@ lag_ms: number,
  */
 delayed: number, };
 
+type OwnSecondFactor = { is_required: boolean,
+/**
+ * Whether sign-ins need a code.
+ */
+is_on: boolean,
+/**
+ * The number of unused recovery codes.
+ */
+recovery_codes: number, };
+
 /**
  * A page of a list.
  */
@@ -4196,16 +4485,40 @@ rows: Array<Summary>,
  */
 next: [number, string] | null, };
 
+type PeopleAndAssignment = { people: Array<string>, assignment: RoleAssignment, };
+
+type PeopleAndCapacity = { people: Array<string>,
+/**
+ * In points. Absent: all 100.
+ */
+capacity: number | null, };
+
 type PeopleAndQueues = { people: Array<string>, queues: Array<string>, };
 
 type PeopleAndRole = { people: Array<string>, role: Role, };
+
+type PeopleAndSkills = { people: Array<string>,
+/**
+ * These are added, or get this level. Other skills stay.
+ */
+set: Array<PersonSkill>,
+/**
+ * The names of the skills to take away.
+ */
+remove: Array<string>, };
+
+type PeopleAndTeam = { people: Array<string>,
+/**
+ * Empty for none.
+ */
+team: string, };
 
 /**
  * The people to list, and their order. An empty field matches everything.
  */
 type PeopleFilter = {
 /**
- * Words that are each in the name, the address or a queue's name.
+ * Words that are each in the name, the address, or the name of the team or a queue.
  */
 search: string,
 /**
@@ -4217,9 +4530,13 @@ queue: string,
  */
 outside: string,
 /**
- * Users of this role.
+ * The holders of the role with this id.
  */
-role: Role | null,
+role: string,
+/**
+ * The members of this team; with the empty id, those who are in none.
+ */
+team: string | null,
 /**
  * People in this state.
  */
@@ -4236,7 +4553,7 @@ descending: boolean, };
 /**
  * The column by which people are sorted.
  */
-type PeopleOrder = "name" | "role" | "queues" | "state";
+type PeopleOrder = "name" | "role" | "team" | "queues" | "state";
 
 type PeoplePage = { rows: Array<ListedPerson>,
 /**
@@ -4275,7 +4592,11 @@ type PersonDetails = { user: User | null, desk: PersonDesk | null, language: Mai
 /**
  * Whether the user is bound to a person at the identity provider.
  */
-sso: boolean, };
+sso: boolean, has_second_factor: boolean,
+/**
+ * Whether the caller may change this person.
+ */
+may_change: boolean, };
 
 type PersonName = { id: string, name: string, email: string, };
 
@@ -4317,6 +4638,36 @@ provider: string, settings: Record<string, unknown>, rate_limits: AppliedLimits 
  * Newest first.
  */
 exchanges: Array<DiagnosedRequest>, };
+
+type ProvisionedGroups = {
+/**
+ * The first page of those that match.
+ */
+rows: Array<GroupSize>,
+/**
+ * All of the account's.
+ */
+total: number, };
+
+type ProvisioningSettings = {
+/**
+ * Whether the operator has set up an identity provider.
+ */
+has_single_sign_on: boolean, claim: string,
+/**
+ * Those of the caller's domain.
+ */
+mappings: Array<GroupMapping>, };
+
+type ProvisioningStatus = {
+/**
+ * The people to whom the mappings are still to be applied.
+ */
+due: number,
+/**
+ * The first page of those who did not get everything.
+ */
+refused: Array<RefusedUser>, refused_total: number, };
 
 /**
  * A question, and the wait for its answer.
@@ -4377,6 +4728,11 @@ type QueueBacklog = {
 queue: string, open: number, pending: number, on_hold: number, overdue: number, due_within_hour: number, under_1_day: number, from_1_to_3_days: number, from_3_to_7_days: number, from_7_to_30_days: number, over_30_days: number, oldest_at: number, };
 
 /**
+ * This percentage of conversations is to be answered within this time.
+ */
+type QueueServiceTarget = { percent: number, within_ms: number, };
+
+/**
  * The widget has the messages up to a number.
  */
 type Receipt = { number: number, read: boolean, };
@@ -4390,6 +4746,12 @@ people: Array<string>,
  * For those whose own is not known.
  */
 language: MailLanguage, };
+
+type RecoveryCodes = {
+/**
+ * They are shown this once. A sign-in has them only if it has set up the app.
+ */
+recovery_codes?: Array<string>, };
 
 /**
  * The length of the reported period. The e-mail is sent on the day after it ends.
@@ -4422,6 +4784,11 @@ about: string,
  * The key of the message, if pages translate it, and the values in it.
  */
 code: string, values: { [key in string]: string }, };
+
+/**
+ * A user who did not get everything.
+ */
+type RefusedUser = { id: string, name: string, email: string, refusal: MappingRefusal, };
 
 /**
  * A contact that shares an e-mail address or a phone number with another.
@@ -4640,7 +5007,7 @@ traffic_columns: Array<ReportColumn>, };
 /**
  * A property of facts. The ID of a time interval is its start in RFC 3339, with the zone's offset.
  */
-type ReportDimension = "quarter_hour" | "half_hour" | "hour" | "day" | "week" | "month" | "weekday" | "hour_of_day" | "queue" | "agent" | "channel" | "touchpoint" | "direction" | "priority" | "outcome" | "disposition" | "tag" | "decline_reason" | "presence" | "author" | "score" | "flow" | "bot" | "cause" | "company" | "field" | "sla_policy" | "sla_target";
+type ReportDimension = "quarter_hour" | "half_hour" | "hour" | "day" | "week" | "month" | "weekday" | "hour_of_day" | "queue" | "agent" | "team" | "channel" | "touchpoint" | "direction" | "priority" | "outcome" | "disposition" | "tag" | "decline_reason" | "presence" | "author" | "score" | "flow" | "bot" | "cause" | "company" | "field" | "sla_policy" | "sla_target";
 
 /**
  * A dimension, with its title and its fixed values.
@@ -4743,7 +5110,7 @@ cells: Array<ReportCell>, };
 /**
  * A metric that reports can show.
  */
-type ReportMeasure = "arrived" | "conversations" | "answered" | "abandoned" | "short_abandons" | "overflowed" | "transferred" | "open" | "uncertain" | "in_time" | "service_level" | "abandonment" | "wait_mean_ms" | "wait_p50_ms" | "wait_p90_ms" | "wait_p95_ms" | "wait_max_ms" | "answer_mean_ms" | "abandon_mean_ms" | "handled" | "handling_ms" | "handling_mean_ms" | "handling_p50_ms" | "handling_p90_ms" | "shared_handling_mean_ms" | "wrap_up_mean_ms" | "calls" | "talk_ms" | "talk_mean_ms" | "hold_mean_ms" | "first_reply_mean_ms" | "first_reply_p50_ms" | "first_reply_p90_ms" | "first_reply_accepted_mean_ms" | "no_reply" | "resolution_mean_ms" | "resolution_p50_ms" | "resolution_p90_ms" | "offers" | "accepted" | "declined" | "missed" | "acceptance" | "presence_ms" | "busy_ms" | "idle_ms" | "occupancy" | "concurrency" | "load" | "messages" | "customer_messages" | "agent_messages" | "bot_messages" | "earlier_messages" | "file_messages" | "reply_mean_ms" | "reply_p50_ms" | "reply_p90_ms" | "deliveries" | "failed_deliveries" | "failure_rate" | "ratings" | "rating_mean" | "positive_ratings" | "negative_ratings" | "satisfaction" | "rating_requests" | "response_rate" | "runs" | "runs_assigned" | "runs_closed" | "runs_fallback" | "runs_left" | "flow_mean_ms" | "bot_talks" | "bot_solved" | "bot_handed_over" | "bot_left" | "bot_failed" | "bot_solved_rate" | "bot_mean_ms" | "cases_solved" | "cases_reopened" | "reopen_rate" | "first_contact_resolution" | "case_resolution_mean_ms" | "case_resolution_p50_ms" | "case_resolution_p90_ms" | "sla_targets" | "sla_missed" | "sla_attainment";
+type ReportMeasure = "arrived" | "conversations" | "answered" | "abandoned" | "short_abandons" | "overflowed" | "transferred" | "open" | "uncertain" | "in_time" | "service_level" | "abandonment" | "wait_mean_ms" | "wait_p50_ms" | "wait_p90_ms" | "wait_p95_ms" | "wait_max_ms" | "answer_mean_ms" | "abandon_mean_ms" | "handled" | "handling_ms" | "handling_mean_ms" | "handling_p50_ms" | "handling_p90_ms" | "shared_handling_mean_ms" | "wrap_up_mean_ms" | "calls" | "talk_ms" | "talk_mean_ms" | "hold_mean_ms" | "first_reply_mean_ms" | "first_reply_p50_ms" | "first_reply_p90_ms" | "first_reply_accepted_mean_ms" | "no_reply" | "resolution_mean_ms" | "resolution_p50_ms" | "resolution_p90_ms" | "offers" | "accepted" | "declined" | "missed" | "acceptance" | "presence_ms" | "busy_ms" | "idle_ms" | "paid_ms" | "productive_ms" | "overrun_ms" | "occupancy" | "concurrency" | "load" | "messages" | "customer_messages" | "agent_messages" | "bot_messages" | "earlier_messages" | "file_messages" | "reply_mean_ms" | "reply_p50_ms" | "reply_p90_ms" | "deliveries" | "failed_deliveries" | "failure_rate" | "ratings" | "rating_mean" | "positive_ratings" | "negative_ratings" | "satisfaction" | "rating_requests" | "response_rate" | "runs" | "runs_assigned" | "runs_closed" | "runs_fallback" | "runs_left" | "flow_mean_ms" | "bot_talks" | "bot_solved" | "bot_handed_over" | "bot_left" | "bot_failed" | "bot_solved_rate" | "bot_mean_ms" | "cases_solved" | "cases_reopened" | "reopen_rate" | "first_contact_resolution" | "case_resolution_mean_ms" | "case_resolution_p50_ms" | "case_resolution_p90_ms" | "sla_targets" | "sla_missed" | "sla_attainment";
 
 /**
  * A measure, with its title and definition.
@@ -4906,7 +5273,7 @@ due_at: number | null, };
 /**
  * The facts that a user's reports count.
  */
-type ReportScope = "own" | "queues" | "domain";
+type ReportScope = "own" | "queues" | "teams" | "domain";
 
 /**
  * The separator of a CSV file.
@@ -5058,9 +5425,51 @@ connection: string, };
 type ReturnStep = object;
 
 /**
- * A user's role. Each includes those before it.
+ * Something that a role allows.
  */
-type Role = "agent" | "supervisor" | "administrator";
+type Right = "desk.use" | "contacts.search" | "contacts.edit" | "contacts.view" | "contacts.manage" | "reports.view_own" | "reports.share" | "live.view" | "conversations.view" | "conversations.export" | "conversations.manage" | "agents.manage" | "reports.view" | "people.view" | "set_aside.manage" | "people.manage" | "teams.manage" | "routing.manage" | "touchpoints.manage" | "flows.manage" | "templates.manage" | "automations.manage" | "reports.manage" | "settings.manage" | "cases.import" | "api_keys.manage" | "customer_data.manage" | "roles.manage" | "sign_in.manage" | "people.provision" | "audit_log.view" | "account.manage";
+
+/**
+ * The narrowest scope for which a right can be held. In a narrower one it has no effect.
+ */
+type RightLevel = "general" | "limited" | "domain" | "account";
+
+/**
+ * A user's main role.
+ */
+type Role = "agent" | "supervisor" | "administrator" | "none";
+
+/**
+ * A role, and where it is held.
+ */
+type RoleAssignment = {
+/**
+ * The id of a built-in role or of one of the account's own.
+ */
+role: string,
+/**
+ * The kind of its ids.
+ */
+scope: RoleScope,
+/**
+ * The domains, queues or teams.
+ */
+ids: Array<string>,
+/**
+ * Whether a group of the identity provider gives it. Then only provisioning takes it away.
+ */
+is_from_group: boolean, };
+
+type RoleList = {
+/**
+ * The built-in ones, then the account's own by name.
+ */
+roles: Array<ListedRole>, rights: Array<ListedRight>, };
+
+/**
+ * What an assignment's ids name.
+ */
+type RoleScope = "domains" | "queues" | "teams" | "account";
 
 /**
  * How far a round trip has come.
@@ -5425,11 +5834,27 @@ id: string,
  */
 revision: number, flow: Flow, };
 
+type SaveGroupsClaim = {
+/**
+ * Empty: claims are ignored.
+ */
+claim: string, };
+
+type SaveMapping = { mapping: GroupMapping, };
+
 type SavePerson = {
 /**
  * Absent: the agent stays without a user. Its `agent` is not read.
  */
 user: User | null,
+/**
+ * The user's further roles, without those that groups give. Absent: they stay.
+ */
+assignments: Array<RoleAssignment> | null,
+/**
+ * Empty: none; absent: it stays.
+ */
+team: string | null,
 /**
  * The agent that had no user so far; optional.
  */
@@ -5469,6 +5894,8 @@ type SaveProfile = { touchpoint: string, profile: BusinessProfile,
  */
 picture: string, };
 
+type SaveRole = { role: CustomRole, };
+
 /**
  * A rule as an administrator has written it.
  */
@@ -5493,6 +5920,16 @@ is_manual: boolean, };
 type SaveSearch = { is_enabled: boolean, };
 
 type SaveSettings = { settings: DomainSettings, };
+
+type SaveSignInRule = { rule: SignInRule, };
+
+type SaveStatuses = {
+/**
+ * All of them, in their order.
+ */
+statuses: Array<AgentStatus>, };
+
+type SaveTeam = { team: Team, };
 
 type SaveTemplate = { template: Template, };
 
@@ -5635,6 +6072,12 @@ type SearchSetting = { is_enabled: boolean,
  * Whether older messages are still being indexed, or removed from the index.
  */
 pending: boolean, };
+
+type SecondFactorCode = {
+/**
+ * The app's, or where that is set up already a recovery code.
+ */
+code: string, };
 
 type Secrets = { api_key: string, secret: string, };
 
@@ -5958,6 +6401,22 @@ method: string,
  */
 address: string, headers: { [key in string]: string }, body: string, };
 
+/**
+ * How an account's enabled users could sign in.
+ */
+type SignInCounts = { users: number, with_second_factor: number, with_single_sign_on: number, };
+
+/**
+ * The sign-ins that an account accepts. Single sign-on and the operator's links always work.
+ */
+type SignInRule = "any" | "second_factor" | "single_sign_on";
+
+type SignInSettings = { rule: SignInRule,
+/**
+ * Whether the operator has set up an identity provider.
+ */
+has_single_sign_on: boolean, counts: SignInCounts, };
+
 type Signature = { html: string, };
 
 type SigningSecret = { signing_secret: string, };
@@ -6233,6 +6692,11 @@ state: string,
 reminder_s: number, };
 
 /**
+ * The colour of a status. Green is left for those who are available.
+ */
+type StatusColour = "grey" | "amber" | "red" | "blue" | "purple" | "teal";
+
+/**
  * Another flow, until it returns. Both have the same variables.
  */
 type SubFlowStep = { flow: string, };
@@ -6309,6 +6773,22 @@ type TakeCase = { id: CaseId,
 epoch: number, };
 
 type TakeNext = { list: CaseListRequest, epoch: number, };
+
+/**
+ * A team. A new one has no id.
+ */
+type Team = { id: string, name: string,
+/**
+ * The ids of the users who lead it.
+ */
+leads: Array<string>, };
+
+type TeamName = { id: string, name: string, };
+
+/**
+ * What a mapping makes a person in its team.
+ */
+type TeamPosition = "none" | "member" | "lead";
 
 /**
  * A template. A new one has no id.
@@ -6392,6 +6872,10 @@ changed: Array<Message>, change: number,
  * The time from which the reply window runs.
  */
 customer_at: number | null, is_opted_out: boolean,
+/**
+ * Whether the user may change it, whoever has it.
+ */
+is_supervised: boolean,
 /**
  * The reasons why no reply, or no file, can be sent to this customer's address.
  */
@@ -6729,7 +7213,15 @@ domains: Array<string>,
 /**
  * The queues that a supervisor is bound to; empty: all.
  */
-queues: Array<string>, disabled: boolean, };
+queues: Array<string>, disabled: boolean,
+/**
+ * The further roles. Requests of earlier releases lack this field and the next, so both have their own.
+ */
+assignments: Array<RoleAssignment>,
+/**
+ * Empty without one.
+ */
+team: string, };
 
 type VisitorMessage = { id: string, text: string, file: InlineFile | null, uploads: Array<string>, form: { [key in string]: string }, page: string | null, data: { [key in string]: string } | null, language: string,
 /**

@@ -1,26 +1,17 @@
-// Walks the tier's table in docs/reference/access.md, which src/staff/table.rs makes from the code.
+// Walks the tier's table in docs/reference/access.md with the released roles, an app and another account.
 
 import assert from "node:assert/strict";
-import { once } from "node:events";
-import { readFileSync } from "node:fs";
 import { before, describe, it } from "node:test";
-import WebSocket from "ws";
+import { asker, ROWS, STAFF_ROWS } from "../harness/auth/access-table.js";
 import { assertAccessible, needsBrowser } from "../harness/browser/chromium.js";
 import { company, PASSWORD, setUp } from "../harness/company.js";
-import { freeAddress, ROOT, until } from "../harness/processes.js";
+import { freeAddress, until } from "../harness/processes.js";
 import { sharedAccount } from "../harness/shared-account.js";
 
-const ROWS = [
-  ...readFileSync(`${ROOT}docs/reference/access.md`, "utf8").matchAll(/^\| `(GET|POST) (\S+)` \| (.*) \|$/gm),
-].map(([, method, path, cells]) => {
-  const [agent, supervisor, administrator, app, audited] = cells.split(" | ").map((cell) => cell === "yes");
-  return { method, path, agent, supervisor, administrator, app, audited };
-});
-const STAFF = ROWS.filter(({ app }) => !app);
 const publicAddress = await freeAddress();
 
 describe("the table of access", () => {
-  const account = sharedAccount({ args: ["--web-public", publicAddress] });
+  const account = sharedAccount({ args: ["--web-public", publicAddress, "--web-limits", "user_calls=1000000"] });
   let firm;
   before(async () => {
     assert.ok(ROWS.length > 80);
@@ -28,26 +19,7 @@ describe("the table of access", () => {
   });
 
   /** The reason of the refusal, or OK. */
-  async function ask({ method, path }, credentials, { web = account.web, domain = firm.domain, input } = {}) {
-    const url = `${web}${path}?${new URLSearchParams({ domain, filter: "{}", ...input })}`;
-    const headers = { origin: web, ...credentials };
-    if (path.endsWith("/socket") && web === account.web) {
-      const socket = new WebSocket(url, { headers });
-      const [first] = await once(socket, "message");
-      socket.close();
-      return JSON.parse(first).problem?.reason ?? "OK";
-    }
-    // Without these the calls would wait, or end the walker's session.
-    const usual = { "/apps/v1/Poll": { after: 1000 }, "/api/me/end-session": { id: "none" } }[path];
-    const body = method === "POST" ? JSON.stringify({ ...usual, ...input }) : null;
-    const response = await fetch(url, { method, headers, body, redirect: "manual" });
-    const text = await response.text();
-    if (response.headers.get("location")?.startsWith("/sign-in")) return "UNAUTHENTICATED";
-    if (response.status === 403) return "FORBIDDEN";
-    if (text.includes("no such page")) return "NO_ROUTE";
-    assert.ok(response.status < 500, `${path}: ${text}`);
-    return response.ok ? "OK" : JSON.parse(text).reason;
-  }
+  const ask = async (...request) => (await asker(account, firm.domain)(...request)).reason;
   const verdict = (reason) => (["UNAUTHENTICATED", "FORBIDDEN", "NO_ROUTE"].includes(reason) ? reason : "admitted");
 
   it("nothing is open without credentials, or with wrong ones", async () => {
@@ -91,23 +63,28 @@ describe("the table of access", () => {
     const [app, ana] = [await firm.app(), await firm.agent("Ana")];
     const thread = await app.begin("Xenia", "Hello");
     const one = await until(async () => (await firm.live()).find(({ routing }) => routing));
+    const idOf = async (name, input) => (await firm.admin.call(name, input)).id;
+    const team = await idOf("teams/save", { team: { name: "North" } });
+    const role = await idOf("roles/save", { role: { name: "Watcher", rights: ["live.view"] } });
+    const key = await idOf("api-keys/create", { name: "Key", days: 1, assignment: { role, scope: "account" } });
     const other = await company(await setUp(account.web, await account.cluster.link(), "other@example.com"));
     const stranger = {
       cookie: (await other.agent("Eve", [], "administrator")).cookie,
       authorization: `Bearer ${(await other.app()).api_key}`,
     };
-    for (const row of STAFF) assert.equal(await ask(row, stranger), "FORBIDDEN", row.path);
+    for (const row of STAFF_ROWS) assert.equal(await ask(row, stranger), "FORBIDDEN", row.path);
     const ids = {
-      id: [one.root, ana.id, firm.billing],
+      id: [one.root, ana.id, firm.billing, team, role, key],
       conversation: [one.id, one.routing],
       queue: [firm.billing],
       agent: [ana.agent],
       touchpoint: [app.touchpoint],
       thread: [thread],
+      team: [team],
     };
     const pairs = Object.entries(ids).flatMap(([field, all]) => all.map((id) => [field, id]));
-    // That call takes no id, and its limit would run out.
-    for (const row of ROWS.filter(({ path }) => path !== "/api/me/password"))
+    // Those calls take no id, and their limits would run out.
+    for (const row of ROWS.filter(({ path }) => !/^\/api\/me\/(password|second-factor)/.test(path)))
       await Promise.all(
         pairs.map(async ([field, id]) => {
           const about = (value) => ask(row, stranger, { domain: other.domain, input: { [field]: value } });

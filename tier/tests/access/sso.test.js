@@ -4,7 +4,7 @@ import { before, describe, it } from "node:test";
 import Provider from "oidc-provider";
 import { mockProvider, newKey, register, SECRET } from "../harness/auth/oidc-provider.js";
 import { assertAccessible, button, needsBrowser, newPage, press, see } from "../harness/browser/chromium.js";
-import { company, PASSWORD } from "../harness/company.js";
+import { company, PASSWORD, post, setUp, user } from "../harness/company.js";
 import { sharedAccount } from "../harness/shared-account.js";
 
 describe("single sign-on", () => {
@@ -195,5 +195,23 @@ describe("single sign-on", () => {
     await save({ ...ana, email });
     assert.equal(await provider.signIn(verified(ana.email, person)), null);
     assert.equal(await provider.signIn(verified(email)), email);
+  });
+
+  it("an account can turn passwords off, but not while that would lock its administrators out", async () => {
+    const { web } = provider.tier;
+    const own = await setUp(web, await account.cluster.link(), "owner@example.com");
+    const { call } = user(own, "");
+    const ana = { name: "Ana", email: `${randomUUID()}@example.com` };
+    const { id } = await call("users/save", { user: ana, password: PASSWORD });
+    const turnOff = () => call("sign-in-rule/save", { rule: "single_sign_on" });
+    await assert.rejects(turnOff(), { code: "administrators_locked_out" });
+    assert.equal(await provider.signIn(verified("owner@example.com")), "owner@example.com");
+    await turnOff();
+
+    const [{ link }] = await call("people/reset", { people: [id] });
+    const given = { email: ana.email, password: PASSWORD, link: link.split("#password=")[1] };
+    for (const way of ["password", "second-factor", "new-password"])
+      await assert.rejects(post(`${web}/sign-in/${way}`, given), { reason: "SINGLE_SIGN_ON_NEEDED" }, way);
+    assert.equal(await provider.signIn(verified(ana.email)), ana.email);
   });
 });

@@ -26,6 +26,7 @@ export async function companyWithClock(args, store, settings) {
   }
 
   return Object.assign(firm, {
+    web: server.web,
     now: () => Date.now() + aheadMs,
     /** A user with a new session, for a test whose days outlast the old one. */
     signInAgain: async (email) => user({ web: server.web, cookie: await newSession(email) }, firm.domain),

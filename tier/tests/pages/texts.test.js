@@ -46,7 +46,10 @@ const RETIRED = {
   ],
 };
 
-const filesOf = (code) => readdirSync(new URL(code, TEXTS)).filter((name) => name.endsWith(".js"));
+const filesOf = (code) =>
+  readdirSync(new URL(code, TEXTS), { recursive: true })
+    .filter((name) => name.endsWith(".js"))
+    .sort();
 const load = (code, file) => import(new URL(`${code}/${file}`, TEXTS));
 const textsOf = async (code, file) => Object.assign({}, ...Object.values(await load(code, file)));
 const formsOf = (text) => (typeof text === "string" ? [text] : Object.values(text));

@@ -25,7 +25,9 @@ mod metrics;
 mod people;
 mod problem;
 mod providers;
+mod public_api;
 mod reporting_api;
+mod scim;
 mod staff;
 
 pub use access::Network;
@@ -105,7 +107,7 @@ impl Tier {
 
     /// Counts a request of a user or an app.
     fn admit(&self, account: &str, client: &str, calls: u32) -> Result {
-        self.limiter.take(http::Rate(calls, "requests of this client"), client)?;
+        self.limiter.take(http::Rate::of_client(calls), client)?;
         self.limiter.take(http::Rate(self.config.limits.account_calls, "requests of this account"), account)
     }
 

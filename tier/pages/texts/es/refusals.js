@@ -31,7 +31,7 @@ export const refusals = {
   national_phone:
     "«{typed}» no es un teléfono completo mientras no se indique un País. Debe tener el formato +34 600 111 222.",
   needs_contact: "Este punto de contacto solo escribe a contactos. Elige uno.",
-  needs_role: "Se necesita este rol: {what}.",
+  needs_right: "Se necesita el permiso «{right}». Pídeselo a un administrador.",
   no_country: "«{code}» no es un código de país, como ES, GB o US.",
   no_customer_id: "Este contacto no tiene ID de cliente para la app. Añade uno primero.",
   no_desk: "No tienes puesto en este espacio de trabajo. Pídeselo a un administrador.",
@@ -46,7 +46,7 @@ export const refusals = {
   no_template: "El proveedor no tiene aprobada esa plantilla. Elige otra.",
   not_in_flow: "Esta conversación ya ha salido de su flujo.",
   outbound_open: "Ya hay una conversación saliente abierta con este cliente. Continúa en ella.",
-  outside_queues: "Esto queda fuera de tus colas.",
+  outside_queues: "Esto queda fuera de tus colas y equipos.",
   session_ended: "Tu sesión ha terminado. Vuelve a iniciar sesión.",
   several_customer_ids: "Este contacto tiene varios ID de cliente. Quita los que la app no usa.",
   short_password: "La contraseña necesita al menos {PASSWORD_MIN} caracteres.",
@@ -61,6 +61,26 @@ export const refusals = {
   daily_limit: "Este punto de contacto ha alcanzado un límite diario. Pide a un administrador que lo suba.",
   upload_gone: "Este archivo ha caducado o ya se envió. Adjúntalo de nuevo.",
   wrong_current_password: "La contraseña actual es incorrecta.",
+
+  administrators_locked_out:
+    "Ningún administrador podría iniciar sesión. Haz que uno use el inicio de sesión único, o configura un segundo factor.",
+  cannot_grant: "Esto afecta al permiso «{right}» donde tú no lo tienes. Pídeselo a un administrador.",
+  key_days: "Una clave dura entre 1 y {DAYS_MAX} días.",
+  no_single_sign_on:
+    "El inicio de sesión único no está configurado. Pide al operador que conecte primero tu proveedor de identidad.",
+  person_elsewhere:
+    "Esta persona también está en un espacio de trabajo cuyas personas no gestionas. Pídeselo a un administrador.",
+  person_without_desk: "Esta persona no tiene puesto. Añádela primero a una cola.",
+  role_in_use:
+    "«{name}» tiene este rol. Quítalo primero de todas las personas, claves de API y asignaciones de grupos.",
+  role_name_taken: "Otro rol tiene este nombre. Elige otro.",
+  role_without_rights: "Elige al menos un permiso.",
+  role_without_scope: "Elige los espacios de trabajo, las colas o los equipos en los que se aplica el rol.",
+  second_factor_is_on: "Ya hay una app de autenticación configurada. Quítala primero.",
+  status_twice: "Dos estados se llaman «{name}». Cambia el nombre de uno.",
+  team_elsewhere: "Esta persona está en un equipo de otro espacio de trabajo. Quítala allí primero.",
+  team_name_taken: "Otro equipo tiene este nombre. Elige otro.",
+  wrong_code: "Este código es incorrecto o ya se usó. Espera al siguiente.",
 
   agent_taken: "Otro usuario trabaja como este agente. Elige otro agente.",
   answer_taken: "El nombre «{name}» ya está en uso. Elige otro.",
@@ -176,7 +196,7 @@ export const refusals = {
   import_unknown_queue:
     "Ninguna cola se llama «{names}». Corrige el nombre, o deja que la importación cree las colas que faltan.",
   import_own_role: "Una importación no puede quitarte tu propio rol de administrador: pídeselo a otro administrador.",
-  import_no_role: "«{typed}» no es un rol. Escribe agente, supervisor o administrador.",
+  import_no_role: "«{typed}» no es un rol. Escribe agente, supervisor, administrador o ninguno.",
   import_lost_plus: "Los números que empiezan por un prefijo de país recuperan su +, como {number} en la línea {line}.",
   import_two_contacts: "«{first}» y «{second}» son de dos contactos: fusiónalos, o corrige la fila.",
   import_no_address: "Un contacto necesita un correo, un teléfono o un id.",
@@ -213,7 +233,7 @@ export const refusals = {
   foreign_report: "Este informe es de {owner}: guarda una copia y cambia esa.",
   report_changed: "Este informe ha cambiado mientras tanto. Cárgalo de nuevo o guarda el tuyo como copia.",
   report_name_taken: "Ya hay un informe llamado «{name}». Elige otro nombre.",
-  report_not_shareable: "Solo los supervisores y los administradores comparten informes. Guárdalo para ti.",
+  report_not_shareable: "No tienes permiso para compartir informes. Guárdalo para ti.",
   empty_dashboard: "Un panel necesita al menos un gráfico. Añade uno.",
   chart_needs_grouping: "Este gráfico necesita una o dos agrupaciones. Cámbialas o elige la tabla.",
   heat_map_needs_two: "Un mapa de calor necesita dos agrupaciones. Cámbialas o elige la tabla.",
@@ -224,7 +244,7 @@ export const refusals = {
   no_mail_server:
     "No hay servidor de correo. Pide al operador que inicie Centralita con --smtp smtps://USUARIO:CONTRASEÑA@SERVIDOR?from=DIRECCIÓN.",
   addresses_need_administrator: "Solo un administrador envía informes a otras direcciones. Elige usuarios.",
-  report_only_to_self: "Los agentes solo se envían informes a sí mismos. Quita a los demás destinatarios.",
+  report_only_to_self: "No tienes permiso para compartir informes. Quita a los demás destinatarios.",
   recipient_without_access: "{name} no tiene acceso a este espacio de trabajo. Quita a este destinatario.",
 
   report_zone: "«{zone}» no es una zona horaria. Indica un nombre como Europe/Madrid o UTC.",
@@ -257,8 +277,6 @@ export const refusals = {
     "Esto no es un token de bot. Empieza por xoxb- y está en OAuth & Permissions, en la aplicación de Slack.",
 
   set_aside_gone: "Este mensaje ya se pasó a los agentes o se eliminó. Vuelve a cargar la lista.",
-  set_aside_forbidden:
-    "Solo los administradores y los supervisores de todas las colas pueden ver los mensajes apartados.",
 
   no_exchange:
     "«{typed}» no es la dirección de una centralita. Debe tener el formato pbx.example.com o pbx.example.com:5060.",
@@ -315,11 +333,46 @@ export const refusals = {
   import_no_owner: "«{typed}» no es el correo ni el nombre de un único agente, así que el caso queda sin responsable.",
   import_cases_header:
     "El archivo no tiene una cabecera con las columnas id, email y state. Empiézalo con una línea como id,subject,state,email,created,text.",
+  import_unknown_team:
+    "Ningún equipo se llama «{names}». Corrige el nombre, o deja que la importación cree los equipos que faltan.",
+  import_several_teams: "«{typed}» nombra varios equipos, y una persona está en uno como máximo. Deja uno.",
+  import_no_capacity: "«{typed}» no es una capacidad. Escribe un número entero de puntos de 1 a 100.",
+  import_no_skill:
+    "«{typed}» no es una habilidad con su nivel. Escribe un nombre y un número entero de 1 a 100, como facturas:80.",
+  import_long_skill:
+    "El nombre de la habilidad «{name}» es demasiado largo. Acórtalo, o separa con comas si son varias.",
+  import_skill_twice: "La habilidad «{name}» tiene dos niveles. Deja uno.",
+  import_queues_header:
+    "El archivo no tiene una cabecera con la columna nombre. Empiézalo con una línea como nombre,porcentaje objetivo,segundos objetivo.",
+  import_no_seconds: "«{typed}» no es un tiempo. Escribe un número entero de segundos de {min} a {max}.",
+  import_no_percentage: "«{typed}» no es un porcentaje. Escribe un número entero de 1 a 100.",
+  import_half_target: "Un objetivo de servicio nuevo necesita su porcentaje y sus segundos. Rellena la otra celda.",
+  import_yes_or_no: "«{typed}» no es ni sí ni no. Escribe uno de los dos.",
+  queue_changed_meanwhile: "Otra persona acaba de cambiar esta cola. Inténtalo de nuevo.",
+  target_out_of_range: "Un objetivo de servicio necesita un porcentaje de 1 a 100 y un tiempo de 1 segundo a 24 horas.",
+  mapping_without_team: "Elige un equipo, o termina el nombre del grupo con * para tomar de él el nombre del equipo.",
+  mapping_gives_nothing: "Elige un rol, un equipo, colas o habilidades para los miembros del grupo.",
+  several_teams:
+    "Sus grupos nombran varios equipos, y una persona solo puede estar en uno. Quítala de los otros grupos.",
+  team_set_by_hand: "A esta persona se la puso manualmente en otro equipo. Sácala de él para que decidan sus grupos.",
+  desk_changed_meanwhile: "Alguien cambió el puesto de esta persona en el mismo momento. Inténtalo de nuevo.",
+  desk_in_one_workspace:
+    "Sus grupos le dan un puesto en otro espacio de trabajo, y una persona solo tiene uno. Cambia los grupos o quita el puesto.",
+  mapping_skill:
+    "Una habilidad necesita un nombre de {SKILL_BYTES_MAX} bytes como máximo y un nivel de 1 a {LEVEL_MAX}.",
 };
 
 /** @type {Fields} */
 export const nouns = {
   mentions: "Menciones",
+  externalId: "externalId",
+  skills: "Habilidades",
+  statuses: "Estados",
+  leads: "Responsables",
+  teams: "Equipos",
+  team: "Equipo",
+  roles: "Roles",
+  role: "Rol",
   "priority icons": "Iconos de prioridad",
   "seconds of grace": "Segundos de gracia",
   tag: "Etiqueta",
@@ -332,7 +385,6 @@ export const nouns = {
   "account SID": "Account SID",
   address: "Dirección",
   addresses: "Direcciones",
-  administrator: "Administrador",
   agent: "Agente",
   answer: "Respuesta",
   "answer's name": "Nombre de la respuesta",
@@ -421,7 +473,6 @@ export const nouns = {
   site: "Sitio",
   sites: "Sitios",
   subject: "Asunto",
-  supervisor: "Supervisor",
   temperature: "Temperatura",
   template: "Plantilla",
   templates: "Plantillas",
@@ -482,4 +533,9 @@ export const nouns = {
   view: "Vista",
   views: "Vistas",
   download: "Descarga",
+  dispositions: "Tipificaciones",
+  group: "Grupo",
+  groups: "Grupos",
+  mapping: "Asignación de grupo",
+  mappings: "Asignaciones de grupos",
 };

@@ -8,6 +8,8 @@ mod tokens;
 
 pub(crate) use tokens::Actor;
 
+pub(crate) use messages::accounts::cluster_config::domain_of;
+
 use crate::{Config, Problem, Result};
 use client::{Client, Credentials, Link, Times, Token};
 use messages::Clock;
@@ -112,9 +114,4 @@ impl Cluster {
     pub(crate) async fn create(&self, method: &str, request: Value) -> Result<String> {
         Ok(self.call("", method, request).await?["id"].as_str().unwrap_or_default().to_owned())
     }
-}
-
-/// The domain of an id such as `agent_3_7`.
-pub(crate) fn domain_of(id: &str) -> String {
-    format!("dom_{}", id.split('_').nth(1).unwrap_or_default())
 }

@@ -2,8 +2,11 @@
 
 use crate::staff::auth::sign_in::open_account;
 use crate::{Problem, Result, Tier};
+use messages::Tx;
 use messages::accounts::{cluster_config, domains};
 use messages::lists::word_index;
+use messages::organisation::statuses::{self, Status};
+use messages::organisation::{team_changes, teams};
 use messages::staff::phones::{self, Phone};
 use messages::staff::reply_templates;
 use messages::staff::users::{self, User};
@@ -32,6 +35,7 @@ struct Company {
     name: String,
     people: Vec<Person>,
     settings: domains::Settings,
+    statuses: Vec<Status>,
     /// Each method of the cluster with its request.
     calls: Vec<(String, Value)>,
     touchpoint_configs: Vec<touchpoint_configs::Change>,
@@ -41,7 +45,13 @@ struct Company {
 #[derive(serde::Deserialize)]
 struct Person {
     user: User,
+    #[serde(default)]
     phone: String,
+    /// The name of a team; optional.
+    #[serde(default)]
+    team: String,
+    #[serde(default)]
+    is_lead: bool,
 }
 
 pub(super) async fn create(tier: &Tier) -> Result {
@@ -65,11 +75,27 @@ pub(super) async fn create(tier: &Tier) -> Result {
     for template in company.templates {
         reply_templates::save(&mut tx, DOMAIN, &template).await?;
     }
-    for Person { user, phone } in company.people {
-        let id = users::save(&mut tx, &User { account: ACCOUNT.to_owned(), ..user }).await?;
-        phones::set(&mut tx, &id, &Phone::read(&phone, "")?).await?;
+    statuses::save(&tx, DOMAIN, company.statuses).await?;
+    for person in company.people {
+        add_person(&mut tx, person).await?;
     }
     Ok(tx.commit().await?)
+}
+
+async fn add_person(tx: &mut Tx, Person { mut user, phone, team, is_lead }: Person) -> Result {
+    user.account = ACCOUNT.to_owned();
+    if !team.is_empty() {
+        user.team = teams::find_or_create(tx, ACCOUNT, DOMAIN, &team).await?;
+        team_changes::record_from_start(tx, &user.agent, &user.team).await?;
+    }
+    let id = users::save(tx, &user).await?;
+    phones::set(tx, &id, &Phone::read(&phone, "")?).await?;
+    if is_lead {
+        let mut team = teams::get(tx, DOMAIN, &user.team).await?;
+        team.leads.0.push(id);
+        teams::save(tx, team).await?;
+    }
+    Ok(())
 }
 
 /// Waits for a new queue, agent or touchpoint: the store's copy follows the cluster by a moment.

@@ -9,12 +9,13 @@ use axum::Router;
 use axum::extract::{Extension, State};
 use axum::http::{HeaderName, HeaderValue, Uri, header};
 use axum::middleware::{Next, from_fn_with_state};
-use axum::response::{IntoResponse, Response};
+use axum::response::Response;
 use axum::routing::{any, get, post};
 use std::sync::Arc;
 use std::time::Duration;
 
-const SCREENS: [&str; 8] = ["desk", "cases", "live", "history", "reports", "contacts", "flows", "admin"];
+const SCREENS: [&str; 9] =
+    ["desk", "cases", "live", "history", "reports", "contacts", "people", "flows", "admin"];
 
 const DEFAULT_HEADERS: [(HeaderName, &str); 4] = [
     (header::X_CONTENT_TYPE_OPTIONS, "nosniff"),
@@ -78,6 +79,8 @@ fn staff_routes() -> Router<Arc<Tier>> {
         .route("/api/live/socket", get(staff::live::socket::open).connect(staff::live::socket::open))
         .route("/api/reports/file", get(staff::reports::report_files::download))
         .merge(crate::reporting_api::routes())
+        .merge(crate::public_api::routes())
+        .merge(crate::scim::routes())
         .route("/api/download/{what}", get(staff::history::export::download))
         .route("/api/oauth/{step}", get(staff::touchpoints::oauth::step))
         .route("/api/chat-preview", get(chat::preview))
@@ -111,12 +114,14 @@ async fn guard(
     request: axum::extract::Request,
     next: Next,
 ) -> Response {
-    let late = |_| Problem::unavailable("the request took too long: try again").into_response();
+    let uri = request.uri().clone();
+    let refusal = |problem| crate::public_api::refusal_at(uri.path(), problem);
+    let late = |_| refusal(Problem::unavailable("the request took too long: try again"));
     let mut response = match admit(&tier, &peer, request.headers()) {
         Ok(()) => tokio::time::timeout(time_max, next.run(request)).await.unwrap_or_else(late),
         Err(problem) => {
             drop(Request::new(Arc::clone(&tier), peer.clone(), port, request));
-            problem.into_response()
+            refusal(problem)
         }
     };
     if let Some(problem) = response.extensions().get() {

@@ -14,4 +14,4 @@ mod viewer_filter;
 
 pub(crate) use publisher::{Publishers, Watch};
 pub(crate) use snapshot::{Period, Selection};
-pub(crate) use viewer_filter::{Changes, Rights, ViewerFilter};
+pub(crate) use viewer_filter::{Changes, ViewerFilter};

@@ -7,8 +7,10 @@ use crate::cluster::{Cluster, directory};
 use channels::Channel;
 use messages::Store;
 use messages::accounts::cluster_config::{self, Kind, Resource};
+use messages::accounts::domains;
 use messages::base::jobs::failures::{self, Selection};
 use messages::lists::conversation_lists::Summary;
+use messages::organisation::teams;
 use messages::reporting::live::current::{self, Load};
 use messages::reporting::live::recent_totals::{AgentTally, QueueTally};
 use messages::self_service::runs::ActiveRuns;
@@ -44,8 +46,10 @@ struct Service {
 #[derive(Debug, Clone, PartialEq, Serialize, TS)]
 #[ts(rename = "LiveAgent")]
 pub(super) struct Agent {
-    id: String,
+    pub(super) id: String,
     name: String,
+    /// Empty without one.
+    team: String,
     pub(super) queues: Vec<String>,
     is_online: bool,
     presence: String,
@@ -142,7 +146,9 @@ pub(super) async fn queues(store: &Store, domain: &str, routing: &Routing) -> Re
 
 pub(super) async fn agents(store: &Store, domain: &str, routing: &Routing) -> Result<Vec<Agent>> {
     let presences = current::presences(store, domain).await?;
+    let teams = teams::by_agent(store, &domains::get(store, domain).await?.account).await?;
     let row = |agent: Resource| Agent {
+        team: teams.get(&agent.id).cloned().unwrap_or_default(),
         since: presences.get(&agent.id).copied(),
         load: routing.loads.get(&agent.id).cloned(),
         id: agent.id,

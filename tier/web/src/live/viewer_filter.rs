@@ -7,28 +7,15 @@ use super::table::{Rows, Table};
 use crate::Problem;
 use crate::problem::Refusal;
 use messages::lists::conversation_lists::Summary;
+use messages::organisation::area::Area;
 use messages::reporting::live::current::Load;
 use messages::reporting::live::recent_totals::{AgentTally, QueueTally};
 use messages::self_service::runs::ActiveRuns;
 use std::sync::Arc;
 
-/// The queues that a viewer is bound to; empty: all.
-#[derive(Debug, Clone, Copy)]
-pub(crate) struct Rights<'a>(pub(crate) &'a [String]);
-
-impl Rights<'_> {
-    /// A test of rows, unless the viewer sees them all.
-    fn filter<Row>(self, sees: impl Fn(&Row) -> bool) -> Option<impl Fn(&Row) -> bool> {
-        (!self.0.is_empty()).then_some(sees)
-    }
-
-    fn have(self, queue: &String) -> bool {
-        self.0.contains(queue)
-    }
-
-    fn have_any(self, queues: &[String]) -> bool {
-        queues.iter().any(|queue| self.0.contains(queue))
-    }
+/// A test of rows, unless the viewer sees them all.
+fn within<Row>(area: &Area, sees: impl Fn(&Row) -> bool) -> Option<impl Fn(&Row) -> bool> {
+    (!area.is_whole).then_some(sees)
 }
 
 /// The tables of one selection. The default is that of a page which has nothing yet.
@@ -82,33 +69,35 @@ impl ViewerFilter {
         })
     }
 
-    /// The changes for a page that shows an earlier snapshot under the same rights.
-    pub(crate) fn since(&self, former: &Self, rights: Rights<'_>) -> Changes {
+    /// The changes for a page that shows an earlier snapshot under the same rights. Conversations have an area of their own.
+    pub(crate) fn since(&self, former: &Self, area: &Area, readable: &Area) -> Changes {
         let (now, then) = (&self.common, &former.common);
         let (day, former_day) = (&self.day, &former.day);
         let sees_flow = |row: &ActiveRuns| {
-            rights.have_any(now.touchpoints.get(&row.touchpoint).map_or(&[], |touchpoint| &touchpoint.queues))
+            area.has_any_queue(
+                now.touchpoints.get(&row.touchpoint).map_or(&[], |touchpoint| &touchpoint.queues),
+            )
         };
-        let sees_load = |row: &Load| rights.have(&row.queue) || rights.have_any(&row.queues);
-        let sees_touchpoint = |row: &Touchpoint| rights.have_any(&row.queues);
-        let sees_queue_tally = |row: &QueueTally| rights.have(&row.queue);
-        let sees_agent_tally = |row: &AgentTally| rights.have(&row.queue);
-        let sees_curve = |row: &Curve| rights.have(&row.queue);
-        let sees_conversation = |row: &Summary| rights.have(&row.conversation.queue);
+        let sees_load = |row: &Load| area.has_queue(&row.queue) || area.has_any_queue(&row.queues);
+        let sees_agent = |row: &Agent| area.has_any_queue(&row.queues) || area.has_member(&row.id);
+        let sees_touchpoint = |row: &Touchpoint| area.has_any_queue(&row.queues);
+        let sees_queue_tally = |row: &QueueTally| area.has_queue(&row.queue);
+        let sees_agent_tally = |row: &AgentTally| area.has_work(&row.queue, &row.agent);
+        let sees_curve = |row: &Curve| area.has_queue(&row.queue);
+        let sees_conversation =
+            |row: &Summary| readable.has_work(&row.conversation.queue, &row.conversation.owner);
         Changes {
             status: now.status,
-            queues: now.queues.since(&then.queues, rights.filter(|row: &Queue| rights.have(&row.id))),
-            agents: now.agents.since(&then.agents, rights.filter(|row: &Agent| rights.have_any(&row.queues))),
-            loads: now.loads.since(&then.loads, rights.filter(sees_load)),
-            touchpoints: now.touchpoints.since(&then.touchpoints, rights.filter(sees_touchpoint)),
-            flows: self.flows.since(&former.flows, rights.filter(sees_flow)),
-            queue_tallies: self.queue_tallies.since(&former.queue_tallies, rights.filter(sees_queue_tally)),
-            agent_tallies: day
-                .agent_tallies
-                .since(&former_day.agent_tallies, rights.filter(sees_agent_tally)),
-            curves: day.curves.since(&former_day.curves, rights.filter(sees_curve)),
-            former_curves: day.former_curves.since(&former_day.former_curves, rights.filter(sees_curve)),
-            conversations: self.list.rows.since(&former.list.rows, rights.filter(sees_conversation)),
+            queues: now.queues.since(&then.queues, within(area, |row: &Queue| area.has_queue(&row.id))),
+            agents: now.agents.since(&then.agents, within(area, sees_agent)),
+            loads: now.loads.since(&then.loads, within(area, sees_load)),
+            touchpoints: now.touchpoints.since(&then.touchpoints, within(area, sees_touchpoint)),
+            flows: self.flows.since(&former.flows, within(area, sees_flow)),
+            queue_tallies: self.queue_tallies.since(&former.queue_tallies, within(area, sees_queue_tally)),
+            agent_tallies: day.agent_tallies.since(&former_day.agent_tallies, within(area, sees_agent_tally)),
+            curves: day.curves.since(&former_day.curves, within(area, sees_curve)),
+            former_curves: day.former_curves.since(&former_day.former_curves, within(area, sees_curve)),
+            conversations: self.list.rows.since(&former.list.rows, within(readable, sees_conversation)),
             outline: (self.list.outline != former.list.outline).then(|| Outline::clone(&self.list.outline)),
             list_problem: self.list.problem.as_ref().map(Problem::refusal),
         }

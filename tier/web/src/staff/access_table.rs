@@ -2,42 +2,52 @@
 
 use super::settings::audit;
 use super::{ENDPOINTS, cluster_proxy};
-use messages::staff::users::Role;
+use messages::organisation::rights::Right::{self, *};
+use messages::organisation::roles::BuiltInRole;
 
 const PAGE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs/reference/access.md");
 /// Routes that no table in the code lists, and whether they are audited. All screens share one page.
-const ROUTES: &[(&str, Role, bool)] = &[
-    (
-        "/ /desk /live /history /reports /contacts /admin /api/socket /api/download/file /api/download/original /api/html",
-        Role::Agent,
-        false,
-    ),
-    ("/api/oauth/start", Role::Administrator, false),
-    ("/api/live/socket", Role::Supervisor, false),
-    ("/api/download/transcript /api/reports/file", Role::Agent, true),
-    ("/api/download/history /api/download/set-aside", Role::Supervisor, true),
-    ("/api/download/person", Role::Administrator, true),
+const ROUTES: &[(&str, &[Right], bool)] = &[
+    ("/ /desk /live /history /reports /contacts /people /admin /api/socket", &[], false),
+    ("/api/download/file /api/download/original /api/html", &[UseDesk, ViewConversations], false),
+    ("/api/oauth/start", &[ManageTouchpoints], false),
+    ("/api/live/socket", &[ViewLive], false),
+    ("/api/download/transcript", &[UseDesk, ViewConversations], true),
+    ("/api/reports/file", &[ViewOwnReports, ViewReports], true),
+    ("/api/download/history", &[ExportConversations], true),
+    ("/api/download/set-aside", &[ManageSetAside], true),
+    ("/api/download/people", &[ManagePeople], true),
+    ("/api/download/queues", &[ManageRouting], true),
+    ("/api/download/templates", &[ManageTemplates], true),
+    ("/api/download/person /api/download/contacts", &[ManageCustomerData], true),
 ];
 
-/// Without a role, the request is an app's.
-fn row(request: &str, least: Option<Role>, audited: bool) -> String {
-    let may = |role| least.is_some_and(|least| role >= least);
-    let cells = [may(Role::Agent), may(Role::Supervisor), may(Role::Administrator), least.is_none(), audited];
-    format!("| `{request}` | {} |\n", cells.map(|yes| if yes { "yes" } else { "–" }).join(" | "))
+/// Without rights, the request is an app's.
+fn row(request: &str, rights: Option<&[Right]>, audited: bool) -> String {
+    let may = |role: BuiltInRole| {
+        rights.is_some_and(|rights| rights.is_empty() || rights.iter().any(|right| role.rights().has(*right)))
+    };
+    let roles = [BuiltInRole::Agent, BuiltInRole::Supervisor, BuiltInRole::Administrator].map(may);
+    let cells = roles.into_iter().chain([rights.is_none(), audited]);
+    let cells: Vec<&str> = cells.map(|yes| if yes { "yes" } else { "–" }).collect();
+    let words: Vec<String> =
+        rights.unwrap_or_default().iter().map(|right| format!("`{}`", right.word())).collect();
+    let needed = if words.is_empty() { "–".to_owned() } else { words.join(" or ") };
+    format!("| `{request}` | {} | {needed} |\n", cells.join(" | "))
 }
 
 fn table() -> String {
-    let mut table = "| request | agent | supervisor | administrator | app | audit log |\n".to_owned();
-    table += "| --- | --- | --- | --- | --- | --- |\n";
-    for (paths, role, audited) in ROUTES {
-        table.extend(paths.split(' ').map(|path| row(&format!("GET {path}"), Some(*role), *audited)));
+    let mut table = "| request | agent | supervisor | administrator | app | audit log | right |\n".to_owned();
+    table += "| --- | --- | --- | --- | --- | --- | --- |\n";
+    for (paths, rights, audited) in ROUTES {
+        table.extend(paths.split(' ').map(|path| row(&format!("GET {path}"), Some(rights), *audited)));
     }
-    table += &row("POST /api/uploads", Some(Role::Agent), false);
+    table += &row("POST /api/uploads", Some(&[UseDesk, ManageConversations]), false);
     let endpoint =
-        |name: &str, role: &Role| row(&format!("POST /api/{name}"), Some(*role), audit::covers(name));
-    table.extend(ENDPOINTS.iter().map(|own| endpoint(own.name, &own.role)));
-    for (role, service, methods) in cluster_proxy::METHODS {
-        table.extend(methods.split(' ').map(|method| endpoint(&format!("{service}/{method}"), role)));
+        |name: &str, rights: &[Right]| row(&format!("POST /api/{name}"), Some(rights), audit::covers(name));
+    table.extend(ENDPOINTS.iter().map(|own| endpoint(own.name, own.rights)));
+    for (rights, service, methods) in cluster_proxy::METHODS {
+        table.extend(methods.split(' ').map(|method| endpoint(&format!("{service}/{method}"), rights)));
     }
     for service in crate::apps::API.services() {
         table.extend(

@@ -6,32 +6,37 @@ use crate::http::{Input, no_such_endpoint};
 use crate::{Problem, Result};
 use axum::response::Response;
 use messages::lists::conversation_lists;
-use messages::staff::users::Role;
+use messages::organisation::rights::Right::{self, *};
 use messages::wording;
 
-pub(super) const METHODS: &[(Role, &str, &str)] = &[
+/// Services and their methods, under the rights of which a caller needs one.
+pub(super) const METHODS: &[(&[Right], &str, &str)] = &[
     (
-        Role::Agent,
+        &[UseDesk],
         "AgentDesk",
         "Accept Connected Reject Assign EndContact Complete ExtendWrapUp Transfer Close SetPresence",
     ),
+    (&[ViewLive], "Supervisor", "ExplainWait"),
+    (&[ManageConversations], "Supervisor", "Transfer ForceClose Reprioritise"),
+    (&[ManageAgents], "Supervisor", "SetPresence LogOut PauseQueue"),
+    (&[ManagePeople], "Supervisor", "SetSkills"),
+    (&[ManagePeople], "Admin", "CreateAgent UpdateAgent DeleteAgent"),
     (
-        Role::Supervisor,
-        "Supervisor",
-        "Transfer ForceClose SetPresence LogOut Reprioritise PauseQueue ExplainWait",
+        &[ManageRouting, ManagePeople, ManageTouchpoints, ManageFlows, ManageAutomations, ManageSettings],
+        "Admin",
+        "GetDomain ListSchedules ListQueues ListAgents ListTouchpoints",
     ),
-    (Role::Administrator, "Supervisor", "SetSkills"),
-    (Role::Administrator, "Admin", "GetDomain CreateDomain ChangeDomain ListSchedules SetSchedule"),
-    (Role::Administrator, "Admin", "ListQueues CreateQueue ChangeQueue DeleteQueue"),
-    (Role::Administrator, "Admin", "ListAgents CreateAgent UpdateAgent DeleteAgent"),
-    (Role::Administrator, "Admin", "ListTouchpoints CreateTouchpoint UpdateTouchpoint DeleteTouchpoint"),
+    (&[ManageRouting], "Admin", "SetSchedule CreateQueue ChangeQueue DeleteQueue"),
+    (&[ManageRouting, ManageSettings], "Admin", "ChangeDomain"),
+    (&[ManageTouchpoints], "Admin", "CreateTouchpoint UpdateTouchpoint DeleteTouchpoint"),
+    (&[ManageAccount], "Admin", "CreateDomain"),
 ];
 
 /// The fields by which the cluster finds a request's domain. It refuses ids of other domains deeper in a request.
 const SUBJECTS: [&str; 6] = ["id", "queue", "agent", "touchpoint", "conversation", "offer"];
 
-/// The least role that may call a method.
-pub(super) fn role(name: &str) -> Result<Role> {
+/// The rights of which a method's caller needs one.
+pub(super) fn rights(name: &str) -> Result<&'static [Right]> {
     let (service, method) = name.split_once('/').unwrap_or_default();
     let listed = METHODS
         .iter()
@@ -41,7 +46,12 @@ pub(super) fn role(name: &str) -> Result<Role> {
 
 pub(super) async fn forward(caller: &Caller, name: &str, input: Input) -> Result<Response> {
     let (service, method) = name.split_once('/').unwrap_or_default();
-    let cluster = caller.cluster(role(name)?)?;
+    let right = rights(name)?[0];
+    let cluster = match right {
+        UseDesk => caller.agent_cluster()?,
+        ViewLive | ManageConversations | ManageAgents => caller.supervisor_cluster(&caller.area(right)),
+        _ => caller.admin_cluster(),
+    };
     let mut call = Rpc::new(name, &input.0)?;
     call.set("account", &caller.user.account);
     call.set("domain", &caller.domain.id);
@@ -55,7 +65,7 @@ pub(super) async fn forward(caller: &Caller, name: &str, input: Input) -> Result
         let id = id.as_str().unwrap_or_default();
         caller.check_id(id)?;
         if service == "Supervisor" {
-            caller.check_supervised(id).await?;
+            caller.check_within(right, id).await?;
         }
     }
     if method == "DeleteTouchpoint" {

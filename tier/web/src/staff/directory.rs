@@ -1,7 +1,7 @@
 //! The facts that all screens use. A page gets them when it loads, and again after each change.
 
 use super::desk::phone_lines::{self, CallLine};
-use super::{Caller, auth, connections};
+use super::{Caller, connections};
 use crate::api::answers;
 use crate::{Result, http};
 use channels::{Capabilities, Channel, SenderIdentity};
@@ -12,7 +12,11 @@ use messages::automations::connections::health::Notice;
 use messages::base::signals::{SignalledValues, Topic};
 use messages::content::uploads::Rules;
 use messages::customers::{companies, custom_fields};
-use messages::staff::users::{Role, User};
+use messages::organisation::area::Area;
+use messages::organisation::rights::Right;
+use messages::organisation::statuses::{self, Status};
+use messages::organisation::teams;
+use messages::staff::users::User;
 use messages::touchpoints::health::{self, Health};
 use messages::touchpoints::touchpoint_configs::{self, TouchpointConfig};
 use serde_json::value::{RawValue, to_raw_value};
@@ -26,6 +30,8 @@ answers! {
     /// The facts that all screens use.
     pub(super) struct Directory {
         user: User,
+        /// The rights that the user holds in this domain, and where.
+        rights: BTreeMap<Right, Area>,
         /// The user's signature for e-mails, as HTML.
         signature: String,
         /// The user's agent in this domain; empty if there is none.
@@ -37,6 +43,10 @@ answers! {
         queues: Box<RawValue>,
         #[ts(as = "Vec<Resource>")]
         touchpoints: Box<RawValue>,
+        #[ts(as = "Vec<TeamName>")]
+        teams: Box<RawValue>,
+        /// The domain's own. Without any, the desk offers its default ones.
+        statuses: Vec<Status>,
         /// The touchpoints at which an agent can start a written conversation.
         #[ts(as = "Vec<String>")]
         apps: Box<RawValue>,
@@ -71,6 +81,11 @@ answers! {
         version: String,
     }
 
+    struct TeamName {
+        id: String,
+        name: String,
+    }
+
     /// What can be sent through a touchpoint.
     struct TouchpointCapabilities {
         #[serde(flatten)]
@@ -89,6 +104,7 @@ answers! {
 struct SharedPart {
     queues: Box<RawValue>,
     touchpoints: Box<RawValue>,
+    teams: Box<RawValue>,
     apps: Box<RawValue>,
     carriage: Box<RawValue>,
     phone_lines: Vec<TouchpointConfig>,
@@ -98,11 +114,18 @@ fn json(value: &impl serde::Serialize) -> Box<RawValue> {
     to_raw_value(value).expect("settings are plain data")
 }
 
+/// Those who change what the directory lists are few, and must see their own changes at once and at any instance.
+pub(super) fn changes_directory(caller: &Caller) -> bool {
+    use Right::*;
+    [ManageRouting, ManageTouchpoints, ManageTeams, ManageSettings, ManageAccount]
+        .into_iter()
+        .any(|right| caller.has(right))
+}
+
 impl SharedPart {
-    /// Administrators are few, and must see their own changes at any instance.
     async fn for_caller(caller: &Caller) -> Result<Self> {
         let (store, domain) = (caller.store(), &caller.domain.id);
-        if caller.user.role == Role::Administrator {
+        if changes_directory(caller) {
             return Self::read(store, domain).await;
         }
         let cache = store.extension::<SignalledValues<String, Self>>();
@@ -130,7 +153,10 @@ impl SharedPart {
             .map(|(id, _)| id)
             .collect();
         let queues = cluster_config::list(store, domain, Kind::Queue).await?;
+        let teams = teams::list(store, domain).await?.into_iter();
+        let teams: Vec<TeamName> = teams.map(|team| TeamName { id: team.id, name: team.name }).collect();
         Ok(Self {
+            teams: json(&teams),
             queues: json(&cluster_config::with_unique_names(queues)),
             touchpoints: json(&cluster_config::list(store, domain, Kind::Touchpoint).await?),
             apps: json(&apps),
@@ -143,11 +169,14 @@ impl SharedPart {
 pub(super) async fn read(caller: &Caller) -> Result<Directory> {
     let (store, domain) = (caller.store(), &caller.domain.id);
     let mut domains = domains::list(store, &caller.user.account).await?;
-    domains.retain(|domain| auth::access::has_domain(&caller.user, domain));
+    let grants = caller.permissions.grants();
+    domains.retain(|domain| caller.user.is_listed_in(&domain.id) || grants.has_role_in(&domain.id));
     let shared = SharedPart::for_caller(caller).await?;
-    let is_administrator = caller.user.role == Role::Administrator;
     Ok(Directory {
         user: caller.user.clone(),
+        rights: caller.permissions.areas(),
+        teams: shared.teams,
+        statuses: statuses::list(store, domain).await?,
         signature: messages::staff::signatures::get(store, &caller.user.id).await?,
         agent: caller.agent().to_owned(),
         domain: caller.domain.clone(),
@@ -159,13 +188,17 @@ pub(super) async fn read(caller: &Caller) -> Result<Directory> {
         phone: messages::staff::phones::of_user(store, &caller.user.id).await?.typed,
         carriage: shared.carriage,
         inbox_channels: Channel::WITH_INBOX.into(),
-        notices: if is_administrator { health::lasting(store, Some(domain)).await? } else { Vec::new() },
-        automation_notices: if is_administrator {
+        notices: if caller.has(Right::ManageTouchpoints) {
+            health::lasting(store, Some(domain)).await?
+        } else {
+            Vec::new()
+        },
+        automation_notices: if caller.has(Right::ManageAutomations) {
             messages::automations::connections::health::lasting(store, Some(domain)).await?
         } else {
             Vec::new()
         },
-        daily_limit_until: if is_administrator {
+        daily_limit_until: if caller.has(Right::ManageSettings) {
             messages::accounts::daily_limits::reached_until(store, domain).await?
         } else {
             None

@@ -3,7 +3,7 @@
 #[cfg(test)]
 mod access_table;
 pub(crate) mod auth;
-mod cases;
+pub(crate) mod cases;
 mod cluster_proxy;
 mod connections;
 pub(crate) mod contacts;
@@ -13,13 +13,14 @@ mod endpoints;
 pub(crate) mod flows;
 pub(crate) mod history;
 pub(crate) mod live;
+pub(crate) mod organisation;
 pub(crate) mod people;
 pub(crate) mod reports;
 mod rules;
 pub(crate) mod settings;
 pub(crate) mod touchpoints;
 
-use self::auth::access::Caller;
+pub(crate) use self::auth::caller::Caller;
 use self::endpoints::ENDPOINTS;
 use crate::Result;
 use crate::api::Nothing;
@@ -27,6 +28,7 @@ use crate::http::page::Page;
 use crate::http::{self, BODY_MAX, FILE_BODY_MAX, Request};
 use axum::extract::Path;
 use axum::response::{IntoResponse, Redirect, Response};
+use messages::organisation::rights::Right;
 
 #[cfg(test)]
 pub(crate) fn declare(types: &mut crate::api::typescript::Types) {
@@ -34,6 +36,7 @@ pub(crate) fn declare(types: &mut crate::api::typescript::Types) {
     ENDPOINTS.iter().for_each(|endpoint| (endpoint.declare)(types));
     live::declare(types);
     types.visit::<directory::Directory>();
+    types.visit::<messages::organisation::roles::BuiltInRole>();
     types.visit::<crate::api::Uploaded>();
     types.visit::<desk::session::DeskView>();
     types.visit::<desk::watch::ThreadView>();
@@ -44,7 +47,7 @@ pub(crate) async fn handle(Path(name): Path<String>, mut request: Request) -> Re
     request.check_origin()?;
     let caller = Caller::of(&request).await?;
     let own = ENDPOINTS.iter().find(|endpoint| endpoint.name == name);
-    caller.require(own.map_or_else(|| cluster_proxy::role(&name), |endpoint| Ok(endpoint.role))?)?;
+    caller.require_any(own.map_or_else(|| cluster_proxy::rights(&name), |endpoint| Ok(endpoint.rights))?)?;
     request.sender = http::Client::user(&caller.user);
     let is_large = matches!(
         name.as_str(),
@@ -74,6 +77,7 @@ pub(crate) async fn handle(Path(name): Path<String>, mut request: Request) -> Re
 pub(crate) async fn upload(mut request: Request) -> Result<Response> {
     request.check_origin()?;
     let caller = Caller::of(&request).await?;
+    caller.require_any(&[Right::UseDesk, Right::ManageConversations])?;
     request.sender = http::Client::user(&caller.user);
     let touchpoint_config =
         desk::conversations::config_for_files(&caller, &request.query("conversation").into()).await?;

@@ -9,7 +9,9 @@ use messages::automations::connections;
 use messages::automations::connections::health::{Kind, Notice};
 use messages::base::jobs::{Place, failures};
 use messages::delivery::outbox::Job;
-use messages::staff::users::{self, Role};
+use messages::organisation::permissions::Organisation;
+use messages::organisation::rights::Right;
+use messages::staff::users;
 use messages::touchpoints::health::{self, Health};
 use outside::{Cause, Retry};
 
@@ -34,8 +36,9 @@ pub(crate) async fn send(tier: &Tier, job: &Job) -> Result {
     let Some((mailer, Alert { subject, text })) = tier.config.smtp.as_ref().zip(warning) else {
         return retry::never(store, job).await;
     };
+    let organisation = Organisation::of(store, &place.account).await?;
     for user in users::list(store, &place.account).await? {
-        if user.role != Role::Administrator || user.disabled {
+        if user.disabled || !organisation.grants(&user).has(Right::ManageSettings, &place.domain) {
             continue;
         }
         let fault = match mailer.send(&user.email, &subject, &text).await {

@@ -2,14 +2,15 @@
 
 mod catching_up;
 
-use crate::staff::auth::access::has_domain;
 use crate::{Problem, Result, Tier};
 use access::limit::Slot;
 use messages::accounts::audit;
 use messages::accounts::domains::{self, Domain};
 use messages::fair_pool::{Pool, Shares};
+use messages::organisation::permissions::{Organisation, Permissions};
+use messages::organisation::rights::Right;
 use messages::staff::people;
-use messages::staff::users::{self, Role, User};
+use messages::staff::users::{self, User};
 use outside::{Cause, Fault};
 use reports::library::Reader;
 use reports::schedules::{self, Attempt, EmailRequest, MailingFailure, Outcome, ReportEmail};
@@ -24,9 +25,9 @@ static MAILINGS: Pool =
     Pool::new(Shares { total: 8, per_account: WORKERS_PER_ACCOUNT, per_destination: WORKERS_PER_ACCOUNT });
 
 /// Whether a schedule's owner may have a report e-mailed to a user.
-pub(crate) fn may_receive(owner: Reader<'_>, user: &User) -> bool {
-    let is_eligible = owner.user.role > Role::Agent || user.id == owner.user.id;
-    is_eligible && !user.disabled && has_domain(user, owner.domain)
+pub(crate) fn may_receive(owner: Reader<'_>, organisation: &Organisation, user: &User) -> bool {
+    let is_eligible = owner.permissions.has(Right::Share) || user.id == owner.user.id;
+    is_eligible && !user.disabled && organisation.grants(user).has_role_in(&owner.domain.id)
 }
 
 /// Starts the work at once, for a user who waits.
@@ -60,7 +61,8 @@ async fn mail_for_account(tier: Arc<Tier>, account: String, _slot: Slot) -> Resu
         let Some(attempt) = Attempt::take(&tier.store, &account).await? else { return Ok(()) };
         let domain = domains::get(&tier.store, &attempt.schedule.domain).await?;
         let owner = users::get(&tier.store, &domain.account, &attempt.schedule.owner).await?;
-        MailingJob { tier: &tier, domain, owner, attempt }.run().await?;
+        let permissions = Permissions::of(&tier.store, &owner, &domain.id).await?;
+        MailingJob { tier: &tier, domain, owner, permissions, attempt }.run().await?;
     }
 }
 
@@ -69,6 +71,7 @@ struct MailingJob<'a> {
     tier: &'a Tier,
     domain: Domain,
     owner: User,
+    permissions: Permissions,
     attempt: Attempt,
 }
 
@@ -94,7 +97,7 @@ fn outcome_of_fault(Fault { cause, detail, .. }: Fault) -> Outcome {
 
 impl MailingJob<'_> {
     fn reader(&self) -> Reader<'_> {
-        Reader { user: &self.owner, domain: &self.domain }
+        Reader { user: &self.owner, domain: &self.domain, permissions: &self.permissions }
     }
 
     async fn run(mut self) -> Result {
@@ -141,7 +144,7 @@ impl MailingJob<'_> {
     }
 
     async fn prepare(&self) -> std::result::Result<ReportEmail, Outcome> {
-        if self.owner.disabled || !has_domain(&self.owner, &self.domain) {
+        if self.owner.disabled || !self.reader().has_reports() {
             return Err(Outcome::Failed(MailingFailure::Owner.into()));
         }
         let behind = |problem| Outcome::Postponed(MailingFailure::Behind.with(problem));
@@ -180,14 +183,18 @@ impl MailingJob<'_> {
     /// Whether an address may still get the e-mail. A test may go to an administrator who is not a recipient.
     async fn may_mail(&self, address: &str) -> Result<bool> {
         let (plan, is_trial) = (&self.attempt.schedule.plan, self.attempt.mailing.is_trial);
-        if self.owner.role == Role::Administrator && plan.addresses.iter().any(|other| other == address) {
+        if self.permissions.has(Right::ManageReports) && plan.addresses.iter().any(|other| other == address) {
             return Ok(true);
         }
         let Some(user) = users::find(&self.tier.store, address).await? else { return Ok(false) };
+        if user.account != self.domain.account {
+            return Ok(false);
+        }
+        let organisation = Organisation::of(&self.tier.store, &user.account).await?;
         let is_administrator =
-            user.role == Role::Administrator && has_domain(&user, &self.domain) && !user.disabled;
+            !user.disabled && organisation.grants(&user).has(Right::ManageReports, &self.domain.id);
         let is_chosen = plan.users.contains(&user.id) || is_trial && user.id == self.owner.id;
-        Ok(is_chosen && may_receive(self.reader(), &user) || is_trial && is_administrator)
+        Ok(is_chosen && may_receive(self.reader(), &organisation, &user) || is_trial && is_administrator)
     }
 
     /// Writes the audit log's entry. No customer's name is sent unless that succeeds.

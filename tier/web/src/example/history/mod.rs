@@ -14,6 +14,7 @@ use messages::Store;
 use messages::accounts::cluster_config::{self, Kind, Resource};
 use messages::accounts::domains;
 use messages::cases::policies;
+use messages::organisation::statuses;
 use messages::self_service::bots;
 use messages::touchpoints::touchpoint_configs;
 use model::{Agent, Centre, Flow, Queue, Touchpoint};
@@ -62,7 +63,12 @@ async fn write(tier: Arc<Tier>, progress: Progress) {
         // This is among the last resources that the setup creates.
         company::await_copy(&tier, MESSENGER).await?;
         let centre = centre(&tier.store, progress.note).await?;
-        let simulate = |day, until| model::simulate(&centre, day, until);
+        let statuses = statuses::list(&tier.store, DOMAIN).await?;
+        let simulate = |day, until| {
+            let mut facts = model::simulate(&centre, day, until)?;
+            facts.presence.iter_mut().for_each(|span| span.apply_status(&statuses));
+            Ok(facts)
+        };
         Ok::<_, Problem>(Load::new(&tier.store, DOMAIN, progress).simulation(simulate).await?)
     };
     if let Err(problem) = written.await {

@@ -1,12 +1,9 @@
-//! The signed-in user, and the rules of access.
+//! The conversations, cases and contacts that a caller may read and change.
 
-use super::sign_in::COOKIE;
-use crate::cluster::{Actor, Cluster, directory, domain_of};
-use crate::http::Request;
-use crate::{Problem, Result, Tier};
-use access::token;
+use crate::cluster::{Actor, directory, domain_of};
+use crate::staff::Caller;
+use crate::{Problem, Result};
 use messages::accounts::cluster_config;
-use messages::accounts::domains::{self, Domain};
 use messages::cases::locking;
 use messages::cases::row::Case;
 use messages::conversations::conversation::{Conversation, Stage};
@@ -14,126 +11,71 @@ use messages::conversations::{agent_actions, mentions};
 use messages::customers::contact_access::ContactAccess;
 use messages::customers::contacts::{self, Authority, Contact};
 use messages::lists::conversation_lists::{self, Filter, Scope, Summary};
-use messages::staff::sessions;
-use messages::staff::users::{Role, User};
+use messages::organisation::area::Area;
+use messages::organisation::rights::Right;
 use messages::voice::calls;
-use messages::{ContactId, ConversationId, Store, encryption, wording};
-use std::sync::Arc;
+use messages::{ContactId, ConversationId, wording};
 
-/// A user at work in one domain.
-pub(crate) struct Caller {
-    pub(crate) tier: Arc<Tier>,
-    pub(crate) session: String,
-    pub(crate) user: User,
-    pub(crate) domain: Domain,
-}
+/// Without one of these, not even a mention opens a conversation.
+pub(crate) const READING_RIGHTS: [Right; 2] = [Right::UseDesk, Right::ViewConversations];
 
-pub(crate) fn has_domain(user: &User, domain: &Domain) -> bool {
-    let granted = user.role == Role::Administrator
-        || user.domains.contains(&domain.id)
-        || domain_of(&user.agent) == domain.id;
-    granted && user.account == domain.account
+pub(crate) fn outside_area() -> Problem {
+    Problem::forbidden(wording!("outside_queues", "this is outside your queues and teams"))
 }
 
 impl Caller {
-    pub(crate) async fn of(request: &Request) -> Result<Self> {
-        let session = encryption::hash(request.secret(COOKIE));
-        let caller = Self::load(Arc::clone(&request.tier), session, &request.query("domain")).await?;
-        caller.tier.admit(&caller.user.account, &caller.user.id, caller.tier.config.limits.user_calls)?;
-        Ok(caller)
+    fn has_for(&self, right: Right, conversation: &Conversation) -> bool {
+        self.area(right).has_work(&conversation.queue, conversation.handler())
     }
 
-    /// Without a wanted domain: that of the user's agent, or the first.
-    async fn load(tier: Arc<Tier>, session: String, wanted: &str) -> Result<Self> {
-        let user = sessions::user(&tier.store, &session).await?;
-        let user = user.ok_or_else(|| {
-            Problem::unauthenticated(wording!("session_ended", "your session has ended: sign in again"))
-        })?;
-        let all = domains::cached_list(&tier.store, &user.account).await?;
-        let granted = all
-            .iter()
-            .filter(|domain| has_domain(&user, domain) && (wanted.is_empty() || domain.id == wanted));
-        let domain = granted.min_by_key(|domain| domain.id != domain_of(&user.agent)).cloned();
-        let domain = domain.ok_or_else(|| {
-            Problem::forbidden(wording!(
-                "no_domain",
-                "you have no access to this workspace: ask an administrator"
-            ))
-        })?;
-        Ok(Self { tier, session, user, domain })
+    /// Whether the user may change a conversation, whoever has it.
+    pub(crate) fn supervises(&self, conversation: &Conversation) -> bool {
+        self.has_for(Right::ManageConversations, conversation)
     }
 
-    /// The same session with the current rights and settings.
-    pub(crate) async fn reload(&self) -> Result<Self> {
-        Self::load(Arc::clone(&self.tier), self.session.clone(), &self.domain.id).await
+    /// Whether the user may change any contact.
+    pub(crate) fn manages_all_contacts(&self) -> bool {
+        self.has_everywhere(Right::ManageContacts)
     }
 
-    /// The cluster, with a token of this user in a role that the user has.
-    pub(crate) fn cluster(&self, role: Role) -> Result<Cluster> {
-        self.require(role)?;
-        let domain = Some(self.domain.id.clone());
-        let (role, domain, agent) = match role {
-            Role::Agent => (token::Role::Agent, domain, Some(self.require_agent()?.to_owned())),
-            Role::Supervisor => (token::Role::Supervisor, domain, None),
-            Role::Administrator => (token::Role::Administrator, None, None),
-        };
-        let queues = if role == token::Role::Supervisor { self.user.queues.0.clone() } else { Vec::new() };
-        let (name, account) = (self.user.email.clone(), self.user.account.clone());
-        Ok(self.tier.cluster.acting(Actor { role, name, account, domain, queues, agent }))
+    /// Whether the user may read the fields of any contact.
+    pub(crate) fn sees_all_contacts(&self) -> bool {
+        self.has_everywhere(Right::ViewContacts) || self.manages_all_contacts()
     }
 
-    pub(crate) fn store(&self) -> &Store {
-        &self.tier.store
-    }
-
-    /// The user's agent in this domain; empty if there is none.
-    pub(crate) fn agent(&self) -> &str {
-        if domain_of(&self.user.agent) == self.domain.id { &self.user.agent } else { "" }
-    }
-
-    pub(crate) fn require_agent(&self) -> Result<&str> {
-        Some(self.agent()).filter(|agent| !agent.is_empty()).ok_or_else(|| {
-            Problem::forbidden(wording!(
-                "no_desk",
-                "you have no desk in this workspace: ask an administrator"
-            ))
-        })
-    }
-
-    /// Whether the user supervises all queues.
-    pub(crate) fn supervises_all(&self) -> bool {
-        self.user.role >= Role::Supervisor && self.user.queues.is_empty()
-    }
-
-    pub(crate) fn supervises(&self, queue: &str) -> bool {
-        self.supervises_all() || self.user.queues.iter().any(|own| own == queue)
-    }
-
-    /// A filter within the queues that the user is bound to.
-    pub(crate) fn confine(&self, filter: Filter) -> Filter {
-        Filter { within: self.user.queues.0.clone(), ..filter }
-    }
-
-    /// Refuses a queue, an agent or a live conversation outside the supervised queues.
-    pub(crate) async fn check_supervised(&self, id: &str) -> Result {
-        let allowed = id.is_empty()
-            || self.supervises(id)
-            || cluster_config::get(self.store(), id).await?.queues.iter().any(|queue| self.supervises(queue))
-            || conversation_lists::count(self.store(), Scope::Routed(id), &self.confine(Filter::default()))
-                .await?
-                > 0;
-        allowed
-            .then_some(())
-            .ok_or_else(|| Problem::forbidden(wording!("outside_queues", "this is outside your queues")))
-    }
-
-    pub(crate) fn require(&self, role: Role) -> Result {
-        if self.user.role >= role {
-            Ok(())
+    /// The people whom the user may list.
+    pub(crate) fn people_area(&self) -> Area {
+        if self.has(Right::ManagePeople) || self.has(Right::ManageTeams) {
+            Area::whole()
         } else {
-            let what = role.word();
-            Err(Problem::forbidden(wording!("needs_role", "this needs the role of {what}", what)))
+            self.area(Right::ViewPeople)
         }
+    }
+
+    /// A filter within the conversations that the user may read as a supervisor.
+    pub(crate) fn confine(&self, filter: Filter) -> Filter {
+        self.confine_to(Right::ViewConversations, filter)
+    }
+
+    /// The same within the area of another right.
+    pub(crate) fn confine_to(&self, right: Right, filter: Filter) -> Filter {
+        Filter { within: Some(self.area(right)).filter(|area| !area.is_whole), ..filter }
+    }
+
+    /// Refuses a queue, an agent or a live conversation outside the area of a right.
+    pub(crate) async fn check_within(&self, right: Right, id: &str) -> Result {
+        let area = self.area(right);
+        let is_within = id.is_empty()
+            || area.has_work(id, id)
+            || area.has_any_queue(&cluster_config::get(self.store(), id).await?.queues)
+            || conversation_lists::count(
+                self.store(),
+                Scope::Routed(id),
+                &self.confine_to(right, Filter::default()),
+            )
+            .await?
+                > 0;
+        is_within.then_some(()).ok_or_else(outside_area)
     }
 
     /// Refuses the id of another domain's queue, agent, touchpoint or conversation.
@@ -155,7 +97,7 @@ impl Caller {
 
     /// How far the user's merges and addresses are trusted.
     pub(crate) fn authority(&self) -> Authority {
-        if self.supervises_all() { Authority::Company } else { Authority::Agent }
+        if self.manages_all_contacts() { Authority::Company } else { Authority::Agent }
     }
 
     /// The rights of the user's agent to a root contact.
@@ -167,7 +109,7 @@ impl Caller {
     pub(crate) fn reads_past(&self, reach: &ContactAccess, queues: &[String], former: &Conversation) -> bool {
         let is_in_own_queue = queues.contains(&former.queue) || self.is(&former.agent);
         let is_proved = reach.verifies(former) && !self.domain.settings.past_within_queues;
-        self.supervises(&former.queue) || reach.holds() && (is_in_own_queue || is_proved)
+        self.has_for(Right::ViewConversations, former) || reach.holds() && (is_in_own_queue || is_proved)
     }
 
     /// Refuses a touchpoint that leads neither to the agent's queues nor to the agent itself.
@@ -205,13 +147,17 @@ impl Caller {
 
     /// A case is open to its supervisors and its owner, and to the agents of its queue while nobody is working on it.
     pub(crate) fn may_change_case(&self, case: &Case, queues: &[String]) -> bool {
-        let is_free = (case.is_waiting || case.state.is_paused()) && queues.contains(&case.queue);
-        self.supervises(&case.queue) || self.owns_case(case) || is_free
+        self.has_case(Right::ManageConversations, case, queues)
     }
 
     /// The same, but those agents read it only where the preview is enabled.
     pub(crate) fn may_read_case(&self, case: &Case, queues: &[String]) -> bool {
-        self.may_change_case(case, if self.domain.settings.preview { queues } else { &[] })
+        self.has_case(Right::ViewConversations, case, if self.domain.settings.preview { queues } else { &[] })
+    }
+
+    fn has_case(&self, right: Right, case: &Case, queues: &[String]) -> bool {
+        let is_free = (case.is_waiting || case.state.is_paused()) && queues.contains(&case.queue);
+        self.area(right).has_work(&case.queue, &case.owner) || self.owns_case(case) || is_free
     }
 
     /// Whether the user may read a conversation as a part of its case, while no agent has that conversation.
@@ -237,9 +183,10 @@ impl Caller {
             return Ok(false);
         }
         let case = locking::find(self.store(), &conversation.case_id).await?;
-        let is_latest =
-            case.is_some_and(|case| !case.state.is_finished() && case.conversation == conversation.id);
-        Ok(is_latest && self.reads_through_case(conversation).await?)
+        let case = case.filter(|case| !case.state.is_finished() && case.conversation == conversation.id);
+        let Some(case) = case else { return Ok(false) };
+        Ok(self.may_change_case(&case, &self.queues().await?)
+            && self.reads_through_case(conversation).await?)
     }
 
     async fn has_in_history(&self, id: &ConversationId) -> Result<bool> {
@@ -253,10 +200,11 @@ impl Caller {
             && calls::follow_ups(self.store(), former).await?.iter().any(|one| self.is(&one.owner)))
     }
 
-    /// A conversation that the user may read. Supervisors read their queues'; agents their own, their inboxes' where the
+    /// A conversation that the user may read. Supervisors read their queues' and teams'; agents their own, their inboxes' where the
     /// preview is enabled, and ended ones of their history or by [`Self::reads_past`]. A mention opens one too, and
     /// so does its case.
     pub(crate) async fn readable(&self, id: &ConversationId) -> Result<Summary> {
+        self.require_any(&READING_RIGHTS)?;
         self.check_readable(conversation_lists::summary(self.store(), id).await?).await
     }
 
@@ -268,7 +216,7 @@ impl Caller {
             return Err(Problem::unknown("conversation"));
         }
         let allowed = match conversation.stage {
-            _ if self.supervises(&conversation.queue) || self.is(&conversation.owner) => true,
+            _ if self.has_for(Right::ViewConversations, conversation) || self.is(&conversation.owner) => true,
             Stage::Ended if self.domain.settings.own_history && self.is(&conversation.agent) => true,
             _ if mentions::names(self.store(), conversation, &self.user.id).await? => true,
             Stage::Inbox if self.domain.settings.preview && self.has_in_inbox(conversation).await? => true,

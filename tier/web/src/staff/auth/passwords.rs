@@ -1,5 +1,6 @@
 //! Invitations and forgotten passwords: the endpoints that give out a link, and those that use it.
 
+use super::second_factor::Need;
 use super::sign_in::{self, SetCookie, Way};
 use crate::api::{Nothing, answers, requests};
 use crate::http::{Rate, Request};
@@ -94,6 +95,9 @@ async fn give_link(
         return Ok(Some(GivenLink { refusal: Some(has_no_sign_in().refusal()), ..given }));
     };
     given.email.clone_from(&user.email);
+    if let Err(problem) = caller.check_may_manage(&caller.organisation().await?, &user) {
+        return Ok(Some(GivenLink { refusal: Some(problem.refusal()), ..given }));
+    }
     let profile = people::profile(&tier.store, &user.id).await?;
     if purpose == LinkPurpose::Invitation && profile.signed_in_at.is_some() {
         return Ok(None);
@@ -156,16 +160,25 @@ pub(crate) async fn holder(tier: &Tier, PasswordLink { link }: PasswordLink) -> 
     Ok(Holder { name: user.name, email: user.email, is_invited })
 }
 
-/// Sets the password, ends the user's sessions, and starts a new one.
+/// Sets the password and ends the user's sessions. A new one starts unless the user needs a second factor: a mailbox
+/// must not be a way around that. The page then goes on as after any right password.
 pub(crate) async fn choose(request: &Request, given: NewPassword) -> Result<SetCookie> {
     let store = &request.tier.store;
     let user = password_links::user(store, &given.link).await?;
     request.tier.limiter.take(sign_in::PER_USER, &user.email)?;
+    let need = Need::of(&request.tier, &user).await?;
+    if let Some(need @ Need::SingleSignOn) = need {
+        return Err(need.refusal());
+    }
     let is_invited = people::profile(store, &user.id).await?.signed_in_at.is_none();
     let hash = users::hash_password(&request.client(), &given.password).await?;
     let mut tx = store.begin().await?;
     password_links::spend(&tx, &given.link).await?;
     users::set_password(&tx, &user.id, &hash).await?;
     sessions::end_others(&mut tx, &user.id, "").await?;
-    sign_in::start_session(request, tx, &user, if is_invited { Way::Invitation } else { Way::Reset }).await
+    let way = if is_invited { Way::Invitation } else { Way::Reset };
+    match need {
+        Some(need) => Err(sign_in::refuse(request, tx, &user, way, need.refusal()).await),
+        None => sign_in::start_session(request, tx, &user, way).await,
+    }
 }

@@ -1,6 +1,6 @@
 //! The endpoints that start a session: by password, by link, or by setting up an account.
 
-use super::passwords;
+use super::{passwords, second_factor};
 use crate::api::{Nothing, requests};
 use crate::cluster::{Actor, directory};
 use crate::http::page::Page;
@@ -55,6 +55,8 @@ requests! {
     struct Credentials {
         email: String,
         password: String,
+        /// An authenticator app's code, or a recovery code. It is needed after the refusal `CODE_NEEDED`.
+        code: String,
     }
 
     struct Link {
@@ -87,7 +89,16 @@ pub(crate) async fn handle(Path(way): Path<String>, mut request: Request) -> Res
     let input = request.input(BODY_MAX).await?;
     let tier = &request.tier;
     let cookie = match way.as_str() {
-        "password" => by_password(&request, input.read()?).await?,
+        "password" => {
+            let given: Credentials = input.read()?;
+            let user = check_password(&request, &given).await?;
+            let (cookie, answer) = second_factor::sign_in(&request, &user, &given.code).await?;
+            return Ok(([cookie], http::reply(&answer)).into_response());
+        }
+        "second-factor" => {
+            let user = check_password(&request, &input.read()?).await?;
+            return Ok(http::reply(&second_factor::start_setup(tier, &user).await?));
+        }
         "forgot" => return Ok(http::reply(&passwords::forgot(&request, input.read()?)?)),
         "password-link" => return Ok(http::reply(&passwords::holder(tier, input.read()?).await?)),
         "new-password" => passwords::choose(&request, input.read()?).await?,
@@ -139,7 +150,8 @@ pub(crate) async fn refuse(request: &Request, tx: Tx, user: &User, way: Way, ref
     record.await.map_or_else(Problem::from, |()| refusal)
 }
 
-async fn by_password(request: &Request, given: Credentials) -> Result<SetCookie> {
+/// The user whose password this is.
+async fn check_password(request: &Request, given: &Credentials) -> Result<User> {
     let Tier { store, limiter, .. } = &*request.tier;
     let email = messages::customers::backfill::stored_email(store, &given.email).await?;
     // Guesses count against one password, so a new one ends the wait at every instance.
@@ -161,7 +173,8 @@ async fn by_password(request: &Request, given: Credentials) -> Result<SetCookie>
         Problem::new(Code::Unauthenticated, "WRONG_PASSWORD", "the e-mail address or the password is wrong");
     match user {
         Some(user) if verified.as_ref() == Some(&user.id) => {
-            start_session(request, tx, &user, Way::Password).await
+            tx.commit().await?;
+            Ok(user)
         }
         Some(user) => Err(refuse(request, tx, &user, Way::Password, wrong).await),
         None => {

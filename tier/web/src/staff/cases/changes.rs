@@ -18,8 +18,8 @@ const IMPORTED_MAX: usize = 100;
 
 requests! {
     pub(crate) struct UpdateCase {
-        id: CaseId,
-        update: Update,
+        pub(crate) id: CaseId,
+        pub(crate) update: Update,
     }
 
     pub(crate) struct MergeCases {
@@ -107,7 +107,7 @@ pub(crate) async fn link(caller: &Caller, LinkCases { id, other, is_linked }: Li
     done(tx).await
 }
 
-async fn mailbox(caller: &Caller, touchpoint: &str) -> Result<TouchpointConfig> {
+pub(crate) async fn mailbox(caller: &Caller, touchpoint: &str) -> Result<TouchpointConfig> {
     caller.check_id(touchpoint)?;
     let config = touchpoint_configs::get(caller.store(), touchpoint).await?;
     let mailbox =

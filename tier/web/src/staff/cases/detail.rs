@@ -35,7 +35,7 @@ answers! {
         row: CaseRow,
         may_change: bool,
         /// Those that the user may read, oldest first.
-        conversations: Vec<Summary>,
+        pub(crate) conversations: Vec<Summary>,
         /// The number of the others.
         withheld: usize,
         linked: Vec<CaseRow>,
@@ -50,8 +50,14 @@ answers! {
     }
 }
 
+impl CaseRequest {
+    pub(crate) fn by_id(id: &str) -> Self {
+        Self { id: id.to_owned().into(), number: 0 }
+    }
+}
+
 /// A merged case leads to the one that has its conversations.
-async fn find(caller: &Caller, CaseRequest { id, number }: CaseRequest) -> Result<Case> {
+pub(crate) async fn find(caller: &Caller, CaseRequest { id, number }: CaseRequest) -> Result<Case> {
     let number = if id.is_empty() { number } else { super::find(caller, &id).await?.number };
     let case = locking::numbered(caller.store(), &caller.user.account, number).await?;
     case.filter(|case| case.domain == caller.domain.id).ok_or_else(|| Problem::unknown("case"))

@@ -9,7 +9,8 @@ use messages::cases::lists::views::{self, CaseView, Editor, VIEWS_MAX};
 use messages::cases::lists::{self, CaseFilter, CaseOrder, CasePage, CaseRow, Visibility};
 use messages::cases::locking;
 use messages::lists::list_search::case_number;
-use messages::staff::users::Role;
+use messages::organisation::area::Area;
+use messages::organisation::rights::Right;
 
 /// A user's own views, the shared ones, and those that the page always has.
 const COUNTED_MAX: usize = 3 * VIEWS_MAX;
@@ -37,16 +38,15 @@ answers! {
     }
 }
 
-pub(super) async fn visibility(caller: &Caller) -> Result<Visibility> {
+pub(crate) async fn visibility(caller: &Caller) -> Result<Visibility> {
     Ok(Visibility {
         account: caller.user.account.clone(),
         domain: caller.domain.id.clone(),
-        is_unlimited: caller.supervises_all(),
-        supervised_queues: caller.user.queues.0.clone(),
+        supervised: caller.area(Right::ViewConversations),
         own_queues: caller.queues().await?,
         agent: caller.agent().to_owned(),
         has_history: caller.domain.settings.own_history,
-        subjects_only: caller.user.role == Role::Agent && !caller.domain.settings.preview,
+        subjects_only: !caller.has(Right::ViewConversations) && !caller.domain.settings.preview,
     })
 }
 
@@ -94,10 +94,10 @@ async fn timeline(
 ) -> Result<CasePage> {
     filter.contact = caller.contact(&filter.contact).await?.id;
     let reach = caller.reach(&filter.contact).await?;
-    if reach.holds() && !user.is_unlimited {
+    if reach.holds() && !user.supervised.is_whole {
         // Otherwise a search would tell which words the withheld cases have.
         filter.search.clear();
-        user.is_unlimited = true;
+        user.supervised = Area::whole();
     }
     let mut page = lists::page(caller.store(), &user, &filter, CaseOrder::Newest, offset).await?;
     page.rows.retain_mut(|row| {
@@ -123,11 +123,7 @@ pub(crate) async fn count(caller: &Caller, CountRequest { filters }: CountReques
 }
 
 fn editor(caller: &Caller) -> Editor<'_> {
-    Editor {
-        domain: &caller.domain.id,
-        user: &caller.user.id,
-        may_share: caller.user.role >= Role::Supervisor,
-    }
+    Editor { domain: &caller.domain.id, user: &caller.user.id, may_share: caller.has(Right::Share) }
 }
 
 pub(crate) async fn views(caller: &Caller, _: Nothing) -> Result<Vec<CaseView>> {
@@ -149,6 +145,7 @@ pub(crate) async fn delete_view(caller: &Caller, Id { id }: Id) -> Result<Nothin
 
 pub(crate) async fn backlog(caller: &Caller, _: Nothing) -> Result<Backlog> {
     let mut queues = backlog::by_queue(caller.store(), &caller.domain.id).await?;
-    queues.retain(|row| caller.supervises(&row.queue));
+    let area = caller.area(Right::ViewLive);
+    queues.retain(|row| area.has_queue(&row.queue));
     Ok(Backlog { queues })
 }

@@ -1,8 +1,8 @@
 //! The endpoints for cases: lists and views, one case, changes, and the settings behind them.
 
-pub(super) mod changes;
-pub(super) mod detail;
-pub(super) mod lists;
+pub(crate) mod changes;
+pub(crate) mod detail;
+pub(crate) mod lists;
 pub(super) mod settings;
 pub(super) mod take;
 

@@ -16,7 +16,8 @@ use messages::cases::actions;
 use messages::cases::lists::{self, CaseFilter, CaseRow};
 use messages::cases::row::Case;
 use messages::conversations::conversation::{Conversation, Stage};
-use messages::staff::users::Role;
+use messages::organisation::area::Area;
+use messages::reporting::live::current;
 use messages::{CaseId, ConversationId, wording};
 use serde_json::json;
 
@@ -44,6 +45,8 @@ answers! {
         capacity: i64,
         /// Whether no further conversation can be offered.
         is_full: bool,
+        /// The time since which the agent has had its status.
+        status_since: Option<i64>,
     }
 }
 
@@ -98,7 +101,7 @@ async fn move_to_inbox(caller: &Caller, conversation: &Conversation) -> Result {
 
 async fn assign(caller: &Caller, conversation: &Conversation, epoch: u64) -> Result {
     let request = json!({ "agent": caller.agent(), "epoch": epoch, "conversation": conversation.routing });
-    caller.cluster(Role::Agent)?.command(&caller.domain.id, "AgentDesk/Assign", request).await
+    caller.agent_cluster()?.command(&caller.domain.id, "AgentDesk/Assign", request).await
 }
 
 /// Takes the first case of a list that is free. Without one, the id is empty.
@@ -108,8 +111,7 @@ pub(crate) async fn take_next(
 ) -> Result<Id<ConversationId>> {
     caller.require_agent()?;
     // A supervisor's lists have other queues too.
-    let user =
-        lists::Visibility { is_unlimited: false, supervised_queues: Vec::new(), ..visibility(caller).await? };
+    let user = lists::Visibility { supervised: Area::default(), ..visibility(caller).await? };
     let filter = CaseFilter { is_waiting: true, ..list.filter };
     let is_free = |CaseRow { case, latest, .. }: &&CaseRow| match latest.conversation.stage {
         Stage::Inbox => true,
@@ -133,5 +135,7 @@ pub(crate) async fn load(caller: &Caller, _: crate::api::Nothing) -> Result<Desk
         .await?
         .ok_or_else(|| Problem::unknown("agent"))?;
     let is_full = Rules::fetch(&cluster, &caller.domain.id).await?.load(&agent).is_full();
-    Ok(DeskLoad { is_full, load: agent.load, capacity: directory::agent(agent).capacity.unwrap_or_default() })
+    let status_since = current::presence_since(caller.store(), &agent.id).await?;
+    let (load, capacity) = (agent.load, directory::agent(agent).capacity.unwrap_or_default());
+    Ok(DeskLoad { load, capacity, is_full, status_since })
 }

@@ -11,6 +11,7 @@ use messages::cases::lists::{self, CaseFilter, CaseOrder, Visibility};
 use messages::cases::policies;
 use messages::customers::companies::{self, Company};
 use messages::customers::contacts::browse::{self, ListedContact};
+use messages::organisation::area::Area;
 use messages::{ContactId, Tx};
 use std::collections::HashMap;
 
@@ -23,13 +24,13 @@ requests! {
     }
 
     pub(crate) struct SaveCompany {
-        company: Company,
+        pub(crate) company: Company,
     }
 
     pub(crate) struct SetCompany {
-        id: ContactId,
+        pub(crate) id: ContactId,
         /// Empty for none.
-        company: String,
+        pub(crate) company: String,
     }
 
     pub(crate) struct BrowseContacts {
@@ -112,7 +113,7 @@ pub(crate) async fn set_for_contact(
     let all = Visibility {
         account: account.clone(),
         domain: caller.domain.id.clone(),
-        is_unlimited: true,
+        supervised: Area::whole(),
         ..Visibility::default()
     };
     let filter = CaseFilter { contact: root, ..CaseFilter::default() };

@@ -111,7 +111,7 @@ pub(crate) async fn search(caller: &Caller, request: Search) -> Result<Vec<Found
 pub(crate) async fn get(caller: &Caller, Id { id }: Id<ContactId>) -> Result<Card> {
     let (store, contact) = (caller.store(), caller.contact(&id).await?);
     let reach = caller.reach(&contact.id).await?;
-    let is_held = caller.supervises_all() || reach.holds();
+    let is_held = caller.sees_all_contacts() || reach.holds();
     let mut company = None;
     if stored_companies::exist(store, &contact.account).await? {
         company =
@@ -128,17 +128,17 @@ pub(crate) async fn get(caller: &Caller, Id { id }: Id<ContactId>) -> Result<Car
 }
 
 async fn held(caller: &Caller, root: &ContactId, reach: &ContactAccess) -> Result<Held> {
-    let sees_all = caller.supervises_all();
+    let (sees_all, manages_all) = (caller.sees_all_contacts(), caller.manages_all_contacts());
     let family = contacts::family(caller.store(), root).await?;
     let open = if sees_all { family.clone() } else { reach.open_contacts() };
     let merged = family.into_iter().filter(|contact| contact.id != *root);
     Ok(Held {
         properties: contacts::properties(caller.store(), &open)?,
         merged: merged
-            .map(|contact| Merged { may_split: sees_all || reach.may_split(&contact.id), contact })
+            .map(|contact| Merged { may_split: manages_all || reach.may_split(&contact.id), contact })
             .collect(),
         former: former(caller, root, reach).await?,
-        may_change: sees_all || reach.may_change(),
+        may_change: manages_all || reach.may_change(),
     })
 }
 
@@ -168,14 +168,25 @@ pub(crate) async fn create(caller: &Caller, request: NewContact) -> Result<Id<Co
             addresses.push(Address::read(kind, text, &caller.domain.settings.country)?);
         }
     }
-    let identity = Identity { name: limits::required("name", &request.name)?, addresses: Vec::new() };
     let mut tx = caller.store().begin().await?;
-    let id = contacts::resolve(&mut tx, &caller.user.account, &identity).await?;
-    for address in &addresses {
-        contacts::attach(&mut tx, &id, address, caller.authority()).await?;
-    }
+    let id = add(caller, &mut tx, &request.name, &addresses).await?;
     tx.commit().await?;
     Ok(Id { id })
+}
+
+/// Creates a contact. An address that another contact has is refused.
+pub(crate) async fn add(
+    caller: &Caller,
+    tx: &mut Tx,
+    name: &str,
+    addresses: &[Address],
+) -> Result<ContactId> {
+    let identity = Identity { name: limits::required("name", name)?, addresses: Vec::new() };
+    let id = contacts::resolve(tx, &caller.user.account, &identity).await?;
+    for address in addresses {
+        contacts::attach(tx, &id, address, caller.authority()).await?;
+    }
+    Ok(id)
 }
 
 /// Starts a change of the contact `id`.
@@ -185,7 +196,7 @@ pub(crate) async fn change(caller: &Caller, id: &ContactId) -> Result<Tx> {
 
 async fn begin(caller: &Caller, id: &ContactId, allows: impl Fn(&ContactAccess) -> bool) -> Result<Tx> {
     let root = caller.contact(id).await?;
-    if !caller.supervises_all() && !allows(&caller.reach(&root.id).await?) {
+    if !caller.manages_all_contacts() && !allows(&caller.reach(&root.id).await?) {
         return Err(Problem::forbidden(wording!(
             "contact_not_held",
             "you can change a contact while you own a conversation that it began"

@@ -13,9 +13,9 @@ use messages::{ContactId, ConversationId, Tx, wording};
 
 requests! {
     pub(crate) struct TagRequest {
-        conversation: ConversationId,
-        add: Vec<String>,
-        remove: Vec<String>,
+        pub(crate) conversation: ConversationId,
+        pub(crate) add: Vec<String>,
+        pub(crate) remove: Vec<String>,
     }
 
     pub(crate) struct SnoozeRequest {
@@ -46,7 +46,7 @@ requests! {
 /// Starts an action of a conversation's owner or supervisor.
 async fn begin(caller: &Caller, id: &ConversationId) -> Result<Tx> {
     let conversation = find(caller, id).await?;
-    if !caller.supervises(&conversation.queue) && !caller.is(&conversation.owner) {
+    if !caller.supervises(&conversation) && !caller.is(&conversation.owner) {
         return Err(
             refusals::not_owner(cluster_config::name(caller.store(), &conversation.owner).await?).into()
         );

@@ -11,7 +11,7 @@ use messages::conversations::conversation::{self, Conversation, Origin};
 use messages::conversations::{agent_actions, mentions, threads};
 use messages::delivery::email_replies::{self, EmailReply};
 use messages::lists::conversation_lists::{self, Filter, Page, Scope, Summary};
-use messages::staff::users::Role;
+use messages::organisation::rights::Right;
 use messages::touchpoints::touchpoint_configs;
 use messages::touchpoints::touchpoint_configs::TouchpointConfig;
 use messages::{ConversationId, transact, wording};
@@ -58,6 +58,12 @@ answers! {
     }
 }
 
+impl StaffMessage {
+    pub(crate) fn note(conversation: ConversationId, id: String, text: String) -> Self {
+        Self { conversation, id, text, note: true, ..Self::default() }
+    }
+}
+
 /// Hides the text of a conversation that the caller does not own, where the preview is disabled.
 pub(crate) fn hide_preview(caller: &Caller, summary: &mut Summary) {
     if !caller.domain.settings.preview {
@@ -96,7 +102,8 @@ pub(crate) async fn own_history(caller: &Caller, request: ListRequest) -> Result
 
 /// The length of the caller's history. It has its own endpoint, because counting may take longer than reading a page.
 pub(crate) async fn total(caller: &Caller, ListRequest { filter }: ListRequest) -> Result<HistoryTotal> {
-    let filter = if caller.user.role == Role::Agent { own(caller, filter)? } else { caller.confine(filter) };
+    let filter =
+        if caller.has(Right::ViewConversations) { caller.confine(filter) } else { own(caller, filter)? };
     let count =
         conversation_lists::count_up_to(caller.store(), Scope::Ended(&caller.domain.id), &filter, TOTAL_MAX)
             .await?;
@@ -114,7 +121,7 @@ pub(crate) async fn find(caller: &Caller, id: &ConversationId) -> Result<Convers
 
 /// The last owner may finish a note after the wrap-up's time has run out.
 async fn check_may_note(caller: &Caller, conversation: &Conversation) -> Result {
-    if caller.supervises(&conversation.queue) || caller.is(&conversation.agent) {
+    if caller.supervises(conversation) || caller.is(&conversation.agent) {
         return Ok(());
     }
     if mentions::names(caller.store(), conversation, &caller.user.id).await?

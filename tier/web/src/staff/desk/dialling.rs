@@ -8,8 +8,9 @@ use crate::staff::{Caller, done};
 use crate::{Problem, Result};
 use messages::conversations::conversation::{self, Stage};
 use messages::lists::conversation_lists::Summary;
+use messages::organisation::rights::Right;
 use messages::staff::phones::{self, Phone};
-use messages::staff::users::{self, Role};
+use messages::staff::users;
 use messages::voice::calls::{self, Call, End, Outcome, Outgoing, StartedCall};
 use messages::{ContactId, ConversationId};
 
@@ -126,8 +127,9 @@ pub(crate) async fn get(caller: &Caller, request: AboutCall) -> Result<Call> {
 pub(crate) async fn save_phone(caller: &Caller, request: SavePhone) -> Result<SavedPhone> {
     let user = if request.user.is_empty() { &caller.user.id } else { &request.user };
     if *user != caller.user.id {
-        caller.require(Role::Administrator)?;
-        users::get(caller.store(), &caller.user.account, user).await?;
+        caller.require(Right::ManagePeople)?;
+        let other = users::get(caller.store(), &caller.user.account, user).await?;
+        caller.check_may_manage(&caller.organisation().await?, &other)?;
     }
     let phone = Phone::read(&request.phone, &caller.domain.settings.country)?;
     let mut tx = caller.store().begin().await?;

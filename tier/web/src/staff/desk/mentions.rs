@@ -1,13 +1,14 @@
 //! The endpoints for mentions, and the colleagues that a note can name.
 
 use crate::api::{Nothing, answers, requests};
-use crate::staff::auth::access;
+use crate::staff::auth::access::READING_RIGHTS;
 use crate::staff::{Caller, done};
 use crate::{Problem, Result};
 use messages::ConversationId;
 use messages::base::limits;
 use messages::conversations::mentions::{self, Mention};
 use messages::lists::conversation_lists::{self, Summary};
+use messages::organisation::permissions::Organisation;
 use messages::staff::users::{self, User};
 
 const COLLEAGUES_MAX: usize = 20;
@@ -35,14 +36,17 @@ answers! {
     }
 }
 
-fn is_colleague(caller: &Caller, user: &User) -> bool {
-    user.id != caller.user.id && !user.disabled && access::has_domain(user, &caller.domain)
+fn is_colleague(caller: &Caller, organisation: &Organisation, user: &User) -> bool {
+    let grants = organisation.grants(user);
+    let reads = READING_RIGHTS.iter().any(|right| grants.has(*right, &caller.domain.id));
+    user.id != caller.user.id && !user.disabled && reads
 }
 
 pub(crate) async fn colleagues(caller: &Caller, request: ColleagueSearch) -> Result<Vec<Colleague>> {
     let query = limits::name("search", &request.query)?;
     let all = users::list(caller.store(), &caller.user.account).await?.into_iter();
-    let others = all.filter(|user| is_colleague(caller, user));
+    let organisation = caller.organisation().await?;
+    let others = all.filter(|user| is_colleague(caller, &organisation, user));
     let found = others.filter(|user| mentions::is_named(user, &query)).take(COLLEAGUES_MAX);
     Ok(found.map(|user| Colleague { id: user.id, name: user.name }).collect())
 }
@@ -51,7 +55,11 @@ pub(crate) async fn colleagues(caller: &Caller, request: ColleagueSearch) -> Res
 pub(crate) async fn check(caller: &Caller, ids: &[String]) -> Result {
     limits::count("mentions", ids.len(), mentions::USERS_MAX)?;
     for id in ids {
-        if !is_colleague(caller, &users::get(caller.store(), &caller.user.account, id).await?) {
+        if !is_colleague(
+            caller,
+            &caller.organisation().await?,
+            &users::get(caller.store(), &caller.user.account, id).await?,
+        ) {
             return Err(Problem::unknown("user"));
         }
     }

@@ -52,7 +52,7 @@ pub(crate) async fn change_customer(caller: &Caller, request: ChangeCustomer) ->
 /// Starts a change that is for the conversation's owner, or for a supervisor of all queues.
 async fn begin_as_owner(caller: &Caller, id: &ConversationId) -> Result<Tx> {
     let conversation = caller.readable(id).await?.conversation;
-    if !caller.supervises_all() && !caller.is(&conversation.owner) {
+    if !caller.manages_all_contacts() && !caller.is(&conversation.owner) {
         return Err(Problem::forbidden(wording!(
             "contact_not_held",
             "you can change a contact while you own a conversation that it began"

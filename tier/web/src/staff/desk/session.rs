@@ -12,7 +12,6 @@ use messages::lists::conversation_lists::Summary;
 use messages::lists::desk_summaries::{self, Work};
 use messages::new_id;
 use messages::staff::desk_locks::{self, Holder};
-use messages::staff::users::Role;
 use messages::voice::calls;
 use serde_json::json;
 use tokio::time::Instant;
@@ -73,7 +72,7 @@ impl Desk {
             socket: new_id(),
         };
         if desk_locks::claim(caller.store(), &caller.user, &claim.window, &claim.socket, force).await? {
-            let client = caller.cluster(Role::Agent)?.client;
+            let client = caller.agent_cluster()?.client;
             let session = Session::open(client, claim.agent.clone(), Some(claim.clone()));
             return Ok(Self::Here { session, claim: Box::new(claim) });
         }

@@ -19,7 +19,6 @@ use messages::base::signals::Topic;
 use messages::conversations::agent_actions;
 use messages::lists::desk_summaries::Work;
 use messages::staff::phones;
-use messages::staff::users::Role;
 use messages::{ConversationId, Patience, transact};
 use serde::{Deserialize, Serialize};
 use std::time::Duration;
@@ -158,7 +157,7 @@ async fn serve(mut socket: Socket, caller: Result<Caller>) {
 }
 
 fn follow_directory(caller: &Caller) -> StaggeredSignal {
-    let pace = if caller.user.role == Role::Administrator { OWN_DIRECTORIES } else { DIRECTORIES };
+    let pace = if directory::changes_directory(caller) { OWN_DIRECTORIES } else { DIRECTORIES };
     StaggeredSignal::new(caller.store().subscribe(Topic::Directory(&caller.domain.id)), pace)
 }
 
@@ -303,7 +302,9 @@ impl Window {
     async fn renew_rights(&mut self) -> Result {
         self.settings_changes = Some(self.caller.store().settings_changes());
         let renewed = self.caller.reload().await?;
-        if renewed.agent() != self.caller.agent() || renewed.user.role != self.caller.user.role {
+        if renewed.agent() != self.caller.agent()
+            || renewed.permissions.areas() != self.caller.permissions.areas()
+        {
             return Err(Problem::unavailable("the user's rights have changed"));
         }
         self.caller = renewed;

@@ -34,6 +34,8 @@ answers! {
         /// The time from which the reply window runs.
         customer_at: Option<i64>,
         is_opted_out: bool,
+        /// Whether the user may change it, whoever has it.
+        is_supervised: bool,
         /// The reasons why no reply, or no file, can be sent to this customer's address.
         refusal: Option<Cause>,
         file_refusal: Option<Cause>,
@@ -158,6 +160,7 @@ impl Watch {
             file_refusal: refusals.files,
             details: summary.details.clone(),
             continued_by: follow_ups(store, &summary.conversation).await?,
+            is_supervised: caller.supervises(&summary.conversation),
             summary,
             messages,
             changed: changed.messages,

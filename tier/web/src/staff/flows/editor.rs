@@ -113,7 +113,7 @@ pub(crate) async fn list(caller: &Caller, _: Nothing) -> Result<Vec<FlowRow>> {
 }
 
 async fn all_names(caller: &Caller) -> Result<Names> {
-    let skills = directory::skills(&caller.cluster(caller.user.role)?, &caller.domain.id).await?;
+    let skills = directory::skills(&caller.admin_cluster(), &caller.domain.id).await?;
     Ok(Names::of(caller.store(), &caller.domain.id, skills).await?)
 }
 
@@ -222,7 +222,9 @@ pub(crate) async fn run(caller: &Caller, Id { id }: Id<ConversationId>) -> Resul
 }
 
 pub(crate) async fn leave(caller: &Caller, Id { id }: Id<ConversationId>) -> Result<Nothing> {
-    caller.readable(&id).await?;
+    if !caller.supervises(&caller.readable(&id).await?.conversation) {
+        return Err(crate::staff::auth::access::outside_area());
+    }
     let mut tx = caller.store().begin().await?;
     runs::interrupt(&mut tx, &id, &caller.user.name).await?;
     done(tx).await

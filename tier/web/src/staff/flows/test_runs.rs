@@ -3,12 +3,14 @@
 use crate::api::{Id, answers, requests};
 use crate::flows::{Answer, Requester, bot_turns};
 use crate::staff::Caller;
+use crate::staff::auth::caller::missing_right;
 use crate::{Result, http};
 use flows::Flow;
 use flows::replay::{self, End};
 use flows::run::{Input, Outcome};
 use flows::test_cases::{self, Case, Mismatch, TestRun};
 use messages::ConversationId;
+use messages::organisation::rights::Right;
 use messages::self_service::flows as stored;
 use messages::self_service::runs::{self, EndedRun};
 use std::sync::Arc;
@@ -86,6 +88,10 @@ pub(crate) async fn try_case(
 }
 
 pub(crate) async fn replay(caller: &Caller, Id { id }: Id) -> Result<FlowReplay> {
+    // Its examples quote customers.
+    if !caller.has_everywhere(Right::ViewConversations) {
+        return Err(missing_right(Right::ViewConversations));
+    }
     let (store, domain) = (caller.store(), &caller.domain.id);
     let draft = stored::get(store, domain, &id).await?.draft.0;
     let compiled = Arc::new(stored::compile(store, domain, draft, Vec::new()).await?);

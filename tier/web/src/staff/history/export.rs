@@ -3,6 +3,7 @@
 use crate::http::{Request, download, no_such_endpoint};
 use crate::imports::{self, export};
 use crate::staff::Caller;
+use crate::staff::auth::access::READING_RIGHTS;
 use crate::{Problem, Result};
 use axum::body::Body;
 use axum::extract::Path;
@@ -13,7 +14,7 @@ use messages::Store;
 use messages::content::message::{self, Author, File, Kind, Message, View};
 use messages::conversations::threads::{self, Thread};
 use messages::lists::conversation_lists::{self, Filter, Scope, Summary};
-use messages::staff::users::Role;
+use messages::organisation::rights::Right;
 use reports::exports::times::{self, Times};
 
 pub(crate) async fn download(Path(what): Path<String>, request: Request) -> Result<Response> {
@@ -42,7 +43,8 @@ async fn respond(request: &Request, caller: &Caller, what: &str) -> Result<Respo
     let table =
         |parts| download::attachment(&format!("{what}.csv"), "text/csv; charset=utf-8", with_head("", parts));
     if let Some(kind) = imports::Kind::from_word(what) {
-        let cluster = caller.cluster(Role::Administrator)?;
+        caller.require(kind.right())?;
+        let cluster = caller.admin_cluster();
         return Ok(table(export::all(kind, &store, &cluster, &caller.domain).await?));
     }
     if let Some(kind) = what.strip_prefix("sample-").and_then(imports::Kind::from_word) {
@@ -52,15 +54,16 @@ async fn respond(request: &Request, caller: &Caller, what: &str) -> Result<Respo
         return super::set_aside::download(request, caller).await;
     }
     if what == "history" {
-        caller.require(Role::Supervisor)?;
+        caller.require(Right::ExportConversations)?;
         let filter = serde_json::from_str(&request.query("filter"))
             .map_err(|error| Problem::invalid(format!("filter: {error}")))?;
         return Ok(download::attachment(
             "history.csv",
             "text/csv; charset=utf-8",
-            history(store, caller.domain.id.clone(), caller.confine(filter)),
+            history(store, caller.domain.id.clone(), caller.confine_to(Right::ExportConversations, filter)),
         ));
     }
+    caller.require_any(&READING_RIGHTS)?;
     let id = request.query("conversation").into();
     let summary = caller.readable(&id).await?;
     let thread = threads::get(&store, &summary.conversation.thread).await?;

@@ -1,14 +1,15 @@
 //! The endpoints for the incoming messages that were set aside.
 
+use crate::Result;
 use crate::api::{Id, Nothing, answers};
 use crate::http::{self, Client, Request};
 use crate::staff::settings::audit;
 use crate::staff::{Caller, done};
-use crate::{Problem, Result};
 use axum::response::Response;
+use messages::ConversationId;
 use messages::delivery::ingest;
 use messages::delivery::set_aside::{self, Filter, Listed, Opened, PAGE};
-use messages::{ConversationId, wording};
+use messages::organisation::rights::Right;
 
 answers! {
     pub(crate) struct SetAsidePage {
@@ -25,41 +26,25 @@ answers! {
     }
 }
 
-/// These messages are in no queue, so a supervisor who is limited to some queues may not see them.
-fn check_access(caller: &Caller) -> Result {
-    if caller.supervises_all() {
-        return Ok(());
-    }
-    Err(Problem::forbidden(wording!(
-        "set_aside_forbidden",
-        "only administrators and supervisors of all queues can see the messages that were set aside"
-    )))
-}
-
 pub(crate) async fn list(caller: &Caller, filter: Filter) -> Result<SetAsidePage> {
-    check_access(caller)?;
     let rows = set_aside::page(caller.store(), &caller.domain, &filter).await?;
     let next = rows.get(PAGE - 1).map(|last| last.id.clone());
     Ok(SetAsidePage { rows, next })
 }
 
 pub(crate) async fn count(caller: &Caller, _: Nothing) -> Result<SetAsideCount> {
-    check_access(caller)?;
     Ok(SetAsideCount { count: set_aside::count(caller.store(), &caller.domain.id).await? })
 }
 
 pub(crate) async fn open(caller: &Caller, Id { id }: Id) -> Result<Opened> {
-    check_access(caller)?;
     Ok(set_aside::open(caller.store(), &caller.domain.id, &id).await?)
 }
 
 pub(crate) async fn release(caller: &Caller, Id { id }: Id) -> Result<ReleasedMessage> {
-    check_access(caller)?;
     Ok(ReleasedMessage { conversation: ingest::release(caller.store(), &caller.domain.id, &id).await? })
 }
 
 pub(crate) async fn delete(caller: &Caller, Id { id }: Id) -> Result<Nothing> {
-    check_access(caller)?;
     let mut tx = caller.store().begin().await?;
     set_aside::delete(&mut tx, &caller.domain.id, &id).await?;
     done(tx).await
@@ -67,7 +52,7 @@ pub(crate) async fn delete(caller: &Caller, Id { id }: Id) -> Result<Nothing> {
 
 /// Downloads the file at the query's `position`, or without one the original e-mail.
 pub(crate) async fn download(request: &Request, caller: &Caller) -> Result<Response> {
-    check_access(caller)?;
+    caller.require(Right::ManageSetAside)?;
     let id = request.query("id");
     let position = request.query("position").parse().ok();
     let answer = async {

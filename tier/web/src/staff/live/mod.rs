@@ -12,6 +12,8 @@ use messages::accounts::cluster_config::{self, Kind, Resource};
 use messages::accounts::domains;
 use messages::base::jobs::failures;
 use messages::lists::conversation_lists::{self, Page, Scope};
+use messages::organisation::area::Area;
+use messages::organisation::rights::{Level, Right};
 use messages::reporting::legacy_live::{self, Figures, Load};
 use messages::reporting::live::layouts::{self, Layout};
 use messages::{DAY_MS, leases};
@@ -36,19 +38,32 @@ answers! {
     }
 }
 
+/// Agents need all colleagues for transfers, and so do those who change settings. Others get those of their areas.
 pub(super) async fn agents(caller: &Caller, _: Nothing) -> Result<Vec<Resource>> {
-    Ok(cluster_config::list(caller.store(), &caller.domain.id, Kind::Agent).await?)
+    let mut agents = cluster_config::list(caller.store(), &caller.domain.id, Kind::Agent).await?;
+    let held: Vec<Right> = caller.permissions.areas().into_keys().collect();
+    if !held.iter().any(|right| *right == Right::UseDesk || right.level() > Level::Limited) {
+        let limited = held.into_iter().filter(|right| right.level() == Level::Limited);
+        let areas: Vec<Area> = limited.map(|right| caller.area(right)).collect();
+        agents.retain(|agent| {
+            areas.iter().any(|area| area.has_member(&agent.id) || area.has_any_queue(&agent.queues))
+        });
+    }
+    Ok(agents)
 }
 
 pub(super) async fn overview(caller: &Caller, request: ListRequest) -> Result<Overview> {
     let (store, domain) = (caller.store(), &caller.domain.id);
     let mut load = legacy_live::load(store, domain).await?;
-    load.retain(|row| caller.supervises(&row.queue));
+    let area = caller.area(Right::ViewLive);
+    load.retain(|row| area.has_queue(&row.queue));
+    let mut held = legacy_live::held(store, domain).await?;
+    held.retain(|(agent, _)| area.teams.is_empty() || area.has_member(agent));
     Ok(Overview {
         conversations: conversation_lists::page(store, Scope::Live(domain), &caller.confine(request.filter))
             .await?,
         load,
-        held: legacy_live::held(store, domain).await?,
+        held,
         lag_ms: leases::lag(store, domains::EVENTS, Some(domain)).await?,
         delayed: failures::late(store, domain).await?,
     })
@@ -57,7 +72,8 @@ pub(super) async fn overview(caller: &Caller, request: ListRequest) -> Result<Ov
 pub(super) async fn figures(caller: &Caller, period: Period) -> Result<Vec<Figures>> {
     let since = period.since.max(caller.store().now() - 2 * DAY_MS);
     let mut figures = legacy_live::since(caller.store(), &caller.domain.id, since).await?;
-    figures.retain(|row| caller.supervises(&row.queue));
+    let area = caller.area(Right::ViewLive);
+    figures.retain(|row| area.has_queue(&row.queue));
     Ok(figures)
 }
 

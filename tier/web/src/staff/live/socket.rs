@@ -4,7 +4,7 @@
 
 use crate::http::Request;
 use crate::http::socket::{self, Socket, SocketEvent};
-use crate::live::{Changes, Period, Rights, Selection, ViewerFilter, Watch};
+use crate::live::{Changes, Period, Selection, ViewerFilter, Watch};
 use crate::staff::Caller;
 use crate::{Problem, Result};
 use axum::response::Response;
@@ -12,7 +12,7 @@ use futures::FutureExt;
 use messages::base::limits;
 use messages::base::signals::Topic;
 use messages::lists::conversation_lists::Filter;
-use messages::staff::users::Role;
+use messages::organisation::rights::Right;
 use serde::{Deserialize, Serialize};
 use tokio::sync::Semaphore;
 
@@ -54,7 +54,7 @@ enum ServerMessage {
 pub(crate) async fn open(request: Request) -> Result<Response> {
     // Refused within the socket: a page cannot read the status of a failed upgrade.
     let caller = Caller::of(&request).await;
-    let caller = caller.and_then(|caller| caller.require(Role::Supervisor).map(|()| caller));
+    let caller = caller.and_then(|caller| caller.require(Right::ViewLive).map(|()| caller));
     let mut slots = Vec::new();
     if let Ok(Caller { tier, user, .. }) = &caller {
         let limits = tier.config.limits;
@@ -67,7 +67,14 @@ pub(crate) async fn open(request: Request) -> Result<Response> {
 
 async fn serve(mut socket: Socket, caller: Result<Caller>) {
     let mut viewer = match caller {
-        Ok(caller) => Viewer { socket, caller, watch: None, tag: 0, shown: ViewerFilter::default() },
+        Ok(caller) => Viewer {
+            socket,
+            caller,
+            watch: None,
+            tag: 0,
+            settings_changes: None,
+            shown: ViewerFilter::default(),
+        },
         Err(problem) => return socket.close(Err(problem)).await,
     };
     let outcome = viewer.run().await;
@@ -80,6 +87,8 @@ struct Viewer {
     /// From the first selection on.
     watch: Option<Watch>,
     tag: i64,
+    /// The store's count of changed settings when the rights were last read.
+    settings_changes: Option<u64>,
     /// What the page currently shows.
     shown: ViewerFilter,
 }
@@ -98,9 +107,10 @@ impl Viewer {
     }
 
     async fn review(&mut self) -> Result {
+        self.settings_changes = Some(self.caller.store().settings_changes());
         let renewed = self.caller.reload().await?;
-        renewed.require(Role::Supervisor)?;
-        if renewed.user.queues != self.caller.user.queues {
+        renewed.require(Right::ViewLive)?;
+        if renewed.permissions != self.caller.permissions {
             return Err(Problem::unavailable("the user's rights have changed"));
         }
         Ok(())
@@ -129,7 +139,13 @@ impl Viewer {
     }
 
     async fn show(&mut self, viewer_filter: ViewerFilter) -> Result {
-        let changes = viewer_filter.since(&self.shown, Rights(&self.caller.user.queues));
+        // A change of a role or of a team's members has no signal for each user.
+        if self.settings_changes != Some(self.caller.store().settings_changes()) {
+            self.review().await?;
+        }
+        let (area, readable) =
+            (self.caller.area(Right::ViewLive), self.caller.area(Right::ViewConversations));
+        let changes = viewer_filter.since(&self.shown, &area, &readable);
         self.shown = viewer_filter;
         self.socket.send(ServerMessage::Changes { tag: self.tag, changes }).await
     }

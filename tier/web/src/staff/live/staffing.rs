@@ -8,7 +8,7 @@ use crate::staff::people::person::editor;
 use crate::{Problem, Result};
 use access::token;
 use messages::base::limits;
-use messages::wording;
+use messages::organisation::rights::Right;
 use proto::v1;
 use std::collections::BTreeSet;
 
@@ -65,10 +65,11 @@ async fn change_queues(
 ) -> Result<Nothing> {
     limits::count("queues", queues.len(), QUEUES_MAX)?;
     queues.iter().chain([agent]).try_for_each(|id| caller.check_id(id))?;
-    if !queues.iter().all(|queue| caller.supervises(queue)) {
-        return Err(Problem::forbidden(wording!("outside_queues", "this is outside your queues")));
+    let area = caller.area(Right::ManageAgents);
+    if !queues.iter().all(|queue| area.has_queue(queue)) {
+        return Err(crate::staff::auth::access::outside_area());
     }
-    caller.check_supervised(agent).await?;
+    caller.check_within(Right::ManageAgents, agent).await?;
     let cluster = caller.tier.cluster.acting(Actor {
         role: token::Role::Administrator,
         name: caller.user.email.clone(),

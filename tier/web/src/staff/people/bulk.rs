@@ -1,24 +1,20 @@
 //! The endpoints that change many people at once. One person's refusal does not stop the others, and a repeat changes
 //! nothing.
 
-use super::person::{UserOrAgent, editor};
+use super::person::UserOrAgent;
 use super::users::{self as user_calls, Extras};
 use crate::api::{answers, requests};
-use crate::cluster::domain_of;
-use crate::people::{PeopleEditor, SavedDesk};
 use crate::problem::Refusal;
 use crate::staff::Caller;
 use crate::{Problem, Result};
-use futures::future::join_all;
 use messages::base::limits;
-use messages::staff::users::{Role, User};
+use messages::organisation::assignments::{ASSIGNMENTS_MAX, Assignment};
+use messages::staff::users::{self, Role, User};
 use messages::wording;
 use std::collections::BTreeSet;
 
 /// People of one request.
-const PEOPLE_MAX: usize = 50;
-/// The queues that an agent can be in.
-const QUEUES_MAX: usize = 64;
+pub(super) const PEOPLE_MAX: usize = 50;
 
 requests! {
     pub(crate) struct SomePeople {
@@ -26,9 +22,15 @@ requests! {
         people: BTreeSet<String>,
     }
 
-    pub(crate) struct PeopleAndQueues {
+    pub(crate) struct PeopleAndTeam {
+        pub(crate) people: BTreeSet<String>,
+        /// Empty for none.
+        pub(crate) team: String,
+    }
+
+    pub(crate) struct PeopleAndAssignment {
         people: BTreeSet<String>,
-        queues: BTreeSet<String>,
+        assignment: Assignment,
     }
 
     pub(crate) struct PeopleAndRole {
@@ -38,7 +40,7 @@ requests! {
 }
 
 answers! {
-    /// A person whom a change has left out.
+    /// A person or a queue that a change has left out.
     pub(crate) struct LeftOut {
         name: String,
         refusal: Refusal,
@@ -46,8 +48,8 @@ answers! {
 }
 
 impl LeftOut {
-    fn new(user_or_agent: &UserOrAgent, problem: &Problem) -> Self {
-        Self { name: user_or_agent.name().to_owned(), refusal: problem.refusal() }
+    pub(super) fn new(name: &str, problem: &Problem) -> Self {
+        Self { name: name.to_owned(), refusal: problem.refusal() }
     }
 }
 
@@ -64,73 +66,46 @@ pub(crate) fn has_no_sign_in() -> Problem {
     Problem::wrong(wording!("no_sign_in", "this agent has no sign-in: give it an e-mail address first"))
 }
 
-#[derive(Clone, Copy, PartialEq)]
-enum Membership {
-    Join,
-    Leave,
+pub(crate) async fn set_role(caller: &Caller, request: PeopleAndRole) -> Result<Vec<LeftOut>> {
+    change_users(caller, &request.people, |user| user.set_role(request.role)).await
 }
 
-/// Those without a desk get one.
-pub(crate) async fn join(caller: &Caller, request: PeopleAndQueues) -> Result<Vec<LeftOut>> {
-    change_queues(caller, request, Membership::Join).await
+pub(crate) async fn add_role(caller: &Caller, request: PeopleAndAssignment) -> Result<Vec<LeftOut>> {
+    let assignment = caller.grantable(request.assignment).await?;
+    let add = |user: &mut User| {
+        if !user.assignments.contains(&assignment) {
+            user.assignments.0.push(assignment.clone());
+        }
+    };
+    change_users(caller, &request.people, add).await
 }
 
-pub(crate) async fn leave(caller: &Caller, request: PeopleAndQueues) -> Result<Vec<LeftOut>> {
-    change_queues(caller, request, Membership::Leave).await
+/// Takes a further role away for any scope, unless a group gives it.
+pub(crate) async fn remove_role(caller: &Caller, request: PeopleAndAssignment) -> Result<Vec<LeftOut>> {
+    let stays = |held: &Assignment| held.is_from_group || held.role != request.assignment.role;
+    change_users(caller, &request.people, |user| user.assignments.0.retain(stays)).await
 }
 
-async fn change_queues(caller: &Caller, request: PeopleAndQueues, way: Membership) -> Result<Vec<LeftOut>> {
-    limits::count("queues", request.queues.len(), QUEUES_MAX)?;
-    request.queues.iter().try_for_each(|queue| caller.check_id(queue))?;
-    let mut people = look_up(caller, &request.people, PEOPLE_MAX).await?;
-    if way == Membership::Leave {
-        people.retain(|user_or_agent| domain_of(user_or_agent.agent()) == caller.domain.id);
-    }
-    let cluster = caller.cluster(Role::Administrator)?;
-    let editor = editor(caller, &cluster);
-    let mut changes = Vec::new();
-    for user_or_agent in &people {
-        changes.push(change_desk(caller, &editor, user_or_agent, &request.queues, way));
-    }
-    let outcomes = join_all(changes).await;
+/// A team gives its members no right, so this does not need their rights.
+pub(crate) async fn set_team(caller: &Caller, request: PeopleAndTeam) -> Result<Vec<LeftOut>> {
+    user_calls::check_move(caller, &caller.organisation().await?, &User::default(), &request.team)?;
     let mut left_out = Vec::new();
-    for (user_or_agent, outcome) in people.iter().zip(outcomes) {
-        match outcome {
-            Ok(saved) => editor.await_desk(&saved).await?,
-            Err(problem) => left_out.push(LeftOut::new(user_or_agent, &problem)),
+    for user_or_agent in look_up(caller, &request.people, PEOPLE_MAX).await? {
+        if let Err(problem) = move_to_team(caller, &user_or_agent, &request.team).await {
+            left_out.push(LeftOut::new(user_or_agent.name(), &problem));
         }
     }
     Ok(left_out)
 }
 
-async fn change_desk(
-    caller: &Caller,
-    editor: &PeopleEditor<'_>,
-    user_or_agent: &UserOrAgent,
-    queues: &BTreeSet<String>,
-    way: Membership,
-) -> Result<SavedDesk> {
-    let saved = editor.save_desk(user_or_agent.agent(), user_or_agent.name(), |desk| match way {
-        Membership::Leave => desk.queues.retain(|queue| !queues.contains(queue)),
-        Membership::Join => {
-            let new: Vec<String> =
-                queues.iter().filter(|queue| !desk.queues.contains(queue)).cloned().collect();
-            desk.queues.extend(new);
-        }
-    });
-    let saved = saved.await?;
-    if let UserOrAgent::User(user) = user_or_agent
-        && user.agent != saved.agent
-    {
-        let user =
-            user_calls::within_account(caller, User { agent: saved.agent.clone(), ..user.clone() }).await?;
-        user_calls::store(caller, &user, Extras::default()).await?;
-    }
-    Ok(saved)
-}
-
-pub(crate) async fn set_role(caller: &Caller, request: PeopleAndRole) -> Result<Vec<LeftOut>> {
-    change_users(caller, &request.people, |user| user.set_role(request.role)).await
+async fn move_to_team(caller: &Caller, user_or_agent: &UserOrAgent, team: &str) -> Result {
+    let UserOrAgent::User(user) = user_or_agent else { return Err(has_no_sign_in()) };
+    let organisation = caller.organisation().await?;
+    let mut tx = caller.store().begin().await?;
+    let user = users::lock(&tx, &user.account, &user.id).await?;
+    user_calls::check_move(caller, &organisation, &user, team)?;
+    users::save(&mut tx, &User { team: team.to_owned(), ..user }).await?;
+    Ok(tx.commit().await?)
 }
 
 pub(crate) async fn disable(caller: &Caller, request: SomePeople) -> Result<Vec<LeftOut>> {
@@ -149,7 +124,7 @@ async fn change_users(
     let mut left_out = Vec::new();
     for user_or_agent in look_up(caller, ids, PEOPLE_MAX).await? {
         if let Err(problem) = change_user(caller, &user_or_agent, &change).await {
-            left_out.push(LeftOut::new(&user_or_agent, &problem));
+            left_out.push(LeftOut::new(user_or_agent.name(), &problem));
         }
     }
     Ok(left_out)
@@ -166,6 +141,7 @@ async fn change_user(
     if user == *former {
         return Ok(());
     }
+    limits::count("roles", user.assignments.len(), ASSIGNMENTS_MAX)?;
     // "Select all" must not lock the administrator out.
     if user.id == caller.user.id {
         return Err(Problem::wrong(wording!("own_user", "this is you: change yourself in your own form")));

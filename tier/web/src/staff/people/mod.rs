@@ -1,6 +1,8 @@
 //! The endpoints of the People screen, and of imports.
 
 pub(crate) mod bulk;
+pub(crate) mod bulk_desks;
+pub(crate) mod bulk_queues;
 pub(crate) mod imports;
 pub(crate) mod person;
 pub(crate) mod users;

@@ -7,12 +7,15 @@ use crate::cluster::{Cluster, domain_of};
 use crate::people::{Desk, PeopleEditor};
 use crate::staff::Caller;
 use messages::accounts::cluster_config;
-use messages::staff::oidc_subjects;
+use messages::organisation::assignments::Assignment;
+use messages::organisation::rights::Right;
+use messages::sql::Json;
 use messages::staff::people::list::{self, Filter, Person};
 use messages::staff::people::onboarding::{self, FirstSteps};
 use messages::staff::people::{self, Language};
 use messages::staff::phones::{self, Phone};
-use messages::staff::users::{self, Role, User};
+use messages::staff::users::{self, User};
+use messages::staff::{oidc_subjects, second_factor};
 
 /// Rows of a page.
 const PAGE: usize = 50;
@@ -26,18 +29,22 @@ requests! {
 
     pub(crate) struct SavePerson {
         /// Absent: the agent stays without a user. Its `agent` is not read.
-        user: Option<User>,
+        pub(crate) user: Option<User>,
+        /// The user's further roles, without those that groups give. Absent: they stay.
+        pub(crate) assignments: Option<Vec<Assignment>>,
+        /// Empty: none; absent: it stays.
+        pub(crate) team: Option<String>,
         /// The agent that had no user so far; optional.
-        agent: String,
+        pub(crate) agent: String,
         /// Absent: the person has no desk in this domain, and a previous one is deleted.
-        desk: Option<Desk>,
+        pub(crate) desk: Option<Desk>,
         /// Empty: a new user has none, and that of another stays.
-        password: String,
-        language: Option<Language>,
+        pub(crate) password: String,
+        pub(crate) language: Option<Language>,
         /// The user's extension or number. Empty: none; absent: it stays.
-        phone: Option<String>,
+        pub(crate) phone: Option<String>,
         /// Unbinds the user from the identity provider.
-        reset_sso: bool,
+        pub(crate) reset_sso: bool,
     }
 
     pub(crate) struct AddQueues {
@@ -60,13 +67,17 @@ answers! {
         email: String,
     }
 
+    #[derive(Default)]
     pub(crate) struct PersonDetails {
-        user: Option<User>,
-        desk: Option<Desk>,
-        language: Option<Language>,
-        phone: String,
+        pub(crate) user: Option<User>,
+        pub(crate) desk: Option<Desk>,
+        pub(crate) language: Option<Language>,
+        pub(crate) phone: String,
         /// Whether the user is bound to a person at the identity provider.
         sso: bool,
+        pub(crate) has_second_factor: bool,
+        /// Whether the caller may change this person.
+        may_change: bool,
     }
 
     pub(crate) struct AddedQueues {
@@ -88,7 +99,10 @@ pub(crate) enum UserOrAgent {
 impl UserOrAgent {
     pub(crate) async fn of(caller: &Caller, id: &str) -> Result<Self> {
         if !id.starts_with("agent_") {
-            return Ok(Self::User(users::get(caller.store(), &caller.user.account, id).await?));
+            let user = users::get(caller.store(), &caller.user.account, id).await?;
+            let is_known = caller.permissions.grants().has_for_account(Right::ManagePeople)
+                || caller.organisation().await?.has_domain(&user, &caller.domain.id);
+            return if is_known { Ok(Self::User(user)) } else { Err(crate::Problem::unknown("user")) };
         }
         caller.check_id(id)?;
         let agent = cluster_config::get(caller.store(), id).await?;
@@ -118,8 +132,14 @@ pub(crate) async fn first_steps(caller: &Caller, _: Nothing) -> Result<FirstStep
     Ok(onboarding::of(caller.store(), &caller.domain.id).await?)
 }
 
+/// The people that a filter admits, of those whom the caller may see.
+pub(crate) async fn find(caller: &Caller, filter: Filter) -> Result<Vec<Person>> {
+    let filter = Filter { within: Some(caller.people_area()), ..filter };
+    Ok(list::find(caller.store(), &caller.domain, &filter).await?)
+}
+
 pub(crate) async fn list(caller: &Caller, request: ListPeople) -> Result<PeoplePage> {
-    let people = list::find(caller.store(), &caller.domain, &request.filter).await?;
+    let people = find(caller, request.filter).await?;
     let total = people.len();
     let page = request.page.min(total.saturating_sub(1) / PAGE);
     Ok(PeoplePage { rows: people.into_iter().skip(page * PAGE).take(PAGE).collect(), total, page })
@@ -127,40 +147,52 @@ pub(crate) async fn list(caller: &Caller, request: ListPeople) -> Result<PeopleP
 
 /// All that a filter admits, for choosers and for a selection beyond one page.
 pub(crate) async fn names(caller: &Caller, filter: Filter) -> Result<Vec<PersonName>> {
-    let people = list::find(caller.store(), &caller.domain, &filter).await?;
+    let people = find(caller, filter).await?;
     Ok(people.into_iter().map(|Person { id, name, email, .. }| PersonName { id, name, email }).collect())
 }
 
 pub(crate) async fn get(caller: &Caller, Id { id }: Id) -> Result<PersonDetails> {
-    let (user_or_agent, cluster) =
-        (UserOrAgent::of(caller, &id).await?, caller.cluster(Role::Administrator)?);
+    let (user_or_agent, cluster) = (UserOrAgent::of(caller, &id).await?, caller.admin_cluster());
     let is_here = domain_of(user_or_agent.agent()) == caller.domain.id;
     let desk = if is_here { editor(caller, &cluster).desk(user_or_agent.agent()).await? } else { None };
-    let UserOrAgent::User(user) = user_or_agent else {
-        return Ok(PersonDetails { user: None, desk, language: None, phone: String::new(), sso: false });
+    let user = if let UserOrAgent::User(user) = user_or_agent { Some(user) } else { None };
+    let area = caller.people_area();
+    let is_in_team = area.has_team(user.as_ref().map_or("", |user| &user.team));
+    if !is_in_team && !desk.as_ref().is_some_and(|desk| area.has_any_queue(&desk.queues)) {
+        return Err(crate::staff::auth::access::outside_area());
+    }
+    let manages_people = caller.has(Right::ManagePeople);
+    let Some(user) = user else {
+        return Ok(PersonDetails { desk, may_change: manages_people, ..PersonDetails::default() });
     };
+    let may_change = manages_people && caller.check_may_manage(&caller.organisation().await?, &user).is_ok();
+    let has_second_factor = second_factor::state(caller.store(), &user.id).await?.is_on;
     let language = people::profile(caller.store(), &user.id).await?.language();
     let sso = oidc_subjects::bound_users(caller.store(), &user.account).await?.contains(&user.id);
     let phone = phones::of_user(caller.store(), &user.id).await?.typed;
-    Ok(PersonDetails { user: Some(user), desk, language, phone, sso })
+    Ok(PersonDetails { user: Some(user), desk, language, phone, sso, has_second_factor, may_change })
 }
 
 /// Returns the person's id in the list.
 pub(crate) async fn save(caller: &Caller, request: SavePerson) -> Result<Id> {
-    let SavePerson { user, agent, desk, password, language, phone, reset_sso } = request;
+    let SavePerson { user, assignments, team, agent, desk, password, language, phone, reset_sso } = request;
     caller.check_id(&agent)?;
-    let cluster = caller.cluster(Role::Administrator)?;
+    let cluster = caller.admin_cluster();
     let editor = editor(caller, &cluster);
     let Some(user) = user else {
         return Ok(Id { id: set_desk(&editor, &agent, Some(desk.unwrap_or_default())).await? });
     };
 
     // All that can be refused comes before the cluster's part, which cannot be rolled back.
-    let agent = match user.id.as_str() {
-        "" => agent,
-        id => users::get(caller.store(), &caller.user.account, id).await?.agent,
+    let former = user_calls::former(caller, &user.id).await?;
+    let agent = if former.id.is_empty() { agent } else { former.agent.clone() };
+    let team = team.unwrap_or_else(|| former.team.clone());
+    let assignments = match assignments {
+        Some(given) => Json(caller.all_grantable(given, &former.assignments).await?),
+        None => former.assignments.clone(),
     };
-    let mut user = user_calls::within_account(caller, User { agent, ..user }).await?;
+    let mut user = user_calls::within_account(caller, User { agent, assignments, team, ..user }).await?;
+    user_calls::check_change(caller, &caller.organisation().await?, &former, &user)?;
     users::check(caller.store(), &user).await?;
     let phone = phone.map(|typed| Phone::read(&typed, &caller.domain.settings.country)).transpose()?;
     let password_hash = if password.is_empty() {
@@ -180,7 +212,7 @@ pub(crate) async fn save(caller: &Caller, request: SavePerson) -> Result<Id> {
 /// Deletes an agent. A user is never deleted, so that the audit log keeps its names.
 pub(crate) async fn delete(caller: &Caller, Id { id }: Id) -> Result<Nothing> {
     caller.check_id(&id)?;
-    let cluster = caller.cluster(Role::Administrator)?;
+    let cluster = caller.admin_cluster();
     editor(caller, &cluster).remove_desk(&id).await?;
     Ok(Nothing {})
 }
@@ -197,6 +229,6 @@ async fn set_desk(editor: &PeopleEditor<'_>, agent: &str, wanted: Option<Desk>) 
 }
 
 pub(crate) async fn add_queues(caller: &Caller, request: AddQueues) -> Result<AddedQueues> {
-    let cluster = caller.cluster(Role::Administrator)?;
+    let cluster = caller.admin_cluster();
     Ok(AddedQueues { added: editor(caller, &cluster).add_queues(&request.names).await? })
 }

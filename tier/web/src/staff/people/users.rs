@@ -7,10 +7,13 @@ use crate::staff::auth::sign_in;
 use crate::{Problem, Result};
 use messages::accounts::{audit, domains};
 use messages::base::limits;
+use messages::organisation::permissions::Organisation;
+use messages::organisation::rights::Right;
+use messages::sql::Json;
 use messages::staff::people::{self, Language};
 use messages::staff::phones::{self, Phone};
 use messages::staff::users::{self, User};
-use messages::staff::{oidc_subjects, sessions};
+use messages::staff::{oidc_subjects, second_factor, sessions};
 use messages::wording;
 use std::collections::HashSet;
 
@@ -49,12 +52,19 @@ answers! {
 pub(crate) async fn list(caller: &Caller, _: Nothing) -> Result<Vec<ListedUser>> {
     let (store, account) = (caller.store(), &caller.user.account);
     let bound: HashSet<String> = oidc_subjects::bound_users(store, account).await?.into_iter().collect();
-    let users = users::list(store, account).await?.into_iter();
-    Ok(users.map(|user| ListedUser { sso: bound.contains(&user.id), user }).collect())
+    let mut users = users::list(store, account).await?;
+    let own = caller.permissions.grants();
+    if !own.has_for_account(Right::ManagePeople) && !own.has_for_account(Right::ViewAuditLog) {
+        let organisation = caller.organisation().await?;
+        users.retain(|user| organisation.has_domain(user, &caller.domain.id));
+    }
+    Ok(users.into_iter().map(|user| ListedUser { sso: bound.contains(&user.id), user }).collect())
 }
 
 pub(crate) async fn save(caller: &Caller, request: SaveUser) -> Result<Id> {
-    let user = within_account(caller, request.user).await?;
+    let former = former(caller, &request.user.id).await?;
+    let user = User { assignments: former.assignments, team: former.team, ..request.user };
+    let user = within_account(caller, user).await?;
     let password_hash = match request.password.as_str() {
         "" if !user.id.is_empty() => None,
         password => Some(users::hash_password(&caller.user.account, password).await?),
@@ -63,6 +73,47 @@ pub(crate) async fn save(caller: &Caller, request: SaveUser) -> Result<Id> {
         store(caller, &user, Extras { password_hash, reset_sso: request.reset_sso, ..Extras::default() })
             .await?;
     Ok(Id { id })
+}
+
+/// The stored user that a request is about. For a new one, which has no id, it is empty.
+pub(crate) async fn former(caller: &Caller, id: &str) -> Result<User> {
+    if id.is_empty() {
+        return Ok(User::default());
+    }
+    Ok(users::get(caller.store(), &caller.user.account, id).await?)
+}
+
+/// Refuses a change that is beyond the caller's rights. `former` has no id if the user is new.
+pub(crate) fn check_change(
+    caller: &Caller,
+    organisation: &Organisation,
+    former: &User,
+    user: &User,
+) -> Result {
+    if !former.id.is_empty() {
+        caller.check_may_manage(organisation, former)?;
+    }
+    if user.team != former.team {
+        check_move(caller, organisation, former, &user.team)?;
+    }
+    caller.check_may_manage(organisation, user)
+}
+
+/// Refuses a move into a team, or with the empty id out of all, unless both teams are of the caller's domain.
+pub(crate) fn check_move(caller: &Caller, organisation: &Organisation, user: &User, team: &str) -> Result {
+    caller.check_may_arrange_teams(organisation)?;
+    let is_here =
+        |team: &str| team.is_empty() || organisation.domain_of_team(team) == Some(&caller.domain.id);
+    if !is_here(team) {
+        return Err(Problem::unknown("team"));
+    }
+    if !is_here(&user.team) {
+        return Err(Problem::wrong(wording!(
+            "team_elsewhere",
+            "this person is in a team of another workspace: remove them there first"
+        )));
+    }
+    Ok(())
 }
 
 /// A user from a request, with at least one domain. Domains and queues of other accounts are refused.
@@ -99,9 +150,21 @@ pub(crate) struct Extras {
     pub(crate) phone: Option<Phone>,
 }
 
+/// Only provisioning changes those, and it may have done so since the user was read.
+fn with_roles_from_groups(user: &User, stored: &User) -> User {
+    let by_hand = user.assignments.iter().filter(|assignment| !assignment.is_from_group);
+    let from_groups = stored.assignments.iter().filter(|assignment| assignment.is_from_group);
+    User { assignments: Json(by_hand.chain(from_groups).cloned().collect()), ..user.clone() }
+}
+
 /// Stores a user, ends the sessions that the change outdates, and returns the id.
 pub(crate) async fn store(caller: &Caller, user: &User, extras: Extras) -> Result<String> {
+    let organisation = caller.organisation().await?;
     let mut tx = caller.store().begin().await?;
+    let former =
+        if user.id.is_empty() { User::default() } else { users::lock(&tx, &user.account, &user.id).await? };
+    let user = &with_roles_from_groups(user, &former);
+    check_change(caller, &organisation, &former, user)?;
     let id = users::save(&mut tx, user).await?;
     if let Some(hash) = &extras.password_hash {
         users::set_password(&tx, &id, hash).await?;
@@ -128,7 +191,7 @@ pub(crate) async fn store(caller: &Caller, user: &User, extras: Extras) -> Resul
 }
 
 /// The user is out in any case: if the cluster is unavailable, the conversations return after the grace time.
-async fn hand_back(caller: &Caller, user: &User) {
+pub(crate) async fn hand_back(caller: &Caller, user: &User) {
     if !user.agent.is_empty()
         && let Err(problem) = crate::staff::desk::session::log_out(caller, &user.agent).await
     {
@@ -136,8 +199,23 @@ async fn hand_back(caller: &Caller, user: &User) {
     }
 }
 
+async fn manageable(caller: &Caller, id: &str) -> Result<User> {
+    let user = users::get(caller.store(), &caller.user.account, id).await?;
+    caller.check_may_manage(&caller.organisation().await?, &user)?;
+    Ok(user)
+}
+
+/// For a user who has lost the app and the recovery codes. The user's sessions end, as the phone may have had one.
+pub(crate) async fn reset_second_factor(caller: &Caller, request: Id) -> Result<Nothing> {
+    let user = manageable(caller, &request.id).await?;
+    let mut tx = caller.store().begin().await?;
+    second_factor::remove(&tx, &user.id).await?;
+    sessions::end_others(&mut tx, &user.id, &caller.session).await?;
+    crate::staff::done(tx).await
+}
+
 pub(crate) async fn sign_out(caller: &Caller, request: Id) -> Result<Nothing> {
-    let user = users::get(caller.store(), &caller.user.account, &request.id).await?;
+    let user = manageable(caller, &request.id).await?;
     let mut tx = caller.store().begin().await?;
     sessions::end_others(&mut tx, &user.id, "").await?;
     tx.commit().await?;

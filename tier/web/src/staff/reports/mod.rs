@@ -10,7 +10,7 @@ use crate::problem::Refusal;
 use crate::{Problem, Result};
 use futures::{StreamExt, TryStreamExt, stream};
 use messages::base::limits;
-use messages::staff::users::Role;
+use messages::organisation::rights::Right;
 use messages::wording;
 use reports::library::{Reader, Report, Scope, ShownReport, TILES_MAX, View, defaults, saved};
 use reports::rows::{self, List, Page, RowQuery};
@@ -92,10 +92,13 @@ answers! {
 
 impl Caller {
     pub(super) fn reader(&self) -> Reader<'_> {
-        Reader { user: &self.user, domain: &self.domain }
+        Reader { user: &self.user, domain: &self.domain, permissions: &self.permissions }
     }
 
     pub(super) fn check_may_list_rows(&self) -> Result {
+        if self.reader().scope() != Scope::Own && !self.reader().may_list_rows() {
+            return Err(super::auth::caller::missing_right(Right::ViewConversations));
+        }
         self.reader().may_list_rows().then_some(()).ok_or_else(|| {
             Problem::forbidden(wording!(
                 "no_own_history",
@@ -106,12 +109,12 @@ impl Caller {
 }
 
 fn for_page(caller: &Caller, saved: saved::Saved) -> SavedReport {
-    SavedReport { may_change: saved.may_be_changed_by(&caller.user), saved }
+    SavedReport { may_change: saved.may_be_changed_by(caller.reader().author()), saved }
 }
 
 pub(super) async fn library(caller: &Caller, request: LibraryRequest) -> Result<ReportLibrary> {
     let (store, reader) = (caller.store(), caller.reader());
-    let mut saved = saved::list(store, &caller.domain.id, &caller.user).await?;
+    let mut saved = saved::list(store, &caller.domain.id, caller.reader().author()).await?;
     saved.retain(|saved| reader.may_open(&saved.draft.definition.content));
     Ok(ReportLibrary {
         dictionary: reports::dictionary(request.language),
@@ -119,7 +122,7 @@ pub(super) async fn library(caller: &Caller, request: LibraryRequest) -> Result<
         saved: saved.into_iter().map(|saved| for_page(caller, saved)).collect(),
         schedules: schedules::list(caller, Nothing {}).await?,
         scope: reader.scope(),
-        may_share: caller.user.role >= Role::Supervisor,
+        may_share: caller.has(Right::Share),
         may_list_rows: reader.may_list_rows(),
         sends_mail: caller.tier.config.smtp.is_some(),
         history: history::note(store, &caller.domain.id).await?,
@@ -164,13 +167,13 @@ pub(super) async fn list_rows(caller: &Caller, request: ReportRowsRequest) -> Re
 
 pub(super) async fn save(caller: &Caller, draft: saved::Draft) -> Result<SavedReport> {
     let tx = caller.store().begin().await?;
-    let saved = saved::save(&tx, &caller.domain.id, &caller.user, draft).await?;
+    let saved = saved::save(&tx, &caller.domain.id, caller.reader().author(), draft).await?;
     tx.commit().await?;
     Ok(for_page(caller, saved))
 }
 
 pub(super) async fn delete(caller: &Caller, Id { id }: Id) -> Result<Nothing> {
     let tx = caller.store().begin().await?;
-    saved::delete(&tx, &caller.domain.id, &caller.user, &id).await?;
+    saved::delete(&tx, &caller.domain.id, caller.reader().author(), &id).await?;
     super::done(tx).await
 }

@@ -7,6 +7,7 @@ use crate::staff::Caller;
 use crate::staff::settings::audit;
 use axum::response::Response;
 use messages::base::limits;
+use messages::organisation::rights::Right;
 use reports::exports::Listing;
 use reports::file_formats::{Format, Reader, Separator, Style};
 use reports::rows::{List, RowQuery};
@@ -38,6 +39,7 @@ impl Wanted {
 
 pub(crate) async fn download(request: Request) -> Result<Response> {
     let caller = Caller::of(&request).await?;
+    caller.require_any(&[Right::ViewOwnReports, Right::ViewReports])?;
     let wanted: Result<Wanted> = Input::parse(request.query("request").as_bytes()).and_then(Input::read);
     let subject = format!("{}{}", caller.domain.id, wanted.as_ref().map(Wanted::subject).unwrap_or_default());
     let send = async { file(&caller, wanted?, style(&request)?, &request.query("title")).await };

@@ -2,8 +2,11 @@
 
 use crate::Result;
 use crate::api::{Id, Nothing, requests};
+use crate::staff::auth::caller::missing_right;
 use crate::staff::{Caller, done};
-use reports::api_keys::{self, Key, NewKey, Settings};
+use messages::organisation::area::Area;
+use messages::organisation::rights::Right;
+use reports::api_keys::{self, Access, Key, NewKey, Settings};
 
 requests! {
     pub(crate) struct ReportingKeyChange {
@@ -13,11 +16,23 @@ requests! {
     }
 }
 
+/// Refuses a key that would read more than the caller can.
+fn check_may_grant(caller: &Caller, settings: &Settings) -> Result {
+    let wanted =
+        Area { is_whole: settings.queues.is_empty(), queues: settings.queues.clone(), ..Area::default() };
+    let of_customers = (settings.access == Access::Customers).then_some(Right::ViewConversations);
+    let mut needed = [Right::ViewReports].into_iter().chain(of_customers);
+    needed
+        .find(|right| !caller.area(*right).includes(&wanted))
+        .map_or(Ok(()), |right| Err(missing_right(right)))
+}
+
 pub(crate) async fn list(caller: &Caller, _: Nothing) -> Result<Vec<Key>> {
     Ok(api_keys::list(caller.store(), &caller.domain.id).await?)
 }
 
 pub(crate) async fn create(caller: &Caller, settings: Settings) -> Result<NewKey> {
+    check_may_grant(caller, &settings)?;
     let tx = caller.store().begin().await?;
     let made = api_keys::create(&tx, &caller.domain.id, settings).await?;
     tx.commit().await?;
@@ -25,6 +40,7 @@ pub(crate) async fn create(caller: &Caller, settings: Settings) -> Result<NewKey
 }
 
 pub(crate) async fn change(caller: &Caller, request: ReportingKeyChange) -> Result<Nothing> {
+    check_may_grant(caller, &request.settings)?;
     let tx = caller.store().begin().await?;
     api_keys::change(&tx, &caller.domain.id, &request.id, request.settings).await?;
     done(tx).await

@@ -5,7 +5,8 @@ use crate::background::report_mails::{self, may_receive};
 use crate::http::Rate;
 use crate::staff::{Caller, done};
 use crate::{Problem, Result};
-use messages::staff::users::{self, Role};
+use messages::organisation::rights::Right;
+use messages::staff::users;
 use messages::{Db, wording};
 use reports::Language;
 use reports::schedules::{self, Draft, Mailing, Schedule, ScheduleSettings};
@@ -44,19 +45,20 @@ async fn with_mailings(db: &Db, schedule: Schedule) -> Result<ReportSchedule> {
 /// A schedule of the caller's. Administrators have all, since they answer for what leaves the company.
 async fn managed(db: &Db, caller: &Caller, id: &str) -> Result<Schedule> {
     let schedule = schedules::get(db, &caller.domain.id, id).await?;
-    let is_managed = schedule.owner == caller.user.id || caller.user.role == Role::Administrator;
+    let is_managed = schedule.owner == caller.user.id || caller.has(Right::ManageReports);
     is_managed.then_some(schedule).ok_or_else(|| Problem::unknown("mail schedule"))
 }
 
 /// The users whom the caller can choose.
 pub(in crate::staff) async fn recipients(caller: &Caller) -> Result<Vec<ReportRecipient>> {
     let users = users::list(caller.store(), &caller.user.account).await?.into_iter();
-    let eligible = users.filter(|user| may_receive(caller.reader(), user));
+    let organisation = caller.organisation().await?;
+    let eligible = users.filter(|user| may_receive(caller.reader(), &organisation, user));
     Ok(eligible.map(|user| ReportRecipient { id: user.id, name: user.name, email: user.email }).collect())
 }
 
 pub(in crate::staff) async fn list(caller: &Caller, _: Nothing) -> Result<Vec<ReportSchedule>> {
-    let owner = (caller.user.role < Role::Administrator).then_some(caller.user.id.as_str());
+    let owner = (!caller.has(Right::ManageReports)).then_some(caller.user.id.as_str());
     let listed = schedules::list(caller.store(), &caller.domain.id, owner).await?;
     let mut mailings = schedules::mailings(caller.store(), &listed).await?;
     let for_page = |schedule: Schedule| ReportSchedule {
@@ -81,22 +83,23 @@ pub(in crate::staff) async fn save(caller: &Caller, mut draft: Draft) -> Result<
 
 /// Refuses recipients whom the caller cannot choose. Disabled users are dropped: no page lists them for removal.
 async fn check_recipients(caller: &Caller, plan: &mut ScheduleSettings) -> Result {
-    if !plan.addresses.is_empty() && caller.user.role < Role::Administrator {
+    if !plan.addresses.is_empty() && !caller.has(Right::ManageReports) {
         return Err(Problem::forbidden(wording!(
             "addresses_need_administrator",
             "only an administrator e-mails reports to other addresses: choose users"
         )));
     }
-    if caller.user.role == Role::Agent && plan.users.iter().any(|id| *id != caller.user.id) {
+    if !caller.has(Right::Share) && plan.users.iter().any(|id| *id != caller.user.id) {
         return Err(Problem::forbidden(wording!(
             "report_only_to_self",
-            "agents e-mail reports only to themselves: remove the other recipients"
+            "you have no right to share reports: remove the other recipients"
         )));
     }
     let users = users::list(caller.store(), &caller.user.account).await?;
+    let organisation = caller.organisation().await?;
     for id in std::mem::take(&mut plan.users) {
         let user = users.iter().find(|user| user.id == id).ok_or_else(|| Problem::unknown("user"))?;
-        if may_receive(caller.reader(), user) {
+        if may_receive(caller.reader(), &organisation, user) {
             plan.users.push(id);
         } else if !user.disabled {
             let name = &user.name;

@@ -61,7 +61,7 @@ impl From<StoredRule> for OfferedRule {
 }
 
 async fn may_run_rules(caller: &Caller, conversation: &Conversation) -> Result<bool> {
-    Ok(caller.supervises(&conversation.queue)
+    Ok(caller.supervises(conversation)
         || caller.is(&conversation.owner)
         || caller.may_act_through_case(conversation).await?)
 }

@@ -13,7 +13,7 @@ const CONNECT_MS: u64 = 30_000;
 /// in it: that service's desks may lack the second step, and would miss every offer.
 pub(crate) async fn provide(caller: &Caller, touchpoint_config: &TouchpointConfig) -> Result {
     let channel = directory::routed_as(touchpoint_config.channel);
-    let (cluster, domain) = (caller.cluster(caller.user.role)?, &caller.domain.id);
+    let (cluster, domain) = (caller.admin_cluster(), &caller.domain.id);
     let request = &v1::GetDomainRequest { domain: domain.clone() };
     let get = |node| async move { AdminClient::new(node).get_domain(request.clone()).await };
     let mut handling = cluster.client.call(domain, get).await?.handling.unwrap_or_default();

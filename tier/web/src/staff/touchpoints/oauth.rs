@@ -12,7 +12,7 @@ use messages::accounts::domains;
 use messages::automations::connections::{self, Connection};
 use messages::base::signals::Topic;
 use messages::encryption;
-use messages::staff::users::Role;
+use messages::organisation::rights::Right;
 use messages::touchpoints::credentials;
 use messages::touchpoints::health::{self, Kind};
 use messages::touchpoints::touchpoint_configs::{self, TouchpointConfig};
@@ -57,7 +57,7 @@ struct Account {
 
 pub(crate) async fn step(Path(step): Path<String>, request: Request) -> Result<Response> {
     let caller = Caller::of(&request).await?;
-    caller.require(Role::Administrator)?;
+    caller.require(Right::ManageTouchpoints)?;
     let origin = request
         .own_origin()
         .ok_or_else(|| Problem::invalid("the pages' address is not known: give --web-url"))?;

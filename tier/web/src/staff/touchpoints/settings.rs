@@ -133,7 +133,7 @@ pub(crate) async fn list(caller: &Caller, _: Nothing) -> Result<Vec<TouchpointVi
 
 pub(crate) async fn save(caller: &Caller, change: Change) -> Result<TouchpointView> {
     caller.check_id(&change.touchpoint)?;
-    let found = directory::fetch(&caller.cluster(caller.user.role)?, &change.touchpoint).await?;
+    let found = directory::fetch(&caller.admin_cluster(), &change.touchpoint).await?;
     if found.is_none_or(|found| found.kind != Kind::Touchpoint) {
         return Err(Problem::unknown("touchpoint"));
     }

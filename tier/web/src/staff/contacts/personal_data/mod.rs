@@ -14,13 +14,13 @@ use messages::ContactId;
 use messages::base::limits;
 use messages::customers::contacts::related::{self, RELATED_MAX, RelatedContacts};
 use messages::maintenance::erasure;
-use messages::staff::users::Role;
+use messages::organisation::rights::Right;
 
 requests! {
     pub(crate) struct ContactsOfPerson {
-        id: ContactId,
+        pub(crate) id: ContactId,
         /// Other contacts that are the same person.
-        also: Vec<ContactId>,
+        pub(crate) also: Vec<ContactId>,
     }
 }
 
@@ -72,7 +72,7 @@ pub(crate) async fn download(caller: &Caller, request: &Request) -> Result<Respo
 }
 
 async fn export(caller: &Caller, person: &ContactsOfPerson) -> Result<Response> {
-    caller.require(Role::Administrator)?;
+    caller.require(Right::ManageCustomerData)?;
     let roots = person.roots(caller).await?;
     let turn = ExportPermit::take(&caller.tier, &caller.user.account, &caller.user.id).await?;
     let store = caller.store().clone();
