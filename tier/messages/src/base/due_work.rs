@@ -24,11 +24,13 @@ pub struct DueWork {
     pub has_recalculations: bool,
     /// Whether a conversation of an earlier release has no case yet.
     pub lacks_cases: bool,
+    /// Whether group mappings are to be applied to a user.
+    pub has_mappings: bool,
 }
 
 words! {
     /// The table in which work falls due.
-    pub enum Source { Job = "job", Lease = "lease", Run = "run", Snooze = "snooze", Words = "words", CaseTimer = "case_timer", Recalculation = "recalculation", Backfill = "backfill" }
+    pub enum Source { Job = "job", Lease = "lease", Run = "run", Snooze = "snooze", Words = "words", CaseTimer = "case_timer", Recalculation = "recalculation", Backfill = "backfill", Mapping = "mapping" }
 }
 
 record! {
@@ -48,6 +50,7 @@ fn sql() -> String {
         UNION ALL SELECT 'lease', kind, MIN(leased_until) FROM lease GROUP BY kind
         UNION ALL SELECT 'snooze', '', MIN(snoozed_until) FROM conversation WHERE snoozed_until IS NOT NULL
         UNION ALL SELECT 'case_timer', '', MIN(timer_at) FROM support_case WHERE timer_at IS NOT NULL
+        UNION ALL SELECT 'mapping', '', MIN(due_at) FROM mapping_due
         UNION ALL SELECT 'recalculation', '', 0 WHERE EXISTS (SELECT 1 FROM mark WHERE name LIKE 'recalculate deadlines %')
         UNION ALL SELECT 'backfill', '', 0 WHERE (SELECT MIN(id) FROM conversation WHERE case_id = '' AND case_id <> id) IS NOT NULL
         UNION ALL SELECT 'words', '', 0 WHERE (SELECT MAX(id) FROM conversation WHERE is_indexed = 0) IS NOT NULL
@@ -72,6 +75,7 @@ pub async fn read(db: &Db) -> Result<DueWork> {
             Source::CaseTimer => due.has_case_timers = is_due,
             Source::Recalculation => due.has_recalculations = true,
             Source::Backfill => due.lacks_cases = true,
+            Source::Mapping => due.has_mappings = is_due,
         }
     }
     Ok(due)

@@ -60,6 +60,7 @@ pub(crate) fn start(tier: &Arc<Tier>) {
     repeat(tier, "case timers", Duration::from_secs(1), fire_case_timers);
     repeat(tier, "deadlines", Duration::from_secs(1), recalculate_deadlines);
     repeat(tier, "earlier cases", Duration::from_secs(1), backfill_cases);
+    repeat(tier, "group mappings", due::LOOK_EVERY, apply_group_mappings);
     repeat(tier, "time-outs", Duration::from_secs(5), time_out);
     repeat(tier, "thresholds", Duration::from_secs(2), watch_thresholds);
     repeat(tier, "words", Duration::from_secs(2), index_words);
@@ -129,6 +130,13 @@ async fn recalculate_deadlines(tier: Arc<Tier>) -> Result {
 
 async fn backfill_cases(tier: Arc<Tier>) -> Result {
     while tier.due.has(|due| due.lacks_cases) && cases::backfill::advance(&tier.store).await? {
+        tier.load.yield_to_conversations().await;
+    }
+    Ok(())
+}
+
+async fn apply_group_mappings(tier: Arc<Tier>) -> Result {
+    while tier.due.has(|due| due.has_mappings) && crate::people::provisioning::apply_due(&tier).await? {
         tier.load.yield_to_conversations().await;
     }
     Ok(())

@@ -6,9 +6,11 @@
 mod desks;
 pub(crate) mod mails;
 mod members;
+pub(crate) mod provisioning;
+mod provisioning_desks;
 mod queues;
 
-pub(crate) use desks::{Desk, SavedDesk};
+pub(crate) use desks::{Desk, SavedDesk, Skill};
 pub(crate) use members::Member;
 
 use crate::Result;

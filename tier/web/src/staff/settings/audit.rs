@@ -10,6 +10,7 @@ use messages::base::limits;
 use messages::cases::actions::Update;
 use messages::cases::state::State;
 use messages::lists::conversation_lists;
+use messages::organisation::provisioning::mappings;
 use messages::staff::users::User;
 use serde::Deserialize;
 use serde_json::Value;
@@ -18,6 +19,8 @@ use std::collections::BTreeMap;
 /// Reads, drafts, and the daily work of a desk. Any other endpoint is recorded, so a new one cannot be forgotten.
 const EXEMPT: &str = "agents templates users entrances audit failures live live/figures me/sessions \
     conversations/claim me/signature connectors entrances/health entrances/log entrances/profile templates/approved \
+    teams roles api-keys sign-in-rule me/second-factor me/second-factor/start \
+    provisioning provisioning/status provisioning/groups \
     first-steps people people/names people/get imports/preview imports/apply \
     rules rules/check rules/recent rules/log rules/firing rules/zendesk-names conversations/automations \
     bots bots/get bots/ask bots/unanswered \
@@ -40,6 +43,24 @@ const OWN_SUBJECTS: &[(&str, &str)] = &[
     ("people/", "/role"),
     ("people/", "/queues"),
     ("people/", "/people"),
+    ("people/", "/team"),
+    ("people/", "/assignment/role"),
+    ("people/", "/assignment/ids"),
+    ("teams/save", "/team/name"),
+    ("teams/save", "/team/leads"),
+    ("roles/save", "/role/name"),
+    ("roles/save", "/role/rights"),
+    ("api-keys/create", "/name"),
+    ("api-keys/create", "/assignment/role"),
+    ("api-keys/create", "/assignment/ids"),
+    ("sign-in-rule/save", "/rule"),
+    ("provisioning/save-mapping", "/mapping/group_name"),
+    ("provisioning/save-mapping", "/mapping/assignment/role"),
+    ("provisioning/save-mapping", "/mapping/assignment/ids"),
+    ("provisioning/save-mapping", "/mapping/team"),
+    ("provisioning/save-mapping", "/mapping/queues"),
+    ("provisioning/save-claim", "/claim"),
+    ("queues/change", "/queues"),
     ("contacts/erase", "/also"),
     ("cases/link", "/other"),
     ("cases/update", "/update/owner"),
@@ -124,6 +145,8 @@ pub(crate) async fn subject(caller: &Caller, name: &str, input: &Input) -> Resul
     for (_, field) in OWN_SUBJECTS.iter().filter(|(calls, _)| name.starts_with(calls)) {
         parts.extend(texts_at(input, field));
     }
+    let assignments = input.0["assignments"].as_array().filter(|_| name == "people/save");
+    parts.extend(assignments.into_iter().flatten().filter_map(|one| one["role"].as_str()).take(LISTED_MAX));
     if name.starts_with("rules/") {
         parts.extend(input.0["is_enabled"].as_bool().map(|is_on| if is_on { "rule on" } else { "rule off" }));
     }
@@ -136,6 +159,12 @@ pub(crate) async fn subject(caller: &Caller, name: &str, input: &Input) -> Resul
     if name.ends_with("/delete") {
         let ids = texts_at(input, "/id").into_iter().collect();
         parts.extend(audit::names(caller.store(), &caller.user.account, ids).await?.into_values());
+    }
+    if name == "provisioning/delete-mapping" {
+        let id = input.0["id"].as_str().unwrap_or_default();
+        parts.extend(
+            mappings::get(caller.store(), &caller.domain.id, id).await.ok().map(|one| one.group_name),
+        );
     }
     Ok(Some(parts.join(SEPARATOR)))
 }

@@ -1,6 +1,9 @@
 //! An identity provider's claims about a person, in the shapes that different providers use.
 
+use messages::base::limits::NAME_MAX;
 use serde::Deserialize;
+use serde_json::{Map, Value};
+use std::collections::BTreeSet;
 
 /// The claims of an id token, apart from those that its verification reads.
 #[derive(Deserialize)]
@@ -22,6 +25,16 @@ pub(super) struct Person {
     email_verified: Option<Flag>,
     /// Entra ID's substitute: the owner of the address's domain is verified.
     xms_edov: Option<Flag>,
+    /// Each account chooses the claim that lists groups.
+    #[serde(flatten)]
+    others: Map<String, Value>,
+}
+
+/// What a document says about a person's groups.
+pub(super) enum Groups {
+    Listed(BTreeSet<String>),
+    /// Entra ID leaves the claim out if there are too many, and says so in `_claim_names`.
+    TooMany,
 }
 
 /// An e-mail address, and whether the same document calls it verified.
@@ -37,6 +50,18 @@ impl Person {
         let stated = [&self.email_verified, &self.xms_edov].into_iter().flatten().map(Flag::is_set);
         let is_verified = stated.reduce(|one, other| one && other).or(unstated)?;
         Some(Email { address, is_verified })
+    }
+
+    /// The groups in a claim, which is a list or one text. `None` if the document does not mention the claim.
+    pub(super) fn groups(&self, claim: &str) -> Option<Groups> {
+        let listed = match self.others.get(claim) {
+            Some(Value::Array(listed)) => listed.as_slice(),
+            Some(single @ Value::String(_)) => std::slice::from_ref(single),
+            _ => return self.others.get("_claim_names")?.get(claim).map(|_| Groups::TooMany),
+        };
+        let names = listed.iter().filter_map(Value::as_str);
+        let usable = names.filter(|name| (1..=NAME_MAX).contains(&name.chars().count()));
+        Some(Groups::Listed(usable.map(str::to_owned).collect()))
     }
 }
 

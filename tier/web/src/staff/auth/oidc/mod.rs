@@ -8,12 +8,15 @@ mod provider;
 
 pub use provider::Oidc;
 
+use self::claims::Groups;
 use self::provider::{Flow, Grant};
 use super::sign_in::{self, Way};
 use crate::http::{Request, no_such_endpoint};
-use crate::{Problem, Result};
+use crate::people::provisioning;
+use crate::{Problem, Result, Tier};
 use axum::extract::Path;
 use axum::response::{AppendHeaders, IntoResponse, Redirect, Response};
+use messages::organisation::provisioning::claims as group_claims;
 use messages::staff::oidc_subjects;
 use messages::staff::users::{self, User};
 use messages::{Store, encryption};
@@ -63,8 +66,24 @@ async fn finish(oidc: &Oidc, request: &Request) -> Result<Response> {
         Some(user) => user,
         None => recognise(oidc, request, &grant).await?,
     };
+    apply_groups(oidc, &request.tier, &grant, &user).await?;
     let session = sign_in::start_session(request, store.begin().await?, &user, Way::Sso).await?;
     Ok((AppendHeaders([session, request.set_secret(COOKIE, "", 0)]), back("done")).into_response())
+}
+
+/// Gives the user what the groups in the account's claim are mapped to.
+async fn apply_groups(oidc: &Oidc, tier: &Tier, grant: &Grant, user: &User) -> Result {
+    let claim = group_claims::name(&tier.store, &user.account).await?;
+    if claim.is_empty() || user.disabled {
+        return Ok(());
+    }
+    match oidc.groups(grant, &claim).await? {
+        Groups::Listed(groups) => provisioning::apply_claimed(tier, user, &groups).await,
+        Groups::TooMany => {
+            tracing::warn!(user = user.id, "the provider lists no groups for a person who is in too many");
+            Ok(())
+        }
+    }
 }
 
 /// The user of a person who signs in for the first time. An enabled user is bound to that person from now on.

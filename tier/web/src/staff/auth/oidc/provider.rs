@@ -1,6 +1,6 @@
 //! The requests to an identity provider, and the checks of its responses.
 
-use super::claims::{Email, IdToken, Person};
+use super::claims::{Email, Groups, IdToken, Person};
 use super::require;
 use crate::config::ClientAuth;
 use crate::{Problem, Result};
@@ -11,6 +11,7 @@ use form_urlencoded::{Serializer, byte_serialize};
 use messages::encryption;
 use serde::Deserialize;
 use serde::de::DeserializeOwned;
+use std::collections::BTreeSet;
 use std::fmt::Display;
 use std::path::Path;
 use std::sync::Arc;
@@ -200,6 +201,15 @@ impl Oidc {
         email.ok_or_else(|| {
             Problem::unauthenticated("the provider gives no e-mail address: allow the client the scope email")
         })
+    }
+
+    /// The person's groups, from the id token or else from UserInfo. Without the claim the person is in none.
+    pub(super) async fn groups(&self, grant: &Grant, claim: &str) -> Result<Groups> {
+        if let Some(groups) = grant.person.groups(claim) {
+            return Ok(groups);
+        }
+        let groups = self.user_info(grant).await?.and_then(|person| person.groups(claim));
+        Ok(groups.unwrap_or(Groups::Listed(BTreeSet::new())))
     }
 
     async fn user_info(&self, grant: &Grant) -> Result<Option<Person>> {

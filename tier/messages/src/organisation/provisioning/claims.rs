@@ -1,0 +1,47 @@
+//! The groups that single sign-on names in a claim.
+
+use super::due;
+use crate::base::limits;
+use crate::sql::Json;
+use crate::staff::users::User;
+use crate::{Db, Result, Tx, Write};
+use std::collections::BTreeSet;
+
+/// The most groups in one claim.
+pub const CLAIMED_MAX: usize = 2_000;
+
+/// The name of the claim that lists a user's groups; empty if the account ignores claims.
+pub async fn name(db: &Db, account: &str) -> Result<String> {
+    Ok(db.one("SELECT groups_claim FROM account WHERE id = $1", args![account]).await?.unwrap_or_default())
+}
+
+/// Replaces that name. With an empty one, all users lose what their claims gave them.
+pub async fn set_name(tx: &Tx, account: &str, name: &str) -> Result {
+    let name = limits::name("name", name)?;
+    tx.exclusively("users").await?;
+    if name.is_empty() {
+        let sql = "DELETE FROM claimed_groups WHERE account = $1 RETURNING staff";
+        due::add(tx, &tx.all::<String>(sql, args![account]).await?).await?;
+    }
+    tx.run("UPDATE account SET groups_claim = $2 WHERE id = $1", args![account, name]).await
+}
+
+/// The groups in a user's last single sign-on.
+pub async fn of_user(db: &Db, user: &str) -> Result<BTreeSet<String>> {
+    let names: Option<Json<BTreeSet<String>>> =
+        db.one("SELECT names FROM claimed_groups WHERE staff = $1", args![user]).await?;
+    Ok(names.unwrap_or_default().0)
+}
+
+/// The same for all users of an account, by their ids.
+pub async fn of_account(db: &Db, account: &str) -> Result<Vec<(String, Json<BTreeSet<String>>)>> {
+    db.all("SELECT staff, names FROM claimed_groups WHERE account = $1", args![account]).await
+}
+
+/// Replaces a user's groups, and makes the user due.
+pub async fn save(tx: &Tx, user: &User, names: &BTreeSet<String>) -> Result {
+    limits::count("groups", names.len(), CLAIMED_MAX)?;
+    due::add(tx, std::slice::from_ref(&user.id)).await?;
+    let row = values![staff = user.id, account = user.account, names = Json(names)];
+    Write::insert("claimed_groups", row).on_conflict_update("staff", &["names"]).run(tx).await
+}

@@ -1,0 +1,58 @@
+// Administration: provisioning by SCIM, and group mappings.
+
+export const staff = {
+  provisioning_connection: "Tu proveedor de identidad",
+  provisioning_address: "URL para SCIM",
+  provisioning_key_hint:
+    "Introduce esta URL en el proveedor, con una clave de API que tenga el rol Aprovisionamiento para toda la cuenta. Protege esa clave como la contraseña de un administrador.",
+  provisioning_keys: "Ir a las claves de API",
+  provisioning_guide: "Guía del aprovisionamiento",
+  groups_claim: "Claim con los grupos",
+  groups_claim_hint:
+    "El inicio de sesión único también puede nombrar los grupos de una persona, normalmente en el claim «groups». Déjalo vacío para ignorar los claims.",
+
+  group_mappings: "Asignaciones de grupos",
+  group_mappings_hint:
+    "Lo que reciben los miembros de un grupo en este espacio de trabajo. Lo que pongas a mano se conserva.",
+  no_mappings: "Aún no hay asignaciones, así que los grupos no dan nada.",
+  new_mapping: "Nueva asignación",
+  edit_mapping: "Editar la asignación",
+  delete_mapping_text: "¿Eliminar la asignación de «{name}»? Las personas pierden lo que les daba.",
+  mapping_group: "Grupo",
+  mapping_group_hint:
+    "Su nombre en el proveedor. Un * al final vale por cualquier texto, como en «Equipo *». Vacío: todas las personas aprovisionadas.",
+  mapping_everybody: "Todas las personas aprovisionadas",
+  mapping_gives: "Da",
+  mapping_has_role: "Dar un rol",
+  mapping_position: "En un equipo",
+  "team_position.none": "No poner equipo",
+  "team_position.member": "Miembro",
+  "team_position.lead": "Responsable",
+  mapping_named_team: "El equipo que nombra el *",
+  mapping_team_hint: "Con «Equipo *», el grupo «Equipo Norte» nombra el equipo Norte. Si el equipo no existe, se crea.",
+  mapping_member_of: "Miembro de {team}",
+  mapping_lead_of: "Responsable de {team}",
+  mapping_member_of_named: "Miembro del equipo que nombra el *",
+  mapping_lead_of_named: "Responsable del equipo que nombra el *",
+  mapping_deleted_team: "un equipo eliminado",
+  mapping_queues: "Colas: {names}",
+  mapping_skills: "Habilidades: {names}",
+  mapping_add_skill: "Añadir una habilidad",
+
+  mappings_due: {
+    one: "Aplicando las asignaciones: queda {count} persona.",
+    other: "Aplicando las asignaciones: quedan {count} personas.",
+  },
+  mappings_applied: "Las asignaciones se han aplicado a todas las personas.",
+  mappings_refused: {
+    one: "{count} persona no lo ha recibido todo",
+    other: "{count} personas no lo han recibido todo",
+  },
+
+  provisioned_groups: "Grupos de SCIM",
+  find_provisioned_group: "Buscar grupos",
+  no_provisioned_groups: "El proveedor aún no ha enviado ningún grupo.",
+  no_matching_group: "Ningún grupo tiene este texto en su nombre.",
+  provisioned_groups_shown: "Se muestran {shown} de {total} grupos.",
+  map_group: "Añadir una asignación",
+};
