@@ -74,7 +74,7 @@ WEB_TESTS = Phase(
     after=[NODE_MODULES, BUILD],
     tools=[
         *(tools.CHROMIUM, tools.FIREFOX, tools.POSTGRESQL, tools.PGBOUNCER, tools.MINIO, tools.MAIL_SERVER),
-        *(tools.OPENSSL, tools.CURL, tools.PROCPS, tools.FAKETIME, tools.PHONES, tools.IPROUTE),
+        *(tools.OPENSSL, tools.CURL, tools.PROCPS, tools.FAKETIME, tools.PHONES, tools.IPROUTE, tools.OATHTOOL),
     ],
     count=runners.node,
     is_late=True,
@@ -148,6 +148,14 @@ RATE_LIMITS_TESTS = Phase(
     ],
     after=[NODE_MODULES, BUILD],
     tools=[tools.POSTGRESQL, tools.PROCPS],
+    count=runners.node,
+)
+_SCIM_FILES = _tier_files("provisioning/*.test.js")
+SCIM_TESTS = Phase(
+    "SCIM: tests",
+    [command("node --test --test-concurrency=2 --test-reporter=spec", *_SCIM_FILES, folder=ROOT / "tier")],
+    after=[NODE_MODULES, VENV_TOOLS, BUILD],
+    tools=[tools.CHROMIUM, tools.POSTGRESQL, tools.OPENSSL, tools.PROCPS],
     count=runners.node,
 )
 _VOICE_FILES = _tier_files("voice/*.test.js")

@@ -48,6 +48,9 @@ PARTS = {
         [checks.AUTOMATIONS_CORE, checks.AUTOMATIONS_TESTS],
     ),
     "rate-limits": Part("a backlog of 2,000 tickets and 2,000 mails; change has 105", [checks.RATE_LIMITS_TESTS]),
+    "scim": Part(
+        "provisioning, with two outside suites and requests as of Entra ID and Okta; a part of web", [checks.SCIM_TESTS]
+    ),
     "voice": Part(
         "calls, with real phones and an exchange, and 1,000 of them by sipp; change has 40",
         [checks.VOICE_CORE, checks.VOICE_TESTS],

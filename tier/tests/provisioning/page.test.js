@@ -1,0 +1,57 @@
+import assert from "node:assert/strict";
+import { describe, it } from "node:test";
+import { mockProvider } from "../harness/auth/oidc-provider.js";
+import { identityProvider, mappingsApplied } from "../harness/auth/scim.js";
+import { assertAccessible, fill, needsBrowser, press, see, submit } from "../harness/browser/chromium.js";
+import { company, user } from "../harness/company.js";
+import { withOrganisation } from "../harness/organisation.js";
+import { sharedAccount } from "../harness/shared-account.js";
+
+describe("the page for provisioning", () => {
+  const account = sharedAccount();
+
+  it("an administrator maps groups, resolves a refusal, and names the claim", needsBrowser, async () => {
+    const firm = withOrganisation(account, await company(account));
+    const scim = await identityProvider(account.web, firm.admin);
+    const [ana, ben] = [await scim.user("Ana Ruiz"), await scim.user("Ben Okafor")];
+    await scim.group("Team North", [ana, ben]);
+    await scim.group("Billing <b>experts</b>", [ben]);
+    await firm.team("Night", [ana]);
+    const { web } = (await mockProvider(account)).tier;
+    const page = await user({ ...account, web }, firm.domain).page("/admin/provisioning");
+    await see(page, `${web}/scim/v2`);
+    const dialog = page.getByRole("dialog");
+
+    await press(page, "New mapping");
+    await dialog.getByLabel("Group", { exact: true }).fill("Team *");
+    await dialog.getByLabel("Give a role").check();
+    await dialog.getByRole("combobox", { name: "Role" }).selectOption({ label: "Agent" });
+    await dialog.getByLabel("In a team").selectOption({ label: "Member" });
+    await dialog.getByRole("checkbox", { name: "Support" }).check();
+    await assertAccessible(page);
+    await submit(page);
+    await see(page, "Member of the team that * names");
+    await see(page, "1 person did not get everything");
+    await see(page, /another team manually/);
+    await assertAccessible(page);
+
+    await page.getByLabel("Search groups").fill("BILL");
+    await see(page, "Showing 1 of 2 groups.");
+    await press(page, "Add a mapping");
+    await dialog.getByRole("checkbox", { name: "Billing" }).check();
+    await submit(page);
+    await see(page.getByRole("table", { name: "Group mappings" }), "Billing <b>experts</b>");
+    await mappingsApplied(firm.admin);
+    const { desk } = await firm.admin.call("people/get", { id: ben.id });
+    assert.deepEqual(desk.queues.toSorted(), [firm.support, firm.billing].sort());
+
+    await firm.move([ana], "");
+    await press(page, "Try again");
+    await page.getByText("did not get everything").waitFor({ state: "detached" });
+
+    await fill(page, { "Claim with the groups": "groups" });
+    await press(page, "Save");
+    await see(page, "Saved");
+    assert.equal((await firm.admin.call("provisioning")).claim, "groups");
+  });
+});
