@@ -1,4 +1,4 @@
-//! `import`: people, contacts, templates or cases from a CSV file, whether the web tier runs or not.
+//! `import`: people, queues, contacts, templates or cases from a CSV file, whether the web tier runs or not.
 
 use super::message_store::{domain, open};
 use super::serve;
@@ -23,8 +23,10 @@ const PROGRESS_ROWS: u32 = 5_000;
 
 #[derive(Debug, Clone, Copy, clap::ValueEnum)]
 enum Content {
-    /// Columns: name, email, role, queues.
+    /// Columns: name, email, role, queues, phone, team, lead_of, skills, capacity.
     People,
+    /// Columns: name, target_percent, target_seconds, dispositions, disposition_required, wrap_up_seconds.
+    Queues,
     /// Columns: name, email, phone, id, link, company_name, field:NAME.
     Contacts,
     /// Columns: name, collection, channel, language, text.
@@ -50,10 +52,13 @@ pub struct Args {
     /// For people: create missing queues instead of refusing their rows.
     #[arg(long)]
     create_queues: bool,
+    /// For people: create missing teams instead of refusing their rows.
+    #[arg(long)]
+    create_teams: bool,
     /// For contacts: keep unknown columns as fields.
     #[arg(long)]
     keep_columns: bool,
-    /// Nodes of the cluster; needed only to import people.
+    /// Nodes of the cluster; needed only to import people or queues.
     #[arg(long, env = "CENTRALITA_TARGET", default_value = "127.0.0.1:7400", value_name = "HOST:PORT", value_delimiter = ',', value_parser = crate::config::address)]
     cluster: Vec<String>,
     /// A TOML file with the web tier's settings.
@@ -86,26 +91,32 @@ pub async fn run(args: Args) -> Result<(), Failure> {
     let security = SecurityLayer { tls_ca, ..SecurityLayer::default() };
     let settings = serve::Args { config, data, security, tier, ..Default::default() }.settings()?;
     let store = open(&settings).await?;
+    let options = Options {
+        create_queues: args.create_queues,
+        create_teams: args.create_teams,
+        keep_columns: args.keep_columns,
+    };
     let import = Import {
         config: &super::web::cluster_config(&settings, args.cluster)?,
         store: &store,
         domain: &domain(&store, args.domain.trim()).await?,
         kind: match args.content {
             Content::People => imports::Kind::People,
+            Content::Queues => imports::Kind::Queues,
             Content::Contacts => imports::Kind::Contacts,
             Content::Templates => imports::Kind::Templates,
             Content::Cases => imports::Kind::Cases,
         },
-        options: Options { create_queues: args.create_queues, keep_columns: args.keep_columns },
+        options,
         is_dry_run: args.dry_run,
     };
     let mut tally = Tally { is_dry_run: args.dry_run, ..Tally::default() };
     let outcome = import.run(&args.file, &mut |progress| tally.add(progress)).await;
     if outcome.is_ok() || tally.rows() > 0 {
-        tally.print(args.create_queues);
+        tally.print(options);
     }
     outcome.map_err(|problem| failure(&problem, &args.file))?;
-    tally.verdict(args.create_queues)
+    tally.verdict(options)
 }
 
 fn failure(problem: &web::Problem, file: &std::path::Path) -> Failure {
@@ -130,6 +141,7 @@ struct Tally {
     bad: u32,
     /// By their folded names.
     missing_queues: BTreeMap<String, String>,
+    missing_teams: BTreeMap<String, String>,
 }
 
 impl Tally {
@@ -137,15 +149,14 @@ impl Tally {
         self.new + self.changed + self.unchanged + self.bad
     }
 
-    fn add(&mut self, Progress { rows, notes, missing_queues, total }: Progress) {
+    fn add(&mut self, Progress { rows, notes, missing_queues, missing_teams, total }: Progress) {
         let before = self.rows();
         for note in notes {
             eprintln!("note: {}", terminal::line(&note.to_string()));
         }
         rows.iter().for_each(|row| self.count(row));
-        for name in missing_queues {
-            self.missing_queues.entry(messages::staff::people::fold(&name)).or_insert(name);
-        }
+        add_names(&mut self.missing_queues, missing_queues);
+        add_names(&mut self.missing_teams, missing_teams);
         if self.rows() / PROGRESS_ROWS > before / PROGRESS_ROWS {
             eprintln!("{} of {total} rows", self.rows());
         }
@@ -175,28 +186,48 @@ impl Tally {
         }
     }
 
-    fn print(&self, creates_queues: bool) {
-        if creates_queues && !self.missing_queues.is_empty() {
-            let names: Vec<&str> = self.missing_queues.values().map(String::as_str).collect();
-            println!("New queues: {}.", terminal::line(&names.join(", ")));
+    fn print(&self, options: Options) {
+        if options.create_queues {
+            print_names("New queues", &self.missing_queues);
+        }
+        if options.create_teams {
+            print_names("New teams", &self.missing_teams);
         }
         let Self { new, changed, unchanged, bad, .. } = self;
         let end = if self.is_dry_run { " Nothing was stored: this is a dry run." } else { "" };
         println!("{new} new, {changed} changed, {unchanged} unchanged, {bad} bad.{end}");
     }
 
-    fn verdict(&self, creates_queues: bool) -> Result<(), Failure> {
+    fn verdict(&self, options: Options) -> Result<(), Failure> {
         if self.bad == 0 {
             return Ok(());
         }
         let fate = if self.is_dry_run { "would be left out" } else { "were left out" };
-        let remedy = if creates_queues || self.missing_queues.is_empty() {
-            "fix them, and import the whole file again"
-        } else {
-            "fix them or give --create-queues, and import the whole file again"
+        let lacks_queues = !options.create_queues && !self.missing_queues.is_empty();
+        let lacks_teams = !options.create_teams && !self.missing_teams.is_empty();
+        let remedy = match (lacks_queues, lacks_teams) {
+            (false, false) => "fix them, and import the whole file again",
+            (true, false) => "fix them or give --create-queues, and import the whole file again",
+            (false, true) => "fix them or give --create-teams, and import the whole file again",
+            (true, true) => {
+                "fix them or give --create-queues and --create-teams, and import the whole file again"
+            }
         };
         Err(Failure::new(Kind::Other, format!("bad rows {fate}: {} of {}", self.bad, self.rows()))
             .remedy(remedy))
+    }
+}
+
+fn add_names(by_folded_name: &mut BTreeMap<String, String>, names: Vec<String>) {
+    for name in names {
+        by_folded_name.entry(messages::staff::people::fold(&name)).or_insert(name);
+    }
+}
+
+fn print_names(title: &str, by_folded_name: &BTreeMap<String, String>) {
+    let names: Vec<&str> = by_folded_name.values().map(String::as_str).collect();
+    if !names.is_empty() {
+        println!("{title}: {}.", terminal::line(&names.join(", ")));
     }
 }
 

@@ -1,4 +1,4 @@
-// Imports and exports of people, contacts and templates: by the page's calls, by the command, and in a browser.
+// Imports and exports of people, queues, contacts and templates: by the page's calls, by the command, and in a browser.
 
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
@@ -261,7 +261,8 @@ describe("an import", () => {
     const { admin, agent, domain } = await company(account);
     const supervisor = await agent("Sue", undefined, "supervisor");
     for (const step of [preview, apply]) await assert.rejects(step(supervisor, "contacts", "id\n1\n"), { status: 403 });
-    for (const kind of ["people", "contacts", "templates"]) assert.equal((await supervisor.download(kind)).status, 403);
+    for (const kind of ["people", "queues", "contacts", "templates"])
+      assert.equal((await supervisor.download(kind)).status, 403);
 
     const other = await account.cluster.tier();
     const instances = [admin, user({ ...account, web: other.web }, domain)];
@@ -282,7 +283,222 @@ describe("an import", () => {
   });
 });
 
+/** Each changed column with its new value, or the code of the row's cause. */
+const changed = ({ rows }) =>
+  rows.map((row) => row.cause?.code ?? Object.fromEntries(row.changes.map(({ column, after }) => [column, after])));
+
+async function assertExportChangesNothing(admin, kind) {
+  assert.deepEqual(new Set(outcomes(await apply(admin, kind, await exported(admin, kind)))), new Set(["unchanged"]));
+}
+
+async function person(admin, email) {
+  const { id } = (await admin.call("users")).find((one) => one.email === email);
+  return admin.call("people/get", { id });
+}
+
+describe("teams, skills and capacity in a file of people", () => {
+  it("are stored, exported only where they are used, kept by an empty cell and removed by none", async () => {
+    const { admin } = await company(account);
+    assert.match(String(await exported(admin, "people")), /^\ufeffname,email,role,queues,phone\r/);
+    const file = lines(
+      "Nombre;Correo;Rol;Equipo;Responsable de;Habilidades;Capacidad",
+      "Eva;eva@teams.example;;Sales, North;;Spanish:90, billing;60 %",
+      "Lia;lia@teams.example;ninguno;;South;;",
+      "Tom;tom@teams.example;;south;;spanish=20;100",
+    );
+    assert.deepEqual(outcomes(await apply(admin, "people", file)), Array(3).fill("import_unknown_team"));
+    await preview(admin, "people", file, { create_teams: true });
+    assert.deepEqual(await admin.call("teams"), []);
+    assert.deepEqual(outcomes(await apply(admin, "people", file, { create_teams: true })), Array(3).fill("new"));
+    assert.deepEqual(
+      (await admin.call("teams")).map(({ name, lead_names, members }) => [name, lead_names, members]),
+      [
+        ["Sales, North", [], 1],
+        ["South", ["Lia"], 1],
+      ],
+    );
+    const stored = String(await exported(admin, "people")).split("\r\n");
+    assert.deepEqual(
+      stored.filter((line) => !line.includes(",administrator,")),
+      [
+        "\ufeffname,email,role,queues,phone,team,lead_of,skills,capacity",
+        'Eva,eva@teams.example,agent,,,"Sales, North",,Spanish:90 | billing:50,60',
+        "Lia,lia@teams.example,none,,,,South,,",
+        "Tom,tom@teams.example,agent,,,South,,Spanish:20,100",
+        "",
+      ],
+    );
+    await assertExportChangesNothing(admin, "people");
+
+    const header = "email,team,lead of,skills,capacity";
+    const second = lines(
+      header,
+      "eva@teams.example,,,,",
+      'lia@teams.example,,"sales, north",,',
+      "tom@teams.example,none,,None,",
+    );
+    assert.deepEqual(changed(await apply(admin, "people", second)), [
+      {},
+      { lead_of: "Sales, North" },
+      { team: "", skills: "" },
+    ]);
+    assert.deepEqual(
+      (await admin.call("teams")).map((team) => team.lead_names),
+      [["Lia"], []],
+    );
+    const tom = await person(admin, "tom@teams.example");
+    assert.deepEqual([tom.user.team, tom.desk.skills], ["", []]);
+  });
+
+  it("are read as people type them, or refused with the cause", async () => {
+    const { admin } = await company(account);
+    const first = lines("name,email,team,lead of,skills", "Una,una@typed.example,East,West,Spanish:70");
+    await apply(admin, "people", first, { create_teams: true });
+    for (const [column, typed, expected] of [
+      ["skills", "spanish", {}],
+      ["skills", "SPANISH : 80 %; Tier 2", { skills: "Spanish:80, Tier 2:50" }],
+      ["skills", "Spanish 80\nFrench (Canada) | sales (5)", { skills: "French (Canada):50, Spanish:80, sales:5" }],
+      ["skills", "de:10, DE:10,", { skills: "de:10" }],
+      ["skills", "de:10, DE:20", "import_skill_twice"],
+      ["skills", "Spanish:high", "import_no_skill"],
+      ["skills", "Spanish:0", "import_no_skill"],
+      ["skills", "Spanish:4,5", "import_no_skill"],
+      ["skills", ":80", "import_no_skill"],
+      ["skills", "ñ".repeat(33), "import_long_skill"],
+      ["capacity", "80,0", { capacity: "80" }],
+      ["capacity", "0.8", "import_no_capacity"],
+      ["capacity", "1.000", "import_no_capacity"],
+      ["capacity", "101", "import_no_capacity"],
+      ["team", "WEST", { team: "West" }],
+      ["team", "East, West", "import_several_teams"],
+    ]) {
+      const file = lines(`email,${column}`, `una@typed.example,"${typed}"`);
+      assert.deepEqual(changed(await preview(admin, "people", file)), [expected], typed);
+    }
+  });
+
+  it("obey the importer's rights in each row, in the preview too", async () => {
+    const { admin, agent, domain } = await company(account);
+    await admin.call("teams/save", { team: { name: "Day" } });
+    const role = await admin.call("roles/save", { role: { name: `Staffing ${domain}`, rights: ["people.manage"] } });
+    const clerk = await agent("Clerk");
+    const assignment = { role: role.id, scope: "domains", ids: [domain] };
+    assert.deepEqual(await admin.call("people/add-role", { people: [clerk.id], assignment }), []);
+    const rows = [
+      [`Clerk Two,${clerk.email},agent,,,`, "changed"],
+      ["Ada,ada@rights.example,agent,Support,,", "new"],
+      ["Boss,boss@rights.example,administrator,,,", "cannot_grant"],
+      ["Renamed,admin@example.com,,,,", "cannot_grant"],
+      ["Bo,bo@rights.example,agent,Night,,", "needs_right"],
+      ["Cy,cy@rights.example,agent,,Day,", "cannot_grant"],
+      ["Di,di@rights.example,agent,,Late,", "needs_right"],
+      ["Ed,ed@rights.example,agent,,,Day", "needs_right"],
+    ];
+    const file = lines("name,email,role,queues,team,lead of", ...rows.map(([row]) => row));
+    for (const step of [preview, apply]) {
+      const result = await step(clerk, "people", file, { create_queues: true, create_teams: true });
+      assert.deepEqual(
+        outcomes(result),
+        rows.map(([, outcome]) => outcome),
+      );
+    }
+    assert.deepEqual(String(await exported(admin, "people")).match(/\w+(?=@rights)/g), ["ada"]);
+    assert.deepEqual(
+      (await admin.call("teams")).map(({ name, leads }) => [name, leads]),
+      [["Day", []]],
+    );
+    assert.doesNotMatch(String(await exported(admin, "queues")), /Night/);
+    assert.deepEqual(
+      (await person(admin, clerk.email)).user.assignments.map((one) => one.role),
+      [role.id],
+    );
+    assert.deepEqual(outcomes(await preview(clerk, "people", lines("email,role", `${clerk.email},none`))), [
+      "own_user",
+    ]);
+    await assertExportChangesNothing(clerk, "people");
+    await assert.rejects(preview(clerk, "queues", "name\nNight\n"), { status: 403 });
+  });
+});
+
+describe("a file of queues", () => {
+  it("creates and changes queues by name, and keeps their rules", async () => {
+    const { admin, support } = await company(account);
+    const rules = [{ after_ms: 60_000, prioritise: 5 }];
+    await admin.call("Admin/ChangeQueue", { queue: support, policy: { rules }, mask: ["policy"] });
+    const policy = async () => (await admin.call("Admin/ListQueues")).queues[0].policy.policy;
+    const former = await policy();
+    const sample = await exported(admin, "sample-queues");
+    for (const step of [preview, apply])
+      assert.deepEqual(outcomes(await step(admin, "queues", sample)), ["changed", "changed", "new"]);
+    assert.equal(String(await exported(admin, "queues")), String(sample).replaceAll("\n", "\r\n"));
+    assert.deepEqual(await policy(), { ...former, target: { percent: 80, within_ms: 20_000 } });
+
+    const second = lines(
+      "Cola;Porcentaje objetivo;Segundos objetivo;Tipificaciones;Tipificación obligatoria;Segundos de cierre",
+      "SUPPORT;ninguno;;;;",
+      "Billing;;2 min;paid, Unpaid;FALSO;0",
+      "Night;70 %;30,0;;Sí;",
+    );
+    await apply(admin, "queues", second);
+    assert.deepEqual(
+      String(await exported(admin, "queues"))
+        .split("\r\n")
+        .slice(1, -1),
+      [
+        "Support,,,Solved | Passed on | No answer needed,yes,120",
+        "Billing,90,120,Paid | Unpaid,no,0",
+        "Sales,,,,no,60",
+        "Night,70,30,,yes,120",
+      ],
+    );
+    assert.deepEqual(await policy(), former);
+  });
+
+  it("names its bad rows, and reads back an export of unusual queues", async () => {
+    const { admin } = await company(account);
+    const rows = [
+      ["A,80,,,", "import_half_target"],
+      ["B,0.8,20,,", "import_no_percentage"],
+      ["C,80,0,,", "import_no_seconds"],
+      ["D,80,1.200,,", "import_no_seconds"],
+      ["E,,,maybe,", "import_yes_or_no"],
+      ["F,,,,two minutes", "import_no_seconds"],
+      [",80,20,,", "missing"],
+      ["```", "import_no_queue_name"],
+      ["Support,,,,", "unchanged"],
+      ["support,,,,", "import_repeat"],
+    ];
+    const file = lines("name,target percent,target seconds,disposition required,wrap-up", ...rows.map(([row]) => row));
+    assert.deepEqual(
+      outcomes(await apply(admin, "queues", file)),
+      rows.map(([, outcome]) => outcome),
+    );
+    await assert.rejects(preview(admin, "queues", "email\nx\n"), { code: "import_queues_header" });
+    for (const settings of [
+      { name: "=Sales, EMEA", dispositions: ["Won, paid", "a|b", "None"], wrap_up_max_ms: 1500 },
+      { name: "SUPPORT", dispositions: ["None"] },
+    ])
+      await admin.call("Admin/CreateQueue", { settings });
+    await assertExportChangesNothing(admin, "queues");
+  });
+});
+
 describe("the command", () => {
+  it("imports queues, and creates teams if it is asked to", async () => {
+    const { admin, domain } = await company(account);
+    assert.deepEqual(await command(domain, "queues", lines("name,dispositions", "Night,Done")), {
+      code: 0,
+      output: "1 new, 0 changed, 0 unchanged, 0 bad.\n",
+    });
+    const file = lines("name,email,queues,team", "Wes,wes@night.example,Night,Owls");
+    assert.match((await command(domain, "people", file)).output, /give --create-teams/);
+    assert.deepEqual(await command(domain, "people", file, "--create-teams"), {
+      code: 0,
+      output: "New teams: Owls.\n1 new, 0 changed, 0 unchanged, 0 bad.\n",
+    });
+    assert.match(String(await exported(admin, "people")), /Wes,wes@night.example,agent,Night,,Owls,/);
+  });
+
   it("previews, names bad rows, and imports the good ones while the server runs", async () => {
     const { admin, domain } = await company(account);
     const file = lines(
@@ -359,6 +575,27 @@ describe("the page", needsBrowser, () => {
     const stored = String(await exported(admin, "people"));
     assert.equal(stored.match(/,agent,Queue \d+ \| Queue \d+,\r/g).length, 500);
     assert.equal(new Set(stored.match(/Queue \d+/g)).size, 60);
+  });
+
+  it("offers to create missing teams, and leads from the queues to their file", async () => {
+    const { admin } = await company(account);
+    const page = await admin.page("/admin/import/people");
+    await choose(page, lines("name,email,role,team,skills,capacity", "Zoe,zoe@page.example,none,North,es:80,60"));
+    await page.getByLabel("Create 1 missing team: North").check();
+    await page.getByRole("row", { name: /Zoe.*Role None.*Team North.*Skills es:80.*Capacity 60/ }).waitFor();
+    await press(page, "Import 1 row");
+    await see(page, "Imported file.csv");
+    assert.deepEqual(
+      (await admin.call("teams")).map(({ name, members }) => [name, members]),
+      [["North", 1]],
+    );
+
+    const queues = await admin.page("/admin/queues");
+    await press(queues, "Import or export");
+    await queues.getByRole("link", { name: "Export queues" }).waitFor();
+    await choose(queues, lines("name,dispositions,disposition required", "Support,none,yes"));
+    await queues.getByRole("row", { name: /Solved \| Spam → None.*No → Yes/ }).waitFor();
+    await assertAccessible(queues);
   });
 
   it("shows changes and bad rows in Spanish, and finds a repeat in a later slice", async () => {

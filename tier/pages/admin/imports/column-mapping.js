@@ -8,7 +8,29 @@ import { button, table } from "../../lib/ui.js";
 
 /** @type {Record<Api.ImportKind, Meaning[]>} */
 const MEANINGS = {
-  people: ["none", "name", "first_name", "last_name", "email", "role", "queues", "phone"],
+  people: [
+    "none",
+    "name",
+    "first_name",
+    "last_name",
+    "email",
+    "role",
+    "queues",
+    "phone",
+    "team",
+    "lead_of",
+    "skills",
+    "capacity",
+  ],
+  queues: [
+    "none",
+    "name",
+    "target_percent",
+    "target_seconds",
+    "dispositions",
+    "disposition_required",
+    "wrap_up_seconds",
+  ],
   contacts: ["none", "name", "first_name", "last_name", "email", "phone", "id", "link", "company", "field", "contact"],
   templates: ["none", "name", "collection", "channel", "language", "text"],
   cases: [

@@ -28,9 +28,11 @@ export class Report {
   notes = new Map();
   /** By their names in lower case. @type {Map<string, string>} */
   missingQueues = new Map();
+  /** The same for teams. @type {Map<string, string>} */
+  missingTeams = new Map();
 
   /** @param {Api.ImportPart} part */
-  add({ rows, notes, missing_queues }) {
+  add({ rows, notes, missing_queues, missing_teams }) {
     for (const row of rows) {
       const count = ++this.counts[row.outcome];
       if (count <= KEPT_MAX || row.outcome === "bad") this.rows[row.outcome].push(row);
@@ -38,6 +40,7 @@ export class Report {
     }
     for (const note of notes) if (!this.notes.has(note.code)) this.notes.set(note.code, note);
     for (const name of missing_queues) this.missingQueues.set(name.toLowerCase(), name);
+    for (const name of missing_teams) this.missingTeams.set(name.toLowerCase(), name);
   }
 }
 

@@ -19,6 +19,8 @@ export const sentence = (refusal) => explain(new Problem(refusal));
 
 /** @param {string} column @param {string} value */
 function shown(column, value) {
+  if (!value) return t("import_removed");
+  if (column === "disposition_required") return word("import_answer", value);
   if (column === "state") return caseStateName(/** @type {Api.CaseState} */ (value));
   return column === "role" || column === "channel" ? word(column, value) : value;
 }

@@ -4,21 +4,28 @@ import { h, patch } from "../../lib/dom.js";
 import { addStyles } from "../../lib/styles.js";
 import { number, t, word } from "../../lib/text.js";
 import { button, explain, toast } from "../../lib/ui.js";
+import { has } from "../../shell/rights.js";
 import { navigate, url } from "../../shell/session.js";
 import { columnChooser } from "./column-mapping.js";
 import { FileImport, Report } from "./file-upload.js";
 import { rowsOf, sentence } from "./results.js";
 
-/** @type {Api.ImportKind[]} */
-const KINDS = ["people", "contacts", "templates", "cases"];
-const NAMED_QUEUES_MAX = 12;
+/** Each kind of file with the right that it needs. @type {[Api.ImportKind, Api.Right][]} */
+const KINDS = [
+  ["people", "people.manage"],
+  ["queues", "routing.manage"],
+  ["contacts", "customer_data.manage"],
+  ["templates", "templates.manage"],
+  ["cases", "cases.import"],
+];
+const NAMES_SHOWN_MAX = 12;
 
 /** @param {Event} event */
 const askBeforeLeaving = (event) => event.preventDefault();
 
 class Screen {
   /** @type {Api.ImportOptions} */
-  options = { create_queues: false, keep_columns: false };
+  options = { create_queues: false, create_teams: false, keep_columns: false };
   /** @type {FileImport | undefined} */
   job;
   isStoring = false;
@@ -94,7 +101,8 @@ class Screen {
       t("import_preview", { name: job.file.name }),
       notes(report),
       this.columns(job, false),
-      report.missingQueues.size > 0 && this.option("create_queues", queuesToCreate(report), job.file),
+      has("routing.manage") && this.optionToCreate("create_queues", report.missingQueues, job.file),
+      has("teams.manage") && this.optionToCreate("create_teams", report.missingTeams, job.file),
       this.kind === "contacts" && hasChoice && this.option("keep_columns", t("import_keep_columns"), job.file),
       h(
         "div",
@@ -110,6 +118,14 @@ class Screen {
       ),
       rowsOf(report),
     );
+  }
+
+  /** @param {"create_queues" | "create_teams"} name @param {Map<string, string>} missing @param {File} file */
+  optionToCreate(name, missing, file) {
+    const names = [...missing.values()];
+    const listed = names.length > NAMES_SHOWN_MAX ? [...names.slice(0, NAMES_SHOWN_MAX), "…"] : names;
+    const label = t(`import_${name}`, { count: names.length, names: listed.join(", ") });
+    return names.length > 0 && this.option(name, label, file);
   }
 
   /** @param {keyof Api.ImportOptions} name @param {string} label @param {File} file */
@@ -210,18 +226,12 @@ function notes(report) {
   return items.length > 0 && h("ul", "import-notes", items);
 }
 
-/** @param {Report} report */
-function queuesToCreate({ missingQueues }) {
-  const names = [...missingQueues.values()];
-  const listed = names.length > NAMED_QUEUES_MAX ? [...names.slice(0, NAMED_QUEUES_MAX), "…"] : names;
-  return t("import_create_queues", { count: names.length, names: listed.join(", ") });
-}
-
 /** @param {HTMLElement} element @param {string} [wanted] */
 export async function imports(element, wanted) {
   await addStyles("admin/imports");
-  const screen = new Screen(KINDS.find((kind) => kind === wanted) ?? "people");
-  const tabs = KINDS.map((kind) =>
+  const kinds = KINDS.filter(([, right]) => has(right)).map(([kind]) => kind);
+  const screen = new Screen(kinds.find((kind) => kind === wanted) ?? kinds[0]);
+  const tabs = kinds.map((kind) =>
     h(
       "a",
       { href: url(`/admin/import/${kind}`), "aria-current": kind === screen.kind ? "page" : null },

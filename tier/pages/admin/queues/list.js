@@ -5,9 +5,11 @@ import { field } from "../../lib/form.js";
 import { choices, span, t, word } from "../../lib/text.js";
 import { toast } from "../../lib/ui.js";
 import { named } from "../../shell/labels.js";
+import { has, hasAny } from "../../shell/rights.js";
 import { call, navigate, url } from "../../shell/session.js";
 import { collection, listAll, optional, unchanged } from "../components/editable-table.js";
 import { members } from "../people/list.js";
+import { setDispositions, setTarget } from "./bulk-changes.js";
 import { editPolicy } from "./policy.js";
 
 const PICKS = ["LONGEST_IDLE", "LEAST_LOADED", "ROUND_ROBIN", "LEAST_FLEXIBLE", "MOST_PROFICIENT"].map(
@@ -85,8 +87,32 @@ const pausing = (paused) => (/** @type {ListRows["Queues"]} */ row) =>
   call("Supervisor/PauseQueue", { queue: row.id, paused });
 
 /** @param {ListRows["Queues"]} row */
-const membersLink = ({ id, agents }) =>
-  h("a", { href: url(`/admin/queues/${id}`) }, t("member_count", { count: agents }));
+function membersLink({ id, agents }) {
+  const count = t("member_count", { count: agents });
+  const seesPeople = hasAny("people.view", "people.manage", "teams.manage");
+  return seesPeople ? h("a", { href: url(`/admin/queues/${id}`) }, count) : count;
+}
+
+/** @param {ListRows["Queues"]} row */
+function targetText({ policy }) {
+  const target = policy?.policy?.target;
+  return target ? t("queue_target_value", { percent: target.percent, time: span(target.within_ms, true) }) : "–";
+}
+
+/** @param {ListRows["Queues"]} row @returns {[TextKey, () => unknown][]} */
+function pauseOrResume(row) {
+  if (!has("agents.manage")) return [];
+  return [[row.paused ? "resume" : "pause", () => pausing(!row.paused)(row)]];
+}
+
+/** @returns {[TextKey, (changeSelected: import("../components/editable-table.js").ChangeSelected) => unknown][]} */
+function pauseAndResumeSelected() {
+  if (!has("agents.manage")) return [];
+  return [
+    ["pause", (changeSelected) => changeSelected(t("pause"), pausing(true))],
+    ["resume", (changeSelected) => changeSelected(t("resume"), pausing(false))],
+  ];
+}
 
 /** @param {HTMLElement} element @param {string} [id] */
 export async function queues(element, id) {
@@ -108,19 +134,21 @@ export async function queues(element, id) {
         (row) => row.settings.wrap_up_max_ms,
       ],
       [t("hours"), (row) => row.hours?.hours.schedule ?? t("always_open")],
+      [t("queue_target_column"), targetText],
       [t("rules"), (row) => row.policy?.policy.rules.length ?? 0],
     ],
     edit: (row) => edit(row, schedules),
     remove: ({ id }) => call("Admin/DeleteQueue", { id }),
-    actions: (row) => [
-      [row.paused ? "resume" : "pause", () => pausing(!row.paused)(row)],
-      ["policy", () => editPolicy(row)],
+    actions: (row) => [...pauseOrResume(row), ["policy", () => editPolicy(row)]],
+    tools: [
+      ["queue_files", () => navigate(url("/admin/import/queues"))],
+      ["several_queues", addSeveral],
     ],
-    tools: [["several_queues", addSeveral]],
     inBulk: [
       ["hours", (changeSelected) => setHours(changeSelected, schedules)],
-      ["pause", (changeSelected) => changeSelected(t("pause"), pausing(true))],
-      ["resume", (changeSelected) => changeSelected(t("resume"), pausing(false))],
+      ["queue_target", (_, selected) => setTarget(selected)],
+      ["dispositions", (_, selected) => setDispositions(selected)],
+      ...pauseAndResumeSelected(),
     ],
   });
 }

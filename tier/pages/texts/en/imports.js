@@ -3,11 +3,14 @@
 export const staff = {
   import_content: "Content of the file",
   "import_kind.people": "People",
+  "import_kind.queues": "Queues",
   "import_kind.contacts": "Contacts",
   "import_kind.templates": "Templates",
   "import_kind.cases": "Cases",
   "import_about.people":
-    "Use a CSV file with the columns name, email, role, queues and phone. People are matched by e-mail address. An empty cell keeps the current value.",
+    "Use a CSV file with the columns name, email, role, queues and phone, and optionally team, lead_of, skills (as in billing:80) and capacity. People are matched by e-mail address. An empty cell keeps the current value.",
+  "import_about.queues":
+    "Use a CSV file with the columns name, target_percent, target_seconds, dispositions, disposition_required and wrap_up_seconds. Queues are matched by name, and missing ones are created. An empty cell keeps the current value.",
   "import_about.contacts":
     "Use a CSV file with the columns name, email, phone, id and link. Contacts are matched by e-mail address, phone number or ID. An import adds and replaces values, but never removes any.",
   "import_about.templates":
@@ -15,6 +18,7 @@ export const staff = {
   "import_about.cases":
     "Use a CSV file with one message in each row, and the columns id, subject, state, email, created, sent, author and text. Cases are matched by their ID in the old system. An import sends nothing and triggers no rules.",
   "import_export.people": "Export people",
+  "import_export.queues": "Export queues",
   "import_export.contacts": "Export contacts",
   "import_export.templates": "Export templates",
   import_choose: "Choose a file",
@@ -34,6 +38,10 @@ export const staff = {
     one: "Create {count} missing queue: {names}",
     other: "Create {count} missing queues: {names}",
   },
+  import_create_teams: {
+    one: "Create {count} missing team: {names}",
+    other: "Create {count} missing teams: {names}",
+  },
   import_keep_columns: "Keep unknown columns as contact properties",
   import_n_rows: { one: "Import {count} row", other: "Import {count} rows" },
   import_nothing_yet: "Nothing is stored yet.",
@@ -50,6 +58,9 @@ export const staff = {
   import_line: "Line",
   import_cause: "Cause",
   import_values: "Values",
+  import_removed: "None",
+  "import_answer.yes": "Yes",
+  "import_answer.no": "No",
   import_no_such_rows: "There are no rows in this category.",
   import_shown: "The first {count} of {total}",
   import_more: "Show more",
@@ -73,6 +84,15 @@ export const staff = {
   "import_column.email": "E-mail",
   "import_column.role": "Role",
   "import_column.queues": "Queues",
+  "import_column.team": "Team",
+  "import_column.lead_of": "Lead of",
+  "import_column.skills": "Skills",
+  "import_column.capacity": "Capacity",
+  "import_column.target_percent": "Target percent",
+  "import_column.target_seconds": "Target seconds",
+  "import_column.dispositions": "Dispositions",
+  "import_column.disposition_required": "Disposition required",
+  "import_column.wrap_up_seconds": "Wrap-up seconds",
   "import_column.domain": "Workspace",
   "import_column.phone": "Phone",
   "import_column.id": "ID",

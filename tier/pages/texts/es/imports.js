@@ -4,11 +4,14 @@
 export const staff = {
   import_content: "Contenido del archivo",
   "import_kind.people": "Personas",
+  "import_kind.queues": "Colas",
   "import_kind.contacts": "Contactos",
   "import_kind.templates": "Plantillas",
   "import_kind.cases": "Casos",
   "import_about.people":
-    "Un archivo CSV con las columnas nombre, correo, rol, colas y teléfono. El correo identifica a la persona, y una celda vacía conserva el valor actual.",
+    "Un archivo CSV con las columnas nombre, correo, rol, colas y teléfono y, si quieres, equipo, responsable de, habilidades (como facturas:80) y capacidad. El correo identifica a la persona, y una celda vacía conserva el valor actual.",
+  "import_about.queues":
+    "Un archivo CSV con las columnas nombre, porcentaje objetivo, segundos objetivo, tipificaciones, tipificación obligatoria y segundos de cierre. El nombre identifica a la cola, y se crean las que faltan. Una celda vacía conserva el valor actual.",
   "import_about.contacts":
     "Un archivo CSV con las columnas nombre, correo, teléfono, id y enlace. Los contactos se identifican por su correo, teléfono o ID. La importación añade y sustituye valores, pero nunca los quita.",
   "import_about.templates":
@@ -16,6 +19,7 @@ export const staff = {
   "import_about.cases":
     "Un archivo CSV con un mensaje en cada fila y las columnas id, asunto, estado, correo, creado, enviado, autor y texto. Los casos se identifican por su ID en el sistema anterior. La importación no envía nada ni activa ninguna regla.",
   "import_export.people": "Exportar personas",
+  "import_export.queues": "Exportar colas",
   "import_export.contacts": "Exportar contactos",
   "import_export.templates": "Exportar plantillas",
   import_choose: "Elegir un archivo",
@@ -35,6 +39,10 @@ export const staff = {
     one: "Crear {count} cola que falta: {names}",
     other: "Crear {count} colas que faltan: {names}",
   },
+  import_create_teams: {
+    one: "Crear {count} equipo que falta: {names}",
+    other: "Crear {count} equipos que faltan: {names}",
+  },
   import_keep_columns: "Guardar las columnas desconocidas como propiedades de los contactos",
   import_n_rows: { one: "Importar {count} fila", other: "Importar {count} filas" },
   import_nothing_yet: "Aún no se ha guardado nada.",
@@ -51,6 +59,9 @@ export const staff = {
   import_line: "Línea",
   import_cause: "Causa",
   import_values: "Valores",
+  import_removed: "Sin valor",
+  "import_answer.yes": "Sí",
+  "import_answer.no": "No",
   import_no_such_rows: "No hay filas en esta categoría.",
   import_shown: "Las primeras {count} de {total}",
   import_more: "Mostrar más",
@@ -74,6 +85,15 @@ export const staff = {
   "import_column.email": "Correo",
   "import_column.role": "Rol",
   "import_column.queues": "Colas",
+  "import_column.team": "Equipo",
+  "import_column.lead_of": "Responsable de",
+  "import_column.skills": "Habilidades",
+  "import_column.capacity": "Capacidad",
+  "import_column.target_percent": "Porcentaje objetivo",
+  "import_column.target_seconds": "Segundos objetivo",
+  "import_column.dispositions": "Tipificaciones",
+  "import_column.disposition_required": "Tipificación obligatoria",
+  "import_column.wrap_up_seconds": "Segundos de cierre",
   "import_column.domain": "Espacio de trabajo",
   "import_column.phone": "Teléfono",
   "import_column.id": "ID",

@@ -1,5 +1,6 @@
 //! An import from a file on this machine, without a running instance.
 
+use super::rights::Operator;
 use super::sheet::{Cursor, SLICE_BYTES, Sheet, Slice};
 use super::{Job, Kind, Options, Row, Seen, Step};
 use crate::cluster::{Actor, Cluster};
@@ -20,10 +21,10 @@ const ACTOR: &str = "command line";
 /// An import by an operator.
 #[allow(missing_docs, reason = "the names say it all")]
 pub struct Import<'a> {
-    /// The connection to the cluster, which only an import of people needs.
+    /// The connection to the cluster, which only an import of people or queues needs.
     pub config: &'a Config,
     pub store: &'a Store,
-    /// The domain of the people or templates. Contacts belong to its account.
+    /// The domain of the people, queues or templates. Contacts belong to its account.
     pub domain: &'a Domain,
     /// The content of the file.
     pub kind: Kind,
@@ -40,6 +41,8 @@ pub struct Progress {
     pub notes: Vec<Problem>,
     /// The queues that its rows name and the domain lacked.
     pub missing_queues: Vec<String>,
+    /// The same for teams.
+    pub missing_teams: Vec<String>,
     /// The rows of the whole file.
     pub total: u32,
 }
@@ -86,7 +89,8 @@ impl<'a> Import<'a> {
             };
             let cluster = Cluster::new(self.config, store.clock())?.acting(actor);
             let user = User { account: domain.account.clone(), email: ACTOR.to_owned(), ..User::default() };
-            let job = Job { store, cluster: &cluster, domain, user: &user, kind, options };
+            let job =
+                Job { store, cluster: &cluster, domain, user: &user, importer: &Operator, kind, options };
             let name = path.file_name().unwrap_or_default().to_string_lossy();
             let entry = if self.is_dry_run { None } else { Some(job.audit_entry("", &name).await?) };
             let (mut seen, mut noted) = (Seen::default(), std::collections::HashSet::new());
@@ -100,6 +104,7 @@ impl<'a> Import<'a> {
                     rows: part.rows,
                     notes: part.notes,
                     missing_queues: part.missing_queues,
+                    missing_teams: part.missing_teams,
                     total,
                 });
             }

@@ -1,11 +1,14 @@
 //! Exports, in the form that an import reads back without a change.
 
-use super::Kind;
 use super::contacts::ADDRESS_COLUMNS;
-use super::people::Queues;
+use super::people::skills;
+use super::people::teams::Teams;
+use super::queue_names::Queues;
+use super::queues::{self, QueueValues};
 use super::sheet::{COLUMNS_MAX, FIELD_PREFIX};
+use super::{Kind, cells};
 use crate::cluster::Cluster;
-use crate::people::PeopleEditor;
+use crate::people::{Member, PeopleEditor};
 use crate::{Problem, Result};
 use futures::stream::{self, BoxStream, StreamExt};
 use messages::Store;
@@ -39,6 +42,7 @@ pub(crate) fn sample(kind: Kind) -> Parts {
         Kind::Contacts => include_str!("samples/contacts.csv"),
         Kind::Templates => include_str!("samples/templates.csv"),
         Kind::Cases => include_str!("samples/cases.csv"),
+        Kind::Queues => include_str!("samples/queues.csv"),
     };
     whole(text.as_bytes().to_vec())
 }
@@ -47,29 +51,52 @@ fn whole(bytes: Vec<u8>) -> Parts {
     stream::iter([Ok(bytes)]).boxed()
 }
 
-/// The people or templates of a domain, or the contacts of its account.
+/// The people, queues or templates of a domain, or the contacts of its account.
 pub(crate) async fn all(kind: Kind, store: &Store, cluster: &Cluster, domain: &Domain) -> Result<Parts> {
     match kind {
-        Kind::People => people(&PeopleEditor::new(store, cluster, domain)).await,
+        Kind::People => {
+            people(&PeopleEditor::new(store, cluster, domain), &Teams::of(store, domain).await?).await
+        }
+        Kind::Queues => queues(&PeopleEditor::new(store, cluster, domain)).await,
         Kind::Contacts => contacts(store.clone(), domain.account.clone()).await,
         Kind::Templates => texts(store, &domain.id).await,
         Kind::Cases => Err(Problem::unknown("download")),
     }
 }
 
-async fn people(editor: &PeopleEditor<'_>) -> Result<Parts> {
+/// The columns after `phone` are there only if the domain uses them.
+async fn people(editor: &PeopleEditor<'_>, teams: &Teams) -> Result<Parts> {
     let queues = Queues::new(editor.queues().await?);
-    let mut rows = vec![["name", "email", "role", "queues", "phone"].map(str::to_owned)];
-    for member in editor.members().await? {
-        rows.push([
-            member.name,
-            member.email,
-            member.role.word().to_owned(),
-            queues.names(&member.queues).join(" | "),
-            member.phone.normal,
-        ]);
+    let members = editor.members().await?;
+    let mut rows = vec![Vec::new(); members.len() + 1];
+    let mut add_column = |title: &str, cell: &dyn Fn(&Member) -> String| {
+        let column = std::iter::once(title.to_owned()).chain(members.iter().map(cell));
+        rows.iter_mut().zip(column).for_each(|(row, text)| row.push(text));
+    };
+    add_column("name", &|member| member.user.name.clone());
+    add_column("email", &|member| member.user.email.clone());
+    add_column("role", &|member| member.user.role.word().to_owned());
+    add_column("queues", &|member| cells::joined(&queues.names(&member.queues)));
+    add_column("phone", &|member| member.phone.normal.clone());
+    if !teams.is_empty() {
+        add_column("team", &|member| teams.name(&member.user.team).to_owned());
+        add_column("lead_of", &|member| cells::joined(&teams.names(&member.led_teams)));
+    }
+    if members.iter().any(|member| !member.skills.is_empty()) {
+        add_column("skills", &|member| cells::joined(&skills::written(&member.skills)));
+    }
+    if members.iter().any(|member| member.capacity != Member::FULL_CAPACITY) {
+        add_column("capacity", &|member| {
+            if member.has_desk { member.capacity.to_string() } else { String::new() }
+        });
     }
     Ok(whole(csv(rows)))
+}
+
+async fn queues(editor: &PeopleEditor<'_>) -> Result<Parts> {
+    let all = editor.queues_with_settings().await?;
+    let rows = all.iter().map(|queue| QueueValues::of(queue).cells());
+    Ok(whole(csv(std::iter::once(queues::TITLES.map(str::to_owned)).chain(rows))))
 }
 
 async fn texts(store: &Store, domain: &str) -> Result<Parts> {

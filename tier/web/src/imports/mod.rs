@@ -1,14 +1,18 @@
-//! Imports and exports of people, contacts and templates as CSV, and imports of cases.
+//! Imports and exports of people, queues, contacts and templates as CSV, and imports of cases.
 //!
 //! A file goes in parts, and nothing of it is stored between them: its holder, a page or the command, keeps the
 //! [`sheet::Cursor`] and the keys of earlier rows. So any instance can take any part, and memory does not grow with the file.
 
 mod cases;
+mod cells;
 mod command;
 mod contacts;
 pub(crate) mod export;
-pub(crate) mod people;
+mod people;
+mod queue_names;
+mod queues;
 mod report;
+mod rights;
 mod shared_addresses;
 pub(crate) mod sheet;
 mod templates;
@@ -16,6 +20,7 @@ mod templates;
 pub use command::{Import, Progress};
 pub use report::{Change, Outcome, Row};
 pub(crate) use report::{Key, Seen};
+pub(crate) use rights::Importer;
 
 use self::sheet::{Cursor, Slice};
 use crate::cluster::Cluster;
@@ -23,6 +28,7 @@ use crate::{Problem, Result};
 use messages::accounts::audit;
 use messages::accounts::domains::Domain;
 use messages::base::limits;
+use messages::organisation::rights::Right;
 use messages::staff::users::User;
 use messages::{Store, wording};
 use serde::Deserialize;
@@ -41,11 +47,13 @@ pub enum Kind {
     Templates,
     /// A message of another system's case in each row.
     Cases,
+    /// Queues with their targets and dispositions, by name.
+    Queues,
 }
 
 impl Kind {
     pub(crate) fn from_word(word: &str) -> Option<Self> {
-        [Self::People, Self::Contacts, Self::Templates, Self::Cases]
+        [Self::People, Self::Contacts, Self::Templates, Self::Cases, Self::Queues]
             .into_iter()
             .find(|kind| kind.word() == word)
     }
@@ -56,6 +64,18 @@ impl Kind {
             Self::Contacts => "contacts",
             Self::Templates => "templates",
             Self::Cases => "cases",
+            Self::Queues => "queues",
+        }
+    }
+
+    /// The right to import and to export it.
+    pub(crate) fn right(self) -> Right {
+        match self {
+            Self::People => Right::ManagePeople,
+            Self::Contacts => Right::ManageCustomerData,
+            Self::Templates => Right::ManageTemplates,
+            Self::Cases => Right::ImportCases,
+            Self::Queues => Right::ManageRouting,
         }
     }
 
@@ -76,6 +96,8 @@ impl Kind {
 pub struct Options {
     /// For people: an unknown queue is created, and its rows are not refused.
     pub create_queues: bool,
+    /// For people: the same for an unknown team.
+    pub create_teams: bool,
     /// For contacts: an unknown column is a field, and is not left out.
     pub keep_columns: bool,
 }
@@ -94,6 +116,7 @@ pub(crate) struct Job<'a> {
     pub(crate) cluster: &'a Cluster,
     pub(crate) domain: &'a Domain,
     pub(crate) user: &'a User,
+    pub(crate) importer: &'a dyn Importer,
     pub(crate) kind: Kind,
     pub(crate) options: Options,
 }
@@ -105,16 +128,25 @@ pub(crate) struct Part {
     pub(crate) notes: Vec<Problem>,
     /// The queues that rows name and the domain lacked.
     pub(crate) missing_queues: Vec<String>,
+    /// The same for teams.
+    pub(crate) missing_teams: Vec<String>,
     pub(crate) next: Cursor,
+}
+
+impl Part {
+    pub(crate) fn without_rows(notes: Vec<Problem>, next: Cursor) -> Self {
+        Self { rows: Vec::new(), notes, missing_queues: Vec::new(), missing_teams: Vec::new(), next }
+    }
 }
 
 impl Job<'_> {
     pub(crate) async fn run(&self, slice: Slice, seen: &mut Seen, step: Step) -> Result<Part> {
         let Slice { records, notes, next } = slice;
-        let mut part = Part { rows: Vec::new(), notes, missing_queues: Vec::new(), next };
+        let mut part = Part::without_rows(notes, next);
         match self.kind {
             Kind::People => people::run(self, &records, seen, step, &mut part).await?,
             Kind::Contacts => contacts::run(self, &records, seen, step, &mut part).await?,
+            Kind::Queues => queues::run(self, &records, seen, step, &mut part).await?,
             Kind::Cases => cases::run(self, &records, step, &mut part).await?,
             Kind::Templates => templates::run(self, &records, seen, step, &mut part).await?,
         }

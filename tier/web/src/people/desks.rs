@@ -20,19 +20,19 @@ pub(crate) struct Desk {
     /// Customers see it.
     pub(crate) name: String,
     /// Absent: all 100 points.
-    capacity: Option<u32>,
+    pub(crate) capacity: Option<u32>,
     pub(crate) queues: Vec<String>,
     /// Empty: all.
-    channels: Vec<Channel>,
-    skills: Vec<Skill>,
+    pub(crate) channels: Vec<Channel>,
+    pub(crate) skills: Vec<Skill>,
 }
 
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize, TS)]
 #[serde(default)]
 #[ts(rename = "PersonSkill")]
-struct Skill {
-    name: String,
-    level: u32,
+pub(crate) struct Skill {
+    pub(crate) name: String,
+    pub(crate) level: u32,
 }
 
 /// A desk as the cluster has it after a save.
@@ -42,7 +42,7 @@ pub(crate) struct SavedDesk {
 }
 
 impl Desk {
-    fn of(agent: &v1::Agent) -> Self {
+    pub(super) fn of(agent: &v1::Agent) -> Self {
         let settings = agent.settings.clone().unwrap_or_default();
         let skill = |skill: &v1::Skill| Skill { name: skill.name.clone(), level: skill.level };
         Self {
@@ -51,6 +51,14 @@ impl Desk {
             capacity: settings.capacity,
             queues: settings.queues,
             skills: agent.skills.iter().map(skill).collect(),
+        }
+    }
+
+    /// Adds a skill, or changes its level.
+    pub(crate) fn set_skill(&mut self, skill: &Skill) {
+        match self.skills.iter_mut().find(|own| own.name == skill.name) {
+            Some(own) => own.level = skill.level,
+            None => self.skills.push(skill.clone()),
         }
     }
 

@@ -1,13 +1,15 @@
-//! Lists a domain's queues, and creates many at once.
+//! Lists a domain's queues, creates many at once, and changes their targets, dispositions and wrap-up.
 
 use super::PeopleEditor;
-use crate::Result;
 use crate::cluster::directory;
+use crate::{Problem, Result};
 use messages::accounts::cluster_config::Resource;
 use messages::base::limits;
 use messages::staff::people::fold;
+use messages::wording;
 use proto::v1::{self, admin_client::AdminClient};
 use std::collections::HashSet;
+use tonic::Code;
 
 const NEW_QUEUES_MAX: usize = 200;
 /// As in the form of a single queue.
@@ -19,6 +21,21 @@ impl PeopleEditor<'_> {
         directory::queues(self.cluster, &self.domain.id).await
     }
 
+    /// The same with all their settings.
+    pub(crate) async fn queues_with_settings(&self) -> Result<Vec<v1::Queue>> {
+        let (mut queues, mut after) = (Vec::new(), String::new());
+        loop {
+            let request = &directory::page_after(&self.domain.id, &after);
+            let list = |node| async move { AdminClient::new(node).list_queues(request.clone()).await };
+            let page = self.cluster.client.call(&self.domain.id, list).await?;
+            queues.extend(page.queues);
+            if page.next.is_empty() {
+                return Ok(queues);
+            }
+            after = page.next;
+        }
+    }
+
     /// Makes a queue for each name that is new, and returns their number.
     pub(crate) async fn add_queues(&self, names: &[String]) -> Result<usize> {
         limits::count("queues", names.len(), NEW_QUEUES_MAX)?;
@@ -27,24 +44,87 @@ impl PeopleEditor<'_> {
         let mut known: HashSet<String> = self.queues().await?.iter().map(|queue| fold(&queue.name)).collect();
         names.retain(|name| known.insert(fold(name)));
         for name in &names {
-            self.create_queue(name).await?;
+            self.create_queue(&Self::new_queue_settings(name), None).await?;
         }
         Ok(names.len())
     }
 
-    async fn create_queue(&self, name: &str) -> Result {
+    /// The settings that a queue starts with.
+    pub(crate) fn new_queue_settings(name: &str) -> v1::QueueSettings {
+        v1::QueueSettings { name: name.to_owned(), wrap_up_max_ms: WRAP_UP_MS, ..Default::default() }
+    }
+
+    pub(crate) async fn create_queue(
+        &self,
+        settings: &v1::QueueSettings,
+        target: Option<v1::ServiceTarget>,
+    ) -> Result {
         let create = |node, mutation| {
-            let settings =
-                v1::QueueSettings { name: name.to_owned(), wrap_up_max_ms: WRAP_UP_MS, ..Default::default() };
             let request = v1::CreateQueueRequest {
                 mutation,
                 domain: self.domain.id.clone(),
-                settings: Some(settings),
+                settings: Some(settings.clone()),
                 supervisor: self.actor.to_owned(),
             };
             async move { AdminClient::new(node).create_queue(request).await }
         };
-        self.cluster.client.change(&self.domain.id, create).await?;
-        Ok(())
+        let queue = self.cluster.client.change(&self.domain.id, create).await?.id;
+        if target.is_none() {
+            return Ok(());
+        }
+        let policy = Some(v1::Policy { rules: Vec::new(), target });
+        let mask = vec!["policy".to_owned()];
+        self.send_change(v1::ChangeQueueRequest { queue, policy, mask, ..Default::default() }, None).await
+    }
+
+    /// Changes a queue's dispositions, wrap-up time and target. Its waiting rules and other settings stay. The change is
+    /// refused if somebody else has changed the queue since it was read.
+    pub(crate) async fn change_queue(
+        &self,
+        queue: &v1::Queue,
+        change: impl FnOnce(&mut v1::QueueSettings, &mut Option<v1::ServiceTarget>),
+    ) -> Result {
+        let former = queue.settings.clone().unwrap_or_default();
+        let mut policy = queue.policy.as_ref().and_then(|state| state.policy.clone()).unwrap_or_default();
+        let (mut settings, former_target) = (former.clone(), policy.target);
+        change(&mut settings, &mut policy.target);
+        let differences = [
+            ("dispositions", settings.dispositions != former.dispositions),
+            ("disposition_required", settings.disposition_required != former.disposition_required),
+            ("wrap_up_max", settings.wrap_up_max_ms != former.wrap_up_max_ms),
+            ("policy", policy.target != former_target),
+        ];
+        let changed = differences.into_iter().filter(|(_, differs)| *differs);
+        let mask: Vec<String> = changed.map(|(setting, _)| setting.to_owned()).collect();
+        if mask.is_empty() {
+            return Ok(());
+        }
+        let request = v1::ChangeQueueRequest {
+            queue: queue.id.clone(),
+            settings: Some(settings),
+            policy: Some(policy),
+            mask,
+            ..Default::default()
+        };
+        self.send_change(request, Some(queue.version)).await
+    }
+
+    async fn send_change(&self, request: v1::ChangeQueueRequest, expected_version: Option<u64>) -> Result {
+        let send = |node, mutation: Option<v1::Mutation>| {
+            let request = v1::ChangeQueueRequest {
+                mutation: mutation.map(|mutation| v1::Mutation { expected_version, ..mutation }),
+                supervisor: self.actor.to_owned(),
+                ..request.clone()
+            };
+            async move { AdminClient::new(node).change_queue(request).await }
+        };
+        match self.cluster.client.change(&request.queue, send).await {
+            Ok(_) => Ok(()),
+            Err(status) if status.code() == Code::Aborted => Err(Problem::wrong(wording!(
+                "queue_changed_meanwhile",
+                "somebody else has just changed this queue: try again"
+            ))),
+            Err(status) => Err(status.into()),
+        }
     }
 }

@@ -13,6 +13,8 @@ pub enum Kind {
     People,
     Contacts,
     Templates,
+    Cases,
+    Queues,
 }
 
 impl Kind {
@@ -38,7 +40,7 @@ mod report {
 
 pub fn read(file: &[u8]) {
     // One kind for each input, since the search for the header takes most of the time.
-    let kind = [Kind::People, Kind::Contacts, Kind::Templates][file.len() % 3];
+    let kind = [Kind::People, Kind::Contacts, Kind::Templates, Kind::Cases, Kind::Queues][file.len() % 5];
     let options = Options { keep_columns: file.len().is_multiple_of(2) };
     let Ok(sheet) = Sheet::new(kind, options, file.len() as u64) else { return };
     let Ok(header) = sheet.read(file, None) else {

@@ -1,7 +1,7 @@
 //! Finds the mailboxes, queues and agents that rows of cases name.
 
 use crate::imports::Job;
-use crate::imports::people::Queues;
+use crate::imports::queue_names::Queues;
 use crate::imports::report::shown;
 use crate::{Problem, Result};
 use messages::accounts::cluster_config::{self, Kind};

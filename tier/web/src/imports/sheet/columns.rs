@@ -44,6 +44,16 @@ pub(crate) enum Column {
     Author,
     AuthorName,
     MessageId,
+    Team,
+    /// The teams that a person leads.
+    LeadOf,
+    Skills,
+    Capacity,
+    TargetPercent,
+    TargetSeconds,
+    Dispositions,
+    DispositionRequired,
+    WrapUpSeconds,
 }
 
 /// The columns that the user has chosen, by their titles. `None` leaves one out.
@@ -69,6 +79,33 @@ const OF_PEOPLE: Titles = &[
     (Column::Role, "role rol perfil"),
     (Column::Queues, "queues queue colas cola"),
     (Column::Phone, "phone phonenumber phonevalue telephone extension ext telefono"),
+    (Column::Team, "team teamname equipo nombredelequipo"),
+    (Column::LeadOf, "leadof leaderof teamleadof teamsled responsablede liderde jefede lidera"),
+    (Column::Skills, "skills skill habilidades habilidad competencias competencia aptitudes"),
+    (Column::Capacity, "capacity capacitypoints capacidad puntosdecapacidad"),
+];
+const OF_QUEUES: Titles = &[
+    (Column::Name, "name queue queuename nombre cola nombredelacola"),
+    (
+        Column::TargetPercent,
+        "targetpercent targetpercentage target percent servicelevel servicetarget \
+         objetivo porcentaje porcentajeobjetivo porcentajedelobjetivo objetivoporcentaje niveldeservicio \
+         objetivodeniveldeservicio",
+    ),
+    (
+        Column::TargetSeconds,
+        "targetseconds targets targettime seconds within withinseconds \
+         segundos segundosobjetivo segundosdelobjetivo objetivosegundos objetivos tiempoobjetivo atendidasen",
+    ),
+    (Column::Dispositions, "dispositions wrapupcodes outcomes tipificaciones resultados"),
+    (
+        Column::DispositionRequired,
+        "dispositionrequired requiredisposition required tipificacionobligatoria resultadoobligatorio obligatoria obligatorio",
+    ),
+    (
+        Column::WrapUpSeconds,
+        "wrapupseconds wrapup wrapups wrapuptime acw segundosdecierre tiempodecierre cierre cierresegundos",
+    ),
 ];
 const OF_CONTACTS: Titles = &[
     (
@@ -118,6 +155,7 @@ impl Column {
             Kind::Contacts => &[OF_ANYONE, OF_CONTACTS],
             Kind::Templates => &[OF_TEMPLATES],
             Kind::Cases => &[OF_ANYONE, OF_CASES],
+            Kind::Queues => &[OF_QUEUES],
         };
         if let Some((prefix, name)) = title.split_at_checked(FIELD_PREFIX.len())
             && prefix.eq_ignore_ascii_case(FIELD_PREFIX)
@@ -136,7 +174,7 @@ impl Column {
     }
 
     fn may_repeat(&self, kind: Kind) -> bool {
-        matches!(self, Self::Phone | Self::LastName)
+        matches!(self, Self::Phone | Self::LastName | Self::Skills)
             || *self == Self::Queues && kind == Kind::People
             || *self == Self::Email && kind == Kind::Contacts
     }
@@ -157,6 +195,7 @@ pub(super) fn count_known(kind: Kind, assigned: &Assigned, titles: &[String]) ->
         Kind::Contacts => has(Column::Email) || has(Column::Phone) || has(Column::Id) || has(Column::Contact),
         Kind::Templates => has(Column::Name) && has(Column::Text),
         Kind::Cases => has(Column::Id) && has(Column::Email) && has(Column::State),
+        Kind::Queues => has(Column::Name),
     };
     if suffices { known.len() } else { 0 }
 }

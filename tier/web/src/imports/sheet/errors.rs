@@ -58,6 +58,10 @@ pub(super) fn no_header(kind: Kind) -> Problem {
             "import_cases_header",
             "the file has no header with the columns id, email and state: start it with a line such as id,subject,state,email,created,text"
         ),
+        Kind::Queues => wording!(
+            "import_queues_header",
+            "the file has no header with the column name: start it with a line such as name,target_percent,target_seconds"
+        ),
     })
 }
 

@@ -1,15 +1,18 @@
 //! The endpoints for imports. The page sends its file slice by slice: to count its rows, to preview them, and to store
 //! them.
 
+use super::users::check_change;
 use crate::api::{answers, requests};
 use crate::cluster::Cluster;
 use crate::imports::sheet::{Column, Cursor, Heading, Sheet, Slice};
-use crate::imports::{Change, Job, Key, Kind, Options, Outcome, Part, Row, Seen, Step};
+use crate::imports::{Change, Importer, Job, Key, Kind, Options, Outcome, Part, Row, Seen, Step};
 use crate::problem::Refusal;
 use crate::staff::Caller;
 use crate::{Problem, Result, http};
 use base64::prelude::{BASE64_STANDARD, Engine};
-use messages::staff::users::Role;
+use messages::organisation::permissions::Organisation;
+use messages::organisation::rights::Right;
+use messages::staff::users::User;
 
 requests! {
     pub(crate) struct ImportSlice {
@@ -53,6 +56,8 @@ answers! {
         notes: Vec<Refusal>,
         /// The queues that rows name and the domain lacked.
         missing_queues: Vec<String>,
+        /// The same for teams.
+        missing_teams: Vec<String>,
         next: Cursor,
         /// The import's entry in the audit log, once something was stored.
         entry: String,
@@ -94,12 +99,13 @@ impl From<Row> for ImportRow {
 }
 
 impl From<Part> for ImportPart {
-    fn from(Part { rows, notes, missing_queues, next }: Part) -> Self {
+    fn from(Part { rows, notes, missing_queues, missing_teams, next }: Part) -> Self {
         Self {
             headings: Vec::new(),
             rows: rows.into_iter().map(ImportRow::from).collect(),
             notes: notes.iter().map(Problem::refusal).collect(),
             missing_queues,
+            missing_teams,
             next,
             entry: String::new(),
         }
@@ -108,7 +114,21 @@ impl From<Part> for ImportPart {
 
 impl ImportPart {
     fn without_rows(next: Cursor) -> Self {
-        Part { rows: Vec::new(), notes: Vec::new(), missing_queues: Vec::new(), next }.into()
+        Part::without_rows(Vec::new(), next).into()
+    }
+}
+
+impl Importer for Caller {
+    fn check_right(&self, right: Right) -> Result {
+        self.require(right)
+    }
+
+    fn check_user_change(&self, organisation: &Organisation, former: &User, user: &User) -> Result {
+        check_change(self, organisation, former, user)
+    }
+
+    fn check_team_change(&self, organisation: &Organisation) -> Result {
+        self.check_may_arrange_teams(organisation)
     }
 }
 
@@ -134,11 +154,20 @@ impl ImportSlice {
 
     fn job<'a>(&self, caller: &'a Caller, cluster: &'a Cluster) -> Job<'a> {
         let Caller { domain, user, .. } = caller;
-        Job { store: caller.store(), cluster, domain, user, kind: self.kind, options: self.options }
+        Job {
+            store: caller.store(),
+            cluster,
+            domain,
+            user,
+            importer: caller,
+            kind: self.kind,
+            options: self.options,
+        }
     }
 }
 
 pub(crate) async fn preview(caller: &Caller, mut request: ImportSlice) -> Result<ImportPart> {
+    caller.require(request.kind.right())?;
     if request.headings_only {
         let (sheet, bytes) = request.open()?;
         let (headings, next) =
@@ -150,13 +179,14 @@ pub(crate) async fn preview(caller: &Caller, mut request: ImportSlice) -> Result
     if request.count_only {
         return Ok(ImportPart::without_rows(slice.next));
     }
-    let cluster = caller.cluster(Role::Administrator)?;
+    let cluster = caller.admin_cluster();
     Ok(request.job(caller, &cluster).run(slice, &mut request.seen(), Step::Preview).await?.into())
 }
 
 pub(crate) async fn apply(caller: &Caller, mut request: ImportSlice) -> Result<ImportPart> {
+    caller.require(request.kind.right())?;
     let slice = request.read(caller).await?;
-    let cluster = caller.cluster(Role::Administrator)?;
+    let cluster = caller.admin_cluster();
     let job = request.job(caller, &cluster);
     let entry = job.audit_entry(&request.entry, &request.name).await?;
     let part = job.apply(slice, &mut request.seen(), &entry).await?;

@@ -1,0 +1,78 @@
+// Sets the service target or the dispositions of the selected queues.
+
+import { ask } from "../../lib/dialog.js";
+import { field } from "../../lib/form.js";
+import { choices, t } from "../../lib/text.js";
+import { call } from "../../shell/session.js";
+import { causeOf, changeAll } from "../components/bulk-changes.js";
+
+/** @typedef {import("../components/editable-table.js").Selected} Selected */
+
+/** The server's limit. */
+const QUEUES_PER_CALL = 50;
+
+/** @param {TextKey} title @param {Selected} selected @param {Partial<Api.ChangeQueues>} wanted */
+async function change(title, { ids, reload }, wanted) {
+  await changeAll(t(title), ids, QUEUES_PER_CALL, async (queues) => {
+    const leftOut = await call("queues/change", { queues, ...wanted });
+    return leftOut.map(({ name, refusal }) => ({ name, cause: causeOf(refusal) }));
+  });
+  await reload();
+}
+
+/** @param {Selected} selected */
+export async function setTarget(selected) {
+  const when = (/** @type {Json} */ { target_change }) => target_change === "set";
+  const given = await ask(t("queue_target"), {
+    text: `${t("queue_target_text")} ${t("selected_count", { count: selected.ids.length })}`,
+    fields: [
+      field("target_change", { type: "select", choices: choices("target_change", ["set", "remove"]) }),
+      field("percent", { type: "number", min: 1, max: 100, required: true, when }),
+      field("within", { name: "within_ms", type: "duration", required: true, hint: t("queue_within_hint"), when }),
+    ],
+    values: { percent: 80, within_ms: 20_000 },
+    action() {},
+  });
+  if (!given) return;
+  const target = { percent: given.percent, within_ms: given.within_ms };
+  await change("queue_target", selected, when(given) ? { target } : { remove_target: true });
+}
+
+/** @param {Json} values of the dialog @returns {Partial<Api.ChangeQueues>} */
+function dispositionChange({ disposition_change, dispositions, requirement }) {
+  return {
+    add_dispositions: disposition_change === "add" ? dispositions : [],
+    remove_dispositions: disposition_change === "remove" ? dispositions : [],
+    dispositions: disposition_change === "replace" ? dispositions : null,
+    disposition_required: requirement === "keep" ? null : requirement === "required",
+  };
+}
+
+/** @param {Selected} selected */
+export async function setDispositions(selected) {
+  const changes = choices("disposition_change", ["add", "remove", "replace", "clear"]);
+  const given = await ask(t("dispositions"), {
+    text: t("selected_count", { count: selected.ids.length }),
+    fields: [
+      field("disposition_change", { type: "select", choices: changes }),
+      field("dispositions", {
+        type: "lines",
+        hint: t("queue_dispositions_hint"),
+        when: ({ disposition_change }) => disposition_change !== "clear",
+      }),
+      field("disposition_requirement", {
+        name: "requirement",
+        type: "select",
+        choices: choices("disposition_requirement", ["keep", "required", "optional"]),
+      }),
+    ],
+    action({ disposition_change, dispositions, requirement }) {
+      if (disposition_change === "clear" || dispositions.length > 0) return;
+      // Only the requirement may change without a list. An empty list must not replace anything by accident.
+      if (disposition_change === "replace" || requirement === "keep") throw new Error(t("enter_disposition"));
+    },
+  });
+  if (!given) return;
+  const cleared = given.disposition_change === "clear" && { dispositions: [] };
+  await change("dispositions", selected, { ...dispositionChange(given), ...cleared });
+}

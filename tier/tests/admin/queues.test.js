@@ -1,0 +1,86 @@
+// Targets and dispositions of many queues at once.
+
+import assert from "node:assert/strict";
+import { describe, it } from "node:test";
+import { assertAccessible, needsBrowser, press, see, submit } from "../harness/browser/chromium.js";
+import { company } from "../harness/company.js";
+import { until } from "../harness/processes.js";
+import { sharedAccount } from "../harness/shared-account.js";
+
+const account = sharedAccount();
+
+const listed = async (admin) => (await admin.call("Admin/ListQueues")).queues;
+const dispositions = async (admin) => (await listed(admin)).map(({ settings }) => settings.dispositions);
+const required = async (admin) => (await listed(admin)).map(({ settings }) => settings.disposition_required);
+
+describe("a change of many queues", () => {
+  it("sets and removes their target, and keeps their rules", async () => {
+    const { admin, support, billing } = await company(account);
+    const policy = { rules: [{ after_ms: 60_000, add_queue: billing }] };
+    await admin.call("Admin/ChangeQueue", { queue: support, policy, mask: ["policy"] });
+    const [former] = await listed(admin);
+    const change = (wanted) => admin.call("queues/change", { queues: [support, billing], ...wanted });
+    const target = { percent: 90, within_ms: 30_000 };
+    assert.deepEqual(await change({ target }), []);
+    const changed = await listed(admin);
+    assert.deepEqual(changed[0].policy.policy, { ...former.policy.policy, target });
+    assert.deepEqual([changed[0].settings, changed[1].policy.policy.target], [former.settings, target]);
+    await change({ target });
+    assert.equal((await listed(admin))[0].version, changed[0].version, "a repeat changes nothing");
+    await change({ remove_target: true });
+    assert.deepEqual((await listed(admin))[0].policy.policy, former.policy.policy);
+    await assert.rejects(change({ target: { percent: 80, within_ms: 0 } }), { code: "target_out_of_range" });
+  });
+
+  it("adds, removes, replaces and requires dispositions", async () => {
+    const { admin, support, billing } = await company(account);
+    const change = (wanted) => admin.call("queues/change", { queues: [support, billing], ...wanted });
+    await change({ add_dispositions: ["solved", " Refunded "], disposition_required: true });
+    assert.deepEqual(await dispositions(admin), [
+      ["Solved", "Spam", "Refunded"],
+      ["solved", "Refunded"],
+    ]);
+    await change({ remove_dispositions: ["SOLVED"] });
+    assert.deepEqual(await dispositions(admin), [["Spam", "Refunded"], ["Refunded"]]);
+    assert.deepEqual(await required(admin), [true, true]);
+    await change({ dispositions: ["Done"], disposition_required: false });
+    assert.deepEqual(await dispositions(admin), [["Done"], ["Done"]]);
+    assert.deepEqual(await required(admin), [false, false]);
+  });
+
+  it("names the queues that it leaves out, and refuses those of another workspace", async () => {
+    const { admin, support, billing } = await company(account);
+    const { id: deleted } = await admin.call("Admin/CreateQueue", { settings: { name: "Gone" } });
+    await admin.call("Admin/DeleteQueue", { id: deleted });
+    // With its own two, Support would have more than a queue can hold.
+    const add_dispositions = Array.from({ length: 256 }, (_, at) => `Result ${at}`);
+    const leftOut = await admin.call("queues/change", { queues: [support, billing, deleted], add_dispositions });
+    assert.deepEqual(
+      leftOut.map(({ name }) => name),
+      ["Support", deleted],
+    );
+    assert.deepEqual(await dispositions(admin), [["Solved", "Spam"], add_dispositions]);
+    const other = await company(account);
+    await assert.rejects(other.admin.call("queues/change", { queues: [support] }), { status: 403 });
+    const queues = Array.from({ length: 51 }, (_, at) => `${support}${at}`);
+    await assert.rejects(admin.call("queues/change", { queues }), { code: "too_many" });
+  });
+
+  it("is made from the list", needsBrowser, async () => {
+    const { admin } = await company(account);
+    const page = await admin.page("/admin/queues");
+    await page.getByLabel("Select this page").check();
+    await press(page.locator(".selection"), "Service target");
+    await assertAccessible(page);
+    await submit(page, { "Answered within": "45 s" });
+    await until(async () => (await page.getByRole("row", { name: /80% in 45/ }).count()) === 2);
+
+    await page.getByLabel("Select this page").check();
+    await press(page.locator(".selection"), "Dispositions");
+    await press(page, "Save");
+    await see(page, "Enter at least one disposition.");
+    await submit(page, { Dispositions: "Refunded", "Choosing a disposition": "Is required" });
+    await until(async () => (await required(admin)).every(Boolean));
+    assert.deepEqual(await dispositions(admin), [["Solved", "Spam", "Refunded"], ["Refunded"]]);
+  });
+});
