@@ -192,6 +192,8 @@ impl Tally {
         }
         if options.create_teams {
             print_names("New teams", &self.missing_teams);
+        } else {
+            print_names("Teams that are left out unless you give --create-teams", &self.missing_teams);
         }
         let Self { new, changed, unchanged, bad, .. } = self;
         let end = if self.is_dry_run { " Nothing was stored: this is a dry run." } else { "" };
@@ -204,14 +206,10 @@ impl Tally {
         }
         let fate = if self.is_dry_run { "would be left out" } else { "were left out" };
         let lacks_queues = !options.create_queues && !self.missing_queues.is_empty();
-        let lacks_teams = !options.create_teams && !self.missing_teams.is_empty();
-        let remedy = match (lacks_queues, lacks_teams) {
-            (false, false) => "fix them, and import the whole file again",
-            (true, false) => "fix them or give --create-queues, and import the whole file again",
-            (false, true) => "fix them or give --create-teams, and import the whole file again",
-            (true, true) => {
-                "fix them or give --create-queues and --create-teams, and import the whole file again"
-            }
+        let remedy = if lacks_queues {
+            "fix them or give --create-queues, and import the whole file again"
+        } else {
+            "fix them, and import the whole file again"
         };
         Err(Failure::new(Kind::Other, format!("bad rows {fate}: {} of {}", self.bad, self.rows()))
             .remedy(remedy))

@@ -306,7 +306,11 @@ describe("teams, skills and capacity in a file of people", () => {
       "Lia;lia@teams.example;ninguno;;South;;",
       "Tom;tom@teams.example;;south;;spanish=20;100",
     );
-    assert.deepEqual(outcomes(await apply(admin, "people", file)), Array(3).fill("import_unknown_team"));
+    const withoutTeams = await preview(admin, "people", file);
+    assert.deepEqual(
+      withoutTeams.rows.map(({ outcome, notes }) => [outcome, notes[0].code]),
+      Array(3).fill(["new", "import_unknown_team"]),
+    );
     await preview(admin, "people", file, { create_teams: true });
     assert.deepEqual(await admin.call("teams"), []);
     assert.deepEqual(outcomes(await apply(admin, "people", file, { create_teams: true })), Array(3).fill("new"));
@@ -350,7 +354,7 @@ describe("teams, skills and capacity in a file of people", () => {
     assert.deepEqual([tom.user.team, tom.desk.skills], ["", []]);
   });
 
-  it("are read as people type them, or refused with the cause", async () => {
+  it("are read as people type them, or left out with the cause", async () => {
     const { admin } = await company(account);
     const first = lines("name,email,team,lead of,skills", "Una,una@typed.example,East,West,Spanish:70");
     await apply(admin, "people", first, { create_teams: true });
@@ -371,9 +375,12 @@ describe("teams, skills and capacity in a file of people", () => {
       ["capacity", "101", "import_no_capacity"],
       ["team", "WEST", { team: "West" }],
       ["team", "East, West", "import_several_teams"],
+      ["team", "Nowhere", "import_unknown_team"],
+      ["lead of", "East | Nowhere", "import_unknown_team"],
     ]) {
-      const file = lines(`email,${column}`, `una@typed.example,"${typed}"`);
-      assert.deepEqual(changed(await preview(admin, "people", file)), [expected], typed);
+      const result = await preview(admin, "people", lines(`email,${column}`, `una@typed.example,"${typed}"`));
+      const found = [changed(result)[0], result.rows[0].notes.map(({ code }) => code)];
+      assert.deepEqual(found, typeof expected === "string" ? [{}, [expected]] : [expected, []], typed);
     }
   });
 
@@ -491,10 +498,12 @@ describe("the command", () => {
       output: "1 new, 0 changed, 0 unchanged, 0 bad.\n",
     });
     const file = lines("name,email,queues,team", "Wes,wes@night.example,Night,Owls");
-    assert.match((await command(domain, "people", file)).output, /give --create-teams/);
+    const withoutTeams = await command(domain, "people", file);
+    assert.match(withoutTeams.output, /give --create-teams: Owls.\n1 new, 0 changed/);
+    assert.equal(withoutTeams.code, 0);
     assert.deepEqual(await command(domain, "people", file, "--create-teams"), {
       code: 0,
-      output: "New teams: Owls.\n1 new, 0 changed, 0 unchanged, 0 bad.\n",
+      output: "New teams: Owls.\n0 new, 1 changed, 0 unchanged, 0 bad.\n",
     });
     assert.match(String(await exported(admin, "people")), /Wes,wes@night.example,agent,Night,,Owls,/);
   });

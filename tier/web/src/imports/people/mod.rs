@@ -146,12 +146,17 @@ impl<'a> RowChecker<'a> {
             Some(member) => member.clone(),
             None => self.outsider(email).await?,
         };
-        let wanted = self.reader.read(record, &present)?;
+        let mut wanted = self.reader.read(record, &present)?;
+        if !self.job.options.create_teams && !wanted.missing_teams().is_empty() {
+            self.missing_teams.add(&wanted.missing_teams());
+            wanted.leave_out_missing_teams(&present);
+        }
         let mut changes = self.reader.changes(&present, &wanted);
         if !present.is_new() && !is_member {
             changes.compare("domain", "", &self.job.domain.name);
         }
         row.notes.extend(further_phones(record));
+        row.notes.append(&mut wanted.notes);
         row.outcome = changes.outcome(present.is_new());
         if row.has_effect() {
             self.check_own_role(&present.user, &wanted.member.user)?;
@@ -210,33 +215,18 @@ impl<'a> RowChecker<'a> {
         Ok(())
     }
 
-    /// Notes the row's missing queues and teams, and refuses the row unless the import may create them.
+    /// Notes the row's missing queues and teams, and refuses the row if the import may not create those queues.
     fn check_missing(&mut self, wanted: &Wanted) -> Result {
-        let (queues, teams) = (&wanted.missing_queues, &wanted.missing_teams());
-        let lacks_queues = !queues.is_empty() && !self.job.options.create_queues;
-        let lacks_teams = !teams.is_empty() && !self.job.options.create_teams;
-        if lacks_queues || !lacks_teams {
-            self.missing_queues.add(queues);
-        }
-        if lacks_teams || !lacks_queues {
-            self.missing_teams.add(teams);
-        }
-        if lacks_queues {
-            let names = shown(&queues.join("', '"));
+        self.missing_queues.add(&wanted.missing_queues);
+        if !wanted.missing_queues.is_empty() && !self.job.options.create_queues {
+            let names = shown(&wanted.missing_queues.join("', '"));
             return Err(Problem::wrong(wording!(
                 "import_unknown_queue",
                 "no queue is named '{names}': fix the name, or let the import create missing queues",
                 names
             )));
         }
-        if lacks_teams {
-            let names = shown(&teams.join("', '"));
-            return Err(Problem::wrong(wording!(
-                "import_unknown_team",
-                "no team is named '{names}': fix the name, or let the import create missing teams",
-                names
-            )));
-        }
+        self.missing_teams.add(&wanted.missing_teams());
         Ok(())
     }
 }

@@ -32,6 +32,8 @@ pub(super) struct Wanted {
     pub(super) missing_queues: Vec<String>,
     pub(super) missing_team: Option<String>,
     pub(super) missing_led_teams: Vec<String>,
+    /// Why some of the row's values are left out.
+    pub(super) notes: Vec<Problem>,
 }
 
 impl Wanted {
@@ -39,6 +41,22 @@ impl Wanted {
         let mut names = Vec::new();
         self.missing_team.iter().chain(&self.missing_led_teams).for_each(|name| add_name(&mut names, name));
         names
+    }
+
+    /// Keeps the present team, or the teams that the person leads, where the row names a missing one.
+    pub(super) fn leave_out_missing_teams(&mut self, present: &Member) {
+        let names = shown(&self.missing_teams().join("', '"));
+        self.notes.push(Problem::wrong(wording!(
+            "import_unknown_team",
+            "no team is named '{names}': fix the name, or let the import create missing teams",
+            names
+        )));
+        if self.missing_team.take().is_some() {
+            self.member.user.team.clone_from(&present.user.team);
+        }
+        if !std::mem::take(&mut self.missing_led_teams).is_empty() {
+            self.member.led_teams.clone_from(&present.led_teams);
+        }
     }
 
     /// Adds the missing queues and teams to the person, once they are created.
@@ -81,14 +99,23 @@ impl RowReader<'_> {
                 member.phone = phone;
             }
         }
-        if let Some(typed) = record.all(Column::Capacity).next() {
-            member.capacity = capacity(typed)?;
-        }
-        member.skills = self.skills.read(&record.all(Column::Skills).collect::<Vec<_>>(), &present.skills)?;
         let missing_queues = self.set_queues(record, &mut member)?;
-        let missing_team = self.set_team(record.get(Column::Team), &mut member)?;
-        let missing_led_teams = self.set_led_teams(record.get(Column::LeadOf), &mut member)?;
-        Ok(Wanted { member, missing_queues, missing_team, missing_led_teams })
+
+        let mut notes = Vec::new();
+        change_or_note(&mut member, &mut notes, |member| {
+            member.capacity = record.all(Column::Capacity).next().map_or(Ok(member.capacity), capacity)?;
+            Ok(())
+        });
+        change_or_note(&mut member, &mut notes, |member| {
+            member.skills =
+                self.skills.read(&record.all(Column::Skills).collect::<Vec<_>>(), &present.skills)?;
+            Ok(())
+        });
+        let (team, led_teams) = (record.get(Column::Team), record.get(Column::LeadOf));
+        let missing_team = change_or_note(&mut member, &mut notes, |member| self.set_team(team, member));
+        let missing_led_teams =
+            change_or_note(&mut member, &mut notes, |member| self.set_led_teams(led_teams, member));
+        Ok(Wanted { member, missing_queues, missing_team, missing_led_teams, notes })
     }
 
     /// Returns the names of the missing queues.
@@ -188,6 +215,21 @@ impl RowReader<'_> {
         }
         changes
     }
+}
+
+/// Makes a change, or else notes its refusal. Earlier releases skipped the columns of teams, skills and capacity, so a
+/// value there that cannot be used must not stop the rest of its row.
+fn change_or_note<T: Default>(
+    member: &mut Member,
+    notes: &mut Vec<Problem>,
+    change: impl FnOnce(&mut Member) -> Result<T>,
+) -> T {
+    let former = member.clone();
+    change(member).unwrap_or_else(|problem| {
+        *member = former;
+        notes.push(problem);
+        T::default()
+    })
 }
 
 /// Adds a name to a list, unless that has it in another spelling.
