@@ -106,6 +106,11 @@ impl Problem {
         self.wording.code
     }
 
+    /// The time after which to try again, if it is known.
+    pub(crate) fn retry_after_s(&self) -> Option<u32> {
+        self.retry_after_s
+    }
+
     /// Whether the same request may succeed later.
     pub(crate) fn is_transient(&self) -> bool {
         self.http_status().is_server_error() || self.code == Code::ResourceExhausted

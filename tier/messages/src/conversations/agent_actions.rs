@@ -10,6 +10,7 @@ use crate::cases::tracking;
 use crate::content::message::{self, Author, Draft, Kind, Mark};
 use crate::content::uploads;
 use crate::conversations::activity;
+use crate::conversations::closing_message;
 use crate::conversations::conversation::{self, Conversation, Origin, Stage};
 use crate::conversations::lifecycle;
 use crate::conversations::threads::Thread;
@@ -35,6 +36,24 @@ pub async fn answer(tx: &mut Tx, id: &ConversationId, agent: &str, draft: Draft)
         return Ok(number);
     }
     check_serves(tx, &thread, &conversation, agent).await?;
+    add_reply(tx, &thread, &conversation, draft).await
+}
+
+/// Stores a reply that another system of the company gives in a live conversation, once, and returns its number. The
+/// conversation stays with its agent or in its queue. The caller has checked the right.
+pub async fn answer_for_company(tx: &mut Tx, id: &ConversationId, name: &str, draft: Draft) -> Result<i64> {
+    let mut draft = draft.by(Author::Agent, name);
+    let (thread, conversation) = conversation::lock(tx, id).await?;
+    if let Some(number) = message::repeated(tx, &thread, &draft).await? {
+        return Ok(number);
+    }
+    if !thread.is_open_for(id) {
+        return Err(refusals::ended());
+    }
+    let connector = touchpoint_configs::connector(tx, &thread.touchpoint).await?;
+    if connector.is_some_and(|connector| connector.capabilities.has_letters) {
+        draft.body.envelope = Some(closing_message::envelope_of_person(tx, &thread).await?);
+    }
     add_reply(tx, &thread, &conversation, draft).await
 }
 

@@ -83,16 +83,37 @@ pub async fn names(db: &Db, ids: &[String]) -> Result<HashMap<String, String>> {
     Ok(db.all::<(String, String)>(&sql, vec![Value::array(ids)]).await?.into_iter().collect())
 }
 
-/// A page of the companies whose names contain a text, by name. `after` is the last name of the previous page.
-pub async fn page(db: &Db, account: &str, search: &str, after: &str) -> Result<Vec<Company>> {
+/// The query for an account's companies whose names contain a text.
+fn matching(account: &str, search: &str) -> Result<Statement> {
     let mut select = Statement::default();
     select.push(&format!("{SELECT} WHERE account = ?"), args![account]);
     let search =
         fold(&limits::name("search", search)?).replace('!', "!!").replace('%', "!%").replace('_', "!_");
     select.filter("folded_name LIKE '%' || ? || '%' ESCAPE '!'", &search);
+    Ok(select)
+}
+
+/// A page of the companies whose names contain a text, by name. `after` is the last name of the previous page.
+pub async fn page(db: &Db, account: &str, search: &str, after: &str) -> Result<Vec<Company>> {
+    let mut select = matching(account, search)?;
     select.filter("folded_name > ?", &fold(&limits::name("name", after)?));
     let rows: Vec<Row> =
         db.all(&format!("{} ORDER BY folded_name LIMIT {PAGE}", select.sql), select.parameters).await?;
+    rows.into_iter().map(|row| row.decrypt(db)).collect()
+}
+
+/// The same by id, an order that a rename does not change. `after` is the last id of the previous page.
+pub async fn page_by_id(
+    db: &Db,
+    account: &str,
+    search: &str,
+    after: &str,
+    limit: usize,
+) -> Result<Vec<Company>> {
+    let mut select = matching(account, search)?;
+    select.filter("id > ?", after);
+    let rows: Vec<Row> =
+        db.all(&format!("{} ORDER BY id LIMIT {limit}", select.sql), select.parameters).await?;
     rows.into_iter().map(|row| row.decrypt(db)).collect()
 }
 

@@ -11,6 +11,13 @@ const SLOT_RETRY: Duration = Duration::from_secs(3);
 #[derive(Clone, Copy)]
 pub(crate) struct Rate(pub(crate) u32, pub(crate) &'static str);
 
+impl Rate {
+    /// The rate of all requests of one user, app or API key.
+    pub(crate) fn of_client(count: u32) -> Self {
+        Self(count, "requests of this client")
+    }
+}
+
 #[derive(Default)]
 pub(crate) struct RateLimiter {
     rates: limit::Limiter,
@@ -26,6 +33,13 @@ impl RateLimiter {
     pub(crate) fn check(&self, Rate(count, what): Rate, key: &str) -> Result {
         let wait = (self.rates.recovery((what, key)) + MINUTE / count).saturating_sub(MINUTE);
         if wait.is_zero() { Ok(()) } else { Err(Problem::too_many(what, wait)) }
+    }
+
+    /// The requests that a key may make at once now, and the time until it may make all again.
+    pub(crate) fn allowance(&self, Rate(count, what): Rate, key: &str) -> (u32, Duration) {
+        let recovery = self.rates.recovery((what, key));
+        let remaining = MINUTE.saturating_sub(recovery).as_nanos() * u128::from(count) / MINUTE.as_nanos();
+        (remaining as u32, recovery)
     }
 
     /// Makes [`Self::remembers`] true for between one and two periods from now.

@@ -6,4 +6,4 @@ mod rows;
 pub mod views;
 
 pub use filter::{CaseFilter, CaseOrder, Visibility, count};
-pub use rows::{CasePage, CaseRow, describe, page};
+pub use rows::{CasePage, CaseRow, by_number, describe, page};

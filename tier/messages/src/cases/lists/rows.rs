@@ -69,6 +69,24 @@ pub async fn page(
     Ok(CasePage { rows: describe(store, cases).await?, next })
 }
 
+/// The cases of a list whose numbers are below one, highest first. Unlike an offset, that position survives changes.
+pub async fn by_number(
+    store: &Store,
+    user: &Visibility,
+    filter: &CaseFilter,
+    below: Option<i64>,
+    limit: usize,
+) -> Result<Vec<Case>> {
+    let mut select = filter::select(store, "k.id", user, filter).await?;
+    select.push("AND k.account = ? AND k.number < ?", args![user.account, below.unwrap_or(i64::MAX)]);
+    let sql = format!(
+        "SELECT {} FROM support_case k WHERE id IN ({} ORDER BY k.number DESC LIMIT {limit}) ORDER BY k.number DESC",
+        Case::columns("k"),
+        select.sql
+    );
+    store.all(&sql, select.parameters).await
+}
+
 /// The rows of some cases. One that is erased meanwhile is left out.
 pub async fn describe(store: &Store, cases: Vec<Case>) -> Result<Vec<CaseRow>> {
     let first_of = |case: &Case| ConversationId::from(case.id.to_string());

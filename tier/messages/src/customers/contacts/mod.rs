@@ -3,6 +3,7 @@
 pub mod browse;
 pub mod bulk;
 mod changes;
+pub mod full_records;
 pub(crate) mod labels;
 mod record;
 pub mod related;

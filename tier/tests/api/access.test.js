@@ -1,0 +1,131 @@
+// Every operation of the OpenAPI file is tried without its rights, and with the ids of another team and account.
+
+import assert from "node:assert/strict";
+import { after, before, describe, it } from "node:test";
+import { securedCluster } from "../harness/auth/secured-cluster.js";
+import { setUp } from "../harness/company.js";
+import { assignment } from "../harness/organisation.js";
+import { cleanUp } from "../harness/processes.js";
+import { apiClient, companyWithData, newKey } from "./rest-api.js";
+
+/** The operations with ids in their paths whose body has required fields. */
+const BODIES = { create_message: { kind: "note", text: "Hello" } };
+/** Contacts and companies belong to the account, and so to no team. */
+const OF_ACCOUNT = /^\/(contacts|companies)/;
+
+describe("each operation", () => {
+  let [cluster, server, firm, operations] = [];
+  before(async () => {
+    cluster = await securedCluster();
+    server = await cluster.tier();
+    firm = await companyWithData(await setUp(server.web, await cluster.link()));
+    const { paths } = await (await fetch(`${server.web}/api/v1/openapi.json`)).json();
+    operations = Object.entries(paths).flatMap(([path, methods]) =>
+      Object.entries(methods).map(([method, operation]) => ({ path, method: method.toUpperCase(), ...operation })),
+    );
+    assert.ok(operations.length >= 39);
+  });
+  after(cleanUp);
+
+  function attempt(api, { method, path, operationId, requestBody }) {
+    const filled = path.replace(/\{(\w+)\}/g, (_, name) => firm.ids[name] ?? assert.fail(`no ${name}`));
+    return api.send(method, filled, requestBody && (BODIES[operationId] ?? {}));
+  }
+  const withIds = () => operations.filter(({ path }) => path.includes("{"));
+
+  /** The lists that show one of the company's ids to a key. */
+  async function listsWithIds(api) {
+    const { number, position, ...ids } = firm.ids;
+    const lists = operations.filter(({ method, path }) => method === "GET" && !path.includes("{"));
+    const showing = [];
+    for (const path of [...lists.map(({ path }) => path), "/conversations?list=ended"]) {
+      const { text } = await api.send("GET", path);
+      if ([...Object.values(ids), firm.liveConversation.id].some((id) => text.includes(id))) showing.push(path);
+    }
+    return showing;
+  }
+
+  it("refuses a wrong key", async () => {
+    for (const operation of operations)
+      assert.equal((await attempt(apiClient(server.web, "cak_wrong"), operation)).status, 401, operation.operationId);
+  });
+
+  it("refuses a key that has every right but one that it needs", async () => {
+    const all = (await firm.api.get("/me")).rights;
+    const keys = new Map();
+    async function keyWithout(missing) {
+      if (!keys.has(`${missing}`)) {
+        const role = await firm.role(all.filter((right) => !missing.includes(right)));
+        keys.set(`${missing}`, await newKey(server.web, firm, assignment(role, "account")));
+      }
+      return keys.get(`${missing}`);
+    }
+    const open = [];
+    for (const operation of operations) {
+      const { any_of, all_of } = operation["x-rights"];
+      const lacks = any_of ? [any_of] : all_of.map((right) => [right]);
+      if (!lacks.length) open.push(`${operation.method} ${operation.path}`);
+      for (const missing of lacks)
+        assert.equal((await attempt(await keyWithout(missing), operation)).code, "forbidden", operation.operationId);
+    }
+    const expected = ["/fields", "/me", "/queues", "/statuses", "/tags", "/touchpoints"];
+    assert.deepEqual(
+      open.sort(),
+      expected.map((path) => `GET ${path}`),
+    );
+  });
+
+  it("hides another account's resources", async () => {
+    const other = await companyWithData(await setUp(server.web, await cluster.link(), "other@example.com"));
+    for (const operation of withIds())
+      assert.equal((await attempt(other.api, operation)).code, "not_found", operation.operationId);
+    assert.deepEqual(await listsWithIds(other.api), []);
+
+    const { ids } = firm;
+    for (const [path, changes] of [
+      [`/people/${other.ids.person_id}`, { team_id: ids.team_id }],
+      [`/people/${other.ids.person_id}`, { queue_ids: [firm.support] }],
+      [`/teams/${other.ids.team_id}`, { lead_ids: [ids.person_id] }],
+      [`/contacts/${other.ids.contact_id}`, { company_id: ids.company_id }],
+      [`/cases/${other.ids.case_id}`, { company_id: ids.company_id }],
+      [`/cases/${other.ids.case_id}`, { agent_id: firm.ana.agent_id }],
+      [`/cases/${other.ids.case_id}`, { queue_id: firm.support }],
+    ]) {
+      const { code, text } = await other.api.send("PATCH", path, changes);
+      assert.ok(["invalid_value", "forbidden"].includes(code), `${path}: ${text}`);
+    }
+  });
+
+  it("keeps a key within its team", async () => {
+    const keyFor = (team) => newKey(server.web, firm, assignment("administrator", "teams", team));
+    const [own, foreign] = [await keyFor(firm.ids.team_id), await keyFor(await firm.team("Other"))];
+    for (const operation of withIds().filter(({ path }) => !OF_ACCOUNT.test(path))) {
+      const { code } = await attempt(foreign, operation);
+      assert.ok(["forbidden", "not_found"].includes(code), operation.operationId);
+      if (operation.method === "GET") assert.equal((await attempt(own, operation)).status, 200, operation.operationId);
+    }
+    assert.deepEqual(await listsWithIds(foreign), ["/companies", "/contacts"]);
+    assert.ok((await listsWithIds(own)).includes("/conversations?list=ended"));
+
+    const contact = `/contacts/${firm.ids.contact_id}`;
+    assert.equal((await foreign.get(contact)).fields, null);
+    assert.equal((await foreign.send("PATCH", contact, { name: "Changed" })).code, "forbidden");
+  });
+
+  it("gives no right that the key lacks", async () => {
+    const role = await firm.role(["people.manage"]);
+    const api = await newKey(server.web, firm, assignment(role, "account"));
+    const person = { name: "Eve", email: "eve@example.com", role: "none" };
+    for (const more of [{ role: "administrator" }, { further_roles: [{ role_id: "planner", scope: "account" }] }])
+      assert.equal((await api.send("POST", "/people", { ...person, ...more })).code, "forbidden");
+    await api.post("/people", person);
+  });
+
+  it("succeeds with the rights and the right ids", async () => {
+    const isDeletion = ({ method }) => method === "DELETE";
+    for (const operation of withIds().sort((one, other) => isDeletion(one) - isDeletion(other))) {
+      const { status, text } = await attempt(firm.api, operation);
+      assert.ok(status < 300 && operation.responses[status], `${operation.operationId}: ${text}`);
+    }
+  });
+});

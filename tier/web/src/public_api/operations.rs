@@ -1,0 +1,181 @@
+//! The table of operations. The routes, the OpenAPI file and the manual's reference all come from it.
+//!
+//! Everything here is released: add operations and optional fields, and change or remove none.
+
+use super::operation::Audit::{Always, IfEnded, Never};
+use super::operation::Rights::{self, AllOf, AnyOf};
+use super::operation::{Identified, Method, Operation, Outcome, Output, Replay, Run, Schemas};
+use super::resources::{
+    case_import, cases, companies, configuration, contacts, conversation_messages, conversations, me, people,
+    roles, teams,
+};
+use messages::organisation::rights::Right::*;
+
+macro_rules! run {
+    ($handler:path) => {{
+        const RUN: Run = |call| {
+            Box::pin(async move {
+                let output = call.audited($handler(call, call.input()?)).await?;
+                Ok(Outcome { result_id: String::new(), response: output.respond() })
+            })
+        };
+        RUN
+    }};
+    ($handler:path, $read:path) => {{
+        const RUN: Run = |call| {
+            Box::pin(async move {
+                let output = call.audited($handler(call, call.input()?)).await?;
+                Ok(Outcome { result_id: output.id(), response: output.respond() })
+            })
+        };
+        RUN
+    }};
+}
+
+macro_rules! replay {
+    () => {
+        None
+    };
+    ($read:path) => {{
+        const REPLAY: Replay = |call, id| Box::pin(async move { Ok($read(call, id).await?.respond()) });
+        Some(REPLAY)
+    }};
+}
+
+macro_rules! operations {
+    ($($group:literal {$(
+        $id:ident: $method:ident $path:literal $status:literal, $summary:literal,
+        $rights:expr, $audit:expr => $handler:path $(, replay $read:path)?;
+    )+})+) => {
+        &[$($(Operation {
+            id: stringify!($id),
+            group: $group,
+            summary: $summary,
+            method: Method::$method,
+            path: $path,
+            status: $status,
+            rights: $rights,
+            audit: $audit,
+            run: run!($handler $(, $read)?),
+            replay: replay!($($read)?),
+            schemas: || Schemas::of($handler),
+        }),+),+]
+    };
+}
+
+const ANY_KEY: Rights = AllOf(&[]);
+const READ_PEOPLE: Rights = AnyOf(&[ViewPeople, ManagePeople, ManageTeams]);
+const READ_ROLES: Rights =
+    AnyOf(&[ViewPeople, ManagePeople, ManageTeams, ManageRoles, ManageKeys, ManageSignIn]);
+const READ_CONTACTS: Rights = AnyOf(&[SearchContacts, ViewContacts]);
+const READ_CONVERSATIONS: Rights = AllOf(&[ViewConversations]);
+/// A change answers with what it has changed, so it needs the right to read that too.
+const CHANGE_CONVERSATIONS: Rights = AllOf(&[ViewConversations, ManageConversations]);
+
+const PERSON_FIELDS: &[&str] =
+    &["email", "role", "further_roles", "supervised_queue_ids", "team_id", "queue_ids"];
+
+/// A request belongs to the first path that matches, so `/contacts/search` stands before `/contacts/{contact_id}`.
+pub(super) static OPERATIONS: &[Operation] = operations! {
+    "Keys" {
+        get_me: Get "/me" 200, "Get the key's own workspace, role and rights",
+            ANY_KEY, Never => me::get;
+    }
+    "People" {
+        list_people: Get "/people" 200, "List people",
+            READ_PEOPLE, Never => people::list;
+        create_person: Post "/people" 201, "Create a person",
+            AllOf(&[ManagePeople]), Always("people/save", PERSON_FIELDS) => people::create, replay people::read;
+        get_person: Get "/people/{person_id}" 200, "Get a person",
+            READ_PEOPLE, Never => people::get;
+        update_person: Patch "/people/{person_id}" 200, "Change or disable a person",
+            AllOf(&[ManagePeople]), Always("people/save", PERSON_FIELDS) => people::update;
+        list_roles: Get "/roles" 200, "List roles",
+            READ_ROLES, Never => roles::list;
+    }
+    "Teams" {
+        list_teams: Get "/teams" 200, "List teams",
+            READ_PEOPLE, Never => teams::list;
+        create_team: Post "/teams" 201, "Create a team",
+            AllOf(&[ManageTeams]), Always("teams/save", &["name", "lead_ids"]) => teams::create, replay teams::read;
+        get_team: Get "/teams/{team_id}" 200, "Get a team",
+            READ_PEOPLE, Never => teams::get;
+        update_team: Patch "/teams/{team_id}" 200, "Change a team",
+            AllOf(&[ManageTeams]), Always("teams/save", &["name", "lead_ids"]) => teams::update;
+        delete_team: Delete "/teams/{team_id}" 204, "Delete a team, and keep its members",
+            AllOf(&[ManageTeams]), Always("teams/delete", &[]) => teams::delete;
+    }
+    "Contacts" {
+        list_contacts: Get "/contacts" 200, "List contacts, or look one up by an address",
+            AllOf(&[ViewContacts]), Never => contacts::list;
+        create_contact: Post "/contacts" 201, "Create a contact",
+            AllOf(&[ManageContacts]), Always("contacts/create", &["company_id"])
+            => contacts::create, replay contacts::read;
+        search_contacts: Get "/contacts/search" 200, "Search for contacts",
+            READ_CONTACTS, Never => contacts::search;
+        get_contact: Get "/contacts/{contact_id}" 200, "Get a contact, or the one that it was merged into",
+            READ_CONTACTS, Never => contacts::get;
+        update_contact: Patch "/contacts/{contact_id}" 200, "Change a contact",
+            AllOf(&[ManageContacts]), Always("contacts/update", &["company_id"]) => contacts::update;
+        erase_contact: Delete "/contacts/{contact_id}" 204, "Erase a contact with its conversations and cases, for good",
+            AllOf(&[ManageCustomerData]), Always("contacts/erase", &[]) => contacts::erase;
+        change_contact_addresses: Post "/contacts/{contact_id}/addresses" 200, "Add and remove a contact's addresses",
+            AllOf(&[ManageContacts]), Always("contacts/update", &[])
+            => contacts::change_addresses, replay contacts::read;
+    }
+    "Companies" {
+        list_companies: Get "/companies" 200, "List companies",
+            READ_CONTACTS, Never => companies::list;
+        create_company: Post "/companies" 201, "Create a company",
+            AllOf(&[ManageContacts]), Always("companies/save", &["name"])
+            => companies::create, replay companies::read;
+        get_company: Get "/companies/{company_id}" 200, "Get a company",
+            READ_CONTACTS, Never => companies::get;
+        update_company: Patch "/companies/{company_id}" 200, "Change a company",
+            AllOf(&[ManageContacts]), Always("companies/save", &["name"]) => companies::update;
+        delete_company: Delete "/companies/{company_id}" 204, "Delete a company, and keep its contacts and cases",
+            AllOf(&[ManageCustomerData]), Always("companies/delete", &[]) => companies::delete;
+    }
+    "Conversations" {
+        list_conversations: Get "/conversations" 200, "List live or ended conversations",
+            READ_CONVERSATIONS, Never => conversations::list;
+        get_conversation: Get "/conversations/{conversation_id}" 200, "Get a conversation",
+            READ_CONVERSATIONS, Never => conversations::get;
+        change_conversation_tags: Post "/conversations/{conversation_id}/tags" 200, "Add and remove a conversation's tags",
+            CHANGE_CONVERSATIONS, Always("conversations/tag", &[])
+            => conversations::change_tags, replay conversations::read;
+        list_messages: Get "/conversations/{conversation_id}/messages" 200, "List a conversation's messages",
+            READ_CONVERSATIONS, IfEnded("conversations/read") => conversation_messages::list;
+        create_message: Post "/conversations/{conversation_id}/messages" 201, "Add a note, or reply to the customer",
+            CHANGE_CONVERSATIONS, Always("conversations/send", &["kind"])
+            => conversation_messages::create, replay conversation_messages::read;
+        get_message_file: Get "/conversations/{conversation_id}/messages/{number}/files/{position}" 200,
+            "Download a message's file",
+            READ_CONVERSATIONS, IfEnded("download/file") => conversation_messages::file;
+    }
+    "Cases" {
+        list_cases: Get "/cases" 200, "List cases",
+            READ_CONVERSATIONS, Never => cases::list;
+        import_case: Post "/cases/import" 200, "Import a case from another system",
+            AllOf(&[ViewConversations, ImportCases]), Always("cases/import", &["touchpoint_id"])
+            => case_import::import, replay cases::read;
+        get_case: Get "/cases/{case_id}" 200, "Get a case, or the one that it was merged into",
+            READ_CONVERSATIONS, Never => cases::get;
+        update_case: Patch "/cases/{case_id}" 200, "Change, assign or solve a case",
+            CHANGE_CONVERSATIONS, Always("cases/update", &["state", "agent_id", "queue_id"]) => cases::update;
+        list_case_conversations: Get "/cases/{case_id}/conversations" 200, "List a case's conversations",
+            READ_CONVERSATIONS, Never => cases::conversations;
+    }
+    "Configuration" {
+        list_queues: Get "/queues" 200, "List queues",
+            ANY_KEY, Never => configuration::queues;
+        list_touchpoints: Get "/touchpoints" 200, "List touchpoints",
+            ANY_KEY, Never => configuration::touchpoints;
+        list_statuses: Get "/statuses" 200, "List the workspace's own statuses for agents",
+            ANY_KEY, Never => configuration::statuses;
+        list_fields: Get "/fields" 200, "List custom fields",
+            ANY_KEY, Never => configuration::fields;
+        list_tags: Get "/tags" 200, "List tags",
+            ANY_KEY, Never => configuration::tags;
+    }
+};
