@@ -360,6 +360,7 @@ export const refusals = {
     "Sus grupos le dan un puesto en otro espacio de trabajo, y una persona solo tiene uno. Cambia los grupos o quita el puesto.",
   mapping_skill:
     "Una habilidad necesita un nombre de {SKILL_BYTES_MAX} bytes como máximo y un nivel de 1 a {LEVEL_MAX}.",
+  import_no_queue_name: "«{name}» no es un nombre de cola. Quita esta fila, o escribe un nombre.",
 };
 
 /** @type {Fields} */

@@ -7,6 +7,7 @@ use crate::base::limits::{self, Fields};
 use crate::cases::settings::REOPEN_DAYS_MAX;
 use crate::cases::state::{FINISHED, State, UNSOLVED};
 use crate::lists::list_search::{self, Search};
+use crate::organisation::area::Area;
 use crate::sql::{Statement, Value};
 use crate::{ContactId, DAY_MS, Error, Result, Store};
 use channels::Channel;
@@ -52,6 +53,8 @@ pub struct CaseFilter {
     pub queues: Vec<String>,
     /// Agents' ids. An empty text stands for no owner.
     pub owners: Vec<String>,
+    /// Only those whose owners are now in these teams.
+    pub teams: Vec<String>,
     /// Only those of the agent who reads the list.
     pub is_mine: bool,
     /// Only open ones that nobody is working on.
@@ -77,11 +80,9 @@ pub struct CaseFilter {
 pub struct Visibility {
     pub account: String,
     pub domain: String,
-    /// Whether it is all of them.
-    pub is_unlimited: bool,
-    /// All cases of these queues.
-    pub supervised_queues: Vec<String>,
-    /// The unsolved cases of these.
+    /// All cases of this area.
+    pub supervised: Area,
+    /// The unsolved cases of these queues.
     pub own_queues: Vec<String>,
     /// The unsolved cases of this agent, and with `has_history` its finished ones too.
     pub agent: String,
@@ -94,9 +95,10 @@ impl CaseFilter {
     pub(super) fn check(&self) -> Result {
         limits::count("queues", self.queues.len(), NAMED_MAX)?;
         limits::count("agents", self.owners.len(), NAMED_MAX)?;
+        limits::count("teams", self.teams.len(), NAMED_MAX)?;
         limits::count("fields", self.states.len().max(self.channels.len()), limits::FIELDS_MAX)?;
-        let texts = self.queues.iter().chain(&self.owners).chain([&self.company, &self.tag, &self.search]);
-        texts
+        let ids = self.queues.iter().chain(&self.owners).chain(&self.teams);
+        ids.chain([&self.company, &self.tag, &self.search])
             .map(String::as_str)
             .chain([&*self.contact])
             .try_for_each(|text| limits::length("search", text, limits::NAME_MAX))?;
@@ -146,7 +148,7 @@ pub(super) async fn select(
     select.push(&format!("SELECT {columns} FROM support_case k WHERE k.domain = ?"), args![user.domain]);
     select.push("AND k.merged_into = ''", args![]);
     push_states(&mut select, user, filter, now);
-    if !user.is_unlimited {
+    if !user.supervised.is_whole {
         push_visibility(&mut select, user, &is_in);
     }
     let channels: Vec<String> = filter.channels.iter().map(|channel| channel.word().to_owned()).collect();
@@ -154,6 +156,10 @@ pub(super) async fn select(
         if !values.is_empty() {
             select.push(&format!("AND k.{column} {is_in}"), vec![Value::array(values)]);
         }
+    }
+    if !filter.teams.is_empty() {
+        let members = format!("SELECT agent FROM staff WHERE team <> '' AND agent <> '' AND team {is_in}");
+        select.push(&format!("AND k.owner IN ({members})"), vec![Value::array(&filter.teams)]);
     }
     if filter.is_mine {
         select.push("AND k.owner = ? AND k.owner <> ''", args![user.agent]);
@@ -208,7 +214,10 @@ fn push_states(select: &mut Statement, user: &Visibility, filter: &CaseFilter, n
 }
 
 fn push_visibility(select: &mut Statement, user: &Visibility, is_in: &str) {
-    select.push(&format!("AND (k.queue {is_in}"), vec![Value::array(&user.supervised_queues)]);
+    select.push(&format!("AND (k.queue {is_in}"), vec![Value::array(&user.supervised.queues)]);
+    if !user.supervised.agents.is_empty() {
+        select.push(&format!("OR k.owner {is_in}"), vec![Value::array(&user.supervised.agents)]);
+    }
     select.push(&format!("OR k.{UNSOLVED} AND k.queue {is_in}"), vec![Value::array(&user.own_queues)]);
     if !user.agent.is_empty() {
         let states = if user.has_history { String::new() } else { format!("AND k.{UNSOLVED}") };
