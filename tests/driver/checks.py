@@ -150,7 +150,7 @@ RATE_LIMITS_TESTS = Phase(
     tools=[tools.POSTGRESQL, tools.PROCPS],
     count=runners.node,
 )
-_SCIM_FILES = _tier_files("provisioning/*.test.js")
+_SCIM_FILES = _tier_files("organisation/scim-*.test.js")
 SCIM_TESTS = Phase(
     "SCIM: tests",
     [command("node --test --test-concurrency=2 --test-reporter=spec", *_SCIM_FILES, folder=ROOT / "tier")],

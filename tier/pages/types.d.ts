@@ -29,7 +29,7 @@ type TextKey =
   | keyof typeof import("./texts/en/organisation/second-factor.js").staff
   | keyof typeof import("./texts/en/reports.js").staff
   | keyof typeof import("./texts/en/settings.js").staff
-  | keyof typeof import("./texts/en/sign-in.js").staff
+  | keyof typeof import("./texts/en/organisation/sign-in.js").staff
   | keyof typeof import("./texts/en/touchpoints.js").staff;
 type FlowTextKey = TextKey | keyof typeof import("./texts/en/flows.js").flows;
 

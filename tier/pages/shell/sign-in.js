@@ -9,7 +9,7 @@ import { addTexts, language, t, word } from "../lib/text.js";
 import { button, explain } from "../lib/ui.js";
 import { codeField, recoveryCodesQuestion, setupQuestion } from "./second-factor/questions.js";
 
-await addTexts("sign-in");
+await addTexts("organisation/sign-in");
 
 const link = location.hash.slice(1);
 const passwordLink = new URLSearchParams(link).get("password");

@@ -20,6 +20,16 @@ async function createFlow(page, name) {
 export const ADMINISTRATION = {
   admin: { path: "/admin/queues", hasVariants: true, steps: (page) => see(page, "Longest idle") },
   people: { path: "/admin/people", steps: rowsLoaded },
+  teams: { path: "/admin/teams", size: SHORT, steps: (page) => see(page, "Valencia") },
+  roles: { path: "/admin/roles", steps: (page) => see(page, "Planner") },
+  provisioning: { path: "/admin/provisioning", steps: (page) => see(page, "New mapping") },
+  "group-mapping": {
+    path: "/admin/provisioning",
+    async steps(page) {
+      await press(page, "New mapping");
+      await fill(dialog(page), { Group: "CC Team *" });
+    },
+  },
   statuses: { path: "/admin/statuses", steps: (page) => see(page, "Add a status") },
   "sign-in-rule": { path: "/admin/sign-in", size: SHORT, steps: (page) => see(page, /^Save$/) },
   "api-key": {

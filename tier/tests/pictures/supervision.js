@@ -16,6 +16,7 @@ export const SUPERVISION = {
     },
   },
   live: { path: "/live", size: { height: 1500 }, hasVariants: true, steps: (page) => see(page, /^ASA$/) },
+  "team-report": { path: "/reports/teams", size: { height: 560 }, steps: (page) => see(page, "Valencia") },
   wallboard: { path: "/live/wall", steps: (page) => see(page, "Workshop") },
   reports: {
     path: "/reports/overview",

@@ -27,7 +27,6 @@ mod problem;
 mod providers;
 mod public_api;
 mod reporting_api;
-mod scim;
 mod staff;
 
 pub use access::Network;

@@ -80,7 +80,7 @@ fn staff_routes() -> Router<Arc<Tier>> {
         .route("/api/reports/file", get(staff::reports::report_files::download))
         .merge(crate::reporting_api::routes())
         .merge(crate::public_api::routes())
-        .merge(crate::scim::routes())
+        .merge(crate::people::scim::routes())
         .route("/api/download/{what}", get(staff::history::export::download))
         .route("/api/oauth/{step}", get(staff::touchpoints::oauth::step))
         .route("/api/chat-preview", get(chat::preview))

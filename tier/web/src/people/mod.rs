@@ -9,6 +9,7 @@ mod members;
 pub(crate) mod provisioning;
 mod provisioning_desks;
 mod queues;
+pub(crate) mod scim;
 
 pub(crate) use desks::{Desk, SavedDesk, Skill};
 pub(crate) use members::Member;

@@ -1,6 +1,6 @@
 // The sign-in page.
 
-/** @type {Translation<typeof import("../en/sign-in.js").staff>} */
+/** @type {Translation<typeof import("../../en/organisation/sign-in.js").staff>} */
 export const staff = {
   sign_in_forgot: "¿Has olvidado tu contraseña?",
   sign_in_ask_administrator:
