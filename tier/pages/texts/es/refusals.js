@@ -31,7 +31,7 @@ export const refusals = {
   national_phone:
     "«{typed}» no es un teléfono completo mientras no se indique un País. Debe tener el formato +34 600 111 222.",
   needs_contact: "Este punto de contacto solo escribe a contactos. Elige uno.",
-  needs_right: "Se necesita el permiso «{right}». Pídeselo a un administrador.",
+  needs_right: "Se necesita el permiso «{what}». Pídeselo a un administrador.",
   no_country: "«{code}» no es un código de país, como ES, GB o US.",
   no_customer_id: "Este contacto no tiene ID de cliente para la app. Añade uno primero.",
   no_desk: "No tienes puesto en este espacio de trabajo. Pídeselo a un administrador.",

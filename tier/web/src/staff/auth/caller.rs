@@ -162,7 +162,7 @@ impl Caller {
 }
 
 pub(crate) fn missing_right(right: Right) -> Problem {
-    let right = right.word();
-    Problem::forbidden(wording!("needs_right", "this needs the right '{right}': ask an administrator", right))
-        .about(right)
+    let what = right.word();
+    Problem::forbidden(wording!("needs_right", "this needs the right '{what}': ask an administrator", what))
+        .about(what)
 }
