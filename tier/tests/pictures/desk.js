@@ -4,6 +4,7 @@ import { bubbles, button, editor, fill, log, newPage, press, see, submit, write 
 import { until } from "../harness/processes.js";
 
 const widget = (site) => site.frameLocator("iframe");
+const statusMenu = (page) => page.getByLabel("Status", { exact: true });
 const openConversation = (page, name) => page.getByRole("option", { name }).click();
 
 /** Runs the steps in a second tab, on one of the simulated customer's pages. */
@@ -60,6 +61,26 @@ async function ringOffer(page) {
 
 /** @type {Record<string, import("./main.js").Picture>} */
 export const DESK = {
+  account: {
+    path: "/desk",
+    size: { height: 1200 },
+    async steps(page) {
+      await press(page, "Account");
+      await button(page, "Set up a second factor").waitFor();
+    },
+  },
+  "status-timer": {
+    path: "/desk",
+    size: { height: 260 },
+    async steps(page) {
+      await statusMenu(page).selectOption({ label: "Break" });
+      await see(page.getByRole("timer"), "of 12 min");
+    },
+    async after(page) {
+      await statusMenu(page).selectOption({ label: "Available" });
+      await page.getByRole("timer").filter({ hasText: "of 12 min" }).waitFor({ state: "hidden" });
+    },
+  },
   try: { path: "/try", steps: ensureChat },
   widget: {
     path: "/try",
