@@ -161,11 +161,7 @@ impl FieldChanges {
 }
 
 /// Channels are texts and no enum, so that a new one does not break a generated client.
-pub(super) fn channel_name(channel: Channel) -> &'static str {
-    if channel == Channel::App { "app" } else { channel.word() }
-}
-
 pub(super) fn read_channel(name: &str) -> Result<Channel> {
-    let channel = if name == "app" { Some(Channel::App) } else { Channel::from_word(name) };
-    channel.ok_or_else(|| Problem::invalid("channel: there is no such channel; try chat, email or voice"))
+    Channel::from_word(name)
+        .ok_or_else(|| Problem::invalid("channel: there is no such channel; try chat, email or voice"))
 }

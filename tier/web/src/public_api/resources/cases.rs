@@ -6,8 +6,7 @@ use crate::public_api::errors::unknown_reference;
 use crate::public_api::operation::Identified;
 use crate::public_api::paging::{Page, Paging, Unfiltered, list_query};
 use crate::public_api::values::{
-    FieldChanges, FieldValues, NoInput, Optional, Time, channel_name, choices, inputs, non_empty, outputs,
-    read_channel,
+    FieldChanges, FieldValues, NoInput, Optional, Time, choices, inputs, non_empty, outputs, read_channel,
 };
 use crate::staff::auth::access::outside_area;
 use crate::staff::cases::changes::{self, UpdateCase};
@@ -158,7 +157,7 @@ impl From<CaseRow> for Case {
             queue_id: non_empty(&case.queue),
             agent_id: non_empty(&case.owner),
             conversation_id: case.conversation.to_string(),
-            channel: channel_name(case.channel),
+            channel: case.channel.word(),
             tags: latest.tags,
             fields: FieldValues(fields),
             created_at: Time(case.created_at),

@@ -3,7 +3,7 @@
 use crate::Result;
 use crate::public_api::call::Call;
 use crate::public_api::paging::{Page, Paging, Unfiltered};
-use crate::public_api::values::{channel_name, outputs};
+use crate::public_api::values::outputs;
 use messages::accounts::cluster_config::{self, Kind, Resource};
 use messages::customers::custom_fields;
 use messages::organisation::statuses;
@@ -78,7 +78,7 @@ pub(crate) async fn touchpoints(call: &Call, query: Unfiltered) -> Result<Page<T
     let paging = Paging::<String>::of(call, query.limit, query.cursor)?;
     let configs = touchpoint_configs::list(call.store(), &call.caller.domain.id).await?;
     let channels: HashMap<String, &'static str> =
-        configs.iter().map(|config| (config.touchpoint.clone(), channel_name(config.channel))).collect();
+        configs.iter().map(|config| (config.touchpoint.clone(), config.channel.word())).collect();
     let touchpoints = resources(call, Kind::Touchpoint).await?.into_iter().map(|touchpoint| Touchpoint {
         channel: channels.get(&touchpoint.id).copied(),
         id: touchpoint.id,

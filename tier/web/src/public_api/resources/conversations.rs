@@ -6,9 +6,7 @@ use crate::public_api::call::Call;
 use crate::public_api::errors::unknown_reference;
 use crate::public_api::operation::Identified;
 use crate::public_api::paging::{Page, Paging, list_query};
-use crate::public_api::values::{
-    NoInput, Optional, Time, channel_name, choices, inputs, non_empty, outputs, read_channel,
-};
+use crate::public_api::values::{NoInput, Optional, Time, choices, inputs, non_empty, outputs, read_channel};
 use crate::staff::auth::access::outside_area;
 use crate::staff::desk::conversation_actions::{self, TagRequest};
 use messages::ContactId;
@@ -34,7 +32,7 @@ outputs! {
     pub(crate) struct Conversation {
         id: String,
         state: ConversationState,
-        /// `chat`, `app`, `email`, `sms`, `whatsapp`, `messenger` or `voice`. More may come.
+        /// `chat`, `digital_connect` (an app), `email`, `sms`, `whatsapp`, `messenger` or `voice`. More may come.
         channel: &'static str,
         /// `null` if another service carries it.
         direction: Option<Direction>,
@@ -117,7 +115,7 @@ impl From<Summary> for Conversation {
         Self {
             id: conversation.id.to_string(),
             state,
-            channel: channel_name(conversation.channel),
+            channel: conversation.channel.word(),
             direction,
             subject: non_empty(&subject),
             contact_id: labels.root.to_string(),
