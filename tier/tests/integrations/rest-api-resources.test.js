@@ -99,7 +99,7 @@ describe("the REST API", () => {
     const { id: thread } = await app.call("Start", { customer: { id: `${firm.domain} Bea`, name: "Bea" } });
     const seen = JSON.stringify(await app.call("ListMessages", { thread }));
     assert.deepEqual([seen.includes("We are on it"), seen.includes("A good customer")], [true, false]);
-    assert.deepEqual(await idsAt(`/conversations?channel=app&contact_id=${contact_id}`), [id]);
+    assert.deepEqual(await idsAt(`/conversations?channel=digital_connect&contact_id=${contact_id}`), [id]);
 
     const ended = `/conversations/${firm.ids.conversation_id}/messages`;
     assert.equal((await api.send("POST", ended, { kind: "message", text: "Too late" })).code, "conflict");
