@@ -5,7 +5,7 @@ mod access_table;
 pub(crate) mod auth;
 pub(crate) mod cases;
 mod cluster_proxy;
-mod connections;
+pub(crate) mod connections;
 pub(crate) mod contacts;
 pub(crate) mod desk;
 mod directory;
