@@ -21,6 +21,7 @@
 //! | [`voice`] | the stored state of phone calls |
 //! | [`self_service`] | flows, their runs, and bots |
 //! | [`automations`] | rules, their runs, and connections to other systems |
+//! | [`quality`] | scorecards, and the reviews of agents' work |
 //! | [`reporting`] | the data that reports and the live view read |
 //! | [`maintenance`] | erasure, retention, backups and restores |
 //!
@@ -38,6 +39,7 @@ pub mod delivery;
 pub mod lists;
 pub mod maintenance;
 pub mod organisation;
+pub mod quality;
 pub mod reporting;
 pub mod self_service;
 pub mod staff;
@@ -64,6 +66,7 @@ pub async fn open(location: &Location, key_file: &std::path::Path, clock: Clock)
     cases::metrics::start_counting();
     content::message::start_counting();
     conversations::ratings::start_counting();
+    quality::metrics::start_counting();
     self_service::runs::start_counting();
     delivery::set_aside::start_counting();
     let store = Store::open(&SCHEMA, location, key_file, clock).await?;

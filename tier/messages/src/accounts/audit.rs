@@ -100,7 +100,7 @@ pub async fn page(db: &Db, account: &str, filter: &Filter) -> Result<Vec<Entry>>
 pub async fn names(db: &Db, account: &str, keys: BTreeSet<&str>) -> Result<BTreeMap<String, String>> {
     const OF_ACCOUNT: &str = "account = ?";
     const OF_DOMAINS: &str = "domain IN (SELECT id FROM domain WHERE account = ?)";
-    const SOURCES: [(&str, &str, &str); 15] = [
+    const SOURCES: [(&str, &str, &str); 16] = [
         ("account", "id", "id = ?"),
         ("domain", "id", OF_ACCOUNT),
         ("staff", "id", OF_ACCOUNT),
@@ -114,6 +114,7 @@ pub async fn names(db: &Db, account: &str, keys: BTreeSet<&str>) -> Result<BTree
         ("flow", "id", OF_DOMAINS),
         ("connection", "id", OF_DOMAINS),
         ("rule", "id", OF_DOMAINS),
+        ("scorecard", "id", OF_DOMAINS),
         ("saved_report", "id", OF_DOMAINS),
         ("report_key", "id", OF_DOMAINS),
     ];

@@ -210,6 +210,22 @@ pub static SCHEMA: Schema = Schema {
             backfills: &[],
             oldest_reader: 34,
         },
+        Migration {
+            scripts: &[Script::Both(include_str!("../../migrations/unreleased/0035-quality.sql"))],
+            backfills: &[],
+            oldest_reader: 35,
+        },
+        Migration {
+            scripts: &[
+                Script::Both(include_str!("../../migrations/unreleased/0036-quality-scores.sql")),
+                Script::Only(
+                    Dialect::Postgres,
+                    include_str!("../../migrations/unreleased/0036-quality-scores.postgres.sql"),
+                ),
+            ],
+            backfills: &[],
+            oldest_reader: 36,
+        },
     ],
     wrapped: &[
         Wrapped { table: "contact", id: "id", column: "wrapped_key" },

@@ -10,6 +10,7 @@ use crate::conversations::threads::Thread;
 use crate::customers::contacts;
 use crate::delivery::delivery_status;
 use crate::lists::word_index;
+use crate::quality::texts as review_texts;
 use crate::self_service::runs;
 use crate::{ConversationId, Error, Result, Tx};
 use std::collections::BTreeSet;
@@ -63,6 +64,7 @@ pub async fn redact(tx: &mut Tx, id: &ConversationId, number: i64, passage: &str
     if conversation.has_run && copies.is_distinct() {
         remove_from_properties(tx, &thread, &copies).await?;
     }
+    review_texts::redact(tx, &thread, id, &copies).await?;
     rule_runs::forget_texts(tx, id).await?;
     word_index::renew(tx, id).await?;
     conversation.wake(tx);

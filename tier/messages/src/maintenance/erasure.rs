@@ -6,6 +6,7 @@ use crate::content::attachments;
 use crate::conversations::{conversation, threads};
 use crate::customers::contacts;
 use crate::delivery::provider_ids;
+use crate::quality::erasure as reviews;
 use crate::sql::Value;
 use crate::{ContactId, ConversationId, Error, Result, Store, ThreadId, Tx};
 
@@ -26,10 +27,11 @@ enum Link {
     None,
 }
 
-const OF_CONVERSATION: &[&str] = &["seen", "run", "tag", "word", "firing", "deed", "outside_link", "call"];
+const OF_CONVERSATION: &[&str] =
+    &["seen", "run", "tag", "word", "firing", "deed", "outside_link", "call", "review_text"];
 
 /// Every table, in the order of erasure.
-const TABLES: [(Link, &[&str]); 23] = [
+const TABLES: [(Link, &[&str]); 24] = [
     (Link::Case, &["support_case", "case_link"]),
     (
         Link::Thread,
@@ -65,7 +67,9 @@ const TABLES: [(Link, &[&str]); 23] = [
         Link::None,
         &["saved_report", "report_schedule", "report_mailing", "report_key", "report_job", "live_layout"],
     ),
-    (Link::None, &["solution", "sla_result"]),
+    (Link::None, &["solution", "sla_result", "quality_score"]),
+    // A review keeps its answers and its score. All its free text is in `review_text`.
+    (Link::None, &["scorecard", "scorecard_version", "review", "calibration"]),
     (Link::None, &["case_view", "sla_policy", "schedule", "custom_field", "company", "company_domain"]),
     (Link::None, &["staff", "signature", "provider_subject", "session", "link", "guess", "desk", "audit"]),
     (Link::None, &["custom_role", "team", "team_change", "api_key", "second_factor", "recovery_code"]),
@@ -114,6 +118,7 @@ pub(crate) async fn delete_contact(tx: &mut Tx, contact: &ContactId) -> Result {
     }
     let conversation_ids: Vec<ConversationId> = tx.all(&ids_in("conversation"), args![root]).await?;
     cases::release(tx, &conversation_ids).await?;
+    reviews::release(tx, &conversation_ids).await?;
     let (threads, is_listed) = (Value::array(&thread_ids), tx.dialect.is_in("$1"));
     attachments::delete(tx, &format!("thread {is_listed}"), vec![threads.clone()]).await?;
     provider_ids::remember(tx, &format!("thread {is_listed}"), vec![threads.clone()]).await?;
@@ -164,6 +169,7 @@ pub async fn expire(store: &Store, domain: &str, before: i64) -> Result<bool> {
 async fn delete(tx: &mut Tx, id: &ConversationId) -> Result {
     let (thread, _) = conversation::lock(tx, id).await?;
     cases::release(tx, std::slice::from_ref(id)).await?;
+    reviews::release(tx, std::slice::from_ref(id)).await?;
     let sql = "SELECT number FROM message WHERE thread = $1 AND conversation = $2";
     let numbers: Vec<i64> = tx.all(sql, args![thread.id, id]).await?;
     if !numbers.is_empty() {

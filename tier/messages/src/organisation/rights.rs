@@ -70,6 +70,10 @@ rights! {
         ViewReports = "reports.view",
         /// See the list of people.
         ViewPeople = "people.view",
+        /// Draw samples, review conversations, take part in calibrations, and see reviews with their transcripts.
+        ReviewQuality = "quality.review",
+        /// See reviews with their transcripts, and decide agents' appeals.
+        DecideAppeals = "quality.decide_appeals",
     }
     Domain {
         /// Read, release and delete the messages that were set aside.
@@ -92,6 +96,8 @@ rights! {
         ManageReports = "reports.manage",
         /// Change the domain's settings, statuses and daily limits, and handle failed jobs.
         ManageSettings = "settings.manage",
+        /// Change scorecards, run calibrations, and see and delete any review.
+        ManageQuality = "quality.manage",
         /// Import cases from another system.
         ImportCases = "cases.import",
         /// Create and revoke API keys.

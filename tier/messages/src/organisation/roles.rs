@@ -73,10 +73,12 @@ impl BuiltInRole {
                 ManageAgents,
                 ViewReports,
                 ViewPeople,
+                ReviewQuality,
+                DecideAppeals,
             ],
             Self::Planner => &[Share, ViewLive, ViewReports, ViewPeople],
             Self::Author => &[ManageFlows, ManageTemplates],
-            Self::Reviewer => &[SearchContacts, ViewConversations, ViewReports],
+            Self::Reviewer => &[SearchContacts, ViewConversations, ViewReports, ReviewQuality],
             Self::ReadOnly => {
                 &[SearchContacts, ViewContacts, ViewLive, ViewConversations, ViewReports, ViewPeople]
             }

@@ -220,6 +220,7 @@ async fn expire_contacts(store: Store, account: String) -> Result {
 async fn expire_facts(store: Store, domain: Domain) -> Result {
     if let Some(before) = cut_off(&store, domain.settings.facts_retention_days) {
         while facts::expire(&store, &domain.id, before).await? {}
+        while messages::quality::erasure::expire(&store, &domain.id, before).await? {}
     }
     Ok(())
 }

@@ -73,6 +73,7 @@ answers! {
         fields: Vec<custom_fields::Field>,
         has_companies: bool,
         has_sla_policies: bool,
+        has_scorecards: bool,
         #[serde(flatten)]
         rules: messages::automations::rules::definitions::Usage,
         public_url: Option<String>,
@@ -210,6 +211,7 @@ pub(super) async fn read(caller: &Caller) -> Result<Directory> {
         fields: custom_fields::list(store, &caller.user.account).await?,
         has_companies: companies::exist(store, &caller.user.account).await?,
         has_sla_policies: !messages::cases::policies::list(store, domain).await?.is_empty(),
+        has_scorecards: messages::quality::scorecards::exist(store, domain).await?,
         rules: messages::automations::rules::definitions::usage(store, domain).await?,
         public_url: caller.tier.public_url.clone(),
         now: store.now(),

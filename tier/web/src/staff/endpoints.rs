@@ -14,7 +14,7 @@ use super::reports::report_keys;
 use super::rules::zendesk_names;
 use super::settings::{audit, daily_limits, desk_settings, failures, search};
 use super::touchpoints::{diagnostics, profiles, settings, test_call, test_messages};
-use super::{Caller, cases, connections, contacts, live, reports, rules};
+use super::{Caller, cases, connections, contacts, live, quality, reports, rules};
 use crate::Result;
 #[cfg(test)]
 use crate::api::typescript::Types;
@@ -79,6 +79,8 @@ pub(super) const ENDPOINTS: &[Endpoint] = endpoints! {
         "cases/take-next" => cases::take::take_next,
         "calls/start" => dialling::start,
         "calls/hold" => dialling::hold,
+        "quality/reviews/acknowledge" => quality::steps::acknowledge,
+        "quality/reviews/appeal" => quality::steps::appeal,
         "me/load" => cases::take::load,
         "me/hand-back" => session::hand_back;
     [UseDesk, ViewConversations]:
@@ -157,6 +159,34 @@ pub(super) const ENDPOINTS: &[Endpoint] = endpoints! {
     [ManageAgents]:
         "agents/join" => live::staffing::join,
         "agents/leave" => live::staffing::leave;
+    [UseDesk, ReviewQuality, DecideAppeals, ManageQuality]:
+        "quality/counts" => quality::reviews::counts,
+        "quality/reviews" => quality::reviews::list,
+        "quality/reviews/get" => quality::reviews::get,
+        "quality/reviews/messages" => quality::reviews::messages;
+    [ReviewQuality, DecideAppeals, ManageQuality]:
+        "quality/scorecards" => quality::scorecards::list,
+        "quality/teams" => quality::assignments::teams;
+    [ReviewQuality, ManageQuality]:
+        "quality/reviewers" => quality::assignments::reviewers,
+        "quality/agents" => quality::assignments::agents,
+        "quality/reviews/delete" => quality::reviews::delete,
+        "quality/calibrations" => quality::calibrations::list,
+        "quality/calibrations/get" => quality::calibrations::get;
+    [ReviewQuality]:
+        "quality/samples/preview" => quality::assignments::preview,
+        "quality/samples/draw" => quality::assignments::draw,
+        "quality/reviews/add" => quality::assignments::add,
+        "quality/reviews/save" => quality::steps::save,
+        "quality/reviews/submit" => quality::steps::submit;
+    [DecideAppeals]:
+        "quality/reviews/decide" => quality::steps::decide;
+    [ManageQuality]:
+        "quality/scorecards/save" => quality::scorecards::save,
+        "quality/scorecards/delete" => quality::scorecards::delete,
+        "quality/calibrations/create" => quality::calibrations::create,
+        "quality/calibrations/close" => quality::calibrations::close,
+        "quality/calibrations/delete" => quality::calibrations::delete;
     [ManageSetAside]:
         "set-aside" => set_aside::list,
         "set-aside/count" => set_aside::count,

@@ -4,7 +4,7 @@
 mod access_table;
 pub(crate) mod auth;
 pub(crate) mod cases;
-mod cluster_proxy;
+pub(crate) mod cluster_proxy;
 pub(crate) mod connections;
 pub(crate) mod contacts;
 pub(crate) mod desk;
@@ -15,6 +15,7 @@ pub(crate) mod history;
 pub(crate) mod live;
 pub(crate) mod organisation;
 pub(crate) mod people;
+mod quality;
 pub(crate) mod reports;
 mod rules;
 pub(crate) mod settings;

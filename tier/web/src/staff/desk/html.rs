@@ -3,6 +3,7 @@
 use crate::Result;
 use crate::http::{self, Client, Request};
 use crate::staff::Caller;
+use crate::staff::quality::access::readable_or_reviewed;
 use axum::http::header;
 use axum::response::{Html, IntoResponse, Response};
 use messages::content::message::{self, View};
@@ -18,7 +19,8 @@ const HEAD: &str = "<!doctype html><meta charset=\"utf-8\"><style>html{color:#1b
 
 pub(crate) async fn show(request: Request) -> Result<Response> {
     let caller = Caller::of(&request).await?;
-    let conversation = caller.readable(&request.query("conversation").into()).await?.conversation;
+    let id = request.query("conversation").into();
+    let conversation = readable_or_reviewed(&caller, &id).await?.conversation;
     if conversation.ended_at.is_some() {
         crate::staff::settings::audit::note_reading(&caller, "html", &conversation.id).await?;
     }

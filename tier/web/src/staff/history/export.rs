@@ -4,6 +4,7 @@ use crate::http::{Request, download, no_such_endpoint};
 use crate::imports::{self, export};
 use crate::staff::Caller;
 use crate::staff::auth::access::READING_RIGHTS;
+use crate::staff::quality::access::readable_or_reviewed;
 use crate::{Problem, Result};
 use axum::body::Body;
 use axum::extract::Path;
@@ -65,7 +66,7 @@ async fn respond(request: &Request, caller: &Caller, what: &str) -> Result<Respo
     }
     caller.require_any(&READING_RIGHTS)?;
     let id = request.query("conversation").into();
-    let summary = caller.readable(&id).await?;
+    let summary = readable_or_reviewed(caller, &id).await?;
     let thread = threads::get(&store, &summary.conversation.thread).await?;
     if matches!(what, "file" | "original") && summary.conversation.ended_at.is_some() {
         crate::staff::settings::audit::note_reading(caller, &format!("download/{what}"), &id).await?;

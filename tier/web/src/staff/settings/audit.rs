@@ -33,6 +33,9 @@ const EXEMPT: &str = "agents templates users entrances audit failures live live/
     contacts/search contacts/get contacts/related contacts/create me/hand-back \
     cases cases/count cases/views cases/get cases/messages cases/ask cases/take cases/take-next \
     cases/backlog companies companies/get contacts/list sla-policies me/load \
+    quality/counts quality/scorecards quality/teams quality/reviewers quality/agents quality/samples/preview \
+    quality/reviews quality/reviews/get quality/reviews/messages quality/reviews/save \
+    quality/calibrations quality/calibrations/get \
     conversations/inbox conversations/send conversations/history Supervisor/ExplainWait";
 const EXEMPT_PREFIXES: [&str; 3] = ["AgentDesk/", "Admin/List", "Admin/Get"];
 /// The fields that name an action's subject. None holds a secret or a customer's data.
@@ -83,6 +86,14 @@ const OWN_SUBJECTS: &[(&str, &str)] = &[
     ("rules/", "/connection"),
     ("rules/", "/deed"),
     ("conversations/run-rule", "/rule"),
+    ("quality/", "/scorecard"),
+    ("quality/", "/scorecard/name"),
+    ("quality/", "/reviewer"),
+    ("quality/", "/reviewers"),
+    ("quality/", "/filter/team"),
+    ("quality/", "/filter/queue"),
+    ("quality/", "/filter/agent"),
+    ("quality/", "/seed"),
     ("reports/", "/name"),
     ("reports/", "/report"),
     ("reports/", "/rows"),
@@ -159,6 +170,13 @@ pub(crate) async fn subject(caller: &Caller, name: &str, input: &Input) -> Resul
     if name.ends_with("/delete") {
         let ids = texts_at(input, "/id").into_iter().collect();
         parts.extend(audit::names(caller.store(), &caller.user.account, ids).await?.into_values());
+    }
+    // A review's id says nothing to a reader, and it may be deleted.
+    if name.starts_with("quality/reviews/") {
+        let id = input.0["id"].as_str().unwrap_or_default();
+        if let Ok(row) = messages::quality::lists::row(caller.store(), &caller.domain.id, id).await {
+            parts.extend([row.review.agent, row.review.conversation.to_string()]);
+        }
     }
     if name == "provisioning/delete-mapping" {
         let id = input.0["id"].as_str().unwrap_or_default();

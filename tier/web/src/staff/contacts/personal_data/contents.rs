@@ -16,6 +16,7 @@ use messages::customers::contacts::{self, Contact, related, trusted_identity};
 use messages::customers::opt_outs;
 use messages::delivery::set_aside;
 use messages::lists::conversation_lists::{self, Summary};
+use messages::quality::texts::{self, Texts};
 use messages::self_service::runs;
 use messages::{ContactId, ConversationId, Store, cases};
 use serde::Serialize;
@@ -46,6 +47,8 @@ struct ConversationFile<'a> {
     /// The tickets, cases and posts that rules created in other systems.
     external_links: Vec<String>,
     has_opted_out: bool,
+    /// What staff have written in quality reviews, without the scores, which are about the agent.
+    review_texts: Vec<Texts>,
 }
 
 pub(super) async fn write(mut archive: Archive, store: Store, roots: Vec<ContactId>) -> Result {
@@ -90,7 +93,9 @@ async fn add_conversation(archive: &mut Archive, store: &Store, folder: &str, id
         Some(case) => Some(cases::content::read(store, &case).await?),
         None => None,
     };
+    let reviews = texts::of_conversation(store, &thread, id).await?;
     let file = ConversationFile {
+        review_texts: reviews.into_iter().map(|(_, texts)| texts).collect(),
         case_content,
         summary: &summary,
         details: &summary.details,
