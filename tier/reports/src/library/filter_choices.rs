@@ -29,8 +29,11 @@ impl Reader<'_> {
         match self.scope() {
             Scope::Own => agents.retain(|agent| agent.id == user.agent),
             Scope::Queues | Scope::Teams => {
-                agents.retain(|agent| area.has_any_queue(&agent.queues) || area.has_member(&agent.id));
-                let members = agents.iter().filter(|agent| area.has_member(&agent.id));
+                let own = self.own_agent_among_others();
+                let is_member =
+                    |agent: &Resource| area.has_member(&agent.id) || own == Some(agent.id.as_str());
+                agents.retain(|agent| area.has_any_queue(&agent.queues) || is_member(agent));
+                let members = agents.iter().filter(|agent| is_member(agent));
                 let of_members: BTreeSet<&String> = members.flat_map(|agent| agent.queues.iter()).collect();
                 queues.retain(|queue| area.has_queue(&queue.id) || of_members.contains(&queue.id));
             }

@@ -1,7 +1,8 @@
 //! Decides which reports and data a user may see.
 
+use super::defaults::Audience;
 use super::{Content, Scope, defaults, saved};
-use crate::{Language, Rights};
+use crate::{Dimension, Filter, Language, Rights};
 use messages::accounts::domains::Domain;
 use messages::organisation::area::Area;
 use messages::organisation::permissions::Permissions;
@@ -67,13 +68,19 @@ impl<'a> Reader<'a> {
             Scope::Own => Rights { agent: Some(self.user.agent.clone()), ..whole },
             Scope::Queues => Rights { queues: Some(queues), ..whole },
             Scope::Teams => {
-                let has_own = self.permissions.has(Right::ViewOwnReports) && !self.user.agent.is_empty();
-                let own_agent = has_own.then(|| self.user.agent.clone());
+                let own_agent = self.own_agent_among_others().map(str::to_owned);
                 let queues = Some(queues).filter(|queues| !queues.is_empty());
                 Rights { queues, teams: Some(teams), own_agent, ..whole }
             }
             Scope::Domain => whole,
         }
+    }
+
+    /// The user's agent, if the user's reports count all of its work and that of other agents too.
+    pub(super) fn own_agent_among_others(self) -> Option<&'a str> {
+        let has_own = self.permissions.has(Right::ViewOwnReports) && !self.user.agent.is_empty();
+        let sees_all_of_it = matches!(self.scope(), Scope::Teams | Scope::Domain);
+        (has_own && sees_all_of_it).then_some(self.user.agent.as_str())
     }
 
     /// Lists show customers' names, so they are for users who may read the conversations behind their figures.
@@ -89,13 +96,35 @@ impl<'a> Reader<'a> {
     #[must_use]
     pub fn defaults(self, language: Language) -> Vec<defaults::Entry> {
         let mut entries = defaults::all(language);
-        entries.retain(|entry| entry.audience.has(self.scope()) && self.may_open(&entry.content));
-        entries
+        entries.retain(|entry| self.belongs_to(entry.audience) && self.may_open(&entry.content));
+        entries.into_iter().map(|entry| self.adapted(entry)).collect()
+    }
+
+    fn belongs_to(self, audience: Audience) -> bool {
+        match audience {
+            Audience::Agents => self.scope() == Scope::Own || self.own_agent_among_others().is_some(),
+            Audience::Managers => self.scope() != Scope::Own,
+            Audience::All => true,
+        }
+    }
+
+    /// A dashboard of one's own work needs a filter if the user's rights reach further.
+    fn adapted(self, mut entry: defaults::Entry) -> defaults::Entry {
+        if entry.audience == Audience::Agents
+            && let Some(agent) = self.own_agent_among_others()
+            && let Content::Dashboard { tiles } = &mut entry.content
+        {
+            let own_work = Filter { dimension: Dimension::Agent, values: vec![agent.to_owned()] };
+            for tile in tiles {
+                tile.report.filters.push(own_work.clone());
+            }
+        }
+        entry
     }
 
     /// A default or saved report that the user may open.
     pub async fn find(self, db: &Db, id: &str, language: Language) -> Result<Named> {
-        let named = match defaults::find(id, language) {
+        let named = match defaults::find(id, language).map(|entry| self.adapted(entry)) {
             Some(entry) => Named { name: entry.name.to_owned(), content: entry.content },
             None => {
                 let draft = saved::get(db, &self.domain.id, self.author(), id).await?.draft;

@@ -7,26 +7,17 @@ mod tables;
 
 pub use released_titles::{all_for_programs, id_by_name};
 
-use super::{Content, Scope};
+use super::Content;
 use crate::{Language, Span};
 use serde::Serialize;
 
 /// The users whose library lists a default report. It grants no access: see [`crate::Rights`].
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Audience {
+    /// It is about the reader's own work.
     Agents,
     Managers,
     All,
-}
-
-impl Audience {
-    pub(super) fn has(self, scope: Scope) -> bool {
-        match self {
-            Self::Agents => scope == Scope::Own,
-            Self::Managers => scope != Scope::Own,
-            Self::All => true,
-        }
-    }
 }
 
 /// A default report or dashboard, in one language.
