@@ -85,13 +85,13 @@ describe("group mappings", () => {
     assert.deepEqual(await stateOf(ana), { ...NOTHING, queues: [], skills: [] });
   });
 
-  it("what was set by hand stays", async () => {
+  it("what was set manually stays", async () => {
     const { admin, scim, group, map, role, stateOf, support, billing, agent, team, change } = await centre();
     const ana = await agent("Ana");
     const north = await team("North", [ana], [ana]);
     await change(ana.id, { assignments: [role("author")] });
     await admin.call("people/set-skills", { people: [ana.id], set: [{ name: "german", level: 90 }] });
-    const byHand = await stateOf(ana);
+    const manual = await stateOf(ana);
 
     const skills = ["german", "french"].map((name) => ({ name, level: 10 }));
     await map("All", {
@@ -106,18 +106,18 @@ describe("group mappings", () => {
     const withGroup = await stateOf(ana);
     assert.deepEqual([withGroup.queues, withGroup.skills], [[support, billing].sort(), ["french 10", "german 90"]]);
     await scim.leave(all, ana);
-    assert.deepEqual(await stateOf(ana), byHand);
+    assert.deepEqual(await stateOf(ana), manual);
   });
 
   it("one person's refusal is shown, stops nobody else, and can be tried again", async () => {
     const { admin, scim, group, map, role, stateOf, team, move } = await centre();
     const [ana, ben] = [await scim.user("Ana"), await scim.user("Ben")];
-    await team("Chosen by hand", [ana]);
+    await team("Chosen manually", [ana]);
     await map("Team *", { assignment: role("reviewer"), team_position: "member" });
     await group("Team North", [ana, ben]);
     const inNorth = { ...NOTHING, roles: ["none", "reviewer"], team: "North" };
     assert.deepEqual(await stateOf(ben), inNorth);
-    assert.deepEqual(await stateOf(ana), { ...inNorth, team: "Chosen by hand", refusal: "team_set_by_hand" });
+    assert.deepEqual(await stateOf(ana), { ...inNorth, team: "Chosen manually", refusal: "team_set_manually" });
     await move([ana], "");
     await admin.call("provisioning/retry");
     assert.deepEqual(await stateOf(ana), inNorth);
@@ -125,15 +125,15 @@ describe("group mappings", () => {
 
   it("a mapping for everybody reaches only those whom the provider has sent", async () => {
     const { admin, scim, map, role, stateOf, person } = await centre();
-    const [byHand, earlier] = [await person("Ana"), await scim.user("Ben")];
+    const [manual, earlier] = [await person("Ana"), await scim.user("Ben")];
     const { id } = await map("", { group_name: "", assignment: role("read_only") });
     const later = await scim.user("Eva");
     for (const sent of [earlier, later]) assert.deepEqual((await stateOf(sent)).roles, ["none", "read_only"]);
-    assert.deepEqual(await stateOf(byHand), NOTHING);
+    assert.deepEqual(await stateOf(manual), NOTHING);
     await admin.call("provisioning/delete-mapping", { id });
   });
 
-  it("nobody maps what they could not give by hand", async () => {
+  it("nobody maps what they could not give directly", async () => {
     const { map, role, customRole, person, support } = await centre();
     const rights = ["sign_in.manage", "flows.manage", "templates.manage"];
     const eva = await person("Eva", assignment(await customRole(rights), "account"));
@@ -173,6 +173,12 @@ describe("group mappings", () => {
     assert.deepEqual([team, queues], ["North", [support]]);
     assert.deepEqual(await rolesAfter({ _claim_names: { groups: "src1" } }), ["agent"]);
     assert.deepEqual(await rolesAfter({ userInfo: { groups: authors } }), ["author"]);
+    assert.deepEqual(await rolesAfter({}), ["author"], "a missing claim takes nothing away");
+    assert.deepEqual(await rolesAfter({ groups: [] }), []);
+
+    await admin.call("provisioning/save-claim", { claim: "groups", missing_claim_removes_groups: true });
+    assert.deepEqual(await rolesAfter({ groups: authors }), ["author"]);
+    assert.deepEqual(await rolesAfter({ _claim_names: { groups: "src1" } }), ["author"]);
     assert.deepEqual(await rolesAfter({}), []);
 
     assert.deepEqual(await rolesAfter({ groups: authors }), ["author"]);

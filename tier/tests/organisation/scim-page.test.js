@@ -50,8 +50,11 @@ describe("the page for provisioning", () => {
     await page.getByText("did not get everything").waitFor({ state: "detached" });
 
     await fill(page, { "Claim with the groups": "groups" });
+    await page.getByLabel("Claim with the groups").blur();
+    await page.getByLabel("A sign-in without the claim").check();
     await press(page, "Save");
     await see(page, "Saved");
-    assert.equal((await firm.admin.call("provisioning")).claim, "groups");
+    const { claim, missing_claim_removes_groups } = await firm.admin.call("provisioning");
+    assert.deepEqual([claim, missing_claim_removes_groups], ["groups", true]);
   });
 });

@@ -1,4 +1,4 @@
--- What an identity provider has sent about a user by SCIM. A user who was added by hand has no row.
+-- What an identity provider has sent about a user by SCIM. A user who was added manually has no row.
 CREATE TABLE scim_user (
   staff TEXT NOT NULL PRIMARY KEY,
   account TEXT NOT NULL,
@@ -43,6 +43,8 @@ CREATE INDEX group_mapping_by_account ON group_mapping (account);
 
 -- The claim of single sign-on that lists a user's groups. Empty: claims are ignored.
 ALTER TABLE account ADD COLUMN groups_claim TEXT NOT NULL DEFAULT '';
+-- Whether a sign-on without that claim means that the user is in no group. Otherwise the user's groups stay.
+ALTER TABLE account ADD COLUMN missing_claim_removes_groups BIGINT NOT NULL DEFAULT 0;
 
 -- The groups in a user's last single sign-on, as JSON.
 CREATE TABLE claimed_groups (staff TEXT NOT NULL PRIMARY KEY, account TEXT NOT NULL, names TEXT NOT NULL);

@@ -13,11 +13,18 @@ import { groupsSection } from "./groups.js";
 import { mappingsSection } from "./mappings.js";
 import { progressSection } from "./progress.js";
 
-/** @param {string} claim @param {() => Promise<void>} onChange */
-const claimForm = (claim, onChange) =>
+/** @param {Api.ProvisioningSettings} settings @param {() => Promise<void>} onChange */
+const claimForm = ({ claim, missing_claim_removes_groups }, onChange) =>
   form({
-    fields: [field("groups_claim", { name: "claim", hint: t("groups_claim_hint") })],
-    values: { claim },
+    fields: [
+      field("groups_claim", { name: "claim", hint: t("groups_claim_hint") }),
+      field("missing_claim_removes_groups", {
+        type: "checkbox",
+        hint: t("missing_claim_removes_groups_hint"),
+        when: (values) => Boolean(values.claim),
+      }),
+    ],
+    values: { claim, missing_claim_removes_groups },
     async action(values) {
       await call("provisioning/save-claim", values);
       toast(t("saved"));
@@ -26,7 +33,7 @@ const claimForm = (claim, onChange) =>
   });
 
 /** @param {Api.ProvisioningSettings} settings @param {() => Promise<void>} onChange */
-function connectionSection({ claim, has_single_sign_on }, onChange) {
+function connectionSection(settings, onChange) {
   const links = [
     has("api_keys.manage") && h("a", { href: "/admin/api-keys" }, t("provisioning_keys")),
     h("a", { href: "/manual/administer/provisioning", target: "_blank" }, t("provisioning_guide")),
@@ -38,7 +45,7 @@ function connectionSection({ claim, has_single_sign_on }, onChange) {
     snippet("provisioning_address", `${location.origin}/scim/v2`),
     h("p", "muted", t("provisioning_key_hint")),
     h("div", "bar links", links),
-    (has_single_sign_on || Boolean(claim)) && claimForm(claim, onChange),
+    (settings.has_single_sign_on || Boolean(settings.claim)) && claimForm(settings, onChange),
   );
 }
 

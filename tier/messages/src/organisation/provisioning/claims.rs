@@ -10,20 +10,32 @@ use std::collections::BTreeSet;
 /// The most groups in one claim.
 pub const CLAIMED_MAX: usize = 2_000;
 
-/// The name of the claim that lists a user's groups; empty if the account ignores claims.
-pub async fn name(db: &Db, account: &str) -> Result<String> {
-    Ok(db.one("SELECT groups_claim FROM account WHERE id = $1", args![account]).await?.unwrap_or_default())
+record! {
+    /// How an account reads groups from single sign-on.
+    pub struct ClaimSettings {
+        /// The claim that lists a user's groups; empty if the account ignores claims.
+        pub name: String,
+        /// Whether a sign-on without the claim means that the user is in no group. Otherwise the groups stay.
+        pub missing_removes_groups: bool,
+    }
 }
 
-/// Replaces that name. With an empty one, all users lose what their claims gave them.
-pub async fn set_name(tx: &Tx, account: &str, name: &str) -> Result {
-    let name = limits::name("name", name)?;
+/// An account's settings.
+pub async fn settings(db: &Db, account: &str) -> Result<ClaimSettings> {
+    let sql = "SELECT groups_claim, missing_claim_removes_groups FROM account WHERE id = $1";
+    Ok(db.one(sql, args![account]).await?.unwrap_or_default())
+}
+
+/// Replaces them. With an empty name, all users lose what their claims gave them.
+pub async fn set_settings(tx: &Tx, account: &str, settings: &ClaimSettings) -> Result {
+    let name = limits::name("name", &settings.name)?;
     tx.exclusively("users").await?;
     if name.is_empty() {
         let sql = "DELETE FROM claimed_groups WHERE account = $1 RETURNING staff";
         due::add(tx, &tx.all::<String>(sql, args![account]).await?).await?;
     }
-    tx.run("UPDATE account SET groups_claim = $2 WHERE id = $1", args![account, name]).await
+    let sql = "UPDATE account SET groups_claim = $2, missing_claim_removes_groups = $3 WHERE id = $1";
+    tx.run(sql, args![account, name, settings.missing_removes_groups]).await
 }
 
 /// The groups in a user's last single sign-on.

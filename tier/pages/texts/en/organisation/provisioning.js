@@ -10,9 +10,12 @@ export const staff = {
   groups_claim: "Claim with the groups",
   groups_claim_hint:
     "Single sign-on can name a person’s groups too, usually in the claim “groups”. Leave this empty to ignore claims.",
+  missing_claim_removes_groups: "A sign-in without the claim removes the person’s groups",
+  missing_claim_removes_groups_hint:
+    "Tick this if your provider leaves out an empty claim. Otherwise a person who leaves their last group keeps what it gave them.",
 
   group_mappings: "Group mappings",
-  group_mappings_hint: "What the members of a group get in this workspace. Whatever you set manually stays.",
+  group_mappings_hint: "What the members of a group get in this workspace. Anything that you set manually stays.",
   no_mappings: "There are no mappings yet, so groups give nothing.",
   new_mapping: "New mapping",
   edit_mapping: "Edit the mapping",

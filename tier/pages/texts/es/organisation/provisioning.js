@@ -10,6 +10,9 @@ export const staff = {
   groups_claim: "Claim con los grupos",
   groups_claim_hint:
     "El inicio de sesión único también puede nombrar los grupos de una persona, normalmente en el claim «groups». Déjalo vacío para ignorar los claims.",
+  missing_claim_removes_groups: "Un inicio de sesión sin el claim quita los grupos de la persona",
+  missing_claim_removes_groups_hint:
+    "Márcalo si tu proveedor omite el claim cuando está vacío. Si no, quien sale de su último grupo conserva lo que este le dio.",
 
   group_mappings: "Asignaciones de grupos",
   group_mappings_hint:

@@ -3,10 +3,11 @@
 use crate::Result;
 use crate::api::{Id, Nothing, answers, requests};
 use crate::staff::{Caller, done};
+use messages::organisation::provisioning::claims::{self, ClaimSettings};
+use messages::organisation::provisioning::due;
 use messages::organisation::provisioning::groups::{self, GroupSize};
 use messages::organisation::provisioning::mappings::{self, Mapping, TeamPosition};
 use messages::organisation::provisioning::results::{self, RefusedUser};
-use messages::organisation::provisioning::{claims, due};
 use messages::organisation::rights::Right;
 
 requests! {
@@ -22,6 +23,8 @@ requests! {
     pub(crate) struct SaveGroupsClaim {
         /// Empty: claims are ignored.
         claim: String,
+        /// Whether a sign-on without the claim means that the person is in no group.
+        missing_claim_removes_groups: bool,
     }
 }
 
@@ -30,6 +33,7 @@ answers! {
         /// Whether the operator has set up an identity provider.
         has_single_sign_on: bool,
         claim: String,
+        missing_claim_removes_groups: bool,
         /// Those of the caller's domain.
         mappings: Vec<Mapping>,
     }
@@ -51,9 +55,11 @@ answers! {
 }
 
 pub(crate) async fn settings(caller: &Caller, _: Nothing) -> Result<ProvisioningSettings> {
+    let claim = claims::settings(caller.store(), &caller.user.account).await?;
     Ok(ProvisioningSettings {
         has_single_sign_on: caller.tier.config.oidc.is_some(),
-        claim: claims::name(caller.store(), &caller.user.account).await?,
+        claim: claim.name,
+        missing_claim_removes_groups: claim.missing_removes_groups,
         mappings: mappings::list(caller.store(), &caller.domain.id).await?,
     })
 }
@@ -73,7 +79,7 @@ pub(crate) async fn find_groups(caller: &Caller, request: FindGroups) -> Result<
     Ok(ProvisionedGroups { rows, total: groups::count(store, account).await? })
 }
 
-/// Refuses a mapping that gives what the caller could not give by hand.
+/// Refuses a mapping that gives what the caller could not give directly.
 async fn check_may_give(caller: &Caller, mapping: &Mapping) -> Result {
     let organisation = caller.organisation().await?;
     if let Some(assignment) = &mapping.assignment.0 {
@@ -116,8 +122,10 @@ pub(crate) async fn save_claim(caller: &Caller, request: SaveGroupsClaim) -> Res
     for mapping in mappings::of_account(caller.store(), &caller.user.account).await? {
         check_may_give(caller, &mapping).await?;
     }
+    let settings =
+        ClaimSettings { name: request.claim, missing_removes_groups: request.missing_claim_removes_groups };
     let tx = caller.store().begin().await?;
-    claims::set_name(&tx, &caller.user.account, &request.claim).await?;
+    claims::set_settings(&tx, &caller.user.account, &settings).await?;
     done(tx).await
 }
 

@@ -20,6 +20,7 @@ use messages::organisation::provisioning::claims as group_claims;
 use messages::staff::oidc_subjects;
 use messages::staff::users::{self, User};
 use messages::{Store, encryption};
+use std::collections::BTreeSet;
 use tonic::Code;
 
 const COOKIE: &str = "centralita_sso";
@@ -73,17 +74,30 @@ async fn finish(oidc: &Oidc, request: &Request) -> Result<Response> {
 
 /// Gives the user what the groups in the account's claim are mapped to.
 async fn apply_groups(oidc: &Oidc, tier: &Tier, grant: &Grant, user: &User) -> Result {
-    let claim = group_claims::name(&tier.store, &user.account).await?;
-    if claim.is_empty() || user.disabled {
+    let claim = group_claims::settings(&tier.store, &user.account).await?;
+    if claim.name.is_empty() || user.disabled {
         return Ok(());
     }
-    match oidc.groups(grant, &claim).await? {
-        Groups::Listed(groups) => provisioning::apply_claimed(tier, user, &groups).await,
-        Groups::TooMany => {
+    let groups = match oidc.groups(grant, &claim.name).await? {
+        Some(Groups::Listed(groups)) => groups,
+        Some(Groups::TooMany) => {
             tracing::warn!(user = user.id, "the provider lists no groups for a person who is in too many");
-            Ok(())
+            return Ok(());
         }
-    }
+        None if claim.missing_removes_groups => BTreeSet::new(),
+        // The person may have left the last group, but a mistake at the provider looks the same.
+        None => {
+            if !group_claims::of_user(&tier.store, &user.id).await?.is_empty() {
+                tracing::warn!(
+                    user = user.id,
+                    claim = claim.name,
+                    "the provider has not sent the claim with the groups, so the person keeps the previous ones"
+                );
+            }
+            return Ok(());
+        }
+    };
+    provisioning::apply_claimed(tier, user, &groups).await
 }
 
 /// The user of a person who signs in for the first time. An enabled user is bound to that person from now on.

@@ -11,7 +11,6 @@ use form_urlencoded::{Serializer, byte_serialize};
 use messages::encryption;
 use serde::Deserialize;
 use serde::de::DeserializeOwned;
-use std::collections::BTreeSet;
 use std::fmt::Display;
 use std::path::Path;
 use std::sync::Arc;
@@ -203,13 +202,12 @@ impl Oidc {
         })
     }
 
-    /// The person's groups, from the id token or else from UserInfo. Without the claim the person is in none.
-    pub(super) async fn groups(&self, grant: &Grant, claim: &str) -> Result<Groups> {
+    /// The person's groups, from the id token or else from UserInfo. `None` if neither has the claim.
+    pub(super) async fn groups(&self, grant: &Grant, claim: &str) -> Result<Option<Groups>> {
         if let Some(groups) = grant.person.groups(claim) {
-            return Ok(groups);
+            return Ok(Some(groups));
         }
-        let groups = self.user_info(grant).await?.and_then(|person| person.groups(claim));
-        Ok(groups.unwrap_or(Groups::Listed(BTreeSet::new())))
+        Ok(self.user_info(grant).await?.and_then(|person| person.groups(claim)))
     }
 
     async fn user_info(&self, grant: &Grant) -> Result<Option<Person>> {
