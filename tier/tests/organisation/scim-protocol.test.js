@@ -22,6 +22,19 @@ describe("the SCIM protocol", () => {
     return [status, body.scimType].join(" ").trim();
   }
 
+  it("refuses a large body, an unreadable path and too many requests in SCIM's form", async () => {
+    const large = { schemas: [USER], userName: "large@example.com", title: "x".repeat(2 << 20) };
+    const limited = await account.cluster.tier(["--web-limits", "address_calls=1"]);
+    const hasty = scimClient(limited.web, scim.key);
+    await hasty.get("/ServiceProviderConfig");
+    const tooSoon = await hasty.send("GET", "/Users");
+    assert.equal(await refusal(tooSoon), "429");
+    assert.ok(Number(tooSoon.headers.get("retry-after")) > 0);
+    assert.equal(await refusal(scim.send("POST", "/Users", large)), "413");
+    assert.equal(await refusal(scim.send("GET", "/Users/%FF")), "404");
+    await limited.stop("SIGTERM");
+  });
+
   it("needs a key with the right to provision for the whole account", async () => {
     assert.equal(await refusal(scimClient(account.web, "cak_wrong").send("GET", "/Users")), "401");
     const ofDomain = await identityProvider(

@@ -14,8 +14,8 @@ use axum::routing::{any, get, post};
 use std::sync::Arc;
 use std::time::Duration;
 
-const SCREENS: [&str; 9] =
-    ["desk", "cases", "live", "history", "reports", "contacts", "people", "flows", "admin"];
+const SCREENS: [&str; 10] =
+    ["desk", "cases", "live", "history", "quality", "reports", "contacts", "people", "flows", "admin"];
 
 const DEFAULT_HEADERS: [(HeaderName, &str); 4] = [
     (header::X_CONTENT_TYPE_OPTIONS, "nosniff"),
@@ -107,6 +107,14 @@ pub(super) fn trim_slashes(uri: &mut Uri) {
     }
 }
 
+/// A refusal by the guard, in the form that the clients of a path expect.
+fn refusal_at(path: &str, problem: Problem) -> Response {
+    if crate::people::scim::serves(path) {
+        return crate::people::scim::refusal(problem);
+    }
+    crate::public_api::refusal_at(path, problem)
+}
+
 /// Counts a request, limits its time, and gives its response the safe default headers.
 async fn guard(
     State((tier, time_max)): State<(Arc<Tier>, Duration)>,
@@ -115,7 +123,7 @@ async fn guard(
     next: Next,
 ) -> Response {
     let uri = request.uri().clone();
-    let refusal = |problem| crate::public_api::refusal_at(uri.path(), problem);
+    let refusal = |problem| refusal_at(uri.path(), problem);
     let late = |_| refusal(Problem::unavailable("the request took too long: try again"));
     let mut response = match admit(&tier, &peer, request.headers()) {
         Ok(()) => tokio::time::timeout(time_max, next.run(request)).await.unwrap_or_else(late),

@@ -71,6 +71,11 @@ async fn body_of(request: &mut Request) -> Result<Value> {
         Err(problem) if problem.code == Code::InvalidArgument => {
             Err(ScimType::InvalidSyntax.because(problem))
         }
+        Err(problem) if problem.code == Code::OutOfRange => {
+            let detail =
+                format!("a request can have at most {BODY_BYTES_MAX} bytes: send fewer members at once");
+            Err(Failure::with_status(StatusCode::PAYLOAD_TOO_LARGE, &detail))
+        }
         Err(problem) => Err(problem.into()),
     }
 }

@@ -20,13 +20,14 @@ mod search;
 mod user_writes;
 mod values;
 
-use self::failure::Result;
+use self::failure::{Failure, Result};
 use self::resources::Resources;
-use crate::Tier;
-use crate::http::{Client, Request};
+use crate::http::{Client, Request, no_such_endpoint};
 use crate::staff::Caller;
+use crate::{Problem, Tier};
 use axum::Router;
 use axum::extract::Path;
+use axum::extract::rejection::PathRejection;
 use axum::response::{IntoResponse, Response};
 use axum::routing::any;
 use messages::organisation::rights::Right;
@@ -49,9 +50,26 @@ pub(crate) fn routes() -> Router<Arc<Tier>> {
     Router::new().route(ROOT, any(handle)).route(&format!("{ROOT}/{{*path}}"), any(handle))
 }
 
-async fn handle(path: Option<Path<String>>, mut request: Request) -> Response {
+/// Whether a path is one of SCIM's.
+pub(crate) fn serves(path: &str) -> bool {
+    path.strip_prefix(ROOT).is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))
+}
+
+/// A refusal that comes from outside the route, in SCIM's form.
+pub(crate) fn refusal(problem: Problem) -> Response {
+    counted(Failure::from(problem).into_response())
+}
+
+async fn handle(
+    path: std::result::Result<Option<Path<String>>, PathRejection>,
+    mut request: Request,
+) -> Response {
+    let Ok(path) = path else { return refusal(no_such_endpoint()) };
     let path = path.map(|Path(path)| path).unwrap_or_default();
-    let response = answer(&path, &mut request).await.into_response();
+    counted(answer(&path, &mut request).await.into_response())
+}
+
+fn counted(response: Response) -> Response {
     REQUESTS.add(1, &[KeyValue::new("status", response.status().as_str().to_owned())]);
     response
 }
