@@ -1,8 +1,9 @@
 // The time until an organisation that arrives by SCIM has its teams, desks and queues, while customers keep writing.
-// Usage: node tests/benchmarks/provisioning.js [PEOPLE]
+// Usage: CENTRALITA=../target/release/centralita node tests/benchmarks/provisioning.js [PEOPLE]
 
 import assert from "node:assert/strict";
 import { randomUUID } from "node:crypto";
+import { availableParallelism } from "node:os";
 import { setTimeout as sleep } from "node:timers/promises";
 import { identityProvider, mappingsApplied } from "../harness/auth/scim.js";
 import { company, PASSWORD, setUp, signIn, user } from "../harness/company.js";
@@ -95,7 +96,12 @@ async function checkResult(web, { admin, domain, billing }, teams) {
   const { call } = user({ web, cookie }, domain);
   const idsOf = (some) => some.map(({ id }) => id).sort();
   assert.deepEqual(idsOf(await call("people/names")), idsOf(people));
+  assert.deepEqual(idsOf(await call("teams")), [lead.team]);
   await assert.rejects(call("people/get", { id: teams[1][0].id }), { status: 403 });
+
+  // The load's conversations are still open, and their agents are in no team.
+  const [own, all] = [await call("live"), await admin.call("live")];
+  assert.deepEqual([own.conversations.rows.length, all.conversations.rows.length], [0, CUSTOMERS]);
 }
 
 try {
@@ -122,7 +128,10 @@ try {
   await checkResult(server.web, firm, teams);
 
   const percentile = (share) => Math.round(times[Math.floor((times.length - 1) * share)]);
-  console.log(`${PEOPLE} people in ${TEAMS} teams; a lead sees only her own`);
+  const machine = `${server.store.length ? "PostgreSQL" : "SQLite"} and ${availableParallelism()} cores`;
+  const load = `${CUSTOMERS} customers each write every ${WRITES_EVERY_MS} ms and get a reply`;
+  console.log(`${PEOPLE} people in ${TEAMS} teams, on ${machine}, while ${load}.`);
+  console.log("A team lead sees only her own team, its people and their conversations.");
   console.log("| all sent, s | all applied, s | customers' messages | median, ms | 99th percentile, ms |");
   console.log("| --- | --- | --- | --- | --- |");
   console.log(`| ${[sent, applied, times.length, percentile(0.5), percentile(0.99)].join(" | ")} |`);

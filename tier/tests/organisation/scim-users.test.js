@@ -37,7 +37,7 @@ describe("provisioned users", () => {
     await assert.rejects(ana.call("me/sessions"), { status: 401 });
   });
 
-  it("the provider takes over a user who was added by hand, who keeps role and desk", async () => {
+  it("the provider takes over a user who was added manually, who keeps role and desk", async () => {
     const { firm, admin, scim } = await centre();
     const ana = await firm.agent("Ana");
     const [found] = (await scim.get("/Users", { filter: `userName eq "${ana.email}"` })).Resources;

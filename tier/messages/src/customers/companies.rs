@@ -56,6 +56,12 @@ pub async fn get(db: &Db, account: &str, id: &str) -> Result<Company> {
     row.ok_or(Error::Unknown("company"))?.decrypt(db)
 }
 
+/// The same for a change: no other transaction can change the company until this one ends.
+pub async fn lock(tx: &Tx, account: &str, id: &str) -> Result<Company> {
+    tx.exclusively(&format!("companies {account}")).await?;
+    get(tx, account, id).await
+}
+
 /// The id of the company with a name, whatever its case and accents.
 pub async fn named(db: &Db, account: &str, name: &str) -> Result<Option<String>> {
     let sql = "SELECT id FROM company WHERE account = $1 AND folded_name = $2";

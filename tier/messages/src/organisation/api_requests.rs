@@ -10,7 +10,7 @@ const KEPT_MS: i64 = DAY_MS;
 const DELETED_AT_ONCE: usize = 20;
 
 /// A request with an idempotency key.
-#[derive(Debug)]
+#[derive(Debug, Clone)]
 pub struct Request {
     id: String,
     fingerprint: String,

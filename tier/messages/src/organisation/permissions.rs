@@ -138,6 +138,11 @@ impl Organisation {
         Ok(Self { roles: roles::list(db, account).await?, teams: teams::of_account(db, account).await? })
     }
 
+    /// Only the roles. A transaction with locks has no cache, and should not read thousands of teams for nothing.
+    pub(super) async fn without_teams(db: &Db, account: &str) -> Result<Self> {
+        Ok(Self { roles: roles::list(db, account).await?, teams: Arc::default() })
+    }
+
     /// The rights of a built-in role or of one of the account's own.
     #[must_use]
     pub fn rights_of(&self, role: &str) -> Option<RightSet> {

@@ -57,6 +57,12 @@ pub async fn get(db: &Db, domain: &str, id: &str) -> Result<Team> {
     db.one(&sql, args![domain, id]).await?.ok_or(Error::Unknown("team"))
 }
 
+/// A team that no other transaction can change until this one ends. Read a team this way to save a change of it.
+pub async fn lock(tx: &Tx, domain: &str, id: &str) -> Result<Team> {
+    tx.exclusively("users").await?;
+    get(tx, domain, id).await
+}
+
 /// The agents of a team's members, from the cache.
 pub async fn agents(db: &Db, team: &str) -> Result<Arc<Vec<String>>> {
     let sql = "SELECT agent FROM staff WHERE team = $1 AND team <> '' AND agent <> ''";
@@ -123,8 +129,13 @@ fn check_name(name: &str, others: &[Team]) -> Result {
 /// The id of a domain's team of this name, ignoring case and accents. A missing team is created.
 pub async fn find_or_create(tx: &Tx, account: &str, domain: &str, name: &str) -> Result<String> {
     let name = limits::required("name", name)?;
-    let folded = fold(&name);
+    let sql = "SELECT id FROM team WHERE domain = $1 AND name = $2 AND is_deleted = 0";
     tx.exclusively("users").await?;
+    // The name is nearly always spelled the same, and then the other teams need not be read.
+    if let Some(id) = tx.one(sql, args![domain, name]).await? {
+        return Ok(id);
+    }
+    let folded = fold(&name);
     match list(tx, domain).await?.into_iter().find(|team| fold(&team.name) == folded) {
         Some(team) => Ok(team.id),
         None => {
@@ -136,8 +147,7 @@ pub async fn find_or_create(tx: &Tx, account: &str, domain: &str, name: &str) ->
 
 /// Deletes a team. Its members are then in none, and its past stays in the reports.
 pub async fn delete(tx: &Tx, domain: &str, id: &str) -> Result {
-    tx.exclusively("users").await?;
-    let team = get(tx, domain, id).await?;
+    let team = lock(tx, domain, id).await?;
     let sql = "UPDATE staff SET team = '' WHERE team = $1 AND team <> '' RETURNING agent";
     for agent in tx.all::<String>(sql, args![id]).await?.iter().filter(|agent| !agent.is_empty()) {
         team_changes::record(tx, agent, "").await?;

@@ -123,25 +123,29 @@ pub async fn names(db: &Db, ids: &[&String]) -> Result<HashMap<String, String>> 
 
 /// Creates or replaces a user, and returns the id. An account keeps at least one administrator.
 pub async fn save(tx: &mut Tx, user: &User) -> Result<String> {
-    let (email, name) =
-        (backfill::stored_email(tx, &user.email).await?, limits::required("name", &user.name)?);
-    tx.exclusively("users").await?;
-    let former = if user.id.is_empty() { None } else { Some(get(tx, &user.account, &user.id).await?) };
-    let id = former.as_ref().map_or_else(new_id, |former| former.id.clone());
-    if tx.any("SELECT id FROM staff WHERE email = $2 AND id <> $1", args![id, email]).await? {
+    let former = lock_or_new(tx, &user.account, &user.id).await?;
+    save_locked(tx, &former, user).await
+}
+
+/// The same for a user whom this transaction has read as `former`, by [`lock`] or [`lock_or_new`].
+pub async fn save_locked(tx: &mut Tx, former: &User, user: &User) -> Result<String> {
+    let is_new = former.id.is_empty();
+    let has_same_email = !is_new && user.email == former.email;
+    let email =
+        if has_same_email { former.email.clone() } else { backfill::stored_email(tx, &user.email).await? };
+    let name = limits::required("name", &user.name)?;
+    let id = if is_new { new_id() } else { former.id.clone() };
+    if email != former.email && tx.any("SELECT id FROM staff WHERE email = $1", args![email]).await? {
         return Err(Error::conflict(wording!("email_taken", "another user has this e-mail address")));
     }
-    if tx
-        .any("SELECT id FROM staff WHERE agent = $2 AND agent <> '' AND id <> $1", args![id, user.agent])
-        .await?
-    {
+    if user.agent != former.agent && is_agent_taken(tx, &user.agent).await? {
         return Err(Error::conflict(wording!(
             "agent_taken",
             "another user works as this agent: choose another agent"
         )));
     }
     // With another address the user may be another person.
-    let has_moved = former.as_ref().is_some_and(|former| former.email != email);
+    let has_moved = !is_new && former.email != email;
     if has_moved {
         oidc_subjects::forget(tx, &id).await?;
     }
@@ -149,23 +153,40 @@ pub async fn save(tx: &mut Tx, user: &User) -> Result<String> {
         end_password_links(tx, &id).await?;
     }
     let changed = ["email", "name", "role", "agent", "domains", "disabled", "queues", "assignments", "team"];
-    record_team(tx, &former.unwrap_or_default(), user).await?;
+    record_team(tx, former, user).await?;
     let checked = User { id: id.clone(), email, name, ..user.clone() };
     Write::insert_record(&checked).on_conflict_update("id", &changed).run(tx).await?;
-    if !tx
-        .any(
-            "SELECT id FROM staff WHERE account = $1 AND role = 'administrator' AND disabled = 0 LIMIT 1",
-            args![user.account],
-        )
-        .await?
-    {
-        return Err(Error::conflict(wording!(
-            "last_administrator",
-            "the account needs an administrator: appoint another one first"
-        )));
+    if is_new || former.role == Role::Administrator {
+        check_administrator(tx, &user.account).await?;
     }
     tx.wake(Topic::User(&id));
     Ok(id)
+}
+
+async fn check_administrator(db: &Db, account: &str) -> Result {
+    let sql = "SELECT id FROM staff WHERE account = $1 AND role = 'administrator' AND disabled = 0 LIMIT 1";
+    if db.any(sql, args![account]).await? {
+        return Ok(());
+    }
+    Err(Error::conflict(wording!(
+        "last_administrator",
+        "the account needs an administrator: appoint another one first"
+    )))
+}
+
+/// Whether a user works as an agent.
+pub async fn is_agent_taken(db: &Db, agent: &str) -> Result<bool> {
+    if agent.is_empty() {
+        return Ok(false);
+    }
+    db.any("SELECT id FROM staff WHERE agent = $1 AND agent <> ''", args![agent]).await
+}
+
+/// The names of a domain's agents that no user works as. They come from the store's copy, which may lag a little.
+pub async fn vacant_agent_names(db: &Db, domain: &str) -> Result<Vec<String>> {
+    let sql = "SELECT r.name FROM resource r WHERE r.domain = $1 AND r.kind = 'agent' AND r.deleted = 0
+        AND NOT EXISTS (SELECT 1 FROM staff u WHERE u.agent = r.id AND u.agent <> '')";
+    db.all(sql, args![domain]).await
 }
 
 /// Refuses an unknown team, and records the move of the user's agent.
@@ -186,10 +207,19 @@ async fn record_team(tx: &Tx, former: &User, user: &User) -> Result {
     Ok(())
 }
 
-/// A user whom nobody else can change until the transaction ends. Read a user this way to save a change of it.
+/// A user whom no other transaction can change until this one ends. Read a user this way to save a change of it.
 pub async fn lock(tx: &Tx, account: &str, id: &str) -> Result<User> {
     tx.exclusively("users").await?;
     get(tx, account, id).await
+}
+
+/// The same, but the empty id gives a new user of the account.
+pub async fn lock_or_new(tx: &Tx, account: &str, id: &str) -> Result<User> {
+    if !id.is_empty() {
+        return lock(tx, account, id).await;
+    }
+    tx.exclusively("users").await?;
+    Ok(User { account: account.to_owned(), ..User::default() })
 }
 
 /// Refuses a user that [`save`] would refuse, and stores nothing.

@@ -12,7 +12,10 @@ export const NO_TEAM = "none";
 
 export const teamChoices = () => named(directory.teams).sort(([, one], [, other]) => compare(one, other));
 
-/** Whoever arranges teams decides whose work a lead sees, and so needs a lead's rights for everybody. @param {Api.RoleList} list */
+/**
+ * A user who arranges teams decides whose work a lead sees, and so needs a lead's rights for everybody.
+ * @param {Api.RoleList} list
+ */
 export function mayArrangeTeams({ roles }) {
   const ofLeads = roles.find(({ id }) => id === "team_lead")?.rights ?? [];
   return hasAny("people.manage", "teams.manage") && ofLeads.every((right) => areaOf(right).is_whole);

@@ -30,7 +30,7 @@ async function editTeam(team) {
       }),
     ],
     values: team,
-    action: ({ id, name, leads }) => call("teams/save", { team: { id, name, leads } }),
+    action: ({ id, name, leads }) => call("teams/save", { team: { id, name, leads }, original: team }),
   });
 }
 

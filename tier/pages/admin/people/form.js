@@ -157,6 +157,22 @@ function toRequest(values, agent) {
   };
 }
 
+/**
+ * The server stores only what differs from `original`, so a form that was open for long undoes no other change.
+ * @param {Json} values @param {Api.PersonDetails} known @param {string} agent the one that had no user so far
+ */
+function toChanges(values, known, agent) {
+  const request = toRequest(values, agent);
+  if (known === NOBODY) return request;
+  const { user, assignments, team, desk } = toRequest(toValues(known), agent);
+  return {
+    ...request,
+    phone: request.phone === known.phone ? undefined : request.phone,
+    language: request.language === known.language ? undefined : request.language,
+    original: { user, assignments, team, desk },
+  };
+}
+
 /** @param {Api.User} user */
 async function resetSecondFactor({ id, name }) {
   const isDone = await ask(t("reset_second_factor"), {
@@ -205,7 +221,7 @@ export async function openPerson(roles, person) {
     values: toValues(known),
     more: known.user && userActions(known.user, known.has_second_factor),
     async action(values) {
-      ({ id } = await call("people/save", toRequest(values, known.user ? "" : (person?.agent ?? ""))));
+      ({ id } = await call("people/save", toChanges(values, known, known.user ? "" : (person?.agent ?? ""))));
     },
   });
   // Enter saves before the form's remark can be read.

@@ -5,7 +5,7 @@ use messages::organisation::permissions::Organisation;
 use messages::organisation::rights::Right;
 use messages::staff::users::User;
 
-/// Whoever runs an import.
+/// The user or command that runs an import.
 pub(crate) trait Importer: Sync {
     fn check_right(&self, right: Right) -> Result;
 

@@ -1,6 +1,6 @@
 //! Creates, changes and deletes a person's desk, which is an agent at the cluster.
 
-use super::{PeopleEditor, desk_elsewhere};
+use super::{PeopleEditor, desk_changed_meanwhile, desk_elsewhere};
 use crate::Result;
 use crate::cluster::{directory, domain_of};
 use channels::Channel;
@@ -10,7 +10,11 @@ use proto::v1::admin_client::AdminClient;
 use proto::v1::{self, supervisor_client::SupervisorClient};
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeSet, HashSet};
+use tonic::Code;
 use ts_rs::TS;
+
+/// How often a change is tried while other changes of the agent get ahead of it.
+const ATTEMPTS_MAX: usize = 20;
 
 /// The settings of an agent that the pages edit. Others stay as they are.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize, TS)]
@@ -38,6 +42,10 @@ pub(crate) struct Skill {
 /// A desk as the cluster has it after a save.
 pub(crate) struct SavedDesk {
     pub(crate) agent: String,
+    /// Whether the save has created the agent.
+    pub(crate) is_new: bool,
+    /// Empty for a new agent.
+    former: Desk,
     desk: Desk,
 }
 
@@ -107,46 +115,88 @@ impl PeopleEditor<'_> {
         Ok(vacant.iter().position(is_named).map(|at| vacant.remove(at)))
     }
 
+    /// Whether the store's copy has a vacant agent of this name. This is much cheaper than asking the cluster.
+    pub(super) async fn copy_has_vacant(&self, name: &str) -> Result<bool> {
+        let read = || users::vacant_agent_names(self.store, &self.domain.id);
+        Ok(self.vacant_names.get_or_try_init(read).await?.iter().any(|vacant| vacant == name))
+    }
+
     /// Changes an agent's desk. Without that agent it changes a vacant one of this name, or a new one.
+    ///
+    /// If the agent changes at the same moment, `change` is applied again to the latest desk.
     pub(crate) async fn save_desk(
         &self,
         agent: &str,
         name: &str,
-        change: impl FnOnce(&mut Desk),
+        change: impl Fn(&mut Desk) + Send + Sync,
     ) -> Result<SavedDesk> {
         let name = limits::required("name", name)?;
         let present = match self.agent(agent).await? {
             Some(present) => Some(present),
             None => self.take_vacant(&name).await?,
         };
-        let former = present.as_ref().map_or_else(|| Desk { name, ..Desk::default() }, Desk::of);
-        let mut desk = former.clone();
-        change(&mut desk);
-        desk.name = limits::required("name", &desk.name)?;
-        let agent = match present {
-            None => self.create_agent(desk.over(v1::AgentSettings::default())).await?,
-            Some(v1::Agent { id, settings, .. }) => {
-                let settings = settings.unwrap_or_default();
-                let wanted = desk.over(settings.clone());
-                if wanted != settings {
-                    self.update_agent(&id, wanted).await?;
-                }
-                id
-            }
+        let Some(mut present) = present else {
+            let mut desk = Desk { name, ..Desk::default() };
+            change(&mut desk);
+            return self.create_desk(desk).await;
         };
-        if desk.skills != former.skills {
-            self.set_skills(&agent, &desk.skills).await?;
+        let former = Desk::of(&present);
+        for _ in 0..ATTEMPTS_MAX {
+            let mut desk = Desk::of(&present);
+            change(&mut desk);
+            desk.name = limits::required("name", &desk.name)?;
+            match self.replace_desk(&present, &desk).await {
+                Ok(()) => return Ok(SavedDesk { agent: present.id, is_new: false, former, desk }),
+                Err(problem) if problem.code == Code::Aborted => {}
+                Err(problem) => return Err(problem),
+            }
+            present = self.agent(&present.id).await?.ok_or_else(desk_changed_meanwhile)?;
         }
-        Ok(SavedDesk { agent, desk })
+        Err(desk_changed_meanwhile())
     }
 
-    /// Waits briefly until lists show a saved desk.
-    pub(crate) async fn await_desk(&self, SavedDesk { agent, desk }: &SavedDesk) -> Result {
-        let queues: BTreeSet<&String> = desk.queues.iter().collect();
+    /// Creates an agent, without looking for a vacant one.
+    pub(super) async fn create_desk(&self, mut desk: Desk) -> Result<SavedDesk> {
+        desk.name = limits::required("name", &desk.name)?;
+        let agent = self.create_agent(desk.over(v1::AgentSettings::default())).await?;
+        if !desk.skills.is_empty() {
+            self.set_skills(&agent, &desk.skills, None).await?;
+        }
+        Ok(SavedDesk { agent, is_new: true, former: Desk::default(), desk })
+    }
+
+    /// The cluster aborts this if the agent has changed since it was read.
+    async fn replace_desk(&self, agent: &v1::Agent, desk: &Desk) -> Result {
+        let settings = agent.settings.clone().unwrap_or_default();
+        let wanted = desk.over(settings.clone());
+        let mut version = agent.version;
+        if wanted != settings {
+            version = self.update_agent(&agent.id, wanted, version).await?;
+        }
+        if desk.skills != Desk::of(agent).skills {
+            self.set_skills(&agent.id, &desk.skills, Some(version)).await?;
+        }
+        Ok(())
+    }
+
+    /// Waits briefly until lists show what a save has changed. Another save may have changed the rest since.
+    pub(crate) async fn await_desk(&self, SavedDesk { agent, former, desk, .. }: &SavedDesk) -> Result {
+        let before: BTreeSet<&String> = former.queues.iter().collect();
+        let after: BTreeSet<&String> = desk.queues.iter().collect();
         self.await_copy(agent, |copy| {
-            copy.name == desk.name && copy.queues.iter().collect::<BTreeSet<_>>() == queues
+            let shows_name = desk.name == former.name || copy.name == desk.name;
+            let shows_queue = |queue: &&String| copy.queues.contains(*queue) == after.contains(*queue);
+            shows_name && before.symmetric_difference(&after).all(shows_queue)
         })
         .await
+    }
+
+    /// Removes a new desk that could not be stored with its user, unless another user has taken it.
+    pub(crate) async fn undo_creation(&self, agent: &str) -> Result {
+        if users::is_agent_taken(self.store, agent).await? {
+            return Ok(());
+        }
+        self.remove_desk(agent).await
     }
 
     /// Deletes an agent, unless that is done, and waits briefly until lists show it.
@@ -176,24 +226,24 @@ impl PeopleEditor<'_> {
         Ok(self.cluster.client.change(&self.domain.id, create).await?.id)
     }
 
-    async fn update_agent(&self, agent: &str, settings: v1::AgentSettings) -> Result {
+    /// Returns the agent's new version.
+    async fn update_agent(&self, agent: &str, settings: v1::AgentSettings, version: u64) -> Result<u64> {
         let update = |node, mutation| {
             let request = v1::UpdateAgentRequest {
-                mutation,
+                mutation: expecting(mutation, Some(version)),
                 agent: agent.to_owned(),
                 settings: Some(settings.clone()),
                 supervisor: self.actor.to_owned(),
             };
             async move { AdminClient::new(node).update_agent(request).await }
         };
-        self.cluster.client.change(agent, update).await?;
-        Ok(())
+        Ok(self.cluster.client.change(agent, update).await?.version)
     }
 
-    async fn set_skills(&self, agent: &str, skills: &[Skill]) -> Result {
+    async fn set_skills(&self, agent: &str, skills: &[Skill], version: Option<u64>) -> Result {
         let set = |node, mutation| {
             let request = v1::SetSkillsRequest {
-                mutation,
+                mutation: expecting(mutation, version),
                 supervisor: self.actor.to_owned(),
                 agent: agent.to_owned(),
                 skills: skills
@@ -206,4 +256,8 @@ impl PeopleEditor<'_> {
         self.cluster.client.change(agent, set).await?;
         Ok(())
     }
+}
+
+fn expecting(mutation: Option<v1::Mutation>, expected_version: Option<u64>) -> Option<v1::Mutation> {
+    mutation.map(|mutation| v1::Mutation { expected_version, ..mutation })
 }

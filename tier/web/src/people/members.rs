@@ -171,7 +171,7 @@ impl PeopleEditor<'_> {
     }
 
     async fn set_lead(&self, tx: &Tx, team: &str, user: &str, is_lead: bool) -> Result {
-        let mut team = teams::get(tx, &self.domain.id, team).await?;
+        let mut team = teams::lock(tx, &self.domain.id, team).await?;
         team.leads.0.retain(|lead| lead != user);
         if is_lead {
             team.leads.0.push(user.to_owned());

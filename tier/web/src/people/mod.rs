@@ -21,7 +21,7 @@ use messages::accounts::domains::Domain;
 use messages::{Store, wording};
 use proto::v1;
 use std::time::Duration;
-use tokio::sync::Mutex;
+use tokio::sync::{Mutex, OnceCell};
 use tokio::time::{Instant, sleep};
 
 /// The longest wait for the store's copy of a change.
@@ -38,6 +38,8 @@ pub(crate) struct PeopleEditor<'a> {
     actor: &'a str,
     /// The agents that no user works as, read at the first need.
     vacant: Mutex<Option<Vec<v1::Agent>>>,
+    /// Their names in the store's copy, also read at the first need.
+    vacant_names: OnceCell<Vec<String>>,
     /// The end of all waiting for the store's copy, set by the first wait.
     copy_deadline: std::sync::OnceLock<Instant>,
 }
@@ -50,6 +52,7 @@ impl<'a> PeopleEditor<'a> {
             domain,
             actor: "",
             vacant: Mutex::default(),
+            vacant_names: OnceCell::new(),
             copy_deadline: Default::default(),
         }
     }
@@ -67,6 +70,12 @@ impl<'a> PeopleEditor<'a> {
         }
         Ok(())
     }
+}
+
+pub(crate) fn desk_changed_meanwhile() -> crate::Problem {
+    let message =
+        wording!("desk_changed_meanwhile", "this person's desk was changed at the same moment: try again");
+    messages::Error::conflict(message).into()
 }
 
 fn desk_elsewhere() -> crate::Problem {

@@ -1,7 +1,7 @@
 //! Applies the group mappings to the people who are due: roles and teams in the store, and then desks at the cluster.
 
-use super::PeopleEditor;
 use super::provisioning_desks::{self, ChangedDesk};
+use super::{PeopleEditor, desk_changed_meanwhile};
 use crate::cluster::{Actor, Cluster, domain_of};
 use crate::{Problem, Result, Tier};
 use futures::future::join_all;
@@ -86,18 +86,19 @@ async fn apply_to(store: &Store, editors: &[PeopleEditor<'_>], person: &DueUser)
             return finish(store, person, None, Some(error.into())).await;
         }
     };
+    let noted = provisioning_desks::note_first_desk(&tx, &applied).await?;
     tx.commit().await?;
-    let refusal = applied.refusal.map(Problem::from);
-    let changed = match provisioning_desks::change(store, editors, &applied.user, &applied.desks).await {
+    let changed = match provisioning_desks::change(store, editors, &applied, &noted).await {
         Ok(changed) => changed,
         Err(problem) => return finish(store, person, None, Some(problem)).await,
     };
     let agent = changed.as_ref().map_or(&applied.user.agent, |changed| &changed.agent);
+    let refusal = applied.refusal.map(Problem::from);
     let refusal = refusal.or(provisioning_desks::check_domains(agent, &applied.desks).err());
     match finish(store, person, changed.as_ref(), refusal).await {
         Err(problem) if !problem.is_transient() => {
             if let Some(changed) = &changed {
-                provisioning_desks::undo_creation(store, editors, changed).await?;
+                provisioning_desks::undo_creation(editors, changed).await?;
             }
             finish(store, person, None, Some(problem)).await
         }
@@ -117,7 +118,7 @@ async fn finish(
         Ok(user) => {
             results::set_refusal(&tx, &user, refusal.as_ref().map(stored_form).as_ref()).await?;
             if let Some(desk) = desk {
-                store_desk(&mut tx, user, desk).await?;
+                store_desk(&mut tx, &user, desk).await?;
             }
         }
         // The user was deleted meanwhile.
@@ -132,21 +133,18 @@ async fn finish(
     Ok(tx.commit().await?)
 }
 
-async fn store_desk(tx: &mut Tx, mut user: User, desk: &ChangedDesk) -> Result {
-    if user.agent != desk.former_agent {
-        return Err(Problem::wrong(messages::wording!(
-            "desk_changed_meanwhile",
-            "somebody changed this person's desk at the same moment: try again"
-        )));
+async fn store_desk(tx: &mut Tx, locked: &User, desk: &ChangedDesk) -> Result {
+    if locked.agent != desk.former_agent {
+        return Err(desk_changed_meanwhile());
     }
-    results::set_desk(tx, &user, &desk.given).await?;
-    if user.agent != desk.agent {
-        user.agent.clone_from(&desk.agent);
+    results::set_desk(tx, locked, &desk.given).await?;
+    if locked.agent != desk.agent {
+        let mut user = User { agent: desk.agent.clone(), ..locked.clone() };
         let domain = domain_of(&user.agent);
         if user.role == Role::None && !user.domains.contains(&domain) {
             user.domains.0.push(domain);
         }
-        users::save(tx, &user).await?;
+        users::save_locked(tx, locked, &user).await?;
     }
     Ok(())
 }

@@ -7,11 +7,11 @@ use crate::staff::settings::audit;
 use crate::{Problem, Result};
 use axum::extract::Query;
 use axum::http::Uri;
-use messages::Store;
 use messages::base::limits::NAME_MAX;
 use messages::conversations::conversation::{Conversation, Stage};
 use messages::organisation::api_keys::ApiKey;
-use messages::organisation::api_requests::Request as IdempotentRequest;
+use messages::organisation::api_requests::{self, Request as IdempotentRequest};
+use messages::{Store, Tx};
 use serde::de::DeserializeOwned;
 use serde_json::Value;
 
@@ -39,6 +39,15 @@ impl Call {
     /// The id of the resource that the path names first.
     pub(super) fn id(&self) -> &str {
         self.path_values.first().map_or("", String::as_str)
+    }
+
+    /// Commits a change together with the result of its idempotency key, so that a retry after a crash finds both or
+    /// neither.
+    pub(super) async fn commit(&self, tx: Tx, result_id: &str) -> Result {
+        if let Some(request) = &self.idempotent {
+            api_requests::finish(&tx, request, result_id).await?;
+        }
+        Ok(tx.commit().await?)
     }
 
     /// The body or the query, whichever the method has.

@@ -1,12 +1,13 @@
 //! Gives a user the roles and teams of the user's groups. The desk is at the cluster, so the web tier changes that.
 
 use super::entitlements::{DeskEntitlements, Entitlements, TeamReference};
-use super::results::{self, GivenTeams};
+use super::results::{self, GivenDesk, GivenTeams, MappingResult};
 use super::{claims, mappings, members, scim_users};
 use crate::base::limits;
 use crate::organisation::assignments::{ASSIGNMENTS_MAX, Assignment};
 use crate::organisation::permissions::Organisation;
 use crate::organisation::teams;
+use crate::sql::Json;
 use crate::staff::users::{self, Role, User};
 use crate::{Db, Error, Result, Tx};
 use std::collections::{BTreeMap, BTreeSet};
@@ -18,6 +19,8 @@ pub struct Applied {
     pub user: User,
     /// The desks that the groups give, by domain.
     pub desks: BTreeMap<String, DeskEntitlements>,
+    /// What groups have put on the user's desk so far.
+    pub given_desk: GivenDesk,
     /// The first thing that could not be given. The rest was given anyway.
     pub refusal: Option<Error>,
 }
@@ -46,9 +49,9 @@ impl Refusals {
 /// Brings a user's roles and teams in line with the groups. The main role is never changed.
 pub async fn roles_and_teams(tx: &mut Tx, account: &str, id: &str) -> Result<Applied> {
     let former = users::lock(tx, account, id).await?;
-    let organisation = Organisation::of(tx, account).await?;
-    let entitlements = entitlements_of(tx, &former, &organisation).await?;
-    let former_given = results::get(tx, id).await?.teams.0;
+    let entitlements = entitlements_of(tx, &former).await?;
+    let MappingResult { teams: Json(former_given), desk: Json(given_desk), .. } =
+        results::get(tx, id).await?;
     let (mut user, mut given, mut refusals) = (former.clone(), former_given.clone(), Refusals::default());
 
     refusals.catch(limits::count("roles", entitlements.assignments.len(), ASSIGNMENTS_MAX))?;
@@ -67,15 +70,15 @@ pub async fn roles_and_teams(tx: &mut Tx, account: &str, id: &str) -> Result<App
     given.led = set_leads(tx, &user, &given.led, &led_teams, &mut refusals).await?;
 
     if user != former {
-        users::save(tx, &user).await?;
+        users::save_locked(tx, &former, &user).await?;
     }
     if given != former_given {
         results::set_teams(tx, &user, &given).await?;
     }
-    Ok(Applied { user, desks: entitlements.desks, refusal: refusals.0 })
+    Ok(Applied { user, desks: entitlements.desks, given_desk, refusal: refusals.0 })
 }
 
-async fn entitlements_of(db: &Db, user: &User, organisation: &Organisation) -> Result<Entitlements> {
+async fn entitlements_of(db: &Db, user: &User) -> Result<Entitlements> {
     let memberships = members::of_users(db, std::slice::from_ref(&user.id)).await?;
     let mut groups: Vec<String> = memberships.into_iter().map(|membership| membership.group_name).collect();
     groups.extend(claims::of_user(db, &user.id).await?);
@@ -83,7 +86,8 @@ async fn entitlements_of(db: &Db, user: &User, organisation: &Organisation) -> R
         return Ok(Entitlements::default());
     }
     let mappings = mappings::candidates(db, &user.account, &groups).await?;
-    Ok(Entitlements::of(&groups, &mappings, organisation))
+    let organisation = Organisation::without_teams(db, &user.account).await?;
+    Ok(Entitlements::of(&groups, &mappings, &organisation))
 }
 
 fn set_roles(user: &mut User, from_groups: Vec<Assignment>) {
@@ -128,15 +132,15 @@ fn set_team(
             "the groups name several teams, and a person can be in only one: remove the person from the other groups"
         )));
     }
-    let is_by_hand = !user.team.is_empty() && user.team != given.team;
+    let was_set_manually = !user.team.is_empty() && user.team != given.team;
     if teams.contains_key(&user.team) {
-        given.was_member_before |= is_by_hand;
+        given.was_member_before |= was_set_manually;
         given.team.clone_from(&user.team);
         return;
     }
     match teams.keys().next() {
-        Some(_) if is_by_hand => refusals.add(Error::conflict(wording!(
-            "team_set_by_hand",
+        Some(_) if was_set_manually => refusals.add(Error::conflict(wording!(
+            "team_set_manually",
             "this person was put in another team manually: take them out of it, so that their groups decide"
         ))),
         Some(team) => {
@@ -145,7 +149,7 @@ fn set_team(
             given.was_member_before = false;
         }
         None => {
-            if !is_by_hand && !given.was_member_before {
+            if !was_set_manually && !given.was_member_before {
                 user.team.clear();
             }
             given.team.clear();

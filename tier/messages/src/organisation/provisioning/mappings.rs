@@ -60,7 +60,7 @@ record! {
 }
 
 impl Mapping {
-    /// Whether it applies to all provisioned users, whatever their groups.
+    /// Whether it applies to all provisioned users, regardless of their groups.
     #[must_use]
     pub fn is_for_everybody(&self) -> bool {
         self.group_name.is_empty()

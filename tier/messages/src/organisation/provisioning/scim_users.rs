@@ -9,7 +9,7 @@ use crate::{Db, Result, Tx, Write};
 pub type Attributes = serde_json::Map<String, serde_json::Value>;
 
 record! {
-    /// The provider's record of a user. For a user who was added by hand, all of it is empty.
+    /// The provider's record of a user. For a user who was added manually, all of it is empty.
     pub struct ScimUser in "scim_user" {
         pub staff: String,
         pub account: String,
@@ -22,7 +22,7 @@ record! {
     }
 }
 
-/// The ids of an account's users, oldest first. The `userName` of one who was added by hand is the e-mail address.
+/// The ids of an account's users, oldest first. The `userName` of one who was added manually is the e-mail address.
 pub async fn find(db: &Db, account: &str, lookup: Lookup<'_>) -> Result<Vec<String>> {
     match lookup {
         Lookup::All => {

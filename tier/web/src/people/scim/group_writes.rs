@@ -22,10 +22,12 @@ const AUDITED_MAX: usize = 200;
 pub(super) async fn save(resources: &Resources, id: Option<&str>, change: Change) -> Result<String> {
     let root = ResourceType::Group.root();
     let tx = resources.caller.store().begin().await?;
-    tx.exclusively("users").await?;
     let former = match id {
         Some(id) => groups::lock(&tx, resources.account(), id).await?,
-        None => Group { account: resources.account().to_owned(), ..Group::default() },
+        None => {
+            tx.exclusively("users").await?;
+            Group { account: resources.account().to_owned(), ..Group::default() }
+        }
     };
     let editor = match change {
         Change::Whole(mut resource) => {

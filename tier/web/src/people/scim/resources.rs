@@ -156,7 +156,7 @@ pub(super) fn creation_time(user: &str) -> i64 {
     i64::from_str_radix(&digits, 16).unwrap_or_default()
 }
 
-/// What the provider has sent. A user who was added by hand gets attributes by which a provider can match it.
+/// What the provider has sent. A user who was added manually gets attributes by which a provider can match it.
 pub(super) fn user_attributes(user: &User, record: &ScimUser) -> Object {
     let mut attributes = record.attributes.0.clone();
     if record.staff.is_empty() {

@@ -120,7 +120,7 @@ fn changed_attributes(user: &User, present: Object, change: Change) -> Result<Ob
     Ok(attributes)
 }
 
-/// Stores the attributes, and the address, name and state that follow from them.
+/// Stores the attributes, and the address, name and state that follow from them. The caller holds the lock.
 async fn save(resources: &Resources, tx: &mut Tx, former: &User, attributes: Object) -> Result<User> {
     change::check_names(resources, tx, ResourceType::User, &former.id, &attributes).await?;
     let email = match address(tx, &attributes).await? {
@@ -132,7 +132,7 @@ async fn save(resources: &Resources, tx: &mut Tx, former: &User, attributes: Obj
         attributes.get("active").and_then(Value::as_bool).map_or(former.disabled, |active| !active);
     let mut user = User { email, name: full_name(&attributes), disabled, ..former.clone() };
     if user != *former {
-        user.id = users::save(tx, &user).await?;
+        user.id = users::save_locked(tx, former, &user).await?;
     }
     let record = ScimUser {
         staff: user.id.clone(),

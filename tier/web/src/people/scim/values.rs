@@ -9,7 +9,7 @@ pub(super) const ENTRIES_MAX: usize = 100;
 
 pub(super) type Object = Map<String, Value>;
 
-/// A field of an object, whatever the case of its name. It is null if it is missing.
+/// A field of an object, ignoring the case of its name. It is null if it is missing.
 pub(super) fn field<'a>(object: &'a Value, name: &str) -> &'a Value {
     let mut fields = object.as_object().into_iter().flatten();
     fields.find(|(key, _)| key.eq_ignore_ascii_case(name)).map_or(&Value::Null, |(_, value)| value)

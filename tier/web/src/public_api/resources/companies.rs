@@ -7,7 +7,8 @@ use crate::public_api::errors::unknown_reference;
 use crate::public_api::operation::{Identified, NoContent};
 use crate::public_api::paging::{Page, Paging, list_query};
 use crate::public_api::values::{FieldChanges, FieldValues, NoInput, Optional, inputs, outputs};
-use crate::staff::contacts::companies::{self, SaveCompany};
+use crate::staff::contacts::companies;
+use messages::Tx;
 use messages::base::limits::Fields;
 use messages::customers::companies::{self as stored, Company as StoredCompany};
 
@@ -79,9 +80,9 @@ pub(crate) async fn get(call: &Call, _: NoInput) -> Result<Company> {
     read(call, call.id()).await
 }
 
-async fn save(call: &Call, company: StoredCompany) -> Result<Company> {
-    let Id { id } =
-        companies::save(&call.caller, SaveCompany { company }).await.map_err(unknown_reference)?;
+async fn save(call: &Call, tx: Tx, company: StoredCompany) -> Result<Company> {
+    let id = stored::save(&tx, &call.caller.user.account, company).await.map_err(unknown_reference)?;
+    call.commit(tx, &id).await?;
     read(call, &id).await
 }
 
@@ -92,18 +93,20 @@ pub(crate) async fn create(call: &Call, new: NewCompany) -> Result<Company> {
         domains: new.email_domains.or_default(),
         fields: new.fields.or_default().applied_to(Fields::new()),
     };
-    save(call, company).await
+    let tx = companies::begin_save(&call.caller, "").await?;
+    save(call, tx, company).await
 }
 
 pub(crate) async fn update(call: &Call, changes: CompanyChanges) -> Result<Company> {
-    let present = read(call, call.id()).await?;
+    let tx = companies::begin_save(&call.caller, call.id()).await?;
+    let present = stored::lock(&tx, &call.caller.user.account, call.id()).await?;
     let company = StoredCompany {
         id: present.id,
         name: changes.name.or(present.name),
-        domains: changes.email_domains.or(present.email_domains),
-        fields: changes.fields.or_default().applied_to(present.fields.0),
+        domains: changes.email_domains.or(present.domains),
+        fields: changes.fields.or_default().applied_to(present.fields),
     };
-    save(call, company).await
+    save(call, tx, company).await
 }
 
 pub(crate) async fn delete(call: &Call, _: NoInput) -> Result<NoContent> {

@@ -17,7 +17,6 @@ use messages::customers::address::{Address as StoredAddress, Kind};
 use messages::customers::companies;
 use messages::customers::contacts as stored;
 use messages::customers::contacts::full_records::{self, FullRecord};
-use messages::organisation::api_requests;
 
 choices! {
     /// `external_id` is the customer's id in your own systems, and `provider_id` that at a provider such as Messenger.
@@ -218,11 +217,7 @@ pub(crate) async fn create(call: &Call, new: NewContact) -> Result<Contact> {
     companies::set_for_contact(&tx, &call.caller.user.account, &id, &company)
         .await
         .map_err(unknown_reference)?;
-    // A contact need have nothing unique, so a retry after a crash would create a second one.
-    if let Some(request) = &call.idempotent {
-        api_requests::finish(&tx, request, &id).await?;
-    }
-    tx.commit().await?;
+    call.commit(tx, &id).await?;
     read(call, &id).await
 }
 

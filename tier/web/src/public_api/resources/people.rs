@@ -8,8 +8,11 @@ use crate::public_api::errors::unknown_reference;
 use crate::public_api::operation::Identified;
 use crate::public_api::paging::{Page, Paging, list_query};
 use crate::public_api::values::{NoInput, Optional, choices, inputs, non_empty, outputs};
-use crate::staff::people::person::{self, PersonDetails, SavePerson};
+use crate::staff::people::changes::{self as person_changes, DeskChange, PersonChange};
+use crate::staff::people::person::{self, PersonDetails};
+use crate::staff::people::users::Extras;
 use crate::{Problem, Result};
+use messages::organisation::assignments::Assignment;
 use messages::sql::Json;
 use messages::staff::people::list::{Filter, Person as ListedPerson, State};
 use messages::staff::users::{self, Role, User};
@@ -37,7 +40,7 @@ outputs! {
         disabled: bool,
     }
 
-    /// Somebody who can sign in: an agent, a supervisor or an administrator.
+    /// A person who can sign in: an agent, a supervisor or an administrator.
     pub(crate) struct Person {
         #[serde(flatten)]
         summary: PersonSummary,
@@ -240,6 +243,9 @@ pub(crate) async fn get(call: &Call, _: NoInput) -> Result<Person> {
 pub(crate) async fn create(call: &Call, new: NewPerson) -> Result<Person> {
     let role = new.role.or(MainRole::Agent);
     let changes = PersonChanges {
+        name: Optional(Some(new.name)),
+        email: Optional(Some(new.email)),
+        role: Optional(Some(role)),
         further_roles: new.further_roles,
         supervised_queue_ids: new.supervised_queue_ids,
         team_id: new.team_id,
@@ -251,65 +257,88 @@ pub(crate) async fn create(call: &Call, new: NewPerson) -> Result<Person> {
         capacity: new.capacity,
         ..PersonChanges::default()
     };
-    let user = User { name: new.name, email: new.email, role: role.stored(), ..User::default() };
-    save(call, user, None, changes).await
+    save(call, User::default(), changes).await
 }
 
 pub(crate) async fn update(call: &Call, changes: PersonChanges) -> Result<Person> {
-    let (user, desk, _) = stored(call, call.id()).await?;
-    save(call, user, desk, changes).await
+    let (user, _, _) = stored(call, call.id()).await?;
+    save(call, user, changes).await
 }
 
-async fn save(call: &Call, user: User, desk: Option<Desk>, mut changes: PersonChanges) -> Result<Person> {
-    let name = changes.name.0.take().unwrap_or(user.name);
-    let desk = changed_desk(desk, &name, &mut changes)?;
+/// Changes a person, or creates one if `former` has no id.
+async fn save(call: &Call, former: User, mut changes: PersonChanges) -> Result<Person> {
+    let name = changes.name.0.clone().unwrap_or_else(|| former.name.clone());
+    let desk = desk_change(name, &mut changes)?;
+    let assignments = match changes.further_roles.0.take() {
+        Some(roles) => {
+            let given = roles.into_iter().map(NewRoleAssignment::into_stored).collect();
+            Some(call.caller.all_grantable(given, &former.assignments).await.map_err(unknown_reference)?)
+        }
+        None => None,
+    };
+    let phone = std::mem::take(&mut changes.phone).text();
+    let change = PersonChange {
+        user: &|stored| changed_user(stored, &changes, assignments.as_deref()),
+        agent: String::new(),
+        desk,
+        password: String::new(),
+        phone,
+        extras: Extras { idempotent: call.idempotent.clone(), ..Extras::default() },
+    };
+    let id = person_changes::save(&call.caller, former, change).await.map_err(unknown_reference)?;
+    read(call, &id).await
+}
+
+fn changed_user(user: User, changes: &PersonChanges, assignments: Option<&[Assignment]>) -> Result<User> {
     let role = changes.role.0.map_or(user.role, MainRole::stored);
-    if role != Role::Supervisor && changes.supervised_queue_ids.0.as_ref().is_some_and(|ids| !ids.is_empty())
-    {
+    let queues = changes.supervised_queue_ids.0.clone();
+    if role != Role::Supervisor && queues.as_ref().is_some_and(|ids| !ids.is_empty()) {
         return Err(Problem::invalid(
             "supervised_queue_ids: only the main role supervisor can be limited to queues",
         ));
     }
-    let user = User {
-        name,
+    Ok(User {
+        name: changes.name.0.clone().unwrap_or(user.name),
+        email: changes.email.0.clone().unwrap_or(user.email),
         role,
-        email: changes.email.or(user.email),
-        queues: Json(changes.supervised_queue_ids.or(user.queues.0)),
-        disabled: changes.disabled.or(user.disabled),
+        queues: queues.map_or(user.queues, Json),
+        disabled: changes.disabled.0.unwrap_or(user.disabled),
+        assignments: assignments.map_or(user.assignments, |given| Json(given.to_vec())),
+        team: changes.team_id.0.clone().map_or(user.team, Option::unwrap_or_default),
         ..user
-    };
-    let further_roles = changes.further_roles.0;
-    let request = SavePerson {
-        user: Some(user),
-        assignments: further_roles
-            .map(|roles| roles.into_iter().map(NewRoleAssignment::into_stored).collect()),
-        team: changes.team_id.text(),
-        phone: changes.phone.text(),
-        desk,
-        ..SavePerson::default()
-    };
-    let Id { id } = person::save(&call.caller, request).await.map_err(unknown_reference)?;
-    read(call, &id).await
+    })
 }
 
-/// The desk that a person has after the changes, from which it takes the desk's fields.
-fn changed_desk(desk: Option<Desk>, name: &str, changes: &mut PersonChanges) -> Result<Option<Desk>> {
-    let PersonChanges { has_desk, display_name, queue_ids, skills, capacity, .. } = changes;
-    let needs_desk = display_name.0.is_some()
-        || queue_ids.0.as_ref().is_some_and(|ids| !ids.is_empty())
-        || skills.0.as_ref().is_some_and(|skills| !skills.is_empty())
-        || capacity.0.flatten().is_some();
-    if !has_desk.0.unwrap_or(desk.is_some() || needs_desk) {
-        let refusal = "has_desk: a person without a desk has no display name, queues, skills or capacity";
-        return if needs_desk { Err(Problem::invalid(refusal)) } else { Ok(None) };
-    }
-    let desk = desk.unwrap_or_else(|| Desk { name: name.to_owned(), ..Desk::default() });
+/// Takes the desk's fields out of the changes. A new desk gets the person's name.
+fn desk_change(name: String, changes: &mut PersonChanges) -> Result<DeskChange> {
     let skill = |NewSkill { name, level }| DeskSkill { name, level: level.into() };
-    Ok(Some(Desk {
-        name: display_name.0.take().unwrap_or(desk.name),
-        queues: queue_ids.0.take().unwrap_or(desk.queues),
-        skills: skills.0.take().map_or(desk.skills, |skills| skills.into_iter().map(skill).collect()),
-        capacity: capacity.0.map_or(desk.capacity, |capacity| capacity.map(u32::from)),
-        ..desk
-    }))
+    let display_name = changes.display_name.0.take();
+    let queues = changes.queue_ids.0.take();
+    let skills: Option<Vec<DeskSkill>> =
+        changes.skills.0.take().map(|skills| skills.into_iter().map(skill).collect());
+    let capacity = changes.capacity.0.map(|capacity| capacity.map(u32::from));
+    let needs_desk = display_name.is_some()
+        || queues.as_ref().is_some_and(|ids| !ids.is_empty())
+        || skills.as_ref().is_some_and(|skills| !skills.is_empty())
+        || capacity.flatten().is_some();
+    if changes.has_desk.0 == Some(false) {
+        let refusal = "has_desk: a person without a desk has no display name, queues, skills or capacity";
+        return if needs_desk { Err(Problem::invalid(refusal)) } else { Ok(DeskChange::Remove) };
+    }
+    let change = move |desk: &mut Desk| {
+        if let Some(name) = &display_name {
+            desk.name.clone_from(name);
+        }
+        if let Some(queues) = &queues {
+            desk.queues.clone_from(queues);
+        }
+        if let Some(skills) = &skills {
+            desk.skills.clone_from(skills);
+        }
+        desk.capacity = capacity.unwrap_or(desk.capacity);
+    };
+    let mut new = Desk { name, ..Desk::default() };
+    change(&mut new);
+    let is_wanted = needs_desk || changes.has_desk.0 == Some(true);
+    Ok(DeskChange::Edit { change: Box::new(change), new: is_wanted.then_some(new) })
 }

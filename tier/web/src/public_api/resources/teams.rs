@@ -6,9 +6,9 @@ use crate::public_api::errors::unknown_reference;
 use crate::public_api::operation::{Identified, NoContent};
 use crate::public_api::paging::{Page, Paging, Unfiltered};
 use crate::public_api::values::{NoInput, Optional, inputs, outputs};
-use crate::staff::organisation::teams::{self, ListedTeam, SaveTeam};
+use crate::staff::organisation::teams::{self, ListedTeam};
 use crate::{Problem, Result};
-use messages::organisation::teams::Team as StoredTeam;
+use messages::organisation::teams as stored;
 use messages::sql::Json;
 
 outputs! {
@@ -70,19 +70,23 @@ pub(crate) async fn get(call: &Call, _: NoInput) -> Result<Team> {
     read(call, call.id()).await
 }
 
-async fn save(call: &Call, id: String, name: String, leads: Vec<String>) -> Result<Team> {
-    let team = StoredTeam { id, name, leads: Json(leads), ..StoredTeam::default() };
-    let Id { id } = teams::save(&call.caller, SaveTeam { team }).await.map_err(unknown_reference)?;
+/// Changes the locked team, or a new one if the id is empty.
+async fn save(call: &Call, id: &str, changes: TeamChanges) -> Result<Team> {
+    let (tx, mut team) = teams::begin_change(&call.caller, id).await?;
+    team.name = changes.name.or(team.name);
+    team.leads = Json(changes.lead_ids.or(team.leads.0));
+    let id = stored::save(&tx, team).await.map_err(unknown_reference)?;
+    call.commit(tx, &id).await?;
     read(call, &id).await
 }
 
 pub(crate) async fn create(call: &Call, new: NewTeam) -> Result<Team> {
-    save(call, String::new(), new.name, new.lead_ids.or_default()).await
+    save(call, "", TeamChanges { name: Optional(Some(new.name)), lead_ids: new.lead_ids }).await
 }
 
 pub(crate) async fn update(call: &Call, changes: TeamChanges) -> Result<Team> {
     let team = read(call, call.id()).await?;
-    save(call, team.id, changes.name.or(team.name), changes.lead_ids.or(team.lead_ids)).await
+    save(call, &team.id, changes).await
 }
 
 pub(crate) async fn delete(call: &Call, _: NoInput) -> Result<NoContent> {

@@ -28,7 +28,7 @@ impl Caller {
         self.area(right).has_work(&conversation.queue, conversation.handler())
     }
 
-    /// Whether the user may change a conversation, whoever has it.
+    /// Whether the user may change a conversation, no matter who has it.
     pub(crate) fn supervises(&self, conversation: &Conversation) -> bool {
         self.has_for(Right::ManageConversations, conversation)
     }

@@ -71,7 +71,7 @@ impl Caller {
         )))
     }
 
-    /// Whoever chooses leads or members decides whose work a lead sees, and so must see everybody's.
+    /// A user who chooses leads or members decides whose work a lead sees, and so must see everybody's.
     pub(crate) fn check_may_arrange_teams(&self, organisation: &Organisation) -> Result {
         let of_all_teams = Assignment::for_domain(BuiltInRole::TeamLead.word(), &self.domain.id);
         self.check_may_grant(&organisation.grants_of(&of_all_teams))

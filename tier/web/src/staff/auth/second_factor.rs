@@ -256,7 +256,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_link_keeps_its_parts_apart_whatever_the_names() {
+    fn a_link_keeps_its_parts_apart_with_any_names() {
         let expected = "otpauth://totp/Centralita%20%28A%26B%20%20S.L.%29:ana%2Bx%40example.com\
             ?secret=ABC&issuer=Centralita%20%28A%26B%20%20S.L.%29";
         assert_eq!(link("A&B: S.L.", "ana+x@example.com", "ABC"), expected);

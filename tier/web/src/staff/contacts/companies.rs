@@ -67,13 +67,19 @@ pub(crate) async fn get(caller: &Caller, Id { id }: Id) -> Result<Company> {
     Ok(companies::get(caller.store(), &caller.user.account, &id).await?)
 }
 
-pub(crate) async fn save(caller: &Caller, SaveCompany { company }: SaveCompany) -> Result<Id> {
+/// Begins the transaction that saves a company. A new one has the empty id.
+pub(crate) async fn begin_save(caller: &Caller, id: &str) -> Result<Tx> {
     // Pages need to know only whether there is any company.
     let is_first = !companies::exist(caller.store(), &caller.user.account).await?;
     let tx = if is_first { begin_for_account(caller).await? } else { caller.store().begin().await? };
-    if !company.id.is_empty() {
+    if !id.is_empty() {
         follow_in_deadlines(caller, &tx).await?;
     }
+    Ok(tx)
+}
+
+pub(crate) async fn save(caller: &Caller, SaveCompany { company }: SaveCompany) -> Result<Id> {
+    let tx = begin_save(caller, &company.id).await?;
     let id = companies::save(&tx, &caller.user.account, company).await?;
     tx.commit().await?;
     Ok(Id { id })

@@ -34,7 +34,7 @@ answers! {
         /// The time from which the reply window runs.
         customer_at: Option<i64>,
         is_opted_out: bool,
-        /// Whether the user may change it, whoever has it.
+        /// Whether the user may change it, no matter who has it.
         is_supervised: bool,
         /// The reasons why no reply, or no file, can be sent to this customer's address.
         refusal: Option<Cause>,

@@ -61,7 +61,7 @@ pub(in crate::staff) async fn leave(caller: &Caller, request: AgentAndQueues) ->
 async fn change_queues(
     caller: &Caller,
     AgentAndQueues { agent, queues }: &AgentAndQueues,
-    change: impl FnOnce(&mut Vec<String>),
+    change: impl Fn(&mut Vec<String>) + Send + Sync,
 ) -> Result<Nothing> {
     limits::count("queues", queues.len(), QUEUES_MAX)?;
     queues.iter().chain([agent]).try_for_each(|id| caller.check_id(id))?;

@@ -2,15 +2,20 @@
 
 use crate::Result;
 use crate::api::{Id, Nothing, answers, requests};
+use crate::staff::people::form::{merge_list, merge_value};
 use crate::staff::{Caller, done};
+use messages::Tx;
+use messages::base::limits;
 use messages::organisation::rights::Right;
-use messages::organisation::teams::{self, Team};
+use messages::organisation::teams::{self, LEADS_MAX, Team};
 use messages::staff::users;
 use std::collections::HashMap;
 
 requests! {
     pub(crate) struct SaveTeam {
-        pub(crate) team: Team,
+        team: Team,
+        /// The team as the form showed it. With this, only the differences are stored.
+        original: Option<Team>,
     }
 }
 
@@ -44,11 +49,29 @@ pub(crate) async fn list(caller: &Caller, _: Nothing) -> Result<Vec<ListedTeam>>
     Ok(teams.into_iter().map(listed).collect())
 }
 
-pub(crate) async fn save(caller: &Caller, SaveTeam { team }: SaveTeam) -> Result<Id> {
+/// Begins the change of a team, and returns the locked team. The empty id gives a new one.
+pub(crate) async fn begin_change(caller: &Caller, id: &str) -> Result<(Tx, Team)> {
     caller.check_may_arrange_teams(&caller.organisation().await?)?;
-    let team = Team { account: caller.user.account.clone(), domain: caller.domain.id.clone(), ..team };
     let tx = caller.store().begin().await?;
-    let id = teams::save(&tx, team).await?;
+    let team = if id.is_empty() {
+        Team { account: caller.user.account.clone(), domain: caller.domain.id.clone(), ..Team::default() }
+    } else {
+        teams::lock(&tx, &caller.domain.id, id).await?
+    };
+    Ok((tx, team))
+}
+
+pub(crate) async fn save(caller: &Caller, SaveTeam { team, original }: SaveTeam) -> Result<Id> {
+    let (tx, mut stored) = begin_change(caller, &team.id).await?;
+    match original.filter(|_| !team.id.is_empty()) {
+        Some(shown) => {
+            limits::count("leads", team.leads.len(), LEADS_MAX)?;
+            merge_value(&mut stored.name, &shown.name, &team.name);
+            merge_list(&mut stored.leads.0, &shown.leads.0, &team.leads.0);
+        }
+        None => stored = Team { name: team.name, leads: team.leads, ..stored },
+    }
+    let id = teams::save(&tx, stored).await?;
     tx.commit().await?;
     Ok(Id { id })
 }

@@ -141,10 +141,14 @@ async fn change_user(
     if user == *former {
         return Ok(());
     }
-    limits::count("roles", user.assignments.len(), ASSIGNMENTS_MAX)?;
     // "Select all" must not lock the administrator out.
     if user.id == caller.user.id {
         return Err(Problem::wrong(wording!("own_user", "this is you: change yourself in your own form")));
     }
-    user_calls::store(caller, &user, Extras::default()).await.map(drop)
+    let change_stored = |mut stored: User| -> Result<User> {
+        change(&mut stored);
+        limits::count("roles", stored.assignments.len(), ASSIGNMENTS_MAX)?;
+        Ok(stored)
+    };
+    user_calls::store(caller, &user.id, &change_stored, Extras::default()).await.map(drop)
 }

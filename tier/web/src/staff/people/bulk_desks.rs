@@ -1,6 +1,7 @@
 //! The endpoints that change many people's desks at once: their queues, skills and capacity.
 
 use super::bulk::{LeftOut, PEOPLE_MAX, look_up};
+use super::changes::{undo_if_refused, with_agent};
 use super::person::{UserOrAgent, editor};
 use super::users::{self as user_calls, Extras};
 use crate::api::requests;
@@ -131,9 +132,12 @@ async fn change_desk(
     if let UserOrAgent::User(user) = person
         && user.agent != saved.agent
     {
-        let user =
-            user_calls::within_account(caller, User { agent: saved.agent.clone(), ..user.clone() }).await?;
-        user_calls::store(caller, &user, Extras::default()).await?;
+        let domains = user_calls::own_domains(caller).await?;
+        let give_desk = |stored: User| -> Result<User> {
+            user_calls::within_account(caller, &domains, with_agent(stored, &user.agent, &saved.agent)?)
+        };
+        let stored = user_calls::store(caller, &user.id, &give_desk, Extras::default()).await;
+        undo_if_refused(editor, Some(&saved), stored).await?;
     }
     Ok(saved)
 }

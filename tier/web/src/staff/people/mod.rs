@@ -3,6 +3,8 @@
 pub(crate) mod bulk;
 pub(crate) mod bulk_desks;
 pub(crate) mod bulk_queues;
+pub(crate) mod changes;
+pub(crate) mod form;
 pub(crate) mod imports;
 pub(crate) mod person;
 pub(crate) mod users;

@@ -1,5 +1,7 @@
 //! The endpoints for single people, and their list.
 
+use super::changes::{self, PersonChange};
+use super::form::{self, OriginalPerson, SubmittedUser};
 use super::users::{self as user_calls, Extras};
 use crate::Result;
 use crate::api::{Id, Nothing, answers, requests};
@@ -9,11 +11,10 @@ use crate::staff::Caller;
 use messages::accounts::cluster_config;
 use messages::organisation::assignments::Assignment;
 use messages::organisation::rights::Right;
-use messages::sql::Json;
 use messages::staff::people::list::{self, Filter, Person};
 use messages::staff::people::onboarding::{self, FirstSteps};
 use messages::staff::people::{self, Language};
-use messages::staff::phones::{self, Phone};
+use messages::staff::phones;
 use messages::staff::users::{self, User};
 use messages::staff::{oidc_subjects, second_factor};
 
@@ -29,22 +30,24 @@ requests! {
 
     pub(crate) struct SavePerson {
         /// Absent: the agent stays without a user. Its `agent` is not read.
-        pub(crate) user: Option<User>,
+        user: Option<User>,
         /// The user's further roles, without those that groups give. Absent: they stay.
-        pub(crate) assignments: Option<Vec<Assignment>>,
+        assignments: Option<Vec<Assignment>>,
         /// Empty: none; absent: it stays.
-        pub(crate) team: Option<String>,
+        team: Option<String>,
         /// The agent that had no user so far; optional.
-        pub(crate) agent: String,
+        agent: String,
         /// Absent: the person has no desk in this domain, and a previous one is deleted.
-        pub(crate) desk: Option<Desk>,
+        desk: Option<Desk>,
         /// Empty: a new user has none, and that of another stays.
-        pub(crate) password: String,
-        pub(crate) language: Option<Language>,
+        password: String,
+        language: Option<Language>,
         /// The user's extension or number. Empty: none; absent: it stays.
-        pub(crate) phone: Option<String>,
+        phone: Option<String>,
         /// Unbinds the user from the identity provider.
-        pub(crate) reset_sso: bool,
+        reset_sso: bool,
+        /// With this, only the values that differ from it are stored, so the form undoes no later change.
+        original: Option<OriginalPerson>,
     }
 
     pub(crate) struct AddQueues {
@@ -175,38 +178,29 @@ pub(crate) async fn get(caller: &Caller, Id { id }: Id) -> Result<PersonDetails>
 
 /// Returns the person's id in the list.
 pub(crate) async fn save(caller: &Caller, request: SavePerson) -> Result<Id> {
-    let SavePerson { user, assignments, team, agent, desk, password, language, phone, reset_sso } = request;
+    let SavePerson { user, assignments, team, agent, desk, password, language, phone, reset_sso, original } =
+        request;
     caller.check_id(&agent)?;
-    let cluster = caller.admin_cluster();
-    let editor = editor(caller, &cluster);
     let Some(user) = user else {
-        return Ok(Id { id: set_desk(&editor, &agent, Some(desk.unwrap_or_default())).await? });
+        let desk = form::desk_change(original.as_ref(), Some(desk.unwrap_or_default()))?;
+        return Ok(Id { id: changes::save_agent(caller, &agent, desk).await? });
     };
-
-    // All that can be refused comes before the cluster's part, which cannot be rolled back.
     let former = user_calls::former(caller, &user.id).await?;
-    let agent = if former.id.is_empty() { agent } else { former.agent.clone() };
-    let team = team.unwrap_or_else(|| former.team.clone());
     let assignments = match assignments {
-        Some(given) => Json(caller.all_grantable(given, &former.assignments).await?),
-        None => former.assignments.clone(),
+        Some(given) => Some(caller.all_grantable(given, &former.assignments).await?),
+        None => None,
     };
-    let mut user = user_calls::within_account(caller, User { agent, assignments, team, ..user }).await?;
-    user_calls::check_change(caller, &caller.organisation().await?, &former, &user)?;
-    users::check(caller.store(), &user).await?;
-    let phone = phone.map(|typed| Phone::read(&typed, &caller.domain.settings.country)).transpose()?;
-    let password_hash = if password.is_empty() {
-        None
-    } else {
-        Some(users::hash_password(&caller.user.account, &password).await?)
+    let desk = form::desk_change(original.as_ref(), desk)?;
+    let submitted = SubmittedUser { user, assignments, team, original };
+    let change = PersonChange {
+        user: &|stored| submitted.applied_to(stored),
+        agent,
+        desk,
+        password,
+        phone,
+        extras: Extras { reset_sso, language, ..Extras::default() },
     };
-
-    if desk.is_some() || domain_of(&user.agent) == caller.domain.id {
-        user.agent = set_desk(&editor, &user.agent, desk).await?;
-    }
-    let user = user_calls::within_account(caller, user).await?;
-    let id = user_calls::store(caller, &user, Extras { password_hash, reset_sso, language, phone }).await?;
-    Ok(Id { id })
+    Ok(Id { id: changes::save(caller, former, change).await? })
 }
 
 /// Deletes an agent. A user is never deleted, so that the audit log keeps its names.
@@ -215,17 +209,6 @@ pub(crate) async fn delete(caller: &Caller, Id { id }: Id) -> Result<Nothing> {
     let cluster = caller.admin_cluster();
     editor(caller, &cluster).remove_desk(&id).await?;
     Ok(Nothing {})
-}
-
-/// Makes, replaces or deletes a desk, and returns its agent.
-async fn set_desk(editor: &PeopleEditor<'_>, agent: &str, wanted: Option<Desk>) -> Result<String> {
-    let Some(wanted) = wanted else {
-        editor.remove_desk(agent).await?;
-        return Ok(String::new());
-    };
-    let saved = editor.save_desk(agent, &wanted.name, |desk| desk.clone_from(&wanted)).await?;
-    editor.await_desk(&saved).await?;
-    Ok(saved.agent)
 }
 
 pub(crate) async fn add_queues(caller: &Caller, request: AddQueues) -> Result<AddedQueues> {

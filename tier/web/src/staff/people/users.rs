@@ -5,8 +5,10 @@ use crate::cluster::domain_of;
 use crate::staff::Caller;
 use crate::staff::auth::sign_in;
 use crate::{Problem, Result};
-use messages::accounts::{audit, domains};
+use messages::accounts::audit;
+use messages::accounts::domains::{self, Domain};
 use messages::base::limits;
+use messages::organisation::api_requests::{self, Request as IdempotentRequest};
 use messages::organisation::permissions::Organisation;
 use messages::organisation::rights::Right;
 use messages::sql::Json;
@@ -61,18 +63,19 @@ pub(crate) async fn list(caller: &Caller, _: Nothing) -> Result<Vec<ListedUser>>
     Ok(users.into_iter().map(|user| ListedUser { sso: bound.contains(&user.id), user }).collect())
 }
 
+/// Replaces all fields that earlier releases know.
 pub(crate) async fn save(caller: &Caller, request: SaveUser) -> Result<Id> {
-    let former = former(caller, &request.user.id).await?;
-    let user = User { assignments: former.assignments, team: former.team, ..request.user };
-    let user = within_account(caller, user).await?;
+    let id = former(caller, &request.user.id).await?.id;
+    let given = within_account(caller, &own_domains(caller).await?, request.user)?;
     let password_hash = match request.password.as_str() {
-        "" if !user.id.is_empty() => None,
+        "" if !id.is_empty() => None,
         password => Some(users::hash_password(&caller.user.account, password).await?),
     };
-    let id =
-        store(caller, &user, Extras { password_hash, reset_sso: request.reset_sso, ..Extras::default() })
-            .await?;
-    Ok(Id { id })
+    let replace = |stored: User| -> Result<User> {
+        Ok(User { assignments: stored.assignments, team: stored.team, ..given.clone() })
+    };
+    let extras = Extras { password_hash, reset_sso: request.reset_sso, ..Extras::default() };
+    Ok(Id { id: store(caller, &id, &replace, extras).await? })
 }
 
 /// The stored user that a request is about. For a new one, which has no id, it is empty.
@@ -116,8 +119,13 @@ pub(crate) fn check_move(caller: &Caller, organisation: &Organisation, user: &Us
     Ok(())
 }
 
+/// The domains of the caller's account.
+pub(crate) async fn own_domains(caller: &Caller) -> Result<Vec<Domain>> {
+    Ok(domains::list(caller.store(), &caller.user.account).await?)
+}
+
 /// A user from a request, with at least one domain. Domains and queues of other accounts are refused.
-pub(crate) async fn within_account(caller: &Caller, given: User) -> Result<User> {
+pub(crate) fn within_account(caller: &Caller, own: &[Domain], given: User) -> Result<User> {
     let mut user = User { account: caller.user.account.clone(), ..given };
     if !user.agent.is_empty() && !user.domains.contains(&domain_of(&user.agent)) {
         user.domains.0.push(domain_of(&user.agent));
@@ -125,7 +133,6 @@ pub(crate) async fn within_account(caller: &Caller, given: User) -> Result<User>
     if user.domains.is_empty() {
         user.domains.0.push(caller.domain.id.clone());
     }
-    let own = domains::list(caller.store(), &user.account).await?;
     if !user.domains.iter().all(|id| own.iter().any(|domain| domain.id == *id)) {
         return Err(Problem::unknown("domain"));
     }
@@ -148,24 +155,36 @@ pub(crate) struct Extras {
     pub(crate) reset_sso: bool,
     pub(crate) language: Option<Language>,
     pub(crate) phone: Option<Phone>,
+    /// The request of the REST API whose result is this user.
+    pub(crate) idempotent: Option<IdempotentRequest>,
 }
 
-/// Only provisioning changes those, and it may have done so since the user was read.
-fn with_roles_from_groups(user: &User, stored: &User) -> User {
-    let by_hand = user.assignments.iter().filter(|assignment| !assignment.is_from_group);
+/// Only provisioning changes the roles that groups give.
+fn with_roles_from_groups(user: User, stored: &User) -> User {
+    let manual = user.assignments.iter().filter(|assignment| !assignment.is_from_group);
     let from_groups = stored.assignments.iter().filter(|assignment| assignment.is_from_group);
-    User { assignments: Json(by_hand.chain(from_groups).cloned().collect()), ..user.clone() }
+    let assignments = Json(manual.chain(from_groups).cloned().collect());
+    User { assignments, ..user }
 }
 
-/// Stores a user, ends the sessions that the change outdates, and returns the id.
-pub(crate) async fn store(caller: &Caller, user: &User, extras: Extras) -> Result<String> {
+/// Makes the changed user from the stored one.
+pub(crate) type UserChange<'a> = &'a (dyn Fn(User) -> Result<User> + Sync);
+
+/// Changes a user, or creates one if the id is empty. It ends the sessions that the change outdates, and returns the id.
+///
+/// The change is applied to the locked user, so it undoes no other change that was made since the request began.
+pub(crate) async fn store(
+    caller: &Caller,
+    id: &str,
+    change: UserChange<'_>,
+    extras: Extras,
+) -> Result<String> {
     let organisation = caller.organisation().await?;
     let mut tx = caller.store().begin().await?;
-    let former =
-        if user.id.is_empty() { User::default() } else { users::lock(&tx, &user.account, &user.id).await? };
-    let user = &with_roles_from_groups(user, &former);
+    let former = users::lock_or_new(&tx, &caller.user.account, id).await?;
+    let user = &with_roles_from_groups(change(former.clone())?, &former);
     check_change(caller, &organisation, &former, user)?;
-    let id = users::save(&mut tx, user).await?;
+    let id = users::save_locked(&mut tx, &former, user).await?;
     if let Some(hash) = &extras.password_hash {
         users::set_password(&tx, &id, hash).await?;
     }
@@ -179,6 +198,9 @@ pub(crate) async fn store(caller: &Caller, user: &User, extras: Extras) -> Resul
         oidc_subjects::forget(&tx, &id).await?;
         let saved = users::get(&tx, &user.account, &id).await?;
         audit::add(&tx, &caller.user, "users/reset-sso", &saved.email, "OK").await?;
+    }
+    if let Some(request) = &extras.idempotent {
+        api_requests::finish(&tx, request, &id).await?;
     }
     if extras.password_hash.is_some() || user.disabled || extras.reset_sso {
         sessions::end_others(&mut tx, &id, &caller.session).await?;
