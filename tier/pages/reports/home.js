@@ -5,7 +5,7 @@ import { t, word } from "../lib/text.js";
 import { button } from "../lib/ui.js";
 import { directory, navigate } from "../shell/session.js";
 import { sign } from "./icons.js";
-import { entries, isInUse, library } from "./library.js";
+import { entries, isRelevant, library } from "./library.js";
 import { historyNote } from "./results/loader.js";
 import { scheduleList } from "./schedules.js";
 import { linkTo } from "./url-state.js";
@@ -32,12 +32,6 @@ function card(entry) {
     sign(content.kind === "report" ? content.chart : content.kind),
     h("span", "about", h("strong", {}, name), " ", h("small", {}, about(entry))),
   );
-}
-
-/** The reports on teams and on own statuses are listed once the workspace has any. @param {ReportEntry} entry */
-function isRelevant({ id }) {
-  if (id === "teams") return isInUse("team");
-  return id !== "status-overruns" || directory.statuses.length > 0;
 }
 
 /** @param {TextKey} title @param {ReportEntry[]} list @param {Child} [otherwise] */

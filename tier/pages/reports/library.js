@@ -2,7 +2,7 @@
 
 import { addStyles } from "../lib/styles.js";
 import { addTexts, language, t } from "../lib/text.js";
-import { call } from "../shell/session.js";
+import { call, directory } from "../shell/session.js";
 
 await Promise.all([addTexts("admin", "reports"), addStyles("reports")]);
 
@@ -42,6 +42,13 @@ export function valuesOf(dimension) {
 
 /** Teams are offered only where there are some, or have been. @param {Dimension} dimension */
 export const isInUse = (dimension) => dimension !== "team" || valuesOf("team").length > 0;
+
+/** The reports on teams, own statuses and quality are listed once the workspace has any. @param {{id: string}} entry */
+export function isRelevant({ id }) {
+  if (id === "teams") return isInUse("team");
+  if (id === "quality" || id === "quality-dashboard") return library.has_quality_scores;
+  return id !== "status-overruns" || directory.statuses.length > 0;
+}
 
 /** @returns {ReportEntry[]} */
 export const entries = () => [

@@ -8,7 +8,7 @@ import { button, copy, iconButton } from "../lib/ui.js";
 import { call, navigate } from "../shell/session.js";
 import { rowList } from "./drill-down/row-list.js";
 import { heading } from "./heading.js";
-import { dimensionsOf, library, measureOf, tilesOf } from "./library.js";
+import { dimensionsOf, isRelevant, library, measureOf, tilesOf } from "./library.js";
 import { Answers } from "./results/loader.js";
 import { tileView } from "./results/tile.js";
 import { scheduleList } from "./schedules.js";
@@ -42,7 +42,7 @@ function acts(entry, addSchedule) {
 
 /** The other default dashboards are one click away, with the same choices. @param {ReportEntry} entry */
 function siblings(entry) {
-  const dashboards = library.defaults.filter(({ content }) => content.kind === "dashboard");
+  const dashboards = library.defaults.filter((one) => one.content.kind === "dashboard" && isRelevant(one));
   if (dashboards.length < 2 || !dashboards.some(({ id }) => id === entry.id)) return [];
   return dashboards.map(({ id, name }) =>
     h("a", { href: linkTo(`/${id}`), "aria-current": id === entry.id ? "page" : null }, name),

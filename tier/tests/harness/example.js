@@ -4,9 +4,9 @@ import { signIn, user } from "./company.js";
 import { folder, freeAddress, start, succeed } from "./processes.js";
 
 /** An example that keeps its data. `again` starts it once more. */
-export async function example(args = [], { data = folder(), env } = {}) {
+export async function example(args = [], { data = folder(), env, customers = 0 } = {}) {
   const address = await freeAddress();
-  const server = await start(["try", "--web", address, "--keep", data, "--customers", "0", ...args], env);
+  const server = await start(["try", "--web", address, "--keep", data, "--customers", `${customers}`, ...args], env);
   const web = `http://${address}`;
   const cookie = await signIn(web, "link", { link: (await server.link()).split("#")[1] });
   const [reportsLink] = await server.printed(/http\S+\/reports\S+/);
@@ -20,6 +20,6 @@ export async function example(args = [], { data = folder(), env } = {}) {
     admin: user({ web, cookie }, "dom_1"),
     printed,
     report: async (...words) => JSON.parse(await printed(...words, "--json")),
-    again: () => example(args, { data, env }),
+    again: () => example(args, { data, env, customers }),
   };
 }

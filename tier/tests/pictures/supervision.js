@@ -27,6 +27,14 @@ export const SUPERVISION = {
       await chartsLoaded(page);
     },
   },
+  "quality-report": {
+    path: "/reports/quality-dashboard",
+    size: { height: 1074 },
+    async steps(page) {
+      await see(page, "Figures as of");
+      await chartsLoaded(page);
+    },
+  },
   "report-builder": {
     path: "/reports",
     async steps(page) {

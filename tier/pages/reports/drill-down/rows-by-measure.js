@@ -15,6 +15,7 @@ const HANDLING = ["handling_ms"];
 const RATING = ["rating"];
 const OFFER = ["offered_at"];
 const BOT = ["bot"];
+const QUALITY = ["quality_percent", "rating"];
 
 /** @type {[Measure[], Subject][]} */
 const SUBJECTS = [
@@ -68,6 +69,11 @@ const SUBJECTS = [
   [["case_resolution_mean_ms", "case_resolution_p50_ms", "case_resolution_p90_ms"], { note: "reports_drill_lasting" }],
   [["sla_targets", "sla_missed"], { note: "reports_drill_targets" }],
   [["sla_attainment"], { note: "reports_drill_met" }],
+  [
+    ["quality_reviews", "quality_score", "critical_failures", "appeals", "reviews_rescored"],
+    { columns: QUALITY, note: "reports_drill_reviews" },
+  ],
+  [["quality_pass_rate"], { columns: QUALITY, note: "reports_drill_passed" }],
 ];
 
 /** @param {Measure} measure @param {Api.ReportTime} time */

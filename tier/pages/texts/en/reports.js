@@ -105,6 +105,8 @@ export const staff = {
     "The list shows only the cases that were solved in their first conversation and not reopened.",
   reports_drill_lasting: "The list shows the last segment of each solved case that was not reopened.",
   reports_drill_targets: "The list shows the last segment of the conversation in which each target was met or missed.",
+  reports_drill_reviews: "The list shows the reviewed agent’s last segment of each conversation.",
+  reports_drill_passed: "The list shows only the reviews that passed, each by the reviewed agent’s last segment.",
   reports_drill_met: "The list shows only the targets that were met, each by the last segment of its conversation.",
   "reports_list_order.newest": "Newest first",
   "reports_list_order.oldest": "Oldest first",

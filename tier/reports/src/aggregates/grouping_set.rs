@@ -54,7 +54,12 @@ fn of_hours(fact: Fact) -> Choices {
         Fact::Presence => &[&[Presence]],
         Fact::Traffic => &[&[Channel, Direction, Author]],
         Fact::Rating => &[&[Score]],
-        Fact::Survey | Fact::Journey | Fact::BotTalk | Fact::Solution | Fact::SlaResult => &[],
+        Fact::Survey
+        | Fact::Journey
+        | Fact::BotTalk
+        | Fact::Solution
+        | Fact::SlaResult
+        | Fact::QualityScore => &[],
     }
 }
 
@@ -88,7 +93,7 @@ fn of_days(fact: Fact) -> Choices {
             &[Queue, Agent, Team],
         ],
         Fact::Rating => &[&[Channel, Score], &[Queue, Channel, Touchpoint, Score], &[Queue, Agent, Team]],
-        Fact::Survey => &[&[Queue, Channel, Touchpoint], &[Queue, Agent, Team]],
+        Fact::Survey | Fact::QualityScore => &[&[Queue, Channel, Touchpoint], &[Queue, Agent, Team]],
         Fact::Journey => &[&[Queue, Channel, Touchpoint, Outcome, Flow]],
         Fact::BotTalk => &[&[Queue, Channel, Touchpoint, Outcome, Flow, Bot]],
         Fact::Solution => &[

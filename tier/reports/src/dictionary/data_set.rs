@@ -17,6 +17,7 @@ words! {
         Flows = "flows",
         Deliveries = "deliveries",
         Cases = "cases",
+        Quality = "quality",
     }
 }
 
@@ -35,6 +36,7 @@ impl DataSet {
             Self::Flows => text!("data_set.flows.title"),
             Self::Deliveries => text!("data_set.deliveries.title"),
             Self::Cases => text!("data_set.cases.title"),
+            Self::Quality => text!("data_set.quality.title"),
         };
         text.in_language(language)
     }
@@ -50,6 +52,7 @@ impl DataSet {
             Self::Flows => text!("data_set.flows.about"),
             Self::Deliveries => text!("data_set.deliveries.about"),
             Self::Cases => text!("data_set.cases.about"),
+            Self::Quality => text!("data_set.quality.about"),
         };
         text.in_language(language)
     }
@@ -143,6 +146,8 @@ impl DataSet {
                 Ratings,
                 RatingMean,
                 Satisfaction,
+                QualityReviews,
+                QualityScore,
             ],
             Self::Traffic => &[
                 Messages,
@@ -192,6 +197,17 @@ impl DataSet {
                 SlaMissed,
                 SlaAttainment,
             ],
+            Self::Quality => &[
+                QualityReviews,
+                QualityScore,
+                QualityPassRate,
+                CriticalFailures,
+                Appeals,
+                ReviewsRescored,
+                Ratings,
+                RatingMean,
+                Satisfaction,
+            ],
         }
     }
 
@@ -211,6 +227,7 @@ impl DataSet {
             Self::Cases => {
                 &[Queue, Agent, Team, Channel, Touchpoint, Priority, Company, Field, SlaPolicy, SlaTarget]
             }
+            Self::Quality => &[Queue, Agent, Team, Channel, Touchpoint],
         };
         dimension.is_time() || own.contains(&dimension)
     }

@@ -114,7 +114,7 @@ impl Dimension {
             Fact::Presence => &[Agent, Presence, Team],
             Fact::Traffic => &[Queue, Agent, Team, Channel, Touchpoint, Direction, Author, Cause],
             Fact::Rating => &[Queue, Agent, Team, Channel, Touchpoint, Score],
-            Fact::Survey => &[Queue, Agent, Team, Channel, Touchpoint],
+            Fact::Survey | Fact::QualityScore => &[Queue, Agent, Team, Channel, Touchpoint],
             Fact::Journey => &[Queue, Channel, Touchpoint, Outcome, Flow],
             Fact::BotTalk => &[Queue, Channel, Touchpoint, Outcome, Flow, Bot],
             Fact::Solution => &[Queue, Agent, Team, Channel, Touchpoint, Priority, Company, Field, SlaPolicy],

@@ -135,4 +135,11 @@ measures! {
     SlaTargets = "sla_targets", Count, Neither, Count(SlaResult);
     SlaMissed = "sla_missed", Count, Down, Count(SlaMissed);
     SlaAttainment = "sla_attainment", Share, Up, Share(SlaMet, SlaResult);
+
+    QualityReviews = "quality_reviews", Count, Neither, Count(ReviewPoints);
+    QualityScore = "quality_score", Share, Up, Ratio(ReviewPoints, PossibleReviewPoints);
+    QualityPassRate = "quality_pass_rate", Share, Up, Share(PassedReview, ReviewPoints);
+    CriticalFailures = "critical_failures", Count, Down, Count(CriticalFailure);
+    Appeals = "appeals", Count, Neither, Count(AppealedReview);
+    ReviewsRescored = "reviews_rescored", Count, Neither, Count(RescoredReview);
 }

@@ -100,6 +100,15 @@ pub(crate) enum Series {
     SlaResult,
     SlaMet,
     SlaMissed,
+
+    /// The basis points that a quality review gave.
+    ReviewPoints,
+    /// Those that it could have given.
+    PossibleReviewPoints,
+    PassedReview,
+    CriticalFailure,
+    AppealedReview,
+    RescoredReview,
 }
 
 impl Series {
@@ -116,6 +125,7 @@ impl Series {
             Fact::BotTalk => (Self::WithBot, Self::BotFailed),
             Fact::Solution => (Self::Solution, Self::FirstContact),
             Fact::SlaResult => (Self::SlaResult, Self::SlaMissed),
+            Fact::QualityScore => (Self::ReviewPoints, Self::RescoredReview),
         };
         &Self::VARIANTS[first as usize..=last as usize]
     }

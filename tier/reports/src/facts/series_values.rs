@@ -1,8 +1,10 @@
-//! Extracts the series values of an offer, message, rating, flow run, bot session, solved case or SLA target.
+//! Extracts the series values of an offer, message, rating, flow run, bot session, solved case, SLA target or
+//! quality review.
 
 use super::Values;
 use super::source::Observed;
 use crate::dictionary::Series;
+use messages::reporting::facts::quality_scores::BASIS_POINTS_MAX;
 
 record! {
     pub struct Offer { outcome: String }
@@ -138,5 +140,28 @@ impl Observed for SlaResult {
     fn observe(&self, values: &mut Values) {
         values.count(Series::SlaResult, true);
         values.count(if self.is_met { Series::SlaMet } else { Series::SlaMissed }, true);
+    }
+}
+
+record! {
+    pub struct QualityScore {
+        basis_points: i64,
+        is_passed: bool,
+        has_critical_failure: bool,
+        is_appealed: bool,
+        is_rescored: bool,
+    }
+}
+
+impl Observed for QualityScore {
+    const COLUMNS: &str = "f.basis_points, f.is_passed, f.has_critical_failure, f.is_appealed, f.is_rescored";
+
+    fn observe(&self, values: &mut Values) {
+        values.add(Series::ReviewPoints, self.basis_points);
+        values.add(Series::PossibleReviewPoints, BASIS_POINTS_MAX);
+        values.count(Series::PassedReview, self.is_passed);
+        values.count(Series::CriticalFailure, self.has_critical_failure);
+        values.count(Series::AppealedReview, self.is_appealed);
+        values.count(Series::RescoredReview, self.is_rescored);
     }
 }

@@ -1,6 +1,8 @@
 //! The SQL that reads each kind of fact. Aggregates and lists share it, so that a figure agrees with its drill-down.
 
-use super::series_values::{BotTalk, Journey, Message, Offer, Rating, SlaResult, Solution, Survey};
+use super::series_values::{
+    BotTalk, Journey, Message, Offer, QualityScore, Rating, SlaResult, Solution, Survey,
+};
 use super::{Leg, Values};
 use crate::Dimension;
 use messages::Result;
@@ -16,6 +18,8 @@ const TAGS: &str = "(SELECT string_agg(name, '\n') FROM tagging WHERE tagging.co
 const OWN_LEG: &str = "LEFT JOIN leg l ON l.conversation = f.conversation AND l.part = f.part";
 const FIRST_LEG: &str = "LEFT JOIN leg l ON l.conversation = f.conversation AND l.part = 1";
 const LAST_PART: &str = "(SELECT MAX(part) FROM leg WHERE leg.conversation = f.conversation)";
+const LAST_PART_OF_AGENT: &str =
+    "(SELECT MAX(part) FROM leg WHERE leg.conversation = f.conversation AND leg.agent = f.agent)";
 
 /// The expression for the team of a leg's agent, at the time when the agent took it.
 pub(crate) fn team_of_leg(leg: &str) -> String {
@@ -57,6 +61,7 @@ impl Source {
             Fact::BotTalk => Self::new::<BotTalk>(fact, FIRST_LEG, "l.part", "f.position"),
             Fact::Solution => Self::new::<Solution>(fact, "", LAST_PART, "f.id"),
             Fact::SlaResult => Self::new::<SlaResult>(fact, "", LAST_PART, "f.id"),
+            Fact::QualityScore => Self::new::<QualityScore>(fact, FIRST_LEG, LAST_PART_OF_AGENT, "f.review"),
         })
     }
 
@@ -82,7 +87,7 @@ impl Source {
             (_, Priority) => "CAST(f.priority AS TEXT)",
             (Fact::Leg, Tag) => TAGS,
             (Fact::Offer, Channel) => "l.channel",
-            (Fact::Offer, Touchpoint) => "l.touchpoint",
+            (Fact::Offer | Fact::QualityScore, Touchpoint) => "l.touchpoint",
             (Fact::Offer, DeclineReason) => "CASE WHEN f.outcome = 'declined' THEN f.reason END",
             (Fact::Journey | Fact::BotTalk, Queue) => "l.queue",
             (Fact::Traffic, Queue | Agent | Team) => "NULL",

@@ -234,6 +234,23 @@ row! {
     }
 }
 
+row! {
+    /// The score of a quality review.
+    pub struct QualityScore in "quality_score" {
+        conversation: String,
+        review: String,
+        agent: String,
+        queue: String,
+        channel: Channel,
+        ended_at: i64,
+        basis_points: i64,
+        is_passed: bool,
+        has_critical_failure: bool,
+        is_appealed: bool,
+        is_rescored: bool,
+    }
+}
+
 /// Facts of conversations that the store does not have.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 #[allow(missing_docs, reason = "a list for each table")]
@@ -250,6 +267,7 @@ pub struct Facts {
     pub bot_talks: Vec<BotTalk>,
     pub solutions: Vec<Solution>,
     pub sla_results: Vec<SlaResult>,
+    pub quality_scores: Vec<QualityScore>,
 }
 
 impl Facts {
@@ -267,6 +285,7 @@ impl Facts {
         insert(tx, domain, &self.bot_talks).await?;
         insert(tx, domain, &self.solutions).await?;
         insert(tx, domain, &self.sla_results).await?;
+        insert(tx, domain, &self.quality_scores).await?;
         match self.time() {
             Some(time) => changes::note_bulk(tx, domain, time).await,
             None => Ok(()),
@@ -287,6 +306,7 @@ impl Facts {
         self.bot_talks.extend(other.bot_talks);
         self.solutions.extend(other.solutions);
         self.sla_results.extend(other.sla_results);
+        self.quality_scores.extend(other.quality_scores);
     }
 
     /// From the first moment of what is summed to the last.
@@ -300,7 +320,8 @@ impl Facts {
             .chain(self.journeys.iter().map(|run| run.began_at..=run.ended_at))
             .chain(self.bot_talks.iter().map(|talk| talk.began_at..=talk.ended_at))
             .chain(self.solutions.iter().map(|case| case.happened_at..=case.happened_at))
-            .chain(self.sla_results.iter().map(|result| result.happened_at..=result.happened_at));
+            .chain(self.sla_results.iter().map(|result| result.happened_at..=result.happened_at))
+            .chain(self.quality_scores.iter().map(|score| score.ended_at..=score.ended_at));
         spans.reduce(|all, span| *all.start().min(span.start())..=*all.end().max(span.end()))
     }
 }

@@ -60,4 +60,5 @@ pub(super) const COLUMNS: &[Column<LegRow>] = columns! { "contacts_column", row:
     "agent_id", Text, Cell::text(&row.own.details.agent);
     "touchpoint_id", Text, Cell::text(&row.own.details.touchpoint);
     "has_gap", Flag, Cell::Flag(row.own.leg.has_gap);
+    "quality_percent", Count, Cell::count(row.own.related.quality_percent);
 };

@@ -35,6 +35,7 @@ record! {
         pub(super) score: Option<i64>,
         pub(super) flow: String,
         pub(super) bot: String,
+        pub(super) quality_percent: Option<i64>,
         team: String,
     }
 }
@@ -43,7 +44,9 @@ const RELATED: &str =
     "(SELECT string_agg(name, ', ' ORDER BY name) FROM tagging WHERE tagging.conversation = f.conversation),
     (SELECT score FROM rating WHERE rating.conversation = f.conversation),
     (SELECT flow FROM journey WHERE journey.conversation = f.conversation),
-    (SELECT bot FROM bot_talk WHERE bot_talk.conversation = f.conversation ORDER BY position DESC LIMIT 1)";
+    (SELECT bot FROM bot_talk WHERE bot_talk.conversation = f.conversation ORDER BY position DESC LIMIT 1),
+    (SELECT CAST(ROUND(AVG(basis_points) / 100) AS BIGINT) FROM quality_score
+        WHERE quality_score.conversation = f.conversation AND quality_score.agent = f.agent)";
 
 /// A leg with all its columns.
 #[derive(Debug, Clone, Default)]

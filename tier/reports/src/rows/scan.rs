@@ -48,7 +48,7 @@ impl Cursor {
 
     fn rank_in(&self, fact: Fact) -> Result<Value> {
         match fact {
-            Fact::Offer | Fact::Solution | Fact::SlaResult => Ok(self.rank.value()),
+            Fact::Offer | Fact::Solution | Fact::SlaResult | Fact::QualityScore => Ok(self.rank.value()),
             _ => self.rank.parse().map(Value::Int).map_err(|_| wrong_cursor()),
         }
     }

@@ -9,6 +9,7 @@ mod aggregates;
 mod dictionary;
 mod lists;
 mod measures;
+mod quality;
 mod random_history;
 mod recording;
 mod rounds;

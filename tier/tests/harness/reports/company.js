@@ -8,10 +8,14 @@ const hoursBehind = new Date().getUTCHours() - 12;
 /** A zone in which it is about noon, so that no test meets midnight. */
 export const NOON_ZONE = `Etc/GMT${hoursBehind < 0 ? "" : "+"}${hoursBehind}`;
 
-/** Ana has handled two conversations in Support, and Ben one in Billing. Sara supervises Billing. */
-export async function companyAtWork(account) {
+/**
+ * Ana has handled two conversations in Support, and Ben one in Billing. Sara supervises Billing.
+ * `prepare` gets the company and both agents before they work.
+ */
+export async function companyAtWork(account, prepare) {
   const firm = await company(account);
   const [ana, ben] = [await firm.agent("Ana"), await firm.agent("Ben", [firm.billing])];
+  await prepare?.(firm, { ana, ben });
 
   async function handle(agent, queue, customers) {
     const app = await firm.app({}, { to_queue: { ...firm.offered.to_queue, queues: [queue] } });

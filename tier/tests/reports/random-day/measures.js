@@ -231,6 +231,18 @@ const SOLUTIONS = {
   sla_attainment: ratioOf(all, all),
 };
 
+const REVIEWS = {
+  quality_reviews: all,
+  quality_score: (reviews) => mean(reviews.map(({ percent }) => percent / 100)),
+  quality_pass_rate: ratioOf(
+    counting(({ isPassed }) => isPassed),
+    all,
+  ),
+  critical_failures: counting(({ hasCriticalFailure }) => hasCriticalFailure),
+  appeals: counting(({ isAppealed }) => isAppealed),
+  reviews_rescored: counting(({ isRescored }) => isRescored),
+};
+
 const BY_LIST = {
   legs: LEGS,
   offers: OFFERS,
@@ -241,6 +253,7 @@ const BY_LIST = {
   runs: RUNS,
   talks: TALKS,
   solutions: SOLUTIONS,
+  reviews: REVIEWS,
 };
 
 /** By name: the day's `list` that a measure counts, and its `value` for some rows of that list and a reading. */

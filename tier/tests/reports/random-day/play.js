@@ -1,6 +1,7 @@
 // A day: stories in a random order and several at once, among breaks and an instance's death.
 
 import { Visit } from "./conversation.js";
+import { reviewSome } from "./reviews.js";
 import { LAST_SCENARIOS, outsideHours, SCENARIOS, takeBreak } from "./scenarios.js";
 
 const MORE_STORIES = 24;
@@ -36,5 +37,6 @@ export async function play(centre, random) {
   await Promise.all([...Array.from({ length: AT_ONCE }, tellAll), takeBreaks(random.of("breaks"))]);
   await Promise.all(Object.values(LAST_SCENARIOS).map(tell));
   for (const visit of visits) await visit.keepView();
+  await reviewSome(centre, visits, random.of("reviews"));
   return visits;
 }

@@ -126,6 +126,12 @@ function solutionsOf(visit, legs) {
   return [{ ...keys, sla_policy: centre.policy, sla_target: "resolution", resolutionMs }];
 }
 
+/** A review belongs to the queue of its agent's last segment. */
+function reviewsOf(visit, legs) {
+  const queueOf = ({ agent }) => legs.findLast((leg) => leg.agent === agent).queue;
+  return (visit.reviews ?? []).map((review) => ({ ...placeOf(visit), queue: queueOf(review), ...review }));
+}
+
 const presenceOf = ({ intent, reason }) => (intent === "unavailable" ? `${intent}:${reason}` : intent);
 
 /** The spans in which an agent is signed in with one presence. */
@@ -153,7 +159,7 @@ function closuresOf(events) {
 }
 
 export function record({ events, desks }, visits) {
-  const day = { legs: [], messages: [], offers: [], surveys: [], runs: [], talks: [], solutions: [] };
+  const day = { legs: [], messages: [], offers: [], surveys: [], runs: [], talks: [], solutions: [], reviews: [] };
   for (const visit of visits) {
     const legs = legsOf(visit);
     day.legs.push(...legs);
@@ -161,6 +167,7 @@ export function record({ events, desks }, visits) {
     day.offers.push(...offersOf(visit));
     day.surveys.push(...surveysOf(visit, legs));
     day.solutions.push(...solutionsOf(visit, legs));
+    day.reviews.push(...reviewsOf(visit, legs));
     const { run, talk } = visit.run ? runOf(visit, legs) : {};
     if (run) day.runs.push(run);
     if (talk) day.talks.push(talk);

@@ -29,6 +29,8 @@ pub(super) const LINE: &str = "touch_1_7";
 /// The agent whose desk the link opens.
 pub(super) const VISITOR: &str = "agent_1_1";
 pub(super) const COLLEAGUE: &str = "agent_1_2";
+/// She leads the team of the colleague.
+pub(super) const TEAM_LEAD: &str = "agent_1_3";
 
 #[derive(serde::Deserialize)]
 struct Company {

@@ -15,6 +15,7 @@ mod mailbox;
 mod pages;
 mod past_conversations;
 mod phone;
+mod quality;
 mod routes;
 mod services;
 mod set_aside;
@@ -89,9 +90,11 @@ impl Example {
         }
         services::set_up(tier, &self.services).await?;
         set_aside::receive(tier).await?;
+        let scorecard = quality::add_scorecard(tier).await?;
         // These conversations come after the rules, so that they fill the rules' log.
         if customers > 0 {
-            past_conversations::write(tier).await?;
+            let past = past_conversations::write(tier).await?;
+            quality::add_reviews(tier, &scorecard, &past).await?;
             backlog::write(tier).await?;
         }
         Ok(())

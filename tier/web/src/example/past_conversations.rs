@@ -10,8 +10,8 @@ use messages::conversations::threads::Details;
 use messages::conversations::{agent_actions, customer_actions, tags};
 use messages::customers::contacts::Identity;
 use messages::delivery::ingest::{self, Slot};
-use messages::new_id;
 use messages::touchpoints::touchpoint_configs;
+use messages::{ConversationId, new_id};
 
 #[derive(serde::Deserialize)]
 struct Script {
@@ -23,18 +23,20 @@ struct Script {
     disposition: String,
 }
 
-pub(super) async fn write(tier: &Tier) -> Result {
+/// Returns their IDs, in the order of `past.json`.
+pub(super) async fn write(tier: &Tier) -> Result<Vec<ConversationId>> {
     let scripts: Vec<Script> = serde_json::from_str(include_str!("past.json")).map_err(Problem::invalid)?;
     // Replies bear the agent's name, which the store learns from the cluster's events.
     await_copy(tier, COLLEAGUE).await?;
+    let mut ids = Vec::new();
     for script in scripts {
-        play(tier, script).await?;
+        ids.push(play(tier, script).await?);
     }
-    Ok(())
+    Ok(ids)
 }
 
 /// In one transaction, so that its start is withdrawn before a worker can see it.
-async fn play(tier: &Tier, script: Script) -> Result {
+async fn play(tier: &Tier, script: Script) -> Result<ConversationId> {
     let domain = domains::get(&tier.store, DOMAIN).await?;
     let touchpoint_config =
         touchpoint_configs::get(&tier.store, APP).await?.ok_or_else(|| Problem::unknown("touchpoint"))?;
@@ -64,5 +66,6 @@ async fn play(tier: &Tier, script: Script) -> Result {
     let end = End { ending: Ending::Completed, disposition: script.disposition, ..End::default() };
     let after_all_lines = tx.now() + 1;
     routing_events::apply(&mut tx, &id, Change::Ended(end), after_all_lines).await?;
-    Ok(tx.commit().await?)
+    tx.commit().await?;
+    Ok(id)
 }

@@ -26,12 +26,13 @@ words! {
         BotTalk = "bot_talk",
         Solution = "solution",
         SlaResult = "sla_result",
+        QualityScore = "quality_score",
     }
 }
 
 impl Fact {
     /// All.
-    pub const ALL: [Self; 10] = [
+    pub const ALL: [Self; 11] = [
         Self::Leg,
         Self::Offer,
         Self::Presence,
@@ -42,6 +43,7 @@ impl Fact {
         Self::BotTalk,
         Self::Solution,
         Self::SlaResult,
+        Self::QualityScore,
     ];
 
     /// The column that dates it.
@@ -55,6 +57,7 @@ impl Fact {
             Self::Survey => "asked_at",
             Self::Presence | Self::Journey | Self::BotTalk => "began_at",
             Self::Solution | Self::SlaResult => "happened_at",
+            Self::QualityScore => "ended_at",
         }
     }
 }

@@ -9,6 +9,7 @@ pub mod flow_steps;
 pub mod legs;
 pub mod offers;
 pub mod presence;
+pub mod quality_scores;
 pub mod ratings;
 pub(crate) mod taggings;
 pub(crate) mod traffic;
@@ -33,7 +34,7 @@ struct Table {
 }
 
 /// The facts of a stored conversation stay: its next segment is numbered by them.
-const TABLES: [Table; 12] = [
+const TABLES: [Table; 13] = [
     Table {
         name: "leg",
         key: "conversation, part",
@@ -104,6 +105,13 @@ const TABLES: [Table; 12] = [
         is_old: "happened_at < $2",
         time: "happened_at, happened_at",
         summed_in: &[Fact::SlaResult],
+    },
+    Table {
+        name: "quality_score",
+        key: "conversation, review",
+        is_old: "ended_at < $2",
+        time: "ended_at, ended_at",
+        summed_in: &[Fact::QualityScore],
     },
     Table {
         name: "presence",

@@ -76,6 +76,13 @@ pub(super) fn all(language: Language) -> Vec<Entry> {
             text!("report.my-figures.about"),
             own(),
         ),
+        dashboard(
+            "quality-dashboard",
+            Audience::All,
+            text!("report.quality-dashboard.name"),
+            text!("report.quality-dashboard.about"),
+            quality(),
+        ),
     ]
 }
 
@@ -207,6 +214,20 @@ fn cases() -> Vec<Part> {
             text!("tile.sla_targets"),
             table(data, &[By::SlaPolicy, By::SlaTarget], &[SlaTargets, SlaMissed, SlaAttainment]),
         ),
+    ]
+}
+
+fn quality() -> Vec<Part> {
+    let data = DataSet::Quality;
+    let main = [QualityScore, Satisfaction, QualityPassRate, QualityReviews, CriticalFailures, Appeals];
+    let brief = [QualityScore, Satisfaction, QualityReviews];
+    vec![
+        full(text!("tile.quality"), figures(data, &main)),
+        half(text!("tile.quality_and_csat"), lines(data, &[QualityScore, Satisfaction])),
+        half(text!("tile.quality_reviews"), lines(data, &[QualityReviews, CriticalFailures, Appeals])),
+        full(text!("tile.agents"), tables::quality()),
+        half(text!("tile.queues"), table(data, &[By::Queue], &brief).highest_first(QualityReviews)),
+        half(text!("tile.channels"), table(data, &[By::Channel], &brief).highest_first(QualityReviews)),
     ]
 }
 

@@ -103,6 +103,13 @@ pub(super) fn all(language: Language) -> Vec<Entry> {
             .compared(),
         ),
         report(
+            "quality",
+            Audience::All,
+            text!("report.quality.name"),
+            text!("report.quality.about"),
+            quality().compared(),
+        ),
+        report(
             "flows",
             Audience::Managers,
             text!("report.flows.name"),
@@ -186,6 +193,20 @@ pub(super) fn agents() -> Report {
         Satisfaction,
     ];
     table(DataSet::Agents, &[By::Agent], &measures).highest_first(Handled)
+}
+
+pub(super) fn quality() -> Report {
+    let measures = [
+        QualityScore,
+        Satisfaction,
+        QualityPassRate,
+        QualityReviews,
+        CriticalFailures,
+        Appeals,
+        ReviewsRescored,
+        Ratings,
+    ];
+    table(DataSet::Quality, &[By::Agent], &measures).highest_first(QualityScore)
 }
 
 pub(super) fn channels(groupings: &[By]) -> Report {

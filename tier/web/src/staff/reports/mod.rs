@@ -11,6 +11,7 @@ use crate::{Problem, Result};
 use futures::{StreamExt, TryStreamExt, stream};
 use messages::base::limits;
 use messages::organisation::rights::Right;
+use messages::reporting::facts::quality_scores;
 use messages::wording;
 use reports::library::{Reader, Report, Scope, ShownReport, TILES_MAX, View, defaults, saved};
 use reports::rows::{self, List, Page, RowQuery};
@@ -58,6 +59,8 @@ answers! {
         scope: Scope,
         may_share: bool,
         may_list_rows: bool,
+        /// Whether any quality review has been submitted in the domain.
+        has_quality_scores: bool,
         /// Whether the tier has a mail server.
         sends_mail: bool,
         /// The days whose facts the tier has not recorded itself.
@@ -124,6 +127,7 @@ pub(super) async fn library(caller: &Caller, request: LibraryRequest) -> Result<
         scope: reader.scope(),
         may_share: caller.has(Right::Share),
         may_list_rows: reader.may_list_rows(),
+        has_quality_scores: quality_scores::exist_in(store, &caller.domain.id).await?,
         sends_mail: caller.tier.config.smtp.is_some(),
         history: history::note(store, &caller.domain.id).await?,
     })

@@ -8,6 +8,7 @@ mod centre;
 mod concurrent_handling;
 mod conversation;
 mod desk;
+mod quality_scores;
 mod queueing;
 mod random;
 #[cfg(test)]
@@ -58,6 +59,7 @@ pub(crate) fn simulate(centre: &Centre, date: Date, until: i64) -> Result<Facts>
     }
     concurrent_handling::divide(&mut facts.legs);
     cases::solve(&mut facts, &centre.mail_policy);
+    quality_scores::review_sample(&mut facts, &mut random);
     facts.presence = queueing.presence(until);
     facts.closures = closures(centre, day, until);
     Ok(facts)
