@@ -126,7 +126,8 @@ export async function historyFilters(isOwn, onchange, signal) {
   }
 
   const loadChoices = coalesce(async () => {
-    if (!isOwn) agents = await call("agents");
+    const in_teams_of = isForTeamsOnly("conversations.view") ? "conversations.view" : null;
+    if (!isOwn) agents = await call("agents", { in_teams_of });
     filters.refresh();
   });
   on(["directory"], () => attempt(() => loadChoices().catch(unlessTemporary)), signal);

@@ -24,9 +24,18 @@ const ENDING_LOOKS = { completed: "tag good", pending: "tag", on_hold: "tag", im
 const showsOwn = () => !has("conversations.view") || "own" in ownInAddress();
 const listQuery = () => ({ ...inAddress(), ...ownInAddress() });
 
-/** The page does not know the team of a row's agent, so the server decides for a lead. @param {Summary} one */
-const mayTag = ({ queue }) =>
-  showsOwn() || hasForQueue("conversations.manage", queue) || areaOf("conversations.manage").teams.length > 0;
+/** The agents whose conversations the user manages through their teams. */
+async function managedMembers() {
+  if (!areaOf("conversations.manage").teams.length) return [];
+  const members = await call("agents", { in_teams_of: "conversations.manage" });
+  return members.map(({ id }) => id);
+}
+
+/** @param {Summary} one @param {string[]} members see `managedMembers` */
+function mayTag({ queue, agent }, members) {
+  const isOwn = !has("conversations.view") || (Boolean(directory.agent) && agent === directory.agent);
+  return isOwn || hasForQueue("conversations.manage", queue) || members.includes(agent);
+}
 
 /**
  * The start of each page after the first, and the filters of those pages. They stay while a conversation is read.
@@ -41,8 +50,8 @@ function outcome(one) {
   return h("span", ENDING_LOOKS[ending] ?? "tag warm", disposition || word("ending", ending));
 }
 
-/** @param {Summary[]} rows @param {() => Promise<unknown>} reload */
-function list(rows, reload) {
+/** @param {Summary[]} rows @param {string[]} members see `managedMembers` @param {() => Promise<unknown>} reload */
+function list(rows, members, reload) {
   /** @param {Summary} one */
   const who = (one) => [
     h("a", { href: url(`/history/${one.id}`, listQuery()) }, nameOf(one)),
@@ -50,7 +59,7 @@ function list(rows, reload) {
   ];
   /** @param {Summary} one */
   const retag = (one) =>
-    mayTag(one) &&
+    mayTag(one, members) &&
     (one.tags.length > 0 || directory.domain.settings.tags.length > 0) &&
     iconButton("tag", t("edit_tags"), () => editTags(one).then(reload));
   return table(
@@ -97,6 +106,7 @@ export async function view(element, [id], signal) {
   if (id)
     return showConversation(element, id, { back: url("/history", listQuery()), words: inAddress().search }, signal);
   const isOwn = showsOwn();
+  const members = await managedMembers();
   const results = h("div", { class: "stack", tabindex: -1 });
   const total = h("p", { class: "muted", role: "status" });
 
@@ -129,7 +139,7 @@ export async function view(element, [id], signal) {
     patch(
       results,
       searchLimits(),
-      list(rows, load),
+      list(rows, members, load),
       h(
         "div",
         { class: "buttons", key: "pages" },

@@ -23,6 +23,11 @@ requests! {
         /// The browser names the start, so "today" is that of the reader's time zone.
         since: i64,
     }
+
+    pub(super) struct AgentsRequest {
+        /// Asks for only the members of the teams for which the user holds this right.
+        in_teams_of: Option<Right>,
+    }
 }
 
 answers! {
@@ -39,8 +44,12 @@ answers! {
 }
 
 /// Agents need all colleagues for transfers, and so do those who change settings. Others get those of their areas.
-pub(super) async fn agents(caller: &Caller, _: Nothing) -> Result<Vec<Resource>> {
+pub(super) async fn agents(caller: &Caller, request: AgentsRequest) -> Result<Vec<Resource>> {
     let mut agents = cluster_config::list(caller.store(), &caller.domain.id, Kind::Agent).await?;
+    if let Some(right) = request.in_teams_of {
+        let area = caller.area(right);
+        agents.retain(|agent| area.has_member(&agent.id));
+    }
     let held: Vec<Right> = caller.permissions.areas().into_keys().collect();
     if !held.iter().any(|right| *right == Right::UseDesk || right.level() > Level::Limited) {
         let limited = held.into_iter().filter(|right| right.level() == Level::Limited);
