@@ -12,6 +12,7 @@ export const SECTION_RIGHTS = {
   teams: ["teams.manage"],
   roles: ["roles.manage"],
   statuses: ["settings.manage"],
+  scorecards: ["quality.manage"],
   "sign-in": ["sign_in.manage"],
   provisioning: ["sign_in.manage"],
   cases: ["settings.manage"],

@@ -27,6 +27,7 @@ const GROUPS = {
     teams: async (element) => (await import("./organisation/teams.js")).teamsPage(element),
     roles: async (element) => (await import("./organisation/roles.js")).rolesPage(element),
     statuses: async (element) => (await import("./organisation/statuses.js")).statusesPage(element),
+    scorecards: async (element, id) => (await import("./scorecards/list.js")).scorecardsPage(element, id),
     "sign-in": async (element) => (await import("./organisation/sign-in-rule.js")).signInPage(element),
     provisioning: async (element, id, signal) =>
       (await import("./provisioning/page.js")).provisioningPage(element, id, signal),

@@ -11,7 +11,7 @@ import { h, patch } from "../lib/dom.js";
 import { field } from "../lib/form.js";
 import { randomId } from "../lib/net.js";
 import { t } from "../lib/text.js";
-import { iconButton } from "../lib/ui.js";
+import { button, iconButton } from "../lib/ui.js";
 import { has } from "../shell/rights.js";
 import { call, directory, navigate, url } from "../shell/session.js";
 import { highlightWords } from "./search-highlights.js";
@@ -41,6 +41,17 @@ function showMore(anchor, one, reader) {
   ]);
 }
 
+/** The buttons that start a quality review or a calibration. @param {Summary} one */
+function qualityActions({ id, ended_at, agent }) {
+  if (!directory.has_scorecards || ended_at === null || !agent || agent === directory.agent) return [];
+  const review = async () => (await import("../quality/from-history.js")).addReview(id);
+  const calibrate = async () => (await import("../quality/from-history.js")).addCalibration(id);
+  return [
+    has("quality.review") && button(t("review_conversation"), review, { icon: "quality", look: "shrinks" }),
+    has("quality.manage") && iconButton("people", t("calibrate_conversation"), calibrate),
+  ];
+}
+
 /**
  * @param {HTMLElement} element @param {string} conversation
  * @param {{back: string, words?: string}} list the address of the way back, and the words that were searched there
@@ -57,7 +68,7 @@ export function showConversation(element, conversation, { back, words = "" }, si
     if (!reader.news?.is_supervised) {
       const isOwn = Boolean(directory.agent) && one.agent === directory.agent;
       const mayTag = isOwn || !has("conversations.view");
-      return [mayTag && iconButton("tag", t("tags"), () => editTags(one)), transcript];
+      return [qualityActions(one), mayTag && iconButton("tag", t("tags"), () => editTags(one)), transcript];
     }
     const more = iconButton(
       "more",
@@ -67,7 +78,7 @@ export function showConversation(element, conversation, { back, words = "" }, si
     );
     more.ariaHasPopup = "menu";
     const note = iconButton("edit", t("note"), () => addNote(conversation), "Alt+O");
-    return [supervisorActions(one, "shrinks", true), note, transcript, more];
+    return [qualityActions(one), supervisorActions(one, "shrinks", true), note, transcript, more];
   }
 
   reader.onchange = () => {

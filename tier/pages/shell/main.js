@@ -14,7 +14,20 @@ import { avatar, presenceSelect } from "./labels.js";
 import { offers } from "./offers.js";
 import { reloadWhenOutdated } from "./reload-on-upgrade.js";
 import { has, hasAny, readsContacts, readsConversations } from "./rights.js";
-import { claimDesk, command, desk, directory, emit, line, mentions, navigate, on, QUIET, url } from "./session.js";
+import {
+  claimDesk,
+  command,
+  desk,
+  directory,
+  emit,
+  line,
+  mentions,
+  navigate,
+  on,
+  QUIET,
+  url,
+  waitingReviews,
+} from "./session.js";
 import { maySound, play, startAudioAtGestures } from "./sounds.js";
 import { statusTimer } from "./status-timer.js";
 
@@ -22,6 +35,11 @@ const ADMIN_TEXTS = ["admin", "bots", "health", "imports", "settings", "touchpoi
 
 const addScreenParts = () => import("./load-screen-assets.js");
 const addAdminParts = () => Promise.all([addScreenParts(), addTexts(...ADMIN_TEXTS)]);
+
+const usesQuality = () =>
+  directory.has_scorecards &&
+  (hasAny("quality.review", "quality.decide_appeals", "quality.manage") ||
+    (has("desk.use") && Boolean(directory.agent)));
 
 /** @type {View} */
 function noDesk(element) {
@@ -82,6 +100,13 @@ const SCREENS = [
     sign: "history",
     isAllowed: () => has("conversations.view") || (Boolean(directory.agent) && directory.domain.settings.own_history),
     load: () => addScreenParts().then(() => import("../history/view.js")),
+  },
+  {
+    name: "quality",
+    title: "quality_screen",
+    sign: "quality",
+    isAllowed: usesQuality,
+    load: () => addScreenParts().then(() => import("../quality/view.js")),
   },
   {
     name: "contacts",
@@ -152,6 +177,7 @@ function showFrame() {
       icon(sign),
       h("span", "name", t(title)),
       name === "desk" && count > 0 && h("b", "count", count),
+      name === "quality" && waitingReviews.count > 0 && h("b", "count", waitingReviews.count),
     );
   patch(
     top,
@@ -240,7 +266,18 @@ function addCallBar() {
   attempt(() => import("../calls/call-bar.js"));
 }
 
-on(["desk", "directory", "second", "arrivals", "mentions"], showFrame);
+let isCountingReviews = false;
+
+/** Only a workspace that has a scorecard fetches this. */
+function countReviews() {
+  if (isCountingReviews || !usesQuality()) return;
+  isCountingReviews = true;
+  attempt(async () => (await import("../quality/counts.js")).keepCounting());
+}
+
+on(["desk", "directory", "second", "arrivals", "mentions", "reviews"], showFrame);
+on(["directory"], countReviews);
+countReviews();
 on(["desk"], addCallBar);
 if (directory.agent) startAudioAtGestures();
 addEventListener("popstate", route);

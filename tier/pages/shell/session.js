@@ -14,6 +14,9 @@ export const desk = { status: "connecting", epoch: 0, presence: "", offers: [], 
 
 export const mentions = { unseen: 0 };
 
+/** The number of quality reviews and appeals that wait for the user. */
+export const waitingReviews = { count: 0 };
+
 export const line = { lost: false };
 
 /** A desk in these states waits for its user. */
@@ -24,7 +27,7 @@ let skew = directory.now - Date.now();
 /** The server's time. */
 export const now = () => Date.now() + skew;
 
-/** @typedef {"desk" | "inbox" | "directory" | "second" | "refused" | "ping" | "typing" | "mentions" | "arrivals" | "alert" | "ending" | "rule" | "calls"} Topic */
+/** @typedef {"desk" | "inbox" | "directory" | "second" | "refused" | "ping" | "typing" | "mentions" | "arrivals" | "alert" | "ending" | "rule" | "calls" | "reviews"} Topic */
 const events = new EventTarget();
 
 /** @param {Topic} topic @param {unknown} [detail] */

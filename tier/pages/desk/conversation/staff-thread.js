@@ -12,13 +12,13 @@ const STARS = 5;
 
 /**
  * @typedef {object} Source
- * @property {() => Summary | undefined} summary
+ * @property {() => {channel: string} | undefined} summary
  * @property {() => Details | undefined} details
  * @property {Parameters<typeof messageParts>[1]} [answer]
  * @property {Parameters<typeof messageParts>[3]} [editAgain]
  */
 
-/** @param {Summary | undefined} one */
+/** @param {{channel: string} | undefined} one */
 export const hasFormats = (one) => FORMATTED_CHANNELS.includes(one?.channel ?? "");
 
 /** @param {Message} message @returns {Child} */

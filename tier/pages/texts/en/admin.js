@@ -12,6 +12,8 @@ export const staff = {
     "A role is a set of rights, shared by all workspaces. Give it to people under People, or to an API key.",
   "section.statuses": "Statuses",
   "about.statuses": "Agents choose from these statuses, in this order, when they are not available.",
+  "section.scorecards": "Scorecards",
+  "about.scorecards": "A scorecard lists the questions with which reviewers score an agent’s conversation.",
   "section.sign-in": "Sign-in",
   "about.sign-in": "What people need in order to sign in to any workspace of this account.",
   "section.provisioning": "Provisioning",

@@ -6,6 +6,7 @@ export const staff = {
   live: "Live",
   reports: "Reports",
   history: "History",
+  quality_screen: "Quality",
   contacts: "Contacts",
   cases: "Cases",
   flows: "Flows",

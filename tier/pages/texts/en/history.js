@@ -73,6 +73,8 @@ export const staff = {
   clear_filters: "Clear filters",
   history_total: { one: "{count} conversation", other: "{count} conversations" },
   history_total_above: { one: "More than {count} conversation", other: "More than {count} conversations" },
+  review_conversation: "Review",
+  calibrate_conversation: "Calibrate",
   edit_tags: "Edit tags",
 
   // Live

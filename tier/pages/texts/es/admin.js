@@ -14,6 +14,9 @@ export const staff = {
     "Un rol es un conjunto de permisos, común a todos los espacios de trabajo. Asígnalo en Personas, o a una clave de API.",
   "section.statuses": "Estados",
   "about.statuses": "Los agentes eligen entre estos estados, en este orden, cuando no están disponibles.",
+  "section.scorecards": "Plantillas de evaluación",
+  "about.scorecards":
+    "Una plantilla de evaluación contiene las preguntas con las que los revisores puntúan la conversación de un agente.",
   "section.sign-in": "Inicio de sesión",
   "about.sign-in": "Lo que hace falta para iniciar sesión en cualquier espacio de trabajo de esta cuenta.",
   "section.provisioning": "Aprovisionamiento",

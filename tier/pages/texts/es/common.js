@@ -7,6 +7,7 @@ export const staff = {
   live: "En vivo",
   reports: "Informes",
   history: "Historial",
+  quality_screen: "Calidad",
   contacts: "Contactos",
   cases: "Casos",
   flows: "Flujos",

@@ -74,6 +74,8 @@ export const staff = {
   clear_filters: "Quitar filtros",
   history_total: { one: "{count} conversación", other: "{count} conversaciones" },
   history_total_above: { one: "Más de {count} conversación", other: "Más de {count} conversaciones" },
+  review_conversation: "Evaluar",
+  calibrate_conversation: "Calibrar",
   edit_tags: "Editar etiquetas",
 
   // Live

@@ -16,7 +16,7 @@ export const staff = {
   "about_role.team_lead": "Follows and steers a team’s work. A team’s leads hold it automatically.",
   "about_role.planner": "Sees the live view, reports and people, but no messages.",
   "about_role.author": "Writes flows, bots and templates.",
-  "about_role.reviewer": "Reads conversations and reports.",
+  "about_role.reviewer": "Reads conversations and reports, and scores agents’ work.",
   "about_role.read_only": "Sees conversations, contacts, reports and people, and changes nothing.",
   "about_role.provisioning": "For the API key with which an identity provider manages people through SCIM.",
 
@@ -40,6 +40,7 @@ export const staff = {
   "right_group.desk": "Desk and contacts",
   "right_group.supervision": "Supervision",
   "right_group.reports": "Reports",
+  "right_group.quality": "Quality",
   "right_group.people": "People",
   "right_group.configuration": "Configuration",
   "right_group.security": "Security and account",
@@ -75,6 +76,13 @@ export const staff = {
   "right.reports.manage": "Manage shared reports",
   "about_right.reports.manage":
     "Change other people’s shared reports and schedules, and e-mail reports to any address.",
+  "right.quality.review": "Review conversations",
+  "about_right.quality.review":
+    "Draw samples, score other people’s conversations, take part in calibrations and read reviews.",
+  "right.quality.decide_appeals": "Decide appeals",
+  "about_right.quality.decide_appeals": "Uphold or change the score of a review that an agent has appealed.",
+  "right.quality.manage": "Manage quality",
+  "about_right.quality.manage": "Change scorecards, run calibrations, and read and delete any review.",
   "right.people.view": "See people",
   "about_right.people.view": "See the list of people, with their roles, queues and skills.",
   "right.people.manage": "Manage people",

@@ -16,7 +16,7 @@ export const staff = {
   "about_role.team_lead": "Sigue y dirige el trabajo de un equipo. Sus responsables lo tienen automáticamente.",
   "about_role.planner": "Ve la vista en directo, los informes y las personas, pero no los mensajes.",
   "about_role.author": "Escribe flujos, bots y plantillas.",
-  "about_role.reviewer": "Lee conversaciones e informes.",
+  "about_role.reviewer": "Lee conversaciones e informes, y evalúa el trabajo de los agentes.",
   "about_role.read_only": "Ve conversaciones, contactos, informes y personas, sin cambiar nada.",
   "about_role.provisioning":
     "Para la clave de API con la que un proveedor de identidad gestiona a las personas mediante SCIM.",
@@ -41,6 +41,7 @@ export const staff = {
   "right_group.desk": "Puesto y contactos",
   "right_group.supervision": "Supervisión",
   "right_group.reports": "Informes",
+  "right_group.quality": "Calidad",
   "right_group.people": "Personas",
   "right_group.configuration": "Configuración",
   "right_group.security": "Seguridad y cuenta",
@@ -78,6 +79,14 @@ export const staff = {
   "right.reports.manage": "Gestionar los informes compartidos",
   "about_right.reports.manage":
     "Cambiar los informes compartidos y los envíos programados de otros, y enviar informes a cualquier dirección.",
+  "right.quality.review": "Evaluar conversaciones",
+  "about_right.quality.review":
+    "Extraer muestras, puntuar conversaciones ajenas, participar en calibraciones y leer evaluaciones.",
+  "right.quality.decide_appeals": "Resolver apelaciones",
+  "about_right.quality.decide_appeals": "Mantener o corregir la puntuación de una evaluación que un agente ha apelado.",
+  "right.quality.manage": "Gestionar la calidad",
+  "about_right.quality.manage":
+    "Cambiar las plantillas de evaluación, organizar calibraciones, y leer y eliminar cualquier evaluación.",
   "right.people.view": "Ver personas",
   "about_right.people.view": "Ver la lista de personas, con sus roles, colas y habilidades.",
   "right.people.manage": "Gestionar personas",

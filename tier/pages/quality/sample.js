@@ -1,0 +1,106 @@
+// The dialog that draws a sample of conversations to review.
+
+import { searchable } from "../admin/components/searchable-choices.js";
+import { dialog, form } from "../lib/dialog.js";
+import { h } from "../lib/dom.js";
+import { field, fields } from "../lib/form.js";
+import { coalesce } from "../lib/net.js";
+import { choices, number, t } from "../lib/text.js";
+import { button, explain, toast } from "../lib/ui.js";
+import { anyOf, CHANNELS, named, period } from "../shell/labels.js";
+import { call, directory } from "../shell/session.js";
+import { agentChoices, reviewerField, scorecardField, sortedChoices } from "./labels.js";
+
+/** The server's limit. */
+const SIZE_MAX = 500;
+const USUAL_DAYS = 7;
+
+/** The lowest and the highest rating of each choice. @type {Record<string, [number, number]>} */
+const RATINGS = { low: [1, 2], middle: [3, 3], high: [4, 5], any: [1, 5] };
+
+/** A date of the reader's time zone, as a date field wants it. @param {number} days */
+function daysAgo(days) {
+  const date = new Date();
+  date.setDate(date.getDate() - days);
+  return [date.getFullYear(), date.getMonth() + 1, date.getDate()].map((part) => `${part}`.padStart(2, "0")).join("-");
+}
+
+/** A filter that is hidden while there is nothing to choose. @param {string[]} names @returns {Partial<Field>} */
+const anyName = (names) => ({ ...anyOf(names.map((name) => [name, name])), when: () => names.length > 0 });
+
+async function sampleFields() {
+  const [scorecard, reviewer, teams, agents] = await Promise.all([
+    scorecardField(),
+    reviewerField(),
+    call("quality/teams"),
+    agentChoices(),
+  ]);
+  return [
+    scorecard,
+    reviewer,
+    field("from", { type: "date", required: true }),
+    field("until", { type: "date", required: true }),
+    field("agent_team", { name: "team", ...anyOf(sortedChoices(teams)), when: () => teams.length > 1 }),
+    searchable(field("agent", anyOf(agents))),
+    field("queue", anyOf(named(directory.queues))),
+    field("channel", anyOf(choices("channel", CHANNELS))),
+    field("sample_rating", { name: "rating", ...anyOf(choices("sample_rating", Object.keys(RATINGS))) }),
+    field("disposition", anyName([...new Set(directory.queues.flatMap((queue) => queue.dispositions))])),
+    field("tag", anyName(directory.domain.settings.tags)),
+  ];
+}
+
+const sizeFields = () => [
+  field("sample_size", { name: "size", type: "number", min: 1, max: SIZE_MAX, required: true }),
+  field("sample_counted", { name: "counted", type: "select", choices: choices("sample_counted", ["total", "agent"]) }),
+  field("sample_seed", { name: "seed", hint: t("sample_seed_hint") }),
+];
+
+/** @param {Json} values @returns {Api.Sample} */
+function sampleOf({ scorecard, reviewer, size, counted, seed, rating, from, until, ...filter }) {
+  const [rating_min = null, rating_max = null] = RATINGS[rating] ?? [];
+  return {
+    scorecard,
+    reviewer,
+    size,
+    seed,
+    is_per_agent: counted === "agent",
+    filter: { ...filter, ...period({ from, until }), rating_min, rating_max },
+  };
+}
+
+/** Resolves when the dialog closes, with whether reviews were created. @returns {Promise<boolean>} */
+export async function drawSample() {
+  const filters = fields(await sampleFields(), { from: daysAgo(USUAL_DAYS - 1), until: daysAgo(0) });
+  const size = fields(sizeFields(), { size: 10 });
+  const read = () => sampleOf({ ...filters.read(), ...size.read() });
+  const outlook = h("p", { class: "notice calm", role: "status" });
+  let isDrawn = false;
+
+  const preview = coalesce(async () => {
+    if (!page.checkValidity()) return outlook.replaceChildren();
+    try {
+      const { candidates, drawn } = await call("quality/samples/preview", read());
+      const values = { count: candidates, drawn: number(drawn.length) };
+      outlook.textContent = candidates ? t("sample_outlook", values) : t("sample_empty");
+    } catch (error) {
+      outlook.textContent = explain(error);
+    }
+  });
+
+  async function action() {
+    const { reviews, seed } = await call("quality/samples/draw", read());
+    if (!reviews.length) throw new Error(t("sample_empty"));
+    isDrawn = true;
+    box.close();
+    toast(t("sample_drawn", { count: reviews.length, seed }));
+  }
+
+  const cancel = button(t("cancel"), () => box.close());
+  const page = form({ verb: t("sample_create"), action }, cancel);
+  page.prepend(filters.element, size.element, outlook);
+  page.onchange = preview;
+  const box = dialog(t("sample_draw"), page, "wide sample-dialog");
+  preview();
+  return new Promise((resolve) => box.addEventListener("close", () => resolve(isDrawn)));
+}
