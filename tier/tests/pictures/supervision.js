@@ -32,6 +32,7 @@ export const SUPERVISION = {
     size: { height: 1074 },
     async steps(page) {
       await see(page, "Figures as of");
+      await page.getByText("still being processed").waitFor({ state: "hidden", timeout: 120_000 });
       await chartsLoaded(page);
     },
   },

@@ -107,8 +107,8 @@ export const staff = {
   reports_drill_lasting: "La lista muestra el último segmento de cada caso resuelto que no se ha reabierto.",
   reports_drill_targets:
     "La lista muestra el último segmento de la conversación en la que se cumplió o incumplió cada objetivo.",
-  reports_drill_reviews: "La lista muestra el último segmento del agente revisado en cada conversación.",
-  reports_drill_passed: "La lista solo muestra las revisiones aprobadas, con el último segmento del agente revisado.",
+  reports_drill_reviews: "La lista muestra el último segmento del agente evaluado en cada conversación.",
+  reports_drill_passed: "La lista solo muestra las evaluaciones aprobadas, con el último segmento del agente evaluado.",
   reports_drill_met:
     "La lista solo muestra los objetivos cumplidos, cada uno con el último segmento de su conversación.",
   "reports_list_order.newest": "Primero lo más reciente",
