@@ -3,7 +3,7 @@
 declare namespace Api {
 
 interface Calls {
-  "agents": { request: Nothing, answer: Array<Resource> };
+  "agents": { request: AgentsRequest, answer: Array<Resource> };
   "templates": { request: Nothing, answer: Array<Template> };
   "phones/save": { request: SavePhone, answer: SavedPhone };
   "me/password": { request: ChangePassword, answer: Nothing };
@@ -23,6 +23,8 @@ interface Calls {
   "cases/take-next": { request: TakeNext, answer: Id<ConversationId> };
   "calls/start": { request: StartCall, answer: Id<ConversationId> };
   "calls/hold": { request: HoldCall, answer: Nothing };
+  "quality/reviews/acknowledge": { request: ReviewAcknowledgement, answer: ReviewDetail };
+  "quality/reviews/appeal": { request: ReviewAppeal, answer: ReviewDetail };
   "me/load": { request: Nothing, answer: DeskLoad };
   "me/hand-back": { request: Nothing, answer: Nothing };
   "conversations/claim": { request: OfConversation, answer: Claim | null };
@@ -90,6 +92,28 @@ interface Calls {
   "conversations/leave-flow": { request: Id<ConversationId>, answer: Nothing };
   "agents/join": { request: AgentAndQueues, answer: Nothing };
   "agents/leave": { request: AgentAndQueues, answer: Nothing };
+  "quality/counts": { request: Nothing, answer: ReviewCounts };
+  "quality/reviews": { request: ReviewsRequest, answer: ReviewPage };
+  "quality/reviews/get": { request: Id<string>, answer: ReviewDetail };
+  "quality/reviews/messages": { request: ReviewMessagesRequest, answer: ReviewMessages };
+  "quality/scorecards": { request: Nothing, answer: Array<Scorecard> };
+  "quality/teams": { request: Nothing, answer: Array<NamedPerson> };
+  "quality/reviewers": { request: Nothing, answer: Array<NamedPerson> };
+  "quality/agents": { request: ReviewedConversation, answer: Array<NamedPerson> };
+  "quality/reviews/delete": { request: Id<string>, answer: Nothing };
+  "quality/calibrations": { request: CalibrationsRequest, answer: CalibrationPage };
+  "quality/calibrations/get": { request: Id<string>, answer: CalibrationDetail };
+  "quality/samples/preview": { request: Sample, answer: DrawnSample };
+  "quality/samples/draw": { request: Sample, answer: DrawnSample };
+  "quality/reviews/add": { request: NewReview, answer: Id<string> };
+  "quality/reviews/save": { request: ReviewForm, answer: ReviewDetail };
+  "quality/reviews/submit": { request: ReviewForm, answer: ReviewDetail };
+  "quality/reviews/decide": { request: AppealDecision, answer: ReviewDetail };
+  "quality/scorecards/save": { request: SaveScorecard, answer: Scorecard };
+  "quality/scorecards/delete": { request: Id<string>, answer: Nothing };
+  "quality/calibrations/create": { request: NewCalibration, answer: Id<string> };
+  "quality/calibrations/close": { request: Id<string>, answer: Nothing };
+  "quality/calibrations/delete": { request: Id<string>, answer: Nothing };
   "set-aside": { request: SetAsideFilter, answer: SetAsidePage };
   "set-aside/count": { request: Nothing, answer: SetAsideCount };
   "set-aside/open": { request: Id<string>, answer: SetAsideMessage };
@@ -355,6 +379,12 @@ is_paid: boolean,
  */
 is_productive: boolean, };
 
+type AgentsRequest = {
+/**
+ * Asks for only the members of the teams for which the user holds this right.
+ */
+in_teams_of: Right | null, };
+
 /**
  * The effect of a message on an earlier one.
  */
@@ -393,6 +423,12 @@ assignment: RoleAssignment,
  * The days until it expires.
  */
 days: number, };
+
+type AppealDecision = { id: string, revision: number,
+/**
+ * Without them, the review is upheld.
+ */
+answers: Array<ReviewAnswer> | null, note: string, };
 
 /**
  * The limits that the job queue applies.
@@ -1081,6 +1117,53 @@ type Buttons = {
  * 0 if the channel has no buttons.
  */
 count_max: number, label_max: number, text_max: number, };
+
+type CalibrationDetail = { calibration: CalibrationRow, scorecard: Scorecard,
+/**
+ * Empty unless the caller takes part.
+ */
+own_review: string,
+/**
+ * Whether it is closed, or the caller has submitted a review in it.
+ */
+is_revealed: boolean, entries: Array<CalibrationEntry>,
+/**
+ * Empty until it is revealed.
+ */
+questions: Array<QuestionSpread>,
+/**
+ * The highest score minus the lowest.
+ */
+score_spread: number | null, };
+
+/**
+ * One reviewer's part. It has a score, answers and texts only if it is submitted and revealed.
+ */
+type CalibrationEntry = { review: string, reviewer: string, reviewer_name: string, is_submitted: boolean, score: number | null, answers: Array<ReviewAnswer>, texts: ReviewTexts, };
+
+/**
+ * A page of calibrations, newest first.
+ */
+type CalibrationPage = {
+/**
+ * Its calibrations.
+ */
+rows: Array<CalibrationRow>,
+/**
+ * The position of the next page, if there is one.
+ */
+next: string | null, };
+
+/**
+ * A calibration with the names and counts that a list shows.
+ */
+type CalibrationRow = { agent_name: string, scorecard_name: string, reviewers: number, submitted: number, id: string, conversation: ConversationId, agent: string, queue: string, scorecard: string, version: number, created_by: string, created_at: number, closed_at: number | null, };
+
+type CalibrationsRequest = {
+/**
+ * `next` of the previous page.
+ */
+before: string, };
 
 /**
  * A call.
@@ -2147,7 +2230,7 @@ searches_messages: boolean,
 /**
  * The typed fields of cases, contacts and companies, in their order.
  */
-fields: Array<CustomField>, has_companies: boolean, has_sla_policies: boolean, public_url: string | null, now: number,
+fields: Array<CustomField>, has_companies: boolean, has_sla_policies: boolean, has_scorecards: boolean, public_url: string | null, now: number,
 /**
  * The version of the pages.
  */
@@ -2248,6 +2331,16 @@ contact_retention_days: number,
  * How cases come back.
  */
 cases: CaseSettings, };
+
+type DrawnSample = { seed: string,
+/**
+ * The number of those that it was drawn from.
+ */
+candidates: number, drawn: Array<ReviewSubject>,
+/**
+ * The ids of the new reviews, in the same order. A preview has none.
+ */
+reviews: Array<string>, };
 
 type EarlierKey = { key: ImportKey, line: number, };
 
@@ -4301,6 +4394,8 @@ type MoveRule = { id: string,
  */
 before: string, };
 
+type NamedPerson = { id: string, name: string, };
+
 /**
  * A newly created key.
  */
@@ -4313,6 +4408,12 @@ id: string,
  * Its secret, which cannot be read again.
  */
 secret: string, };
+
+type NewCalibration = { conversation: ConversationId,
+/**
+ * Without one, the last agent.
+ */
+agent: string, scorecard: string, reviewers: Array<string>, };
 
 type NewContact = { name: string,
 /**
@@ -4328,6 +4429,16 @@ type NewReportingKey = { id: string,
  * Its secret, which cannot be read again.
  */
 secret: string, };
+
+type NewReview = { conversation: ConversationId,
+/**
+ * Without one, the last agent whom the caller may review.
+ */
+agent: string, scorecard: string,
+/**
+ * Without one, the caller.
+ */
+reviewer: string, };
 
 /**
  * Adds a note for the staff.
@@ -4429,6 +4540,15 @@ conversation: ConversationId, };
  * The side that started a conversation.
  */
 type Origin = "inbound" | "outbound" | "external";
+
+/**
+ * The values that a person's form was opened with.
+ */
+type OriginalPerson = { user: User | null,
+/**
+ * Without those that groups give.
+ */
+assignments: Array<RoleAssignment>, team: string, desk: PersonDesk | null, };
 
 type Outbound = {
 /**
@@ -4653,7 +4773,7 @@ type ProvisioningSettings = {
 /**
  * Whether the operator has set up an identity provider.
  */
-has_single_sign_on: boolean, claim: string,
+has_single_sign_on: boolean, claim: string, missing_claim_removes_groups: boolean,
 /**
  * Those of the caller's domain.
  */
@@ -4668,6 +4788,23 @@ due: number,
  * The first page of those who did not get everything.
  */
 refused: Array<RefusedUser>, refused_total: number, };
+
+/**
+ * The range of the answers to one question.
+ */
+type QuestionSpread = {
+/**
+ * The fewest points; absent if no reviewer gave any.
+ */
+lowest: number | null,
+/**
+ * The most points.
+ */
+highest: number | null,
+/**
+ * Whether all gave the same answer, which may be "not applicable".
+ */
+is_agreed: boolean, };
 
 /**
  * A question, and the wait for its answer.
@@ -4975,7 +5112,7 @@ tiles: Array<ReportTile>, };
 /**
  * The subject of a query.
  */
-type ReportDataSet = "legs" | "agents" | "traffic" | "ratings" | "flows" | "deliveries" | "cases";
+type ReportDataSet = "legs" | "agents" | "traffic" | "ratings" | "flows" | "deliveries" | "cases" | "quality";
 
 /**
  * A data set, with the measures and dimensions that it has.
@@ -5081,6 +5218,10 @@ type ReportLibrary = { dictionary: ReportDictionary,
  */
 defaults: Array<DefaultReport>, saved: Array<SavedReport>, schedules: Array<ReportSchedule>, scope: ReportScope, may_share: boolean, may_list_rows: boolean,
 /**
+ * Whether any quality review has been submitted in the domain.
+ */
+has_quality_scores: boolean,
+/**
  * Whether the tier has a mail server.
  */
 sends_mail: boolean,
@@ -5110,7 +5251,7 @@ cells: Array<ReportCell>, };
 /**
  * A metric that reports can show.
  */
-type ReportMeasure = "arrived" | "conversations" | "answered" | "abandoned" | "short_abandons" | "overflowed" | "transferred" | "open" | "uncertain" | "in_time" | "service_level" | "abandonment" | "wait_mean_ms" | "wait_p50_ms" | "wait_p90_ms" | "wait_p95_ms" | "wait_max_ms" | "answer_mean_ms" | "abandon_mean_ms" | "handled" | "handling_ms" | "handling_mean_ms" | "handling_p50_ms" | "handling_p90_ms" | "shared_handling_mean_ms" | "wrap_up_mean_ms" | "calls" | "talk_ms" | "talk_mean_ms" | "hold_mean_ms" | "first_reply_mean_ms" | "first_reply_p50_ms" | "first_reply_p90_ms" | "first_reply_accepted_mean_ms" | "no_reply" | "resolution_mean_ms" | "resolution_p50_ms" | "resolution_p90_ms" | "offers" | "accepted" | "declined" | "missed" | "acceptance" | "presence_ms" | "busy_ms" | "idle_ms" | "paid_ms" | "productive_ms" | "overrun_ms" | "occupancy" | "concurrency" | "load" | "messages" | "customer_messages" | "agent_messages" | "bot_messages" | "earlier_messages" | "file_messages" | "reply_mean_ms" | "reply_p50_ms" | "reply_p90_ms" | "deliveries" | "failed_deliveries" | "failure_rate" | "ratings" | "rating_mean" | "positive_ratings" | "negative_ratings" | "satisfaction" | "rating_requests" | "response_rate" | "runs" | "runs_assigned" | "runs_closed" | "runs_fallback" | "runs_left" | "flow_mean_ms" | "bot_talks" | "bot_solved" | "bot_handed_over" | "bot_left" | "bot_failed" | "bot_solved_rate" | "bot_mean_ms" | "cases_solved" | "cases_reopened" | "reopen_rate" | "first_contact_resolution" | "case_resolution_mean_ms" | "case_resolution_p50_ms" | "case_resolution_p90_ms" | "sla_targets" | "sla_missed" | "sla_attainment";
+type ReportMeasure = "arrived" | "conversations" | "answered" | "abandoned" | "short_abandons" | "overflowed" | "transferred" | "open" | "uncertain" | "in_time" | "service_level" | "abandonment" | "wait_mean_ms" | "wait_p50_ms" | "wait_p90_ms" | "wait_p95_ms" | "wait_max_ms" | "answer_mean_ms" | "abandon_mean_ms" | "handled" | "handling_ms" | "handling_mean_ms" | "handling_p50_ms" | "handling_p90_ms" | "shared_handling_mean_ms" | "wrap_up_mean_ms" | "calls" | "talk_ms" | "talk_mean_ms" | "hold_mean_ms" | "first_reply_mean_ms" | "first_reply_p50_ms" | "first_reply_p90_ms" | "first_reply_accepted_mean_ms" | "no_reply" | "resolution_mean_ms" | "resolution_p50_ms" | "resolution_p90_ms" | "offers" | "accepted" | "declined" | "missed" | "acceptance" | "presence_ms" | "busy_ms" | "idle_ms" | "paid_ms" | "productive_ms" | "overrun_ms" | "occupancy" | "concurrency" | "load" | "messages" | "customer_messages" | "agent_messages" | "bot_messages" | "earlier_messages" | "file_messages" | "reply_mean_ms" | "reply_p50_ms" | "reply_p90_ms" | "deliveries" | "failed_deliveries" | "failure_rate" | "ratings" | "rating_mean" | "positive_ratings" | "negative_ratings" | "satisfaction" | "rating_requests" | "response_rate" | "runs" | "runs_assigned" | "runs_closed" | "runs_fallback" | "runs_left" | "flow_mean_ms" | "bot_talks" | "bot_solved" | "bot_handed_over" | "bot_left" | "bot_failed" | "bot_solved_rate" | "bot_mean_ms" | "cases_solved" | "cases_reopened" | "reopen_rate" | "first_contact_resolution" | "case_resolution_mean_ms" | "case_resolution_p50_ms" | "case_resolution_p90_ms" | "sla_targets" | "sla_missed" | "sla_attainment" | "quality_reviews" | "quality_score" | "quality_pass_rate" | "critical_failures" | "appeals" | "reviews_rescored";
 
 /**
  * A measure, with its title and definition.
@@ -5424,10 +5565,237 @@ connection: string, };
  */
 type ReturnStep = object;
 
+type ReviewAcknowledgement = { id: string, revision: number, };
+
+/**
+ * What the caller may do with a review now.
+ */
+type ReviewActions = {
+/**
+ * Save and submit it.
+ */
+edit: boolean,
+/**
+ * Acknowledge it or appeal.
+ */
+respond: boolean, decide: boolean, delete: boolean, };
+
+/**
+ * The answer to a question. The default is no answer.
+ */
+type ReviewAnswer = {
+/**
+ * Yes is 1, and no is 0.
+ */
+points: number | null,
+/**
+ * If so, it has no points.
+ */
+is_not_applicable: boolean, };
+
+type ReviewAppeal = { id: string, revision: number, reason: string, };
+
+/**
+ * A reviewer's comment on one message.
+ */
+type ReviewComment = {
+/**
+ * The message's number in its thread.
+ */
+message: number,
+/**
+ * The comment.
+ */
+text: string, };
+
+/**
+ * The reviews that wait for a user.
+ */
+type ReviewCounts = {
+/**
+ * As their reviewer, also in calibrations.
+ */
+to_do: number,
+/**
+ * As their agent.
+ */
+to_acknowledge: number,
+/**
+ * As the one who may decide their appeals.
+ */
+appeals: number, };
+
+type ReviewDetail = { review: ReviewRow,
+/**
+ * In the review's version.
+ */
+scorecard: Scorecard,
+/**
+ * One for each question. Another reviewer's draft shows no answers and no texts.
+ */
+answers: Array<ReviewAnswer>,
+/**
+ * Those that an appeal has replaced, if any.
+ */
+first_answers: Array<ReviewAnswer>, texts: ReviewTexts, may: ReviewActions, };
+
+/**
+ * Optional conditions, and the page.
+ */
+type ReviewFilter = {
+/**
+ * The list.
+ */
+list: ReviewList,
+/**
+ * A state.
+ */
+state: ReviewState | null,
+/**
+ * An agent.
+ */
+agent: string,
+/**
+ * A team, of which the agent is a member now.
+ */
+team: string,
+/**
+ * A queue.
+ */
+queue: string,
+/**
+ * A scorecard.
+ */
+scorecard: string,
+/**
+ * A conversation.
+ */
+conversation: ConversationId,
+/**
+ * `next` of the previous page.
+ */
+before: string, };
+
+type ReviewForm = { id: string, revision: number,
+/**
+ * In the order of the questions.
+ */
+answers: Array<ReviewAnswer>,
+/**
+ * In the same order.
+ */
+notes: Array<string>, summary: string, comments: Array<ReviewComment>, };
+
+/**
+ * The reviews that a list is taken from.
+ */
+type ReviewList = "all" | "assigned" | "own";
+
+type ReviewMessages = { messages: Array<Message>, has_more: boolean, };
+
+type ReviewMessagesRequest = { id: string,
+/**
+ * The number of the last message that the page has.
+ */
+after: number, };
+
+/**
+ * A page of reviews, newest first.
+ */
+type ReviewPage = {
+/**
+ * Its reviews.
+ */
+rows: Array<ReviewRow>,
+/**
+ * The position of the next page, if there is one.
+ */
+next: string | null, };
+
+/**
+ * A review with the names that a list shows.
+ */
+type ReviewRow = { agent_name: string, queue_name: string, reviewer_name: string, decided_by_name: string, scorecard_name: string,
+/**
+ * False once the conversation is erased, and the review's texts with it.
+ */
+has_conversation: boolean, id: string, conversation: ConversationId, agent: string, queue: string, channel: string, touchpoint: string,
+/**
+ * The end of the conversation.
+ */
+ended_at: number, scorecard: string, version: number, reviewer: string,
+/**
+ * Empty for an ordinary review.
+ */
+calibration: string,
+/**
+ * The seed of the sample that drew it, if any.
+ */
+seed: string, state: ReviewState,
+/**
+ * A change must name the revision that it starts from.
+ */
+revision: number,
+/**
+ * In percent, once it is submitted.
+ */
+score: number | null, is_passed: boolean, has_critical_failure: boolean,
+/**
+ * The score that an appeal has replaced.
+ */
+first_score: number | null, created_by: string, created_at: number, submitted_at: number | null, acknowledged_at: number | null, appealed_at: number | null, decided_at: number | null, decided_by: string, };
+
+/**
+ * How far a review has come.
+ */
+type ReviewState = "to_do" | "submitted" | "acknowledged" | "appealed" | "upheld" | "rescored";
+
+/**
+ * An agent's work in an ended conversation.
+ */
+type ReviewSubject = { conversation: ConversationId, agent: string,
+/**
+ * The queue of the agent's last segment.
+ */
+queue: string, channel: string, touchpoint: string,
+/**
+ * The end of the conversation.
+ */
+ended_at: number, };
+
+/**
+ * All that people have written in a review.
+ */
+type ReviewTexts = {
+/**
+ * The notes on the answers, in the order of the questions. There may be fewer.
+ */
+notes: Array<string>,
+/**
+ * The reviewer's summary.
+ */
+summary: string,
+/**
+ * In the order of their messages.
+ */
+comments: Array<ReviewComment>,
+/**
+ * The agent's reason for an appeal.
+ */
+appeal: string,
+/**
+ * The reason for the decision on it.
+ */
+decision: string, };
+
+type ReviewedConversation = { conversation: ConversationId, };
+
+type ReviewsRequest = { filter: ReviewFilter, };
+
 /**
  * Something that a role allows.
  */
-type Right = "desk.use" | "contacts.search" | "contacts.edit" | "contacts.view" | "contacts.manage" | "reports.view_own" | "reports.share" | "live.view" | "conversations.view" | "conversations.export" | "conversations.manage" | "agents.manage" | "reports.view" | "people.view" | "set_aside.manage" | "people.manage" | "teams.manage" | "routing.manage" | "touchpoints.manage" | "flows.manage" | "templates.manage" | "automations.manage" | "reports.manage" | "settings.manage" | "cases.import" | "api_keys.manage" | "customer_data.manage" | "roles.manage" | "sign_in.manage" | "people.provision" | "audit_log.view" | "account.manage";
+type Right = "desk.use" | "contacts.search" | "contacts.edit" | "contacts.view" | "contacts.manage" | "reports.view_own" | "reports.share" | "live.view" | "conversations.view" | "conversations.export" | "conversations.manage" | "agents.manage" | "reports.view" | "people.view" | "quality.review" | "quality.decide_appeals" | "set_aside.manage" | "people.manage" | "teams.manage" | "routing.manage" | "touchpoints.manage" | "flows.manage" | "templates.manage" | "automations.manage" | "reports.manage" | "settings.manage" | "quality.manage" | "cases.import" | "api_keys.manage" | "customer_data.manage" | "roles.manage" | "sign_in.manage" | "people.provision" | "audit_log.view" | "account.manage";
 
 /**
  * The narrowest scope for which a right can be held. In a narrower one it has no effect.
@@ -5772,6 +6140,65 @@ type RunRule = { conversation: ConversationId, rule: string, };
  */
 type RunState = "waiting" | "done" | "failed" | "unclear" | "stopped";
 
+type Sample = { scorecard: string, filter: SampleFilter, size: number,
+/**
+ * Whether the size holds for each agent.
+ */
+is_per_agent: boolean,
+/**
+ * Without one, the caller.
+ */
+reviewer: string,
+/**
+ * Without one, a new one is chosen.
+ */
+seed: string, };
+
+/**
+ * The work that a sample is drawn from. An empty condition matches everything.
+ */
+type SampleFilter = {
+/**
+ * The earliest end of a conversation.
+ */
+from: number,
+/**
+ * The end of the period, exclusive.
+ */
+until: number,
+/**
+ * A team, of which the agent is a member now.
+ */
+team: string,
+/**
+ * The queue of the agent's last segment.
+ */
+queue: string,
+/**
+ * A channel's short name.
+ */
+channel: string,
+/**
+ * An agent.
+ */
+agent: string,
+/**
+ * A tag of the conversation.
+ */
+tag: string,
+/**
+ * The conversation's disposition.
+ */
+disposition: string,
+/**
+ * The lowest rating by the customer. With either bound, unrated conversations are left out.
+ */
+rating_min: number | null,
+/**
+ * The highest rating.
+ */
+rating_max: number | null, };
+
 type SaveBot = { bot: Bot,
 /**
  * The key of its server. Absent keeps the current one, and an empty one removes it.
@@ -5838,7 +6265,11 @@ type SaveGroupsClaim = {
 /**
  * Empty: claims are ignored.
  */
-claim: string, };
+claim: string,
+/**
+ * Whether a sign-on without the claim means that the person is in no group.
+ */
+missing_claim_removes_groups: boolean, };
 
 type SaveMapping = { mapping: GroupMapping, };
 
@@ -5874,7 +6305,11 @@ phone: string | null,
 /**
  * Unbinds the user from the identity provider.
  */
-reset_sso: boolean, };
+reset_sso: boolean,
+/**
+ * With this, only the values that differ from it are stored, so the form undoes no later change.
+ */
+original: OriginalPerson | null, };
 
 type SavePhone = {
 /**
@@ -5917,6 +6352,8 @@ is_enabled: boolean,
  */
 is_manual: boolean, };
 
+type SaveScorecard = { scorecard: Scorecard, };
+
 type SaveSearch = { is_enabled: boolean, };
 
 type SaveSettings = { settings: DomainSettings, };
@@ -5929,7 +6366,11 @@ type SaveStatuses = {
  */
 statuses: Array<AgentStatus>, };
 
-type SaveTeam = { team: Team, };
+type SaveTeam = { team: Team,
+/**
+ * The team as the form showed it. With this, only the differences are stored.
+ */
+original: Team | null, };
 
 type SaveTemplate = { template: Template, };
 
@@ -6061,6 +6502,56 @@ revision: number,
  * The ID of a default or saved report.
  */
 report: string, plan: MailPlan, };
+
+/**
+ * A scorecard in one of its versions. A new one has no id.
+ */
+type Scorecard = { id: string, name: string, version: number,
+/**
+ * A change must name the revision that it starts from.
+ */
+revision: number,
+/**
+ * If so, no new review can use it.
+ */
+is_archived: boolean,
+/**
+ * The lowest score that passes, in percent.
+ */
+pass_mark: number, questions: Array<ScorecardQuestion>, };
+
+/**
+ * A question of a scorecard.
+ */
+type ScorecardQuestion = {
+/**
+ * The heading that it stands under; optional.
+ */
+section: string,
+/**
+ * What the reviewer is asked.
+ */
+text: string,
+/**
+ * How to answer it; optional.
+ */
+guidance: string,
+/**
+ * Its share of the score, relative to the other weights.
+ */
+weight: number,
+/**
+ * The top of its scale, which starts at 0. With 1, the answer is yes or no.
+ */
+points_max: number,
+/**
+ * Whether a reviewer may leave it out of the score.
+ */
+allows_not_applicable: boolean,
+/**
+ * Whether 0 points make the whole score 0.
+ */
+is_critical: boolean, };
 
 type Search = { query: string, };
 
@@ -6873,7 +7364,7 @@ changed: Array<Message>, change: number,
  */
 customer_at: number | null, is_opted_out: boolean,
 /**
- * Whether the user may change it, whoever has it.
+ * Whether the user may change it, no matter who has it.
  */
 is_supervised: boolean,
 /**

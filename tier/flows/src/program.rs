@@ -41,6 +41,21 @@ impl Program {
         Self { main, sub_flows, expressions, addresses, reads_contact, asks_dates }
     }
 
+    /// Compiles a flow with the sub-flows that `find` has by their names.
+    #[must_use]
+    pub fn among<'a>(main: Flow, find: impl Fn(&str) -> Option<&'a Flow>, addresses: Addresses) -> Self {
+        let mut sub_flows = BTreeMap::new();
+        let mut open = crate::check::sub_flows(&main);
+        while let Some(name) = open.pop_first() {
+            if let Some(flow) = find(&name)
+                && sub_flows.insert(name, flow.clone()).is_none()
+            {
+                open.extend(crate::check::sub_flows(flow));
+            }
+        }
+        Self::new(main, sub_flows, addresses)
+    }
+
     /// The flow that runs start in.
     #[must_use]
     pub fn main(&self) -> &Flow {

@@ -79,7 +79,7 @@ addEventListener("pagehide", () => inTab.set("window", windowId));
 /** @param {boolean} force takes the desk from another window */
 export const claimDesk = (force) => socket.send({ type: "desk", window: windowId, force });
 
-/** Equal for equal rights, in whatever order they are listed. @param {Directory} directory */
+/** Equal for equal rights, in any order they are listed. @param {Directory} directory */
 const rightsText = ({ rights }) =>
   Object.entries(rights)
     .map(([right, { is_whole, queues, teams }]) => [right, is_whole, queues, teams].join(" "))

@@ -62,6 +62,19 @@ pub fn sub_flows(flow: &Flow) -> BTreeSet<String> {
     names_in(flow, Kind::Flow)
 }
 
+/// The indexes of some flows in an order in which they can be published. Those in a circle keep their order.
+#[must_use]
+pub fn sub_flows_first(flows: &[&Flow]) -> Vec<usize> {
+    let callees: Vec<BTreeSet<String>> = flows.iter().map(|flow| sub_flows(flow)).collect();
+    let (mut open, mut ordered): (Vec<usize>, _) = ((0..flows.len()).collect(), Vec::new());
+    while !open.is_empty() {
+        let is_ready = |one: &usize| open.iter().all(|other| !callees[*one].contains(&flows[*other].name));
+        let next = open.iter().position(is_ready).unwrap_or(0);
+        ordered.push(open.remove(next));
+    }
+    ordered
+}
+
 /// The names of one kind in the settings of a flow's steps.
 #[must_use]
 pub fn names_in(flow: &Flow, kind: Kind) -> BTreeSet<String> {

@@ -164,7 +164,14 @@ pub(crate) async fn with_inactivity_timeouts(db: &Db) -> Result<Vec<Domain>> {
 }
 
 /// Replaces a domain's settings.
-pub async fn configure(tx: &mut Tx, id: &str, mut settings: Settings) -> Result {
+pub async fn configure(tx: &mut Tx, id: &str, settings: Settings) -> Result {
+    let settings = checked(settings)?;
+    tx.wake(Topic::Directory(id));
+    tx.run("UPDATE domain SET settings = $2 WHERE id = $1", args![id, Json(settings)]).await
+}
+
+/// Validates settings, and gives them the form in which they are stored.
+pub fn checked(mut settings: Settings) -> Result<Settings> {
     settings.contact_link = contact_link(&settings.contact_link)?;
     settings.country = address::country(&settings.country)?;
     settings.time_zone = settings.time_zone.trim().to_owned();
@@ -192,8 +199,7 @@ pub async fn configure(tx: &mut Tx, id: &str, mut settings: Settings) -> Result 
     settings.reply_target_minutes.retain(|_, minutes| *minutes > 0);
     check_silence(&mut settings)?;
     settings.cases.check()?;
-    tx.wake(Topic::Directory(id));
-    tx.run("UPDATE domain SET settings = $2 WHERE id = $1", args![id, Json(settings)]).await
+    Ok(settings)
 }
 
 /// Finds a zone by its IANA name, such as `Europe/Madrid`. A fixed offset is rejected, because it ignores summer time.

@@ -2,6 +2,7 @@
 
 pub mod audit;
 pub mod cluster_config;
+pub mod configuration_lock;
 pub mod daily_limits;
 pub mod domains;
 pub mod follower_lag;

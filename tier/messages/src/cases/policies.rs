@@ -48,7 +48,8 @@ pub(crate) async fn of(db: &Db, case: &Case) -> Result<Option<Policy>> {
     Ok(policies.iter().find(|policy| policy.applies_to.hold_for(subject)).map(|policy| policy.0.clone()))
 }
 
-async fn schedule(db: &Db, domain: &str, name: &str) -> Result<Option<Schedule>> {
+/// The store's copy of the cluster's schedule with a name, from the cache.
+pub async fn schedule(db: &Db, domain: &str, name: &str) -> Result<Option<Schedule>> {
     let sql = "SELECT content FROM schedule WHERE domain = $1 AND name = $2";
     Ok(db
         .cached()

@@ -42,19 +42,25 @@ pub async fn list(db: &Db, domain: &str) -> Result<Vec<Template>> {
     .await
 }
 
+/// Validates a template's texts, and gives them the form in which they are stored.
+pub fn checked_texts(texts: &[Text]) -> Result<Vec<Text>> {
+    if texts.is_empty() || texts.iter().any(|text| text.text.trim().is_empty()) {
+        return Err(Error::invalid(wording!("template_empty", "the template's text is missing")));
+    }
+    limits::count("texts", texts.len(), FIELDS_MAX)?;
+    texts.iter().try_for_each(|text| limits::length("template", &text.text, TEXT_MAX))?;
+    let mut texts = texts.to_vec();
+    for text in &mut texts {
+        text.html = channels::html::rich_text("template", &text.html)?;
+    }
+    Ok(texts)
+}
+
 /// Creates or replaces a template.
 pub async fn save(tx: &mut Tx, domain: &str, template: &Template) -> Result {
     let (collection, name) =
         (limits::name("collection", &template.collection)?, limits::required("name", &template.name)?);
-    if template.texts.is_empty() || template.texts.iter().any(|text| text.text.trim().is_empty()) {
-        return Err(Error::invalid(wording!("template_empty", "the template's text is missing")));
-    }
-    limits::count("texts", template.texts.len(), FIELDS_MAX)?;
-    template.texts.iter().try_for_each(|text| limits::length("template", &text.text, TEXT_MAX))?;
-    let mut texts = template.texts.clone();
-    for text in &mut texts.0 {
-        text.html = channels::html::rich_text("template", &text.html)?;
-    }
+    let texts = Json(checked_texts(&template.texts)?);
     delete(tx, domain, &template.id).await?;
     let others: i64 =
         tx.one("SELECT COUNT(*) FROM template WHERE domain = $1", args![domain]).await?.unwrap_or(0);

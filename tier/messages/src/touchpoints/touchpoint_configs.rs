@@ -156,7 +156,8 @@ impl Settings {
         Rules { bytes_max, types: uploads::with_synonyms(&self.file_types) }
     }
 
-    fn checked(mut self, connector: &Connector) -> Result<Self> {
+    /// Validates them for a connector, and gives them the form in which they are stored.
+    pub fn checked(mut self, connector: &Connector) -> Result<Self> {
         let Capabilities { file_bytes_max, file_bytes_default, .. } = connector.capabilities;
         if self.file_mib.is_none() && file_bytes_default != FILE_BYTES_MAX {
             self.file_mib = u16::try_from(file_bytes_default >> 20).ok();

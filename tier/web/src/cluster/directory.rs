@@ -139,12 +139,17 @@ pub(crate) async fn agents(cluster: &Cluster, domain: &str) -> Result<Vec<v1::Ag
 
 /// A domain's queues.
 pub(crate) async fn queues(cluster: &Cluster, domain: &str) -> Result<Vec<Resource>> {
+    Ok(queues_with_settings(cluster, domain).await?.into_iter().map(queue).collect())
+}
+
+/// The same with all their settings.
+pub(crate) async fn queues_with_settings(cluster: &Cluster, domain: &str) -> Result<Vec<v1::Queue>> {
     let (mut queues, mut after) = (Vec::new(), String::new());
     loop {
         let request = &page_after(domain, &after);
         let list = |node| async move { AdminClient::new(node).list_queues(request.clone()).await };
         let page = cluster.client.call(domain, list).await?;
-        queues.extend(page.queues.into_iter().map(queue));
+        queues.extend(page.queues);
         if page.next.is_empty() {
             return Ok(queues);
         }

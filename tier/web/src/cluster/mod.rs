@@ -13,7 +13,7 @@ pub(crate) use messages::accounts::cluster_config::domain_of;
 use crate::{Config, Problem, Result};
 use client::{Client, Credentials, Link, Times, Token};
 use messages::Clock;
-use prost_reflect::{DescriptorPool, DynamicMessage, MethodDescriptor};
+use prost_reflect::{DescriptorPool, DynamicMessage, MessageDescriptor, MethodDescriptor};
 use proto::v1::SubmitRequest;
 use serde_json::Value;
 use std::sync::{Arc, LazyLock};
@@ -25,6 +25,11 @@ pub(crate) const CALL_MAX: Duration = Duration::from_secs(5);
 
 static API: LazyLock<DescriptorPool> =
     LazyLock::new(|| DescriptorPool::decode(proto::DESCRIPTORS).expect("compiled descriptors"));
+
+/// A message of the cluster's API, by a name such as `QueueSettings`.
+pub(crate) fn message(name: &str) -> MessageDescriptor {
+    API.get_message_by_name(&format!("centralita.v1.{name}")).expect("the API has this message")
+}
 
 /// Requests have no token, unless it comes from [`Self::acting`].
 pub(crate) struct Cluster {

@@ -25,12 +25,17 @@ pub fn read_schedule(schedule: v1::Schedule) -> Schedule {
     Schedule { zone: schedule.zone, week, dates: schedule.dates.into_iter().map(of_date).collect() }
 }
 
-/// A domain's schedules, by name.
-pub(crate) async fn all(cluster: &Cluster, domain: &str) -> Result<BTreeMap<String, Schedule>> {
+/// A domain's schedules, as the cluster has them.
+pub(crate) async fn known(cluster: &Cluster, domain: &str) -> Result<Vec<v1::KnownSchedule>> {
     let request = &v1::ListSchedulesRequest { domain: domain.to_owned(), after: String::new(), limit: PAGE };
     let list = |node| async move { AdminClient::new(node).list_schedules(request.clone()).await };
-    let known = cluster.client.call(domain, list).await?.schedules;
-    Ok(known
+    Ok(cluster.client.call(domain, list).await?.schedules)
+}
+
+/// A domain's schedules, by name.
+pub(crate) async fn all(cluster: &Cluster, domain: &str) -> Result<BTreeMap<String, Schedule>> {
+    Ok(known(cluster, domain)
+        .await?
         .into_iter()
         .map(|known| (known.name, read_schedule(known.schedule.unwrap_or_default())))
         .collect())

@@ -16,6 +16,8 @@ pub(crate) const CAP_MIB_MIN: u32 = 64;
 pub(crate) const VALUES_MAX: usize = 2_048;
 /// A schedule with all its dates and openings has 19,000, and so has the largest bot.
 const STAFF_VALUES_MAX: usize = 20_000;
+/// A workspace's whole configuration. A tree of this size needs about 25 MiB, which the default cap's share has.
+const CONFIGURATION_VALUES_MAX: usize = 100_000;
 
 const _: () = {
     let least_share = Budget::large_share((CAP_MIB_MIN as usize) << 20);
@@ -41,6 +43,7 @@ enum Kind {
     Address,
     App,
     User,
+    Configuration,
 }
 
 impl Client {
@@ -54,6 +57,11 @@ impl Client {
         Self { account: account.to_owned(), kind: Kind::App, key: id.to_owned() }
     }
 
+    /// An API key, while it sends configuration files.
+    pub(crate) fn configuration(account: &str, id: &str) -> Self {
+        Self { kind: Kind::Configuration, ..Self::app(account, id) }
+    }
+
     pub(crate) fn user(user: &User) -> Self {
         Self { account: user.account.clone(), kind: Kind::User, key: user.id.clone() }
     }
@@ -63,7 +71,11 @@ impl Client {
     }
 
     pub(super) fn values_max(&self) -> usize {
-        if self.kind == Kind::User { STAFF_VALUES_MAX } else { VALUES_MAX }
+        match self.kind {
+            Kind::Address | Kind::App => VALUES_MAX,
+            Kind::User => STAFF_VALUES_MAX,
+            Kind::Configuration => CONFIGURATION_VALUES_MAX,
+        }
     }
 
     /// The small bodies of an address count for no account, so that a few strangers cannot shut its staff out.

@@ -23,17 +23,7 @@ impl PeopleEditor<'_> {
 
     /// The same with all their settings.
     pub(crate) async fn queues_with_settings(&self) -> Result<Vec<v1::Queue>> {
-        let (mut queues, mut after) = (Vec::new(), String::new());
-        loop {
-            let request = &directory::page_after(&self.domain.id, &after);
-            let list = |node| async move { AdminClient::new(node).list_queues(request.clone()).await };
-            let page = self.cluster.client.call(&self.domain.id, list).await?;
-            queues.extend(page.queues);
-            if page.next.is_empty() {
-                return Ok(queues);
-            }
-            after = page.next;
-        }
+        directory::queues_with_settings(self.cluster, &self.domain.id).await
     }
 
     /// Makes a queue for each name that is new, and returns their number.
@@ -78,7 +68,7 @@ impl PeopleEditor<'_> {
     }
 
     /// Changes a queue's dispositions, wrap-up time and target. Its waiting rules and other settings stay. The change is
-    /// refused if somebody else has changed the queue since it was read.
+    /// refused if another user has changed the queue since it was read.
     pub(crate) async fn change_queue(
         &self,
         queue: &v1::Queue,
@@ -122,7 +112,7 @@ impl PeopleEditor<'_> {
             Ok(_) => Ok(()),
             Err(status) if status.code() == Code::Aborted => Err(Problem::wrong(wording!(
                 "queue_changed_meanwhile",
-                "somebody else has just changed this queue: try again"
+                "another user has just changed this queue: try again"
             ))),
             Err(status) => Err(status.into()),
         }

@@ -49,7 +49,14 @@ fn the_documented_tables_are_those_of_the_code() {
 fn every_change_is_audited_and_every_post_can_be_replayed() {
     for operation in OPERATIONS {
         let is_audited = matches!(operation.audit, Audit::Always(..));
-        assert_eq!(is_audited, operation.method != Method::Get, "{}", operation.id);
-        assert_eq!(operation.replay.is_some(), operation.method == Method::Post, "{}", operation.id);
+        // A plan changes nothing. It is a POST only because it has a body.
+        let is_change = operation.method != Method::Get && operation.id != "plan_configuration";
+        assert_eq!(is_audited, is_change, "{}", operation.id);
+        assert_eq!(
+            operation.replay.is_some(),
+            is_change && operation.method == Method::Post,
+            "{}",
+            operation.id
+        );
     }
 }

@@ -5,7 +5,7 @@ use super::errors::{self, INVALID_REQUEST, METHOD_NOT_ALLOWED};
 use super::operation::{Method, Operation};
 use super::operations::OPERATIONS;
 use super::{BASE, idempotency, openapi};
-use crate::http::{self, BODY_MAX, Input, REQUEST_MAX, Rate, Request};
+use crate::http::{self, BODY_MAX, FILE_BODY_MAX, Input, REQUEST_MAX, Rate, Request};
 use crate::staff::Caller;
 use crate::{Problem, Result, Tier};
 use axum::http::{StatusCode, header};
@@ -93,7 +93,10 @@ async fn run(mut request: Request, mut call: Call) -> Result<Response> {
     let operation = call.operation;
     let _slot = request.tier.limiter.hold(AT_ONCE_MAX, "requests of this key at once", &call.key.id)?;
     operation.rights.check(&call.caller)?;
-    if operation.method.has_body() {
+    if operation.method.has_body() && operation.takes_files() {
+        request.sender = http::Client::configuration(&call.key.account, &call.key.id);
+        call.body = as_object(request.input(FILE_BODY_MAX).await.map_err(malformed)?)?;
+    } else if operation.method.has_body() {
         request.sender = http::Client::app(&call.key.account, &call.key.id);
         call.body = read_body(&mut request).await?;
     }
@@ -109,11 +112,16 @@ async fn run(mut request: Request, mut call: Call) -> Result<Response> {
 }
 
 async fn read_body(request: &mut Request) -> Result<Value> {
-    let malformed =
-        |problem: Problem| if problem.is_transient() { problem } else { INVALID_REQUEST.problem(problem) };
     let bytes = request.bytes(BODY_MAX).await.map_err(malformed)?;
-    let Input(mut body) = Input::parse(&bytes).map_err(malformed)?;
-    if bytes.is_empty() || !body.is_object() {
+    as_object(if bytes.is_empty() { Input(Value::Null) } else { Input::parse(&bytes).map_err(malformed)? })
+}
+
+fn malformed(problem: Problem) -> Problem {
+    if problem.is_transient() { problem } else { INVALID_REQUEST.problem(problem) }
+}
+
+fn as_object(Input(mut body): Input) -> Result<Value> {
+    if !body.is_object() {
         return Err(INVALID_REQUEST.problem("the body must be a JSON object"));
     }
     make_integers(&mut body);

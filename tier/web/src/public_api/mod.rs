@@ -3,6 +3,7 @@
 #[cfg(test)]
 mod access_table;
 mod call;
+mod configuration;
 mod dispatch;
 mod errors;
 mod idempotency;

@@ -33,6 +33,11 @@ pub(crate) struct Operation {
 }
 
 impl Operation {
+    /// Whether its body holds files, and so may be large.
+    pub(super) fn takes_files(&self) -> bool {
+        ["/configuration", "/flows/"].iter().any(|start| self.path.starts_with(start))
+    }
+
     /// The values of its path's parameters, if a request's path is its own.
     pub(super) fn parameters_in(&self, path: &str) -> Option<Vec<String>> {
         if self.path.split('/').count() != path.split('/').count() {
@@ -54,6 +59,7 @@ impl Operation {
 pub(crate) enum Method {
     Get,
     Post,
+    Put,
     Patch,
     Delete,
 }
@@ -63,6 +69,7 @@ impl Method {
         match self {
             Self::Get => "GET",
             Self::Post => "POST",
+            Self::Put => "PUT",
             Self::Patch => "PATCH",
             Self::Delete => "DELETE",
         }
@@ -70,7 +77,7 @@ impl Method {
 
     /// Otherwise its input is the query.
     pub(super) fn has_body(self) -> bool {
-        matches!(self, Self::Post | Self::Patch)
+        matches!(self, Self::Post | Self::Put | Self::Patch)
     }
 }
 

@@ -2,12 +2,13 @@
 //!
 //! Everything here is released: add operations and optional fields, and change or remove none.
 
+use super::configuration as files;
 use super::operation::Audit::{Always, IfEnded, Never};
 use super::operation::Rights::{self, AllOf, AnyOf};
 use super::operation::{Identified, Method, Operation, Outcome, Output, Replay, Run, Schemas};
 use super::resources::{
-    case_import, cases, companies, configuration, contacts, conversation_messages, conversations, me, people,
-    roles, teams,
+    case_import, cases, companies, configuration, contacts, conversation_messages, conversations, flow_files,
+    me, people, roles, teams,
 };
 use messages::organisation::rights::Right::*;
 
@@ -117,7 +118,7 @@ pub(super) static OPERATIONS: &[Operation] = operations! {
             READ_CONTACTS, Never => contacts::get;
         update_contact: Patch "/contacts/{contact_id}" 200, "Change a contact",
             AllOf(&[ManageContacts]), Always("contacts/update", &["company_id"]) => contacts::update;
-        erase_contact: Delete "/contacts/{contact_id}" 204, "Erase a contact with its conversations and cases, for good",
+        erase_contact: Delete "/contacts/{contact_id}" 204, "Permanently erase a contact with its conversations and cases",
             AllOf(&[ManageCustomerData]), Always("contacts/erase", &[]) => contacts::erase;
         change_contact_addresses: Post "/contacts/{contact_id}/addresses" 200, "Add and remove a contact's addresses",
             AllOf(&[ManageContacts]), Always("contacts/update", &[])
@@ -177,5 +178,17 @@ pub(super) static OPERATIONS: &[Operation] = operations! {
             ANY_KEY, Never => configuration::fields;
         list_tags: Get "/tags" 200, "List tags",
             ANY_KEY, Never => configuration::tags;
+    }
+    "Files" {
+        export_configuration: Get "/configuration" 200, "Get the workspace's whole configuration",
+            AnyOf(files::RIGHTS), Never => files::export;
+        plan_configuration: Post "/configuration/plan" 200, "Check a configuration, and list what it would change",
+            AnyOf(files::RIGHTS), Never => files::plan;
+        apply_configuration: Patch "/configuration" 200, "Change some or all of the configuration",
+            AnyOf(files::RIGHTS), Always("configuration/apply", &[]) => files::apply;
+        export_flow: Get "/flows/file" 200, "Get a flow's published version or its draft",
+            AllOf(&[ManageFlows]), Never => flow_files::export;
+        import_flow: Put "/flows/file" 200, "Save a flow as a draft, and optionally publish it",
+            AllOf(&[ManageFlows]), Always("flows/import", &[]) => flow_files::import;
     }
 };

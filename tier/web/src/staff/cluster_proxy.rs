@@ -102,7 +102,7 @@ async fn check_no_call(caller: &Caller, routing: &str) -> Result {
 }
 
 /// The cluster can continue with the conversations of a deleted touchpoint, but their messages cannot.
-async fn check_unused(caller: &Caller, touchpoint: &str) -> Result {
+pub(crate) async fn check_unused(caller: &Caller, touchpoint: &str) -> Result {
     match messages::conversations::routing_events::carried_at(caller.store(), &caller.domain.id, touchpoint)
         .await?
         .len()

@@ -138,11 +138,7 @@ pub async fn save(tx: &mut Tx, domain: &str, user: &str, change: Change) -> Resu
     }
     check_room(tx, domain, &id, &rule.name).await?;
 
-    let is_manual = match rule.trigger {
-        Trigger::Manual => true,
-        Trigger::Queue { .. } => false,
-        _ => is_manual,
-    };
+    let is_manual = self::is_manual(&rule.trigger, is_manual);
     let stored = StoredRule {
         id: if id.is_empty() { new_id() } else { id },
         revision: former.as_ref().map_or(1, |former| former.revision + 1),
@@ -153,6 +149,16 @@ pub async fn save(tx: &mut Tx, domain: &str, user: &str, change: Change) -> Resu
         changed_by: user.to_owned(),
     };
     write(tx, domain, stored, former.as_ref()).await
+}
+
+/// Whether agents may run a rule. Some triggers leave its author no choice.
+#[must_use]
+pub fn is_manual(trigger: &Trigger, is_wanted: bool) -> bool {
+    match trigger {
+        Trigger::Manual => true,
+        Trigger::Queue { .. } => false,
+        _ => is_wanted,
+    }
 }
 
 /// Refuses a rule beyond the limit, or one whose name is taken.

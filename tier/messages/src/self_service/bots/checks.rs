@@ -14,7 +14,7 @@ use std::collections::HashSet;
 use std::ops::RangeInclusive;
 
 /// The bot within its limits, with tidy texts.
-pub(super) fn checked(mut bot: Bot) -> Result<Bot> {
+pub fn checked(mut bot: Bot) -> Result<Bot> {
     bot.name = limits::required("name", &bot.name)?;
     limits::length("name", &bot.name, NAME_MAX)?;
     server(&mut bot.settings)?;

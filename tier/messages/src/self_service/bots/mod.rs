@@ -5,6 +5,7 @@ pub mod rate_limit;
 pub mod secrets;
 pub mod unanswered;
 
+pub use checks::checked;
 pub use unanswered::note as note_unanswered;
 
 use crate::base::limits;
@@ -121,7 +122,7 @@ async fn lock_all(tx: &Tx, domain: &str) -> Result {
 
 /// Creates or changes a bot. Its secret is dropped when its kind or address changes, and a webhook then gets a new one.
 pub async fn save(tx: &mut Tx, domain: &str, bot: Bot) -> Result<Saved> {
-    let mut bot = checks::checked(bot)?;
+    let mut bot = checked(bot)?;
     lock_all(tx, domain).await?;
     let mut others = names(tx, domain).await?;
     others.retain(|(id, _)| *id != bot.id);

@@ -7,7 +7,7 @@ mod uses;
 mod versions;
 
 pub use drafts::{Draft, Listed, delete, get, list, save};
-pub use names::{Binding, Names, find, of_kind, service_of};
+pub use names::{Binding, Names, find, of_kind, service_of, service_with};
 pub use programs::{ADDRESSES, Compiled, compile};
 pub(crate) use programs::{VersionSet, load};
 pub use uses::check_unused;

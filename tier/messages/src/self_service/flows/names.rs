@@ -1,9 +1,9 @@
 //! The queues, agents, bots, connections, flows, tags and touchpoints that a flow can name.
 
 use crate::accounts::domains;
-use crate::touchpoints::touchpoint_configs::{self, TouchpointConfig};
+use crate::touchpoints::touchpoint_configs::{self, Settings, TouchpointConfig};
 use crate::{Db, Result};
-use channels::Transport;
+use channels::{Connector, Transport};
 use flows::check::{self, Kind, Reference};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
@@ -58,11 +58,16 @@ pub async fn find(
 /// What a touchpoint can do for the step `send_link`: send the SMS, or be the link's destination.
 #[must_use]
 pub fn service_of(touchpoint_config: &TouchpointConfig) -> Option<&'static str> {
-    let connector = touchpoint_config.connector().ok()?;
+    service_with(touchpoint_config.connector().ok()?, &touchpoint_config.settings)
+}
+
+/// The same for a touchpoint that is not stored yet.
+#[must_use]
+pub fn service_with(connector: &Connector, settings: &Settings) -> Option<&'static str> {
     match connector.transport {
         _ if connector.capabilities.has_segments => Some(check::SMS),
         Transport::Widget => Some(check::CHAT),
-        _ => (!touchpoint_config.line().link.is_empty()).then_some(check::LINK),
+        _ => (!(connector.line)(&settings.own).link.is_empty()).then_some(check::LINK),
     }
 }
 

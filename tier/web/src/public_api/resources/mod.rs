@@ -8,6 +8,7 @@ pub(super) mod configuration;
 pub(super) mod contacts;
 pub(super) mod conversation_messages;
 pub(super) mod conversations;
+pub(super) mod flow_files;
 pub(super) mod me;
 pub(super) mod people;
 pub(super) mod roles;

@@ -3,7 +3,7 @@
 pub(crate) mod changes;
 pub(crate) mod detail;
 pub(crate) mod lists;
-pub(super) mod settings;
+pub(crate) mod settings;
 pub(super) mod take;
 
 use crate::staff::Caller;

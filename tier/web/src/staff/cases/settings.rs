@@ -68,7 +68,7 @@ pub(crate) async fn delete_policy(caller: &Caller, Id { id }: Id) -> Result<Noth
 }
 
 /// Starts a change that the pages of all of an account's domains must hear of.
-pub(in crate::staff) async fn begin_for_account(caller: &Caller) -> Result<Tx> {
+pub(crate) async fn begin_for_account(caller: &Caller) -> Result<Tx> {
     let domains = domains::list(caller.store(), &caller.user.account).await?;
     let tx = caller.store().begin().await?;
     domains.iter().for_each(|domain| tx.wake(Topic::Directory(&domain.id)));

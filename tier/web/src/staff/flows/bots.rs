@@ -20,9 +20,9 @@ const SCORES_SHOWN: usize = 5;
 
 requests! {
     pub(crate) struct SaveBot {
-        bot: Bot,
+        pub(crate) bot: Bot,
         /// The key of its server. Absent keeps the current one, and an empty one removes it.
-        key: Option<String>,
+        pub(crate) key: Option<String>,
     }
 
     pub(crate) struct ImportExamples {

@@ -29,7 +29,7 @@ requests! {
     }
 
     pub(crate) struct CheckFlow {
-        flow: Flow,
+        pub(crate) flow: Flow,
     }
 
     pub(crate) struct OfVersion {
@@ -50,8 +50,8 @@ requests! {
 #[derive(Default, serde::Serialize, serde::Deserialize, ts_rs::TS)]
 #[serde(default)]
 pub(crate) struct FlowRevision {
-    id: String,
-    revision: i64,
+    pub(crate) id: String,
+    pub(crate) revision: i64,
 }
 
 answers! {
@@ -173,6 +173,17 @@ pub(crate) async fn save(caller: &Caller, SaveFlow { id, revision, flow }: SaveF
         stored::save(&mut tx, &caller.domain.id, &caller.user.name, draft).await?;
     tx.commit().await?;
     Ok(FlowRevision { id, revision })
+}
+
+/// Replaces the draft of the flow with this one's name, or creates a flow.
+pub(crate) async fn save_by_name(caller: &Caller, flow: Flow) -> Result<FlowRevision> {
+    let (store, domain) = (caller.store(), &caller.domain.id);
+    let known = stored::list(store, domain).await?.into_iter().find(|known| known.name == flow.name.trim());
+    let Draft { id, revision, .. } = match known {
+        Some(known) => stored::get(store, domain, &known.id).await?,
+        None => Draft::default(),
+    };
+    save(caller, SaveFlow { id, revision, flow }).await
 }
 
 pub(crate) async fn check(caller: &Caller, CheckFlow { flow }: CheckFlow) -> Result<Review> {

@@ -1,0 +1,156 @@
+//! Makes a workspace equal to a configuration.
+//!
+//! The cluster and the store share no transaction, so an apply can be interrupted between any two changes. It keeps no
+//! record of its progress: each pass compares the request with the workspace anew, and so the next apply finishes it.
+
+use super::files::Request;
+use super::names::{Kind, Names};
+use super::plan::{self, Finding, Plan};
+use super::sections::SECTIONS;
+use crate::public_api::call::Call;
+use crate::public_api::errors::unknown_reference;
+use crate::staff::Caller;
+use crate::staff::settings::audit;
+use crate::{Problem, Result};
+use futures::future::BoxFuture;
+use messages::accounts::configuration_lock::Lock;
+use messages::cases::policies;
+use messages::self_service::flows as stored_flows;
+use std::collections::BTreeSet;
+use std::time::Duration;
+
+const LOCK_RETRY: Duration = Duration::from_secs(2);
+const STORE_POLL: Duration = Duration::from_millis(50);
+const STORE_POLLS_MAX: usize = 400;
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Pass {
+    /// Saves every item, without its references to things that do not exist yet.
+    First,
+    /// Adds those references, and puts items into their order.
+    Second,
+}
+
+/// An apply that holds the workspace's lock.
+pub(super) struct Run<'a> {
+    pub(super) caller: &'a Caller,
+    lock: &'a Lock,
+    /// The number of changes so far.
+    changes: usize,
+}
+
+pub(in crate::public_api) async fn apply(call: &Call, request: Request) -> Result<Plan> {
+    let caller = &call.caller;
+    let lock = Lock::take(caller.store(), &caller.domain.id).await?;
+    let lock = lock.ok_or_else(|| Problem::too_many("applies at once in this workspace", LOCK_RETRY))?;
+    let outcome = Run { caller, lock: &lock, changes: 0 }.perform(&request).await;
+    if let Err(error) = lock.release(caller.store()).await {
+        tracing::warn!(domain = caller.domain.id, %error, "the lock of an apply stays until it expires");
+    }
+    outcome
+}
+
+impl Run<'_> {
+    async fn perform(&mut self, request: &Request) -> Result<Plan> {
+        let plan = plan::make(self.caller, request).await?;
+        if let Some(first) = plan.problems.first() {
+            let count = plan.problems.len();
+            let message =
+                format!("nothing was applied. The plan has problems ({count}), and the first is {first}");
+            return Err(Problem::invalid(message));
+        }
+        for pass in [Pass::First, Pass::Second] {
+            self.save(request, pass).await?;
+        }
+        if request.delete_others {
+            self.delete(request).await?;
+        }
+        Ok(plan)
+    }
+
+    async fn save(&mut self, request: &Request, pass: Pass) -> Result {
+        let mut names = self.names().await?;
+        for section in SECTIONS {
+            let Some(given) = request.given(section) else { continue };
+            let changes = self.changes;
+            let comparison = (section.compare)(self.caller, &names, given).await?;
+            comparison.save(self, &names, pass).await?;
+            if self.changes > changes {
+                names = self.names().await?;
+            }
+        }
+        Ok(())
+    }
+
+    /// An item can go only after those that use it, so this repeats for as long as a round deletes anything.
+    async fn delete(&mut self, request: &Request) -> Result {
+        loop {
+            let (names, changes, mut refusal) = (self.names().await?, self.changes, None);
+            for section in SECTIONS.iter().rev() {
+                let Some(given) = request.given(section) else { continue };
+                let comparison = (section.compare)(self.caller, &names, given).await?;
+                refusal = refusal.or(comparison.delete(self).await?);
+            }
+            match refusal {
+                None => return Ok(()),
+                Some(refusal) if self.changes == changes => return Err(refusal),
+                Some(_) => {}
+            }
+        }
+    }
+
+    /// Makes one change, with its entry in the audit log.
+    pub(super) async fn change(
+        &mut self,
+        action: &str,
+        section: &'static str,
+        name: &str,
+        work: BoxFuture<'_, Result>,
+    ) -> Result {
+        let Caller { user, domain, .. } = self.caller;
+        self.lock.renew(self.caller.store()).await?;
+        let subject = format!("{}, {section}, {name:.200}", domain.id);
+        let outcome =
+            audit::record(self.caller.store(), user, action, subject.trim_end_matches(", "), work).await;
+        if let Err(problem) = outcome.map_err(unknown_reference) {
+            let cause = Finding { section, name: name.to_owned(), message: problem.to_string() };
+            let message =
+                format!("{cause}. The changes before it stay, and the next apply continues from here");
+            return Err(Problem::new(problem.code, &problem.reason, message));
+        }
+        self.changes += 1;
+        Ok(())
+    }
+
+    /// The workspace's names, once the store has heard of all that the cluster has. The store checks references.
+    async fn names(&self) -> Result<Names> {
+        let names = Names::load(self.caller).await?;
+        for _ in 0..STORE_POLLS_MAX {
+            self.lock.renew(self.caller.store()).await?;
+            if self.is_in_store(&names).await? {
+                return Ok(names);
+            }
+            tokio::time::sleep(STORE_POLL).await;
+        }
+        Err(Problem::unavailable("the message store is behind the cluster: apply again in a moment"))
+    }
+
+    async fn is_in_store(&self, names: &Names) -> Result<bool> {
+        use flows::check::Kind::{Queue, Touchpoint};
+        let (store, domain) = (self.caller.store(), &self.caller.domain.id);
+        for (kind, in_store) in [(Kind::Queue, Queue), (Kind::Touchpoint, Touchpoint)] {
+            let stored = stored_flows::of_kind(store, domain, in_store).await?;
+            let stored: BTreeSet<&String> = stored.iter().map(|thing| &thing.id).collect();
+            if stored != names.of_kind(kind).map(|(id, _)| id).collect() {
+                return Ok(false);
+            }
+        }
+        let schedules: Vec<&String> = names.of_kind(Kind::Hours).map(|(_, name)| name).collect();
+        for name in schedules {
+            if policies::schedule(store, domain, name).await?.is_none() {
+                return Ok(false);
+            }
+        }
+        Ok(true)
+    }
+}

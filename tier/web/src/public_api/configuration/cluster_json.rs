@@ -1,0 +1,95 @@
+//! The cluster's settings in files have the JSON form of its gRPC API. These modules are for `#[serde(with)]`.
+
+use super::item::Object;
+use crate::cluster::{self, json};
+use crate::staff::Caller;
+use prost_reflect::DynamicMessage;
+use proto::v1;
+use serde::de::Error as _;
+use serde::{Deserialize, Deserializer, Serialize, Serializer};
+use serde_json::Value;
+
+/// A message of the cluster's API.
+pub(super) trait Described: prost::Message + Default {
+    const NAME: &'static str;
+    /// The fields that files do not have.
+    const HIDDEN: &'static [&'static str];
+}
+
+macro_rules! described {
+    ($($message:ident $hidden:tt,)+) => {$(
+        impl Described for v1::$message {
+            const NAME: &'static str = stringify!($message);
+            const HIDDEN: &'static [&'static str] = &$hidden;
+        }
+    )+};
+}
+
+described! {
+    DomainSettings ["name"],
+    QueueSettings [],
+    Policy [],
+    Hours [],
+    Schedule [],
+    TouchpointSettings [],
+    Criteria [],
+}
+
+pub(super) fn write<T: Described>(message: &T) -> Value {
+    let mut dynamic = DynamicMessage::new(cluster::message(T::NAME));
+    dynamic.transcode_from(message).expect("the descriptor is the message's own");
+    json::write(&dynamic)
+}
+
+fn read<T: Described>(value: &Value) -> crate::Result<T> {
+    let dynamic = json::read(cluster::message(T::NAME), value)?;
+    Ok(dynamic.transcode_to().expect("the descriptor is the message's own"))
+}
+
+/// Calls a method of the service `Admin` in the caller's workspace.
+pub(super) async fn call(caller: &Caller, method: &str, request: Value) -> crate::Result<Value> {
+    let mut call = cluster::Rpc::new(&format!("Admin/{method}"), &request)?;
+    call.set("domain", &caller.domain.id);
+    call.set("supervisor", &caller.user.email);
+    caller.admin_cluster().send(&caller.domain.id, &call).await
+}
+
+/// For a message whose fields are the item's own. An absent one is written as `null`, so that a file clears it.
+pub(super) mod flattened {
+    use super::*;
+
+    pub(in super::super) fn serialize<T: Described, S: Serializer>(
+        message: &T,
+        to: S,
+    ) -> Result<S::Ok, S::Error> {
+        let mut written = write(message);
+        let names: Vec<String> =
+            cluster::message(T::NAME).fields().map(|field| field.name().to_owned()).collect();
+        let shown = names.into_iter().filter(|name| !T::HIDDEN.contains(&name.as_str()));
+        shown.map(|name| (name.clone(), written[&name].take())).collect::<Object>().serialize(to)
+    }
+
+    pub(in super::super) fn deserialize<'de, T: Described, D: Deserializer<'de>>(
+        from: D,
+    ) -> Result<T, D::Error> {
+        read(&Value::Object(Object::deserialize(from)?)).map_err(D::Error::custom)
+    }
+}
+
+/// For a message that an item may have.
+pub(super) mod optional {
+    use super::*;
+
+    pub(in super::super) fn serialize<T: Described, S: Serializer>(
+        message: &Option<T>,
+        to: S,
+    ) -> Result<S::Ok, S::Error> {
+        message.as_ref().map(write).serialize(to)
+    }
+
+    pub(in super::super) fn deserialize<'de, T: Described, D: Deserializer<'de>>(
+        from: D,
+    ) -> Result<Option<T>, D::Error> {
+        Option::<Value>::deserialize(from)?.as_ref().map(read).transpose().map_err(D::Error::custom)
+    }
+}

@@ -1,0 +1,95 @@
+//! Published flows, in the format of flow files. A flow that has only a draft is no part of the configuration.
+
+use super::super::item::{Item, Review, Saving, Stored};
+use super::super::names::{Kind, Names};
+use crate::api::Id;
+use crate::staff::Caller;
+use crate::staff::flows::editor;
+use crate::{Problem, Result};
+use flows::check::{self, Reference};
+use flows::test_cases::Report;
+use flows::{Flow, Program};
+use messages::self_service::flows as stored;
+
+/// The number of things that fit a flow's reference.
+fn count(names: &Names, Reference { kind, name, service }: &Reference) -> usize {
+    let kind = match kind {
+        check::Kind::Queue => Kind::Queue,
+        check::Kind::Agent => Kind::Agent,
+        check::Kind::Skill => Kind::Skill,
+        check::Kind::Bot => Kind::Bot,
+        check::Kind::Connection => Kind::Connection,
+        check::Kind::Flow => Kind::Flow,
+        check::Kind::Tag => Kind::Tag,
+        check::Kind::Touchpoint => Kind::Touchpoint,
+    };
+    let has_service = |id: &String| service.is_none() || names.services.get(id) == service.as_ref();
+    names.of_kind(kind).filter(|(id, own)| *own == name && has_service(id)).count()
+}
+
+fn test(flow: &Flow, names: &Names) -> Review {
+    let program = Program::among(flow.clone(), |name| names.flows.get(name), stored::ADDRESSES);
+    let problems = check::problems(&program, &|reference| count(names, reference));
+    let report = Report::of(&program);
+    Review {
+        problems: problems.iter().map(ToString::to_string).chain(report.failures()).collect(),
+        notes: Vec::new(),
+        test_cases: report.cases.len(),
+    }
+}
+
+impl Item for Flow {
+    const SECTION: &'static str = "flows";
+    const KIND: Option<Kind> = Some(Kind::Flow);
+    const IS_PROGRAM: bool = true;
+
+    async fn list(caller: &Caller) -> Result<Vec<Stored<Self>>> {
+        let (store, domain) = (caller.store(), &caller.domain.id);
+        let mut all = Vec::new();
+        for listed in stored::list(store, domain).await? {
+            let Some(number) = listed.published else { continue };
+            // A draft's new name counts at once, also for the published version.
+            let flow =
+                Self { name: listed.name, ..stored::content(store, domain, &listed.id, number).await? };
+            all.push(Stored::new(listed.id, flow));
+        }
+        Ok(all)
+    }
+
+    fn normalised(self) -> Result<Self> {
+        Ok(Self { name: self.name.trim().to_owned(), ..self })
+    }
+
+    fn declare(&self, id: &str, names: &mut Names) {
+        names.add(Kind::Flow, id, &self.name);
+        names.flows.insert(self.name.clone(), self.clone());
+    }
+
+    async fn review(&self, _: Option<&Stored<Self>>, caller: &Caller, names: &Names) -> Result<Review> {
+        let mut review = test(self, names);
+        let (store, domain) = (caller.store(), &caller.domain.id);
+        let all = stored::list(store, domain).await?;
+        if let Some(listed) = all.into_iter().find(|listed| listed.name == self.name && listed.has_changes)
+            && stored::content(store, domain, &listed.id, 0).await? != *self
+        {
+            review
+                .notes
+                .push(format!("this replaces a draft by {} that is not published", listed.changed_by));
+        }
+        Ok(review)
+    }
+
+    fn saving_order(flows: &[&Self]) -> Vec<usize> {
+        check::sub_flows_first(flows)
+    }
+
+    async fn save(self, Saving { caller, .. }: Saving<'_, Self>) -> Result {
+        let draft = editor::save_by_name(caller, self).await?;
+        let publication = editor::publish(caller, draft).await?;
+        publication.review.sentences.first().map_or(Ok(()), |first| Err(Problem::invalid(first)))
+    }
+
+    async fn delete(caller: &Caller, id: String) -> Result {
+        editor::delete(caller, Id { id }).await.map(drop)
+    }
+}
