@@ -39,7 +39,7 @@ pub enum Command {
     Demo(Box<demo::Args>),
     /// Load a running web tier with customers, agents and supervisors.
     Centre(Box<centre::Args>),
-    /// Check configuration files.
+    /// Export, plan and apply a workspace's configuration, or check a node's file.
     Config(config::Args),
     /// Make a private authority and certificates.
     Certs(certs::Args),
@@ -79,7 +79,7 @@ impl Cli {
             Command::Centre(args) => {
                 centre::run(&args).map_err(|error| Failure::new(Kind::Other, format!("{error:#}")))
             }
-            Command::Config(args) => config::run(&args),
+            Command::Config(args) => config::run(args),
             Command::Certs(args) => certs::run(&args),
             Command::Token(args) => token::run(args),
             Command::Doctor(args) => runtime::run(None, doctor::run(args)),

@@ -1,5 +1,6 @@
 //! One file per command.
 
+mod api_client;
 pub mod bot;
 pub mod certs;
 pub mod config;
@@ -17,6 +18,7 @@ pub mod report;
 pub mod restore;
 pub mod serve;
 pub mod store;
+mod text_file;
 mod time_of_day;
 pub mod token;
 pub mod trial;

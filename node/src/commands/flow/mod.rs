@@ -1,6 +1,7 @@
 //! `flow`: flows as files, for a company's own CI.
 
 mod files;
+mod installation;
 mod session;
 mod transfer;
 

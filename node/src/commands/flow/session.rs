@@ -1,5 +1,6 @@
 //! An administrator's session at a web tier, whose rights and audit log apply.
 
+use crate::commands::api_client;
 use crate::failure::{Failure, Kind};
 use access::http::Client;
 use hyper::header::{CONTENT_TYPE, COOKIE, ORIGIN, SET_COOKIE};
@@ -13,20 +14,6 @@ const ANSWER_BYTES_MAX: usize = 16 << 20;
 /// Not a flag, which other users of the machine could read.
 const PASSWORD: &str = "CENTRALITA_PASSWORD";
 
-/// The installation, and its administrator.
-#[derive(Debug, clap::Args)]
-pub(super) struct Target {
-    /// The address of the staff's pages, such as https://desk.example.com.
-    #[arg(long)]
-    url: String,
-    /// An administrator's e-mail address. The password is in the variable CENTRALITA_PASSWORD.
-    #[arg(long)]
-    email: String,
-    /// The domain's id, as in the pages' addresses; by default the first.
-    #[arg(long, default_value = "", hide_default_value = true)]
-    domain: String,
-}
-
 pub(super) struct Session {
     client: Client,
     origin: String,
@@ -35,34 +22,22 @@ pub(super) struct Session {
 }
 
 impl Session {
-    /// Does some work between a sign-in and a sign-out.
-    pub(super) async fn during(
-        target: &Target,
-        work: impl AsyncFnOnce(&Self) -> Result<(), Failure>,
-    ) -> Result<(), Failure> {
-        let uri = access::http::check(target.url.trim()).map_err(|_| {
-            Failure::new(
-                Kind::Config,
-                "--url must look like https://desk.example.com; http:// is for this machine alone",
-            )
-        })?;
+    pub(super) async fn sign_in(url: &str, email: &str, domain: &str) -> Result<Self, Failure> {
+        let origin = api_client::origin(url)?;
         let password = std::env::var(PASSWORD)
             .map_err(|_| Failure::new(Kind::Config, format!("the password is missing: set {PASSWORD}")))?;
-        let authority = uri.authority().map_or("", |authority| authority.as_str());
-        let mut session = Self {
-            client: Client::for_operators(REQUEST_MAX),
-            origin: format!("{}://{authority}", uri.scheme_str().unwrap_or_default()),
-            domain: target.domain.clone(),
-            cookie: String::new(),
-        };
+        let client = Client::for_operators(REQUEST_MAX);
+        let mut session = Self { client, origin, domain: domain.to_owned(), cookie: String::new() };
         let (headers, _) =
-            session.post("sign-in/password", &json!({ "email": target.email, "password": password })).await?;
+            session.post("sign-in/password", &json!({ "email": email, "password": password })).await?;
         let cookie = headers.get(SET_COOKIE).and_then(|value| value.to_str().ok()?.split(';').next());
         cookie.unwrap_or_default().clone_into(&mut session.cookie);
-        let outcome = work(&session).await;
+        Ok(session)
+    }
+
+    pub(super) async fn sign_out(&self) {
         // A session that stays ends by its age.
-        let _ = session.post("sign-in/out", &json!({})).await;
-        outcome
+        let _ = self.post("sign-in/out", &json!({})).await;
     }
 
     pub(super) async fn call<T: DeserializeOwned>(&self, name: &str, request: Value) -> Result<T, Failure> {

@@ -1,11 +1,9 @@
 //! `flow export` and `flow import`.
 
-use super::files::{self, File};
-use super::session::{Session, Target};
-use crate::failure::{Failure, Kind};
+use super::files;
+use super::installation::{Imported, Installation, Target};
+use crate::failure::Failure;
 use flows::{Flow, check};
-use serde::Deserialize;
-use serde_json::json;
 use std::path::PathBuf;
 
 #[derive(Debug, clap::Args)]
@@ -31,44 +29,9 @@ pub(super) struct Import {
     target: Target,
 }
 
-#[derive(Deserialize)]
-struct Listed {
-    id: String,
-    name: String,
-    published: Option<i64>,
-}
-
-#[derive(Default, Deserialize)]
-struct Draft {
-    id: String,
-    revision: i64,
-}
-
-#[derive(Deserialize)]
-struct Review {
-    sentences: Vec<String>,
-}
-
-#[derive(Deserialize)]
-struct Publication {
-    review: Review,
-    number: Option<i64>,
-}
-
 pub(super) async fn export(Export { name, draft, target }: Export) -> Result<(), Failure> {
-    Session::during(&target, async |session| {
-        let all: Vec<Listed> = session.call("flows", json!({})).await?;
-        let Some(Listed { id, published, .. }) = all.iter().find(|flow| flow.name == name.trim()) else {
-            let names: Vec<&str> = all.iter().map(|flow| flow.name.as_str()).collect();
-            return Err(Failure::new(
-                Kind::Refused,
-                format!("this domain has no flow '{name}'; it has {names:?}"),
-            ));
-        };
-        let unpublished =
-            || Failure::new(Kind::Refused, format!("'{name}' is not published")).remedy("give --draft");
-        let number = if draft { 0 } else { published.ok_or_else(unpublished)? };
-        let flow: Flow = session.call("flows/version", json!({ "id": id, "number": number })).await?;
+    Installation::during(&target, async |installation| {
+        let flow = installation.export(&name, draft).await?;
         println!("{}", serde_json::to_string_pretty(&flow).expect("a flow's keys are texts"));
         Ok(())
     })
@@ -76,46 +39,22 @@ pub(super) async fn export(Export { name, draft, target }: Export) -> Result<(),
 }
 
 pub(super) async fn import(Import { files, publish, target }: Import) -> Result<(), Failure> {
-    let files = callees_first(files::read(&files)?);
-    Session::during(&target, async |session| {
-        let all: Vec<Listed> = session.call("flows", json!({})).await?;
-        for file in &files {
-            let Draft { id, revision } = match all.iter().find(|flow| flow.name == file.flow.name.trim()) {
-                Some(known) => session.call("flows/get", json!({ "id": known.id })).await?,
-                None => Draft::default(),
-            };
-            let saved = if id.is_empty() { "saved as a new draft" } else { "saved in place of its draft" };
-            let Draft { id, revision } = session
-                .call("flows/save", json!({ "id": id, "revision": revision, "flow": file.flow }))
-                .await?;
-            let Publication { review, number } = match publish {
-                true => session.call("flows/publish", json!({ "id": id, "revision": revision })).await?,
-                false => Publication {
-                    review: session.call("flows/check", json!({ "flow": file.flow })).await?,
-                    number: None,
-                },
-            };
-            flows::check::opt_out_labels(&file.flow)
-                .iter()
-                .for_each(|label| file.print(&format!("note: {label}")));
-            review.sentences.iter().for_each(|sentence| file.print(sentence));
-            file.print(&number.map_or(saved.to_owned(), |number| format!("published as version {number}")));
-            super::verdict(review.sentences.len())?;
+    let files = files::read(&files)?;
+    let flows: Vec<&Flow> = files.iter().map(|file| &file.flow).collect();
+    Installation::during(&target, async |installation| {
+        for file in check::sub_flows_first(&flows).into_iter().map(|index| &files[index]) {
+            let Imported { is_new, published_version, problems } =
+                installation.import(&file.flow, publish).await?;
+            check::opt_out_labels(&file.flow).iter().for_each(|label| file.print(&format!("note: {label}")));
+            problems.iter().for_each(|sentence| file.print(sentence));
+            let saved = if is_new { "saved as a new draft" } else { "saved in place of its draft" };
+            file.print(
+                &published_version
+                    .map_or(saved.to_owned(), |number| format!("published as version {number}")),
+            );
+            super::verdict(problems.len())?;
         }
         Ok(())
     })
     .await
-}
-
-/// A flow can be published only after its sub-flows. Those in a circle keep their order.
-fn callees_first(mut files: Vec<File>) -> Vec<File> {
-    let mut ordered = Vec::new();
-    while !files.is_empty() {
-        let is_ready = |file: &File| {
-            let callees = check::sub_flows(&file.flow);
-            files.iter().all(|other| !callees.contains(&other.flow.name))
-        };
-        ordered.push(files.remove(files.iter().position(is_ready).unwrap_or(0)));
-    }
-    ordered
 }

@@ -1,0 +1,161 @@
+//! `config export`, `config plan` and `config apply`. The installation does the work, and these carry the files.
+
+use super::folder::{self, Sections};
+use super::plan::Plan;
+use crate::commands::api_client::ApiClient;
+use crate::failure::{Failure, Kind};
+use crate::terminal;
+use hyper::Method;
+use serde::Deserialize;
+use serde_json::{Value, json};
+use std::collections::BTreeMap;
+use std::path::PathBuf;
+
+/// Only such variables are read, so that a changed file cannot send any other to a server of its choice.
+const SECRET_PREFIX: &str = "CENTRALITA_SECRET_";
+
+#[derive(Debug, clap::Args)]
+struct Place {
+    /// The folder of the files.
+    folder: PathBuf,
+    /// The address of the staff's pages, such as https://desk.example.com. The variable CENTRALITA_API_KEY has the key,
+    /// which decides the workspace.
+    #[arg(long)]
+    url: String,
+    /// Only these sections, such as queues,hours.
+    #[arg(long, value_name = "SECTIONS", value_delimiter = ',')]
+    only: Vec<String>,
+}
+
+#[derive(Debug, clap::Args)]
+pub(super) struct Export {
+    #[command(flatten)]
+    place: Place,
+    /// Replace the folder's files, and remove those of flows and bots that the workspace does not have.
+    #[arg(long)]
+    overwrite: bool,
+}
+
+#[derive(Debug, clap::Args)]
+pub(super) struct Source {
+    #[command(flatten)]
+    place: Place,
+    /// Also delete the items that are not in the files. A section without a file is left alone.
+    #[arg(long)]
+    delete: bool,
+}
+
+#[derive(Debug, clap::Args)]
+pub(super) struct Check {
+    #[command(flatten)]
+    source: Source,
+    /// Exit with code 1 if there is anything to change.
+    #[arg(long)]
+    fail_on_changes: bool,
+}
+
+#[derive(Deserialize)]
+struct Exported {
+    configuration: Sections,
+    left_out: Vec<String>,
+}
+
+#[derive(Deserialize)]
+struct Key {
+    workspace: Workspace,
+}
+
+#[derive(Deserialize)]
+struct Workspace {
+    name: String,
+}
+
+impl Place {
+    /// Says which workspace the key opens, because nothing on the command line does.
+    async fn connect(&self) -> Result<ApiClient, Failure> {
+        let api = ApiClient::new(&self.url)?;
+        let Key { workspace } = api.get("/me").await?;
+        println!("Workspace: {}", terminal::line(&workspace.name));
+        Ok(api)
+    }
+
+    fn chosen(&self, mut sections: Sections) -> Result<Sections, Failure> {
+        let only: Vec<&str> = self.only.iter().map(|key| key.trim()).collect();
+        if let Some(unknown) = only.iter().find(|key| !sections.contains_key(**key)) {
+            let known = sections.keys().map(String::as_str).collect::<Vec<_>>().join(", ");
+            return Err(Failure::new(
+                Kind::Config,
+                format!("--only: '{unknown}' is not one of these: {known}"),
+            ));
+        }
+        sections.retain(|key, _| only.is_empty() || only.contains(&key.as_str()));
+        Ok(sections)
+    }
+}
+
+impl Source {
+    fn request(&self) -> Result<Value, Failure> {
+        let sections = self.place.chosen(folder::read(&self.place.folder)?)?;
+        Ok(json!({ "secrets": secrets(&sections), "configuration": sections, "delete_others": self.delete }))
+    }
+}
+
+/// The values of the variables that the items name for their secrets, as far as they are set.
+fn secrets(sections: &Sections) -> BTreeMap<String, String> {
+    let items = sections.values().filter_map(Value::as_array).flatten();
+    let references =
+        items.filter_map(|item| item["secrets"].as_object()).flat_map(|secrets| secrets.values());
+    let variables = references.filter_map(Value::as_str).filter(|name| name.starts_with(SECRET_PREFIX));
+    variables.filter_map(|name| Some((name.to_owned(), std::env::var(name).ok()?))).collect()
+}
+
+pub(super) async fn export(Export { place, overwrite }: Export) -> Result<(), Failure> {
+    if !overwrite && folder::has_files(&place.folder)? {
+        let message = format!("{} has configuration files already", place.folder.display());
+        return Err(Failure::new(Kind::Config, message).remedy("give --overwrite to replace them"));
+    }
+    let Exported { configuration, left_out } = place.connect().await?.get("/configuration").await?;
+    let sections = place.chosen(configuration)?;
+    folder::write(&place.folder, &sections)?;
+    println!("Sections written to {}: {}.", place.folder.display(), sections.len());
+    if place.only.is_empty() && !left_out.is_empty() {
+        println!("The key lacks the rights for these: {}.", terminal::line(&left_out.join(", ")));
+    }
+    Ok(())
+}
+
+/// Prints the plan, and fails if it has problems.
+async fn checked_plan(api: &ApiClient, request: &Value) -> Result<Plan, Failure> {
+    let plan: Plan = api.send(Method::POST, "/configuration/plan", request).await?;
+    plan.print();
+    match plan.problem_count() {
+        0 => Ok(plan),
+        count => Err(Failure::new(Kind::Other, format!("nothing was changed, because of problems: {count}"))),
+    }
+}
+
+pub(super) async fn plan(Check { source, fail_on_changes }: Check) -> Result<(), Failure> {
+    let request = source.request()?;
+    let plan = checked_plan(&source.place.connect().await?, &request).await?;
+    if fail_on_changes && plan.has_changes() {
+        return Err(Failure::new(Kind::Other, "the workspace differs from the files"));
+    }
+    Ok(())
+}
+
+pub(super) async fn apply(source: Source) -> Result<(), Failure> {
+    let request = source.request()?;
+    let api = source.place.connect().await?;
+    if !checked_plan(&api, &request).await?.has_changes() {
+        return Ok(());
+    }
+    let interrupted = |failure: Failure| match failure.kind {
+        Kind::Unreachable => {
+            failure.remedy("some changes may have been made: run this again to make the rest")
+        }
+        _ => failure,
+    };
+    api.send::<Plan>(Method::PATCH, "/configuration", &request).await.map_err(interrupted)?;
+    println!("Applied.");
+    Ok(())
+}
