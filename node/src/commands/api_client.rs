@@ -10,6 +10,7 @@ use std::time::Duration;
 
 /// Not a flag, which other users of the machine could read.
 const KEY: &str = "CENTRALITA_API_KEY";
+const KEY_REMEDY: &str = "create a key under Administration, API keys";
 /// A little more than the server gives a request.
 const REQUEST_MAX: Duration = Duration::from_secs(130);
 const ANSWER_BYTES_MAX: usize = 256 << 20;
@@ -21,7 +22,7 @@ pub(super) fn origin(url: &str) -> Result<String, Failure> {
     let uri = access::http::check(url.trim()).map_err(|_| {
         Failure::new(
             Kind::Config,
-            "--url must look like https://desk.example.com; http:// is for this machine alone",
+            "--url must look like https://desk.example.com, or http://127.0.0.1:7480 on this machine",
         )
     })?;
     let authority = uri.authority().map_or("", |authority| authority.as_str());
@@ -39,9 +40,8 @@ impl ApiClient {
         let origin = origin(url)?;
         let key = std::env::var(KEY).unwrap_or_default().trim().to_owned();
         if key.is_empty() {
-            let remedy = "create a key under Administration, API keys";
             return Err(
-                Failure::new(Kind::Config, format!("the API key is missing: set {KEY}")).remedy(remedy)
+                Failure::new(Kind::Config, format!("the API key is missing: set {KEY}")).remedy(KEY_REMEDY)
             );
         }
         Ok(Self { client: Client::for_operators(REQUEST_MAX), origin, key })
@@ -104,6 +104,15 @@ impl ApiClient {
         let body: Value = serde_json::from_slice(body).unwrap_or_default();
         let message = body["error"]["message"].as_str().map(str::to_owned);
         let message = message.unwrap_or_else(|| format!("{} answered {status}", self.origin));
-        Failure::new(if status.is_server_error() { Kind::Unreachable } else { Kind::Refused }, message)
+        match status {
+            StatusCode::UNAUTHORIZED => {
+                let message = format!("the key in {KEY} is wrong, expired or revoked");
+                Failure::new(Kind::Refused, message).remedy(KEY_REMEDY)
+            }
+            // The request has the form of the user's files.
+            StatusCode::BAD_REQUEST => Failure::new(Kind::Config, message),
+            _ if status.is_server_error() => Failure::new(Kind::Unreachable, message),
+            _ => Failure::new(Kind::Refused, message),
+        }
     }
 }

@@ -103,7 +103,7 @@ export const handWritten = (server, number) => ({
   "queues.json": [
     {
       name: "Billing",
-      hours: { schedule: "Office", closing: "CLOSING_HOLD" },
+      hours: { schedule: "Office" },
       // Support is created after it.
       policy: { rules: [{ after_ms: 60_000, add_queue: "Support" }], target: { within_ms: 20_000, percent: 80 } },
     },

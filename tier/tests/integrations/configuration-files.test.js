@@ -161,7 +161,10 @@ describe("a plan", () => {
     for (const [wrong, expected, flags = [], env = {}] of [
       [{ "flows/a.json": menu, "flows/b.json": wrongGreeting }, /^problem: flows 'Menu': case 'Hi': .*Olá/m],
       [{ "flows/a.json": { ...menu, fallback_queue: "Sales" } }, /flows 'Menu': there is no queue 'Sales'/],
-      [{ "queues.json": [{ name: "Billing", wrapup: 1 }] }, /queues 'Billing': .*wrapup/],
+      [{ "queues.json": [{ name: "Billing", wrapup: 1 }] }, /queues 'Billing': .*'wrapup'.* wrap_up_max_ms/],
+      [{ "queues.json": [{ name: "A", wrap_up_max_ms: "60s" }] }, /wrap_up_max_ms: .* number of milliseconds/],
+      [{ "queues.json": [{ name: "A", pick: "fair" }] }, /pick: .* one of these: PICK_POLICY_LONGEST_IDLE, /],
+      [{ "queues.json": [{ name: "A", hours: "Office" }] }, /hours: .* these fields: schedule, closing/],
       [{ "queues.json": [{ name: "A", hours: { schedule: "Night" } }] }, /no schedule of opening hours 'Night'/],
       [{ "queues.json": [{ name: "A" }, { name: "A " }] }, /queues 'A': it is listed twice/],
       [{ "queues.json": [{}] }, /queues: item 1 needs its name/],
@@ -191,8 +194,8 @@ describe("a plan", () => {
       [{ "Queues.JSON": Buffer.from(text, "utf16le") }, 0, /^\+ queues 'Atención'/],
       [{ "queues.json": Buffer.from(text.slice(1), "latin1") }, 2, /queues.json: it is not UTF-8/],
       [{ "queues.json": Buffer.from('[{"name": "A"},]') }, 2, /queues.json: it is not JSON: .* line 1/],
-      [{ "queus.json": [] }, 6, /'queus' is not a section: use fields, /],
-      [{ "queues.json": {} }, 6, /'queues' must be a list of objects/],
+      [{ "queus.json": [] }, 2, /'queus' is not a section: use fields, /],
+      [{ "queues.json": {} }, 2, /'queues' must be a list of objects/],
       [{ "README.md": Buffer.from("Hello") }, 2, /it has no configuration files/],
     ]) {
       const result = await config.plan(files);
@@ -297,6 +300,8 @@ describe("a key", () => {
     const root = folderOf({ "flows/mine.json": greeting });
     const missing = await config.run(["config", "plan", root], { CENTRALITA_API_KEY: "" });
     assert.match(missing.said, /the API key is missing: set CENTRALITA_API_KEY/);
+    const wrong = await config.run(["config", "plan", root], { CENTRALITA_API_KEY: "cak_wrong" });
+    assert.match(wrong.said, /the key in CENTRALITA_API_KEY is wrong/);
     assert.match((await config.run(["config", "export", root])).said, /give --overwrite/);
     assert.deepEqual(Object.keys(textsIn(root)), ["flows/mine.json"]);
     await config.succeed(["config", "export", root, "--overwrite", "--only", "flows,queues"]);

@@ -72,8 +72,8 @@ impl Plan {
         self.count(&[Action::Keep]) < self.changes.len()
     }
 
-    pub(super) fn problem_count(&self) -> usize {
-        self.problems.len()
+    pub(super) fn has_problems(&self) -> bool {
+        !self.problems.is_empty()
     }
 
     pub(super) fn print(&self) {

@@ -120,6 +120,7 @@ pub(super) async fn export(Export { place, overwrite }: Export) -> Result<(), Fa
     println!("Sections written to {}: {}.", place.folder.display(), sections.len());
     if place.only.is_empty() && !left_out.is_empty() {
         println!("The key lacks the rights for these: {}.", terminal::line(&left_out.join(", ")));
+        println!("Fields and roles need a key that holds its role for the whole account.");
     }
     Ok(())
 }
@@ -128,10 +129,10 @@ pub(super) async fn export(Export { place, overwrite }: Export) -> Result<(), Fa
 async fn checked_plan(api: &ApiClient, request: &Value) -> Result<Plan, Failure> {
     let plan: Plan = api.send(Method::POST, "/configuration/plan", request).await?;
     plan.print();
-    match plan.problem_count() {
-        0 => Ok(plan),
-        count => Err(Failure::new(Kind::Other, format!("nothing was changed, because of problems: {count}"))),
+    if plan.has_problems() {
+        return Err(Failure::new(Kind::Other, "nothing was changed, because of the problems above"));
     }
+    Ok(plan)
 }
 
 pub(super) async fn plan(Check { source, fail_on_changes }: Check) -> Result<(), Failure> {

@@ -3,11 +3,12 @@
 use super::item::Object;
 use crate::cluster::{self, json};
 use crate::staff::Caller;
-use prost_reflect::DynamicMessage;
+use prost_reflect::{DynamicMessage, Kind, MessageDescriptor};
 use proto::v1;
 use serde::de::Error as _;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use serde_json::Value;
+use serde_path_to_error::{Path, Segment, Track};
 
 /// A message of the cluster's API.
 pub(super) trait Described: prost::Message + Default {
@@ -41,9 +42,51 @@ pub(super) fn write<T: Described>(message: &T) -> Value {
     json::write(&dynamic)
 }
 
-fn read<T: Described>(value: &Value) -> crate::Result<T> {
-    let dynamic = json::read(cluster::message(T::NAME), value)?;
-    Ok(dynamic.transcode_to().expect("the descriptor is the message's own"))
+fn read<T: Described>(value: &Value) -> Result<T, String> {
+    let (message, mut track) = (cluster::message(T::NAME), Track::new());
+    match DynamicMessage::deserialize(
+        message.clone(),
+        serde_path_to_error::Deserializer::new(value, &mut track),
+    ) {
+        Ok(dynamic) => Ok(dynamic.transcode_to().expect("the descriptor is the message's own")),
+        Err(error) => {
+            let path = track.path();
+            let place = if path.iter().next().is_some() {
+                format!("{:.200}: ", path.to_string())
+            } else {
+                String::new()
+            };
+            Err(format!("{place}{:.200}. It takes {}", error.to_string(), expected_at(&message, &path)))
+        }
+    }
+}
+
+/// Describes the values that fit at a place in a message.
+fn expected_at(message: &MessageDescriptor, path: &Path) -> String {
+    let (mut kind, mut unit) = (Kind::Message(message.clone()), "");
+    for segment in path {
+        if let Segment::Map { key } = segment
+            && let Some(field) = kind.as_message().and_then(|message| message.get_field_by_name(key))
+        {
+            let units = [("_ms", " of milliseconds"), ("_s", " of seconds")];
+            unit = units.into_iter().find(|(ending, _)| key.ends_with(ending)).map_or("", |(_, unit)| unit);
+            kind = field.kind();
+        }
+    }
+    match kind {
+        Kind::Message(message) => {
+            let fields: Vec<String> = message.fields().map(|field| field.name().to_owned()).collect();
+            format!("an object with these fields: {}", fields.join(", "))
+        }
+        Kind::Enum(choice) => {
+            // The first value stands for none.
+            let values: Vec<String> = choice.values().skip(1).map(|value| value.name().to_owned()).collect();
+            format!("one of these: {}", values.join(", "))
+        }
+        Kind::String => "text".to_owned(),
+        Kind::Bool => "true or false".to_owned(),
+        _ => format!("a whole number{unit}"),
+    }
 }
 
 /// Calls a method of the service `Admin` in the caller's workspace.

@@ -7,7 +7,6 @@ use super::names::Names;
 use super::plan::{Action, Change, Finding, Plan};
 use super::secrets::{self, References, Variables};
 use super::section::Given;
-use crate::http::mistyped;
 use crate::staff::Caller;
 use crate::{Problem, Result};
 use futures::future::BoxFuture;
@@ -187,9 +186,10 @@ impl<T: Item> Wanted<T> {
 }
 
 fn unreadable(error: serde_path_to_error::Error<serde_json::Error>) -> Problem {
+    let (place, cause) = (error.path().to_string(), error.inner().to_string());
     match error.path().iter().next() {
-        Some(_) => mistyped(error.path(), error.inner()),
-        None => Problem::invalid(format!("{:.500}", error.inner().to_string())),
+        Some(_) => Problem::invalid(format!("{place:.200}: {cause:.1000}")),
+        None => Problem::invalid(format!("{cause:.1000}")),
     }
 }
 

@@ -5,10 +5,10 @@ use super::files::Request;
 use super::names::Names;
 use super::section::{Given, Section};
 use super::sections::SECTIONS;
-use crate::Result;
 use crate::public_api::call::Call;
 use crate::public_api::values::{choices, outputs};
 use crate::staff::Caller;
+use crate::{Problem, Result};
 
 choices! {
     /// What happens to an item. `keep` is for one that only the workspace has, and `reorder` for a whole section.
@@ -75,7 +75,13 @@ pub(super) async fn make(caller: &Caller, request: &Request) -> Result<Plan> {
     let mut comparisons = Vec::new();
     for section in SECTIONS {
         if let Some(given) = request.given(section) {
-            caller.require(section.right)?;
+            if !caller.has(section.right) {
+                let (key, right) = (section.key, section.right.word());
+                let remedy = "leave it out, or use a key with that right";
+                return Err(Problem::forbidden(format!(
+                    "the section '{key}' needs the right '{right}': {remedy}"
+                )));
+            }
             comparisons.push((section.compare)(caller, &present, given).await?);
         }
     }

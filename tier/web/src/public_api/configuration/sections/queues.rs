@@ -7,7 +7,7 @@ use crate::Result;
 use crate::cluster::directory;
 use crate::people::PeopleEditor;
 use crate::staff::Caller;
-use proto::v1::{self, rule::Then};
+use proto::v1::{self, hours::Closing, rule::Then};
 use serde::{Deserialize, Serialize};
 use serde_json::json;
 
@@ -71,6 +71,13 @@ impl Item for Queue {
     fn normalised(mut self) -> Result<Self> {
         self.settings.name = self.settings.name.trim().to_owned();
         self.policy = self.policy.filter(|policy| *policy != v1::Policy::default());
+        // The cluster fills in these two defaults, which a plan would otherwise show as changes.
+        if let Some(hours) = self.hours.as_mut().filter(|hours| hours.closing() == Closing::Unspecified) {
+            hours.set_closing(Closing::Hold);
+        }
+        if self.settings.pick() == v1::PickPolicy::Unspecified {
+            self.settings.set_pick(v1::PickPolicy::LongestIdle);
+        }
         Ok(self)
     }
 
