@@ -52,7 +52,8 @@ export const staff = {
     one: "{count} matching conversation has not been reviewed. The sample will have {drawn}.",
     other: "{count} matching conversations have not been reviewed. The sample will have {drawn}.",
   },
-  sample_empty: "No conversation is left to review here. Choose a longer period or fewer filters.",
+  sample_empty:
+    "Nothing is left for this reviewer, who cannot review their own work or other teams'. Choose a longer period, fewer filters or another reviewer.",
   sample_drawn: {
     one: "{count} review was created, with the seed {seed}.",
     other: "{count} reviews were created, with the seed {seed}.",

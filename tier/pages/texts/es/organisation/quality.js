@@ -54,7 +54,8 @@ export const staff = {
     one: "Hay {count} conversación sin evaluar que coincide. La muestra tendrá {drawn}.",
     other: "Hay {count} conversaciones sin evaluar que coinciden. La muestra tendrá {drawn}.",
   },
-  sample_empty: "No queda ninguna conversación por evaluar. Elige un periodo más largo o menos filtros.",
+  sample_empty:
+    "No queda nada para este revisor, que no puede evaluar su propio trabajo ni el de otros equipos. Elige un periodo más largo, menos filtros u otro revisor.",
   sample_drawn: {
     one: "Se creó {count} evaluación, con la semilla {seed}.",
     other: "Se crearon {count} evaluaciones, con la semilla {seed}.",
