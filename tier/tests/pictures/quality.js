@@ -9,9 +9,11 @@ const DOMAIN = "dom_1";
 /** The session of the example's administrator, while a picture is taken as another user. */
 let ownCookies = [];
 
+const sessionCookies = async (page) => (await page.context().cookies()).filter(({ name }) => name === "centralita");
+
 /** The example company, with the API of the user who is signed in on the page. */
 async function exampleOf(page) {
-  const [{ name, value }] = await page.context().cookies();
+  const [{ name, value }] = await sessionCookies(page);
   const account = { web: new URL(page.url()).origin, cookie: `${name}=${value}` };
   return withOrganisation(account, { account, admin: user(account, DOMAIN), domain: DOMAIN });
 }
@@ -25,7 +27,7 @@ async function signInAsReviewedAgent(page) {
   const person = await admin.call("people/get", { id });
   await admin.call("people/save", { user: person.user, desk: person.desk, password: PASSWORD });
   const cookie = await signIn(account.web, "password", { email: person.user.email, password: PASSWORD });
-  ownCookies = await page.context().cookies();
+  ownCookies = await sessionCookies(page);
   await page.context().addCookies([{ ...ownCookies[0], value: cookie.split("=")[1] }]);
 }
 
@@ -65,7 +67,7 @@ export const QUALITY = {
     path: "/quality",
     async steps(page) {
       await press(page, "Draw a sample");
-      await see(page.getByRole("dialog"), /been reviewed|left to review/);
+      await see(page.getByRole("dialog"), /been reviewed|Nothing is left/);
     },
   },
   "quality-review": {
