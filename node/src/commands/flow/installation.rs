@@ -20,8 +20,8 @@ pub(super) struct Target {
     #[arg(long)]
     email: Option<String>,
     /// With --email: the domain's id, as in the pages' addresses; by default the first.
-    #[arg(long, requires = "email")]
-    domain: Option<String>,
+    #[arg(long, requires = "email", default_value = "", hide_default_value = true)]
+    domain: String,
 }
 
 pub(super) enum Installation {
@@ -48,9 +48,7 @@ impl Installation {
         work: impl AsyncFnOnce(&Self) -> Result<(), Failure>,
     ) -> Result<(), Failure> {
         let installation = match email {
-            Some(email) => {
-                Self::WithPassword(Session::sign_in(url, email, domain.as_deref().unwrap_or("")).await?)
-            }
+            Some(email) => Self::WithPassword(Session::sign_in(url, email, domain).await?),
             None => Self::WithKey(ApiClient::new(url)?),
         };
         let outcome = work(&installation).await;

@@ -108,7 +108,8 @@ impl Item for Touchpoint {
     }
 
     fn normalised(mut self) -> Result<Self> {
-        if self.routing.channel() == v1::Channel::Unspecified || self.routing.address.trim().is_empty() {
+        let lacks_channel = self.routing.channel == 0;
+        if lacks_channel || self.routing.address.trim().is_empty() {
             return Err(Problem::invalid("it needs its address and its channel, such as CHANNEL_CHAT"));
         }
         if self.routing.mode.is_none() {
