@@ -47,7 +47,7 @@ async function review(centre, id, desk, course, random) {
 /** Gives some visits their `reviews`. */
 export async function reviewSome(centre, visits, random) {
   const scorecard = (await centre.call("quality/scorecards/save", { scorecard: SCORECARD })).id;
-  const ended = visits.filter((visit) => visit.view.summary.ended_at);
+  const ended = visits.filter((visit) => visit.view.summary.ended_at && !visit.isErased);
   const pairs = ended.flatMap((visit) => {
     const agents = new Set(visit.events("assigned").map(({ agent }) => agent));
     return [...agents].map((agent) => ({ visit, agent }));

@@ -56,6 +56,7 @@ export const SCENARIOS = {
     await visit.finish();
     await visit.rate(visit.random.between(1, 2));
     await visit.keepView();
+    visit.isErased = true;
     await visit.centre.call("contacts/erase", { id: visit.contact }).catch(unlessRepeated);
   },
   async withFile(visit) {
