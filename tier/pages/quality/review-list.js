@@ -1,5 +1,6 @@
 // A list of reviews. Its filters are in the URL, so a link or a reload keeps them.
 
+import { searchable } from "../admin/components/searchable-choices.js";
 import { h } from "../lib/dom.js";
 import { field, fields } from "../lib/form.js";
 import { choices, dateTime, t, word } from "../lib/text.js";
@@ -29,7 +30,7 @@ async function filterBar(onchange) {
     [
       field("review_state", { name: "state", ...anyOf(choices("review_state", STATES)) }),
       field("agent_team", { name: "team", ...anyOf(sortedChoices(teams)), when: () => teams.length > 1 }),
-      field("agent", anyOf(agents)),
+      searchable(field("agent", anyOf(agents))),
       field("queue", anyOf(named(directory.queues))),
       field("scorecard", anyOf(named(scorecards))),
     ],

@@ -2,9 +2,10 @@
 
 import "./assets.js";
 import { h, patch } from "../lib/dom.js";
-import { number, t, word } from "../lib/text.js";
+import { t, word } from "../lib/text.js";
 import { button } from "../lib/ui.js";
 import { adminLink } from "../shell/admin-link.js";
+import { countBadge } from "../shell/labels.js";
 import { has, hasAny } from "../shell/rights.js";
 import { directory, url } from "../shell/session.js";
 import { showComparison } from "./calibration/comparison.js";
@@ -60,7 +61,7 @@ const tabLinks = (tabs, current, counts) =>
       "a",
       { href: url(`/quality/${tab.name}`), "aria-current": tab === current ? "page" : null },
       word("quality_tab", tab.name),
-      waitingIn(tab, counts) > 0 && [" ", h("b", "count", number(waitingIn(tab, counts)))],
+      waitingIn(tab, counts) > 0 && [" ", countBadge(waitingIn(tab, counts))],
     ),
   );
 

@@ -11,6 +11,11 @@ export { priority } from "./priority-icon.js";
 
 export const CHANNELS = ["chat", "digital_connect", "voice", "sms", "email", "whatsapp", "messenger"];
 const DEFAULT_REASONS = ["break", "lunch", "meeting", "away"];
+/** The server stops counting beyond this. */
+const COUNT_MAX = 999;
+
+/** The number of things that wait behind a link. @param {number} count */
+export const countBadge = (count) => h("b", "count", count > COUNT_MAX ? `${COUNT_MAX}+` : count);
 
 /** @typedef {{name: string, unverified_name?: string, visitor: number}} Named */
 

@@ -10,7 +10,7 @@ import { attempt, button, empty, explain, iconButton, once } from "../lib/ui.js"
 import { arrivals } from "./alerts.js";
 import { notices } from "./failure-banners.js";
 import { helpUrl } from "./help.js";
-import { avatar, presenceSelect } from "./labels.js";
+import { avatar, countBadge, presenceSelect } from "./labels.js";
 import { offers } from "./offers.js";
 import { reloadWhenOutdated } from "./reload-on-upgrade.js";
 import { has, hasAny, readsContacts, readsConversations } from "./rights.js";
@@ -177,7 +177,7 @@ function showFrame() {
       icon(sign),
       h("span", "name", t(title)),
       name === "desk" && count > 0 && h("b", "count", count),
-      name === "quality" && waitingReviews.count > 0 && h("b", "count", waitingReviews.count),
+      name === "quality" && waitingReviews.count > 0 && countBadge(waitingReviews.count),
     );
   patch(
     top,

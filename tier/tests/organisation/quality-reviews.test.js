@@ -224,6 +224,19 @@ describe("quality reviews", () => {
     assert.deepEqual([scorecard.version, scorecard.name, review.score, review.is_passed], [1, "Chats", 63, true]);
   });
 
+  it("a scorecard has at most 200 versions", async () => {
+    const { id } = await firm.addScorecard();
+    runSql(account.server, `UPDATE scorecard SET version = 199 WHERE id = '${id}'`);
+    runSql(account.server, `UPDATE scorecard_version SET version = 199 WHERE scorecard = '${id}'`);
+    async function useAndChange(pass_mark) {
+      await firm.addReview(lena, await firm.served(ana), { scorecard: id });
+      const current = (await admin.call("quality/scorecards")).find((one) => one.id === id);
+      return saveScorecard({ ...current, pass_mark });
+    }
+    assert.equal((await useAndChange(60)).version, 200);
+    await assert.rejects(useAndChange(70), { code: "too_many" });
+  });
+
   it("scorecards are checked and limited", async () => {
     const { admin: other } = await company(account);
     const save = (parts) =>
@@ -305,6 +318,23 @@ describe("quality reviews", () => {
     await firm.addReview(lena, conversation);
     await admin.call("quality/calibrations/delete", { id });
     await assert.rejects(get(lena, ofLena), NOT_FOUND);
+  });
+
+  it("a workspace has at most 100 open calibrations", async () => {
+    const conversation = (await firm.served(ana)).id;
+    const request = { conversation, scorecard: firm.scorecard.id, reviewers: [lena.id, sam.id] };
+    const create = () => admin.call("quality/calibrations/create", request);
+    const { id } = await create();
+    const unchanged = "domain, conversation, agent, queue, scorecard, version, created_by, created_at";
+    runSql(
+      account.server,
+      `WITH RECURSIVE copies (n) AS (SELECT 1 UNION ALL SELECT n + 1 FROM copies WHERE n < 99)
+      INSERT INTO calibration (id, ${unchanged})
+      SELECT 'copy' || n, ${unchanged} FROM calibration, copies WHERE id = '${id}'`,
+    );
+    await assert.rejects(create(), { code: "too_many" });
+    await admin.call("quality/calibrations/close", { id });
+    await create();
   });
 });
 
