@@ -157,6 +157,7 @@ describe("a plan", () => {
     const { config, files } = await configured();
     const before = textsIn(await config.export());
     const [orders] = files["connections.json"];
+    const inDays = { allowance: { counts: "working_days", days: 2 } };
     const wrongGreeting = { ...greeting, steps: [{ ...greeting.steps[0], text: "Hi" }, greeting.steps[1]] };
     for (const [wrong, expected, flags = [], env = {}] of [
       [{ "flows/a.json": menu, "flows/b.json": wrongGreeting }, /^problem: flows 'Menu': case 'Hi': .*Olá/m],
@@ -168,6 +169,8 @@ describe("a plan", () => {
       [{ "queues.json": [{ name: "A", hours: { schedule: "Night" } }] }, /no schedule of opening hours 'Night'/],
       [{ "queues.json": [{ name: "A" }, { name: "A " }] }, /queues 'A': it is listed twice/],
       [{ "queues.json": [{}] }, /queues: item 1 needs its name/],
+      [{ "sla_policies.json": [{ name: "A" }] }, /^problem: sla_policies 'A': the policy has no target/m],
+      [{ "sla_policies.json": [{ name: "A", resolution: inDays }] }, /^problem: .* need a schedule/m],
       [{ "settings.json": { retension_days: 30 } }, /settings: retension_days: there is no such setting/],
       [{ "settings.json": { tags: "vip" } }, /settings: tags: invalid type/],
       [{ "queues.json": [QUEUES[0]] }, /queues 'Billing': there is no queue 'Support'/, ["--delete"]],
@@ -224,6 +227,17 @@ describe("an apply", () => {
     assert.equal((await admin.call("flows"))[0].name, "Idea");
   });
 
+  it("names the queue whose waiting rule keeps another from being deleted", async () => {
+    const workspace = await emptyWorkspace(account);
+    const overflowing = (name, add_queue) => ({ name, policy: { rules: [{ after_ms: 60_000, add_queue }] } });
+    await workspace.config.apply({ "queues.json": [overflowing("A", "B"), overflowing("B", "A")] });
+    const { said } = await workspace.config.run(["config", "apply", folderOf({ "queues.json": [] }), "--delete"]);
+    assert.match(said, /queues 'B': in use: the policy of 'A' names it/);
+    await workspace.config.apply({ "queues.json": [{ name: "A", policy: null }] });
+    await workspace.config.apply({ "queues.json": [] }, ["--delete"]);
+    assert.deepEqual(await queueNames(workspace), []);
+  });
+
   it("that the cluster refuses half way is finished by the next", async () => {
     const workspace = await emptyWorkspace(account);
     const queues = (simultaneous_offers) => [QUEUES[0], { name: "Sales", simultaneous_offers }, QUEUES[1]];
@@ -243,6 +257,18 @@ describe("an apply", () => {
     assert.match((await first).said, /run this again to make the rest/);
     assert.ok((await queueNames(workspace)).length < manyNames.length);
     await workspace.config.apply(many);
+    assert.deepEqual(await queueNames(workspace), manyNames);
+  });
+
+  it("whose server wakes from a freeze stops, and repeats nothing that the next has done", async () => {
+    const workspace = await emptyWorkspace(account);
+    const frozen = await account.cluster.tier();
+    const first = commandWith(frozen.web, workspace.api.secret).run(["config", "apply", folderOf(many)]);
+    await until(async () => (await queueNames(workspace)).length);
+    frozen.child.kill("SIGSTOP");
+    await workspace.config.apply(many).finally(() => frozen.child.kill("SIGCONT"));
+    assert.notEqual((await first).status, 0);
+    await frozen.stop();
     assert.deepEqual(await queueNames(workspace), manyNames);
   });
 

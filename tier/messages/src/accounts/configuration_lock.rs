@@ -1,9 +1,10 @@
 //! Lets one apply at a time change a domain's configuration. Two at once could both create the same queue.
 
 use crate::{Error, Result, Store, Write, new_id};
+use std::time::Duration;
 
 /// The time after which the lock of a silent holder is free. One change takes at most a few calls of the cluster.
-const EXPIRY_MS: i64 = 15_000;
+pub const EXPIRY: Duration = Duration::from_secs(15);
 
 /// A row of the table `mark`, with the time of its last renewal and its holder.
 pub struct Lock {
@@ -18,7 +19,7 @@ impl Lock {
         let tx = store.begin().await?;
         tx.exclusively(&lock.name).await?;
         let held = "SELECT name FROM mark WHERE name = $1 AND made_at > $2";
-        if tx.any(held, args![lock.name, tx.now() - EXPIRY_MS]).await? {
+        if tx.any(held, args![lock.name, tx.now() - EXPIRY.as_millis() as i64]).await? {
             return Ok(None);
         }
         let row = values![name = lock.name, made_at = tx.now(), detail = lock.holder];

@@ -77,7 +77,10 @@ pub async fn save(tx: &mut Tx, domain: &str, mut policy: Policy) -> Result<Strin
         return Err(Error::Unknown("SLA policy"));
     }
     policy.name = limits::required("name", &policy.name)?;
-    check_targets(tx, domain, &policy).await?;
+    check_targets(&policy)?;
+    if needs_schedule(&policy) && schedule(tx, domain, &policy.schedule).await?.is_none() {
+        return Err(no_schedule());
+    }
     check_conditions(tx, domain, &mut policy).await?;
     let row = values![id = policy.id, domain, content = Json(&policy)].computed(
         "position",
@@ -112,7 +115,16 @@ async fn lock(tx: &Tx, domain: &str) -> Result<Vec<Policy>> {
     list(tx, domain).await
 }
 
-async fn check_targets(db: &Db, domain: &str, policy: &Policy) -> Result {
+fn needs_schedule(policy: &Policy) -> bool {
+    policy.targets().any(|target| !matches!(target.allowance, Allowance::CalendarTime { .. }))
+}
+
+fn no_schedule() -> Error {
+    Error::invalid(wording!("sla_no_schedule", "opening hours and working days need a schedule: choose one"))
+}
+
+/// Validates a policy's targets, except for whether its schedule exists.
+pub fn check_targets(policy: &Policy) -> Result {
     if policy.targets().next().is_none() {
         return Err(Error::invalid(wording!(
             "sla_no_target",
@@ -143,13 +155,9 @@ async fn check_targets(db: &Db, domain: &str, policy: &Policy) -> Result {
         if target.pauses_in.len() > 2 || !target.pauses_in.iter().all(|state| state.is_paused()) {
             return Err(Error::invalid("a clock can pause only in the states pending and on_hold"));
         }
-        let needs_schedule = !matches!(target.allowance, Allowance::CalendarTime { .. });
-        if needs_schedule && schedule(db, domain, &policy.schedule).await?.is_none() {
-            return Err(Error::invalid(wording!(
-                "sla_no_schedule",
-                "opening hours and working days need a schedule: choose one"
-            )));
-        }
+    }
+    if needs_schedule(policy) && policy.schedule.is_empty() {
+        return Err(no_schedule());
     }
     limits::length("name", &policy.schedule, limits::NAME_MAX)
 }

@@ -13,11 +13,12 @@ use crate::staff::Caller;
 use crate::staff::settings::audit;
 use crate::{Problem, Result};
 use futures::future::BoxFuture;
-use messages::accounts::configuration_lock::Lock;
+use messages::accounts::configuration_lock::{self, Lock};
 use messages::cases::policies;
 use messages::self_service::flows as stored_flows;
 use std::collections::BTreeSet;
-use std::time::Duration;
+use std::task::Poll;
+use std::time::{Duration, Instant};
 
 const LOCK_RETRY: Duration = Duration::from_secs(2);
 const STORE_POLL: Duration = Duration::from_millis(50);
@@ -89,7 +90,7 @@ impl Run<'_> {
             for section in SECTIONS.iter().rev() {
                 let Some(given) = request.given(section) else { continue };
                 let comparison = (section.compare)(self.caller, &names, given).await?;
-                refusal = refusal.or(comparison.delete(self).await?);
+                refusal = refusal.or(comparison.delete(self, &names).await?);
             }
             match refusal {
                 None => return Ok(()),
@@ -105,15 +106,18 @@ impl Run<'_> {
         action: &str,
         section: &'static str,
         name: &str,
+        names: &Names,
         work: BoxFuture<'_, Result>,
     ) -> Result {
         let Caller { user, domain, .. } = self.caller;
+        let work = until_expiry(Instant::now() + configuration_lock::EXPIRY, work);
         self.lock.renew(self.caller.store()).await?;
         let subject = format!("{}, {section}, {name:.200}", domain.id);
         let outcome =
             audit::record(self.caller.store(), user, action, subject.trim_end_matches(", "), work).await;
         if let Err(problem) = outcome.map_err(unknown_reference) {
-            let cause = Finding { section, name: name.to_owned(), message: problem.to_string() };
+            let cause =
+                Finding { section, name: name.to_owned(), message: names.replace_ids(&problem.to_string()) };
             let message =
                 format!("{cause}. The changes before it stay, and the next apply continues from here");
             return Err(Problem::new(problem.code, &problem.reason, message));
@@ -152,5 +156,37 @@ impl Run<'_> {
             }
         }
         Ok(true)
+    }
+}
+
+/// Takes no further step of a change once the lock may have expired. An instance that wakes from a freeze would otherwise
+/// repeat what another apply has done since. A timer is not enough, as it may fire only after that step.
+async fn until_expiry(expiry: Instant, mut work: BoxFuture<'_, Result>) -> Result {
+    std::future::poll_fn(|context| {
+        if Instant::now() < expiry {
+            work.as_mut().poll(context)
+        } else {
+            Poll::Ready(Err(Problem::unavailable("this change took too long, and may not have been made")))
+        }
+    })
+    .await
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[tokio::test]
+    async fn a_change_stops_at_its_next_step_after_the_lock_expires() {
+        let expiry = Instant::now() + Duration::from_millis(20);
+        let mut has_gone_on = false;
+        let work = async {
+            std::thread::sleep(expiry.saturating_duration_since(Instant::now()));
+            tokio::task::yield_now().await;
+            has_gone_on = true;
+            Ok(())
+        };
+        let problem = until_expiry(expiry, Box::pin(work)).await.unwrap_err();
+        assert!(problem.is_transient() && !has_gone_on);
     }
 }

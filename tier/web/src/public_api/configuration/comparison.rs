@@ -35,7 +35,8 @@ pub(super) trait Comparison: Send + Sync {
     fn save<'a>(&'a self, run: &'a mut Run<'_>, names: &'a Names, pass: Pass) -> BoxFuture<'a, Result>;
 
     /// Tries to delete each item that is to go, and returns the last refusal.
-    fn delete<'a>(&'a self, run: &'a mut Run<'_>) -> BoxFuture<'a, Result<Option<Problem>>>;
+    fn delete<'a>(&'a self, run: &'a mut Run<'_>, names: &'a Names)
+    -> BoxFuture<'a, Result<Option<Problem>>>;
 }
 
 /// The workspace's items by their names, in the form and the order of an export.
@@ -181,7 +182,7 @@ impl<T: Item> Wanted<T> {
         let credentials = self.credentials.clone();
         let saving = Saving { caller: run.caller, former, changed_fields: &changed_fields, credentials };
         let save = async move { with_ids(item, names)?.save(saving).await };
-        run.change("configuration/save", T::SECTION, &self.name, Box::pin(save)).await
+        run.change("configuration/save", T::SECTION, &self.name, names, Box::pin(save)).await
     }
 }
 
@@ -293,19 +294,23 @@ impl<T: Item> Comparison for Compared<T> {
                 let listed = self.wanted.iter().filter_map(|wanted| wanted.former.as_ref());
                 let all = listed.chain(self.others.iter().map(|(_, other)| other));
                 let ids: Vec<String> = all.map(|stored| stored.id.clone()).collect();
-                run.change("configuration/save", T::SECTION, "", Box::pin(T::reorder(run.caller, ids)))
-                    .await?;
+                let reorder = Box::pin(T::reorder(run.caller, ids));
+                run.change("configuration/save", T::SECTION, "", names, reorder).await?;
             }
             Ok(())
         })
     }
 
-    fn delete<'a>(&'a self, run: &'a mut Run<'_>) -> BoxFuture<'a, Result<Option<Problem>>> {
+    fn delete<'a>(
+        &'a self,
+        run: &'a mut Run<'_>,
+        names: &'a Names,
+    ) -> BoxFuture<'a, Result<Option<Problem>>> {
         Box::pin(async move {
             let mut refusal = None;
             for (name, other) in if self.deletes_others { &self.others[..] } else { &[] } {
                 let delete = Box::pin(T::delete(run.caller, other.id.clone()));
-                match run.change("configuration/delete", T::SECTION, name, delete).await {
+                match run.change("configuration/delete", T::SECTION, name, names, delete).await {
                     Err(problem) if problem.is_transient() => return Err(problem),
                     outcome => refusal = outcome.err().or(refusal),
                 }

@@ -182,6 +182,20 @@ impl Names {
         self.things.get(&key).or_else(|| self.deleted.get(&key))
     }
 
+    /// Puts names in place of the ids in a message of the cluster, since files have no ids.
+    pub(super) fn replace_ids(&self, message: &str) -> String {
+        let is_separator = |letter: char| !letter.is_ascii_alphanumeric() && letter != '_';
+        let with_name = |part: &str| {
+            let word = part.trim_end_matches(is_separator);
+            let kinds = [Kind::Queue, Kind::Touchpoint, Kind::Person];
+            match kinds.into_iter().find_map(|kind| self.name(kind, word)) {
+                Some(name) => part.replacen(word, &format!("'{name}'"), 1),
+                None => part.to_owned(),
+            }
+        };
+        message.split_inclusive(is_separator).map(with_name).collect()
+    }
+
     /// The id of the one thing with a name, or the reason why there is none.
     pub(super) fn id(&self, kind: Kind, name: &str) -> std::result::Result<&String, String> {
         let with_name = |kind| self.of_kind(kind).filter(|(_, own)| *own == name.trim()).map(|(id, _)| id);

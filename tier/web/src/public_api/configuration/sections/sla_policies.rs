@@ -37,6 +37,22 @@ impl From<Policy> for SlaPolicy {
     }
 }
 
+impl From<SlaPolicy> for Policy {
+    fn from(policy: SlaPolicy) -> Self {
+        Self {
+            id: String::new(),
+            name: policy.name,
+            applies_to: policy.applies_to,
+            schedule: policy.schedule,
+            first_reply: policy.first_reply,
+            next_reply: policy.next_reply,
+            resolution: policy.resolution,
+            warning_percent: policy.warning_percent,
+            warning_priority: policy.warning_priority,
+        }
+    }
+}
+
 impl Default for SlaPolicy {
     fn default() -> Self {
         Policy::default().into()
@@ -72,6 +88,7 @@ impl Item for SlaPolicy {
     fn normalised(mut self) -> Result<Self> {
         self.applies_to.channels.sort_unstable();
         self.applies_to.channels.dedup();
+        policies::check_targets(&self.clone().into())?;
         Ok(self)
     }
 
@@ -91,17 +108,7 @@ impl Item for SlaPolicy {
         for company in &mut self.applies_to.companies {
             *company = company_id(caller, company).await?;
         }
-        let policy = Policy {
-            id: saving.id(),
-            name: self.name,
-            applies_to: self.applies_to,
-            schedule: self.schedule,
-            first_reply: self.first_reply,
-            next_reply: self.next_reply,
-            resolution: self.resolution,
-            warning_percent: self.warning_percent,
-            warning_priority: self.warning_priority,
-        };
+        let policy = Policy { id: saving.id(), ..self.into() };
         let mut tx = caller.store().begin().await?;
         policies::save(&mut tx, &caller.domain.id, policy).await?;
         Ok(tx.commit().await?)

@@ -108,7 +108,7 @@ impl Item for Touchpoint {
     }
 
     fn normalised(mut self) -> Result<Self> {
-        let lacks_channel = self.routing.channel == 0;
+        let lacks_channel = self.routing.channel() == v1::Channel::default();
         if lacks_channel || self.routing.address.trim().is_empty() {
             return Err(Problem::invalid("it needs its address and its channel, such as CHANNEL_CHAT"));
         }
