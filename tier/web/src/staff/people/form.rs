@@ -118,8 +118,9 @@ fn merge_desk(stored: &mut Desk, shown: &Desk, submitted: &Desk) {
 /// The empty list stands for all queues, so a merge must not produce it by accident.
 fn merge_supervised_queues(stored: &mut Vec<String>, shown: &[String], submitted: &[String]) {
     let is_changed = shown.len() != submitted.len() || shown.iter().any(|id| !submitted.contains(id));
+    let had_all = stored.is_empty();
     merge_list(stored, shown, submitted);
-    if is_changed && (stored.is_empty() || submitted.is_empty()) {
+    if is_changed && (had_all || stored.is_empty() || submitted.is_empty()) {
         *stored = submitted.to_vec();
     }
 }
@@ -137,6 +138,27 @@ pub(crate) fn merge_list<T: PartialEq + Clone>(stored: &mut Vec<T>, shown: &[T],
     for item in submitted {
         if !shown.contains(item) && !stored.contains(item) {
             stored.push(item.clone());
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn supervised_queues_are_merged_although_none_means_all() {
+        let queues = |letters: &str| letters.chars().map(String::from).collect::<Vec<_>>();
+        for (stored, shown, submitted, expected) in [
+            ("ac", "a", "ab", "acb"),
+            ("", "a", "ab", "ab"),
+            ("", "a", "a", ""),
+            ("a", "ab", "b", "b"),
+            ("ac", "a", "", ""),
+        ] {
+            let mut merged = queues(stored);
+            merge_supervised_queues(&mut merged, &queues(shown), &queues(submitted));
+            assert_eq!(merged, queues(expected), "{stored}, {shown}, {submitted}");
         }
     }
 }
