@@ -218,13 +218,56 @@ describe("an apply", () => {
     const lists = Object.keys(files).filter((name) => Array.isArray(files[name]));
     const none = Object.fromEntries([...lists, "flows.json", "bots.json"].map((name) => [name, []]));
     assert.match(await config.apply(none), NOTHING);
-    await config.apply(none, ["--delete"]);
+    assert.doesNotMatch(await config.apply(none, ["--delete"]), /^- (fields|roles)/m);
     const left = Object.entries(textsIn(await config.export())).filter(([, text]) => text !== "[]\n");
     assert.deepEqual(
       left.map(([name]) => name),
       ["fields.json", "roles.json", "routing.json", "settings.json"],
     );
     assert.equal((await admin.call("flows"))[0].name, "Idea");
+  });
+
+  it("gives the default to a field that is null, and to a mailbox without file types", async () => {
+    const { config } = await emptyWorkspace(account);
+    const { hostname: host, port } = new URL(`http://${await freeAddress()}`);
+    const settings = {
+      address: "help@shop.test",
+      imap_host: host,
+      imap_port: Number(port),
+      smtp_host: host,
+      smtp_port: Number(port),
+    };
+    const secrets = { password: "CENTRALITA_SECRET_SMS" };
+    const mailbox = { address: "Help", channel: "CHANNEL_EMAIL", simplified: { queues: ["A"] }, settings, secrets };
+    const files = { "queues.json": [{ name: "A", wrap_up_max_ms: null }], "touchpoints.json": [mailbox] };
+    await config.apply(files, [], SECRETS);
+    const exported = textsIn(await config.export());
+    assert.equal(JSON.parse(exported["queues.json"])[0].wrap_up_max_ms, 120_000);
+    assert.ok(JSON.parse(exported["touchpoints.json"])[0].settings.file_types.includes("pdf"));
+    assert.match((await config.plan(files)).said, NOTHING);
+  });
+
+  it("follows a queue that was deleted or renamed on the screen", async () => {
+    const { config, admin } = await emptyWorkspace(account);
+    const first_reply = { allowance: { counts: "calendar_time", ms: 60_000 } };
+    const files = {
+      "queues.json": QUEUES,
+      "sla_policies.json": [{ name: "Gold", applies_to: { queues: ["Billing"] }, first_reply }],
+      "flows/welcome.json": { ...greeting, fallback_queue: "Support" },
+    };
+    const queue = async (name) =>
+      (await admin.call("Admin/ListQueues")).queues.find((one) => one.settings.name === name).id;
+    await config.apply(files);
+    await admin.call("Admin/DeleteQueue", { id: await queue("Billing") });
+    await config.apply(files);
+    assert.deepEqual((await admin.call("sla-policies")).policies[0].applies_to.queues, [await queue("Billing")]);
+
+    await admin.call("Admin/ChangeQueue", {
+      queue: await queue("Support"),
+      settings: { name: "Help" },
+      mask: ["name"],
+    });
+    assert.match(await config.succeed(["config", "plan", await config.export()]), NOTHING);
   });
 
   it("names the queue whose waiting rule keeps another from being deleted", async () => {

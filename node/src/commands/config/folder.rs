@@ -4,7 +4,7 @@ use crate::commands::text_file;
 use crate::failure::{Failure, Kind};
 use serde::{Serialize, Serializer};
 use serde_json::{Map, Value};
-use std::collections::BTreeSet;
+use std::collections::BTreeMap;
 use std::fmt::Display;
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -98,20 +98,20 @@ pub(super) fn write(folder: &Path, sections: &Sections) -> Result<(), Failure> {
 
 fn write_items(folder: &Path, items: &[Value]) -> Result<(), Failure> {
     fs::create_dir_all(folder).map_err(|error| refuse(folder, error))?;
-    let mut written = BTreeSet::new();
+    let mut files = BTreeMap::new();
     for item in items {
         let stem = file_name(item["name"].as_str().unwrap_or_default());
         let numbered = (2..).map(|number| format!("{stem}-{number}"));
         let mut paths =
             std::iter::once(stem.clone()).chain(numbered).map(|name| folder.join(format!("{name}.json")));
-        let path = paths.find(|path| !written.contains(path)).expect("numbers do not run out");
-        write_json(&path, item)?;
-        written.insert(path);
+        let path = paths.find(|path| !files.contains_key(path)).expect("numbers do not run out");
+        files.insert(path, item);
     }
-    for stale in json_files(folder)?.iter().filter(|file| !written.contains(*file)) {
+    // This comes first, because `Menu.json` and `menu.json` are one file on macOS and Windows.
+    for stale in json_files(folder)?.iter().filter(|file| !files.contains_key(*file)) {
         fs::remove_file(stale).map_err(|error| refuse(stale, error))?;
     }
-    Ok(())
+    files.iter().try_for_each(|(path, item)| write_json(path, item))
 }
 
 /// A name that every file system takes and keeps as it is, and that cannot lead out of its folder.

@@ -8,7 +8,7 @@ mod versions;
 
 pub use drafts::{Draft, Listed, delete, get, list, save};
 pub use names::{Binding, Names, find, of_kind, service_of, service_with};
-pub use programs::{ADDRESSES, Compiled, compile};
+pub use programs::{ADDRESSES, Compiled, compile, published_bindings};
 pub(crate) use programs::{VersionSet, load};
 pub use uses::check_unused;
 pub(crate) use uses::{Bound, bound};

@@ -58,6 +58,11 @@ async fn published(db: &Db, flow: &str) -> Result<Option<Published>> {
     db.cached().one(sql, args![flow]).await
 }
 
+/// The things that a flow's names stood for when it was published.
+pub async fn published_bindings(db: &Db, flow: &str) -> Result<Vec<Binding>> {
+    Ok(published(db, flow).await?.map(|version| version.bindings.0).unwrap_or_default())
+}
+
 /// The published versions of the flows among some bindings, and of theirs in turn.
 async fn sub_versions(db: &Db, mut open: Vec<Binding>) -> Result<BTreeMap<String, String>> {
     let mut found = BTreeMap::new();

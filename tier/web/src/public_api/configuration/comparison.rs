@@ -118,9 +118,10 @@ impl<T: Item> Wanted<T> {
         let mut given = given.clone();
         given.remove(secrets::FIELD);
         let base = former.filter(|_| !T::IS_PROGRAM).map(|former| former.item.clone()).unwrap_or_default();
-        let merged = Value::Object(differences::merge(to_object(&base), &given, T::ALTERNATIVES));
+        let defaults = to_object(&T::default());
+        let merged = Value::Object(differences::merge(to_object(&base), &given, &defaults, T::ALTERNATIVES));
         let item: T = serde_path_to_error::deserialize(merged).map_err(unreadable)?;
-        let item = item.normalised()?;
+        let item = item.with_defaults(&given).normalised()?;
         let fields = Value::Object(to_object(&item));
         if let Some(field) = differences::unknown_field("", &Value::Object(given), &fields) {
             return Err(Problem::invalid(format!(

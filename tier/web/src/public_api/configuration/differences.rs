@@ -22,11 +22,14 @@ outputs! {
 }
 
 /// The stored fields with the given ones in their place. A field that is `null` returns to its default.
-pub(super) fn merge(mut stored: Object, given: &Object, alternatives: &[&str]) -> Object {
+pub(super) fn merge(mut stored: Object, given: &Object, defaults: &Object, alternatives: &[&str]) -> Object {
     if alternatives.iter().any(|field| given.get(*field).is_some_and(|value| !value.is_null())) {
         stored.retain(|field, _| !alternatives.contains(&field.as_str()));
     }
-    stored.extend(given.clone());
+    for (field, value) in given {
+        let default = defaults.get(field).filter(|_| value.is_null());
+        stored.insert(field.clone(), default.unwrap_or(value).clone());
+    }
     stored.retain(|_, value| !value.is_null());
     stored
 }
@@ -136,10 +139,12 @@ mod tests {
         for (given, expected) in [
             (json!({ "a": 3 }), json!({ "a": 3, "b": 2, "left": {} })),
             (json!({ "b": null, "right": null }), json!({ "a": 1, "left": {} })),
+            (json!({ "a": null }), json!({ "a": 9, "b": 2, "left": {} })),
             (json!({ "right": {} }), json!({ "a": 1, "b": 2, "right": {} })),
         ] {
-            let merged =
-                merge(stored.as_object().unwrap().clone(), given.as_object().unwrap(), &["left", "right"]);
+            let [stored, given, defaults] =
+                [&stored, &given, &json!({ "a": 9 })].map(|one| one.as_object().unwrap().clone());
+            let merged = merge(stored, &given, &defaults, &["left", "right"]);
             assert_eq!(Value::Object(merged), expected);
         }
     }

@@ -101,6 +101,11 @@ pub(super) trait Item: Clone + Default + Serialize + DeserializeOwned + Send + S
         Vec::new()
     }
 
+    /// Adds the defaults that depend on its other fields, where its file leaves them out.
+    fn with_defaults(self, _given: &Object) -> Self {
+        self
+    }
+
     /// Validates it by itself, and gives it the form in which it would be stored.
     fn normalised(self) -> Result<Self> {
         Ok(self)

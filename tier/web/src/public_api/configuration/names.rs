@@ -179,7 +179,9 @@ impl Names {
 
     pub(super) fn name(&self, kind: Kind, id: &str) -> Option<&String> {
         let key = (kind, id.to_owned());
-        self.things.get(&key).or_else(|| self.deleted.get(&key))
+        // A reference to a deleted queue must differ from one to its successor, so that an apply renews it.
+        let is_unused = |name: &&String| self.of_kind(kind).all(|(_, own)| own != *name);
+        self.things.get(&key).or_else(|| self.deleted.get(&key).filter(is_unused))
     }
 
     /// Puts names in place of the ids in a message of the cluster, since files have no ids.

@@ -9,10 +9,11 @@ use crate::{Problem, Result};
 use flows::check::{self, Reference};
 use flows::test_cases::Report;
 use flows::{Flow, Program};
-use messages::self_service::flows as stored;
+use messages::self_service::flows::{self as stored, Binding};
 
-/// The number of things that fit a flow's reference.
-fn count(names: &Names, Reference { kind, name, service }: &Reference) -> usize {
+/// The number of things that fit a flow's reference. One that is bound to it fits under any name.
+fn count(names: &Names, bound: &[Binding], Reference { kind, name, service }: &Reference) -> usize {
+    let binding = bound.iter().find(|binding| binding.kind == *kind && binding.name == *name);
     let kind = match kind {
         check::Kind::Queue => Kind::Queue,
         check::Kind::Agent => Kind::Agent,
@@ -23,13 +24,16 @@ fn count(names: &Names, Reference { kind, name, service }: &Reference) -> usize 
         check::Kind::Tag => Kind::Tag,
         check::Kind::Touchpoint => Kind::Touchpoint,
     };
+    if binding.is_some_and(|binding| names.of_kind(kind).any(|(id, _)| *id == binding.id)) {
+        return 1;
+    }
     let has_service = |id: &String| service.is_none() || names.services.get(id) == service.as_ref();
     names.of_kind(kind).filter(|(id, own)| *own == name && has_service(id)).count()
 }
 
-fn test(flow: &Flow, names: &Names) -> Review {
+fn test(flow: &Flow, names: &Names, bound: &[Binding]) -> Review {
     let program = Program::among(flow.clone(), |name| names.flows.get(name), stored::ADDRESSES);
-    let problems = check::problems(&program, &|reference| count(names, reference));
+    let problems = check::problems(&program, &|reference| count(names, bound, reference));
     let report = Report::of(&program);
     Review {
         problems: problems.iter().map(ToString::to_string).chain(report.failures()).collect(),
@@ -65,9 +69,14 @@ impl Item for Flow {
         names.flows.insert(self.name.clone(), self.clone());
     }
 
-    async fn review(&self, _: Option<&Stored<Self>>, caller: &Caller, names: &Names) -> Result<Review> {
-        let mut review = test(self, names);
+    async fn review(&self, former: Option<&Stored<Self>>, caller: &Caller, names: &Names) -> Result<Review> {
         let (store, domain) = (caller.store(), &caller.domain.id);
+        // An unchanged flow is not published again, so it keeps working with things that were renamed since.
+        let bound = match former.filter(|former| former.item == *self) {
+            Some(former) => stored::published_bindings(store, &former.id).await?,
+            None => Vec::new(),
+        };
+        let mut review = test(self, names, &bound);
         let all = stored::list(store, domain).await?;
         if let Some(listed) = all.into_iter().find(|listed| listed.name == self.name && listed.has_changes)
             && stored::content(store, domain, &listed.id, 0).await? != *self

@@ -1,6 +1,6 @@
 //! Touchpoints. The cluster has each one's routing, and the store has its connector.
 
-use super::super::item::{Item, Review, Saving, Stored};
+use super::super::item::{Item, Object, Review, Saving, Stored};
 use super::super::names::{Kind, Names};
 use super::super::{cluster_json, secrets};
 use super::queues;
@@ -105,6 +105,21 @@ impl Item for Touchpoint {
             references.extend(settings.routes.iter_mut().map(|route| queue(&mut route.queue)));
         }
         references
+    }
+
+    /// An empty list of file types allows all, so a file that has none gets the connector's list.
+    fn with_defaults(mut self, given: &Object) -> Self {
+        let lacks_file_types = match given.get("settings").filter(|settings| !settings.is_null()) {
+            Some(settings) => settings["file_types"].is_null(),
+            None => self.settings.is_none() && self.connector.is_some(),
+        };
+        let channel = directory::channel(self.routing.channel());
+        let connector = registry::of_channel(channel, self.connector.as_deref().unwrap_or_default());
+        if let Some(connector) = connector.filter(|_| lacks_file_types) {
+            let file_types = connector.file_types.iter().map(|ending| (*ending).to_owned());
+            self.settings.get_or_insert_default().file_types = file_types.collect();
+        }
+        self
     }
 
     fn normalised(mut self) -> Result<Self> {
