@@ -101,6 +101,7 @@ interface Calls {
   "quality/reviewers": { request: Nothing, answer: Array<NamedPerson> };
   "quality/agents": { request: ReviewedConversation, answer: Array<NamedPerson> };
   "quality/reviews/delete": { request: Id<string>, answer: Nothing };
+  "quality/reviews/delete-unfinished": { request: UnfinishedReviews, answer: Nothing };
   "quality/calibrations": { request: CalibrationsRequest, answer: CalibrationPage };
   "quality/calibrations/get": { request: Id<string>, answer: CalibrationDetail };
   "quality/samples/preview": { request: Sample, answer: DrawnSample };
@@ -5689,7 +5690,7 @@ notes: Array<string>, summary: string, comments: Array<ReviewComment>, };
 /**
  * The reviews that a list is taken from.
  */
-type ReviewList = "all" | "assigned" | "own";
+type ReviewList = "all" | "assigned" | "own" | "appeals";
 
 type ReviewMessages = { messages: Array<Message>, has_more: boolean, };
 
@@ -7675,6 +7676,8 @@ type Unattached = {
  * The other contact that has it.
  */
 holder: Contact | null, kind: AddressKind, normal: string, typed: string, };
+
+type UnfinishedReviews = { reviewer: string, };
 
 type UpdateCase = { id: CaseId, update: CaseUpdate, };
 

@@ -35,7 +35,7 @@ const TABS = [
     name: "appeals",
     isAllowed: () => has("quality.decide_appeals"),
     count: "appeals",
-    filter: { list: "all", state: "appealed" },
+    filter: { list: "appeals" },
   },
   {
     name: "all",

@@ -155,6 +155,8 @@ describe("quality reviews", () => {
     // She sees this queue's reviews, and decides only North's appeals.
     const roles = [assignment("reviewer", "queues", firm.billing), assignment("team_lead", "teams", firm.north)];
     const bea = await firm.person("Bea", ...roles);
+    const appeals = (person) => listed(person, { list: "appeals" });
+    assert.deepEqual([await appeals(bea), await appeals(sam)], [[], [id]]);
     await assert.rejects(step(bea, "decide", id, { note: "No" }), { code: "outside_queues" });
     const { review } = await step(sam, "decide", id, { note: "It stands" });
     assert.deepEqual([review.state, review.score, review.first_score], ["upheld", 44, null]);
@@ -191,6 +193,30 @@ describe("quality reviews", () => {
     await assert.rejects(lena.call("quality/reviews/delete", { id }), { code: "review_not_yours" });
     await admin.call("quality/reviews/delete", { id });
     await assert.rejects(get(ana, id), NOT_FOUND);
+  });
+
+  it("a reviewer's unfinished reviews are deleted at once, by the one who asked for them or by a manager", async () => {
+    const vera = await firm.person("Vera", assignment("reviewer", "account"));
+    const give = async (person) => firm.addReview(person, await firm.served(ana), { reviewer: vera.id });
+    const [finished, , ofAdmin] = [await give(lena), await give(lena), await give(admin)];
+    const ofOther = await firm.addReview(lena, await firm.served(ana));
+    await step(vera, "submit", finished, { answers: answers(1, 4, 1) });
+    await step(vera, "save", ofAdmin, { summary: "Unfinished" });
+    for (const [person, left] of [
+      [lena, [ofAdmin, finished]],
+      [admin, [finished]],
+    ]) {
+      await person.call("quality/reviews/delete-unfinished", { reviewer: vera.id });
+      assert.deepEqual(await listed(vera, { list: "assigned" }), left);
+    }
+    await get(lena, ofOther);
+    assert.equal(runSql(account.server, `SELECT COUNT(*) FROM review_text WHERE review = '${ofAdmin}'`), "0");
+  });
+
+  it("a review that has outlived its conversation cannot be submitted", async () => {
+    const id = await firm.addReview(lena, await firm.served(ana));
+    runSql(account.server, `UPDATE review SET conversation = 'erased' WHERE id = '${id}'`);
+    await assert.rejects(step(lena, "submit", id, { answers: answers(1, 4, 1) }), NOT_FOUND);
   });
 
   it("a review opens its conversation's transcript to an agent who has no history, once it is submitted", async () => {
@@ -410,6 +436,11 @@ describe("samples for quality reviews", () => {
     for (const size of [0, 501]) await assert.rejects(preview(admin, { size }), { code: "quality_out_of_range" });
     for (const filter of [{ from: 0 }, { until: 0 }])
       await assert.rejects(preview(admin, {}, filter), { code: "sample_period" });
+    await preview(
+      admin,
+      {},
+      { from: Date.parse("2026-10-01T00:00+02:00"), until: Date.parse("2027-01-01T00:00+01:00") },
+    );
   });
 
   it("a draw creates the reviews of its preview, and no work is drawn twice", async () => {

@@ -58,6 +58,13 @@ describe("quality reviews", needsBrowser, () => {
     await press(reviewer, "Draw a sample");
     await see(reviewer, "1 matching conversation has not been reviewed");
     await assertAccessible(reviewer);
+    await submit(reviewer, {}, "Create reviews");
+    await link(reviewer, "To do 1").click();
+    await link(reviewer.getByRole("table"), "Ana").click();
+    await press(reviewer, "Delete the review");
+    await submit(reviewer, { "Also delete the other reviews that you asked Rita to do": true }, "Delete");
+    await see(reviewer, "You have no reviews to do");
+    await press(reviewer, "Draw a sample");
     await submit(reviewer, { Seed: "march" }, "Create reviews");
     await link(reviewer, "To do 1").click();
     await link(reviewer.getByRole("table"), "Ana").click();
@@ -72,6 +79,13 @@ describe("quality reviews", needsBrowser, () => {
     await see(score(reviewer), "Not passed");
     for (const key of ["Alt+m", "Tab", "ArrowDown", "Enter"]) await reviewer.keyboard.press(key);
     await reviewer.keyboard.type("Give the <b>tracking</b> number.");
+
+    // A save whose answer is lost does not block the next.
+    await see(reviewer, "Draft saved");
+    const loseAnswer = (route) => route.fetch().then(() => route.abort());
+    await reviewer.route("**/quality/reviews/save*", loseAnswer, { times: 1 });
+    await fill(reviewer, { Summary: "Friendly, " });
+    await see(reviewer, "not saved");
     await fill(reviewer, { Summary: "Friendly, but incomplete." });
     await see(reviewer, "Draft saved");
 

@@ -42,6 +42,8 @@ words! {
         Assigned = "assigned",
         /// The submitted reviews of the reader's own work.
         Own = "own",
+        /// The appeals that the reader may decide.
+        Appeals = "appeals",
     }
 }
 
@@ -99,6 +101,8 @@ pub struct Reader {
     pub agent: String,
     /// Where the user may see other people's reviews.
     pub area: Area,
+    /// The part of it in which the user decides appeals.
+    pub appeals_area: Area,
 }
 
 impl Reader {
@@ -137,7 +141,11 @@ impl Reader {
                 select.push(")", args![]);
             }
             List::Own => {
-                select.push("r.agent = ? AND r.calibration = '' AND r.state <> 'to_do'", args![self.agent])
+                select.push("r.agent = ? AND r.calibration = '' AND r.state <> 'to_do'", args![self.agent]);
+            }
+            List::Appeals => {
+                select.push("r.state = 'appealed' AND r.agent <> ? AND", args![self.agent]);
+                push_within(&mut select, "r", &self.appeals_area);
             }
         }
         select
@@ -182,8 +190,8 @@ async fn count(db: &Db, mut select: Statement, state: State) -> Result<i64> {
     Ok(db.one(&sql, select.parameters).await?.unwrap_or(0))
 }
 
-/// What waits for a reader, who decides the appeals within `appeals_area`. For an agent it takes one statement.
-pub async fn counts(db: &Db, reader: &Reader, appeals_area: &Area) -> Result<ReviewCounts> {
+/// What waits for a reader. For an agent it takes one statement.
+pub async fn counts(db: &Db, reader: &Reader) -> Result<ReviewCounts> {
     let mut counts = ReviewCounts { to_do: 0, to_acknowledge: 0, appeals: 0 };
     if !reader.reviewer.is_empty() {
         counts.to_do = count(db, reader.select("r.id", List::Assigned), State::ToDo).await?;
@@ -191,11 +199,8 @@ pub async fn counts(db: &Db, reader: &Reader, appeals_area: &Area) -> Result<Rev
     if !reader.agent.is_empty() {
         counts.to_acknowledge = count(db, reader.select("r.id", List::Own), State::Submitted).await?;
     }
-    if !appeals_area.is_empty() {
-        let mut select = reader.select("r.id", List::All);
-        select.push("AND r.agent <> ? AND", args![reader.agent]);
-        push_within(&mut select, "r", appeals_area);
-        counts.appeals = count(db, select, State::Appealed).await?;
+    if !reader.appeals_area.is_empty() {
+        counts.appeals = count(db, reader.select("r.id", List::Appeals), State::Appealed).await?;
     }
     Ok(counts)
 }

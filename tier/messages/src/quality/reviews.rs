@@ -7,7 +7,7 @@ use crate::base::limits;
 use crate::conversations::conversation;
 use crate::conversations::threads::Thread;
 use crate::reporting::facts::quality_scores::{self, QualityScore};
-use crate::sql::Json;
+use crate::sql::{Json, Statement, Value};
 use crate::{ConversationId, Db, Error, Result, Tx, Write, new_id};
 
 /// The most reviews of a domain that are still to do.
@@ -231,4 +231,32 @@ pub async fn delete(tx: &Tx, review: &Review) -> Result {
     Write::delete("review_text", values![review = review.id]).run(tx).await?;
     Write::delete("review", values![id = review.id]).run(tx).await?;
     quality_scores::remove(tx, &review.conversation, &review.id).await
+}
+
+/// Some of a reviewer's reviews that are still to do, without those of calibrations.
+#[derive(Debug, Clone, Copy)]
+pub struct Unfinished<'a> {
+    /// Their domain.
+    pub domain: &'a str,
+    /// The user who is to do them.
+    pub reviewer: &'a str,
+    /// Only those that this user asked for; optional.
+    pub created_by: &'a str,
+    /// The agent whose work is left out; optional.
+    pub except_agent: &'a str,
+}
+
+/// Deletes them with their drafts, so that their work can be drawn again.
+pub async fn delete_unfinished(tx: &Tx, which: Unfinished<'_>) -> Result {
+    let mut delete = Statement::default();
+    delete.push(
+        "DELETE FROM review WHERE domain = ? AND reviewer = ? AND state = 'to_do' AND calibration = ''",
+        args![which.domain, which.reviewer],
+    );
+    delete.filter("created_by = ?", which.created_by);
+    delete.filter("agent <> ?", which.except_agent);
+    delete.push("RETURNING id", args![]);
+    let deleted: Vec<String> = tx.all(&delete.sql, delete.parameters).await?;
+    let sql = format!("DELETE FROM review_text WHERE review {}", tx.dialect.is_in("$1"));
+    tx.run_uncached(&sql, args![Value::array(&deleted)]).await
 }

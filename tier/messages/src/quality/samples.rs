@@ -58,7 +58,8 @@ pub async fn candidates(
     filter: &Filter,
     restrictions: Restrictions<'_>,
 ) -> Result<Vec<Subject>> {
-    if !(1..=DAYS_MAX * DAY_MS).contains(&filter.until.saturating_sub(filter.from)) {
+    // A day is an hour longer when the clocks go back.
+    if !(1..=DAYS_MAX * DAY_MS + DAY_MS / 24).contains(&filter.until.saturating_sub(filter.from)) {
         return Err(Error::invalid(wording!(
             "sample_period",
             "choose a period of at most {DAYS_MAX} days, which ends after it starts",

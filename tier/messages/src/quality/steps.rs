@@ -104,6 +104,10 @@ impl LockedReview {
     }
 
     async fn fill_in(&mut self, tx: &Tx, form: Form) -> Result {
+        // A review that was created during its conversation's erasure has outlived it.
+        if self.thread.is_none() {
+            return Err(Error::Unknown("conversation"));
+        }
         let questions = &self.scorecard.questions;
         self.review.answers = Json(scoring::checked(questions, &form.answers)?);
         limits::count("notes", form.notes.len(), questions.len())?;

@@ -1,5 +1,6 @@
 // Saves a review's draft shortly after each change, one request at a time.
 
+import { Problem } from "../../lib/net.js";
 import { t } from "../../lib/text.js";
 import { explain, toast } from "../../lib/ui.js";
 import { call } from "../../shell/session.js";
@@ -15,6 +16,8 @@ export class Draft {
   #status;
   /** The content that the server has, as JSON. */
   #saved;
+  /** The contents that were sent since the last answer. The server may have one. @type {Set<string>} */
+  #unanswered = new Set();
   #timer = 0;
   /** Settles when the last request has ended. @type {Promise<unknown>} */
   #lastRequest = Promise.resolve();
@@ -71,10 +74,24 @@ export class Draft {
   /** @param {"quality/reviews/save" | "quality/reviews/submit"} name */
   async #send(name) {
     const content = this.#read();
-    const detail = await call(name, { id: this.#id, revision: this.#revision, ...content });
+    const send = () => call(name, { id: this.#id, revision: this.#revision, ...content });
+    this.#unanswered.add(asStored(content));
+    const detail = await send().catch(async (error) => {
+      if (Problem.of(error).code === "review_changed" && (await this.#takeOwnRevision())) return send();
+      throw error;
+    });
     this.#revision = detail.review.revision;
     this.#saved = JSON.stringify(content);
+    this.#unanswered.clear();
     return detail;
+  }
+
+  /** Goes on from the stored revision if that is an own save whose answer was lost. */
+  async #takeOwnRevision() {
+    const { review, answers, texts } = await call("quality/reviews/get", { id: this.#id });
+    const isOwn = this.#unanswered.has(asStored({ answers, ...texts }));
+    if (isOwn) this.#revision = review.revision;
+    return isOwn;
   }
 
   /** @param {string} text */
@@ -82,6 +99,17 @@ export class Draft {
     this.#status.className = look;
     this.#status.textContent = text;
   }
+}
+
+/** A text that is equal for a content and for what the server makes of it. @param {Content} content */
+function asStored({ answers, notes, summary, comments }) {
+  const written = comments.filter(({ text }) => text.trim()).sort((one, other) => one.message - other.message);
+  return JSON.stringify([
+    answers.map(({ points, is_not_applicable }) => (is_not_applicable ? "" : points)),
+    notes.map((note) => note.trim()),
+    summary.trim(),
+    written.map(({ message, text }) => [message, text.trim()]),
+  ]);
 }
 
 /** @param {unknown} error */

@@ -32,6 +32,14 @@ const titleOf = (review) => [
   ),
 ];
 
+/** @param {Api.ReviewRow} review */
+function deletionOf({ state, reviewer_name }) {
+  const label = t(has("quality.manage") ? "review_delete_others" : "review_delete_requested", { name: reviewer_name });
+  /** @type {Field[]} */
+  const fields = state === "to_do" ? [{ name: "with_others", type: "checkbox", label }] : [];
+  return { text: t("review_delete_text"), fields, verb: t("delete"), danger: true };
+}
+
 /** @param {HTMLElement} element @param {string} tab the list that it was opened from @param {string} id @param {AbortSignal} signal */
 export async function showReview(element, tab, id, signal) {
   const detail = await call("quality/reviews/get", { id });
@@ -54,13 +62,14 @@ export async function showReview(element, tab, id, signal) {
   const form = may.edit ? scoringForm(detail, transcript, tab, signal) : undefined;
   if (!form) showComments(transcript, texts.comments, review.reviewer_name);
 
-  async function remove() {
-    await call("quality/reviews/delete", { id });
+  /** @param {Json} values */
+  async function remove({ with_others }) {
+    if (with_others) await call("quality/reviews/delete-unfinished", { reviewer: review.reviewer });
+    else await call("quality/reviews/delete", { id });
     form?.draft.abandon();
     navigate(back);
   }
-  const askToDelete = () =>
-    ask(t("review_delete"), { text: t("review_delete_text"), verb: t("delete"), danger: true, action: remove });
+  const askToDelete = () => ask(t("review_delete"), { ...deletionOf(review), action: remove });
   const openInHistory = () => navigate(url(`/history/${review.conversation}`));
   const head = h(
     "div",

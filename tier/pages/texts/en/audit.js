@@ -46,6 +46,7 @@ export const staff = {
   "audit_action.quality/reviews/appeal": "Appealed a review",
   "audit_action.quality/reviews/decide": "Decided an appeal",
   "audit_action.quality/reviews/delete": "Deleted a review",
+  "audit_action.quality/reviews/delete-unfinished": "Deleted a reviewer’s unfinished reviews",
   "audit_action.quality/calibrations/create": "Started a calibration",
   "audit_action.quality/calibrations/close": "Closed a calibration",
   "audit_action.quality/calibrations/delete": "Deleted a calibration",

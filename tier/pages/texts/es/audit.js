@@ -47,6 +47,7 @@ export const staff = {
   "audit_action.quality/reviews/appeal": "Apeló una evaluación",
   "audit_action.quality/reviews/decide": "Resolvió una apelación",
   "audit_action.quality/reviews/delete": "Eliminó una evaluación",
+  "audit_action.quality/reviews/delete-unfinished": "Eliminó las evaluaciones pendientes de un revisor",
   "audit_action.quality/calibrations/create": "Inició una calibración",
   "audit_action.quality/calibrations/close": "Cerró una calibración",
   "audit_action.quality/calibrations/delete": "Eliminó una calibración",

@@ -171,6 +171,7 @@ pub(super) const ENDPOINTS: &[Endpoint] = endpoints! {
         "quality/reviewers" => quality::assignments::reviewers,
         "quality/agents" => quality::assignments::agents,
         "quality/reviews/delete" => quality::reviews::delete,
+        "quality/reviews/delete-unfinished" => quality::reviews::delete_unfinished,
         "quality/calibrations" => quality::calibrations::list,
         "quality/calibrations/get" => quality::calibrations::get;
     [ReviewQuality]:

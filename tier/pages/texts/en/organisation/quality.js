@@ -47,7 +47,7 @@ export const staff = {
   "sample_counted.total": "In total",
   "sample_counted.agent": "For each agent",
   sample_seed: "Seed",
-  sample_seed_hint: "Optional. It makes the random draw repeatable.",
+  sample_seed_hint: "Optional. The same seed gives the same random order.",
   sample_outlook: {
     one: "{count} matching conversation has not been reviewed. The sample will have {drawn}.",
     other: "{count} matching conversations have not been reviewed. The sample will have {drawn}.",
@@ -66,6 +66,8 @@ export const staff = {
   review_of: "Review of {name}",
   review_in_history: "Open in History",
   review_delete: "Delete the review",
+  review_delete_others: "Also delete all other reviews that {name} has to do",
+  review_delete_requested: "Also delete the other reviews that you asked {name} to do",
   review_delete_text: "The review is deleted, and its score leaves the reports. This cannot be undone.",
   review_conversation_gone: "The conversation is no longer stored",
   review_conversation_gone_text:

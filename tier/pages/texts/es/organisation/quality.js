@@ -49,7 +49,7 @@ export const staff = {
   "sample_counted.total": "En total",
   "sample_counted.agent": "Por agente",
   sample_seed: "Semilla",
-  sample_seed_hint: "Opcional. Permite repetir la extracción al azar.",
+  sample_seed_hint: "Opcional. La misma semilla da el mismo orden al azar.",
   sample_outlook: {
     one: "Hay {count} conversación sin evaluar que coincide. La muestra tendrá {drawn}.",
     other: "Hay {count} conversaciones sin evaluar que coinciden. La muestra tendrá {drawn}.",
@@ -70,6 +70,8 @@ export const staff = {
   review_of: "Evaluación de {name}",
   review_in_history: "Abrir en el historial",
   review_delete: "Eliminar la evaluación",
+  review_delete_others: "Eliminar también las demás evaluaciones pendientes de {name}",
+  review_delete_requested: "Eliminar también las demás evaluaciones pendientes que pediste a {name}",
   review_delete_text: "La evaluación se elimina y su puntuación sale de los informes. No se puede deshacer.",
   review_conversation_gone: "La conversación ya no está guardada",
   review_conversation_gone_text:

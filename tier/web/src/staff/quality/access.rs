@@ -45,6 +45,7 @@ pub(super) fn reader(caller: &Caller) -> Reader {
         reviewer: if caller.has(Right::ReviewQuality) { caller.user.id.clone() } else { String::new() },
         agent: caller.user.agent.clone(),
         area: visible_area(caller),
+        appeals_area: caller.area(Right::DecideAppeals),
     }
 }
 

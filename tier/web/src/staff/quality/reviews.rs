@@ -10,10 +10,11 @@ use messages::content::message::{self, Message, View};
 use messages::conversations::{conversation, threads};
 use messages::organisation::rights::Right;
 use messages::quality::lists::{self, Filter, ReviewCounts, ReviewPage, ReviewRow};
-use messages::quality::reviews::{self, State};
+use messages::quality::reviews::{self, State, Unfinished};
 use messages::quality::scorecards::{self, Scorecard};
 use messages::quality::scoring::Answer;
 use messages::quality::texts::{self, Texts};
+use messages::staff::users;
 
 requests! {
     pub(crate) struct ReviewsRequest {
@@ -24,6 +25,10 @@ requests! {
         id: String,
         /// The number of the last message that the page has.
         after: i64,
+    }
+
+    pub(crate) struct UnfinishedReviews {
+        reviewer: String,
     }
 }
 
@@ -51,7 +56,7 @@ pub(crate) async fn list(caller: &Caller, ReviewsRequest { filter }: ReviewsRequ
 }
 
 pub(crate) async fn counts(caller: &Caller, _: Nothing) -> Result<ReviewCounts> {
-    Ok(lists::counts(caller.store(), &access::reader(caller), &caller.area(Right::DecideAppeals)).await?)
+    Ok(lists::counts(caller.store(), &access::reader(caller)).await?)
 }
 
 pub(super) async fn describe(caller: &Caller, row: ReviewRow) -> Result<ReviewDetail> {
@@ -94,5 +99,19 @@ pub(crate) async fn delete(caller: &Caller, Id { id }: Id) -> Result<Nothing> {
         return Err(access::not_yours());
     }
     reviews::delete(&tx, &review).await?;
+    done(tx).await
+}
+
+/// Deletes all that a reviewer has to do, as far as [`access::may_delete`] allows each.
+pub(crate) async fn delete_unfinished(caller: &Caller, request: UnfinishedReviews) -> Result<Nothing> {
+    let reviewer = users::get(caller.store(), &caller.user.account, &request.reviewer).await?;
+    let which = Unfinished {
+        domain: &caller.domain.id,
+        reviewer: &reviewer.id,
+        created_by: if caller.has(Right::ManageQuality) { "" } else { &caller.user.id },
+        except_agent: &caller.user.agent,
+    };
+    let tx = caller.store().begin().await?;
+    reviews::delete_unfinished(&tx, which).await?;
     done(tx).await
 }
