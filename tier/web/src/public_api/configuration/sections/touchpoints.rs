@@ -123,7 +123,7 @@ impl Item for Touchpoint {
     }
 
     fn normalised(mut self) -> Result<Self> {
-        let lacks_channel = self.routing.channel() == v1::Channel::default();
+        let lacks_channel = self.routing.channel == 0;
         if lacks_channel || self.routing.address.trim().is_empty() {
             return Err(Problem::invalid("it needs its address and its channel, such as CHANNEL_CHAT"));
         }
