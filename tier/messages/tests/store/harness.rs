@@ -1,3 +1,7 @@
+// The tests of reports include this file too.
+#[path = "postgres.rs"]
+mod postgres;
+
 use channels::Channel;
 use messages::accounts::domains::{self, Domain};
 use messages::content::message::{self, Draft, View};
@@ -9,10 +13,7 @@ use messages::delivery::ingest::{self, Slot};
 use messages::sql::{FromRow, Row, Value};
 use messages::touchpoints::touchpoint_configs::{self, TouchpointConfig};
 use messages::{Clock, Location, Store};
-use std::os::unix::fs::MetadataExt;
-use std::os::unix::process::CommandExt;
-use std::path::{Path, PathBuf};
-use std::process::Command;
+use postgres::Postgres;
 use tempfile::TempDir;
 
 /// Runs a function of the store in a transaction of its own.
@@ -31,40 +32,6 @@ pub const ACCOUNT: &str = "acct_1";
 pub const DOMAIN: &str = "dom_1";
 /// The time of each shop, until its test moves the clock.
 pub const NOW: i64 = 1_800_000_000_000;
-
-struct Postgres(TempDir);
-
-impl Postgres {
-    fn control(&self, arguments: &[&str]) -> Option<()> {
-        const NOBODY: u32 = 65_534;
-        let debian = Path::new("/usr/lib/postgresql").read_dir().into_iter().flatten().flatten();
-        let program = debian.map(|version| version.path().join("bin/pg_ctl")).find(|path| path.exists());
-        let (mut command, folder) = (Command::new(program.unwrap_or(PathBuf::from("pg_ctl"))), self.0.path());
-        // PostgreSQL refuses to run as root.
-        if matches!(folder.metadata().unwrap().uid(), 0 | NOBODY) {
-            std::os::unix::fs::chown(folder, Some(NOBODY), None).unwrap();
-            command.uid(NOBODY);
-        }
-        let output =
-            command.current_dir(folder).args(["-D", "data", "-l", "log"]).args(arguments).output().ok()?;
-        assert!(output.status.success(), "{output:?}");
-        Some(())
-    }
-
-    fn start() -> Option<(Self, Location)> {
-        let server = Self(TempDir::new().unwrap());
-        let folder = server.0.path().display().to_string();
-        server.control(&["init", "-o", "-U test -A trust -E UTF8 --no-locale --no-sync"])?;
-        server.control(&["start", "-o", &format!("-F -h '' -k {folder}")])?;
-        Some((server, Location::Postgres(format!("postgres://test@{}/postgres", folder.replace('/', "%2F")))))
-    }
-}
-
-impl Drop for Postgres {
-    fn drop(&mut self) {
-        self.control(&["stop", "-m", "immediate"]);
-    }
-}
 
 struct Line(String);
 
@@ -154,7 +121,7 @@ impl Shop {
     }
 
     pub fn restart_postgres(&self) {
-        self.server.as_ref().unwrap().control(&["restart", "-m", "fast"]).unwrap();
+        self.server.as_ref().unwrap().restart();
     }
 
     /// Another store with the same key and clock.
