@@ -6,7 +6,7 @@ use super::value::{bound, type_of, values};
 use crate::sql::{self, Value};
 use crate::{Error, Result};
 use deadpool::Runtime;
-use deadpool::managed::{self, Metrics, Object, PoolError, RecycleError, RecycleResult};
+use deadpool::managed::{self, Metrics, Object, PoolError, QueueMode, RecycleError, RecycleResult};
 use deadpool_postgres::ClientWrapper;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -72,6 +72,8 @@ impl Pool {
             set_up: options.set_up.join("; "),
         })
         .max_size(options.connections)
+        // Each connection prepares and plans every statement for itself, so the last one used is the cheapest.
+        .queue_mode(QueueMode::Lifo)
         .runtime(Runtime::Tokio1)
         .wait_timeout(Some(WAIT_MAX))
         .build()
