@@ -13,6 +13,7 @@ import { mailSignIn } from "../harness/mail/oauth.js";
 import { ANA, BEN, LOOPBACK, MODERN, mailServer, needsMail, SALES, SUPPORT } from "../harness/mail/servers.js";
 import { cleanUp, freeAddress, listen, until } from "../harness/processes.js";
 import { sharedAccount } from "../harness/shared-account.js";
+import { runSql } from "../harness/store/sql.js";
 
 const range = (length) => [...Array(length).keys()];
 const THANKS = '<p>Thank <b>you</b>. See <a href="https://shop.test/help">our help</a>.</p><script>f()</script>';
@@ -333,6 +334,17 @@ describe("e-mail", needsMail, () => {
       ["After", "Same id", "Same id, other text", "Today"],
     );
     assert.deepEqual([(await firm.live()).length, await mail.read(ANA)], [4, []]);
+  });
+
+  it("a mailbox keeps its listener when the renewal of its lease is late", async () => {
+    const { box } = await office();
+    const lease = `kind = 'listener' AND subject = '${box.touchpoint}'`;
+    const holder = () => runSql(account.server, `SELECT holder FROM lease WHERE ${lease} AND leased_until > 1`);
+    const first = await until(holder);
+    for (const _ of range(3)) {
+      runSql(account.server, `UPDATE lease SET leased_until = 1 WHERE ${lease}`);
+      assert.equal(await until(holder), first);
+    }
   });
 
   it("25 MB go each way; the server's limit is heeded, and a huge mail comes with a notice", async () => {

@@ -14,22 +14,40 @@ use messages::touchpoints::health::{self, Kind};
 use messages::touchpoints::touchpoint_configs::{self, LISTENERS, TouchpointConfig};
 use messages::{Patience, transact};
 use outside::{Fault, Retry};
+use std::collections::HashMap;
 use std::convert::Infallible;
 use std::sync::atomic::{AtomicI64, Ordering};
-use std::sync::{Arc, Mutex, PoisonError};
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
+use tokio::task::JoinHandle;
 
 const RENEW: Duration = Duration::from_millis(LEASE_MS as u64 / 3);
 const PAUSE_MAX_MS: i64 = 30_000;
 /// Providers lock an account after many wrong sign-ins.
 const SETUP_PAUSE_MAX_MS: i64 = 300_000;
 
+/// This instance's listeners, by touchpoint.
+#[derive(Default)]
+pub(super) struct Listeners(Mutex<HashMap<String, JoinHandle<()>>>);
+
+impl Listeners {
+    fn running(&self) -> MutexGuard<'_, HashMap<String, JoinHandle<()>>> {
+        let mut tasks = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        tasks.retain(|_, task| !task.is_finished());
+        tasks
+    }
+}
+
 /// Starts to listen at each touchpoint whose lease has expired.
-pub(super) async fn take_over(tier: Arc<Tier>) -> Result {
+pub(super) async fn take_over(tier: Arc<Tier>, listeners: Arc<Listeners>) -> Result {
     if !tier.due.has_free_lease(LISTENERS) {
         return Ok(());
     }
     for touchpoint in leases::free(&tier.store, LISTENERS).await? {
+        // A busy store delays renewals. A second listener here would only sign in again, and end the first.
+        if listeners.running().contains_key(&touchpoint) {
+            continue;
+        }
         let Some((lease, cursor)) = leases::take(&tier.store, LISTENERS, &touchpoint).await? else {
             continue;
         };
@@ -39,7 +57,7 @@ pub(super) async fn take_over(tier: Arc<Tier>) -> Result {
             cursor: Mutex::new(cursor),
             failures: AtomicI64::new(0),
         };
-        tier.tasks.spawn(listener.run());
+        listeners.running().insert(touchpoint, tier.tasks.spawn(listener.run()));
     }
     Ok(())
 }

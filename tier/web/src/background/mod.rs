@@ -49,7 +49,10 @@ pub(crate) fn start(tier: &Arc<Tier>) {
     repeat(tier, "due work", due::LOOK_EVERY, due::look);
     repeat(tier, "successes", Duration::from_secs(1), save_successes);
     repeat(tier, "leases", Duration::from_millis(500), follower::take_over);
-    repeat(tier, "listeners", Duration::from_millis(500), listeners::take_over);
+    let running = Arc::new(listeners::Listeners::default());
+    repeat(tier, "listeners", Duration::from_millis(500), move |tier| {
+        listeners::take_over(tier, Arc::clone(&running))
+    });
     repeat(tier, "runs", Duration::from_millis(200), wake_runs);
     repeat(tier, "figures", Duration::from_secs(2), sample);
     repeat(tier, "failures", Duration::from_secs(10), sample_failures);
