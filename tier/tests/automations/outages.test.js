@@ -157,7 +157,8 @@ it(`${CONVERSATIONS} conversations have one ticket and one case each, in order, 
     for (const service of overHttp) service.release();
   }
   async function killDatabase() {
-    for (const { tokens } of [services.ticket, services.case]) tokens.expire();
+    // At a request, because an instance that is killed first would forget its token without seeing it refused.
+    for (const service of [services.ticket, services.case]) service.fail("expired");
     await database.kill();
     await database.start();
   }
