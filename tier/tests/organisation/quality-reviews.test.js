@@ -171,6 +171,8 @@ describe("quality reviews", () => {
     await assert.rejects(firm.addReview(ana, unreviewed, { reviewer: lena.id }), { code: "review_not_yours" });
     await assert.rejects(get(ana, draft), NOT_FOUND);
     assert.deepEqual(await listed(ana, { conversation: inDraft.id }), []);
+    await ana.call("quality/reviews/delete-unfinished", { reviewer: lena.id });
+    assert.deepEqual(await listed(lena, { conversation: inDraft.id }), [draft]);
     await step(ana, "appeal", id, { reason: "Unfair" });
     await assert.rejects(step(ana, "decide", id, { note: "Agreed" }), { code: "review_own_appeal" });
     await assert.rejects(ana.call("quality/reviews/delete", { id }), { code: "review_not_yours" });
