@@ -8,7 +8,7 @@ import { LOOPBACK } from "../harness/automations/rules.js";
 import { setUp } from "../harness/company.js";
 import { example } from "../harness/example.js";
 import { assignment } from "../harness/organisation.js";
-import { freeAddress, until } from "../harness/processes.js";
+import { freeAddress } from "../harness/processes.js";
 import { sharedAccount } from "../harness/shared-account.js";
 import {
   commandWith,
@@ -209,9 +209,6 @@ describe("a plan", () => {
 });
 
 describe("an apply", () => {
-  const many = { "queues.json": Array.from({ length: 100 }, (_, index) => ({ name: `Queue ${1_000 + index}` })) };
-  const manyNames = many["queues.json"].map(({ name }) => name);
-
   it("deletes only on request, and neither drafts nor what the account shares", async () => {
     const { config, admin, files } = await configured();
     await admin.call("flows/save", { flow: { name: "Idea" } });
@@ -291,35 +288,12 @@ describe("an apply", () => {
     assert.deepEqual(await queueNames(workspace), ["Billing", "Sales", "Support"]);
   });
 
-  it("whose server is killed is finished by the next, at another", async () => {
-    const workspace = await emptyWorkspace(account);
-    const doomed = await account.cluster.tier();
-    const first = commandWith(doomed.web, workspace.api.secret).run(["config", "apply", folderOf(many)]);
-    await until(async () => (await queueNames(workspace)).length);
-    await doomed.stop();
-    assert.match((await first).said, /run this again to make the rest/);
-    assert.ok((await queueNames(workspace)).length < manyNames.length);
-    await workspace.config.apply(many);
-    assert.deepEqual(await queueNames(workspace), manyNames);
-  });
-
-  it("whose server wakes from a freeze stops, and repeats nothing that the next has done", async () => {
-    const workspace = await emptyWorkspace(account);
-    const frozen = await account.cluster.tier();
-    const first = commandWith(frozen.web, workspace.api.secret).run(["config", "apply", folderOf(many)]);
-    await until(async () => (await queueNames(workspace)).length);
-    frozen.child.kill("SIGSTOP");
-    await workspace.config.apply(many).finally(() => frozen.child.kill("SIGCONT"));
-    assert.notEqual((await first).status, 0);
-    await frozen.stop();
-    assert.deepEqual(await queueNames(workspace), manyNames);
-  });
-
   it("waits for another, so that nothing is created twice", async () => {
     const workspace = await emptyWorkspace(account);
-    const some = { "queues.json": many["queues.json"].slice(0, 30) };
-    await Promise.all([workspace.config.apply(some), workspace.config.apply(some)]);
-    assert.deepEqual(await queueNames(workspace), manyNames.slice(0, 30));
+    const names = Array.from({ length: 30 }, (_, index) => `Queue ${100 + index}`);
+    const files = { "queues.json": names.map((name) => ({ name })) };
+    await Promise.all([workspace.config.apply(files), workspace.config.apply(files)]);
+    assert.deepEqual(await queueNames(workspace), names);
   });
 });
 

@@ -3,6 +3,7 @@
 //! The cluster and the store share no transaction, so an apply can be interrupted between any two changes. It keeps no
 //! record of its progress: each pass compares the request with the workspace anew, and so the next apply finishes it.
 
+use super::cluster_json;
 use super::files::Request;
 use super::names::{Kind, Names};
 use super::plan::{self, Finding, Plan};
@@ -16,6 +17,7 @@ use futures::future::BoxFuture;
 use messages::accounts::configuration_lock::{self, Lock};
 use messages::cases::policies;
 use messages::self_service::flows as stored_flows;
+use serde_json::json;
 use std::collections::BTreeSet;
 use std::task::Poll;
 use std::time::{Duration, Instant};
@@ -35,7 +37,7 @@ pub(super) enum Pass {
 /// An apply that holds the workspace's lock.
 pub(super) struct Run<'a> {
     pub(super) caller: &'a Caller,
-    lock: &'a Lock,
+    lock: &'a mut Lock,
     /// The number of changes so far.
     changes: usize,
 }
@@ -43,9 +45,13 @@ pub(super) struct Run<'a> {
 pub(in crate::public_api) async fn apply(call: &Call, request: Request) -> Result<Plan> {
     let caller = &call.caller;
     let lock = Lock::take(caller.store(), &caller.domain.id).await?;
-    let lock = lock.ok_or_else(|| Problem::too_many("applies at once in this workspace", LOCK_RETRY))?;
-    let outcome = Run { caller, lock: &lock, changes: 0 }.perform(&request).await;
-    if let Err(error) = lock.release(caller.store()).await {
+    let mut lock = lock.ok_or_else(|| Problem::too_many("applies at once in this workspace", LOCK_RETRY))?;
+    let outcome = Run { caller, lock: &mut lock, changes: 0 }.perform(&request).await;
+    let freed = match outcome {
+        Ok(_) => lock.release(caller.store()).await,
+        Err(_) => lock.abandon(caller.store()).await,
+    };
+    if let Err(error) = freed {
         tracing::warn!(domain = caller.domain.id, %error, "the lock of an apply stays until it expires");
     }
     outcome
@@ -53,6 +59,9 @@ pub(in crate::public_api) async fn apply(call: &Call, request: Request) -> Resul
 
 impl Run<'_> {
     async fn perform(&mut self, request: &Request) -> Result<Plan> {
+        if let Some(request_id) = self.lock.request_id() {
+            fence(self.caller, request_id).await?;
+        }
         let plan = plan::make(self.caller, request).await?;
         if let Some(first) = plan.problems.first() {
             let count = plan.problems.len();
@@ -100,18 +109,19 @@ impl Run<'_> {
         }
     }
 
-    /// Makes one change, with its entry in the audit log.
-    pub(super) async fn change(
+    /// Makes one change, with its entry in the audit log. `work` gets the request id with which to create a queue.
+    pub(super) async fn change<'w>(
         &mut self,
         action: &str,
         section: &'static str,
         name: &str,
         names: &Names,
-        work: BoxFuture<'_, Result>,
+        work: impl FnOnce(String) -> BoxFuture<'w, Result> + Send,
     ) -> Result {
         let Caller { user, domain, .. } = self.caller;
-        let work = until_expiry(Instant::now() + configuration_lock::EXPIRY, work);
-        self.lock.renew(self.caller.store()).await?;
+        let request_id = client::request_id();
+        let work = until_expiry(Instant::now() + configuration_lock::EXPIRY, work(request_id.clone()));
+        self.lock.begin_change(self.caller.store(), &request_id).await?;
         let subject = format!("{}, {section}, {name:.200}", domain.id);
         let outcome =
             audit::record(self.caller.store(), user, action, subject.trim_end_matches(", "), work).await;
@@ -156,6 +166,20 @@ impl Run<'_> {
             }
         }
         Ok(true)
+    }
+}
+
+/// Uses up the request id of an unfinished apply, whose request may still be on its way to the cluster.
+///
+/// The cluster runs one command for an id, and remembers refusals too. So either that request has already created its
+/// queue, or it never will.
+async fn fence(caller: &Caller, request_id: &str) -> Result {
+    // Queues are numbered from 1, so this deletes nothing.
+    let no_queue = format!("{}_0", caller.domain.id.replace("dom", "queue"));
+    let request = json!({ "id": no_queue, "mutation": { "request_id": request_id } });
+    match cluster_json::call(caller, "DeleteQueue", request).await {
+        Err(problem) if problem.is_transient() => Err(problem),
+        _ => Ok(()),
     }
 }
 

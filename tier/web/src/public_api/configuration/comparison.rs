@@ -9,6 +9,7 @@ use super::secrets::{self, References, Variables};
 use super::section::Given;
 use crate::staff::Caller;
 use crate::{Problem, Result};
+use futures::FutureExt;
 use futures::future::BoxFuture;
 use outside::form::Credentials;
 use serde_json::Value;
@@ -180,10 +181,13 @@ impl<T: Item> Wanted<T> {
         let changed =
             to_object(&item).into_iter().filter(|(field, value)| former_fields.get(field) != Some(value));
         let changed_fields: Vec<String> = changed.map(|(field, _)| field).collect();
+        let (caller, changed_fields) = (run.caller, &changed_fields[..]);
         let credentials = self.credentials.clone();
-        let saving = Saving { caller: run.caller, former, changed_fields: &changed_fields, credentials };
-        let save = async move { with_ids(item, names)?.save(saving).await };
-        run.change("configuration/save", T::SECTION, &self.name, names, Box::pin(save)).await
+        let save = move |request_id| {
+            let saving = Saving { caller, former, changed_fields, credentials, request_id };
+            async move { with_ids(item, names)?.save(saving).await }.boxed()
+        };
+        run.change("configuration/save", T::SECTION, &self.name, names, save).await
     }
 }
 
@@ -295,8 +299,8 @@ impl<T: Item> Comparison for Compared<T> {
                 let listed = self.wanted.iter().filter_map(|wanted| wanted.former.as_ref());
                 let all = listed.chain(self.others.iter().map(|(_, other)| other));
                 let ids: Vec<String> = all.map(|stored| stored.id.clone()).collect();
-                let reorder = Box::pin(T::reorder(run.caller, ids));
-                run.change("configuration/save", T::SECTION, "", names, reorder).await?;
+                let reorder = T::reorder(run.caller, ids).boxed();
+                run.change("configuration/save", T::SECTION, "", names, |_| reorder).await?;
             }
             Ok(())
         })
@@ -310,8 +314,8 @@ impl<T: Item> Comparison for Compared<T> {
         Box::pin(async move {
             let mut refusal = None;
             for (name, other) in if self.deletes_others { &self.others[..] } else { &[] } {
-                let delete = Box::pin(T::delete(run.caller, other.id.clone()));
-                match run.change("configuration/delete", T::SECTION, name, names, delete).await {
+                let delete = T::delete(run.caller, other.id.clone()).boxed();
+                match run.change("configuration/delete", T::SECTION, name, names, |_| delete).await {
                     Err(problem) if problem.is_transient() => return Err(problem),
                     outcome => refusal = outcome.err().or(refusal),
                 }

@@ -55,6 +55,8 @@ pub(super) struct Saving<'a, T> {
     pub(super) changed_fields: &'a [String],
     /// The secrets that the request gives it.
     pub(super) credentials: Credentials,
+    /// For a request to the cluster that must not take effect after this apply has lost its lock.
+    pub(super) request_id: String,
 }
 
 impl<T> Saving<'_, T> {

@@ -89,13 +89,16 @@ impl Item for Queue {
         Self { policy: former.and_then(|former| former.policy.clone()), ..self }
     }
 
-    async fn save(self, Saving { caller, former, changed_fields, .. }: Saving<'_, Self>) -> Result {
+    async fn save(
+        self,
+        Saving { caller, former, changed_fields, request_id, .. }: Saving<'_, Self>,
+    ) -> Result {
         let settings = cluster_json::write(&self.settings);
         let (id, mask) = match former {
             Some(former) => (former.id.clone(), changed_fields.to_vec()),
             None => {
-                let created =
-                    cluster_json::call(caller, "CreateQueue", json!({ "settings": settings })).await?;
+                let request = json!({ "settings": settings, "mutation": { "request_id": request_id } });
+                let created = cluster_json::call(caller, "CreateQueue", request).await?;
                 let later = [("policy", self.policy.is_some()), ("hours", self.hours.is_some())];
                 let mask = later.into_iter().filter(|(_, is_set)| *is_set).map(|(field, _)| field.to_owned());
                 (created["id"].as_str().unwrap_or_default().to_owned(), mask.collect())
