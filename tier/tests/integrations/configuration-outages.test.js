@@ -9,23 +9,41 @@ import { commandWith, emptyWorkspace, folderOf } from "./configuration-files.js"
 
 const NAMES = ["Billing", "Delayed", "Support"];
 const FILES = { "queues.json": NAMES.map((name) => ({ name })) };
+const LOCK_EXPIRY_MS = 15_000;
+const HTTP2 = { headerBytes: 9, headersType: 1, endStreamFlag: 1 };
 
-/** A network to the node. It holds back the first request that contains a text, and loses the rest of its connection. */
+/** Whether some frames of HTTP/2 contain the end of a gRPC call. */
+function endsCall(frames) {
+  for (let at = 0; at + HTTP2.headerBytes <= frames.length; at += HTTP2.headerBytes + frames.readUIntBE(at, 3))
+    if (frames[at + 3] === HTTP2.headersType && frames[at + 4] & HTTP2.endStreamFlag) return true;
+  return false;
+}
+
+/** A network to the node. Until it `isOpen`, a connection stalls at a request that contains a text. */
 async function delayingNetwork(node, text) {
-  const network = {};
+  const network = { isOpen: false };
   const server = createServer({ noDelay: true }, (client) => {
     const upstream = connect({ host: "127.0.0.1", port: node.split(":")[1], noDelay: true }).unref();
-    let isHeld = false;
+    let isStalled = false;
     upstream.on("data", (bytes) => client.write(bytes)).on("error", () => {});
     client.on("error", () => {});
     client.on("data", (bytes) => {
-      if (isHeld) return;
-      if (network.deliver || !bytes.includes(text)) return upstream.write(bytes);
-      isHeld = true;
-      network.deliver = () => new Promise((resolve) => upstream.write(bytes, resolve));
+      if (isStalled) return;
+      if (network.isOpen || !bytes.includes(text)) return upstream.write(bytes);
+      isStalled = true;
+      network.deliver ??= () => deliver(upstream, bytes);
     });
   });
   return Object.assign(network, { address: `127.0.0.1:${await listen(server)}` });
+}
+
+async function deliver(upstream, request) {
+  let isAnswered = false;
+  upstream.on("data", (frames) => {
+    isAnswered ||= endsCall(frames);
+  });
+  upstream.write(request);
+  await until(() => isAnswered);
 }
 
 /** Starts an apply at one of two instances, and returns once its request for the second queue is held back. */
@@ -44,13 +62,14 @@ async function delayedApply() {
   assert.deepEqual(await queueNames(), ["Billing"]);
 
   async function finishAndDeliver() {
+    // During a real wait, the node would close the stalled connection.
+    await database.sql(`UPDATE mark SET made_at = made_at - ${LOCK_EXPIRY_MS} WHERE name LIKE 'apply configuration%'`);
+    network.isOpen = true;
     await config.apply(FILES);
     await network.deliver();
-    // The node takes this after the late request.
-    await admin.call("Admin/CreateQueue", { settings: { name: "Last" } });
-    assert.deepEqual(await queueNames(), [...NAMES, "Last"]);
+    assert.deepEqual(await queueNames(), NAMES);
   }
-  return { server, outcome, finishAndDeliver };
+  return { server, outcome, queueNames, finishAndDeliver };
 }
 
 describe("the next apply finishes the work, and the late request creates no second queue", needsPostgres, () => {
@@ -64,10 +83,11 @@ describe("the next apply finishes the work, and the late request creates no seco
   });
 
   it("after a server has frozen, whose apply stops when it wakes", async () => {
-    const { server, outcome, finishAndDeliver } = await delayedApply();
+    const { server, outcome, queueNames, finishAndDeliver } = await delayedApply();
     server.child.kill("SIGSTOP");
     await finishAndDeliver().finally(() => server.child.kill("SIGCONT"));
     assert.notEqual((await outcome).status, 0);
+    assert.deepEqual(await queueNames(), NAMES);
   });
 
   it("after the cluster has not answered in time", async () => {
