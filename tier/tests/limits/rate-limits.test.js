@@ -28,8 +28,15 @@ const ZENDESK = { updatesAMinute: 100, requestsAMinute: 200 };
 const busiestMinute = (times) =>
   Math.max(0, ...times.map((first) => times.filter((at) => at >= first && at < first + MINUTE_MS).length));
 
+const hasSent = async (instance) => /touchpoint_exchanges_total.*kind="send"/.test(await instance.metrics());
+
+function setClock({ clockFile }, aheadMs) {
+  writeFileSync(`${clockFile}.new`, `${aheadMs}`);
+  renameSync(`${clockFile}.new`, clockFile);
+}
+
 describe("rate limits", needsPostgres, () => {
-  let [account, clockFile, instances, store] = [];
+  let [account, instances, store] = [];
   let aheadMs = 0;
   const now = () => Date.now() + aheadMs;
   const jobs = (condition) =>
@@ -37,25 +44,33 @@ describe("rate limits", needsPostgres, () => {
 
   before(async () => {
     const address = await freeAddress();
-    [store, clockFile] = [["--store", (await postgres()).url], join(folder(), "clock")];
+    store = ["--store", (await postgres()).url];
     await start(["serve", "--data", folder(), "--shards", "1", "--listen", address]);
     const shared = ["--cluster", address, ...store, "--data", folder(), ...LOOPBACK];
     async function instance() {
       const [web, health] = [await freeAddress(), await freeAddress()];
+      const clockFile = join(folder(), "clock");
       const server = await start(["web", "--web", web, "--health", health, ...shared], { TEST_CLOCK_FILE: clockFile });
-      return Object.assign(server, { metrics: async () => (await fetch(`http://${health}/metrics`)).text() });
+      const metrics = async () => (await fetch(`http://${health}/metrics`)).text();
+      return Object.assign(server, { clockFile, metrics });
     }
     instances = [await instance(), await instance()];
     account = await setUp(instances[0].web, await instances[0].link());
   });
   after(cleanUp);
 
-  /** Moves the clock while no request is under way, so that each is counted at the time of its turn. */
-  async function advance(ms) {
+  /**
+   * Moves the clocks while no request is under way, so that each is counted at the time of its turn.
+   * If `sender` is given, only that instance has the new time until it has sent a mail.
+   */
+  async function advance(ms, sender) {
     await until(() => jobs("is_running = 1") === 0);
     aheadMs += ms;
-    writeFileSync(`${clockFile}.new`, `${aheadMs}`);
-    renameSync(`${clockFile}.new`, clockFile);
+    if (sender) {
+      setClock(sender, aheadMs);
+      await until(() => hasSent(sender));
+    }
+    for (const instance of instances) setClock(instance, aheadMs);
     await sleep(500);
   }
 
@@ -95,6 +110,8 @@ describe("rate limits", needsPostgres, () => {
       mailbox.inbox.add(`Order ${number}`, { from: `customer${number}@home.test` });
     await until(() => Number(runSql({ store }, "SELECT COUNT(*) FROM firing")) === BACKLOG, 300 + BACKLOG);
     t.diagnostic(`${jobs("TRUE")} jobs wait`);
+    // The instances race for each turn, and one of them may win them all.
+    for (const instance of instances) await advance(STEP_MS, instance);
     for (let step = 0; step < BACKLOG && jobs("TRUE") > 0; step++) await advance(STEP_MS);
 
     const updates = helpDesk.requests.filter(({ method }) => method === "PUT");
@@ -112,7 +129,7 @@ describe("rate limits", needsPostgres, () => {
       [helpDesk.tickets.length, updates.length, mailbox.mails.length, recipients.size],
       Array(4).fill(BACKLOG),
     );
-    for (const instance of instances) assert.match(await instance.metrics(), /touchpoint_exchanges_total.*kind="send"/);
+    for (const instance of instances) assert.ok(await hasSent(instance), "each instance has sent mails");
   });
 
   it("a limit out of range is refused with its range", async () => {
