@@ -7,9 +7,7 @@ use actors::{
 };
 use consensus::NodeId;
 use consensus::disk::{Area, Operation};
-use harness::{
-    Cluster, LONG, Site, desk_of, eventually, hello, id, next_of, next_offer, request, run, stage,
-};
+use harness::{Cluster, LONG, Site, desk_of, eventually, hello, id, next_of, offer_of, request, run, stage};
 use routing::command::{By, TransferFallback, TransferTarget};
 use routing::event::OfferEnd;
 use routing::outcome::DoneWhat;
@@ -26,8 +24,7 @@ async fn a_conversation_is_offered_accepted_and_ended() {
     let site = Site::create(engine, 1, RING).await;
     let mut session = site.desk(engine, 0).await;
     let conversation = site.start(engine).await;
-    let (offer, offered) = next_offer(&mut session).await;
-    assert_eq!(offered, conversation);
+    let offer = offer_of(&mut session, conversation).await;
     let accept = Command::Accept { desk: desk_of(&session), offer };
     let done = session.handle.submit(request(site.domain, accept), LONG).await.unwrap();
     let agent = site.agents[0];
@@ -83,7 +80,7 @@ async fn a_session_resumes_with_its_epoch_and_a_newer_one_replaces_it() {
     let site = Site::create(engine, 1, RING).await;
     let mut session = site.desk(engine, 0).await;
     let conversation = site.start(engine).await;
-    let (offer, _) = next_offer(&mut session).await;
+    let offer = offer_of(&mut session, conversation).await;
     let cursor = Some(session.welcome.sequence);
     let epoch = session.epoch;
     drop(session);
@@ -180,8 +177,8 @@ async fn an_unanswered_offer_times_out_by_a_tick() {
     let engine = cluster.engine(1);
     let site = Site::create(engine, 1, Span::seconds(1)).await;
     let mut session = site.desk(engine, 0).await;
-    site.start(engine).await;
-    let (offer, _) = next_offer(&mut session).await;
+    let conversation = site.start(engine).await;
+    let offer = offer_of(&mut session, conversation).await;
     let end = next_of(&mut session, |message| match message {
         SessionMessage::Event(event) => match event.kind {
             EventKind::OfferEnded { offer: ended, end, .. } if ended == offer => Some(end),
@@ -240,7 +237,7 @@ async fn an_offer_is_found_in_the_record_and_what_never_was_is_not() {
     for round in 0..4 {
         for _ in 0..12 {
             let conversation = site.start(engine).await;
-            let (offer, _) = next_offer(&mut session).await;
+            let offer = offer_of(&mut session, conversation).await;
             made.push((offer, conversation));
             run(engine, site.domain, Command::Abandon { conversation }).await.unwrap();
         }
@@ -448,8 +445,8 @@ async fn a_panic_quarantines_one_domain_and_raises_an_alarm() {
 
 async fn site_is_up(cluster: &Cluster, site: &Site) {
     let mut session = site.desk(cluster.engine(1), 0).await;
-    site.start(cluster.engine(1)).await;
-    next_offer(&mut session).await;
+    let conversation = site.start(cluster.engine(1)).await;
+    offer_of(&mut session, conversation).await;
 }
 
 /// A reader that locks the cluster's state twice deadlocks with a writer that arrives in between.

@@ -11,8 +11,8 @@ use routing::settings::{
     AcceptMode, AgentSettings, DomainSettings, QueueSettings, RoutingMode, ToQueue, TouchpointSettings,
 };
 use routing::{
-    AgentId, Channel, Command, ConversationId, DomainId, Done, EventKind, OfferId, Priority, QueueId,
-    RequestId, Span, TouchpointId,
+    AgentId, Channel, Command, ConversationId, DomainId, Done, OfferId, Priority, QueueId, RequestId, Span,
+    TouchpointId,
 };
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -321,21 +321,8 @@ pub async fn next_of<T>(session: &mut Session, mut pick: impl FnMut(SessionMessa
     }
 }
 
-/// The next offer.
-pub async fn next_offer(session: &mut Session) -> (OfferId, ConversationId) {
-    next_of(session, |message| match message {
-        SessionMessage::Event(event) => match event.kind {
-            EventKind::Offered(made) | EventKind::OfferedBecause(made, _) => {
-                Some((made.offer, made.conversation))
-            }
-            _ => None,
-        },
-        _ => None,
-    })
-    .await
-}
-
-/// The next offer of a conversation: as an event, or in the welcome of a leader that came after it.
+/// The next offer of a conversation. It comes as an event, or in a new welcome if the session attached again meanwhile.
+/// That happens when the leader changes, and also when the session opens before its node has heard of the first leader.
 pub async fn offer_of(session: &mut Session, wanted: ConversationId) -> OfferId {
     next_of(session, |message| match message {
         SessionMessage::Welcome(view) => {
