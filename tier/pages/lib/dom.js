@@ -6,6 +6,9 @@ const properties = new WeakMap();
 /** The attribute of a button whose action is under way. It outlasts a `patch`. */
 export const BUSY = "data-busy";
 
+/** Apple's keyboards use ⌘ where others use Ctrl. */
+export const isApple = () => /Mac|iP/.test(navigator.platform);
+
 /** The page's first data. @type {Json} */
 export const pageData = JSON.parse(document.getElementById("data")?.textContent ?? "{}");
 

@@ -2,7 +2,7 @@
 
 import { ADMIN_RIGHTS, SECTION_RIGHTS } from "../admin/section-rights.js";
 import { view as deskView } from "../desk/view.js";
-import { h, patch } from "../lib/dom.js";
+import { h, isApple, patch } from "../lib/dom.js";
 import { icon } from "../lib/icons.js";
 import { inBrowser } from "../lib/storage.js";
 import { addTexts, t, word } from "../lib/text.js";
@@ -32,7 +32,6 @@ import { maySound, play, startAudioAtGestures } from "./sounds.js";
 import { statusTimer } from "./status-timer.js";
 import { storeOutage } from "./store-outage.js";
 
-const IS_APPLE = /Mac|iP/.test(navigator.platform);
 const ADMIN_TEXTS = ["admin", "bots", "health", "imports", "settings", "touchpoints"];
 
 const addScreenParts = () => import("./load-screen-assets.js");
@@ -311,7 +310,7 @@ addEventListener("click", (event) => {
   navigate(link.getAttribute("href") ?? "/");
 });
 addEventListener("keydown", (event) => {
-  const isMenuKey = event.key === "k" && (IS_APPLE ? event.metaKey : event.ctrlKey) && !event.altKey;
+  const isMenuKey = event.key === "k" && (isApple() ? event.metaKey : event.ctrlKey) && !event.altKey;
   // The mail editor uses the same key for links.
   if (!isMenuKey || event.defaultPrevented || document.querySelector("dialog[open]")) return;
   event.preventDefault();

@@ -3,13 +3,13 @@
 import "../desk/load-styles.js";
 import { usesEmailEditor } from "../desk/email/reply-headers.js";
 import { dialog } from "../lib/dialog.js";
-import { h } from "../lib/dom.js";
+import { h, isApple } from "../lib/dom.js";
 import { addTexts, t } from "../lib/text.js";
 import { directory } from "./session.js";
 
 await addTexts("mail-editor");
 
-const CONTROL = /Mac|iP/.test(navigator.platform) ? "⌘" : "Ctrl";
+const CONTROL = isApple() ? "⌘" : "Ctrl";
 
 /** Each action with its alternative keys. @typedef {[TextKey, [TextKey, ...string[]][]]} Group */
 
