@@ -31,13 +31,15 @@ function editableContent(content) {
   return copy;
 }
 
-/** A copy keeps the filters of the bar as its own. @param {ReportEntry} entry */
+/** A copy keeps the bar's filters and its choice of business or calendar hours. @param {ReportEntry} entry */
 function copiedContent(entry) {
   const content = editableContent(entry.content);
   const parts = content.kind === "dashboard" ? content.tiles.map(({ report }) => report) : [content];
+  const { filters, time } = selection(entry);
   for (const part of parts) {
+    if (time && "data_set" in part) part.time = time;
     const dimensions = "data_set" in part ? dataSetOf(part.data_set).dimensions : dimensionsOf(part);
-    for (const { dimension, values } of selection(entry).filters) {
+    for (const { dimension, values } of filters) {
       if (!dimensions.includes(dimension)) continue;
       // The report applies both filters. An empty one would mean all values.
       const own = part.filters.find((filter) => filter.dimension === dimension);
