@@ -6,7 +6,6 @@ import { focus, h } from "../lib/dom.js";
 import { icon } from "../lib/icons.js";
 import { t, word } from "../lib/text.js";
 import { attempt, button, iconButton } from "../lib/ui.js";
-import { editThresholds } from "./thresholds.js";
 import { isUsable } from "./usable-widgets.js";
 import { WIDGETS } from "./widgets/index.js";
 
@@ -144,7 +143,7 @@ export class LayoutEditor {
     adding.dataset.addsWidget = "";
     adding.disabled = this.layout().widgets.length === KINDS.length;
     const onclick = () => this.#turn(!this.isOn);
-    const thresholds = () => editThresholds(this.layout(), this.controls);
+    const thresholds = () => this.controls.openThresholds();
     return [
       this.isOn
         ? [adding, button(t("live_reset"), () => this.#askReset())]

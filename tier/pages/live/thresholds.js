@@ -1,11 +1,16 @@
-// The dialogs for a user's thresholds.
+// The pages of a user's thresholds: the general ones, and those of one queue.
 
-import { ask } from "../lib/dialog.js";
+import { itemHeading } from "../admin/components/item-page.js";
+import { returnAfterSave, showForm } from "../admin/components/page-form.js";
 import { h } from "../lib/dom.js";
 import { fields } from "../lib/form.js";
 import { t } from "../lib/text.js";
-import { button } from "../lib/ui.js";
+import { button, empty } from "../lib/ui.js";
 import { isForTeamsOnly } from "../shell/rights.js";
+import { call, directory } from "../shell/session.js";
+import { address } from "./filter.js";
+
+/** @typedef {import("../lib/dialog.js").Question} Question */
 
 /** @param {keyof Api.LiveThresholds | "away_ms"} name @returns {Field} */
 function pair(name) {
@@ -28,27 +33,48 @@ function pair(name) {
 
 const queueFields = () => /** @type {const} */ (["waiting", "wait_ms", "inbox_ms", "reply_ms", "shortfall"]).map(pair);
 
-/** Those of all queues, and of agents. @param {Api.LiveLayout} layout @param {LiveControls} controls */
-export const editThresholds = (layout, controls) =>
-  ask(t("live_thresholds"), {
-    text: t("live_thresholds_text"),
-    fields: [...(isForTeamsOnly("live.view") ? [] : queueFields()), pair("away_ms")],
-    values: { ...layout.thresholds, away_ms: layout.away_ms },
-    action: ({ away_ms, ...thresholds }) => controls.save({ ...layout, thresholds, away_ms }),
+/** Reads the layout again, because another tab may have changed it. @param {(layout: Api.LiveLayout) => Partial<Api.LiveLayout>} changesTo */
+async function changeLayout(changesTo) {
+  const layout = await call("live/layout");
+  await call("live/save-layout", { ...layout, ...changesTo(layout) });
+}
+
+/** @param {string} queue @param {Api.LiveThresholds} [thresholds] without them, the general ones apply */
+const saveOwnThresholds = (queue, thresholds) =>
+  changeLayout(({ own_thresholds }) => {
+    const { [queue]: _, ...others } = own_thresholds;
+    return { own_thresholds: thresholds ? { ...others, [queue]: thresholds } : others };
   });
 
-/** @param {Api.LiveQueue} queue @param {Api.LiveLayout} layout @param {LiveControls} controls */
-export function editOwnThresholds({ id, name }, layout, controls) {
-  const { [id]: own, ...others } = layout.own_thresholds;
-  const remove = button(t("live_use_general"), async () => {
-    await controls.save({ ...layout, own_thresholds: others });
-    remove.closest("dialog")?.close();
-  });
-  return ask(`${t("live_thresholds")}: ${name}`, {
-    text: t("live_thresholds_text"),
+/** The thresholds of all queues, and of agents. @param {Api.LiveLayout} layout @returns {Question} */
+const generalQuestion = (layout) => ({
+  fields: [...(isForTeamsOnly("live.view") ? [] : queueFields()), pair("away_ms")],
+  values: { ...layout.thresholds, away_ms: layout.away_ms },
+  action: ({ away_ms, ...thresholds }) => changeLayout(() => ({ thresholds, away_ms })),
+});
+
+/** @param {Api.LiveLayout} layout @param {string} queue @param {() => void} onRemoved @returns {Question} */
+function queueQuestion(layout, queue, onRemoved) {
+  const own = layout.own_thresholds[queue];
+  return {
     fields: queueFields(),
     values: own ?? layout.thresholds,
-    more: own && remove,
-    action: (thresholds) => controls.save({ ...layout, own_thresholds: { ...others, [id]: thresholds } }),
-  });
+    more: own && button(t("live_use_general"), () => saveOwnThresholds(queue).then(onRemoved)),
+    action: (thresholds) => saveOwnThresholds(queue, thresholds),
+  };
 }
+
+/** @param {HTMLElement} element @param {string} [queueId] without it, the page has the general thresholds */
+export async function showThresholds(element, queueId) {
+  const back = address("/live");
+  const layout = await call("live/layout");
+  const queue = directory.queues.find(({ id }) => id === queueId);
+  element.append(itemHeading(queue ? `${t("live_thresholds")}: ${queue.name}` : t("live_thresholds"), back));
+  if (queueId && !queue) return element.append(empty("warning", t("live_queue_missing")));
+  const onSaved = () => returnAfterSave(element, back);
+  const question = queue ? queueQuestion(layout, queue.id, onSaved) : generalQuestion(layout);
+  showForm(element, { ...question, text: t("live_thresholds_text") }, { onSaved, cancelAddress: back });
+}
+
+/** @param {Api.LiveQueue} queue @param {Api.LiveLayout} _layout @param {LiveControls} controls */
+export const editOwnThresholds = ({ id }, _layout, controls) => controls.openThresholds(id);

@@ -62,6 +62,8 @@ interface LiveControls {
   canList: boolean;
   /** Opens an agent's details beside an element. */
   showAgent(id: string, anchor: Element): void;
+  /** Goes to the page of the general thresholds, or of those of one queue. */
+  openThresholds(queue?: string): Promise<void>;
   save(layout: Sparse<Api.LiveLayout>): Promise<void>;
 }
 

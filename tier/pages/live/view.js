@@ -16,6 +16,7 @@ import { BROWSER_ZONE, StaffFeed } from "./staff-feed.js";
 import { delayTags, staleNotice } from "./stale-notice.js";
 import { periodOf } from "./state/filtering.js";
 import { sceneOf } from "./state/scene.js";
+import { showThresholds } from "./thresholds.js";
 import { isUsable, usableLayout } from "./usable-widgets.js";
 import { managesLinks, showLinks } from "./wallboard/links.js";
 import { openWallboard, showWallboard } from "./wallboard/signed-in.js";
@@ -64,6 +65,11 @@ async function showBoard(element, signal) {
     isTurned: () => Boolean(place.after),
     canList: has("conversations.view"),
     showAgent: (id, anchor) => details.open(id, anchor),
+    async openThresholds(queue) {
+      // That page saves the whole layout too, so it must not overtake a change of the widgets.
+      await saving;
+      if (!signal.aborted) navigate(address(queue ? `/live/thresholds/${queue}` : "/live/thresholds"));
+    },
     save,
   };
   const details = new AgentDetails(controls, signal);
@@ -160,8 +166,9 @@ async function showBoard(element, signal) {
 }
 
 /** @type {View} */
-export function view(element, [id], signal) {
+export function view(element, [id, queue], signal) {
   if (id === "wall") return showWallboard(element, signal);
   if (id === "links") return showLinks(element);
+  if (id === "thresholds") return showThresholds(element, queue);
   return id ? showConversation(element, id, { back: address("/live") }, signal) : showBoard(element, signal);
 }

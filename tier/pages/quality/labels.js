@@ -1,4 +1,4 @@
-// The labels of scores, answers and states, and the fields that several dialogs share.
+// The labels of scores, answers and states, and the fields that several forms share.
 
 import { compare, searchable } from "../admin/components/searchable-choices.js";
 import { h } from "../lib/dom.js";

@@ -85,5 +85,5 @@ export async function reviewList(tab, filter) {
   ]);
   /** @type {() => Promise<void>} */
   const reload = list.reload;
-  return { element: h("div", "stack", filters, list.element), reload };
+  return { element: h("div", "stack", filters, list.element) };
 }

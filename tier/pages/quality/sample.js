@@ -1,12 +1,12 @@
-// The dialog that draws a sample of conversations to review.
+// The page that draws a sample of conversations to review.
 
-import { searchable } from "../admin/components/searchable-choices.js";
-import { dialog, form } from "../lib/dialog.js";
+import { itemHeading } from "../admin/components/item-page.js";
+import { formHeading, returnAfterSave, showForm } from "../admin/components/page-form.js";
 import { h } from "../lib/dom.js";
-import { field, fields } from "../lib/form.js";
+import { field } from "../lib/form.js";
 import { coalesce } from "../lib/net.js";
 import { choices, number, t } from "../lib/text.js";
-import { button, explain, toast } from "../lib/ui.js";
+import { empty, explain } from "../lib/ui.js";
 import { anyOf, CHANNELS, named, period } from "../shell/labels.js";
 import { call, directory } from "../shell/session.js";
 import { agentChoices, reviewerField, scorecardField, sortedChoices } from "./labels.js";
@@ -14,6 +14,7 @@ import { agentChoices, reviewerField, scorecardField, sortedChoices } from "./la
 /** The server's limit. */
 const SIZE_MAX = 500;
 const USUAL_DAYS = 7;
+const USUAL_SIZE = 10;
 
 /** The lowest and the highest rating of each choice. @type {Record<string, [number, number]>} */
 const RATINGS = { low: [1, 2], middle: [3, 3], high: [4, 5], any: [1, 5] };
@@ -38,10 +39,11 @@ async function sampleFields() {
   return [
     scorecard,
     reviewer,
+    formHeading("sample_filters_heading"),
     field("from", { type: "date", required: true }),
     field("until", { type: "date", required: true }),
     field("agent_team", { name: "team", ...anyOf(sortedChoices(teams)), when: () => teams.length > 1 }),
-    searchable(field("agent", anyOf(agents))),
+    field("agent", anyOf(agents)),
     field("queue", anyOf(named(directory.queues))),
     field("channel", anyOf(choices("channel", CHANNELS))),
     field("sample_rating", { name: "rating", ...anyOf(choices("sample_rating", Object.keys(RATINGS))) }),
@@ -51,6 +53,7 @@ async function sampleFields() {
 }
 
 const sizeFields = () => [
+  formHeading("sample_size_heading"),
   field("sample_size", { name: "size", type: "number", min: 1, max: SIZE_MAX, required: true }),
   field("sample_counted", { name: "counted", type: "select", choices: choices("sample_counted", ["total", "agent"]) }),
   field("sample_seed", { name: "seed", hint: t("sample_seed_hint") }),
@@ -69,38 +72,48 @@ function sampleOf({ scorecard, reviewer, size, counted, seed, rating, from, unti
   };
 }
 
-/** Resolves when the dialog closes, with whether reviews were created. @returns {Promise<boolean>} */
-export async function drawSample() {
-  const filters = fields(await sampleFields(), { from: daysAgo(USUAL_DAYS - 1), until: daysAgo(0) });
-  const size = fields(sizeFields(), { size: 10 });
-  const read = () => sampleOf({ ...filters.read(), ...size.read() });
-  const outlook = h("p", { class: "notice calm", role: "status" });
-  let isDrawn = false;
-
+/** Says beside the buttons how many conversations the form would draw. @param {ReturnType<typeof showForm>} form */
+function addPreview({ element, read }) {
+  const outlook = h("p", { class: "sample-outlook", role: "status" });
   const preview = coalesce(async () => {
-    if (!page.checkValidity()) return outlook.replaceChildren();
+    if (!element.checkValidity()) return outlook.replaceChildren();
     try {
-      const { candidates, drawn } = await call("quality/samples/preview", read());
+      const { candidates, drawn } = await call("quality/samples/preview", sampleOf(read()));
       const values = { count: candidates, drawn: number(drawn.length) };
       outlook.textContent = candidates ? t("sample_outlook", values) : t("sample_empty");
     } catch (error) {
       outlook.textContent = explain(error);
     }
   });
+  element.querySelector(":scope > .buttons")?.prepend(outlook);
+  element.addEventListener("change", preview);
+  preview();
+}
 
-  async function action() {
-    const { reviews, seed } = await call("quality/samples/draw", read());
+/** @param {HTMLElement} element @param {Field[]} fields @param {string} back */
+function showSampleForm(element, fields, back) {
+  let confirmation = "";
+
+  /** @param {Json} values */
+  async function action(values) {
+    const { reviews, seed } = await call("quality/samples/draw", sampleOf(values));
     if (!reviews.length) throw new Error(t("sample_empty"));
-    isDrawn = true;
-    box.close();
-    toast(t("sample_drawn", { count: reviews.length, seed }));
+    confirmation = t("sample_drawn", { count: reviews.length, seed });
   }
 
-  const cancel = button(t("cancel"), () => box.close());
-  const page = form({ verb: t("sample_create"), action }, cancel);
-  page.prepend(filters.element, size.element, outlook);
-  page.onchange = preview;
-  const box = dialog(t("sample_draw"), page, "wide sample-dialog");
-  preview();
-  return new Promise((resolve) => box.addEventListener("close", () => resolve(isDrawn)));
+  const values = { from: daysAgo(USUAL_DAYS - 1), until: daysAgo(0), size: USUAL_SIZE };
+  const onSaved = () => returnAfterSave(element, back, confirmation);
+  addPreview(showForm(element, { fields, values, verb: t("sample_create"), action }, { onSaved, cancelAddress: back }));
+}
+
+/** @param {HTMLElement} element @param {string} back the address of the list that the user came from */
+export async function showSample(element, back) {
+  element.classList.add("quality-sample");
+  element.append(itemHeading(t("sample_draw"), back));
+  try {
+    showSampleForm(element, [...(await sampleFields()), ...sizeFields()], back);
+  } catch (error) {
+    // For example, every scorecard is archived. The way back stays on the page.
+    element.append(empty("warning", explain(error)));
+  }
 }

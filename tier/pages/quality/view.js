@@ -1,19 +1,19 @@
 // Quality reviews: a list for each kind of work, and the reviews and calibrations in them.
 
 import "./assets.js";
-import { h, patch } from "../lib/dom.js";
+import { h } from "../lib/dom.js";
 import { t, word } from "../lib/text.js";
 import { button } from "../lib/ui.js";
 import { adminLink } from "../shell/admin-link.js";
 import { countBadge } from "../shell/labels.js";
 import { has, hasAny } from "../shell/rights.js";
-import { directory, url } from "../shell/session.js";
+import { directory, navigate, url } from "../shell/session.js";
 import { showComparison } from "./calibration/comparison.js";
 import { calibrationList } from "./calibration/list.js";
 import { refreshCounts } from "./counts.js";
 import { showReview } from "./review/screen.js";
-import { reviewList } from "./review-list.js";
-import { drawSample } from "./sample.js";
+import { filtersInAddress, reviewList } from "./review-list.js";
+import { showSample } from "./sample.js";
 
 /**
  * @typedef {object} Tab
@@ -65,8 +65,15 @@ const tabLinks = (tabs, current, counts) =>
     ),
   );
 
+/** The address of the list from which the sample's page was opened, with its filters. */
+function listBeforeSample() {
+  const tab = TABS.find(({ name }) => name === new URLSearchParams(location.search).get("tab"));
+  return url(tab ? `/quality/${tab.name}` : "/quality", filtersInAddress());
+}
+
 /** @type {View} */
 export async function view(element, [wanted, id], signal) {
+  if (wanted === "sample" && has("quality.review")) return showSample(element, listBeforeSample());
   if (id) return wanted === "calibrations" ? showComparison(element, id) : showReview(element, wanted, id, signal);
   const tabs = TABS.filter(({ isAllowed }) => isAllowed());
   const counts = await refreshCounts();
@@ -78,12 +85,7 @@ export async function view(element, [wanted, id], signal) {
 
   const list = current.filter ? await reviewList(current.name, current.filter) : await calibrationList();
   const links = h("nav", { class: "quality-tabs", "aria-label": t("quality_screen") }, tabLinks(tabs, current, counts));
-
-  async function addSample() {
-    if (!(await drawSample())) return;
-    patch(links, tabLinks(tabs, current, await refreshCounts()));
-    await list.reload();
-  }
+  const addSample = () => navigate(url("/quality/sample", { tab: current.name, ...filtersInAddress() }));
 
   element.append(
     h(

@@ -74,7 +74,7 @@ export function showHome(element, signal) {
       "reports_of_others",
       all.filter((one) => one.saved && !isOwn(one)),
     ),
-    scheduleList(undefined, signal).element,
+    scheduleList(undefined, signal),
   ];
   element.classList.add("reports-home");
   element.append(...parts.flatMap((part) => part || []));

@@ -26,14 +26,14 @@ async function remove({ id, name }) {
   }
 }
 
-/** @param {ReportEntry} entry @param {() => unknown} addSchedule */
-function acts(entry, addSchedule) {
+/** @param {ReportEntry} entry */
+function acts(entry) {
   const mayChange = entry.saved?.may_change;
   const go = (/** @type {string} */ step) => () => navigate(withQuery(`/reports/${entry.id}/${step}`));
   const more = iconButton("more", t("more_actions"), () =>
     openMenu(more, [
       { label: t("reports_copy_link"), icon: "link", act: () => copy(location.href) },
-      { label: t("reports_mail"), icon: "email", act: addSchedule },
+      { label: t("reports_mail"), icon: "email", act: go("schedules/new") },
       mayChange && { label: t("reports_copy"), icon: "copy", act: go("copy") },
       mayChange && { label: t("delete"), icon: "bin", act: () => remove(entry) },
     ]),
@@ -96,7 +96,7 @@ export async function showReport(element, entry, signal) {
     rows?.follow({ period, filters: [...content.filters, ...chosen] });
   }
 
-  const actions = h("div", "bar report-actions", acts(entry, schedules.add));
+  const actions = h("div", "bar report-actions", acts(entry));
   const top = heading(name, { href: linkTo("") }, siblings(entry).length > 0 && tabs, actions);
   const back = top.querySelector(".back");
   if (content.kind === "rows" && rows)
@@ -108,7 +108,7 @@ export async function showReport(element, entry, signal) {
       ),
       rows.element,
     );
-  element.append(top, controls, choices, state, board, schedules.element);
+  element.append(top, controls, choices, state, board, schedules);
   followPrinting(element, name, show, signal);
   await answers.ask();
   await rows?.loaded();

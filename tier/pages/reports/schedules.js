@@ -1,99 +1,32 @@
 // Reports by mail: their schedules, each with its last outcome.
 
-import { searchable } from "../admin/components/searchable-choices.js";
 import { openMenu } from "../desk/actions/menu.js";
 import { ask, dialog } from "../lib/dialog.js";
-import { h, patch } from "../lib/dom.js";
-import { dateTime, number, t, word, choices as words } from "../lib/text.js";
-import { attempt, iconButton, once, table, toast } from "../lib/ui.js";
-import { has } from "../shell/rights.js";
-import { call, directory, unlessTemporary } from "../shell/session.js";
-import { separatorField, USUAL_SEPARATOR } from "./download.js";
-import { choices, entryOf, library } from "./library.js";
+import { focus, h, patch } from "../lib/dom.js";
+import { dateTime, t, word } from "../lib/text.js";
+import { attempt, iconButton, once, table } from "../lib/ui.js";
+import { call, directory, navigate, unlessTemporary } from "../shell/session.js";
+import { entryOf, library } from "./library.js";
 import { HOURS, periodText } from "./time-labels.js";
 import { filterText } from "./toolbar/filters.js";
-import { zoneName, zones } from "./toolbar/time-zones.js";
-import { linkTo, selection } from "./url-state.js";
+import { zoneName } from "./toolbar/time-zones.js";
+import { linkTo, withQuery } from "./url-state.js";
 
 const REFRESH_MS = 2000;
-const FIRST_HOUR = 7;
 
 /** @typedef {ReportSchedule["mailings"][number]} Mailing */
 
-/** @param {Api.MailPlan} plan @returns {Field[]} */
-function planFields(plan) {
-  const select = /** @type {const} */ ("select");
-  /** @type {Choice[]} */
-  const recipients = choices.recipients.map(({ id, name, email }) => [id, `${name} (${email})`]);
-  const zoneChoices = [...new Set([plan.zone, ...zones()])].map(
-    (zone) => /** @type {Choice} */ ([zone, zoneName(zone)]),
-  );
-  return [
-    {
-      name: "rhythm",
-      label: t("reports_frequency"),
-      type: select,
-      choices: words("reports_frequency", ["daily", "weekly", "monthly"]),
-    },
-    { name: "hour", label: t("reports_hour"), type: select, choices: HOURS.map(({ id, name }) => [id, name]) },
-    { name: "zone", label: t("reports_zone"), type: select, choices: zoneChoices },
-    searchable({
-      name: "users",
-      label: t("reports_recipients"),
-      hint: t("reports_recipients_hint"),
-      type: "several",
-      choices: recipients,
-    }),
-    {
-      name: "addresses",
-      label: t("reports_addresses"),
-      type: "lines",
-      when: () => has("reports.manage"),
-    },
-    {
-      name: "attachment",
-      label: t("reports_attachment"),
-      type: select,
-      choices: words("reports_format", ["xlsx", "csv", "none"]),
-    },
-    separatorField(({ attachment }) => attachment === "csv"),
-  ];
+let wasScheduleSaved = false;
+
+/** Makes the next screen of reports bring its schedules into view. */
+export function noteSavedSchedule() {
+  wasScheduleSaved = true;
 }
 
-/** @param {Pick<ReportSchedule, "id" | "revision" | "report" | "plan">} schedule */
-function editSchedule({ id, revision, report, plan }) {
-  const filters = plan.filters.map((one) => filterText(one)).join("; ");
-  const text = [
-    !library.sends_mail && word("mail_failure", "no_mail_server"),
-    filters && t("reports_mail_filters", { filters }),
-  ];
-  const asked = ask(t("reports_mail_name", { name: entryOf(report)?.name ?? "" }), {
-    text: text.filter(Boolean).join(" "),
-    fields: planFields(plan),
-    values: { ...plan, hour: String(plan.hour) },
-    action: (values) =>
-      call("reports/schedule", { id, revision, report, plan: { ...values, hour: Number(values.hour) } }),
-  });
-  document.querySelector("dialog[open]")?.classList.add("mail-schedule");
-  return asked;
-}
-
-/** With the bar's zone and filters. @param {ReportEntry} entry */
-function addSchedule(entry) {
-  const { zone, filters } = selection(entry);
-  const recipients = { users: [directory.user.id], addresses: [] };
-  /** @type {Api.MailPlan} */
-  const plan = {
-    rhythm: "weekly",
-    hour: FIRST_HOUR,
-    zone,
-    filters,
-    ...recipients,
-    attachment: "xlsx",
-    separator: USUAL_SEPARATOR,
-    is_paused: false,
-  };
-  return editSchedule({ id: "", revision: 0, report: entry.id, plan });
+/** The list is at the end of a long screen. A user who is busy elsewhere keeps the focus. @param {HTMLElement} screen */
+export function revealSavedSchedule(screen) {
+  if (wasScheduleSaved && document.activeElement?.matches("main, body")) focus(screen.querySelector(".schedules"));
+  wasScheduleSaved = false;
 }
 
 /** @param {Api.MailState} state */
@@ -174,6 +107,7 @@ export function scheduleList(entry, signal) {
   /** @param {ReportSchedule} schedule */
   function menuButton(schedule) {
     const { id, revision, report, plan } = schedule;
+    const edit = () => navigate(withQuery(entry ? `/reports/${entry.id}/schedules/${id}` : `/reports/schedules/${id}`));
     const send = (/** @type {boolean} */ to_all) => andReload(() => call("reports/send-now", { id, to_all }));
     const pause = () =>
       call("reports/schedule", { id, revision, report, plan: { ...plan, is_paused: !plan.is_paused } });
@@ -185,7 +119,7 @@ export function scheduleList(entry, signal) {
     };
     return iconButton("more", t("reports_schedule_actions"), () =>
       openMenu(document.activeElement ?? element, [
-        { label: t("edit"), icon: "edit", act: andReload(() => editSchedule(schedule)) },
+        { label: t("edit"), icon: "edit", act: edit },
         { label: t("reports_send_to_me"), icon: "send", act: send(false) },
         { label: t("reports_send_to_all"), icon: "email", act: send(true) },
         { label: t(plan.is_paused ? "reports_resume" : "reports_pause"), icon: "history", act: andReload(pause) },
@@ -234,13 +168,6 @@ export function scheduleList(entry, signal) {
     show(await call("reports/schedules"));
   }
 
-  async function add() {
-    if (!entry || !(await addSchedule(entry))) return;
-    await reload();
-    element.scrollIntoView({ block: "nearest" });
-    toast(t("saved"));
-  }
-
   show(library.schedules);
-  return { element, add };
+  return element;
 }

@@ -8,6 +8,7 @@ import { showDrillDown } from "./drill-down/screen.js";
 import { showHome } from "./home.js";
 import { entryOf, library, loadLibrary } from "./library.js";
 import { showReport } from "./report.js";
+import { revealSavedSchedule } from "./schedules.js";
 import { figureInAddress, keepPlace, linkTo, withQuery } from "./url-state.js";
 
 /** @param {string[]} path */
@@ -30,6 +31,10 @@ async function show(element, path, signal) {
   if (id === "dictionary") return showDictionary(element);
   if (path.at(-1) === "behind" && figure)
     return showDrillDown(element, figure, linkTo(pathOf(path.slice(0, -1))), signal);
+  if (path.at(-2) === "schedules") {
+    const { showScheduleForm } = await import("./schedule-form.js");
+    return signal.aborted ? undefined : showScheduleForm(element, entry, path[path.length - 1]);
+  }
   if (entry && !act) return showReport(element, entry, signal);
   const { showEditor, draftFor } = await import("./editor/editor.js");
   const draft = draftFor(entry, act ?? id);
@@ -50,4 +55,5 @@ export async function view(element, steps, signal) {
   element.classList.add("reports");
   await show(element, path, signal);
   keepPlace(element, signal);
+  revealSavedSchedule(element);
 }

@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { resultOf } from "../../pages/quality/scoring.js";
 import { assertAccessible, button, fill, needsBrowser, press, see, submit } from "../harness/browser/chromium.js";
+import { assertKeepsTyping, saveForm } from "../harness/browser/page-form.js";
 import { company } from "../harness/company.js";
 import { assignment, withOrganisation } from "../harness/organisation.js";
 import { until } from "../harness/processes.js";
@@ -58,14 +59,15 @@ describe("quality reviews", needsBrowser, () => {
     await press(reviewer, "Draw a sample");
     await see(reviewer, "1 matching conversation has not been reviewed");
     await assertAccessible(reviewer);
-    await submit(reviewer, {}, "Create reviews");
+    await saveForm(reviewer);
     await link(reviewer, "To do 1").click();
     await link(reviewer.getByRole("table"), "Ana").click();
     await press(reviewer, "Delete the review");
     await submit(reviewer, { "Also delete the other reviews that you asked Rita to do": true }, "Delete");
     await see(reviewer, "You have no reviews to do");
     await press(reviewer, "Draw a sample");
-    await submit(reviewer, { Seed: "march" }, "Create reviews");
+    await assertKeepsTyping(reviewer.getByLabel("Seed", { exact: true }), "march");
+    await saveForm(reviewer);
     await link(reviewer, "To do 1").click();
     await link(reviewer.getByRole("table"), "Ana").click();
 

@@ -67,7 +67,7 @@ export const QUALITY = {
     path: "/quality",
     async steps(page) {
       await press(page, "Draw a sample");
-      await see(page.getByRole("dialog"), /been reviewed|Nothing is left/);
+      await see(page.locator(".sample-outlook"), /been reviewed|Nothing is left/);
     },
   },
   "quality-review": {

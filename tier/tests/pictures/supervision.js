@@ -71,10 +71,11 @@ export const SUPERVISION = {
   },
   "report-schedule": {
     path: "/reports/queues",
+    size: { height: 1040 },
     async steps(page) {
       await press(page, "More");
       await page.getByText("Send by e-mail…").click();
-      await see(page.getByRole("dialog"), "When");
+      await see(page.locator(".page-form"), "When");
     },
   },
   history: { path: "/history", hasVariants: true, steps: (page) => page.locator("tbody a").first().waitFor() },

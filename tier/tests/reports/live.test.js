@@ -5,6 +5,7 @@ import { describe, it } from "node:test";
 import { ANSWERS, botServer, chatWith, newBot } from "../harness/bots/bots.js";
 import { button, fill, needsBrowser, newPage, press, see, submit } from "../harness/browser/chromium.js";
 import { assertUsable, focused } from "../harness/browser/desk.js";
+import { assertKeepsTyping, saveForm } from "../harness/browser/page-form.js";
 import { company } from "../harness/company.js";
 import { chatVisitor } from "../harness/flows.js";
 import { addQueues, eachOf } from "../harness/people.js";
@@ -346,8 +347,12 @@ describe("the live view's page", needsBrowser, () => {
     await see(page, "Unanswered: place 3 of 12");
     await press(page, "Done");
     await press(page, "Thresholds");
-    await fill(page.getByRole("group", { name: "Waiting conversations" }), { Warning: "", Critical: "1" });
-    await submit(page);
+    const waiting = page.getByRole("group", { name: "Waiting conversations" });
+    await focused(waiting.getByLabel("Warning"));
+    await assertUsable(page);
+    await assertKeepsTyping(waiting.getByLabel("Critical"), "1");
+    await fill(waiting, { Warning: "" });
+    await saveForm(page);
     await saved(({ thresholds }) => thresholds.waiting.critical === 1);
 
     await page.reload();
@@ -357,8 +362,10 @@ describe("the live view's page", needsBrowser, () => {
     await saved(({ widgets: [{ width, height }] }) => width === "three_quarters" && height === "tall");
     await press(row(page, "Queues", "Support"), "More");
     await page.getByRole("menuitem", { name: "Thresholds of this queue" }).click();
-    await fill(page.getByRole("group", { name: "Waiting conversations" }), { Warning: "1", Critical: "9" });
-    await submit(page);
+    await see(page, "Thresholds: Support");
+    await page.reload();
+    await fill(waiting, { Warning: "1", Critical: "9" });
+    await saveForm(page);
     await row(page, "Queues", /^Support Warning/).waitFor();
     await press(page, "Edit layout");
     await press(page, "Restore the default");

@@ -16,6 +16,7 @@ import {
   submit,
 } from "../harness/browser/chromium.js";
 import { assertUsable, choose, focused } from "../harness/browser/desk.js";
+import { assertKeepsTyping, pageForm, saveForm } from "../harness/browser/page-form.js";
 import { company, setUp } from "../harness/company.js";
 import { example } from "../harness/example.js";
 import { cleanUp, folder, freeAddress, serve, until } from "../harness/processes.js";
@@ -428,14 +429,29 @@ describe("the screens of reports", needsBrowser, () => {
     await choose(page, "Send by e-mail…");
     await see(page, "No mail server is set up");
     await assertAccessible(page);
-    await submit(page, { When: "Every day, for the day before" });
+    await assertKeepsTyping(pageForm(page).locator("textarea"), "boss@example.com");
+    await saveForm(page, { When: "Every day, for the day before" });
+    await focused(page.locator(".schedules"));
     await see(page, "None yet");
+    await choose(page, "Edit", "Change or send");
+    await heading(page, "By e-mail: Answers");
+    await page.reload();
+    assert.equal(await pageForm(page).locator("textarea").inputValue(), "boss@example.com");
+    await saveForm(page);
+    await focused(page.locator(".schedules"));
     await choose(page, "Pause", "Change or send");
     await see(page, "Paused");
     await choose(page, "Delete");
     await submit(page, {}, "Delete");
     await see(page, "that you create or customise");
     assert.deepEqual(await shop.admin.call("reports/schedules"), []);
+  });
+
+  it("a customised report keeps the choice of business hours", async () => {
+    const page = await shop.admin.page("/reports/queues");
+    await page.getByLabel("Hours counted in wait and reply times").selectOption("business");
+    await press(page, "Customise");
+    assert.ok(await page.getByLabel("Count only business hours").isChecked());
   });
 
   it("a schedule shows why its last mail has not left", async () => {
@@ -445,7 +461,8 @@ describe("the screens of reports", needsBrowser, () => {
     const { admin } = await company(await setUp(server.web, await server.link()));
     const page = await admin.page("/reports/tags");
     await choose(page, "Send by e-mail…");
-    await submit(page);
+    await saveForm(page);
+    await focused(page.locator(".schedules"));
     await choose(page, "Send it to me now", "Change or send");
     await see(page, "The mail server is not responding");
     await press(page, /^(Waiting|Not sent)/);

@@ -29,13 +29,18 @@ export const nameInAddress = () => new URLSearchParams(location.search).get("nam
 /** @param {string} section */
 export const listAddress = (section) => listAddresses.get(section) ?? url(`/admin/${section}`);
 
+/** @param {string} title @param {string} backAddress @param {Child[]} more follows the title */
+export function itemHeading(title, backAddress, ...more) {
+  const back = h("a", { class: "back", href: backAddress, title: t("back"), "aria-label": t("back") }, icon("back"));
+  return h("div", "item-heading", back, h("h1", {}, title), more);
+}
+
 /**
  * Replaces the section's heading, which is the element's first child.
  * @param {HTMLElement} element @param {string} title @param {string} backAddress @param {Child[]} more follows the title
  */
 export function showHeading(element, title, backAddress, ...more) {
-  const back = h("a", { class: "back", href: backAddress, title: t("back"), "aria-label": t("back") }, icon("back"));
-  element.firstElementChild?.replaceWith(h("div", "item-heading", back, h("h1", {}, title), more));
+  element.firstElementChild?.replaceWith(itemHeading(title, backAddress, ...more));
 }
 
 /** Each tab draws the page anew, and the keyboard's focus should stay among the tabs. */

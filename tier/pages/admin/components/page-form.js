@@ -55,10 +55,16 @@ export function showForm(element, question, { onSaved, cancelAddress }) {
   page.classList.add("page-form");
   page.prepend(h("div", "card stack", text && h("p", "introduction", text), controls.element));
   element.append(page);
-  if (cancelAddress) focus(page.querySelector("input:enabled"));
+  if (cancelAddress) focus(page.querySelector(":is(input, select, textarea):enabled"));
   const hasChanges = () => stateOf(controls.read()) !== savedState;
   guardLeaving(page, hasChanges, () => lastSave);
   return { element: page, read: controls.read };
+}
+
+/** Confirms a save, and goes back unless the user has left already. @param {HTMLElement} element @param {string} back */
+export function returnAfterSave(element, back, message = t("saved")) {
+  toast(message);
+  if (element.isConnected) leaveForm(back);
 }
 
 /**
@@ -68,10 +74,6 @@ export function showForm(element, question, { onSaved, cancelAddress }) {
  */
 export function showItemForm(element, section, title, question) {
   const back = listAddress(section);
-  function onSaved() {
-    toast(t("saved"));
-    if (element.isConnected) leaveForm(back);
-  }
   showHeading(element, title, back);
-  showForm(element, question, { onSaved, cancelAddress: back });
+  showForm(element, question, { onSaved: () => returnAfterSave(element, back), cancelAddress: back });
 }

@@ -1,7 +1,7 @@
-// The long forms of the administration, each of which has a page.
+// The long forms, each of which has a page.
 
 import assert from "node:assert/strict";
-import { fill } from "./chromium.js";
+import { fill, press } from "./chromium.js";
 
 export const pageForm = (page) => page.locator(".page-form");
 
@@ -12,6 +12,17 @@ export async function saveForm(page, values = {}) {
   const shown = await form.elementHandle();
   await form.locator("> .buttons > .primary:not([data-busy])").click();
   await shown.waitForElementState("hidden").catch(async () => assert.fail(await form.getByRole("alert").textContent()));
+}
+
+/** Types into a field, and checks that Esc keeps the text and that the link back asks before it is lost. */
+export async function assertKeepsTyping(input, text) {
+  const page = input.page();
+  await input.fill(text);
+  await input.press("Escape");
+  await page.getByRole("link", { name: "Back", exact: true }).click();
+  await press(page.getByRole("dialog"), "Keep editing");
+  await page.locator("dialog").waitFor({ state: "detached" });
+  assert.equal(await input.inputValue(), text);
 }
 
 /** Chooses a channel or a service in a gallery. */

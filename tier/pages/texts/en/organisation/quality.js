@@ -42,6 +42,8 @@ export const staff = {
   "sample_rating.middle": "3 stars",
   "sample_rating.high": "4 or 5 stars",
   "sample_rating.any": "Any rating",
+  sample_filters_heading: "Conversations to draw from",
+  sample_size_heading: "Size of the sample",
   sample_size: "Conversations",
   sample_counted: "Counted",
   "sample_counted.total": "In total",

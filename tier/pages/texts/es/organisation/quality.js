@@ -44,6 +44,8 @@ export const staff = {
   "sample_rating.middle": "3 estrellas",
   "sample_rating.high": "4 o 5 estrellas",
   "sample_rating.any": "Con valoración",
+  sample_filters_heading: "Conversaciones entre las que elegir",
+  sample_size_heading: "Tamaño de la muestra",
   sample_size: "Conversaciones",
   sample_counted: "Se cuentan",
   "sample_counted.total": "En total",
