@@ -15,6 +15,10 @@ const PAUSE_MAX: Duration = Duration::from_secs(30);
 const REST_PER_WORK: u32 = 4;
 /// A round reads all facts of each changed minute. In a large centre, rarer rounds read each fact fewer times.
 const REST_PER_FACT: Duration = Duration::from_micros(200);
+/// A round that reads this many facts is a sign of steady traffic.
+const STEADY_FACTS: usize = 200;
+/// A round costs about 25 statements however little has changed, so with steady traffic more messages share one.
+const STEADY_PAUSE_MIN: Duration = Duration::from_secs(6);
 
 /// Runs until a failure. `record_age` gets the age of the oldest aggregates, in milliseconds.
 pub async fn keep_up(store: &Store, record_age: fn(i64)) -> Result {
@@ -55,6 +59,12 @@ async fn hold(store: &Store, lease: &Lease) -> Result {
     }
 }
 
+fn pause_after(work: Duration, facts_read: usize) -> Duration {
+    let shortest = if facts_read < STEADY_FACTS { PAUSE_MIN } else { STEADY_PAUSE_MIN };
+    let of_facts = REST_PER_FACT.saturating_mul(facts_read.try_into().unwrap_or(u32::MAX));
+    (work * REST_PER_WORK).max(of_facts).clamp(shortest, PAUSE_MAX)
+}
+
 /// Gives each domain a round in turn, so that one that is rebuilt holds up no other. Returns when none has work.
 async fn make_rounds(store: &Store, mut domains: Vec<String>, record_age: fn(i64)) -> Result {
     while !domains.is_empty() {
@@ -69,8 +79,7 @@ async fn make_rounds(store: &Store, mut domains: Vec<String>, record_age: fn(i64
             }
         }
         if !is_behind {
-            let of_facts = REST_PER_FACT.saturating_mul(facts_read.try_into().unwrap_or(u32::MAX));
-            sleep((began.elapsed() * REST_PER_WORK).max(of_facts).clamp(PAUSE_MIN, PAUSE_MAX)).await;
+            sleep(pause_after(began.elapsed(), facts_read)).await;
         }
         domains = busy_domains(store, record_age).await?;
     }
