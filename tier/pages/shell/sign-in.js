@@ -166,6 +166,7 @@ const askSetup = (accounts) =>
       newPassword(t("password")),
       field("setup_search", { name: "searches_messages", type: "checkbox", hint: t("setup_search_hint") }),
     ],
+    values: { searches_messages: true },
     verb: t("create"),
     action: (values) => post("/sign-in/setup", { ...values, link }).then(enter),
   });

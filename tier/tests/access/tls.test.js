@@ -70,7 +70,6 @@ describe("TLS", () => {
     const page = await newPage({ ignoreHTTPSErrors: true });
     await page.goto(`${cluster.node.web}/sign-in${new URL(await cluster.link()).hash}`);
     await fill(page, { Company: "Example", "Your name": "Ana", "E-mail": "ana@example.com", Password: PASSWORD });
-    await fill(page, { "Let staff search the text of messages": true });
     await press(page, "Create");
     await see(page, "New queue");
     await page.getByRole("link", { name: "History" }).click();

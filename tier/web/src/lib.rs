@@ -208,6 +208,7 @@ impl Web {
         self.tier.tasks.close();
         let finish = async {
             self.tier.tasks.wait().await;
+            messages::lists::index_queue::hand_over(&self.tier.store).await?;
             messages::touchpoints::health::save_successes(&self.tier.store).await
         };
         let _ = tokio::time::timeout(STOP_MAX, finish).await;

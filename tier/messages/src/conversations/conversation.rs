@@ -7,6 +7,7 @@ use crate::base::signals::Topic;
 use crate::conversations::activity;
 use crate::conversations::follow_ups;
 use crate::conversations::threads::{Details, Thread};
+use crate::lists::index_queue;
 use crate::thread_cache::access::{self as thread_cache, Key};
 use crate::thread_cache::state::ConversationState;
 use crate::{ConversationId, Db, Error, Result, Tx, new_id};
@@ -63,12 +64,15 @@ pub(crate) async fn note_text(
     change: impl FnOnce(&mut Conversation),
 ) -> Result {
     let domain = thread_cache::read_conversation(tx, id, |state| state.row.domain.clone()).await?;
-    let is_searched = domains::searches_messages(tx, &domain).await?;
+    // If the cached setting is out of date, the next message or routing event makes up for that.
+    if domains::searches_messages(tx, &domain).await? {
+        index_queue::push_after_commit(tx, id.clone());
+    }
     thread_cache::change_conversation(tx, id, |state| {
         change(&mut state.row);
         state.totals.preview = preview;
-        // The cached setting spares the row's update. If it is out of date, the row's next update makes up for that.
-        state.word_changes += u64::from(is_searched || state.row.owner.is_empty());
+        // While an agent has the conversation, a message does not update its row.
+        state.word_changes += u64::from(state.row.owner.is_empty());
     })
     .await
 }

@@ -1,5 +1,5 @@
 // The work that a message may cost the database at light load. It includes starting and ending conversations, read
-// marks, jobs, the live view and all upkeep.
+// marks, jobs, the live view, the search index and all upkeep.
 
 import assert from "node:assert/strict";
 import { writeFileSync } from "node:fs";
@@ -50,6 +50,13 @@ async function countedServer() {
   return { database, counts, web: server.web, link: await server.link() };
 }
 
+/** The generator has the only session, so this changes the setting as another instance would. */
+const enableMessageSearch = (database) =>
+  database.sql(
+    "UPDATE account SET searches_messages = 1",
+    "INSERT INTO generation (name, number) VALUES ('account', 1) ON CONFLICT (name) DO UPDATE SET number = generation.number + 1",
+  );
+
 describe("the statement budget", needsPostgres, () => {
   afterEach(cleanUp);
 
@@ -78,9 +85,13 @@ describe("the statement budget", needsPostgres, () => {
         );
         return messages >= wanted && { messages, ...counts };
       }, 180);
+    await countsAt(1);
+    await enableMessageSearch(database);
     const first = await countsAt(WARM_UP_MESSAGES);
     const last = await countsAt(first.messages + COUNTED_MESSAGES);
+    const indexed = await database.sql("SELECT COUNT(DISTINCT conversation) FROM word");
     await generator.stop();
+    assert.ok(Number(indexed) > 0, "no message was indexed");
 
     const perMessage = (name) => (last[name] - first[name]) / (last.messages - first.messages);
     const [statements, transactions] = Object.keys(BUDGET).map(perMessage);

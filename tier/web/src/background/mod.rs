@@ -37,6 +37,10 @@ use periodic_tasks::{clean_up, clean_up_accounts, clean_up_domains, repeat};
 use std::sync::Arc;
 use std::time::Duration;
 
+/// With this many conversations in a round, indexing pauses for longer, so that more messages share its statements.
+const BUSY_INDEX_QUEUE: usize = 10;
+const BUSY_INDEX_PAUSE: Duration = Duration::from_secs(8);
+
 pub(crate) fn start(tier: &Arc<Tier>) {
     tier.activity.export();
     tier.spawn(crate::health::watch(Arc::clone(tier)));
@@ -156,10 +160,14 @@ async fn watch_thresholds(tier: Arc<Tier>) -> Result {
 /// Older conversations get their turn when no newer one is due.
 async fn index_words(tier: Arc<Tier>) -> Result {
     use messages::lists::word_index::{carry_out_change, index_due};
-    let mut has_more = tier.due.has(|due| due.has_words);
+    let queued = messages::lists::index_queue::length(&tier.store);
+    let mut has_more = queued > 0 || tier.due.has(|due| due.has_words);
     while has_more {
         tier.load.yield_to_conversations().await;
         has_more = index_due(&tier.store).await? || carry_out_change(&tier.store).await?;
+    }
+    if queued >= BUSY_INDEX_QUEUE {
+        tokio::time::sleep(BUSY_INDEX_PAUSE).await;
     }
     Ok(())
 }

@@ -5,6 +5,8 @@
 //! for it.
 
 mod indexing;
+mod new_words;
+mod progress;
 mod query;
 mod setting;
 mod spellings;

@@ -4,5 +4,6 @@ pub mod addresses;
 mod backfill;
 mod contacts;
 mod identity;
+mod indexing;
 mod search;
 mod spellings;

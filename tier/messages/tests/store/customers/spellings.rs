@@ -13,13 +13,13 @@ use messages::staff::people;
 use messages::staff::users::{self, Role, User};
 use std::collections::BTreeMap;
 
-async fn index(shop: &Shop) {
+pub async fn index(shop: &Shop) {
     change!(shop, word_index::enable(ACCOUNT, true)).unwrap();
     while word_index::carry_out_change(&shop.store).await.unwrap() {}
     while word_index::index_due(&shop.store).await.unwrap() {}
 }
 
-async fn found(shop: &Shop, search: &str) -> Vec<ConversationId> {
+pub async fn found(shop: &Shop, search: &str) -> Vec<ConversationId> {
     let filter = Filter { search: search.into(), ..Filter::default() };
     let page = conversation_lists::page(&shop.store, Scope::Live(DOMAIN), &filter).await.unwrap();
     page.rows.into_iter().map(|row| row.conversation.id).collect()
