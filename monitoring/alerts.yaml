@@ -131,14 +131,6 @@ groups:
         annotations:
           summary: "Customers' messages wait long in {{ $labels.queue }}"
           runbook: docs/operate/alerts/CentralitaLongMessageWait.md
-      - alert: CentralitaServiceLevelLow
-        expr: centralita_queue_service_level_ratio < centralita_queue_service_target_ratio
-        for: 15m
-        labels:
-          severity: warning
-        annotations:
-          summary: "{{ $labels.queue }} misses its service target"
-          runbook: docs/operate/alerts/CentralitaServiceLevelLow.md
   - name: centralita-web
     rules:
       - alert: CentralitaOutboxStuck
@@ -263,3 +255,22 @@ groups:
         annotations:
           summary: "The store is behind the cluster's events"
           runbook: docs/operate/alerts/CentralitaFollowerLag.md
+  - name: centralita-service-level
+    rules:
+      - alert: CentralitaServiceLevelLow
+        # The web tier's figure is that of Live and reports. Routing's figure counts only where no tier measures the queue.
+        # The two minutes bridge a change of the instance that measures it.
+        expr: |
+          max by (namespace, job, domain, queue, name) (
+            last_over_time(centralita_service_level_ratio[2m]) < last_over_time(centralita_service_target_ratio[2m])
+          )
+          or (
+            centralita_queue_service_level_ratio < centralita_queue_service_target_ratio
+            unless on (namespace, domain, queue) last_over_time(centralita_service_target_ratio[2m])
+          )
+        for: 15m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.queue }} misses its service target"
+          runbook: docs/operate/alerts/CentralitaServiceLevelLow.md

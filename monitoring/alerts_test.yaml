@@ -47,6 +47,37 @@ tests:
       - expr: count(ALERTS{alertname="CentralitaServiceLevelLow", alertstate="firing"})
         eval_time: 50m
         exp_samples: [{ labels: "{}", value: 1 }]
+  # The web tier's service level overrules routing's, also while it has nothing to count. A short gap does not end the alert.
+  - interval: 1m
+    input_series:
+      - *scraped
+      - series: centralita_queue_service_level_ratio{job="centralita", queue="slow-inbox"}
+        values: 1x51
+      - series: centralita_queue_service_target_ratio{job="centralita", queue="slow-inbox"}
+        values: 0.8x51
+      - series: centralita_service_level_ratio{job="centralita-web", queue="slow-inbox"}
+        values: 0.9x20 0.44x20 stale 0.44x9
+      - series: centralita_service_target_ratio{job="centralita-web", queue="slow-inbox"}
+        values: 0.8x51
+      - series: centralita_queue_service_level_ratio{job="centralita", queue="channel-target"}
+        values: 0.1x51
+      - series: centralita_queue_service_target_ratio{job="centralita", queue="channel-target"}
+        values: 0.8x51
+      - series: centralita_service_level_ratio{job="centralita-web", queue="channel-target"}
+        values: 0.9x51
+      - series: centralita_service_target_ratio{job="centralita-web", queue="channel-target"}
+        values: 0.8x51
+      - series: centralita_queue_service_level_ratio{job="centralita", queue="quiet"}
+        values: 0.1x51
+      - series: centralita_queue_service_target_ratio{job="centralita", queue="quiet"}
+        values: 0.8x51
+      - series: centralita_service_target_ratio{job="centralita-web", queue="quiet"}
+        values: 0.8x51
+    promql_expr_test:
+      - { expr: ALERTS, eval_time: 20m, exp_samples: [] }
+      - expr: count by (queue) (ALERTS{alertname="CentralitaServiceLevelLow", alertstate="firing"})
+        eval_time: 50m
+        exp_samples: [{ labels: '{queue="slow-inbox"}', value: 1 }]
   - interval: 1m
     input_series:
       - *scraped

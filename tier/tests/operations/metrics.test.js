@@ -1,7 +1,10 @@
 import assert from "node:assert/strict";
+import { once } from "node:events";
 import { readFileSync } from "node:fs";
 import { createServer } from "node:http2";
+import { get } from "node:https";
 import { join } from "node:path";
+import { text } from "node:stream/consumers";
 import { after, it } from "node:test";
 import { securedCluster } from "../harness/auth/secured-cluster.js";
 import { company, setUp } from "../harness/company.js";
@@ -28,21 +31,36 @@ async function collector() {
   return { url: `http://${address}`, traceOf: (name) => Buffer.concat(exports).toString("hex").match(span(name))?.[1] };
 }
 
+/** A secured node serves its metrics only with TLS and a token. */
+async function scrapeNode(cluster, address) {
+  const headers = { authorization: `Bearer ${readFileSync(cluster.file("token"))}` };
+  const request = get(`https://${address}/metrics`, { ca: readFileSync(cluster.file("ca.crt")), headers });
+  const [response] = await once(request, "response");
+  assert.equal(response.statusCode, 200);
+  return text(response);
+}
+
 it("the tier serves the metrics of its dashboard and alerts, and joins the node's trace", async () => {
   const read = (file) => readFileSync(join(ROOT, "monitoring", file), "utf8");
   const used = read("dashboards/web.json") + read("alerts.yaml").split("name: centralita-web")[1];
   const { url, traceOf } = await collector();
-  const [cluster, health] = [await securedCluster({ args: ["--otlp", url] }), await freeAddress()];
+  const [health, nodeHealth] = [await freeAddress(), await freeAddress()];
+  const cluster = await securedCluster({ args: ["--otlp", url, "--health", nodeHealth] });
   const tier = await cluster.tier(["--health", health], { CENTRALITA_OTLP: url });
   await until(async () => (await fetch(`http://${health}/readyz`)).ok);
   const firm = await company(await setUp(tier.web, await cluster.link()));
+  const policy = { target: { within_ms: 20_000, percent: 80 } };
+  await firm.admin.call("Admin/ChangeQueue", { queue: firm.support, settings: {}, policy, mask: ["policy"] });
   const desk = await (await firm.agent("Ana")).desk();
   const visitor = await (await firm.chat()).visitor();
   await visitor.call("send", { id: "1", text: "Hello" });
   await until(() => desk.threads[0]?.messages.length);
   await visitor.call("send", { id: "2", text: "Are you there?" });
+  const scrapeTier = async () => (await fetch(`http://${health}/metrics`)).text();
   for (const name of used.match(/centralita_\w+/g) ?? assert.fail("no metrics")) {
-    const served = async () => (await (await fetch(`http://${health}/metrics`)).text()).includes(`\n${name}`);
+    // The service level's alert falls back on the node's figures.
+    const scrape = name.startsWith("centralita_queue_") ? () => scrapeNode(cluster, nodeHealth) : scrapeTier;
+    const served = async () => (await scrape()).includes(`\n${name}`);
     await assert.doesNotReject(until(served), name);
   }
   const trace = await until(() => traceOf("decision.offered"));

@@ -4,6 +4,7 @@
 import assert from "node:assert/strict";
 import { randomInt } from "node:crypto";
 import { after, before, describe, it } from "node:test";
+import { isDeepStrictEqual } from "node:util";
 import { figureOf, recentService } from "../../pages/live/state/figures.js";
 import { cleanUp, needsPostgres, succeed, until } from "../harness/processes.js";
 import { reportingClient } from "../harness/reports/api-client.js";
@@ -18,6 +19,7 @@ import { record } from "./random-day/record.js";
 
 const SEED = process.env.SEED ?? randomInt(1e9);
 const DAY_MS = 86_400_000;
+const GENERAL_TARGET = 0.8;
 const HEADLINES = [
   "inbound",
   "inbound_answered",
@@ -155,6 +157,24 @@ describe(`a random day, SEED=${SEED}`, needsPostgres, () => {
       const overview = (await api.get("dashboards/overview", reports.period)).tiles[0].answer.totals;
       for (const measure of ["inbound", "inbound_wait_mean_ms", "arrived", "wait_mean_ms"])
         assertCounted(overview[measure], day, measure);
+    });
+
+    it("the alert's metrics have them, from one instance only", async () => {
+      const day = record(centre, visits);
+      const queues = Object.values(centre.queues);
+      const measured = queues.filter((queue) => counted(day, "service_level", { queue }) !== null);
+      assert.ok(measured.includes(centre.queues.Letters), "the inbox must count");
+      const lines = (series) => series.map(({ queue, value }) => `${queue} ${value.toFixed(6)}`).sort();
+      const wanted = (measure, listed) =>
+        lines(listed.map((queue) => ({ queue, value: counted(day, measure, { queue }) ?? GENERAL_TARGET })));
+      const expected = [wanted("service_level", measured), wanted("service_target", queues)];
+      const exported = async () => [
+        lines(await centre.gauge("service_level_ratio")),
+        lines(await centre.gauge("service_target_ratio")),
+      ];
+      // They are up to 15 seconds old. After a timeout, the assertion shows the difference.
+      await until(async () => isDeepStrictEqual(await exported(), expected)).catch(() => {});
+      assert.deepEqual(await exported(), expected);
     });
 
     it("an erasure of all previous customers changes no figure", async () => {

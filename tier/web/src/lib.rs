@@ -86,6 +86,7 @@ struct Tier {
     calls: calls::Metrics,
     is_store_writable: AtomicBool,
     activity: background::Activity,
+    service_levels: background::ServiceLevels,
     /// The staff's address.
     url: String,
     /// The customers' address, if they have their own.
@@ -155,6 +156,7 @@ impl Web {
             calls: calls::Metrics::new(),
             is_store_writable: AtomicBool::new(true),
             activity: background::Activity::default(),
+            service_levels: background::ServiceLevels::default(),
             bodies: http::BodyBudget::new(config.limits.bodies_mib),
             url,
             public_url,

@@ -18,6 +18,9 @@ const MEASURES = ["AVAILABLE", "SIGNED_ON", "WAITING", "POSITION", "SERVICE_LEVE
   (name) => `MEASURE_${name}`,
 );
 
+/** @param {Json} condition */
+const isServiceLevel = ({ measure }) => measure === "MEASURE_SERVICE_LEVEL";
+
 /** @param {Json} rule */
 const toRow = (rule) => ({
   ...rule,
@@ -27,16 +30,17 @@ const toRow = (rule) => ({
     ...one,
     comparison: "below" in one ? "below" : "at_least",
     value: one.below ?? one.at_least,
+    percent: one.below ?? one.at_least,
   })),
 });
 
 /** @param {Json} row */
 const toRule = (row) => ({
   after_ms: row.after_ms,
-  when: row.when.map((/** @type {Json} */ { of, measure, comparison, value }) => ({
+  when: row.when.map((/** @type {Json} */ { of, measure, comparison, value, percent }) => ({
     of,
     measure,
-    [comparison]: value,
+    [comparison]: isServiceLevel({ measure }) ? percent : value,
   })),
   [row.action]: row.action === "close" ? joinReason(row.reason, row.told) : (row[row.action] ?? true),
 });
@@ -79,7 +83,16 @@ export function rulesQuestion(queue, queues) {
     field("measure", { type: "select", choices: choices("measure", MEASURES) }),
     field("of", optional(others, queue.name)),
     field("comparison", { type: "select", choices: choices("comparison", ["below", "at_least"]) }),
-    field("value", { type: "number", min: 0, required: true }),
+    field("value", { type: "number", min: 0, required: true, when: (row) => !isServiceLevel(row) }),
+    field("queue_rule_percent", {
+      name: "percent",
+      type: "number",
+      min: 1,
+      max: 100,
+      required: true,
+      when: isServiceLevel,
+      remark: (row) => (isServiceLevel(row) ? t("queue_rule_service_remark") : ""),
+    }),
   ];
   const rule = [
     field("after", { name: "after_ms", type: "duration" }),

@@ -97,6 +97,9 @@ export const staff = {
   queue_after_conversation: "After a conversation",
   queue_general_target: "All without their own target",
   queue_targets_text: "Live and reports measure this queue’s service level against these targets.",
+  queue_rule_percent: "Value (%)",
+  queue_rule_service_remark:
+    "Unlike reports, this counts only conversations that are offered, not the inbox, and uses the general target.",
   queue_rules_text:
     "A rule acts on a conversation that is still waiting. It can change the priority, let another queue help, move the conversation or close it.",
   queue_add_rule: "Add a rule",
@@ -119,7 +122,7 @@ export const staff = {
   "measure.MEASURE_SIGNED_ON": "Agents signed in",
   "measure.MEASURE_WAITING": "Conversations waiting",
   "measure.MEASURE_POSITION": "Position",
-  "measure.MEASURE_SERVICE_LEVEL": "Service level",
+  "measure.MEASURE_SERVICE_LEVEL": "Service level of offers",
   "measure.MEASURE_OPEN": "Open (1 or 0)",
   "measure.MEASURE_FREE": "Free agent (1 or 0)",
   comparison: "Is",

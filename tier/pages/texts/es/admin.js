@@ -102,6 +102,9 @@ export const staff = {
   queue_general_target: "Todos los que no tienen objetivo propio",
   queue_targets_text:
     "El nivel de servicio de esta cola se mide con estos objetivos, tanto en directo como en los informes.",
+  queue_rule_percent: "Valor (%)",
+  queue_rule_service_remark:
+    "A diferencia de los informes, solo cuenta las conversaciones ofrecidas, sin la bandeja, y usa el objetivo general.",
   queue_rules_text:
     "Una regla actúa sobre una conversación que sigue esperando. Puede cambiar su prioridad, pedir ayuda a otra cola, moverla o cerrarla.",
   queue_add_rule: "Añadir una regla",
@@ -124,7 +127,7 @@ export const staff = {
   "measure.MEASURE_SIGNED_ON": "Agentes conectados",
   "measure.MEASURE_WAITING": "Conversaciones en espera",
   "measure.MEASURE_POSITION": "Posición",
-  "measure.MEASURE_SERVICE_LEVEL": "Nivel de servicio",
+  "measure.MEASURE_SERVICE_LEVEL": "Nivel de servicio (ofertas)",
   "measure.MEASURE_OPEN": "Abierta (1 o 0)",
   "measure.MEASURE_FREE": "Agente libre (1 o 0)",
   comparison: "Es",

@@ -62,7 +62,9 @@ pub struct Fraction {
 }
 
 impl Fraction {
-    pub(crate) fn value(self) -> Option<f64> {
+    /// The figure. `None` if the divisor is zero.
+    #[must_use]
+    pub fn value(self) -> Option<f64> {
         let divisor = self.divisor.unwrap_or(1);
         (divisor > 0).then(|| self.dividend as f64 / divisor as f64)
     }

@@ -71,6 +71,7 @@ export class Centre {
   /** By the agent's id. */
   desks = new Map();
   #turn = 0;
+  #healthAddresses = [];
   #clockFile = join(folder(), "clock");
 
   static async open() {
@@ -109,6 +110,15 @@ export class Centre {
     writeFileSync(this.#clockFile, `${ms}`);
   }
 
+  /** The series of a queues' gauge at both instances, each as its `queue` and its `value`. */
+  async gauge(name) {
+    const scrape = async (address) => (await fetch(`http://${address}/metrics`)).text();
+    const lines = (await Promise.all(this.#healthAddresses.map(scrape))).flatMap((text) => text.split("\n"));
+    return lines
+      .filter((line) => line.startsWith(`centralita_${name}{`))
+      .map((line) => ({ queue: line.match(/queue="(\w+)"/)[1], value: Number(line.split(" ").at(-1)) }));
+  }
+
   async killInstance() {
     await this.instances[0].stop("SIGKILL");
     this.instances[0] = await this.instances[0].again();
@@ -144,7 +154,9 @@ export class Centre {
   }
 
   async #startInstance() {
-    const addresses = ["--cluster", this.node.address, "--web", await freeAddress()];
+    const health = await freeAddress();
+    this.#healthAddresses.push(health);
+    const addresses = ["--cluster", this.node.address, "--web", await freeAddress(), "--health", health];
     const options = [...LOOPBACK, "--web-limits", "user_calls=1000000", "--smtp", this.postbox.url];
     return start(["web", ...addresses, ...this.storeArguments, ...options], { TEST_CLOCK_FILE: this.#clockFile });
   }

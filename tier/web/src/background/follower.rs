@@ -96,6 +96,7 @@ struct Follower {
 
 impl Follower {
     async fn run(mut self) {
+        let _measured = self.tier.service_levels.register(&self.domain);
         if let Some(Err(problem)) = self.tier.stop.clone().run_until_cancelled(self.follow()).await {
             tracing::warn!(domain = self.domain, %problem, "stopped following events, and will resume");
             if !problem.is_transient() {

@@ -10,11 +10,13 @@ mod listeners;
 mod periodic_tasks;
 mod report_aggregates;
 pub(crate) mod report_mails;
+mod service_levels;
 mod snapshot;
 
 pub(crate) use activity::Activity;
 pub use diagnostics::Diagnostics;
 pub(crate) use due::Due;
+pub(crate) use service_levels::ServiceLevels;
 
 use crate::cluster::directory;
 use crate::{Result, Tier};
@@ -43,6 +45,7 @@ const BUSY_INDEX_PAUSE: Duration = Duration::from_secs(8);
 
 pub(crate) fn start(tier: &Arc<Tier>) {
     tier.activity.export();
+    tier.service_levels.export();
     tier.spawn(crate::health::watch(Arc::clone(tier)));
     tier.spawn(crate::calls::take_over(Arc::clone(tier)));
     tier.spawn(crate::load::watch(Arc::clone(tier)));
@@ -60,6 +63,7 @@ pub(crate) fn start(tier: &Arc<Tier>) {
     repeat(tier, "runs", Duration::from_millis(200), wake_runs);
     repeat(tier, "figures", Duration::from_secs(2), sample);
     repeat(tier, "failures", Duration::from_secs(10), sample_failures);
+    repeat(tier, "service levels", Duration::from_secs(15), service_levels::measure);
     repeat(tier, "files", Duration::from_secs(10), sweep_files);
     repeat(tier, "size", Duration::from_secs(30), measure_store);
     repeat(tier, "silences", Duration::from_secs(5), mark_idle);
