@@ -155,7 +155,8 @@ describe("the administration of cases", needsBrowser, () => {
     await press(page, "Test settings");
     await press(group(page, "Fields of the case"), "Add");
     await fill(group(page, "Fields of the case"), { Field: "order", Value: "A-17" });
-    await submit(page, { "Case number": "10482" }, "Apply");
+    await fill(page, { "Case number": "10482" });
+    await press(page, "Back to the test");
     await fill(page, { "Write as the customer": "Hello" });
     await press(page, "Send");
     await see(log(page), "Case 10482 is about A-17");

@@ -273,7 +273,7 @@ describe("flows on calls", () => {
       await see(page, "Callback booked");
       await press(page, "Test settings");
       await fill(page, { "Caller’s number": "" });
-      await press(page, "Apply");
+      await press(page, "Back to the test");
       await see(page, "the caller's number is withheld");
       await assertAccessible(page);
 

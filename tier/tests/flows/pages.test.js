@@ -522,7 +522,9 @@ describe("flows in a browser", needsBrowser, () => {
     await press(page, "Test settings");
     await press(page.getByRole("group", { name: "From the site or app" }), "Add");
     await assertAccessible(page);
-    await submit(page, { Field: "order", Value: "A1" }, "Apply");
+    await fill(page, { Field: "order", Value: "A1" });
+    await page.keyboard.press("Escape");
+    await press(page, "Back to the test");
     await labelled(page, "Write as the customer").fill("Hi");
     await press(page, "Send");
     await press(page, "Send real request");

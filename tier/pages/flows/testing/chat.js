@@ -1,6 +1,6 @@
 // The test chat. It builds a test case, whose inputs the server runs again after each change.
 
-import { h, patch } from "../../lib/dom.js";
+import { focus, h, patch } from "../../lib/dom.js";
 import { richCards } from "../../lib/messages/rich-cards.js";
 import { coalesce } from "../../lib/net.js";
 import { attempt, button, facts } from "../../lib/ui.js";
@@ -14,7 +14,7 @@ import { actionLine, hasId } from "../steps/action.js";
 import { linkLine } from "../steps/send-link.js";
 import { outcomeText, t, word } from "../texts.js";
 import { saveAsCase } from "./cases.js";
-import { editTestSettings, isCall, newSeed, withLanguage } from "./settings.js";
+import { isCall, newSeed, testSettings, withLanguage } from "./settings.js";
 import { simulateReply, simulateResponse } from "./simulated-results.js";
 
 /** The number of a ticket or a case in the test chat. */
@@ -165,6 +165,12 @@ export function chatPanel(editor) {
     return codes.length > 1 && h("select", { "aria-label": t("customer_language"), value: chosen, onchange }, options);
   }
 
+  function showSettings() {
+    const settings = testSettings(editor);
+    element.replaceWith(settings);
+    focus(settings.querySelector("select"));
+  }
+
   function refresh() {
     const { trial, sample } = editor;
     const variables = Object.entries(trial?.variables ?? {}).map(([name, value]) => [name, writeValue(value)]);
@@ -173,7 +179,7 @@ export function chatPanel(editor) {
     form.hidden = isCall(sample.facts);
     patch(
       head,
-      button(t("test_settings"), () => editTestSettings(editor).then(run)),
+      button(t("test_settings"), showSettings),
       languageSelect(),
       h("small", "clip grow", about.filter(Boolean).join(" · ")),
       trial &&

@@ -1,10 +1,11 @@
-// The test settings dialog: the channel, the contact, the site's data and the queue statistics.
+// The test settings: the channel, the contact, the site's data and the queue statistics.
 
-import { ask } from "../../lib/dialog.js";
+import { h } from "../../lib/dom.js";
 import { fields } from "../../lib/form.js";
+import { button } from "../../lib/ui.js";
 import { CHANNELS } from "../../shell/labels.js";
 import { isSetUp } from "../case-variables.js";
-import { list, oneOf, pairs } from "../controls.js";
+import { list, liveForm, oneOf, pairs } from "../controls.js";
 import { choices, field, t } from "../texts.js";
 
 /** Each run draws its splits again. */
@@ -58,6 +59,7 @@ function queueFigures(queues) {
   ];
   return list({
     add: t("add_queue"),
+    isFramed: true,
     fresh: (all) => {
       const queue = queues.find((name) => !all.some((one) => one.queue === name));
       return { queue, open: true, available: 1, waiting: 0 };
@@ -106,9 +108,8 @@ function withValues(sample, values) {
   };
 }
 
-/** Resolves when the dialog closes. @param {FlowEditor} editor */
-export function editTestSettings(editor) {
-  const { facts, figures } = editor.sample;
+/** @param {Api.FlowCase} sample */
+function valuesOf({ facts, figures }) {
   const queues = Object.entries(figures.queues).map(([queue, one]) => ({ queue, ...one }));
   const { caller = "", dialled = "", ...headers } = facts.data;
   const ofCall = isCall(facts) ? { caller, dialled, data: headers } : { caller: SAMPLE_CALLER };
@@ -118,37 +119,41 @@ export function editTestSettings(editor) {
     company_name: facts.company?.name,
     company_fields: facts.company?.fields,
   };
-  const asked = ask(t("test_settings"), {
-    fields: [
-      field("channel", { type: "select", choices: choices("channel", CHANNELS) }),
-      field("row_field.data.caller", { name: "caller", hint: t("caller_hint"), when: isCall }),
-      field("row_field.data.dialled", { name: "dialled", when: isCall }),
-      field("has_callbacks", { type: "checkbox", when: isCall }),
-      field("touchpoint"),
-      field("row_field.contact.name", { name: "name" }),
-      field("row_field.contact.id", { name: "id" }),
-      field("row_field.contact.email", { name: "email" }),
-      field("row_field.contact.phone", { name: "phone" }),
-      field("row_field.case.number", { name: "case_number" }),
-      field("row_field.company.name", { name: "company_name", when: () => isSetUp("company.name") }),
-      field("subject"),
-      field("page"),
-      field("country", { hint: t("country_hint") }),
-      field("is_agent_available", { type: "checkbox" }),
-      field("properties", pairs("field", "value")),
-      field("case_fields", { ...pairs("field", "value"), when: () => isSetUp("case.fields") }),
-      field("company_fields", { ...pairs("field", "value"), when: () => isSetUp("company.fields") }),
-      field("form", pairs("field", "value")),
-      field("site_data", { name: "data", ...pairs("field", "value") }),
-      field("queues", { control: queueFigures(editor.names.queues), hint: t("figures_hint") }),
-      field("shares", { name: "splits", ...splitChoices(editor.draft.flow, facts.splits) }),
-    ],
-    values: { ...facts, ...facts.contact, ...figures, ...ofCall, ...ofCase, queues },
-    verb: t("apply"),
-    action(values) {
-      editor.sample = withValues(editor.sample, withCaseAndCompany(values));
-    },
+  return { ...facts, ...facts.contact, ...figures, ...ofCall, ...ofCase, queues };
+}
+
+/** @param {FlowEditor} editor @returns {Field[]} */
+const settingsFields = (editor) => [
+  field("channel", { type: "select", choices: choices("channel", CHANNELS) }),
+  field("row_field.data.caller", { name: "caller", hint: t("caller_hint"), when: isCall }),
+  field("row_field.data.dialled", { name: "dialled", when: isCall }),
+  field("has_callbacks", { type: "checkbox", when: isCall }),
+  field("touchpoint"),
+  field("row_field.contact.name", { name: "name" }),
+  field("row_field.contact.id", { name: "id" }),
+  field("row_field.contact.email", { name: "email" }),
+  field("row_field.contact.phone", { name: "phone" }),
+  field("row_field.case.number", { name: "case_number" }),
+  field("row_field.company.name", { name: "company_name", when: () => isSetUp("company.name") }),
+  field("subject"),
+  field("page"),
+  field("country", { hint: t("country_hint") }),
+  field("is_agent_available", { type: "checkbox" }),
+  field("properties", pairs("field", "value")),
+  field("case_fields", { ...pairs("field", "value"), when: () => isSetUp("case.fields") }),
+  field("company_fields", { ...pairs("field", "value"), when: () => isSetUp("company.fields") }),
+  field("form", pairs("field", "value")),
+  field("site_data", { name: "data", ...pairs("field", "value") }),
+  field("queues", { control: queueFigures(editor.names.queues), hint: t("figures_hint") }),
+  field("shares", { name: "splits", ...splitChoices(editor.draft.flow, editor.sample.facts.splits) }),
+];
+
+/** As in a step's form, each change counts at once. @param {FlowEditor} editor */
+export function testSettings(editor) {
+  const { sample } = editor;
+  const form = liveForm(settingsFields(editor), valuesOf(sample), (values) => {
+    editor.sample = withValues(sample, withCaseAndCompany(values));
   });
-  document.querySelector("dialog[open]")?.classList.add("wide");
-  return asked;
+  const back = button(t("back_to_test"), () => form.reportValidity() && editor.show("test"), { icon: "back" });
+  return h("div", "stack test-settings", h("div", "bar", h("h2", "grow", t("test_settings")), back), form);
 }

@@ -472,6 +472,7 @@ export const flows = {
   chat_hint:
     "Write the customer’s first message. The diagram highlights the path. Nothing is sent to customers or agents.",
   write_as_customer: "Write as the customer",
+  back_to_test: "Back to the test",
   test_settings: "Test settings",
   country: "Country",
   country_hint: "A country code such as ES, used to read national phone numbers.",

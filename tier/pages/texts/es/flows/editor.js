@@ -481,6 +481,7 @@ export const flows = {
   chat_hint:
     "Escribe el primer mensaje del cliente. El diagrama resalta el recorrido. No se envía nada a clientes ni a agentes.",
   write_as_customer: "Escribe como el cliente",
+  back_to_test: "Volver a la prueba",
   test_settings: "Ajustes de la prueba",
   country: "País",
   country_hint: "Un código de país como ES, para interpretar los números de teléfono nacionales.",
