@@ -33,6 +33,14 @@ function pair(name) {
 
 const queueFields = () => /** @type {const} */ (["waiting", "wait_ms", "inbox_ms", "reply_ms", "shortfall"]).map(pair);
 
+/** The server refuses this too, but does not say in which pair. @param {Field[]} pairs @param {Json} values */
+function checkOrder(pairs, values) {
+  for (const { name, label } of pairs) {
+    const { warning, critical } = values[name];
+    if (critical && warning > critical) throw new Error(t("live_threshold_order", { name: label }));
+  }
+}
+
 /** Reads the layout again, because another tab may have changed it. @param {(layout: Api.LiveLayout) => Partial<Api.LiveLayout>} changesTo */
 async function changeLayout(changesTo) {
   const layout = await call("live/layout");
@@ -73,8 +81,10 @@ export async function showThresholds(element, queueId) {
   if (queueId && !queue) return element.append(empty("warning", t("live_queue_missing")));
   const onSaved = () => returnAfterSave(element, back);
   const question = queue ? queueQuestion(layout, queue.id, onSaved) : generalQuestion(layout);
-  showForm(element, { ...question, text: t("live_thresholds_text") }, { onSaved, cancelAddress: back });
+  /** @param {Json} values */
+  function action(values) {
+    checkOrder(question.fields ?? [], values);
+    return question.action(values);
+  }
+  showForm(element, { ...question, action, text: t("live_thresholds_text") }, { onSaved, cancelAddress: back });
 }
-
-/** @param {Api.LiveQueue} queue @param {Api.LiveLayout} _layout @param {LiveControls} controls */
-export const editOwnThresholds = ({ id }, _layout, controls) => controls.openThresholds(id);

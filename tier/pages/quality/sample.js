@@ -82,7 +82,7 @@ function addPreview({ element, read }) {
       const values = { count: candidates, drawn: number(drawn.length) };
       outlook.textContent = candidates ? t("sample_outlook", values) : t("sample_empty");
     } catch (error) {
-      outlook.textContent = explain(error);
+      outlook.replaceChildren(h("span", "bad", explain(error)));
     }
   });
   element.querySelector(":scope > .buttons")?.prepend(outlook);

@@ -109,6 +109,7 @@ export function showScheduleForm(element, entry, id) {
   }
 
   const name = entryOf(schedule.report)?.name ?? t("reports_not_shared");
+  element.classList.add("mail-schedule");
   element.append(heading(t("reports_mail_name", { name }), back));
   showForm(element, scheduleQuestion(schedule), { onSaved, cancelAddress: back.href });
 }

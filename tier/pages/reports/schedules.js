@@ -135,6 +135,7 @@ export function scheduleList(entry, signal) {
     patch(
       element,
       h("h2", {}, t("reports_mails")),
+      !library.sends_mail && h("p", "notice", word("mail_failure", "no_mail_server")),
       table(t("reports_mails"), schedules, [
         [
           t("reports_report"),

@@ -8,6 +8,7 @@ export const HELP_PAGES = {
   "/live": "supervise/supervising",
   "/live/wall": "supervise/wallboard",
   "/live/links": "supervise/wallboard",
+  "/live/thresholds": "supervise/wallboard",
   "/reports": "supervise/reports",
   "/history": "supervise/history",
   "/history/set-aside": "supervise/set-aside",
@@ -45,6 +46,7 @@ export const HELP_PAGES = {
   "/admin/daily-limits": "administer/daily-limits",
   "/admin/failures": "administer/failures",
   "/admin/audit": "administer/audit-log",
+  "/reports/schedules": "supervise/report-mails",
   "/reports/new-report": "supervise/custom-reports",
   "/reports/new-dashboard": "supervise/custom-reports",
 };

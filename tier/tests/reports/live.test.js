@@ -351,6 +351,8 @@ describe("the live view's page", needsBrowser, () => {
     await focused(waiting.getByLabel("Warning"));
     await assertUsable(page);
     await assertKeepsTyping(waiting.getByLabel("Critical"), "1");
+    await press(page, "Save");
+    await see(page, "Waiting conversations: lower the warning");
     await fill(waiting, { Warning: "" });
     await saveForm(page);
     await saved(({ thresholds }) => thresholds.waiting.critical === 1);

@@ -1,6 +1,6 @@
 // The buttons and keys that format rich text.
 
-import { focus, h } from "../dom.js";
+import { focus, h, isApple } from "../dom.js";
 import { icon } from "../icons.js";
 import { addTexts, t } from "../text.js";
 
@@ -26,7 +26,7 @@ const TOOLS = [
 ];
 /** The commands that are neither on nor off. */
 const STATELESS = ["link", "outdent", "indent"];
-const CONTROL = /Mac|iPhone|iPad/.test(navigator.platform) ? "⌘" : "Ctrl";
+const CONTROL = isApple() ? "⌘" : "Ctrl";
 
 /** @param {string} keys */
 export const withControl = (keys) => `${CONTROL}+${keys}`;

@@ -13,7 +13,6 @@ import { longestWait, periodName } from "../queue-labels.js";
 import { SortedTable } from "../sorted-table.js";
 import { PERIODS, periodOf } from "../state/filtering.js";
 import { isQuiet } from "../state/queue-state.js";
-import { editOwnThresholds } from "../thresholds.js";
 import { annotated, commonTarget, mixedTarget, none, percent, pressable, segments } from "../widget-parts.js";
 
 /** A list of up to this many queues is never collapsed. */
@@ -31,7 +30,7 @@ const askPause = (one) =>
   });
 
 /** @param {LiveQueueState} one @param {LiveScene} scene @param {LiveControls} controls @returns {Parameters<typeof openMenu>[1]} */
-export function queueMenuItems(one, { picture, layout }, controls) {
+export function queueMenuItems(one, { picture }, controls) {
   const report = url("/reports/queues-dashboard", { span: "today", queue: one.id });
   return [
     hasForQueue("agents.manage", one.id) && {
@@ -39,7 +38,7 @@ export function queueMenuItems(one, { picture, layout }, controls) {
       icon: "person",
       act: () => addAgent(one, picture),
     },
-    { label: t("live_own_thresholds"), icon: "flag", act: () => editOwnThresholds(one, layout, controls) },
+    { label: t("live_own_thresholds"), icon: "flag", act: () => controls.openThresholds(one.id) },
     hasForQueue("reports.view", one.id) && { label: t("live_report"), icon: "live", act: () => navigate(report) },
   ];
 }

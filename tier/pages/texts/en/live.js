@@ -208,6 +208,7 @@ export const staff = {
   live_thresholds_text:
     "A figure is highlighted when it reaches these values. They apply only to your view. Leave a threshold empty to turn it off.",
   live_own_thresholds: "Thresholds of this queue",
+  live_threshold_order: "{name}: lower the warning, or raise the critical value above it.",
   live_queue_missing: "This queue does not exist. It may have been deleted.",
   live_use_general: "Use the general thresholds",
   "live_threshold.waiting": "Waiting conversations",

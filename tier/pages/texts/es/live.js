@@ -215,6 +215,7 @@ export const staff = {
   live_thresholds_text:
     "Una cifra se resalta cuando alcanza estos valores. Solo se aplican a tu vista. Deja un umbral vacío para desactivarlo.",
   live_own_thresholds: "Umbrales de esta cola",
+  live_threshold_order: "{name}: baja el aviso o sube el valor crítico por encima de él.",
   live_queue_missing: "Esta cola no existe. Puede que se haya eliminado.",
   live_use_general: "Usar los umbrales generales",
   "live_threshold.waiting": "Conversaciones en espera",
