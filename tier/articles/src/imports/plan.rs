@@ -125,7 +125,7 @@ impl<'a> Plan<'a> {
             Some(Audience::Staff) => {
                 return Err(Error::conflict(wording!(
                     "article_import_public",
-                    "the file is for staff, but the article is public: ask somebody who may publish to import it"
+                    "the file is for staff, but the article is public: ask a colleague who may publish to import it"
                 )));
             }
         }

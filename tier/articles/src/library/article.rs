@@ -18,7 +18,7 @@ pub struct ArticleSettings {
     pub category: Option<i64>,
     /// Who may read it once it is published.
     pub audience: Audience,
-    /// When somebody should check it again, such as `2027-03-31`; empty for never.
+    /// The date of its next review, such as `2027-03-31`; empty for never.
     pub review_date: String,
 }
 
@@ -99,7 +99,7 @@ pub async fn articles_after(db: &Db, domain: &str, after_id: i64, limit: i64) ->
     db.all(&sql, args![domain, after_id, limit]).await
 }
 
-/// The id of the article with a slug, whatever its state and audience.
+/// The id of the article with a slug, regardless of its state and audience.
 pub async fn id_of_slug(db: &Db, domain: &str, slug: &str) -> Result<Option<i64>> {
     db.one("SELECT id FROM article WHERE domain = $1 AND slug = $2", args![domain, slug]).await
 }

@@ -87,7 +87,7 @@ pub async fn save(tx: &Tx, domain: &str, category: Category) -> Result<i64> {
     Ok(category.id)
 }
 
-/// The id of the category with a name, whatever its case and accents. A missing one is created.
+/// The id of the category with a name, regardless of its case and accents. A missing one is created.
 pub async fn find_or_create(tx: &Tx, domain: &str, name: &str) -> Result<i64> {
     let name = validation::required("name", name)?;
     counters::lock(tx, domain).await?;

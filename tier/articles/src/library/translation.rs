@@ -42,7 +42,7 @@ pub(super) fn check_edit_number(current: i64, expected: Option<i64>) -> Result {
     }
     Err(Error::conflict(wording!(
         "article_changed",
-        "somebody has changed this article since you opened it: reload it, and read their changes"
+        "a colleague has changed this article since you opened it: reload it, and read their changes"
     )))
 }
 

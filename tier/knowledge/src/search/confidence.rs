@@ -23,7 +23,7 @@ pub enum Confidence {
 }
 
 impl Hit {
-    /// Whether it is close enough to be offered to somebody who did not ask for a search.
+    /// Whether it is close enough to be offered to a customer who did not ask for a search.
     pub fn is_worth_offering(&self) -> bool {
         self.relevance >= CHOICE_RELEVANCE_MIN
     }

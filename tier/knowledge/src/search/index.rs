@@ -44,7 +44,7 @@ impl Index {
         self.updated(others.chain([&document]).cloned())
     }
 
-    /// One document, whatever its audience.
+    /// One document, regardless of its audience.
     pub fn get(&self, id: i64, language: &str) -> Option<&AnalysedDocument> {
         [Audience::Public, Audience::Staff].into_iter().find_map(|audience| {
             let documents = &self.segments.get(&segment_key(audience, id))?.documents;
@@ -52,7 +52,7 @@ impl Index {
         })
     }
 
-    /// All documents, whatever their audience.
+    /// All documents, regardless of their audience.
     pub fn documents(&self) -> impl Iterator<Item = &AnalysedDocument> {
         self.segments.values().flat_map(|segment| &segment.documents)
     }

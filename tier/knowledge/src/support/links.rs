@@ -1,4 +1,4 @@
-//! Finds whatever a customer's app might turn into a link: URLs, bare domains and e-mail addresses.
+//! Finds all text that a customer's app might turn into a link: URLs, bare domains and e-mail addresses.
 
 /// The links of a text, and the text without them.
 pub(crate) fn extract(text: &str) -> (Vec<&str>, String) {

@@ -1,6 +1,6 @@
 //! The help centre: a public site of a workspace's articles, as plain HTML and as JSON.
 //!
-//! Everything here reads as [`Reader::Customer`](::knowledge::search::Reader), whoever is signed in. Lists come from
+//! Everything here reads as [`Reader::Customer`](::knowledge::search::Reader), even for signed-in staff. Lists come from
 //! the [`catalogue`] and bodies from the search index, so only a picture costs an SQL statement.
 
 mod api;

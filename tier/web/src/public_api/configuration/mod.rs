@@ -40,7 +40,7 @@ outputs! {
 
 inputs! {
     pub(crate) struct ExportQuery {
-        /// A section to include whatever its size, such as `articles`.
+        /// A section to include regardless of its size, such as `articles`.
         #[serde(default)]
         large_section: Optional<String>,
     }

@@ -162,7 +162,7 @@ impl Item for Article {
         let mut texts = Vec::from_iter(self.texts);
         texts.sort_by_key(|(language, _)| language != original);
         for (language, text) in &texts {
-            // An unchanged language keeps the draft that somebody may be writing.
+            // An unchanged language keeps the draft that an author may be writing.
             if former_texts.remove(language).as_ref() == Some(text) {
                 continue;
             }

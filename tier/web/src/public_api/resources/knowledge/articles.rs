@@ -20,7 +20,7 @@ outputs! {
         slug: String,
         category_id: Option<String>,
         audience: ArticleAudience,
-        /// When somebody should check it again, such as `2027-03-31`.
+        /// The date of its next review, such as `2027-03-31`.
         review_date: Option<String>,
         original_language: String,
         /// When any of its texts last changed.
