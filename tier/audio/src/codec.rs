@@ -1,0 +1,127 @@
+//! Converts between samples at 8 kHz and the payloads of packets.
+
+use crate::{Codec, FRAME_SAMPLES, Frame, SAMPLE_RATE, SILENCE, g711, samples_in};
+use audio_codec::pcma::{PcmaDecoder, PcmaEncoder};
+use audio_codec::{Decoder as _, Encoder as _};
+use opus_rs::{Application, OpusDecoder, OpusEncoder};
+
+/// Enough for narrowband speech with a rough copy of the previous frame.
+const OPUS_BITS_PER_SECOND: i32 = 24_000;
+const OPUS_EXPECTED_LOSS_PERCENT: i32 = 10;
+/// The scale ends at 10.
+const OPUS_COMPLEXITY: i32 = 1;
+const OPUS_PAYLOAD_MAX: usize = 256;
+const OPUS_PACKET_SAMPLES_MAX: usize = samples_in(120);
+/// A longer gap is silent.
+const CONCEALED_FRAMES_MAX: u8 = 4;
+
+/// Encodes the frames of one stream.
+pub struct Encoder(EncoderState);
+
+enum EncoderState {
+    Pcmu,
+    Pcma,
+    Opus(Box<OpusEncoder>),
+}
+
+impl Encoder {
+    /// An encoder at the start of its stream.
+    #[must_use]
+    pub fn new(codec: Codec) -> Self {
+        Self(match codec {
+            Codec::Pcmu => EncoderState::Pcmu,
+            Codec::Pcma => EncoderState::Pcma,
+            Codec::Opus => EncoderState::Opus(opus_encoder()),
+        })
+    }
+
+    /// The payload of the next frame.
+    pub fn encode(&mut self, frame: &Frame) -> Vec<u8> {
+        match &mut self.0 {
+            EncoderState::Pcmu => g711::encode(frame),
+            EncoderState::Pcma => PcmaEncoder::new().encode(frame),
+            EncoderState::Opus(encoder) => {
+                let mut payload = vec![0; OPUS_PAYLOAD_MAX];
+                // A receiver treats an empty payload as a lost frame.
+                let length = encoder.encode_i16(frame, FRAME_SAMPLES, &mut payload).unwrap_or(0);
+                payload.truncate(length);
+                payload
+            }
+        }
+    }
+}
+
+fn opus_encoder() -> Box<OpusEncoder> {
+    let mut encoder = OpusEncoder::new(SAMPLE_RATE as i32, 1, Application::Voip).expect("Opus has 8 kHz");
+    encoder.bitrate_bps = OPUS_BITS_PER_SECOND;
+    encoder.complexity = OPUS_COMPLEXITY;
+    encoder.use_inband_fec = true;
+    encoder.packet_loss_perc = OPUS_EXPECTED_LOSS_PERCENT;
+    Box::new(encoder)
+}
+
+/// Decodes the payloads of one stream, and conceals those that are lost.
+pub struct Decoder {
+    state: DecoderState,
+    last_frame: Frame,
+    concealed_frames: u8,
+}
+
+enum DecoderState {
+    Pcmu,
+    Pcma,
+    Opus(Box<OpusDecoder>),
+}
+
+impl Decoder {
+    /// A decoder at the start of its stream.
+    #[must_use]
+    pub fn new(codec: Codec) -> Self {
+        let state = match codec {
+            Codec::Pcmu => DecoderState::Pcmu,
+            Codec::Pcma => DecoderState::Pcma,
+            Codec::Opus => {
+                DecoderState::Opus(Box::new(OpusDecoder::new(SAMPLE_RATE as i32, 1).expect("Opus has 8 kHz")))
+            }
+        };
+        Self { state, last_frame: SILENCE, concealed_frames: CONCEALED_FRAMES_MAX }
+    }
+
+    /// The samples of the next payload. An invalid one has none.
+    pub fn decode(&mut self, payload: &[u8]) -> Vec<i16> {
+        let samples = match &mut self.state {
+            _ if payload.is_empty() => return Vec::new(),
+            DecoderState::Pcmu => g711::decode(payload),
+            DecoderState::Pcma => PcmaDecoder::new().decode(payload),
+            DecoderState::Opus(decoder) => {
+                let mut output = [0.0; OPUS_PACKET_SAMPLES_MAX];
+                let count = decoder.decode(payload, output.len(), &mut output).unwrap_or(0);
+                output.into_iter().take(count).map(from_float).collect()
+            }
+        };
+        self.last_frame = samples.last_chunk().copied().unwrap_or(SILENCE);
+        self.concealed_frames = 0;
+        samples
+    }
+
+    /// A frame in place of a missing one. Opus can rebuild it from the payload that directly follows it.
+    pub fn conceal(&mut self, following: Option<&[u8]>) -> Frame {
+        if self.concealed_frames == CONCEALED_FRAMES_MAX {
+            return SILENCE;
+        }
+        self.concealed_frames += 1;
+        let DecoderState::Opus(decoder) = &mut self.state else {
+            return self.last_frame.map(|sample| sample >> self.concealed_frames);
+        };
+        let mut output = [0.0; FRAME_SAMPLES];
+        match decoder.decode_fec(following.unwrap_or_default(), FRAME_SAMPLES, &mut output) {
+            Ok(_) => output.map(from_float),
+            Err(_) => SILENCE,
+        }
+    }
+}
+
+/// Converts a sample between -1 and 1. Anything beyond is clipped.
+pub(crate) fn from_float(sample: f32) -> i16 {
+    (sample * 32_768.0) as i16
+}
