@@ -274,3 +274,41 @@ groups:
         annotations:
           summary: "{{ $labels.queue }} misses its service target"
           runbook: docs/operate/alerts/CentralitaServiceLevelLow.md
+  - name: centralita-media
+    rules:
+      - alert: CentralitaMediaFull
+        expr: |
+          sum by (namespace, job) (centralita_media_rooms) > 0.8 * sum by (namespace, job) (centralita_media_rooms_max)
+          or sum by (namespace, job) (rate(centralita_media_refusals_total{reason=~"full|share|port"}[10m])) > 0
+        for: 2m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Media servers are nearly full, or refuse calls"
+          runbook: docs/operate/alerts/CentralitaMediaFull.md
+      - alert: CentralitaMediaLate
+        expr: |
+          sum without (outcome) (rate(centralita_media_ticks_total{outcome!="on_time"}[5m]))
+          > 0.01 * sum without (outcome) (rate(centralita_media_ticks_total[5m]))
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Audio breaks up at {{ $labels.instance }}"
+          runbook: docs/operate/alerts/CentralitaMediaLate.md
+      - alert: CentralitaMediaUnavailable
+        expr: centralita_media_servers{state="ready"} == 0
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: "{{ $labels.instance }} reaches no media server"
+          runbook: docs/operate/alerts/CentralitaMediaUnavailable.md
+      - alert: CentralitaRecordingLost
+        expr: increase(centralita_media_recording_dropped_total[10m]) > 0
+        for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Parts of recordings were dropped at {{ $labels.instance }}"
+          runbook: docs/operate/alerts/CentralitaRecordingLost.md

@@ -325,3 +325,47 @@ tests:
       - expr: count(ALERTS{alertname="CentralitaStoreNotWritable", alertstate="firing"})
         eval_time: 23m
         exp_samples: [{ labels: "{}", value: 1 }]
+  - interval: 1m
+    input_series:
+      - *scraped
+      - series: centralita_media_rooms
+        values: 300x20 450x30
+      - series: centralita_media_rooms_max
+        values: 500x51
+    promql_expr_test:
+      - { expr: ALERTS, eval_time: 20m, exp_samples: [] }
+      - expr: count(ALERTS{alertname="CentralitaMediaFull", alertstate="firing"})
+        eval_time: 50m
+        exp_samples: [{ labels: "{}", value: 1 }]
+  - interval: 1m
+    input_series:
+      - *scraped
+      - series: centralita_media_ticks_total{outcome="on_time"}
+        values: 0+3000x51
+      - series: centralita_media_ticks_total{outcome="late"}
+        values: 0+3x20 100+100x30
+    promql_expr_test:
+      - { expr: ALERTS, eval_time: 20m, exp_samples: [] }
+      - expr: count(ALERTS{alertname="CentralitaMediaLate", alertstate="firing"})
+        eval_time: 50m
+        exp_samples: [{ labels: "{}", value: 1 }]
+  - interval: 1m
+    input_series:
+      - *scraped
+      - series: centralita_media_servers{state="ready"}
+        values: 2x20 0x30
+    promql_expr_test:
+      - { expr: ALERTS, eval_time: 20m, exp_samples: [] }
+      - expr: count(ALERTS{alertname="CentralitaMediaUnavailable", alertstate="firing"})
+        eval_time: 50m
+        exp_samples: [{ labels: "{}", value: 1 }]
+  - interval: 1m
+    input_series:
+      - *scraped
+      - series: centralita_media_recording_dropped_total
+        values: 0x20 0+5x30
+    promql_expr_test:
+      - { expr: ALERTS, eval_time: 20m, exp_samples: [] }
+      - expr: count(ALERTS{alertname="CentralitaRecordingLost", alertstate="firing"})
+        eval_time: 50m
+        exp_samples: [{ labels: "{}", value: 1 }]

@@ -1,10 +1,11 @@
-# A closed cluster on one machine: three nodes, the web tier and PostgreSQL. It needs the image of ./package.
+# A closed cluster on one machine: three nodes, the web tier, a media server and PostgreSQL. It needs the image of ./package.
 #
 #   docker compose up -d                  makes keys and passwords at the first start
 #   docker compose run --rm link          prints the first administrator's link
 #   docker compose run --rm ctl cluster   any `centralita ctl` command, as the operator
 #
 # Browsers warn of the pages' certificate until they trust: docker compose exec web cat /run/centralita/ca.crt
+# For calls through a trunk, set CENTRALITA_MEDIA_HOST to this machine's address: docs/operate/media-servers.md
 # Keep a copy of the volume `authority`: without its messages.key no message can be read.
 name: centralita
 
@@ -62,7 +63,7 @@ services:
   keys:
     <<: *keeper
     network_mode: none
-    volumes: ["authority:/authority", "node-keys:/node", "web-keys:/web", "database-keys:/database"]
+    volumes: ["authority:/authority", "node-keys:/node", "web-keys:/web", "media-keys:/media-server", "database-keys:/database"]
     entrypoint:
       - sh
       - -euc
@@ -85,11 +86,14 @@ services:
         [ -f messages.key ] || head -c 32 /dev/urandom | busybox base64 | put messages.key 600
         [ -f postgres.password ] || password | put postgres.password 600
         [ -f store.password ] || password | put store.password 600
+        [ -f media.secret ] || password | put media.secret 600
+        centralita certs web --name media --dir . --host media
         centralita certs node --dir . --host node1,node2,node3
         centralita certs web --dir . --host 127.0.0.1,localhost,web
 
         for file in ca.crt keys.json node.crt node.key; do put "/node/$$file" 640 <"$$file"; done
-        for file in ca.crt keys.json web.crt web.key tier.key messages.key; do put "/web/$$file" 640 <"$$file"; done
+        for file in ca.crt keys.json web.crt web.key tier.key messages.key media.secret; do put "/web/$$file" 640 <"$$file"; done
+        for file in ca.crt keys.json media.crt media.key media.secret; do put "/media-server/$$file" 640 <"$$file"; done
         store=$$(cat store.password)
         printf '%s\n' \
           "store = 'postgres://centralita:$$store@postgres/centralita?sslmode=disable'" \
@@ -155,6 +159,30 @@ services:
       CENTRALITA_TLS_CA: /run/centralita/ca.crt
       CENTRALITA_TOKEN_KEYS: /run/centralita/keys.json
       CENTRALITA_TOKEN_SIGNING_KEY: /run/centralita/tier.key
+      CENTRALITA_MEDIA_SERVERS: media:7490
+      CENTRALITA_MEDIA_SECRET_FILE: /run/centralita/media.secret
+
+  # Docker starts a process for each published port, so the range is small. Each SIP phone or caller takes two ports.
+  media:
+    <<: *server
+    command: [media]
+    depends_on:
+      keys: {condition: service_completed_successfully}
+    ports:
+      - "${CENTRALITA_MEDIA_HOST:-127.0.0.1}:7491:7491"
+      - "${CENTRALITA_MEDIA_HOST:-127.0.0.1}:7491:7491/udp"
+      - "${CENTRALITA_MEDIA_HOST:-127.0.0.1}:20000-20059:20000-20059/udp"
+    volumes: ["media-keys:/run/centralita:ro"]
+    environment:
+      CENTRALITA_MEDIA_LISTEN: 0.0.0.0:7490
+      CENTRALITA_MEDIA_PUBLIC_ADDRESS: "${CENTRALITA_MEDIA_HOST:-127.0.0.1}"
+      CENTRALITA_MEDIA_RTP_PORTS: 20000-20059
+      CENTRALITA_MEDIA_SECRET_FILE: /run/centralita/media.secret
+      CENTRALITA_HEALTH: 0.0.0.0:7401
+      CENTRALITA_TLS_CERT: /run/centralita/media.crt
+      CENTRALITA_TLS_KEY: /run/centralita/media.key
+      CENTRALITA_TLS_CA: /run/centralita/ca.crt
+      CENTRALITA_TOKEN_KEYS: /run/centralita/keys.json
 
   # Creates the first account, named as the argument says, unless it exists.
   link:
@@ -191,6 +219,7 @@ volumes:
   authority:
   node-keys:
   web-keys:
+  media-keys:
   database-keys:
   node1:
   node2:

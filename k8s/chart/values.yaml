@@ -11,12 +11,14 @@ cluster: centralita
 tls: required
 tokens: required
 
-# Names of existing Secrets, with their keys. `k8s/secrets` makes the first six.
+# Names of existing Secrets, with their keys. `k8s/secrets` makes the first eight.
 secrets:
   nodeTls: centralita-node-tls # tls.crt, tls.key, ca.crt
   webTls: centralita-web-tls # tls.crt, tls.key, ca.crt
   tokenKeys: centralita-token-keys # keys.json
   webKeys: centralita-web-keys # tier.key, messages.key
+  media: centralita-media # media.secret
+  mediaTls: centralita-media-tls # tls.crt, tls.key, ca.crt
   backupToken: centralita-backup-token # token
   monitorToken: centralita-monitor-token # token
   store: centralita-store # url: postgres://...; for an access key to web.files also access-key-id, secret-access-key
@@ -31,7 +33,7 @@ secrets:
 tokenKeyUrls: []
 
 certManager:
-  # Issue secrets.nodeTls and secrets.webTls by cert-manager.
+  # Issue secrets.nodeTls, secrets.webTls and secrets.mediaTls by cert-manager.
   enabled: false
   # An issuer that fills ca.crt and allows URI names. Default: a private authority in the namespace.
   issuerRef: {}
@@ -88,6 +90,29 @@ web:
     service: {}
   resources:
     requests: {cpu: 500m, memory: 256Mi}
+    limits: {memory: 2Gi}
+  env: []
+  pod: {}
+
+# The servers that carry the audio of calls: docs/operate/media-servers.md. Each pod uses its machine's network.
+media:
+  enabled: false
+  # One more than your calls need, since an upgrade stops one at a time.
+  replicas: 2
+  spread: ScheduleAnyway
+  # For each pod.
+  maxCalls: 500
+  # UDP, for trunks and phones.
+  rtpPorts: 20000-29999
+  # UDP and TCP, for browsers.
+  webrtcPort: 7491
+  # For machines behind NAT: the public address of each, such as {10.0.1.5: 203.0.113.5}.
+  publicAddresses: {}
+  # The time that a stopping pod waits for its calls to move.
+  drainSeconds: 60
+  # Set no limit on cpu: throttling breaks up the audio.
+  resources:
+    requests: {cpu: 2, memory: 512Mi}
     limits: {memory: 2Gi}
   env: []
   pod: {}

@@ -20,11 +20,13 @@ TRUNK = "web.replicas=1,web.sip.address=203.0.113.7,web.sip.service.type=LoadBal
 EXCHANGE = "networkPolicy.exchanges[0].ipBlock.cidr=198.51.100.9/32"
 FILES = f"{WEB},web.files.bucket=s3://files,networkPolicy.webEgress[0].ports[0].port=443"
 ROLE = "arn:aws:iam::123456789012:role/files"
+NAT = ("--set-json", 'media.publicAddresses={"10.0.1.5": "203.0.113.5", "10.0.1.6": "203.0.113.6"}')
 VARIANTS = {
     "default": (),
     "open": ("--set", f"{WEB},tls=off,tokens=off,web.proxies={{10.0.0.0/8}},monitoring.enabled=true"),
     "closing": ("--set", f"{WEB},tls=both,tokens=both,certManager.enabled=true"),
     "calls": ("--set", f"{WEB},{SIP},{TRUNK},{EXCHANGE}"),
+    "media": ("--set", f"{FILES},media.enabled=true,monitoring.enabled=true,certManager.enabled=true", *NAT),
     "role": ("--set", f"{FILES},web.files.credentials=webIdentity,web.files.roleArn={ROLE}"),
     "everything": ("--set", WEB, "--values", str(K8S / "tests/everything.yaml")),
 }
@@ -109,6 +111,8 @@ def test_the_validator_notices_a_misspelt_field() -> None:
         (TRUNK, "ports"),
         (f"{FILES},web.files.credentials=webIdentity", "roleArn"),
         (f"{FILES},web.files.roleArn={ROLE}", "roleArn"),
+        ("media.rtpPorts=20000", "rtpPorts"),
+        ("media.publicAddresses.a=media.example.com", "publicAddresses"),
         ("backup.keep=0", "keep"),
         ("backup.schedule=hourly", "schedule"),
         ("restore.from=../other", "from"),
@@ -212,6 +216,24 @@ def test_the_ports_for_sip_admit_the_listed_exchanges_alone() -> None:
     assert open_ports(exchange, "--set", f"{WEB},{SIP}") == {7481}
     # A rule without ports would open them all.
     assert open_ports(exchange, "--set", f"{WEB},{EXCHANGE}") == {7481}
+
+
+def test_media_servers_exist_only_when_enabled_and_get_no_key_of_the_data() -> None:
+    assert "media" not in str(render("--set", WEB)).lower()
+    objects = render(*VARIANTS["media"])
+    host = variables(pods(objects)["centralita-web"])["CENTRALITA_MEDIA_SERVERS"].removesuffix(":7490")
+    assert host.replace("$(POD_NAMESPACE)", "default") in objects["Certificate/centralita-media"]["spec"]["dnsNames"]
+    assert {"ports": [{"port": 7490}]} in objects["NetworkPolicy/centralita-web-egress"]["spec"]["egress"]
+    files = {Path(file).name for file in secret_files(pods(objects)["centralita-media"])}
+    assert files == {"media.secret", "tls.crt", "tls.key", "ca.crt", "keys.json"}
+
+
+def test_a_media_server_behind_nat_advertises_its_machines_public_address() -> None:
+    container = pods(render(*VARIANTS["media"]))["centralita-media"]["containers"][0]
+    script = container["args"][0].replace("centralita media", "printenv CENTRALITA_MEDIA_PUBLIC_ADDRESS")
+    assert run("env", "CENTRALITA_MEDIA_ADDRESS=10.0.1.6", *container["command"], script).strip() == "203.0.113.6"
+    with pytest.raises(Failed, match=r"add 10\.0\.1\.7 to"):
+        run("env", "CENTRALITA_MEDIA_ADDRESS=10.0.1.7", *container["command"], script)
 
 
 def test_zero_planning_workers_differs_from_the_default() -> None:

@@ -38,6 +38,23 @@ spec:
     - centralita-public{{ . }}
     {{- end }}
 {{- end }}
+{{- if (.Values.media).enabled }}
+---
+apiVersion: cert-manager.io/v1
+kind: Certificate
+metadata:
+  name: centralita-media
+spec:
+  secretName: {{ .Values.secrets.mediaTls }}
+  issuerRef: {{- toYaml $issuer | nindent 4 }}
+  commonName: centralita-media
+  privateKey: {algorithm: ECDSA, encoding: PKCS8, rotationPolicy: Always}
+  usages: [digital signature, server auth]
+  dnsNames:
+    {{- range $suffixes }}
+    - centralita-media{{ . }}
+    {{- end }}
+{{- end }}
 {{- if not .Values.certManager.issuerRef }}
 ---
 apiVersion: cert-manager.io/v1

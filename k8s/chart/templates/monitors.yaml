@@ -1,6 +1,7 @@
 {{- if .Values.monitoring.enabled -}}
 {{- $servers := dict "centralita" .Values.secrets.nodeTls -}}
 {{- if .Values.web.enabled }}{{ $_ := set $servers "centralita-web" .Values.secrets.webTls }}{{ end -}}
+{{- if (.Values.media).enabled }}{{ $_ := set $servers "centralita-media" .Values.secrets.mediaTls }}{{ end -}}
 {{- range $name, $secret := $servers }}
 ---
 apiVersion: monitoring.coreos.com/v1

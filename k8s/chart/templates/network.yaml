@@ -63,6 +63,10 @@ spec:
       to:
         - podSelector:
             matchLabels: {app.kubernetes.io/name: centralita}
+    {{- if ($.Values.media).enabled }}
+    # Media servers have their machines' addresses, which no selector matches.
+    - ports: [{port: 7490}]
+    {{- end }}
     {{- $credentials := include "centralita.filesCredentials" $ }}
     {{- if eq $credentials "podIdentity" }}
     - ports: [{port: 80}]

@@ -36,6 +36,10 @@ spec:
             {{- with $sip.address }}
             - {name: CENTRALITA_SIP_ADDRESS, value: {{ quote . }}}
             {{- end }}
+            {{- if (.Values.media).enabled }}
+            - {name: CENTRALITA_MEDIA_SERVERS, value: "centralita-media.$(POD_NAMESPACE).svc:7490"}
+            - {name: CENTRALITA_MEDIA_SECRET_FILE, value: /run/centralita/media.secret}
+            {{- end }}
             {{- with $secrets.smtp }}
             - name: CENTRALITA_SMTP
               valueFrom:
@@ -81,6 +85,9 @@ spec:
               {{- if ne .Values.tokens "off" }}
               {{- include "centralita.secret" (list $secrets.webKeys "" "tier.key") | nindent 14 }}
               {{- include "centralita.secret" (list $secrets.tokenKeys "" "keys.json") | nindent 14 }}
+              {{- end }}
+              {{- if (.Values.media).enabled }}
+              {{- include "centralita.secret" (list $secrets.media "" "media.secret") | nindent 14 }}
               {{- end }}
               {{- with $secrets.publicTls }}
               {{- include "centralita.secret" (list . "public-" "tls.crt" "tls.key") | nindent 14 }}

@@ -42,7 +42,7 @@ async function scrapeNode(cluster, address) {
 
 it("the tier serves the metrics of its dashboard and alerts, and joins the node's trace", async () => {
   const read = (file) => readFileSync(join(ROOT, "monitoring", file), "utf8");
-  const used = read("dashboards/web.json") + read("alerts.yaml").split("name: centralita-web")[1];
+  const used = read("dashboards/web.json") + read("alerts.yaml").split(/name: centralita-(?:web|media)/)[1];
   const { url, traceOf } = await collector();
   const [health, nodeHealth] = [await freeAddress(), await freeAddress()];
   const cluster = await securedCluster({ args: ["--otlp", url, "--health", nodeHealth] });
