@@ -27,6 +27,8 @@ pub enum Command {
     Serve(Box<serve::Args>),
     /// Run the web tier without a node.
     Web(Box<web::Args>),
+    /// Run a media server, which carries the audio of calls.
+    Media(Box<web::media::Args>),
     /// Back up, restore or move the message store, or print a sign-in link.
     Store(Box<store::Args>),
     /// Import people, contacts or templates from a CSV file.
@@ -75,6 +77,7 @@ impl Cli {
             Command::Serve(args) => serve::run(*args),
             Command::Try(args) => runtime::run(None, trial::run(args)),
             Command::Web(args) => runtime::run(None, web::run(*args)),
+            Command::Media(args) => runtime::run(None, web::media::run(*args)),
             Command::Store(args) => runtime::run(None, store::run(*args)),
             Command::Import(args) => runtime::run(None, import::run(*args)),
             Command::Report(args) => runtime::run(None, report::run(*args)),

@@ -4,11 +4,13 @@
 mod env;
 mod file;
 mod layer;
+mod media;
 mod security;
 mod settings;
 mod suggestion;
 mod web;
 
+pub use self::media::MediaLayer;
 pub use self::web::WebLayer;
 pub use env::from_environment;
 pub use file::{from_file, from_text};

@@ -1,6 +1,7 @@
 //! The keys of the web tier, which `serve` and `web` share.
 
 use super::layer::{address, text_of};
+use super::media::MediaLayer;
 use messages::{Bucket, BucketName, Location};
 use std::net::IpAddr;
 use std::path::{Path, PathBuf};
@@ -78,6 +79,16 @@ pub struct WebLayer {
     /// Accept e-mail addresses that the provider sends without email_verified [default: false].
     #[arg(long, value_name = "BOOLEAN", num_args = 0..=1, default_missing_value = "true", value_parser = boolean)]
     pub oidc_trust_email: Option<bool>,
+    /// Media servers for the audio of calls; every address of a name is one [default: an embedded one].
+    #[arg(long, value_name = "HOST:PORT", value_delimiter = ',', value_parser = listed_address)]
+    pub media_servers: Option<Vec<String>>,
+    /// The audio of calls.
+    #[command(flatten)]
+    pub media: MediaLayer,
+}
+
+fn listed_address(text: &str) -> Result<String, String> {
+    address(text.trim())
 }
 
 fn boolean(text: &str) -> Result<bool, String> {
@@ -130,7 +141,11 @@ impl WebLayer {
             }
             "oidc_client_auth" => text.parse().map(|method| self.oidc_client_auth = Some(method)),
             "oidc_trust_email" => boolean(text).map(|trust| self.oidc_trust_email = Some(trust)),
-            _ => return None,
+            "media_servers" => {
+                let names: Result<_, _> = text.split(',').map(listed_address).collect();
+                names.map(|names| self.media_servers = Some(names))
+            }
+            _ => return self.media.set(key, text),
         })
     }
 
@@ -159,6 +174,8 @@ impl WebLayer {
             oidc_client_secret_file: self.oidc_client_secret_file.or(below.oidc_client_secret_file),
             oidc_client_auth: self.oidc_client_auth.or(below.oidc_client_auth),
             oidc_trust_email: self.oidc_trust_email.or(below.oidc_trust_email),
+            media_servers: self.media_servers.or(below.media_servers),
+            media: self.media.over(below.media),
         }
     }
 

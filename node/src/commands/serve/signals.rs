@@ -55,7 +55,7 @@ impl Signals {
 
     /// A further one, of who does not want to wait. A terminal that closes sends several, and a service manager adds its own:
     /// these do not count.
-    pub(super) async fn again(&mut self) -> &'static str {
+    pub(in crate::commands) async fn again(&mut self) -> &'static str {
         loop {
             let asked = self.asked;
             let signal = self.next().await;

@@ -1,5 +1,6 @@
 //! `web`: runs the web tier without a node. `serve` and `try` start their tier through this module too.
 
+pub mod media;
 mod replay_conversions;
 
 use super::serve::{self, Signals};
@@ -151,6 +152,7 @@ fn configure(settings: &Settings, cluster: Vec<String>) -> Result<Config, Failur
         smtp: tier.smtp.clone(),
         sip_listen: tier.sip_listen,
         sip_address: tier.sip_address,
+        media: media::deployment(settings)?,
         oidc,
         limits: tier.web_limits.unwrap_or_default(),
         planning_workers: tier.planning_workers,

@@ -1,0 +1,7 @@
+//! Real servers and clients on loopback.
+
+mod browser;
+mod control;
+mod fixture;
+mod phones;
+mod protocol;
