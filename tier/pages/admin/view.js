@@ -32,6 +32,12 @@ const GROUPS = {
     provisioning: async (element, id, signal) =>
       (await import("./provisioning/page.js")).provisioningPage(element, id, signal),
   },
+  calls: {
+    prompts: async (element) => (await import("./calls/prompts.js")).promptsPage(element),
+    "queue-audio": async (element, id) => (await import("./calls/queue-audio.js")).queueAudioPage(element, id),
+    recording: async (element) => (await import("./calls/recording.js")).showRecording(element),
+    speech: async (element, id) => (await import("./calls/speech.js")).speechPage(element, id),
+  },
   cases: {
     cases: async (element) => (await import("./cases/settings.js")).caseSettings(element),
     sla: async (element, id, signal) => (await import("./cases/sla-list.js")).slaPolicies(element, id, signal),

@@ -7,6 +7,7 @@ pub mod rasa;
 mod reply_limits;
 mod retry_after;
 mod server;
+pub mod speech;
 pub mod webhook;
 
 pub use server::{NoPauses, Pauses, Server};

@@ -65,17 +65,26 @@ struct FailedRequest {
 impl Server<'_> {
     /// Builds an authenticated JSON POST. `path` is appended to the bot's URL, unless that already ends with it.
     pub(super) fn post(&self, path: &str, body: &impl Serialize) -> Result<Request<String>, Failure> {
+        let body = serde_json::to_string(body).expect("requests have text keys");
+        self.post_as(path, "application/json", body)
+    }
+
+    /// As [`Self::post`], for a body of any type.
+    pub(super) fn post_as<B>(&self, path: &str, content_type: &str, body: B) -> Result<Request<B>, Failure> {
         let uri = http::target(&joined(&self.settings.address, path)).map_err(|_| Cause::BadAddress)?;
-        let mut request = Request::post(uri).header(CONTENT_TYPE, "application/json");
+        let mut request = Request::post(uri).header(CONTENT_TYPE, content_type);
         if !self.secret.is_empty() {
             request = request.header(AUTHORIZATION, format!("Bearer {}", self.secret));
         }
-        let body = serde_json::to_string(body).expect("requests have text keys");
         request.body(body).map_err(|_| Cause::WrongKey.with("the key does not fit a header"))
     }
 
     /// Sends a request once.
-    pub(super) async fn send(&self, request: Request<String>, bytes_max: usize) -> Result<Response, Failure> {
+    pub(super) async fn send(
+        &self,
+        request: Request<impl Into<Bytes>>,
+        bytes_max: usize,
+    ) -> Result<Response, Failure> {
         self.attempt(request, bytes_max).await.map_err(|refusal| refusal.failure)
     }
 
@@ -97,7 +106,11 @@ impl Server<'_> {
         self.send(request, bytes_max).await
     }
 
-    async fn attempt(&self, request: Request<String>, bytes_max: usize) -> Result<Response, FailedRequest> {
+    async fn attempt(
+        &self,
+        request: Request<impl Into<Bytes>>,
+        bytes_max: usize,
+    ) -> Result<Response, FailedRequest> {
         let response = self
             .round_trip(request, bytes_max)
             .await
@@ -118,7 +131,11 @@ impl Server<'_> {
         Err(FailedRequest { failure, pause })
     }
 
-    async fn round_trip(&self, request: Request<String>, bytes_max: usize) -> Result<Response, Failure> {
+    async fn round_trip(
+        &self,
+        request: Request<impl Into<Bytes>>,
+        bytes_max: usize,
+    ) -> Result<Response, Failure> {
         let round_trip = async {
             let mut answer = self.client.send(request).await.map_err(unanswered)?;
             let headers = std::mem::take(&mut answer.headers);

@@ -21,6 +21,8 @@ const TOTAL_ONLY = [
   "summaries",
   "translations",
   "passage_embeddings",
+  "spoken_characters",
+  "transcription_minutes",
 ];
 
 /** @typedef {Api.DailyLimitEntry} Entry */

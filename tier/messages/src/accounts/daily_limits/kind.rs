@@ -38,6 +38,10 @@ words! {
         Translations = "translations",
         /// The passages of articles that go to a domain's embedding server.
         PassageEmbeddings = "passage_embeddings",
+        /// The characters that a domain's speech server turns into prompts.
+        SpokenCharacters = "spoken_characters",
+        /// The minutes of recordings that go to a domain's transcription server.
+        TranscriptionMinutes = "transcription_minutes",
     }
 }
 
@@ -78,6 +82,8 @@ impl Kind {
             Self::Summaries => "summaries",
             Self::Translations => "translations",
             Self::PassageEmbeddings => "embeddings of passages",
+            Self::SpokenCharacters => "characters made into speech",
+            Self::TranscriptionMinutes => "minutes of transcription",
         }
     }
 
@@ -90,6 +96,7 @@ impl Kind {
             Self::AgentMessages => (None, None),
             Self::Calls => (Some(250_000), None),
             Self::CallMinutes | Self::Embeddings | Self::PassageEmbeddings => (Some(1_000_000), None),
+            Self::SpokenCharacters | Self::TranscriptionMinutes => (Some(1_000_000), None),
             Self::Uploads => (Some(50_000), Some(250)),
             Self::BotTurns => (Some(500_000), Some(50)),
             Self::Mails => (Some(500_000), Some(10)),
@@ -102,8 +109,15 @@ impl Kind {
     }
 
     pub(super) fn is_counted_by_customer(self) -> bool {
-        let total_only =
-            [Self::CallMinutes, Self::Embeddings, Self::Requests, Self::LookUps, Self::PassageEmbeddings];
+        let total_only = [
+            Self::CallMinutes,
+            Self::Embeddings,
+            Self::Requests,
+            Self::LookUps,
+            Self::PassageEmbeddings,
+            Self::SpokenCharacters,
+            Self::TranscriptionMinutes,
+        ];
         !total_only.contains(&self) && !Self::OF_LANGUAGE_MODEL.contains(&self)
     }
 

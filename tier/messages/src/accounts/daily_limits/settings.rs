@@ -91,6 +91,11 @@ async fn kinds_of_domain(db: &Db, domain: &str) -> Result<Vec<Kind>> {
     if has_embeddings {
         kinds.push(Kind::PassageEmbeddings);
     }
+    let sql = "SELECT has_synthesis, has_transcription FROM speech_setting WHERE domain = $1";
+    let speech: Option<(bool, bool)> = db.one(sql, args![domain]).await?;
+    let (has_synthesis, has_transcription) = speech.unwrap_or_default();
+    kinds.extend(has_synthesis.then_some(Kind::SpokenCharacters));
+    kinds.extend(has_transcription.then_some(Kind::TranscriptionMinutes));
     Ok(kinds)
 }
 
