@@ -1,12 +1,13 @@
 // A popover with one agent's figures and the supervisor's actions. It is kept up to date while it is open.
 
+import { monitor } from "../../calls/conference/monitor.js";
 import { popover } from "../../desk/popover.js";
 import { h, patch } from "../../lib/dom.js";
 import { number, span, t } from "../../lib/text.js";
-import { button, facts } from "../../lib/ui.js";
+import { attempt, button, facts } from "../../lib/ui.js";
 import { presenceSelect, queueTags, withStatusDot } from "../../shell/labels.js";
-import { teamName } from "../../shell/rights.js";
-import { call } from "../../shell/session.js";
+import { has, teamName } from "../../shell/rights.js";
+import { call, directory } from "../../shell/session.js";
 import { agentFigures } from "../state/agent-state.js";
 import { loadBar, statusLabel, statusTimeCell } from "./labels.js";
 import { changeQueues, managesAgent, managesQueues } from "./staffing.js";
@@ -41,6 +42,8 @@ function figures(agent, scene) {
 export class AgentDetails {
   #content = h("div", "agent-details");
   #agent = "";
+  /** The call that the agent was on when this opened, if the user may listen to it. */
+  #call = "";
   /** @type {HTMLDialogElement | undefined} */
   #dialog;
   /** @type {LiveScene | undefined} */
@@ -57,9 +60,19 @@ export class AgentDetails {
     const agent = this.#scene?.picture.agents.get(id);
     if (!this.#scene || !agent) return;
     this.#agent = id;
+    this.#call = "";
     // It opens empty, so that the status menu does not get the focus: one more arrow key would change the status.
     this.#content.replaceChildren();
     this.#dialog = popover(anchor, agent.name, this.#content);
+    this.show(this.#scene);
+    if (has("calls.monitor") && directory.browser_phone?.is_available) attempt(() => this.#findCall(id));
+  }
+
+  /** @param {string} id */
+  async #findCall(id) {
+    const conversation = await call("conferences/call-of-agent", { id });
+    if (id !== this.#agent || !this.#scene) return;
+    this.#call = conversation ?? "";
     this.show(this.#scene);
   }
 
@@ -77,6 +90,7 @@ export class AgentDetails {
         return act();
       });
     const actions = [
+      this.#call && action("monitor.listen", () => monitor(this.#call, "listen")),
       this.controls.canList && action("live_list_conversations", () => listConversationsOf(this.controls, agent.id)),
       managesQueues() && managesAgent(agent) && action("live_change_queues", () => changeQueues(agent, scene.picture)),
     ];

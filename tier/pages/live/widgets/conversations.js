@@ -1,5 +1,6 @@
 // The list of conversations, with its selection.
 
+import { listenButton } from "../../calls/conference/monitor.js";
 import { isOverdue, onlineBadge, tagBadges, waitBadge } from "../../desk/lists/badges.js";
 import { callBadge, directionBadge, numberOf } from "../../desk/lists/call-badges.js";
 import { Selection } from "../../desk/lists/selection.js";
@@ -28,8 +29,11 @@ function stage(one) {
   return h("span", "tags", h("span", look, word("stage", one.stage)), isOverdue(one) && waits);
 }
 
-/** @param {Selection} selection @param {LiveSlot["steady"]} steady @param {(one: Summary) => boolean} isManaged @returns {LiveColumn<Summary>[]} */
-function columns(selection, steady, isManaged) {
+/**
+ * @param {Selection} selection @param {LiveSlot["steady"]} steady @param {(one: Summary) => boolean} isManaged
+ * @param {(agent: string) => string} teamOf @returns {LiveColumn<Summary>[]}
+ */
+function columns(selection, steady, isManaged, teamOf) {
   /** @param {Summary} one */
   function who(one) {
     const box = h("input", {
@@ -69,7 +73,11 @@ function columns(selection, steady, isManaged) {
     { label: t("age"), cell: (one) => span(now() - one.started_at), look: "figure" },
     {
       label: t("actions"),
-      cell: (one) => !steady.isGone(one.id) && supervisorActions(one, "icon", isManaged(one)),
+      cell: (one) =>
+        !steady.isGone(one.id) && [
+          listenButton(one, teamOf(one.owner), "icon"),
+          supervisorActions(one, "icon", isManaged(one)),
+        ],
       look: "controls",
     },
   ];
@@ -82,12 +90,13 @@ export function conversations(slot) {
   let listed = [];
   /** @type {LivePicture["agents"]} */
   let agents = new Map();
+  /** @param {string} agent */
+  const teamOf = (agent) => agents.get(agent)?.team ?? "";
   /** @param {Summary} one */
   const isManaged = ({ queue, owner }) =>
-    hasForQueue("conversations.manage", queue) ||
-    areaOf("conversations.manage").teams.includes(agents.get(owner)?.team ?? "");
+    hasForQueue("conversations.manage", queue) || areaOf("conversations.manage").teams.includes(teamOf(owner));
   const selection = new Selection(() => listed, slot.redraw);
-  const table = new SortedTable(t("conversations"), columns(selection, steady, isManaged), slot);
+  const table = new SortedTable(t("conversations"), columns(selection, steady, isManaged, teamOf), slot);
   body.addEventListener("keydown", ({ key }) => key === "Escape" && selection.set([]));
 
   /** Those that failed stay selected, for another try. */
