@@ -5,12 +5,14 @@ import "./callbacks.js";
 import { transfer } from "../desk/actions/transfer.js";
 import { simulatedBadge } from "../desk/lists/call-badges.js";
 import { focus, h, patch } from "../lib/dom.js";
+import { asClock } from "../lib/duration.js";
 import { icon } from "../lib/icons.js";
 import { inTab } from "../lib/storage.js";
 import { fill, isolated, t, word } from "../lib/text.js";
-import { button, iconButton, once } from "../lib/ui.js";
+import { attempt, button, iconButton, once } from "../lib/ui.js";
 import { call, command, desk, directory, navigate, now, on, QUIET, url } from "../shell/session.js";
-import { askPhone } from "./agent-phone.js";
+import { changePhone, usesBrowser } from "./agent-phone.js";
+import { additions, callRow, conferenceView, phoneControls, phoneView } from "./call-controls.js";
 import { followed } from "./call-tracker.js";
 import { callCustomer, dial } from "./dial.js";
 
@@ -18,24 +20,24 @@ import { callCustomer, dial } from "./dial.js";
 
 const bar = h("section", { class: "calls", tabindex: -1, "aria-label": t("call_bar"), "aria-live": "polite" });
 
-/** As a phone shows it: 4:07, or 1:04:07. @param {number} ms */
-function clock(ms) {
-  const s = Math.max(0, Math.floor(ms / 1000));
-  const [hours, minutes, seconds] = [Math.floor(s / 3600), Math.floor(s / 60) % 60, s % 60];
-  const padded = (/** @type {number} */ count) => String(count).padStart(2, "0");
-  return hours ? `${hours}:${padded(minutes)}:${padded(seconds)}` : `${minutes}:${padded(seconds)}`;
-}
-
 /** The time since the call was connected. @param {TrackedCall} one */
 function timer({ call }) {
   if (!call?.answered_at) return null;
-  const text = clock((call.ended_at ?? now()) - call.answered_at);
+  const text = asClock((call.ended_at ?? now()) - call.answered_at);
   return h("span", { key: "timer", role: "timer", "aria-live": "off", title: t("call_length") }, text);
 }
 
-/** The call's state, and advice for the agent. @param {TrackedCall} one */
-function words({ call, name, transfer, summary, isHeldAtPhone }) {
+/** @param {TrackedCall} one */
+function stateOf({ id, call, summary, isHeldAtPhone }) {
   const state = call?.outcome || (isHeldAtPhone ? "held_at_phone" : call?.state) || "waiting";
+  if (state === "ringing_agent" && phoneView.hasAnswered(id)) return "waiting";
+  return state === "agent_unreached" && usesBrowser(summary?.touchpoint) ? "browser_unreached" : state;
+}
+
+/** The call's state, and advice for the agent. @param {TrackedCall} one */
+function words(one) {
+  const { call, name, transfer, summary } = one;
+  const state = stateOf(one);
   const values = { name: isolated(name), phone: directory.phone };
   const advice =
     transfer && !call?.outcome
@@ -69,8 +71,8 @@ const isOpen = (id) => location.pathname === `/desk/${id}`;
 /** @param {string} id */
 const open = (id) => navigate(url(`/desk/${id}`));
 
-/** @param {Summary} summary @param {Api.Call} call @param {boolean} isHeldAtPhone */
-function liveControls(summary, { state, is_held }, isHeldAtPhone) {
+/** @param {TrackedCall} one @param {Summary} summary @param {Api.Call} call */
+function liveControls(one, summary, { state, is_held }) {
   const { id, routing: conversation } = summary;
   const handOver = () =>
     transfer(
@@ -80,12 +82,15 @@ function liveControls(summary, { state, is_held }, isHeldAtPhone) {
     );
   const hangUp = () => command("EndContact", { conversation });
   return [
+    phoneControls(id),
     (state === "talking" || state === "held") && [
-      !isHeldAtPhone && holdButton(id, is_held),
+      !one.isHeldAtPhone && holdButton(id, is_held),
+      additions.controls.map((draw) => draw(one)),
       button(t("call_transfer"), handOver, { icon: "transfer", keys: "Alt+S" }),
     ],
     !isOpen(id) && button(t("call_notes"), () => open(id), { icon: "edit" }),
-    button(t("call_hang_up"), hangUp, { icon: "hang_up", look: "danger", keys: "Alt+G" }),
+    conferenceView.leaveButton(id) ||
+      button(t("call_hang_up"), hangUp, { icon: "hang_up", look: "danger", keys: "Alt+G" }),
   ];
 }
 
@@ -99,10 +104,10 @@ function callAgain({ name, call }, { root, continues, number, touchpoint }) {
 function controls(one) {
   const { id, summary, call, stage } = one;
   if (stage === "wrapping") return !isOpen(id) && button(t("call_wrap_up"), () => open(id), { look: "primary" });
-  if (stage) return summary && call && !call.outcome && liveControls(summary, call, one.isHeldAtPhone);
+  if (stage) return summary && call && !call.outcome && liveControls(one, summary, call);
   if (!call?.outcome) return null;
   return [
-    call.outcome === "agent_unreached" && button(t("own_phone_change"), () => askPhone("save")),
+    call.outcome === "agent_unreached" && button(t("own_phone_change"), changePhone),
     one.hasFailed && summary?.number && button(t("call_again"), () => callAgain(one, summary)),
     iconButton("close", t("call_dismiss"), () => one.dismiss()),
   ];
@@ -125,32 +130,35 @@ function row(one) {
 /** An agent whose phone no line may dial gets no calls, and would not otherwise find out. */
 function phoneReminder() {
   const { phone, lines } = directory;
-  const isReachable = phone && lines.some(({ may_ring_own }) => may_ring_own);
+  const isReachable = usesBrowser() || (phone && lines.some(({ may_ring_own }) => may_ring_own));
   if (isReachable || !lines.length || inTab.get("needs_no_phone")) return null;
   const putOff = () => {
     inTab.set("needs_no_phone", true);
     show();
   };
   const choices = [
-    button(t(phone ? "own_phone_change" : "own_phone_set"), () => askPhone("save")),
+    button(t(phone ? "own_phone_change" : "own_phone_set"), changePhone),
     iconButton("close", t("own_phone_later"), putOff),
   ];
-  return h(
-    "div",
-    { class: "call-row failed", key: "phone" },
-    h("span", "sign", icon("warning")),
-    h("div", "words", phone ? t("own_phone_forbidden", { phone: isolated(phone) }) : t("own_phone_missing")),
-    h("div", "controls", choices),
-  );
+  const detail = phone ? t("own_phone_forbidden", { phone: isolated(phone) }) : t("own_phone_missing");
+  return callRow({ key: "phone", look: "failed", sign: "warning", detail, controls: choices });
 }
 
 function show() {
   const hadFocus = bar.contains(document.activeElement);
   const shown = [...followed.values()].filter(({ isGone }) => !isGone);
-  patch(bar, !QUIET.includes(desk.status) && [phoneReminder(), shown.map(row)]);
+  const ownRows = !QUIET.includes(desk.status) && [phoneReminder(), shown.map(row)];
+  const addedRows = additions.rows.map((draw) => draw());
+  patch(bar, ownRows, addedRows, phoneView.rows());
   if (hadFocus && !bar.childElementCount) focus(document.querySelector("main"));
 }
 
+function addAudioFeatures() {
+  if (directory.browser_phone?.is_available) attempt(() => import("./audio-features.js").then(show));
+}
+
 document.querySelector("main")?.before(bar);
+on(["directory"], addAudioFeatures);
+addAudioFeatures();
 on(["desk", "directory", "second", "calls"], show);
 show();

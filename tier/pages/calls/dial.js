@@ -6,7 +6,7 @@ import { field } from "../lib/form.js";
 import { isolated, t } from "../lib/text.js";
 import { nameOf } from "../shell/labels.js";
 import { call, desk, directory } from "../shell/session.js";
-import { askPhone } from "./agent-phone.js";
+import { askPhone, usesBrowser } from "./agent-phone.js";
 import { follow } from "./call-tracker.js";
 
 /**
@@ -18,12 +18,14 @@ import { follow } from "./call-tracker.js";
 
 /** @typedef {{number: string, touchpoint: string}} Way */
 
-const hasPhone = async () => Boolean(directory.phone) || askPhone("own_phone_save");
+const hasPhone = async () => Boolean(directory.phone) || usesBrowser() || askPhone("own_phone_save");
 
 /** @param {Callee} callee @param {string} name @param {Way} way */
 export async function dial(callee, name, way) {
   const { contact, continues } = callee;
-  const { id } = await call("calls/start", { ...(continues ? { continues } : { contact }), ...way, epoch: desk.epoch });
+  const start = () => call("calls/start", { ...(continues ? { continues } : { contact }), ...way, epoch: desk.epoch });
+  const phone = usesBrowser(way.touchpoint) && (await import("./phone/phone.js"));
+  const { id } = await (phone ? phone.startCall(way.touchpoint, start) : start());
   follow(id, name);
 }
 
@@ -39,8 +41,9 @@ function askWay(callee, name, numbers, wantsOther) {
   /** @type {Choice[]} */
   const known = numbers.map(({ normal, typed }) => [normal, typed]);
   const hasKnown = known.length > 0;
+  const onPhone = hasKnown ? "call_whom" : "call_whom_without_number";
   return ask(t("call"), {
-    text: t(hasKnown ? "call_whom" : "call_whom_without_number", { name: isolated(name) }),
+    text: t(usesBrowser() ? "call_whom_in_browser" : onPhone, { name: isolated(name) }),
     fields: [
       ...(hasKnown ? [field("call_number", { type: "select", choices: [...known, ["", t("call_another")]] })] : []),
       field("call_typed", {

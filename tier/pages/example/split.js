@@ -12,7 +12,12 @@ await addTexts("live", "knowledge/tabs");
 function half(title, hint, pages, otherLink) {
   const link = h("a", { target: "_blank" }, t("own_window"));
   const frames = pages.map(([name, src], at) =>
-    h("iframe", { src, title: t(at ? name : title), loading: at ? "lazy" : null, allow: "autoplay; clipboard-write" }),
+    h("iframe", {
+      src,
+      title: t(at ? name : title),
+      loading: at ? "lazy" : null,
+      allow: "autoplay; clipboard-write; microphone",
+    }),
   );
   const switches = pages.map(([name], at) => h("button", { type: "button", onclick: () => show(at) }, t(name)));
   /** @param {number} shown */

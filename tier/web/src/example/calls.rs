@@ -3,10 +3,14 @@
 use super::company::{DOMAIN, LINE, VISITOR};
 use super::phone::CUSTOMER_NUMBER;
 use crate::api::{answers, requests};
+use crate::calls::browser::page::{self, BrowserAnswer, ConnectBrowser, PressKeys};
+use crate::calls::browser::simulated_user;
 use crate::http::{self, BODY_MAX, Rate, Request};
 use crate::{Problem, Result, Tier};
 use axum::response::Response;
 use messages::base::limits::{self, Fields};
+use messages::voice::browser_phones::{self, PartyId};
+use messages::voice::calls::{self, State};
 use proto::v1::agent_desk_client::AgentDeskClient;
 use proto::v1::{Channel, GetDeskRequest};
 use std::sync::Arc;
@@ -30,6 +34,9 @@ requests! {
         headers: Fields,
         /// Without an action, the request only reads the state.
         act: Option<SimulatedCallAct>,
+        /// Connects the page's microphone and speaker to the call.
+        connect: Option<ConnectBrowser>,
+        press: Option<PressKeys>,
     }
 }
 
@@ -42,29 +49,37 @@ enum SimulatedCallAct {
 }
 
 answers! {
+    #[derive(Default)]
     pub(crate) struct SimulatedCall {
         state: SimulatedCallState,
+        /// Present once the page can connect to the call's audio.
+        party: Option<PartyId>,
+        /// The answer to `connect`.
+        answer: Option<BrowserAnswer>,
     }
 }
 
-#[derive(serde::Serialize, ts_rs::TS)]
+#[derive(Default, serde::Serialize, ts_rs::TS)]
 #[serde(rename_all = "snake_case")]
 enum SimulatedCallState {
     /// The shop's touchpoint is disabled, or not open yet.
+    #[default]
     NoLine,
     Idle,
     Calling,
     Ringing,
+    /// The shop has answered, and plays its menu or its music.
+    Listening,
     Held,
     Talking,
 }
 
 pub(super) async fn act(mut request: Request) -> Result<Response> {
     request.check_origin()?;
-    let SimulatedCallUse { number, dialled, headers, act } = request.read(BODY_MAX).await?;
+    let SimulatedCallUse { number, dialled, headers, act, connect, press } = request.read(BODY_MAX).await?;
     let number = number.as_deref().unwrap_or(CUSTOMER_NUMBER);
     let Some(pbx) = simulated::pbx(LINE) else {
-        return Ok(http::reply(&SimulatedCall { state: SimulatedCallState::NoLine }));
+        return Ok(http::reply(&SimulatedCall::default()));
     };
     match (act, phone_of(&pbx, number)) {
         (Some(SimulatedCallAct::Call), None) => {
@@ -80,14 +95,40 @@ pub(super) async fn act(mut request: Request) -> Result<Response> {
         (Some(SimulatedCallAct::HangUp), Some(phone)) => pbx.put_down(phone.party),
         _ => {}
     }
-    let state = match phone_of(&pbx, number).map(|phone| phone.stage) {
-        None => SimulatedCallState::Idle,
-        Some(Stage::Calling) => SimulatedCallState::Calling,
-        Some(Stage::Ringing) => SimulatedCallState::Ringing,
-        Some(Stage::Parked) => SimulatedCallState::Held,
-        Some(Stage::Joined(_)) => SimulatedCallState::Talking,
+    let Some(phone) = phone_of(&pbx, number) else {
+        return Ok(http::reply(&SimulatedCall {
+            state: SimulatedCallState::Idle,
+            ..SimulatedCall::default()
+        }));
     };
-    Ok(http::reply(&SimulatedCall { state }))
+    let store = &request.tier.store;
+    let user = simulated_user(LINE, phone.party);
+    if let Some(keys) = press {
+        page::press(store, &user, keys).await?;
+    }
+    let answer = match connect {
+        Some(offer) => Some(page::connect(store, &user, offer).await?),
+        None => None,
+    };
+    let stored = browser_phones::page::of_simulated_phone(store, &user).await?;
+    let party = stored.map(|stored| PartyId { conversation: stored.conversation, party: stored.party });
+    let state = state_of(&request.tier, phone.stage, party.as_ref()).await?;
+    Ok(http::reply(&SimulatedCall { state, party, answer }))
+}
+
+/// On a line that carries audio, the phone does not know whom it hears, but the stored call does.
+async fn state_of(tier: &Tier, stage: Stage, party: Option<&PartyId>) -> Result<SimulatedCallState> {
+    Ok(match (stage, party) {
+        (Stage::Calling, _) => SimulatedCallState::Calling,
+        (Stage::Ringing, _) => SimulatedCallState::Ringing,
+        (Stage::Joined(_), _) => SimulatedCallState::Talking,
+        (_, None) => SimulatedCallState::Held,
+        (_, Some(party)) => match calls::get(&tier.store, &party.conversation).await?.state {
+            State::Talking => SimulatedCallState::Talking,
+            State::Held => SimulatedCallState::Held,
+            _ => SimulatedCallState::Listening,
+        },
+    })
 }
 
 fn phone_of(pbx: &Pbx, number: &str) -> Option<Phone> {

@@ -15,7 +15,7 @@ use messages::lists::conversation_lists::Summary;
 use messages::staff::phones::{self, Phone};
 use messages::touchpoints::health;
 use messages::touchpoints::touchpoint_configs::{self, TouchpointConfig};
-use messages::voice::calls;
+use messages::voice::{browser_phones, calls};
 use messages::{ContactId, Error, Wording, wording};
 
 answers! {
@@ -23,6 +23,8 @@ answers! {
     pub(crate) struct CallLine {
         touchpoint: String,
         is_simulated: bool,
+        /// Whether it can ring a browser.
+        carries_audio: bool,
         /// Whether its prefixes allow the agent's own phone.
         may_ring_own: bool,
     }
@@ -31,7 +33,7 @@ answers! {
 /// An enabled voice touchpoint.
 pub(crate) struct Line {
     pub(crate) touchpoint_config: TouchpointConfig,
-    settings: Settings,
+    pub(crate) settings: Settings,
 }
 
 /// The caller's own line, then those of its queues, then the others: a flow may lead a number to any queue.
@@ -58,6 +60,7 @@ async fn own_lines(caller: &Caller, touchpoint_configs: &[TouchpointConfig]) -> 
 pub(crate) async fn list(caller: &Caller, touchpoint_configs: &[TouchpointConfig]) -> Result<Vec<CallLine>> {
     let own = phones::of_user(caller.store(), &caller.user.id).await?.normal;
     let shown = |Line { touchpoint_config, settings }| CallLine {
+        carries_audio: settings.carries_audio,
         may_ring_own: pbx::may_dial(&settings, &own),
         is_simulated: touchpoint_config
             .connector()
@@ -83,6 +86,9 @@ impl Line {
     }
 
     pub(crate) async fn check_phone(&self, caller: &Caller) -> Result {
+        if self.settings.carries_audio && browser_phones::is_chosen(caller.store(), &caller.user.id).await? {
+            return Ok(());
+        }
         let Phone { normal, typed } = phones::of_user(caller.store(), &caller.user.id).await?;
         if normal.is_empty() {
             return Err(refusal(wording!(
@@ -103,7 +109,10 @@ impl Line {
     pub(crate) async fn check_pbx(&self, caller: &Caller) -> Result {
         let all = health::list(caller.store(), &self.touchpoint_config.domain).await?;
         let mut own = all.iter().filter(|health| health.touchpoint == self.touchpoint_config.touchpoint);
-        if own.any(|health| health.direction == health::Direction::In && !health.cause.is_empty()) {
+        let stops_calls = |cause: &str| {
+            !cause.is_empty() && !outside::Cause::from_word(cause).is_some_and(pbx::has_working_trunk)
+        };
+        if own.any(|health| health.direction == health::Direction::In && stops_calls(&health.cause)) {
             return Err(refusal(wording!(
                 "exchange_away",
                 "the PBX cannot be reached: try again, or tell an administrator"

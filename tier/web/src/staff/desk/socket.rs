@@ -6,10 +6,12 @@ use super::inbox_feed::{InboxFeed, InboxUpdate};
 use super::session::{Desk, DeskUpdate};
 use super::staggered_signal::{Pace, StaggeredSignal};
 use super::watch::{ThreadView, Watch, WatchEvent, next_watch_event};
+use crate::calls::browser::page::BrowserParty;
 use crate::http::Request;
 use crate::http::socket::{self, Socket, SocketEvent, Throttle};
 use crate::problem::Refusal;
 use crate::staff::Caller;
+use crate::staff::calls::browser_phones::PhoneFeed;
 use crate::staff::directory::{self, Directory};
 use crate::{Problem, Result};
 use axum::response::Response;
@@ -19,6 +21,7 @@ use messages::base::signals::Topic;
 use messages::conversations::agent_actions;
 use messages::lists::desk_summaries::Work;
 use messages::staff::phones;
+use messages::voice::browser_phones::{self, Preferences};
 use messages::{ConversationId, Patience, transact};
 use serde::{Deserialize, Serialize};
 use std::time::Duration;
@@ -68,6 +71,8 @@ enum ClientMessage {
     },
     /// It asks for the inbox's rows, in place of hints.
     Inbox,
+    /// It asks for the calls of the user's browser.
+    Phone,
     Unwatch {
         tag: i64,
     },
@@ -98,6 +103,11 @@ enum ServerMessage {
         directory: Box<Directory>,
     },
     Desk(DeskUpdate),
+    /// The guests of the user's call have changed.
+    Conference,
+    Phone {
+        parties: Vec<BrowserParty>,
+    },
     Mentions {
         unseen: usize,
     },
@@ -146,6 +156,8 @@ async fn serve(mut socket: Socket, caller: Result<Caller>) {
             unanswered: None,
             typing: Throttle::default(),
             phone: String::new(),
+            phone_preferences: None,
+            phone_feed: PhoneFeed::default(),
             swap_offers: None,
             work_from: Instant::now(),
         },
@@ -181,6 +193,9 @@ struct Window {
     typing: Throttle,
     /// The user's phone in the last directory.
     phone: String,
+    /// Those in the last directory, if the user can take calls in the browser.
+    phone_preferences: Option<Preferences>,
+    phone_feed: PhoneFeed,
     /// The number of offered swaps in the last directory.
     swap_offers: Option<i64>,
     /// The earliest time to read its work again.
@@ -193,6 +208,7 @@ impl Window {
         let mut user = store.subscribe(Topic::User(&self.caller.user.id));
         let mut work = store.subscribe(Topic::Work(self.caller.agent())).at_most_every(WORK_PAUSE);
         let mut queues = store.subscribe(Topic::Agent(self.caller.agent()));
+        let mut guests = store.subscribe(Topic::Conference(&self.caller.user.id)).seldom_unprompted();
         let mut mentions = store.subscribe(Topic::Mentions(&self.caller.user.id)).seldom_unprompted();
         self.show_directory().boxed().await?;
         loop {
@@ -212,12 +228,16 @@ impl Window {
                 biased;
                 socket_event = self.socket.receive() => self.receive(socket_event?).boxed(),
                 ended = self.desk.changed() => self.show_desk(ended).boxed(),
+                () = self.phone_feed.changed() => self.show_phone().boxed(),
                 is_signalled = user.changed() => self.review(is_signalled).boxed(),
                 (index, watch_event) = next_watch_event(&mut self.watches) => match watch_event {
                     WatchEvent::Changed => self.show_thread(index).boxed(),
                     WatchEvent::Typing if self.watches[index].open_thread.is_none() => continue,
                     WatchEvent::Typing => self.socket.send(ServerMessage::Typing { tag: self.watches[index].tag }).boxed(),
                 },
+                is_signalled = guests.changed() => {
+                    if is_signalled { self.socket.send(ServerMessage::Conference).boxed() } else { continue }
+                }
                 _ = mentions.changed() => self.show_mentions().boxed(),
                 _ = work_changed => self.show_desk(None).boxed(),
                 Some(stored) = self.read_marks.join_next() => match stored {
@@ -271,6 +291,7 @@ impl Window {
                     self.caller.store().signal(Topic::AgentTypes(thread));
                 }
             }
+            ClientMessage::Phone => self.phone_feed.start(&self.caller),
             ClientMessage::Unknown => {}
         }
         Ok(())
@@ -334,12 +355,23 @@ impl Window {
     async fn review(&mut self, is_signalled: bool) -> Result {
         self.renew_rights().await?;
         if phones::of_user(self.caller.store(), &self.caller.user.id).await?.typed != self.phone
+            || self.have_phone_preferences_changed().await?
             || (is_signalled && self.have_swap_offers_changed().await?)
         {
             self.show_directory().await?;
         }
         // If another window takes the desk and that signal is lost, the cluster still ends this one's session.
         if is_signalled && self.desk.review().await? { self.show_desk(None).await } else { Ok(()) }
+    }
+
+    async fn have_phone_preferences_changed(&mut self) -> Result<bool> {
+        let Some(shown) = self.phone_preferences else { return Ok(false) };
+        Ok(browser_phones::preferences(self.caller.store(), &self.caller.user.id).await? != shown)
+    }
+
+    async fn show_phone(&mut self) -> Result {
+        let parties = self.phone_feed.read(&self.caller).await?;
+        self.socket.send(ServerMessage::Phone { parties }).await
     }
 
     async fn have_swap_offers_changed(&mut self) -> Result<bool> {
@@ -351,6 +383,7 @@ impl Window {
         self.renew_rights().await?;
         let directory = Box::new(directory::read(&self.caller).await?);
         self.phone.clone_from(&directory.phone);
+        self.phone_preferences = directory.browser_phone.preferences_in_use();
         self.swap_offers = directory.swap_offers;
         // The settings may have changed what its rows show.
         self.inbox.renew(&self.caller).await?;

@@ -1,0 +1,48 @@
+// The phone in the browser.
+
+export const staff = {
+  phone_place: "Take calls",
+  phone_place_browser: "In the browser",
+  phone_place_number: "On a phone",
+  phone_own_number: "Extension or number",
+  phone_number_needed: "Enter the extension or number of your phone.",
+  phone_other_lines: "Some of your lines cannot ring a browser. Their calls go to this number.",
+  phone_auto_answer: "Answer automatically",
+  phone_auto_answer_hint: "You hear a short tone, and then the customer can hear you.",
+  "phone_device.audioinput": "Microphone",
+  "phone_device.audiooutput": "Speaker",
+  phone_default_device: "System default",
+  phone_missing_device: "{name} (not available)",
+  phone_mute: "Mute",
+  phone_unmute: "Unmute",
+  phone_move_here: "Continue in this window",
+  phone_in_other_window: "The audio is in another window.",
+  "phone_purpose.call": "On a call",
+  "phone_purpose.consultation": "A colleague is consulting you",
+  "phone_purpose.monitoring": "Monitoring a call",
+  keypad: "Keypad",
+  microphone_denied: "The microphone is blocked. Allow it in this site’s settings, next to the browser’s address bar.",
+  microphone_missing: "No microphone was found. Plug in your headset.",
+  microphone_busy: "The microphone cannot be opened. Close other programs that use it, or choose another one.",
+  microphone_needs_https:
+    "This page cannot use a microphone because it was opened without HTTPS. Ask an administrator for its https:// address.",
+  microphone_listening_only: "You can listen, but you cannot be heard.",
+  microphone_replaced: "Your microphone was disconnected. The call now uses {name}.",
+  audio_blocked:
+    "Audio cannot reach the media server. A firewall or VPN may be blocking its port. Try another network, or tell an administrator.",
+  audio_lost: "The audio connection was lost. Reconnecting…",
+  audio_needs_click: "The browser has paused the call’s audio.",
+  audio_turn_on: "Turn on audio",
+  "audio_quality.good": "Good connection",
+  "audio_quality.fair": "Unsteady connection",
+  "audio_quality.poor": "Poor connection",
+  audio_figures: "Packet loss {loss}%, jitter {jitter} ms, round trip {delay} ms.",
+  echo_start: "Start echo test",
+  echo_stop: "Stop echo test",
+  echo_about:
+    "Put on your headset to hear yourself as a customer would. Your devices are listed once you allow the microphone.",
+  echo_speak: "Say something. You should hear your own voice.",
+  echo_level: "Volume of the echo",
+  echo_silent:
+    "The connection works, but no sound came back. Check your headset’s mute switch, or choose another microphone.",
+};
