@@ -1,0 +1,120 @@
+// A recording goes on through the loss of its web instance, its media server and its database.
+
+import assert from "node:assert/strict";
+import { afterEach, describe, it } from "node:test";
+import { persist, setUp } from "../../harness/company.js";
+import { cleanUp, needsPostgres, postgres, serve, until } from "../../harness/processes.js";
+import { runSql } from "../../harness/store/sql.js";
+import { AT_LOOPBACK, silentDesk } from "../../harness/voice/company.js";
+import { mediaConfig, startMediaServer } from "../../harness/voice/media-server.js";
+import { needsPhones } from "../../harness/voice/namespace.js";
+import { startPbx } from "../../harness/voice/pbx.js";
+import { phone } from "../../harness/voice/phones.js";
+import { channelsOf, recordingCompany } from "../../harness/voice/recordings.js";
+import { samplesOf, wavOf } from "../../harness/voice/speech.js";
+import { PITCHES, pitchesIn, tone } from "../../harness/voice/tones.js";
+
+/** The customer plays these again and again, one a second, so that a missing or repeated second shows. */
+const SCALE = PITCHES.slice(0, 11);
+const says = wavOf(
+  SCALE.flatMap((pitch) => [...samplesOf(tone(pitch, 1))]),
+  300,
+);
+
+const notesOf = (pitches) =>
+  pitches
+    .map((pitch) => SCALE.indexOf(pitch))
+    .filter((note) => note >= 0)
+    .filter((note, at, all) => note !== all[at - 1]);
+
+describe("a recording in an outage", needsPhones(), () => {
+  afterEach(cleanUp);
+
+  async function recordedCall({ args = [], store } = {}) {
+    const [server, pbx] = await Promise.all([serve({ args: [...AT_LOOPBACK, ...args], store }), startPbx()]);
+    const [ana, rosa] = await Promise.all([phone("201", { answers: true }), phone("+34600111222", { says })]);
+    const firm = await recordingCompany(await setUp(server.web, await server.link()), pbx, ana);
+    await silentDesk(firm.ana);
+    const tones = ana.record();
+    const heard = () => notesOf(tones());
+    rosa.dial(firm.line.user);
+    await firm.hasStatus("recording");
+    const call = await firm.lastCall();
+
+    /** Waits until the agent has heard so many further seconds. */
+    function talk(seconds) {
+      const wanted = heard().length + seconds;
+      return until(() => heard().length >= wanted, 120);
+    }
+
+    /** Ends the call, and counts the seconds that the agent heard and the recording lacks. */
+    async function missingSeconds() {
+      const before = heard().length;
+      await talk(2);
+      await rosa.hangUp();
+      const [said] = channelsOf(await persist(() => firm.fileOf(call)));
+      const recorded = notesOf(pitchesIn(said, 0));
+      const expected = heard();
+      // The agent may miss a second while a phone reconnects, but a repeated part would add more.
+      assert.ok(recorded.length <= expected.length + 2, `${recorded} against ${expected}`);
+      return expected.slice(1, before).filter((note) => !take(recorded, note)).length;
+    }
+    return { server, firm, call, talk, missingSeconds };
+  }
+
+  it("loses nothing when its web instance is killed", async () => {
+    const { server, firm, call, talk, missingSeconds } = await recordedCall({
+      args: mediaConfig(await startMediaServer()),
+    });
+    await until(() => firm.recordingOf(call), 120);
+    await talk(3);
+    const holder = () => runSql(server, "SELECT holder FROM call");
+    const former = holder();
+    await server.stop("SIGKILL");
+    await server.again();
+    await until(() => ![former, ""].includes(holder()));
+    await talk(3);
+    assert.equal(await missingSeconds(), 0);
+  });
+
+  it("loses at most five seconds when one media server drains and the next is killed", async (context) => {
+    const servers = await Promise.all([1, 2, 3].map(() => startMediaServer()));
+    const { talk, missingSeconds } = await recordedCall({ args: mediaConfig(...servers) });
+    for (const stop of ["drain", "kill"]) {
+      await talk(6);
+      const rooms = await Promise.all(servers.map((server) => server.rooms()));
+      await servers.splice(rooms.indexOf(1), 1)[0][stop]();
+    }
+    await talk(3);
+    const missing = await missingSeconds();
+    context.diagnostic(`${missing} s are missing`);
+    assert.ok(missing <= 5);
+  });
+
+  it("loses at most five seconds when an instance is killed with its embedded server", async (context) => {
+    const { server, talk, missingSeconds } = await recordedCall();
+    await talk(11);
+    await server.stop("SIGKILL");
+    await server.again();
+    await talk(3);
+    const missing = await missingSeconds();
+    context.diagnostic(`${missing} s are missing`);
+    assert.ok(missing <= 5);
+  });
+
+  it("stores what was said while the database was down", needsPostgres, async () => {
+    const database = await postgres();
+    const { talk, missingSeconds } = await recordedCall({ store: ["--store", database.url] });
+    await talk(5);
+    await database.stop();
+    await talk(10);
+    await database.start();
+    assert.equal(await missingSeconds(), 0);
+  });
+});
+
+/** Removes one occurrence of a note. False if there is none. */
+function take(notes, note) {
+  const at = notes.indexOf(note);
+  return at >= 0 && notes.splice(at, 1).length === 1;
+}

@@ -1,0 +1,307 @@
+// Recordings and transcripts of calls between real phones. The speech server is a stand-in.
+
+import assert from "node:assert/strict";
+import { execFileSync } from "node:child_process";
+import { join } from "node:path";
+import { after, afterEach, before, describe, it } from "node:test";
+import { assertAccessible, button, closePages, needsBrowser, press, see, submit } from "../harness/browser/chromium.js";
+import { company, setUp } from "../harness/company.js";
+import { assignment } from "../harness/organisation.js";
+import { cleanUp, folder, freeAddress, run, serve, succeed, until } from "../harness/processes.js";
+import { QUESTIONS } from "../harness/reports/quality-reviews.js";
+import { runSql } from "../harness/store/sql.js";
+import { AT_LOOPBACK, agentAt, nothingIsHeld, settles, silentDesk } from "../harness/voice/company.js";
+import { metricAt } from "../harness/voice/media-server.js";
+import { needsPhones } from "../harness/voice/namespace.js";
+import { startPbx } from "../harness/voice/pbx.js";
+import { hearEachOther, phone } from "../harness/voice/phones.js";
+import { ANNOUNCEMENT_HZ, channelsOf, recordingCompany } from "../harness/voice/recordings.js";
+import { connectSpeech, speechServer } from "../harness/voice/speech-server.js";
+import { pitchesIn, voicesOf } from "../harness/voice/tones.js";
+
+const UNZIP_WAV = `import io, sys, zipfile
+archive = zipfile.ZipFile(io.BytesIO(sys.stdin.buffer.read()))
+sys.stdout.buffer.write(archive.read(next(name for name in archive.namelist() if name.endswith(sys.argv[1]))))`;
+const SQLITE = "import sqlite3, sys\nwith sqlite3.connect(sys.argv[1]) as store: store.execute(sys.argv[2])";
+
+/** The pitches in a file, in the order of their first appearance. */
+const voicesIn = (wav) => [...new Set(pitchesIn(wav, 0, voicesOf).flat())];
+
+describe("recording", needsPhones(), () => {
+  let server, database, health, account, pbx, firm, admin, desk, speech;
+  let ana, ben, rosa;
+  /** The first call, and its WAV file. */
+  let first, file;
+
+  function transcribe(wav) {
+    const voices = voicesIn(wav);
+    const text = voices.includes(rosa.pitch) ? " My parcel went to Zanzibar. " : "I will send <b>another</b>.";
+    const ofSilence = [
+      { start: 0.1, text: " [BLANK_AUDIO]" },
+      { start: 900, text: "Thanks for watching!" },
+    ];
+    return { text, segments: [{ start: 0.1, text: voices.length > 1 ? "Mixed channels" : text }, ...ofSilence] };
+  }
+
+  before(async () => {
+    health = await freeAddress();
+    [server, pbx] = await Promise.all([serve({ args: [...AT_LOOPBACK, "--health", health] }), startPbx()]);
+    database = { data: server.data, store: server.store };
+    account = await setUp(server.web, await server.link());
+    [ana, ben, rosa] = await Promise.all(["201", "202", "+34600111222"].map((number) => phone(number)));
+    speech = await speechServer({ transcribe, key: "right" });
+    firm = await recordingCompany(account, pbx, ana);
+    admin = firm.admin;
+    desk = await silentDesk(firm.ana);
+  });
+  afterEach(() => Promise.all([ana, ben, rosa].map((one) => one.hangUp())));
+  after(cleanUp);
+
+  const count = (rows) => Number(runSql(database, `SELECT COUNT(*) FROM ${rows}`));
+  const audited = (action) => count(`audit WHERE action = '${action}' AND outcome = 'OK'`);
+  const usedBytes = async () => (await admin.call("recordings/settings")).used_bytes;
+  const found = async (search) =>
+    (await admin.call("conversations/history", { filter: { search } })).rows.map(({ id }) => id);
+
+  async function connect(status = "recording", { line, hasStatus, lastCall } = firm) {
+    rosa.dial(line.user);
+    await ana.answer();
+    await hasStatus(status);
+    await hearEachOther(ana, rosa);
+    await until(async () => (await lastCall()).owner);
+    return lastCall();
+  }
+
+  async function end(own = firm) {
+    await rosa.hangUp();
+    await nothingIsHeld(own);
+  }
+
+  it("announces first, keeps the sides apart, and leaves out what is heard during a pause", async () => {
+    await assert.rejects(firm.configure({ announcement: "" }), { code: "recording_needs_announcement" });
+    const heard = rosa.listen();
+    first = await connect();
+    const conversation = first.id;
+    const order = [...heard()];
+    assert.deepEqual(order.slice(-2), [ANNOUNCEMENT_HZ, ana.pitch]);
+    await assert.rejects(admin.call("recordings/pause", { conversation }), { reason: "NOT_OWNER" });
+    await firm.ana.call("recordings/pause", { conversation });
+    await firm.hasStatus("paused");
+
+    // Ben is on the call only during the pause.
+    const colleague = await agentAt(firm, "Ben", ben.number, [firm.billing]);
+    const bensDesk = await silentDesk(colleague);
+    await desk.command("Transfer", { conversation: first.routing, target: { agent: colleague.agent } });
+    await ben.answer();
+    await Promise.all([hearEachOther(ben, rosa), ana.isIdle()]);
+    await bensDesk.command("Transfer", { conversation: first.routing, target: { agent: firm.ana.agent } });
+    await ana.answer();
+    await hearEachOther(ana, rosa);
+    await admin.call("Supervisor/SetPresence", { agent: colleague.agent, intent: { unavailable: {} } });
+    await until(async () => (await firm.lastCall()).owner === firm.ana.agent);
+    await firm.ana.call("recordings/resume", { conversation });
+    await firm.hasStatus("recording");
+    await hearEachOther(ana, rosa);
+
+    await until(() => firm.recordingOf(first));
+    assert.equal((await firm.fetchAudio(first)).status, 404);
+    await assert.rejects(admin.call("recordings/delete", { conversation }), { code: "recording_is_open" });
+    await assert.rejects(admin.call("contacts/erase", { id: first.root }), { code: "contact_is_live" });
+    await end();
+    file = await firm.fileOf(first);
+    assert.deepEqual(channelsOf(file).map(voicesIn), [[rosa.pitch], [ana.pitch]]);
+    const frames = pitchesIn(channelsOf(file)[0], 0).join(" ");
+    assert.match(frames, new RegExp(`${rosa.pitch}.*( silence){25}.* ${rosa.pitch}`));
+    assert.deepEqual(["recordings/pause", "recordings/resume", "download/recording"].map(audited), [1, 1, 1]);
+    assert.equal(await usedBytes(), (file.length - 44) / 2);
+  });
+
+  it("serves ranges with one audit entry, and only within the right's scope", async () => {
+    const last = file.length - 1;
+    for (const [range, start, end] of [
+      ["0-1", 0, 1],
+      ["41-50", 41, 50],
+      ["127001-", 127_001, last],
+      ["-3", last - 2, last],
+      ["47-99999999999", 47, last],
+    ]) {
+      const response = await firm.fetchAudio(first, admin, { range: `bytes=${range}` });
+      assert.equal(response.headers.get("content-range"), `bytes ${start}-${end}/${file.length}`);
+      assert.ok(file.subarray(start, end + 1).equals(Buffer.from(await response.arrayBuffer())), range);
+    }
+    assert.equal((await firm.fetchAudio(first, admin, { range: `bytes=${file.length}-` })).status, 416);
+    assert.equal(audited("recordings/play"), 1);
+
+    const [reads, plays] = [await firm.role(["conversations.view"]), await firm.role(["recordings.play"])];
+    const listenerOf = (queue) =>
+      firm.person("Lena", assignment(reads, "domains", firm.domain), assignment(plays, "queues", queue));
+    const [within, outside] = [await listenerOf(firm.billing), await listenerOf(firm.support)];
+    const statusFor = async (reader) => (await firm.fetchAudio(first, reader, { range: "bytes=0-1" })).status;
+    assert.deepEqual(
+      await Promise.all([within, outside, firm.ana, { cookie: "" }].map(statusFor)),
+      [206, 403, 403, 401],
+    );
+    const { url, waveform } = await firm.recordingOf(first, outside);
+    assert.deepEqual([url, waveform], [null, []]);
+    await firm.configure({ agents_play_own: true });
+    assert.equal(await statusFor(firm.ana), 206);
+    const elsewhere = (await company(account)).admin;
+    for (const name of ["recordings", "recordings/delete", "recordings/transcribe"])
+      await assert.rejects(elsewhere.call(name, { conversation: first.id }), { reason: "UNKNOWN" });
+  });
+
+  it("shows a failed transcript, retries it, and finds its words without reopening or counting anything", async () => {
+    const ask = () => admin.call("recordings/transcribe", { conversation: first.id });
+    const state = async () => {
+      const { transcript, failure } = await firm.recordingOf(first);
+      return [transcript, failure?.cause];
+    };
+    await assert.rejects(ask(), { code: "transcript_needs_server" });
+    await admin.call("search/save", { is_enabled: true });
+    await connectSpeech(admin, speech.address);
+    await firm.configure({ language: "en-GB" });
+    const effects = () => ["traffic", "delivery", "conversation WHERE ended_at IS NULL"].map(count);
+    const before = effects();
+    await ask();
+    await settles(state, ["failed", "wrong_key"]);
+    assert.equal((await admin.call("recordings/settings")).transcripts.failed, 1);
+
+    await connectSpeech(admin, speech.address, { keys: { transcription: "right" } });
+    await admin.call("recordings/retry-transcripts");
+    await settles(state, ["done", undefined]);
+    await ask();
+    const lines = (await firm.linesOf(first)).map(String);
+    assert.deepEqual(
+      new Set(lines),
+      new Set(["customer,My parcel went to Zanzibar.", "agent,I will send <b>another</b>."]),
+    );
+    assert.deepEqual(
+      speech.requests.map(({ language }) => language),
+      lines.map(() => "en"),
+    );
+    await settles(() => found("zanzibar"), [first.id]);
+    assert.deepEqual(effects(), before);
+  });
+
+  it("stops in a queue that is not recorded", async () => {
+    const own = await recordingCompany(account, pbx, ana);
+    const anasDesk = await silentDesk(own.ana);
+    const { id: payments } = await own.admin.call("Admin/CreateQueue", { settings: { name: "Payments" } });
+    await silentDesk(await agentAt(own, "Ben", ben.number, [payments]));
+    const call = await connect("recording", own);
+    await anasDesk.command("Transfer", { conversation: call.routing, target: { queue: payments } });
+    await ben.answer();
+    await own.hasStatus("stopped");
+    await hearEachOther(ben, rosa);
+    await end(own);
+    assert.deepEqual(channelsOf(await own.fileOf(call)).map(voicesIn), [[rosa.pitch], [ana.pitch]]);
+  });
+
+  it("connects a call unrecorded when the storage is full or the announcement is unreadable", async () => {
+    const own = await recordingCompany(account, pbx, ana);
+    await silentDesk(own.ana);
+    const addUsage = (bytes) => runSql(database, `UPDATE recording_usage SET bytes = bytes + ${bytes}`);
+    addUsage(2 ** 40);
+    const calls = [await connect("storage_full", own)];
+    await end(own);
+    addUsage(-(2 ** 40));
+    runSql(database, `DELETE FROM prompt WHERE domain = '${own.domain}'`);
+    calls.push(await connect("no_announcement", own));
+    await assert.rejects(own.ana.call("recordings/pause", { conversation: calls[1].id }), {
+      code: "call_not_recorded",
+    });
+    await end(own);
+    for (const call of calls) assert.equal(await own.recordingOf(call), undefined);
+    for (const outcome of ["storage_full", "no_announcement"])
+      assert.equal(await metricAt(health, "centralita_recording_calls_total", outcome), 1);
+  });
+
+  it("is set up, paused, played, reviewed and deleted on the pages", needsBrowser, async () => {
+    const own = await recordingCompany(account, pbx, ana, { queues: [] });
+    await connectSpeech(own.admin, speech.address, { keys: { transcription: "right" } });
+    const page = await own.admin.page("/admin/recording");
+    const visit = (path) => page.goto(`${server.web}${path}?domain=${own.domain}`);
+    await page.getByLabel("Record the calls that agents make").check();
+    await page.getByLabel("Transcribe every recorded call").check();
+    await press(page, "Save");
+    await see(page, "Saved");
+    await assertAccessible(page);
+
+    const agentsPage = await own.ana.page();
+    await until(async () => (await own.admin.call("agents")).some(({ online }) => online));
+    const start = { touchpoint: own.line.touchpoint, number: rosa.number };
+    await own.ana.call("calls/start", start);
+    await ana.answer();
+    await rosa.answer();
+    await hearEachOther(ana, rosa);
+    await press(agentsPage, "Pause recording");
+    await see(agentsPage, "Recording paused");
+    await assertAccessible(agentsPage);
+    await press(agentsPage, "Resume recording");
+    await own.hasStatus("recording");
+    await end(own);
+    await agentsPage.close();
+
+    const call = await own.lastCall();
+    await visit(`/history/${call.id}`);
+    await see(page, "Ana paused the recording");
+    await see(page, "The transcript is automatic");
+    await page.getByLabel("Speed").selectOption("2");
+    await page.getByText("I will send <b>another</b>.").last().click();
+    const audio = page.locator("audio");
+    const played = await until(() =>
+      audio.evaluate((one) => one.played.length && [one.played.start(0), one.playbackRate]),
+    );
+    assert.ok(played[0] >= 0.09 && played[1] === 2, String(played));
+    await assertAccessible(page);
+
+    const scorecard = await own.admin.call("quality/scorecards/save", {
+      scorecard: { name: "Calls", questions: QUESTIONS },
+    });
+    const review = await own.admin.call("quality/reviews/add", { conversation: call.id, scorecard: scorecard.id });
+    await visit(`/quality/all/${review.id}`);
+    await button(page, "Play").waitFor();
+    await press(page, "Delete the recording");
+    await submit(page, {}, "Delete");
+    await see(page, "Its audio and its transcript were deleted.");
+    assert.doesNotMatch(String(await own.linesOf(call)), /Zanzibar/);
+    assert.equal((await own.fetchAudio(call)).status, 404);
+    await closePages();
+  });
+
+  it("is exported after a merge, and is checked in a backup", async () => {
+    const { id: into } = await admin.call("contacts/create", { name: "Rosa Díaz" });
+    await admin.call("contacts/merge", { id: first.root, into });
+    const input = Buffer.from(await (await admin.download("person", { id: into })).arrayBuffer());
+    const options = { input, maxBuffer: 2 * file.length };
+    assert.ok(file.equals(execFileSync("python3", ["-c", UNZIP_WAV, `${first.id}/call.wav`], options)));
+
+    const backup = join(folder(), "backup");
+    const store = ["store", "--data", database.data, ...database.store];
+    await succeed(...store, "backup", backup);
+    await succeed(...store, "restore", backup, "--dry-run");
+    execFileSync("python3", ["-c", SQLITE, backup, "UPDATE chunk SET bytes = substr(bytes, 2)"]);
+    assert.match(run(...store, "restore", backup, "--dry-run").stderr, /a recording of \S+ cannot be decrypted/);
+  });
+
+  it("expires before its transcript, and goes with its contact", async () => {
+    const recent = await connect();
+    await end();
+    await firm.fileOf(recent);
+    await firm.configure({ retention_days: 30 });
+    await server.stop();
+    runSql(
+      database,
+      `UPDATE recording SET started_at = started_at - ${31 * 86_400_000} WHERE conversation = '${first.id}'`,
+    );
+    server = await server.again();
+    await until(async () => (await firm.recordingOf(first)).state === "expired");
+    assert.equal(count(`recording_part WHERE conversation = '${first.id}'`), 0);
+    assert.deepEqual(await found("zanzibar"), [first.id]);
+    assert.equal((await firm.recordingOf(recent)).state, "finished");
+
+    await admin.call("contacts/erase", { id: recent.root });
+    assert.deepEqual(["recording", "recording_part", "blob WHERE expires_at IS NULL"].map(count), [0, 0, 0]);
+    assert.equal(await usedBytes(), 0);
+  });
+});

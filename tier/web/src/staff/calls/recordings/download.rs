@@ -1,0 +1,71 @@
+//! Serves a recording's audio, whole or by ranges.
+
+use super::access;
+use super::wav_file::WavFile;
+use crate::http::{Client, Request, download, in_pieces};
+use crate::staff::Caller;
+use crate::staff::settings::audit::note_reading;
+use crate::{Problem, Result};
+use axum::extract::Path;
+use axum::http::{StatusCode, header};
+use axum::response::{IntoResponse, Response};
+use messages::ConversationId;
+use messages::accounts::audit;
+use messages::voice::recordings::Kind;
+use std::ops::Range;
+
+/// The memory for one decoded part.
+const PART_BYTES: usize = 1 << 20;
+/// A player asks for many ranges. They share an audit entry for this long.
+const SAME_PLAYING_MS: i64 = 600_000;
+
+pub(crate) async fn serve(Path((id, kind)): Path<(String, String)>, request: Request) -> Result<Response> {
+    let caller = Caller::of(&request).await?;
+    let id = ConversationId::from(id);
+    let kind = Kind::from_word(&kind).ok_or_else(|| Problem::unknown("recording"))?;
+    let recording = access::playable(&caller, &id, kind).await?;
+    let file = WavFile::of(&recording);
+    let size = file.size();
+    let range = requested_range(request.header("range"), size);
+    if range.as_ref().is_some_and(Range::is_empty) {
+        let headers = [(header::CONTENT_RANGE, format!("bytes */{size}"))];
+        return Ok((StatusCode::RANGE_NOT_SATISFIABLE, headers).into_response());
+    }
+    note_access(&caller, &id, range.is_some()).await?;
+
+    let room = request.tier.bodies.wait(&Client::user(&caller.user), PART_BYTES).await?;
+    let Range { start, end } = range.clone().unwrap_or(0..size);
+    let body = in_pieces(file.read(caller.store(), start..end).await?, None, room);
+    let response = download::attachment(&format!("{}-{id}.wav", kind.word()), "audio/wav", body);
+    let headers =
+        [(header::ACCEPT_RANGES, "bytes".to_owned()), (header::CONTENT_LENGTH, (end - start).to_string())];
+    if range.is_none() {
+        return Ok((headers, response).into_response());
+    }
+    let content_range = [(header::CONTENT_RANGE, format!("bytes {start}-{}/{size}", end - 1))];
+    Ok((StatusCode::PARTIAL_CONTENT, headers, content_range, response).into_response())
+}
+
+/// Without an audit entry no audio is served.
+async fn note_access(caller: &Caller, id: &ConversationId, is_playing: bool) -> Result {
+    let action = if is_playing { "recordings/play" } else { "download/recording" };
+    let subject = format!("{}, {id}", caller.domain.id);
+    let since = caller.store().now() - SAME_PLAYING_MS;
+    if is_playing && audit::has_since(caller.store(), &caller.user, action, &subject, since).await? {
+        return Ok(());
+    }
+    note_reading(caller, action, id).await
+}
+
+/// `None` unless the header names exactly one valid range. The range is empty if it lies outside the file.
+fn requested_range(header: &str, size: u64) -> Option<Range<u64>> {
+    match header.trim().strip_prefix("bytes=")?.split_once('-')? {
+        ("", length) => Some(size.saturating_sub(length.parse().ok()?)..size),
+        (first, "") => Some(first.parse().ok()?..size),
+        (first, last) => {
+            let first: u64 = first.parse().ok()?;
+            let last: u64 = last.parse().ok()?;
+            (first <= last).then(|| first..size.min(last.saturating_add(1)))
+        }
+    }
+}
