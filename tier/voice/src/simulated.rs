@@ -147,6 +147,23 @@ impl Dialer for Pbx {
         Ok(party)
     }
 
+    /// Simulated phones have no audio.
+    async fn ring_with_media(&self, ring: Ring, _: audio::LocalEndpoint) -> Result<Party, Refusal> {
+        self.ring(ring).await
+    }
+
+    async fn connect_media(&self, party: Party, _: audio::LocalEndpoint) -> Result<(), Refusal> {
+        let mut state = locked(&self.state);
+        if state.stage(party)? == Stage::Calling {
+            state.set(party, Stage::Parked);
+        }
+        Ok(())
+    }
+
+    async fn adopt(&self, _: SavedDialog) -> Result<crate::Adopted, Refusal> {
+        Err(Refusal::Gone)
+    }
+
     async fn join(&self, one: Party, other: Party) -> Result<(), Refusal> {
         let mut state = locked(&self.state);
         if [state.stage(one)?, state.stage(other)?].contains(&Stage::Ringing) {

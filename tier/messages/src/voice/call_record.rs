@@ -59,6 +59,8 @@ words! {
         Closed = "closed",
         /// A flow has sent the caller a link instead.
         TextSent = "text_sent",
+        /// The caller has left a message.
+        Voicemail = "voicemail",
         /// Its instance or its conversation was lost.
         Interrupted = "interrupted",
     }
@@ -71,12 +73,32 @@ words! {
     pub enum Side { System = "system", Customer = "customer", Agent = "agent" }
 }
 
+words! {
+    /// Whether a call is being recorded. The owner's requests stay `Pausing` and `Resuming` until they take effect.
+    #[derive(ts_rs::TS)]
+    #[ts(rename = "CallRecordingStatus")]
+    pub enum RecordingStatus {
+        Off = "",
+        Announcing = "announcing",
+        Recording = "recording",
+        Pausing = "pausing",
+        Paused = "paused",
+        Resuming = "resuming",
+        /// The call has moved to a queue that is not recorded.
+        Stopped = "stopped",
+        /// The announcement could not be played.
+        NoAnnouncement = "no_announcement",
+        StorageFull = "storage_full",
+        TooLong = "too_long",
+    }
+}
+
 impl Outcome {
     /// Whether it says more than the ending of its conversation, and so is the outcome of the last segment.
     pub(crate) fn is_reported(self) -> bool {
         !matches!(
             self,
-            Self::Live | Self::Completed | Self::Abandoned | Self::Refused | Self::Closed | Self::TextSent
+            Self::Live | Self::Completed | Self::Abandoned | Self::Refused | Self::Closed | Self::TextSent | Self::Voicemail
         )
     }
 }
@@ -122,6 +144,12 @@ record! {
         pub attempts: i64,
         /// Whether its owner wants the customer on hold.
         pub is_held: bool,
+        /// Whether its audio passes through a media server.
+        pub has_audio: bool,
+        /// Increases with each change of its guests.
+        #[serde(skip)]
+        pub guest_changes: i64,
+        pub recording: RecordingStatus,
         #[serde(skip)]
         counted_until: Option<i64>,
         pub answered_at: Option<i64>,

@@ -49,6 +49,10 @@ export async function registeredLine(firm, exchange, settings) {
   return { ...line, port: await exchange.registered(line.user) };
 }
 
+/** A registered line whose calls have their audio on a media server. */
+export const audioLine = (firm, exchange, settings) =>
+  registeredLine(firm, exchange, { carries_audio: true, ...settings });
+
 /** An enabled line with the simulated phone: a number that ends in 486 is busy, and most others answer. */
 export async function simulatedLine({ admin }, queue, { name = "Hotline", ...more } = {}) {
   const settings = { address: name, channel: "CHANNEL_VOICE", to_queue: { queues: [queue] } };

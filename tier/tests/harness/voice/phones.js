@@ -8,7 +8,7 @@ import { join } from "node:path";
 import { defer, folder, until } from "../processes.js";
 import { launchPeer, librariesOf, ownPorts } from "./namespace.js";
 import { PBX } from "./pbx.js";
-import { framesIn, PITCHES, pitchesIn, tone } from "./tones.js";
+import { framesIn, mixOf, PITCHES, pitchesIn, tone, voicesOf } from "./tones.js";
 
 /** A phone hangs up at the end of its tone. */
 const TONE_S = 300;
@@ -19,7 +19,9 @@ const SOUND_PORTS = 20;
 const STATUS_LINES = /\s*\[[\d:]+\] audio=\S+ \(bit\/s\) */g;
 let phones = 0;
 
-const configuration = (home, port) => `
+const OPUS = ["opus_stereo no", "opus_sprop_stereo no", "ausrc_srate 8000", "module opus.so"].join("\n");
+
+const configuration = (home, port, hasOnlyOpus) => `
 module_path ${librariesOf("baresip")}/baresip/modules
 net_interface 127.0.0.1
 dns_server 127.0.0.1:${port + 3}
@@ -30,7 +32,8 @@ audio_source aufile,${home}/tone.wav
 audio_player aubridge,nowhere
 audio_alert aubridge,bell
 snd_path ${home}
-module g711.so
+${hasOnlyOpus ? OPUS : "module g711.so"}
+module srtp.so
 module aufile.so
 module aubridge.so
 module sndfile.so
@@ -67,7 +70,7 @@ async function control(port, hear) {
 }
 
 /** A function that gives the tones which a phone has recorded from now on, one a frame. */
-function record(home) {
+function record(home, measure) {
   const files = () => readdirSync(home).filter((name) => name.endsWith("-dec.wav"));
   const read = new Map(files().map((name) => [name, framesIn(statSync(join(home, name)).size)]));
   const tones = [];
@@ -77,7 +80,7 @@ function record(home) {
       const frames = framesIn(statSync(join(home, name)).size);
       const first = frames < read.get(name) ? 0 : (read.get(name) ?? 0);
       if (frames === first) continue;
-      const found = pitchesIn(readFileSync(join(home, name)), first);
+      const found = pitchesIn(readFileSync(join(home, name)), first, measure);
       read.set(name, first + found.length);
       tones.push(...found.filter((pitch) => pitch !== "silence"));
     }
@@ -85,19 +88,23 @@ function record(home) {
   };
 }
 
-/** A registered phone. With `answers` it does so at once; `name` is shown to those whom it calls. */
-export async function phone(number, { answers = false, name = "" } = {}) {
+/**
+ * A registered phone. With `answers` it does so at once; `name` is shown to those whom it calls. `says` is a WAV file
+ * to send in place of its tone. `encryption` is baresip's `srtp` or `srtp-mand`. With `answers: "early"` it is heard while it rings.
+ */
+export async function phone(number, { answers = false, name = "", hasOnlyOpus = false, encryption = "", says } = {}) {
   const [home, port, pitch] = [folder(), ownPorts(4 + SOUND_PORTS), PITCHES[phones++ % PITCHES.length]];
-  const account = `<sip:${number}@${PBX.address}>;auth_pass=${PBX.password};regint=3600`;
+  const account = `<sip:${number}@${PBX.address}>;auth_pass=${PBX.password};regint=3600${encryption && `;mediaenc=${encryption}`}`;
   writeFileSync(
     join(home, "accounts"),
-    `${name && `"${name}" `}${account};answermode=${answers ? "auto" : "manual"}\n`,
+    `${name && `"${name}" `}${account};answermode=${answers === true ? "auto" : answers || "manual"}\n`,
   );
-  writeFileSync(join(home, "config"), configuration(home, port));
-  writeFileSync(join(home, "tone.wav"), tone(pitch, TONE_S));
+  writeFileSync(join(home, "config"), configuration(home, port, hasOnlyOpus));
+  writeFileSync(join(home, "tone.wav"), says ?? tone(pitch, TONE_S));
   const program = launchPeer("baresip", ["-4", "-s", "-f", home]);
   /** Its calls, oldest first. `state` is calling, ringing, talking or ended; `end` is baresip's reason. */
   const calls = [];
+  const keys = [];
   const STATES = {
     CALL_INCOMING: "ringing",
     CALL_RINGING: "calling",
@@ -105,6 +112,7 @@ export async function phone(number, { answers = false, name = "" } = {}) {
     CALL_CLOSED: "ended",
   };
   const command = await control(port + 2, ({ type, id, peeruri, peerdisplayname, param }) => {
+    if (type === "CALL_DTMF_START") keys.push(param);
     if (!STATES[type]) return;
     if (!calls.some((call) => call.id === id)) calls.push({ id, peer: peeruri, name: peerdisplayname });
     const call = calls.find((one) => one.id === id);
@@ -114,6 +122,16 @@ export async function phone(number, { answers = false, name = "" } = {}) {
   const fail = (what) => assert.fail(`${number} ${what}: ${JSON.stringify(calls)}\n${lastLines()}`);
   const reaches = (state) =>
     until(() => calls.findLast((call) => call.state === state)).catch(() => fail(`has no call that is ${state}`));
+
+  async function hearsSteadily(expected) {
+    const frames = record(home, (frame) => ({ mix: mixOf(frame), voices: voicesOf(frame) }));
+    const audible = () => frames().filter(({ mix }) => mix !== "silence" || expected === "silence");
+    const last = () => audible().slice(-FRAMES_HEARD);
+    const isExpected = ({ mix, voices }) => mix === expected && (mix !== "other" || voices.length === 0);
+    await until(() => last().filter(isExpected).length === FRAMES_HEARD).catch(() =>
+      fail(`does not hear ${expected} but [${last().map(({ mix }) => mix)}]`),
+    );
+  }
 
   const own = {
     number,
@@ -144,7 +162,7 @@ export async function phone(number, { answers = false, name = "" } = {}) {
         () => calls.at(-1),
         () => fail("stays in a call"),
       ),
-    record: () => record(home),
+    record: (measure) => record(home, measure),
     /** Waits for half a second of fresh sound that is the other phone's tone and nothing else. */
     async hears(other) {
       const tones = record(home);
@@ -153,6 +171,21 @@ export async function phone(number, { answers = false, name = "" } = {}) {
         fail(`does not hear ${other.pitch} Hz of ${other.number} but [${tones().slice(-FRAMES_HEARD)}]`),
       );
     },
+    /** Waits for half a second of exactly these phones or pitches, mixed. Without any, it waits for silence. */
+    hearsOnly(...sources) {
+      const pitches = sources.map((source) => source.pitch ?? source).sort((one, other) => one - other);
+      return hearsSteadily(pitches.join("+") || "silence");
+    },
+    /** Waits for half a second of the built-in melody or of ringback, without any phone's tone. */
+    hearsMusic: () => hearsSteadily("other"),
+    /** A function that gives the set of all pitches that it has heard from now on, alone or in a mix. */
+    listen() {
+      const frames = record(home, voicesOf);
+      return () => new Set(frames().flat());
+    },
+    press: (keys) => command("sndcode", keys),
+    /** The keys that it has received. */
+    keys,
     stop: () => program.stop(),
   };
   await program.printed(/200 OK .*\[\d+ bindings?\]/);

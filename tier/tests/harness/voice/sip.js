@@ -41,6 +41,7 @@ export async function sipPeer(port, address = "127.0.0.1") {
   const own = `${address}:${socket.address().port}`;
   const uriOf = (user) => `sip:${user}@127.0.0.1:${port}`;
   const peer = {
+    port: socket.address().port,
     heard: [],
     send: (bytes) => new Promise((sent) => socket.send(bytes, port, "127.0.0.1", sent)),
     /** The text of a request. An INVITE has an offer. */

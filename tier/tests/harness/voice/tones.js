@@ -38,12 +38,31 @@ function pitchOf(frame) {
   return present.length === 1 && amplitude(frame, present[0]) > 0.9 * AMPLITUDE ? present[0] : "noise";
 }
 
+/** The pitches that are mixed in a frame, such as "400+550". Else "silence", or "other" for music and the like. */
+export function mixOf(frame) {
+  const samples = Array.from({ length: FRAME }, (_, at) => frame.readInt16LE(2 * at));
+  const strength = Math.hypot(...samples) * Math.sqrt(2 / FRAME);
+  if (strength < 0.01 * AMPLITUDE) return "silence";
+  const present = PITCHES.filter((pitch) => amplitude(frame, pitch) > 0.2 * AMPLITUDE);
+  const explained = Math.hypot(...present.map((pitch) => amplitude(frame, pitch)));
+  return explained > 0.98 * strength ? present.join("+") : "other";
+}
+
+/** The strong pitches of a frame, even if there is music beside them. */
+export const voicesOf = (frame) => PITCHES.filter((pitch) => amplitude(frame, pitch) > 0.8 * AMPLITUDE);
+
 /** The number of whole frames in a WAV file of that size. */
 export const framesIn = (bytes) => Math.max(0, Math.floor((bytes - HEADER_BYTES) / FRAME_BYTES));
 
 /** The pitch of each frame of a WAV file, from `first` on. */
-export function pitchesIn(file, first) {
+export function pitchesIn(file, first, measure = pitchOf) {
   return Array.from({ length: Math.max(0, framesIn(file.length) - first) }, (_, at) =>
-    pitchOf(file.subarray(HEADER_BYTES + (first + at) * FRAME_BYTES)),
+    measure(file.subarray(HEADER_BYTES + (first + at) * FRAME_BYTES)),
   );
+}
+
+/** The first of a WAV file's two channels, for `pitchesIn`. */
+export function firstChannel(file) {
+  const samples = file.subarray(HEADER_BYTES).filter((_, at) => at % 4 < 2);
+  return Buffer.concat([file.subarray(0, HEADER_BYTES), samples]);
 }

@@ -142,7 +142,7 @@ impl CallSnapshot<'_> {
     }
 
     /// The agent who is on the phone for the customer. In a transfer the owner is, until the colleague has answered.
-    fn attendant(&self) -> Option<&str> {
+    pub fn attendant(&self) -> Option<&str> {
         let agents = self.accepted().map(|offer| offer.agent.as_str()).into_iter().chain(self.owner());
         agents.into_iter().find(|agent| self.party_states.phones.get(*agent).is_some_and(Line::is_up))
     }

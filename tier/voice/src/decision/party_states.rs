@@ -90,6 +90,16 @@ impl Line {
         }
     }
 
+    /// Notes what an event of its party says about ringing, answer and hold. It does not take the line down.
+    pub fn note(&mut self, event: &Event) {
+        match event {
+            Event::Ringing(_) => self.has_rung = true,
+            Event::Answered(_) | Event::Ended { end: End::HungUp, .. } => self.is_answered = true,
+            Event::Held { is_held, .. } => self.is_held = *is_held,
+            _ => {}
+        }
+    }
+
     /// The time of its next attempt, while it waits to be dialled.
     pub fn delayed_until(&self) -> Option<Instant> {
         match self.party {
@@ -281,15 +291,11 @@ impl PartyStates {
     pub fn note(&mut self, event: &Event, now: Instant) -> bool {
         let Some(party) = event.party() else { return false };
         let Some((role, _)) = self.lines().find(|(_, line)| line.party == Ok(party)) else { return false };
-        match (event, self.line_mut(&role)) {
-            (Event::Ringing(_), Some(line)) => line.has_rung = true,
-            (Event::Answered(_), Some(line)) => line.is_answered = true,
-            (Event::Held { is_held, .. }, Some(line)) => line.is_held = *is_held,
-            (Event::Ended { end, .. }, Some(line)) => {
-                line.is_answered |= *end == End::HungUp;
-                self.fail(&role, Cause::from(*end), now);
-            }
-            _ => {}
+        if let Some(line) = self.line_mut(&role) {
+            line.note(event);
+        }
+        if let Event::Ended { end, .. } = event {
+            self.fail(&role, Cause::from(*end), now);
         }
         matches!(event, Event::Ended { .. })
     }

@@ -70,7 +70,8 @@ impl Setup {
 
     /// Records whether the PBX can be used.
     pub(super) async fn record(&self, tier: &Tier, fault: Option<Fault>) -> Result {
-        tier.calls.unreachable(&self.touchpoint_config.touchpoint, fault.is_some());
+        let is_unreachable = fault.as_ref().is_some_and(|fault| !pbx::has_working_trunk(fault.cause));
+        tier.calls.unreachable(&self.touchpoint_config.touchpoint, is_unreachable);
         let fault = fault.map(|fault| fault.redacted(&self.credentials));
         with_timeout(async {
             let mut tx = tier.store.begin().await?;
@@ -86,6 +87,8 @@ impl Setup {
 enum Registration {
     Pending,
     Taken,
+    /// The other trunk carries the calls.
+    TrunkDown(Fault),
     Failed(Fault),
 }
 
@@ -107,18 +110,18 @@ impl<'a> DialerLifecycle<'a> {
         tier: &Arc<Tier>,
         holder: &str,
         lease_renewed_at: watch::Receiver<Instant>,
+        stop: &CancellationToken,
         setup: &'a Setup,
         settings: &Settings,
     ) -> std::result::Result<(Self, Inputs), Fault> {
         let touchpoint_config = setup.touchpoint_config.clone();
-        let (dialer, events) = match touchpoint_config.connector().map(|connector| &connector.transport) {
-            Ok(Transport::Calls(Carrier::Simulated)) => {
-                voice::simulated::open(&touchpoint_config.touchpoint, pbx::prefixes(settings))
-            }
-            _ => {
-                let account = pbx::account(tier, &touchpoint_config).await?;
-                voice::sip::open(account).await.map_err(|fault| pbx::fault(&fault))?
-            }
+        let transport = touchpoint_config.connector().map(|connector| &connector.transport);
+        let is_simulated = matches!(transport, Ok(Transport::Calls(Carrier::Simulated)));
+        let (dialer, events) = if is_simulated {
+            voice::simulated::open(&touchpoint_config.touchpoint, pbx::prefixes(settings))
+        } else {
+            let account = pbx::account(tier, &touchpoint_config).await?;
+            voice::sip::open(account).await.map_err(|fault| pbx::fault(&fault))?
         };
         let (log, log_entries) = mpsc::channel(log::WAITING_MAX);
         let shared = Shared {
@@ -137,6 +140,10 @@ impl<'a> DialerLifecycle<'a> {
             refusals: Mutex::default(),
             log,
             closing: CancellationToken::new(),
+            stop: stop.clone(),
+            is_simulated,
+            lacks_media_server: AtomicBool::new(false),
+            last_move_at: Mutex::new(tokio::time::Instant::now()),
         };
         let registration = watch::Sender::new(Registration::Pending);
         let inputs = Inputs { events, log_entries };
@@ -147,8 +154,8 @@ impl<'a> DialerLifecycle<'a> {
     }
 
     /// Carries calls until the switchboard stops, or needs another dialer.
-    pub(super) async fn serve(self, inputs: Inputs, stop: &CancellationToken) {
-        let Shared { tier, dialer, calls, closing, .. } = &*self.shared;
+    pub(super) async fn serve(self, inputs: Inputs) {
+        let Shared { tier, dialer, calls, closing, stop, .. } = &*self.shared;
         tokio::select! {
             () = stop.cancelled() => {}
             () = self.dispatch(inputs.events) => {}
@@ -157,6 +164,7 @@ impl<'a> DialerLifecycle<'a> {
             () = self.follow_settings() => {}
             () = self.record_health() => {}
             never = dispatch::adopt(&self.shared) => match never {},
+            never = dispatch::resume(&self.shared) => match never {},
             never = self.measure() => match never {},
         }
         closing.cancel();
@@ -171,7 +179,7 @@ impl<'a> DialerLifecycle<'a> {
             match (event.party(), event) {
                 (_, Event::Arrived(arrival)) => {
                     // Its success would clear a failing registration from health.
-                    if let Some(entry) = Entry::incoming(&arrival).filter(|_| !self.is_failing()) {
+                    if let Some(entry) = Entry::incoming(&arrival).filter(|_| !self.has_fault()) {
                         self.shared.log(entry);
                     }
                     dispatch::receive(&self.shared, arrival, self.is_enabled.load(Ordering::Relaxed));
@@ -180,10 +188,18 @@ impl<'a> DialerLifecycle<'a> {
                 (None, Event::Unreachable(fault)) => {
                     self.registration.send_replace(Registration::Failed(pbx::fault(&fault)));
                 }
+                (None, Event::TrunkDown(trunk, fault)) => {
+                    self.registration.send_replace(Registration::TrunkDown(pbx::trunk_fault(trunk, &fault)));
+                }
+                (None, Event::UnusableAudio(mismatch)) => self.shared.log(Entry::unusable_audio(mismatch)),
                 (None, Event::UnknownSender(address)) => self.shared.log(Entry::unknown_sender(address)),
                 (None, _) => drop(self.registration.send_replace(Registration::Taken)),
             }
         }
+    }
+
+    fn has_fault(&self) -> bool {
+        matches!(*self.registration.borrow(), Registration::TrunkDown(_) | Registration::Failed(_))
     }
 
     fn is_failing(&self) -> bool {
@@ -193,7 +209,11 @@ impl<'a> DialerLifecycle<'a> {
     /// Waits until the PBX answers, since each BYE is sent only once.
     async fn hang_up_orphans(&self) -> Infallible {
         let mut registration = self.registration.subscribe();
-        drop(registration.wait_for(|state| matches!(state, Registration::Taken)).await);
+        drop(
+            registration
+                .wait_for(|state| matches!(state, Registration::Taken | Registration::TrunkDown(_)))
+                .await,
+        );
         orphans::hang_up_all(&self.shared).await;
         std::future::pending().await
     }
@@ -229,7 +249,9 @@ impl<'a> DialerLifecycle<'a> {
 
     fn take_settings(&self, Setup { touchpoint_config, settings, .. }: Setup) {
         self.is_enabled.store(settings.is_some(), Ordering::Relaxed);
-        let Some(settings) = settings else { return };
+        let Some(mut settings) = settings else { return };
+        // The dialer negotiates audio in the way that it was opened with, until it is replaced.
+        settings.carries_audio = self.shared.touchpoint().settings.carries_audio;
         if touchpoint_config.settings != self.shared.touchpoint().touchpoint_config.settings {
             self.shared.dialer.allow(pbx::prefixes(&settings));
             // Saving has reset the touchpoint's health.
@@ -250,7 +272,7 @@ impl<'a> DialerLifecycle<'a> {
                     continue;
                 }
                 Registration::Taken => None,
-                Registration::Failed(fault) => Some(fault),
+                Registration::TrunkDown(fault) | Registration::Failed(fault) => Some(fault),
             };
             let cause = fault.as_ref().map(|fault| fault.cause);
             if self.setup.record(&self.shared.tier, fault).await.is_err() {

@@ -1,9 +1,9 @@
-//! The two ways in which a call comes to a switchboard: from the PBX, and from the store.
+//! The ways in which a call comes to a switchboard: from the PBX, from the store, and from a predecessor.
 
 use super::call::Call;
 use super::log::Entry;
 use super::records::Record;
-use super::shared::{PAUSE, Shared};
+use super::shared::{LEASE, PAUSE, Shared};
 use crate::Result;
 use messages::base::signals::Topic;
 use messages::voice::calls;
@@ -66,4 +66,34 @@ async fn adopt_page(shared: &Arc<Shared>, touchpoint: &str) -> Result<usize> {
         let _ = is_done.await;
     }
     Ok(unheld.len())
+}
+
+/// Starts a task for each call with a room that a previous switchboard has left.
+pub(super) async fn resume(shared: &Arc<Shared>) -> Infallible {
+    // The second look finds what a predecessor has stored late.
+    for pause in [Duration::ZERO, LEASE] {
+        tokio::time::sleep(pause).await;
+        loop {
+            match resume_page(shared).await {
+                Ok(0) => break,
+                Ok(_) => {}
+                Err(_) => tokio::time::sleep(PAUSE).await,
+            }
+        }
+    }
+    std::future::pending().await
+}
+
+async fn resume_page(shared: &Arc<Shared>) -> Result<usize> {
+    let touchpoint = &shared.touchpoint().touchpoint_config.touchpoint;
+    let left = calls::rooms::left_behind(&shared.tier.store, touchpoint, &shared.holder).await?;
+    let mut outcome = Ok(left.len());
+    for id in left {
+        match (Record { shared, id: &id }).adopt().await {
+            Ok(Some(adopted)) => drop(shared.calls.spawn(Call::new(shared, None).resume(id, adopted))),
+            Ok(None) => {}
+            Err(problem) => outcome = Err(problem),
+        }
+    }
+    outcome
 }

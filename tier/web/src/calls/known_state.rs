@@ -45,6 +45,11 @@ impl KnownState {
         self
     }
 
+    /// Whether the last reading has given all that a decision needs.
+    pub(super) fn is_complete(&self) -> bool {
+        self.is_closed() || self.has_store && self.has_cluster
+    }
+
     fn is_closed(&self) -> bool {
         self.is_gone || self.call_state.call.is_over()
     }

@@ -10,7 +10,7 @@ use outside::form::Credentials;
 use outside::{Cause, Fault, Trace};
 use std::net::IpAddr;
 use tokio::sync::mpsc;
-use voice::{Arrival, Attempt};
+use voice::{Arrival, Attempt, Mismatch};
 
 /// While the store is unavailable, further entries are dropped.
 pub(super) const WAITING_MAX: usize = 256;
@@ -39,6 +39,11 @@ impl Entry {
         Self { kind: Kind::Call, fault: Some(fault), measurement: Measurement::default(), conversation: None }
     }
 
+    /// A call that has succeeded without a response of the PBX.
+    pub(super) fn success() -> Self {
+        Self { kind: Kind::Call, fault: None, measurement: Measurement::default(), conversation: None }
+    }
+
     /// `None` for a simulated call.
     pub(super) fn incoming(arrival: &Arrival) -> Option<Self> {
         let call_id = arrival.call_id.as_deref()?;
@@ -48,6 +53,10 @@ impl Entry {
         let trace = Trace::default().with_request_id(if is_private { "" } else { call_id });
         let measurement = Measurement { trace, duration_ms: None };
         Some(Self { kind: Kind::Receive, fault: None, measurement, conversation: None })
+    }
+
+    pub(super) fn unusable_audio(mismatch: Mismatch) -> Self {
+        Self { kind: Kind::Receive, ..Self::failure(Cause::UnusableAudio.with(mismatch)) }
     }
 
     pub(super) fn unknown_sender(address: IpAddr) -> Self {

@@ -2,12 +2,15 @@
 
 use super::known_state::KnownState;
 use super::routing::RoutedCall;
-use super::shared::{Shared, retry_for};
+use super::shared::{LEASE, Shared, retry_for};
 use super::stored_values;
-use crate::Result;
+use crate::{Problem, Result};
 use messages::ConversationId;
 use messages::conversations::conversation::Conversation;
+use messages::voice::calls::rooms::{self, Adopted};
 use messages::voice::calls::{self, End, Incoming, Outcome, Progress};
+use serde::Serialize;
+use serde::de::DeserializeOwned;
 use std::time::Duration;
 use voice::decision::{self, AgentCommand, Ending, Side};
 use voice::{Arrival, Number, Party};
@@ -79,6 +82,34 @@ impl Record<'_> {
         let tx = self.shared.tier.store.begin().await?;
         calls::dialogs::save(&tx, self.id, &dialogs).await?;
         Ok(tx.commit().await?)
+    }
+
+    pub(super) async fn save_room(&self, state: &(impl Serialize + Sync)) -> Result {
+        let tx = self.shared.tier.store.begin().await?;
+        rooms::save(&tx, self.id, &self.shared.holder, state).await?;
+        Ok(tx.commit().await?)
+    }
+
+    pub(super) async fn clear_room(&self) -> Result {
+        let tx = self.shared.tier.store.begin().await?;
+        rooms::clear(&tx, self.id, &self.shared.holder).await?;
+        Ok(tx.commit().await?)
+    }
+
+    /// Takes a call with a room from a previous switchboard.
+    pub(super) async fn adopt<T: DeserializeOwned>(&self) -> Result<Option<Adopted<T>>> {
+        let Shared { tier, holder, .. } = self.shared;
+        retry_for(tier, END_RETRY_MAX, || async {
+            // Without the lease, this would take the call from a successor.
+            if self.shared.lease_renewed_at.borrow().elapsed() >= LEASE {
+                return Err(Problem::unavailable("the switchboard's lease was not renewed"));
+            }
+            let tx = tier.store.begin().await?;
+            let adopted = rooms::adopt(&tx, self.id, holder).await?;
+            tx.commit().await?;
+            Ok(adopted)
+        })
+        .await
     }
 
     /// Reports an ending at the time `at` to the cluster and the store. `talker` is an agent whom the customer has heard.

@@ -9,7 +9,7 @@ use messages::self_service::runs;
 use proto::v1::agent_desk_client::AgentDeskClient;
 use proto::v1::routing_client::RoutingClient;
 use proto::v1::{self, Stage};
-use serde_json::json;
+use serde_json::{Value, json};
 use std::time::{Duration, Instant};
 use voice::decision::{AgentCommand, Cause, Offer, Owner, Routing};
 
@@ -26,7 +26,7 @@ fn routing_of(conversation: v1::Conversation, now: Instant) -> Routing {
     let since = now.checked_sub(Duration::from_micros(owned_for)).unwrap_or(now);
     let is_offered = matches!(stage, Stage::Offered | Stage::Connecting);
     let waits_in_one_queue = is_offered && conversation.queues.len() == 1 && !conversation.dedicated;
-    // A consultation has no phone of its own.
+    // A consulted colleague is rung as a guest of the call.
     let offers = conversation.offer.into_iter().chain(conversation.also_offered).filter(|one| !one.consult);
     let offers = offers.map(|offer| Offer {
         deadline: now + Duration::from_micros(offer.deadline_us.saturating_sub(now_us)),
@@ -74,12 +74,15 @@ impl RoutedCall<'_> {
         if self.id.is_empty() {
             return Ok(Routing::default());
         }
+        Ok(routing_of(self.fetch().await?, Instant::now()))
+    }
+
+    pub(super) async fn fetch(&self) -> Result<v1::Conversation> {
         let get = |node| async {
             let request = v1::GetConversationRequest { conversation: self.id.to_owned() };
             RoutingClient::new(node).get_conversation(request).await
         };
-        let conversation = self.cluster(Role::Service, None).client.call(self.id, get).await?;
-        Ok(routing_of(conversation, Instant::now()))
+        Ok(self.cluster(Role::Service, None).client.call(self.id, get).await?)
     }
 
     /// Withdraws its offers at no agent's cost. The call keeps its age, and is offered again.
@@ -97,7 +100,7 @@ impl RoutedCall<'_> {
 
     /// Sends a command in the agent's current session.
     pub(super) async fn send_command(&self, agent: &str, command: &AgentCommand) -> Result {
-        let (method, mut request) = match command {
+        let (method, request) = match command {
             AgentCommand::Accept { offer } => ("AgentDesk/Accept", json!({ "offer": offer })),
             AgentCommand::Connected { offer } => ("AgentDesk/Connected", json!({ "offer": offer })),
             AgentCommand::Reject { offer, cause } => {
@@ -111,6 +114,10 @@ impl RoutedCall<'_> {
             }
             AgentCommand::EndContact => ("AgentDesk/EndContact", json!({ "conversation": self.id })),
         };
+        self.send_as_agent(agent, method, request).await
+    }
+
+    pub(super) async fn send_as_agent(&self, agent: &str, method: &str, mut request: Value) -> Result {
         let cluster = self.cluster(Role::Agent, Some(agent));
         let get = |node| async {
             AgentDeskClient::new(node).get_desk(v1::GetDeskRequest { agent: agent.to_owned() }).await

@@ -8,9 +8,11 @@ use crate::{Problem, Result, Tier};
 use channels::voice::Settings;
 use messages::accounts::cluster_config;
 use messages::leases::LEASE_MS;
+use messages::staff::phones;
 use messages::touchpoints::health::{self, Kind};
 use messages::touchpoints::touchpoint_configs::TouchpointConfig;
 use outside::Cause;
+use std::sync::atomic::AtomicBool;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, Instant};
 use tokio::sync::{mpsc, watch};
@@ -50,6 +52,13 @@ pub(super) struct Shared {
     pub(super) log: mpsc::Sender<Entry>,
     /// The dialer is about to stop.
     pub(super) closing: CancellationToken,
+    /// The switchboard stops too, so another one will follow.
+    pub(super) stop: CancellationToken,
+    pub(super) is_simulated: bool,
+    /// Whether the touchpoint's health says that a call has found no media server.
+    pub(super) lacks_media_server: AtomicBool,
+    /// The latest time at which a call is to leave a media server that drains.
+    pub(super) last_move_at: Mutex<tokio::time::Instant>,
 }
 
 impl Shared {
@@ -63,6 +72,16 @@ impl Shared {
 
     pub(super) fn refusals(&self) -> MutexGuard<'_, Refusals> {
         self.refusals.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    pub(super) fn last_move_at(&self) -> MutexGuard<'_, tokio::time::Instant> {
+        self.last_move_at.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    /// An agent's number; empty if there is none.
+    pub(super) async fn phone_of(&self, agent: &str) -> Result<String> {
+        with_timeout(async { Ok(phones::get(&self.tier.store, agent).await?.unwrap_or_default().normal) })
+            .await
     }
 
     /// Counts a call until the token is dropped. `None` at the limit of concurrent calls.

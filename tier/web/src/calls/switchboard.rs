@@ -20,6 +20,8 @@ use tokio_util::sync::CancellationToken;
 const RENEW: Duration = Duration::from_millis(LEASE_MS as u64 / 3);
 /// A holder that cannot reach the store for this long may be the only one that cannot, and have a successor.
 const UNRENEWED_MAX: Duration = Duration::from_secs(60);
+/// A predecessor's calls with a room wait for our dialer during so many renewals of the lease, which take a minute.
+const ADOPTION_RENEWALS: u64 = 60_000 / RENEW.as_millis() as u64;
 const SWEEP_EVERY: Duration = Duration::from_secs(5);
 /// The pauses before a dialer is opened again: after an error that may pass, such as a predecessor's port; and after any
 /// other.
@@ -127,10 +129,13 @@ impl Switchboard {
     async fn end_orphans(&self) {
         let touchpoint = &self.lease.subject;
         let mut renewals = self.renewed_at.subscribe();
-        loop {
-            if let Ok(calls @ 1..) =
+        for renewal in 0_u64.. {
+            let ended = if renewal < ADOPTION_RENEWALS {
+                calls::interrupt_roomless_orphans(&self.tier.store, touchpoint, &self.holder).await
+            } else {
                 calls::interrupt_orphans(&self.tier.store, touchpoint, &self.holder).await
-            {
+            };
+            if let Ok(calls @ 1..) = ended {
                 tracing::warn!(touchpoint, calls, "ended the calls of a former switchboard");
             }
             // A renewal from before a stall or a freeze proves nothing.
@@ -154,10 +159,16 @@ impl Switchboard {
             self.tier.calls.unreachable(&self.lease.subject, false);
             return self.await_change(setup, REOPEN_LATE).await;
         };
-        let opening =
-            DialerLifecycle::open(&self.tier, &self.holder, self.renewed_at.subscribe(), setup, settings);
+        let opening = DialerLifecycle::open(
+            &self.tier,
+            &self.holder,
+            self.renewed_at.subscribe(),
+            &self.stop,
+            setup,
+            settings,
+        );
         match self.stop.run_until_cancelled(opening).await {
-            Some(Ok((opening, inputs))) => opening.serve(inputs, &self.stop).await,
+            Some(Ok((opening, inputs))) => opening.serve(inputs).await,
             Some(Err(fault)) => {
                 let pause = if fault.cause.retry() == Retry::AfterFix { REOPEN_LATE } else { REOPEN_SOON };
                 // The next attempt records it, if this one cannot.

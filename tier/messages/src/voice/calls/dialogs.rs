@@ -21,14 +21,14 @@ pub async fn save(tx: &Tx, id: &ConversationId, dialogs: &[String]) -> Result {
         let (thread, _) = conversation::lock(tx, id).await?;
         thread.key(tx)?.encrypt_json(&place(id), &dialogs)
     };
-    tx.run("UPDATE call SET dialogs = $2 WHERE conversation = $1", args![id, encrypted]).await
+    tx.run("UPDATE call SET dialogs = $2, has_audio = 0 WHERE conversation = $1", args![id, encrypted]).await
 }
 
 /// A page of a touchpoint's calls whose dialogs another switchboard than `holder` has left.
 pub async fn orphans(db: &Db, touchpoint: &str, holder: &str) -> Result<Vec<Orphan>> {
     let sql = format!(
         "SELECT conversation, dialogs FROM call
-        WHERE touchpoint = $1 AND LENGTH(dialogs) > 0 AND holder <> $2 LIMIT {PAGE}"
+        WHERE touchpoint = $1 AND LENGTH(dialogs) > 0 AND has_audio = 0 AND holder <> $2 LIMIT {PAGE}"
     );
     let mut orphans = Vec::new();
     for (id, encrypted) in db.all::<(ConversationId, Vec<u8>)>(&sql, args![touchpoint, holder]).await? {

@@ -1,5 +1,5 @@
 //! Tracks which instance's switchboard owns a call. The parties exist only in its memory, so a call ends with that
-//! instance.
+//! instance, unless it has a [room](super::rooms).
 
 use super::progress;
 use crate::base::limits::PAGE;
@@ -10,6 +10,8 @@ use crate::{ConversationId, Db, Result, Store, Tx};
 
 /// A touchpoint without a switchboard for this long gets no successor soon.
 const UNOWNED_MS_MAX: i64 = 15_000;
+/// The condition for a call `k` that a successor can continue.
+const HAS_ROOM: &str = "(k.has_audio = 1 AND LENGTH(k.dialogs) > 0)";
 
 /// A page of a touchpoint's calls that need a switchboard and have none: outbound ones, and callbacks at an agent.
 pub async fn unheld(db: &Db, touchpoint: &str) -> Result<Vec<ConversationId>> {
@@ -43,11 +45,20 @@ pub async fn release(tx: &mut Tx, id: &ConversationId) -> Result<bool> {
 
 /// Ends the calls that previous switchboards have held at a touchpoint, and returns their count.
 pub async fn interrupt_orphans(store: &Store, touchpoint: &str, holder: &str) -> Result<usize> {
-    let sql = format!(
+    interrupt(store, store.all(&orphans_sql(), args![touchpoint, holder]).await?).await
+}
+
+/// Like [`interrupt_orphans`], but leaves the calls that can be adopted.
+pub async fn interrupt_roomless_orphans(store: &Store, touchpoint: &str, holder: &str) -> Result<usize> {
+    let sql = format!("{} AND NOT {HAS_ROOM}", orphans_sql());
+    interrupt(store, store.all(&sql, args![touchpoint, holder]).await?).await
+}
+
+fn orphans_sql() -> String {
+    format!(
         "SELECT {} FROM call k WHERE touchpoint = $1 AND ended_at IS NULL AND holder <> '' AND holder <> $2",
         Call::columns("k")
-    );
-    interrupt(store, store.all(&sql, args![touchpoint, holder]).await?).await
+    )
 }
 
 /// Ends a page of the calls that no switchboard will serve, and returns their count.
@@ -72,12 +83,13 @@ async fn fail_undiallable(store: &Store) -> Result<usize> {
     Ok(ended)
 }
 
-/// Ends the calls whose touchpoint has had no switchboard for a while.
+/// Ends the calls whose touchpoint has had no switchboard for a while. A call with a room waits for the next one.
 async fn interrupt_unleased(store: &Store) -> Result<usize> {
     let sql = format!(
         "SELECT {} FROM call k JOIN conversation c ON c.id = k.conversation
         WHERE k.ended_at IS NULL AND (k.holder <> '' OR k.is_booked = 0) AND c.started_at < $2 AND NOT EXISTS
-            (SELECT 1 FROM lease WHERE kind = $1 AND subject = k.touchpoint AND leased_until >= $2) LIMIT {PAGE}",
+            (SELECT 1 FROM lease WHERE kind = $1 AND subject = k.touchpoint AND (leased_until >= $2 OR {HAS_ROOM}))
+        LIMIT {PAGE}",
         Call::columns("k")
     );
     interrupt(store, store.all(&sql, args![SWITCHBOARDS, store.now() - UNOWNED_MS_MAX]).await?).await

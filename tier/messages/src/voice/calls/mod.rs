@@ -8,12 +8,15 @@ pub mod dialogs;
 mod instance_ownership;
 mod linked_conversations;
 mod progress;
+pub mod rooms;
 mod routing_events;
 mod start;
 
 pub use crate::voice::call_record::{Call, Direction, End, Outcome, Side, State, get};
 pub use call_state::{CallState, Customer, call_state};
-pub use instance_ownership::{claim, interrupt_orphans, interrupt_unowned, release, unheld};
+pub use instance_ownership::{
+    claim, interrupt_orphans, interrupt_roomless_orphans, interrupt_unowned, release, unheld,
+};
 pub use linked_conversations::{FollowUpConversation, follow_ups};
 pub use progress::{Progress, end, hold, note_attempt, note_refusal, report};
 pub use routing_events::{Decision, follow};

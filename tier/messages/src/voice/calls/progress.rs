@@ -4,6 +4,7 @@ use crate::accounts::cluster_config;
 use crate::base::signals::Topic;
 use crate::content::message::{self, Draft, Kind};
 use crate::conversations::{agent_actions, conversation, lifecycle};
+use crate::self_service::runs;
 use crate::voice::call_record::{self, End, Outcome, State};
 use crate::{ConversationId, Error, Result, Tx};
 
@@ -79,12 +80,15 @@ pub async fn report(tx: &mut Tx, id: &ConversationId, progress: Progress) -> Res
 /// After the end it changes nothing, except for an outbound call that was provisionally recorded as cancelled. A booked
 /// callback stays in its queue when the caller hangs up.
 pub async fn end(tx: &mut Tx, id: &ConversationId, end: End) -> Result {
-    let (mut thread, conversation) = conversation::lock(tx, id).await?;
+    let (mut thread, mut conversation) = conversation::lock(tx, id).await?;
     let mut call = call_record::get(tx, id).await?;
     if call.is_booked && end.outcome == Outcome::Abandoned {
         return Ok(());
     }
     if !call.is_over() {
+        if runs::end_as_voicemail(tx, &mut thread, &mut conversation, end).await? {
+            return Ok(());
+        }
         call_record::conclude(tx, id, end).await?;
         return lifecycle::abandon(tx, &mut thread, conversation, "ended").await;
     }

@@ -1,13 +1,12 @@
 //! Dials a call's phones within the line's limits, and handles the PBX's refusals.
 
 use super::Call;
+use crate::Result;
 use crate::calls::dial_rate::{DEFAULT_CALLS_PER_SECOND, Place};
 use crate::calls::log::Entry;
 use crate::calls::pbx;
 use crate::calls::refusals::{Culprit, Refusal};
 use crate::calls::shared::{PAUSE, with_timeout};
-use crate::{Problem, Result};
-use messages::staff::phones;
 use outside::Retry;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
@@ -29,6 +28,10 @@ impl Call {
     }
 
     pub(super) async fn ring(&mut self, role: Role, offer: Option<String>) -> Result {
+        if let Some(line) = self.line_without_dialling(&role).await? {
+            self.party_states.add(role, Line { offer, ..line });
+            return Ok(());
+        }
         if let Err(cause) = self.check_turn(&role) {
             self.party_states.add(role, Line::new(Err(cause), offer, Instant::now()));
             return Ok(());
@@ -38,8 +41,8 @@ impl Call {
         let party = self.dial(&role, &number).await;
         if let Ok(party) = party {
             shared.parties.follow(party, &self.address);
-            if role != Role::Music && std::mem::take(&mut self.is_timed) {
-                shared.tier.calls.rang(self.party_states.started_at.elapsed());
+            if role != Role::Music {
+                self.measure_first_ring();
             }
         }
         if let (Role::Phone(agent), Err(Cause::Forbidden | Cause::NoNumber)) = (&role, party) {
@@ -49,6 +52,12 @@ impl Call {
         }
         self.party_states.add(role, Line { number, ..Line::new(party, offer, Instant::now()) });
         Ok(())
+    }
+
+    pub(super) fn measure_first_ring(&mut self) {
+        if std::mem::take(&mut self.is_timed) {
+            self.shared.tier.calls.rang(self.party_states.started_at.elapsed());
+        }
     }
 
     fn place(&self, role: &Role) -> Place {
@@ -87,17 +96,11 @@ impl Call {
         match role {
             Role::Customer => Ok(Some(self.known.call_state.customer.number.clone())),
             Role::Music => Ok(Some(shared.touchpoint().settings.music.clone())),
-            Role::Phone(agent) => {
-                let phone = with_timeout(async {
-                    phones::get(&shared.tier.store, agent).await.map_err(Problem::from)
-                });
-                let phone = self.meanwhile(phone).await.transpose()?;
-                Ok(phone.map(|phone| phone.unwrap_or_default().normal))
-            }
+            Role::Phone(agent) => self.meanwhile(shared.phone_of(agent)).await.transpose(),
         }
     }
 
-    async fn dial(&self, role: &Role, number: &str) -> std::result::Result<Party, Cause> {
+    pub(super) async fn dial(&self, role: &Role, number: &str) -> std::result::Result<Party, Cause> {
         let to = Number::new(number).map_err(|_| Cause::NoNumber)?;
         if *role != Role::Music && !pbx::may_dial(&self.shared.touchpoint().settings, number) {
             return Err(Cause::Forbidden);
@@ -114,7 +117,7 @@ impl Call {
             .take(self.place(role), self.calls_per_second(), Instant::now())
             .map_err(Cause::Delayed)?;
         let ring = Ring { to, shown, with: self.partner_of(role) };
-        self.shared.dialer.ring(ring).await.map_err(|refusal| match refusal {
+        self.ring_phone(role, ring).await.map_err(|refusal| match refusal {
             voice::Refusal::Forbidden => Cause::Forbidden,
             _ => Cause::Failed,
         })
@@ -138,7 +141,7 @@ impl Call {
         };
         let lacks_codec =
             pbx::refusal(attempt).is_some_and(|fault| fault.cause == outside::Cause::NoCommonCodec);
-        if lacks_codec && role == Role::Customer && !self.is_agents_codec_refused {
+        if lacks_codec && role == Role::Customer && !self.is_agents_codec_refused && self.audio.is_none() {
             self.is_agents_codec_refused = true;
             return self.party_states.fail(&role, Cause::Delayed(now), now);
         }

@@ -1,6 +1,8 @@
 //! The task of one call. In a loop it reads the state, decides the next step, and carries it out.
 
 mod dialling;
+mod finish;
+mod own_audio;
 mod steps;
 
 use super::known_state::KnownState;
@@ -10,7 +12,8 @@ use super::stored_values;
 use crate::Result;
 use messages::ConversationId;
 use messages::base::signals::{Subscription, Topic};
-use messages::voice::calls::{self, Outcome, Progress};
+use messages::voice::calls::Progress;
+use own_audio::OwnAudio;
 use std::collections::BTreeSet;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
@@ -45,6 +48,8 @@ pub(super) struct Call {
     shown_statuses: BTreeSet<Option<u16>>,
     /// The parties whose dialogs are in the store. `None` after a write whose outcome is unknown.
     saved_parties: Option<Vec<Party>>,
+    /// `None` if the audio flows between the phones.
+    audio: Option<OwnAudio>,
 }
 
 impl Call {
@@ -69,6 +74,7 @@ impl Call {
             is_agents_codec_refused: false,
             shown_statuses: BTreeSet::new(),
             saved_parties: Some(Vec::new()),
+            audio: None,
         }
     }
 
@@ -98,52 +104,19 @@ impl Call {
         let shared = Arc::clone(&self.shared);
         let signals = shared.tier.store.subscribe(Topic::Thread(thread));
         let ending = shared.closing.run_until_cancelled(self.control(signals)).await;
-        let at = shared.tier.store.now();
-        let keeps_sound = ending.is_none() && self.party_states.talker().is_some();
-        let ending = ending.unwrap_or(Ending::Here(decision::Outcome::Interrupted, Side::System));
-        for (role, line) in self.party_states.lines() {
-            let is_kept =
-                keeps_sound && (role == Role::Customer || self.party_states.joined.as_ref() == Some(&role));
-            if let (Ok(party), false) = (line.party, is_kept) {
-                shared.dialer.hang_up(party, self.reason(&ending)).await;
-            }
-        }
-        self.events.close();
-        self.slot = None;
-        let talker = self.party_states.phones.iter().find(|(_, line)| line.was_joined);
-        let record = Record { shared: &shared, id: &self.id };
-        record.finish(&self.known, &ending, talker.map(|(agent, _)| agent.as_str()), at).await;
-        if self.saved_parties != Some(Vec::new()) {
-            // If this fails, the next switchboard sends a needless BYE.
-            let _ = with_timeout(record.save_dialogs(&[])).await;
-        }
-        shared.tier.calls.ended(self.known.call_state.call.direction, self.outcome(&ending));
-    }
-
-    /// `None` for a callback that continues.
-    fn outcome(&self, ending: &Ending) -> Option<Outcome> {
-        let calls::Call { outcome, direction, .. } = self.known.call_state.call;
-        match *ending {
-            Ending::Here(outcome, _) => Some(stored_values::outcome(outcome)),
-            Ending::Elsewhere if outcome != Outcome::Live => Some(outcome),
-            Ending::Elsewhere if self.party_states.has_talked => Some(Outcome::Completed),
-            Ending::Elsewhere if direction == calls::Direction::Outbound => Some(Outcome::Cancelled),
-            Ending::Elsewhere => Some(Outcome::Closed),
-            Ending::Postponed | Ending::Unreached(..) => None,
+        match ending.flatten() {
+            None if self.has_successor() => self.hand_over().await,
+            ending => self.finish(ending).await,
         }
     }
 
-    /// The refusal for a caller who still hears ringing.
-    fn reason(&self, ending: &Ending) -> Reason {
-        match self.outcome(ending) {
-            Some(Outcome::Refused) => Reason::Busy,
-            Some(Outcome::TextSent) | None => Reason::Declined,
-            Some(_) => Reason::Unavailable,
-        }
-    }
-
-    async fn control(&mut self, mut signals: Subscription) -> Ending {
+    /// `None` if a successor has taken the call.
+    async fn control(&mut self, mut signals: Subscription) -> Option<Ending> {
         signals.changed().await;
+        if !self.open_room().await {
+            self.read().await;
+            return Some(Ending::Here(decision::Outcome::Failed, Side::System));
+        }
         loop {
             while let Ok(event) = self.events.try_recv() {
                 self.note(&event);
@@ -151,24 +124,39 @@ impl Call {
             if Instant::now() >= self.read_at {
                 self.read().await;
             }
+            if self.is_taken_over() {
+                return None;
+            }
             let now = Instant::now();
             let (context, may_retry) = (self.known.context(&self.shared), now >= self.retry_at);
-            let context = Context { may_send_commands: context.may_send_commands && may_retry, ..context };
+            let context = Context {
+                may_send_commands: context.may_send_commands && may_retry,
+                has_music: context.has_music && self.audio.is_none(),
+                ..context
+            };
             let snapshot = CallSnapshot { context: &context, party_states: &self.party_states, now };
             let step = snapshot.next();
-            let progress = stored_values::progress(snapshot.progress());
+            let progress = snapshot.progress();
+            let attendant = snapshot.attendant().map(str::to_owned);
+            let step = self.adjust(step).await;
+            // The room would play music for the moment between these steps and the next.
+            if !matches!(step, Some(Step::Join(_) | Step::Drop(_) | Step::Finish(_))) {
+                self.update_room(progress.clone(), attendant.as_deref());
+            }
+            let progress = stored_values::progress(progress);
             let done = match step {
                 // After a freeze, it may be a successor that has ended the call. The sound is then to go on, and the
                 // switchboard closes as soon as it finds its lease lost.
                 Some(Step::Finish(Ending::Elsewhere)) if self.party_states.talker().is_some() => {
                     self.shared.await_valid_lease().await;
-                    return Ending::Elsewhere;
+                    return Some(Ending::Elsewhere);
                 }
-                Some(Step::Finish(ending)) => return ending,
+                Some(Step::Finish(ending)) => return Some(ending),
                 Some(Step::Ring { role: Role::Phone(_), .. }) | None if !may_retry => {
                     self.wait(&mut signals).await
                 }
                 Some(step) => self.take(step).await,
+                None if self.has_unsaved_room() && self.known.has_store => self.save_room().await,
                 None if self.has_unsaved_parties() && self.known.has_store => self.save_parties().await,
                 None if progress != self.reported && self.known.has_store => self.report(progress).await,
                 None => self.wait(&mut signals).await,
@@ -183,6 +171,9 @@ impl Call {
     /// An agent's hang-up means something else after a transfer, so the state is read again first.
     fn note(&mut self, event: &Event) {
         let now = Instant::now();
+        if let Some(audio) = &mut self.audio {
+            audio.note(event);
+        }
         if let Event::Attempted(party, attempt) = event {
             self.note_attempt(*party, attempt, now);
         } else if self.party_states.note(event, now) {
@@ -198,6 +189,7 @@ impl Call {
         tokio::select! {
             Some(event) = self.events.recv() => self.note(&event),
             _ = signals.changed() => self.read_at = Instant::now(),
+            () = OwnAudio::changed(self.audio.as_mut()) => {}
             () = tokio::time::sleep_until(wake_at.into()) => {}
         }
         Ok(())
@@ -231,7 +223,7 @@ impl Call {
     }
 
     fn has_unsaved_parties(&self) -> bool {
-        self.saved_parties != Some(self.party_states.waiting_parties())
+        self.audio.is_none() && self.saved_parties != Some(self.party_states.waiting_parties())
     }
 
     async fn save_parties(&mut self) -> Result {

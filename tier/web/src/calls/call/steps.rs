@@ -20,6 +20,9 @@ impl Call {
                 self.hang_up(&role, Cause::HungUp).await;
                 self.party_states.forget(&role, Instant::now());
             }
+            // A room follows the state of the lines.
+            Step::Join(role) if self.audio.is_some() => self.party_states.join(role, Instant::now()),
+            Step::Park if self.audio.is_some() => self.party_states.park(Instant::now()),
             Step::Join(role) => self.join(role).await,
             Step::Park => self.park().await,
             Step::Command { agent, command } => self.send_command(agent, &command).await?,
@@ -31,7 +34,7 @@ impl Call {
 
     async fn hang_up(&mut self, role: &Role, cause: Cause) {
         if let Some(party) = self.party_states.party(role) {
-            self.shared.dialer.hang_up(party, Reason::Unavailable).await;
+            self.hang_up_party(party, Reason::Unavailable).await;
         }
         self.party_states.fail(role, cause, Instant::now());
     }
