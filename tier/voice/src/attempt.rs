@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use crate::End;
+use crate::{End, Mismatch};
 
 /// The PBX's final response to an outgoing call, or the lack of one.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
@@ -19,6 +19,8 @@ pub struct Attempt {
     pub q850_cause: Option<u8>,
     /// The pause that `Retry-After` asks for.
     pub retry_after: Duration,
+    /// The reason for which we hung up a phone that had answered.
+    pub mismatch: Option<Mismatch>,
     /// Whether the phone rang first.
     pub has_rung: bool,
     /// The time from the first INVITE to the outcome.

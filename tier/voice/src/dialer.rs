@@ -1,6 +1,7 @@
 //! The commands for calls, common to the SIP dialer and the simulated one.
 
 use async_trait::async_trait;
+use audio::{LocalEndpoint, RemoteEndpoint};
 
 use crate::{Caller, Number, Prefixes};
 
@@ -11,9 +12,27 @@ pub const PARTIES_MAX: usize = 4_000;
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, PartialOrd, Ord)]
 pub struct Party(pub u64);
 
-/// All that another dialer of the same account needs to hang up a party. It contains the party's number.
-#[derive(Debug, Clone, PartialEq, Eq)]
+/// All that another dialer of the same account needs to hang up or adopt a party. It contains the party's number, and
+/// the keys of its audio.
+#[derive(Clone, PartialEq, Eq)]
 pub struct SavedDialog(pub String);
+
+impl std::fmt::Debug for SavedDialog {
+    fn fmt(&self, formatter: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        formatter.write_str("SavedDialog(..)")
+    }
+}
+
+/// A party that a previous dialer had connected to a media server.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct Adopted {
+    /// The id that it had before.
+    pub party: Party,
+    /// The media server's end when it was saved.
+    pub local: LocalEndpoint,
+    /// Its own end when it was saved, unless that was not negotiated yet.
+    pub remote: Option<RemoteEndpoint>,
+}
 
 /// A phone to ring.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -64,6 +83,19 @@ pub trait Dialer: Send + Sync + 'static {
     /// task may read the party's first event before that.
     async fn ring(&self, ring: Ring) -> Result<Party, Refusal>;
 
+    /// Rings a phone like [`ring`](Self::ring), with its audio at a media server. [`Event::Media`](crate::Event::Media)
+    /// comes before `Answered`, and earlier if the network plays something. Such a party is never joined or parked.
+    async fn ring_with_media(&self, ring: Ring, local: LocalEndpoint) -> Result<Party, Refusal>;
+
+    /// Sends a party's audio to a media server: it answers an incoming party, moves a connected one, and moves a ringing
+    /// one once that answers. It returns at once, and repeating it is harmless. [`Event::Media`](crate::Event::Media)
+    /// follows, or `Ended` if the party cannot use the endpoint.
+    async fn connect_media(&self, party: Party, local: LocalEndpoint) -> Result<(), Refusal>;
+
+    /// Takes over a party that a previous dialer had connected to a media server, and tells it our address. It returns at
+    /// once. `Ended` follows if the party has hung up meanwhile. Any other saved party is [`Refusal::Gone`].
+    async fn adopt(&self, dialog: SavedDialog) -> Result<Adopted, Refusal>;
+
     /// Lets two parties hear each other, and returns when they do. An incoming party is answered by it, and a previous
     /// partner of either is parked.
     async fn join(&self, one: Party, other: Party) -> Result<(), Refusal>;
@@ -86,7 +118,7 @@ pub trait Dialer: Send + Sync + 'static {
     /// The parties that have not ended.
     fn parties(&self) -> usize;
 
-    /// Takes no more calls, and ends every party but the joined ones, which go on hearing each other and get no
-    /// `Ended`. The events end, and the port is free when it returns.
+    /// Takes no more calls, and ends every party but those that are joined or connected to a media server, which keep
+    /// their audio and get no `Ended`. The events end, and the port is free when it returns.
     async fn stop(&self);
 }

@@ -2,6 +2,8 @@
 
 use std::net::IpAddr;
 
+use audio::{Key, RemoteEndpoint};
+use serde::{Deserialize, Serialize};
 use tokio::sync::mpsc;
 
 use crate::{Attempt, Caller, Number, Party};
@@ -20,8 +22,12 @@ pub enum Event {
     Registered,
     /// The PBX cannot be used. Sent when the error changes; the dialer keeps trying.
     Unreachable(Fault),
+    /// One of two trunks cannot be used, and the other carries the calls. `Registered` follows when both work.
+    TrunkDown(Trunk, Fault),
     /// A call or a connection came from this address, which is not the PBX's, and was dropped.
     UnknownSender(IpAddr),
+    /// An incoming call was refused, because a media server cannot use the audio that it offers.
+    UnusableAudio(Mismatch),
     /// A call has come in. The caller hears ringing until joined or hung up.
     Arrived(Arrival),
     /// A phone that we ring is ringing.
@@ -36,6 +42,11 @@ pub enum Event {
         /// `false` when it resumes.
         is_held: bool,
     },
+    /// The party's end of its audio with a media server. It is sent when that changes, and again when anything else
+    /// changes that [`save`](crate::Dialer::save) returns.
+    Media { party: Party, remote: RemoteEndpoint },
+    /// A party at a media server has sent a key press by SIP INFO.
+    Key { party: Party, key: Key },
     /// A party's last event. Each has exactly one, also after `hang_up`.
     Ended { party: Party, end: End },
 }
@@ -44,12 +55,24 @@ impl Event {
     /// The party that it is about.
     pub fn party(&self) -> Option<Party> {
         match self {
-            Self::Registered | Self::Unreachable(_) | Self::UnknownSender(_) => None,
+            Self::Registered | Self::Unreachable(_) | Self::TrunkDown(..) => None,
+            Self::UnknownSender(_) | Self::UnusableAudio(_) => None,
             Self::Arrived(arrival) => Some(arrival.party),
             Self::Ringing(party) | Self::Attempted(party, _) | Self::Answered(party) => Some(*party),
+            Self::Media { party, .. } | Self::Key { party, .. } => Some(*party),
             Self::Held { party, .. } | Self::Ended { party, .. } => Some(*party),
         }
     }
+}
+
+/// One of a dialer's two accounts.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Trunk {
+    /// Outgoing calls use it while it works.
+    First,
+    /// It takes the outgoing calls that fail at the first.
+    Second,
 }
 
 /// An incoming call.
@@ -95,6 +118,24 @@ pub enum End {
     Unreachable,
     /// Any other refusal, with its SIP status.
     Failed(u16),
+}
+
+/// The reason for which a media server cannot exchange audio with a party.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
+#[allow(missing_docs, reason = "the messages say it all")]
+pub enum Mismatch {
+    #[error("the other side has neither G.711 nor Opus over RTP: enable one of them there")]
+    Codec,
+    #[error("the other side requires SRTP: turn on the encryption of audio in the settings")]
+    Encrypted,
+    #[error("the other side has no SRTP with AES_CM_128_HMAC_SHA1_80: enable it there, without MKI")]
+    NoKey,
+    #[error("the other side names no IP address for its audio that can be used: check its NAT settings")]
+    NoAddress,
+    #[error(
+        "the other side wants its audio at {0}: check its NAT settings, or list the address in --webhook-networks"
+    )]
+    PrivateAddress(IpAddr),
 }
 
 /// An error that makes the PBX unusable.

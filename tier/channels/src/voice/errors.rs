@@ -26,9 +26,13 @@ pub static ERRORS: ErrorTable = ErrorTable {
         ErrorRow::new(
             &["415", "488", "606"],
             Cause::NoCommonCodec,
-            "None of the offered codecs is accepted.",
+            "The offered codecs or their encryption are not accepted.",
         ),
-        ErrorRow::new(&["421"], Cause::PbxRefuses, "The PBX requires a SIP extension, such as PRACK."),
+        ErrorRow::new(
+            &["421"],
+            Cause::PbxRefuses,
+            "The PBX requires a SIP extension. PRACK is offered only by a line that carries audio.",
+        ),
         ErrorRow::new(&["500", "502", "504"], Cause::PbxDown, "The PBX, or the one behind it, has failed."),
         ErrorRow::new(&["503"], Cause::CallLimit, "The PBX is overloaded, or a limit of calls is reached."),
         ErrorRow::new(

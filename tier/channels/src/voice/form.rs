@@ -1,11 +1,22 @@
 //! The forms of the voice connectors.
 
-use super::PASSWORD;
 use super::settings::{PORT_MIN, RING_S, RING_S_DEFAULT};
+use super::{PASSWORD, PRIVATE_KEY, SECOND_PASSWORD, SECOND_PRIVATE_KEY};
 use outside::form::{Choice, Control, Field};
 
 const TRANSPORTS: &[Choice] =
     &[Choice::new("udp", "sip.udp"), Choice::new("tcp", "sip.tcp"), Choice::new("tls", "sip.tls")];
+const SECOND_TRANSPORTS: &[Choice] = &[
+    Choice::new("none", "sip.second_none"),
+    Choice::new("udp", "sip.second_udp"),
+    Choice::new("tcp", "sip.second_tcp"),
+    Choice::new("tls", "sip.second_tls"),
+];
+const SRTP_USES: &[Choice] = &[
+    Choice::new("off", "sip.srtp_off"),
+    Choice::new("optional", "sip.srtp_optional"),
+    Choice::new("required", "sip.srtp_required"),
+];
 const DIAL_FORMATS: &[Choice] = &[
     Choice::new("plus", "sip.format_plus"),
     Choice::new("zeros", "sip.format_zeros"),
@@ -14,6 +25,8 @@ const DIAL_FORMATS: &[Choice] = &[
 ];
 
 const ENABLED: Field = Field::new("is_enabled", "sip.enabled", Control::Checkbox).hint("sip.enabled_hint");
+const CARRIES_AUDIO: Field =
+    Field::new("carries_audio", "sip.carries_audio", Control::Checkbox).hint("sip.carries_audio_hint");
 const NUMBER: Field = Field::new("number", "sip.number", Control::Text).hint("sip.number_hint");
 const PREFIXES: Field = Field::new("prefixes", "sip.prefixes", Control::Lines).hint("sip.prefixes_hint");
 const RING_TIME: Control =
@@ -26,12 +39,23 @@ const CONCURRENT_CALLS: Field = Field::new("concurrent_calls", "sip.concurrent_c
     .hint("sip.concurrent_calls_hint")
     .advanced();
 
+const PORT: Control = Control::Number { min: PORT_MIN as i64, preset: None };
+
+const fn of_second(name: &'static str, label: &'static str, control: Control) -> Field {
+    Field::new(name, label, control).when("second_transport", &["udp", "tcp", "tls"]).advanced()
+}
+
+const fn of_second_tls(name: &'static str, label: &'static str, control: Control) -> Field {
+    of_second(name, label, control).when("second_transport", &["tls"])
+}
+
 pub(super) const SIP: &[Field] = &[
     Field::new("server", "sip.server", Control::Server).hint("sip.server_hint").required(),
     Field::new("transport", "sip.transport", Control::Select { options: TRANSPORTS }),
     Field::new("user", "sip.user", Control::Text).hint("sip.user_hint").required(),
-    Field::new(PASSWORD, "sip.password", Control::Secret).hint("sip.password_hint"),
+    Field::new(PASSWORD, "sip.password", Control::Secret).hint("sip.password_hint").tied_to("server"),
     NUMBER,
+    CARRIES_AUDIO,
     Field::new("music", "sip.music", Control::Text).hint("sip.music_hint"),
     PREFIXES,
     ENABLED,
@@ -42,14 +66,40 @@ pub(super) const SIP: &[Field] = &[
     Field::new("domain", "sip.domain", Control::Text).hint("sip.domain_hint").advanced(),
     Field::new("auth_user", "sip.auth_user", Control::Text).hint("sip.auth_user_hint").advanced(),
     Field::new("registers", "sip.registers", Control::Checkbox).hint("sip.registers_hint").advanced(),
-    Field::new("port", "sip.port", Control::Number { min: PORT_MIN as i64, preset: None })
-        .hint("sip.port_hint")
-        .advanced(),
+    Field::new("port", "sip.port", PORT).hint("sip.port_hint").advanced(),
     Field::new("other_peers", "sip.other_peers", Control::Lines).hint("sip.other_peers_hint").advanced(),
+    Field::new("srtp", "sip.srtp", Control::Select { options: SRTP_USES }).hint("sip.srtp_hint").advanced(),
     Field::new("authority", "sip.authority", Control::Textarea)
         .hint("sip.authority_hint")
         .when("transport", &["tls"])
         .advanced(),
+    Field::new("certificate", "sip.certificate", Control::Textarea)
+        .hint("sip.certificate_hint")
+        .when("transport", &["tls"])
+        .advanced(),
+    Field::new(PRIVATE_KEY, "sip.private_key", Control::Secret)
+        .hint("sip.private_key_hint")
+        .tied_to("certificate")
+        .when("transport", &["tls"])
+        .advanced(),
+    Field::new("second_transport", "sip.second", Control::Select { options: SECOND_TRANSPORTS })
+        .hint("sip.second_hint")
+        .advanced(),
+    of_second("second_server", "sip.second_server", Control::Server).required(),
+    of_second("second_user", "sip.second_user", Control::Text).required(),
+    of_second(SECOND_PASSWORD, "sip.second_password", Control::Secret).tied_to("second_server"),
+    of_second("second_dial_format", "sip.second_format", Control::Select { options: DIAL_FORMATS }),
+    of_second("second_domain", "sip.second_domain", Control::Text),
+    of_second("second_auth_user", "sip.second_auth_user", Control::Text),
+    of_second("second_registers", "sip.second_registers", Control::Checkbox),
+    of_second("second_port", "sip.second_port", PORT).hint("sip.second_port_hint"),
+    of_second("second_other_peers", "sip.second_other_peers", Control::Lines),
+    of_second("second_srtp", "sip.second_srtp", Control::Select { options: SRTP_USES }),
+    of_second_tls("second_authority", "sip.second_authority", Control::Textarea),
+    of_second_tls("second_certificate", "sip.second_certificate", Control::Textarea),
+    of_second_tls(SECOND_PRIVATE_KEY, "sip.second_private_key", Control::Secret)
+        .tied_to("second_certificate"),
 ];
 
-pub(super) const SIMULATED: &[Field] = &[NUMBER, PREFIXES, ENABLED, RING, CALL_RATE, CONCURRENT_CALLS];
+pub(super) const SIMULATED: &[Field] =
+    &[NUMBER, CARRIES_AUDIO, PREFIXES, ENABLED, RING, CALL_RATE, CONCURRENT_CALLS];

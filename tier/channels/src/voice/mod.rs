@@ -1,13 +1,17 @@
 //! Telephone calls: the settings of an account at a PBX. The crate `voice` speaks SIP with them.
 
 mod dialling;
+mod encryption;
 mod errors;
 mod form;
+mod second_trunk;
 mod server;
 mod settings;
 
 pub use dialling::DialFormat;
+pub use encryption::AudioEncryption;
 pub use errors::ERRORS;
+pub use second_trunk::second_credentials;
 pub use server::{Server, SipTransport};
 pub use settings::Settings;
 
@@ -15,6 +19,9 @@ use crate::{AddressKind, Capabilities, Channel, Connector, Transport};
 
 /// The name of the account's password among the credentials.
 pub const PASSWORD: &str = "password";
+const PRIVATE_KEY: &str = "private_key";
+const SECOND_PASSWORD: &str = "second_password";
+const SECOND_PRIVATE_KEY: &str = "second_private_key";
 
 /// An account at a PBX or a trunk.
 pub static SIP: Connector = Connector {
@@ -31,6 +38,7 @@ pub static SIP: Connector = Connector {
     hook: None,
     presets: || outside::form::write(&Settings::default()),
     check: settings::check,
+    check_credentials: settings::check_credentials,
     ..Connector::PLAIN
 };
 

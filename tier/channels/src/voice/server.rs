@@ -27,6 +27,8 @@ pub struct Server {
     /// A name or an IP address, without brackets.
     pub host: String,
     pub port: u16,
+    /// Whether the port was entered. Otherwise it is the usual one, and SRV records may name others.
+    pub has_own_port: bool,
 }
 
 impl Server {

@@ -1,18 +1,20 @@
 //! The settings of a voice touchpoint.
 
 use super::dialling::{self, DialFormat};
-use super::form;
+use super::encryption::{self, AudioEncryption};
+use super::second_trunk::{SecondTrunk, second_credentials};
 use super::server::{Address, Server, SipTransport, without_scheme};
+use super::{PRIVATE_KEY, form};
 use crate::connector::phone_numbers;
 use access::Network;
-use outside::form::{Values, filled, read, write};
+use outside::form::{Credentials, Values, filled, read, write};
 use outside::tls;
 use serde::{Deserialize, Serialize};
 use std::net::SocketAddr;
 use std::ops::RangeInclusive;
 use std::sync::Arc;
 use store::{Error, Result, validation as limits};
-use tokio_rustls::rustls::ClientConfig;
+use tokio_rustls::rustls::{ClientConfig, ServerConfig};
 
 /// Ports below it need privileges.
 pub(super) const PORT_MIN: u16 = 1024;
@@ -28,17 +30,23 @@ const NAME_MAX: usize = 64;
 pub struct Settings {
     /// Whether it makes and takes calls. Until then no port is open.
     pub is_enabled: bool,
+    /// Whether the audio of its calls passes through our media servers. Otherwise it flows between the phones.
+    pub carries_audio: bool,
     /// The PBX, as `host` or `host:port`.
-    server: String,
+    pub(super) server: String,
     pub transport: SipTransport,
     /// Certificate authorities beside the system's, as PEM.
-    authority: String,
+    pub(super) authority: String,
+    /// Our chain of certificates as PEM. If empty, we accept no TLS connections.
+    pub(super) certificate: String,
+    /// Whether the audio is encrypted.
+    pub srtp: AudioEncryption,
     /// If empty, the server's host.
-    domain: String,
+    pub(super) domain: String,
     /// The account's name.
     pub user: String,
     /// If empty, the user.
-    auth_user: String,
+    pub(super) auth_user: String,
     /// Whether it registers. A trunk that knows us by our address needs none.
     pub registers: bool,
     /// Our port. If absent, any free one.
@@ -59,15 +67,20 @@ pub struct Settings {
     pub calls_per_second: Option<u32>,
     /// The most calls at once, including callers who wait. If absent, as many as a line can carry.
     pub concurrent_calls: Option<u32>,
+    #[serde(flatten)]
+    pub(super) second: SecondTrunk,
 }
 
 impl Default for Settings {
     fn default() -> Self {
         Self {
             is_enabled: false,
+            carries_audio: false,
             server: String::new(),
             transport: SipTransport::Udp,
             authority: String::new(),
+            certificate: String::new(),
+            srtp: AudioEncryption::Off,
             domain: String::new(),
             user: String::new(),
             auth_user: String::new(),
@@ -81,6 +94,7 @@ impl Default for Settings {
             ring_s: RING_S_DEFAULT,
             calls_per_second: None,
             concurrent_calls: None,
+            second: SecondTrunk::default(),
         }
     }
 }
@@ -90,7 +104,7 @@ impl Settings {
     #[must_use]
     pub fn server(&self) -> Server {
         let Address { host, port, .. } = Address::read(&self.server).unwrap_or_default();
-        Server { host, port: port.unwrap_or(self.transport.usual_port()) }
+        Server { host, port: port.unwrap_or(self.transport.usual_port()), has_own_port: port.is_some() }
     }
 
     /// The part after the `@` in the account's address, and in those that it dials.
@@ -112,6 +126,11 @@ impl Settings {
         tls::client(&self.authority)
     }
 
+    /// TLS for the connections that the PBX opens, if we have a certificate.
+    pub fn tls_listener(&self, credentials: &Credentials) -> Result<Option<Arc<ServerConfig>>> {
+        encryption::listener(&self.certificate, credentials.get(PRIVATE_KEY).map_or("", String::as_str))
+    }
+
     /// A number in E.164 as the PBX wants it. An extension stays as it is.
     #[must_use]
     pub fn dialled(&self, number: &str) -> String {
@@ -121,13 +140,18 @@ impl Settings {
     /// A number from the PBX in E.164, if it is a valid one; else as it came.
     #[must_use]
     pub fn received(&self, number: &str) -> String {
-        self.dial_format.read(number, &self.number)
+        let read = self.dial_format.read(number, &self.number);
+        match self.second_trunk() {
+            Some(second) if !read.starts_with('+') => second.received(number),
+            _ => read,
+        }
     }
 
     /// Whether a number leads back to the touchpoint, or to its music. No person is there.
     #[must_use]
     pub fn is_own(&self, number: &str) -> bool {
         [&self.number, &self.user, &self.music].into_iter().any(|own| own == number)
+            || self.second_trunk().is_some_and(|second| second.user == number)
     }
 
     /// Validates and normalises the settings that do not concern the PBX account.
@@ -167,9 +191,12 @@ impl Settings {
             "" => account.as_ref().filter(|account| account.host != server.host).map(Address::bracketed_host),
             typed => Some(Address::typed(typed)?.bracketed_host()),
         };
+        let transport = server.transport.unwrap_or(self.transport);
+        let certificate = if transport == SipTransport::Tls { self.certificate.as_str() } else { "" };
         Ok(Self {
             server: server.place(),
-            transport: server.transport.unwrap_or(self.transport),
+            transport,
+            certificate: encryption::certificate(certificate)?,
             authority: tls::authority(&self.authority)?,
             domain: domain.unwrap_or_default(),
             user: sip_name(&limits::required("user", user)?, "")?,
@@ -204,6 +231,31 @@ impl Settings {
         Ok(())
     }
 
+    /// Validates and normalises everything but the second trunk.
+    fn with_trunk(self) -> Result<Self> {
+        let settings = self.with_account()?.with_dialling()?;
+        settings.check_port()?;
+        settings.check_music()?;
+        if settings.srtp != AudioEncryption::Off && !settings.carries_audio {
+            return Err(Error::invalid(wording!(
+                "srtp_without_audio",
+                "only audio that passes through Centralita can be encrypted: turn that on, or turn the encryption off"
+            )));
+        }
+        Ok(settings)
+    }
+
+    fn with_second_trunk(self) -> Result<Self> {
+        let second = self.second_trunk().map(Self::with_trunk).transpose()?;
+        if second.as_ref().is_some_and(|second| second.port.is_some() && second.port == self.port) {
+            return Err(Error::invalid(wording!(
+                "trunks_share_port",
+                "each trunk needs a local port of its own: give the second another, such as 5062"
+            )));
+        }
+        Ok(Self { second: second.map(SecondTrunk::from).unwrap_or_default(), ..self })
+    }
+
     fn check_port(&self) -> Result {
         match self.port {
             Some(port) if port < PORT_MIN => Err(Error::invalid(wording!(
@@ -221,18 +273,33 @@ impl Settings {
 
 pub(super) fn check(values: &Values) -> Result<Values> {
     let given: Settings = read(&filled(form::SIP, values))?;
-    let settings = given.with_account()?.with_dialling()?;
-    settings.check_port()?;
-    settings.check_music()?;
-    Ok(write(&settings))
+    Ok(write(&given.with_trunk()?.with_second_trunk()?))
+}
+
+pub(super) fn check_credentials(values: &Values, credentials: &Credentials) -> Result {
+    let settings: Settings = read(values)?;
+    settings.tls_listener(credentials)?;
+    if let Some(second) = settings.second_trunk() {
+        second.tls_listener(&second_credentials(credentials))?;
+    }
+    Ok(())
 }
 
 pub(super) fn check_simulated(values: &Values) -> Result<Values> {
-    let Settings { is_enabled, number, prefixes, ring_s, calls_per_second, concurrent_calls, .. } =
-        read(&filled(form::SIMULATED, values))?;
+    let Settings {
+        is_enabled,
+        carries_audio,
+        number,
+        prefixes,
+        ring_s,
+        calls_per_second,
+        concurrent_calls,
+        ..
+    } = read(&filled(form::SIMULATED, values))?;
     Ok(write(
         &Settings {
             is_enabled,
+            carries_audio,
             number,
             prefixes,
             ring_s,

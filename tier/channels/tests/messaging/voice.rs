@@ -27,6 +27,14 @@ fn typed_settings_get_their_normal_form() {
             json!({ "server": "pbx.example.com", "transport": "tls", "user": "desk" }),
         ),
         (json!({ "server": "tcp://192.0.2.7/" }), json!({ "server": "192.0.2.7", "transport": "tcp" })),
+        (
+            json!({ "second_server": "b.example.com" }),
+            json!({ "second_transport": "none", "second_server": "" }),
+        ),
+        (
+            json!({ "second_transport": "udp", "second_server": "sips:2@B.example.com" }),
+            json!({ "transport": "udp", "second_transport": "tls", "second_server": "b.example.com", "second_user": "2" }),
+        ),
         (json!({ "server": "sip:5080" }), json!({ "server": "sip:5080" })),
         (json!({ "server": "2001:DB8::7" }), json!({ "server": "[2001:db8::7]" })),
         (json!({ "server": "[2001:db8::7]:5080" }), json!({ "server": "[2001:db8::7]:5080" })),
@@ -67,6 +75,12 @@ fn a_wrong_setting_is_named() {
         (json!({ "registers": false }), "must know our port"),
         (json!({ "calls_per_second": 0 }), "from 1 to 1000"),
         (json!({ "concurrent_calls": 1001 }), "from 1 to 1000"),
+        (json!({ "srtp": "required" }), "only audio that passes through"),
+        (json!({ "second_transport": "udp" }), "the server is missing"),
+        (
+            json!({ "second_transport": "udp", "second_server": "2@b.example.com", "port": 5060, "second_port": 5060 }),
+            "a local port of its own",
+        ),
         (json!({ "ring_s": 1 }), "from 5 to 180"),
         (json!({ "dial_format": "national" }), "own number"),
     ] {

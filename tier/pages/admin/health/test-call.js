@@ -17,9 +17,9 @@ const ANSWER_MS = 60_000;
 function openTestCall(config, onCalled) {
   const report = reportArea();
   /** @param {Json} values */
-  async function action({ number }) {
+  async function action({ number, uses_second_trunk }) {
     patch(report, t("sip.test_calling"));
-    const request = { touchpoint: config.touchpoint, number };
+    const request = { touchpoint: config.touchpoint, number, uses_second_trunk };
     /** @type {Api.Calls["calls/test"]["answer"]} */
     const outcome = await post(url("/api/calls/test"), request, {}, ANSWER_MS).finally(() => patch(report));
     const callId = outcome.trace.request_id && h("small", {}, `Call-ID: ${outcome.trace.request_id}`);
@@ -27,7 +27,9 @@ function openTestCall(config, onCalled) {
     if (onCalled) attempt(onCalled);
   }
   const number = field("sip.test_number", { name: "number", autocomplete: "tel", required: true });
-  const question = form({ text: t("sip.test_call_text"), fields: [number], verb: t("sip.test_dial"), action });
+  const trunk = field("sip.test_second", { name: "uses_second_trunk", type: "checkbox" });
+  const fields = /** @type {Json} */ (config.settings).second_server ? [number, trunk] : [number];
+  const question = form({ text: t("sip.test_call_text"), fields, verb: t("sip.test_dial"), action });
   dialog(t("sip.test_call"), h("div", "stack", question, report));
 }
 

@@ -26,6 +26,8 @@ export function lineTag(config, health) {
   const { cause, succeeded_at } = registrationOf(health, config.touchpoint) ?? {};
   if (!is_enabled) return h("span", "tag", t("sip.is_disabled"));
   if (config.connector === "simulated_phone") return h("span", "tag warm", t("sip.is_simulated"));
+  if (cause === "first_trunk_down" || cause === "second_trunk_down")
+    return h("span", "tag warm", t("sip.has_one_trunk"));
   if (cause) return h("span", "tag bad", t(registers ? "sip.is_unregistered" : "sip.is_unreached"));
   if (succeeded_at) return h("span", "tag good", t(registers ? "sip.is_registered" : "sip.is_reached"));
   return h("span", "tag warm", t("sip.is_connecting"));

@@ -32,6 +32,12 @@ const HEADINGS = {
     sign_in: "form_heading.sign_in",
     aliases: "form_heading.emails",
   },
+  sip: {
+    dial_format: "form_heading.dialling",
+    domain: "form_heading.sip_connection",
+    srtp: "form_heading.encryption",
+    second_transport: "form_heading.failover",
+  },
 };
 
 /** @param {Api.Connector[]} all @param {Json} touchpoint */
@@ -83,9 +89,15 @@ export const touchpointConfigOf = async ({ id }) => (await call("entrances")).fi
  * A changed server loses its credentials. A PBX's password is optional, so the server would not refuse that.
  * @param {Api.TouchpointView | undefined} config @param {Json} values
  */
-function dropsPassword(config, { server, password }) {
-  if (config?.channel !== "voice" || !config.has_credentials.length) return false;
-  return !password && server !== /** @type {Json} */ (config.settings).server;
+function dropsPassword(config, values) {
+  if (config?.channel !== "voice") return false;
+  const stored = /** @type {Json} */ (config.settings);
+  /** @param {string} server @param {string} password */
+  const drops = (server, password) =>
+    config.has_credentials.includes(password) && !values[password] && values[server] !== stored[server];
+  return (
+    drops("server", "password") || (values.second_transport !== "none" && drops("second_server", "second_password"))
+  );
 }
 
 async function confirmNoPassword() {
@@ -143,7 +155,9 @@ export async function showSettings(element, { id, config, offered }, connector, 
   const isChat = transport === "widget";
   const [queues] = await Promise.all([listAll("Queues"), isChat && addStyles("admin/chat-editor")]);
   if (signal.aborted) return;
-  const settings = config?.settings ?? defaultSettings(connector);
+  // A line that an earlier release has saved lacks the newer settings.
+  const newer = transport === "calls" ? connector.presets : {};
+  const settings = config ? { ...newer, ...config.settings } : defaultSettings(connector);
   const toRequest = (/** @type {Json} */ values) =>
     fromValues(form, withRating(isChat ? { ...values, ...fromTopicRows(values) } : values));
   /** @type {import("../../lib/dialog.js").Question} */
@@ -154,7 +168,9 @@ export async function showSettings(element, { id, config, offered }, connector, 
     verb,
     async action({ advanced: _, ...values }) {
       if (dropsPassword(config, values)) await confirmNoPassword();
-      await call("entrances/save", { touchpoint: id, channel, connector: name, ...toRequest(values) });
+      // The audio of the line's flow may have to be made first.
+      const send = values.carries_audio ? (await import("../calls/requests.js")).patientCall : call;
+      await send("entrances/save", { touchpoint: id, channel, connector: name, ...toRequest(values) });
     },
   };
   if (!config && offered.length > 1) element.append(providerLinks(offered, connector));

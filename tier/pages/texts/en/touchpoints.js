@@ -397,7 +397,8 @@ export const staff = {
   "sip.number": "Your number",
   "sip.number_hint": "Shown to the customers that you call, such as +34 900 123 456.",
   "sip.music": "Hold music extension",
-  "sip.music_hint": "Optional. Without it, callers hear ringing in the queue and nothing on hold.",
+  "sip.music_hint":
+    "Optional, and not used if the audio passes through Centralita. With neither, callers hear ringing in the queue and nothing on hold.",
   "sip.prefixes": "Allowed prefixes",
   "sip.prefixes_hint":
     "Only numbers with these prefixes can be dialled, so include your agents’ extensions. For example, +346 allows Spanish mobiles, and 2 allows 201 and 202. A whole country, such as +34, includes its premium numbers. Leave empty to allow only short extensions.",
@@ -424,6 +425,48 @@ export const staff = {
   "sip.authority": "Certificate authority",
   "sip.authority_hint":
     "If the server uses a private certificate authority, paste that authority’s certificate in PEM format.",
+  "form_heading.dialling": "Dialling",
+  "form_heading.sip_connection": "Connection",
+  "form_heading.encryption": "Encryption",
+  "form_heading.failover": "Failover",
+  "sip.carries_audio": "Pass the audio through Centralita",
+  "sip.carries_audio_hint":
+    "The browser phone, spoken menus, queue music and recording need this. Without it, Centralita only connects the phones of your PBX.",
+  "sip.srtp": "Audio encryption (SRTP)",
+  "sip.srtp_hint":
+    "This applies to audio that passes through Centralita. Choose TLS as the transport too, or the keys travel unencrypted.",
+  "sip.srtp_off": "Off",
+  "sip.srtp_optional": "When the other side supports it",
+  "sip.srtp_required": "Required",
+  "sip.certificate": "Your certificate",
+  "sip.certificate_hint":
+    "This is needed only if the trunk opens TLS connections to the local port. Paste it in PEM format, followed by any intermediate certificates.",
+  "sip.private_key": "Private key",
+  "sip.private_key_hint": "Paste it in PEM format, without a passphrase. Enter it again with each new certificate.",
+  "sip.second": "Second trunk",
+  "sip.second_hint": "Outgoing calls use it when the first trunk fails. Incoming calls are accepted from both.",
+  "sip.second_none": "None",
+  "sip.second_udp": "Over UDP",
+  "sip.second_tcp": "Over TCP",
+  "sip.second_tls": "Over TLS",
+  "sip.second_server": "Second trunk’s server",
+  "sip.second_user": "Second trunk’s user",
+  "sip.second_password": "Second trunk’s password",
+  "sip.second_format": "Second trunk’s dialling format",
+  "sip.second_domain": "Second trunk’s SIP domain",
+  "sip.second_auth_user": "Second trunk’s authentication user",
+  "sip.second_registers": "Register with the second trunk",
+  "sip.second_port": "Second trunk’s local port",
+  "sip.second_port_hint": "It must differ from the first trunk’s. Leave empty to use any free port.",
+  "sip.second_other_peers": "Second trunk’s other addresses",
+  "sip.second_srtp": "Second trunk’s audio encryption",
+  "sip.second_authority": "Second trunk’s certificate authority",
+  "sip.second_certificate": "Your certificate for the second trunk",
+  "sip.second_private_key": "Private key for the second trunk",
+  "sip.has_one_trunk": "One trunk is down",
+  "sip.test_second": "Call through the second trunk",
+  "check.sip.second_address": "The second trunk has an address that may be contacted",
+  "check.sip.second_responds": "The second trunk responds without an error",
   "sip.needs_account":
     "If another telephony service handles your calls and Centralita only routes them, you can leave this page now.",
   "sip.is_external": "No PBX",
@@ -474,8 +517,7 @@ export const staff = {
   "check.sip.incoming": "Calls to your number arrive here",
   "unverified.sip.incoming": "Call your number. The call then appears in the log under “Health”.",
   "check.sip.sound": "Both sides hear each other",
-  "unverified.sip.sound":
-    "Audio does not pass through Centralita, so only a real call verifies it. Call your number, and talk to an agent.",
+  "unverified.sip.sound": "Only a real call verifies the audio. Call your number, and talk to an agent.",
   "cause.sip.credentials": "The PBX rejected the user or the password",
   "remedy.sip.credentials":
     "Enter the password again under “Settings”, and check the user, the authentication user and the SIP domain.",
@@ -489,7 +531,7 @@ export const staff = {
   "remedy.sip.call_limit":
     "Set the calls per second and the concurrent calls under “Settings” to your carrier’s limits, or ask it for higher ones.",
   "remedy.sip.encryption":
-    "Check the transport, the port and the server’s certificate. The trunk must allow unencrypted audio, because SRTP is not supported.",
+    "Check the transport, the port and the server’s certificate. If the trunk requires SRTP, set “Audio encryption” to “Required”.",
   "request_kind.register": "Registration",
   "request_kind.ring": "Agent’s phone",
   calls_settings: "Calls",

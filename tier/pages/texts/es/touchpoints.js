@@ -406,7 +406,8 @@ export const staff = {
   "sip.number": "Tu número",
   "sip.number_hint": "Lo ven los clientes a los que llamas. Por ejemplo, +34 900 123 456.",
   "sip.music": "Extensión de música en espera",
-  "sip.music_hint": "Opcional. Sin ella, quien espera oye el tono de llamada, y quien está retenido, silencio.",
+  "sip.music_hint":
+    "Es opcional, y no se usa si el audio pasa por Centralita. Sin ninguna de las dos cosas, quien espera oye el tono de llamada, y quien está retenido, silencio.",
   "sip.prefixes": "Prefijos permitidos",
   "sip.prefixes_hint":
     "No se marca nada más, así que incluye también las extensiones de tus agentes: +346 para móviles de España, y 2 para 201 o 202. Un país entero, como +34, incluye sus números de tarificación adicional. Si está vacío, solo se permiten extensiones cortas.",
@@ -433,6 +434,49 @@ export const staff = {
   "sip.authority": "Autoridad de certificación",
   "sip.authority_hint":
     "Si el servidor usa una autoridad de certificación privada, pega su certificado en formato PEM.",
+  "form_heading.dialling": "Marcación",
+  "form_heading.sip_connection": "Conexión",
+  "form_heading.encryption": "Cifrado",
+  "form_heading.failover": "Respaldo",
+  "sip.carries_audio": "Pasar el audio por Centralita",
+  "sip.carries_audio_hint":
+    "Hace falta para el teléfono del navegador, los menús de voz, la música de las colas y la grabación. Sin esto, Centralita solo conecta los teléfonos de tu centralita.",
+  "sip.srtp": "Cifrado del audio (SRTP)",
+  "sip.srtp_hint":
+    "Se aplica al audio que pasa por Centralita. Elige también TLS como transporte, o las claves viajarán sin cifrar.",
+  "sip.srtp_off": "Desactivado",
+  "sip.srtp_optional": "Cuando el otro extremo lo admite",
+  "sip.srtp_required": "Obligatorio",
+  "sip.certificate": "Tu certificado",
+  "sip.certificate_hint":
+    "Solo hace falta si el troncal abre conexiones TLS al puerto local. Pégalo en formato PEM, seguido de los certificados intermedios.",
+  "sip.private_key": "Clave privada",
+  "sip.private_key_hint":
+    "Pégala en formato PEM, sin frase de contraseña. Vuelve a pegarla con cada certificado nuevo.",
+  "sip.second": "Segundo troncal",
+  "sip.second_hint": "Las llamadas salientes lo usan cuando falla el primero. Las entrantes se aceptan de los dos.",
+  "sip.second_none": "Ninguno",
+  "sip.second_udp": "Por UDP",
+  "sip.second_tcp": "Por TCP",
+  "sip.second_tls": "Por TLS",
+  "sip.second_server": "Servidor del segundo troncal",
+  "sip.second_user": "Usuario del segundo troncal",
+  "sip.second_password": "Contraseña del segundo troncal",
+  "sip.second_format": "Formato de marcación del segundo troncal",
+  "sip.second_domain": "Dominio SIP del segundo troncal",
+  "sip.second_auth_user": "Usuario de autenticación del segundo troncal",
+  "sip.second_registers": "Registrarse en el segundo troncal",
+  "sip.second_port": "Puerto local del segundo troncal",
+  "sip.second_port_hint": "Debe ser distinto del que usa el primero. Déjalo vacío para usar cualquiera libre.",
+  "sip.second_other_peers": "Otras direcciones del segundo troncal",
+  "sip.second_srtp": "Cifrado del audio del segundo troncal",
+  "sip.second_authority": "Autoridad de certificación del segundo troncal",
+  "sip.second_certificate": "Tu certificado para el segundo troncal",
+  "sip.second_private_key": "Clave privada para el segundo troncal",
+  "sip.has_one_trunk": "Falla un troncal",
+  "sip.test_second": "Llamar por el segundo troncal",
+  "check.sip.second_address": "El segundo troncal tiene una dirección permitida",
+  "check.sip.second_responds": "El segundo troncal responde sin errores",
   "sip.needs_account":
     "Si otro servicio de telefonía gestiona tus llamadas y Centralita solo las enruta, ya puedes salir de esta página.",
   "sip.is_external": "Sin centralita",
@@ -483,8 +527,7 @@ export const staff = {
   "check.sip.incoming": "Las llamadas a tu número llegan aquí",
   "unverified.sip.incoming": "Llama a tu número. La llamada aparecerá en el registro del punto de contacto.",
   "check.sip.sound": "Ambas partes se oyen",
-  "unverified.sip.sound":
-    "El sonido no pasa por Centralita, así que solo una llamada real lo comprueba. Llama a tu número y habla con un agente.",
+  "unverified.sip.sound": "Solo una llamada real comprueba el audio. Llama a tu número y habla con un agente.",
   "cause.sip.credentials": "La centralita rechaza el usuario o la contraseña",
   "remedy.sip.credentials":
     "Vuelve a escribir la contraseña en «Ajustes» y revisa el usuario, el usuario de autenticación y el dominio SIP.",
@@ -498,7 +541,7 @@ export const staff = {
   "remedy.sip.call_limit":
     "Pon en «Ajustes» las llamadas por segundo y las simultáneas que permite tu operador, o pídele límites más altos.",
   "remedy.sip.encryption":
-    "Revisa el transporte, el puerto y el certificado del servidor. El troncal debe permitir sonido sin cifrar, porque no se admite SRTP.",
+    "Revisa el transporte, el puerto y el certificado del servidor. Si el troncal exige SRTP, pon «Cifrado del audio» en «Obligatorio».",
   "request_kind.register": "Registro",
   "request_kind.ring": "Teléfono del agente",
   calls_settings: "Llamadas",

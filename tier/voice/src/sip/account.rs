@@ -1,11 +1,12 @@
 //! The settings of a SIP account at a PBX.
 
 use std::net::{IpAddr, SocketAddr};
+use std::pin::Pin;
 use std::sync::Arc;
 
 use ipnet::IpNet;
-use tokio_rustls::rustls::ClientConfig;
 use tokio_rustls::rustls::pki_types::ServerName;
+use tokio_rustls::rustls::{ClientConfig, ServerConfig};
 
 use crate::{Number, Prefixes};
 
@@ -38,6 +39,37 @@ pub struct Account {
     pub prefixes: Prefixes,
     /// Applied after the prefixes, to the number that is dialled and to the one that is shown.
     pub written: Notation,
+    /// Finds the PBX's addresses again after all of them have failed. With it, `servers` may be empty.
+    pub lookup: Option<Lookup>,
+    /// With it, a PBX may open TLS connections to our port.
+    pub certificate: Option<Arc<ServerConfig>>,
+    /// `None` if the audio flows between the phones.
+    pub audio: Option<AudioRules>,
+    /// The account at a second trunk. The prefixes of the first apply to both.
+    pub second: Option<Box<Account>>,
+}
+
+/// Resolves and checks the PBX's addresses. It returns none if that fails.
+pub type Lookup = Arc<dyn Fn() -> Pin<Box<dyn Future<Output = Vec<SocketAddr>> + Send>> + Send + Sync>;
+
+/// The conditions for audio between a media server and the parties of an account.
+#[derive(Clone)]
+pub struct AudioRules {
+    /// Whether it is encrypted.
+    pub srtp: Srtp,
+    /// Whether it may be sent to an address. A trunk must not direct it into the operator's private network.
+    pub may_reach: Arc<dyn Fn(IpAddr) -> bool + Send + Sync>,
+}
+
+/// The use of SRTP, with its keys in the SDP (RFC 4568).
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Srtp {
+    /// A party that requires it is refused.
+    Off,
+    /// It is used if the party has it too (RFC 8643).
+    Optional,
+    /// A party without it is refused.
+    Required,
 }
 
 /// Writes a number as the PBX wants it, such as without its country.
@@ -72,7 +104,7 @@ pub enum Transport {
     Udp,
     /// On a connection that we keep open. The PBX may open others.
     Tcp,
-    /// On a connection that we keep open, and on no other: we have no certificate to listen with.
+    /// On a connection that we keep open. The PBX may open others if the account has a certificate.
     Tls {
         /// The trusted authorities.
         config: Arc<ClientConfig>,

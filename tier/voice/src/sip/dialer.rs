@@ -5,16 +5,18 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
 
 use async_trait::async_trait;
+use audio::LocalEndpoint;
 use tokio::sync::{mpsc, oneshot, watch};
 use tokio_util::sync::CancellationToken;
 use tokio_util::task::TaskTracker;
 
-use super::engine::{Engine, Inbox};
+use super::Account;
+use super::engine::{Engine, Inbox, TrunkState, Trunks};
 use super::input::{Command, Reply};
 use super::registration::RegistrationTask;
-use super::server_transactions;
-use super::sockets::Sockets;
-use crate::{Dialer, EVENTS_MAX, Events, Fault, Party, Prefixes, Reason, Refusal, Ring, SavedDialog};
+use crate::{
+    Adopted, Dialer, EVENTS_MAX, Events, Fault, Party, Prefixes, Reason, Refusal, Ring, SavedDialog, Trunk,
+};
 
 /// The commands, and the network's inputs, that may wait for the engine.
 const WAITING_MAX: usize = 1_024;
@@ -36,42 +38,47 @@ pub struct SipDialer {
 }
 
 impl SipDialer {
-    pub async fn open(account: super::Account, purpose: Purpose) -> Result<(Self, Events), Fault> {
+    pub async fn open(mut account: Account, purpose: Purpose) -> Result<(Self, Events), Fault> {
         let (inputs, received) = mpsc::channel(WAITING_MAX);
-        let (sockets, requests) = Sockets::open(account, &inputs).await?;
-        let stack = sockets.stack.clone();
         let (commands, commanded) = mpsc::channel(WAITING_MAX);
         let (teller, events) = mpsc::channel(EVENTS_MAX);
-        let (registered, leaving) = oneshot::channel();
-        stack.spawn(server_transactions::serve(stack.clone(), requests, inputs.clone()));
-        match purpose {
-            Purpose::Line => {
-                stack.spawn(
-                    stack
-                        .unfinished
-                        .track_future(RegistrationTask::new(sockets, inputs.clone()).run(leaving)),
-                );
-            }
-            Purpose::TestCall(server) => {
-                let guard = stack.guard();
-                sockets.connect(server).await?;
-                guard.disarm();
-            }
-        }
-
         let dialer = Self {
             commands,
-            prefixes: watch::Sender::new(stack.account.prefixes.clone()),
+            prefixes: watch::Sender::new(account.prefixes.clone()),
             parties: Arc::default(),
             stopping: CancellationToken::new(),
             engine: TaskTracker::new(),
         };
+
+        let second = account.second.take();
+        let first = TrunkState::open(account, Trunk::First, &inputs).await?;
+        let second = match second {
+            Some(account) => Some(TrunkState::open(*account, Trunk::Second, &inputs).await?),
+            None => None,
+        };
+        let trunks = Trunks::new(first, second);
+        for sockets in trunks.all() {
+            match purpose {
+                Purpose::Line => {
+                    let task =
+                        RegistrationTask::new(sockets.clone(), inputs.clone()).run(dialer.stopping.clone());
+                    sockets.stack.spawn(sockets.stack.unfinished.track_future(task));
+                }
+                Purpose::TestCall(server) => drop(sockets.connect(server).await?),
+            }
+        }
+
         let inbox = Inbox { commands: commanded, inputs: received, stopping: dialer.stopping.clone() };
-        dialer
-            .engine
-            .spawn(Engine::new(stack, inputs, teller, dialer.parties.clone()).run(inbox, registered));
+        dialer.engine.spawn(Engine::new(trunks, inputs, teller, dialer.parties.clone()).run(inbox));
         dialer.engine.close();
         Ok((dialer, events))
+    }
+
+    async fn ring_if_allowed(&self, ring: Ring, local: Option<LocalEndpoint>) -> Result<Party, Refusal> {
+        if !self.prefixes.borrow().allows(&ring.to) {
+            return Err(Refusal::Forbidden);
+        }
+        self.ask(|reply| Command::Ring(ring, local, reply)).await
     }
 
     async fn ask<T>(&self, command: impl FnOnce(Reply<T>) -> Command) -> Result<T, Refusal> {
@@ -84,10 +91,19 @@ impl SipDialer {
 #[async_trait]
 impl Dialer for SipDialer {
     async fn ring(&self, ring: Ring) -> Result<Party, Refusal> {
-        if !self.prefixes.borrow().allows(&ring.to) {
-            return Err(Refusal::Forbidden);
-        }
-        self.ask(|reply| Command::Ring(ring, reply)).await
+        self.ring_if_allowed(ring, None).await
+    }
+
+    async fn ring_with_media(&self, ring: Ring, local: LocalEndpoint) -> Result<Party, Refusal> {
+        self.ring_if_allowed(ring, Some(local)).await
+    }
+
+    async fn connect_media(&self, party: Party, local: LocalEndpoint) -> Result<(), Refusal> {
+        self.ask(|reply| Command::ConnectMedia(party, local, reply)).await
+    }
+
+    async fn adopt(&self, dialog: SavedDialog) -> Result<Adopted, Refusal> {
+        self.ask(|reply| Command::Adopt(dialog, reply)).await
     }
 
     async fn join(&self, one: Party, other: Party) -> Result<(), Refusal> {

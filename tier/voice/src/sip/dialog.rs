@@ -1,5 +1,6 @@
 //! The state that the requests of one dialog share (RFC 3261, section 12).
 
+use std::net::SocketAddr;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU32, Ordering};
 
@@ -10,12 +11,13 @@ use rsipstack::transaction::random_text;
 use super::message::address::{self, Address};
 use super::message::parser::{value, values};
 use super::transport::Link;
+use crate::Trunk;
 
 pub const SDP: &str = "application/sdp";
-pub const ALLOWED: &str = "INVITE, ACK, CANCEL, BYE, OPTIONS, UPDATE, INFO";
+pub const ALLOWED: &str = "INVITE, ACK, CANCEL, BYE, OPTIONS, UPDATE, INFO, PRACK";
 pub const USER_AGENT: &str = "Centralita";
 /// More requests than a call ever has. `CSeq` may skip numbers (RFC 3261, section 12.2.2), so it need not be saved.
-const RESTORED_SEQUENCE: u32 = 1_000_000;
+pub const RESTORED_SEQUENCE: u32 = 1_000_000;
 
 /// A dialog, or requests that are numbered like one. Clones share the numbering.
 #[derive(Clone)]
@@ -30,6 +32,9 @@ pub struct Dialog {
     sequence: Arc<AtomicU32>,
     /// The link on which it started.
     pub link: Option<Link>,
+    /// The far end of that link, which a successor connects to.
+    pub peer: Option<SocketAddr>,
+    pub trunk: Trunk,
 }
 
 impl Dialog {
@@ -43,11 +48,13 @@ impl Dialog {
             routes: Vec::new(),
             sequence: Arc::default(),
             link: None,
+            peer: None,
+            trunk: Trunk::First,
         }
     }
 
     /// The one that an INVITE starts. `None` without a `Contact`.
-    pub fn incoming(invite: &Request, link: Link) -> Option<Self> {
+    pub fn incoming(invite: &Request, link: Link, trunk: Trunk) -> Option<Self> {
         let headers = &invite.headers;
         Some(Self {
             call_id: value(headers, "Call-ID").to_owned(),
@@ -56,16 +63,19 @@ impl Dialog {
             target: contact(headers)?,
             routes: record_routes(headers),
             sequence: Arc::default(),
+            peer: link.address(),
             link: Some(link),
+            trunk,
         })
     }
 
-    /// The one that a 2xx makes of ours.
+    /// The one that a 2xx or a reliable provisional response makes of ours.
     pub fn answered(&self, response: &Response, link: Link) -> Self {
         let mut dialog = self.clone();
         dialog.remote = value(&response.headers, "To").to_owned();
         dialog.routes = record_routes(&response.headers);
         dialog.routes.reverse();
+        dialog.peer = link.address();
         dialog.link = Some(link);
         dialog.retarget(&response.headers);
         dialog
@@ -77,7 +87,8 @@ impl Dialog {
         parts.map(String::as_str).collect::<Vec<_>>().join("\n")
     }
 
-    pub fn restore(saved: &str) -> Option<Self> {
+    /// Its next request has the number after `sequence`.
+    pub fn restore(saved: &str, sequence: u32) -> Option<Self> {
         let mut parts = saved.lines().map(str::to_owned);
         Some(Self {
             call_id: parts.next()?,
@@ -85,8 +96,10 @@ impl Dialog {
             remote: parts.next()?,
             target: parts.next()?,
             routes: parts.collect(),
-            sequence: Arc::new(AtomicU32::new(RESTORED_SEQUENCE)),
+            sequence: Arc::new(AtomicU32::new(sequence)),
             link: None,
+            peer: None,
+            trunk: Trunk::First,
         })
     }
 
@@ -133,6 +146,7 @@ fn record_routes(headers: &Headers) -> Vec<String> {
 }
 
 /// A request without its `CSeq` and `Via` yet. It is sent again after each challenge.
+#[derive(Clone)]
 pub struct Draft {
     pub method: Method,
     pub dialog: Dialog,
@@ -141,7 +155,9 @@ pub struct Draft {
 }
 
 impl Draft {
+    /// Sets a header, or replaces it.
     pub fn with(mut self, name: &str, value: impl Into<String>) -> Self {
+        self.headers.retain(|header| !header.name().eq_ignore_ascii_case(name));
         self.headers.push(make_header(name, value.into()));
         self
     }

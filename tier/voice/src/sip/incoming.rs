@@ -9,6 +9,7 @@ use rsipstack::transaction::transaction::{TransactionEvent, TransactionEventSend
 use tokio_util::sync::DropGuard;
 
 use super::dialog::{ALLOWED, SDP, USER_AGENT, tagged};
+use super::message::session_timer::SessionTimer;
 use super::message::{address, parser};
 use super::stack::Stack;
 use super::transport::Link;
@@ -19,7 +20,7 @@ pub struct Incoming {
     pub link: Link,
     /// The `To` of its responses, which has a tag.
     pub to: String,
-    stack: Arc<Stack>,
+    pub stack: Arc<Stack>,
     transaction: TransactionEventSender,
     _answered: DropGuard,
 }
@@ -56,9 +57,25 @@ impl Incoming {
         self.respond(StatusCode::Ringing, self.dialog_headers(), Vec::new());
     }
 
+    /// A 180 that the caller confirms with PRACK.
+    pub fn ringing_reliably(&self, number: u32) {
+        let mut headers = self.dialog_headers();
+        headers.push(make_header("Require", "100rel".to_owned()));
+        headers.push(make_header("RSeq", number.to_string()));
+        self.respond(StatusCode::Ringing, headers, Vec::new());
+    }
+
+    /// The timer that accepting it starts. A line without audio takes none, so its PBX refreshes or does without.
+    pub fn session_timer(&self) -> Option<SessionTimer> {
+        SessionTimer::of_request(&self.request.headers).filter(|_| self.stack.account.audio.is_some())
+    }
+
     /// Takes an INVITE or an UPDATE, with a description if there is one.
     pub fn accept(self, description: Vec<u8>) {
         let mut headers = self.dialog_headers();
+        if let Some(timer) = self.session_timer() {
+            headers.extend(timer.in_response(&self.request.headers));
+        }
         headers.extend((!description.is_empty()).then(|| make_header("Content-Type", SDP.to_owned())));
         self.respond(StatusCode::OK, headers, description);
     }

@@ -2,18 +2,21 @@
 
 use std::net::IpAddr;
 
+use audio::LocalEndpoint;
 use rsipstack::sip::Response;
 use tokio::sync::oneshot;
 
 use super::dialog::Dialog;
 use super::incoming::{Incoming, Invite};
-use crate::{Fault, Party, Reason, Refusal, Ring, SavedDialog};
+use crate::{Adopted, Fault, Party, Reason, Refusal, Ring, SavedDialog, Trunk};
 
 pub type Reply<T> = oneshot::Sender<Result<T, Refusal>>;
 
 /// A method of the [`Dialer`](crate::Dialer), as a message to the engine.
 pub enum Command {
-    Ring(Ring, Reply<Party>),
+    Ring(Ring, Option<LocalEndpoint>, Reply<Party>),
+    ConnectMedia(Party, LocalEndpoint, Reply<()>),
+    Adopt(SavedDialog, Reply<Adopted>),
     Join([Party; 2], Reply<()>),
     Park(Party, Reply<()>),
     HangUp(Party, Reason, Reply<()>),
@@ -24,7 +27,7 @@ pub enum Command {
 /// An input from the network.
 pub enum Input {
     /// The line to the PBX has changed.
-    Line(Result<(), Fault>),
+    Line(Trunk, Result<(), Fault>),
     UnknownSender(IpAddr),
     Request(Box<Incoming>),
     Cancelled(Invite),
@@ -36,6 +39,7 @@ pub enum Input {
     /// Our first INVITE has got further.
     Rung {
         party: Party,
+        trunk: Trunk,
         progress: Progress,
     },
     /// Our re-INVITE has its final response, or none in time.
@@ -47,8 +51,14 @@ pub enum Input {
 
 pub enum Progress {
     Trying,
-    Ringing,
-    Answered { dialog: Box<Dialog>, response: Box<Response> },
+    /// `body` may be an early answer.
+    Ringing {
+        body: Vec<u8>,
+    },
+    Answered {
+        dialog: Box<Dialog>,
+        response: Box<Response>,
+    },
     Refused(Box<Response>),
     NoResponse,
 }

@@ -1,4 +1,4 @@
-//! A dialer that uses one SIP account at a PBX, and controls calls as a back-to-back user agent (RFC 3725).
+//! A dialer that uses a SIP account at a PBX, or at each of two trunks, and controls calls as a back-to-back user agent (RFC 3725).
 //!
 //! From the bottom up: `message` parses; `sockets` admits only the PBX; `stack` runs rsipstack's transactions on them;
 //! `server_transactions`, `outgoing_invite` and `registration` follow one transaction each; and `engine` knows the
@@ -6,6 +6,7 @@
 
 mod account;
 mod ack;
+mod connection;
 mod dialer;
 mod dialog;
 mod digest;
@@ -15,9 +16,11 @@ mod input;
 mod message;
 mod offer_answer;
 mod outgoing_invite;
+mod random;
 mod registration;
 mod server_transactions;
 mod sockets;
+pub mod srv;
 mod stack;
 mod test_call;
 #[cfg(test)]
@@ -28,7 +31,7 @@ mod unknown_senders;
 use std::net::SocketAddr;
 use std::sync::Arc;
 
-pub use account::{Account, InvalidPeer, Notation, Peer, Transport};
+pub use account::{Account, AudioRules, InvalidPeer, Lookup, Notation, Peer, Srtp, Transport};
 use dialer::{Purpose, SipDialer};
 pub(crate) use message::status::end_of;
 use registration::Registration;
@@ -37,7 +40,7 @@ pub use test_call::test_call;
 use tracing::Dispatch;
 use tracing::instrument::WithSubscriber;
 
-use crate::{Dialer, Events, Fault};
+use crate::{Dialer, Events, Fault, Trunk};
 
 /// Opens our port and starts to register. It fails only for the port, or without servers: errors at the PBX come as
 /// events.
@@ -50,7 +53,7 @@ pub async fn open(account: Account) -> Result<(Arc<dyn Dialer>, Events), Fault> 
 pub async fn check(account: &Account) -> Result<(), Fault> {
     let listen = SocketAddr::new(account.listen.ip(), 0);
     let (unread, _) = tokio::sync::mpsc::channel(1);
-    let (sockets, _) = Sockets::open(Account { listen, ..account.clone() }, &unread).await?;
+    let (sockets, _) = Sockets::open(Account { listen, ..account.clone() }, Trunk::First, &unread).await?;
     let _guard = sockets.stack.guard();
     let registration = Registration::new(sockets.stack.clone());
     let mut outcome = Err(Fault::NoAnswer);

@@ -1,5 +1,6 @@
-//! The task of an INVITE that starts a dialog: its challenges, its CANCEL, and the answers that nobody wants any more.
+//! The task of an INVITE that starts a dialog: its challenges, PRACKs and CANCEL, and the answers that nobody wants any more.
 
+use std::collections::HashMap;
 use std::sync::Arc;
 
 use rsipstack::sip::{Method, Request, Response, SipMessage};
@@ -11,6 +12,8 @@ use tokio_util::sync::CancellationToken;
 use super::dialog::{self, Draft};
 use super::digest::Credentials;
 use super::input::{Input, Progress};
+use super::message::parser;
+use super::message::session_timer::SessionTimer;
 use super::stack::{Stack, TRANSACTION_TIME, final_response};
 use super::transport::Link;
 use crate::Party;
@@ -30,6 +33,9 @@ pub struct OutgoingInvite {
 
 /// An INVITE that has had a provisional response and no final one. Only then may it be cancelled.
 type Cancellable = Option<(Request, Link)>;
+
+/// The `RSeq` of the last reliable provisional response, by the tag of the phone that sent it.
+type Confirmed = HashMap<String, u32>;
 
 impl OutgoingInvite {
     pub fn start(self) {
@@ -59,7 +65,7 @@ impl OutgoingInvite {
     }
 
     async fn notify(&self, progress: Progress) {
-        self.inputs.send(Input::Rung { party: self.party, progress }).await.ok();
+        self.inputs.send(Input::Rung { party: self.party, trunk: self.stack.trunk, progress }).await.ok();
     }
 
     /// Gives the final response that is not a challenge.
@@ -68,9 +74,12 @@ impl OutgoingInvite {
         cancellable: &watch::Sender<Cancellable>,
     ) -> Option<(Transaction, Link, Response)> {
         let mut credentials = Credentials::default();
+        let mut with_longer_timer = None;
         loop {
-            let link = self.unwanted.run_until_cancelled(self.stack.link_for(&self.invite)).await??;
-            let mut transaction = self.stack.send(&self.invite, &credentials, &link).await?;
+            let mut confirmed = Confirmed::new();
+            let invite = with_longer_timer.as_ref().unwrap_or(&self.invite);
+            let link = self.unwanted.run_until_cancelled(self.stack.link_for(invite)).await??;
+            let mut transaction = self.stack.send(invite, &credentials, &link).await?;
             let response = loop {
                 let SipMessage::Response(response) = transaction.receive().await? else { continue };
                 let status = response.status_code.code();
@@ -78,14 +87,47 @@ impl OutgoingInvite {
                     break response;
                 }
                 cancellable.send_replace(Some((transaction.original.clone(), link.clone())));
-                self.notify(if status == 100 { Progress::Trying } else { Progress::Ringing }).await;
+                if status == 100 {
+                    self.notify(Progress::Trying).await;
+                } else if self.confirm(&response, &link, &mut confirmed) {
+                    self.notify(Progress::Ringing { body: response.body }).await;
+                }
             };
             cancellable.send_replace(None);
-            if !credentials.answer(&self.stack.account, Method::Invite, &self.invite.dialog.target, &response)
+            if response.status_code.code() == 422
+                && with_longer_timer.is_none()
+                && let Some(timer) = SessionTimer::of_refusal(&response.headers)
             {
+                let invite = self.invite.clone().with("Session-Expires", timer.interval_s.to_string());
+                with_longer_timer = Some(invite.with("Min-SE", timer.interval_s.to_string()));
+                credentials = Credentials::default();
+            } else if !credentials.answer(
+                &self.stack.account,
+                Method::Invite,
+                &self.invite.dialog.target,
+                &response,
+            ) {
                 return Some((transaction, link, response));
             }
         }
+    }
+
+    /// Sends the PRACK that a provisional response asks for. Returns false if the response is repeated or out of order.
+    fn confirm(&self, response: &Response, link: &Link, confirmed: &mut Confirmed) -> bool {
+        let number = parser::value(&response.headers, "RSeq").trim().parse::<u32>().ok();
+        let Some(number) = number.filter(|_| parser::requires_prack(&response.headers)) else { return true };
+        let fork = self.invite.dialog.answered(response, link.clone());
+        let tag = fork.remote_tag().unwrap_or_default();
+        let is_next = match confirmed.get(tag) {
+            Some(last) => last.checked_add(1) == Some(number),
+            None => confirmed.len() < FORKS_MAX,
+        };
+        if is_next {
+            confirmed.insert(tag.to_owned(), number);
+            let reference = format!("{number} {} INVITE", parser::sequence(response));
+            self.stack.send_and_forget(fork.draft(Method::PRack).with("RAck", reference));
+        }
+        is_next
     }
 
     /// Ends when an unwanted INVITE has had its time for a final response.

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use rsipstack::sip::{Method, Response};
-use tokio::sync::{mpsc, oneshot};
+use tokio::sync::mpsc;
 use tokio::time::{Instant, sleep, sleep_until};
 use tokio_util::sync::CancellationToken;
 
@@ -24,6 +24,7 @@ const EXPIRES_S: u32 = 60;
 const EXPIRES_S_MAX: u32 = 86_400;
 const ANSWER_TIME: Duration = Duration::from_secs(8);
 const RECONNECT_PAUSE: Duration = Duration::from_secs(1);
+const LOOKUP_PAUSE: Duration = Duration::from_secs(30);
 /// PBXs ban an address that keeps trying a wrong password.
 const REFUSED_PAUSE: Duration = Duration::from_secs(120);
 /// A renewal that is this late shows that the process was frozen.
@@ -115,7 +116,7 @@ fn verdict(response: &Response) -> Result<(), Fault> {
 
 /// The task that renews the registration and reconnects.
 pub struct RegistrationTask {
-    sockets: Sockets,
+    sockets: Arc<Sockets>,
     registration: Registration,
     inputs: mpsc::Sender<Input>,
     /// The last result that the engine was given.
@@ -123,15 +124,15 @@ pub struct RegistrationTask {
 }
 
 impl RegistrationTask {
-    pub fn new(sockets: Sockets, inputs: mpsc::Sender<Input>) -> Self {
+    pub fn new(sockets: Arc<Sockets>, inputs: mpsc::Sender<Input>) -> Self {
         Self { registration: Registration::new(sockets.stack.clone()), sockets, inputs, reported: None }
     }
 
-    /// Uses the servers in turn until `leaving` comes, then unregisters.
-    pub async fn run(mut self, leaving: oneshot::Receiver<()>) {
+    /// Uses the servers in turn until `leaving` is cancelled, then unregisters.
+    pub async fn run(mut self, leaving: CancellationToken) {
         tokio::select! {
             () = self.use_servers() => {}
-            _ = leaving => {}
+            () = leaving.cancelled() => {}
         }
         let is_refused = matches!(self.reported, Some(Err(_)));
         if self.sockets.stack.account.registers && !is_refused {
@@ -140,11 +141,34 @@ impl RegistrationTask {
     }
 
     async fn use_servers(&mut self) {
-        for server in self.sockets.stack.account.servers.clone().into_iter().cycle() {
-            if let Err(fault) = self.use_server(server).await {
-                self.notify(Err(fault)).await;
+        let mut looked_up_at = Instant::now();
+        loop {
+            let servers = self.sockets.stack.servers.borrow().clone();
+            if servers.is_empty() {
+                self.notify(Err(Fault::NoAnswer)).await;
+                sleep(LOOKUP_PAUSE).await;
             }
-            sleep(RECONNECT_PAUSE).await;
+            for server in servers {
+                if let Err(fault) = self.use_server(server).await {
+                    self.notify(Err(fault)).await;
+                }
+                sleep(RECONNECT_PAUSE).await;
+            }
+            if looked_up_at.elapsed() >= LOOKUP_PAUSE && matches!(self.reported, Some(Err(_))) {
+                self.look_up_servers().await;
+                looked_up_at = Instant::now();
+            }
+        }
+    }
+
+    /// The known addresses stay if the lookup fails.
+    async fn look_up_servers(&self) {
+        let stack = &self.sockets.stack;
+        let Some(lookup) = &stack.account.lookup else { return };
+        let mut servers = lookup().await;
+        servers.retain(|server| server.is_ipv4() == stack.account.listen.is_ipv4());
+        if !servers.is_empty() {
+            stack.servers.send_replace(servers);
         }
     }
 
@@ -162,7 +186,7 @@ impl RegistrationTask {
 
     /// Ends with an error for which another server is worth trying.
     async fn renew_until_silence(&mut self, has_answered: &mut bool) -> Fault {
-        let has_others = self.sockets.stack.account.servers.len() > 1;
+        let has_others = self.sockets.stack.servers.borrow().len() > 1;
         loop {
             let outcome = self.registration.renew().await;
             let pause = match &outcome {
@@ -184,7 +208,7 @@ impl RegistrationTask {
 
     async fn notify(&mut self, state: Result<(), Fault>) {
         if self.reported.as_ref() != Some(&state) {
-            self.inputs.send(Input::Line(state.clone())).await.ok();
+            self.inputs.send(Input::Line(self.sockets.stack.trunk, state.clone())).await.ok();
             self.reported = Some(state);
         }
     }

@@ -1,5 +1,6 @@
 //! rsipstack's transactions on our own links, and the tasks of one account.
 
+use std::collections::HashMap;
 use std::net::SocketAddr;
 use std::sync::Arc;
 use std::time::Duration;
@@ -24,7 +25,7 @@ use super::digest::Credentials;
 use super::message::{address, parser};
 use super::transport::{Link, Nowhere};
 use super::{Account, Transport};
-use crate::PARTIES_MAX;
+use crate::{PARTIES_MAX, Trunk};
 
 /// Time for which a request is repeated, and its response awaited: 64 times T1.
 pub const TRANSACTION_TIME: Duration = Duration::from_secs(32);
@@ -34,6 +35,11 @@ const TRANSACTIONS_MAX: usize = 8 * PARTIES_MAX;
 /// The state that the tasks of one account share.
 pub struct Stack {
     pub account: Account,
+    pub trunk: Trunk,
+    /// The PBX's addresses at the last lookup.
+    pub servers: watch::Sender<Vec<SocketAddr>>,
+    /// The links to the servers of adopted dialogs, by the address that was saved.
+    pub adopted_links: watch::Sender<HashMap<SocketAddr, Link>>,
     endpoint: EndpointInnerRef,
     /// The link to the server in use.
     line: watch::Sender<Option<Link>>,
@@ -47,7 +53,7 @@ pub struct Stack {
 
 impl Stack {
     /// Also gives the requests that come in.
-    pub fn new(account: Account, local: SocketAddr) -> (Arc<Self>, TransactionReceiver) {
+    pub fn new(account: Account, trunk: Trunk, local: SocketAddr) -> (Arc<Self>, TransactionReceiver) {
         // The engine ends a ring, with a CANCEL. Timer C would just forget it.
         let option = EndpointOption { timerc: Duration::from_secs(3_600), ..EndpointOption::default() };
         let endpoint = EndpointBuilder::new()
@@ -59,7 +65,10 @@ impl Stack {
             .build();
         let requests = endpoint.incoming_transactions().expect("a new endpoint has its receiver");
         let stack = Arc::new(Self {
+            servers: watch::Sender::new(account.servers.clone()),
+            adopted_links: watch::Sender::default(),
             account,
+            trunk,
             endpoint: endpoint.inner.clone(),
             line: watch::Sender::new(None),
             local: watch::Sender::new(local),
@@ -89,6 +98,20 @@ impl Stack {
         self.tasks.close();
         self.tasks.wait().await;
         self.line.send_replace(None);
+        self.adopted_links.send_modify(HashMap::clear);
+    }
+
+    /// Whether a message from this address is the PBX's.
+    pub fn admits(&self, source: SocketAddr) -> bool {
+        self.account.admits(source) || self.server_at(source).is_some()
+    }
+
+    /// The server that sends from this address, which may have another port than the one that it listens on.
+    pub fn server_at(&self, source: SocketAddr) -> Option<SocketAddr> {
+        let servers = self.servers.borrow();
+        let on_host =
+            servers.iter().filter(|server| server.ip().to_canonical() == source.ip().to_canonical());
+        on_host.min_by_key(|server| server.port() != source.port()).copied()
     }
 
     pub fn set_line(&self, link: Link, local: SocketAddr) {
@@ -144,9 +167,15 @@ impl Stack {
 
     /// The dialog's own link while that is open, else the line, once there is one.
     pub async fn link_for(&self, draft: &Draft) -> Option<Link> {
-        if let Some(link) = draft.dialog.link.clone().filter(Link::is_open) {
+        let adopted = || self.adopted_links.borrow().get(&draft.dialog.peer?).cloned();
+        if let Some(link) = draft.dialog.link.clone().or_else(adopted).filter(Link::is_open) {
             return Some(link);
         }
+        self.line().await
+    }
+
+    /// Waits for the link to the server in use.
+    pub async fn line(&self) -> Option<Link> {
         let mut line = self.line.subscribe();
         line.wait_for(|line| line.as_ref().is_some_and(Link::is_open)).await.ok()?.clone()
     }

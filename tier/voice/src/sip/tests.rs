@@ -132,7 +132,7 @@ fn lines(body: &[u8]) -> String {
 }
 
 fn session(offer: &str) -> Session {
-    let mut session = Session::new(Origin::new(7, Ipv4Addr::LOCALHOST.into()));
+    let mut session = Session::new(Origin::new(7, Ipv4Addr::LOCALHOST.into()), None);
     session.take_offer(description(offer).unwrap());
     session
 }

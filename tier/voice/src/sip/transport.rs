@@ -41,6 +41,10 @@ impl Link {
         self.0.get_addr()
     }
 
+    pub fn address(&self) -> Option<SocketAddr> {
+        self.peer().get_socketaddr().ok()
+    }
+
     pub fn is_open(&self) -> bool {
         self.0.cancel_token().is_none_or(|closed| !closed.is_cancelled())
     }

@@ -84,7 +84,7 @@ async fn malformed_and_huge_invites_make_no_call() {
     pbx.send(&invite().with("Content-Length: 9999")).await;
     pbx.send(&Message(invite().0.replace("1 INVITE", "1 BYE"))).await;
     pbx.ask(&without("Contact"), 400).await;
-    pbx.ask(&invite().with("Require: 100rel"), 420).await;
+    pbx.ask(&invite().with("Require: 100rel, precondition"), 420).await;
     pbx.ask(&Phone::new().request("INVITE", "no description"), 488).await;
     assert_eq!(pbx.dialer.parties(), 0);
 }

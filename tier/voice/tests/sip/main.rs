@@ -1,7 +1,12 @@
 //! The SIP dialer against a scripted PBX, over loopback. Real phones are in `./test voice`.
 
 mod calls;
+mod extensions;
+mod failover;
 mod guards;
+mod media_server;
 mod message;
 mod pbx;
 mod registration;
+mod srv;
+mod takeover;

@@ -25,6 +25,17 @@ impl Message {
         self.headers(name).first().unwrap_or_else(|| panic!("no {name} in {}", self.0))
     }
 
+    pub fn sequence(&self) -> u32 {
+        self.header("CSeq").split(' ').next().unwrap().parse().unwrap()
+    }
+
+    /// The session's id and version in its description.
+    pub fn origin(&self) -> (u64, u64) {
+        let line = self.0.lines().find_map(|line| line.strip_prefix("o=- ")).unwrap();
+        let mut numbers = line.split(' ').map(|number| number.parse().unwrap());
+        (numbers.next().unwrap(), numbers.next().unwrap())
+    }
+
     #[track_caller]
     pub fn has(&self, parts: &[&str]) -> &Self {
         for part in parts {

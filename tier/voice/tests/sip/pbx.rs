@@ -4,10 +4,11 @@ use std::net::SocketAddr;
 use std::sync::Arc;
 use std::time::Duration;
 
+use audio::{LocalEndpoint, RemoteEndpoint, SrtpKey};
 use tokio::net::UdpSocket;
 use tokio::task::JoinHandle;
 use tokio::time;
-use voice::sip::{self, Account, Transport};
+use voice::sip::{self, Account, AudioRules, Srtp, Transport};
 use voice::{Caller, Dialer, End, Event, Events, Number, Party, Prefixes, Refusal, Ring};
 
 use crate::message::{Message, Phone, sound};
@@ -37,7 +38,20 @@ pub fn account(server: SocketAddr) -> Account {
         number: Some(number("+34910000000")),
         prefixes: Prefixes::new(["2", "+34"]),
         written: Arc::new(Number::clone),
+        lookup: None,
+        certificate: None,
+        audio: None,
+        second: None,
     }
+}
+
+/// A media server's endpoint. Nothing is sent to it.
+pub fn server(port: u16) -> LocalEndpoint {
+    LocalEndpoint { address: ([0, 0, 0, 0], port).into(), key: SrtpKey([0; 30]) }
+}
+
+pub fn audio_rules(srtp: Srtp) -> AudioRules {
+    AudioRules { srtp, may_reach: Arc::new(|ip| ip == std::net::Ipv4Addr::LOCALHOST) }
 }
 
 /// Fails a test that would hang.
@@ -82,6 +96,46 @@ impl Pbx {
             assert_eq!(pbx.events.recv().await, Some(Event::Registered));
         }
         pbx
+    }
+
+    pub async fn with_audio(srtp: Srtp) -> Self {
+        Self::with(|account| account.audio = Some(audio_rules(srtp))).await
+    }
+
+    /// Another server of the same dialer, once that has written to it. The events stay with this one.
+    pub async fn beside(&self, socket: UdpSocket) -> Self {
+        let address = soon("first request", socket.peek_sender()).await.unwrap();
+        let (_, events) = tokio::sync::mpsc::channel(1);
+        Self { dialer: self.dialer.clone(), events, address, socket, seen: Vec::new(), unread: Vec::new() }
+    }
+
+    /// Stops the dialer, and opens a successor with audio on another port.
+    pub async fn replace_dialer(&mut self) {
+        self.dialer.stop().await;
+        let account = Account {
+            audio: Some(audio_rules(Srtp::Optional)),
+            ..account(self.socket.local_addr().unwrap())
+        };
+        (self.dialer, self.events) = sip::open(account).await.unwrap();
+        let options = self.expect("OPTIONS").await;
+        self.address = options.header("Via").split([' ', ';']).nth(1).unwrap().parse().unwrap();
+        self.send(&options.reply(200, "")).await;
+    }
+
+    pub async fn media(&mut self) -> RemoteEndpoint {
+        match self.event().await {
+            Event::Media { remote, .. } => remote,
+            other => panic!("no media but {other:?}"),
+        }
+    }
+
+    /// A caller who is connected to a media server at port 6000, with our 200 and the negotiated endpoint.
+    pub async fn connected(&mut self, offer: &str) -> (Party, Phone, Message, RemoteEndpoint) {
+        let (party, mut phone, invite) = self.arrived(offer).await;
+        self.dialer.connect_media(party, server(6000)).await.unwrap();
+        let answer = self.response(&invite, 200).await;
+        self.send(&phone.request("ACK", "")).await;
+        (party, phone, answer, self.media().await)
     }
 
     pub async fn send(&self, message: &Message) {

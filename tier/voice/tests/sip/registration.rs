@@ -84,19 +84,42 @@ async fn tcp_is_connected_again_and_a_huge_message_closes_its_connection() {
     assert_eq!(dialer.parties(), 2);
 }
 
-#[tokio::test]
-async fn tls_needs_a_certificate_for_the_name_of_the_pbx() {
+/// A server with a certificate for `pbx.test`, and a client that trusts it.
+fn tls_pair() -> (Arc<ServerConfig>, Arc<ClientConfig>) {
     let issued = rcgen::generate_simple_self_signed(["pbx.test".to_owned()]).unwrap();
     let provider = Arc::new(crypto::ring::default_provider());
     let key = PrivateKeyDer::Pkcs8(issued.signing_key.serialize_der().into());
     let server =
         ServerConfig::builder_with_provider(provider.clone()).with_safe_default_protocol_versions().unwrap();
     let server = server.with_no_client_auth().with_single_cert(vec![issued.cert.der().clone()], key).unwrap();
-    let acceptor = TlsAcceptor::from(Arc::new(server));
     let mut roots = RootCertStore::empty();
     roots.add(issued.cert.der().clone()).unwrap();
     let client = ClientConfig::builder_with_provider(provider).with_safe_default_protocol_versions().unwrap();
-    let config = Arc::new(client.with_root_certificates(roots).with_no_client_auth());
+    (Arc::new(server), Arc::new(client.with_root_certificates(roots).with_no_client_auth()))
+}
+
+#[tokio::test]
+async fn with_a_certificate_the_pbx_may_open_tls_connections() {
+    let (server, config) = tls_pair();
+    let name = || "pbx.test".try_into().unwrap();
+    let (listener, account) = listening(Transport::Tls { config: config.clone(), name: name() }).await;
+    let _open = sip::open(Account { certificate: Some(server.clone()), ..account }).await.unwrap();
+    let (ours, _) = soon("connection", listener.accept()).await.unwrap();
+    let mut ours = TlsAcceptor::from(server).accept(ours).await.unwrap();
+    let register = register_and_call(&mut ours).await;
+    let contact = register.header("Contact").split(['@', ';']).nth(1).unwrap();
+
+    let _without_handshake = TcpStream::connect(contact).await.unwrap();
+    let theirs = TcpStream::connect(contact).await.unwrap();
+    let mut theirs = tokio_rustls::TlsConnector::from(config).connect(name(), theirs).await.unwrap();
+    theirs.write_all(Phone::new().request("INVITE", "").0.as_bytes()).await.unwrap();
+    read(&mut theirs).await.has(&["SIP/2.0 180", contact]);
+}
+
+#[tokio::test]
+async fn tls_needs_a_certificate_for_the_name_of_the_pbx() {
+    let (server, config) = tls_pair();
+    let acceptor = TlsAcceptor::from(server);
     let tls = |name: &'static str| Transport::Tls { config: config.clone(), name: name.try_into().unwrap() };
 
     let (listener, account) = listening(tls("other.test")).await;

@@ -1,35 +1,27 @@
-//! The dialer's commands, and the responses of the phones that it rings.
+//! The dialer's commands.
 
-use std::time::Duration;
+use rsipstack::sip::Method;
 
-use rsipstack::sip::{Method, StatusCode};
-use tokio::time::Instant;
-use tokio_util::sync::CancellationToken;
-
-use super::Engine;
-use super::party::{Negotiation, PROBE_EVERY, Partner, PartyState, Phase};
-use crate::sip::Account;
-use crate::sip::dialog::{Dialog, Draft, SDP};
-use crate::sip::input::{Command, Progress, Reply};
-use crate::sip::message::sdp::Description;
-use crate::sip::message::{address, response, status};
-use crate::sip::offer_answer::Playback;
-use crate::sip::outgoing_invite::OutgoingInvite;
-use crate::{Attempt, End, Event, Name, Party, Reason, Refusal, Ring, SavedDialog};
-
-/// A PBX confirms an INVITE at once, so this is ample time for its first response.
-const TRYING_TIME: Duration = Duration::from_secs(10);
-/// The last resort for a ringing phone that neither its owner, the PBX nor the dialer's user ends.
-const RING_TIME_MAX: Duration = Duration::from_secs(600);
+use super::party::{Negotiation, Partner, Phase};
+use super::{Engine, saved};
+use crate::sip::input::{Command, Reply};
+use crate::sip::message::status;
+use crate::{End, Party, Reason, Refusal};
 
 impl Engine {
     pub(super) fn execute(&mut self, command: Command) {
         match command {
-            Command::Ring(ring, reply) => {
+            Command::Ring(ring, local, reply) => {
                 // Nobody would ever hang up a party whose number was not received.
-                if let Err(Ok(party)) = reply.send(self.ring(&ring)) {
+                if let Err(Ok(party)) = reply.send(self.ring(ring, local)) {
                     self.hang_up(party, Reason::Unavailable);
                 }
+            }
+            Command::ConnectMedia(party, local, reply) => {
+                reply.send(self.connect_media(party, local)).ok();
+            }
+            Command::Adopt(saved, reply) => {
+                reply.send(self.adopt(&saved)).ok();
             }
             Command::Join(parties, reply) => self.join(parties, reply),
             Command::Park(party, reply) => {
@@ -40,104 +32,13 @@ impl Engine {
                 reply.send(Ok(())).ok();
             }
             Command::Save(party, reply) => {
-                let state = self.parties.get(&party).filter(|state| state.is_connected());
-                reply.send(state.map(|state| SavedDialog(state.dialog.save())).ok_or(Refusal::Gone)).ok();
+                reply.send(self.save(party).ok_or(Refusal::Gone)).ok();
             }
             Command::HangUpSaved(saved) => {
-                if let Some(dialog) = Dialog::restore(&saved.0) {
-                    self.stack.send_and_forget(dialog.draft(Method::Bye));
+                if let Some(dialog) = saved::dialog_of(&saved) {
+                    self.send_and_forget(dialog.draft(Method::Bye));
                 }
             }
-        }
-    }
-
-    fn ring(&mut self, ring: &Ring) -> Result<Party, Refusal> {
-        if !self.has_room() {
-            return Err(Refusal::Full);
-        }
-        let with = ring.with.map(|with| self.parties.get(&with).ok_or(Refusal::Gone)).transpose()?;
-        let playback = Playback {
-            audio: with.and_then(|with| with.session.remote_media.for_partner().audio),
-            is_held: false,
-        };
-        let mut session = self.new_session();
-        let invite = invite_of(&self.stack.account, ring).with_body(SDP, session.offer(&playback));
-        let unwanted = CancellationToken::new();
-        let phase = Phase::Rung {
-            _wanted: unwanted.clone().drop_guard(),
-            began: Instant::now(),
-            is_ringing: false,
-            early: Vec::new(),
-        };
-        let due = Instant::now() + TRYING_TIME;
-        let party = self.add(PartyState::new(
-            invite.dialog.clone(),
-            phase,
-            session,
-            Negotiation::Offered(playback),
-            due,
-        ));
-        OutgoingInvite { stack: self.stack.clone(), party, invite, unwanted, inputs: self.inputs.clone() }
-            .start();
-        Ok(party)
-    }
-
-    pub(super) fn on_progress(&mut self, party: Party, progress: Progress) {
-        let Some(PartyState { phase: Phase::Rung { is_ringing, .. }, due, .. }) =
-            self.parties.get_mut(&party)
-        else {
-            // The answer has crossed our CANCEL.
-            if let Progress::Answered { dialog, .. } = progress {
-                self.stack.send_and_forget(dialog.draft(Method::Bye));
-            }
-            return;
-        };
-        match progress {
-            Progress::Trying | Progress::Ringing if *is_ringing => {}
-            Progress::Trying => *due = Instant::now() + RING_TIME_MAX,
-            Progress::Ringing => {
-                *is_ringing = true;
-                *due = Instant::now() + RING_TIME_MAX;
-                self.notify(Event::Ringing(party));
-            }
-            Progress::Answered { dialog, response } => {
-                self.report_attempt(party, response::read(&response));
-                self.on_answered(party, *dialog, &response.body);
-            }
-            Progress::Refused(response) => {
-                self.report_attempt(party, response::read(&response));
-                self.end(party, status::end_of(response.status_code.code()));
-            }
-            Progress::NoResponse => {
-                self.report_attempt(party, Attempt::default());
-                self.end(party, End::Unreachable);
-            }
-        }
-    }
-
-    fn report_attempt(&mut self, party: Party, attempt: Attempt) {
-        let Some(state) = self.parties.get(&party) else { return };
-        let Phase::Rung { began, is_ringing, .. } = state.phase else { return };
-        let call_id = state.dialog.call_id.clone();
-        let attempt = Attempt { call_id, has_rung: is_ringing, duration: began.elapsed(), ..attempt };
-        self.notify(Event::Attempted(party, Box::new(attempt)));
-    }
-
-    fn on_answered(&mut self, party: Party, dialog: Dialog, body: &[u8]) {
-        let Some(state) = self.parties.get_mut(&party) else { return };
-        state.dialog = dialog;
-        state.due = Instant::now() + PROBE_EVERY;
-        let phase = std::mem::replace(&mut state.phase, Phase::Connected);
-        let (Negotiation::Offered(playback), Some(answer)) =
-            (state.take_negotiation(), Description::parse(body))
-        else {
-            return self.send_bye(party, End::Failed(StatusCode::NotAcceptableHere.code()));
-        };
-        state.session.take_answer(playback, answer);
-        state.reported_hold = state.session.remote_media.is_holding;
-        self.notify(Event::Answered(party));
-        if let Phase::Rung { early, .. } = phase {
-            early.into_iter().for_each(|request| self.on_request(request));
         }
     }
 
@@ -201,21 +102,4 @@ impl Engine {
         }
         self.end(party, End::Cancelled);
     }
-}
-
-/// A PBX knows a registered account by `From`, so the number to show goes into the name there. A trunk that knows our
-/// address reads it from `From` itself. Both get it in `P-Asserted-Identity`.
-fn invite_of(account: &Account, ring: &Ring) -> Draft {
-    let host = account.host();
-    let caller = ring.shown.number.as_ref().or(account.number.as_ref());
-    let name = ring.shown.name.clone().or_else(|| Name::new(caller?.as_str()));
-    // Carriers take only the account's own number, and a caller's is not ours to assert.
-    let shown = if ring.to.is_outside() { account.number.as_ref() } else { caller };
-    let shown = shown.map(&*account.written);
-    let shown = shown.as_ref();
-    let named = |number| address::named(name.as_ref(), &address::uri(number, &host));
-    let from = shown.filter(|_| !account.registers).unwrap_or(&account.user);
-    let to = address::uri(&(account.written)(&ring.to), &host);
-    let invite = Dialog::outgoing(&named(from), &to, to.clone()).draft(Method::Invite);
-    invite.with("P-Asserted-Identity", named(shown.unwrap_or(&account.user)))
 }

@@ -10,10 +10,10 @@ use rsipstack::sip::{Method, Response, StatusCode};
 use tokio::time::Instant;
 
 use super::Engine;
-use super::party::{Negotiation, PROBE_EVERY, Partner, PartyState, Phase};
+use super::party::{Negotiation, Partner, PartyState, Phase};
 use crate::sip::dialog::SDP;
 use crate::sip::input::Input;
-use crate::sip::message::sdp::Description;
+use crate::sip::message::session_timer::SessionTimer;
 use crate::sip::offer_answer::Playback;
 use crate::sip::stack::TRANSACTION_TIME;
 use crate::{End, Event, Party, Refusal};
@@ -39,6 +39,7 @@ impl Engine {
 
     fn wanted(&self, state: &PartyState) -> Playback {
         match (state.partner, self.partner_of(state)) {
+            (Partner::MediaServer(local), _) => self.playback_of(local, state.dialog.trunk),
             (_, Some(partner)) => partner.session.remote_media.for_partner(),
             (Partner::Parked, _) => Playback::SILENCE,
             _ if matches!(state.negotiation, Negotiation::Owed { .. }) => Playback::SILENCE,
@@ -68,7 +69,7 @@ impl Engine {
                         || self.is_settled(partner)
                         || matches!(partner.negotiation, Negotiation::Owed { .. })
                 };
-                if partner.map_or(state.is_connected(), has_taken_it) {
+                if partner.map_or(state.is_connected() || wanted.server.is_some(), has_taken_it) {
                     self.accept(party, wanted);
                 }
             }
@@ -92,15 +93,19 @@ impl Engine {
         let Some(state) = self.parties.get_mut(&party) else { return };
         let has_offered = matches!(state.negotiation, Negotiation::Owed { before: Some(_), .. });
         let offered = (!has_offered).then(|| playback.clone());
-        let body =
-            if has_offered { state.session.answer(playback) } else { Some(state.session.offer(&playback)) };
+        let body = if has_offered {
+            state.session.answer(playback)
+        } else {
+            Some(state.session.requested_offer(&playback))
+        };
         let Some(body) = body else { return self.on_media_rejected(party) };
         let Negotiation::Owed { request, .. } = state.take_negotiation() else { return };
         if request.request.method == Method::Invite {
             state.negotiation = Negotiation::Accepted { sequence: request.sequence(), offered };
         }
         state.phase = Phase::Connected;
-        state.due = Instant::now() + PROBE_EVERY;
+        state.timer = request.session_timer();
+        state.postpone_probe();
         request.accept(body);
     }
 
@@ -110,15 +115,20 @@ impl Engine {
             state.offers = 0;
         }
         if state.offers == OFFERS_MAX {
-            state.due = Instant::now() + PROBE_EVERY;
+            state.postpone_probe();
             return self.on_media_rejected(party);
         }
         state.offers += 1;
-        let invite = state.dialog.draft(Method::Invite).with_body(SDP, state.session.offer(&playback));
+        let mut invite = state.dialog.draft(Method::Invite).with_body(SDP, state.session.offer(&playback));
+        if let Some(timer) = state.timer {
+            invite = invite.with("Supported", "timer").with("Session-Expires", timer.in_request());
+        }
         state.negotiation = Negotiation::Offered(playback);
-        let (stack, inputs) = (self.stack.clone(), self.inputs.clone());
-        self.stack.spawn(async move {
-            let response = stack.ask(&invite, TRANSACTION_TIME).await;
+        let sockets = self.trunks.sockets(state.dialog.trunk).clone();
+        let inputs = self.inputs.clone();
+        sockets.stack.clone().spawn(async move {
+            sockets.reach_peer_of(&invite.dialog).await;
+            let response = sockets.stack.ask(&invite, TRANSACTION_TIME).await;
             inputs.send(Input::Reinvited { party, response }).await.ok();
         });
     }
@@ -128,18 +138,32 @@ impl Engine {
         let Negotiation::Offered(playback) = state.take_negotiation() else { return };
         let is_probe = playback == state.session.negotiated;
         let has_missed_probe = std::mem::take(&mut state.has_missed_probe);
-        state.due = Instant::now() + PROBE_EVERY;
+        let repeated_probes = std::mem::take(&mut state.repeated_probes);
+        let has_server = playback.server.is_some();
+        state.postpone_probe();
         let status = response.as_ref().map_or(408, |response| response.status_code.code());
         match (status, response) {
             (200..=299, Some(response)) => {
                 state.dialog.retarget(&response.headers);
-                match Description::parse(&response.body) {
-                    Some(answer) => state.session.take_answer(playback, answer),
-                    None => self.on_media_rejected(party),
+                state.timer = SessionTimer::of_response(&response.headers).filter(|_| has_server);
+                state.postpone_probe();
+                if state.session.take_answer(playback, &response.body).is_err() {
+                    self.on_media_rejected(party);
                 }
             }
             // Its BYE was lost.
             (481, _) => self.end(party, End::HungUp),
+            // Carriers also say so with these (RFC 5057, section 5.1).
+            (404 | 410 | 604, _) if has_server => self.send_bye(party, End::HungUp),
+            // This probe may carry a new `Contact` or refresh a timer, so it cannot wait for the next.
+            (422 | 491 | 500, Some(response)) if has_server && repeated_probes < OFFERS_MAX => {
+                if status == 422 {
+                    state.timer = SessionTimer::of_refusal(&response.headers);
+                }
+                state.repeated_probes = repeated_probes + 1;
+                state.due = Instant::now() + yield_time(party, repeated_probes);
+                state.negotiation = Negotiation::Pause(state.due);
+            }
             // The audio outlives a PBX that restarts.
             (408 | 502..=504, _) if is_probe && !has_missed_probe => state.has_missed_probe = true,
             (408 | 502..=504, _) => self.send_bye(party, End::Unreachable),
@@ -174,6 +198,9 @@ impl Engine {
     fn on_media_rejected(&mut self, party: Party) {
         let Some(state) = self.parties.get(&party) else { return };
         let wanted = self.wanted(state);
+        if wanted.server.is_some() {
+            return self.on_server_rejected(party, &wanted);
+        }
         let both: Vec<_> = [Some(party), state.joined_to()].into_iter().flatten().collect();
         let mut is_withdrawn = false;
         let mut joining = None;
@@ -194,7 +221,7 @@ impl Engine {
         }
     }
 
-    /// Reports a completed `join`, and a phone's hold.
+    /// Reports a completed `join`, new audio and a phone's hold.
     fn report(&mut self, party: Party) {
         let Some(state) = self.parties.get(&party) else { return };
         let is_joined =
@@ -204,11 +231,21 @@ impl Engine {
             joining.send(Ok(())).ok();
         }
         let is_held = state.session.remote_media.is_holding;
-        if is_held != state.reported_hold && !matches!(state.negotiation, Negotiation::Owed { .. }) {
+        let awaits_answer = matches!(
+            state.negotiation,
+            Negotiation::Offered(_) | Negotiation::Accepted { offered: Some(_), .. }
+        );
+        if is_held != state.reported_hold
+            && state.is_connected()
+            && !matches!(state.negotiation, Negotiation::Owed { .. })
+        {
             state.reported_hold = is_held;
             self.pending_events
                 .retain(|event| !matches!(event, Event::Held { party: held, .. } if *held == party));
             self.notify(Event::Held { party, is_held });
+        }
+        if !awaits_answer {
+            self.report_media(party);
         }
     }
 }

@@ -2,8 +2,14 @@
 
 mod commands;
 mod media;
+mod media_server;
+mod outgoing;
 mod party;
 mod requests;
+mod ringing;
+mod saved;
+mod takeover;
+mod trunks;
 
 use std::collections::{HashMap, VecDeque};
 use std::sync::Arc;
@@ -11,29 +17,34 @@ use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::{Duration, SystemTime};
 
 use rsipstack::sip::{Method, StatusCode};
-use tokio::sync::{mpsc, oneshot};
+use tokio::sync::mpsc;
 use tokio::time::{Instant, MissedTickBehavior, interval, timeout};
 use tokio_util::sync::CancellationToken;
 
 use party::{Negotiation, Partner, PartyState, Phase};
+use takeover::Takeover;
+pub use trunks::{TrunkState, Trunks};
 
-use super::dialog::Dialog;
+use super::dialog::{Dialog, Draft};
 use super::input::{Command, Input, Progress};
 use super::message::sdp::Origin;
 use super::offer_answer::Session;
-use super::stack::Stack;
-use crate::{End, Event, PARTIES_MAX, Party, Reason};
+use super::random;
+use crate::{End, Event, PARTIES_MAX, Party, Reason, Trunk};
 
 const TICK: Duration = Duration::from_millis(200);
-/// Proxies give up on a call that is silent for three minutes.
-const RINGING_EVERY: Duration = Duration::from_secs(60);
+/// A dialer counts its parties from a random id below this, so that the adopted ones keep theirs.
+const FIRST_PARTY_MAX: u64 = 1 << 51;
+/// Keeps the session id of our descriptions within the 32 bits that some phones have for it.
+const SESSION_OFFSET_MAX: u64 = 1_000_000;
 /// The partner of an ended party is mostly hung up or joined at once, and is spared a re-INVITE that would cross that.
 const PARK_PAUSE: Duration = Duration::from_secs(1);
 /// Time for the PBX to take our last requests at a stop.
 const SHUTDOWN_TIME: Duration = Duration::from_millis(1_500);
 
 pub struct Engine {
-    stack: Arc<Stack>,
+    trunks: Trunks,
+    takeover: Takeover,
     /// For the tasks that it starts.
     inputs: mpsc::Sender<Input>,
     parties: HashMap<Party, PartyState>,
@@ -57,18 +68,19 @@ pub struct Inbox {
 
 impl Engine {
     pub fn new(
-        stack: Arc<Stack>,
+        trunks: Trunks,
         inputs: mpsc::Sender<Input>,
         events: mpsc::Sender<Event>,
         count: Arc<AtomicUsize>,
     ) -> Self {
         Self {
-            stack,
+            trunks,
+            takeover: Takeover::new(),
             inputs,
             parties: HashMap::new(),
             by_call_id: HashMap::new(),
             leaving: HashMap::new(),
-            last_party: 0,
+            last_party: random::below(FIRST_PARTY_MAX),
             count,
             pending_events: VecDeque::new(),
             events,
@@ -76,13 +88,15 @@ impl Engine {
         }
     }
 
-    /// Runs until it is stopped, or its dialer is dropped. Then it lets go of `registered`, and closes the stack.
-    pub async fn run(mut self, mut inbox: Inbox, registered: oneshot::Sender<()>) {
-        let _guard = self.stack.guard();
+    /// Runs until it is stopped, or its dialer is dropped. Then it unregisters, and closes the stacks.
+    pub async fn run(mut self, mut inbox: Inbox) {
         self.serve(&mut inbox).await;
-        drop((inbox.commands, registered));
+        drop(inbox.commands);
+        inbox.stopping.cancel();
         timeout(SHUTDOWN_TIME, self.shut_down(&mut inbox.inputs)).await.ok();
-        self.stack.close().await;
+        for sockets in self.trunks.all() {
+            sockets.stack.close().await;
+        }
         self.count.store(0, Ordering::Relaxed);
         let Self { pending_events, events, .. } = self;
         if !pending_events.is_empty() {
@@ -116,34 +130,36 @@ impl Engine {
         }
     }
 
-    /// Ends the parties that are not in a call with each other.
+    /// Ends the parties whose audio would not outlast the dialer.
     async fn shut_down(&mut self, inputs: &mut mpsc::Receiver<Input>) {
         self.is_stopping = true;
         let is_talking = |state: &PartyState| {
             let partner = state.joined_to().and_then(|partner| self.parties.get(&partner));
-            state.is_connected() && partner.is_some_and(PartyState::is_connected)
+            let has_audio = state.media_server().is_some() || partner.is_some_and(PartyState::is_connected);
+            state.is_connected() && has_audio
         };
         let alone: Vec<_> =
             self.parties.iter().filter(|(_, state)| !is_talking(state)).map(|(id, _)| *id).collect();
         for party in alone {
             self.hang_up(party, Reason::Unavailable);
         }
-        let unfinished = self.stack.unfinished.clone();
-        unfinished.close();
-        while !(unfinished.is_empty() && inputs.is_empty()) {
-            tokio::select! {
-                Some(input) = inputs.recv() => self.take(input),
-                () = unfinished.wait() => {}
+        let trackers: Vec<_> = self.trunks.all().map(|sockets| sockets.stack.unfinished.clone()).collect();
+        for unfinished in trackers {
+            unfinished.close();
+            while !(unfinished.is_empty() && inputs.is_empty()) {
+                tokio::select! {
+                    Some(input) = inputs.recv() => self.take(input),
+                    () = unfinished.wait() => {}
+                }
             }
         }
     }
 
     fn take(&mut self, input: Input) {
         match input {
-            Input::Line(state) => {
-                // Only the latest state matters to a reader who lags.
-                self.pending_events.retain(|event| event.party().is_some());
-                self.notify(state.map_or_else(Event::Unreachable, |()| Event::Registered));
+            Input::Line(trunk, state) => {
+                self.trunks.note_line(trunk, state);
+                self.report_trunks();
             }
             Input::UnknownSender(address) if self.pending_events.is_empty() => {
                 self.notify(Event::UnknownSender(address))
@@ -152,25 +168,33 @@ impl Engine {
             Input::Request(incoming) => self.on_request(*incoming),
             Input::Cancelled(invite) => self.on_cancel(&invite),
             Input::Acknowledged { invite, ack } => self.on_ack(&invite, ack),
-            Input::Rung { party, progress } => self.on_progress(party, progress),
+            Input::Rung { party, trunk, progress } => self.on_progress(party, trunk, progress),
             Input::Reinvited { party, response } => self.on_reinvited(party, response),
         }
     }
 
+    fn report_trunks(&mut self) {
+        if let Some(event) = self.trunks.take_change() {
+            // Only the latest state matters to a reader who lags.
+            self.pending_events.retain(|event| event.party().is_some());
+            self.notify(event);
+        }
+    }
+
     fn tick(&mut self) {
+        self.takeover.refuse_overdue();
         let now = Instant::now();
         let is_due = |state: &PartyState| {
             state.due <= now || matches!(state.negotiation, Negotiation::Pause(at) if at <= now)
         };
         let due: Vec<_> = self.parties.iter().filter(|(_, state)| is_due(state)).map(|(id, _)| *id).collect();
         for party in due {
-            let Some(state) = self.parties.get_mut(&party) else { continue };
+            let Some(state) = self.parties.get(&party) else { continue };
             match (&state.phase, &state.negotiation) {
                 (Phase::Rung { is_ringing: true, .. }, _) => self.end(party, End::NoAnswer),
-                (Phase::Rung { .. }, _) => self.on_progress(party, Progress::NoResponse),
-                (Phase::Waiting { until }, Negotiation::Owed { request, .. }) if now < *until => {
-                    request.ringing();
-                    state.due = now + RINGING_EVERY;
+                (Phase::Rung { .. }, _) => self.on_progress(party, state.dialog.trunk, Progress::NoResponse),
+                (Phase::Waiting { until }, Negotiation::Owed { .. }) if now < *until => {
+                    self.send_ringing(party)
                 }
                 (Phase::Waiting { .. }, _) => self.hang_up(party, Reason::Unavailable),
                 (Phase::Connected, _) => self.reconcile(party),
@@ -190,18 +214,37 @@ impl Engine {
         self.parties.len() < PARTIES_MAX && self.pending_events.is_empty()
     }
 
-    fn new_session(&self) -> Session {
+    fn new_session(&self, trunk: Trunk) -> Session {
         let since_1970 = SystemTime::UNIX_EPOCH.elapsed().unwrap_or_default();
-        Session::new(Origin::new(since_1970.as_secs() + self.last_party, self.stack.local().ip()))
+        let id = since_1970.as_secs() + self.last_party % SESSION_OFFSET_MAX;
+        let stack = self.trunks.stack(trunk);
+        Session::new(Origin::new(id, stack.local().ip()), stack.account.audio.clone())
     }
 
-    fn add(&mut self, state: PartyState) -> Party {
+    fn next_party(&mut self) -> Party {
         self.last_party += 1;
-        let party = Party(self.last_party);
+        Party(self.last_party)
+    }
+
+    /// Replacing a party's state cancels its INVITE.
+    fn insert(&mut self, party: Party, state: PartyState) {
         self.by_call_id.insert(state.dialog.call_id.clone(), party);
-        self.parties.insert(party, state);
+        if let Some(former) = self.parties.insert(party, state) {
+            self.by_call_id.remove(&former.dialog.call_id);
+        }
         self.count.store(self.parties.len(), Ordering::Relaxed);
-        party
+    }
+
+    fn send_and_forget(&self, draft: Draft) {
+        let sockets = self.trunks.sockets(draft.dialog.trunk).clone();
+        if draft.dialog.link.is_some() {
+            return sockets.stack.send_and_forget(draft);
+        }
+        let stack = sockets.stack.clone();
+        stack.spawn(stack.unfinished.track_future(async move {
+            sockets.reach_peer_of(&draft.dialog).await;
+            sockets.stack.send_and_forget(draft);
+        }));
     }
 
     /// Forgets a party, which cancels our INVITE and refuses its own. This is the only source of `Ended`.
@@ -230,7 +273,7 @@ impl Engine {
         if matches!(state.negotiation, Negotiation::Accepted { .. }) {
             self.leaving.insert(state.dialog.call_id.clone(), state.dialog.clone());
         } else {
-            self.stack.send_and_forget(state.dialog.draft(Method::Bye));
+            self.send_and_forget(state.dialog.draft(Method::Bye));
         }
         self.end(party, end);
     }

@@ -2,18 +2,21 @@
 
 use std::time::Duration;
 
+use audio::{LocalEndpoint, RemoteEndpoint};
 use tokio::time::Instant;
 use tokio_util::sync::DropGuard;
 
-use crate::Party;
+use super::saved::Numbering;
 use crate::sip::dialog::Dialog;
 use crate::sip::incoming::Incoming;
 use crate::sip::input::Reply;
+use crate::sip::message::session_timer::SessionTimer;
 use crate::sip::offer_answer::{Playback, RemoteMedia, Session};
+use crate::{Party, Ring};
 
 /// Time of quiet after which a re-INVITE asks whether a dialog is still there. OPTIONS would not tell: many phones
 /// answer it for any dialog.
-pub const PROBE_EVERY: Duration = Duration::from_secs(120);
+const PROBE_EVERY: Duration = Duration::from_secs(120);
 
 pub struct PartyState {
     pub dialog: Dialog,
@@ -33,6 +36,31 @@ pub struct PartyState {
     pub remote_sequence: u32,
     /// The value of the last `Held` event.
     pub reported_hold: bool,
+    pub reported_media: Option<ReportedMedia>,
+    pub timer: Option<SessionTimer>,
+    /// The probes in a row that the party has asked us to send again.
+    pub repeated_probes: u8,
+    pub reliable_ringing: Option<ReliableRinging>,
+    pub numbering: Numbering,
+}
+
+/// The state at the last `Media` event.
+#[derive(PartialEq)]
+pub struct ReportedMedia {
+    pub remote: RemoteEndpoint,
+    pub version: u64,
+    pub target: String,
+    pub timer: Option<SessionTimer>,
+}
+
+/// Our last 180 to a caller who requires PRACK.
+#[derive(Clone, Copy)]
+pub struct ReliableRinging {
+    /// Its `RSeq`.
+    pub number: u32,
+    pub invite_sequence: u32,
+    /// The pause until it is sent again. `None` once it is confirmed.
+    pub pause: Option<Duration>,
 }
 
 pub enum Phase {
@@ -44,6 +72,10 @@ pub enum Phase {
         is_ringing: bool,
         /// Requests that have overtaken the 200.
         early: Vec<Incoming>,
+        /// The last usable answer in a provisional response.
+        early_answer: Option<Vec<u8>>,
+        /// The call to make at the second trunk if the first fails.
+        failover: Option<Box<Ring>>,
     },
     /// It calls us, and hears ringing.
     Waiting {
@@ -79,6 +111,7 @@ pub enum Partner {
     Nobody,
     Parked,
     Joined(Party),
+    MediaServer(LocalEndpoint),
 }
 
 impl PartyState {
@@ -101,13 +134,39 @@ impl PartyState {
             has_missed_probe: false,
             remote_sequence: 0,
             reported_hold: false,
+            reported_media: None,
+            timer: None,
+            repeated_probes: 0,
+            reliable_ringing: None,
+            numbering: Numbering::new(),
         }
     }
 
     pub fn joined_to(&self) -> Option<Party> {
         match self.partner {
             Partner::Joined(partner) => Some(partner),
-            Partner::Nobody | Partner::Parked => None,
+            Partner::Nobody | Partner::Parked | Partner::MediaServer(_) => None,
+        }
+    }
+
+    pub fn media_server(&self) -> Option<LocalEndpoint> {
+        match self.partner {
+            Partner::MediaServer(local) => Some(local),
+            Partner::Nobody | Partner::Parked | Partner::Joined(_) => None,
+        }
+    }
+
+    /// A probe also refreshes the session timer.
+    pub fn postpone_probe(&mut self) {
+        let refresh_after = self.timer.map_or(PROBE_EVERY, SessionTimer::refresh_after);
+        self.due = Instant::now() + refresh_after.min(PROBE_EVERY);
+    }
+
+    /// The media server has one number for each payload. If the answer to our first offer has other numbers than ours,
+    /// the next probe offers those at once.
+    pub fn align_payloads(&mut self) {
+        if self.session.agreement.as_ref().is_some_and(|agreement| agreement.is_renumbered()) {
+            self.due = Instant::now();
         }
     }
 

@@ -5,34 +5,42 @@ use std::time::Duration;
 use rsipstack::sip::{Method, StatusCode};
 use tokio::time::Instant;
 
-use super::party::{Negotiation, PROBE_EVERY, PartyState, Phase};
-use super::{Engine, RINGING_EVERY};
+use super::Engine;
+use super::party::{Negotiation, PartyState, Phase};
 use crate::sip::dialog::{ALLOWED, Dialog};
 use crate::sip::incoming::{Incoming, Invite};
 use crate::sip::message::sdp::Description;
-use crate::sip::message::{address, caller_id, parser};
-use crate::{End, Event, Party};
+use crate::sip::message::server_audio::Agreement;
+use crate::sip::message::session_timer::INTERVAL_S_MIN;
+use crate::sip::message::{address, caller_id, key_press, parser};
+use crate::{EVENTS_MAX, End, Event, Party};
 
 /// For a caller whose CANCEL was lost. Carriers end an unanswered call within minutes.
 const WAITING_TIME_MAX: Duration = Duration::from_secs(3_600);
 /// A re-INVITE and a BYE.
 const EARLY_REQUESTS_MAX: usize = 2;
-/// The bodies of INFO that carry a key press.
-const KEY_PRESSES: [&str; 2] = ["application/dtmf-relay", "application/dtmf"];
+const EXTENSIONS: [&str; 2] = ["100rel", "timer"];
 
 impl Engine {
     pub(super) fn on_request(&mut self, incoming: Incoming) {
         let method = incoming.request.method;
-        if !matches!(method, Method::Invite | Method::Bye | Method::Options | Method::Update | Method::Info) {
+        if !matches!(
+            method,
+            Method::Invite | Method::Bye | Method::Options | Method::Update | Method::Info | Method::PRack
+        ) {
             // This includes REFER: transfers are made at the desk, and a phone's own transfer could lead to any number.
             return incoming.reply_with(StatusCode::MethodNotAllowed, "Allow", ALLOWED);
         }
-        // A session timer needs nothing of us: without one in our answer, the asker refreshes or does without.
-        let required = parser::values(&incoming.request.headers, "Require").flat_map(|list| list.split(','));
-        let unknown: Vec<_> = required.map(str::trim).filter(|name| !["timer", ""].contains(name)).collect();
+        let required = parser::extensions(&incoming.request.headers, "Require");
+        let unknown: Vec<_> = required.filter(|name| !EXTENSIONS.contains(name)).collect();
         if !unknown.is_empty() && method != Method::Bye {
             let unknown = unknown.join(", ");
             return incoming.reply_with(StatusCode::BadExtension, "Unsupported", &unknown);
+        }
+        if matches!(method, Method::Invite | Method::Update)
+            && incoming.session_timer().is_some_and(|timer| timer.interval_s < INTERVAL_S_MIN)
+        {
+            return incoming.reply_with(StatusCode::from(422), "Min-SE", &INTERVAL_S_MIN.to_string());
         }
         let party = self.by_call_id.get(incoming.header("Call-ID")).copied();
         let is_in_dialog = address::tag(incoming.header("To")).is_some();
@@ -47,6 +55,7 @@ impl Engine {
             (Method::Bye, None) if self.leaving.remove(incoming.header("Call-ID")).is_some() => {
                 incoming.reply(StatusCode::OK);
             }
+            (_, None) if is_in_dialog => self.takeover.keep_or_refuse(incoming),
             _ => incoming.reply(StatusCode::CallTransactionDoesNotExist),
         }
     }
@@ -55,21 +64,29 @@ impl Engine {
         if self.is_stopping || !self.has_room() {
             return incoming.reply(StatusCode::ServiceUnavailable);
         }
-        let Some(dialog) = Dialog::incoming(&incoming.request, incoming.link.clone()) else {
+        let stack = incoming.stack.clone();
+        let Some(dialog) = Dialog::incoming(&incoming.request, incoming.link.clone(), stack.trunk) else {
             return incoming.reply(StatusCode::BadRequest);
         };
         let Ok(offer) = offer_of(&incoming) else { return incoming.reply(StatusCode::NotAcceptableHere) };
+        if let (Some(offer), Some(rules)) = (&offer, &stack.account.audio)
+            && let Err(mismatch) = Agreement::with_offer(offer, rules)
+        {
+            self.notify(Event::UnusableAudio(mismatch));
+            return incoming.reply(StatusCode::NotAcceptableHere);
+        }
         dialog.local().clone_into(&mut incoming.to);
-        incoming.ringing();
-        let mut session = self.new_session();
+        let mut session = self.new_session(stack.trunk);
         let before = offer.map(|offer| session.take_offer(offer));
         let invite = incoming.request.clone();
         let now = Instant::now();
         let phase = Phase::Waiting { until: now + WAITING_TIME_MAX };
         let negotiation = Negotiation::Owed { request: Box::new(incoming), before };
-        let state = PartyState::new(dialog, phase, session, negotiation, now + RINGING_EVERY);
-        let party = self.add(PartyState { remote_sequence: parser::sequence(&invite), ..state });
-        self.notify(Event::Arrived(caller_id::arrival(party, &invite, &self.stack.account.user)));
+        let state = PartyState::new(dialog, phase, session, negotiation, now);
+        let party = self.next_party();
+        self.insert(party, PartyState { remote_sequence: parser::sequence(&invite), ..state });
+        self.send_ringing(party);
+        self.notify(Event::Arrived(caller_id::arrival(party, &invite, &stack.account.user)));
     }
 
     fn in_dialog(&mut self, party: Party, incoming: Incoming) {
@@ -84,6 +101,7 @@ impl Engine {
                 self.end(party, end);
             }
             (Method::Invite | Method::Update, _) => self.on_offer(party, incoming),
+            (Method::PRack, _) => self.on_prack(party, incoming),
             (Method::Info, _) => self.on_info(party, incoming),
             _ => incoming.reply_with(StatusCode::OK, "Allow", ALLOWED),
         }
@@ -99,7 +117,24 @@ impl Engine {
         let Ok(offer) = offer_of(&incoming) else { return incoming.reply(StatusCode::NotAcceptableHere) };
         state.dialog.retarget(&incoming.request.headers);
         if offer.is_none() && incoming.request.method == Method::Update {
-            return incoming.accept(Vec::new());
+            state.timer = incoming.session_timer();
+            if let Some(timer) = state.timer.filter(|_| state.is_connected()) {
+                state.due = state.due.min(Instant::now() + timer.refresh_after());
+            }
+            incoming.accept(Vec::new());
+            return self.report_media(party);
+        }
+        // Once our offer has an early answer, the network may change what it plays before the phone is picked up.
+        if let (Phase::Rung { early_answer: Some(_), .. }, Some(offer)) = (&state.phase, &offer)
+            && incoming.request.method == Method::Update
+        {
+            let before = state.session.take_offer(offer.clone());
+            let Some(answer) = state.session.answer(state.session.negotiated.clone()) else {
+                state.session.remote_media = before;
+                return incoming.reply(StatusCode::NotAcceptableHere);
+            };
+            incoming.accept(answer);
+            return self.report_media(party);
         }
         match state.negotiation {
             Negotiation::Offered(_) | Negotiation::Accepted { offered: Some(_), .. } => {
@@ -122,12 +157,19 @@ impl Engine {
         self.reconcile(party);
     }
 
-    fn on_info(&self, party: Party, incoming: Incoming) {
-        let kind = incoming.header("Content-Type");
-        let kind = KEY_PRESSES.into_iter().find(|known| kind.eq_ignore_ascii_case(known));
+    fn on_info(&mut self, party: Party, incoming: Incoming) {
+        let kind = key_press::content_type(incoming.header("Content-Type"));
+        if self.parties[&party].media_server().is_some()
+            && let Some(key) = kind.and_then(|_| key_press::parse(&incoming.request.body))
+        {
+            if self.pending_events.len() >= EVENTS_MAX {
+                return incoming.reply_with(StatusCode::ServerInternalError, "Retry-After", "2");
+            }
+            self.notify(Event::Key { party, key });
+        }
         let partner = self.parties[&party].joined_to().and_then(|partner| self.parties.get(&partner));
         if let (Some(kind), Some(partner)) = (kind, partner.filter(|partner| partner.is_connected())) {
-            self.stack.send_and_forget(
+            self.send_and_forget(
                 partner.dialog.draft(Method::Info).with_body(kind, incoming.request.body.clone()),
             );
         }
@@ -152,7 +194,7 @@ impl Engine {
 
     pub(super) fn on_ack(&mut self, invite: &Invite, ack: Option<Vec<u8>>) {
         if let Some(dialog) = self.leaving.remove(&invite.call_id) {
-            return self.stack.send_and_forget(dialog.draft(Method::Bye));
+            return self.send_and_forget(dialog.draft(Method::Bye));
         }
         let Some(&party) = self.by_call_id.get(&invite.call_id) else { return };
         let Some(state) = self.parties.get_mut(&party) else { return };
@@ -162,12 +204,15 @@ impl Engine {
         }
         let negotiation = state.take_negotiation();
         let Some(body) = ack else { return self.send_bye(party, End::Unreachable) };
-        state.due = Instant::now() + PROBE_EVERY;
+        state.postpone_probe();
         if let Negotiation::Accepted { offered: Some(playback), .. } = negotiation {
-            let Some(answer) = Description::parse(&body) else {
+            let is_first = state.session.agreement.is_none();
+            if state.session.take_answer(playback, &body).is_err() {
                 return self.send_bye(party, End::Failed(StatusCode::NotAcceptableHere.code()));
-            };
-            state.session.take_answer(playback, answer);
+            }
+            if is_first {
+                state.align_payloads();
+            }
         }
         self.reconcile(party);
     }

@@ -75,3 +75,13 @@ pub fn value<'a>(headers: &'a Headers, name: &str) -> &'a str {
 pub fn sequence(message: &impl HeadersExt) -> u32 {
     message.cseq_header().and_then(|header| header.seq()).unwrap_or_default()
 }
+
+/// The extensions that a header such as `Require` or `Supported` lists.
+pub fn extensions<'a>(headers: &'a Headers, name: &str) -> impl Iterator<Item = &'a str> {
+    values(headers, name).flat_map(|list| list.split(',')).map(str::trim).filter(|entry| !entry.is_empty())
+}
+
+/// Whether a message demands reliable provisional responses, or is one (RFC 3262).
+pub fn requires_prack(headers: &Headers) -> bool {
+    extensions(headers, "Require").any(|extension| extension == "100rel")
+}

@@ -4,9 +4,11 @@
 
 use std::net::IpAddr;
 
+use serde::{Deserialize, Serialize};
+
 const STREAMS_MAX: usize = 8;
 /// The port of the discard service.
-const DISCARD_PORT: u16 = 9;
+pub const DISCARD_PORT: u16 = 9;
 /// The attributes for coding and sending audio. ICE and DTLS are left out: their roles do not survive a change of
 /// partner.
 const CARRIED: [&str; 7] = ["rtpmap", "fmtp", "ptime", "maxptime", "rtcp", "rtcp-mux", "crypto"];
@@ -15,11 +17,11 @@ const CARRIED: [&str; 7] = ["rtpmap", "fmtp", "ptime", "maxptime", "rtcp", "rtcp
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Audio {
     /// As in `c=`.
-    address: String,
-    port: u16,
-    protocol: String,
-    formats: Vec<String>,
-    attributes: Vec<String>,
+    pub(super) address: String,
+    pub(super) port: u16,
+    pub(super) protocol: String,
+    pub(super) formats: Vec<String>,
+    pub(super) attributes: Vec<String>,
 }
 
 /// Which way audio goes, as its writer sees it.
@@ -84,6 +86,11 @@ impl Description {
         (!audio.formats.is_empty()).then_some(Self { audio, direction, layout })
     }
 
+    /// The text from which [`Self::parse`] restores it.
+    pub fn save(&self) -> String {
+        format!("v=0\n{}", self.lines().join("\n"))
+    }
+
     /// The lines that follow `o=`.
     fn lines(&self) -> Vec<String> {
         let Audio { address, port, protocol, formats, attributes } = &self.audio;
@@ -108,7 +115,7 @@ fn name_of(attribute: &str) -> &str {
     attribute.split_once(':').map_or(attribute, |(name, _)| name)
 }
 
-fn address_of(ip: IpAddr) -> String {
+pub(super) fn address_of(ip: IpAddr) -> String {
     format!("IN {} {ip}", if ip.is_ipv4() { "IP4" } else { "IP6" })
 }
 
@@ -179,10 +186,13 @@ impl Direction {
 }
 
 /// Our `o=` line in one dialog. It stays the same when the partner changes, and its version counts the changes.
+#[derive(Clone, Serialize, Deserialize)]
 pub struct Origin {
     session: u64,
     version: u64,
     ip: IpAddr,
+    /// A successor starts with the next version.
+    #[serde(skip)]
     last: Option<Description>,
 }
 
@@ -194,6 +204,10 @@ impl Origin {
     /// Our address in this dialog.
     pub fn ip(&self) -> IpAddr {
         self.ip
+    }
+
+    pub fn version(&self) -> u64 {
+        self.version
     }
 
     /// The body for a description.

@@ -15,7 +15,8 @@ use messages::touchpoints::health::{self, Kind};
 use messages::touchpoints::touchpoint_configs::TouchpointConfig;
 use messages::voice::calls;
 use messages::wording;
-use outside::{Check, Checklist, Fault, Trace};
+use outside::{Cause, Check, Checklist, Fault, Trace};
+use std::sync::Arc;
 use std::time::Duration;
 use voice::{Attempt, Number};
 
@@ -27,6 +28,8 @@ requests! {
         touchpoint: String,
         /// An extension or a number, as typed.
         number: String,
+        /// Whether to call through the second trunk. A test call never fails over.
+        uses_second_trunk: Option<bool>,
     }
 }
 
@@ -47,7 +50,8 @@ pub(crate) async fn make(caller: &Caller, request: MakeTestCall) -> Result<TestC
     calls::count_test_call(&mut tx, &touchpoint_config, number.as_str()).await?;
     tx.commit().await?;
 
-    let (fault, attempt) = match dial(&caller.tier, &touchpoint_config, number).await {
+    let uses_second_trunk = request.uses_second_trunk.unwrap_or(false);
+    let (fault, attempt) = match dial(&caller.tier, &touchpoint_config, uses_second_trunk, number).await {
         Ok(attempt) => (pbx::refusal(&attempt), attempt),
         Err(fault) => (Some(fault), Attempt::default()),
     };
@@ -84,11 +88,15 @@ async fn allowed_number(
 }
 
 async fn dial(
-    tier: &Tier,
+    tier: &Arc<Tier>,
     touchpoint_config: &TouchpointConfig,
+    uses_second_trunk: bool,
     number: Number,
 ) -> std::result::Result<Attempt, Fault> {
-    let account = pbx::account(tier, touchpoint_config).await?;
+    let (first, second) = pbx::TrunkSetup::read(tier, touchpoint_config).await?;
+    let trunk = if uses_second_trunk { second } else { Some(first) };
+    let trunk = trunk.ok_or_else(|| Cause::CallRefused.with("the line has no second trunk"))?;
+    let account = trunk.account().await?;
     voice::sip::test_call(account, number, RING_TIME).await.map_err(|fault| pbx::fault(&fault))
 }
 

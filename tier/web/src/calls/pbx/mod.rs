@@ -1,79 +1,20 @@
 //! Builds and tests a voice touchpoint's SIP account, and translates the PBX's errors for the touchpoint's health.
 
+mod account;
+
+pub(crate) use account::{TrunkSetup, account, prefixes};
+
 use crate::Tier;
 use crate::providers::store_fault;
-use channels::voice::{ERRORS, PASSWORD, Settings, SipTransport};
-use messages::touchpoints::credentials;
+use channels::voice::{ERRORS, Settings};
 use messages::touchpoints::health::{self, Direction, Kind, Measurement};
 use messages::touchpoints::touchpoint_configs::TouchpointConfig;
 use outside::{Cause, Checklist, Fault, Trace};
-use std::net::{IpAddr, Ipv4Addr, Ipv6Addr, SocketAddr, UdpSocket};
 use std::sync::Arc;
-use tokio_rustls::rustls::pki_types::ServerName;
-use voice::sip::{self, Account, Transport};
-use voice::{Attempt, Number, Prefixes};
+use voice::{Attempt, Number, Prefixes, Trunk, sip};
 
 /// A longer `Retry-After` is cut to this, which is what an overloaded FreeSWITCH asks for.
 const RETRY_AFTER_MS_MAX: u128 = 300_000;
-
-/// The account, enabled or not. The PBX's name is looked up again, and passes the tier's guard of addresses.
-pub(crate) async fn account(tier: &Tier, touchpoint_config: &TouchpointConfig) -> Result<Account, Fault> {
-    let settings: Settings = touchpoint_config.settings.own().map_err(store_fault)?;
-    let mut credentials =
-        credentials::get(&tier.store, &touchpoint_config.touchpoint).await.map_err(store_fault)?;
-    // The client for providers is not used here, because an extension may have opened more networks to it.
-    let mut servers = settings.server().resolve(&tier.outgoing).await?;
-    let own =
-        tier.config.sip_listen.or_else(|| servers.iter().find_map(|server| own_address_towards(*server)));
-    let own = own.ok_or_else(|| Cause::PbxDown.with("this machine has no route to the PBX"))?;
-    servers.retain(|server| server.is_ipv4() == own.is_ipv4());
-    if servers.is_empty() {
-        return Err(Cause::PbxDown.with(format_args!("the PBX has no address of the same kind as {own}")));
-    }
-    Ok(Account {
-        servers,
-        domain: settings.domain(),
-        user: Number::new(&settings.user).map_err(|error| Cause::PbxRefuses.with(error))?,
-        auth_user: Some(settings.auth_user().to_owned()),
-        password: credentials.remove(PASSWORD).unwrap_or_default(),
-        transport: transport(&settings)?,
-        registers: settings.registers,
-        other_peers: settings.other_peers.iter().filter_map(|peer| peer.parse().ok()).collect(),
-        listen: SocketAddr::new(own, settings.port.unwrap_or(0)),
-        advertised: tier.config.sip_address,
-        number: Number::new(&settings.number).ok(),
-        prefixes: prefixes(&settings),
-        written: Arc::new(move |number| {
-            Number::new(&settings.dialled(number.as_str())).unwrap_or_else(|_| number.clone())
-        }),
-    })
-}
-
-/// Connecting a datagram socket sends nothing: it only chooses the route.
-fn own_address_towards(server: SocketAddr) -> Option<IpAddr> {
-    let any =
-        if server.is_ipv4() { IpAddr::from(Ipv4Addr::UNSPECIFIED) } else { Ipv6Addr::UNSPECIFIED.into() };
-    let socket = UdpSocket::bind((any, 0)).ok()?;
-    socket.connect(server).ok()?;
-    Some(socket.local_addr().ok()?.ip())
-}
-
-fn transport(settings: &Settings) -> Result<Transport, Fault> {
-    Ok(match settings.transport {
-        SipTransport::Udp => Transport::Udp,
-        SipTransport::Tcp => Transport::Tcp,
-        SipTransport::Tls => Transport::Tls {
-            config: settings.tls(),
-            name: ServerName::try_from(settings.server().host)
-                .map_err(|error| Cause::Encryption.with(error))?,
-        },
-    })
-}
-
-/// The prefixes that the dialer may ring: the allowed ones, and the music.
-pub(crate) fn prefixes(settings: &Settings) -> Prefixes {
-    Prefixes::new(&settings.prefixes).and(Number::new(&settings.music).ok())
-}
 
 /// A dialer's error as the touchpoint's health has it.
 pub(crate) fn fault(fault: &voice::Fault) -> Fault {
@@ -92,6 +33,20 @@ pub(crate) fn fault(fault: &voice::Fault) -> Fault {
     }
 }
 
+/// The error of one trunk while the other carries the calls.
+pub(crate) fn trunk_fault(trunk: Trunk, failure: &voice::Fault) -> Fault {
+    let cause = match trunk {
+        Trunk::First => Cause::FirstTrunkDown,
+        Trunk::Second => Cause::SecondTrunkDown,
+    };
+    cause.with(failure).traced(fault(failure).trace)
+}
+
+/// Whether a line makes and takes calls although its registration has this error.
+pub(crate) fn has_working_trunk(cause: Cause) -> bool {
+    matches!(cause, Cause::FirstTrunkDown | Cause::SecondTrunkDown)
+}
+
 /// The status, carrier's code, Call-ID and duration of an outgoing call.
 pub(crate) fn measurement(attempt: &Attempt) -> Measurement {
     let code = match (attempt.twilio_code, attempt.q850_cause) {
@@ -108,6 +63,9 @@ pub(crate) fn measurement(attempt: &Attempt) -> Measurement {
 
 /// The error of an outgoing call, unless the PBX has put it through.
 pub(crate) fn refusal(attempt: &Attempt) -> Option<Fault> {
+    if let Some(mismatch) = attempt.mismatch {
+        return Some(Cause::UnusableAudio.with(mismatch));
+    }
     let Some(status) = attempt.status else {
         return (!attempt.has_rung).then(|| Cause::PbxDown.with("no response to the call"));
     };
@@ -124,11 +82,12 @@ pub(crate) fn refusal(attempt: &Attempt) -> Option<Fault> {
 
 /// Asks the PBX whether it takes the account. It makes no call, and a registration stays as it is.
 pub(crate) async fn check(
-    tier: &Tier,
+    tier: &Arc<Tier>,
     touchpoint_config: &TouchpointConfig,
     checklist: &mut Checklist,
 ) -> Result<(), Fault> {
-    let account = checklist.verify("sip.address", account(tier, touchpoint_config).await)?;
+    let (first, second) = TrunkSetup::read(tier, touchpoint_config).await?;
+    let account = checklist.verify("sip.address", first.account().await)?;
     let outcome = sip::check(&account).await;
     let has_responded = matches!(outcome, Ok(()) | Err(voice::Fault::Credentials | voice::Fault::Refused(_)));
     let outcome = outcome.map_err(|failure| fault(&failure));
@@ -140,6 +99,12 @@ pub(crate) async fn check(
         checklist.verify("sip.account", outcome)?;
     } else {
         checklist.not_verified("sip.account");
+    }
+    if let Some(second) = second {
+        let account = checklist.verify("sip.second_address", second.account().await)?;
+        let outcome = sip::check(&account).await;
+        checklist
+            .verify("sip.second_responds", outcome.map_err(|failure| trunk_fault(Trunk::Second, &failure)))?;
     }
     // A test that passed would turn health green while calls still fail.
     if let Some(refusal) = lasting_refusal(tier, touchpoint_config).await.map_err(store_fault)? {
