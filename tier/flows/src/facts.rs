@@ -47,6 +47,10 @@ part! {
     pub struct Facts {
         /// The channel's short name.
         channel: String = "chat".to_owned(),
+        /// For a call: whether its line carries audio, so that the flow can speak.
+        #[serde(skip_serializing_if = "is_default")]
+        #[ts(as = "Option<bool>", optional)]
+        has_audio: bool,
         /// The touchpoint's name.
         touchpoint: String,
         /// The subject of an e-mail, or of an app's thread.
@@ -141,7 +145,7 @@ part! {
     }
 }
 
-fn is_default<T: Default + PartialEq>(value: &T) -> bool {
+pub(crate) fn is_default<T: Default + PartialEq>(value: &T) -> bool {
     *value == T::default()
 }
 
@@ -172,6 +176,12 @@ impl Facts {
     #[must_use]
     pub fn is_call(&self) -> bool {
         self.channel == VOICE
+    }
+
+    /// Whether the customer is a caller who hears the flow.
+    #[must_use]
+    pub fn is_spoken(&self) -> bool {
+        self.is_call() && self.has_audio
     }
 
     /// The caller's number as the phone network reports it. It is not verified.

@@ -24,6 +24,7 @@ pub mod reply;
 pub mod rule;
 mod rule_variables;
 pub mod run;
+pub mod spoken;
 pub mod steps;
 mod template;
 pub mod test_cases;

@@ -49,6 +49,8 @@ pub const STEP_BYTES_MAX: usize = 64 << 10;
 pub const ACTION_BYTES_MAX: usize = 512 << 10;
 /// Bytes of a look-up's response.
 pub const RESPONSE_BYTES_MAX: usize = 64 << 10;
+/// Keys of one answer on a call.
+pub const KEYS_MAX: usize = 32;
 
 /// Actions of a rule.
 pub const ACTIONS_MAX: usize = 10;
@@ -92,6 +94,12 @@ pub const ACTION_MAX_S: u32 = 600;
 pub const OPENING_S: u32 = 2;
 /// The wait for a request's result. Each request has a shorter limit of its own; this one outlasts a failover.
 pub const REQUEST_MAX_S: u32 = 300;
+/// The wait for a caller's next key.
+pub const KEY_WAIT_MAX_S: u32 = 30;
+/// A voicemail.
+pub const VOICEMAIL_MAX_S: u32 = 300;
+/// The wait for the result of a spoken step. It runs out only if the call's audio has failed.
+pub const EXCHANGE_MAX_S: u32 = 900;
 
 const _: () = assert!(STEPS_MAX < RUN_STEPS_MAX && WAIT_MAX_S < RUN_MAX_S && LOOK_UP_MAX_S < REQUEST_MAX_S);
 const _: () = assert!(RESPONSE_BYTES_MAX < RECORDING_BYTES_MAX && BOT_MESSAGES_MAX < UNANSWERED_MAX);

@@ -147,4 +147,12 @@ pub enum Fault {
     BadLink,
     #[error("a picture is not stored in this account: upload it again")]
     UnknownPicture,
+    #[error("there is no prompt '{name}'")]
+    UnknownPrompt { name: String },
+    #[error("each choice needs a key of its own: use digits, * or #, as in 1 2 0")]
+    BadKeys,
+    #[error("only a code can be secret: change the kind of answer")]
+    SecretNeedsCode,
+    #[error("the variable '{name}' is secret: use it only in the headers or the body of a look-up")]
+    SecretVariable { name: String },
 }

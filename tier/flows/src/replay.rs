@@ -55,7 +55,9 @@ fn apply_recorded(program: &Program, run: &mut Run, unused: &mut Vec<&Entry>) ->
 /// Any step accepts a message, a timeout or a departure. Those of a removed step are reused only where expected.
 fn is_awaited(run: &Run, input: &Input) -> bool {
     match input {
-        Input::Says(_) | Input::Timeout | Input::Left => run.awaited() == Some(Awaited::Customer),
+        Input::Says(_) | Input::Timeout | Input::Left => {
+            matches!(run.awaited(), Some(Awaited::Customer | Awaited::Keys))
+        }
         // An agent who took the call from a previous step says nothing of a callback.
         Input::Taken => run.awaited() == Some(Awaited::Agent),
         _ => true,
@@ -83,7 +85,10 @@ fn implied(run: &Run, recording: &Recording) -> Option<Input> {
     match run.awaited()? {
         Awaited::Pause | Awaited::Time => Some(run.due_input()),
         Awaited::Figures => Some(Input::Figures(Figures::default())),
-        Awaited::Action | Awaited::Link | Awaited::Callback => Some(Input::Done(String::new())),
+        Awaited::Playback => Some(Input::Played),
+        Awaited::Action | Awaited::Link | Awaited::Callback | Awaited::Voicemail => {
+            Some(Input::Done(String::new()))
+        }
         Awaited::Agent => Some(Input::Taken),
         _ => None,
     }

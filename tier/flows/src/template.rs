@@ -104,6 +104,15 @@ impl<'a> Template<'a> {
         self.0.iter().filter_map(name).collect()
     }
 
+    /// The text with each placeholder's default. `None` if one has none.
+    pub(crate) fn with_defaults(&self) -> Option<String> {
+        let part = |piece: &Piece<'a>| match *piece {
+            Piece::Text(text) => Some(text),
+            Piece::Placeholder { default, .. } => (!default.is_empty()).then_some(default),
+        };
+        self.0.iter().map(part).collect()
+    }
+
     fn fill(
         &self,
         scope: Scope<'_>,

@@ -9,6 +9,7 @@ use crate::run::{
     self, ActionRequest, Awaited, Effect, Ending, Input, Outcome, OutgoingMessage, Passage, Place, Request,
     Run,
 };
+use crate::spoken::{Source, Utterance};
 use crate::template::{Budget, Template, TooLong};
 use crate::variable_name::Scope;
 use serde::Serialize;
@@ -57,6 +58,8 @@ pub enum Line {
     Action(Box<Action>),
     /// An SMS that a real run would send.
     Link(SendLink),
+    /// Audio that the caller hears.
+    Spoken(Utterance),
 }
 
 /// A difference between a test run and its case. Pages translate it by its code.
@@ -150,6 +153,7 @@ fn lines_of(effects: Vec<Effect>, run: &Run) -> impl Iterator<Item = Line> {
         Effect::Send(outgoing) => Some(Line::OutgoingMessage(outgoing)),
         Effect::Action(request) => Some(Line::Action(Box::new(filled(*request, run)))),
         Effect::SendLink(send) => Some(Line::Link(send)),
+        Effect::Speak(utterance) => Some(Line::Spoken(utterance)),
         _ => None,
     })
 }
@@ -176,6 +180,8 @@ fn implied(run: &Run, case: &Case, next: Option<&Input>) -> Option<Input> {
     match run.awaited()? {
         Awaited::Figures => Some(Input::Figures(case.figures.clone())),
         Awaited::Link | Awaited::Callback if !is_spelt_out => Some(Input::Done(String::new())),
+        Awaited::Playback => Some(Input::Played),
+        Awaited::Voicemail if !is_spelt_out => Some(Input::Done(String::new())),
         Awaited::Pause | Awaited::Time => Some(run.due_input()),
         Awaited::Agent if run.due_at.is_none() && !matches!(next, Some(Input::Failure(_) | Input::Taken)) => {
             Some(Input::Taken)
@@ -206,6 +212,9 @@ fn compare(expected: &Expectation, run: &Run, lines: &[Line]) -> Vec<Mismatch> {
                 of_cards.chain([text]).any(|text| text.contains(part))
             }
             Line::Link(SendLink { text, .. }) => text.contains(part),
+            Line::Spoken(Utterance { source: Source::Text(text) | Source::Prompt(text), .. }) => {
+                text.contains(part)
+            }
             Line::Input(_) | Line::Action(_) => false,
         })
     };

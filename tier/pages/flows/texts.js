@@ -3,12 +3,12 @@
 import { fill, language, texts } from "../lib/text.js";
 
 /** @type {{flows: Fields}[]} */
-const [editor, content] = await Promise.all(
-  ["editor", "content"].map((name) => import(`../texts/${language}/flows/${name}.js`)),
+const [editor, content, speech] = await Promise.all(
+  ["editor", "content", "speech"].map((name) => import(`../texts/${language}/flows/${name}.js`)),
 );
 
 /** @type {Fields} */
-const all = { ...texts.staff, ...editor.flows, ...content.flows };
+const all = { ...texts.staff, ...editor.flows, ...content.flows, ...speech.flows };
 
 /** @param {FlowTextKey} key @param {Record<string, unknown>} [values] */
 export const t = (key, values) => fill(all[key], values);

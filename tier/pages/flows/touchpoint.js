@@ -1,5 +1,6 @@
 // The field for choosing a flow in a touchpoint's form.
 
+import { patientCall } from "../admin/calls/requests.js";
 import { connectorsOf, touchpointConfigOf } from "../admin/touchpoints/provider-settings.js";
 import { h } from "../lib/dom.js";
 import { call, url } from "../shell/session.js";
@@ -39,7 +40,7 @@ export async function flowChoice(connectors) {
       if (flow === (config?.settings.flow ?? "")) return;
       if (config) {
         const { connector, settings } = config;
-        await call("entrances/save", {
+        await patientCall("entrances/save", {
           touchpoint,
           channel: config.channel,
           connector,

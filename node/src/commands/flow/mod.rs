@@ -66,7 +66,11 @@ fn review(files: &[File], runs_cases: bool) -> Result<(), Failure> {
         sentences.extend(report.iter().flat_map(Report::failures));
         faults += sentences.len();
         sentences.iter().for_each(|sentence| file.print(sentence));
-        if check::is_for_calls(&file.flow) {
+        if check::is_spoken(&file.flow) {
+            // Only an installation knows which texts have audio.
+            let notes = flows::spoken::notes(&file.flow, |_| true);
+            notes.iter().for_each(|note| file.print(&format!("note: {note}")));
+        } else if check::is_for_calls(&file.flow) {
             check::notes(&file.flow).iter().for_each(|note| file.print(&format!("note: {note}")));
         }
         check::opt_out_labels(&file.flow).iter().for_each(|label| file.print(&format!("note: {label}")));

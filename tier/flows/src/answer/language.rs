@@ -35,12 +35,25 @@ impl Language {
             Confirm::Pt => Self::Portuguese,
             Confirm::Auto | Confirm::Never => {
                 Self::of_texts([&question.text, &question.retry].into_iter().chain(&question.choices))
-                    .or_else(|| {
-                        Self::of_texts(flow.steps.iter().filter_map(|step| Uses::of(step).language_sample))
-                    })
+                    .or_else(|| Self::of_flow(flow))
                     .or_else(|| Self::ALL.into_iter().find(|language| language.countries().has(country)))
                     .unwrap_or(Self::English)
             }
+        }
+    }
+
+    pub(crate) fn of_flow(flow: &Flow) -> Option<Self> {
+        Self::of_texts(flow.steps.iter().filter_map(|step| Uses::of(step).language_sample))
+    }
+
+    pub(crate) fn code(self) -> &'static str {
+        match self {
+            Self::English => "en",
+            Self::Spanish => "es",
+            Self::German => "de",
+            Self::French => "fr",
+            Self::Italian => "it",
+            Self::Portuguese => "pt",
         }
     }
 

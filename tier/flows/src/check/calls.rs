@@ -28,6 +28,12 @@ pub enum OnCall {
     Fails,
     #[error("it hangs up without its text")]
     HangsUp,
+    #[error("keys cannot give this kind of answer, so it takes its exit 'error'")]
+    NeedsWords,
+    #[error("a variable in its text cannot be spoken: give the variable a default, or choose a prompt")]
+    HasPlaceholder,
+    #[error("a text has no audio: choose a prompt, or connect a speech server and publish again")]
+    LacksAudio,
 }
 
 /// Whether a flow has a step or a case for calls.
@@ -37,7 +43,14 @@ pub fn is_for_calls(flow: &Flow) -> bool {
     flow.steps.iter().any(needs_call) || flow.cases.iter().any(|case| case.facts.is_call())
 }
 
-/// The notes on a flow that serves calls.
+/// Whether a flow has a step or a case for lines that carry audio.
+#[must_use]
+pub fn is_spoken(flow: &Flow) -> bool {
+    let needs_audio = |step: &Step| Uses::of(step).needs_audio;
+    flow.steps.iter().any(needs_audio) || flow.cases.iter().any(|case| case.facts.is_spoken())
+}
+
+/// The notes on a flow that serves lines without audio.
 #[must_use]
 pub fn notes(flow: &Flow) -> Vec<Note> {
     let note =

@@ -6,7 +6,7 @@ mod keywords;
 pub(crate) mod settings;
 pub(crate) mod uses;
 
-pub use calls::{Note, OnCall, is_for_calls, notes};
+pub use calls::{Note, OnCall, is_for_calls, is_spoken, notes};
 pub use keywords::{OptOutLabel, opt_out_labels};
 pub use uses::{CHAT, Kind, LINK, Reference, SMS};
 
@@ -32,6 +32,7 @@ pub fn problems(program: &Program, lookup: Lookup<'_>) -> Vec<Problem> {
     if callees.len() > SUB_FLOWS_MAX {
         faults.push(Fault::TooMany { field: "flow", max: SUB_FLOWS_MAX });
     }
+    let secret: BTreeSet<&str> = callees.iter().copied().chain([flow]).flat_map(secret_variables).collect();
     let known: BTreeSet<&str> = callees.into_iter().chain([flow]).flat_map(variables).collect();
 
     let mut problems: Vec<_> =
@@ -39,6 +40,7 @@ pub fn problems(program: &Program, lookup: Lookup<'_>) -> Vec<Problem> {
     for step in flow.steps.iter().take(STEPS_MAX) {
         let mut faults = settings::faults(step);
         faults.extend(of_names(program, step, &known, lookup));
+        faults.extend(misplaced_secrets(program, step, &secret));
         problems.extend(faults.into_iter().map(|fault| Problem { step: step.name.clone(), fault }));
     }
     if flow.steps.len() <= STEPS_MAX {
@@ -131,6 +133,26 @@ fn callees<'a>(program: &'a Program, faults: &mut Vec<Fault>) -> Vec<&'a Flow> {
 fn variables(flow: &Flow) -> impl Iterator<Item = &str> {
     let set = flow.steps.iter().flat_map(|step| Uses::of(step).sets);
     set.chain(flow.variables.keys().map(String::as_str))
+}
+
+fn secret_variables(flow: &Flow) -> impl Iterator<Item = &str> {
+    flow.steps.iter().map(Uses::of).filter(|uses| uses.sets_secret).flat_map(|uses| uses.sets)
+}
+
+/// The secret variables that a step reads where it would get only their masks.
+fn misplaced_secrets(program: &Program, step: &Step, secret: &BTreeSet<&str>) -> Vec<Fault> {
+    let Uses { texts, confidential_texts, expressions, .. } = Uses::of(step);
+    let open_texts = texts.into_iter().filter(|text| !confidential_texts.contains(text));
+    let mut names: BTreeSet<String> =
+        open_texts.flat_map(|text| Template::lenient(text).dotted_names()).collect();
+    for expression in expressions.into_iter().filter_map(|source| program.expression(source).ok()) {
+        names.extend(expression.dotted_names());
+    }
+    let variables = names.iter().filter_map(|name| name.strip_prefix("vars."));
+    variables
+        .filter(|name| secret.contains(name))
+        .map(|name| Fault::SecretVariable { name: name.to_owned() })
+        .collect()
 }
 
 fn of_names(program: &Program, step: &Step, known: &BTreeSet<&str>, lookup: Lookup<'_>) -> Vec<Fault> {

@@ -47,9 +47,13 @@ impl Reference {
 pub(crate) struct Uses<'a> {
     /// The texts that may contain placeholders.
     pub(crate) texts: Vec<&'a str>,
+    /// Those of the texts that get the answers to secret questions.
+    pub(crate) confidential_texts: Vec<&'a str>,
     pub(crate) expressions: Vec<&'a str>,
     /// The variables that it sets.
     pub(crate) sets: Vec<&'a str>,
+    /// Whether those variables are secret.
+    pub(crate) sets_secret: bool,
     /// What the settings name, apart from queues inside expressions.
     pub(crate) references: Vec<Reference>,
     /// The labels of the buttons or choices that the customer gets.
@@ -60,6 +64,8 @@ pub(crate) struct Uses<'a> {
     pub(crate) allows_rule_variables: bool,
     /// Whether the step works only on a phone call.
     pub(crate) needs_call: bool,
+    /// Whether the step has a setting for lines that carry audio.
+    pub(crate) needs_audio: bool,
     /// Whether the step reads the current time from the run's facts.
     pub(crate) needs_time: bool,
 }

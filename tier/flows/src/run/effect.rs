@@ -3,6 +3,7 @@
 use crate::action::Action;
 use crate::facts::{Fields, Variables};
 use crate::format::{Assign, Card, Method, SendLink};
+use crate::spoken::Utterance;
 use serde::{Deserialize, Serialize};
 
 /// An effect of a step.
@@ -11,6 +12,10 @@ use serde::{Deserialize, Serialize};
 pub enum Effect {
     /// The customer gets a message.
     Send(OutgoingMessage),
+    /// The caller hears this. A real call reads it from the run's [exchange](super::Run::exchange) or farewell.
+    Speak(Utterance),
+    /// The call ends, and its case waits in the queue with this name.
+    Voicemail(String),
     /// The contact gets a property.
     Property {
         name: String,

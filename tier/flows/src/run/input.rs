@@ -13,6 +13,10 @@ pub enum Input {
     Says(String),
     /// The customer has paused after some messages.
     Pause,
+    /// The keys of a caller's answer.
+    Keys(String),
+    /// The caller has heard a step's audio to its end.
+    Played,
     /// The deadline of the wait has passed.
     Timeout,
     /// The facts have changed.
@@ -23,7 +27,7 @@ pub enum Input {
     Response(Response),
     /// A bot's answer.
     Bot(Reply),
-    /// An action is done, a link sent, or a callback booked. The id of a ticket or case, if there is one.
+    /// An action is done, a link sent, a callback booked, or a voicemail over. The id of a ticket or case, if there is one.
     Done(String),
     /// The reason why a request, an action, an assignment or a link has failed.
     Failure(String),

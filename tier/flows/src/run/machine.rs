@@ -11,6 +11,7 @@ use crate::limits::{
     FRAGMENTS_MAX, REQUEST_MAX_S, RUN_MAX_S, RUN_STEPS_MAX, TEXT_MAX, UNANSWERED_MAX, VARIABLES_BYTES_MAX,
 };
 use crate::reply::Choice;
+use crate::spoken::secrets;
 use crate::steps::translation::{Translation, or_main};
 use crate::template::{Budget, Template};
 use crate::text_normalisation::cut;
@@ -58,9 +59,9 @@ pub fn step(
     let awaited = run.awaited().filter(|awaited| fits(*awaited, &input)).ok_or(UnexpectedInput)?;
     let input = match input {
         Input::Says(text) => Input::Says(cut(&text, TEXT_MAX)),
-        other => other,
+        other => secrets::without_echoes(run, other),
     };
-    run.recording.add(Entry { place: run.place.clone(), input: input.clone() });
+    run.recording.add(Entry { place: run.place.clone(), input: secrets::for_replay(run, &input) });
     let mut machine = Machine { program, run, now, effects: Vec::new() };
     let result = machine.take(awaited, input);
     machine.follow(result);
@@ -73,11 +74,15 @@ fn fits(awaited: Awaited, input: &Input) -> bool {
         Input::Says(_) | Input::Facts(_) | Input::Left => true,
         Input::Interrupted(_) => !is_routed,
         Input::Pause => awaited == Awaited::Pause,
-        Input::Timeout => awaited != Awaited::Pause,
+        Input::Keys(_) => awaited == Awaited::Keys,
+        Input::Played => awaited == Awaited::Playback,
+        Input::Timeout => !matches!(awaited, Awaited::Pause | Awaited::Playback | Awaited::Voicemail),
         Input::Figures(_) => awaited == Awaited::Figures,
         Input::Response(_) => awaited == Awaited::Response,
         Input::Bot(_) => awaited == Awaited::Bot,
-        Input::Done(_) => matches!(awaited, Awaited::Action | Awaited::Link | Awaited::Callback),
+        Input::Done(_) => {
+            matches!(awaited, Awaited::Action | Awaited::Link | Awaited::Callback | Awaited::Voicemail)
+        }
         Input::Taken => is_routed,
         Input::Failure(_) => !matches!(awaited, Awaited::Customer | Awaited::Pause | Awaited::Time),
     }
@@ -89,7 +94,7 @@ impl<'a> Machine<'a> {
     }
 
     /// The main flow or the sub-flow that the run is in.
-    fn flow(&self) -> &'a Flow {
+    pub(crate) fn flow(&self) -> &'a Flow {
         self.program.flow(&self.run.place.flow).unwrap_or(self.program.main())
     }
 
@@ -103,7 +108,12 @@ impl<'a> Machine<'a> {
             Input::Facts(facts) => self.run.facts = *facts,
             Input::Interrupted(cause) => self.fall_back(cause),
             Input::Left if awaited != Awaited::Agent => self.end(Ending::Left, String::new()),
-            Input::Failure(cause) => return Err(cause),
+            // Each step decides whether it can do without its audio.
+            Input::Failure(cause) if awaited != Awaited::Playback => return Err(cause),
+            Input::Played => {
+                self.run.caller_state.is_still_waiting = false;
+                return self.resume(Input::Played);
+            }
             input if self.run.phase == Phase::Opening => {
                 if let Input::Says(text) = input {
                     self.receive_message(text);
@@ -222,7 +232,7 @@ impl<'a> Machine<'a> {
         self.run.path.push(Passage { place, exit: exit.to_owned(), cause, at: self.now });
     }
 
-    fn fall_back(&mut self, cause: String) {
+    pub(crate) fn fall_back(&mut self, cause: String) {
         self.record_visit("", cause);
         self.finish_in_fallback();
     }
@@ -241,6 +251,7 @@ impl<'a> Machine<'a> {
     fn finish(&mut self, ending: Ending, destination: String) {
         self.run.phase = Phase::Ended(Outcome { ending, destination });
         self.run.due_at = None;
+        self.run.caller_state.secrets.clear();
     }
 
     pub(crate) fn wait(&mut self, phase: Phase, seconds: u32) -> StepResult {
@@ -287,6 +298,9 @@ impl<'a> Machine<'a> {
     }
 
     pub(crate) fn require_written_channel(&self) -> Result<(), String> {
+        if self.run.facts.is_spoken() {
+            return Err("a caller cannot answer here: use a question with keys".to_owned());
+        }
         if self.run.facts.is_call() {
             return Err("a caller cannot answer here: ask in the PBX's menu".to_owned());
         }
@@ -374,6 +388,7 @@ impl<'a> Machine<'a> {
         if bytes > VARIABLES_BYTES_MAX {
             return Err(format!("the variables would have more than {} KiB", VARIABLES_BYTES_MAX >> 10));
         }
+        self.run.caller_state.secrets.remove(name);
         self.run.variables.insert(name.to_owned(), value);
         Ok(())
     }

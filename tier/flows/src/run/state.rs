@@ -4,6 +4,7 @@ use super::{Input, Recording, Request};
 use crate::facts::{Facts, Fields, Value, Variables};
 use crate::limits::OPENING_S;
 use crate::reply::Choice;
+use crate::spoken::{CallerState, Exchange, ListensFor};
 use crate::variable_name::Scope;
 use serde::{Deserialize, Serialize};
 
@@ -48,6 +49,8 @@ pub enum Ending {
     LinkSent,
     /// Its caller will be called back.
     Callback,
+    /// Its caller has left a message.
+    Voicemail,
     /// The fallback queue took it.
     Fallback,
     /// Its customer left.
@@ -56,8 +59,15 @@ pub enum Ending {
 
 impl Ending {
     /// All of them.
-    pub const ALL: [Self; 6] =
-        [Self::Assigned, Self::Closed, Self::LinkSent, Self::Callback, Self::Fallback, Self::Left];
+    pub const ALL: [Self; 7] = [
+        Self::Assigned,
+        Self::Closed,
+        Self::LinkSent,
+        Self::Callback,
+        Self::Voicemail,
+        Self::Fallback,
+        Self::Left,
+    ];
 
     /// Its name in files and metrics.
     #[must_use]
@@ -67,6 +77,7 @@ impl Ending {
             Self::Closed => "closed",
             Self::LinkSent => "link_sent",
             Self::Callback => "callback",
+            Self::Voicemail => "voicemail",
             Self::Fallback => "fallback",
             Self::Left => "left",
         }
@@ -108,6 +119,12 @@ pub enum Awaited {
     Link,
     /// The booking of a callback. The cluster has the call meanwhile.
     Callback,
+    /// The end of a step's audio.
+    Playback,
+    /// A caller's keys.
+    Keys,
+    /// The end of a caller's message.
+    Voicemail,
 }
 
 /// The progress within a step.
@@ -122,6 +139,7 @@ pub(crate) enum Phase {
     Queued,
     Sending,
     Booking,
+    Speaking { exchange: Exchange, tries: u32 },
     Ended(Outcome),
 }
 
@@ -182,6 +200,8 @@ pub struct Run {
     /// The main labels of the offered buttons, by their translations.
     #[serde(default, skip_serializing_if = "Fields::is_empty")]
     pub(crate) main_labels: Fields,
+    #[serde(default, skip_serializing_if = "crate::facts::is_default")]
+    pub(crate) caller_state: CallerState,
 }
 
 impl Run {
@@ -209,6 +229,7 @@ impl Run {
             repeats: 0,
             chosen_language: String::new(),
             main_labels: Fields::new(),
+            caller_state: CallerState::default(),
         }
     }
 
@@ -247,6 +268,11 @@ impl Run {
             Phase::Queued => Awaited::Agent,
             Phase::Sending => Awaited::Link,
             Phase::Booking => Awaited::Callback,
+            Phase::Speaking { exchange, .. } => match exchange.listens_for {
+                ListensFor::Nothing => Awaited::Playback,
+                ListensFor::Keys(_) => Awaited::Keys,
+                ListensFor::Voicemail { .. } => Awaited::Voicemail,
+            },
             Phase::Ended(_) => return None,
         })
     }
@@ -260,7 +286,14 @@ impl Run {
     /// The input at its deadline.
     #[must_use]
     pub fn due_input(&self) -> Input {
-        if self.awaited() == Some(Awaited::Pause) { Input::Pause } else { Input::Timeout }
+        match self.awaited() {
+            Some(Awaited::Pause) => Input::Pause,
+            Some(Awaited::Playback | Awaited::Keys) => {
+                Input::Interrupted("the call's audio has stopped".to_owned())
+            }
+            Some(Awaited::Voicemail) => Input::Done(String::new()),
+            _ => Input::Timeout,
+        }
     }
 
     /// The code of the customer's language; empty if nothing names one.

@@ -3,6 +3,7 @@
 use super::assign::Assign;
 use super::{Behaviour, StepKind};
 use crate::Program;
+use crate::check::OnCall;
 use crate::check::uses::{Kind, Uses};
 use crate::exits::{ERROR, Exit, TIMEOUT};
 use crate::facts::Figures;
@@ -10,6 +11,7 @@ use crate::format::{Step, part};
 use crate::run::machine::{Machine, StepResult, Transition};
 use crate::run::state::Phase;
 use crate::run::{Effect, Ending, Input, Place, Request, Run};
+use crate::spoken::{Speaker, Utterance};
 
 part! {
     /// Ends a call, and keeps its caller's place in line. An agent calls back.
@@ -17,6 +19,10 @@ part! {
     pub struct Callback {
         /// Empty: as the last assignment says, or else the fallback queue.
         queue: String,
+        /// The prompt that is played before the hang-up; optional.
+        #[serde(skip_serializing_if = "String::is_empty")]
+        #[ts(as = "Option<String>", optional)]
+        farewell: String,
     }
 }
 
@@ -29,6 +35,10 @@ impl Behaviour for Callback {
         Uses { needs_call: true, ..Uses::default() }.naming(Kind::Queue, [&self.queue])
     }
 
+    fn utterances(&self, speaker: &Speaker<'_>) -> Result<Vec<Utterance>, OnCall> {
+        Ok(speaker.prompt(&self.farewell).into_iter().collect())
+    }
+
     fn enter(&self, machine: &mut Machine<'_>) -> StepResult {
         machine.caller()?;
         machine.request(Request::Callbacks, 0)
@@ -37,7 +47,10 @@ impl Behaviour for Callback {
     fn resume(&self, machine: &mut Machine<'_>, input: Input) -> StepResult {
         match input {
             Input::Figures(figures) => self.book(machine, &figures),
-            Input::Done(_) => Ok(self.assignment(machine).end_routed(machine, Ending::Callback)),
+            Input::Done(_) => {
+                machine.say_farewell(&self.farewell);
+                Ok(self.assignment(machine).end_routed(machine, Ending::Callback))
+            }
             Input::Taken => Ok(self.assignment(machine).end_routed(machine, Ending::Assigned)),
             Input::Timeout if machine.run.phase == Phase::Booking => {
                 Err("the cluster has refused the callback".to_owned())

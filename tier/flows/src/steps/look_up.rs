@@ -10,7 +10,9 @@ use crate::format::{Step, choice, part};
 use crate::limits::{ENTRIES_MAX, LOOK_UP_MAX_S, TEXT_MAX};
 use crate::run::machine::{Machine, StepResult, exit, read_template};
 use crate::run::{Input, LookUpRequest, Request, Response};
+use crate::spoken::secrets;
 use crate::template::Budget;
+use crate::variable_name::Scope;
 use serde_json::Value as Json;
 use std::collections::BTreeMap;
 
@@ -62,11 +64,10 @@ impl Behaviour for LookUp {
     fn uses(&self) -> Uses<'_> {
         let texts = [&self.address].into_iter().chain(self.headers.values()).chain(self.body.values());
         let sets = self.save.keys().map(String::as_str).collect();
-        Uses { texts: texts.map(String::as_str).collect(), sets, ..Uses::default() }.naming_service(
-            Kind::Connection,
-            &self.connection,
-            Some("http"),
-        )
+        let confidential_texts =
+            self.headers.values().chain(self.body.values()).map(String::as_str).collect();
+        Uses { texts: texts.map(String::as_str).collect(), confidential_texts, sets, ..Uses::default() }
+            .naming_service(Kind::Connection, &self.connection, Some("http"))
     }
 
     fn enter(&self, machine: &mut Machine<'_>) -> StepResult {
@@ -75,6 +76,9 @@ impl Behaviour for LookUp {
         let address = read_template(&self.address)?
             .address(scope, budget)?
             .ok_or("a value would leave the address's path")?;
+        // Addresses appear in logs, so only the headers and the body get secret answers.
+        let variables = secrets::revealed(machine.run);
+        let scope = Scope { variables: &variables, ..scope };
         let mut headers = Fields::new();
         for (name, template) in &self.headers {
             let value = read_template(template)?.text(scope, budget)?.trim().to_owned();

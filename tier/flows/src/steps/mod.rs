@@ -21,6 +21,7 @@ pub mod set;
 pub mod split;
 pub mod sub_flow;
 pub mod translation;
+pub mod voicemail;
 pub mod wait;
 
 use crate::check::OnCall;
@@ -30,6 +31,7 @@ use crate::exits::Exit;
 use crate::format::Step;
 use crate::run::Input;
 use crate::run::machine::{Machine, StepResult};
+use crate::spoken::{Speaker, Utterance};
 
 /// What the checks and the engine need from a step. The step's settings implement it.
 pub(crate) trait Behaviour {
@@ -54,9 +56,14 @@ pub(crate) trait Behaviour {
         Uses::default()
     }
 
-    /// How the step differs on a phone call. The editor shows this as a note.
+    /// How the step differs on a line without audio. The editor shows this as a note.
     fn on_call(&self) -> Option<OnCall> {
         None
+    }
+
+    /// All that the step can say in one language on a line that carries audio, or why it does not work there.
+    fn utterances(&self, _speaker: &Speaker<'_>) -> Result<Vec<Utterance>, OnCall> {
+        self.on_call().map_or(Ok(Vec::new()), Err)
     }
 
     /// Runs the step until it takes an exit, waits or ends the run. The test chat runs unchecked settings too.
@@ -106,4 +113,5 @@ step_kinds! {
     Callback(callback::Callback),
     Close(close::Close),
     SendTemplate(send_template::SendTemplate),
+    Voicemail(voicemail::Voicemail),
 }

@@ -15,9 +15,12 @@ use crate::reply::Choice;
 use crate::run::machine::{Machine, StepResult, exit};
 use crate::run::state::{PendingConfirmation, Phase};
 use crate::run::{Input, OutgoingMessage, Run};
+use crate::spoken::{Speaker, Utterance};
 use crate::text_normalisation::plain;
 use crate::{Fault, Program, agent_request};
 use std::borrow::Cow;
+
+const KEY_WAIT_S: u32 = 5;
 
 part! {
     /// A question, and the wait for its answer.
@@ -54,6 +57,26 @@ part! {
         timeout_s: u32 = TIMEOUT_S,
         /// How long to wait for more messages before reading them as one.
         pause_s: u32 = 2,
+        /// On a call, the prompt that is played instead of the text; optional.
+        #[serde(skip_serializing_if = "String::is_empty")]
+        #[ts(as = "Option<String>", optional)]
+        prompt: String,
+        /// On a call, the keys of the choices, such as `1 2 0`; empty: from 1 on.
+        #[serde(skip_serializing_if = "String::is_empty")]
+        #[ts(as = "Option<String>", optional)]
+        keys: String,
+        /// On a call, the exact number of digits; 0: any.
+        #[serde(skip_serializing_if = "is_default")]
+        #[ts(as = "Option<u32>", optional)]
+        digits: u32,
+        /// On a call, the wait for each key.
+        #[serde(skip_serializing_if = "is_usual_key_wait")]
+        #[ts(as = "Option<u32>", optional)]
+        key_wait_s: u32 = KEY_WAIT_S,
+        /// Whether only look-ups may read the answer. It needs a line that carries audio.
+        #[serde(skip_serializing_if = "is_default")]
+        #[ts(as = "Option<bool>", optional)]
+        is_secret: bool,
     }
 }
 
@@ -155,6 +178,7 @@ impl Behaviour for Question {
         check.range("tries", self.tries, 1..=10);
         check.range("timeout_s", self.timeout_s, 0..=WAIT_MAX_S);
         check.range("pause_s", self.pause_s, PAUSE_S);
+        self.check_keys(check);
         check.unless(self.min.zip(self.max).is_none_or(|(min, max)| min <= max), Fault::EmptyRange);
         if self.expects == Expected::Choice {
             check.names("choices", self.choices.iter(), CHOICES_MAX);
@@ -169,6 +193,8 @@ impl Behaviour for Question {
             labels: self.labels(),
             language_sample: Some(&self.text),
             needs_time: self.expects == Expected::Date,
+            needs_audio: self.is_secret || !self.prompt.is_empty(),
+            sets_secret: self.is_secret,
             ..Uses::default()
         }
     }
@@ -177,12 +203,25 @@ impl Behaviour for Question {
         Some(OnCall::Fails)
     }
 
+    fn utterances(&self, speaker: &Speaker<'_>) -> Result<Vec<Utterance>, OnCall> {
+        self.spoken(speaker, true)
+    }
+
     fn enter(&self, machine: &mut Machine<'_>) -> StepResult {
+        if machine.run.facts.is_spoken() {
+            return self.ask_aloud(machine, 0, false);
+        }
         machine.require_written_channel()?;
+        if self.is_secret {
+            return Err("a written answer cannot be kept secret".to_owned());
+        }
         self.ask(machine, 0)
     }
 
     fn resume(&self, machine: &mut Machine<'_>, input: Input) -> StepResult {
+        if let Phase::Speaking { tries, .. } = machine.run.phase {
+            return self.resume_aloud(machine, input, tries);
+        }
         let Phase::Asking { tries, mut fragments } = machine.run.phase.clone() else { return exit(TIMEOUT) };
         match input {
             // A valid answer is accepted at once. Free text or an invalid answer may continue in more messages.
@@ -364,7 +403,7 @@ impl Question {
         }
     }
 
-    fn accept(&self, machine: &mut Machine<'_>, value: Value) -> StepResult {
+    pub(crate) fn accept(&self, machine: &mut Machine<'_>, value: Value) -> StepResult {
         let label = value.to_string();
         let has_own_exit = self.expects == Expected::Choice && machine.step()?.next(&label).is_some();
         machine.run.offered.clear();
@@ -388,4 +427,8 @@ fn give_up(machine: &mut Machine<'_>, fragments: Vec<String>) -> StepResult {
 /// Leaves an unused setting out of a file, so that an older release can still read the flow.
 fn is_default<T: Default + PartialEq>(value: &T) -> bool {
     *value == T::default()
+}
+
+fn is_usual_key_wait(seconds: &u32) -> bool {
+    *seconds == KEY_WAIT_S
 }

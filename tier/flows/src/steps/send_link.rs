@@ -2,6 +2,7 @@
 
 use super::Behaviour;
 use crate::Fault;
+use crate::check::OnCall;
 use crate::check::settings::{Check, host};
 use crate::check::uses::{CHAT, Kind, LINK, SMS, Uses};
 use crate::exits::{ERROR, Exit};
@@ -10,6 +11,7 @@ use crate::limits::{LINK_TEXT_MAX, PAGE_MAX, REQUEST_MAX_S};
 use crate::run::machine::{Machine, StepResult, Transition};
 use crate::run::state::Phase;
 use crate::run::{Effect, Ending, Input};
+use crate::spoken::{Speaker, Utterance};
 use crate::text_normalisation::cut;
 
 part! {
@@ -24,6 +26,10 @@ part! {
         leads_to: String,
         /// For a chat: the address of a page that shows it.
         page: String,
+        /// The prompt that is played before the hang-up; optional.
+        #[serde(skip_serializing_if = "String::is_empty")]
+        #[ts(as = "Option<String>", optional)]
+        farewell: String,
     }
 }
 
@@ -47,6 +53,10 @@ impl Behaviour for SendLink {
             .naming_service(Kind::Touchpoint, &self.leads_to, Some(service))
     }
 
+    fn utterances(&self, speaker: &Speaker<'_>) -> Result<Vec<Utterance>, OnCall> {
+        Ok(speaker.prompt(&self.farewell).into_iter().collect())
+    }
+
     fn enter(&self, machine: &mut Machine<'_>) -> StepResult {
         machine.caller()?;
         let text = cut(&machine.fill_translated(&self.text)?, LINK_TEXT_MAX);
@@ -57,6 +67,7 @@ impl Behaviour for SendLink {
     fn resume(&self, machine: &mut Machine<'_>, input: Input) -> StepResult {
         match input {
             Input::Done(_) => {
+                machine.say_farewell(&self.farewell);
                 machine.end(Ending::LinkSent, self.leads_to.clone());
                 Ok(Transition::Stay)
             }

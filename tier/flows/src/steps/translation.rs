@@ -49,7 +49,17 @@ pub(crate) fn or_main<'a>(translated: &'a str, main: &'a str) -> &'a str {
 
 /// The entry for a language, or else for the same language without a region or in another one.
 pub(crate) fn closest<'a, T>(by_language: &'a BTreeMap<String, T>, language: &str) -> Option<&'a T> {
-    let rated = by_language.iter().map(|(offered, entry)| (LanguageMatch::of(offered, language), entry));
+    closest_entry(by_language, language).map(|(_, entry)| entry)
+}
+
+/// The same entry with its own language's code.
+pub(crate) fn closest_entry<'a, T>(
+    by_language: &'a BTreeMap<String, T>,
+    language: &str,
+) -> Option<(&'a str, &'a T)> {
+    let rated = by_language
+        .iter()
+        .map(|(offered, entry)| (LanguageMatch::of(offered, language), (offered.as_str(), entry)));
     let usable = rated.filter(|(rating, _)| *rating <= LanguageMatch::OtherRegion);
     usable.min_by_key(|(rating, _)| *rating).map(|(_, entry)| entry)
 }

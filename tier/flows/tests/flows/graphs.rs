@@ -39,6 +39,10 @@ fn kinds() -> Vec<Value> {
         json!({ "kind": "assign", "queues": ["Q"] }),
         json!({ "kind": "send_link", "sender": "SMS", "text": "{vars.n}", "leads_to": "WhatsApp" }),
         json!({ "kind": "callback" }),
+        json!({ "kind": "voicemail", "text": "Speak" }),
+        json!({ "kind": "message", "text": "Hello" }),
+        json!({ "kind": "close", "text": "Goodbye" }),
+        json!({ "kind": "question", "text": "?", "expects": "code", "variable": "pin", "is_secret": true }),
         json!({ "kind": "return" }),
         json!({ "kind": "close" }),
         json!({ "kind": "sub_flow", "flow": "Part" }),
@@ -85,7 +89,7 @@ fn any_input(random: &mut ChaCha8Rng) -> Input {
         ..QueueFigures::default()
     };
     let next = ["continue", "continue", "hand_over", "close"].choose(random);
-    match random.random_range(0..100) {
+    match random.random_range(0..120) {
         0..25 => says(["A", "2", "7", "", "..", "{vars.n}", "agent"].choose(random).unwrap()),
         25..35 => Input::Pause,
         35..45 => Input::Timeout,
@@ -98,6 +102,8 @@ fn any_input(random: &mut ChaCha8Rng) -> Input {
         80..90 => bot(json!({ "messages": [{ "text": "a" }, { "text": "b" }], "next": next })),
         90..95 => Input::Failure("down".to_owned()),
         95..99 => Input::Taken,
+        99..109 => Input::Played,
+        109..119 => Input::Keys((*["1", "2", "77#", "#"].choose(random).unwrap()).to_owned()),
         _ => Input::Left,
     }
 }
@@ -105,6 +111,7 @@ fn any_input(random: &mut ChaCha8Rng) -> Input {
 /// Gives inputs until the run ends, and checks it after each.
 fn finish(program: &Program, random: &mut ChaCha8Rng, seed: u64) -> (Run, bool) {
     let facts = if random.random_bool(0.3) { crate::calls::call("+34600111222") } else { Facts::default() };
+    let facts = Facts { has_audio: random.random(), ..facts };
     let (mut run, mut now) = (Run::new(Facts { seed: random.random(), ..facts }, 0), 0);
     let (mut last_effect, mut unanswered) = (None, 0);
     for count in 0..INPUTS_MAX + 3 * RUN_STEPS_MAX {
@@ -134,6 +141,7 @@ fn finish(program: &Program, random: &mut ChaCha8Rng, seed: u64) -> (Run, bool) 
         };
         let is_served = match outcome.ending {
             Ending::Assigned => matches!(last_effect, Some(Effect::Assign(_) | Effect::Callback(_))),
+            Ending::Voicemail => matches!(last_effect, Some(Effect::Voicemail(_))),
             Ending::LinkSent => matches!(last_effect, Some(Effect::SendLink(_))),
             Ending::Callback => matches!(last_effect, Some(Effect::Callback(_))),
             Ending::Closed => matches!(last_effect, Some(Effect::Close(_))),

@@ -5,11 +5,13 @@ mod calls;
 mod cards;
 mod checks;
 mod graphs;
+mod keypad;
 mod questions;
 mod replays;
 mod rules;
 mod runs;
 mod sizes;
+mod spoken;
 mod timeouts;
 mod translations;
 

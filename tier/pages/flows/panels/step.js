@@ -125,12 +125,12 @@ export function stepPanel(editor) {
     );
     // An open exit shows at the exit itself.
     const own = draft.review?.problems.filter((one) => one.step === name && one.code !== "open_exit") ?? [];
-    const note = draft.review?.notes.find((one) => one.step === name);
+    const notes = draft.review?.notes.filter((one) => one.step === name) ?? [];
     const labels = draft.review?.opt_out_labels.filter((one) => one.step === name) ?? [];
     patch(
       problems,
       labels.map((one) => h("p", "remark", t("opt_out_label", one))),
-      note && h("p", "remark", noteText(note)),
+      notes.map((note) => h("p", "remark", noteText(note))),
       own.map((problem) => h("p", "bad", problemText(problem, draft.flow))),
     );
   }

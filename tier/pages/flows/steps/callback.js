@@ -5,6 +5,7 @@ import { adminLink } from "../../shell/admin-link.js";
 import { oneOf } from "../controls.js";
 import { pathIcon } from "../icons.js";
 import { field, t } from "../texts.js";
+import { promptField, whenSpoken } from "./speech.js";
 
 /** @type {import("./definition.js").StepDefinition<"callback">} */
 export const callbackStep = {
@@ -14,8 +15,9 @@ export const callbackStep = {
   defaults: () => ({ queue: "" }),
   exits: () => ({ optional: ["error"] }),
   notice: () => h("small", {}, t("needs_callbacks"), " ", adminLink("settings", t("to_settings"))),
-  fields: ({ names }) => [
-    field("queue", { ...oneOf(names.queues, t("where_it_waits")), hint: t("callback_queue_hint") }),
+  fields: (editor, step) => [
+    field("queue", { ...oneOf(editor.names.queues, t("where_it_waits")), hint: t("callback_queue_hint") }),
+    ...whenSpoken(editor, step, [promptField("farewell")]),
   ],
   summary: (step) => step.queue || t("where_it_waits"),
 };

@@ -16,6 +16,7 @@ import { sendTemplateStep } from "./send-template.js";
 import { setStep } from "./set.js";
 import { splitStep } from "./split.js";
 import { subFlowStep } from "./sub-flow.js";
+import { voicemailStep } from "./voicemail.js";
 import { waitStep } from "./wait.js";
 
 /** @type {{[Kind in Step["kind"]]: import("./definition.js").StepDefinition<Kind>}} */
@@ -35,6 +36,7 @@ export const STEPS = {
   return: returnStep,
   send_link: sendLinkStep,
   callback: callbackStep,
+  voicemail: voicemailStep,
   close: closeStep,
   action: actionStep,
 };

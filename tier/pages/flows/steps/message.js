@@ -7,6 +7,7 @@ import { labels, list } from "../controls.js";
 import { pathIcon } from "../icons.js";
 import { field, t } from "../texts.js";
 import { withVariables } from "../variables.js";
+import { promptField, whenSpoken } from "./speech.js";
 
 const PICTURE_SIDE_PX = 1200;
 /** Messenger's limit for the text of a card. */
@@ -43,10 +44,11 @@ export const messageStep = {
   defaults: () => ({ text: "", buttons: [] }),
   exits: () => ({ required: ["next"] }),
   mainExit: "next",
-  fields: (editor) => [
+  fields: (editor, step) => [
     field("text", withVariables(editor)),
+    ...whenSpoken(editor, step, [promptField("prompt")]),
     field("buttons", { ...labels("button", "add_button"), hint: t("buttons_hint") }),
     field("cards", { control: cardList(editor), hint: t("cards_hint") }),
   ],
-  summary: ({ text, cards = [] }) => [text, ...cards.map(cardName)].filter(Boolean).join(" · "),
+  summary: ({ text, prompt, cards = [] }) => [text || prompt, ...cards.map(cardName)].filter(Boolean).join(" · "),
 };

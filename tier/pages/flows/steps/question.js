@@ -5,6 +5,7 @@ import { pathIcon } from "../icons.js";
 import { nextOf } from "../model.js";
 import { field, t } from "../texts.js";
 import { withVariables } from "../variables.js";
+import { keypadFields, whenSpoken } from "./speech.js";
 
 /** @param {Api.QuestionStep} step */
 const choicesOf = (step) => (step.expects === "choice" ? step.choices : []);
@@ -41,7 +42,7 @@ export const questionStep = {
   mainExit: "answered",
   ownExits: choicesOf,
   variables: (step) => [step.variable],
-  fields: (editor) => [
+  fields: (editor, step) => [
     field("text", withVariables(editor)),
     field("expects", select("expects", ["text", "choice", "number", "code", "email", "phone", "date"])),
     field("choices", {
@@ -57,6 +58,7 @@ export const questionStep = {
       hint: t("dates_hint"),
     }),
     field("variable", { hint: t("variable_hint") }),
+    ...whenSpoken(editor, step, keypadFields()),
     field("retry", { ...withVariables(editor), hint: t("retry_hint") }),
     field("apologises", { type: "checkbox", when: ({ retry, confirm }) => !retry && confirm !== "never" }),
     field("confirm", {

@@ -6,6 +6,7 @@ import { oneOf } from "../controls.js";
 import { pathIcon } from "../icons.js";
 import { field, t } from "../texts.js";
 import { withVariables } from "../variables.js";
+import { promptField, whenSpoken } from "./speech.js";
 
 /** @param {FlowNames} names */
 export const sendersOf = ({ touchpoints }) => touchpoints.filter(({ service }) => service === "sms");
@@ -46,6 +47,6 @@ export const sendLinkStep = {
   exits: () => ({ optional: ["error"] }),
   notice: (names) =>
     !sendersOf(names).length && h("p", "remark", t("needs_sms"), " ", adminLink("touchpoints", t("touchpoints"))),
-  fields: sendLinkFields,
+  fields: (editor, step) => [...sendLinkFields(editor), ...whenSpoken(editor, step, [promptField("farewell")])],
   summary: (step) => step.leads_to,
 };

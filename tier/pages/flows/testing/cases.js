@@ -22,7 +22,15 @@ export function mismatchText(mismatch) {
 /** Asks for a case's name and expectation, and keeps it. @param {FlowEditor} editor @param {Api.FlowCase} one @param {string} [replaced] the name of a case */
 function editCase({ draft }, one, replaced) {
   const steps = draft.flow.steps.map(({ name }) => name);
-  const endings = choices("run_ending", ["assigned", "closed", "link_sent", "callback", "fallback", "left"]);
+  const endings = choices("run_ending", [
+    "assigned",
+    "closed",
+    "link_sent",
+    "callback",
+    "voicemail",
+    "fallback",
+    "left",
+  ]);
   return ask(t(replaced === undefined ? "save_as_case" : "expectation"), {
     fields: [
       field("name", { required: true }),

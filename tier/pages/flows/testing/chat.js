@@ -12,6 +12,7 @@ import { languagesOf } from "../languages/translations.js";
 import { stepOf } from "../model.js";
 import { actionLine, hasId } from "../steps/action.js";
 import { linkLine } from "../steps/send-link.js";
+import { spokenLine } from "../steps/speech.js";
 import { outcomeText, t, word } from "../texts.js";
 import { saveAsCase } from "./cases.js";
 import { isCall, newSeed, testSettings, withLanguage } from "./settings.js";
@@ -25,6 +26,7 @@ const CHANNELS_WITHOUT_PICTURES = ["sms", "email"];
 export function inputText(input) {
   if (typeof input === "string") return word("input", input);
   if ("says" in input) return input.says;
+  if ("keys" in input) return t("input.keys", input);
   if ("response" in input) return t("input.response", input.response);
   if ("bot" in input) return t("input.bot", { next: word("bot_next", input.bot.next) });
   if ("failure" in input) return t("input.failure", { cause: input.failure });
@@ -48,12 +50,13 @@ function cardLines(cards, channel) {
 function lineOf(editor, line) {
   if ("action" in line) return actionLine(editor, line.action);
   if ("link" in line) return linkLine(line.link);
+  if ("spoken" in line) return spokenLine(line.spoken);
   if ("speech" in line) {
     const { bot, text, cards } = line.speech;
     if (cards) return cardLines(cards, editor.sample.facts.channel);
     return h("div", "message", bot && h("div", "by", `${bot} · ${t("author.bot")}`), h("div", "bubble", text));
   }
-  const isSaid = typeof line.input === "object" && "says" in line.input;
+  const isSaid = typeof line.input === "object" && ("says" in line.input || "keys" in line.input);
   const text = inputText(line.input);
   return isSaid ? h("div", "message own", h("div", "bubble", text)) : h("p", "event", text);
 }
@@ -131,6 +134,7 @@ export function chatPanel(editor) {
     const runOut = button(t("run_out"), () => give("timeout"), { look: "quiet" });
     const fail = button(t("let_fail"), () => give({ failure: t("simulated_failure") }));
     if (outcome?.ending === "link_sent" || outcome?.ending === "callback") return [fail];
+    if (awaited === "keys") return [button(t("press_nothing"), () => give("timeout"), { look: "quiet" })];
     if (awaited === "agent") return [button(t("agent_takes"), () => give("taken")), runOut];
     if (awaited === "action") {
       const last = lines.findLast((line) => "action" in line);
@@ -176,7 +180,11 @@ export function chatPanel(editor) {
     const variables = Object.entries(trial?.variables ?? {}).map(([name, value]) => [name, writeValue(value)]);
     const values = /** @type {[string, string][]} */ ([...variables, ...Object.entries(trial?.properties ?? {})]);
     const about = [sample.name, word("channel", sample.facts.channel), sample.facts.contact.name];
-    form.hidden = isCall(sample.facts);
+    const isHidden = isCall(sample.facts) && trial?.awaited !== "keys";
+    if (isHidden && form.contains(document.activeElement)) log.focus();
+    form.hidden = isHidden;
+    input.placeholder = t(isCall(sample.facts) ? "press_as_caller" : "write_as_customer");
+    input.ariaLabel = input.placeholder;
     patch(
       head,
       button(t("test_settings"), showSettings),
@@ -215,7 +223,8 @@ export function chatPanel(editor) {
     const says = input.value.trim();
     if (!says) return;
     input.value = "";
-    attempt(() => (editor.trial?.outcome ? restart([{ says }]) : give({ says })));
+    if (isCall(editor.sample.facts)) attempt(() => give({ keys: says.replace(/\s/g, "") }));
+    else attempt(() => (editor.trial?.outcome ? restart([{ says }]) : give({ says })));
   }
 
   const form = h("form", { class: "bar", onsubmit }, input, h("button", "primary", t("send")));

@@ -25,6 +25,7 @@ export const newCase = (flow) => ({
   name: "",
   facts: {
     channel: isTestedWithCalls(flow) ? "voice" : "chat",
+    ...(isTestedWithCalls(flow) && { has_audio: flow.cases[0].facts.has_audio }),
     touchpoint: "",
     subject: "",
     page: "",
@@ -43,7 +44,12 @@ export const newCase = (flow) => ({
 /** Answers in one language would not fit another, so the chat starts again. @param {Api.FlowCase} sample @param {string} language @returns {Api.FlowCase} */
 export function withLanguage(sample, language) {
   if (language === (sample.facts.language ?? "")) return sample;
-  return { ...sample, name: "", inputs: sample.inputs.slice(0, 1), facts: { ...sample.facts, language } };
+  return {
+    ...sample,
+    name: "",
+    inputs: sample.inputs.slice(0, isCall(sample.facts) ? 0 : 1),
+    facts: { ...sample.facts, language },
+  };
 }
 
 /** @param {string[]} queues */
@@ -97,12 +103,14 @@ function withValues(sample, values) {
   const { name, id, email, phone, properties, caller, dialled, queues, is_agent_available, has_callbacks, ...facts } =
     values;
   if (isCall(facts)) facts.data = { ...facts.data, caller, dialled };
+  facts.has_audio = (isCall(facts) && facts.has_audio) || undefined;
+  const isSameKind = isCall(facts) === isCall(sample.facts) && facts.has_audio === sample.facts.has_audio;
   /** @param {Json} row */
   const entry = ({ queue, wait_s, ...figures }) => [queue, { ...figures, wait_s: wait_s ?? undefined }];
   return {
     ...sample,
     // A customer's messages are no caller's.
-    inputs: isCall(facts) === isCall(sample.facts) ? sample.inputs : [],
+    inputs: isSameKind ? sample.inputs : [],
     facts: { ...facts, country: facts.country.toUpperCase(), contact: { name, id, email, phone, properties } },
     figures: { queues: Object.fromEntries(queues.map(entry)), is_agent_available, has_callbacks },
   };
@@ -125,6 +133,7 @@ function valuesOf({ facts, figures }) {
 /** @param {FlowEditor} editor @returns {Field[]} */
 const settingsFields = (editor) => [
   field("channel", { type: "select", choices: choices("channel", CHANNELS) }),
+  field("has_audio", { type: "checkbox", when: isCall }),
   field("row_field.data.caller", { name: "caller", hint: t("caller_hint"), when: isCall }),
   field("row_field.data.dialled", { name: "dialled", when: isCall }),
   field("has_callbacks", { type: "checkbox", when: isCall }),
@@ -151,7 +160,8 @@ const settingsFields = (editor) => [
 /** As in a step's form, each change counts at once. @param {FlowEditor} editor */
 export function testSettings(editor) {
   const { sample } = editor;
-  const form = liveForm(settingsFields(editor), valuesOf(sample), (values) => {
+  const has_audio = isCall(sample.facts) ? sample.facts.has_audio : editor.names.has_audio;
+  const form = liveForm(settingsFields(editor), { ...valuesOf(sample), has_audio }, (values) => {
     editor.sample = withValues(sample, withCaseAndCompany(values));
   });
   const back = button(t("back_to_test"), () => form.reportValidity() && editor.show("test"), { icon: "back" });

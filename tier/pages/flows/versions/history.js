@@ -1,5 +1,6 @@
 // A flow's versions: compare them, go back to one, or copy one into the draft.
 
+import { patientCall } from "../../admin/calls/requests.js";
 import { ask, dialog } from "../../lib/dialog.js";
 import { h, patch } from "../../lib/dom.js";
 import { fields } from "../../lib/form.js";
@@ -48,7 +49,7 @@ async function goBack(editor, version) {
     text: t("go_back_text", version),
     verb: t("go_back"),
     async action() {
-      answer = await call("flows/go-back", { id: editor.draft.id, number: version.number });
+      answer = await patientCall("flows/go-back", { id: editor.draft.id, number: version.number });
     },
   });
   if (answer?.number === null) showRefusal(editor, answer.review, t("old_refused_text"));

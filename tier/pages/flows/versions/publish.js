@@ -1,5 +1,6 @@
 // Publishes a draft, or lists the problems that prevent it.
 
+import { patientCall } from "../../admin/calls/requests.js";
 import { ask, dialog } from "../../lib/dialog.js";
 import { h } from "../../lib/dom.js";
 import { toast } from "../../lib/ui.js";
@@ -52,6 +53,10 @@ export async function publish(editor) {
   /** @type {Api.Calls["flows/publish"]["answer"] | undefined} */
   let answer;
   const warnings = new Set(review.opt_out_labels.map((one) => t("opt_out_label", one)));
+  const silent = review.notes.filter(({ on_call }) =>
+    ["lacks_audio", "has_placeholder", "needs_words"].includes(on_call),
+  );
+  if (silent.length) warnings.add(t("silent_steps", { steps: silent.map(({ step }) => step).join(", ") }));
   const { steps } = draft.flow;
   const incomplete = languagesOf(steps).filter((code) => countUntranslated(steps, code));
   const asked = ask(t("publish"), {
@@ -62,7 +67,7 @@ export async function publish(editor) {
     ].join(" "),
     verb: t("publish"),
     async action() {
-      answer = await call("flows/publish", { id: draft.id, revision: draft.revision });
+      answer = await patientCall("flows/publish", { id: draft.id, revision: draft.revision });
     },
   });
   /** @type {HTMLElement | null} */ (document.querySelector("dialog[open] .primary"))?.focus();

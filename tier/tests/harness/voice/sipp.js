@@ -2,23 +2,24 @@
 
 import assert from "node:assert/strict";
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
+import { join, resolve } from "node:path";
 import { folder, ROOT } from "../processes.js";
-import { launchPeer, ownPorts } from "./namespace.js";
+import { launchPeer, librariesOf, ownPorts } from "./namespace.js";
 import { PBX } from "./pbx.js";
 
 /** The digit of a caller's number by which an agent's phone knows what to do; see tests/peers/agent.xml. */
 export const AGENT = { answers: 1, hangsUp: 2, ringsOn: 3 };
+const SCENARIOS = join(ROOT, "tests/peers");
 /** The scenarios count time in these. */
 const TICK_MS = 50;
 const ticks = (ms) => Math.ceil(ms / TICK_MS);
 
-function sipp(scenario, home, args) {
+export function sipp(scenario, home, args) {
   const [port, log] = [ownPorts(8), join(home, "log")];
   const program = launchPeer(
     "sipp",
     [
-      ...["-sf", join(ROOT, "tests/peers", scenario), "-nostdin", "-trace_logs", "-log_file", log, "-trace_err"],
+      ...["-sf", resolve(SCENARIOS, scenario), "-nostdin", "-trace_logs", "-log_file", log, "-trace_err"],
       ...["-error_file", join(home, "errors"), "-i", "127.0.0.1", "-mi", "127.0.0.1", "-ci", "127.0.0.1"],
       ...["-p", port, "-cp", port + 2, "-mp", port + 4, "-buff_size", 1 << 21],
       // What crosses a message of ours is left to its repetition.
@@ -66,4 +67,25 @@ export async function call(line, callers, { atOnce, perSecond }) {
   const [status] = await program.ended;
   assert.equal(status, 0, `${program.output.slice(-2000)}\n${program.errors()}`);
   return program.events();
+}
+
+/** The step that plays sipp's own capture of a key. A capture that is repeated sooner looks like a late copy of itself. */
+function keyStep(key, index, keys) {
+  const name = { "#": "pound", "*": "star" }[key] ?? key;
+  const capture = join(librariesOf("sipp"), `../share/sip-tester/dtmf_2833_${name}.pcap`);
+  const pauseMs = index === 0 || keys[index - 1] === key ? 1500 : 400;
+  return `<pause milliseconds="${pauseMs}"/><nop><action><exec play_pcap_audio="${capture}"/></action></nop>`;
+}
+
+/** A caller presses keys without waiting for prompts, until the line hangs up. `via` is the PBX, or a relay before it. */
+export async function callWithKeys(line, caller, keys, via = PBX.address) {
+  const home = folder();
+  const scenario = readFileSync(join(SCENARIOS, "keypad.xml"), "utf8");
+  writeFileSync(join(home, "keypad.xml"), scenario.replace("<!-- keys -->", [...keys].map(keyStep).join("\n")));
+  const program = sipp(join(home, "keypad.xml"), home, [
+    ...["-key", "caller", caller, "-m", 1, "-recv_timeout", 60_000, "-rsa", via],
+    ...["-s", line, "-au", "caller", "-ap", PBX.password, PBX.address],
+  ]);
+  const [status] = await program.ended;
+  assert.equal(status, 0, `${program.output.slice(-2000)}\n${program.errors()}`);
 }

@@ -1,15 +1,16 @@
 //! Reviews, publishes and rolls back the versions of a flow.
 
 use super::drafts::{self, Draft};
+use super::lines::{self, Lines};
 use super::names::{Binding, Names};
 use super::programs::compile;
 use super::uses;
 use crate::accounts::domains;
 use crate::content::pictures;
 use crate::sql::Json;
-use crate::touchpoints::touchpoint_configs;
-use crate::{Db, Error, Result, Store, Write, new_id};
-use flows::check::{self, Note, OptOutLabel, Reference};
+use crate::voice::{prompts, spoken};
+use crate::{Db, Error, Result, Store, Tx, Write, new_id};
+use flows::check::{self, Kind, Note, OptOutLabel, Reference};
 use flows::test_cases::Report;
 use flows::{Flow, Problem};
 use serde::Serialize;
@@ -47,6 +48,8 @@ pub struct Review {
     pub sentences: Vec<String>,
     #[serde(skip)]
     bindings: Vec<Binding>,
+    #[serde(skip)]
+    is_spoken: bool,
 }
 
 /// The result of an attempt to publish.
@@ -63,10 +66,33 @@ impl Review {
     fn has_passed(&self) -> bool {
         self.sentences.is_empty()
     }
+
+    /// Records which prompts the flow plays, now that this version is its published one.
+    async fn note_prompts(&self, tx: &Tx, domain: &str, flow: &str) -> Result {
+        if self.is_spoken {
+            lines::keep_prompts(tx, domain, flow).await
+        } else {
+            prompts::uses::replace(tx, domain, flow, &[]).await
+        }
+    }
 }
 
 /// Checks a flow against a workspace's names, and runs its cases. A version has bindings; a draft has none.
 pub async fn review(db: &Db, domain: &str, names: &Names, flow: Flow, bound: Vec<Binding>) -> Result<Review> {
+    let sql = "SELECT id FROM flow WHERE domain = $1 AND name = $2";
+    let id: String = db.one(sql, args![domain, flow.name]).await?.unwrap_or_default();
+    review_as(db, domain, names, &id, flow, bound).await
+}
+
+/// The review of a flow whose id is known. An archived version may have another name than its flow has now.
+async fn review_as(
+    db: &Db,
+    domain: &str,
+    names: &Names,
+    id: &str,
+    flow: Flow,
+    bound: Vec<Binding>,
+) -> Result<Review> {
     let program = compile(db, domain, flow, bound.clone()).await?.program;
     let bind = |reference: Reference| {
         let id = (*names.ids(&reference, &bound).first()?).to_owned();
@@ -74,11 +100,21 @@ pub async fn review(db: &Db, domain: &str, names: &Names, flow: Flow, bound: Vec
     };
     let mut problems = check::problems(&program, &|reference| names.ids(reference, &bound).len());
     problems.extend(missing_pictures(db, domain, program.main()).await?);
+    problems.extend(spoken::unknown_prompts(db, domain, program.main()).await?);
     let tests = Report::of(&program);
-    let is_for_calls =
-        check::is_for_calls(program.main()) || answers_calls(db, domain, program.main()).await?;
+    let lines = Lines::of(db, domain, id, program.main()).await?;
+    let mut notes = Vec::new();
+    if lines.with_audio {
+        notes.extend(spoken::notes(db, domain, program.main()).await?);
+    }
+    if lines.without_audio {
+        let further: Vec<Note> =
+            check::notes(program.main()).into_iter().filter(|note| !notes.contains(note)).collect();
+        notes.extend(further);
+    }
     Ok(Review {
-        notes: if is_for_calls { check::notes(program.main()) } else { Vec::new() },
+        notes,
+        is_spoken: lines.with_audio,
         opt_out_labels: check::opt_out_labels(program.main()),
         sentences: problems.iter().map(Problem::to_string).chain(tests.failures()).collect(),
         problems,
@@ -102,15 +138,29 @@ async fn missing_pictures(db: &Db, domain: &str, flow: &Flow) -> Result<Vec<Prob
     Ok(problems)
 }
 
-/// Whether a voice touchpoint has the flow of this name.
-async fn answers_calls(db: &Db, domain: &str, flow: &Flow) -> Result<bool> {
-    let sql = "SELECT id FROM flow WHERE domain = $1 AND name = $2";
-    let Some(id) = db.one::<String>(sql, args![domain, flow.name]).await? else { return Ok(false) };
-    let touchpoint_configs = touchpoint_configs::list(db, domain).await?;
-    let users = touchpoint_configs.iter().filter(|touchpoint_config| touchpoint_config.settings.flow == id);
-    Ok(users
-        .filter_map(|touchpoint_config| touchpoint_config.capabilities().ok())
-        .any(|capabilities| capabilities.has_calls))
+/// The flows that callers will hear once a version is published; for the number 0, the draft. These are the version and
+/// its sub-flows, or none if it is not spoken or fails its review.
+pub async fn to_be_spoken(
+    db: &Db,
+    domain: &str,
+    names: &Names,
+    flow: &str,
+    number: i64,
+) -> Result<Vec<Flow>> {
+    let content = content(db, domain, flow, number).await?;
+    let bound = if number == 0 { Vec::new() } else { stored(db, domain, flow, number).await?.bindings.0 };
+    let review = review_as(db, domain, names, flow, content.clone(), bound).await?;
+    if !review.is_spoken || !review.has_passed() {
+        return Ok(Vec::new());
+    }
+    let called = review
+        .bindings
+        .into_iter()
+        .filter(|binding| binding.kind == Kind::Flow)
+        .map(|binding| binding.id)
+        .collect();
+    let sub_flows = lines::published_with_sub_flows(db, domain, called).await?;
+    Ok(sub_flows.into_iter().map(|(_, sub_flow)| sub_flow).chain([content]).collect())
 }
 
 /// A flow's versions, the newest first.
@@ -149,7 +199,7 @@ pub async fn publish(
     revision: i64,
 ) -> Result<Publication> {
     let Draft { draft, revision: reviewed, .. } = drafts::get(store, domain, flow).await?;
-    let review = review(store, domain, names, draft.0.clone(), Vec::new()).await?;
+    let review = review_as(store, domain, names, flow, draft.0.clone(), Vec::new()).await?;
     if !review.has_passed() {
         return Ok(Publication { review, number: None });
     }
@@ -172,6 +222,7 @@ pub async fn publish(
         Write::insert_select("flow_version", row, "FROM flow_version WHERE flow = $flow").returning("number");
     let number: Option<i64> = insert.one(&tx).await?;
     tx.run("UPDATE flow SET published = $2 WHERE id = $1", args![flow, id]).await?;
+    review.note_prompts(&tx, domain, flow).await?;
     let sql = "DELETE FROM flow_version WHERE flow = $1 AND number <= $2
         AND NOT EXISTS (SELECT 1 FROM run WHERE version = flow_version.id AND ended_at IS NULL)";
     tx.run(sql, args![flow, number.unwrap_or_default() - VERSIONS_MAX]).await?;
@@ -188,10 +239,14 @@ pub async fn go_back(
     number: i64,
 ) -> Result<Publication> {
     let Stored { id, content, bindings } = stored(store, domain, flow, number).await?;
-    let review = review(store, domain, names, content.0, bindings.0).await?;
+    let review = review_as(store, domain, names, flow, content.0, bindings.0).await?;
     if !review.has_passed() {
         return Ok(Publication { review, number: None });
     }
-    store.write("UPDATE flow SET published = $2 WHERE id = $1", args![flow, id]).await?;
+    let tx = store.begin().await?;
+    uses::lock(&tx, domain).await?;
+    tx.run("UPDATE flow SET published = $2 WHERE id = $1", args![flow, id]).await?;
+    review.note_prompts(&tx, domain, flow).await?;
+    tx.commit().await?;
     Ok(Publication { review, number: Some(number) })
 }

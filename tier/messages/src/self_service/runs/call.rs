@@ -3,22 +3,18 @@
 use super::locked_run::LockedRun;
 use crate::Result;
 use crate::accounts::daily_limits;
-use crate::customers::address::phone;
 use crate::delivery::auto_reply_limits;
 use crate::delivery::outbox::{self, Task};
 use crate::touchpoints::touchpoint_configs::{self, TouchpointConfig};
 use crate::voice::call_record::{self, End, Outcome};
+use crate::voice::callback_guards::{CALLBACKS_OF_NUMBER, is_allowed};
 use crate::voice::sms_links::{self, Link};
 use channels::voice::Settings;
 use flows::check::Kind;
 use flows::facts::Figures;
 use flows::format::{Assign, SendLink};
 use flows::run::{self, Awaited, Input};
-use rlibphonenumber::PhoneNumberType::PremiumRate;
 
-/// A caller's number can be forged, so that a stranger is called.
-const CALLBACKS_OF_NUMBER: auto_reply_limits::Limit =
-    auto_reply_limits::Limit { of: "callbacks ", hour_max: 3, day_max: 6 };
 const FORBIDDEN: &str =
     "the caller's number is outside the allowed prefixes, incomplete, premium-rate or our own";
 
@@ -111,12 +107,6 @@ impl LockedRun<'_> {
         let touchpoint = self.find(Kind::Touchpoint, name).await?.unwrap_or_default();
         touchpoint_configs::get(self.tx, &touchpoint).await
     }
-}
-
-/// A forged number must not make us dial what is costly, or what leads back to us.
-fn is_allowed(settings: &Settings, number: &str) -> bool {
-    let is_plain = phone::read(number, None).is_some_and(|number| number.get_type() != PremiumRate);
-    is_plain && !settings.is_own(number) && settings.prefixes.iter().any(|prefix| number.starts_with(prefix))
 }
 
 fn gone(name: &str) -> Input {

@@ -62,7 +62,8 @@ impl LockedRun<'_> {
                     self.conversation.disposition = limits::name("disposition", &disposition)?;
                     self.close().await?;
                 }
-                Effect::Send(_) => {}
+                Effect::Voicemail(queue) => self.leave_voicemail(&queue).await?,
+                Effect::Send(_) | Effect::Speak(_) => {}
             }
         }
         if !is_admitted && self.run.awaited().is_some_and(|awaited| awaited != Awaited::Agent) {

@@ -10,6 +10,7 @@ mod outgoing_messages;
 mod queries;
 mod redaction;
 mod reporting;
+mod spoken;
 mod variables;
 
 pub use active_counts::{ActiveRuns, count_active};
@@ -19,6 +20,8 @@ pub(crate) use inputs::{
 };
 pub use inputs::{TAKE_BACK_REASON, answer, finish_action, interrupt, postpone, refuse, wake_due};
 pub(crate) use locked_run::start_counting;
-pub use queries::{EndedRun, Pending, View, is_at_turn, pending, recent, variables, view};
+pub use queries::{EndedRun, Pending, View, is_at_turn, language, pending, recent, variables, view};
 pub(crate) use redaction::redact;
+pub(crate) use spoken::end_as_voicemail;
+pub use spoken::{SpokenRun, spoken};
 pub use variables::{add_case, contact};

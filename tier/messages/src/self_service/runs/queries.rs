@@ -45,6 +45,13 @@ pub async fn variables(db: &Db, thread: &Thread, id: &ConversationId) -> Result<
     Ok(row.open(&thread.key(db)?).map(|run| run.variables).unwrap_or_default())
 }
 
+/// The code of the customer's language as a conversation's run knows it, which may be empty.
+pub async fn language(db: &Db, id: &ConversationId) -> Result<String> {
+    let Some(row) = Row::get(db, id).await? else { return Ok(String::new()) };
+    let thread = threads::get(db, &conversation::get(db, id).await?.thread).await?;
+    Ok(row.open(&thread.key(db)?).map(|run| run.language().to_owned()).unwrap_or_default())
+}
+
 /// A run that waits for the result of a request.
 #[allow(missing_docs)]
 pub struct Pending {

@@ -6,6 +6,7 @@ use crate::conversations::conversation::Conversation;
 use crate::conversations::threads::{Details, Thread};
 use crate::customers::address::Kind;
 use crate::customers::contacts::{self, trusted_identity};
+use crate::self_service::flows::carries_audio;
 use crate::touchpoints::touchpoint_configs::TouchpointConfig;
 use crate::{Db, Result, encryption};
 use flows::facts::{CALLER, Contact, Facts};
@@ -14,6 +15,7 @@ use flows::facts::{CALLER, Contact, Facts};
 pub(super) async fn first(db: &Db, touchpoint_config: &TouchpointConfig, thread: &Thread) -> Result<Facts> {
     let fixed = Facts {
         channel: touchpoint_config.channel.word().to_owned(),
+        has_audio: carries_audio(touchpoint_config),
         touchpoint: cluster_config::name(db, &touchpoint_config.touchpoint).await?,
         country: trusted_identity::country(db, touchpoint_config).await?,
         seed: u32::from_le_bytes(encryption::random()),

@@ -417,7 +417,7 @@ export const flows = {
   on_calls: "En las llamadas",
   "on_call.skipped": "Las llamadas omiten este paso, porque quien llama no puede recibir mensajes.",
   "on_call.fails":
-    "Las llamadas toman aquí la salida «Error». Usa el menú IVR de tu centralita para preguntar a quien llama.",
+    "Las llamadas toman aquí la salida «Error». Las preguntas y el buzón de voz necesitan una línea con audio propio, y los bots no atienden llamadas.",
   "on_call.hangs_up": "Las llamadas se cuelgan aquí y el texto no se envía.",
   "fault.format": "El archivo usa el formato {format}, que esta versión no admite. Actualiza Centralita.",
   "fault.missing": "Rellena «{field}».",

@@ -1,5 +1,6 @@
 //! Endpoints for flows: drafts, versions and their review; and about one conversation's run.
 
+use super::audio;
 use crate::Result;
 use crate::api::{Id, Nothing, answers, requests};
 use crate::cluster::directory;
@@ -74,6 +75,8 @@ answers! {
         touchpoints: Vec<FlowTouchpoint>,
         /// The variables that the texts of actions can use.
         terms: Vec<Term>,
+        /// Whether a line carries audio, so that the editor offers the settings for speech.
+        has_audio: bool,
     }
 
     struct FlowConnection {
@@ -140,6 +143,10 @@ pub(crate) async fn names(caller: &Caller, _: Nothing) -> Result<FlowNames> {
         flows: names.list(Kind::Flow),
         touchpoints: touchpoints(caller).await?,
         terms: TERMS.to_vec(),
+        has_audio: touchpoint_configs::list(caller.store(), &caller.domain.id)
+            .await?
+            .iter()
+            .any(stored::carries_audio),
     })
 }
 
@@ -197,12 +204,14 @@ pub(crate) async fn publish(
 ) -> Result<Publication> {
     let (store, domain) = (caller.store(), &caller.domain.id);
     let names = names_for(caller, &stored::content(store, domain, &id, 0).await?).await?;
+    audio::prepare_version(caller, &names, &id, 0).await?;
     Ok(stored::publish(store, domain, &names, &caller.user.name, &id, revision).await?)
 }
 
 pub(crate) async fn go_back(caller: &Caller, OfVersion { id, number }: OfVersion) -> Result<Publication> {
     let (store, domain) = (caller.store(), &caller.domain.id);
     let names = names_for(caller, &stored::content(store, domain, &id, number).await?).await?;
+    audio::prepare_version(caller, &names, &id, number).await?;
     Ok(stored::go_back(store, domain, &names, &id, number).await?)
 }
 
