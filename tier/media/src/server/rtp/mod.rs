@@ -10,7 +10,7 @@ use super::tick::{DATAGRAMS_MAX, Tick};
 use access::Network;
 use audio::rtp::Packet;
 use audio::{LocalEndpoint, RemoteEndpoint, SrtpKey};
-use srtp::Cipher;
+use srtp::{Decryption, Encryption};
 use std::io;
 use std::net::{SocketAddr, UdpSocket};
 
@@ -22,8 +22,8 @@ pub(super) struct Peer {
     /// The source of the first valid packet since the address in the SDP last changed.
     latched: Option<SocketAddr>,
     /// It lasts as long as our key, since a new one would repeat the key stream.
-    encryption: Option<Cipher>,
-    decryption: Option<Cipher>,
+    encryption: Option<Encryption>,
+    decryption: Option<Decryption>,
 }
 
 impl Peer {
@@ -52,7 +52,7 @@ impl Peer {
         }
         let key = remote.and_then(|remote| remote.key);
         if self.decryption.as_ref().map(|cipher| cipher.key) != key {
-            self.decryption = key.map(Cipher::new);
+            self.decryption = key.map(Decryption::new);
         }
         self.remote = remote;
     }
@@ -110,7 +110,7 @@ impl Peer {
         packet.write(&mut tick.outgoing);
         let datagram = match self.decryption {
             Some(_) => {
-                self.encryption.get_or_insert_with(|| Cipher::new(self.local.key)).encrypt(&tick.outgoing)
+                self.encryption.get_or_insert_with(|| Encryption::new(self.local.key)).encrypt(&tick.outgoing)
             }
             None => Some(&tick.outgoing[..]),
         };
