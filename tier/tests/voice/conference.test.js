@@ -182,7 +182,7 @@ describe("guests on a call", needsPhones(), () => {
     await press(bar(desk), "Remove");
     await phones.ben.isIdle();
 
-    await press(bar(desk), "Transfer");
+    await press(bar(desk), "Transfer call");
     await desk.getByRole("dialog").getByRole("searchbox").fill("+34 600 999 888");
     await press(desk.getByRole("dialog"), /600 999 888/);
     await phones.outside.answer();

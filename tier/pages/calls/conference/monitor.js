@@ -13,14 +13,8 @@ const MODES = /** @type {const} */ ([
   { mode: "join", role: "joined" },
 ]);
 
-/** A user without a phone chooses one first. @param {string} conversation @param {"listen" | "whisper" | "join"} mode */
-export async function monitor(conversation, mode) {
-  if (!directory.phone && !directory.browser_phone.is_chosen) {
-    const { openPhoneSettings } = await import("../phone/settings.js");
-    await openPhoneSettings();
-  }
-  await call(`conferences/${mode}`, { conversation });
-}
+/** @param {string} conversation @param {"listen" | "whisper" | "join"} mode */
+export const monitor = (conversation, mode) => call(`conferences/${mode}`, { conversation });
 
 /** @param {Summary} one @param {string} team that of its agent @param {string} look */
 export function listenButton({ id, call, owner, queue }, team, look) {

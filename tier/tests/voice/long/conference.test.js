@@ -1,4 +1,4 @@
-// A call's guests in browsers, and while the instance that controls the call is replaced.
+// A call's guests in browsers, when colleagues fail to take over, and while the instance that controls the call is replaced.
 
 import assert from "node:assert/strict";
 import { afterEach, describe, it } from "node:test";
@@ -6,14 +6,15 @@ import { closePages, needsBrowser, press, see } from "../../harness/browser/chro
 import { persist, setUp } from "../../harness/company.js";
 import { cleanUp, folder, freeAddress, needsPostgres, postgres, start, until } from "../../harness/processes.js";
 import { browserPhone } from "../../harness/voice/browser-phone.js";
-import { AT_LOOPBACK, hasCalls } from "../../harness/voice/company.js";
+import { AT_LOOPBACK, hasCalls, silentDesk } from "../../harness/voice/company.js";
 import { allHearEachOther, connectedCall, startPhones } from "../../harness/voice/conference.js";
 import { mediaConfig, startMediaServer } from "../../harness/voice/media-server.js";
 import { needsPhones } from "../../harness/voice/namespace.js";
 import { startPbx } from "../../harness/voice/pbx.js";
-import { PITCHES } from "../../harness/voice/tones.js";
+import { channelsOf, recordingCompany } from "../../harness/voice/recordings.js";
+import { PITCHES, pitchesIn } from "../../harness/voice/tones.js";
 
-/** A connected call, with a node, a web instance and a media server in separate processes. */
+/** A node, a web instance and a media server in separate processes. */
 async function installation() {
   const [database, address, pbx] = await Promise.all([postgres(), freeAddress(), startPbx()]);
   await start(["serve", "--data", folder(), "--shards", "1", "--listen", address]);
@@ -21,7 +22,7 @@ async function installation() {
   const args = ["web", ...places, ...AT_LOOPBACK, ...mediaConfig(await startMediaServer())];
   let instance = await start(args);
   const phones = await startPhones();
-  const call = await connectedCall(await setUp(instance.web, await instance.link()), pbx, phones);
+  const account = await setUp(instance.web, await instance.link());
 
   async function replaceInstance() {
     const holder = () => database.sql("SELECT holder FROM call");
@@ -30,7 +31,12 @@ async function installation() {
     instance = await start(args);
     await until(async () => (await holder()) !== previous);
   }
-  return { ...call, phones, replaceInstance };
+  return { account, pbx, phones, replaceInstance };
+}
+
+async function installationWithCall() {
+  const parts = await installation();
+  return { ...parts, ...(await connectedCall(parts.account, parts.pbx, parts.phones)) };
 }
 
 describe("guests on a call", { ...needsPostgres, ...needsPhones() }, () => {
@@ -40,7 +46,7 @@ describe("guests on a call", { ...needsPostgres, ...needsPhones() }, () => {
   });
 
   it("rings a colleague and a supervisor in their browsers", needsBrowser, async () => {
-    const { firm, phones, ana, act, supervisor, isOwnedBy } = await installation();
+    const { firm, phones, ana, act, supervisor, isOwnedBy } = await installationWithCall();
     const { rosa } = phones;
     const [carla, sara] = [await firm.agent("Carla", [firm.billing]), await supervisor()];
     for (const user of [carla, sara]) await user.call("browser-phone/save", { is_chosen: true });
@@ -58,6 +64,7 @@ describe("guests on a call", { ...needsPostgres, ...needsPhones() }, () => {
     const desk = await browserPhone(carla);
     await until(async () => (await ana.call("agents/load")).some(({ id }) => id === carla.agent));
     await act(ana, "conferences/invite", { agent: carla.agent });
+    await desk.isConnected();
     await desk.answer();
     await see(desk.bar, "The customer cannot hear you.");
     await allHearEachOther(desk, phones.ana);
@@ -68,8 +75,61 @@ describe("guests on a call", { ...needsPostgres, ...needsPhones() }, () => {
     await rosa.isIdle();
   });
 
+  it("keeps the customer with the agent when a colleague declines, hangs up or cannot take over", async () => {
+    const { firm, phones, ana, ben, hire, act, consult, events } = await installationWithCall();
+    const { rosa } = phones;
+    await act(ana, "conferences/invite", { agent: ben.agent });
+    await Promise.all([phones.ben.rings(), rosa.hearsMusic()]);
+    await ben.openDesk.command("Reject", { offer: (await until(() => ben.openDesk.offers[0])).id });
+    await Promise.all([phones.ben.isIdle(), allHearEachOther(rosa, phones.ana)]);
+
+    await consult(ben);
+    await Promise.all([phones.ben.hangUp(), until(async () => (await events()).includes("guest_left Ben"))]);
+    await phones.ana.hangUp();
+    await phones.ana.answer();
+    await rosa.hearsMusic();
+
+    await act(ana, "conferences/merge", { guest: await consult(ben) });
+    const sara = await hire("Sara", phones.sara);
+    await act(ana, "conferences/remove", { guest: await consult(sara) });
+    for (const { agent } of [ben, sara])
+      await firm.admin.call("Supervisor/SetPresence", { agent, intent: { unavailable: { reason: "away" } } });
+    await assert.rejects(act(ana, "conferences/invite", { agent: sara.agent }), /Sara cannot take a call/);
+    await allHearEachOther(rosa, phones.ana, phones.ben);
+    await phones.ana.hangUp();
+    await phones.ana.answer();
+    await allHearEachOther(rosa, phones.ana, phones.ben);
+    assert.equal((await events()).at(-1), "transfer_failed Ben");
+  });
+
+  it("stops recording at a transfer to an outside number", async () => {
+    const { account, pbx, phones } = await installation();
+    const { ana, rosa, outside } = phones;
+    const firm = await recordingCompany(account, pbx, ana);
+    await silentDesk(firm.ana);
+    rosa.dial(firm.line.user);
+    await ana.answer();
+    await firm.hasStatus("recording");
+    await rosa.hearsOnly(ana);
+
+    const call = await firm.lastCall();
+    const heard = rosa.record();
+    const outsideFrames = (pitches) => pitches.filter((pitch) => pitch === outside.pitch).length;
+    await firm.ana.call("conferences/invite", { conversation: call.id, number: outside.number, takes_over: true });
+    await outside.answer();
+    await ana.isIdle();
+    const atTransfer = outsideFrames(heard());
+    await until(() => outsideFrames(heard()) > atTransfer + 300);
+    await rosa.hangUp();
+
+    const recorded = pitchesIn(channelsOf(await firm.fileOf(call))[1], 0);
+    assert.ok(recorded.includes(ana.pitch));
+    assert.ok(outsideFrames(recorded) < atTransfer + 150, "the talk after the transfer is not recorded");
+  });
+
   it("resumes a consultation, a whisper and a transfer to an outside number after kills", async () => {
-    const { firm, phones, ana, ben, act, consult, supervisor, isOwnedBy, replaceInstance } = await installation();
+    const { firm, phones, ana, ben, act, consult, supervisor, isOwnedBy, replaceInstance } =
+      await installationWithCall();
     const { rosa, outside } = phones;
     const heard = rosa.listen();
     await act(await supervisor(), "conferences/whisper");

@@ -70,9 +70,15 @@ impl Conference {
 
     pub(super) fn follow(&mut self, situation: &Situation) {
         // The state is empty until the store has answered.
-        if !situation.call_state.thread.is_empty() {
-            self.observe(|observed| observed.call_state = Some(situation.call_state.clone()));
+        if situation.call_state.thread.is_empty() {
+            return;
         }
+        self.observe(|observed| {
+            let former = observed.call_state.replace(situation.call_state.clone());
+            if former.is_some_and(|former| former.owner != situation.call_state.owner) {
+                observed.heir = None;
+            }
+        });
     }
 
     pub(super) fn follow_guests(&mut self, lines: &BTreeMap<String, Line>) {

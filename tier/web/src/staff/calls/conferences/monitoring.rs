@@ -32,7 +32,9 @@ pub(super) async fn call_of_agent(caller: &Caller, agent: Id) -> Result<Option<C
         return Ok(None);
     }
     let call = calls::live_of(caller.store(), &agent.id).await?;
-    let Some(call) = call.filter(|call| call.has_audio && call.answered_at.is_some()) else { return Ok(None) };
+    let Some(call) = call.filter(|call| call.has_audio && call.answered_at.is_some()) else {
+        return Ok(None);
+    };
     let conversation = find(caller, &call.conversation).await?;
     Ok(may_monitor(caller, &conversation).then_some(conversation.id))
 }
