@@ -183,6 +183,20 @@ describe("recording", needsPhones(), () => {
     assert.deepEqual(effects(), before);
   });
 
+  it("records outgoing calls only if they are chosen", async () => {
+    for (const records_outgoing of [false, true]) {
+      await firm.configure({ records_outgoing });
+      const heard = rosa.listen();
+      await firm.ana.call("calls/start", { id: crypto.randomUUID(), epoch: desk.epoch, number: rosa.number });
+      await ana.answer();
+      await rosa.answer();
+      await hearEachOther(ana, rosa);
+      await firm.hasStatus(records_outgoing ? "recording" : "");
+      assert.equal(heard().has(ANNOUNCEMENT_HZ), records_outgoing);
+      await end();
+    }
+  });
+
   it("stops in a queue that is not recorded", async () => {
     const own = await recordingCompany(account, pbx, ana);
     const anasDesk = await silentDesk(own.ana);
@@ -195,6 +209,16 @@ describe("recording", needsPhones(), () => {
     await hearEachOther(ben, rosa);
     await end(own);
     assert.deepEqual(channelsOf(await own.fileOf(call)).map(voicesIn), [[rosa.pitch], [ana.pitch]]);
+  });
+
+  it("follows the queue that offers a call which waits in several", async () => {
+    const own = await recordingCompany(account, pbx, ben);
+    await own.configure({ queues: [own.support] });
+    const support = await silentDesk(await agentAt(own, "Sam", ana.number, [own.support]));
+    const { routing: conversation } = await connect("recording", own);
+    await support.command("EndContact", { conversation });
+    await support.command("Complete", { conversation, disposition: "Solved" });
+    await end(own);
   });
 
   it("connects a call unrecorded when the storage is full or the announcement is unreadable", async () => {
@@ -221,19 +245,14 @@ describe("recording", needsPhones(), () => {
     await connectSpeech(own.admin, speech.address, { keys: { transcription: "right" } });
     const page = await own.admin.page("/admin/recording");
     const visit = (path) => page.goto(`${server.web}${path}?domain=${own.domain}`);
-    await page.getByLabel("Record the calls that agents make").check();
+    await page.getByLabel("Billing").check();
     await page.getByLabel("Transcribe every recorded call").check();
     await press(page, "Save");
     await see(page, "Saved");
     await assertAccessible(page);
 
     const agentsPage = await own.ana.page();
-    await until(async () => (await own.admin.call("agents")).some(({ online }) => online));
-    const start = { touchpoint: own.line.touchpoint, number: rosa.number };
-    await own.ana.call("calls/start", start);
-    await ana.answer();
-    await rosa.answer();
-    await hearEachOther(ana, rosa);
+    await connect("recording", own);
     await press(agentsPage, "Pause recording");
     await see(agentsPage, "Recording paused");
     await assertAccessible(agentsPage);
@@ -252,6 +271,7 @@ describe("recording", needsPhones(), () => {
     const played = await until(() =>
       audio.evaluate((one) => one.played.length && [one.played.start(0), one.playbackRate]),
     );
+    await page.locator(".transcript-time[aria-current]").waitFor();
     assert.ok(played[0] >= 0.09 && played[1] === 2, String(played));
     await assertAccessible(page);
 

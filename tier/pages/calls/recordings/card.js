@@ -65,7 +65,7 @@ export class RecordingCard {
 
   /** @param {number} ms */
   #markLine(ms) {
-    const lines = [...this.#lines.values()];
+    const lines = [...this.#lines.values()].sort((one, other) => one.startMs - other.startMs);
     const current = lines.findLast(({ startMs }) => startMs <= Math.ceil(ms));
     for (const line of lines) line.link.ariaCurrent = line === current ? "true" : null;
   }

@@ -1,7 +1,7 @@
 // Shows a recording's events, its player and the times of its transcript among a conversation's messages.
 
 import "./load-assets.js";
-import { fill, isolated, word } from "../../lib/text.js";
+import { fill, word } from "../../lib/text.js";
 import { RecordingCard } from "./card.js";
 
 /** The events that are shown as a player. @type {Record<string, Api.RecordingKind>} */
@@ -27,7 +27,7 @@ export function recordingParts(conversation) {
       place.append(card.element);
       card.refresh();
     } else {
-      place.append(fill(word("event", event), { name: isolated(name) }));
+      place.append(fill(word("event", event), { name }));
     }
     if (event === "recording_deleted") for (const card of cards.values()) card.refresh();
   };

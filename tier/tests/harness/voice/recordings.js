@@ -10,11 +10,12 @@ import { uploadPrompt } from "./speech-server.js";
 
 export const ANNOUNCEMENT_HZ = 2050;
 
-/** Calls to its line go to Billing, which is recorded and has one agent, at this phone. */
+/** Calls to its line wait in Billing and Support. Only Billing is recorded, and has an agent at this phone. */
 export async function recordingCompany(account, pbx, agentsPhone, settings) {
   const firm = withOrganisation(account, await company(account, PATIENT));
   const { admin, domain } = firm;
-  const line = await audioLine(firm, pbx, { mode: ringing(firm.billing) });
+  const mode = { to_queue: { ...ringing().to_queue, queues: [firm.billing, firm.support] } };
+  const line = await audioLine(firm, pbx, { mode });
   const ana = await agentAt(firm, "Ana", agentsPhone.number, [firm.billing]);
   await uploadPrompt(admin, { name: "Recording notice", hz: ANNOUNCEMENT_HZ });
   const usual = { queues: [firm.billing], announcement: "Recording notice", ...settings };

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { afterEach, describe, it } from "node:test";
 import { persist, setUp } from "../../harness/company.js";
-import { cleanUp, needsPostgres, postgres, serve, until } from "../../harness/processes.js";
+import { allowError, cleanUp, needsPostgres, postgres, serve, until } from "../../harness/processes.js";
 import { runSql } from "../../harness/store/sql.js";
 import { AT_LOOPBACK, silentDesk } from "../../harness/voice/company.js";
 import { mediaConfig, startMediaServer } from "../../harness/voice/media-server.js";
@@ -103,6 +103,7 @@ describe("a recording in an outage", needsPhones(), () => {
   });
 
   it("stores what was said while the database was down", needsPostgres, async () => {
+    allowError(/the message store takes no writes/);
     const database = await postgres();
     const { talk, missingSeconds } = await recordedCall({ store: ["--store", database.url] });
     await talk(5);
@@ -113,8 +114,9 @@ describe("a recording in an outage", needsPhones(), () => {
   });
 });
 
-/** Removes one occurrence of a note. False if there is none. */
+/** Removes the first notes up to this one. False if it is not among the next three. */
 function take(notes, note) {
-  const at = notes.indexOf(note);
-  return at >= 0 && notes.splice(at, 1).length === 1;
+  const at = notes.slice(0, 3).indexOf(note);
+  notes.splice(0, at + 1);
+  return at >= 0;
 }

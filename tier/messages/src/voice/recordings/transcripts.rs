@@ -9,6 +9,7 @@ use crate::content::message::{self, Author, Draft};
 use crate::conversations::conversation;
 use crate::delivery::outbox::Task;
 use crate::sql::Json;
+use crate::thread_cache::access as thread_cache;
 use crate::voice::prompts::speech;
 use crate::{ConversationId, Db, Error, Result, Store, Tx};
 use bots::Failure;
@@ -106,6 +107,7 @@ pub async fn add_lines(store: &Store, read: &Recording, lines: Vec<Line>, until:
         let draft = Draft { author, kind: message::Kind::Aside, body, ..Draft::default() };
         message::insert(&tx, &thread, &conversation, &draft, tx.now()).await?;
     }
+    thread_cache::change_conversation(&tx, &conversation.id, |state| state.word_changes += 1).await?;
     thread.wake(&tx);
     recording.transcribed_samples = until;
     recording.failure.0 = None;

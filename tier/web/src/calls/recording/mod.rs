@@ -96,6 +96,7 @@ impl Recorder {
             self.progress.stop_at_limit();
         }
         self.progress.apply(self.rule.current());
+        self.call.set_stopped(self.progress.track().is_none());
         self.status.report(self.progress.status_change());
     }
 

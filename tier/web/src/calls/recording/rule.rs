@@ -48,10 +48,12 @@ impl Reader {
     }
 
     pub(super) fn follow(&mut self, Situation { call_state, queue, .. }: &Situation) {
+        // Only the store knows which of several queues has offered the call, but it may lag behind the cluster.
+        let is_store_current = queue.is_some() && call_state.queues.first() == queue.as_ref();
         let route = Route {
             domain: call_state.domain.clone(),
             direction: call_state.call.direction,
-            queue: queue.clone(),
+            queue: if is_store_current { Some(call_state.queue.clone()) } else { queue.clone() },
         };
         if !call_state.is_open || self.route.as_ref() == Some(&route) {
             return;

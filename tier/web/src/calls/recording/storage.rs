@@ -25,6 +25,7 @@ const END_WAIT_MAX: Duration = Duration::from_secs(5);
 struct State {
     backlog: Backlog,
     is_too_long: bool,
+    is_stopped: bool,
     /// Set once no more chunks will come.
     ended_at: Option<Instant>,
     /// False if a successor continues the recording.
@@ -60,6 +61,12 @@ impl Storage {
         self.writer.state.send_modify(|state| metrics::count_lost(state.backlog.add(chunk)));
     }
 
+    /// A recording that has stopped does not wait for a full part, since its call may go on for long.
+    pub(super) fn set_stopped(&self, is_stopped: bool) {
+        let state = &self.writer.state;
+        state.send_if_modified(|state| std::mem::replace(&mut state.is_stopped, is_stopped) != is_stopped);
+    }
+
     pub(super) fn stored(&self) -> Vec<(u64, u64)> {
         self.writer.state.borrow().backlog.stored()
     }
@@ -89,7 +96,9 @@ impl Drop for Storage {
 impl Writer {
     async fn run(self) {
         let part_samples = if self.tier.media.is_embedded() { EMBEDDED_PART_SAMPLES } else { PART_SAMPLES };
-        let is_due = |state: &State| state.ended_at.is_some() || state.backlog.is_due(part_samples);
+        let is_due = |state: &State| {
+            state.ended_at.is_some() || state.backlog.is_due(if state.is_stopped { 1 } else { part_samples })
+        };
         let mut changes = self.state.subscribe();
         while let Ok(part) = changes.wait_for(is_due).await.map(|state| state.backlog.next_part()) {
             let outcome = match &part {
