@@ -13,8 +13,15 @@ import { phone } from "../harness/voice/phones.js";
 import { connectSpeech, saveQueueAudio, speechServer, uploadPrompt } from "../harness/voice/speech-server.js";
 import { mixOf, pitchesIn, tone } from "../harness/voice/tones.js";
 
-const [MUSIC, MESSAGE, NEXT, SECOND, OFFER, BOOKED, REFUSED] = [1000, 1150, 1300, 1450, 1600, 1750, 1900];
-const tones = { "next in line": NEXT, "number 2 ": SECOND, "press 5": OFFER, Goodbye: BOOKED, Sorry: REFUSED };
+const [MUSIC, MESSAGE, NEXT, SECOND, OFFER, BOOKED, REFUSED, WAIT] = [1000, 1150, 1300, 1450, 1600, 1750, 1900, 2050];
+const tones = {
+  "next in line": NEXT,
+  "number 2 ": SECOND,
+  "press 5": OFFER,
+  Goodbye: BOOKED,
+  Sorry: REFUSED,
+  "expected wait": WAIT,
+};
 const WITH_CALLBACK = { callback_key: 5, callback_after_s: 0, interval_s: 10 };
 
 const promptsOf = async (admin) => (await admin.call("prompts/list")).prompts;
@@ -25,13 +32,15 @@ async function pitchesOf(admin, { id }) {
 }
 
 describe("prompts", needsPhones(), () => {
-  let account, pbx, ana, rosa, abroad;
+  let account, pbx, ana, rosa, abroad, late;
   before(async () => {
     const server = await serve({ args: AT_LOOPBACK });
     [account, pbx] = await Promise.all([setUp(server.web, await server.link()), startPbx()]);
-    [ana, rosa, abroad] = await Promise.all(["201", "+34600111222", "+33612345678"].map((number) => phone(number)));
+    [ana, rosa, abroad, late] = await Promise.all(
+      ["201", "+34600111222", "+33612345678", "+34600111333"].map((number) => phone(number)),
+    );
   });
-  afterEach(() => Promise.all([closePages(), ...[ana, rosa, abroad].map((one) => one.hangUp())]));
+  afterEach(() => Promise.all([closePages(), ...[ana, rosa, abroad, late].map((one) => one.hangUp())]));
   after(cleanUp);
 
   it("are replaced at any time, but not deleted or renamed while in use", async () => {
@@ -136,7 +145,7 @@ describe("prompts", needsPhones(), () => {
   }
 
   it("tell callers their position, and a callback by key keeps it", async () => {
-    const { firm, line } = await centre({ ...WITH_CALLBACK, message: "Message", says_position: true });
+    const { firm, line } = await centre({ ...WITH_CALLBACK, message: "Message", says_position: true, says_wait: true });
     const [first, second] = [rosa.listen(), abroad.listen()];
     rosa.dial(line.user);
     await rosa.hearsOnly(MUSIC);
@@ -159,7 +168,12 @@ describe("prompts", needsPhones(), () => {
     await until(() => desk.work.length > 0);
     await agent.call("calls/hold", { conversation: (await callsOf(firm))[0].id, is_held: true });
     await rosa.hearsOnly(MUSIC);
-    await abroad.hangUp();
+
+    // An estimate needs an agent, and a caller ahead whose wait it can go by.
+    const third = late.listen();
+    late.dial(line.user);
+    await until(() => third().has(WAIT));
+    await Promise.all([abroad.hangUp(), late.hangUp()]);
   });
 
   it("keep a caller in line whose callback a daily limit refuses", async () => {

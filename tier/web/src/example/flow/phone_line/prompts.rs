@@ -1,4 +1,4 @@
-//! The example's prompts, in µ-law at 8 kHz.
+//! The example's prompts, in µ-law at 8 kHz. The flow finds them by their texts.
 //!
 //! The audio is machine-made. It was synthesised from these texts with Piper and its voice `en_US-ljspeech-medium`,
 //! which was trained on the LJ Speech data set (public domain).
@@ -21,9 +21,9 @@ pub(super) const PROMPTS: &[ExamplePrompt] = &[
         audio: include_bytes!("menu.ulaw"),
     },
     ExamplePrompt {
-        name: "Link sent",
-        text: "We have sent you a text message with the link. Goodbye.",
-        audio: include_bytes!("link-sent.ulaw"),
+        name: "Link notice",
+        text: "We will send you a text message with the link.",
+        audio: include_bytes!("link.ulaw"),
     },
     ExamplePrompt {
         name: "Voicemail greeting",
