@@ -33,9 +33,9 @@ describe("a line that carries audio", needsPhones(), () => {
   afterEach(() => Promise.all([ana, ben, rosa].map((one) => one.hangUp())));
   after(cleanUp);
 
-  async function centre(modeOf = (firm) => ringing(firm.billing)) {
+  async function centre(settings) {
     const firm = await company(account, PATIENT);
-    const line = await audioLine(firm, pbx, { mode: await modeOf(firm) });
+    const line = await audioLine(firm, pbx, { mode: ringing(firm.billing), ...(await settings?.(firm)) });
     const agent = await agentAt(firm, "Ana", ana.number, [firm.billing]);
     const hold = async (is_held) => agent.call("calls/hold", { conversation: (await callsOf(firm))[0].id, is_held });
     return { firm, line, agent, hold };
@@ -108,17 +108,15 @@ describe("a line that carries audio", needsPhones(), () => {
     await nothingIsHeld(firm);
   });
 
-  it("ends a call whose audio is at an address that the network rules forbid", async () => {
+  it("rejects a call whose audio is at an address that the network rules forbid", async () => {
     const { firm, line } = await centre();
     const caller = await sipPeer(line.port);
     const target = await sipPeer(line.port, "127.0.0.2");
     const offer = OFFER.join("\r\n").replaceAll("127.0.0.1", "127.0.0.2").replace("audio 9", `audio ${target.port}`);
     const invite = caller.request("INVITE", line.user, { "Content-Length": offer.length });
     await caller.send(invite.replace(OFFER.join("\r\n"), offer));
-    await hasCalls(firm, "failed by system");
-    await until(async () =>
-      (await firm.admin.call("entrances/health")).some(({ cause }) => cause === "private_address"),
-    );
+    await settles(() => caller.heard.at(-1)?.status, 488);
+    await hasCalls(firm);
     assert.deepEqual(target.heard, []);
   });
 

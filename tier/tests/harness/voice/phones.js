@@ -90,7 +90,7 @@ function record(home, measure) {
 
 /**
  * A registered phone. With `answers` it does so at once; `name` is shown to those whom it calls. `says` is a WAV file
- * to send in place of its tone. `encryption` is baresip's `srtp` or `srtp-mand`. With `answers: "early"` it is heard while it rings.
+ * to send in place of its tone. `encryption` is baresip's `srtp` or `srtp-mand`. With `answers: "early"` it signals early media.
  */
 export async function phone(number, { answers = false, name = "", hasOnlyOpus = false, encryption = "", says } = {}) {
   const [home, port, pitch] = [folder(), ownPorts(4 + SOUND_PORTS), PITCHES[phones++ % PITCHES.length]];

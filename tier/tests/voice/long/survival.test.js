@@ -30,6 +30,7 @@ import { mediaConfig, startMediaServer } from "../../harness/voice/media-server.
 import { needsPhones } from "../../harness/voice/namespace.js";
 import { startPbx } from "../../harness/voice/pbx.js";
 import { hearEachOther, phone } from "../../harness/voice/phones.js";
+import { uploadPrompt } from "../../harness/voice/speech-server.js";
 import { firstChannel, pitchesIn } from "../../harness/voice/tones.js";
 
 const FRAMES_A_SECOND = 50;
@@ -46,8 +47,13 @@ async function installation({ mediaServers = 2 } = {}) {
   const instances = [await instance(), await instance()];
   const balancer = await relay(...instances.map(({ web }) => web));
   const firm = await company(await setUp(balancer.url, await instances[0].link()), PATIENT);
+  await uploadPrompt(firm.admin, { name: "Notice", hz: 3000 });
   const { settings } = await firm.admin.call("recordings/settings");
-  await firm.admin.call("recordings/save-settings", { ...settings, records_all_incoming: true });
+  await firm.admin.call("recordings/save-settings", {
+    ...settings,
+    records_all_incoming: true,
+    announcement: "Notice",
+  });
   const line = await audioLine(firm, pbx, { mode: ringing(firm.billing) });
   const holder = instances.find((one) => portsOf(one).includes(`udp ${line.port}`));
   const other = instances.find((one) => one !== holder);
@@ -73,8 +79,8 @@ function meter(listener, speaker) {
   }
   /** Reports how much audio a fault has cost. */
   async function during(t, name, fault) {
-    const heard = seconds();
     const startedAt = performance.now();
+    const heard = seconds();
     await fault();
     await hearsFor(2);
     const missing = (performance.now() - startedAt) / 1000 - (seconds() - heard);
@@ -88,22 +94,26 @@ async function talk(t, { web, firm, line }) {
   const [ana, ben, rosa] = await Promise.all(["201", "202", "+34600111222"].map((number) => phone(number)));
   const agent = await agentAt(firm, "Ana", ana.number, [firm.billing]);
   const colleague = await agentAt(firm, "Ben", ben.number, [firm.support]);
-  const [desk] = await Promise.all([silentDesk(agent), silentDesk(colleague)]);
+  await Promise.all([silentDesk(agent), silentDesk(colleague)]);
   const heard = meter(ana, rosa);
   rosa.dial(line.user);
   await ana.answer();
   await hasCalls(firm, "talking");
   await heard.hearsFor(RECORDING_LOSS_S_MAX + 2);
   const [{ id: conversation, routing }] = await callsOf(firm);
+  const recording = async () => (await persist(() => firm.admin.call("recordings", { conversation }))).recordings[0];
 
   /** The recording is paused from here on, so that it can be compared with what Ana has heard so far. */
   async function holdTransferAndHangUp() {
     await hearEachOther(ana, rosa);
     await persist(() => agent.call("recordings/pause", { conversation }));
+    await until(async () => (await persist(() => callsOf(firm)))[0].call.recording === "paused");
     const spoken = heard.seconds();
     await persist(() => agent.call("calls/hold", { conversation, is_held: true }));
     await rosa.hearsMusic();
-    await persist(() => desk.command("Transfer", { conversation: routing, target: { agent: colleague.agent } }));
+    await persist(() =>
+      firm.admin.call("Supervisor/Transfer", { conversation: routing, target: { agent: colleague.agent } }),
+    );
     await ben.answer();
     await hearEachOther(ben, rosa);
     await rosa.hangUp();
@@ -115,7 +125,7 @@ async function talk(t, { web, firm, line }) {
   }
 
   async function checkRecording(spoken) {
-    const url = await until(async () => (await firm.admin.call("recordings", { conversation })).recordings[0]?.url);
+    const url = await until(async () => (await recording()).url);
     const response = await fetch(`${web}${url}?domain=${firm.domain}`, { headers: { cookie: firm.admin.cookie } });
     const pitches = pitchesIn(firstChannel(Buffer.from(await response.arrayBuffer())), 0);
     const lost = spoken - pitches.filter((pitch) => pitch === rosa.pitch).length / FRAMES_A_SECOND;

@@ -114,7 +114,13 @@ impl RoutedCall<'_> {
             }
             AgentCommand::EndContact => ("AgentDesk/EndContact", json!({ "conversation": self.id })),
         };
-        self.send_as_agent(agent, method, request).await
+        match (self.send_as_agent(agent, method, request).await, command) {
+            // A closed tab takes the desk's session with it, as well as the phone.
+            (Err(problem), AgentCommand::GiveBack { queue }) if problem.reason == "NO_LEASE" => {
+                self.requeue(queue).await
+            }
+            (result, _) => result,
+        }
     }
 
     pub(super) async fn send_as_agent(&self, agent: &str, method: &str, mut request: Value) -> Result {

@@ -35,6 +35,10 @@ pub struct CallState {
     pub routing: String,
     /// The domain that has it now.
     pub domain: String,
+    /// The queues in which it waits or has waited.
+    pub queues: Vec<String>,
+    /// The one of them that has offered it to an agent, or else the first.
+    pub queue: String,
 }
 
 /// Reads a call's state. Call and conversation are of one moment.
@@ -50,7 +54,7 @@ pub async fn call_state(db: &Db, id: &ConversationId) -> Result<CallState> {
     let name = contacts::whole(db, &conversation.contact).await?.name;
     let is_nameless = name.is_empty() || name == details.reply_to;
     let name = if is_nameless { details.unverified_name() } else { name };
-    let Conversation { thread, stage, owner, routing, domain, .. } = conversation;
+    let Conversation { thread, stage, owner, routing, domain, queues, queue, .. } = conversation;
     Ok(CallState {
         is_open: !call.is_over(),
         customer: Customer { number: details.reply_to, name },
@@ -60,5 +64,7 @@ pub async fn call_state(db: &Db, id: &ConversationId) -> Result<CallState> {
         owner,
         routing,
         domain,
+        queues: queues.0,
+        queue,
     })
 }

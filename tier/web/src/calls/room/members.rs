@@ -1,13 +1,10 @@
 //! The parties in a room, and how the audio of each travels.
 
 use crate::calls::browser::is_browser;
-use crate::calls::log::Entry;
-use crate::calls::shared::Shared;
 use audio::room::ParticipantId;
 use audio::{Codec, Format, LocalEndpoint, RemoteEndpoint};
 use media::Connection;
 use messages::encryption;
-use outside::Cause;
 use std::collections::BTreeMap;
 use std::net::Ipv4Addr;
 use std::time::Duration;
@@ -105,24 +102,10 @@ impl Members {
         }
     }
 
-    /// Takes the address from a phone's SDP. False if the tier's network rules forbid sending there.
-    pub(in crate::calls) async fn set_remote(
-        &mut self,
-        shared: &Shared,
-        party: Party,
-        remote: RemoteEndpoint,
-    ) -> bool {
-        let address = remote.address.ip();
-        // Old phones put a call on hold with an unspecified address, to which the server sends nothing.
-        let is_allowed = address.is_unspecified()
-            || shared.tier.outgoing.resolve(&address.to_string(), remote.address.port(), true).await.is_ok();
-        if !is_allowed {
-            let detail =
-                format!("a call's audio is at {address}: an operator must list it in --webhook-networks");
-            shared.log(Entry::failure(Cause::PrivateAddress.with(detail)));
-        } else if let Some(member) = self.by_party.get_mut(&party) {
+    /// Takes the address from a phone's SDP. The dialer has checked it against the tier's network rules.
+    pub(super) fn set_remote(&mut self, party: Party, remote: RemoteEndpoint) {
+        if let Some(member) = self.by_party.get_mut(&party) {
             member.connection = Some(Connection::Rtp { remote: Some(remote) });
         }
-        is_allowed
     }
 }

@@ -12,7 +12,7 @@ use messages::voice::calls::rooms::Adopted;
 use std::collections::BTreeMap;
 use std::time::Instant;
 use voice::decision::{Cause, Ending, Line, Outcome, Role, Side};
-use voice::{Party, Reason, SavedDialog};
+use voice::{Party, SavedDialog};
 
 impl SavedCall {
     /// False if the customer was connected and cannot be adopted. They must not be dialled instead.
@@ -98,13 +98,8 @@ impl Call {
         let dialog = SavedDialog(line.dialog.clone().ok_or(Cause::Failed)?);
         let adopted = self.shared.dialer.adopt(dialog).await.or(Err(Cause::Failed))?;
         self.shared.parties.follow(party, &self.address);
-        members.by_party.insert(party, Member::new(line.participant, Some(Connection::Rtp { remote: None })));
-        if let Some(remote) = adopted.remote
-            && !members.set_remote(&self.shared, party, remote).await
-        {
-            self.shared.dialer.hang_up(party, Reason::Unavailable).await;
-            return Err(Cause::Failed);
-        }
+        let connection = Connection::Rtp { remote: adopted.remote };
+        members.by_party.insert(party, Member::new(line.participant, Some(connection)));
         Ok(party)
     }
 

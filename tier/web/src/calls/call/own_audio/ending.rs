@@ -5,13 +5,16 @@ use crate::calls::call::Call;
 use crate::calls::conference::AfterHangUp;
 use crate::calls::records::Record;
 use crate::calls::room::Loss;
-use crate::calls::shared::with_timeout;
+use crate::calls::shared::{PAUSE, with_timeout};
 use std::time::{Duration, Instant};
+use tokio::time::{sleep, timeout};
 use voice::Reason;
 use voice::decision::{Ending, Outcome, Role, Side, Step};
 
 /// Time for a closing message.
 const GOODBYE_MAX: Duration = Duration::from_secs(60);
+/// Time for which an instance that has lost its lease keeps a room running.
+const SUCCESSOR_WAIT_MAX: Duration = Duration::from_secs(600);
 
 impl OwnAudio {
     /// Whether the customer stays connected although the conversation has ended.
@@ -82,12 +85,22 @@ impl Call {
         while let Ok(event) = self.events.try_recv() {
             self.note(&event);
         }
-        if !self.is_taken_over() {
+        if self.has_unsaved_room() && !self.is_taken_over() {
             // If this fails, the successor continues from the previous state.
             let _ = self.save_room().await;
         }
+        let tier_stop = self.shared.tier.stop.clone();
+        tier_stop.run_until_cancelled(timeout(SUCCESSOR_WAIT_MAX, self.await_successor())).await;
         if let Some(audio) = self.audio {
             audio.room.hand_over().await;
+        }
+    }
+
+    /// A lease is also lost in a long outage of the store. The room then has to last until a successor can start.
+    async fn await_successor(&mut self) {
+        while !self.is_taken_over() {
+            sleep(PAUSE).await;
+            self.read().await;
         }
     }
 

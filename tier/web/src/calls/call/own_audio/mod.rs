@@ -27,6 +27,8 @@ pub(super) struct OwnAudio {
     guests: BTreeMap<String, Line>,
     /// What the store has, without the dialogs. `None` if that is unknown or outdated.
     saved: Option<SavedCall>,
+    /// Increases when a dialog changes.
+    dialog_changes: u64,
     /// False until the store and the cluster have both answered. An adopted call would seem to have no owner.
     is_informed: bool,
     /// The time at which the conversation ended, if the customer is still connected.
@@ -39,6 +41,7 @@ impl OwnAudio {
         self.note_guest_event(event);
         if matches!(event, Event::Media { .. }) {
             self.saved = None;
+            self.dialog_changes += 1;
         }
     }
 
@@ -77,6 +80,7 @@ impl Call {
             conference: Conference::start(&self.shared, &self.id),
             guests: BTreeMap::new(),
             saved: None,
+            dialog_changes: 0,
             is_informed: false,
             ending_since: None,
         }

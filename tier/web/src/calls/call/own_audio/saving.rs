@@ -79,22 +79,21 @@ impl Call {
     }
 
     pub(in crate::calls::call) async fn save_room(&mut self) -> Result {
-        let Some(mut state) = self.state_to_save() else { return Ok(()) };
-        // It is noted first, so that a dialog that changes during the write is saved again.
-        self.note_saved(Some(state.clone()));
-        for line in &mut state.lines {
+        let Some((state, audio)) = self.state_to_save().zip(self.audio.as_mut()) else { return Ok(()) };
+        audio.saved = None;
+        let dialog_changes = audio.dialog_changes;
+        let mut with_dialogs = state.clone();
+        for line in &mut with_dialogs.lines {
             line.dialog = self.shared.dialer.save(Party(line.party)).await.map(|dialog| dialog.0);
         }
         let shared = Arc::clone(&self.shared);
         let id = self.id.clone();
         let record = Record { shared: &shared, id: &id };
-        let outcome = self.meanwhile(with_timeout(record.save_room(&state))).await.unwrap_or(Ok(()));
-        outcome.inspect_err(|_| self.note_saved(None))
-    }
-
-    fn note_saved(&mut self, state: Option<SavedCall>) {
-        if let Some(audio) = &mut self.audio {
-            audio.saved = state;
+        self.meanwhile(with_timeout(record.save_room(&with_dialogs))).await.transpose()?;
+        // A dialog that has changed during the write is saved again.
+        if let Some(audio) = self.audio.as_mut().filter(|audio| audio.dialog_changes == dialog_changes) {
+            audio.saved = Some(state);
         }
+        Ok(())
     }
 }

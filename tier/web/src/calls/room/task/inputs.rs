@@ -39,14 +39,9 @@ impl RoomTask {
         endpoints.rtp.get(&id).copied().ok_or(media::Error::NoPort)
     }
 
-    pub(super) async fn note_party_event(&mut self, event: Event) {
-        match event {
-            Event::Media { party, remote } => {
-                let is_allowed = self.members.set_remote(&self.shared, party, remote).await;
-                if !is_allowed {
-                    self.fail(party).await;
-                }
-            }
+    pub(super) fn note_party_event(&mut self, event: &Event) {
+        match *event {
+            Event::Media { party, remote } => self.members.set_remote(party, remote),
             Event::Key { party, key } => self.note_keys(party, &[key]),
             Event::Ended { party, .. } => drop(self.members.by_party.remove(&party)),
             _ => {}

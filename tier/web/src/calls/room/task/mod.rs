@@ -45,7 +45,7 @@ impl RoomTask {
                     Some(Command::Follow(plan)) => self.plan = Some(*plan),
                     Some(Command::Add(party)) => self.add(party),
                     Some(Command::Ring(ring, reply)) => drop(reply.send(self.ring(ring).await)),
-                    Some(Command::Note(event)) => self.note_party_event(event).await,
+                    Some(Command::Note(event)) => self.note_party_event(&event),
                     Some(Command::Close) => return self.close().await,
                     None => return self.hand_over().await,
                 },

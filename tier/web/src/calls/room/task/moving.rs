@@ -59,7 +59,7 @@ impl RoomTask {
         // To an instance that wakes from a freeze, every server seems lost. It must leave its successor's calls alone.
         let lease = self.shared.await_valid_lease();
         if self.shared.stop.run_until_cancelled(lease).await.is_none() || self.shared.stop.is_cancelled() {
-            self.planned_move = None;
+            self.planned_move = Some(PlannedMove { at: Instant::now() + PAUSE, ..planned });
             return;
         }
         match placement::create(&self.shared).await {
