@@ -28,6 +28,8 @@ pub struct Access {
     pub trust: Trust,
     /// The setup link of the centre's account.
     pub link: Option<SetupLink>,
+    /// The setup link of the account for phone calls.
+    pub phone_link: Option<String>,
     /// The addresses of the pages and those for customers, where they are not the link's.
     pub urls: Vec<String>,
     pub public_urls: Vec<String>,
@@ -45,6 +47,7 @@ impl Access {
             patient_client: Arc::new(Client::secured(nodes, patient, credentials.clone())?),
             trust: credentials.trust.unwrap_or(Trust::System),
             link: None,
+            phone_link: None,
             urls: Vec::new(),
             public_urls: Vec::new(),
             own_address: Ipv4Addr::LOCALHOST.into(),

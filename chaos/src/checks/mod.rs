@@ -7,5 +7,6 @@ pub mod durability;
 pub mod history;
 pub mod lost_leases;
 pub mod offer_gaps;
+pub mod phone_calls;
 pub mod timeline;
 pub mod transfers;

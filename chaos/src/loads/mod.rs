@@ -1,6 +1,7 @@
 //! The workloads that run while faults are injected.
 
 pub mod domains;
+pub mod phone_calls;
 pub mod probe;
 pub mod probes;
 pub mod stop;

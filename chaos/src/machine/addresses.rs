@@ -14,10 +14,13 @@ pub fn layout(scenario: &Scenario) -> Layout {
     let nodes =
         (1..=scenario.machine.nodes).map(|number| (Member::Node(number), Some((number - 1) % ZONES + 1)));
     let mut layout = Layout(nodes.chain([(Member::Callers, None)]).collect());
-    if scenario.load.centre.is_some() {
+    if scenario.load.centre.is_some() || scenario.load.phone_calls > 0 {
         let tier =
             [(Member::Instance(1), 1), (Member::Instance(2), 2), (Member::Database, 2), (Member::Standby, 3)];
         layout.0.extend(tier.map(|(member, zone)| (member, Some(zone))));
+    }
+    if scenario.load.phone_calls > 0 {
+        layout.0.extend([(Member::Media(1), Some(1)), (Member::Media(2), Some(3))]);
     }
     layout
 }
@@ -38,6 +41,7 @@ impl Addresses {
             Member::Instance(number) => 20 + number,
             Member::Database => 31,
             Member::Standby => 32,
+            Member::Media(number) => 40 + number,
             Member::Callers => 1,
         };
         Ipv4Addr::new(127, self.0[0], self.0[1], own)

@@ -42,6 +42,7 @@ impl Keys {
             std::fs::write(keys.file(&format!("{role}.token")), token)?;
         }
         std::fs::write(keys.file("messages.key"), BASE64_STANDARD.encode(random()?))?;
+        std::fs::write(keys.file("media.secret"), password()?)?;
         Ok(keys)
     }
 

@@ -41,10 +41,17 @@ impl Machine {
         cluster::settled(&access.nodes(), START_MAX).await.context("the nodes' logs may tell why")?;
         if machine.postgres.is_some() {
             let store = machine.start_database().await?;
-            let account = domains::add_account(&access.client, "Load").await?;
-            access.link = Some(
-                machine.start_tier(&nodes, &store, &account).await?.parse().map_err(anyhow::Error::msg)?,
-            );
+            let media_servers = machine.start_media_servers().await?;
+            let link_command = machine.start_tier(&nodes, &store, &media_servers).await?;
+            let client = Arc::clone(&access.client);
+            let new_link = async |name| {
+                let account = domains::add_account(&client, name).await?;
+                link_command.clone().flag("--account", account).output().await
+            };
+            access.link = Some(new_link("Load").await?.parse().map_err(anyhow::Error::msg)?);
+            if !media_servers.is_empty() {
+                access.phone_link = Some(new_link("Phone calls").await?);
+            }
         }
         access.prometheus = machine.start_prometheus().await?;
         for (member, host) in &machine.hosts {
@@ -162,8 +169,34 @@ impl Machine {
         Ok(postgres.store(relays))
     }
 
-    /// Gives the setup link of the account.
-    async fn start_tier(&mut self, nodes: &[String], store: &str, account: &str) -> Result<String> {
+    /// Gives the addresses at which they are controlled.
+    async fn start_media_servers(&mut self) -> Result<Vec<String>> {
+        let servers: Vec<Member> = self.layout.members().filter(|member| member.is_media()).collect();
+        let mut relays = Vec::new();
+        for member in servers {
+            self.certify(member, YEAR).await?;
+            self.make_folder(member)?;
+            let launch = Launch::new(&self.program)
+                .words(&["media"])
+                .flag("--media-listen", self.addresses.service(member).to_string())
+                .flag("--media-address", self.addresses.host(member).to_string())
+                .flag("--media-secret-file", self.keys.file("media.secret"))
+                .flag("--health", self.addresses.health(member).to_string());
+            self.add_host(member, self.keys.close(launch, member))?;
+            let is_ready = async || balancer::is_ready(self.addresses.health(member)).await;
+            self.hosts[&member].process.await_ready(START_MAX, is_ready).await.context(member)?;
+            relays.push(self.relay(member).await?.to_string());
+        }
+        Ok(relays)
+    }
+
+    /// Gives the command that prints an account's setup link.
+    async fn start_tier(
+        &mut self,
+        nodes: &[String],
+        store: &str,
+        media_servers: &[String],
+    ) -> Result<Launch> {
         let instances: Vec<Member> = self.layout.members().filter(|member| member.is_instance()).collect();
         let backend = |member| Backend {
             server: self.server(member),
@@ -177,11 +210,17 @@ impl Machine {
             launch.variable("CENTRALITA_STORE", store).flag("--store-key-file", &key).flag("--web-url", &url)
         };
         for member in &instances {
-            let launch = with_store(self.centralita(*member, "web").await?)
+            let mut launch = with_store(self.centralita(*member, "web").await?)
                 .flag("--cluster", nodes.join(","))
                 .flag("--token-signing-key", self.keys.file("tier.key"))
                 .flag("--web", self.addresses.service(*member).to_string())
                 .words(&["--web-proxies", "127.0.0.0/8", "--webhook-networks", "127.0.0.1/32"]);
+            if !media_servers.is_empty() {
+                launch = launch
+                    .flag("--media-servers", media_servers.join(","))
+                    .flag("--media-secret-file", self.keys.file("media.secret"))
+                    .flag("--sip-listen", self.addresses.host(*member).to_string());
+            }
             self.add_host(*member, launch)?;
         }
         for member in instances {
@@ -189,7 +228,7 @@ impl Machine {
             self.hosts[&member].process.await_ready(START_MAX, is_ready).await.context(member)?;
         }
         self.balancer = Some(balancer);
-        with_store(Launch::new(&self.program).words(&["store", "link", "--account", account])).output().await
+        Ok(with_store(Launch::new(&self.program).words(&["store", "link"])))
     }
 
     /// Gives its address, if it is installed.

@@ -53,6 +53,8 @@ pub fn bounds(bounds: &Bounds) -> Option<String> {
         (bounds.without_messages, "without messages"),
         (bounds.message_delay, "for a message"),
         (bounds.recovery, "to recover"),
+        (bounds.without_audio, "without audio"),
+        (bounds.recording_loss, "missing from a recording"),
     ]);
     (!set.is_empty()).then(|| format!("at most {}", set.join(", ")))
 }
@@ -76,6 +78,10 @@ pub fn plan(plan: &Plan) -> String {
         ]);
     }
     let centre = if plan.load.centre.is_some() { ", and a centre" } else { "" };
+    let phone_calls = match plan.load.phone_calls {
+        0 => String::new(),
+        count => format!(", {count} phone calls"),
+    };
     let steady = &plan.steady;
     let mut state = format!("an offer in each probe every {}", steady.without_offers);
     if plan.load.centre.is_some() {
@@ -86,7 +92,10 @@ pub fn plan(plan: &Plan) -> String {
     }
     let lines = [
         format!("{}, seed {}. {}", plan.name, plan.seed, plan.question),
-        format!("load: {} calls a second in each of {} probes{centre}", plan.load.calls, plan.load.probes),
+        format!(
+            "load: {} calls a second in each of {} probes{phone_calls}{centre}",
+            plan.load.calls, plan.load.probes
+        ),
         format!("steady state, for {}: all members, {state}", steady.lasts),
         format!("bounds of each fault: {}", bounds(&plan.bounds).as_deref().unwrap_or("none")),
         format!("abort at: {}", aborts(&plan.abort)),

@@ -3,6 +3,7 @@
 use super::runner::{Halt, RunLog};
 use crate::checks::alerts::State;
 use crate::checks::durability::{self, Work};
+use crate::checks::phone_calls;
 use crate::reports::text::{self, seconds};
 use crate::reports::verdict::{Check, Impact};
 use crate::scenario::{Bounds, Layout, Span};
@@ -103,6 +104,16 @@ pub fn stuck(centre: &Centre) -> Check {
     Check::of(NAME, "each must end, once no further customer comes", findings)
 }
 
+pub fn phone_calls(outcome: &phone_calls::Outcome, bounds: &Bounds) -> Check {
+    let summary = format!(
+        "{} calls, at most {} without audio and {} missing from a recording",
+        outcome.calls,
+        seconds(outcome.without_audio().as_secs_f64()),
+        seconds(outcome.recording_loss().as_secs_f64()),
+    );
+    Check::of("phone calls continue", summary, outcome.findings(bounds))
+}
+
 /// `failed_calls` are the probes'.
 pub fn requests(centre: &Centre, failed_calls: &[String], bounds: &Bounds) -> Check {
     let outcome = centre.as_ref().and_then(|outcome| outcome.as_ref().ok());
@@ -177,7 +188,8 @@ pub fn bounds(impacts: &[Impact], bounds: &Bounds, halt: Option<&Halt>) -> Check
             findings.push(format!("{}: no recovery before the next fault, or the end", impact.fault));
         }
     }
-    match text::bounds(bounds) {
+    // The phone calls have a check of their own.
+    match text::bounds(&Bounds { without_audio: None, recording_loss: None, ..bounds.clone() }) {
         None => Check::skipped(NAME, "the scenario has no [bounds]"),
         Some(words) => Check::of(NAME, words, findings),
     }

@@ -8,6 +8,7 @@ use crate::checks::alerts::Prometheus;
 use crate::checks::history::Subject;
 use crate::checks::timeline::Timeline;
 use crate::connection::Access;
+use crate::loads::phone_calls::PhoneCalls;
 use crate::loads::probes::Probes;
 use crate::reports::files::Folder;
 use crate::reports::text;
@@ -33,6 +34,7 @@ pub struct SingleRun<'a> {
 struct Loads {
     probes: Probes,
     centre: Option<Session>,
+    phone_calls: Option<PhoneCalls>,
     /// The probes' domains in their order, then the centre's.
     subjects: Vec<Subject>,
 }
@@ -95,7 +97,11 @@ impl SingleRun<'_> {
                     .with_context(|| format!("the record of {domain}"))?,
             );
         }
-        Ok(Loads { probes, centre, subjects })
+        let phone_calls = match self.plan.load.phone_calls {
+            0 => None,
+            count => Some(PhoneCalls::start(access, count).await?),
+        };
+        Ok(Loads { probes, centre, phone_calls, subjects })
     }
 
     fn centre_options(&self) -> Result<Options> {
@@ -186,7 +192,7 @@ impl SingleRun<'_> {
             activity: read.unwrap_or_default(),
         };
         let faults = evidence.impacts();
-        let checks = vec![
+        let mut checks = vec![
             evaluation::invariants(&history),
             evaluation::messages(&centre),
             evaluation::stuck(&centre),
@@ -197,6 +203,9 @@ impl SingleRun<'_> {
             evaluation::alerts(&faults, activity.as_ref().map(|activity| activity.as_ref().map(drop))),
             evaluation::run_log(run_log),
         ];
+        if let Some(phone_calls) = &loads.phone_calls {
+            checks.push(evaluation::phone_calls(&phone_calls.finish().await, &plan.bounds));
+        }
         Verdict {
             name: plan.name.clone(),
             question: plan.question.clone(),

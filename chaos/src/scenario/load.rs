@@ -13,13 +13,15 @@ pub struct Load {
     pub probes: usize,
     /// A second, in each of them.
     pub calls: f64,
+    /// The count of recorded calls with audio, which last for the whole run.
+    pub phone_calls: usize,
     /// Without it the load is calls alone.
     pub centre: Option<Centre>,
 }
 
 impl Default for Load {
     fn default() -> Self {
-        Self { probes: 4, calls: 10.0, centre: None }
+        Self { probes: 4, calls: 10.0, phone_calls: 0, centre: None }
     }
 }
 
@@ -45,6 +47,7 @@ impl Load {
     pub(super) fn check(&self) -> Result<()> {
         ensure!((1..=64).contains(&self.probes), "load.probes must be from 1 to 64");
         ensure!((0.1..=50.0).contains(&self.calls), "load.calls must be from 0.1 to 50");
+        ensure!(self.phone_calls <= 20, "load.phone_calls must be at most 20");
         Ok(())
     }
 

@@ -12,6 +12,7 @@ use std::fmt;
 pub enum Member {
     Node(u8),
     Instance(u8),
+    Media(u8),
     Database,
     Standby,
     /// All that is outside the installation: the load, and the balancer before the instances.
@@ -27,6 +28,10 @@ impl Member {
         matches!(self, Self::Instance(_))
     }
 
+    pub fn is_media(self) -> bool {
+        matches!(self, Self::Media(_))
+    }
+
     pub fn is_postgres(self) -> bool {
         matches!(self, Self::Database | Self::Standby)
     }
@@ -37,6 +42,7 @@ impl fmt::Display for Member {
         match self {
             Self::Node(number) => write!(f, "node-{number}"),
             Self::Instance(number) => write!(f, "instance-{number}"),
+            Self::Media(number) => write!(f, "media-{number}"),
             Self::Database => f.write_str("database"),
             Self::Standby => f.write_str("standby"),
             Self::Callers => f.write_str("callers"),
@@ -100,10 +106,11 @@ impl Selector {
         named
             .or(number("node").map(Member::Node).map(Self::One))
             .or(number("instance").map(Member::Instance).map(Self::One))
+            .or(number("media").map(Member::Media).map(Self::One))
             .or(number("zone").map(Self::Zone))
             .ok_or_else(|| {
                 let words = WORDS.map(|(name, _)| name).join(", ");
-                format!("'{text}' is no target: use node-1, instance-1, zone-1, {words}")
+                format!("'{text}' is no target: use node-1, instance-1, zone-1, media-1, {words}")
             })
     }
 
@@ -210,8 +217,9 @@ impl Targets {
             let chosen = selector.choose(layout, random);
             ensure!(
                 !chosen.is_empty(),
-                "'{selector}' matches nothing among {}. Instances need load.centre on one machine; on Kubernetes, \
-                 zones need machines with that label, and the database its selector under [kubernetes]",
+                "'{selector}' matches nothing among {}. Instances need load.centre on one machine, and media \
+                 servers load.phone_calls; on Kubernetes, zones need machines with that label, and the database \
+                 its selector under [kubernetes]",
                 Self::from_iter(layout.members())
             );
             members.extend(chosen);

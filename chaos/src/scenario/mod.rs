@@ -76,6 +76,9 @@ pub struct Bounds {
     pub without_messages: Option<Span>,
     pub message_delay: Option<Span>,
     pub recovery: Option<Span>,
+    pub without_audio: Option<Span>,
+    /// Of the whole run: audio that was heard and is missing from its recording.
+    pub recording_loss: Option<Span>,
     /// Of the whole run: requests that were given up after their retries.
     pub failed_requests: u64,
 }
@@ -166,6 +169,10 @@ impl Scenario {
         ensure!(
             self.load.centre.is_some() || of_messages.iter().all(Option::is_none),
             "a bound or an abort about messages needs load.centre: add it, or remove them"
+        );
+        ensure!(
+            self.load.phone_calls > 0 || self.bounds.without_audio.or(self.bounds.recording_loss).is_none(),
+            "a bound about audio or recordings needs load.phone_calls: add it, or remove the bound"
         );
         let has_sms = self.load.profile()?.is_some_and(|profile| profile.has_sms());
         for (number, fault) in (1..).zip(&self.faults) {
