@@ -26,7 +26,7 @@ const openSettings = async () => (await import("./settings.js")).openPhoneSettin
 /** @param {Party} party */
 function openKeypad(party) {
   const keys = keypad((pressed) => party.press(pressed));
-  const element = popover(document.querySelector(".calls .controls"), t("keypad"), keys);
+  const element = popover(document.querySelector(".opens-keypad"), t("keypad"), keys);
   element.classList.add("of-keypad");
   party.ending.signal.addEventListener("abort", () => element.close());
   keys.focus();
@@ -52,7 +52,8 @@ function controls(party) {
   return [
     qualitySign(party.audio.connection.quality),
     iconButton("voice", t("own_phone"), openSettings),
-    party.stored.purpose !== "monitoring" && iconButton("keypad", t("keypad"), () => openKeypad(party)),
+    party.stored.purpose !== "monitoring" &&
+      button(t("keypad"), () => openKeypad(party), { icon: "keypad", look: "icon opens-keypad" }),
     muteButton(party),
   ];
 }
@@ -90,7 +91,7 @@ const dismissButton = (clear) =>
 
 /** @param {Party} party */
 function partyWarning({ audio, isAnswered }) {
-  if (audio?.connection.state === "blocked") return warning(t("audio_blocked"));
+  if (audio?.connection.state === "blocked") return failure.text !== t("audio_blocked") && warning(t("audio_blocked"));
   if (!audio || !isAnswered) return null;
   const { state, error } = audio.connection;
   if (state === "lost" || (state === "connecting" && error)) return warning(t("audio_lost"));

@@ -4,24 +4,30 @@ import assert from "node:assert/strict";
 import { after, afterEach, before, describe, it } from "node:test";
 import { assertAccessible, button, closePages, fill, press, see, submit } from "../../harness/browser/chromium.js";
 import * as firefox from "../../harness/browser/firefox.js";
-import { company, meet, setUp } from "../../harness/company.js";
+import { company, meet, PASSWORD, setUp } from "../../harness/company.js";
 import { example } from "../../harness/example.js";
 import { assignment, withOrganisation } from "../../harness/organisation.js";
 import { cleanUp, serve, until } from "../../harness/processes.js";
-import { browserPhone, earsOf, instrument } from "../../harness/voice/browser-phone.js";
+import { browserPhone, instrument } from "../../harness/voice/browser-phone.js";
 import { AT_LOOPBACK, audioLine, hasCalls, PATIENT, ringing, settles } from "../../harness/voice/company.js";
+import { playEarlyMedia } from "../../harness/voice/early-media.js";
 import { mediaConfig, startMediaServer } from "../../harness/voice/media-server.js";
-import { blockPort, needsPhones } from "../../harness/voice/namespace.js";
+import { addInterface, blockPort, needsPhones } from "../../harness/voice/namespace.js";
 import { startPbx } from "../../harness/voice/pbx.js";
 import { phone } from "../../harness/voice/phones.js";
-import { likeness, loudnessOf, needsSpeech, speechSample, wavOf } from "../../harness/voice/speech.js";
-import { PITCHES, pitchesIn } from "../../harness/voice/tones.js";
+import { listenFor, needsSpeech, spectrumOf, speechSample, wavOf } from "../../harness/voice/speech.js";
+import { PITCHES } from "../../harness/voice/tones.js";
 
 const OTHER_PITCH = PITCHES.at(-2);
 
 const hearEachOther = (one, other) => Promise.all([one.hearsOnly(other), other.hearsOnly(one)]);
 const mediaPortOf = ({ page }) =>
   page.evaluate(() => probe.peers.at(-1).remoteDescription.sdp.match(/(\d+) typ host/)[1]);
+
+async function accountWith(...mediaServers) {
+  const server = await serve({ args: [...AT_LOOPBACK, ...mediaConfig(...mediaServers)] });
+  return setUp(server.web, await server.link());
+}
 
 async function openSettings(page) {
   await page.getByRole("banner").getByTitle("Ana").click();
@@ -33,16 +39,15 @@ describe("the phone in the browser", needsPhones(), () => {
   let account, servers, pbx, rosa;
   before(async () => {
     servers = [await startMediaServer(), await startMediaServer()];
-    const server = await serve({ args: [...AT_LOOPBACK, ...mediaConfig(...servers)] });
-    account = await setUp(server.web, await server.link());
+    account = await accountWith(...servers);
     pbx = await startPbx();
     rosa = await phone("+34600111222", { name: "Rosa" });
   });
   afterEach(() => rosa.hangUp().then(closePages));
   after(cleanUp);
 
-  async function centre() {
-    const firm = withOrganisation(account, await company(account, PATIENT));
+  async function centre(owner = account) {
+    const firm = withOrganisation(owner, await company(owner, PATIENT));
     const line = await audioLine(firm, pbx, { mode: ringing(firm.billing) });
     return { firm, line, agent: await firm.agent("Ana", [firm.billing, firm.support]) };
   }
@@ -63,15 +68,19 @@ describe("the phone in the browser", needsPhones(), () => {
     const ana = await browserPhone(agent, { says: wavOf(ofAna) });
     pepe.dial(line.user);
     await ana.answer();
-    const firstSeconds = (samples) => pitchesIn(wavOf(samples), 0, loudnessOf).slice(0, 150);
-    async function recognises(heard, said, own) {
-      const score = async (samples) => likeness(firstSeconds(samples), (await heard()).slice(-600));
-      await until(async () => (await score(said)) > 0.85, 120);
-      t.diagnostic(`likeness to the other's sentence ${await score(said)}, to its own ${await score(own)}`);
-      assert.ok((await score(own)) < 0.7);
+    async function recognises(record, said, own) {
+      const listeners = [said, own].map(listenFor);
+      const spectra = await record(spectrumOf);
+      let [ofOther, ofOwn] = [0, 0];
+      await until(async () => {
+        const heard = await spectra();
+        [ofOther, ofOwn] = listeners.map((shareIn) => shareIn(heard));
+        return ofOther > 0.8;
+      }).finally(() => t.diagnostic(`heard ${ofOther} of the other's sentence, and ${ofOwn} of its own`));
+      assert.ok(ofOwn < 0.5);
     }
-    await recognises(await ana.record(loudnessOf), ofPepe, ofAna);
-    await recognises(pepe.record(loudnessOf), ofAna, ofPepe);
+    await recognises(ana.record, ofPepe, ofAna);
+    await recognises(pepe.record, ofAna, ofPepe);
     await pepe.hangUp();
   });
 
@@ -82,7 +91,9 @@ describe("the phone in the browser", needsPhones(), () => {
     await meet(await (await firm.chat()).visit(), ana.page);
     await press(ana.page, "Call");
     await submit(ana.page, { Number: announcer.number }, "Call");
+    const stopAnnouncement = await playEarlyMedia(announcer);
     await ana.hearsOnly(announcer);
+    stopAnnouncement();
     await hasCalls(firm, "ringing_customer");
     await press(ana.bar, "Hang up");
     await see(ana.bar, "Call cancelled");
@@ -220,25 +231,6 @@ describe("the phone in the browser", needsPhones(), () => {
     await settles(() => button(ben.bar, "Mute").count(), 1);
   });
 
-  it("works in Firefox", firefox.needsFirefox, async () => {
-    const { firm, line, agent } = await centre();
-    const page = await firefox.open(`${account.web}/sign-in`);
-    await page.setCookie({ name: "centralita", value: agent.cookie.split("=")[1], url: account.web });
-    await page.evaluateOnNewDocument(instrument, false);
-    await page.goto(`${account.web}/desk?domain=${firm.domain}`);
-    rosa.dial(line.user);
-    await firefox.control(page, "button", "Answer").click();
-    await hasCalls(firm, "talking");
-    await hearEachOther({ ...earsOf(page), pitch: firefox.MICROPHONE_HZ }, rosa);
-    await page.waitForSelector(".audio-quality:not(.is-unknown)");
-    await firefox.control(page, "button", "Mute").click();
-    await rosa.hearsOnly();
-    await firefox.control(page, "button", "Hang up").click();
-    await hasCalls(firm, "completed by agent");
-    firefox.assertNoErrors();
-    await page.close();
-  });
-
   it("lets a newcomer hear the example's menu and talk to Ana, or only listen without a microphone", async () => {
     const { admin } = await example();
     const ana = await browserPhone(admin);
@@ -258,5 +250,32 @@ describe("the phone in the browser", needsPhones(), () => {
       await fill(ana.page, { Disposition: "Solved" });
       await press(ana.page, "Complete");
     }
+  });
+
+  it("works in Firefox", firefox.needsFirefox, async (t) => {
+    const own = await accountWith(await startMediaServer({ ip: addInterface() }));
+    const { firm, line, agent } = await centre(own);
+    const page = await firefox.open(`${own.web}/sign-in`);
+    t.after(() => page.close());
+    const body = JSON.stringify({ email: agent.email, password: PASSWORD });
+    await page.evaluate(async (body) => (await fetch("/sign-in/password", { method: "POST", body })).status, body);
+    await page.evaluateOnNewDocument(instrument, false);
+    await page.goto(`${own.web}/desk?domain=${firm.domain}`);
+    rosa.dial(line.user);
+    await firefox.see(page, "Answer");
+    await page.click(".offer .primary");
+    await firefox.see(page, "On a call with");
+    await rosa.hearsOnly(firefox.MICROPHONE_HZ);
+    // Without a sound card, Firefox runs no Web Audio. Its statistics have the level of what it decodes.
+    const statistics = () => page.evaluate(async () => [...(await probe.peers.at(-1).getStats()).values()]);
+    await until(async () =>
+      (await statistics()).some(({ type, audioLevel }) => type === "inbound-rtp" && audioLevel > 0.2),
+    );
+    await page.waitForSelector(".audio-quality:not(.is-unknown)");
+    await firefox.withAlt(page, "e");
+    await rosa.hearsOnly();
+    await firefox.withAlt(page, "g");
+    await hasCalls(firm, "completed by agent");
+    firefox.assertNoErrors();
   });
 });
