@@ -266,11 +266,12 @@ describe("recording", needsPhones(), () => {
     await see(page, "Ana paused the recording");
     await see(page, "The transcript is automatic");
     await page.getByLabel("Speed").selectOption("2");
-    await page.getByText("I will send <b>another</b>.").last().click();
     const audio = page.locator("audio");
-    const played = await until(() =>
-      audio.evaluate((one) => one.played.length && [one.played.start(0), one.playbackRate]),
-    );
+    await audio.evaluate((one) => {
+      one.onseeked = () => Object.assign(one, { afterSeek: [one.currentTime, one.playbackRate] });
+    });
+    await page.getByText("I will send <b>another</b>.").last().click();
+    const played = await until(() => audio.evaluate((one) => one.played.length && one.afterSeek));
     await page.locator(".transcript-time[aria-current]").waitFor();
     assert.ok(played[0] >= 0.09 && played[1] === 2, String(played));
     await assertAccessible(page);
