@@ -266,11 +266,10 @@ describe("the phone in the browser", needsPhones(), () => {
     await page.click(".offer .primary");
     await firefox.see(page, "On a call with");
     await rosa.hearsOnly(firefox.MICROPHONE_HZ);
-    // Without a sound card, Firefox runs no Web Audio. Its statistics have the level of what it decodes.
+    // Without a sound card, Firefox runs no Web Audio, so only its statistics show what it receives.
     const statistics = () => page.evaluate(async () => [...(await probe.peers.at(-1).getStats()).values()]);
-    await until(async () =>
-      (await statistics()).some(({ type, audioLevel }) => type === "inbound-rtp" && audioLevel > 0.2),
-    );
+    const incoming = async () => (await statistics()).find(({ type }) => type === "inbound-rtp");
+    await until(async () => (await incoming())?.audioLevel > 0.2);
     await page.waitForSelector(".audio-quality:not(.is-unknown)");
     await firefox.withAlt(page, "e");
     await rosa.hearsOnly();
