@@ -2,7 +2,7 @@
 
 use crate::{Codec, FRAME_SAMPLES, Frame, SAMPLE_RATE, SILENCE, g711, samples_in};
 use audio_codec::pcma::{PcmaDecoder, PcmaEncoder};
-use audio_codec::{Decoder as _, Encoder as _};
+use audio_codec::{BoxedResampler, Decoder as _, Encoder as _};
 use opus_rs::{Application, OpusDecoder, OpusEncoder};
 
 /// Enough for narrowband speech with a rough copy of the previous frame.
@@ -70,7 +70,7 @@ pub struct Decoder {
 enum DecoderState {
     Pcmu,
     Pcma,
-    Opus(Box<OpusDecoder>),
+    Opus(Box<NarrowbandOpus>),
 }
 
 impl Decoder {
@@ -80,9 +80,7 @@ impl Decoder {
         let state = match codec {
             Codec::Pcmu => DecoderState::Pcmu,
             Codec::Pcma => DecoderState::Pcma,
-            Codec::Opus => {
-                DecoderState::Opus(Box::new(OpusDecoder::new(SAMPLE_RATE as i32, 1).expect("Opus has 8 kHz")))
-            }
+            Codec::Opus => DecoderState::Opus(Box::new(NarrowbandOpus::new())),
         };
         Self { state, last_frame: SILENCE, concealed_frames: CONCEALED_FRAMES_MAX }
     }
@@ -93,11 +91,7 @@ impl Decoder {
             _ if payload.is_empty() => return Vec::new(),
             DecoderState::Pcmu => g711::decode(payload),
             DecoderState::Pcma => PcmaDecoder::new().decode(payload),
-            DecoderState::Opus(decoder) => {
-                let mut output = [0.0; OPUS_PACKET_SAMPLES_MAX];
-                let count = decoder.decode(payload, output.len(), &mut output).unwrap_or(0);
-                output.into_iter().take(count).map(from_float).collect()
-            }
+            DecoderState::Opus(decoder) => decoder.decode(payload),
         };
         self.last_frame = samples.last_chunk().copied().unwrap_or(SILENCE);
         self.concealed_frames = 0;
@@ -113,11 +107,40 @@ impl Decoder {
         let DecoderState::Opus(decoder) = &mut self.state else {
             return self.last_frame.map(|sample| sample >> self.concealed_frames);
         };
-        let mut output = [0.0; FRAME_SAMPLES];
-        match decoder.decode_fec(following.unwrap_or_default(), FRAME_SAMPLES, &mut output) {
-            Ok(_) => output.map(from_float),
-            Err(_) => SILENCE,
+        decoder.conceal(following.unwrap_or_default())
+    }
+}
+
+/// Decodes at twice our rate, where `opus-rs` gives the same speech samples as libopus. At 8 kHz it does not.
+struct NarrowbandOpus {
+    decoder: OpusDecoder,
+    resampler: BoxedResampler,
+}
+
+impl NarrowbandOpus {
+    fn new() -> Self {
+        let rate = SAMPLE_RATE as usize;
+        Self {
+            decoder: OpusDecoder::new(2 * rate as i32, 1).expect("Opus has 16 kHz"),
+            resampler: BoxedResampler::new(2 * rate, rate).expect("neither rate is zero"),
         }
+    }
+
+    fn decode(&mut self, payload: &[u8]) -> Vec<i16> {
+        let mut output = [0.0; 2 * OPUS_PACKET_SAMPLES_MAX];
+        let count = self.decoder.decode(payload, output.len(), &mut output).unwrap_or(0);
+        self.downsample(&output[..count])
+    }
+
+    fn conceal(&mut self, following: &[u8]) -> Frame {
+        let mut output = [0.0; 2 * FRAME_SAMPLES];
+        let count = self.decoder.decode_fec(following, output.len(), &mut output).unwrap_or(0);
+        self.downsample(&output[..count]).try_into().unwrap_or(SILENCE)
+    }
+
+    fn downsample(&mut self, output: &[f32]) -> Vec<i16> {
+        let samples: Vec<_> = output.iter().copied().map(from_float).collect();
+        self.resampler.resample(&samples)
     }
 }
 
