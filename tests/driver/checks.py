@@ -170,7 +170,9 @@ SCIM_TESTS = Phase(
     count=runners.node,
 )
 _VOICE_FILES = _tier_files("voice/*.test.js")
-VOICE_CORE = nextest("voice: SIP", "package(centralita-voice)", BUILT, after=[BUILD], uses=[])
+VOICE_CORE = nextest(
+    "voice: SIP and audio", "package(/^centralita-(voice|audio|media)$/)", BUILT, after=[BUILD], uses=[]
+)
 VOICE_TESTS = Phase(
     "voice: tests",
     [

@@ -52,7 +52,7 @@ PARTS = {
     ),
     "voice": Part(
         "calls, with real phones and an exchange, and 1,000 of them by sipp; change has 40",
-        [checks.VOICE_CORE, checks.VOICE_TESTS],
+        [checks.VOICE_CORE, checks.VOICE_TESTS, extras.LONG_VOICE_TESTS],
     ),
     "manual": Part("builds the manual into target/manual, and checks its links", [checks.MANUAL]),
     "k8s": Part("the chart, the manifests and the image", [checks.K8S_LINTS, checks.K8S_TESTS]),

@@ -47,6 +47,8 @@ TIER = [
     "centralita-bots",
     "centralita-automations",
     "centralita-voice",
+    "centralita-audio",
+    "centralita-media",
     "centralita-knowledge",
     "centralita-articles",
     "centralita-planning",

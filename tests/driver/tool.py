@@ -38,10 +38,14 @@ class Tool:
     refuses_root: bool = False
     # A variable that names the user's own copy.
     variable: str | None = None
+    # A file that must exist, for a package of data without programs.
+    data_file: str | None = None
 
     def is_present(self) -> bool:
         if self.variable and os.environ.get(self.variable):
             return True
+        if self.data_file:
+            return Path(self.data_file).exists()
         path = os.pathsep.join([os.environ["PATH"], *glob(self.elsewhere or "")])
         return all(shutil.which(program, path=path) for program in self.programs) and self._is_recent()
 

@@ -57,6 +57,9 @@ LLAMA = Tool(
     [Conda("llama.cpp=*=cpu*")],
     by_hand="micromamba install -c conda-forge 'llama.cpp=*=cpu*'",
 )
+WHISPER = Tool(
+    "whisper.cpp", ["whisper-server"], [Conda("whisper.cpp")], by_hand="micromamba install -c conda-forge whisper.cpp"
+)
 
 _MAIL_PACKAGES = [
     *("postfix", "dovecot-core", "dovecot-imapd", "dovecot-lmtpd"),
@@ -81,6 +84,13 @@ PHONES = Tool(
     ["baresip", "kamailio", "sipp"],
     [WithLibraries(["usr/bin/baresip", "usr/sbin/kamailio", "usr/bin/sipp"], _VOICE_PACKAGES)],
     by_hand="(the phones and the exchange need Debian 12)",
+)
+SPEECH_SAMPLES = Tool(
+    "Asterisk's recorded prompts",
+    [],
+    apt="asterisk-core-sounds-en asterisk-core-sounds-en-wav",
+    by_hand="(the speech samples need Debian or Ubuntu)",
+    data_file="/usr/share/asterisk/sounds/en_US_f_Allison/vm-intro.wav",
 )
 
 CLIENT_GENERATORS = [

@@ -86,6 +86,8 @@ TARGETS = {
     "sip": Target(
         ["tier/voice/src/sip/tests.rs", "tier/voice/tests/sip/*.rs"], ["tier/voice/src/sip/**/*.rs"], sip_messages
     ),
+    "rtp": Target([], [], texts, input_bytes_max=2 << 10),
+    "wav": Target([], ["tier/audio/src/wav.rs"], texts, input_bytes_max=1 << 10),
     "csv": Target(
         ["tier/web/src/imports/samples/*.csv", "tier/tests/admin/imports*.test.js", "tier/bots/tests/bots/sheet.rs"],
         ["tier/csv-reader/src/*.rs", "tier/web/src/imports/sheet/*.rs", "tier/bots/src/sheet.rs"],
