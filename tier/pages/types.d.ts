@@ -15,7 +15,7 @@ type TextKey =
   | keyof typeof import("./texts/en/flows/bots.js").staff
   | keyof typeof import("./texts/en/cases.js").staff
   | keyof typeof import("./texts/en/common.js").staff
-  | keyof typeof import("./texts/en/connections.js").staff
+  | keyof typeof import("./texts/en/automations/connections.js").staff
   | keyof typeof import("./texts/en/customers.js").staff
   | keyof typeof import("./texts/en/desk.js").staff
   | keyof typeof import("./texts/en/health.js").staff
@@ -39,6 +39,10 @@ type TextKey =
   | keyof typeof import("./texts/en/knowledge/settings.js").staff
   | keyof typeof import("./texts/en/knowledge/support.js").staff
   | keyof typeof import("./texts/en/knowledge/tabs.js").staff
+  | keyof typeof import("./texts/en/calls/conference.js").staff
+  | keyof typeof import("./texts/en/calls/phone.js").staff
+  | keyof typeof import("./texts/en/calls/prompts.js").staff
+  | keyof typeof import("./texts/en/calls/recordings.js").staff
   | keyof typeof import("./texts/en/planning/adherence.js").staff
   | keyof typeof import("./texts/en/planning/forecasts.js").staff
   | keyof typeof import("./texts/en/planning/planning.js").staff
@@ -58,6 +62,7 @@ type TextKey =
 type FlowTextKey =
   | TextKey
   | keyof typeof import("./texts/en/flows/editor.js").flows
+  | keyof typeof import("./texts/en/flows/speech.js").flows
   | keyof typeof import("./texts/en/flows/content.js").flows;
 
 type Address = Api.Address;

@@ -29,6 +29,9 @@ pub struct Field {
     pub advanced: bool,
     /// The field applies only when this condition holds.
     pub when: Option<Condition>,
+    /// The only field whose change discards this credential. Without one, a change of any server does.
+    #[serde(skip)]
+    pub tied_to: Option<&'static str>,
     #[serde(flatten)]
     pub control: Control,
 }
@@ -110,7 +113,7 @@ impl Field {
     /// An optional field without a hint.
     #[must_use]
     pub const fn new(name: &'static str, label: &'static str, control: Control) -> Self {
-        Self { name, label, hint: "", required: false, advanced: false, when: None, control }
+        Self { name, label, hint: "", required: false, advanced: false, when: None, tied_to: None, control }
     }
 
     /// Adds a hint.
@@ -123,6 +126,12 @@ impl Field {
     #[must_use]
     pub const fn when(self, field: &'static str, values: &'static [&'static str]) -> Self {
         Self { when: Some(Condition { field, values }), ..self }
+    }
+
+    /// Keeps a credential for as long as another field stays the same.
+    #[must_use]
+    pub const fn tied_to(self, field: &'static str) -> Self {
+        Self { tied_to: Some(field), ..self }
     }
 
     fn counts(&self, settings: &Values) -> bool {
@@ -167,6 +176,18 @@ pub fn write(settings: &impl Serialize) -> Values {
 pub fn changes_server(form: &[Field], previous: &Values, new: &Values) -> bool {
     let is_changed = |field: &Field| previous.get(field.name) != new.get(field.name);
     form.iter().any(|field| matches!(field.control, Control::Server) && is_changed(field))
+}
+
+/// The stored credentials that new settings may go on using. None of them goes to another server.
+#[must_use]
+pub fn kept(form: &[Field], previous: &Values, new: &Values, mut stored: Credentials) -> Credentials {
+    stored.retain(|name, _| {
+        match form.iter().find(|field| field.name == name).and_then(|field| field.tied_to) {
+            Some(field) => previous.get(field) == new.get(field),
+            None => !changes_server(form, previous, new),
+        }
+    });
+    stored
 }
 
 /// Merges the entered credentials with the stored ones. A field that was left empty keeps its stored value.

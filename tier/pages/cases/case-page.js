@@ -36,6 +36,11 @@ function heading(detail) {
 function takeButton(detail) {
   const { owner, latest } = detail;
   if (!directory.agent || (latest.owner && latest.owner !== directory.agent)) return null;
+  if (latest.call && latest.ended_at && directory.lines.length > 0) {
+    const callee = { contact: latest.root, continues: latest.id };
+    const callBack = async () => (await import("../calls/dial.js")).callCustomer(callee);
+    return button(t("return_call"), callBack, { icon: "phone", look: "primary", keys: "Alt+M" });
+  }
   const label = t(owner === directory.agent ? "reply" : "case_take");
   return button(label, () => takeCase(detail.id), { icon: "reply", look: "primary", keys: "Alt+M" });
 }

@@ -1,5 +1,6 @@
 // One conversation away from the desk: live or ended, under a link that stays valid.
 
+import { listenButton } from "../calls/conference/monitor.js";
 import { block } from "../desk/actions/block-customer.js";
 import { openMenu } from "../desk/actions/menu.js";
 import { redact, selectedPassage } from "../desk/actions/redact.js";
@@ -78,7 +79,8 @@ export function showConversation(element, conversation, { back, words = "" }, si
     );
     more.ariaHasPopup = "menu";
     const note = iconButton("edit", t("note"), () => addNote(conversation), "Alt+O");
-    return [qualityActions(one), supervisorActions(one, "shrinks", true), note, transcript, more];
+    const listen = listenButton(one, "", "shrinks");
+    return [listen, qualityActions(one), supervisorActions(one, "shrinks", true), note, transcript, more];
   }
 
   reader.onchange = () => {

@@ -31,3 +31,11 @@ export function writeDuration(ms) {
   const unit = UNITS.find(([, , size]) => ms && ms % size === 0);
   return ms && unit ? `${ms / unit[2]} ${unit[1]}` : "";
 }
+
+/** As a phone shows it: 4:07, or 1:04:07. @param {number} ms */
+export function asClock(ms) {
+  const s = Math.max(0, Math.floor(ms / 1000));
+  const [hours, minutes, seconds] = [Math.floor(s / 3600), Math.floor(s / 60) % 60, s % 60];
+  const padded = (/** @type {number} */ count) => String(count).padStart(2, "0");
+  return hours ? `${hours}:${padded(minutes)}:${padded(seconds)}` : `${minutes}:${padded(seconds)}`;
+}

@@ -6,9 +6,9 @@ import { fill, language } from "../lib/text.js";
 import { isInMacros } from "./macros.js";
 
 /** @type {[{rules: Fields}, unknown]} */
-const [{ rules }] = await Promise.all([import(`../texts/${language}/rules.js`), addStyles("admin/rules")]);
+const [{ rules }] = await Promise.all([import(`../texts/${language}/automations/rules.js`), addStyles("admin/rules")]);
 
-/** @typedef {FlowTextKey | keyof typeof import("../texts/en/rules.js").rules} Key */
+/** @typedef {FlowTextKey | keyof typeof import("../texts/en/automations/rules.js").rules} Key */
 
 /** The section of macros has its own wording for some texts. @param {Key} key @param {Record<string, unknown>} [values] */
 export function t(key, values) {

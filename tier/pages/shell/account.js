@@ -95,7 +95,9 @@ async function allowNotifications() {
 }
 
 export async function openAccount() {
-  const phone = directory.agent && directory.lines.length ? await import("../calls/agent-phone.js") : undefined;
+  const phoneSettings = directory.browser_phone?.is_available && (await import("../calls/phone/settings.js"));
+  const hasPhoneField = directory.agent && directory.lines.length && !phoneSettings;
+  const phone = hasPhoneField ? await import("../calls/agent-phone.js") : undefined;
   const sessions = h("div", "stack");
   const secondFactor = h("div", { class: "stack", tabindex: -1 });
   const preferences = form(
@@ -160,6 +162,7 @@ export async function openAccount() {
         "div",
         "tags",
         readsConversations() && button(t("mentions"), instead(listMentions)),
+        phoneSettings && button(t("own_phone"), instead(phoneSettings.openPhoneSettings), { icon: "voice" }),
         button(t("shortcuts"), instead(listShortcuts)),
       ),
       preferences,

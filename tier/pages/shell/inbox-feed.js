@@ -5,7 +5,7 @@ let rows = new Map();
 
 /** The first page in each order, and the inbox's length. It is absent while the socket has sent none. */
 export const inboxFeed = {
-  /** @type {{oldest: Page, newest: Page, count: number, queues: string[]} | undefined} */
+  /** @type {{oldest: Page, newest: Page, count: number, voicemails: number, queues: string[]} | undefined} */
   latest: undefined,
 };
 
@@ -18,5 +18,5 @@ export function applyInboxUpdate(update) {
   const oldest = filled(update.oldest);
   const newest = update.newest ? filled(update.newest) : { rows: [...oldest.rows].reverse(), next: null };
   rows = new Map([...oldest.rows, ...newest.rows].map((one) => [one.id, one]));
-  inboxFeed.latest = { oldest, newest, count: update.count, queues: update.queues };
+  inboxFeed.latest = { oldest, newest, count: update.count, voicemails: update.voicemails, queues: update.queues };
 }

@@ -300,10 +300,10 @@ async function route() {
 
 let hasCallBar = false;
 
-/** Only an agent who can call, or who has a call, fetches it. */
+/** Only a user who can call or be rung, or who has a call, fetches it. */
 function addCallBar() {
   const hasCall = desk.offers.some(({ is_call }) => is_call) || desk.work.some(({ call }) => call);
-  if (hasCallBar || !(hasCall || directory.lines.length)) return;
+  if (hasCallBar || !(hasCall || directory.lines.length || directory.browser_phone?.is_available)) return;
   hasCallBar = true;
   attempt(() => import("../calls/call-bar.js"));
 }
@@ -320,7 +320,7 @@ function countReviews() {
 on(["desk", "directory", "second", "arrivals", "mentions", "reviews"], showFrame);
 on(["directory"], countReviews);
 countReviews();
-on(["desk"], addCallBar);
+on(["desk", "directory"], addCallBar);
 if (directory.agent) startAudioAtGestures();
 addEventListener("popstate", () => {
   // A form with unsaved changes cancels this event.

@@ -6,7 +6,7 @@ import { icon } from "../lib/icons.js";
 import { span, t } from "../lib/text.js";
 import { attempt, button } from "../lib/ui.js";
 import { channel, clippedName, priority, routeTags } from "./labels.js";
-import { command, desk, emit, navigate, now, on, url } from "./session.js";
+import { command, desk, directory, emit, navigate, now, on, url } from "./session.js";
 import { play } from "./sounds.js";
 
 const RING_EVERY_MS = 5000;
@@ -24,6 +24,22 @@ let calling = [];
 /** The last call that was answered here, and now waits for the phone. */
 let answered = "";
 
+/** The phone in the browser fills this in when it is loaded. */
+export const browserPhone = {
+  /** Whether an offer waits to be answered in this browser. @type {(offer: Offer) => boolean} */
+  rings: () => false,
+  /** Whether this browser has answered it. @type {(offer: Offer) => boolean} */
+  hasAnswered: () => false,
+  /** @type {(offer: Offer) => unknown} */
+  answer() {},
+};
+
+/** Just after a reload, the phone may still be loading. @param {Offer} offer */
+async function take(offer) {
+  if (offer.is_call && directory.browser_phone?.is_chosen) await import("../calls/phone/phone.js");
+  await (browserPhone.rings(offer) ? browserPhone.answer(offer) : accept(offer));
+}
+
 /** A call is connected by its phone. @param {Offer} offer */
 async function accept({ id, routing, automatic, is_call }) {
   if (!automatic) accepted = routing;
@@ -35,7 +51,10 @@ async function accept({ id, routing, automatic, is_call }) {
 }
 
 /** @param {Offer} offer */
-const awaitsPhone = ({ id, is_call, is_accepted }) => is_call && (is_accepted || id === answered);
+const awaitsPhone = (offer) =>
+  offer.is_call &&
+  !browserPhone.rings(offer) &&
+  (offer.is_accepted || offer.id === answered || browserPhone.hasAnswered(offer));
 
 /** @param {Offer} offer */
 const reject = async (offer) => (await import("./reject-offer.js")).reject(offer);
@@ -45,6 +64,7 @@ function card(offer, at, all) {
   const { summary } = offer;
   const left = Math.max(0, offer.left_ms - (now() - desk.at));
   const isAnswered = awaitsPhone(offer);
+  const nextStep = browserPhone.hasAnswered(offer) ? "connecting_audio" : "pick_up";
   const isDialling = summary?.call?.state === "ringing_customer";
   return h(
     "div",
@@ -77,10 +97,10 @@ function card(offer, at, all) {
     h("p", { class: "clip muted", dir: "auto" }, !offer.note && (summary?.preview || summary?.subject)),
     !at && all.length > 1 && h("b", { class: "count", title: t("offers") }, `+${all.length - 1}`),
     isAnswered
-      ? h("strong", "pick-up", icon("phone"), t(isDialling ? "call.ringing_customer" : "pick_up"))
+      ? h("strong", "pick-up", icon("phone"), t(isDialling ? "call.ringing_customer" : nextStep))
       : [
           button(t("reject"), () => reject(offer), { keys: "Alt+R" }),
-          button(t(offer.is_call ? "call_answer" : "accept"), () => accept(offer), { look: "primary", keys: "Alt+A" }),
+          button(t(offer.is_call ? "call_answer" : "accept"), () => take(offer), { look: "primary", keys: "Alt+A" }),
           h("progress", { max: offer.total_ms, value: left, "aria-hidden": true }),
         ],
   );
@@ -100,7 +120,7 @@ function show() {
   if (hadFocus && !ringing().length) document.querySelector("main")?.focus();
 }
 
-on(["desk", "second"], show);
+on(["desk", "second", "calls"], show);
 on(["desk"], () => {
   for (const offer of desk.offers.filter((one) => !rung.has(one.id) && !awaitsPhone(one))) {
     sound(offer);

@@ -38,7 +38,7 @@ let skew = directory.now - Date.now();
 /** The server's time. */
 export const now = () => Date.now() + skew;
 
-/** @typedef {"desk" | "inbox" | "directory" | "second" | "refused" | "ping" | "typing" | "thread" | "mentions" | "arrivals" | "alert" | "ending" | "rule" | "calls" | "reviews"} Topic */
+/** @typedef {"desk" | "inbox" | "directory" | "second" | "refused" | "ping" | "typing" | "thread" | "mentions" | "arrivals" | "alert" | "ending" | "rule" | "calls" | "conference" | "phone" | "reviews"} Topic */
 const events = new EventTarget();
 
 /** @param {Topic} topic @param {unknown} [detail] */
@@ -87,7 +87,7 @@ const watches = new Map();
 let lastTag = 0;
 
 // The id passes to a reload of this window, but not to a duplicate of it.
-const windowId = inTab.get("window") ?? randomId();
+export const windowId = inTab.get("window") ?? randomId();
 inTab.set("window", null);
 addEventListener("pagehide", () => inTab.set("window", windowId));
 
@@ -116,6 +116,8 @@ const HANDLERS = {
     mentions.unseen = unseen;
     emit("mentions");
   },
+  phone: ({ parties }) => emit("phone", parties),
+  conference: () => emit("conference"),
   refused: () => location.reload(),
   desk(state) {
     if (state.status === "connecting" && !state.work) return;

@@ -97,6 +97,7 @@ const CALLS = [
   [
     ["call", "Alt+C"],
     ["call_answer", "Alt+A"],
+    ["keys_mute", "Alt+E"],
     ["keys_hold", "Alt+L"],
     ["call_transfer", "Alt+S"],
     ["call_hang_up", "Alt+G"],

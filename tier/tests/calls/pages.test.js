@@ -6,7 +6,7 @@ import { after, afterEach, before, describe, it } from "node:test";
 import { button, closePages, fill, log, needsBrowser, press, see, submit, write } from "../harness/browser/chromium.js";
 import { assertUsable, automatic, choose, focused } from "../harness/browser/desk.js";
 import { company, meet, PASSWORD, post, signIn, user } from "../harness/company.js";
-import { example } from "../harness/example.js";
+import { example, withoutAudio } from "../harness/example.js";
 import { flowOf, publish, step } from "../harness/flows.js";
 import { cleanUp, until } from "../harness/processes.js";
 import { simulatedLine } from "../harness/voice/company.js";
@@ -42,6 +42,7 @@ describe("calls at the desk", needsBrowser, () => {
   let customers = 0;
   before(async () => {
     shop = await example();
+    await withoutAudio(shop);
     const handling = { channels: [{ channel: "CHANNEL_VOICE", connect_ms: 300_000 }] };
     await shop.admin.call("Admin/ChangeDomain", { settings: { handling }, mask: ["handling"] });
   });

@@ -4,13 +4,14 @@ import assert from "node:assert/strict";
 import { after, afterEach, before, describe, it } from "node:test";
 import { assertAccessible, closePages, needsBrowser, press, see } from "../harness/browser/chromium.js";
 import { post } from "../harness/company.js";
-import { example } from "../harness/example.js";
+import { example, withoutAudio } from "../harness/example.js";
 import { cleanUp, until } from "../harness/processes.js";
 
 describe("the example's phones", () => {
   let shop;
   before(async () => {
     shop = await example();
+    await withoutAudio(shop);
   });
   afterEach(closePages);
   after(cleanUp);

@@ -14,7 +14,7 @@ import {
   write,
 } from "../harness/browser/chromium.js";
 import { post, site, socket } from "../harness/company.js";
-import { example } from "../harness/example.js";
+import { example, withoutAudio } from "../harness/example.js";
 import { assign, endedRun, flowOf, pathOf, publish, say, step } from "../harness/flows.js";
 import { messengerPage, whatsappLine } from "../harness/messaging/meta.js";
 import { deliver, digits } from "../harness/messaging/mock-provider.js";
@@ -35,6 +35,7 @@ describe("flows on calls", () => {
   let shop, admin, line, sms, whatsapp, messenger;
   before(async () => {
     shop = await example();
+    await withoutAudio(shop);
     admin = shop.admin;
     await admin.call("Admin/CreateQueue", { settings: { name: "Nobody" } });
     const firm = { admin, offered: { simplified: { queues: ["queue_1_1"] } } };

@@ -8,6 +8,8 @@ import { closePages, newPage, see } from "../harness/browser/chromium.js";
 import { cleanUp, folder, freeAddress, onPath, ROOT, start } from "../harness/processes.js";
 import { ADHERENCE } from "./adherence.js";
 import { ADMINISTRATION } from "./administration.js";
+import { PROMPTS } from "./calls/prompts.js";
+import { BROWSER_PHONE } from "./calls/browser.js";
 import { DESK } from "./desk.js";
 import { FLOWS } from "./flows.js";
 import { FORECASTS } from "./forecasts.js";
@@ -48,8 +50,10 @@ const PICTURES = {
   ...INSIGHTS,
   ...HELP_CENTRE,
   ...MODELS,
+  ...PROMPTS,
   ...LIBRARY,
   ...DESK_ASSISTANCE,
+  ...BROWSER_PHONE,
 };
 const STEP_TIMEOUT_MS = Number(process.env.PATIENCE_MS ?? 20_000);
 
@@ -67,7 +71,8 @@ function readArguments() {
 async function openExample() {
   const server = await start(["try", "--web", await freeAddress()], { TMPDIR: folder() });
   const link = await server.link();
-  const page = await newPage({ baseURL: new URL(link).origin });
+  const flags = ["--use-fake-device-for-media-stream", "--use-fake-ui-for-media-stream"];
+  const page = await newPage({ baseURL: new URL(link).origin, flags });
   // An unsent draft makes the browser ask before it leaves a page.
   page.on("dialog", (question) => question.accept());
   await page.goto(link);

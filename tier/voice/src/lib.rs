@@ -4,6 +4,7 @@
 //! A *party* is one end of a call. *PBX* stands for the company's phone system or its SIP trunk.
 
 mod attempt;
+pub mod conference;
 pub mod decision;
 mod dialer;
 mod event;
@@ -12,6 +13,6 @@ pub mod simulated;
 pub mod sip;
 
 pub use attempt::Attempt;
-pub use dialer::{Dialer, PARTIES_MAX, Party, Reason, Refusal, Ring, SavedDialog};
-pub use event::{Arrival, EVENTS_MAX, End, Event, Events, Fault, Header};
+pub use dialer::{Adopted, Dialer, PARTIES_MAX, Party, Reason, Refusal, Ring, SavedDialog};
+pub use event::{Arrival, EVENTS_MAX, End, Event, Events, Fault, Header, Mismatch, Trunk};
 pub use number::{Caller, InvalidNumber, Name, Number, Prefixes};

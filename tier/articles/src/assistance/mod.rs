@@ -125,7 +125,8 @@ fn speaker(Message { head, body, .. }: &Message) -> Option<Speaker> {
         (Kind::Notice | Kind::Event, _) => None,
         _ if is_with_third_party => Some(Speaker::Internal),
         (Kind::Note, _) => Some(Speaker::Internal),
-        (Kind::Aside, _) | (_, Author::System) => None,
+        (Kind::Aside, _) if body.transcript.is_none() => None,
+        (_, Author::System) => None,
         (_, Author::Customer) => Some(Speaker::Customer),
         (_, Author::Agent | Author::Bot) => Some(Speaker::Company),
     }

@@ -7,7 +7,7 @@ pub(crate) mod provider;
 
 use crate::voice::Carrier;
 use crate::{Capabilities, Channel, Hook, Line, Provider, SendRestrictions, Setup};
-use outside::form::{Field, Values};
+use outside::form::{Credentials, Field, Values};
 use serde::{Serialize, Serializer};
 use store::Result;
 
@@ -46,6 +46,9 @@ pub struct Connector {
     /// Checks its settings, and returns them in their normal form.
     #[serde(skip)]
     pub check: fn(&Values) -> Result<Values>,
+    /// Checks its credentials against its checked settings.
+    #[serde(skip)]
+    pub check_credentials: fn(&Values, &Credentials) -> Result,
 }
 
 fn called<S: Serializer>(presets: &fn() -> Values, serializer: S) -> std::result::Result<S::Ok, S::Error> {
@@ -103,6 +106,7 @@ impl Connector {
         refusals: |_, _| SendRestrictions::default(),
         sender_identity: |_| SenderIdentity::default(),
         check: |_| Ok(Values::new()),
+        check_credentials: |_, _| Ok(()),
     };
 
     /// Whether an outside service carries its messages. Their senders get no notices, so they cannot be rejected.

@@ -42,6 +42,13 @@ pub async fn finish(store: &Store, id: &str, outcome: &str) -> Result {
     store.write("UPDATE audit SET outcome = $2 WHERE id = $1", args![id, outcome]).await
 }
 
+/// Whether one of a user's latest entries has this action and subject, and was made after a time.
+pub async fn has_since(db: &Db, user: &User, action: &str, subject: &str, since: i64) -> Result<bool> {
+    let sql = "SELECT id FROM (SELECT * FROM audit WHERE account = $1 AND actor = $2 ORDER BY id DESC LIMIT 20) latest
+        WHERE action = $3 AND subject = $4 AND made_at > $5 LIMIT 1";
+    db.any(sql, args![user.account, user.email, action, subject, since]).await
+}
+
 /// Logs an action in the transaction that performs it.
 pub async fn add(tx: &Tx, user: &User, action: &str, subject: &str, outcome: &str) -> Result {
     let row = values![
@@ -100,7 +107,7 @@ pub async fn page(db: &Db, account: &str, filter: &Filter) -> Result<Vec<Entry>>
 pub async fn names(db: &Db, account: &str, keys: BTreeSet<&str>) -> Result<BTreeMap<String, String>> {
     const OF_ACCOUNT: &str = "account = ?";
     const OF_DOMAINS: &str = "domain IN (SELECT id FROM domain WHERE account = ?)";
-    const SOURCES: [(&str, &str, &str); 17] = [
+    const SOURCES: [(&str, &str, &str); 18] = [
         ("account", "id", "id = ?"),
         ("domain", "id", OF_ACCOUNT),
         ("staff", "id", OF_ACCOUNT),
@@ -113,6 +120,7 @@ pub async fn names(db: &Db, account: &str, keys: BTreeSet<&str>) -> Result<BTree
         ("template", "id", OF_DOMAINS),
         ("bot", "id", OF_DOMAINS),
         ("flow", "id", OF_DOMAINS),
+        ("prompt", "id", OF_DOMAINS),
         ("connection", "id", OF_DOMAINS),
         ("rule", "id", OF_DOMAINS),
         ("scorecard", "id", OF_DOMAINS),

@@ -14,12 +14,13 @@ words! {
         Rule = "rule",
         /// Their requests to connections.
         Automation = "automation",
+        Transcript = "transcript",
     }
 }
 
 impl Lane {
     /// All lanes.
-    pub const ALL: [Self; 9] = [
+    pub const ALL: [Self; 10] = [
         Self::Cluster,
         Self::Webhook,
         Self::Intake,
@@ -29,5 +30,6 @@ impl Lane {
         Self::Flow,
         Self::Rule,
         Self::Automation,
+        Self::Transcript,
     ];
 }

@@ -169,13 +169,13 @@ pub static SCHEMA: Schema = Schema {
             scripts: &[
                 Script::Only(
                     Dialect::Sqlite,
-                    include_str!("../../migrations/unreleased/0028-call-dialogs.sqlite.sql"),
+                    include_str!("../../migrations/unreleased/0028-call-dialogs/sqlite.sql"),
                 ),
                 Script::Only(
                     Dialect::Postgres,
-                    include_str!("../../migrations/unreleased/0028-call-dialogs.postgres.sql"),
+                    include_str!("../../migrations/unreleased/0028-call-dialogs/postgres.sql"),
                 ),
-                Script::Both(include_str!("../../migrations/unreleased/0028-call-dialogs.sql")),
+                Script::Both(include_str!("../../migrations/unreleased/0028-call-dialogs/both.sql")),
             ],
             backfills: &[],
             oldest_reader: 27,
@@ -263,6 +263,17 @@ pub static SCHEMA: Schema = Schema {
             backfills: &[],
             oldest_reader: 43,
         },
+        Migration {
+            scripts: &[
+                Script::Both(include_str!("../../migrations/unreleased/0044-call-audio/rooms.sql")),
+                Script::Both(include_str!("../../migrations/unreleased/0044-call-audio/browser-phones.sql")),
+                Script::Both(include_str!("../../migrations/unreleased/0044-call-audio/conferences.sql")),
+                Script::Both(include_str!("../../migrations/unreleased/0044-call-audio/prompts.sql")),
+                Script::Both(include_str!("../../migrations/unreleased/0044-call-audio/recordings.sql")),
+            ],
+            backfills: &[],
+            oldest_reader: 44,
+        },
     ],
     wrapped: &[
         Wrapped { table: "contact", id: "id", column: "wrapped_key" },
@@ -275,6 +286,7 @@ pub static SCHEMA: Schema = Schema {
         Wrapped { table: "set_aside", id: "id", column: "content" },
         Wrapped { table: "second_factor", id: "staff", column: "secret" },
         Wrapped { table: "model_setting", id: "domain", column: "server_keys" },
+        Wrapped { table: "speech_setting", id: "domain", column: "server_keys" },
     ],
     bulky_tables: &[
         "file",
@@ -285,6 +297,7 @@ pub static SCHEMA: Schema = Schema {
         "article_picture",
         "article_translation",
         "article_version",
+        "prompt_audio",
     ],
     distributed: &[
         DistributedTable { name: "message", key: "thread" },
@@ -314,11 +327,15 @@ pub static SCHEMA: Schema = Schema {
             "knowledge_base",
             "line",
             "model_setting",
+            "prompt",
+            "queue_audio",
+            "recording_setting",
             "resource",
             "rule",
             "schedule",
             "session",
             "sla_policy",
+            "speech_setting",
             "staff",
             "team",
             "wallboard_link",

@@ -18,6 +18,8 @@ pub enum Topic<'a> {
     InboxCounts(&'a str),
     /// A conversation that an inbox lists.
     InboxRow(&'a str),
+    /// A domain's waiting voicemails.
+    Voicemails(&'a str),
     /// An agent's queues.
     Agent(&'a str),
     /// A contact's name, or what it is merged with.
@@ -34,6 +36,12 @@ pub enum Topic<'a> {
     Calls(&'a str),
     /// A user's rights, sessions or desk window.
     User(&'a str),
+    /// The calls for which a user's browser rings, or in which it takes part.
+    Phone(&'a str),
+    /// What the browsers of a call and its switchboard ask of each other.
+    Browsers(&'a str),
+    /// The guests of the call that a user is on.
+    Conference(&'a str),
     /// A user's mentions.
     Mentions(&'a str),
     /// A thread's customer types.
@@ -46,9 +54,11 @@ impl store::signals::Topic for Topic<'_> {
     fn audience(&self) -> Audience {
         match self {
             Self::FeedElsewhere(_) => Audience::CachesElsewhere,
-            Self::InboxCounts(_) | Self::InboxRow(_) | Self::Contact(_) | Self::FollowUps(_) => {
-                Audience::Caches
-            }
+            Self::InboxCounts(_)
+            | Self::InboxRow(_)
+            | Self::Voicemails(_)
+            | Self::Contact(_)
+            | Self::FollowUps(_) => Audience::Caches,
             _ => Audience::Readers,
         }
     }
@@ -60,6 +70,7 @@ impl store::signals::Topic for Topic<'_> {
             Self::Inbox(id) => ("queue-inbox", id),
             Self::InboxCounts(id) => ("inbox-counts", id),
             Self::InboxRow(id) => ("inbox-row", id),
+            Self::Voicemails(id) => ("voicemails", id),
             Self::Agent(id) => ("agent", id),
             Self::Contact(id) => ("contact", id),
             Self::FollowUps(id) => ("follow-ups", id),
@@ -68,6 +79,9 @@ impl store::signals::Topic for Topic<'_> {
             Self::FeedElsewhere(id) => ("feed-elsewhere", id),
             Self::Calls(id) => ("calls", id),
             Self::User(id) => ("user", id),
+            Self::Phone(id) => ("phone", id),
+            Self::Browsers(id) => ("browsers", id),
+            Self::Conference(id) => ("conference", id),
             Self::Mentions(id) => ("mentions", id),
             Self::CustomerTypes(id) => ("customer-types", id),
             Self::AgentTypes(id) => ("agent-types", id),

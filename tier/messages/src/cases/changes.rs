@@ -34,6 +34,11 @@ pub(crate) async fn refresh(tx: &Tx, case: &mut Case) -> Result {
     if !case.owner.is_empty() {
         tx.wake(Topic::Work(&case.owner));
     }
+    // Only a voicemail uses an inbox although its channel has none.
+    if case.uses_inbox && !channels::Channel::WITH_INBOX.contains(&case.channel) {
+        tx.wake(Topic::Voicemails(&case.domain));
+        tx.wake(Topic::Inbox(&case.queue));
+    }
     if case.is_waiting && case.uses_inbox && case.revision > 1 {
         tx.wake(Topic::InboxRow(&case.conversation));
     }

@@ -16,6 +16,7 @@ use crate::conversations::threads::Thread;
 use crate::customers::{companies, contacts};
 use crate::delivery::routing_start::Start;
 use crate::thread_cache::access as thread_cache;
+use crate::voice::call_record::{self, Outcome};
 use crate::{Result, Tx};
 
 /// The case of a thread's last conversation, if a new one may continue it.
@@ -158,7 +159,10 @@ pub(crate) async fn follow(tx: &mut Tx, conversation: &Conversation, former_prio
             }
             case.is_waiting = true;
             case.inbox_at.take_if(|_| conversation.stage == Stage::Inbox);
-            case.uses_inbox = conversation.stage == Stage::Inbox || case.inbox_at.is_some();
+            // A call cannot wait in an inbox, so it says nothing about where its case waits.
+            if !conversation.is_call {
+                case.uses_inbox = conversation.stage == Stage::Inbox || case.inbox_at.is_some();
+            }
         }
         Stage::Flow => case.is_waiting = false,
         Stage::Offered => {}
@@ -235,13 +239,32 @@ pub(crate) async fn end(tx: &mut Tx, conversation: &Conversation, end: End) -> R
     let can_wait = conversation.origin != Origin::External
         && channels::Channel::WITH_INBOX.contains(&conversation.channel);
     let has_content = conversation.last_text > 0 || case.conversation_count > 1;
-    if end == End::Interrupted && can_wait && has_content {
+    if end == End::Interrupted && can_wait && has_content || awaits_call(tx, &case, conversation).await? {
         (case.is_waiting, case.inbox_at) = (true, None);
     } else {
         let is_solved = !case.owner.is_empty() && !conversation.is_enquiry;
         changes::enter(tx, &mut case, if is_solved { State::Solved } else { State::Closed }).await?;
     }
     changes::save(tx, &mut case).await
+}
+
+/// Gives the case of a call that is about to end with a voicemail to the call's queue. The cluster has no inbox for calls,
+/// so the case waits in the lists without a conversation.
+pub(crate) async fn note_voicemail(tx: &Tx, conversation: &Conversation) -> Result {
+    let Some(mut case) = locking::lock_of(tx, conversation).await? else { return Ok(()) };
+    case.queue.clone_from(&conversation.queue);
+    case.uses_inbox = true;
+    changes::save(tx, &mut case).await
+}
+
+/// Whether a case began with a voicemail, and the call that has just ended has not reached its customer.
+async fn awaits_call(tx: &Tx, case: &Case, ended: &Conversation) -> Result<bool> {
+    if !ended.is_call || !case.uses_inbox || call_record::get(tx, &ended.id).await?.answered_at.is_some() {
+        return Ok(false);
+    }
+    // A case has the id of its first conversation.
+    let sql = "SELECT conversation FROM call WHERE conversation = $1 AND outcome = $2";
+    tx.any(sql, args![case.id, Outcome::Voicemail]).await
 }
 
 /// An e-mail's subject with its case's number, if the workspace wants that.

@@ -118,6 +118,10 @@ pub struct Body {
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     #[ts(as = "Option<bool>", optional)]
     pub is_summary: bool,
+    /// Set if its text was transcribed from a recording.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub transcript: Option<TranscriptLine>,
     /// The name of the user who has removed some or all of its content.
     #[serde(skip_serializing_if = "String::is_empty")]
     #[ts(as = "Option<String>", optional)]
@@ -126,6 +130,15 @@ pub struct Body {
     #[serde(skip_serializing_if = "String::is_empty")]
     #[ts(as = "Option<String>", optional)]
     pub receipt_id: String,
+}
+
+/// The place in a recording at which a text was spoken.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ts_rs::TS)]
+pub struct TranscriptLine {
+    /// The time from the start of the recording.
+    pub start_ms: i64,
+    /// Whether the recording is the conversation's voicemail, rather than its call.
+    pub is_voicemail: bool,
 }
 
 impl Body {

@@ -80,6 +80,30 @@ pub async fn redact(tx: &mut Tx, id: &ConversationId, number: i64, passage: &str
     Ok(())
 }
 
+/// Removes the transcript of a conversation's call or voicemail, and the summaries that were made after it.
+pub async fn redact_transcript(tx: &mut Tx, id: &ConversationId, is_voicemail: bool, by: &str) -> Result {
+    let (thread, conversation) = conversation::lock(tx, id).await?;
+    let mut redacted = BTreeSet::new();
+    let mut after = 0;
+    loop {
+        let page = message::after(tx, &thread, View::Staff(id), after).await?;
+        let Some(last) = page.last() else { break };
+        after = last.head.number;
+        for Message { head, body, .. } in page {
+            let is_line = body.transcript.is_some_and(|line| line.is_voicemail == is_voicemail);
+            if is_line || body.is_summary && !redacted.is_empty() {
+                redacted.insert(head.number);
+                store_redacted(tx, &thread, head.number, emptied(body), by).await?;
+            }
+        }
+    }
+    translations::redact(tx, &thread, id, &redacted, &Passages::of("")).await?;
+    word_index::renew(tx, id).await?;
+    conversation.wake(tx);
+    tx.purges = true;
+    Ok(())
+}
+
 /// Locks a conversation, and refuses if one of its messages was redacted after this change of its thread. A text that a
 /// model made from the earlier state must then be neither stored nor shown.
 pub async fn check_none_since(tx: &Tx, id: &ConversationId, mut change: i64) -> Result {
@@ -115,7 +139,9 @@ async fn store_redacted(tx: &mut Tx, thread: &Thread, number: i64, mut body: Bod
 }
 
 /// It keeps who wrote to whom, and when.
-fn emptied(Body { name, event, about, envelope, written_at, marks, receipt_id, .. }: Body) -> Body {
+fn emptied(
+    Body { name, event, about, envelope, written_at, marks, receipt_id, transcript, .. }: Body,
+) -> Body {
     Body {
         text: BAR.to_owned(),
         name,
@@ -125,6 +151,7 @@ fn emptied(Body { name, event, about, envelope, written_at, marks, receipt_id, .
         written_at,
         marks,
         receipt_id,
+        transcript,
         ..Body::default()
     }
 }

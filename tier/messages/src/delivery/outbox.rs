@@ -108,6 +108,10 @@ pub enum Task {
     /// The request of the action run with this id is made.
     #[serde(rename = "Perform")]
     RunRemoteAction(String),
+    /// The recording of its call is transcribed.
+    TranscribeCall,
+    /// Its voicemail is transcribed.
+    TranscribeVoicemail,
 }
 
 impl Task {
@@ -121,6 +125,7 @@ impl Task {
             Self::EvaluateRules(_) | Self::RunLocalAction(_) => Lane::Rule,
             Self::RunRemoteAction(_) => Lane::Automation,
             Self::Request(_) => Lane::Flow,
+            Self::TranscribeCall | Self::TranscribeVoicemail => Lane::Transcript,
             Self::Deliver(_) | Self::Redeliver(_) | Self::Publish(_) => Lane::Webhook,
             Self::Send(_) => Lane::Provider,
             Self::ProcessWebhook(_) => Lane::Intake,
@@ -190,12 +195,13 @@ impl jobs::Task for Task {
             Self::EvaluateRules(_) => "decide",
             Self::RunLocalAction(_) => "act",
             Self::RunRemoteAction(_) => "perform",
+            Self::TranscribeCall | Self::TranscribeVoicemail => "transcribe",
         }
     }
 
-    /// An action run may wait for days, and its connection's health shows why.
+    /// An action run may wait for days, and its connection's health shows why. A recording shows its own delay.
     fn is_quiet(&self) -> bool {
-        matches!(self, Self::RunRemoteAction(_))
+        matches!(self, Self::RunRemoteAction(_) | Self::TranscribeCall | Self::TranscribeVoicemail)
     }
 }
 

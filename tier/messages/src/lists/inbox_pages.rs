@@ -7,6 +7,7 @@ use crate::base::limits::PAGE;
 use crate::base::signals::Topic;
 use crate::lists::conversation_lists;
 use crate::sql::Json;
+use crate::voice::call_record::Outcome;
 use crate::{ConversationId, Error, Result, Store};
 use serde_json::value::RawValue;
 use std::collections::{BTreeSet, HashMap};
@@ -16,6 +17,8 @@ use store::cache::SignalledValues;
 
 /// Shorter than the time after which a desk looks without a signal.
 const LIFE: Duration = Duration::from_secs(25);
+/// Long, because most workspaces have no voicemails. A change is signalled.
+const VOICEMAILS_LIFE: Duration = Duration::from_secs(600);
 
 /// A conversation's place in an inbox: its start, and its id.
 pub type Position = (i64, ConversationId);
@@ -25,6 +28,7 @@ pub type Row = Arc<RawValue>;
 
 type PositionsOfQueues = SignalledValues<(String, bool), Vec<Position>>;
 type Rows = SignalledValues<(ConversationId, bool), Row>;
+type VoicemailsOfDomains = SignalledValues<String, Vec<(String, i64)>>;
 type CountsOfDomains = SignalledValues<String, Vec<(Json<Vec<String>>, i64)>>;
 
 /// The conversations of a page, and the position of the next one, if there is one.
@@ -129,4 +133,16 @@ pub async fn count(store: &Store, domain: &str, queues: &[String]) -> Result<i64
         .filter(|(own, _)| own.iter().any(|queue| queues.contains(queue)))
         .map(|(_, waiting)| waiting)
         .sum())
+}
+
+/// The number of voicemails whose cases wait in any of some queues.
+pub async fn voicemails(store: &Store, domain: &str, queues: &[String]) -> Result<i64> {
+    let subscribe = || store.subscribe(Topic::Voicemails(domain));
+    let place =
+        store.extension::<VoicemailsOfDomains>().place(&domain.to_owned(), VOICEMAILS_LIFE, subscribe);
+    let sql = "SELECT s.queue, COUNT(*) FROM support_case s JOIN call k ON k.conversation = s.id
+        WHERE s.domain = $1 AND s.state IN ('open', 'pending', 'on_hold') AND s.is_waiting = 1 AND k.outcome = $2
+        GROUP BY s.queue";
+    let counts = place.value.get_or_try_init(|| store.all(sql, args![domain, Outcome::Voicemail])).await?;
+    Ok(counts.iter().filter(|(queue, _)| queues.contains(queue)).map(|(_, count)| count).sum())
 }

@@ -60,7 +60,7 @@ async fn read(backup: &Location, keys: Option<Keys>) -> Result<Contents> {
         check_decryption(
             &Db::new(crate::SCHEMA.cached, snapshot, Dialect::Sqlite, keys, Clock::system()),
             backup,
-            rows.contains_key("attachment"),
+            &rows,
         )
         .await?;
     }
@@ -76,7 +76,7 @@ fn broken(place: &str) -> Error {
     Error::Database(format!("{place} cannot be decrypted"))
 }
 
-async fn check_decryption(db: &Db, backup: &Location, has_blobs: bool) -> Result {
+async fn check_decryption(db: &Db, backup: &Location, rows: &BTreeMap<String, i64>) -> Result {
     if master_key::checked_key(db).await?.is_none() {
         return Err(Error::Unusable(format!(
             "{backup} is encrypted with another key: give its own key file"
@@ -95,7 +95,11 @@ async fn check_decryption(db: &Db, backup: &Location, has_blobs: bool) -> Result
             let key = db.keys.unwrap_key(&contact, &wrapped_key).map_err(|_| broken(&contact))?;
             key.decrypt("properties", properties).map_err(|_| broken(&contact))?;
             open_threads(db, &contact, &key).await?;
-            if has_blobs {
+            if rows.get("recording_part").is_some_and(|count| *count > 0) {
+                let checked = crate::voice::recordings::parts::check_decryption(db, &contact, &key).await;
+                checked.map_err(|_| broken(&format!("a recording of {contact}")))?;
+            }
+            if rows.contains_key("attachment") {
                 open_blobs(db, &contact, &key).await?;
             }
             after = contact;

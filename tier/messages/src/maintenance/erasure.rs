@@ -8,6 +8,7 @@ use crate::customers::contacts;
 use crate::delivery::provider_ids;
 use crate::quality::erasure as reviews;
 use crate::sql::Value;
+use crate::voice::recordings::removal as recordings;
 use crate::{ContactId, ConversationId, Error, Result, Store, ThreadId, Tx};
 
 /// How a table's rows are linked to a customer.
@@ -36,6 +37,10 @@ const OF_CONVERSATION: &[&str] = &[
     "deed",
     "outside_link",
     "call",
+    "call_guest",
+    "browser_party",
+    "recording",
+    "recording_part",
     "review_text",
     "message_translation",
 ];
@@ -88,6 +93,8 @@ const TABLES: &[(Link, &[&str])] = &[
     // A search belongs to no contact, and is masked and soon deleted. A dismissal is only a fingerprint.
     (Link::None, &["knowledge_count", "knowledge_search", "knowledge_dismissal"]),
     (Link::None, &["help_centre"]),
+    (Link::None, &["recording_setting", "recording_usage"]),
+    (Link::None, &["prompt", "prompt_audio", "prompt_use", "speech_setting", "queue_audio"]),
     (Link::None, &["planning_job", "configuration_version", "configuration_due"]),
     (Link::None, &["demand_day", "history_import", "imported_day", "marked_day", "forecast_change"]),
     (Link::None, &["forecast_week", "forecast_day", "staffing_setting", "staffing_week", "staffing_day"]),
@@ -143,6 +150,7 @@ pub(crate) async fn delete_contact(tx: &mut Tx, contact: &ContactId) -> Result {
     let conversation_ids: Vec<ConversationId> = tx.all(&ids_in("conversation"), args![root]).await?;
     cases::release(tx, &conversation_ids).await?;
     reviews::release(tx, &conversation_ids).await?;
+    recordings::release(tx, &conversation_ids).await?;
     let (threads, is_listed) = (Value::array(&thread_ids), tx.dialect.is_in("$1"));
     attachments::delete(tx, &format!("thread {is_listed}"), vec![threads.clone()]).await?;
     provider_ids::remember(tx, &format!("thread {is_listed}"), vec![threads.clone()]).await?;
@@ -194,6 +202,7 @@ async fn delete(tx: &mut Tx, id: &ConversationId) -> Result {
     let (thread, _) = conversation::lock(tx, id).await?;
     cases::release(tx, std::slice::from_ref(id)).await?;
     reviews::release(tx, std::slice::from_ref(id)).await?;
+    recordings::release(tx, std::slice::from_ref(id)).await?;
     let sql = "SELECT number FROM message WHERE thread = $1 AND conversation = $2";
     let numbers: Vec<i64> = tx.all(sql, args![thread.id, id]).await?;
     if !numbers.is_empty() {

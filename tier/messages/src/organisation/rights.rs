@@ -64,6 +64,10 @@ rights! {
         ExportConversations = "conversations.export",
         /// Transfer, end and change other people's conversations and cases.
         ManageConversations = "conversations.manage",
+        /// Listen to other people's live calls, whisper to their agents, and join them.
+        MonitorCalls = "calls.monitor",
+        /// Play the recordings of other people's calls.
+        PlayRecordings = "recordings.play",
         /// Set agents' statuses, move agents between queues, and pause queues.
         ManageAgents = "agents.manage",
         /// See the reports of other people's work.

@@ -63,6 +63,8 @@ impl BuiltInRole {
                 ManageAgents,
                 ViewReports,
                 ViewPlanning,
+                MonitorCalls,
+                PlayRecordings,
                 ManageSetAside,
             ],
             Self::Administrator => Right::ALL,
@@ -76,10 +78,14 @@ impl BuiltInRole {
                 ViewPeople,
                 ReviewQuality,
                 DecideAppeals,
+                MonitorCalls,
+                PlayRecordings,
             ],
             Self::Planner => &[Share, ViewLive, ViewReports, ViewPeople, ViewPlanning, ManagePlanning],
             Self::Author => &[ManageFlows, ManageTemplates, WriteArticles, PublishArticles],
-            Self::Reviewer => &[SearchContacts, ViewConversations, ViewReports, ReviewQuality],
+            Self::Reviewer => {
+                &[SearchContacts, ViewConversations, ViewReports, ReviewQuality, PlayRecordings]
+            }
             Self::ReadOnly => &[
                 SearchContacts,
                 ViewContacts,

@@ -268,15 +268,16 @@ pub async fn save(tx: &mut Tx, domain: &Domain, mut change: Change) -> Result<To
         touchpoint: touchpoint.clone(),
     };
     provider_addresses::claim(tx, &owner, &(connector.line)(&settings.own).addresses).await?;
-    let keeps_server = former
-        .is_some_and(|former| !form::changes_server(connector.form, &former.settings.own, &settings.own));
-    let kept = if keeps_server { credentials::get(tx, touchpoint).await? } else { Credentials::new() };
-    credentials::save(
-        tx,
-        touchpoint,
-        &form::credentials(connector.form, &settings.own, &change.credentials, &kept)?,
-    )
-    .await?;
+    let kept = match former {
+        Some(former) => {
+            let stored = credentials::get(tx, touchpoint).await?;
+            form::kept(connector.form, &former.settings.own, &settings.own, stored)
+        }
+        None => Credentials::new(),
+    };
+    let merged = form::credentials(connector.form, &settings.own, &change.credentials, &kept)?;
+    (connector.check_credentials)(&settings.own, &merged)?;
+    credentials::save(tx, touchpoint, &merged).await?;
 
     let secret = crate::master_key::current(tx).await?.encrypt_json(touchpoint, &new_secret());
     let row = values![

@@ -98,7 +98,13 @@ impl Outcome {
     pub(crate) fn is_reported(self) -> bool {
         !matches!(
             self,
-            Self::Live | Self::Completed | Self::Abandoned | Self::Refused | Self::Closed | Self::TextSent | Self::Voicemail
+            Self::Live
+                | Self::Completed
+                | Self::Abandoned
+                | Self::Refused
+                | Self::Closed
+                | Self::TextSent
+                | Self::Voicemail
         )
     }
 }

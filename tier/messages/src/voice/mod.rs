@@ -1,5 +1,11 @@
 //! Phone calls as they are stored. The crate `voice` speaks SIP.
 
+pub mod browser_phones;
 pub(crate) mod call_record;
+pub mod callback_guards;
 pub mod calls;
+pub mod conferences;
+pub mod prompts;
+pub mod recordings;
 pub mod sms_links;
+pub mod spoken;

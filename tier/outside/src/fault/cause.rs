@@ -143,6 +143,12 @@ causes! {
     /// The PBX rejects the account for a reason other than its password.
     PbxRefuses = "exchange_refuses", Account, AfterFix,
         "check the user and the SIP domain, and that the PBX allows our address";
+    /// A line's first trunk cannot be used, and its second carries the calls.
+    FirstTrunkDown = "first_trunk_down", Account, Automatic,
+        "calls use the second trunk meanwhile: run the touchpoint's test, and ask the first carrier";
+    /// A line's second trunk cannot be used.
+    SecondTrunkDown = "second_trunk_down", Account, Automatic,
+        "calls work, but cannot fail over: run the touchpoint's test, and ask the second carrier";
     /// Our port for SIP cannot be opened.
     PortTaken = "port_taken", Account, Automatic,
         "give the touchpoint another port, or none, and check --sip-listen";
@@ -177,6 +183,9 @@ causes! {
     /// The PBX or carrier takes no more calls at the moment.
     CallLimit = "call_limit", Account, Automatic,
         "lower the calls per second in the settings, or ask the carrier for a higher limit";
+    /// No media server can carry the audio of a call.
+    NoMediaServer = "no_media_server", Account, Automatic,
+        "ask your operator to start a media server, or to add one";
     /// The two sides of a call have no codec in common.
     NoCommonCodec = "no_common_codec", Account, Automatic,
         "enable the trunk's codec on the phones, or let the PBX transcode";
@@ -270,6 +279,9 @@ causes! {
     /// The PBX or carrier rejected this call.
     CallRefused = "call_refused", Message, Never,
         "look up the status and the Call-ID in the log of the PBX or carrier";
+    /// A media server cannot use the codecs, the encryption or the address of a call's audio.
+    UnusableAudio = "unusable_audio", Message, Never,
+        "make the trunk's codecs and encryption match the settings, and check the address that it names for audio";
     /// A request from an unknown address was dropped.
     UnknownPeer = "unknown_peer", Message, Never,
         "if the address belongs to your PBX or carrier, add it to “Other PBX addresses” in the settings";

@@ -3,7 +3,7 @@
 import { h } from "../../lib/dom.js";
 import { addTexts, word } from "../../lib/text.js";
 
-await addTexts("health", "connections");
+await addTexts("health", "automations/connections");
 
 /** @param {string} service */
 export const serviceName = (service) => word("service", service);

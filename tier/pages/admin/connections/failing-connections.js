@@ -7,7 +7,7 @@ import { call, url } from "../../shell/session.js";
 import { mayOpen, sectionLink } from "../navigation.js";
 import { causeOf, remedyOf } from "./error-texts.js";
 
-await addTexts("health", "connections");
+await addTexts("health", "automations/connections");
 
 /** The server counts no further. */
 const COUNTED_MAX = 1000;

@@ -12,6 +12,8 @@ export const RIGHT_GROUPS = {
     "conversations.view",
     "conversations.manage",
     "conversations.export",
+    "calls.monitor",
+    "recordings.play",
     "agents.manage",
     "set_aside.manage",
   ],

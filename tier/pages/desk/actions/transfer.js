@@ -9,7 +9,7 @@ import { pickInPopover } from "../popover.js";
 import { addSummary } from "./assistance.js";
 import { findTargets, listTargets } from "./transfer-targets.js";
 
-/** @typedef {{agent: string} | {queue: string} | {inbox: string}} Target */
+/** @typedef {{agent: string} | {queue: string} | {inbox: string} | {number: string}} Target */
 /** @typedef {import("../../lib/pick-list.js").Option<Target>} Option */
 
 /** @param {Summary[]} rows @param {string} owner */
@@ -39,6 +39,13 @@ function queueOption({ id, name, available, room }, offersInbox) {
   };
 }
 
+/** An option for a search that looks like a phone number. The server reads the number. @param {string} query */
+export function outsideOptions(query) {
+  const number = query.trim().replace(/^tel:/i, "");
+  if (!/\p{Nd}.*\p{Nd}/u.test(number) || /\p{L}/u.test(number)) return [];
+  return [{ heading: t("outside_number"), label: number, detail: "", value: { number } }];
+}
+
 /**
  * It opens at once, so that the keys typed next land in its search.
  * @param {Summary[]} rows @param {string} owner is no target @param {Element | null} [anchor] it opens beside this
@@ -47,14 +54,15 @@ function queueOption({ id, name, available, room }, offersInbox) {
 export async function askTransfer(rows, owner = "", anchor, summarised) {
   const targets = fetchTargets(rows, owner);
   const offersInbox = !rows.some(({ call }) => call);
+  const mayDial = Boolean(owner) && owner === directory.agent && rows[0].call?.has_audio;
   let hint = "";
 
   /** @param {string} query */
   async function search(query) {
     const { agents, staffed, unstaffed, hasMore } = findTargets(await targets, query);
-    hint = hasMore ? t("transfer_more") : "";
+    hint = [hasMore && t("transfer_more"), mayDial && t("transfer_number_hint")].filter(Boolean).join(" ");
     const queues = [...staffed, ...unstaffed].map((queue) => queueOption(queue, offersInbox));
-    return [...agents.map(agentOption), ...queues];
+    return [...agents.map(agentOption), ...queues, ...(mayDial ? outsideOptions(query) : [])];
   }
 
   const note = h("textarea", { rows: 2, dir: "auto", placeholder: t("transfer_note_hint") });
@@ -81,6 +89,10 @@ export async function transfer(one, send, anchor) {
   if (!chosen) return;
   await sendNote(one, chosen.note);
   if (chosen.summary) await call("conversations/send", { ...chosen.summary, id: randomId() });
+  if ("number" in chosen.target) {
+    await call("conferences/invite", { conversation: one.id, number: chosen.target.number, takes_over: true });
+    return;
+  }
   const receipt = await send(chosen.target);
   if (receipt?.warning) toast(word("warning", receipt.warning));
 }

@@ -196,9 +196,9 @@ const canBeEdited = ({ author, delivery, template, redacted_by }) =>
  * @param {(mail: Message, way: import("../email/reply-headers.js").Way) => void} answer
  * @param {() => Details | undefined} details
  * @param {(message: Message) => Promise<void>} editAgain
- * @param {(message: Message) => Child} translation
+ * @param {(message: Message) => Child} afterText
  */
-export const messageParts = (conversation, answer, details, editAgain, translation) => ({
+export const messageParts = (conversation, answer, details, editAgain, afterText) => ({
   /** @param {Message} message */
   heading: (message) => heading(message, details()),
   /** @param {Message} message @returns {Child} */
@@ -228,7 +228,7 @@ export const messageParts = (conversation, answer, details, editAgain, translati
     ];
     return [
       shown?.element ?? plain,
-      translation(message),
+      afterText(message),
       cards?.map(card),
       unsupported && warning(t("unsupported", { kind: unsupported })),
       !(html || unsupported || text || quote || files || cards || message.redacted_by) && h("i", {}, t("no_text")),

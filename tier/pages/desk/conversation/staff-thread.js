@@ -10,6 +10,7 @@ import { messageParts } from "./message-parts.js";
 /** Their customers see *marks* as formats too. */
 const FORMATTED_CHANNELS = ["chat", "whatsapp"];
 const STARS = 5;
+const RECORDING_EVENT = /^recording_|^voicemail_recorded$/;
 
 /**
  * @typedef {object} Source
@@ -29,6 +30,7 @@ function sentence({ event = "", name = "", text, rating = 0, is_closed }) {
   if (is_closed && text) return t("event.told", { text });
   if (event === "snoozed") return t("event.snoozed", { name, time: time() });
   if (event === "call_ended" || event === "call_tried") return t(`event.${event}`, { text: word("call", text) });
+  if (event === "guest_unreached") return t("event.guest_unreached", { name, text: word("call", text) });
   if (event === "sla_warning" || event === "sla_missed")
     return t(`event.${event}`, { name: word("deadline_target", name), time: time() });
   if ((event === "case_pending" || event === "case_on_hold") && text)
@@ -62,12 +64,29 @@ export function staffThread(conversation, { summary, details, answer = () => {},
     return place;
   }
 
+  /** @type {((place: HTMLElement, message: Message) => void) | undefined} */
+  let showRecordingPart;
+
+  /** A recording's event or player, or the time of a transcript's line. @param {Message} message */
+  function recordingPart(message) {
+    const place = h("span");
+    attempt(async () => {
+      const { recordingParts } = await import("../../calls/recordings/in-thread.js");
+      showRecordingPart ??= recordingParts(conversation);
+      showRecordingPart(place, message);
+    });
+    return place;
+  }
+
+  /** @param {Message} message @returns {Child} */
+  const afterText = (message) => (message.transcript ? recordingPart(message) : translation(message));
+
   const thread = new Thread({
     isCustomer: false,
-    parts: messageParts(conversation, answer, details, editAgain, translation),
+    parts: messageParts(conversation, answer, details, editAgain, afterText),
     label: t("messages"),
     author,
-    event: sentence,
+    event: (message) => (RECORDING_EVENT.test(message.event ?? "") ? recordingPart(message) : sentence(message)),
     isPlain: ({ kind }) => kind !== "note" && !hasFormats(summary()),
     state: (state) => word("state", state),
     unseen: (count) => t("new_messages", { count }),

@@ -11,7 +11,7 @@ import { inboxFeed } from "../../shell/inbox-feed.js";
 import { avatar, channel, clippedName, period, priority, routeTags } from "../../shell/labels.js";
 import { call, desk, directory, on, QUIET, unlessTemporary } from "../../shell/session.js";
 import { byWait, leftBadge, tagBadges, timeBadge } from "./badges.js";
-import { callBadge, numberOf } from "./call-badges.js";
+import { callBadge, numberOf, voicemailLink } from "./call-badges.js";
 import { deskLoad } from "./desk-load.js";
 
 /** The inbox as last read. @type {Page & {count: number, mine: string[], queues: string[]}} */
@@ -163,6 +163,7 @@ export function lists(selected, open, signal) {
       { key: name },
       h("h2", {}, t(name), " ", h("span", "tag", count)),
       name === "assigned_to_you" && workload(),
+      name === "inbox" && voicemailLink(inboxFeed.latest),
       rows.length
         ? h("div", { role: "listbox", "aria-label": t(name), onkeydown: arrows }, rows.map(item))
         : h("p", "none", none),
@@ -183,6 +184,7 @@ export function lists(selected, open, signal) {
     const isElsewhere = QUIET.includes(desk.status) && inbox.mine.length > 0;
     const noMatch = isFiltered() && t("no_match");
     const noWork = isElsewhere ? t("work_elsewhere") : noMatch || (desk.at ? t("no_work") : "");
+    const voicemails = inboxFeed.latest?.voicemails ?? 0;
     shown = [...mine, ...waiting];
     arrivals.delete(selected());
     bulk?.show();
@@ -191,7 +193,7 @@ export function lists(selected, open, signal) {
     patch(
       both,
       section("assigned_to_you", mine, isElsewhere ? inbox.mine.length : desk.work.length, "Alt+J", noWork),
-      section("inbox", waiting, inbox.count, "Alt+B", noMatch || t("inbox_empty")),
+      section("inbox", waiting, inbox.count + voicemails, "Alt+B", noMatch || (voicemails ? "" : t("inbox_empty"))),
       h(
         "div",
         "buttons",

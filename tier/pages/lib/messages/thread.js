@@ -90,7 +90,8 @@ export class Thread {
     };
     const follow = new ResizeObserver(() => {
       if (this.#held) {
-        element.scrollBy(0, this.#held.getBoundingClientRect().top - element.getBoundingClientRect().top);
+        const margin = Number.parseFloat(getComputedStyle(this.#held).scrollMarginTop) || 0;
+        element.scrollBy(0, this.#held.getBoundingClientRect().top - element.getBoundingClientRect().top - margin);
         top = element.scrollTop;
         this.#atEnd = isNearEnd();
       } else if (this.#atEnd) element.scrollTo(0, element.scrollHeight);

@@ -130,6 +130,12 @@ export const staff = {
   "remedy.exchange_down": "Check the server, its port and the transport under “Settings”, and any firewall in between.",
   "remedy.exchange_refuses":
     "Check the user, the password and the SIP domain under “Settings”, and that the PBX allows your address.",
+  "remedy.first_trunk_down":
+    "Calls use the second trunk meanwhile. Press “Test” to find the cause, and ask the first carrier.",
+  "remedy.second_trunk_down":
+    "Calls work, but they cannot fail over. Check the second trunk under “Settings”, and ask its carrier.",
+  "remedy.unusable_audio":
+    "Enable G.711 or Opus at the trunk, and match its encryption under “Settings”. If it names a private address for audio, an operator must allow that network.",
   "remedy.port_taken":
     "Enter another port under “Settings”, or leave it empty. If that does not help, ask your operator to check sip_listen.",
   "remedy.thread_taken":
@@ -155,6 +161,7 @@ export const staff = {
   "remedy.unknown_name": "Choose the name again in the action, or add it in Zendesk, and retry.",
   "remedy.call_refused": "Look up the status and the Call-ID in the log of the PBX or carrier.",
   "remedy.call_limit": "Lower the calls per second in the settings, or ask the carrier for a higher limit.",
+  "remedy.no_media_server": "Ask your operator to start a media server, or to add one.",
   "remedy.no_common_codec": "Enable the trunk’s codec on the phones, or let the PBX transcode.",
   "remedy.unknown_peer":
     "If the address belongs to your PBX or carrier, add it to “Other PBX addresses” in the settings.",

@@ -26,6 +26,15 @@ export const staff = {
   "section.api-keys": "Claves de API",
   "about.api-keys":
     "Otros sistemas usan una clave para la API REST o para SCIM. Una clave puede hacer lo que permita su rol.",
+  "sections.calls": "Llamadas",
+  "section.prompts": "Locuciones",
+  "about.prompts": "Los saludos, menús, mensajes y música que oyen quienes llaman.",
+  "section.queue-audio": "Audio de las colas",
+  "about.queue-audio": "Música, avisos y devolución de llamada durante la espera, en las líneas con audio.",
+  "section.recording": "Grabación",
+  "about.recording": "Qué llamadas se graban y se transcriben, y qué aviso oyen los clientes.",
+  "section.speech": "Servidores de voz",
+  "about.speech": "Servidores opcionales que convierten textos en locuciones y grabaciones en texto.",
   "sections.cases": "Casos",
   "section.cases": "Ajustes de casos",
   "about.cases":

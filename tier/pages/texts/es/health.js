@@ -134,6 +134,12 @@ export const staff = {
   "remedy.exchange_down": "Revisa el servidor, su puerto y el transporte en «Ajustes», y el cortafuegos intermedio.",
   "remedy.exchange_refuses":
     "Revisa el usuario, la contraseña y el dominio SIP en «Ajustes», y que la centralita admita tu dirección.",
+  "remedy.first_trunk_down":
+    "Mientras tanto, las llamadas usan el segundo troncal. Haz una prueba para ver la causa y consulta al primer operador.",
+  "remedy.second_trunk_down":
+    "Las llamadas funcionan, pero no tienen respaldo. Revisa el segundo troncal en «Ajustes» y consulta a su operador.",
+  "remedy.unusable_audio":
+    "Activa G.711 u Opus en el troncal y elige su mismo cifrado en «Ajustes». Si indica una dirección privada para el audio, quien opera el servidor debe permitir esa red.",
   "remedy.port_taken":
     "Indica otro puerto en «Ajustes», o ninguno. Si no basta, pide a tu operador que revise sip_listen.",
   "remedy.thread_taken":
@@ -161,6 +167,7 @@ export const staff = {
   "remedy.unknown_name": "Vuelve a elegir el nombre en la acción, o añádelo en Zendesk, y reintenta.",
   "remedy.call_refused": "Busca el estado y el Call-ID en el registro de la centralita o del operador.",
   "remedy.call_limit": "Reduce las llamadas por segundo en los ajustes, o pide al operador un límite mayor.",
+  "remedy.no_media_server": "Pide a tu operador que inicie un servidor de medios o que añada otro.",
   "remedy.no_common_codec": "Activa en los teléfonos el códec del troncal, o deja que la centralita transcodifique.",
   "remedy.unknown_peer":
     "Si la dirección es de tu centralita u operador, añádela a las otras direcciones en los ajustes.",

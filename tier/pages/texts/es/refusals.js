@@ -149,28 +149,6 @@ export const refusals = {
 
   calibration_needs_reviewers: "Elige al menos dos revisores.",
   quality_out_of_range: "{what}: debe estar entre {min} y {max}.",
-  review_bad_answer: "La pregunta {number} no ofrece esta respuesta. Elige otra.",
-  review_changed: "Esta evaluación ha cambiado desde que la abriste. Ábrela de nuevo.",
-  review_exists: "El trabajo de este agente en esta conversación ya tiene una evaluación. Búscala en Calidad.",
-  review_incomplete: "Responde primero a la pregunta {number}.",
-  review_not_ended: "Esta conversación aún no ha terminado. Evalúala después.",
-  review_not_yours: "Este paso de la evaluación corresponde a otra persona.",
-  review_nothing_applies: "No se aplica ninguna pregunta con peso, así que no hay puntuación. Responde al menos a una.",
-  review_of_calibration: "Esta evaluación forma parte de una calibración. Cierra o elimina la calibración.",
-  review_own_appeal: "No puedes resolver tu propia apelación. Pídeselo a un compañero.",
-  review_own_conversation: "{name} participó en esta conversación. Elige otro revisor.",
-  review_same_answers: "Estas son las respuestas de la evaluación. Cambia alguna, o mantén la evaluación.",
-  review_without_agent: "Esta conversación no tiene trabajo de ese agente que evaluar. Elige otra.",
-  review_wrong_state: "Esta evaluación está en otro paso. Ábrela de nuevo para ver su estado.",
-  reviewer_lacks_right: "{name} no puede evaluar este trabajo. Elige otro revisor, o pídeselo a un administrador.",
-  sample_period: "Elige un periodo de {DAYS_MAX} días como máximo, que termine después de empezar.",
-  sample_too_wide:
-    "Coinciden más de {CANDIDATES_MAX} conversaciones. Elige un periodo más corto, un equipo o una cola.",
-  scorecard_archived: "Esta plantilla de evaluación está archivada. Elige otra, o restáurala.",
-  scorecard_changed: "Esta plantilla de evaluación ha cambiado desde que la abriste. Ábrela de nuevo.",
-  scorecard_in_use: "Hay evaluaciones que usan esta plantilla. Archívala en lugar de eliminarla.",
-  scorecard_name_taken: "Otra plantilla de evaluación tiene este nombre. Elige otro.",
-  scorecard_without_weight: "Añade al menos una pregunta con un peso mayor que 0.",
 
   agent_taken: "Otro usuario trabaja como este agente. Elige otro agente.",
   answer_taken: "El nombre «{name}» ya está en uso. Elige otro.",
@@ -403,6 +381,13 @@ export const refusals = {
     "Esta línea no puede marcar el {number}. Escribe otro teléfono o permite su prefijo en los ajustes.",
   ring_time: "Un teléfono debe sonar entre {min} y {max} segundos.",
   no_home_country: "Para marcar en formato nacional hace falta tu número, con su prefijo de país.",
+  trunks_share_port: "Cada troncal necesita su propio puerto local. Da otro al segundo, como 5062.",
+  srtp_without_audio: "Solo se puede cifrar el audio que pasa por Centralita. Activa esa opción o quita el cifrado.",
+  key_in_certificate: "El certificado incluye su clave privada. Mueve esa parte al campo de la clave privada.",
+  no_private_key:
+    "El certificado necesita su clave privada, sin frase de contraseña. Pega el texto desde BEGIN PRIVATE KEY hasta END PRIVATE KEY, con sus guiones.",
+  key_of_other_certificate:
+    "La clave privada no corresponde al certificado. Pega primero tu certificado y después los de sus autoridades.",
   low_port: "El puerto local debe estar entre 1024 y 65535. Déjalo vacío para usar cualquiera libre.",
   no_fixed_port: "Sin registro, la centralita necesita un puerto local fijo. Indica uno, como 5060.",
   no_sip_name: "«{name}» no es un usuario ni una extensión: tiene hasta 64 letras, cifras y * # . _ -",
@@ -410,26 +395,6 @@ export const refusals = {
   no_peer: "«{typed}» no es una dirección ni una red de la centralita. Debe tener el formato 192.0.2.7 o 192.0.2.0/24.",
 
   // Cases
-  what_if_days: "Elige de 1 a {limit} días que ya hayan empezado.",
-  what_if_times: "La hora de fin debe ser posterior a la de inicio, en el mismo día.",
-  what_if_refused: "No se puede reproducir: {reason}",
-  what_if_too_large: "Es demasiado para reproducirlo de una vez. Elige menos días u horas.",
-  what_if_without_conversations: "No hubo conversaciones en ese periodo, así que no hay nada que reproducir.",
-  what_if_without_queues:
-    "Una reproducción da cifras por cola, y tu rol solo tiene equipos. Pide colas a un administrador.",
-  calculation_too_slow: "El cálculo duró más de {seconds} s y se detuvo. Elige menos días o colas.",
-  calculation_too_large: "El cálculo es demasiado grande para guardarlo. Elige menos días o colas.",
-  calculation_internal_error:
-    "El cálculo tuvo un error interno. Pide a tu operador que revise el registro del servidor.",
-  calculation_interrupted:
-    "El servidor se detuvo varias veces durante el cálculo. Elige menos días o colas, y avisa a tu operador.",
-  calculation_without_worker:
-    "No hubo ningún servidor libre. Reinténtalo o pide a tu operador que aumente planning_workers.",
-  calculation_outdated: "Este cálculo es de otra versión de Centralita. Inícialo de nuevo.",
-  calculation_without_result: "Este cálculo no tiene resultado. Espera a que termine o inícialo de nuevo.",
-  calculation_beyond_rights: "Este cálculo incluye colas o equipos que ya no puedes ver. Inícialo de nuevo.",
-  calculations_of_user: "Ya tienes {count} cálculos en curso. Espera a que termine uno o cancélalo.",
-  calculations_of_account: "Tus compañeros tienen demasiados cálculos en curso. Reinténtalo en unos minutos.",
   case_has_call: "Este caso tiene una llamada en curso. Termínala primero.",
   case_has_news: "El cliente acaba de escribir de nuevo. Lee primero su mensaje.",
   case_is_closed: "Este caso está cerrado. Inicia una conversación nueva.",

@@ -111,6 +111,10 @@ export const staff = {
   "daily_limit_effect.summaries": "Al llegar al límite, los agentes no reciben resúmenes.",
   "daily_limit_kind.translations": "Traducciones",
   "daily_limit_effect.translations": "Al llegar al límite, los agentes no reciben nuevas traducciones.",
+  "daily_limit_kind.spoken_characters": "Caracteres convertidos en voz",
+  "daily_limit_effect.spoken_characters": "En el límite, no se genera audio nuevo. El existente sigue sonando.",
+  "daily_limit_kind.transcription_minutes": "Minutos de transcripción",
+  "daily_limit_effect.transcription_minutes": "En el límite, se sigue grabando, pero se detiene la transcripción.",
   "daily_limit_kind.passage_embeddings": "Embeddings de pasajes de artículos",
   "daily_limit_effect.passage_embeddings":
     "Al llegar al límite, los pasajes nuevos solo se encuentran por sus palabras.",

@@ -21,7 +21,9 @@ const args = [
   // Names under .test lead to loopback, and no other name leads anywhere.
   "--host-resolver-rules=MAP *.test 127.0.0.1, MAP * ~NOTFOUND, EXCLUDE 127.0.0.1",
   "--no-proxy-server",
-  `--disable-features=${[...ADDRESS_BAR, ...OF_PLAYWRIGHT]}`,
+  // A call's audio stays on loopback, and Chromium announces no name for it on the local network.
+  "--allow-loopback-in-peer-connection",
+  `--disable-features=${["WebRtcHideLocalIpsWithMdns", ...ADDRESS_BAR, ...OF_PLAYWRIGHT]}`,
 ];
 const AXE = new URL("../../../node_modules/axe-core/axe.min.js", import.meta.url);
 /** The only rules of axe whose results depend on the colour scheme. */
@@ -29,16 +31,19 @@ const COLOUR_RULES = ["color-contrast", "link-in-text-block"];
 /** Without a graphics card, an endless animation keeps a processor busy. */
 const PROFILE = { viewport: { width: 1440, height: 860 }, locale: "en-GB", reducedMotion: "reduce" };
 const errors = [];
-let browser;
+/** By their further flags. */
+const browsers = new Map();
 
 export const needsBrowser = { skip: !executablePath && "Chromium is not installed" };
 
-/** A page in a browser profile of its own. */
-export async function newPage(options = {}) {
+/** A page in a browser profile of its own. Pages with the same `flags` share a Chromium. */
+export async function newPage({ flags = [], ...options } = {}) {
+  let browser = browsers.get(flags.join());
   if (!browser) {
     // It takes a second to load, and half of the files need no browser.
     const { chromium } = await import("playwright-core");
-    browser = await chromium.launch({ executablePath, args });
+    browser = await chromium.launch({ executablePath, args: [...args, ...flags] });
+    browsers.set(flags.join(), browser);
     defer(() => browser.close());
   }
   const context = await browser.newContext({ ...PROFILE, ...options });
@@ -53,7 +58,7 @@ export async function newPage(options = {}) {
 }
 
 export async function closePages() {
-  for (const context of browser?.contexts() ?? []) await context.close();
+  for (const context of [...browsers.values()].flatMap((browser) => browser.contexts())) await context.close();
   assert.deepEqual(errors.splice(0), []);
 }
 

@@ -5,8 +5,19 @@ import puppeteer from "puppeteer-core";
 import { defer, onPath, until } from "../processes.js";
 
 const executablePath = process.env.FIREFOX ?? onPath("firefox");
+/** The pitch of Firefox's simulated microphone. */
+export const MICROPHONE_HZ = 1900;
 /** Every name leads to loopback. */
-const extraPrefsFirefox = { "network.dns.forceResolve": "127.0.0.1", "network.proxy.type": 0 };
+const extraPrefsFirefox = {
+  "network.dns.forceResolve": "127.0.0.1",
+  "network.proxy.type": 0,
+  // Without a lasting permission, WebRTC uses only the interface that leads to the page.
+  "permissions.default.microphone": 1,
+  "media.navigator.streams.fake": true,
+  "media.navigator.audio.fake_frequency": MICROPHONE_HZ,
+  "media.navigator.permission.disabled": true,
+  "media.peerconnection.ice.obfuscate_host_addresses": false,
+};
 const PATIENCE_MS = Number(process.env.PATIENCE_MS ?? 45_000);
 const errors = [];
 let browser;

@@ -218,6 +218,7 @@ fn expire(tier: &Arc<Tier>) {
     clean_up(tier, "old rule runs", |store| rules::expire(store).boxed());
     clean_up(tier, "old planning jobs", |store| workforce::jobs::expire(store).boxed());
     clean_up_domains(tier, "retention", expire_conversations);
+    clean_up_domains(tier, "retention of recordings", expire_recordings);
     clean_up_domains(tier, "retention of facts", expire_facts);
     clean_up_domains(tier, "old knowledge counts and questions", crate::knowledge::insights::expire);
     clean_up_domains(tier, "old forecasts", expire_forecasts);
@@ -234,6 +235,16 @@ fn cut_off(store: &Store, days: u16) -> Option<i64> {
 async fn expire_conversations(store: Store, domain: Domain) -> Result {
     if let Some(before) = cut_off(&store, domain.settings.retention_days) {
         while erasure::expire(&store, &domain.id, before).await? {}
+    }
+    Ok(())
+}
+
+async fn expire_recordings(store: Store, domain: Domain) -> Result {
+    use messages::voice::recordings::{live, removal, settings};
+    let settings = settings::get(&store, &domain.id).await?;
+    while live::finish_orphans(&store, &domain.id).await? {}
+    if let Some(before) = cut_off(&store, settings.retention_days) {
+        while removal::expire(&store, &domain.id, before).await? {}
     }
     Ok(())
 }

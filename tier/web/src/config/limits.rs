@@ -26,6 +26,14 @@ pub struct Limits {
     pub bodies_mib: u32,
     /// MiB of the search indexes of articles. One workspace can use half.
     pub knowledge_mib: u32,
+    /// GiB of an account's recordings, from which on no further call is recorded.
+    pub recordings_gib: u32,
+}
+
+impl Limits {
+    pub(crate) fn recording_bytes(&self) -> i64 {
+        i64::from(self.recordings_gib) << 30
+    }
 }
 
 impl Default for Limits {
@@ -41,6 +49,7 @@ impl Default for Limits {
             address_connections: 8_192,
             bodies_mib: 160,
             knowledge_mib: 1_024,
+            recordings_gib: 1_024,
         }
     }
 }

@@ -35,6 +35,8 @@ pub struct Config {
     pub sip_listen: Option<IpAddr>,
     /// The address at which PBXs reach this instance; `None`: the local one towards each.
     pub sip_address: Option<IpAddr>,
+    /// Where calls have their audio.
+    pub media: media::Deployment,
     /// The cluster's name: the audience of tokens.
     pub cluster_name: String,
     /// Authorities of the nodes' certificates; `None`: no TLS to the cluster.

@@ -11,6 +11,7 @@ use messages::staff::phones::{self, Phone};
 use messages::staff::reply_templates;
 use messages::staff::users::{self, User};
 use messages::touchpoints::touchpoint_configs;
+use messages::voice::browser_phones::{self, Preferences};
 use serde_json::Value;
 use std::time::Duration;
 
@@ -95,6 +96,10 @@ async fn add_person(tx: &mut Tx, Person { mut user, phone, team, is_lead }: Pers
     }
     let id = users::save(tx, &user).await?;
     phones::set(tx, &id, &Phone::read(&phone, "")?).await?;
+    if user.agent == VISITOR {
+        let in_browser = Preferences { is_chosen: true, ..Preferences::default() };
+        browser_phones::save_preferences(tx, &id, in_browser).await?;
+    }
     if is_lead {
         let mut team = teams::get(tx, DOMAIN, &user.team).await?;
         team.leads.0.push(id);

@@ -63,7 +63,10 @@ pub(crate) fn of_test_run(user: &str, case: &Case, trial: &TestRun) -> Turn {
         test_cases::Line::OutgoingMessage(outgoing) => {
             Some(Line { is_customer: false, text: outgoing.text.clone() })
         }
-        test_cases::Line::Input(_) | test_cases::Line::Action(_) | test_cases::Line::Link(_) => None,
+        test_cases::Line::Input(_)
+        | test_cases::Line::Action(_)
+        | test_cases::Line::Link(_)
+        | test_cases::Line::Spoken(_) => None,
     });
     completed(turn, texts, payload, lines.collect(), &trial.variables)
 }

@@ -24,7 +24,7 @@ pub(crate) use rate_limiter::{Rate, RateLimiter};
 pub(crate) use request::{Port, Request, parse_off_thread, parse_off_thread_for};
 pub(crate) use request_body::{BufferedBody, Framing, RequestBody, too_slow};
 pub(crate) use server::serve;
-pub(crate) use streamed_response::stream_within_budget;
+pub(crate) use streamed_response::{in_pieces, stream_within_budget};
 
 use crate::{Problem, Result, Tier};
 use access::tls::Peer;

@@ -105,6 +105,7 @@ fn staff_routes() -> Router<Arc<Tier>> {
         .route("/api/oauth/{step}", get(staff::touchpoints::oauth::step))
         .route("/api/chat-preview", get(chat::preview))
         .route("/api/article-pictures/{article}/{id}", get(staff::knowledge::articles::pictures::serve))
+        .route("/api/recording-audio/{conversation}/{kind}", get(staff::calls::recordings::download::serve))
         .route("/api/html", get(staff::desk::html::show))
         .route("/api/{*name}", post(staff::handle))
 }

@@ -47,7 +47,7 @@ pub(crate) async fn stream_within_budget(
 }
 
 /// A task feeds the body, because the server does not poll one whose reader has stalled.
-pub(super) fn in_pieces(
+pub(crate) fn in_pieces(
     mut parts: BoxStream<'static, Result<Bytes>>,
     trailers: Option<HeaderMap>,
     room: Room,

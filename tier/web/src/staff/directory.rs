@@ -1,5 +1,6 @@
 //! The facts that all screens use. A page gets them when it loads, and again after each change.
 
+use super::calls::browser_phones::BrowserPhone;
 use super::desk::phone_lines::{self, CallLine};
 use super::knowledge::assistance::availability::{self, DeskAssistance};
 use super::{Caller, connections};
@@ -58,6 +59,7 @@ answers! {
         lines: Vec<CallLine>,
         /// The user's extension or number, as it was typed; optional.
         pub(super) phone: String,
+        pub(super) browser_phone: BrowserPhone,
         /// By touchpoint, where it has a connector.
         #[ts(as = "BTreeMap<String, TouchpointCapabilities>")]
         carriage: Box<RawValue>,
@@ -205,6 +207,7 @@ pub(super) async fn read(caller: &Caller) -> Result<Directory> {
         apps: shared.apps,
         lines: phone_lines::list(caller, &shared.phone_lines).await?,
         phone: messages::staff::phones::of_user(store, &caller.user.id).await?.typed,
+        browser_phone: BrowserPhone::read(caller, &shared.phone_lines).await?,
         carriage: shared.carriage,
         inbox_channels: Channel::WITH_INBOX.into(),
         notices: if caller.has(Right::ManageTouchpoints) {

@@ -1,7 +1,7 @@
 //! The features that list their own endpoints.
 
 use super::endpoints::Endpoint;
-use super::{knowledge, planning};
+use super::{calls, knowledge, planning};
 
 /// A feature's endpoints, and how their requests are treated.
 pub(super) struct Feature {
@@ -15,5 +15,5 @@ pub(super) struct Feature {
 }
 
 pub(super) fn all() -> impl Iterator<Item = &'static Feature> + Clone {
-    planning::FEATURES.iter().chain(knowledge::FEATURES)
+    planning::FEATURES.iter().chain(knowledge::FEATURES).chain(calls::FEATURES)
 }

@@ -3,6 +3,7 @@
 #[cfg(test)]
 mod access_table;
 pub(crate) mod auth;
+pub(crate) mod calls;
 pub(crate) mod cases;
 pub(crate) mod cluster_proxy;
 pub(crate) mod connections;

@@ -13,6 +13,6 @@ pub use kind::{Kind, Limit};
 pub use settings::{Change, Entry, list, reached, reached_until, save};
 pub use uses::require_upload;
 pub(crate) use uses::{
-    admit_automatic, admit_call, admit_flow_messages, admit_mail, count_call_minutes, require_agent_messages,
-    require_call,
+    admit_automatic, admit_call, admit_flow_messages, admit_mail, count_call_minutes, count_minutes,
+    require_agent_messages, require_call,
 };

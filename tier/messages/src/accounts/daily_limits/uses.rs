@@ -80,13 +80,19 @@ pub(crate) async fn admit_call(tx: &mut Tx, config: &TouchpointConfig, number: &
         && spend(tx, Spending::at(config, Kind::Calls, &[number], 1)).await?)
 }
 
-/// Counts the minutes of an outgoing call or a callback that has ended. As on a bill, a minute that has started counts.
+/// Counts the minutes of an outgoing call or a callback that has ended.
 pub(crate) async fn count_call_minutes(tx: &mut Tx, call: &Call) -> Result {
     let Some((answered_at, ended_at)) = call.answered_at.zip(call.ended_at) else { return Ok(()) };
-    if call.direction != Direction::Inbound
-        && let Some(config) = touchpoint_configs::get(tx, &call.touchpoint).await?
-    {
-        let minutes = ((ended_at - answered_at).max(1) as usize).div_ceil(MINUTE_MS);
+    if call.direction == Direction::Inbound {
+        return Ok(());
+    }
+    count_minutes(tx, &call.touchpoint, ended_at - answered_at).await
+}
+
+/// Counts the time for which a dialled number was connected. As on a bill, a minute that has started counts.
+pub(crate) async fn count_minutes(tx: &mut Tx, touchpoint: &str, connected_ms: i64) -> Result {
+    if let Some(config) = touchpoint_configs::get(tx, touchpoint).await? {
+        let minutes = (connected_ms.max(1) as usize).div_ceil(MINUTE_MS);
         add_to_total(tx, Spending::at(&config, Kind::CallMinutes, &[], minutes));
     }
     Ok(())

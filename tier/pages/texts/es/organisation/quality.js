@@ -185,3 +185,29 @@ export const staff = {
   example_question_next_steps: "¿Explicó el agente los pasos siguientes?",
   example_question_identity: "¿Se identificó al cliente antes de compartir datos personales?",
 };
+
+/** @type {Fields} */
+export const refusals = {
+  review_bad_answer: "La pregunta {number} no ofrece esta respuesta. Elige otra.",
+  review_changed: "Esta evaluación ha cambiado desde que la abriste. Ábrela de nuevo.",
+  review_exists: "El trabajo de este agente en esta conversación ya tiene una evaluación. Búscala en Calidad.",
+  review_incomplete: "Responde primero a la pregunta {number}.",
+  review_not_ended: "Esta conversación aún no ha terminado. Evalúala después.",
+  review_not_yours: "Este paso de la evaluación corresponde a otra persona.",
+  review_nothing_applies: "No se aplica ninguna pregunta con peso, así que no hay puntuación. Responde al menos a una.",
+  review_of_calibration: "Esta evaluación forma parte de una calibración. Cierra o elimina la calibración.",
+  review_own_appeal: "No puedes resolver tu propia apelación. Pídeselo a un compañero.",
+  review_own_conversation: "{name} participó en esta conversación. Elige otro revisor.",
+  review_same_answers: "Estas son las respuestas de la evaluación. Cambia alguna, o mantén la evaluación.",
+  review_without_agent: "Esta conversación no tiene trabajo de ese agente que evaluar. Elige otra.",
+  review_wrong_state: "Esta evaluación está en otro paso. Ábrela de nuevo para ver su estado.",
+  reviewer_lacks_right: "{name} no puede evaluar este trabajo. Elige otro revisor, o pídeselo a un administrador.",
+  sample_period: "Elige un periodo de {DAYS_MAX} días como máximo, que termine después de empezar.",
+  sample_too_wide:
+    "Coinciden más de {CANDIDATES_MAX} conversaciones. Elige un periodo más corto, un equipo o una cola.",
+  scorecard_archived: "Esta plantilla de evaluación está archivada. Elige otra, o restáurala.",
+  scorecard_changed: "Esta plantilla de evaluación ha cambiado desde que la abriste. Ábrela de nuevo.",
+  scorecard_in_use: "Hay evaluaciones que usan esta plantilla. Archívala en lugar de eliminarla.",
+  scorecard_name_taken: "Otra plantilla de evaluación tiene este nombre. Elige otro.",
+  scorecard_without_weight: "Añade al menos una pregunta con un peso mayor que 0.",
+};

@@ -13,5 +13,6 @@ pub(crate) mod retry;
 pub(crate) mod rule_actions;
 pub(crate) mod sends;
 pub(crate) mod test_messages;
+pub(crate) mod transcripts;
 pub(crate) mod unread_reminders;
 pub(crate) mod workers;

@@ -32,6 +32,8 @@ fn limits(lane: Lane) -> Limits {
         Lane::Flow => (1_024, 512, 256),
         Lane::Notice => (12, 8, 6),
         Lane::Rule => (8, 6, 4),
+        // A small speech server works on one request at a time, and the others wait there.
+        Lane::Transcript => (16, 8, 4),
         // Services limit their rates, and the requests under way at a 429 are refused too.
         Lane::Automation => (256, 64, 8),
     };
@@ -77,6 +79,9 @@ async fn attempt(tier: Arc<Tier>, mut job: Job, slot: Slot) {
         Task::ProcessWebhook(id) => (incoming_webhooks::read(&tier, &job, &id).await, Cause::Store),
         Task::Receipt(_) | Task::FetchName | Task::Check => {
             (provider_requests::run(&tier, &store, &job).await, Cause::Store)
+        }
+        Task::TranscribeCall | Task::TranscribeVoicemail => {
+            (super::transcripts::write(&tier, &job).await, Cause::Store)
         }
         Task::RoundTrip(id) => (test_messages::send(&tier, &job, &id).await, Cause::Store),
         Task::Request(turn) => (flow_requests::make(&tier, &job, turn).await, Cause::Cluster),

@@ -92,7 +92,7 @@ pub(super) fn after_save(
     former: Option<(&Values, &Credentials)>,
     given: &Credentials,
 ) -> Result<Credentials> {
-    let kept = former.filter(|(former, _)| !form::changes_server(form, former, settings));
-    let kept = kept.map(|(_, credentials)| credentials.clone()).unwrap_or_default();
+    let kept =
+        former.map(|(former, stored)| form::kept(form, former, settings, stored.clone())).unwrap_or_default();
     Ok(form::credentials(form, settings, given, &kept)?)
 }

@@ -34,7 +34,7 @@ requests! {
     }
 
     pub(crate) struct AboutCall {
-        conversation: ConversationId,
+        pub(crate) conversation: ConversationId,
     }
 
     pub(crate) struct SavePhone {

@@ -34,6 +34,8 @@ answers! {
         #[ts(as = "Vec<Summary>")]
         rows: Vec<Box<RawValue>>,
         count: i64,
+        /// The voicemails that wait beside those conversations.
+        voicemails: i64,
         /// The agent's queues.
         queues: Vec<String>,
     }
@@ -44,7 +46,7 @@ pub(super) struct InboxFeed {
     pub(super) changes: StaggeredSignal,
     /// The rows of the last update. `None` unless the page has asked for updates; it then gets only hints.
     sent: Option<HashMap<ConversationId, Row>>,
-    /// Whether the last update had no conversation, and the queues are still the same.
+    /// Whether the last update had no conversation or voicemail, and the queues are still the same.
     pub(super) is_empty: bool,
 }
 
@@ -108,7 +110,8 @@ impl InboxFeed {
             Some(_) => inbox_pages::count(store, &caller.domain.id, queues).await?,
             None => oldest.ids.len() as i64,
         };
-        self.is_empty = sent.is_empty();
-        Ok(Some(InboxUpdate { oldest, newest, rows, count, queues: queues.clone() }))
+        let voicemails = inbox_pages::voicemails(store, &caller.domain.id, queues).await?;
+        self.is_empty = sent.is_empty() && voicemails == 0;
+        Ok(Some(InboxUpdate { oldest, newest, rows, count, voicemails, queues: queues.clone() }))
     }
 }

@@ -13,6 +13,7 @@ use messages::lists::desk_summaries::{self, Work};
 use messages::new_id;
 use messages::staff::desk_locks::{self, Holder};
 use messages::voice::calls;
+use messages::voice::conferences::lookups;
 use serde_json::json;
 use tokio::time::Instant;
 
@@ -142,6 +143,10 @@ impl Desk {
                 }
             };
             if offer.connecting && !is_call {
+                continue;
+            }
+            // The cluster does not tell a desk that its consultation was accepted.
+            if offer.consult && is_call && lookups::is_connected(caller.store(), &caller.user.id).await? {
                 continue;
             }
             let note = if caller.domain.settings.preview {

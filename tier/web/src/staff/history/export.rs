@@ -227,6 +227,9 @@ fn entry(Message { head, body, delivery }: &Message) -> String {
         file += &parts.fold(format!("[{}", kind.word()), |text, part| format!("{text}, {part}"));
         file += "] ";
     }
+    if let Some(seconds) = body.transcript.map(|line| line.start_ms / 1_000) {
+        file += &format!("[transcribed at {}:{:02}] ", seconds / 60, seconds % 60);
+    }
     if !body.unsupported.is_empty() {
         file += &format!("[unsupported: {}] ", body.unsupported);
     }

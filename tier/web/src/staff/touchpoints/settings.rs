@@ -137,10 +137,15 @@ pub(crate) async fn save(caller: &Caller, change: Change) -> Result<TouchpointVi
     if found.is_none_or(|found| found.kind != Kind::Touchpoint) {
         return Err(Problem::unknown("touchpoint"));
     }
+    let starts_speaking = crate::staff::flows::audio::prepare_line(caller, &change).await?;
     let mut tx = caller.store().begin().await?;
     let former = touchpoint_configs::get(&tx, &change.touchpoint).await?.unwrap_or_default();
     let has_credentials = change.credentials.values().any(|value| !value.trim().is_empty());
     let touchpoint_config = touchpoint_configs::save(&mut tx, &caller.domain, change).await?;
+    if starts_speaking {
+        let flow = &touchpoint_config.settings.flow;
+        messages::self_service::flows::keep_prompts(&tx, &caller.domain.id, flow).await?;
+    }
     if has_credentials {
         touchpoint_configs::note_connected(&tx, &touchpoint_config.touchpoint, &caller.user.name).await?;
     }

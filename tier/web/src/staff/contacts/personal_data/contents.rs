@@ -1,6 +1,7 @@
 //! The files in the export of a person: a folder for each contact, and in it one for each conversation.
 
 use super::archive::Archive;
+use crate::staff::calls::recordings::wav_file::WavFile;
 use crate::staff::history::export::transcript;
 use crate::{Problem, Result};
 use flows::facts::Variables;
@@ -19,6 +20,7 @@ use messages::delivery::set_aside;
 use messages::lists::conversation_lists::{self, Summary};
 use messages::quality::texts::{self, Texts};
 use messages::self_service::runs;
+use messages::voice::recordings;
 use messages::{ContactId, ConversationId, Store, cases};
 use serde::Serialize;
 
@@ -120,6 +122,20 @@ async fn add_conversation(archive: &mut Archive, store: &Store, folder: &str, id
             add_message(archive, store, folder, &thread, message).await?;
         }
         page = message::after(store, &thread, View::Staff(id), last.head.number).await?;
+    }
+    add_recordings(archive, store, folder, id).await
+}
+
+async fn add_recordings(archive: &mut Archive, store: &Store, folder: &str, id: &ConversationId) -> Result {
+    let mut recordings = recordings::list(store, id).await?;
+    recordings.retain(|recording| recording.state == recordings::State::Finished);
+    for recording in &recordings {
+        archive.start_file(&format!("{folder}/{}.wav", recording.kind.word()))?;
+        let file = WavFile::of(recording);
+        let mut parts = file.read(store, 0..file.size()).await?;
+        while let Some(part) = parts.try_next().await? {
+            archive.write(&part).await?;
+        }
     }
     Ok(())
 }

@@ -7,7 +7,7 @@ use serde_json::Value;
 const SHOWN_TEXTS: &[&str] =
     &["version", "allowed_countries", "mms_countries", "codecs", "external_id_field", "contact_id_field"];
 /// The `address` of a connection is not listed: a webhook's host can be its secret.
-const SHOWN_SERVERS: &[&str] = &["server", "imap_host", "smtp_host"];
+const SHOWN_SERVERS: &[&str] = &["server", "second_server", "imap_host", "smtp_host"];
 const WITHHELD: &str = "(set)";
 
 /// The fields of a form that have a value.

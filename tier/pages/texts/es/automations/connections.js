@@ -1,6 +1,6 @@
 // Administration: connections.
 
-/** @type {Translation<typeof import("../en/connections.js").staff>} */
+/** @type {Translation<typeof import("../../en/automations/connections.js").staff>} */
 export const staff = {
   connection_new: "Nueva conexión",
   connection_none: "Aún no hay conexiones",

@@ -1,6 +1,6 @@
 // Administration: automations and their log.
 
-/** @type {Translation<typeof import("../en/rules.js").rules>} */
+/** @type {Translation<typeof import("../../en/automations/rules.js").rules>} */
 export const rules = {
   // The list
   new_rule: "Nueva regla",
