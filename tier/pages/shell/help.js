@@ -50,6 +50,7 @@ export const HELP_PAGES = {
   "/admin/prompts": "voice/prompts",
   "/admin/queue-audio": "voice/queues",
   "/admin/speech": "voice/prompts",
+  "/admin/recording": "voice/recording",
   "/admin/cases": "administer/cases",
   "/admin/sla": "administer/sla-policies",
   "/admin/fields": "administer/fields",

@@ -69,7 +69,8 @@ export const staff = {
   "right.conversations.export": "Exportar el historial",
   "about_right.conversations.export": "Descargar el historial de conversaciones en un archivo.",
   "right.calls.monitor": "Supervisar llamadas",
-  "about_right.calls.monitor": "Escuchar las llamadas en curso de otras personas, susurrar a sus agentes y unirse a ellas.",
+  "about_right.calls.monitor":
+    "Escuchar las llamadas en curso de otras personas, susurrar a sus agentes y unirse a ellas.",
   "right.recordings.play": "Reproducir grabaciones",
   "about_right.recordings.play": "Reproducir y descargar las grabaciones de las llamadas de otras personas.",
   "right.agents.manage": "Gestionar agentes",
