@@ -366,6 +366,44 @@ interface Calls {
   "knowledge/settings/test": { request: ModelTestRequest, answer: ModelTestResult };
   "knowledge/settings/progress": { request: Nothing, answer: EmbeddingStatus };
   "knowledge/settings/mask": { request: MaskingSample, answer: MaskedSample };
+  "browser-phone/save": { request: PhonePreferences, answer: Nothing };
+  "browser-phone/parties": { request: Nothing, answer: Array<BrowserParty> };
+  "browser-phone/connect": { request: ConnectBrowser, answer: BrowserAnswer };
+  "browser-phone/answer": { request: BrowserPartyId, answer: Nothing };
+  "browser-phone/hang-up": { request: BrowserPartyId, answer: Nothing };
+  "browser-phone/press": { request: PressKeys, answer: Nothing };
+  "browser-phone/echo": { request: StartEcho, answer: BrowserAnswer };
+  "conferences/busy-agents": { request: Nothing, answer: Array<string> };
+  "conferences/invite": { request: InviteGuest, answer: Nothing };
+  "conferences/merge": { request: AboutGuest, answer: Nothing };
+  "conferences/remove": { request: AboutGuest, answer: Nothing };
+  "conferences/transfer": { request: AboutGuest, answer: Nothing };
+  "conferences/call-of-agent": { request: Id<string>, answer: ConversationId | null };
+  "conferences/listen": { request: AboutCall, answer: Nothing };
+  "conferences/whisper": { request: AboutCall, answer: Nothing };
+  "conferences/join": { request: AboutCall, answer: Nothing };
+  "conferences/own": { request: Nothing, answer: Conference | null };
+  "conferences/leave": { request: AboutCall, answer: Nothing };
+  "prompts/list": { request: Nothing, answer: PromptLibrary };
+  "prompts/audio": { request: Id<string>, answer: PromptAudio };
+  "prompts/speak": { request: SpeakText, answer: PromptAudio };
+  "prompts/save": { request: SavePrompt, answer: VoicePrompt };
+  "prompts/delete": { request: Id<string>, answer: Nothing };
+  "speech/get": { request: Nothing, answer: SpeechOverview };
+  "speech/save": { request: SaveSpeechSettings, answer: SpeechOverview };
+  "speech/test": { request: SpeechTestRequest, answer: SpeechTestResult };
+  "queue-audio/list": { request: Nothing, answer: QueueAudioOverview };
+  "queue-audio/missing": { request: QueueAudioSettings, answer: MissingSentences };
+  "queue-audio/save": { request: SaveQueueAudio, answer: Nothing };
+  "queue-audio/remove": { request: RemoveQueueAudio, answer: Nothing };
+  "recordings/pause": { request: RecordedConversation, answer: Nothing };
+  "recordings/resume": { request: RecordedConversation, answer: Nothing };
+  "recordings": { request: RecordedConversation, answer: RecordingList };
+  "recordings/transcribe": { request: WhichRecording, answer: Nothing };
+  "recordings/delete": { request: WhichRecording, answer: Nothing };
+  "recordings/settings": { request: Nothing, answer: RecordingOverview };
+  "recordings/save-settings": { request: RecordingSettings, answer: Nothing };
+  "recordings/retry-transcripts": { request: Nothing, answer: Nothing };
 }
 
 interface ChatCalls {
@@ -386,6 +424,8 @@ interface ExampleCalls {
 }
 
 type AboutCall = { conversation: ConversationId, };
+
+type AboutGuest = { conversation: ConversationId, guest: string, };
 
 /**
  * An action run as lists show it.
@@ -987,7 +1027,7 @@ category: number | null,
  */
 audience: ArticleAudience,
 /**
- * When somebody should check it again, such as `2027-03-31`; empty for never.
+ * The date of its next review, such as `2027-03-31`; empty for never.
  */
 review_date: string, };
 
@@ -1368,6 +1408,10 @@ takes_no_replies?: boolean,
  */
 is_summary?: boolean,
 /**
+ * Set if its text was transcribed from a recording.
+ */
+transcript?: TranscriptLine,
+/**
  * The name of the user who has removed some or all of its content.
  */
 redacted_by?: string,
@@ -1690,6 +1734,96 @@ company: string,
 after: string, };
 
 /**
+ * The media server's answer to a WebRTC offer.
+ */
+type BrowserAnswer = { sdp: string, };
+
+/**
+ * A window's request for a connection to the media server.
+ */
+type BrowserOffer = {
+/**
+ * The window's id, which survives a reload.
+ */
+window: string,
+/**
+ * Whether to take the call's audio from another window.
+ */
+takes_over: boolean,
+/**
+ * The WebRTC offer.
+ */
+sdp: string, };
+
+/**
+ * A call for which a user's browser rings, or in which it takes part.
+ */
+type BrowserParty = {
+/**
+ * The cluster's id of the call.
+ */
+routing: string, purpose: BrowserPurpose, is_answered: boolean,
+/**
+ * The window that has its audio; empty if none has.
+ */
+window: string,
+/**
+ * The page connects again whenever this changes.
+ */
+moves: number,
+/**
+ * The name of the agent who consults the user, or to whom the user listens; optional.
+ */
+colleague: string,
+/**
+ * The customer's name or number, in a call that is not the user's own.
+ */
+customer: string,
+/**
+ * The call.
+ */
+conversation: ConversationId,
+/**
+ * The party's id within the call.
+ */
+party: number, };
+
+/**
+ * Names a party among those of all calls.
+ */
+type BrowserPartyId = {
+/**
+ * The call.
+ */
+conversation: ConversationId,
+/**
+ * The party's id within the call.
+ */
+party: number, };
+
+/**
+ * The user's phone in the browser.
+ */
+type BrowserPhone = {
+/**
+ * Whether a line carries audio, and the user is an agent or may listen to calls.
+ */
+is_available: boolean,
+/**
+ * Whether the browser rings, and not a phone number. It always does for a user without a number.
+ */
+is_chosen: boolean,
+/**
+ * Whether the browser answers an offered call by itself.
+ */
+answers_automatically: boolean, };
+
+/**
+ * The reason why a browser rings.
+ */
+type BrowserPurpose = "call" | "consultation" | "monitoring";
+
+/**
  * A role that every account has. Its word is its id.
  */
 type BuiltInRole = "agent" | "supervisor" | "administrator" | "team_lead" | "planner" | "author" | "reviewer" | "read_only" | "provisioning";
@@ -1814,7 +1948,11 @@ is_booked: boolean, attempts: number,
 /**
  * Whether its owner wants the customer on hold.
  */
-is_held: boolean, answered_at: number | null, ended_at: number | null, outcome: CallOutcome, ended_by: CallSide, };
+is_held: boolean,
+/**
+ * Whether its audio passes through a media server.
+ */
+has_audio: boolean, recording: CallRecordingStatus, answered_at: number | null, ended_at: number | null, outcome: CallOutcome, ended_by: CallSide, };
 
 /**
  * Sends a webhook.
@@ -1838,10 +1976,26 @@ body: { [key in string]: string }, };
  */
 type CallDirection = "inbound" | "outbound" | "callback";
 
+type CallGuest = { id: string, name: string, role: CallGuestRole, is_me: boolean, has_answered: boolean, takes_over: boolean, outcome: CallGuestOutcome, ended_at: number | null, };
+
+/**
+ * The way in which a guest has left a call, or has failed to enter it.
+ */
+type CallGuestOutcome = "" | "left" | "removed" | "took_over" | "call_over" | "time_limit" | "busy" | "no_answer" | "wrong_number" | "failed";
+
+/**
+ * A guest's part in a call.
+ */
+type CallGuestRole = "consulted" | "member" | "successor" | "listening" | "whispering" | "joined";
+
 /**
  * A touchpoint at which an agent can call.
  */
 type CallLine = { touchpoint: string, is_simulated: boolean,
+/**
+ * Whether it can ring a browser.
+ */
+carries_audio: boolean,
 /**
  * Whether its prefixes allow the agent's own phone.
  */
@@ -1855,7 +2009,12 @@ type CallMethod = "post" | "put" | "patch" | "get" | "delete";
 /**
  * The way in which a call has ended.
  */
-type CallOutcome = "" | "completed" | "abandoned" | "cancelled" | "busy" | "no_answer" | "wrong_number" | "failed" | "agent_unreached" | "refused" | "closed" | "text_sent" | "interrupted";
+type CallOutcome = "" | "completed" | "abandoned" | "cancelled" | "busy" | "no_answer" | "wrong_number" | "failed" | "agent_unreached" | "refused" | "closed" | "text_sent" | "voicemail" | "interrupted";
+
+/**
+ * Whether a call is being recorded. The owner's requests stay `Pausing` and `Resuming` until they take effect.
+ */
+type CallRecordingStatus = "" | "announcing" | "recording" | "pausing" | "paused" | "resuming" | "stopped" | "no_announcement" | "storage_full" | "too_long";
 
 /**
  * The side that has ended a call.
@@ -1874,7 +2033,11 @@ type CallbackStep = {
 /**
  * Empty: as the last assignment says, or else the fallback queue.
  */
-queue: string, };
+queue: string,
+/**
+ * The prompt that is played before the hang-up; optional.
+ */
+farewell?: string, };
 
 /**
  * The features and limits of a connector.
@@ -2225,7 +2388,7 @@ columns: Array<string>, };
 /**
  * The cause of a failed attempt. Pages have its texts as `cause.WORD` and `remedy.WORD`.
  */
-type Cause = "cluster" | "not_routed" | "store" | "unreachable" | "app_failed" | "throttled" | "refused" | "gone" | "redirected" | "private_address" | "bad_address" | "provider_down" | "provider_busy" | "credentials" | "encryption" | "signature" | "unreadable" | "no_answer" | "unregistered" | "restricted" | "silent" | "not_allowed" | "other_service" | "not_my_domain" | "no_run_as_user" | "no_external_id" | "quota_used" | "exchange_down" | "exchange_refuses" | "port_taken" | "app_not_reviewed" | "not_subscribed" | "wrong_webhook" | "unknown_account" | "unverified_sender" | "payment_required" | "protocol_disabled" | "other_inbox" | "mailbox_full" | "call_limit" | "no_common_codec" | "no_recipient" | "opted_out" | "window_closed" | "blocked_country" | "no_mms" | "several_cases" | "record_busy" | "thread_taken" | "recipient_busy" | "recipient_deferred" | "unverified_recipient" | "rejected" | "too_large" | "file_gone" | "blocked" | "ignored" | "filtered" | "unknown_field" | "no_channel" | "declined" | "unsendable" | "no_phone" | "restored" | "template_refused" | "file_not_ready" | "no_sent_copy" | "status_refused" | "unknown_name" | "call_refused" | "unknown_peer";
+type Cause = "cluster" | "not_routed" | "store" | "unreachable" | "app_failed" | "throttled" | "refused" | "gone" | "redirected" | "private_address" | "bad_address" | "provider_down" | "provider_busy" | "credentials" | "encryption" | "signature" | "unreadable" | "no_answer" | "unregistered" | "restricted" | "silent" | "not_allowed" | "other_service" | "not_my_domain" | "no_run_as_user" | "no_external_id" | "quota_used" | "exchange_down" | "exchange_refuses" | "first_trunk_down" | "second_trunk_down" | "port_taken" | "app_not_reviewed" | "not_subscribed" | "wrong_webhook" | "unknown_account" | "unverified_sender" | "payment_required" | "protocol_disabled" | "other_inbox" | "mailbox_full" | "call_limit" | "no_media_server" | "no_common_codec" | "no_recipient" | "opted_out" | "window_closed" | "blocked_country" | "no_mms" | "several_cases" | "record_busy" | "thread_taken" | "recipient_busy" | "recipient_deferred" | "unverified_recipient" | "rejected" | "too_large" | "file_gone" | "blocked" | "ignored" | "filtered" | "unknown_field" | "no_channel" | "declined" | "unsendable" | "no_phone" | "restored" | "template_refused" | "file_not_ready" | "no_sent_copy" | "status_refused" | "unknown_name" | "call_refused" | "unusable_audio" | "unknown_peer";
 
 /**
  * What is absent stays as it is.
@@ -2374,6 +2537,10 @@ type CloseStep = {
  */
 text: string,
 /**
+ * On a call, the prompt that is played instead of the text; optional.
+ */
+prompt?: string,
+/**
  * The disposition in the history; optional.
  */
 disposition: string, };
@@ -2419,6 +2586,17 @@ from: number, to: number, };
  * The first branch that holds gives the exit.
  */
 type ConditionStep = { branches: Array<FlowBranch>, };
+
+/**
+ * A call with guests, as one of the people on it sees it.
+ */
+type Conference = { conversation: ConversationId, is_owner: boolean, owner_name: string,
+/**
+ * The customer's name, or else the number.
+ */
+customer: string, guests: Array<CallGuest>, };
+
+type ConnectBrowser = { id: BrowserPartyId, offer: BrowserOffer, };
 
 /**
  * A connection as its administrators see it.
@@ -2762,7 +2940,7 @@ is_reached: boolean, };
 /**
  * What a daily limit counts.
  */
-type DailyLimitKind = "automatic_sms" | "automatic_messages" | "agent_messages" | "calls" | "call_minutes" | "uploads" | "bot_turns" | "embeddings" | "mails" | "requests" | "look_ups" | "model_answers" | "drafts" | "tone_changes" | "summaries" | "translations" | "passage_embeddings";
+type DailyLimitKind = "automatic_sms" | "automatic_messages" | "agent_messages" | "calls" | "call_minutes" | "uploads" | "bot_turns" | "embeddings" | "mails" | "requests" | "look_ups" | "model_answers" | "drafts" | "tone_changes" | "summaries" | "translations" | "passage_embeddings" | "spoken_characters" | "transcription_minutes";
 
 /**
  * The mark of a day.
@@ -2987,7 +3165,7 @@ lines: Array<CallLine>,
 /**
  * The user's extension or number, as it was typed; optional.
  */
-phone: string,
+phone: string, browser_phone: BrowserPhone,
 /**
  * By touchpoint, where it has a connector.
  */
@@ -3503,9 +3681,14 @@ cases: Array<FlowCase>, };
 type FlowAccept = "touchpoint" | "manual" | "automatic" | "inbox";
 
 /**
+ * The origin of a piece of audio.
+ */
+type FlowAudioSource = { "prompt": string } | { "text": string };
+
+/**
  * The thing that a run waits for.
  */
-type FlowAwaited = "customer" | "pause" | "time" | "figures" | "response" | "bot" | "action" | "agent" | "link" | "callback";
+type FlowAwaited = "customer" | "pause" | "time" | "figures" | "response" | "bot" | "action" | "agent" | "link" | "callback" | "playback" | "keys" | "voicemail";
 
 /**
  * A branch of a condition.
@@ -3647,7 +3830,7 @@ after: unknown, };
 /**
  * How a run has ended.
  */
-type FlowEnding = "assigned" | "closed" | "link_sent" | "callback" | "fallback" | "left";
+type FlowEnding = "assigned" | "closed" | "link_sent" | "callback" | "voicemail" | "fallback" | "left";
 
 /**
  * An exit of a step.
@@ -3688,6 +3871,10 @@ type FlowFacts = {
  * The channel's short name.
  */
 channel: string,
+/**
+ * For a call: whether its line carries audio, so that the flow can speak.
+ */
+has_audio?: boolean,
 /**
  * The touchpoint's name.
  */
@@ -3744,7 +3931,7 @@ splits: { [key in string]: string }, };
 /**
  * An error. Pages translate it by its code; `field` is a field of the file.
  */
-type FlowFault = { "code": "format", format: number, } | { "code": "missing", field: string, } | { "code": "too_long", field: string, max: number, } | { "code": "too_many", field: string, max: number, } | { "code": "out_of_range", field: string, min: number, max: number, } | { "code": "twice", name: string, } | { "code": "open_exit", exit: string, } | { "code": "unknown_exit", exit: string, } | { "code": "unknown_step", name: string, } | { "code": "unreachable" } | { "code": "loop" } | { "code": "recursion", name: string, } | { "code": "unknown_queue", name: string, } | { "code": "unknown_agent", name: string, } | { "code": "unknown_skill", name: string, } | { "code": "unknown_bot", name: string, } | { "code": "unknown_connection", name: string, } | { "code": "unknown_flow", name: string, } | { "code": "unknown_touchpoint", name: string, } | { "code": "no_sms", name: string, } | { "code": "no_link", name: string, } | { "code": "no_chat", name: string, } | { "code": "bad_page" } | { "code": "ambiguous", name: string, } | { "code": "unknown_variable", name: string, } | { "code": "unknown_name", name: string, } | { "code": "bad_variable", name: string, } | { "code": "open_blank" } | { "code": "bad_expression", detail: string, } | { "code": "shares", sum: number, } | { "code": "empty_range" } | { "code": "skills_and_agent" } | { "code": "inbox_for_all" } | { "code": "bad_address" } | { "code": "bad_header", name: string, } | { "code": "secret", name: string, } | { "code": "only_in_actions", name: string, } | { "code": "only_in_flows", name: string, } | { "code": "no_value", name: string, } | { "code": "not_a_condition" } | { "code": "no_conversation" } | { "code": "wrong_service", service: string, } | { "code": "unknown_tag", name: string, } | { "code": "not_one_of", field: string, choices: string, } | { "code": "bad_recipient", name: string, } | { "code": "bad_ticket_field", name: string, } | { "code": "bad_case_field", name: string, } | { "code": "bad_path" } | { "code": "variable_without_wait" } | { "code": "timeout_loop", exit: string, } | { "code": "bad_language", name: string, } | { "code": "unknown_label", name: string, } | { "code": "card_without_title" } | { "code": "incomplete_link" } | { "code": "bad_link" } | { "code": "unknown_picture" };
+type FlowFault = { "code": "format", format: number, } | { "code": "missing", field: string, } | { "code": "too_long", field: string, max: number, } | { "code": "too_many", field: string, max: number, } | { "code": "out_of_range", field: string, min: number, max: number, } | { "code": "twice", name: string, } | { "code": "open_exit", exit: string, } | { "code": "unknown_exit", exit: string, } | { "code": "unknown_step", name: string, } | { "code": "unreachable" } | { "code": "loop" } | { "code": "recursion", name: string, } | { "code": "unknown_queue", name: string, } | { "code": "unknown_agent", name: string, } | { "code": "unknown_skill", name: string, } | { "code": "unknown_bot", name: string, } | { "code": "unknown_connection", name: string, } | { "code": "unknown_flow", name: string, } | { "code": "unknown_touchpoint", name: string, } | { "code": "no_sms", name: string, } | { "code": "no_link", name: string, } | { "code": "no_chat", name: string, } | { "code": "bad_page" } | { "code": "ambiguous", name: string, } | { "code": "unknown_variable", name: string, } | { "code": "unknown_name", name: string, } | { "code": "bad_variable", name: string, } | { "code": "open_blank" } | { "code": "bad_expression", detail: string, } | { "code": "shares", sum: number, } | { "code": "empty_range" } | { "code": "skills_and_agent" } | { "code": "inbox_for_all" } | { "code": "bad_address" } | { "code": "bad_header", name: string, } | { "code": "secret", name: string, } | { "code": "only_in_actions", name: string, } | { "code": "only_in_flows", name: string, } | { "code": "no_value", name: string, } | { "code": "not_a_condition" } | { "code": "no_conversation" } | { "code": "wrong_service", service: string, } | { "code": "unknown_tag", name: string, } | { "code": "not_one_of", field: string, choices: string, } | { "code": "bad_recipient", name: string, } | { "code": "bad_ticket_field", name: string, } | { "code": "bad_case_field", name: string, } | { "code": "bad_path" } | { "code": "variable_without_wait" } | { "code": "timeout_loop", exit: string, } | { "code": "bad_language", name: string, } | { "code": "unknown_label", name: string, } | { "code": "card_without_title" } | { "code": "incomplete_link" } | { "code": "bad_link" } | { "code": "unknown_picture" } | { "code": "unknown_prompt", name: string, } | { "code": "bad_keys" } | { "code": "secret_needs_code" } | { "code": "secret_variable", name: string, };
 
 /**
  * The current state of some queues and of an agent.
@@ -3766,12 +3953,12 @@ has_callbacks: boolean, };
 /**
  * An input of a run.
  */
-type FlowInput = { "says": string } | "pause" | "timeout" | { "facts": FlowFacts } | { "figures": FlowFigures } | { "response": FlowResponse } | { "bot": BotReply } | { "done": string } | { "failure": string } | "taken" | "left" | { "interrupted": string };
+type FlowInput = { "says": string } | "pause" | { "keys": string } | "played" | "timeout" | { "facts": FlowFacts } | { "figures": FlowFigures } | { "response": FlowResponse } | { "bot": BotReply } | { "done": string } | { "failure": string } | "taken" | "left" | { "interrupted": string };
 
 /**
  * A line of a test run's conversation.
  */
-type FlowLine = { "input": FlowInput } | { "speech": FlowSpeech } | { "action": RuleAction } | { "link": SendLinkStep };
+type FlowLine = { "input": FlowInput } | { "speech": FlowSpeech } | { "action": RuleAction } | { "link": SendLinkStep } | { "spoken": FlowUtterance };
 
 /**
  * The method of a look-up.
@@ -3794,7 +3981,11 @@ touchpoints: Array<FlowTouchpoint>,
 /**
  * The variables that the texts of actions can use.
  */
-terms: Array<RuleTerm>, };
+terms: Array<RuleTerm>,
+/**
+ * Whether a line carries audio, so that the editor offers the settings for speech.
+ */
+has_audio: boolean, };
 
 /**
  * A step that does not work as usual on a call.
@@ -3808,7 +3999,7 @@ on_call: FlowOnCall, };
 /**
  * A step's behaviour on a call. Pages translate it.
  */
-type FlowOnCall = "skipped" | "fails" | "hangs_up";
+type FlowOnCall = "skipped" | "fails" | "hangs_up" | "needs_words" | "has_placeholder" | "lacks_audio";
 
 /**
  * A label that is an opt-out word of SMS.
@@ -3870,7 +4061,7 @@ type FlowProblem = {
 /**
  * The step; empty for the flow as a whole.
  */
-step: string, } & ({ "code": "format", format: number, } | { "code": "missing", field: string, } | { "code": "too_long", field: string, max: number, } | { "code": "too_many", field: string, max: number, } | { "code": "out_of_range", field: string, min: number, max: number, } | { "code": "twice", name: string, } | { "code": "open_exit", exit: string, } | { "code": "unknown_exit", exit: string, } | { "code": "unknown_step", name: string, } | { "code": "unreachable" } | { "code": "loop" } | { "code": "recursion", name: string, } | { "code": "unknown_queue", name: string, } | { "code": "unknown_agent", name: string, } | { "code": "unknown_skill", name: string, } | { "code": "unknown_bot", name: string, } | { "code": "unknown_connection", name: string, } | { "code": "unknown_flow", name: string, } | { "code": "unknown_touchpoint", name: string, } | { "code": "no_sms", name: string, } | { "code": "no_link", name: string, } | { "code": "no_chat", name: string, } | { "code": "bad_page" } | { "code": "ambiguous", name: string, } | { "code": "unknown_variable", name: string, } | { "code": "unknown_name", name: string, } | { "code": "bad_variable", name: string, } | { "code": "open_blank" } | { "code": "bad_expression", detail: string, } | { "code": "shares", sum: number, } | { "code": "empty_range" } | { "code": "skills_and_agent" } | { "code": "inbox_for_all" } | { "code": "bad_address" } | { "code": "bad_header", name: string, } | { "code": "secret", name: string, } | { "code": "only_in_actions", name: string, } | { "code": "only_in_flows", name: string, } | { "code": "no_value", name: string, } | { "code": "not_a_condition" } | { "code": "no_conversation" } | { "code": "wrong_service", service: string, } | { "code": "unknown_tag", name: string, } | { "code": "not_one_of", field: string, choices: string, } | { "code": "bad_recipient", name: string, } | { "code": "bad_ticket_field", name: string, } | { "code": "bad_case_field", name: string, } | { "code": "bad_path" } | { "code": "variable_without_wait" } | { "code": "timeout_loop", exit: string, } | { "code": "bad_language", name: string, } | { "code": "unknown_label", name: string, } | { "code": "card_without_title" } | { "code": "incomplete_link" } | { "code": "bad_link" } | { "code": "unknown_picture" });
+step: string, } & ({ "code": "format", format: number, } | { "code": "missing", field: string, } | { "code": "too_long", field: string, max: number, } | { "code": "too_many", field: string, max: number, } | { "code": "out_of_range", field: string, min: number, max: number, } | { "code": "twice", name: string, } | { "code": "open_exit", exit: string, } | { "code": "unknown_exit", exit: string, } | { "code": "unknown_step", name: string, } | { "code": "unreachable" } | { "code": "loop" } | { "code": "recursion", name: string, } | { "code": "unknown_queue", name: string, } | { "code": "unknown_agent", name: string, } | { "code": "unknown_skill", name: string, } | { "code": "unknown_bot", name: string, } | { "code": "unknown_connection", name: string, } | { "code": "unknown_flow", name: string, } | { "code": "unknown_touchpoint", name: string, } | { "code": "no_sms", name: string, } | { "code": "no_link", name: string, } | { "code": "no_chat", name: string, } | { "code": "bad_page" } | { "code": "ambiguous", name: string, } | { "code": "unknown_variable", name: string, } | { "code": "unknown_name", name: string, } | { "code": "bad_variable", name: string, } | { "code": "open_blank" } | { "code": "bad_expression", detail: string, } | { "code": "shares", sum: number, } | { "code": "empty_range" } | { "code": "skills_and_agent" } | { "code": "inbox_for_all" } | { "code": "bad_address" } | { "code": "bad_header", name: string, } | { "code": "secret", name: string, } | { "code": "only_in_actions", name: string, } | { "code": "only_in_flows", name: string, } | { "code": "no_value", name: string, } | { "code": "not_a_condition" } | { "code": "no_conversation" } | { "code": "wrong_service", service: string, } | { "code": "unknown_tag", name: string, } | { "code": "not_one_of", field: string, choices: string, } | { "code": "bad_recipient", name: string, } | { "code": "bad_ticket_field", name: string, } | { "code": "bad_case_field", name: string, } | { "code": "bad_path" } | { "code": "variable_without_wait" } | { "code": "timeout_loop", exit: string, } | { "code": "bad_language", name: string, } | { "code": "unknown_label", name: string, } | { "code": "card_without_title" } | { "code": "incomplete_link" } | { "code": "bad_link" } | { "code": "unknown_picture" } | { "code": "unknown_prompt", name: string, } | { "code": "bad_keys" } | { "code": "secret_needs_code" } | { "code": "secret_variable", name: string, });
 
 /**
  * The result of an attempt to publish.
@@ -4055,7 +4246,7 @@ exits: { [key in string]: string },
 /**
  * Its texts in other languages, by the language's code.
  */
-translations?: { [key in string]: FlowTranslation }, } & ({ "kind": "message" } & MessageStep | { "kind": "question" } & QuestionStep | { "kind": "condition" } & ConditionStep | { "kind": "split" } & SplitStep | { "kind": "hours" } & HoursStep | { "kind": "set" } & SetStep | { "kind": "look_up" } & LookUpStep | { "kind": "action" } & ActionStep | { "kind": "wait" } & WaitStep | { "kind": "bot" } & BotStep | { "kind": "sub_flow" } & SubFlowStep | { "kind": "return" } & ReturnStep | { "kind": "assign" } & AssignStep | { "kind": "send_link" } & SendLinkStep | { "kind": "callback" } & CallbackStep | { "kind": "close" } & CloseStep | { "kind": "send_template" } & SendTemplateStep);
+translations?: { [key in string]: FlowTranslation }, } & ({ "kind": "message" } & MessageStep | { "kind": "question" } & QuestionStep | { "kind": "condition" } & ConditionStep | { "kind": "split" } & SplitStep | { "kind": "hours" } & HoursStep | { "kind": "set" } & SetStep | { "kind": "look_up" } & LookUpStep | { "kind": "action" } & ActionStep | { "kind": "wait" } & WaitStep | { "kind": "bot" } & BotStep | { "kind": "sub_flow" } & SubFlowStep | { "kind": "return" } & ReturnStep | { "kind": "assign" } & AssignStep | { "kind": "send_link" } & SendLinkStep | { "kind": "callback" } & CallbackStep | { "kind": "close" } & CloseStep | { "kind": "send_template" } & SendTemplateStep | { "kind": "voicemail" } & VoicemailStep);
 
 /**
  * The thing that a step sets.
@@ -4147,6 +4338,19 @@ properties: { [key in string]: string },
  * Empty if the test case passed.
  */
 mismatches: Array<FlowMismatch>, };
+
+/**
+ * One piece of audio.
+ */
+type FlowUtterance = {
+/**
+ * Where its audio comes from.
+ */
+source: FlowAudioSource,
+/**
+ * The code of its language; empty if that is not known.
+ */
+language: string, };
 
 /**
  * The value of a variable.
@@ -4750,6 +4954,10 @@ newest: InboxPage | null,
  */
 rows: Array<Summary>, count: number,
 /**
+ * The voicemails that wait beside those conversations.
+ */
+voicemails: number,
+/**
  * The agent's queues.
  */
 queues: Array<string>, };
@@ -4762,6 +4970,20 @@ type InlineFile = { name: string,
  * In base64.
  */
 data: string | null, };
+
+type InviteGuest = { conversation: ConversationId,
+/**
+ * A colleague's agent. Without it, `number` is dialled.
+ */
+agent: string,
+/**
+ * As typed.
+ */
+number: string,
+/**
+ * Whether the call is transferred as soon as the guest answers.
+ */
+takes_over: boolean, };
 
 /**
  * The jobs of one kind that have the same last failure, or none.
@@ -5037,6 +5259,8 @@ phone: string,
  * The desk's queues.
  */
 queues: Array<string>, state: PersonState, signed_in_at: number | null, };
+
+type ListedPrompt = { users: Array<PromptUser>, id: string, name: string, language: string, text: string, source: PromptSource, clip: string, samples: number, changed_at: number, };
 
 type ListedRight = { id: Right, level: RightLevel, };
 
@@ -5468,7 +5692,11 @@ type MakeTestCall = { touchpoint: string,
 /**
  * An extension or a number, as typed.
  */
-number: string, };
+number: string,
+/**
+ * Whether to call through the second trunk. A test call never fails over.
+ */
+uses_second_trunk: boolean | null, };
 
 /**
  * A change to the same hours of one or more days of a week.
@@ -5687,6 +5915,10 @@ takes_no_replies?: boolean,
  */
 is_summary?: boolean,
 /**
+ * Set if its text was transcribed from a recording.
+ */
+transcript?: TranscriptLine,
+/**
  * The name of the user who has removed some or all of its content.
  */
 redacted_by?: string,
@@ -5748,6 +5980,10 @@ type MessagePage = { details: Details, messages: Array<Message>, has_more: boole
  * A message to the customer.
  */
 type MessageStep = { text: string,
+/**
+ * On a call, the prompt that is played instead of the text; optional.
+ */
+prompt?: string,
 /**
  * Suggested replies, for the question or the bot that follows.
  */
@@ -5820,6 +6056,8 @@ type MissingArticlesRequest = {
  * Whether to list the dismissed questions instead of the others.
  */
 is_dismissed: boolean, };
+
+type MissingSentences = { sentences: Array<SpokenSentence>, };
 
 type ModelOverview = { revision: string, settings: ModelSettings,
 /**
@@ -6370,6 +6608,19 @@ type PersonState = "active" | "invited" | "expired" | "new" | "no_sign_in" | "di
  */
 type PersonViolations = { name: string, violations: Array<ScheduleViolation>, };
 
+/**
+ * How a user takes calls.
+ */
+type PhonePreferences = {
+/**
+ * Whether the browser rings, and not a phone number. It always does for a user without a number.
+ */
+is_chosen: boolean,
+/**
+ * Whether the browser answers an offered call by itself.
+ */
+answers_automatically: boolean, };
+
 type PlannedQueue = { id: string, name: string, may_manage: boolean, };
 
 type PlannedQueues = { zone: string,
@@ -6454,6 +6705,12 @@ type PlanningWeek = {
  */
 week: string, };
 
+type PressKeys = { id: BrowserPartyId,
+/**
+ * Digits, `*` and `#`.
+ */
+keys: string, };
+
 type PreviewArticle = {
 /**
  * Zero for an article that is not saved yet.
@@ -6478,6 +6735,41 @@ type PrioritySign = {
  * The lowest level.
  */
 level: number, icon: PriorityIcon, };
+
+type PromptAudio = {
+/**
+ * A WAV file, in base64.
+ */
+content: string, };
+
+type PromptLibrary = { prompts: Array<ListedPrompt>, has_speech_server: boolean, prompt_minutes_max: number,
+/**
+ * The audio of all the account's workspaces, including what was made for flows and queues.
+ */
+account_seconds: number, account_minutes_max: number, };
+
+/**
+ * Where a prompt's audio came from.
+ */
+type PromptSource = "uploaded" | "recorded" | "text";
+
+/**
+ * A flow, a queue's audio, or a queue's recording rule.
+ */
+type PromptUser = {
+/**
+ * Which of the three it is.
+ */
+kind: PromptUserKind,
+/**
+ * The name of the flow or queue. It is empty for the workspace's default.
+ */
+name: string, };
+
+/**
+ * What plays a prompt.
+ */
+type PromptUserKind = "flow" | "queue" | "recording";
 
 type ProposedSummary = {
 /**
@@ -6675,7 +6967,79 @@ timeout_s: number,
 /**
  * How long to wait for more messages before reading them as one.
  */
-pause_s: number, };
+pause_s: number,
+/**
+ * On a call, the prompt that is played instead of the text; optional.
+ */
+prompt?: string,
+/**
+ * On a call, the keys of the choices, such as `1 2 0`; empty: from 1 on.
+ */
+keys?: string,
+/**
+ * On a call, the exact number of digits; 0: any.
+ */
+digits?: number,
+/**
+ * On a call, the wait for each key.
+ */
+key_wait_s?: number,
+/**
+ * Whether only look-ups may read the answer. It needs a line that carries audio.
+ */
+is_secret?: boolean, };
+
+/**
+ * The settings of a queue, or with an empty `queue` the workspace's default.
+ */
+type QueueAudioEntry = { queue: string, revision: string, settings: QueueAudioSettings, };
+
+type QueueAudioOverview = {
+/**
+ * The first is the workspace's default.
+ */
+entries: Array<QueueAudioEntry>,
+/**
+ * The built-in wording, by the code of its language.
+ */
+built_in: { [key in string]: { [key in QueuePhrase]?: string } }, };
+
+/**
+ * The audio of a queue.
+ */
+type QueueAudioSettings = {
+/**
+ * The name of a prompt, or empty for the built-in melody.
+ */
+music: string,
+/**
+ * The name of a prompt that is repeated. It may be empty.
+ */
+message: string,
+/**
+ * The music between two rounds of announcements.
+ */
+interval_s: number,
+/**
+ * Whether callers are told their position.
+ */
+says_position: boolean,
+/**
+ * Whether callers are told their expected wait.
+ */
+says_wait: boolean,
+/**
+ * The digit that asks for a callback. Without one, no callback is offered.
+ */
+callback_key: number | null,
+/**
+ * The wait after which the callback is offered.
+ */
+callback_after_s: number,
+/**
+ * The first is for callers whose language is unknown or not listed.
+ */
+languages: Array<QueueLanguage>, };
 
 /**
  * One queue's unsolved cases. A case's age counts from its creation.
@@ -6685,6 +7049,24 @@ type QueueBacklog = {
  * Empty for the cases in no queue.
  */
 queue: string, open: number, pending: number, on_hold: number, overdue: number, due_within_hour: number, under_1_day: number, from_1_to_3_days: number, from_3_to_7_days: number, from_7_to_30_days: number, over_30_days: number, oldest_at: number, };
+
+/**
+ * A language that a queue speaks.
+ */
+type QueueLanguage = {
+/**
+ * Its code.
+ */
+code: string,
+/**
+ * The wording of each phrase.
+ */
+phrases: { [key in QueuePhrase]?: string }, };
+
+/**
+ * A kind of sentence, whose wording administrators can change.
+ */
+type QueuePhrase = "next" | "position" | "far_position" | "short_wait" | "wait" | "long_wait" | "callback_offer" | "callback_booked" | "callback_refused";
 
 /**
  * This percentage of conversations is to be answered within this time.
@@ -6717,6 +7099,86 @@ people: Array<string>,
  * For those whose own is not known.
  */
 language: MailLanguage, };
+
+type RecordedConversation = { conversation: ConversationId, };
+
+/**
+ * What was recorded. A conversation has at most one recording of each kind.
+ */
+type RecordingKind = "call" | "voicemail";
+
+type RecordingList = { recordings: Array<RecordingView>, };
+
+type RecordingOverview = { settings: RecordingSettings,
+/**
+ * Of the whole account.
+ */
+used_bytes: number, bytes_max: number, has_transcription_server: boolean, transcripts: TranscriptBacklog, };
+
+/**
+ * A workspace's settings. By default nothing is recorded.
+ */
+type RecordingSettings = {
+/**
+ * Whether all incoming calls and callbacks are recorded, including those without a queue.
+ */
+records_all_incoming: boolean,
+/**
+ * Otherwise, the ids of the queues whose calls are recorded.
+ */
+queues: Array<string>,
+/**
+ * Whether the calls that agents make are recorded.
+ */
+records_outgoing: boolean,
+/**
+ * The name of the prompt that the customer hears before the recording starts.
+ */
+announcement: string,
+/**
+ * The age at which the audio of calls is deleted. With 0 it stays as long as its conversation.
+ */
+retention_days: number,
+/**
+ * Whether agents may play the calls that they handled last, without the right to play recordings.
+ */
+agents_play_own: boolean,
+/**
+ * Whether every recorded call gets a transcript.
+ */
+transcribes_calls: boolean,
+/**
+ * The code of the spoken language. If it is empty, the speech server detects the language.
+ */
+language: string, };
+
+/**
+ * The state of a recording's audio.
+ */
+type RecordingState = "open" | "finished" | "expired" | "deleted";
+
+/**
+ * How far a recording's transcript has got.
+ */
+type RecordingTranscriptState = "" | "pending" | "done" | "failed";
+
+type RecordingView = { kind: RecordingKind, state: RecordingState, duration_ms: number,
+/**
+ * The audio that is missing because the store was unavailable.
+ */
+lost_ms: number,
+/**
+ * The address of its WAV file, if it has audio that the caller may play.
+ */
+url: string | null,
+/**
+ * Levels from 0 to 127 for each channel, under the same condition.
+ */
+waveform: Array<Array<number>>, transcript: RecordingTranscriptState,
+/**
+ * Why the transcript is delayed or has failed.
+ */
+failure: BotFailure | null, may_transcribe: boolean, };
 
 type RecoveryCodes = {
 /**
@@ -6796,6 +7258,8 @@ rows: Array<RelatedContact>,
 more: boolean, };
 
 type ReleasedMessage = { conversation: ConversationId, };
+
+type RemoveQueueAudio = { queue: string, };
 
 type RenderedArticle = { html: string, };
 
@@ -7802,7 +8266,7 @@ label: string, };
 /**
  * Something that a role allows.
  */
-type Right = "desk.use" | "contacts.search" | "contacts.edit" | "contacts.view" | "contacts.manage" | "reports.view_own" | "reports.share" | "live.view" | "conversations.view" | "conversations.export" | "conversations.manage" | "agents.manage" | "reports.view" | "people.view" | "quality.review" | "quality.decide_appeals" | "planning.view" | "planning.manage" | "set_aside.manage" | "people.manage" | "teams.manage" | "routing.manage" | "touchpoints.manage" | "flows.manage" | "templates.manage" | "knowledge.write" | "knowledge.publish" | "knowledge.manage" | "automations.manage" | "reports.manage" | "settings.manage" | "quality.manage" | "cases.import" | "api_keys.manage" | "customer_data.manage" | "roles.manage" | "sign_in.manage" | "people.provision" | "audit_log.view" | "account.manage";
+type Right = "desk.use" | "contacts.search" | "contacts.edit" | "contacts.view" | "contacts.manage" | "reports.view_own" | "reports.share" | "live.view" | "conversations.view" | "conversations.export" | "conversations.manage" | "calls.monitor" | "recordings.play" | "agents.manage" | "reports.view" | "people.view" | "quality.review" | "quality.decide_appeals" | "planning.view" | "planning.manage" | "set_aside.manage" | "people.manage" | "teams.manage" | "routing.manage" | "touchpoints.manage" | "flows.manage" | "templates.manage" | "knowledge.write" | "knowledge.publish" | "knowledge.manage" | "automations.manage" | "reports.manage" | "settings.manage" | "quality.manage" | "cases.import" | "api_keys.manage" | "customer_data.manage" | "roles.manage" | "sign_in.manage" | "people.provision" | "audit_log.view" | "account.manage";
 
 /**
  * The narrowest scope for which a right can be held. In a narrower one it has no effect.
@@ -8364,6 +8828,30 @@ type SaveProfile = { touchpoint: string, profile: BusinessProfile,
  */
 picture: string, };
 
+type SavePrompt = {
+/**
+ * It is empty for a new prompt.
+ */
+id: string, name: string, language: string,
+/**
+ * The spoken words. Flows and queues that have this text play the prompt.
+ */
+text: string, source: PromptSource,
+/**
+ * A WAV file, in base64. Without one, the prompt keeps its audio.
+ */
+content: string | null, };
+
+type SaveQueueAudio = {
+/**
+ * It is empty for the workspace's default.
+ */
+queue: string,
+/**
+ * The revision that was edited. It is empty before the first save.
+ */
+revision: string, settings: QueueAudioSettings, };
+
 type SaveRole = { role: CustomRole, };
 
 /**
@@ -8408,6 +8896,16 @@ shifts: Array<EditedShift>,
 undoes_edits: boolean, };
 
 type SaveSignInRule = { rule: SignInRule, };
+
+type SaveSpeechSettings = {
+/**
+ * The revision that was edited. It is empty before the first save.
+ */
+revision: string, settings: SpeechSettings,
+/**
+ * The keys that change. An empty one removes the stored key.
+ */
+keys: { [key in SpeechUse]?: string }, };
 
 type SaveStaffingSettings = {
 /**
@@ -8894,7 +9392,11 @@ leads_to: string,
 /**
  * For a chat: the address of a page that shows it.
  */
-page: string, };
+page: string,
+/**
+ * The prompt that is played before the hang-up; optional.
+ */
+farewell?: string, };
 
 type SendReportNow = {
 /**
@@ -9256,11 +9758,19 @@ type SigningSecret = { signing_secret: string, };
 
 type SimulatedAct = { "text": string } | { "file": { name: string, data: string, } } | "location" | { "reaction": string };
 
-type SimulatedCall = { state: SimulatedCallState, };
+type SimulatedCall = { state: SimulatedCallState,
+/**
+ * Present once the page can connect to the call's audio.
+ */
+party: BrowserPartyId | null,
+/**
+ * The answer to `connect`.
+ */
+answer: BrowserAnswer | null, };
 
 type SimulatedCallAct = "call" | "pick_up" | "hang_up";
 
-type SimulatedCallState = "no_line" | "idle" | "calling" | "ringing" | "held" | "talking";
+type SimulatedCallState = "no_line" | "idle" | "calling" | "ringing" | "listening" | "held" | "talking";
 
 type SimulatedCallUse = {
 /**
@@ -9278,7 +9788,11 @@ headers: { [key in string]: string },
 /**
  * Without an action, the request only reads the state.
  */
-act: SimulatedCallAct | null, };
+act: SimulatedCallAct | null,
+/**
+ * Connects the page's microphone and speaker to the call.
+ */
+connect: ConnectBrowser | null, press: PressKeys | null, };
 
 /**
  * Without a text it only reads the mailbox.
@@ -9454,6 +9968,65 @@ transferred: Tune,
  */
 answer: Tune, };
 
+type SpeakText = { text: string, language: string, };
+
+type SpeechOverview = { revision: string, settings: SpeechSettings, servers_with_key: Array<SpeechUse>, };
+
+/**
+ * An OpenAI-compatible server. One for transcription has no voices.
+ */
+type SpeechServer = {
+/**
+ * Its base URL.
+ */
+address: string,
+/**
+ * The name of the model there.
+ */
+model: string,
+/**
+ * The voice for all languages that have none of their own.
+ */
+voice: string,
+/**
+ * Other voices, by the code of their language.
+ */
+voices: { [key in string]: string }, };
+
+/**
+ * A workspace's servers, without their keys.
+ */
+type SpeechSettings = {
+/**
+ * It makes prompts from texts.
+ */
+synthesis: SpeechServer | null,
+/**
+ * It makes transcripts of recordings.
+ */
+transcription: SpeechServer | null, };
+
+type SpeechTestRequest = { purpose: SpeechUse, server: SpeechServer,
+/**
+ * Without one, the stored key is used if the address is the stored one.
+ */
+key: string | null,
+/**
+ * The words for a test of synthesis.
+ */
+text: string, };
+
+type SpeechTestResult = {
+/**
+ * What a server for synthesis has made.
+ */
+audio: PromptAudio | null, };
+
+/**
+ * One of the two servers that a workspace can have.
+ */
+type SpeechUse = "synthesis" | "transcription";
+
 type SplitCase = {
 /**
  * The first conversation of the new case.
@@ -9468,6 +10041,19 @@ type SplitStep = {
  * They must add up to 100 per cent.
  */
 shares: Array<FlowShare>, };
+
+/**
+ * A text to be spoken.
+ */
+type SpokenSentence = {
+/**
+ * Its words.
+ */
+text: string,
+/**
+ * The code of its language, which chooses the voice. It may be empty.
+ */
+language: string, };
 
 type StaffMessage = { conversation: ConversationId, id: string, text: string, file: InlineFile | null, uploads: Array<string>,
 /**
@@ -9645,6 +10231,12 @@ touchpoint: string,
  * The epoch of the desk's session.
  */
 epoch: number, };
+
+type StartEcho = {
+/**
+ * The WebRTC offer.
+ */
+sdp: string, };
 
 type StartRoundTrip = {
 /**
@@ -10150,6 +10742,28 @@ connected_by: string, connected_at: number | null,
 hook_address: string, };
 
 /**
+ * A workspace's transcripts that are not done.
+ */
+type TranscriptBacklog = { pending: number, failed: number,
+/**
+ * The failure of the latest of them that has one.
+ */
+failure: BotFailure | null, };
+
+/**
+ * The place in a recording at which a text was spoken.
+ */
+type TranscriptLine = {
+/**
+ * The time from the start of the recording.
+ */
+start_ms: number,
+/**
+ * Whether the recording is the conversation's voicemail, rather than its call.
+ */
+is_voicemail: boolean, };
+
+/**
  * What an action would do.
  */
 type TriedAction = { kind: string, connection_name: string,
@@ -10294,6 +10908,36 @@ type VisitorRating = {
  * From 1 to 5.
  */
 score: number, comment: string, };
+
+/**
+ * A prompt without its audio.
+ */
+type VoicePrompt = { id: string, name: string, language: string, text: string, source: PromptSource, clip: string, samples: number, changed_at: number, };
+
+/**
+ * Records a message after a greeting and a beep, and ends the call.
+ */
+type VoicemailStep = {
+/**
+ * The greeting.
+ */
+text: string,
+/**
+ * The prompt that is played instead of the text; optional.
+ */
+prompt: string,
+/**
+ * The queue that gets the case; empty: the fallback queue.
+ */
+queue: string,
+/**
+ * The longest message.
+ */
+max_s: number,
+/**
+ * The prompt that is played before the hang-up; optional.
+ */
+farewell: string, };
 
 /**
  * The conversations of each quarter hour. `actual` ends with the current one.
@@ -10699,6 +11343,8 @@ type WhatIfTimes = { from: string, until: string, };
  * Something that the records of some days lack.
  */
 type WhatIfWarning = { gap: WhatIfGap, days: string[], };
+
+type WhichRecording = { conversation: ConversationId, kind: RecordingKind, };
 
 /**
  * The rules for one person's working time. The default is full time: 35 to 40 hours on any five days.

@@ -31,7 +31,7 @@ export const browserPhone = {
   /** Whether this browser has answered it. @type {(offer: Offer) => boolean} */
   hasAnswered: () => false,
   /** @type {(offer: Offer) => unknown} */
-  answer() {},
+  answer: () => undefined,
 };
 
 /** Just after a reload, the phone may still be loading. @param {Offer} offer */

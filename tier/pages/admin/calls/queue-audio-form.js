@@ -21,7 +21,7 @@ const hasSentences = (values) => values.says_position || values.says_wait || off
 
 /** The fields of one language. @param {BuiltIn} builtIn @returns {Field[]} */
 function languageFields(builtIn) {
-  /** @type {Field["control"]} */
+  /** @type {NonNullable<Field["control"]>} */
   function control({ label }, phrases) {
     const list = Object.keys(builtIn.en ?? {}).map((name) => ({ name, label: word("queue_phrase", name) }));
     const { element, read } = fields(list, phrases);

@@ -13,7 +13,8 @@ export async function playAnswerTone() {
   const tone = new OscillatorNode(context, { frequency: TONE_HZ });
   tone.connect(new GainNode(context, { gain: 0.15 })).connect(output);
   tone.start();
-  const player = Object.assign(new Audio(), { srcObject: output.stream });
+  const player = new Audio();
+  player.srcObject = output.stream;
   await useChosenSpeaker(player);
   let isAllowed = true;
   player.play().catch(({ name }) => {
