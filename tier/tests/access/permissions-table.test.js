@@ -73,8 +73,8 @@ describe("the table of access", () => {
       authorization: `Bearer ${(await other.app()).api_key}`,
     };
     for (const row of STAFF_ROWS) assert.equal(await ask(row, stranger), "FORBIDDEN", row.path);
-    // Only the first save needs no revision, so it would differ from the next whatever the id.
-    await other.admin.call("knowledge/settings/save", {});
+    // Only the first save needs no revision, so it would differ from the next for any id.
+    for (const name of ["knowledge/settings/save", "speech/save", "queue-audio/save"]) await other.admin.call(name, {});
     const ids = {
       id: [one.root, ana.id, firm.billing, team, role, key],
       conversation: [one.id, one.routing],

@@ -2,8 +2,8 @@
 
 use super::checks::checked;
 use super::{ModelServer, ServerKind, Settings, embedding_progress, embeddings};
+use messages::base::server_key;
 use messages::base::signals::Topic;
-use messages::self_service::bots::secrets;
 use messages::sql::Json;
 use messages::{Db, Error, Result, Tx, Write, master_key, new_id};
 use std::collections::BTreeMap;
@@ -42,7 +42,7 @@ impl Stored {
         typed: Option<&str>,
     ) -> Result<String> {
         if let Some(key) = typed.map(str::trim) {
-            secrets::check(key)?;
+            server_key::check(key)?;
             return Ok(key.to_owned());
         }
         let has_same_address =

@@ -11,4 +11,5 @@ pub(crate) mod name_comparison;
 pub(crate) mod number_blocks;
 pub mod refusals;
 pub(crate) mod schema;
+pub mod server_key;
 pub mod signals;

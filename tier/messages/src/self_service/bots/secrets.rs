@@ -1,8 +1,8 @@
 //! The key of a bot's server, or the secret that signs its webhooks, under the master key.
 
-use crate::base::limits::{self, VALUE_MAX};
+use crate::base::server_key;
 use crate::touchpoints::touchpoint_configs;
-use crate::{Db, Error, Result, Tx, Write, master_key};
+use crate::{Db, Result, Tx, Write, master_key};
 
 /// A bot's secret at a revision; empty if it has none. `None` if the bot has changed, and with it perhaps its address.
 pub async fn get(db: &Db, bot: &str, revision: &str) -> Result<Option<String>> {
@@ -20,24 +20,12 @@ pub async fn set(tx: &Tx, bot: &str, key: &str) -> Result {
     if key.is_empty() {
         return tx.run("DELETE FROM bot_secret WHERE bot = $1", args![bot]).await;
     }
-    check(key)?;
+    server_key::check(key)?;
     let encrypted = master_key::current(tx).await?.encrypt_json(bot, &key);
     Write::insert("bot_secret", values![bot, sealed = encrypted])
         .on_conflict_update("bot", &["sealed"])
         .run(tx)
         .await
-}
-
-/// Refuses a key that cannot be sent in a header.
-pub fn check(key: &str) -> Result {
-    limits::length("key", key, VALUE_MAX)?;
-    if !key.bytes().all(|byte| byte.is_ascii_graphic()) {
-        return Err(Error::invalid(wording!(
-            "bot_key",
-            "the key has a space or a non-ASCII character: copy it again"
-        )));
-    }
-    Ok(())
 }
 
 /// Gives a bot a new signing secret, and returns it. Call it as [`set`].

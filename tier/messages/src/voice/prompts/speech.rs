@@ -3,8 +3,7 @@
 use super::lookup::{LanguageDistance, language_distance};
 use super::prompt::checked_language;
 use super::storage::require_revision;
-use crate::base::limits;
-use crate::self_service::bots::secrets;
+use crate::base::{limits, server_key};
 use crate::sql::Json;
 use crate::{Db, Error, Result, Tx, Write, master_key, new_id};
 use serde::{Deserialize, Serialize};
@@ -128,7 +127,7 @@ impl Stored {
         typed: Option<&str>,
     ) -> Result<String> {
         if let Some(key) = typed.map(str::trim) {
-            secrets::check(key)?;
+            server_key::check(key)?;
             return Ok(key.to_owned());
         }
         let has_same_address =
