@@ -274,6 +274,16 @@ groups:
         annotations:
           summary: "{{ $labels.queue }} misses its service target"
           runbook: docs/operate/alerts/CentralitaServiceLevelLow.md
+      - alert: CentralitaRecordingFailing
+        expr: |
+          increase(centralita_recording_audio_seconds_total{outcome="lost"}[10m]) > 0
+          or increase(centralita_recording_calls_total{outcome!="recording"}[10m]) > 0
+        for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }} fails to record calls: {{ $labels.outcome }}"
+          runbook: docs/operate/alerts/CentralitaRecordingFailing.md
   - name: centralita-media
     rules:
       - alert: CentralitaMediaFull

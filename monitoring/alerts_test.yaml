@@ -369,3 +369,22 @@ tests:
       - expr: count(ALERTS{alertname="CentralitaRecordingLost", alertstate="firing"})
         eval_time: 50m
         exp_samples: [{ labels: "{}", value: 1 }]
+  - interval: 1m
+    input_series:
+      - *scraped
+      - series: centralita_recording_audio_seconds_total{outcome="stored"}
+        values: 0+600x51
+      - series: centralita_recording_calls_total{outcome="recording"}
+        values: 0+5x51
+      - series: centralita_recording_audio_seconds_total{outcome="lost"}
+        values: 0x20 30x30
+      - series: centralita_recording_calls_total{outcome="storage_full"}
+        values: 0x20 1x30
+      - series: centralita_recording_calls_total{outcome="no_announcement"}
+        values: 0x20 1x30
+    promql_expr_test:
+      - { expr: ALERTS, eval_time: 20m, exp_samples: [] }
+      - expr: count(ALERTS{alertname="CentralitaRecordingFailing", alertstate="firing"})
+        eval_time: 25m
+        exp_samples: [{ labels: "{}", value: 3 }]
+      - { expr: ALERTS, eval_time: 50m, exp_samples: [] }
