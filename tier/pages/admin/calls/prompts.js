@@ -61,7 +61,7 @@ export async function promptsPage(element) {
       [t("prompt_language"), ({ language }) => (language ? languageName(language) : t("prompt_any_language"))],
       [t("prompt_audio"), ({ source }) => word("prompt_source", source)],
       [t("prompt_length"), lengthOf, "", ({ samples }) => samples],
-      [t("prompt_used_by"), ({ users }) => truncatedTags(users.map(userName))],
+      [t("prompt_used_by"), ({ users }) => truncatedTags(users.map(userName)), "audio-names"],
     ],
   });
   const add = button(t("prompt_new"), () => editPrompt({}, list.reload), {

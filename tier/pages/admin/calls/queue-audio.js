@@ -83,10 +83,10 @@ async function showList(element, queues, defaults) {
     load,
     controls,
     columns: [
-      [t("queue"), ({ id, name }) => itemLink(addressOf(id), name)],
-      [t("queue_audio_music"), music],
-      [t("queue_audio_announcements"), announcements],
-      [t("callback"), callback],
+      [t("queue"), ({ id, name }) => itemLink(addressOf(id), name), "audio-names"],
+      [t("queue_audio_music"), music, "audio-names"],
+      [t("queue_audio_announcements"), announcements, "audio-names"],
+      [t("callback"), callback, "audio-callback"],
     ],
   });
   const add = button(t("queue_audio_add"), () => chooseQueue(queues), { icon: "plus", keys: "Alt+N" });

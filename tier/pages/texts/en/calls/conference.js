@@ -3,7 +3,8 @@
 export const staff = {
   consult: "Consult",
   consult_title: "Consult a colleague or a number",
-  consult_hint: "Type a name or a phone number. The customer is put on hold.",
+  consult_more: "{count} more not shown.",
+  consult_hint: "Type a name, a queue or a phone number. The customer is put on hold.",
   consult_nobody: "No colleague is available. You can type a phone number.",
   consult_free: "Free",
   consult_busy: "Busy on a call",

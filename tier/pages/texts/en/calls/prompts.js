@@ -3,6 +3,7 @@
 export const staff = {
   prompt_new: "New prompt",
   prompt_edit: "Edit prompt",
+  prompt_more: "{count} more: search by name or by spoken words.",
   prompt_none: "None",
   prompts_empty: "There are no prompts yet. Upload a greeting or music, or record one here.",
   prompt_language: "Language",

@@ -3,7 +3,8 @@
 export const staff = {
   consult: "Consultar",
   consult_title: "Consultar a un compañero o un número",
-  consult_hint: "Escribe un nombre o un número de teléfono. El cliente quedará en espera.",
+  consult_more: "Hay {count} más.",
+  consult_hint: "Escribe un nombre, una cola o un número de teléfono. El cliente quedará en espera.",
   consult_nobody: "No hay compañeros disponibles. Puedes escribir un número de teléfono.",
   consult_free: "Libre",
   consult_busy: "En otra llamada",

@@ -4,6 +4,7 @@
 export const staff = {
   prompt_new: "Nueva locución",
   prompt_edit: "Editar locución",
+  prompt_more: "{count} más: busca por nombre o por texto hablado.",
   prompt_none: "Ninguno",
   prompts_empty: "Aún no hay locuciones. Sube un saludo o música, o graba una aquí.",
   prompt_language: "Idioma",
