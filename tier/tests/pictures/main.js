@@ -10,6 +10,7 @@ import { ADHERENCE } from "./adherence.js";
 import { ADMINISTRATION } from "./administration.js";
 import { BROWSER_PHONE } from "./calls/browser.js";
 import { PROMPTS } from "./calls/prompts.js";
+import { RECORDING } from "./calls/recording.js";
 import { DESK } from "./desk.js";
 import { FLOWS } from "./flows.js";
 import { FORECASTS } from "./forecasts.js";
@@ -38,6 +39,7 @@ import { WHAT_IF } from "./what-if.js";
 /** Each picture can be taken alone. The desk's come first, because their conversations fill the lists of the others. */
 const PICTURES = {
   ...DESK,
+  ...RECORDING,
   ...SUPERVISION,
   ...ADHERENCE,
   ...FORECASTS,
