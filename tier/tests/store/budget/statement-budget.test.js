@@ -21,7 +21,8 @@ const IDLE_STATEMENTS_PER_S = 10;
 /** By then, conversations end as often as they start. */
 const WARM_UP_MESSAGES = 200;
 const COUNTED_MESSAGES = 600;
-const COUNTED_REQUESTS = 200;
+/** Upkeep comes in bursts of up to 50 statements, which must not decide the result. */
+const COUNTED_REQUESTS = 1_000;
 
 /** The channels and queues of `large-centre` in their proportions, at 20 messages a second. */
 const PROFILE = `duration = "10m"
@@ -103,7 +104,7 @@ describe("the statement budget", needsPostgres, () => {
       const { articles, templates } = await suggest(`${QUESTION} ${number}`);
       assert.deepEqual([articles.length, templates.length], [1, 1]);
     });
-    assert.ok(cost < 0.2, `${cost} statements a suggestion`);
+    assert.ok(cost < 0.1, `${cost} statements a suggestion`);
   });
 
   it("holds for a message at light load", async (test) => {
