@@ -54,6 +54,6 @@ LONG_VOICE_TESTS = Phase(
         )
     ],
     after=[*VOICE_TESTS.after, WHISPER_MODEL],
-    tools=[*VOICE_TESTS.tools, tools.FIREFOX, tools.SPEECH_SAMPLES, tools.WHISPER],
+    tools=[*VOICE_TESTS.tools, tools.FIREFOX, tools.MINIO, tools.SPEECH_SAMPLES, tools.WHISPER],
     count=runners.node,
 )

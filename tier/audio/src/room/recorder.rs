@@ -16,6 +16,14 @@ pub struct Chunk {
     pub heard: Vec<u8>,
 }
 
+impl Chunk {
+    /// Both channels, which alternate sample by sample.
+    #[must_use]
+    pub fn interleaved(&self) -> Vec<u8> {
+        self.said.iter().zip(&self.heard).flat_map(|(said, heard)| [*said, *heard]).collect()
+    }
+}
+
 impl fmt::Debug for Chunk {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(formatter, "Chunk({} samples at {} of {})", self.said.len(), self.offset, self.recording)

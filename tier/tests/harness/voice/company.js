@@ -123,9 +123,15 @@ export function nothingIsHeld({ admin }) {
   return settles(held, { open: [], busy: [], waiting: [] });
 }
 
-/** The ports at which a process listens, such as "udp 5060". */
-export function portsOf({ child }) {
+/** The sockets at which a process listens. */
+export function socketsOf({ child }) {
   const lines = execFileSync("ss", ["-Hlnptu"], { encoding: "utf8" }).split("\n");
   const own = lines.filter((line) => line.includes(`pid=${child.pid},`)).map((line) => line.split(/\s+/));
-  return own.map(([protocol, , , , address]) => `${protocol} ${address.split(":").at(-1)}`).sort();
+  return own.map(([protocol, , , , address]) => ({ protocol, ...address.match(/(?<ip>.*):(?<port>\d+)/).groups }));
 }
+
+/** Their ports, such as "udp 5060". */
+export const portsOf = (server) =>
+  socketsOf(server)
+    .map(({ protocol, port }) => `${protocol} ${port}`)
+    .sort();

@@ -16,9 +16,10 @@ function modules() {
 }
 
 /** It keeps its registrations in memory, so a stop loses them. */
-export async function startPbx() {
+export async function startPbx({ hasTcp = false } = {}) {
   const [home, probe] = [folder(), await sipPeer(PBX.port)];
   const args = ["-DD", "-E", "-f", CONFIGURATION, "-Y", home, "-w", home, "-L", modules()];
+  if (hasTcp) args.push("-A", "WITH_TCP");
   let server;
   const own = {
     async start() {

@@ -7,6 +7,7 @@ import { until } from "../processes.js";
 import { agentAt, audioLine, callsOf, PATIENT, ringing, settles } from "./company.js";
 import { samplesOf, wavOf } from "./speech.js";
 import { uploadPrompt } from "./speech-server.js";
+import { pitchesIn, voicesOf } from "./tones.js";
 
 export const ANNOUNCEMENT_HZ = 2050;
 
@@ -51,6 +52,9 @@ export async function recordingCompany(account, pbx, agentsPhone, settings) {
     },
   });
 }
+
+/** The pitches in a file, in the order of their first appearance. */
+export const voicesIn = (wav) => [...new Set(pitchesIn(wav, 0, voicesOf).flat())];
 
 /** The two channels of a recording, each as a WAV file. */
 export const channelsOf = (file) =>

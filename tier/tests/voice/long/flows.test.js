@@ -7,11 +7,14 @@ import { assign, endedRun } from "../../harness/flows.js";
 import { cleanUp, serve, until } from "../../harness/processes.js";
 import { AT_LOOPBACK, agentAt, callsOf, hasCalls, silentDesk } from "../../harness/voice/company.js";
 import { lossyRelay } from "../../harness/voice/lossy-relay.js";
+import { mediaConfig, startMediaServer } from "../../harness/voice/media-server.js";
 import { needsPhones } from "../../harness/voice/namespace.js";
 import { startPbx } from "../../harness/voice/pbx.js";
 import { phone } from "../../harness/voice/phones.js";
+import { channelsOf, recordingCompany, voicesIn } from "../../harness/voice/recordings.js";
 import { callWithKeys } from "../../harness/voice/sipp.js";
-import { speechServer } from "../../harness/voice/speech-server.js";
+import { samplesOf, wavOf } from "../../harness/voice/speech.js";
+import { speechServer, uploadPrompt } from "../../harness/voice/speech-server.js";
 import {
   ask,
   bye,
@@ -26,7 +29,7 @@ import {
   voicemail,
   waitingCases,
 } from "../../harness/voice/spoken-flows.js";
-import { pitchesIn } from "../../harness/voice/tones.js";
+import { pitchesIn, tone } from "../../harness/voice/tones.js";
 
 describe("a spoken flow", needsPhones(), () => {
   let [server, account, pbx, speech, ana, rosa] = [];
@@ -58,6 +61,39 @@ describe("a spoken flow", needsPhones(), () => {
       relays.every(({ lost }) => lost > 0),
       JSON.stringify(relays),
     );
+  });
+
+  it("keeps secret keys out of the recording and of the most detailed logs", async () => {
+    const [pin, keyTonesHz, voiceHz, questionHz] = ["73915408", 700, 850, 1600];
+    const detailed = ["--log", "info,web=trace,voice=trace,media=trace,messages=trace,rsipstack=trace"];
+    const media = await startMediaServer({ args: detailed });
+    const own = await serve({ args: [...AT_LOOPBACK, ...mediaConfig(media), ...detailed] });
+    const firm = await recordingCompany(await setUp(own.web, await own.link()), pbx, ana);
+    const desk = await silentDesk(firm.ana);
+    await uploadPrompt(firm.admin, { name: "PIN", hz: questionHz, seconds: 90 });
+    const question = ask("pin", { is_secret: true, prompt: "PIN" }, { answered: "agents" });
+    const line = await lineWith(firm, pbx, [question, assign("agents", "Billing"), bye]);
+
+    // Some networks leave the keys' tones in the audio. A tone in the first three seconds stands for those.
+    const says = wavOf([...samplesOf(tone(keyTonesHz, 3)), ...samplesOf(tone(voiceHz, 100))]);
+    const pepe = await phone("+34600111333", { says });
+    const heard = pepe.record();
+    pepe.dial(line.user);
+    await until(() => heard().filter((pitch) => pitch === questionHz).length > 250);
+    pepe.press(`${pin}#`);
+    await ana.answer();
+    await firm.hasStatus("recording");
+    pepe.press(pin);
+    await Promise.all([ana.hearsOnly(voiceHz), pepe.hearsOnly(ana)]);
+    await pepe.hangUp();
+
+    const call = await firm.lastCall();
+    const run = await endedRun(firm, call.id);
+    assert.deepEqual(channelsOf(await firm.fileOf(call)).map(voicesIn), [[voiceHz], [ana.pitch]]);
+    assert.deepEqual([run.variables, ana.keys], [{ pin: "••••" }, []]);
+    const logs = own.output + media.output;
+    assert.match(logs, /DEBUG/);
+    assert.doesNotMatch(JSON.stringify([run, desk, logs]), new RegExp(`${pin}|\\b[Kk]ey\\W{1,3}[\\d#]\\W`));
   });
 
   it("takes a voicemail after a wait in a queue, ends it at the hash key, and keeps its case until the caller is reached", async () => {

@@ -2,10 +2,12 @@
 
 import assert from "node:assert/strict";
 import { afterEach, describe, it } from "node:test";
+import { gzipSync } from "node:zlib";
 import { persist, setUp } from "../../harness/company.js";
 import { allowError, cleanUp, needsPostgres, postgres, serve, until } from "../../harness/processes.js";
+import { minio, needsMinio } from "../../harness/store/minio.js";
 import { runSql } from "../../harness/store/sql.js";
-import { AT_LOOPBACK, silentDesk } from "../../harness/voice/company.js";
+import { AT_LOOPBACK, hasCalls, silentDesk } from "../../harness/voice/company.js";
 import { mediaConfig, startMediaServer } from "../../harness/voice/media-server.js";
 import { needsPhones } from "../../harness/voice/namespace.js";
 import { startPbx } from "../../harness/voice/pbx.js";
@@ -30,8 +32,8 @@ const notesOf = (pitches) =>
 describe("a recording in an outage", needsPhones(), () => {
   afterEach(cleanUp);
 
-  async function recordedCall({ args = [], store } = {}) {
-    const [server, pbx] = await Promise.all([serve({ args: [...AT_LOOPBACK, ...args], store }), startPbx()]);
+  async function recordedCall({ args = [], store, env } = {}) {
+    const [server, pbx] = await Promise.all([serve({ args: [...AT_LOOPBACK, ...args], store, env }), startPbx()]);
     const [ana, rosa] = await Promise.all([phone("201", { answers: true }), phone("+34600111222", { says })]);
     const firm = await recordingCompany(await setUp(server.web, await server.link()), pbx, ana);
     await silentDesk(firm.ana);
@@ -100,6 +102,36 @@ describe("a recording in an outage", needsPhones(), () => {
     const missing = await missingSeconds();
     context.diagnostic(`${missing} s are missing`);
     assert.ok(missing <= 5);
+  });
+
+  it("is ready to play as soon as its call has ended for lack of a media server", async () => {
+    const media = await startMediaServer();
+    const { server, firm, call } = await recordedCall({ args: mediaConfig(media) });
+    await until(() => firm.recordingOf(call), 120);
+    await server.stop("SIGKILL");
+    await media.kill();
+    await server.again();
+    await until(async () => (await persist(firm.lastCall)).call.state === "ended", 120);
+    await hasCalls(firm, "interrupted by system");
+    const [said] = channelsOf(await firm.fileOf(call));
+    assert.ok(notesOf(pitchesIn(said, 0)).length >= 25);
+  });
+
+  it("is encrypted in a bucket, loses nothing while that is down, and is deleted from it", needsMinio, async () => {
+    const bucket = await minio();
+    const env = { ...bucket.env, CENTRALITA_STORE_FILES: "s3://files/calls" };
+    const { firm, call, talk, missingSeconds } = await recordedCall({ env });
+    const earlier = bucket.objects();
+    const parts = () => bucket.objects().filter((name) => !earlier.includes(name));
+    await talk(10);
+    const part = bucket.curl(`/${await until(() => parts()[0])}`);
+    assert.ok(part.length > 64_000 && gzipSync(part).length > part.length, "plain tones would compress");
+    await bucket.process.stop("SIGKILL");
+    await talk(6);
+    await bucket.start();
+    assert.equal(await missingSeconds(), 0);
+    await firm.admin.call("recordings/delete", { conversation: call.id });
+    await until(() => parts().length === 0, 120);
   });
 
   it("stores what was said while the database was down", needsPostgres, async () => {

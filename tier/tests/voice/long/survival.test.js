@@ -1,6 +1,7 @@
 // A recorded call while its web instance, its media server, the cluster or the store fails, and during an upgrade.
 
 import assert from "node:assert/strict";
+import { execFileSync } from "node:child_process";
 import { afterEach, describe, it } from "node:test";
 import { company, persist, relay, setUp } from "../../harness/company.js";
 import {
@@ -37,8 +38,12 @@ const FRAMES_A_SECOND = 50;
 const RECORDING_LOSS_S_MAX = 5;
 
 /** A node, two instances behind a balancer, and a recorded line. Without media servers, each instance embeds one. */
-async function installation({ mediaServers = 2 } = {}) {
-  const [database, address, pbx] = await Promise.all([postgres(), freeAddress(), startPbx()]);
+async function installation({ mediaServers = 2, transport = "udp" } = {}) {
+  const [database, address, pbx] = await Promise.all([
+    postgres(),
+    freeAddress(),
+    startPbx({ hasTcp: transport === "tcp" }),
+  ]);
   const node = await start(["serve", "--data", folder(), "--shards", "1", "--listen", address]);
   const servers = await Promise.all(Array.from({ length: mediaServers }, () => startMediaServer()));
   const shared = ["--cluster", address, "--store", database.url, "--data", folder(), ...AT_LOOPBACK];
@@ -54,8 +59,9 @@ async function installation({ mediaServers = 2 } = {}) {
     records_all_incoming: true,
     announcement: "Notice",
   });
-  const line = await audioLine(firm, pbx, { mode: ringing(firm.billing) });
-  const holder = instances.find((one) => portsOf(one).includes(`udp ${line.port}`));
+  const line = await audioLine(firm, pbx, { mode: ringing(firm.billing), transport });
+  const socket = execFileSync("ss", ["-Hanp", `--${transport}`, "sport", line.port], { encoding: "utf8" });
+  const holder = instances.find(({ child }) => socket.includes(`pid=${child.pid},`));
   const other = instances.find((one) => one !== holder);
   const busyServer = async () => servers[(await servers[0].rooms()) > 0 ? 0 : 1];
   const holderName = () => database.sql("SELECT holder FROM call");
@@ -142,12 +148,13 @@ async function talk(t, { web, firm, line }) {
 describe("a call with its own audio", { ...needsPostgres, ...needsPhones() }, () => {
   afterEach(cleanUp);
 
-  for (const [mediaServers, kind] of [
-    [2, "separate"],
-    [0, "embedded"],
+  for (const [kind, options] of [
+    ["separate media servers", {}],
+    ["embedded media servers", { mediaServers: 0 }],
+    ["SIP over TCP", { transport: "tcp" }],
   ])
-    it(`survives a kill of its instance, with ${kind} media servers`, async (t) => {
-      const centre = await installation({ mediaServers });
+    it(`survives a kill of its instance, with ${kind}`, async (t) => {
+      const centre = await installation(options);
       const call = await talk(t, centre);
       await call.survives("kill", () => centre.replaceHolder(() => centre.holder.stop("SIGKILL")));
       await centre.holder.again();

@@ -11,6 +11,7 @@ mod status;
 mod storage;
 
 pub(super) use metrics::start_counting;
+pub(crate) use storage::WriteLimit;
 
 use super::prompts::Speech;
 use super::shared::Shared;
@@ -111,9 +112,13 @@ impl Recorder {
 
     /// Stores the rest, and makes the recordings ready to play.
     pub(super) async fn finish(mut self) {
-        // A predecessor may have stored all of its audio.
-        if self.progress.has_recorded() {
+        // A predecessor may have stored all of the audio, and the call may have ended before its state was read.
+        let is_unknown = !self.progress.is_informed();
+        if is_unknown || self.progress.has_recorded() {
             self.call.start();
+        }
+        if is_unknown {
+            self.voicemail.start();
         }
         tokio::join!(self.call.finish(), self.voicemail.finish());
     }

@@ -158,6 +158,10 @@ impl Progress {
         self.deadline().is_some()
     }
 
+    pub(super) fn is_informed(&self) -> bool {
+        self.room_generation.is_some()
+    }
+
     pub(super) fn has_recorded(&self) -> bool {
         matches!(self.phase, Phase::Recording { .. } | Phase::Stopped | Phase::Failed(Status::TooLong))
     }
@@ -166,7 +170,7 @@ impl Progress {
     pub(super) fn track(&self) -> Option<Track> {
         let is_paused = matches!(self.stored_status, Status::Pausing | Status::Paused);
         match self.phase {
-            _ if self.room_generation.is_none() => self.confirmed,
+            _ if !self.is_informed() => self.confirmed,
             Phase::Recording { track } => Some(Track { id: track, is_paused }),
             _ => None,
         }

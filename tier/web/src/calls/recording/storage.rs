@@ -6,20 +6,37 @@ use crate::calls::shared::with_timeout;
 use crate::{Result, Tier};
 use audio::SAMPLE_RATE;
 use audio::room::Chunk;
-use messages::ConversationId;
 use messages::voice::recordings::Kind;
 use messages::voice::recordings::live::{self, Added, LATE_PARTS_MAX, TrackPosition};
+use messages::{ConversationId, Store};
 use std::sync::Arc;
 use std::time::Duration;
-use tokio::sync::watch;
+use tokio::sync::{Semaphore, watch};
 use tokio::task::JoinHandle;
 use tokio::time::{Instant, sleep, timeout};
 
 /// An embedded media server dies with this instance, so nothing else has a copy of the backlog.
 const EMBEDDED_PART_SAMPLES: usize = 4 * SAMPLE_RATE as usize;
+/// With a bucket, a writer mostly waits for the network.
+const WRITERS_MAX: usize = 16;
+/// The other connections are left to messages, and to the renewal of leases.
+const TRANSACTIONS_MAX: usize = 4;
 const RETRY_AFTER: Duration = Duration::from_secs(2);
 /// The time for which a call's end waits for its last part.
 const END_WAIT_MAX: Duration = Duration::from_secs(5);
+
+/// Limits the parts that an instance stores at once. After an outage or a move, every call has a part to store. If all
+/// shared the store evenly, each attempt would time out, and none would ever be stored.
+pub(crate) struct WriteLimit {
+    turns: Semaphore,
+    store: Store,
+}
+
+impl WriteLimit {
+    pub(crate) fn new(store: &Store) -> Self {
+        Self { turns: Semaphore::new(WRITERS_MAX), store: store.with_locking_limit(TRANSACTIONS_MAX) }
+    }
+}
 
 #[derive(Default)]
 struct State {
@@ -100,11 +117,14 @@ impl Writer {
             state.ended_at.is_some() || state.backlog.is_due(if state.is_stopped { 1 } else { part_samples })
         };
         let mut changes = self.state.subscribe();
-        while let Ok(part) = changes.wait_for(is_due).await.map(|state| state.backlog.next_part()) {
+        while changes.wait_for(is_due).await.is_ok() {
+            let turn = self.tier.recording_writes.turns.acquire().await;
+            let part = self.state.borrow().backlog.next_part();
             let outcome = match &part {
                 Some(part) => with_timeout(self.store(part)).await,
                 None => with_timeout(self.close()).await,
             };
+            drop(turn);
             match outcome {
                 Ok(()) if part.is_none() => return,
                 Ok(()) => {}
@@ -127,15 +147,13 @@ impl Writer {
     }
 
     async fn store(&self, part: &Chunk) -> Result {
-        let audio: Vec<u8> = match self.kind {
-            Kind::Call => {
-                part.said.iter().zip(&part.heard).flat_map(|(said, heard)| [*said, *heard]).collect()
-            }
+        let audio = match self.kind {
+            Kind::Call => part.interleaved(),
             Kind::Voicemail => part.said.clone(),
         };
         let start = TrackPosition { track: part.recording, offset: part.offset };
         let end = part.offset + part.said.len() as u64;
-        let added = live::add(&self.tier.store, &self.id, self.kind, start, &audio).await?;
+        let added = live::add(&self.tier.recording_writes.store, &self.id, self.kind, start, &audio).await?;
         if added == Added::Until(end) {
             metrics::count_stored(part.said.len());
         }
@@ -153,7 +171,7 @@ impl Writer {
     async fn close(&self) -> Result {
         let is_call_over = self.state.borrow().is_call_over;
         if is_call_over {
-            live::finish(&self.tier.store, &self.id, self.kind).await?;
+            live::finish(&self.tier.recording_writes.store, &self.id, self.kind).await?;
         }
         Ok(())
     }

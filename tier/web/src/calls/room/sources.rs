@@ -86,7 +86,7 @@ impl Sources {
     }
 
     pub(super) async fn finish(self) {
-        tokio::join!(self.recorder.finish());
+        self.recorder.finish().await;
     }
 
     pub(super) async fn hand_over(self) {

@@ -3,6 +3,7 @@
 use super::saving::{SavedCall, SavedLine, SavedRole};
 use crate::calls::browser::{Browsers, is_browser};
 use crate::calls::call::Call;
+use crate::calls::recording::Recorder;
 use crate::calls::records::Record;
 use crate::calls::room::{self, MOVING_WAIT_MAX, Member, Members};
 use crate::calls::shared::with_timeout;
@@ -27,7 +28,7 @@ impl SavedCall {
 impl Call {
     pub(in crate::calls) async fn resume(mut self, id: ConversationId, adopted: Adopted<SavedCall>) {
         self.id = id.clone();
-        let Some(saved) = adopted.state else { return self.interrupt(Vec::new()).await };
+        let Some(saved) = adopted.state else { return self.interrupt(Vec::new(), None).await };
         let Some(room) = self.shared.stop.run_until_cancelled(self.find_room(&saved)).await else { return };
         match room {
             Some(room) if saved.can_continue() => {
@@ -35,8 +36,7 @@ impl Call {
                 self.shared.tier.calls.adopted();
                 self.run(id, &adopted.thread).await;
             }
-            Some(room) => drop(tokio::join!(room.close(), self.interrupt(saved.lines))),
-            None => self.interrupt(saved.lines).await,
+            room => self.interrupt(saved.lines, room).await,
         }
     }
 
@@ -103,8 +103,8 @@ impl Call {
         Ok(party)
     }
 
-    /// Hangs up the parties of a call that cannot continue.
-    async fn interrupt(mut self, lines: Vec<SavedLine>) {
+    /// Hangs up the parties of a call that cannot continue, and keeps what was recorded.
+    async fn interrupt(mut self, lines: Vec<SavedLine>, room: Option<Room>) {
         let (browsers, _requests) = Browsers::start(&self.shared, &self.id);
         for SavedLine { party, dialog, .. } in lines {
             if let Some(dialog) = dialog {
@@ -115,8 +115,13 @@ impl Call {
             }
         }
         browsers.finish();
+        let mut recorder = Recorder::start(&self.shared, &self.id);
+        if let Some(room) = room {
+            room.close().await.iter().for_each(|event| recorder.note(event));
+        }
         self.read().await;
         self.finish(Some(Ending::Here(Outcome::Interrupted, Side::System))).await;
+        recorder.finish().await;
         // If this fails, the next switchboard sends a needless BYE.
         let _ = with_timeout(Record { shared: &self.shared, id: &self.id }.clear_room()).await;
     }
