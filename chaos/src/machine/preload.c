@@ -47,8 +47,9 @@ __attribute__((constructor)) static void load(void) {
     close(file);
     if (mapped == MAP_FAILED) return;
     controls = mapped;
-    // setpriv starts every member, and loads the library even if the member does not.
-    if (strcmp(program_invocation_short_name, "setpriv") != 0) controls->is_loaded = 1;
+    // setpriv and nice start the members, and load the library even if a member does not.
+    const char *name = program_invocation_short_name;
+    if (strcmp(name, "setpriv") != 0 && strcmp(name, "nice") != 0) controls->is_loaded = 1;
     pthread_atfork(NULL, NULL, die_with_parent);
 }
 

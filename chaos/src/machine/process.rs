@@ -27,6 +27,7 @@ pub struct Launch {
     arguments: Vec<OsString>,
     variables: Vec<(String, OsString)>,
     gives_up_root: bool,
+    has_low_priority: bool,
 }
 
 impl Launch {
@@ -36,6 +37,7 @@ impl Launch {
             arguments: Vec::new(),
             variables: Vec::new(),
             gives_up_root: false,
+            has_low_priority: false,
         }
     }
 
@@ -58,6 +60,10 @@ impl Launch {
         Self { gives_up_root: is_root(), ..self }
     }
 
+    pub fn low_priority(self) -> Self {
+        Self { has_low_priority: true, ..self }
+    }
+
     /// The kernel kills the program when the thread that starts it ends, so that must be the main thread.
     fn command(&self) -> Command {
         let mut command = Command::new("setpriv");
@@ -66,7 +72,11 @@ impl Launch {
                 .args([format!("--reuid={UNPRIVILEGED}"), format!("--regid={UNPRIVILEGED}")])
                 .arg("--clear-groups");
         }
-        command.args(["--pdeathsig", "KILL", "--"]).arg(&self.program).args(&self.arguments);
+        command.args(["--pdeathsig", "KILL", "--"]);
+        if self.has_low_priority {
+            command.args(["nice", "-n", "19"]);
+        }
+        command.arg(&self.program).args(&self.arguments);
         command
             .env_clear()
             .envs(std::env::var_os("PATH").map(|path| ("PATH", path)))

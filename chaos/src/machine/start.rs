@@ -118,6 +118,10 @@ impl Machine {
                 process::hand_over(path)?;
             }
         }
+        // Audio cannot wait for a core. In production, media servers and phones have machines of their own.
+        if !member.is_media() && self.layout.members().any(Member::is_media) {
+            launch = launch.low_priority();
+        }
         let process = Process::start(launch, self.logs.join(format!("{member}.log")))?;
         self.hosts.insert(member, Host { process, controls });
         Ok(())

@@ -48,7 +48,7 @@ fn limits(limits: &[(Option<Span>, &str)]) -> Vec<String> {
 
 /// `None` if there are none for a fault.
 pub fn bounds(bounds: &Bounds) -> Option<String> {
-    let set = limits(&[
+    let mut set = limits(&[
         (bounds.without_offers, "without offers"),
         (bounds.without_messages, "without messages"),
         (bounds.message_delay, "for a message"),
@@ -56,6 +56,7 @@ pub fn bounds(bounds: &Bounds) -> Option<String> {
         (bounds.without_audio, "without audio"),
         (bounds.recording_loss, "missing from a recording"),
     ]);
+    set.extend(bounds.lost_packets.map(|most| format!("{most} lost packets")));
     (!set.is_empty()).then(|| format!("at most {}", set.join(", ")))
 }
 

@@ -106,8 +106,10 @@ pub fn stuck(centre: &Centre) -> Check {
 
 pub fn phone_calls(outcome: &phone_calls::Outcome, bounds: &Bounds) -> Check {
     let summary = format!(
-        "{} calls, at most {} without audio and {} missing from a recording",
+        "{} calls, {} packets heard and {} lost, at most {} without audio and {} missing from a recording",
         outcome.calls,
+        outcome.heard_packets(),
+        outcome.lost_packets(),
         seconds(outcome.without_audio().as_secs_f64()),
         seconds(outcome.recording_loss().as_secs_f64()),
     );
@@ -189,7 +191,7 @@ pub fn bounds(impacts: &[Impact], bounds: &Bounds, halt: Option<&Halt>) -> Check
         }
     }
     // The phone calls have a check of their own.
-    match text::bounds(&Bounds { without_audio: None, recording_loss: None, ..bounds.clone() }) {
+    match text::bounds(&bounds.except_audio()) {
         None => Check::skipped(NAME, "the scenario has no [bounds]"),
         Some(words) => Check::of(NAME, words, findings),
     }

@@ -47,7 +47,7 @@ impl Load {
     pub(super) fn check(&self) -> Result<()> {
         ensure!((1..=64).contains(&self.probes), "load.probes must be from 1 to 64");
         ensure!((0.1..=50.0).contains(&self.calls), "load.calls must be from 0.1 to 50");
-        ensure!(self.phone_calls <= 20, "load.phone_calls must be at most 20");
+        ensure!(self.phone_calls <= 400, "load.phone_calls must be at most 400");
         Ok(())
     }
 

@@ -79,8 +79,16 @@ pub struct Bounds {
     pub without_audio: Option<Span>,
     /// Of the whole run: audio that was heard and is missing from its recording.
     pub recording_loss: Option<Span>,
+    /// Of the whole run: packets of audio that did not reach the other phone.
+    pub lost_packets: Option<u64>,
     /// Of the whole run: requests that were given up after their retries.
     pub failed_requests: u64,
+}
+
+impl Bounds {
+    pub fn except_audio(&self) -> Self {
+        Self { without_audio: None, recording_loss: None, lost_packets: None, ..self.clone() }
+    }
 }
 
 /// The conditions that end a run at once.
@@ -171,7 +179,7 @@ impl Scenario {
             "a bound or an abort about messages needs load.centre: add it, or remove them"
         );
         ensure!(
-            self.load.phone_calls > 0 || self.bounds.without_audio.or(self.bounds.recording_loss).is_none(),
+            self.load.phone_calls > 0 || self.bounds == self.bounds.except_audio(),
             "a bound about audio or recordings needs load.phone_calls: add it, or remove the bound"
         );
         let has_sms = self.load.profile()?.is_some_and(|profile| profile.has_sms());

@@ -72,13 +72,18 @@ impl Administrator {
     }
 
     pub async fn live_conversations(&self) -> Result<Vec<String>> {
-        let live = self.call("live", json!({})).await?;
-        live["conversations"]["rows"]
-            .as_array()
-            .context("Live lists no conversations")?
-            .iter()
-            .map(id_of)
-            .collect()
+        let mut ids = Vec::new();
+        let mut filter = json!({});
+        loop {
+            let page = self.call("live", json!({ "filter": filter })).await?["conversations"].take();
+            for row in page["rows"].as_array().context("Live lists no conversations")? {
+                ids.push(id_of(row)?);
+            }
+            if page["next"].is_null() {
+                return Ok(ids);
+            }
+            filter = json!({ "after": page["next"] });
+        }
     }
 
     /// The lengths of the recordings that are ready to play.

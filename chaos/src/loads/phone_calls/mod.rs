@@ -11,7 +11,7 @@ use super::stop::Stop;
 use crate::checks::phone_calls::Outcome;
 use crate::connection::Access;
 use administrator::Administrator;
-use anyhow::{Context, Result};
+use anyhow::{Context, Result, ensure};
 use std::sync::Arc;
 use std::time::Duration;
 use tokio::task::JoinSet;
@@ -38,6 +38,8 @@ impl PhoneCalls {
         let trunk = Arc::new(Trunk::open().await?);
         let mut tasks = JoinSet::new();
         tasks.spawn(Arc::clone(&trunk).serve());
+        let phones = Arc::downgrade(&trunk);
+        std::thread::spawn(move || Trunk::run_phones(&phones));
         let line = administrator.add_line(trunk.address).await?;
         for number in 0..count {
             let agent = administrator.add_agent(&line.queue, number).await?;
@@ -50,6 +52,7 @@ impl PhoneCalls {
         }
         until(async || trunk.talking_phones() == 2 * count).await.context("the phone calls have no audio")?;
         let conversations = administrator.live_conversations().await?;
+        ensure!(conversations.len() == count, "Live shows {} of {count} phone calls", conversations.len());
         Ok(Self { administrator, trunk, conversations, _tasks: tasks })
     }
 

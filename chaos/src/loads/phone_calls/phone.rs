@@ -1,14 +1,14 @@
-//! The audio of one phone. It sends a constant sample, and notes when it hears that of the other side.
+//! The audio of one phone. It sends numbered frames of a constant sample, and notes those of the other side.
 
-use crate::checks::phone_calls::{FRAME, Hearing};
+use crate::checks::phone_calls::{FRAME_NUMBERS, Hearing};
+use audio::FRAME_SAMPLES;
+use audio::rtp::Packet;
 use std::io;
-use std::net::{Ipv4Addr, SocketAddr};
-use tokio::net::UdpSocket;
-use tokio::sync::watch;
-use tokio::task::JoinSet;
-use tokio::time::{Instant, interval};
+use std::net::{Ipv4Addr, SocketAddr, UdpSocket};
+use tokio::time::Instant;
 
-const FRAME_SAMPLES: usize = 160;
+/// A frame's last two samples are the digits of its number. µ-law samples below this base pass a mixer unchanged.
+const BASE: u32 = FRAME_NUMBERS.isqrt();
 
 /// The values are samples in µ-law.
 #[derive(Clone, Copy)]
@@ -25,61 +25,69 @@ impl Voice {
         }
     }
 
-    fn frame(self) -> [u8; FRAME_SAMPLES] {
-        [self as u8; FRAME_SAMPLES]
+    fn frame(self, number: u32) -> [u8; FRAME_SAMPLES] {
+        let mut frame = [self as u8; FRAME_SAMPLES];
+        frame[FRAME_SAMPLES - 2] = (number / BASE % BASE) as u8;
+        frame[FRAME_SAMPLES - 1] = (number % BASE) as u8;
+        frame
+    }
+
+    /// `None` unless the audio is an unchanged frame of this voice.
+    fn number_of(self, audio: &[u8]) -> Option<u32> {
+        let [.., high, low] = *audio else { return None };
+        let number = u32::from(high) * BASE + u32::from(low);
+        (audio == self.frame(number)).then_some(number)
     }
 }
 
 pub struct Phone {
     pub address: SocketAddr,
-    pub server: watch::Sender<Option<SocketAddr>>,
-    pub hearing: watch::Receiver<Hearing>,
-    _task: JoinSet<()>,
+    pub server: Option<SocketAddr>,
+    pub hearing: Hearing,
+    socket: UdpSocket,
+    voice: Voice,
+    sent: u32,
 }
 
 impl Phone {
     pub fn open(voice: Voice) -> io::Result<Self> {
-        let socket = std::net::UdpSocket::bind((Ipv4Addr::LOCALHOST, 0))?;
+        let socket = UdpSocket::bind((Ipv4Addr::LOCALHOST, 0))?;
         socket.set_nonblocking(true)?;
-        let address = socket.local_addr()?;
-        let server = watch::Sender::new(None);
-        let (heard, hearing) = watch::channel(Hearing::default());
-        let mut task = JoinSet::new();
-        task.spawn(talk(UdpSocket::from_std(socket)?, voice, server.subscribe(), heard));
-        Ok(Self { address, server, hearing, _task: task })
+        Ok(Self {
+            address: socket.local_addr()?,
+            server: None,
+            hearing: Hearing::default(),
+            socket,
+            voice,
+            sent: 0,
+        })
     }
-}
 
-async fn talk(
-    socket: UdpSocket,
-    voice: Voice,
-    server: watch::Receiver<Option<SocketAddr>>,
-    heard: watch::Sender<Hearing>,
-) {
-    let mut ticks = interval(FRAME);
-    let mut sent = 0;
-    let mut received = [0; 1_500];
-    loop {
-        tokio::select! {
-            _ = ticks.tick() => {
-                let Some(server) = *server.borrow() else { continue };
-                sent += 1;
-                // The server may be down, which the other phone notices.
-                let _ = socket.send_to(&packet(sent, voice), server).await;
-            }
-            Ok(length) = socket.recv(&mut received) => {
-                if received[..length].ends_with(&voice.other().frame()) {
-                    heard.send_modify(|hearing| hearing.note_frame(Instant::now()));
-                }
+    pub fn send_frame(&mut self) {
+        let Some(server) = self.server else { return };
+        self.sent += 1;
+        let packet = Packet {
+            marker: false,
+            payload_type: 0,
+            sequence: self.sent as u16,
+            timestamp: self.sent.wrapping_mul(FRAME_SAMPLES as u32),
+            ssrc: self.voice as u32,
+            payload: &self.voice.frame(self.sent),
+        };
+        let mut datagram = Vec::with_capacity(2 * FRAME_SAMPLES);
+        packet.write(&mut datagram);
+        // The server may be down, which the other phone notices.
+        let _ = self.socket.send_to(&datagram, server);
+    }
+
+    pub fn receive_frames(&mut self, now: Instant) {
+        let mut datagram = [0; 2 * FRAME_SAMPLES];
+        while let Ok(length) = self.socket.recv(&mut datagram) {
+            if let Some(packet) = Packet::parse(&datagram[..length])
+                && let Some(number) = self.voice.other().number_of(packet.payload)
+            {
+                self.hearing.note_frame(number, now);
             }
         }
     }
-}
-
-/// RTP (RFC 3550) with payload type 0.
-fn packet(number: u32, voice: Voice) -> Vec<u8> {
-    let sequence = (number as u16).to_be_bytes();
-    let timestamp = number.wrapping_mul(FRAME_SAMPLES as u32).to_be_bytes();
-    let source = (voice as u32).to_be_bytes();
-    [&[0x80, 0][..], &sequence, &timestamp, &source, &voice.frame()].concat()
 }

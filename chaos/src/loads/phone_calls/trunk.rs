@@ -4,12 +4,17 @@ use super::phone::{Phone, Voice};
 use super::sip::{self, Dialog, Message};
 use crate::checks::phone_calls::Hearing;
 use anyhow::{Context, Result};
+use audio::FRAME_TIME;
 use std::collections::BTreeMap;
 use std::net::{Ipv4Addr, SocketAddr};
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError, Weak};
+use std::time::Duration;
 use tokio::net::UdpSocket;
-use tokio::time::Instant;
+use tokio::time::{Instant, sleep};
 use uuid::Uuid;
+
+/// The kit does not repeat requests, so it must not overflow an instance's socket with them.
+const REQUEST_EVERY: Duration = Duration::from_millis(100);
 
 pub struct Trunk {
     pub address: SocketAddr,
@@ -42,7 +47,7 @@ impl Trunk {
 
     /// What each connected phone has heard until now.
     pub fn hearing(&self) -> Vec<Hearing> {
-        self.state().phones.values().map(|phone| phone.hearing.borrow().until(Instant::now())).collect()
+        self.state().phones.values().map(|phone| phone.hearing.until(Instant::now())).collect()
     }
 
     /// The connected phones that have heard the other side.
@@ -60,20 +65,37 @@ impl Trunk {
         self.state().phones.insert(id.clone(), phone);
         self.state().callers.insert(id, dialog);
         self.send(&invite, peer).await;
+        sleep(REQUEST_EVERY).await;
         Ok(())
     }
 
     pub async fn hang_up_callers(&self) {
         let callers = std::mem::take(&mut self.state().callers);
-        for (id, dialog) in callers {
+        // The newest call ends first, so that the pauses cannot hide a loss in the shortest recording.
+        for (id, dialog) in callers.into_iter().rev() {
             self.state().phones.remove(&id);
             self.send(&dialog.request("BYE", 2, self.address, ""), dialog.peer).await;
+            sleep(REQUEST_EVERY).await;
         }
     }
 
     async fn send(&self, message: &str, peer: SocketAddr) {
         // The instance may be down, which shows in the call's outcome.
         let _ = self.socket.send_to(message.as_bytes(), peer).await;
+    }
+
+    /// Runs all phones in the current thread until the trunk is dropped. A task for each would cost more than the servers.
+    pub fn run_phones(trunk: &Weak<Self>) {
+        let mut due = Instant::now();
+        while let Some(trunk) = trunk.upgrade() {
+            let now = Instant::now();
+            for phone in trunk.state().phones.values_mut() {
+                phone.send_frame();
+                phone.receive_frames(now);
+            }
+            due += FRAME_TIME;
+            std::thread::sleep(due.saturating_duration_since(Instant::now()));
+        }
     }
 
     pub async fn serve(self: Arc<Self>) {
@@ -91,7 +113,7 @@ impl Trunk {
         let contact = format!("<sip:trunk@{}>", self.address);
         match message.0.split_once(' ')? {
             ("SIP/2.0", status) if status.starts_with("200") => {
-                state.phones.get(id)?.server.send_replace(message.audio_address());
+                state.phones.get_mut(id)?.server = message.audio_address();
                 let dialog = state.callers.get_mut(id)?;
                 message.header("To").clone_into(&mut dialog.to);
                 Some(dialog.request("ACK", 1, self.address, ""))
@@ -125,8 +147,8 @@ impl State {
         if let Some(dialog) = self.callers.get_mut(id) {
             dialog.peer = peer;
         }
-        let phone = self.phones.get(id)?;
-        phone.server.send_replace(invite.audio_address());
+        let phone = self.phones.get_mut(id)?;
+        phone.server = invite.audio_address();
         Some(phone.address)
     }
 }
