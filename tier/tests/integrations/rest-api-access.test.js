@@ -7,6 +7,7 @@ import { securedCluster } from "../harness/auth/secured-cluster.js";
 import { setUp } from "../harness/company.js";
 import { assignment } from "../harness/organisation.js";
 import { cleanUp } from "../harness/processes.js";
+import { runSql } from "../harness/store/sql.js";
 import { apiClient, companyWithData, newKey } from "./rest-api.js";
 
 /** The operations with ids in their paths whose body has required fields. */
@@ -27,6 +28,11 @@ describe("each operation", () => {
     firm.ids.picture_id = await addPicture(firm.admin, Number(article.id));
     await firm.api.patch(`/articles/${article.id}`, { body: `![](picture:${firm.ids.picture_id})`, published: true });
     firm.ids.category_id = (await firm.api.post("/article-categories", { name: "Cards" })).id;
+    // An empty recording is enough here. The tests of voice download a real one.
+    const recording = `INSERT INTO recording SELECT id, 'call', thread, domain, '', 'finished', started_at, 0, 0, '{}', '', 0, 'null'
+      FROM conversation WHERE id = '${firm.ids.conversation_id}'`;
+    runSql(server, recording);
+    firm.ids.recording_id = "call";
     const { paths } = await (await fetch(`${server.web}/api/v1/openapi.json`)).json();
     operations = Object.entries(paths).flatMap(([path, methods]) =>
       Object.entries(methods).map(([method, operation]) => ({ path, method: method.toUpperCase(), ...operation })),
@@ -43,7 +49,7 @@ describe("each operation", () => {
 
   /** The lists that show one of the company's ids to a key. */
   async function listsWithIds(api) {
-    const { number, position, article_id, category_id, ...ids } = firm.ids;
+    const { number, position, article_id, category_id, recording_id, ...ids } = firm.ids;
     const lists = operations.filter(({ method, path }) => method === "GET" && !path.includes("{"));
     const showing = [];
     for (const path of [...lists.map(({ path }) => path), "/conversations?list=ended"]) {

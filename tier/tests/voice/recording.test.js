@@ -15,17 +15,15 @@ import { metricAt } from "../harness/voice/media-server.js";
 import { needsPhones } from "../harness/voice/namespace.js";
 import { startPbx } from "../harness/voice/pbx.js";
 import { hearEachOther, phone } from "../harness/voice/phones.js";
-import { ANNOUNCEMENT_HZ, channelsOf, recordingCompany } from "../harness/voice/recordings.js";
+import { ANNOUNCEMENT_HZ, channelsOf, recordingCompany, voicesIn } from "../harness/voice/recordings.js";
 import { connectSpeech, speechServer } from "../harness/voice/speech-server.js";
-import { pitchesIn, voicesOf } from "../harness/voice/tones.js";
+import { pitchesIn } from "../harness/voice/tones.js";
+import { newKey } from "../integrations/rest-api.js";
 
 const UNZIP_WAV = `import io, sys, zipfile
 archive = zipfile.ZipFile(io.BytesIO(sys.stdin.buffer.read()))
 sys.stdout.buffer.write(archive.read(next(name for name in archive.namelist() if name.endswith(sys.argv[1]))))`;
 const SQLITE = "import sqlite3, sys\nwith sqlite3.connect(sys.argv[1]) as store: store.execute(sys.argv[2])";
-
-/** The pitches in a file, in the order of their first appearance. */
-const voicesIn = (wav) => [...new Set(pitchesIn(wav, 0, voicesOf).flat())];
 
 describe("recording", needsPhones(), () => {
   let server, database, health, account, pbx, firm, admin, desk, speech;
@@ -148,6 +146,19 @@ describe("recording", needsPhones(), () => {
     const elsewhere = (await company(account)).admin;
     for (const name of ["recordings", "recordings/delete", "recordings/transcribe"])
       await assert.rejects(elsewhere.call(name, { conversation: first.id }), { reason: "UNKNOWN" });
+  });
+
+  it("is listed and downloaded by the REST API, with an audit entry", async () => {
+    const api = await newKey(server.web, firm);
+    const path = `/conversations/${first.id}/recordings`;
+    const [{ id, state, channels, duration_ms }] = await api.all(path);
+    assert.deepEqual([id, state, channels, duration_ms], ["call", "finished", 2, (file.length - 44) / 32]);
+    const earlier = audited("download/recording");
+    const headers = { authorization: `Bearer ${api.secret}` };
+    const response = await fetch(`${server.web}/api/v1${path}/call/audio`, { headers });
+    assert.ok(file.equals(Buffer.from(await response.arrayBuffer())));
+    assert.equal(audited("download/recording"), earlier + 1);
+    assert.equal((await api.send("GET", `${path}/voicemail/audio`)).code, "not_found");
   });
 
   it("shows a failed transcript, retries it, and finds its words without reopening or counting anything", async () => {

@@ -10,7 +10,7 @@ fn row(operation: &Operation) -> String {
     let Operation { id, summary, method, path, rights, audit, .. } = operation;
     let audited = match audit {
         Audit::Never => "–",
-        Audit::Always(..) => "yes",
+        Audit::Always(..) | Audit::EachReading(_) => "yes",
         Audit::IfEnded(_) => "if it has ended",
     };
     format!("| `{} {path}` | `{id}` | {summary} | {} | {audited} |\n", method.name(), rights.text())

@@ -107,14 +107,14 @@ impl Call {
         Ok(parts.join(", "))
     }
 
-    /// Records that the content of an ended conversation is read.
+    /// Records that the content of a conversation is read, if the table asks for an entry.
     pub(super) async fn note_reading(&self, conversation: &Conversation) -> Result {
-        match self.operation.audit {
-            Audit::IfEnded(action) if conversation.stage == Stage::Ended => {
-                audit::note_reading(&self.caller, action, &conversation.id).await
-            }
-            _ => Ok(()),
-        }
+        let action = match self.operation.audit {
+            Audit::EachReading(action) => action,
+            Audit::IfEnded(action) if conversation.stage == Stage::Ended => action,
+            _ => return Ok(()),
+        };
+        audit::note_reading(&self.caller, action, &conversation.id).await
     }
 }
 

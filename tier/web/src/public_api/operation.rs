@@ -115,6 +115,8 @@ pub(crate) enum Audit {
     Always(&'static str, &'static [&'static str]),
     /// The action, if the conversation has ended.
     IfEnded(&'static str),
+    /// The action, each time the content is read.
+    EachReading(&'static str),
 }
 
 /// A handler's response, and for a POST the id of its result.

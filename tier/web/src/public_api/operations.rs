@@ -3,13 +3,13 @@
 //! Everything here is released: add operations and optional fields, and change or remove none.
 
 use super::configuration as files;
-use super::operation::Audit::{Always, IfEnded, Never};
+use super::operation::Audit::{Always, EachReading, IfEnded, Never};
 use super::operation::Rights::{self, AllOf, AnyOf};
 use super::operation::{Identified, Method, Operation, Outcome, Output, Replay, Run, Schemas};
 use super::resources::knowledge::{AUTHORS, articles, categories, published};
 use super::resources::{
     case_import, cases, companies, configuration, contacts, conversation_messages, conversations, flow_files,
-    me, people, roles, teams,
+    me, people, recordings, roles, teams,
 };
 use messages::organisation::rights::Right::*;
 
@@ -155,6 +155,11 @@ pub(super) static OPERATIONS: &[Operation] = operations! {
         get_message_file: Get "/conversations/{conversation_id}/messages/{number}/files/{position}" 200,
             "Download a message's file",
             READ_CONVERSATIONS, IfEnded("download/file") => conversation_messages::file;
+        list_recordings: Get "/conversations/{conversation_id}/recordings" 200, "List a call's recordings",
+            READ_CONVERSATIONS, Never => recordings::list;
+        get_recording_audio: Get "/conversations/{conversation_id}/recordings/{recording_id}/audio" 200,
+            "Download a recording as a WAV file",
+            AllOf(&[ViewConversations, PlayRecordings]), EachReading("download/recording") => recordings::audio;
     }
     "Cases" {
         list_cases: Get "/cases" 200, "List cases",

@@ -12,5 +12,6 @@ pub(super) mod flow_files;
 pub(super) mod knowledge;
 pub(super) mod me;
 pub(super) mod people;
+pub(super) mod recordings;
 pub(super) mod roles;
 pub(super) mod teams;

@@ -18,7 +18,7 @@ pub(super) async fn may_play(caller: &Caller, conversation: &Conversation, kind:
 }
 
 /// A finished recording that the caller may play. To hear a live call takes the right to monitor it.
-pub(super) async fn playable(caller: &Caller, id: &ConversationId, kind: Kind) -> Result<Recording> {
+pub(crate) async fn playable(caller: &Caller, id: &ConversationId, kind: Kind) -> Result<Recording> {
     let conversation = readable_or_reviewed(caller, id).await?.conversation;
     if !may_play(caller, &conversation, kind).await? {
         return Err(Problem::forbidden(wording!(

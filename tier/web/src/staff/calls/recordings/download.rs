@@ -11,7 +11,7 @@ use axum::http::{StatusCode, header};
 use axum::response::{IntoResponse, Response};
 use messages::ConversationId;
 use messages::accounts::audit;
-use messages::voice::recordings::Kind;
+use messages::voice::recordings::{Kind, Recording};
 use std::ops::Range;
 
 /// The memory for one decoded part.
@@ -24,8 +24,7 @@ pub(crate) async fn serve(Path((id, kind)): Path<(String, String)>, request: Req
     let id = ConversationId::from(id);
     let kind = Kind::from_word(&kind).ok_or_else(|| Problem::unknown("recording"))?;
     let recording = access::playable(&caller, &id, kind).await?;
-    let file = WavFile::of(&recording);
-    let size = file.size();
+    let size = WavFile::of(&recording).size();
     let range = requested_range(request.header("range"), size);
     if range.as_ref().is_some_and(Range::is_empty) {
         let headers = [(header::CONTENT_RANGE, format!("bytes */{size}"))];
@@ -33,17 +32,28 @@ pub(crate) async fn serve(Path((id, kind)): Path<(String, String)>, request: Req
     }
     note_access(&caller, &id, range.is_some()).await?;
 
-    let room = request.tier.bodies.wait(&Client::user(&caller.user), PART_BYTES).await?;
     let Range { start, end } = range.clone().unwrap_or(0..size);
-    let body = in_pieces(file.read(caller.store(), start..end).await?, None, room);
-    let response = download::attachment(&format!("{}-{id}.wav", kind.word()), "audio/wav", body);
-    let headers =
-        [(header::ACCEPT_RANGES, "bytes".to_owned()), (header::CONTENT_LENGTH, (end - start).to_string())];
+    let response = bytes(&caller, &Client::user(&caller.user), &recording, start..end).await?;
+    let headers = [(header::ACCEPT_RANGES, "bytes")];
     if range.is_none() {
         return Ok((headers, response).into_response());
     }
     let content_range = [(header::CONTENT_RANGE, format!("bytes {start}-{}/{size}", end - 1))];
     Ok((StatusCode::PARTIAL_CONTENT, headers, content_range, response).into_response())
+}
+
+/// A response that streams a part of a recording's WAV file. Access must have been checked and audited.
+pub(crate) async fn bytes(
+    caller: &Caller,
+    reader: &Client,
+    recording: &Recording,
+    range: Range<u64>,
+) -> Result<Response> {
+    let room = caller.tier.bodies.wait(reader, PART_BYTES).await?;
+    let length = [(header::CONTENT_LENGTH, (range.end - range.start).to_string())];
+    let body = in_pieces(WavFile::of(recording).read(caller.store(), range).await?, None, room);
+    let name = format!("{}-{}.wav", recording.kind.word(), recording.conversation);
+    Ok((length, download::attachment(&name, "audio/wav", body)).into_response())
 }
 
 /// Without an audit entry no audio is served.

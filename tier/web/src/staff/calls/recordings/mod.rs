@@ -1,6 +1,6 @@
 //! The endpoints of recordings and their transcripts.
 
-mod access;
+pub(crate) mod access;
 pub(crate) mod download;
 mod settings;
 pub(crate) mod wav_file;
