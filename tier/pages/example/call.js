@@ -17,6 +17,7 @@ const FIRST_REFRESHES_MS = [50, 120, 250];
 const text = (key) => word("handset", key);
 
 const status = h("p", { role: "status" });
+const menu = h("p", "muted");
 const keys = h("div");
 const buttons = h("div", "buttons");
 const warning = h("p", { class: "muted", role: "alert" });
@@ -68,17 +69,19 @@ function joinAudio() {
 }
 
 function problem() {
-  if (audio?.connection.state === "blocked") return t("audio_blocked");
+  if (audio?.connection.state === "blocked") return text("blocked");
   return audio?.microphoneProblem && `${t("microphone_listening_only")} ${audio.microphoneProblem}`;
 }
 
 function show() {
   const inCall = [
     hasAudio && !wantsAudio && button(t("audio_turn_on"), joinAudio, { look: "primary" }),
-    audio?.microphone && button(t(isMuted ? "phone_unmute" : "phone_mute"), toggleMute, { icon: "mute" }),
+    audio?.microphone &&
+      button(t(isMuted ? "phone_unmute" : "phone_mute"), toggleMute, { icon: isMuted ? "mute" : "microphone" }),
     button(text("hang_up"), () => exchange("hang_up"), { look: "danger" }),
   ];
   patch(status, text(state));
+  patch(menu, state === "listening" && text("menu"));
   patch(
     buttons,
     state === "idle" ? button(text("call"), callShop, { look: "primary" }) : state !== "no_line" && inCall,
@@ -116,6 +119,7 @@ document.body.append(
       h("h2", {}, "Example Cycles"),
       h("p", "muted", "+1 202 555 0100"),
       status,
+      menu,
       keys,
       buttons,
       warning,

@@ -3,12 +3,12 @@
 mod call_log;
 
 use super::serve;
-use crate::config::WebLayer;
+use crate::config::{MediaLayer, WebLayer};
 use crate::failure::{Failure, Kind};
 use clap::builder::ArgPredicate;
 use jiff::ToSpan;
 use reports::history::{CallLog, Note, Source};
-use std::net::{SocketAddr, TcpListener};
+use std::net::{IpAddr, SocketAddr, TcpListener, UdpSocket};
 use std::path::{Path, PathBuf};
 use web::Web;
 
@@ -32,6 +32,9 @@ pub struct Args {
     /// Give the reports this call log, with its times in UTC [default: four simulated weeks].
     #[arg(long, value_name = "TRACE.csv")]
     history: Option<PathBuf>,
+    /// Open the ports for the audio of calls at this address. Firefox needs your machine's address in its network.
+    #[arg(long, value_name = "IP", default_value = "127.0.0.1")]
+    media_address: IpAddr,
 }
 
 /// What the example company starts with.
@@ -64,12 +67,18 @@ pub async fn run(args: Args) -> Result<(), Failure> {
         let failure = Failure::new(Kind::Config, "the example has no TLS, and listens on loopback alone");
         return Err(failure.remedy("from another machine use a tunnel: ssh -L 7480:127.0.0.1:7480 HOST"));
     }
+    let address = args.media_address;
+    UdpSocket::bind((address, 0)).map_err(|error| {
+        Failure::new(Kind::Listen, format!("cannot open an audio port at {address}: {error}"))
+            .remedy("give --media-address an address of this machine")
+    })?;
+    let media = MediaLayer { media_address: Some(address), ..MediaLayer::default() };
     let node = serve::Args {
         data: Some(args.keep.as_deref().unwrap_or(temporary.path()).join(FOLDER)),
         listen: Some(ANY_PORT.to_owned()),
         shards: Some(1),
         log: Some("warn".to_owned()),
-        tier: WebLayer { web: Some(web), ..WebLayer::default() },
+        tier: WebLayer { web: Some(web), media, ..WebLayer::default() },
         ..Default::default()
     };
     let example = Example { company: web::Example::default(), customers: args.customers, call_log };

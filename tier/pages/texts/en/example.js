@@ -26,6 +26,9 @@ export const staff = {
   "handset.calling": "Ringing at the shop…",
   "handset.ringing": "The shop is calling…",
   "handset.listening": "Connected to the shop",
+  "handset.menu": "In the menu, press 1 for an agent, 2 for WhatsApp or 3 to leave a message.",
+  "handset.blocked":
+    "This browser cannot reach the audio port. Use Chrome, or start the example with --media-address and your computer’s IP address.",
   "handset.held": "On hold",
   "handset.talking": "Talking to an agent",
   "handset.endings":

@@ -28,6 +28,9 @@ export const staff = {
   "handset.calling": "Llamando a la tienda…",
   "handset.ringing": "Llama la tienda…",
   "handset.listening": "En línea con la tienda",
+  "handset.menu": "En el menú, pulsa 1 para hablar con un agente, 2 para WhatsApp o 3 para dejar un mensaje.",
+  "handset.blocked":
+    "Este navegador no llega al puerto de audio. Usa Chrome, o inicia el ejemplo con --media-address y la dirección IP de tu ordenador.",
   "handset.held": "En espera",
   "handset.talking": "Hablando con un agente",
   "handset.endings":

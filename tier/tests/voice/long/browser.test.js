@@ -9,7 +9,7 @@ import { example } from "../../harness/example.js";
 import { assignment, withOrganisation } from "../../harness/organisation.js";
 import { cleanUp, serve, until } from "../../harness/processes.js";
 import { browserPhone, instrument } from "../../harness/voice/browser-phone.js";
-import { AT_LOOPBACK, audioLine, hasCalls, PATIENT, ringing, settles } from "../../harness/voice/company.js";
+import { AT_LOOPBACK, audioLine, hasCalls, PATIENT, ringing, settles, socketsOf } from "../../harness/voice/company.js";
 import { playEarlyMedia } from "../../harness/voice/early-media.js";
 import { mediaConfig, startMediaServer } from "../../harness/voice/media-server.js";
 import { addInterface, blockPort, needsPhones } from "../../harness/voice/namespace.js";
@@ -232,7 +232,7 @@ describe("the phone in the browser", needsPhones(), () => {
   });
 
   it("lets a newcomer hear the example's menu and talk to Ana, or only listen without a microphone", async () => {
-    const { admin } = await example();
+    const { admin, server } = await example();
     const ana = await browserPhone(admin);
     for (const isDenied of [false, true]) {
       const customer = await browserPhone(admin, { path: "/try/call", pitch: OTHER_PITCH, isDenied });
@@ -244,6 +244,7 @@ describe("the phone in the browser", needsPhones(), () => {
       await customer.hearsOnly(ana);
       await (isDenied ? see(customer.page, "you cannot be heard") : ana.hearsOnly(customer));
       await assertAccessible(customer.page);
+      assert.deepEqual([...new Set(socketsOf(server).map(({ ip }) => ip))], ["127.0.0.1"]);
       await press(customer.page, "Hang up");
       await settles(ana.microphones, []);
       await customer.page.close();
