@@ -20,8 +20,8 @@ interface Calls {
   "conversations/inbox": { request: ListRequest, answer: Inbox };
   "conversations/start": { request: Outbound, answer: Id<ConversationId> };
   "conversations/own-history": { request: ListRequest, answer: Page };
-  "cases/take": { request: TakeCase, answer: Id<ConversationId> };
-  "cases/take-next": { request: TakeNext, answer: Id<ConversationId> };
+  "cases/take": { request: TakeCase, answer: TakenCase };
+  "cases/take-next": { request: TakeNext, answer: TakenCase };
   "calls/start": { request: StartCall, answer: Id<ConversationId> };
   "calls/hold": { request: HoldCall, answer: Nothing };
   "quality/reviews/acknowledge": { request: ReviewAcknowledgement, answer: ReviewDetail };
@@ -10406,6 +10406,16 @@ type TakeCase = { id: CaseId,
 epoch: number, };
 
 type TakeNext = { list: CaseListRequest, epoch: number, };
+
+type TakenCase = {
+/**
+ * The conversation that the agent now owns. It is empty if there is none.
+ */
+id: ConversationId,
+/**
+ * The number of a case that was taken without a conversation, because its customer is to be called back.
+ */
+to_call_back: number | null, };
 
 /**
  * A team. A new one has no id.

@@ -4,6 +4,7 @@ import { Problem } from "../lib/net.js";
 import { inTab } from "../lib/storage.js";
 import { addTexts, t } from "../lib/text.js";
 import { toast } from "../lib/ui.js";
+import { caseUrl } from "../shell/case-labels.js";
 import { call, desk, directory, navigate, QUIET, url } from "../shell/session.js";
 
 /** @typedef {{name: string, filter: Partial<Api.CaseFilter>, order: Api.CaseOrder}} WorkedList */
@@ -14,15 +15,16 @@ let isTaking = false;
 /** Later presses of "Take the next" at the desk go on with this list. @param {WorkedList} list */
 export const workThrough = (list) => inTab.set(STORAGE_KEY, list);
 
-/** A second press meanwhile takes nothing. @param {(epoch: number) => Promise<{id: string}>} request */
+/** False if no case was free. A second press meanwhile takes nothing. @param {(epoch: number) => Promise<Api.TakenCase>} request */
 async function take(request) {
   if (isTaking) return;
   if (QUIET.includes(desk.status)) throw new Problem({ reason: "STALE_EPOCH" }, 400);
   isTaking = true;
   try {
-    const { id } = await request(desk.epoch);
+    const { id, to_call_back } = await request(desk.epoch);
     if (id) navigate(url(`/desk/${id}`));
-    return id;
+    if (to_call_back) navigate(caseUrl(to_call_back));
+    return Boolean(id || to_call_back);
   } finally {
     isTaking = false;
   }
@@ -35,8 +37,8 @@ export const takeCase = (id) => take((epoch) => call("cases/take", { id, epoch }
 export async function takeNext() {
   /** @type {WorkedList} */
   const { name, filter, order } = inTab.get(STORAGE_KEY) ?? { name: "", filter: {}, order: "priority" };
-  const id = await take((epoch) => call("cases/take-next", { list: { filter, order }, epoch }));
-  if (id !== "") return;
+  const isTaken = await take((epoch) => call("cases/take-next", { list: { filter, order }, epoch }));
+  if (isTaken !== false) return;
   await addTexts("cases");
   toast(t(name ? "backlog_none_to_take_in" : "backlog_none_to_take", { name }));
 }

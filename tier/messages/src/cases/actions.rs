@@ -3,6 +3,7 @@
 use crate::accounts::cluster_config::{self, Kind as ResourceKind};
 use crate::base::ids::CaseId;
 use crate::base::limits::Fields;
+use crate::base::refusals;
 use crate::cases::row::Case;
 use crate::cases::state::State;
 use crate::cases::{changes, content, locking};
@@ -266,4 +267,18 @@ pub async fn take(tx: &mut Tx, id: &CaseId, desk: (String, u64)) -> Result<(Conv
     };
     let latest = conversation::get(tx, &case.conversation).await?;
     Ok((lifecycle::begin_outbound(tx, &config, &mut thread, desk, Some(latest)).await?, true))
+}
+
+/// Makes an agent the owner of a case that waits for a call back, as after a voicemail. False for any other case.
+pub async fn take_to_call_back(tx: &mut Tx, id: &CaseId, agent: &str, by: &str) -> Result<bool> {
+    let case = locking::lock(tx, id).await?;
+    let latest = conversation::get(tx, &case.conversation).await?;
+    if !case.is_waiting || !latest.is_call || latest.stage != Stage::Ended {
+        return Ok(false);
+    }
+    if !case.owner.is_empty() && case.owner != agent {
+        return Err(refusals::not_owner(cluster_config::name(tx, &case.owner).await?));
+    }
+    update(tx, id, &Update { owner: Some(agent.to_owned()), ..Update::default() }, by).await?;
+    Ok(true)
 }

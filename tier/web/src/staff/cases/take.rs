@@ -2,7 +2,7 @@
 
 use super::changeable;
 use super::lists::{CaseListRequest, visibility};
-use crate::api::{Id, answers, requests};
+use crate::api::{answers, requests};
 use crate::background::jobs::assignments::INBOX_SUPERVISOR;
 use crate::cluster::{Actor, directory};
 use crate::live::capacity::Rules;
@@ -39,6 +39,14 @@ requests! {
 }
 
 answers! {
+    #[derive(Default)]
+    pub(crate) struct TakenCase {
+        /// The conversation that the agent now owns. It is empty if there is none.
+        id: ConversationId,
+        /// The number of a case that was taken without a conversation, because its customer is to be called back.
+        to_call_back: Option<i64>,
+    }
+
     /// In capacity points.
     pub(crate) struct DeskLoad {
         load: u32,
@@ -50,13 +58,25 @@ answers! {
     }
 }
 
-/// Returns the conversation that the agent now owns.
-pub(crate) async fn take(caller: &Caller, TakeCase { id, epoch }: TakeCase) -> Result<Id<ConversationId>> {
+pub(crate) async fn take(caller: &Caller, TakeCase { id, epoch }: TakeCase) -> Result<TakenCase> {
     let case = changeable(caller, &id).await?;
-    take_case(caller, &case, epoch).await.map(|id| Id { id })
+    take_case(caller, &case, epoch).await
 }
 
-async fn take_case(caller: &Caller, case: &Case, epoch: u64) -> Result<ConversationId> {
+async fn take_case(caller: &Caller, case: &Case, epoch: u64) -> Result<TakenCase> {
+    if !Channel::WITH_INBOX.contains(&case.channel) {
+        let mut tx = caller.store().begin().await?;
+        let is_taken =
+            actions::take_to_call_back(&mut tx, &case.id, caller.require_agent()?, &caller.user.name).await?;
+        tx.commit().await?;
+        if is_taken {
+            return Ok(TakenCase { to_call_back: Some(case.number), ..TakenCase::default() });
+        }
+    }
+    Ok(TakenCase { id: take_conversation(caller, case, epoch).await?, to_call_back: None })
+}
+
+async fn take_conversation(caller: &Caller, case: &Case, epoch: u64) -> Result<ConversationId> {
     let agent = caller.require_agent()?;
     let mut tx = caller.store().begin().await?;
     let (conversation, is_new) = actions::take(&mut tx, &case.id, (agent.to_owned(), epoch)).await?;
@@ -104,11 +124,8 @@ async fn assign(caller: &Caller, conversation: &Conversation, epoch: u64) -> Res
     caller.agent_cluster()?.command(&caller.domain.id, "AgentDesk/Assign", request).await
 }
 
-/// Takes the first case of a list that is free. Without one, the id is empty.
-pub(crate) async fn take_next(
-    caller: &Caller,
-    TakeNext { list, epoch }: TakeNext,
-) -> Result<Id<ConversationId>> {
+/// Takes the first case of a list that is free, if there is one.
+pub(crate) async fn take_next(caller: &Caller, TakeNext { list, epoch }: TakeNext) -> Result<TakenCase> {
     caller.require_agent()?;
     // A supervisor's lists have other queues too.
     let user = lists::Visibility { supervised: Area::default(), ..visibility(caller).await? };
@@ -116,16 +133,18 @@ pub(crate) async fn take_next(
     let is_free = |CaseRow { case, latest, .. }: &&CaseRow| match latest.conversation.stage {
         Stage::Inbox => true,
         Stage::Queued => caller.is(&case.owner),
+        // Otherwise an agent whose customer does not answer would get the same voicemail again and again.
+        Stage::Ended if latest.conversation.is_call => case.owner.is_empty(),
         Stage::Ended => latest.conversation.is_written() && (case.owner.is_empty() || caller.is(&case.owner)),
         _ => false,
     };
     for row in lists::page(caller.store(), &user, &filter, list.order, 0).await?.rows.iter().filter(is_free) {
         match take_case(caller, &row.case, epoch).await {
             Err(problem) if PASSED_OVER.contains(&problem.reason.as_str()) => {}
-            outcome => return outcome.map(|id| Id { id }),
+            outcome => return outcome,
         }
     }
-    Ok(Id::default())
+    Ok(TakenCase::default())
 }
 
 /// The points that the agent's conversations hold, which only the cluster knows.
