@@ -44,7 +44,9 @@ export function view(element, [first = ""], signal) {
     // Not on a phone, where the conversation would replace the lists.
     if (fresh && !selected && stage.checkVisibility()) open(fresh.id, false);
     const away = desk.status === "here" && desk.presence !== "available";
-    const take = Boolean(inboxFeed.latest?.count) && button(t("take_next_case"), takeNext, { keys: "Alt+N" });
+    const take =
+      Boolean(inboxFeed.latest?.count || inboxFeed.latest?.voicemails) &&
+      button(t("take_next_case"), takeNext, { keys: "Alt+N" });
     idle.hidden = QUIET.includes(desk.status);
     patch(
       idle,

@@ -8,6 +8,7 @@ import { t as ruleText } from "../rules/texts.js";
 import { exitLabel, ownExits } from "./kinds.js";
 import { nextOf, stepOf } from "./model.js";
 import { labelOf, t, word } from "./texts.js";
+import { silentSteps } from "./versions/silent-steps.js";
 
 /** The label of a setting; "save" is a button elsewhere. @param {string} name */
 export const settingLabel = (name) => (name === "save" ? t("save_values") : labelOf(name));
@@ -57,7 +58,8 @@ export function problemsPanel(editor) {
     if (!review) return patch(element, h("p", "none", t("not_checked")));
     patch(
       element,
-      review.problems.length ? review.problems.map(item) : empty("check", t("no_problems")),
+      review.problems.map(item),
+      review.problems.length + silentSteps(review).length === 0 && empty("check", t("no_problems")),
       review.opt_out_labels.length > 0 && h("h3", {}, t("on_sms")),
       review.opt_out_labels.map(labelItem),
       review.notes.length > 0 && h("h3", {}, t("on_calls")),

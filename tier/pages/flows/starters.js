@@ -13,47 +13,73 @@ const isLabel = (/** @type {string} */ name) =>
 
 const hello = () => ({ says: t("starter.hello") });
 
-/** @param {FlowNames} names */
-function menu({ queues }) {
-  const [hours, question, closed, anyone, inbox] = /** @type {const} */ ([
-    "hours",
-    "menu",
-    "closed",
-    "anyone",
-    "inbox",
-  ]).map((name) => t(`starter.${name}`));
+/** The steps that both menus have during opening hours. @param {string[]} queues @param {{text: string, retry?: string}} texts */
+function choiceOfQueue(queues, texts) {
+  const [hours, question, closed, anyone] = /** @type {const} */ (["hours", "menu", "closed", "anyone"]).map((name) =>
+    t(`starter.${name}`),
+  );
   const offered = queues.filter(isLabel).slice(0, MENU_CHOICES);
   const other = t("starter.other");
   const toQueue = (/** @type {string} */ queue) => t("starter.to_queue", { queue });
   const ways = Object.fromEntries(offered.map((queue) => [queue, toQueue(queue)]));
-  const shut = { queues: { [queues[0]]: { open: false } } };
   return {
     start: hours,
+    closed,
     steps: [
       { name: hours, kind: "hours", queue: queues[0], exits: { open: question, closed } },
       {
         name: question,
         kind: "question",
-        text: t("starter.menu_text"),
+        ...texts,
         expects: "choice",
         choices: [...new Set([...offered, other])],
         variable: t("starter.topic"),
-        retry: t("starter.menu_retry"),
         timeout_s: 0,
         exits: { [other]: anyone, ...ways, invalid: anyone, timeout: anyone },
       },
       ...offered.map((queue) => ({ name: toQueue(queue), kind: "assign", queues: [queue] })),
       { name: anyone, kind: "assign" },
+    ],
+    firstChoice: offered[0] ?? other,
+    choiceCase: {
+      name: t("starter.case_choice"),
+      expect: { step: offered.length ? toQueue(offered[0]) : anyone, ending: "assigned" },
+    },
+    closedCase: { name: t("starter.case_closed"), figures: { queues: { [queues[0]]: { open: false } } } },
+  };
+}
+
+/** @param {FlowNames} names */
+function menu({ queues }) {
+  const texts = { text: t("starter.menu_text"), retry: t("starter.menu_retry") };
+  const { start, closed, steps, firstChoice, choiceCase, closedCase } = choiceOfQueue(queues, texts);
+  const inbox = t("starter.inbox");
+  return {
+    start,
+    steps: [
+      ...steps,
       { name: closed, kind: "message", text: t("starter.closed_text"), exits: { next: inbox } },
       { name: inbox, kind: "assign", accept: "inbox" },
     ],
     cases: [
-      {
-        name: t("starter.case_choice"),
-        inputs: [hello(), { says: offered[0] ?? other }],
-        expect: { step: offered.length ? toQueue(offered[0]) : anyone, ending: "assigned" },
-      },
-      { name: t("starter.case_closed"), figures: shut, inputs: [hello()], expect: { step: inbox, ending: "assigned" } },
+      { ...choiceCase, inputs: [hello(), { says: firstChoice }] },
+      { ...closedCase, inputs: [hello()], expect: { step: inbox, ending: "assigned" } },
+    ],
+  };
+}
+
+/** @param {FlowNames} names */
+function phoneMenu({ queues }) {
+  const { start, closed, steps, choiceCase, closedCase } = choiceOfQueue(queues, {
+    text: t("starter.phone_menu_text"),
+  });
+  const facts = { channel: "voice", has_audio: true };
+  return {
+    start,
+    steps: [...steps, { name: closed, kind: "voicemail", text: t("starter.closed_voicemail_text") }],
+    cases: [
+      { ...choiceCase, facts, inputs: [{ keys: "1" }] },
+      { ...closedCase, facts, expect: { step: closed, ending: "voicemail" } },
     ],
   };
 }
@@ -191,4 +217,11 @@ function insteadOfWaiting(names) {
 }
 
 /** @type {Record<string, (names: FlowNames) => Json>} */
-export const STARTERS = { nothing: () => ({}), menu, bot: botFirst, order: orderLookUp, call: insteadOfWaiting };
+export const STARTERS = {
+  nothing: () => ({}),
+  menu,
+  bot: botFirst,
+  order: orderLookUp,
+  phone_menu: phoneMenu,
+  call: insteadOfWaiting,
+};

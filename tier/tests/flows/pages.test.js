@@ -303,7 +303,7 @@ describe("flows in a browser", needsBrowser, () => {
     await firm.admin.call("bots/save", { bot: { name: "Answers" } });
     for (const words of languages) {
       const page = await firm.admin.page("/flows", { locale: words.locale, viewport: { width: 390, height: 780 } });
-      for (const starter of ["menu", "bot", "order"]) {
+      for (const starter of ["menu", "bot", "order", "phone_menu"]) {
         await press(page, words.add);
         await labelled(page, words.begin).selectOption(starter);
         await submit(page, { [words.name]: `${starter} ${words.locale}` }, words.create);

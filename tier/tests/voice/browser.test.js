@@ -39,6 +39,7 @@ describe("the phone in the browser", needsPhones(), () => {
     await ana.bar.getByRole("img", { name: /connection$/ }).waitFor();
 
     await press(ana.bar, "Mute");
+    await see(ana.bar, "Microphone off");
     await rosa.hearsOnly();
     const heard = rosa.listen();
     await ana.page.reload();

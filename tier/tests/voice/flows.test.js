@@ -79,6 +79,18 @@ describe("spoken flows", needsPhones(), () => {
     assert.equal(pathOf(await runOf(firm)), "hi>next menu>error bye");
   });
 
+  it("warns on a line's page if its flow has no audio", needsBrowser, async () => {
+    const firm = await company(account, PATIENT);
+    const line = await lineWith(firm, pbx, [menu(), step("bye", "close")]);
+    const page = await firm.admin.page(`/admin/touchpoints/${line.touchpoint}/install`);
+    await see(page, "Agents need a headset");
+    await see(page, /Callers will not hear these steps.*: menu\./);
+    await page.getByRole("link", { name: "Open the flow" }).click();
+    await press(page, /^Problems/);
+    await see(page, "A text of this step has no audio");
+    assert.equal(await page.getByText("No problems").count(), 0);
+  });
+
   it("gives a caller who presses nothing to an agent", async () => {
     const firm = await centre(account, speech);
     await silentDesk(await agentAt(firm, "Ana", ana.number, [firm.support]));
@@ -171,9 +183,14 @@ describe("spoken flows", needsPhones(), () => {
     await rosa.hangUp();
     await hasCalls(firm, "voicemail by customer");
     await page.getByRole("link", { name: "1 voicemail is waiting" }).click();
-    await page.getByText("Voicemail", { exact: true }).click();
+    await page.getByText("Voicemail", { exact: true }).waitFor();
+    await press(page, "Take the next");
     await page.getByRole("button", { name: /^Play/ }).waitFor();
     await assertAccessible(page);
+    assert.equal((await firm.admin.call("cases/get", { id })).owner, agent.agent);
+    const colleague = await firm.agent("Ben", [firm.billing]);
+    assert.deepEqual(await colleague.call("cases/take-next"), { id: "", to_call_back: null });
+    await assert.rejects(colleague.call("cases/take", { id }), { reason: "NOT_OWNER" });
     await press(page, "Call back");
     await ana.answer();
     await rosa.answer();

@@ -133,6 +133,14 @@ function signInButton(config) {
   return button(t(label), leave, { look: config.needs_sign_in ? "primary" : undefined });
 }
 
+/** @param {Page} page */
+async function warnOfSilentFlow({ element, touchpoint }) {
+  const { flow, carries_audio } = /** @type {Json} */ (touchpoint.config?.settings ?? {});
+  if (!flow || !carries_audio) return;
+  const { silentStepsNotice } = await import("../../flows/versions/silent-steps.js");
+  element.append((await silentStepsNotice(flow)) ?? "");
+}
+
 /** @param {Page} page @param {Tab[]} tabs those that can be opened */
 function showFrame(page, tabs) {
   const { element, touchpoint, isSetup } = page;
@@ -163,6 +171,7 @@ export async function touchpointPage(element, wanted, connectors, signal) {
   inTab.set(IN_SETUP, isSetup ? touchpoint.id : null);
   const page = { element, touchpoint, tab, isSetup, signal };
   showFrame(page, tabs);
+  await attempt(() => warnOfSilentFlow(page));
   // If a provider does not answer, the other tabs must stay within reach.
   await showTab(page, connectors).catch((error) =>
     element.append(h("p", { class: "notice", role: "alert" }, explain(error))),

@@ -13,7 +13,7 @@ import { connectTime } from "../settings/calls.js";
 
 const LOOK_MS = 2000;
 
-/** @param {Api.TouchpointView} config @returns {{is_enabled: boolean, registers: boolean, prefixes: string[]}} */
+/** @param {Api.TouchpointView} config @returns {{is_enabled: boolean, registers: boolean, carries_audio: boolean, prefixes: string[]}} */
 const settingsOf = (config) => /** @type {Json} */ (config.settings);
 
 /** @param {Api.Health[]} health @param {string} touchpoint */
@@ -77,22 +77,29 @@ function connecting() {
   return element;
 }
 
+const stepsBesidePbx = () => [
+  h("li", {}, t("sip.step_route")),
+  h("li", {}, t("sip.step_phones"), " ", adminLink("people", t("people"))),
+  h("li", {}, t("sip.step_call")),
+];
+
+const stepsWithAudio = () => [
+  h("li", {}, t("sip.step_trunk")),
+  h("li", {}, t("sip.step_ports")),
+  h("li", {}, t("sip.step_headsets")),
+  h("li", {}, t("sip.step_call_desk")),
+];
+
 /** Tests the account at once. @param {Api.TouchpointView} config @returns {Child} */
 export function lineSetUp(config) {
   if (config.connector === "simulated_phone") return h("p", {}, t("about_connector.simulated_phone"));
-  const { is_enabled, prefixes } = settingsOf(config);
+  const { is_enabled, prefixes, carries_audio } = settingsOf(config);
   const report = reportArea();
   const retest = () => testTouchpoint(config, report);
   attempt(retest);
   return [
     h("h2", {}, t("sip.first_call")),
-    h(
-      "ol",
-      "steps",
-      h("li", {}, t("sip.step_route")),
-      h("li", {}, t("sip.step_phones"), " ", adminLink("people", t("people"))),
-      h("li", {}, t("sip.step_call")),
-    ),
+    h("ol", "steps", carries_audio ? stepsWithAudio() : stepsBesidePbx()),
     facts([
       [t("sip.registration"), registration(config)],
       [t("sip.prefixes"), prefixes.join(", ") || t("sip.extensions_only")],

@@ -76,6 +76,8 @@ export class Party {
   /** @param {MediaStream} [microphone] without one, it is opened meanwhile, and the user may end up only listening */
   async answer(microphone) {
     this.isPickedUp = true;
+    // A voicemail may still be playing.
+    for (const player of document.querySelectorAll("audio")) player.pause();
     this.connect().speak(microphone);
     emit("calls");
     try {

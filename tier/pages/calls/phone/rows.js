@@ -40,7 +40,7 @@ function muteButton(party) {
   return h(
     "button",
     { type: "button", key: "mute", class: look, title: `${label} (Alt+E)`, "aria-keyshortcuts": "Alt+E", onclick },
-    icon("mute"),
+    icon(party.isMuted ? "mute" : "microphone"),
     h("span", {}, label),
   );
 }
@@ -50,6 +50,7 @@ function controls(party) {
   if (!party.isAnswered) return button(t("call_answer"), () => answer(party), { look: "primary", keys: "Alt+A" });
   if (!party.audio) return button(t("phone_move_here"), () => party.connect());
   return [
+    party.isMuted && h("strong", { class: "bad", role: "status" }, t("phone_is_muted")),
     qualitySign(party.audio.connection.quality),
     iconButton("voice", t("own_phone"), openSettings),
     party.stored.purpose !== "monitoring" &&

@@ -11,6 +11,7 @@ import { countUntranslated, languagesOf } from "../languages/translations.js";
 import { lead, problemText } from "../problems.js";
 import { mismatchText } from "../testing/cases.js";
 import { t } from "../texts.js";
+import { silentSteps } from "./silent-steps.js";
 
 /**
  * The problems and the failed cases, each leading to its place in the draft.
@@ -53,10 +54,8 @@ export async function publish(editor) {
   /** @type {Api.Calls["flows/publish"]["answer"] | undefined} */
   let answer;
   const warnings = new Set(review.opt_out_labels.map((one) => t("opt_out_label", one)));
-  const silent = review.notes.filter(({ on_call }) =>
-    ["lacks_audio", "has_placeholder", "needs_words"].includes(on_call),
-  );
-  if (silent.length) warnings.add(t("silent_steps", { steps: silent.map(({ step }) => step).join(", ") }));
+  const silent = silentSteps(review);
+  if (silent.length) warnings.add(t("silent_steps", { steps: silent.join(", ") }));
   const { steps } = draft.flow;
   const incomplete = languagesOf(steps).filter((code) => countUntranslated(steps, code));
   const asked = ask(t("publish"), {

@@ -29,7 +29,7 @@ export const staff = {
   "channel_use.whatsapp": "Mensajes, archivos y plantillas en tu número de empresa.",
   "channel_use.sms": "Mensajes de texto en un número compartido o en el de un agente.",
   "channel_use.messenger": "Los mensajes que los clientes envían a tu página de Facebook.",
-  "channel_use.voice": "Llamadas entrantes y salientes en los teléfonos de tus agentes.",
+  "channel_use.voice": "Llamadas entrantes y salientes, en el navegador o en los teléfonos de los agentes.",
   "channel_use.digital_connect": "Conversaciones dentro de tu propia app, a través de la API.",
   "channel_needs.chat": "No necesita proveedor. Es lo más rápido.",
   "channel_needs.email": "Necesita acceso por IMAP y SMTP.",
@@ -493,6 +493,12 @@ export const staff = {
     "En la centralita telefónica, envía a esta cuenta las llamadas de tu número, y permítele llamar a tus agentes y al exterior.",
   "sip.step_phones": "Da a cada agente una extensión o un número. También pueden escribirlo ellos.",
   "sip.step_call": "Llama a tu número. Suenan el puesto y el teléfono de un agente disponible.",
+  "sip.step_trunk": "En tu operadora o tu centralita telefónica, envía a esta cuenta las llamadas de tu número.",
+  "sip.step_ports":
+    "Pide a quien opera el sistema que abra los puertos de audio. Por defecto son UDP 20000–29999 para la operadora, y UDP y TCP 7491 para los navegadores.",
+  "sip.step_headsets":
+    "Los agentes necesitan auriculares, pero no un número. Pídeles que hagan la prueba de eco en «Tu teléfono».",
+  "sip.step_call_desk": "Llama a tu número. Suena el puesto de un agente disponible.",
   "sip.registration": "Registro",
   "sip.extensions_only": "Ninguno: no se puede llamar a clientes, solo a extensiones cortas.",
   "sip.connect_is": "Un agente que contesta en el puesto tiene {time} para descolgar el teléfono.",

@@ -14,6 +14,7 @@ export const staff = {
   phone_default_device: "System default",
   phone_missing_device: "{name} (not available)",
   phone_mute: "Mute",
+  phone_is_muted: "Microphone off",
   phone_unmute: "Unmute",
   phone_move_here: "Continue in this window",
   phone_in_other_window: "The audio is in another window.",

@@ -3,6 +3,11 @@
 export const flows = {
   "kind.voicemail": "Voicemail",
   "about_kind.voicemail": "Records the caller’s message and leaves it as a case for a queue.",
+  "begin.phone_menu": "A spoken menu with voicemail (calls)",
+  "about_begin.phone_menu":
+    "Callers press a key to choose a queue. Outside opening hours, they leave a message. You need a speech server, or a prompt for each of its two texts.",
+  "starter.phone_menu_text": "Thank you for calling.",
+  "starter.closed_voicemail_text": "We are closed at the moment. Please leave a message after the tone.",
   "starter.voicemail_text": "Please leave a message after the tone. When you have finished, hang up.",
   voicemail_text_hint: "The caller hears this before the beep.",
   voicemail_queue_hint: "Its agents can listen to the message and call back.",
@@ -31,13 +36,15 @@ export const flows = {
   "input.keys": "Presses {keys}",
   "awaited.keys": "waiting for keys",
   "run_ending.voicemail": "Voicemail left",
-  silent_steps: "Callers will not hear these steps: {steps}. See “Problems” for the reasons.",
+  silent_steps:
+    "Callers will not hear these steps, or parts of them: {steps}. The flow’s “Problems” tab has the reasons.",
+  open_silent_flow: "Open the flow",
   "on_call.needs_words":
     "Calls take the “Error” exit here. With keys, a caller can give only a choice, a number, a code or a phone number.",
   "on_call.has_placeholder":
     "Callers will not hear this step, because variables cannot be spoken. Give each variable a default, or choose a prompt.",
   "on_call.lacks_audio":
-    "A text of this step has no audio, so callers will not hear it. Choose a prompt, or connect a speech server and publish again.",
+    "A text of this step has no audio, so callers will not hear it. Choose a prompt, or connect a speech server and publish again. The message after an invalid answer needs its own prompt with the same words, or can be left empty.",
   "fault.unknown_prompt": "There is no prompt “{name}”. Add it, or choose another.",
   "fault.bad_keys": "Give each choice a key of its own. Use digits, * or #, as in 1 2 0.",
   "fault.secret_needs_code": "Only a code can be secret. Change the kind of answer.",

@@ -15,6 +15,7 @@ export const staff = {
   phone_default_device: "Predeterminado del sistema",
   phone_missing_device: "{name} (no disponible)",
   phone_mute: "Silenciar",
+  phone_is_muted: "Micrófono apagado",
   phone_unmute: "Activar micrófono",
   phone_move_here: "Continuar en esta ventana",
   phone_in_other_window: "El audio está en otra ventana.",

@@ -4,6 +4,11 @@
 export const flows = {
   "kind.voicemail": "Buzón de voz",
   "about_kind.voicemail": "Graba el mensaje de quien llama y lo deja como caso en una cola.",
+  "begin.phone_menu": "Un menú hablado con buzón de voz (llamadas)",
+  "about_begin.phone_menu":
+    "Quien llama pulsa una tecla para elegir una cola. Fuera del horario, deja un mensaje. Necesitas un servidor de voz, o una locución para cada uno de sus dos textos.",
+  "starter.phone_menu_text": "Gracias por llamar.",
+  "starter.closed_voicemail_text": "Ahora estamos cerrados. Deje su mensaje después de la señal.",
   "starter.voicemail_text": "Deje su mensaje después de la señal. Cuando termine, cuelgue.",
   voicemail_text_hint: "Quien llama lo oye antes de la señal.",
   voicemail_queue_hint: "Sus agentes pueden escuchar el mensaje y devolver la llamada.",
@@ -33,13 +38,15 @@ export const flows = {
   "input.keys": "Pulsa {keys}",
   "awaited.keys": "esperando teclas",
   "run_ending.voicemail": "Mensaje de voz recibido",
-  silent_steps: "Quien llame no oirá estos pasos: {steps}. Consulta los motivos en «Problemas».",
+  silent_steps:
+    "Quien llame no oirá estos pasos, o parte de ellos: {steps}. Los motivos están en la pestaña «Problemas» del flujo.",
+  open_silent_flow: "Abrir el flujo",
   "on_call.needs_words":
     "Las llamadas toman aquí la salida «Error». Con las teclas solo se puede indicar una opción, un número, un código o un teléfono.",
   "on_call.has_placeholder":
     "Quien llame no oirá este paso, porque las variables no se pueden leer. Da un valor por defecto a cada variable o elige una locución.",
   "on_call.lacks_audio":
-    "Un texto de este paso no tiene audio, así que quien llame no lo oirá. Elige una locución, o conecta un servidor de voz y vuelve a publicar.",
+    "Un texto de este paso no tiene audio, así que quien llame no lo oirá. Elige una locución, o conecta un servidor de voz y vuelve a publicar. El mensaje tras una respuesta no válida necesita su propia locución con las mismas palabras, o puede quedar vacío.",
   "fault.unknown_prompt": "No existe la locución «{name}». Añádela o elige otra.",
   "fault.bad_keys": "Asigna a cada opción su propia tecla. Usa dígitos, * o #, como en 1 2 0.",
   "fault.secret_needs_code": "Solo un código puede ser secreto. Cambia el tipo de respuesta.",
