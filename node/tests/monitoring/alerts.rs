@@ -111,7 +111,7 @@ async fn prometheus_finds_the_metrics_and_alerts_ring_by_their_causes() {
     client.routing().start(proto::v1::StartRequest::default()).await.expect_err("a refusal");
 
     let of_nodes = [queries("queues"), queries("cluster")].concat();
-    for query in of_nodes.iter().chain(&queries("web")) {
+    for query in of_nodes.iter().chain(&queries("web")).chain(&queries("media")) {
         assert!(prometheus.series(query).is_some(), "{query}");
     }
     // `tier/tests/operations/metrics.test.js` looks for the tier's metrics.
