@@ -68,6 +68,8 @@ export function blockPort(port) {
   return () => rule(`del pref 5 dport ${port} blackhole`);
 }
 
+const ip = (command) => assert.equal(spawnSync("ip", command.split(" ")).status, 0, command);
+
 /** Adds an interface that leads nowhere, and returns its address. Firefox makes no WebRTC connection over loopback. */
 export function addInterface() {
   assert.ok(isInside, "an interface is added only after needsPhones()");
@@ -80,6 +82,17 @@ export function addInterface() {
     // The phones must send from the address in their SDP, or a media server drops their packets.
     `route replace table local local ${address} dev lo src 127.0.0.1`,
   ];
-  for (const command of commands) assert.equal(spawnSync("ip", command.split(" ")).status, 0, command);
+  for (const command of commands) ip(command);
   return address;
+}
+
+/** Adds a network address with a default route that leads nowhere, until the returned function is called. */
+export function addDefaultRoute() {
+  assert.ok(isInside, "a route is added only after needsPhones()");
+  ip("link add way0 type veth peer name way1");
+  ip("address add 198.51.100.2/24 dev way0");
+  ip("link set way0 up");
+  ip("link set way1 up");
+  ip("route add default via 198.51.100.1");
+  return () => ip("link delete way0");
 }

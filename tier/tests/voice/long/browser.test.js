@@ -12,7 +12,7 @@ import { browserPhone, instrument } from "../../harness/voice/browser-phone.js";
 import { AT_LOOPBACK, audioLine, hasCalls, PATIENT, ringing, settles, socketsOf } from "../../harness/voice/company.js";
 import { playEarlyMedia } from "../../harness/voice/early-media.js";
 import { mediaConfig, startMediaServer } from "../../harness/voice/media-server.js";
-import { addInterface, blockPort, needsPhones } from "../../harness/voice/namespace.js";
+import { addDefaultRoute, addInterface, blockPort, needsPhones } from "../../harness/voice/namespace.js";
 import { startPbx } from "../../harness/voice/pbx.js";
 import { phone } from "../../harness/voice/phones.js";
 import { listenFor, needsSpeech, spectrumOf, speechSample, wavOf } from "../../harness/voice/speech.js";
@@ -231,7 +231,8 @@ describe("the phone in the browser", needsPhones(), () => {
     await settles(() => button(ben.bar, "Mute").count(), 1);
   });
 
-  it("lets a newcomer hear the example's menu and talk to Ana, or only listen without a microphone", async () => {
+  it("lets a newcomer hear the example's menu and talk to Ana, or only listen without a microphone", async (test) => {
+    test.after(addDefaultRoute());
     const { admin, server } = await example();
     const ana = await browserPhone(admin);
     for (const isDenied of [false, true]) {
