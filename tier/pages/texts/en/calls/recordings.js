@@ -53,7 +53,7 @@ export const staff = {
   recording_agents_play: "Agents may play their own calls",
   recording_retention: "Days to keep the audio of calls",
   recording_retention_hint:
-    "This also deletes existing recordings. If it is empty, audio is kept as long as its conversation. Transcripts and voicemails always are.",
+    "Older recordings are deleted, including existing ones. Leave it empty to keep audio as long as its conversation. It does not apply to transcripts or voicemails.",
   recording_transcripts: "Transcripts",
   recording_transcribes: "Transcribe every recorded call",
   recording_transcribes_hint:

@@ -55,7 +55,7 @@ export const staff = {
   recording_agents_play: "Los agentes pueden reproducir sus propias llamadas",
   recording_retention: "Días que se conserva el audio de las llamadas",
   recording_retention_hint:
-    "También elimina las grabaciones existentes. Si se deja vacío, el audio se conserva tanto como su conversación, igual que las transcripciones y los mensajes de voz.",
+    "Se eliminan las grabaciones más antiguas, también las ya existentes. Déjalo vacío para conservar el audio tanto como su conversación. No se aplica a las transcripciones ni a los mensajes de voz.",
   recording_transcripts: "Transcripciones",
   recording_transcribes: "Transcribir todas las llamadas grabadas",
   recording_transcribes_hint:
