@@ -122,6 +122,11 @@ export async function phone(number, { answers = false, name = "", hasOnlyOpus = 
   const fail = (what) => assert.fail(`${number} ${what}: ${JSON.stringify(calls)}\n${lastLines()}`);
   const reaches = (state) =>
     until(() => calls.findLast((call) => call.state === state)).catch(() => fail(`has no call that is ${state}`));
+  const endOf = (awaited) =>
+    until(() => awaited.every(({ state }) => state === "ended")).then(
+      () => awaited.at(-1),
+      () => fail("stays in a call"),
+    );
 
   async function hearsSteadily(expected) {
     const frames = record(home, (frame) => ({ mix: mixOf(frame), voices: voicesOf(frame) }));
@@ -151,17 +156,13 @@ export async function phone(number, { answers = false, name = "", hasOnlyOpus = 
       command("accept");
       return own.talks();
     },
-    /** While it rings, it answers *busy*; while it calls, it cancels. */
+    /** While it rings, it answers *busy*; while it calls, it cancels. It may ring again at once. */
     hangUp() {
       command("hangup");
-      return own.isIdle();
+      return endOf([...calls]);
     },
     /** Waits until all its calls have ended, and returns the last. */
-    isIdle: () =>
-      until(() => calls.every(({ state }) => state === "ended")).then(
-        () => calls.at(-1),
-        () => fail("stays in a call"),
-      ),
+    isIdle: () => endOf(calls),
     record: (measure) => record(home, measure),
     /** Waits for half a second of fresh sound that is the other phone's tone and nothing else. */
     async hears(other) {
