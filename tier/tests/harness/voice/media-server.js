@@ -24,10 +24,10 @@ export async function metricAt(health, name, label = "") {
   return series.reduce((sum, line) => sum + Number(line.split(" ").at(-1)), 0);
 }
 
-/** Starts a server whose audio ports are at `ip`. `again()` starts its successor at the same address. */
-export async function startMediaServer({ address, ip = "127.0.0.1", args = [] } = {}) {
+/** Starts a server whose audio ports are at `ip`. `again()` starts its successor at the same addresses. */
+export async function startMediaServer({ address, health, ip = "127.0.0.1", args = [] } = {}) {
   address ??= await freeAddress();
-  const health = await freeAddress();
+  health ??= await freeAddress();
   const ports = ["--media-listen", address, "--health", health, "--media-address", ip, "--media-webrtc-port", "0"];
   const server = await start(["media", ...ports, ...secretFlags(), ...args]);
   return Object.assign(server, {
@@ -40,6 +40,6 @@ export async function startMediaServer({ address, ip = "127.0.0.1", args = [] } 
     thaw: () => server.child.kill("SIGCONT"),
     metric: (name, label) => metricAt(health, name, label),
     rooms: () => metricAt(health, "centralita_media_rooms"),
-    again: () => startMediaServer({ address, ip, args }),
+    again: () => startMediaServer({ address, health, ip, args }),
   });
 }
