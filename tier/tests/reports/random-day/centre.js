@@ -280,6 +280,9 @@ export class Centre {
       this.events.findLast((event) => event.agent === agent && isSession(event)).type === "lease_lost";
     await until(() => [...this.desks.keys()].every(hasLeft));
     await until(async () => (await this.call("agents")).every(({ online }) => !online));
+    // The tier can store the return of an agent's conversations in a later transaction than the end of the session.
+    const isAtDesk = ({ stage }) => ["assigned", "wrapping"].includes(stage);
+    await until(async () => !(await this.call("live")).conversations.rows.some(isAtDesk));
   }
 
   desk(name) {
