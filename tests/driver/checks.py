@@ -68,9 +68,24 @@ WEB_LINTS = Phase(
     ],
     after=[NODE_MODULES],
 )
+_WEB_FILES = [
+    *_tier_files("*/*.test.js"),
+    *_tier_files("bots/knowledge/*.test.js"),
+    *_tier_files("reports/planning/*.test.js"),
+]
+# The web tests run as two phases of similar length. As one command, they would reach the time limit for a hang.
+_CHANNEL_FOLDERS = ["bots", "calls", "channels", "flows", "limits", "mail", "messaging", "voice", "widget"]
+_CHANNEL_FILES = [file for file in _WEB_FILES if file.relative_to(ROOT / "tier/tests").parts[0] in _CHANNEL_FOLDERS]
+_OTHER_FILES = [file for file in _WEB_FILES if file not in _CHANNEL_FILES]
+
+
+def _web_tests(files: Sequence[Path]) -> Command:
+    return command("node --test --test-concurrency=3 --test-reporter=spec", *files, folder=ROOT / "tier")
+
+
 WEB_TESTS = Phase(
-    "web: tests",
-    [command("npm --prefix tier test --silent")],
+    "web: other tests",
+    [_web_tests(_OTHER_FILES)],
     after=[NODE_MODULES, BUILD],
     tools=[
         *(tools.CHROMIUM, tools.FIREFOX, tools.POSTGRESQL, tools.PGBOUNCER, tools.MINIO, tools.MAIL_SERVER),
@@ -79,6 +94,7 @@ WEB_TESTS = Phase(
     count=runners.node,
     is_late=True,
 )
+CHANNEL_TESTS = replace(WEB_TESTS, name="web: channel tests", commands=[_web_tests(_CHANNEL_FILES)])
 # It runs alone. Other tests would slow its messages below the budget's rate, while the upkeep per second stays.
 STATEMENT_BUDGET = replace(
     WEB_TESTS,
@@ -93,14 +109,9 @@ CITUS_TESTS = replace(
     name="Citus: tests",
     commands=[
         command("node tests/store/citus/check-address.js", folder=ROOT / "tier"),
-        command(
-            "node --test --test-concurrency=3 --test-reporter=spec",
-            *_tier_files("store/citus/*.test.js"),
-            *_tier_files("*/*.test.js"),
-            *_tier_files("bots/knowledge/*.test.js"),
-            *_tier_files("reports/planning/*.test.js"),
-            folder=ROOT / "tier",
-        ),
+        _web_tests(_tier_files("store/citus/*.test.js")),
+        _web_tests(_CHANNEL_FILES),
+        _web_tests(_OTHER_FILES),
     ],
 )
 _MAIL_FILES = _tier_files("mail/*.test.js")

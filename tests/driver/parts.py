@@ -20,7 +20,7 @@ _PACKAGES = [builds.VENV_TOOLS, builds.PYTHON_TOOLS, builds.NODE_MODULES]
 _PYTHON_LINTS = [checks.K8S_LINTS, checks.PACKAGING_LINTS, checks.DRIVER_LINTS]
 # A matter of seconds, so they come first.
 _BRIEF = [checks.FORMAT, checks.FEATURES, checks.LICENCES, checks.MANUAL, checks.WEB_LINTS, *_PYTHON_LINTS]
-_WEB_TESTS = [checks.STATEMENT_BUDGET, checks.WEB_TESTS]
+_WEB_TESTS = [checks.STATEMENT_BUDGET, checks.CHANNEL_TESTS, checks.WEB_TESTS]
 _TESTS = [checks.RUST_TESTS, *_WEB_TESTS, checks.K8S_TESTS, checks.PACKAGING_TESTS, checks.DRIVER_TESTS]
 _CHANGE = [*_PACKAGES, *_BRIEF, checks.CLIPPY, *_TESTS]
 
