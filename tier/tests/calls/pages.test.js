@@ -106,6 +106,7 @@ describe("calls at the desk", needsBrowser, () => {
     await see(log(ana), "Ana called the customer");
     await ana.keyboard.press("Alt+g");
     await press(bar(ana), "Wrap up");
+    await see(ana, "Your next call may not ring until you press Complete.");
     await fill(ana, { Disposition: "Solved" });
     await press(ana, "Complete");
     await see(log(ana), "Here is the link");

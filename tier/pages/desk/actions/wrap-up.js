@@ -60,6 +60,7 @@ export function wrapUp(one, deadline, complete, signal) {
     "section",
     { class: "wrap-up", "aria-label": t("stage.wrapping") },
     h("div", "bar", h("h3", "grow", t("stage.wrapping")), timer),
+    one.channel === "voice" && h("p", "muted", t("wrap_up_delays_calls")),
     element,
   );
 

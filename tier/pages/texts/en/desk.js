@@ -46,6 +46,7 @@ export const staff = {
   "warning.WARNING_QUEUE_UNSTAFFED": "Transferred. No agent in that queue is signed in.",
   complete: "Complete",
   time_left: "{time} left",
+  wrap_up_delays_calls: "Your next call may not ring until you press Complete.",
   no_own_app: "None of your queues has a touchpoint that can write to this customer. Ask an administrator.",
   conversation_with: "To {name}",
   other_channel: "Other channel",

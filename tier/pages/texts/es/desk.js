@@ -47,6 +47,7 @@ export const staff = {
   "warning.WARNING_QUEUE_UNSTAFFED": "Transferida. Esa cola no tiene agentes conectados.",
   complete: "Completar",
   time_left: "Quedan {time}",
+  wrap_up_delays_calls: "Es posible que la siguiente llamada no suene hasta que pulses Completar.",
   no_own_app:
     "Ninguna de tus colas tiene un punto de contacto que pueda escribir a este cliente. Consulta a un administrador.",
   conversation_with: "Para {name}",
