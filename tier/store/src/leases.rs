@@ -69,10 +69,11 @@ impl Lease {
         self.update(tx, cursor, lag_ms).run(tx).await
     }
 
-    /// As [`Self::advance`], without any work to commit.
+    /// As [`Self::advance`], without any work to commit. It does not wait for a busy pool: an overloaded holder would
+    /// lose the lease, and with it what it has in memory, such as calls.
     pub async fn renew(&self, store: &Store, cursor: &(impl Serialize + Sync)) -> Result {
         let update = self.update(store, cursor, 0).returning("subject");
-        if store.apply_if(update).await? { Ok(()) } else { Err(lost()) }
+        if store.apply_urgently_if(update).await? { Ok(()) } else { Err(lost()) }
     }
 
     /// Gives it up, so that another instance takes over at once.

@@ -242,6 +242,20 @@ impl Store {
         Ok(has_written)
     }
 
+    /// As [`Self::apply_if`], but on PostgreSQL it does not queue behind the instance's other work.
+    pub(crate) async fn apply_urgently_if(&self, write: Write) -> Result<bool> {
+        if self.dialect == Dialect::Sqlite {
+            return self.apply_if(write).await;
+        }
+        let Statement { sql, parameters } = write.into_statement()?;
+        let written = self.shared.database.query_urgently(&sql, parameters).await;
+        let has_written = !written.inspect_err(|_| self.note_failure())?.is_empty();
+        if has_written {
+            self.shared.note_commit();
+        }
+        Ok(has_written)
+    }
+
     /// Unless a write has just succeeded, commits one that leaves nothing behind. Its row is its own, so no other
     /// instance can hold it up.
     pub async fn check_writable(&self) -> Result {

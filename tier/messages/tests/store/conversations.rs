@@ -1,7 +1,7 @@
 //! Threads and conversations under races, retries and routing events.
 
-use crate::harness::{ACCOUNT, DOMAIN, NOW, draft, identity, shops};
-use futures::future::join_all;
+use crate::harness::{ACCOUNT, DOMAIN, NOW, Shop, draft, identity, shops};
+use futures::future::{join_all, try_join_all};
 use messages::accounts::domains;
 use messages::accounts::domains::{EVENTS, Position};
 use messages::base::jobs::{self, Limits};
@@ -16,6 +16,8 @@ use messages::leases::{self, LEASE_MS};
 use messages::lists::conversation_lists::{self, Filter, Scope};
 use messages::reporting::legacy_live;
 use messages::{ContactId, Error};
+use std::time::Duration;
+use tokio::time::timeout;
 
 #[tokio::test]
 async fn racing_and_repeated_messages_make_one_thread_without_gaps() {
@@ -151,6 +153,23 @@ async fn a_former_follower_is_fenced_off() {
         shop.clock.advance(1);
         assert!(take().await.is_some() && advance(&two, 8).await.is_err());
     }
+}
+
+#[tokio::test]
+async fn a_lease_is_renewed_while_all_connections_are_busy() {
+    const CONNECTIONS: usize = 14;
+    let Some(shop) = Shop::on_postgres().await else { return };
+    let take = async || leases::take::<Position>(&shop.store, EVENTS, DOMAIN).await.unwrap();
+    let (lease, position) = take().await.unwrap();
+    let busy = try_join_all((0..CONNECTIONS).map(|_| shop.store.begin())).await.unwrap();
+    let one_more = timeout(Duration::from_millis(200), shop.store.begin()).await;
+    assert!(one_more.is_err(), "the pool has more than {CONNECTIONS} connections");
+
+    shop.clock.advance(LEASE_MS);
+    lease.renew(&shop.store, &position).await.unwrap();
+    drop(busy);
+    shop.clock.advance(LEASE_MS);
+    assert!(take().await.is_none());
 }
 
 #[tokio::test]

@@ -84,6 +84,10 @@ pub trait Database: Connection {
     async fn begin_batch(&self) -> Result<std::sync::Arc<dyn Transaction>> {
         self.begin().await
     }
+    /// Runs a short statement that must not queue behind other work, such as the renewal of a lease.
+    async fn query_urgently(&self, sql: &str, parameters: Vec<Value>) -> Result<Vec<Vec<Value>>> {
+        self.query(sql, parameters).await
+    }
     /// Reads as of one moment, and holds up no writer.
     async fn snapshot(&self) -> Result<std::sync::Arc<dyn Connection>>;
     /// Passes signals on to other instances, in their order. A signal has no spaces.

@@ -187,6 +187,13 @@ impl Database for Ordered<dyn Database> {
         Ok(Arc::new(Ordered::new(self.inner.begin_batch().await?, &self.citus)))
     }
 
+    async fn query_urgently(&self, sql: &str, parameters: Vec<Value>) -> Result<Vec<Vec<Value>>> {
+        if self.must_wait(sql) {
+            return self.query(sql, parameters).await;
+        }
+        self.noting_failure(self.inner.query_urgently(sql, parameters).await)
+    }
+
     /// Each server takes its own snapshot, at its first query. No commit may come in between.
     async fn snapshot(&self) -> Result<Arc<dyn Connection>> {
         let tables = distributed_among(self.inner.as_ref(), self.citus.tables).await?;

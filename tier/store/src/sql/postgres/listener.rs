@@ -74,7 +74,7 @@ struct SignalListener {
     sender: mpsc::WeakUnboundedSender<String>,
 }
 
-pub(super) fn start(pools: [Pool; 2], signals: Signals) -> Announcer {
+pub(super) fn start(pools: [Pool; 3], signals: Signals) -> Announcer {
     let (sender, outgoing) = mpsc::unbounded_channel();
     let shared = Arc::new(Shared::default());
     let listener = SignalListener {
@@ -89,7 +89,7 @@ pub(super) fn start(pools: [Pool; 2], signals: Signals) -> Announcer {
 }
 
 impl SignalListener {
-    async fn keep_connected(mut self, pools: [Pool; 2]) {
+    async fn keep_connected(mut self, pools: [Pool; 3]) {
         let state = &pools[0].shared;
         let mut last_generation = None;
         while !self.outgoing.is_closed() {

@@ -1,4 +1,5 @@
-//! PostgreSQL: a pool that follows a failover, a small one for batches, and one more connection for signals.
+//! PostgreSQL: a pool that follows a failover, a small one for batches, a reserve for urgent statements, and one more
+//! connection for signals.
 
 mod address;
 mod connect;
@@ -56,6 +57,8 @@ const SERVING_POOL: Options = Options {
     connections: 14,
     set_up: &[LIMIT_UNREAD_ANSWERS, LIMIT_IDLE_TRANSACTIONS, "SET lock_timeout = '4s'"],
 };
+/// It connects only when the serving pool is exhausted.
+const RESERVE_POOL: Options = Options { connections: 1, ..SERVING_POOL };
 /// One row that is locked must not hold up the other transactions of a batch for long. A batch finds all rows by their
 /// keys, so its plans are made once, and do not depend on the tables' sizes at the last `ANALYZE`.
 const BATCH_POOL: Options = Options {
@@ -79,6 +82,7 @@ const MAINTAINING_POOL: Options = Options { connections: 16, set_up: &[] };
 pub(crate) struct Postgres {
     pool: Pool,
     batch_pool: Pool,
+    reserve_pool: Pool,
     limits: Limits,
     /// `None` during maintenance, which exchanges no signals.
     announcer: Option<Announcer>,
@@ -89,14 +93,16 @@ impl Postgres {
         let dialer = Dialer::new(&Address::parse(url)?, purpose)?;
         if purpose != Purpose::Serve {
             let pool = Pool::new(Arc::new(SharedState::new(dialer, purpose, None)), MAINTAINING_POOL)?;
-            return Ok(Self { batch_pool: pool.clone(), pool, limits: MAINTAINING, announcer: None });
+            let (batch_pool, reserve_pool) = (pool.clone(), pool.clone());
+            return Ok(Self { pool, batch_pool, reserve_pool, limits: MAINTAINING, announcer: None });
         }
         let server = first_contact(&dialer).await?;
         let shared = Arc::new(SharedState::new(dialer, purpose, Some(server)));
         let pool = Pool::new(Arc::clone(&shared), SERVING_POOL)?;
-        let batch_pool = Pool::new(shared, BATCH_POOL)?;
-        let announcer = listener::start([pool.clone(), batch_pool.clone()], signals);
-        Ok(Self { pool, batch_pool, limits: SERVING, announcer: Some(announcer) })
+        let batch_pool = Pool::new(Arc::clone(&shared), BATCH_POOL)?;
+        let reserve_pool = Pool::new(shared, RESERVE_POOL)?;
+        let announcer = listener::start([pool.clone(), batch_pool.clone(), reserve_pool.clone()], signals);
+        Ok(Self { pool, batch_pool, reserve_pool, limits: SERVING, announcer: Some(announcer) })
     }
 
     async fn transaction(&self, pool: &Pool, begin: &'static str) -> Result<Pipeline> {
@@ -146,6 +152,19 @@ impl Database for Postgres {
 
     async fn begin_batch(&self) -> Result<Arc<dyn Transaction>> {
         Ok(Arc::new(self.transaction(&self.batch_pool, self.limits.begin).await?))
+    }
+
+    /// It also keeps its place in the serving pool's queue, because the reserve may be waiting for a locked row.
+    async fn query_urgently(&self, sql: &str, parameters: Vec<Value>) -> Result<Vec<Vec<Value>>> {
+        if !self.pool.is_exhausted() {
+            return self.pool.query(sql, parameters).await;
+        }
+        let connection = tokio::select! {
+            biased;
+            served = self.pool.acquire("") => served?,
+            Ok(reserved) = self.reserve_pool.acquire("") => reserved,
+        };
+        connection.query(sql, parameters).await
     }
 
     async fn snapshot(&self) -> Result<Arc<dyn Connection>> {

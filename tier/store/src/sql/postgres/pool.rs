@@ -86,7 +86,7 @@ impl Pool {
         let _ = self.sessions.retain(|pooled, _| self.shared.is_in(pooled.generation));
     }
 
-    /// A connection. Unless it is [finished](Loan::finish), it must answer `ending` before it is lent again.
+    /// A connection. Unless it is [finished](PooledConnection::finish), it must answer `ending` before it is lent again.
     pub(super) async fn acquire(&self, ending: &'static str) -> Result<PooledConnection> {
         let generation = self.shared.generation().await?;
         let connections = self.sessions.status().max_size;
@@ -102,15 +102,15 @@ impl Pool {
         Ok(PooledConnection { pooled: Some(pooled), shared, ending, is_finished: AtomicBool::new(false) })
     }
 
+    /// Whether the next caller has to wait until a connection is given back.
+    pub(super) fn is_exhausted(&self) -> bool {
+        let status = self.sessions.status();
+        let on_loan = status.size - status.available;
+        on_loan + status.waiting >= status.max_size
+    }
+
     pub(super) async fn query(&self, sql: &str, parameters: Vec<Value>) -> Result<Vec<Vec<Value>>> {
-        let connection = self.acquire("").await?;
-        let statement = async {
-            let prepared = connection.prepare(sql, &parameters).await?;
-            connection.client().query(&prepared, &bound(&parameters)).await
-        };
-        let rows = connection.run(statement).await?;
-        connection.finish();
-        values(&rows)
+        self.acquire("").await?.query(sql, parameters).await
     }
 
     /// Sends several queries at once. Each sees the commits up to its own start.
@@ -155,6 +155,17 @@ impl PooledConnection {
     pub(super) async fn run<T>(&self, call: impl Future<Output = Answer<T>>) -> Result<T> {
         let Pooled { session, generation } = self.pooled();
         self.shared.run(*generation, session, call).await
+    }
+
+    /// Runs one statement, and gives the connection back.
+    pub(super) async fn query(self, sql: &str, parameters: Vec<Value>) -> Result<Vec<Vec<Value>>> {
+        let statement = async {
+            let prepared = self.prepare(sql, &parameters).await?;
+            self.client().query(&prepared, &bound(&parameters)).await
+        };
+        let rows = self.run(statement).await?;
+        self.finish();
+        values(&rows)
     }
 
     pub(super) fn finish(&self) {
