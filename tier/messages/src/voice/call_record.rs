@@ -272,7 +272,7 @@ pub(crate) async fn insert(
         direction,
         begun_by
     ];
-    Write::insert("call", row).run(tx).await
+    Write::insert("call", row).within("conversation").run(tx).await
 }
 
 /// Sets the outcome of a call that is about to end. The first outcome that is set stays.

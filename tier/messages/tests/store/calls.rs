@@ -2,6 +2,7 @@
 
 use crate::harness::{NOW, Shop, draft, shops, touchpoint_config};
 use channels::Channel;
+use futures::future::try_join_all;
 use messages::accounts::daily_limits::{self, Kind, Limit};
 use messages::automations::connections;
 use messages::content::message::{self, View};
@@ -13,7 +14,7 @@ use messages::lists::conversation_lists;
 use messages::maintenance::erasure;
 use messages::touchpoints::touchpoint_configs::{self, TouchpointConfig};
 use messages::voice::calls::{self, Decision, End, Incoming, Outcome, Outgoing, Progress, Side, State};
-use messages::{Error, leases};
+use messages::{Error, leases, transact};
 
 const LINE: &str = "touch_1_2";
 const NUMBER: &str = "+34600111222";
@@ -109,6 +110,39 @@ async fn a_number_finds_its_contact_but_does_not_verify_it() {
         change!(shop, agent_actions::block(&call.id, 0, "Sue")).unwrap();
         let refusal = change!(shop, calls::arrive(&line, incoming("e", NUMBER), "first"));
         assert!(matches!(refusal, Err(Error::Refused { reason: "CONTACT_BLOCKED", .. })));
+    }
+}
+
+#[tokio::test]
+async fn calls_arrive_without_taking_turns_at_their_account() {
+    for shop in shops().await {
+        let (line, without_locks) = (line(&shop).await, shop.store.may_lock(false));
+        let arrive = async |key: String, number: String| {
+            transact!(without_locks, |tx| calls::arrive(tx, &line, incoming(&key, &number), "first").await)
+                .await
+        };
+        let new_callers = (0..20).map(|count| arrive(count.to_string(), format!("+346001110{count:02}")));
+        let first_calls = try_join_all(new_callers).await.unwrap();
+        let known = arrive("known".into(), "+34600111000".into()).await.unwrap();
+        assert_eq!(known.contact, first_calls[0].contact);
+        let repeated = arrive("known".into(), "+34600111000".into()).await.unwrap();
+        assert_eq!(repeated.id, known.id);
+        arrive("withheld".into(), String::new()).await.unwrap();
+
+        let sql = "SELECT holder, has_new_contact, COUNT(*) FROM call GROUP BY 1, 2 ORDER BY 2";
+        assert_eq!(shop.lines(sql).await, ["first 0 1", "first 1 21"]);
+    }
+}
+
+#[tokio::test]
+async fn simultaneous_first_calls_of_a_number_share_one_contact() {
+    for shop in shops().await {
+        let line = line(&shop).await;
+        let arrive = async |key| {
+            transact!(shop.store, |tx| calls::arrive(tx, &line, incoming(key, NUMBER), "first").await).await
+        };
+        try_join_all(["a", "b", "c", "d"].map(arrive)).await.unwrap();
+        assert_eq!([shop.rows("call").await, shop.rows("contact").await], [4, 1]);
     }
 }
 

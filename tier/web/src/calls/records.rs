@@ -5,10 +5,10 @@ use super::routing::RoutedCall;
 use super::shared::{LEASE, Shared, retry_for};
 use super::stored_values;
 use crate::{Problem, Result};
-use messages::ConversationId;
 use messages::conversations::conversation::Conversation;
 use messages::voice::calls::rooms::{self, Adopted};
 use messages::voice::calls::{self, End, Incoming, Outcome, Progress};
+use messages::{ConversationId, transact};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 use std::time::Duration;
@@ -32,12 +32,9 @@ pub(super) async fn arrive(shared: &Shared, arrival: Arrival) -> Result<Conversa
         dialled: received(arrival.dialled),
         headers: arrival.headers.into_iter().map(|header| (header.name, header.value)).collect(),
     };
+    let (store, config, holder) = (&shared.tier.store, &touchpoint.touchpoint_config, &shared.holder);
     retry_for(&shared.tier, ARRIVAL_RETRY_MAX, || async {
-        let mut tx = shared.tier.store.begin().await?;
-        let conversation =
-            calls::arrive(&mut tx, &touchpoint.touchpoint_config, incoming.clone(), &shared.holder).await?;
-        tx.commit().await?;
-        Ok(conversation)
+        Ok(transact!(store, |tx| calls::arrive(tx, config, incoming.clone(), holder).await).await?)
     })
     .await
 }

@@ -12,7 +12,7 @@ use crate::customers::blocks;
 use crate::customers::contacts::{self, Identity, trusted_identity};
 use crate::touchpoints::touchpoint_configs::TouchpointConfig;
 use crate::voice::call_record::{self, Call};
-use crate::{ContactId, ConversationId, Db, Error, Result, Tx, new_id};
+use crate::{ContactId, ConversationId, Db, Error, Result, Tx, Write, new_id};
 use channels::Channel;
 
 /// The field of the data that has the number which the caller has dialled.
@@ -69,7 +69,7 @@ fn address_of(number: &str, country: &str) -> Option<Address> {
 }
 
 /// Starts an incoming call, in its touchpoint's flow or at the cluster. A blocked caller is refused as
-/// `CONTACT_BLOCKED`.
+/// `CONTACT_BLOCKED`. Plan its transaction: with locks, all new callers of an account take turns.
 pub async fn arrive(
     tx: &mut Tx,
     config: &TouchpointConfig,
@@ -96,8 +96,8 @@ pub async fn arrive(
     let mut thread = threads::create(tx, &handle, &config.touchpoint, &contact, &details).await?;
     contacts::note_address(tx, &thread.id, &config.account, &identity).await?;
     let conversation = lifecycle::begin(tx, config, &mut thread).await?;
-    let sql = "UPDATE call SET holder = $2, has_new_contact = $3 WHERE conversation = $1";
-    tx.run(sql, args![conversation.id, holder, !is_known]).await?;
+    let changes = values![holder, has_new_contact = !is_known];
+    Write::update("call", values![conversation = conversation.id], changes).run(tx).await?;
     Ok(conversation)
 }
 
