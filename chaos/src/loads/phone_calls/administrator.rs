@@ -14,6 +14,9 @@ use std::net::SocketAddr;
 use std::time::Duration;
 use tokio::time::{Instant, sleep, timeout};
 
+/// More than the trunk's callers per second. At the line's default rate, they would queue for their agents' phones.
+const DIALLED_PER_SECOND: u32 = 20;
+
 pub struct Administrator {
     address: String,
     trust: Trust,
@@ -50,7 +53,7 @@ impl Administrator {
         self.call("recordings/save-settings", recording).await?;
         let settings = json!({
             "is_enabled": true, "carries_audio": true, "server": trunk, "user": "9000", "number": "+34910000000",
-            "prefixes": ["2"]
+            "prefixes": ["2"], "calls_per_second": DIALLED_PER_SECOND
         });
         let line = json!({
             "touchpoint": touchpoint, "channel": "voice", "connector": "sip", "settings": settings,

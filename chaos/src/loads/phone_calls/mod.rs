@@ -20,6 +20,9 @@ use trunk::Trunk;
 
 const WAIT_MAX: Duration = Duration::from_secs(60);
 const LOOK_EVERY: Duration = Duration::from_millis(200);
+/// The calls that may be without audio when the next one starts. The load is calls that last, so a slow machine gets
+/// more time to connect them.
+const CONNECTING_MAX: usize = 8;
 
 pub struct PhoneCalls {
     administrator: Administrator,
@@ -48,9 +51,10 @@ impl PhoneCalls {
         }
         until(async || trunk.is_registered()).await.context("the phone line has not registered")?;
         for number in 0..count {
+            await_audio(&trunk, (number + 1).saturating_sub(CONNECTING_MAX)).await?;
             trunk.call(number).await?;
         }
-        until(async || trunk.talking_phones() == 2 * count).await.context("the phone calls have no audio")?;
+        await_audio(&trunk, count).await?;
         let conversations = administrator.live_conversations().await?;
         ensure!(conversations.len() == count, "Live shows {} of {count} phone calls", conversations.len());
         Ok(Self { administrator, trunk, conversations, _tasks: tasks })
@@ -76,6 +80,14 @@ impl PhoneCalls {
             recordings,
         }
     }
+}
+
+/// Waits until both phones of so many calls hear each other.
+async fn await_audio(trunk: &Trunk, calls: usize) -> Result<()> {
+    until(async || trunk.talking_phones() >= 2 * calls).await.with_context(|| {
+        let talking = trunk.talking_phones() / 2;
+        format!("only {talking} of {calls} phone calls have audio: read the logs, or lower load.phone_calls")
+    })
 }
 
 /// `None` if the time runs out.
