@@ -91,6 +91,8 @@ describe("administrators and supervisors", needsBrowser, () => {
     await go(page, "Channel weights");
     await fill(page, { Chat: "33" });
     await press(page, "Save");
+    // The template's "Saved" may still be shown, and a form asks before it is left unsaved.
+    await page.locator("[data-busy]").waitFor({ state: "detached" });
     await see(page, "Saved");
     await go(page, "Settings");
     await fill(page, { Country: "es", "Conversation retention, in days": "30" });
