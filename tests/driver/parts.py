@@ -51,6 +51,7 @@ PARTS = {
         "automations, against stand-ins, with 2,000 conversations under kills; all has 30",
         [checks.AUTOMATIONS_CORE, web.AUTOMATIONS],
     ),
+    "crashes": Part("the store and its backups, with 200 conversations under kills; all has 80", [web.CRASHES]),
     "rate-limits": Part("a backlog of 2,000 tickets and 2,000 mails; all has 105", [web.RATE_LIMITS]),
     "scim": Part(
         "provisioning, with two outside suites and requests as of Entra ID and Okta; a part of web", [web.SCIM]

@@ -59,5 +59,6 @@ FLOWS = web_tests("flows: tests", "flows/", "--workers=1", env={"CONVERSATIONS":
 AUTOMATIONS = web_tests(
     "automations: tests", "automations/", "--workers=1", uses=_CHANGE_TOOLS, env={"CONVERSATIONS": "2000"}
 )
+CRASHES = web_tests("crashes: tests", "store/crashes-", env={"CONVERSATIONS": "200"})
 RATE_LIMITS = web_tests("rate limits: tests", "limits/rate-limits", env={"BACKLOG": "2000"})
 VOICE = web_tests("voice: tests", "voice/", "--workers=1", uses=_VOICE_TOOLS, env={"CALLS": "1000"})
