@@ -43,6 +43,8 @@ pub const JOINED_BYTES_MAX: usize = 512 << 10;
 /// Characters of an expression's patterns with their repeats written out. A large class counts as several.
 /// Together they may be about as large as the largest single pattern that the library compiles.
 pub const PATTERNS_SIZE_MAX: usize = 12_000;
+/// The same for all expressions of a flow together.
+pub const FLOW_PATTERNS_SIZE_MAX: usize = 120_000;
 /// Bytes of a step's text with its placeholders filled; also of a look-up's address, headers and body together.
 pub const STEP_BYTES_MAX: usize = 64 << 10;
 /// Bytes of all texts of an action with their placeholders filled. A transcript and the notes fit twice in any script.

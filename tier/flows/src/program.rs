@@ -8,6 +8,9 @@ use crate::run::Place;
 use crate::{Fault, Flow};
 use std::collections::BTreeMap;
 
+/// A pattern for an e-mail address has about a third of this.
+const QUICK_PATTERNS_SIZE_MAX: usize = 500;
+
 /// A flow with its sub-flows and their parsed expressions.
 #[derive(Debug)]
 pub struct Program {
@@ -44,8 +47,18 @@ impl Program {
     /// Compiles a flow with the sub-flows that `find` has by their names.
     #[must_use]
     pub fn among<'a>(main: Flow, find: impl Fn(&str) -> Option<&'a Flow>, addresses: Addresses) -> Self {
+        let sub_flows = Self::sub_flows_among(&main, find);
+        Self::new(main, sub_flows, addresses)
+    }
+
+    /// Those sub-flows, for [`Self::new`].
+    #[must_use]
+    pub fn sub_flows_among<'a>(
+        main: &Flow,
+        find: impl Fn(&str) -> Option<&'a Flow>,
+    ) -> BTreeMap<String, Flow> {
         let mut sub_flows = BTreeMap::new();
-        let mut open = crate::check::sub_flows(&main);
+        let mut open = crate::check::sub_flows(main);
         while let Some(name) = open.pop_first() {
             if let Some(flow) = find(&name)
                 && sub_flows.insert(name, flow.clone()).is_none()
@@ -53,7 +66,18 @@ impl Program {
                 open.extend(crate::check::sub_flows(flow));
             }
         }
-        Self::new(main, sub_flows, addresses)
+        sub_flows
+    }
+
+    /// The size of all its patterns. Each evaluation compiles its pattern again.
+    pub(crate) fn patterns_size(&self) -> usize {
+        self.expressions.values().flatten().map(|expression| expression.patterns_size).sum()
+    }
+
+    /// Whether a step may take more than a few milliseconds.
+    #[must_use]
+    pub fn is_slow(&self) -> bool {
+        self.patterns_size() > QUICK_PATTERNS_SIZE_MAX
     }
 
     /// The flow that runs start in.

@@ -11,8 +11,9 @@ pub use keywords::{OptOutLabel, opt_out_labels};
 pub use uses::{CHAT, Kind, LINK, Reference, SMS};
 
 use crate::context::Event;
+use crate::expression::malformed;
 use crate::format::{FORMAT, Step};
-use crate::limits::{CASES_MAX, NAME_MAX, STEPS_MAX, SUB_FLOWS_MAX, WAIT_MAX_S};
+use crate::limits::{CASES_MAX, FLOW_PATTERNS_SIZE_MAX, NAME_MAX, STEPS_MAX, SUB_FLOWS_MAX, WAIT_MAX_S};
 use crate::rule_variables::Term;
 use crate::template::Template;
 use crate::variable_name::is_identifier;
@@ -32,6 +33,11 @@ pub fn problems(program: &Program, lookup: Lookup<'_>) -> Vec<Problem> {
     if callees.len() > SUB_FLOWS_MAX {
         faults.push(Fault::TooMany { field: "flow", max: SUB_FLOWS_MAX });
     }
+    let has_small_patterns = program.patterns_size() <= FLOW_PATTERNS_SIZE_MAX;
+    if !has_small_patterns {
+        faults
+            .push(malformed("the patterns of all steps together are too large: use fewer, or smaller ones"));
+    }
     let secret: BTreeSet<&str> = callees.iter().copied().chain([flow]).flat_map(secret_variables).collect();
     let known: BTreeSet<&str> = callees.into_iter().chain([flow]).flat_map(variables).collect();
 
@@ -40,6 +46,9 @@ pub fn problems(program: &Program, lookup: Lookup<'_>) -> Vec<Problem> {
     for step in flow.steps.iter().take(STEPS_MAX) {
         let mut faults = settings::faults(step);
         faults.extend(of_names(program, step, &known, lookup));
+        if has_small_patterns {
+            faults.extend(of_patterns(program, step));
+        }
         faults.extend(misplaced_secrets(program, step, &secret));
         problems.extend(faults.into_iter().map(|fault| Problem { step: step.name.clone(), fault }));
     }
@@ -90,6 +99,11 @@ fn references_of(program: &Program, step: &Step) -> Vec<Reference> {
     let queues = read.flat_map(|expression| &expression.queues);
     references.extend(queues.map(|name| Reference::new(Kind::Queue, name)));
     references
+}
+
+fn of_patterns(program: &Program, step: &Step) -> Vec<Fault> {
+    let read = Uses::of(step).expressions.into_iter().filter_map(|source| program.expression(source).ok());
+    read.filter_map(|expression| expression.check_patterns().err()).collect()
 }
 
 fn of_whole(flow: &Flow, lookup: Lookup<'_>) -> Vec<Fault> {

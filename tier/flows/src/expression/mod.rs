@@ -48,7 +48,8 @@ pub(crate) struct Expression {
     roots: BTreeSet<String>,
     names: BTreeSet<String>,
     pub(crate) queues: BTreeSet<String>,
-    patterns_size: usize,
+    patterns: Vec<IdedExpr>,
+    pub(crate) patterns_size: usize,
 }
 
 impl Expression {
@@ -106,11 +107,19 @@ impl Expression {
                 "its patterns are too large: write + instead of a count such as {1,500}, or [a-z0-9] instead of \\w",
             ));
         }
-        // The library has a limit of its own for one pattern.
-        let target = Some(Box::new(argument.clone()));
-        let trial = CallExpr { func_name: name.clone(), target, args: vec![argument.clone()] };
-        let trial = IdedExpr { id: 0, expr: Expr::Call(trial) };
-        Context::with_env(Arc::clone(&ENV)).resolve(&trial).map(drop).map_err(malformed)
+        self.patterns.push(argument.clone());
+        Ok(())
+    }
+
+    /// Compiles its patterns, which takes long. The library has a limit of its own for one pattern.
+    pub(crate) fn check_patterns(&self) -> Result<(), Fault> {
+        for pattern in &self.patterns {
+            let target = Some(Box::new(pattern.clone()));
+            let trial = CallExpr { func_name: "matches".to_owned(), target, args: vec![pattern.clone()] };
+            let trial = IdedExpr { id: 0, expr: Expr::Call(trial) };
+            Context::with_env(Arc::clone(&ENV)).resolve(&trial).map_err(malformed)?;
+        }
+        Ok(())
     }
 
     fn note(&mut self, path: &[&str]) -> Result<(), Fault> {
@@ -180,7 +189,7 @@ fn detail(error: impl ToString) -> String {
     cut(&error.to_string(), DETAIL_MAX)
 }
 
-fn malformed(error: impl ToString) -> Fault {
+pub(crate) fn malformed(error: impl ToString) -> Fault {
     Fault::BadExpression { detail: detail(error) }
 }
 

@@ -147,7 +147,7 @@ fn check_condition(found: &mut Findings, source: &str, event: Event) {
     if source.trim().is_empty() {
         return;
     }
-    let expression = match Expression::read(source) {
+    let expression = match Expression::read(source).and_then(|read| read.check_patterns().map(|()| read)) {
         Ok(expression) => expression,
         Err(fault) => return found.at("condition").faults.push(fault),
     };

@@ -1,6 +1,6 @@
 //! Texts and conditions that are within their limits until they are filled or evaluated.
 
-use crate::{path_of, play, program, says};
+use crate::{faults, path_of, play, program, says};
 use flows::limits::ACTION_BYTES_MAX;
 use flows::rule::Context;
 use serde_json::{Value, json};
@@ -76,4 +76,18 @@ fn the_patterns_of_an_expression_share_one_limit() {
     for patterns in [&[r"\w{300}"][..], &["(a{150}){100}"], &["a{7000}", "b{7000}"]] {
         assert!(holds(patterns).unwrap_err().contains("its patterns are too large: write +"), "{patterns:?}");
     }
+}
+
+#[test]
+fn the_patterns_of_a_whole_flow_have_a_limit() {
+    let is_refused = |count: usize| {
+        let step = |at: usize| {
+            let branch = json!({ "name": "long", "when": format!(r"message.matches(r'\w{{150}}{at}')") });
+            json!({ "name": format!("s{at}"), "kind": "condition", "branches": [branch] })
+        };
+        let faults = faults(&program(&Value::from_iter((0..count).map(step))));
+        format!("{faults:?}").contains("the patterns of all steps together are too large")
+    };
+    assert!(!is_refused(1));
+    assert!(is_refused(20));
 }
