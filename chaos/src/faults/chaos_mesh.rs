@@ -76,6 +76,7 @@ pub fn resource(fault: &Fault, place: &Placement) -> Result<Option<Value>> {
         Action::Clock { .. }
         | Action::Silence {}
         | Action::DropSignals {}
+        | Action::LoseCommits {}
         | Action::CertificateExpires {} => {
             bail!("Chaos Mesh has no such fault: remove it, or run the scenario on one machine")
         }

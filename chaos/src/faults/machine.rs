@@ -42,6 +42,7 @@ pub async fn play(machine: &Machine, fault: &Fault, hold: &Hold) -> Result<()> {
             hold.wait().await;
             machine.drop_signals(false).await?;
         }
+        Action::LoseCommits {} => under(Effect::LoseCommits).await,
         Action::Partition { one_way: false } => under(Effect::Cut).await,
         Action::Partition { one_way: true } => under(Effect::CutOutgoing).await,
         Action::Delay { delay } => under(Effect::Delay(delay.0)).await,

@@ -16,6 +16,9 @@ use tokio::time::{Instant, sleep, sleep_until};
 const CHUNK_BYTES: usize = 16 << 10;
 /// Chunks on their way in one direction. Beyond them the sender waits, as for a full window.
 const CHUNKS_MAX: usize = 256;
+/// The message of PostgreSQL's protocol that commits.
+const COMMIT: &[u8] = b"Q\0\0\0\x0bCOMMIT\0";
+const COMMITS_PER_LOSS: u64 = 10;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Effect {
@@ -25,6 +28,8 @@ pub enum Effect {
     /// Only the connections that were open at this moment.
     CutOlderThan(Instant),
     Delay(Duration),
+    /// Ends a connection at some of PostgreSQL's commits.
+    LoseCommits,
 }
 
 #[derive(Debug, Clone)]
@@ -48,15 +53,23 @@ impl Rule {
         match self.effect {
             Effect::CutOutgoing => is_outgoing,
             Effect::CutOlderThan(moment) => (is_outgoing || is_incoming) && link.opened <= moment,
-            Effect::Cut | Effect::Delay(_) => is_outgoing || is_incoming,
+            Effect::Cut | Effect::Delay(_) | Effect::LoseCommits => is_outgoing || is_incoming,
         }
     }
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+enum Loss {
+    OfCommit,
+    OfAnswer,
 }
 
 type Rules = BTreeMap<u64, Rule>;
 
 fn is_cut(rules: &Rules, link: Link) -> bool {
-    rules.values().any(|rule| rule.covers(link) && !matches!(rule.effect, Effect::Delay(_)))
+    rules
+        .values()
+        .any(|rule| rule.covers(link) && !matches!(rule.effect, Effect::Delay(_) | Effect::LoseCommits))
 }
 
 fn delay(rules: &Rules, link: Link) -> Duration {
@@ -76,13 +89,15 @@ pub struct Network {
     sources: BTreeMap<IpAddr, Member>,
     rules: watch::Sender<Rules>,
     last_rule: AtomicU64,
+    /// The commits that have passed while some were to be lost.
+    commits: AtomicU64,
     resets: broadcast::Sender<Member>,
 }
 
 impl Network {
     pub fn new(sources: BTreeMap<IpAddr, Member>) -> Arc<Self> {
         let (rules, resets) = (watch::Sender::default(), broadcast::Sender::new(16));
-        Arc::new(Self { sources, rules, last_rule: AtomicU64::new(0), resets })
+        Arc::new(Self { sources, rules, last_rule: AtomicU64::new(0), commits: AtomicU64::new(0), resets })
     }
 
     /// Applies a rule until `work` is done.
@@ -168,12 +183,30 @@ impl Network {
                     sleep_until(due).await;
                 }
                 self.await_open(link).await;
-                to.write_all(&chunk).await?;
+                let loss = self.loss_of(link, &chunk);
+                if loss != Some(Loss::OfCommit) {
+                    to.write_all(&chunk).await?;
+                }
+                if loss.is_some() {
+                    return Err(io::ErrorKind::ConnectionReset.into());
+                }
             }
             self.await_open(link).await;
             to.shutdown().await
         };
         tokio::try_join!(read, write).map(drop)
+    }
+
+    fn loss_of(&self, link: Link, chunk: &[u8]) -> Option<Loss> {
+        let loses_commits = |rule: &Rule| rule.effect == Effect::LoseCommits && rule.covers(link);
+        if !chunk.ends_with(COMMIT) || !self.rules.borrow().values().any(loses_commits) {
+            return None;
+        }
+        match self.commits.fetch_add(1, Ordering::Relaxed) % (2 * COMMITS_PER_LOSS) {
+            0 => Some(Loss::OfAnswer),
+            COMMITS_PER_LOSS => Some(Loss::OfCommit),
+            _ => None,
+        }
     }
 
     async fn await_open(&self, link: Link) {
@@ -238,6 +271,22 @@ mod tests {
                 assert_eq!(old.read_u8().await.unwrap(), 1, "{what}: the held byte arrives");
             }
         }
+    }
+
+    #[tokio::test]
+    async fn every_tenth_commit_is_lost_and_half_of_those_take_effect() {
+        let network = Network::new(BTreeMap::new());
+        let link = Link { client: Member::Callers, server: NODE, opened: Instant::now() };
+        assert_eq!(network.loss_of(link, COMMIT), None);
+        let commit = async {
+            assert_eq!(network.loss_of(link, b"a statement"), None);
+            let losses = (0..25).filter_map(|number| Some((number, network.loss_of(link, COMMIT)?)));
+            assert_eq!(
+                Vec::from_iter(losses),
+                [(0, Loss::OfAnswer), (10, Loss::OfCommit), (20, Loss::OfAnswer)]
+            );
+        };
+        network.under(rule(NODE, Member::Callers, Effect::LoseCommits), commit).await;
     }
 
     #[tokio::test]

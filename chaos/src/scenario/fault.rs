@@ -39,6 +39,8 @@ pub enum Action {
     Failover {},
     /// The database takes the instances' signals, and passes none on.
     DropSignals {},
+    /// Some commits get no answer. Half of them take effect.
+    LoseCommits {},
     Partition {
         /// Only the connections that the target opens are cut.
         #[serde(default)]
@@ -85,7 +87,9 @@ impl Action {
             Self::Kill {} | Self::Restart {} | Self::Freeze {} | Self::Drain {} | Self::Failover {} => {
                 Resource::Process
             }
-            Self::Partition { .. } | Self::Delay { .. } | Self::Silence {} => Resource::Network,
+            Self::Partition { .. } | Self::Delay { .. } | Self::Silence {} | Self::LoseCommits {} => {
+                Resource::Network
+            }
             Self::SlowDisk { .. } | Self::FullDisk {} => Resource::Disk,
             Self::Clock { .. } => Resource::Clock,
             Self::ProviderHangs {} | Self::ProviderFails {} => Resource::Provider,
@@ -119,7 +123,7 @@ impl Fault {
                 ensure!(has_sms, "no customer uses the provider: give load.centre some arrivals.sms");
                 return Ok(());
             }
-            Action::Failover {} | Action::DropSignals {} => return Ok(()),
+            Action::Failover {} | Action::DropSignals {} | Action::LoseCommits {} => return Ok(()),
             Action::Delay { delay } | Action::SlowDisk { delay } => {
                 ensure!(!delay.0.is_zero() && delay.0 <= DELAY_MAX, "`delay` must be from 1ms to 60s");
             }
@@ -145,6 +149,7 @@ impl fmt::Display for Fault {
             Action::Drain {} => write!(f, "drain of {target}"),
             Action::Failover {} => write!(f, "failover of the database"),
             Action::DropSignals {} => write!(f, "loss of all signals between instances"),
+            Action::LoseCommits {} => write!(f, "loss of the answers to commits of {from}"),
             Action::Partition { one_way: false } => write!(f, "partition of {target} from {from}"),
             Action::Partition { one_way: true } => write!(f, "one-way partition of {target} from {from}"),
             Action::Delay { delay } => write!(f, "delay of {delay} between {target} and {from}"),

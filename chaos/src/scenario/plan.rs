@@ -65,9 +65,15 @@ fn resolve(fault: &mut Fault, layout: &Layout, random: &mut ChaCha8Rng) -> Resul
             fault.target.is_empty() || fault.target == database,
             "a failover is the database's: remove `target`"
         );
-        fault.target = database;
+        fault.target = database.clone();
     }
-    if fault.action == (Action::DropSignals {}) && fault.target.is_empty() {
+    if fault.action == (Action::LoseCommits {}) {
+        ensure!(
+            fault.target.is_empty() || fault.target == database,
+            "commits are the database's: remove `target`"
+        );
+    }
+    if matches!(fault.action, Action::DropSignals {} | Action::LoseCommits {}) && fault.target.is_empty() {
         fault.target = Targets::from_iter([Member::Database]);
     }
     fault.target = fault.target.resolve(layout, random)?;

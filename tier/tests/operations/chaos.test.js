@@ -73,6 +73,7 @@ describe("the chaos kit", () => {
     needsPostgres,
     async () => {
       const faults = [
+        fault(0, 4, { kind: "lose-commits" }),
         fault(0, 5, { kind: "clock", target: "instances", offset: "+1h" }),
         fault(6, 8, { kind: "slow-disk", target: "nodes", delay: "100ms" }),
         fault(15, 6, { kind: "partition", target: "nodes", from: "callers" }),
