@@ -223,6 +223,7 @@ interface Calls {
   "daily-limits/save": { request: SaveDailyLimit, answer: Nothing };
   "failures": { request: Jobs, answer: Failures };
   "failures/retry": { request: Jobs, answer: Count };
+  "failures/dismiss-restore": { request: Nothing, answer: Nothing };
   "failures/dismiss": { request: Jobs, answer: Count };
   "imports/preview": { request: ImportSlice, answer: ImportPart };
   "imports/apply": { request: ImportSlice, answer: ImportPart };
@@ -1000,7 +1001,7 @@ article_counts: Array<[number, number]>,
 /**
  * The most used first.
  */
-languages: Array<string>, in_review: number, changes_requested: number, outdated: number, review_due: number, };
+languages: Array<string>, in_review: number, changes_requested: number, outdated: number, review_due: number, oversized: Array<OversizedArticle>, };
 
 type ArticleReplay = { coverage: QuestionCoverage,
 /**
@@ -3187,6 +3188,10 @@ automation_notices: Array<AutomationNotice>,
  */
 daily_limit_until: number | null,
 /**
+ * For administrators: whether a restore awaits them.
+ */
+has_restore_notice: boolean,
+/**
  * The connections whose records stand beside a conversation.
  */
 crms: Array<Crm>,
@@ -3450,7 +3455,11 @@ connections: Array<ConnectionTrouble>, rows: Array<Failure>,
 /**
  * The rows' conversations, unless they have moved to another domain.
  */
-conversations: Array<Summary>, next: string | null, };
+conversations: Array<Summary>, next: string | null,
+/**
+ * The last restore, until an administrator has dealt with it.
+ */
+restore: RestoreNotice | null, };
 
 /**
  * Sets fields of the case.
@@ -6398,6 +6407,11 @@ continues: ConversationId,
  */
 epoch: number, };
 
+/**
+ * Such a text.
+ */
+type OversizedArticle = { id: number, language: string, title: string, };
+
 type Overview = { conversations: Page, load: Array<Load>,
 /**
  * Each agent with its number of conversations.
@@ -7960,6 +7974,11 @@ presence: string, online: boolean, paused: boolean,
  * The agent whose own line a touchpoint is.
  */
 dedicated_agent: string, deleted: boolean, };
+
+/**
+ * The time whose changes may be lost.
+ */
+type RestoreNotice = { lost_since: number, restored_at: number, };
 
 /**
  * The result of a retry.

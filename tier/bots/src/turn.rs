@@ -30,6 +30,9 @@ pub struct Turn {
     /// The code of the customer's language, if it is known.
     #[serde(skip)]
     pub language: Option<String>,
+    /// The hash of a chat visitor's network address; else empty.
+    #[serde(skip)]
+    pub network: String,
     /// The customer's message in the store. A test has none.
     #[serde(skip)]
     pub message: Option<StoredMessage>,

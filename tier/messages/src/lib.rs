@@ -52,6 +52,7 @@ extern crate store;
 
 pub use base::ids::{CaseId, ContactId, ConversationId, ThreadId};
 pub use base::schema::SCHEMA;
+pub use store::cache::{Doubt, Memory};
 pub use store::{
     Bucket, BucketName, Clock, DAY_MS, Db, Error, Location, Patience, Result, Store, Tx, Wording, Write,
     args, new_id, transact, values, wording,
@@ -69,9 +70,7 @@ pub async fn open(location: &Location, key_file: &std::path::Path, clock: Clock)
     quality::metrics::start_counting();
     self_service::runs::start_counting();
     delivery::set_aside::start_counting();
-    let store = Store::open(&SCHEMA, location, key_file, clock).await?;
-    let restored_at = maintenance::restore::last_at(&store).await?;
-    Ok(store.with_restore(restored_at))
+    Store::open(&SCHEMA, location, key_file, clock).await
 }
 
 /// Makes up for lost signals. An instance that serves calls it every second.

@@ -36,5 +36,10 @@ function reachedLimit() {
   return h("p", "notice", t("daily_limit_notice"), h("a", { href: url("/admin/daily-limits") }, t("daily-limits")));
 }
 
+function restored() {
+  if (!directory.has_restore_notice) return null;
+  return h("p", "notice", t("restore_notice"), h("a", { href: url("/admin/failures") }, t("restore_notice_link")));
+}
+
 /** The frame draws them again each second. */
-export const notices = () => [failingTouchpoints(), failingAutomations(), reachedLimit()];
+export const notices = () => [restored(), failingTouchpoints(), failingAutomations(), reachedLimit()];

@@ -175,7 +175,7 @@ async fn copy_tables(
 async fn copy_table(
     from: &dyn Connection,
     to: &dyn Connection,
-    Table { name: table, key }: &Table,
+    Table { name: table, key, .. }: &Table,
     limit: usize,
 ) -> Result<usize> {
     let (order, mut after, mut copied) = (key.join(", "), Vec::new(), 0);

@@ -95,6 +95,6 @@ async fn stale(
     let mut rows: Vec<(String, Vec<u8>)> = store.all(&sql, args![after.as_str()]).await?;
     let Some((last, _)) = rows.last() else { return Ok(None) };
     after.clone_from(last);
-    rows.retain(|(place, encrypted)| key.decrypt(place, encrypted.clone()).is_err());
+    rows.retain(|(place, encrypted)| !encrypted.is_empty() && key.decrypt(place, encrypted.clone()).is_err());
     Ok(Some(rows))
 }

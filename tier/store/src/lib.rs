@@ -12,6 +12,7 @@
 //! | `transaction` | locking and planned transactions, and the batches that commit the latter |
 //! | `write` | the builder of statements, and their merging for a batch |
 //! | [`cache`] | the settings and rows that an instance keeps in memory |
+//! | `store` | the open store, and its recovery when the database has gone back in time |
 //! | [`jobs`] | the job queue, with its retries and rate limits |
 //! | [`blobs`] | the encrypted contents of files |
 //! | `bucket` | the client of an S3-compatible server, where blobs may be stored |

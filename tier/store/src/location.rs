@@ -1,6 +1,6 @@
 //! The location of a store, and the choice of its driver.
 
-use crate::signals::Signals;
+use crate::sql::history::Watcher;
 use crate::sql::postgres::{Address, Postgres};
 use crate::sql::sqlite::Sqlite;
 use crate::sql::{Database, Purpose};
@@ -21,13 +21,18 @@ pub enum Location {
 impl Location {
     /// Opens the database as it is: without migrations, keys or signals.
     pub async fn connect(&self, purpose: Purpose) -> Result<Arc<dyn Database>> {
-        self.connect_with(purpose, Signals::default()).await
+        self.connect_with(purpose, None).await
     }
 
-    pub(crate) async fn connect_with(&self, purpose: Purpose, signals: Signals) -> Result<Arc<dyn Database>> {
+    /// A store that serves brings its `watcher`.
+    pub(crate) async fn connect_with(
+        &self,
+        purpose: Purpose,
+        watcher: Option<Arc<dyn Watcher>>,
+    ) -> Result<Arc<dyn Database>> {
         Ok(match self {
             Self::File(path) => Arc::new(Sqlite::open(path)?),
-            Self::Postgres(url) => Arc::new(Postgres::open(url, purpose, signals).await?),
+            Self::Postgres(url) => Arc::new(Postgres::open(url, purpose, watcher).await?),
         })
     }
 

@@ -24,6 +24,17 @@ const SELDOM: u32 = 10;
 /// The signal that others may have been lost.
 pub(crate) const GAP: &str = "*";
 
+/// An event after which the database may differ from what an instance has in memory. Each includes those before it.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Doubt {
+    /// A commit got no answer, so it may or may not have taken effect.
+    UnknownCommit,
+    /// All connections were lost, and the new ones may lead to another server.
+    Reconnection,
+    /// The store has gone back in time, so even its revision numbers may be given again.
+    Restore,
+}
+
 /// Who subscribes to a topic. A commit's signals come in this order, so that no reader finds a value that is outdated.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Audience {
@@ -99,7 +110,7 @@ pub(crate) trait SignalledCache: Send + Sync {
     fn receive(&self, signal: &str) -> bool;
     /// Signals may have been lost.
     fn note_gap(&self);
-    fn clear_rows(&self);
+    fn forget(&self, doubt: Doubt);
 }
 
 impl Signals {
@@ -111,7 +122,7 @@ impl Signals {
         let _ = self.cache.set(cache);
     }
 
-    pub(crate) fn with_cache<T>(&self, access: impl FnOnce(&dyn SignalledCache) -> T) -> Option<T> {
+    fn with_cache<T>(&self, access: impl FnOnce(&dyn SignalledCache) -> T) -> Option<T> {
         self.cache.get()?.upgrade().map(|cache| access(&*cache))
     }
 
@@ -142,6 +153,12 @@ impl Signals {
         self.with_cache(|cache| cache.note_gap());
         self.online_status.note_gap();
         self.topics().subscribers.values().for_each(Subscribers::wake);
+    }
+
+    /// Drops or verifies all that this instance has in memory about the store, and makes every subscriber read again.
+    pub(crate) fn forget(&self, doubt: Doubt) {
+        self.with_cache(|cache| cache.forget(doubt));
+        self.wake_all();
     }
 
     pub(crate) fn subscribe_direct(&self, topic: String) -> DirectSignals {

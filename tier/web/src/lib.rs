@@ -96,6 +96,8 @@ struct Tier {
     prompts: calls::prompts::Prompts,
     recording_writes: calls::recording::WriteLimit,
     is_store_writable: AtomicBool,
+    failing_domains: health::FailingDomains,
+    outside_servers: health::OutsideServers,
     activity: background::Activity,
     #[cfg(debug_assertions)]
     tracker: background::settle::Tracker,
@@ -175,6 +177,8 @@ impl Web {
             prompts: calls::prompts::Prompts::default(),
             recording_writes: calls::recording::WriteLimit::new(&store),
             is_store_writable: AtomicBool::new(true),
+            failing_domains: health::FailingDomains::default(),
+            outside_servers: health::OutsideServers::default(),
             activity: background::Activity::default(),
             #[cfg(debug_assertions)]
             tracker: background::settle::Tracker::default(),

@@ -3,10 +3,12 @@
 use crate::{Problem, Result};
 use messages::accounts::domains;
 use messages::automations::connections;
+use messages::base::due_work::DueWork;
 use messages::base::jobs::failures::{self, Selection};
 use messages::base::jobs::{self, Backlog};
 use messages::content::message::Message;
 use messages::delivery::outbox::Lane;
+use messages::organisation::api_keys;
 use messages::touchpoints::health;
 use messages::{Store, leases};
 use opentelemetry::KeyValue;
@@ -28,6 +30,10 @@ pub(crate) struct Metrics {
     failing_touchpoints: Flags,
     failing_connections: Flags,
     reached_limits: Flags,
+    failing_domains: Flags,
+    expiring_keys: Flags,
+    restored_at: Gauge<f64>,
+    due_work: Gauge<f64>,
     backlogs: Flags,
     lag: Gauge<f64>,
     writable: Gauge<i64>,
@@ -110,6 +116,24 @@ impl Metrics {
                 "subject",
                 "1 while a touchpoint, bot, connection or domain has reached a daily limit.",
             ),
+            failing_domains: Flags::new(
+                "centralita.new_conversations.failing",
+                "domain",
+                "1 while this instance keeps failing to store a domain's new conversations.",
+            ),
+            expiring_keys: Flags::new(
+                "centralita.api_key.expiring",
+                "key",
+                "1 while an API key that is in use is about to expire, or has just expired.",
+            ),
+            due_work: age(
+                "centralita.due_work.late",
+                "How long the oldest timer or planning job has been due, by kind.",
+            ),
+            restored_at: age(
+                "centralita.store.restored.timestamp",
+                "Unix time at which the store last went back in time, or 0.",
+            ),
             lag: age("centralita.follower.lag", "Delay of the store behind the cluster's events."),
             writable: meter
                 .i64_gauge("centralita.store.writable")
@@ -161,6 +185,7 @@ impl Metrics {
             self.pending.record(count, &labels);
             self.oldest.record(oldest_at.map_or(0.0, |at| seconds(store.now() - at)), &labels);
         }
+        self.restored_at.record(seconds(store.restored_at().unwrap_or(0)), &[]);
         self.lag.record(seconds(leases::lag(store, domains::EVENTS, None).await?), &[]);
         Ok(())
     }
@@ -191,6 +216,7 @@ impl Metrics {
         let notices = connections::health::lasting(store, None).await?.into_iter();
         let failing = notices.filter(|notice| notice.kind == connections::health::Kind::Connection);
         self.failing_connections.set(failing.map(|notice| notice.id).collect());
+        self.expiring_keys.set(api_keys::expiring(store).await?.into_iter().collect());
         self.backlogs.set(jobs::throttle::backlogged(store).await?.into_iter().collect());
         self.reached_limits
             .set(messages::accounts::daily_limits::reached(store).await?.into_iter().collect());
@@ -199,6 +225,16 @@ impl Metrics {
 
     pub(crate) fn store_writable(&self, is_writable: bool) {
         self.writable.record(is_writable.into(), &[]);
+    }
+
+    pub(crate) fn new_conversations_failing(&self, domains: BTreeSet<String>) {
+        self.failing_domains.set(domains);
+    }
+
+    pub(crate) fn due_work(&self, due: &DueWork) {
+        for (source, late_ms) in &due.late_ms {
+            self.due_work.record(seconds(*late_ms), &[KeyValue::new("kind", source.word())]);
+        }
     }
 
     pub(crate) fn bucket_failing(&self, is_failing: bool) {

@@ -8,6 +8,7 @@ mod article;
 pub mod categories;
 mod counters;
 pub mod list;
+pub mod oversized;
 pub mod pictures;
 mod publication;
 mod published;
@@ -23,6 +24,6 @@ pub use published::{
     DOCUMENTS_PER_PAGE, PublishedArticle, PublishedKey, PublishedTitle, TitleFilter, published_article,
     published_count, published_documents, published_keys, published_titles,
 };
-pub use text::{ArticleText, BODY_MAX, language_code, slug_from};
+pub use text::{ArticleText, BODY_MAX, check_size, language_code, slug_from};
 pub use translation::{ReviewState, Translation, translation, translations};
 pub use writer::{ARTICLES_MAX, NewArticle, Writer};

@@ -19,7 +19,7 @@ fn push_source(select: &mut Statement, domain: &str, reader: Reader) {
         JOIN article_translation t ON t.domain = a.domain AND t.article = a.id
         JOIN article_version v
             ON v.domain = t.domain AND v.article = t.article AND v.language = t.language AND v.version = t.published_version
-        WHERE a.domain = ?";
+        WHERE a.domain = ? AND v.version <> t.oversized_version";
     select.push(source, args![domain]);
     if !reader.may_read(Audience::Staff) {
         select.push("AND a.is_public = 1", args![]);

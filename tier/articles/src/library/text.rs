@@ -1,5 +1,6 @@
 //! Checks and tidies what writers enter: texts, language codes and slugs.
 
+use knowledge::formats::{self, TABLE_CELLS_MAX};
 use messages::base::folding::fold;
 use messages::{Db, Error, Result};
 use store::validation;
@@ -29,10 +30,30 @@ impl ArticleText {
     pub fn cleaned(self) -> Result<Self> {
         let body = self.body.replace("\r\n", "\n").replace('\r', "\n").replace(['\0', '\u{feff}'], "");
         let body = body.trim_start_matches('\n').trim_end().to_owned();
-        validation::length("article", &body, BODY_MAX)?;
+        check_size(&body)?;
         let title = validation::required("title", &self.title)?;
         Ok(Self { language: language_code(&self.language)?, title, body })
     }
+}
+
+/// Refuses a body that is too long, or that would make too large a page.
+pub fn check_size(body: &str) -> Result {
+    validation::length("article", body, BODY_MAX)?;
+    if formats::is_nested_too_deeply(body) {
+        return Err(Error::invalid(wording!(
+            "article_nesting",
+            "the article's lists or quotations are nested too deeply for its length: indent less, or split the article"
+        )));
+    }
+    if !formats::is_too_large(body) {
+        return Ok(());
+    }
+    let max = TABLE_CELLS_MAX;
+    Err(Error::invalid(wording!(
+        "article_tables",
+        "the article's tables have over {max} cells, with the empty ones: use fewer columns, or split the article",
+        max
+    )))
 }
 
 /// A language code as it is stored: `pt_BR` becomes `pt-br`.

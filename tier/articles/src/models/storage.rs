@@ -13,7 +13,7 @@ type Keys = BTreeMap<ServerKind, String>;
 record! {
     /// A workspace's row, or the defaults if it has none.
     pub struct Stored {
-        domain: String,
+        pub domain: String,
         pub revision: String,
         pub settings: Json<Settings>,
         #[serde(skip)]

@@ -7,6 +7,7 @@ use crate::automations::trigger_event::{Event, TriggerEvent, Undelivered};
 use crate::base::jobs;
 use crate::conversations::conversation::{self, Conversation};
 use crate::delivery::outbox::Task;
+use crate::maintenance::rerouting;
 use crate::{ConversationId, Result, ThreadId, Tx};
 
 /// Records an event of a conversation, which is in the state that the event has left.
@@ -52,6 +53,9 @@ pub(crate) async fn raise(tx: &mut Tx, mut trigger_event: TriggerEvent) -> Resul
 }
 
 async fn queue(tx: &mut Tx, trigger_event: TriggerEvent) -> Result {
+    if rerouting::is_lost(tx, &trigger_event.conversation).await? {
+        return Ok(());
+    }
     let task = Task::EvaluateRules(Box::new(trigger_event.clone().with_last_number(tx).await?));
     let place = task.place_for(tx, &trigger_event, &trigger_event.domain).await?;
     jobs::push(tx, &place, &task, None).await

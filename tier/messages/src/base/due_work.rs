@@ -1,6 +1,7 @@
 //! One query for everything that falls due by time, so that an idle instance asks the database little.
 
 use crate::base::job_lanes::Lane;
+use crate::base::limits::PAGE;
 use crate::{Db, Result};
 
 /// The work that was due at one moment.
@@ -34,6 +35,8 @@ pub struct DueWork {
     pub has_adherence: bool,
     /// Whether the passages of articles may lack embeddings.
     pub has_embeddings: bool,
+    /// How long the oldest timer of each kind, and the oldest planning job, has been due.
+    pub late_ms: Vec<(Source, i64)>,
 }
 
 words! {
@@ -84,11 +87,24 @@ fn sql() -> String {
     format!("{others} UNION ALL {}", Lane::ALL.map(of_lane).join(" UNION ALL "))
 }
 
+/// The query for a page of ids whose `due_at` has come by `$1`. Their owners take turns, so that the many timers of one
+/// account do not hold up those of another. `source` has the columns `id`, `owner` and `due_at`.
+pub(crate) fn page_in_turns(source: &str) -> String {
+    format!(
+        "SELECT id FROM (SELECT id, due_at, ROW_NUMBER() OVER (PARTITION BY owner ORDER BY due_at) AS turn
+            FROM ({source}) timer WHERE due_at <= $1) due
+        ORDER BY turn, due_at LIMIT {PAGE}"
+    )
+}
+
 /// Reads the work that is due now.
 pub async fn read(db: &Db) -> Result<DueWork> {
     let (mut due, now) = (DueWork::default(), db.now());
     for Earliest { source, name, at } in db.all(&sql(), args![]).await? {
         let is_due = at.is_some_and(|at| at <= now);
+        if matches!(source, Source::CaseTimer | Source::Snooze | Source::Run | Source::PlanningJob) {
+            due.late_ms.push((source, at.map_or(0, |at| (now - at).max(0))));
+        }
         match source {
             Source::Job => due.lanes.extend(Lane::from_word(&name).filter(|_| is_due)),
             Source::Lease => {
@@ -114,4 +130,21 @@ pub async fn read(db: &Db) -> Result<DueWork> {
 /// The domains and kinds of the planning jobs that wait or run.
 pub async fn unfinished_planning_jobs(db: &Db) -> Result<Vec<(String, String)>> {
     db.all("SELECT DISTINCT domain, kind FROM planning_job WHERE due_at IS NOT NULL", args![]).await
+}
+
+#[cfg(test)]
+mod tests {
+    use super::page_in_turns;
+
+    #[test]
+    fn one_timer_does_not_wait_for_the_many_earlier_ones_of_another_owner() {
+        let timers =
+            "WITH RECURSIVE many (id) AS (SELECT 1 UNION ALL SELECT id + 1 FROM many WHERE id < 1500)
+            SELECT id, 'north' AS owner, id AS due_at FROM many
+            UNION ALL SELECT -1, 'south', 2000 UNION ALL SELECT -2, 'west', 2001";
+        let database = rusqlite::Connection::open_in_memory().unwrap();
+        let mut query = database.prepare(&page_in_turns(timers)).unwrap();
+        let ids = query.query_map([2000], |row| row.get::<_, i64>(0)).unwrap();
+        assert_eq!(Vec::from_iter(ids.take(3).map(Result::unwrap)), [1, -1, 2]);
+    }
 }

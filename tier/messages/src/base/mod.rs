@@ -1,5 +1,6 @@
 //! What every other folder builds on: ids, limits, the schema, signals and the job queue.
 
+pub mod computing;
 pub mod due_work;
 pub(crate) mod error_texts;
 pub mod folding;

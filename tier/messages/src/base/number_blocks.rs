@@ -5,6 +5,7 @@ use crate::{Error, Result, Tx};
 use std::collections::{BTreeSet, HashMap};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
+use store::cache::{Doubt, Memory};
 use tokio::time::{Instant, timeout};
 
 const BLOCK_MAX: i64 = 128;
@@ -38,6 +39,10 @@ struct Supplies {
     by_source: Mutex<HashMap<Source, Supply>>,
 }
 
+impl Memory for Supplies {
+    const FORGOTTEN_AFTER: Option<Doubt> = Some(Doubt::UnknownCommit);
+}
+
 impl Supplies {
     fn lock(&self) -> MutexGuard<'_, HashMap<Source, Supply>> {
         self.by_source.lock().unwrap_or_else(PoisonError::into_inner)
@@ -48,7 +53,8 @@ impl Supplies {
     }
 }
 
-/// A number that goes back to its supply unless its transaction commits.
+/// A number that goes back to its supply unless its transaction commits. If the outcome is unknown, that supply has been
+/// forgotten by then.
 struct Loan {
     supplies: Arc<Supplies>,
     source: Source,
@@ -71,8 +77,12 @@ impl Drop for Loan {
 
 /// The number for a new contact or case.
 pub(crate) async fn next(tx: &Tx, counter: Counter, account: &str) -> Result<i64> {
-    let (supplies, source) = (tx.extension::<Supplies>(), (counter, account.to_owned()));
+    let (supplies, source) = (tx.memory::<Supplies>(), (counter, account.to_owned()));
     let number = match supplies.take_free(&source) {
+        Some(number) if counter == Counter::Cases && is_used(tx, account, number).await? => {
+            supplies.lock().remove(&source);
+            return reserve(tx, counter, account, 1).await;
+        }
         Some(number) => number,
         None if tx.is_planned() => take_block(tx, &supplies, &source).await?,
         None => return reserve(tx, counter, account, 1).await,
@@ -80,6 +90,12 @@ pub(crate) async fn next(tx: &Tx, counter: Counter, account: &str) -> Result<i64
     let loan = Loan { supplies, source, number: Some(number) };
     tx.after_commit(move || loan.keep());
     Ok(number)
+}
+
+/// A planned transaction finds that out at its commit, and is then repeated with locks.
+async fn is_used(tx: &Tx, account: &str, case_number: i64) -> Result<bool> {
+    let sql = "SELECT id FROM support_case WHERE account = $1 AND number = $2";
+    Ok(!tx.is_planned() && tx.committed().any(sql, args![account, case_number]).await?)
 }
 
 /// Returns a number of a new block, and leaves the others in the supply.

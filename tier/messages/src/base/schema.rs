@@ -1,6 +1,7 @@
 //! The store's tables. Each migration is in the folder of the release that first had it, and is then never edited.
 
 use crate::customers::backfill;
+use crate::maintenance::restore_mark;
 use crate::thread_cache::upkeep::ThreadCache;
 use store::cache::Cached;
 use store::schema::{Migration, Schema, Script, Wrapped};
@@ -274,6 +275,21 @@ pub static SCHEMA: Schema = Schema {
             backfills: &[],
             oldest_reader: 44,
         },
+        Migration {
+            scripts: &[
+                Script::Both(include_str!("../../migrations/unreleased/0045-recovery.sql")),
+                Script::Only(
+                    Dialect::Sqlite,
+                    include_str!("../../migrations/unreleased/0045-requests.sqlite.sql"),
+                ),
+                Script::Only(
+                    Dialect::Postgres,
+                    include_str!("../../migrations/unreleased/0045-requests.postgres.sql"),
+                ),
+            ],
+            backfills: crate::staff::request_texts::BACKFILLS,
+            oldest_reader: 45,
+        },
     ],
     wrapped: &[
         Wrapped { table: "contact", id: "id", column: "wrapped_key" },
@@ -287,6 +303,8 @@ pub static SCHEMA: Schema = Schema {
         Wrapped { table: "second_factor", id: "staff", column: "secret" },
         Wrapped { table: "model_setting", id: "domain", column: "server_keys" },
         Wrapped { table: "speech_setting", id: "domain", column: "server_keys" },
+        Wrapped { table: "leave_request", id: "id", column: "private" },
+        Wrapped { table: "swap_request", id: "id", column: "private" },
     ],
     bulky_tables: &[
         "file",
@@ -342,4 +360,5 @@ pub static SCHEMA: Schema = Schema {
         ],
         rows: ThreadCache::create,
     },
+    mark_restored: |tx, at| Box::pin(restore_mark::write(tx, at)),
 };

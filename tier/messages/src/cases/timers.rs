@@ -5,6 +5,7 @@
 
 use crate::automations::trigger_event::{DeadlineAlert, Event, TriggerEvent};
 use crate::automations::triggers;
+use crate::base::due_work::page_in_turns;
 use crate::base::ids::CaseId;
 use crate::base::limits::PAGE;
 use crate::cases::metrics::{self, SlaEvent};
@@ -22,7 +23,7 @@ const AT_ONCE: usize = 4;
 
 /// Acts on a page of due timers. True if there may be more. A case that fails does not hold up the others.
 pub async fn fire_due(store: &Store) -> Result<bool> {
-    let sql = format!("SELECT id FROM support_case WHERE timer_at <= $1 ORDER BY timer_at LIMIT {PAGE}");
+    let sql = page_in_turns("SELECT id, account AS owner, timer_at AS due_at FROM support_case");
     let due: Vec<CaseId> = store.all(&sql, args![store.now()]).await?;
     let has_more = due.len() == PAGE;
     let attempts = stream::iter(due).map(|id| async move {

@@ -106,7 +106,7 @@ pub(crate) async fn begin(
     add(tx, &mut case).await
 }
 
-/// Gives a conversation that only holds a message a case, which is closed.
+/// Gives a conversation that only holds a message, or stands in for a lost one, a case, which is closed.
 pub(crate) async fn begin_closed(tx: &Tx, thread: &Thread, conversation: &Conversation) -> Result {
     add(tx, &mut Case { state: State::Closed, ..new_case(tx, thread, conversation).await? }).await
 }

@@ -197,7 +197,7 @@ async fn insert_with(
     sent_at: i64,
 ) -> Result<i64> {
     let (number, insert) = thread_cache::change(tx, &thread.id, |state| {
-        let number = state.thread.last_number + 1;
+        let number = state.thread.next_number(tx);
         let Draft { author, kind, .. } = *draft;
         let sender_id = draft.sender_id.replace('\0', "\u{fffd}");
         let head = Head { number, conversation: conversation.id.clone(), sent_at, author, kind, sender_id };

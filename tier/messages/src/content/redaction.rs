@@ -1,82 +1,170 @@
 //! Permanently removes a message's content, or a passage in it.
 
 use crate::automations::rule_runs;
+use crate::cases::{changes, content, locking};
 use crate::content::attachments::{self, Part};
 use crate::content::message::{self, Author, Body, Kind, Message, View, place};
 use crate::content::redacted_passages::{BAR, Passages};
 use crate::content::translations;
 use crate::conversations::conversation;
 use crate::conversations::conversation::Conversation;
-use crate::conversations::threads::Thread;
+use crate::conversations::threads::{self, Thread};
 use crate::customers::contacts;
 use crate::delivery::delivery_status;
 use crate::lists::word_index;
 use crate::quality::texts as review_texts;
 use crate::self_service::runs;
-use crate::{ConversationId, Error, Result, Tx};
-use std::collections::BTreeSet;
+use crate::{CaseId, ConversationId, Error, Result, ThreadId, Tx};
+use std::collections::{BTreeMap, BTreeSet};
 
 /// Removes a passage of a message; with an empty one, the whole content with its files. Copies in the rest of the
-/// conversation go too.
+/// conversation go too, and those of a distinct passage in the whole case.
 pub async fn redact(tx: &mut Tx, id: &ConversationId, number: i64, passage: &str, by: &str) -> Result {
+    let passage = passage.trim();
+    // People may write the same greeting or short word by chance, so those go only from automatic messages.
+    let is_everywhere = !passage.is_empty() && Passages::of(passage).is_distinct();
+    let others = if is_everywhere { lock_rest_of_case(tx, id).await? } else { Vec::new() };
     let (thread, conversation) = conversation::lock(tx, id).await?;
     let Message { head, body, .. } = message::get(tx, &thread, View::Staff(id), number).await?;
     if matches!(head.kind, Kind::Notice | Kind::Event) && body.text.is_empty() {
         return Err(Error::Unknown("message"));
     }
-    let passage = passage.trim();
     let (copies, body) = match passage {
         "" => (Passages::of(&body.text), emptied(body)),
         passage => (Passages::of(passage), without(body, passage)?),
     };
     store_redacted(tx, &thread, number, body, by).await?;
 
-    // People may write the same greeting or short word by chance, so those go only from automatic messages.
-    let is_everywhere = !passage.is_empty() && copies.is_distinct();
-    let mut redacted = BTreeSet::from([number]);
-    let mut after = if is_everywhere { 0 } else { number };
-    loop {
-        let page = message::after(tx, &thread, View::All, after).await?;
-        let Some(last) = page.last() else { break };
-        after = last.head.number;
-        for Message { head, mut body, .. } in page {
-            // Later messages show the start of one that they quote.
-            let has_excerpt =
-                !body.excerpt.is_empty() && body.about.is_some_and(|about| redacted.contains(&about));
-            if has_excerpt {
-                BAR.clone_into(&mut body.excerpt);
-            }
-            let is_automatic = matches!(head.author, Author::System | Author::Bot);
-            let is_searched = head.conversation == *id && (is_everywhere || is_automatic);
-            // A summary may repeat the passage in other words, so all of it goes.
-            let is_later_summary = body.is_summary
-                && head.conversation == *id
-                && redacted.first().is_some_and(|first| *first < head.number);
-            if is_later_summary {
-                store_redacted(tx, &thread, head.number, emptied(body), by).await?;
-            } else if is_searched && copies.remove_from(texts(&mut body)) {
-                redacted.insert(head.number);
-                store_redacted(tx, &thread, head.number, body, by).await?;
-            } else if has_excerpt {
-                replace(tx, &thread, head.number, &body).await?;
-            }
+    let mut by_thread: BTreeMap<ThreadId, Vec<Conversation>> = BTreeMap::new();
+    for one in others.into_iter().chain([conversation.clone()]) {
+        by_thread.entry(one.thread.clone()).or_default().push(one);
+    }
+    let redaction = Redaction { copies, is_everywhere, by };
+    for (thread_id, conversations) in by_thread {
+        let redacted = BTreeSet::from_iter((thread_id == thread.id).then_some(number));
+        let thread = threads::get(tx, &thread_id).await?;
+        let redacted = redaction.remove_from_messages(tx, &thread, &conversations, redacted).await?;
+        for conversation in &conversations {
+            redaction.remove_from_rest(tx, conversation, &redacted).await?;
         }
     }
     if is_everywhere {
-        remove_from_details(tx, &thread, &conversation, &copies).await?;
+        remove_from_case(tx, &conversation, &redaction.copies).await?;
     }
-    if conversation.has_run {
-        runs::redact(tx, &thread, id, &copies).await?;
-    }
-    if conversation.has_run && copies.is_distinct() {
-        remove_from_properties(tx, &thread, &copies).await?;
-    }
-    review_texts::redact(tx, &thread, id, &copies).await?;
-    translations::redact(tx, &thread, id, &redacted, &copies).await?;
-    rule_runs::forget_texts(tx, id).await?;
-    word_index::renew(tx, id).await?;
-    conversation.wake(tx);
     tx.purges = true;
+    Ok(())
+}
+
+/// Locks all threads of a conversation's case in a fixed order, and returns its other conversations.
+async fn lock_rest_of_case(tx: &Tx, id: &ConversationId) -> Result<Vec<Conversation>> {
+    let case = conversation::get(tx, id).await?.case_id;
+    if case.is_empty() {
+        return Ok(Vec::new());
+    }
+    let before = locking::conversations(tx, &case).await?;
+    for thread in before.iter().map(|one| &one.thread).collect::<BTreeSet<_>>() {
+        threads::lock(tx, thread).await?;
+    }
+    locking::lock(tx, &case).await?;
+    // No further one can join the case now.
+    let mut others = Vec::new();
+    for one in locking::conversations(tx, &case).await?.iter().filter(|one| one.id != *id) {
+        others.push(conversation::lock(tx, &one.id).await?.1);
+    }
+    Ok(others)
+}
+
+/// The search for the copies of a removed text.
+struct Redaction<'a> {
+    copies: Passages,
+    is_everywhere: bool,
+    /// The user's name.
+    by: &'a str,
+}
+
+impl Redaction<'_> {
+    /// Takes the numbers of a thread's messages that are redacted so far, and adds to them.
+    async fn remove_from_messages(
+        &self,
+        tx: &mut Tx,
+        thread: &Thread,
+        conversations: &[Conversation],
+        mut redacted: BTreeSet<i64>,
+    ) -> Result<BTreeSet<i64>> {
+        let mut after = redacted.first().copied().filter(|_| !self.is_everywhere).unwrap_or(0);
+        loop {
+            let page = message::after(tx, thread, View::All, after).await?;
+            let Some(last) = page.last() else { return Ok(redacted) };
+            after = last.head.number;
+            for Message { head, mut body, .. } in page {
+                // Later messages show the start of one that they quote.
+                let has_excerpt =
+                    !body.excerpt.is_empty() && body.about.is_some_and(|about| redacted.contains(&about));
+                if has_excerpt {
+                    BAR.clone_into(&mut body.excerpt);
+                }
+                let is_concerned = conversations.iter().any(|one| one.id == head.conversation);
+                let is_automatic = matches!(head.author, Author::System | Author::Bot);
+                let is_searched = is_concerned && (self.is_everywhere || is_automatic);
+                // A summary may repeat the passage in other words, so all of it goes.
+                let is_later_summary = body.is_summary
+                    && is_concerned
+                    && redacted.first().is_some_and(|first| *first < head.number);
+                if is_later_summary {
+                    store_redacted(tx, thread, head.number, emptied(body), self.by).await?;
+                } else if is_searched && self.copies.remove_from(texts(&mut body)) {
+                    redacted.insert(head.number);
+                    store_redacted(tx, thread, head.number, body, self.by).await?;
+                } else if has_excerpt {
+                    replace(tx, thread, head.number, &body).await?;
+                }
+            }
+        }
+    }
+
+    /// Removes the copies from all that a conversation has besides its messages.
+    async fn remove_from_rest(
+        &self,
+        tx: &mut Tx,
+        conversation: &Conversation,
+        redacted: &BTreeSet<i64>,
+    ) -> Result {
+        let (id, copies) = (&conversation.id, &self.copies);
+        let thread = threads::get(tx, &conversation.thread).await?;
+        if self.is_everywhere {
+            remove_from_details(tx, &thread, conversation, copies).await?;
+        }
+        if conversation.has_run {
+            runs::redact(tx, &thread, id, copies).await?;
+        }
+        if conversation.has_run && copies.is_distinct() {
+            remove_from_properties(tx, &thread, copies).await?;
+        }
+        review_texts::redact(tx, &thread, id, copies).await?;
+        translations::redact(tx, &thread, id, redacted, copies).await?;
+        rule_runs::forget_texts(tx, id).await?;
+        word_index::renew(tx, id).await?;
+        conversation.wake(tx);
+        Ok(())
+    }
+}
+
+/// A case has a subject and fields of its own, and so has each one that was merged into it.
+async fn remove_from_case(tx: &Tx, conversation: &Conversation, copies: &Passages) -> Result {
+    if conversation.case_id.is_empty() {
+        return Ok(());
+    }
+    // A case has the id of its first conversation.
+    let sql = format!("SELECT id FROM support_case WHERE id = $1 OR id IN ({})", locking::CONVERSATION_IDS);
+    for id in tx.all::<CaseId>(&sql, args![conversation.case_id]).await? {
+        let mut case = locking::lock(tx, &id).await?;
+        let mut content = content::read(tx, &case).await?;
+        let typed = content.fields.iter_mut().filter(|(name, _)| !case.choices.contains_key(*name));
+        if copies.remove_from(typed.map(|(_, value)| value).chain([&mut content.subject])) {
+            content::write(tx, &mut case, content).await?;
+            changes::refresh(tx, &mut case).await?;
+        }
+    }
     Ok(())
 }
 

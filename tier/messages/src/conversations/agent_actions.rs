@@ -77,7 +77,7 @@ pub(crate) async fn add_reply(
         envelope.subject = tracking::numbered_subject(tx, conversation, &envelope.subject).await?;
     }
     let is_to_customer = !draft.body.marks.contains(&Mark::Forward);
-    let number = thread.last_number + 1;
+    let number = thread.next_number(tx);
     let parts = fit_channel(tx, thread, draft).await?;
     let preview = parts.first().map(|first| first.body.preview()).unwrap_or_default();
     for part in parts {

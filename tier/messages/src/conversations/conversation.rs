@@ -5,6 +5,7 @@ pub use crate::conversations::conversation_row::{Author, Conversation, Ending, O
 use crate::accounts::domains;
 use crate::base::signals::Topic;
 use crate::conversations::activity;
+use crate::conversations::failed_starts;
 use crate::conversations::follow_ups;
 use crate::conversations::threads::{Details, Thread};
 use crate::lists::index_queue;
@@ -127,6 +128,7 @@ pub(crate) async fn insert(
     origin: Origin,
     at: i64,
 ) -> Result<Conversation> {
+    failed_starts::watch(tx, domain);
     let has_subject = !thread.details(tx)?.subject.is_empty();
     let row = thread_cache::change(tx, &thread.id, |state| {
         let id = ConversationId::from(new_id());

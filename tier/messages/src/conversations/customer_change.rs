@@ -10,7 +10,7 @@ use crate::customers::contacts::{self, Authority, unverified};
 use crate::customers::opt_outs;
 use crate::maintenance::erasure;
 use crate::touchpoints::touchpoint_configs::{self, TouchpointConfig};
-use crate::{ContactId, ConversationId, Db, Error, Result, Tx};
+use crate::{ContactId, ConversationId, Db, Error, Result, ThreadId, Tx};
 
 /// Makes the person with this address the unverified customer of a live conversation's thread. `by` is the user's name.
 pub async fn apply(tx: &mut Tx, id: &ConversationId, address: &Address, name: &str, by: &str) -> Result {
@@ -62,10 +62,29 @@ async fn move_thread(tx: &mut Tx, thread: &Thread, customer: &ContactId, name: &
     let sql = "UPDATE support_case SET contact = $3
         WHERE contact = $1 AND id IN (SELECT id FROM conversation WHERE contact = $3 AND thread = $2)";
     tx.run(sql, args![former.id, thread.id, contact]).await?;
+    move_side_conversations(tx, &thread.id, &former.id, &contact).await?;
     let sql = "UPDATE rating_request SET contact = $3 WHERE contact = $1 AND thread = $2";
     tx.run(sql, args![former.id, thread.id, contact]).await?;
     contacts::merge(tx, &contact, customer, Authority::Agent).await?;
     threads::get(tx, &thread.id).await
+}
+
+/// They are about the customer of their case, and must be exported and erased with that one.
+async fn move_side_conversations(
+    tx: &Tx,
+    thread: &ThreadId,
+    former: &ContactId,
+    contact: &ContactId,
+) -> Result {
+    let sql = "SELECT thread FROM conversation WHERE contact = $1 AND is_side = 1
+        AND case_id IN (SELECT id FROM conversation WHERE contact = $3 AND thread = $2) ORDER BY thread";
+    for side in tx.all::<ThreadId>(sql, args![former, thread, contact]).await? {
+        threads::lock(tx, &side).await?;
+        tx.run("UPDATE thread SET contact = $2 WHERE id = $1", args![side, contact]).await?;
+        let sql = "UPDATE conversation SET contact = $3 WHERE contact = $1 AND thread = $2";
+        tx.run(sql, args![former, side, contact]).await?;
+    }
+    Ok(())
 }
 
 /// Whether the cluster's id of a customer fits a conversation. The cluster keeps the id that it was first given.

@@ -19,7 +19,7 @@ impl Known {
     /// Get it before asking the store.
     #[must_use]
     pub fn of(store: &Store, id: &ConversationId) -> Self {
-        Self(store.extension::<Cache>().place(id, LIFE, || store.subscribe(Topic::FollowUps(id))))
+        Self(store.memory::<Cache>().place(id, LIFE, || store.subscribe(Topic::FollowUps(id))))
     }
 
     /// Whether there is none.
@@ -36,5 +36,5 @@ impl Known {
 
 /// Records that a new conversation has none.
 pub(super) fn add_new(tx: &Tx, id: &ConversationId) {
-    Known(tx.extension::<Cache>().place(id, LIFE, || tx.subscribe(Topic::FollowUps(id)))).set_none();
+    Known(tx.memory::<Cache>().place(id, LIFE, || tx.subscribe(Topic::FollowUps(id)))).set_none();
 }

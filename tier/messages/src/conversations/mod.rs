@@ -8,6 +8,7 @@ pub(crate) mod conversation_row;
 pub mod customer_actions;
 pub mod customer_change;
 pub(crate) mod endings;
+pub mod failed_starts;
 pub mod follow_ups;
 pub mod inactivity_timeouts;
 pub(crate) mod lifecycle;

@@ -267,7 +267,11 @@ async fn external(
     let mut conversation =
         conversation::insert(tx, &mut thread, &domain.id, arrival.channel, Origin::External, at).await?;
     conversation.priority = arrival.priority;
-    tracking::begin(tx, &thread, &mut conversation, None, None).await?;
+    if is_lost {
+        tracking::begin_closed(tx, &thread, &conversation).await?;
+    } else {
+        tracking::begin(tx, &thread, &mut conversation, None, None).await?;
+    }
     conversation.is_enquiry = mark_enquiry(tx, &conversation.id, arrival).await?;
     contacts::note_address(tx, &thread.id, &domain.account, &identity).await?;
     if is_lost {

@@ -1,6 +1,7 @@
 //! Conversations that their owner has snoozed. Meanwhile they use as much capacity as idle ones.
 
 use crate::accounts::cluster_config;
+use crate::base::due_work::page_in_turns;
 use crate::base::limits::PAGE;
 use crate::base::refusals;
 use crate::content::message::{self, Draft, Kind};
@@ -54,7 +55,7 @@ async fn end(tx: &mut Tx, conversation: &conversation::Conversation) -> Result {
 
 /// Brings back a page of conversations whose time has come. True if there may be more.
 pub async fn wake_due(store: &Store) -> Result<bool> {
-    let sql = format!("SELECT id FROM conversation WHERE snoozed_until <= $1 LIMIT {PAGE}");
+    let sql = page_in_turns("SELECT id, domain AS owner, snoozed_until AS due_at FROM conversation");
     let due: Vec<ConversationId> = store.all(&sql, args![store.now()]).await?;
     for id in &due {
         let mut tx = store.begin().await?;

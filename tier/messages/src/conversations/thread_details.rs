@@ -39,6 +39,10 @@ pub struct Details {
     pub page: String,
     /// The visitor's browser and system.
     pub browser: String,
+    /// A keyed hash of the visitor's network address, for the daily limits of bots. Only a chat with a flow has it.
+    #[serde(skip_serializing_if = "String::is_empty")]
+    #[ts(skip)]
+    pub network: String,
     /// The ISO code of the visitor's country; optional.
     pub country: String,
     /// The language of the visitor's widget.

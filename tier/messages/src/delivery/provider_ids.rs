@@ -6,6 +6,7 @@ use crate::sql::Value;
 use crate::{DAY_MS, Result, Store, ThreadId, Tx, Write};
 use std::collections::HashMap;
 use std::sync::{Mutex, PoisonError};
+use store::cache::{Doubt, Memory};
 
 /// Meta repeats a webhook for seven days.
 const PAST_KEPT_MS: i64 = 14 * DAY_MS;
@@ -22,6 +23,10 @@ struct Known(HashMap<String, Option<Place>>);
 /// The ids that this instance has used lately. A planned transaction assumes that they still name the same messages.
 #[derive(Default)]
 struct RecentIds(Mutex<[HashMap<String, Place>; 2]>);
+
+impl Memory for RecentIds {
+    const FORGOTTEN_AFTER: Option<Doubt> = Some(Doubt::UnknownCommit);
+}
 
 impl RecentIds {
     /// At this count the older half is dropped.
@@ -63,7 +68,7 @@ impl ProviderId {
         if let Some(known) = self.known(tx) {
             return Ok(known);
         }
-        let recent = tx.extension::<RecentIds>();
+        let recent = tx.memory::<RecentIds>();
         let place = match recent.get(&self.0).filter(|_| tx.is_planned()) {
             Some(place) => {
                 tx.is_present(
@@ -99,7 +104,7 @@ impl ProviderId {
             Some(Some(_)) => return Ok(()),
             Some(None) | None => self.note(tx, Some(Place { thread: thread.clone(), number })),
         }
-        let (recent, id) = (tx.extension::<RecentIds>(), self.0.clone());
+        let (recent, id) = (tx.memory::<RecentIds>(), self.0.clone());
         let place = Place { thread: thread.clone(), number };
         tx.after_commit(move || recent.set(id, Some(place)));
         let insert = Write::insert("provider_id", values![id = self.0, thread, number]);

@@ -37,7 +37,7 @@ pub async fn first_page(
     queues: &[String],
     newest_first: bool,
 ) -> Result<(Vec<ConversationId>, Option<Position>)> {
-    let cache = store.extension::<PositionsOfQueues>();
+    let cache = store.memory::<PositionsOfQueues>();
     let mut all = BTreeSet::new();
     for queue in queues {
         let place =
@@ -70,7 +70,7 @@ pub async fn rows(
     ids: &[ConversationId],
     has_preview: bool,
 ) -> Result<Vec<(ConversationId, Row)>> {
-    let cache = store.extension::<Rows>();
+    let cache = store.memory::<Rows>();
     let place = |id: &ConversationId| {
         cache.place(&(id.clone(), has_preview), LIFE, || store.subscribe(Topic::InboxRow(id)))
     };
@@ -125,7 +125,7 @@ async fn read_rows(
 /// The number of conversations in any of some inboxes.
 pub async fn count(store: &Store, domain: &str, queues: &[String]) -> Result<i64> {
     let place = store
-        .extension::<CountsOfDomains>()
+        .memory::<CountsOfDomains>()
         .place(&domain.to_owned(), LIFE, || store.subscribe(Topic::InboxCounts(domain)));
     let read = || store.all("SELECT queues, waiting FROM inbox_count WHERE domain = $1", args![domain]);
     let groups = place.value.get_or_try_init(read).await?.iter();
@@ -138,8 +138,7 @@ pub async fn count(store: &Store, domain: &str, queues: &[String]) -> Result<i64
 /// The number of voicemails whose cases wait in any of some queues.
 pub async fn voicemails(store: &Store, domain: &str, queues: &[String]) -> Result<i64> {
     let subscribe = || store.subscribe(Topic::Voicemails(domain));
-    let place =
-        store.extension::<VoicemailsOfDomains>().place(&domain.to_owned(), VOICEMAILS_LIFE, subscribe);
+    let place = store.memory::<VoicemailsOfDomains>().place(&domain.to_owned(), VOICEMAILS_LIFE, subscribe);
     let sql = "SELECT s.queue, COUNT(*) FROM support_case s JOIN call k ON k.conversation = s.id
         WHERE s.domain = $1 AND s.state IN ('open', 'pending', 'on_hold') AND s.is_waiting = 1 AND k.outcome = $2
         GROUP BY s.queue";

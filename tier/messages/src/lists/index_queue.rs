@@ -7,6 +7,7 @@ use crate::sql::Value;
 use crate::{ConversationId, Db, Result, Store, Tx};
 use std::collections::{BTreeSet, VecDeque};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use store::cache::{Doubt, Memory};
 
 /// Several times what 5,000 agents have open.
 const LENGTH_MAX: usize = 100_000;
@@ -21,9 +22,13 @@ struct Entries {
 #[derive(Default)]
 struct IndexQueue(Mutex<Entries>);
 
+impl Memory for IndexQueue {
+    const FORGOTTEN_AFTER: Option<Doubt> = None;
+}
+
 impl IndexQueue {
     fn of(db: &Db) -> Arc<Self> {
-        db.extension()
+        db.memory()
     }
 
     fn entries(&self) -> MutexGuard<'_, Entries> {

@@ -106,7 +106,7 @@ const TABLES: &[(Link, &[&str])] = &[
     (Link::None, &["model_setting", "passage_embedding", "embedding_progress"]),
     (Link::None, &["scim_user", "scim_group", "scim_member", "claimed_groups"]),
     (Link::None, &["group_mapping", "mapping_result", "mapping_due"]),
-    (Link::None, &["key_check", "generation", "mark", "account", "domain", "lease"]),
+    (Link::None, &["key_check", "generation", "mark", "account", "domain", "lease", "last_commit"]),
     (Link::None, &["resource", "entrance", "former_secret", "credential", "health", "exchange", "template"]),
     (
         Link::None,
@@ -270,8 +270,70 @@ pub(crate) async fn delete_if_anonymous(tx: &mut Tx, contact: &ContactId) -> Res
 
 #[cfg(test)]
 mod tests {
-    use super::TABLES;
+    use super::{Link, TABLES};
     use crate::SCHEMA;
+    use std::collections::BTreeSet;
+
+    struct Column {
+        table: &'static str,
+        name: &'static str,
+        owner: &'static str,
+        protection: &'static str,
+    }
+
+    fn columns() -> Vec<Column> {
+        let of_line = |line: &'static str| {
+            let (head, names) = line.split_once(": ").unwrap();
+            let [table, owner, protection] = Vec::from_iter(head.split(' '))[..] else { panic!("{line}") };
+            assert!(["customer", "staff", "account", "nobody"].contains(&owner), "{line}");
+            let protections = ["clear", "hash", "master", "contact", "company", "file", "store"];
+            assert!(protections.contains(&protection), "{line}");
+            names.split(' ').map(move |name| Column { table, name, owner, protection })
+        };
+        include_str!("columns.txt").lines().filter(|line| !line.starts_with('#')).flat_map(of_line).collect()
+    }
+
+    #[test]
+    fn every_column_of_text_or_bytes_is_classified_once() {
+        let mut unmatched = Vec::from_iter(columns().iter().map(|one| format!("{}.{}", one.table, one.name)));
+        for table in SCHEMA.tables(SCHEMA.latest()).unwrap() {
+            for name in table.text_columns.iter().map(|column| format!("{}.{column}", table.name)) {
+                let position = unmatched.iter().position(|one| *one == name);
+                unmatched.swap_remove(position.unwrap_or_else(|| panic!("add {name} to columns.txt")));
+            }
+        }
+        assert!(unmatched.is_empty(), "remove {unmatched:?} from columns.txt");
+    }
+
+    #[test]
+    fn a_change_of_the_master_key_reaches_every_column_under_it() {
+        let under_master =
+            columns().into_iter().filter(|one| one.protection == "master" && one.table != "key_check");
+        let wrapped = SCHEMA.wrapped.iter().map(|one| (one.table, one.column));
+        assert_eq!(BTreeSet::from_iter(under_master.map(|one| (one.table, one.name))), wrapped.collect());
+    }
+
+    #[test]
+    fn a_customers_readable_data_is_erased_and_purged_unless_the_manual_says_that_it_stays() {
+        const STAYING: [&str; 4] = ["solution", "sla_result", "fact_sum", "tagging"];
+        let manual =
+            std::fs::read_to_string(concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs/operate/store.md"));
+        let manual = manual.unwrap();
+        let purged = manual.lines().find_map(|line| line.strip_prefix("VACUUM FULL ")).unwrap();
+        let purged: Vec<&str> = purged.trim_end_matches(';').split(", ").collect();
+        for Column { table, name, owner, protection } in columns() {
+            if owner == "customer" && ["clear", "contact"].contains(&protection) && !STAYING.contains(&table)
+            {
+                let is_erased =
+                    TABLES.iter().any(|(link, tables)| *link != Link::None && tables.contains(&table));
+                assert!(is_erased, "erasure misses {table}.{name}");
+                assert!(
+                    protection == "contact" || purged.contains(&table),
+                    "the purge in store.md misses {table}"
+                );
+            }
+        }
+    }
 
     #[test]
     fn every_table_is_classified() {

@@ -6,3 +6,5 @@ pub mod erasure;
 pub mod held_messages;
 pub(crate) mod rerouting;
 pub mod restore;
+pub(crate) mod restore_mark;
+pub mod restore_notice;

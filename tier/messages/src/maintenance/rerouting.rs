@@ -11,6 +11,17 @@ pub(crate) async fn mark_conversation(tx: &Tx, id: &ConversationId) -> Result {
     tx.run_uncached("UPDATE conversation SET is_replayed = 1 WHERE id = $1", args![id]).await
 }
 
+/// Marks a conversation that only stands in for one which the restore has lost. Its thread is locked.
+pub(crate) async fn mark_lost(tx: &Tx, id: &ConversationId) -> Result {
+    tx.run_uncached("UPDATE conversation SET is_lost = 1 WHERE id = $1", args![id]).await
+}
+
+/// Whether a conversation is such a placeholder.
+pub(crate) async fn is_lost(db: &Db, id: &ConversationId) -> Result<bool> {
+    let sql = "SELECT id FROM conversation WHERE id = $1 AND is_lost = 1";
+    Ok(db.restored_at().is_some() && db.committed().any(sql, args![id]).await?)
+}
+
 /// The replay that a conversation's routing belongs to, if any.
 async fn of_conversation(db: &Db, id: &ConversationId) -> Result<Option<Replay>> {
     let Some(original_at) = db.restored_at() else { return Ok(None) };

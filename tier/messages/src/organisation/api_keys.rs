@@ -139,3 +139,10 @@ pub async fn note_use(store: &Store, key: &ApiKey) -> Result {
     tx.run_uncached("UPDATE api_key SET used_at = $2 WHERE id = $1", args![key.id, tx.now()]).await?;
     tx.commit().await
 }
+
+/// The ids of the keys that were used in the last week, and have under two weeks and under a quarter of their life left.
+pub async fn expiring(db: &Db) -> Result<Vec<String>> {
+    let sql = "SELECT id FROM api_key WHERE revoked_at IS NULL AND used_at > $2 AND expires_at < $3
+        AND (expires_at - $1) * 4 < expires_at - created_at";
+    db.all(sql, args![db.now(), db.now() - 7 * DAY_MS, db.now() + 14 * DAY_MS]).await
+}

@@ -7,6 +7,7 @@ pub mod oidc_subjects;
 pub mod people;
 pub mod phones;
 pub mod reply_templates;
+pub mod request_texts;
 pub mod second_factor;
 pub mod sessions;
 pub mod sign_in_rule;

@@ -5,6 +5,7 @@ use crate::Tx;
 use std::collections::HashMap;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
+use store::cache::{Doubt, Memory};
 use tokio::sync::OwnedMutexGuard;
 use tokio::time::timeout;
 
@@ -18,6 +19,10 @@ type Turns = Arc<tokio::sync::Mutex<()>>;
 /// The names that are locked or waited for.
 #[derive(Default)]
 struct Locks(Mutex<HashMap<String, Turns>>);
+
+impl Memory for Locks {
+    const FORGOTTEN_AFTER: Option<Doubt> = None;
+}
 
 impl Locks {
     fn names(&self) -> MutexGuard<'_, HashMap<String, Turns>> {
@@ -34,7 +39,7 @@ pub(super) struct Lock {
 
 /// Waits for the turn at a thread's id or handle. `None` if that takes too long.
 pub(super) async fn take(tx: &Tx, name: &str) -> Option<Lock> {
-    let mut lock = Lock { locks: tx.extension(), name: name.to_owned(), guard: None };
+    let mut lock = Lock { locks: tx.memory(), name: name.to_owned(), guard: None };
     let turns = Arc::clone(lock.locks.names().entry(lock.name.clone()).or_default());
     lock.guard = match Arc::clone(&turns).try_lock_owned() {
         Ok(guard) => Some(guard),

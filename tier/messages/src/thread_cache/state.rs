@@ -236,7 +236,7 @@ impl ThreadState {
 
     /// Adds the thread's next message.
     pub(crate) fn append(&mut self, head: Head, body: Vec<u8>) {
-        debug_assert_eq!(head.number, self.thread.last_number + 1);
+        debug_assert!(head.number > self.thread.last_number);
         self.thread.last_number = head.number;
         if let Some(conversation) = self.conversation_mut(&head.conversation) {
             conversation.count(&head);

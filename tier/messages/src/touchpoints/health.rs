@@ -16,6 +16,7 @@ use outside::{Cause, Fault, Scope, Trace};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::LazyLock;
 use std::sync::{Mutex, MutexGuard, PoisonError};
+use store::cache::{Doubt, Memory};
 use store::{Deferred, Replay};
 
 /// Successes, and failures, that the log keeps in each direction.
@@ -279,7 +280,7 @@ pub fn record_measured(
 pub fn count_success(store: &Store, config: &TouchpointConfig, kind: Kind, measurement: Measurement) {
     let request = Request::new(store, config, kind, None, measurement);
     REQUESTS.add(1, &request.labels(config));
-    let successes = store.extension::<Successes>();
+    let successes = store.memory::<Successes>();
     let mut unsaved = successes.unsaved();
     if unsaved.len() < UNSAVED_MAX {
         unsaved.push(request);
@@ -289,7 +290,7 @@ pub fn count_success(store: &Store, config: &TouchpointConfig, kind: Kind, measu
 /// Stores the successes that were counted since the last call, and returns their number. It first waits for a call that
 /// is under way, so a read that follows has every success of this instance.
 pub async fn save_successes(store: &Store) -> Result<usize> {
-    let successes = store.extension::<Successes>();
+    let successes = store.memory::<Successes>();
     let _saving = successes.saving.lock().await;
     let unsaved = std::mem::take(&mut *successes.unsaved());
     if unsaved.is_empty() {
@@ -307,6 +308,10 @@ pub async fn save_successes(store: &Store) -> Result<usize> {
 struct Successes {
     unsaved: Mutex<Vec<Request>>,
     saving: tokio::sync::Mutex<()>,
+}
+
+impl Memory for Successes {
+    const FORGOTTEN_AFTER: Option<Doubt> = None;
 }
 
 impl Successes {
@@ -412,7 +417,7 @@ impl Deferred for Request {
             requests.iter().map(|one| one.place.destination.clone()).collect();
         // The successes that wait in memory came first.
         let is_concerned = |success: &mut Self| touchpoints.contains(&success.place.destination);
-        let mut all: Vec<Self> = tx.extension::<Successes>().unsaved().extract_if(.., is_concerned).collect();
+        let mut all: Vec<Self> = tx.memory::<Successes>().unsaved().extract_if(.., is_concerned).collect();
         all.extend(requests);
         all.sort_by_key(|request| request.made_at);
         let mut groups: BTreeMap<(String, Direction), Vec<Self>> = BTreeMap::new();

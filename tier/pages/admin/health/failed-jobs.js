@@ -9,6 +9,7 @@ import { has } from "../../shell/rights.js";
 import { call, directory, unlessTemporary, url } from "../../shell/session.js";
 import { sectionLink } from "../navigation.js";
 import { touchpointErrorTexts } from "./error-texts.js";
+import { restoreNotice } from "./restore-notice.js";
 
 const REFRESH_MS = 5000;
 
@@ -105,13 +106,14 @@ export async function failures(element) {
   /** @returns {Promise<void>} */
   async function load() {
     const found = await call("failures", { before });
-    const { troubles, connections, rows, next } = found;
+    const { troubles, connections, rows, next, restore } = found;
     if (before && !rows.length) return turn("");
     const ofRules =
       connections.length > 0 &&
       (await (await import("../connections/failing-connections.js")).failingConnections(connections));
     patch(
       results,
+      restore && restoreNotice(restore, load),
       troubles.length ? byTouchpoint(troubles) : !ofRules && empty("check", t("no_failures")),
       ofRules,
       rows.length > 0 && [h("h2", {}, t("given_up")), oneByOne(found)],

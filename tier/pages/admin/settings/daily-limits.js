@@ -15,7 +15,6 @@ const TOTAL_ONLY = [
   "embeddings",
   "requests",
   "look_ups",
-  "model_answers",
   "drafts",
   "tone_changes",
   "summaries",

@@ -7,7 +7,7 @@ import { h, patch } from "../../lib/dom.js";
 import { moment, number, t, word } from "../../lib/text.js";
 import { attempt, button, empty } from "../../lib/ui.js";
 import { call, navigate, url } from "../../shell/session.js";
-import { articleAddress, keepListState, listStateInAddress } from "./addresses.js";
+import { articleAddress, editorAddress, keepListState, listStateInAddress } from "./addresses.js";
 import { bulkActions } from "./bulk-actions.js";
 import { articleFilters } from "./filters.js";
 import { audienceTag, categoryName, reviewDate, stateTags, today } from "./labels.js";
@@ -62,6 +62,12 @@ const mainButtons = () => [
   button(t("library_new"), () => navigate(url(`/knowledge/articles/${NEW}`)), { icon: "plus", look: "primary" }),
 ];
 
+/** @param {Api.OversizedArticle[]} articles */
+function oversizedNotice(articles) {
+  const links = articles.map(({ id, language, title }) => h("a", { href: editorAddress(id, language) }, title));
+  return links.length ? [h("p", "notice", t("library_oversized"), links)] : [];
+}
+
 /** @param {HTMLElement} element @param {AbortSignal} signal */
 export async function showList(element, signal) {
   const overview = await loadOverview();
@@ -115,6 +121,7 @@ export async function showList(element, signal) {
   for (const select of Object.values(filters.selects)) select.onchange = () => attempt(list.narrow);
   await list.refresh();
   element.append(
+    ...oversizedNotice(overview.oversized),
     h("div", "article-buttons", attention, mainButtons()),
     h("div", "article-filters", list.search, Object.values(filters.selects)),
     list.element,

@@ -494,6 +494,20 @@ export const staff = {
   attempts: "Attempts",
   retry_jobs: "Retry",
   retried: { one: "{count} item is being retried.", other: "{count} items are being retried." },
+  restore_title: "The database was restored",
+  restore_lost:
+    "Messages, cases and changes from {from} to {to} may be lost. Case numbers have jumped ahead, and everyone was signed out.",
+  restore_again: "If anybody did one of these things in that time, do it again:",
+  restore_again_users: "Disable or delete users, and take roles away.",
+  restore_again_passwords: "Change passwords, and reset second factors and recovery codes.",
+  restore_again_keys: "Revoke API keys, reporting keys, wallboard links and calendar links.",
+  restore_again_secrets: "Replace the keys and secrets of touchpoints, bots and connections.",
+  restore_again_customers: "Erase and block contacts, record opt-outs, redact messages and delete recordings.",
+  restore_again_content: "Unpublish articles and flows, and switch off rules and scheduled reports.",
+  restore_held:
+    "Send open invitations again. Messages and requests that may have been sent already are held, and listed on this page.",
+  restore_dismiss: "Mark as done",
+  restore_dismiss_text: "This removes the notice for all administrators of the account.",
   dismiss_failures: "Dismiss",
   dismiss_text: {
     one: "Dismiss {count} delivery? It cannot be retried afterwards. Its message stays in the conversation.",

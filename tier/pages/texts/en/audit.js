@@ -140,6 +140,7 @@ export const staff = {
   "audit_action.conversations/records": "Looked up the CRM record of an ended conversation’s contact",
   "audit_action.connections/delete": "Deleted a connection",
   "audit_action.failures/retry": "Retried failed deliveries",
+  "audit_action.failures/dismiss-restore": "Marked a restore as dealt with",
   "audit_action.failures/dismiss": "Dismissed failed deliveries",
   "audit_action.search/save": "Changed the message search setting",
 

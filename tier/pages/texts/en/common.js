@@ -447,6 +447,8 @@ export const staff = {
   label: "Label",
   touchpoint_failing: "{name} is failing: {cause}.",
   "daily-limits": "Daily limits",
+  restore_notice: "The database was restored, so recent changes may be lost.",
+  restore_notice_link: "What to do",
   daily_limit_notice: "A daily limit has been reached.",
   touchpoints_failing: { one: "{count} touchpoint is failing.", other: "{count} touchpoints are failing." },
   templates: "Templates",

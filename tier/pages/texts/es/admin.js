@@ -506,6 +506,21 @@ export const staff = {
   attempts: "Intentos",
   retry_jobs: "Reintentar",
   retried: { one: "Se está reintentando {count} elemento.", other: "Se están reintentando {count} elementos." },
+  restore_title: "Se restauró la base de datos",
+  restore_lost:
+    "Pueden haberse perdido los mensajes, casos y cambios entre el {from} y el {to}. Los números de caso han dado un salto y se cerraron todas las sesiones.",
+  restore_again: "Si alguien hizo algo de esto en ese tiempo, hay que repetirlo:",
+  restore_again_users: "Desactivar o eliminar usuarios y retirar roles.",
+  restore_again_passwords: "Cambiar contraseñas y restablecer segundos factores y códigos de recuperación.",
+  restore_again_keys: "Revocar claves de API, claves de informes, enlaces de paneles y enlaces de calendario.",
+  restore_again_secrets: "Sustituir las claves y los secretos de puntos de contacto, bots y conexiones.",
+  restore_again_customers:
+    "Borrar y bloquear contactos, registrar bajas, ocultar datos de mensajes y eliminar grabaciones.",
+  restore_again_content: "Retirar artículos y flujos publicados, y desactivar reglas e informes programados.",
+  restore_held:
+    "Hay que volver a enviar las invitaciones pendientes. Los mensajes y las solicitudes que quizá ya se enviaron quedan retenidos y aparecen en esta página.",
+  restore_dismiss: "Marcar como hecho",
+  restore_dismiss_text: "El aviso desaparecerá para todos los administradores de la cuenta.",
   dismiss_failures: "Descartar",
   dismiss_text: {
     one: "¿Descartar {count} envío? Después no se podrá reintentar. Su mensaje seguirá en la conversación.",

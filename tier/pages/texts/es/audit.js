@@ -141,6 +141,7 @@ export const staff = {
   "audit_action.conversations/records": "Consultó en el CRM la ficha del contacto de una conversación finalizada",
   "audit_action.connections/delete": "Eliminó una conexión",
   "audit_action.failures/retry": "Reintentó entregas fallidas",
+  "audit_action.failures/dismiss-restore": "Marcó una restauración como atendida",
   "audit_action.failures/dismiss": "Descartó entregas fallidas",
   "audit_action.search/save": "Cambió la búsqueda en mensajes",
 

@@ -453,6 +453,8 @@ export const staff = {
   label: "Etiqueta",
   touchpoint_failing: "{name} está fallando: {cause}.",
   "daily-limits": "Límites diarios",
+  restore_notice: "Se restauró la base de datos, así que pueden haberse perdido cambios recientes.",
+  restore_notice_link: "Qué hacer",
   daily_limit_notice: "Se ha alcanzado un límite diario.",
   touchpoints_failing: {
     one: "{count} punto de contacto está fallando.",

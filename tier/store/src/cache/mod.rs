@@ -3,24 +3,26 @@
 //! - [Settings](settings) are the results of queries on tables that seldom change.
 //! - [Rows](rows) that change often have versions. The schema's crate knows their form.
 //! - [Signalled values](signalled) are anything else that many readers share.
+//! - Every other value is a [`Memory`], which has to say when it is forgotten.
 //!
 //! A transaction that writes a table of settings raises that table's *generation*, and signals it. Each instance also
 //! reads all generations once a second, and uses no cached setting while that fails. So a lost signal delays a change by
 //! two seconds at most.
 
 mod encoding;
+mod memory;
 mod rows;
 pub(crate) mod settings;
 mod signalled;
 mod signals;
 
+pub use crate::signals::Doubt;
 pub use encoding::{Decoder, Encoder, Publication};
+pub use memory::Memory;
 pub use rows::{RowCache, WorkingSet};
 pub use signalled::{Place, SignalledValues};
 
-use crate::signals::SignalledCache;
-use std::any::{Any, TypeId};
-use std::collections::{BTreeMap, BTreeSet, HashMap};
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard, OnceLock, PoisonError};
 use std::time::Duration;
@@ -64,7 +66,8 @@ pub(crate) struct Cache {
     gaps: AtomicU64,
     must_verify: AtomicBool,
     verified_at: Mutex<Instant>,
-    extensions: Mutex<HashMap<TypeId, Arc<dyn Any + Send + Sync>>>,
+    pub(crate) memories: memory::Memories,
+    restored_at: Mutex<Option<i64>>,
 }
 
 fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
@@ -82,7 +85,8 @@ impl Cache {
             gaps: AtomicU64::new(0),
             must_verify: AtomicBool::new(false),
             verified_at: Mutex::new(Instant::now()),
-            extensions: Mutex::default(),
+            memories: memory::Memories::default(),
+            restored_at: Mutex::default(),
         }
     }
 
@@ -99,7 +103,7 @@ impl Cache {
     pub(crate) fn invalidate(&self, name: &str) {
         match name {
             VERIFY_ROWS => self.verify_rows_soon(),
-            CLEAR_ROWS => self.clear_rows(),
+            CLEAR_ROWS => self.rows.clear(),
             _ => self.settings.invalidate(name),
         }
     }
@@ -139,9 +143,11 @@ impl Cache {
         is_due
     }
 
-    pub(crate) fn extension<T: Any + Default + Send + Sync>(&self) -> Arc<T> {
-        let mut extensions = lock(&self.extensions);
-        let value = extensions.entry(TypeId::of::<T>()).or_insert_with(|| Arc::new(T::default()));
-        Arc::clone(value).downcast().expect("extensions are kept by their type")
+    pub(crate) fn restored_at(&self) -> Option<i64> {
+        *lock(&self.restored_at)
+    }
+
+    pub(crate) fn set_restored_at(&self, at: Option<i64>) {
+        *lock(&self.restored_at) = at;
     }
 }

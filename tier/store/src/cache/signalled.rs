@@ -1,6 +1,6 @@
 //! Values that an instance shares among its readers until a signal says that they have changed.
 
-use super::lock;
+use super::{Doubt, Memory, lock};
 use crate::signals::Subscription;
 use std::collections::HashMap;
 use std::hash::Hash;
@@ -39,6 +39,10 @@ impl<K, V> Default for SignalledValues<K, V> {
     fn default() -> Self {
         Self(Mutex::new(Places { by_key: HashMap::new(), swept_at: Instant::now() }))
     }
+}
+
+impl<K: Send + 'static, V: Send + Sync + 'static> Memory for SignalledValues<K, V> {
+    const FORGOTTEN_AFTER: Option<Doubt> = Some(Doubt::UnknownCommit);
 }
 
 impl<K: Hash + Eq + Clone, V> SignalledValues<K, V> {

@@ -1,7 +1,7 @@
 //! The signals by which a commit reaches the caches of other instances.
 
-use super::Cache;
 use super::encoding::{Decoder, Encoder, Publication};
+use super::{Cache, Doubt};
 use crate::encryption::Key;
 use crate::signals::SignalledCache;
 use base64::prelude::{BASE64_STANDARD_NO_PAD, Engine};
@@ -63,7 +63,11 @@ impl SignalledCache for Cache {
         self.verify_rows_soon();
     }
 
-    fn clear_rows(&self) {
-        self.rows.clear();
+    fn forget(&self, doubt: Doubt) {
+        self.memories.forget(doubt);
+        // After an unknown commit, comparing their versions is enough.
+        if doubt > Doubt::UnknownCommit {
+            self.rows.clear();
+        }
     }
 }

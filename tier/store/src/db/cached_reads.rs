@@ -3,6 +3,7 @@
 use super::Db;
 use crate::Result;
 use crate::cache::settings::{Entry, Query};
+use crate::sql::history::{HISTORY, History};
 use crate::sql::{Dialect, FromRow, Row, Tables, Value};
 use std::any::{Any, TypeId};
 use std::collections::BTreeMap;
@@ -33,22 +34,27 @@ impl Db {
         CachedReads { db: self, keeps_empty_results: false, further_generation: None }
     }
 
-    /// Also compares the [`Clock`](crate::Clock) with PostgreSQL's.
-    pub(crate) async fn read_generations(&self) -> Result {
+    /// Also compares the [`Clock`](crate::Clock) with PostgreSQL's, and reads the history in the same statement.
+    pub(crate) async fn read_generations(&self) -> Result<History> {
         let began = Instant::now();
-        let sql = match self.dialect {
-            Dialect::Sqlite => "SELECT name, number FROM generation",
+        let clock = match self.dialect {
+            Dialect::Sqlite => "",
             Dialect::Postgres => {
-                "SELECT name, number FROM generation
-                UNION ALL SELECT '', (EXTRACT(EPOCH FROM clock_timestamp()) * 1000)::bigint"
+                "UNION ALL SELECT 'clock', '', (EXTRACT(EPOCH FROM clock_timestamp()) * 1000)::bigint"
             }
         };
-        let mut generations = BTreeMap::from_iter(self.committed().all::<(String, i64)>(sql, args![]).await?);
-        if let Some(database_ms) = generations.remove("") {
-            self.clock.compare(database_ms);
+        let sql = format!("SELECT 'generation', name, number FROM generation UNION ALL {HISTORY} {clock}");
+        let rows: Vec<(String, (String, i64))> = self.committed().all(&sql, args![]).await?;
+        let (mut generations, mut history) = (BTreeMap::new(), History::default());
+        for (source, (name, number)) in rows {
+            match source.as_str() {
+                "generation" => drop(generations.insert(name, number)),
+                "clock" => self.clock.compare(number),
+                _ => history.add(&source, name, number),
+            }
         }
         self.cache.note_generations(generations, began);
-        Ok(())
+        Ok(history)
     }
 }
 

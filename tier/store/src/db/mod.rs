@@ -7,7 +7,7 @@ pub(crate) mod work;
 pub use cached_reads::CachedReads;
 pub use replay::Replay;
 
-use crate::cache::{Cache, Cached, RowCache, WorkingSet};
+use crate::cache::{Cache, Cached, Memory, RowCache, WorkingSet};
 use crate::keys::Keys;
 use crate::sql::{Connection, Dialect, FromRow, Statement, Value};
 use crate::{Bucket, Clock, Error, Result};
@@ -27,7 +27,6 @@ pub struct Db {
     pub(crate) clock: Clock,
     pub(crate) bucket: Option<Arc<Bucket>>,
     has_failed: Arc<AtomicBool>,
-    pub(crate) restored_at: Option<i64>,
     pub(crate) replay: Option<Replay>,
     pub(crate) cache: Arc<Cache>,
     /// Set within a transaction.
@@ -52,7 +51,6 @@ impl Db {
             clock,
             bucket: None,
             has_failed: Arc::default(),
-            restored_at: None,
             replay: None,
             cache: Arc::new(Cache::new(cached)),
             work: None,
@@ -108,10 +106,11 @@ impl Db {
         self.work.as_ref().map(|work| work.with_notes(access))
     }
 
-    /// The one value of a type that all handles of this open store share.
+    /// The one value of a type that all handles of this open store share. Ask again for each use, since it may
+    /// have been forgotten.
     #[must_use]
-    pub fn extension<T: Any + Default + Send + Sync>(&self) -> Arc<T> {
-        self.cache.extension()
+    pub fn memory<T: Memory>(&self) -> Arc<T> {
+        self.cache.memories.get()
     }
 
     pub(crate) async fn prepare_for(&self, sql: &str, affects_cache: bool) -> Result {
@@ -140,6 +139,7 @@ impl Db {
 
     pub(crate) fn note_failure(&self) {
         self.has_failed.store(true, Ordering::Relaxed);
+        self.work.iter().for_each(|work| work.note_failure());
     }
 
     /// Whether a statement or commit has failed since the last call.
@@ -188,10 +188,10 @@ impl Db {
         Ok(!self.query(sql, parameters).await?.is_empty())
     }
 
-    /// The time of the last restore before this instance started.
+    /// The time of the last restore.
     #[must_use]
     pub fn restored_at(&self) -> Option<i64> {
-        self.restored_at
+        self.cache.restored_at()
     }
 
     /// Set while the current work is a replay.
@@ -203,6 +203,6 @@ impl Db {
     /// The replay for a cause at this time, if that was before the last restore.
     #[must_use]
     pub fn replay_of(&self, original_at: i64) -> Option<Replay> {
-        (original_at < self.restored_at?).then_some(Replay { original_at })
+        (original_at < self.restored_at()?).then_some(Replay { original_at })
     }
 }

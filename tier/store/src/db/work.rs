@@ -17,6 +17,8 @@ pub(crate) struct Pending {
     pub(crate) generations: BTreeSet<&'static str>,
     /// Set once a planned transaction has tried something that needs locks.
     pub(crate) needs_locks: bool,
+    /// What runs when the database first fails one of its statements, or its commit.
+    pub(crate) failure_effects: Vec<Box<dyn FnOnce() + Send + Sync>>,
 }
 
 pub(crate) struct Work {
@@ -59,6 +61,11 @@ impl Work {
         Error::NeedsLocks
     }
 
+    pub(crate) fn note_failure(&self) {
+        let effects = std::mem::take(&mut self.pending().failure_effects);
+        effects.into_iter().for_each(|effect| effect());
+    }
+
     /// Turns the changes of cached rows into writes.
     pub(crate) async fn save_working_set(&self) -> Result {
         let writes = self.working_set().take_writes();
@@ -68,7 +75,7 @@ impl Work {
         };
         for write in writes {
             let Statement { sql, parameters } = write.into_statement()?;
-            transaction.write(&sql, parameters).await?;
+            transaction.write(&sql, parameters).await.inspect_err(|_| self.note_failure())?;
         }
         Ok(())
     }

@@ -6,6 +6,7 @@
 use super::job::{Job, Place, Queued, Task};
 use super::take::{self, HEAD_OF_LINE, Limits, Usage};
 use super::throttle::Allowance;
+use crate::cache::{Doubt, Memory};
 use crate::signals::Subscription;
 use crate::sql::{Statement, Value};
 use crate::{Deferred, Result, Store, Tx};
@@ -18,6 +19,10 @@ use tokio::time::{Instant, sleep_until};
 /// The lanes that have a worker at this instance.
 #[derive(Default)]
 struct Lanes(Mutex<HashMap<String, Weak<Lane>>>);
+
+impl Memory for Lanes {
+    const FORGOTTEN_AFTER: Option<Doubt> = None;
+}
 
 fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
     mutex.lock().unwrap_or_else(PoisonError::into_inner)
@@ -112,7 +117,7 @@ impl<T: Task> Worker<T> {
         let lane =
             Lane { limits, running: Mutex::default(), handed_over: sender, should_look: Notify::new() };
         let lane = Arc::new(lane);
-        lock(&store.extension::<Lanes>().0).insert(name.to_owned(), Arc::downgrade(&lane));
+        lock(&store.memory::<Lanes>().0).insert(name.to_owned(), Arc::downgrade(&lane));
         let queued = store.subscribe(Queued(name));
         Self {
             store: store.clone(),
@@ -189,7 +194,7 @@ impl Deferred for NewJob {
         }
         for (name, jobs) in by_lane {
             let count = jobs.len();
-            let lane = lock(&tx.extension::<Lanes>().0).get(&name).and_then(Weak::upgrade);
+            let lane = lock(&tx.memory::<Lanes>().0).get(&name).and_then(Weak::upgrade);
             let taken = match lane.filter(|lane| !lane.handed_over.is_closed()) {
                 Some(lane) => take_new(tx, lane, jobs).await?,
                 None => 0,

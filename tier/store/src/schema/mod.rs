@@ -8,9 +8,10 @@ use crate::cache::Cached;
 use crate::sql::citus::{self, DistributedTable, Progress};
 use crate::sql::{Column, Connection, Database, Dialect, Transaction};
 use crate::{Error, Result, Write};
+use futures::future::BoxFuture;
 
-/// The tables of a store. They include `key_check`, `mark`, `blob`, `chunk`, `job`, `failed_job`, `lease` and
-/// `generation`, which this crate uses.
+/// The tables of a store. They include `key_check`, `mark`, `blob`, `chunk`, `job`, `failed_job`, `lease`,
+/// `generation` and `last_commit`, which this crate uses.
 pub struct Schema {
     /// The migrations. A store's version is the number that it has had.
     pub migrations: &'static [Migration],
@@ -22,6 +23,9 @@ pub struct Schema {
     pub distributed: &'static [DistributedTable],
     /// What instances keep in memory.
     pub cached: Cached,
+    /// Prepares a database that has gone back in time, and stores the given time as its
+    /// [mark](crate::sql::RESTORE_MARK).
+    pub mark_restored: for<'a> fn(&'a dyn Connection, i64) -> BoxFuture<'a, Result>,
 }
 
 /// A change of the tables.
@@ -59,6 +63,8 @@ pub struct Table {
     pub name: String,
     /// The columns of its primary key.
     pub key: Vec<String>,
+    /// Its columns of text or bytes.
+    pub text_columns: Vec<String>,
 }
 
 /// A migration can deadlock with the instances that still run.
@@ -195,13 +201,16 @@ impl Schema {
                 model.execute_batch(&sql)?;
             }
             let mut tables = model.prepare(
-                "SELECT t.name, group_concat(c.name, ' ' ORDER BY c.pk)
+                "SELECT t.name, group_concat(c.name, ' ' ORDER BY c.pk),
+                    (SELECT group_concat(name, ' ') FROM pragma_table_info(t.name) WHERE type IN ('TEXT', 'BLOB'))
                 FROM sqlite_schema t, pragma_table_info(t.name) c
                 WHERE t.type = 'table' AND c.pk > 0 GROUP BY t.name",
             )?;
             let table = |row: &rusqlite::Row<'_>| {
                 let key = row.get::<_, String>(1)?.split(' ').map(str::to_owned).collect();
-                Ok(Table { name: row.get(0)?, key })
+                let texts = row.get::<_, Option<String>>(2)?.unwrap_or_default();
+                let text_columns = texts.split_whitespace().map(str::to_owned).collect();
+                Ok(Table { name: row.get(0)?, key, text_columns })
             };
             tables.query_map([], table)?.collect()
         };

@@ -5,10 +5,13 @@ mod value;
 #[macro_use]
 mod named_values;
 pub mod citus;
+pub(crate) mod history;
+pub(crate) mod last_commits;
 pub(crate) mod postgres;
 pub(crate) mod sqlite;
 mod tables;
 
+pub use history::RESTORE_MARK;
 pub use named_values::{NamedValues, Record};
 pub use tables::Tables;
 pub use value::{Column, FromRow, Json, Parameter, Row, Value};

@@ -18,7 +18,7 @@ mod writes;
 pub use batch::Patience;
 pub use deferred::Deferred;
 
-use crate::cache::Publication;
+use crate::cache::{Doubt, Publication};
 use crate::db::work::Work;
 use crate::encryption::Key;
 use crate::signals::{Audience, GAP, Signals, Subscription, Topic};
@@ -99,6 +99,24 @@ impl Shared {
 
     pub(crate) fn has_committed_within(&self, time: Duration) -> bool {
         self.committed_at().is_some_and(|at| at.elapsed() < time)
+    }
+}
+
+/// A commit that has been sent. If this is dropped without its outcome, any cache may be out of date.
+struct CommitUnderWay<'a>(Option<&'a Shared>);
+
+impl CommitUnderWay<'_> {
+    fn note_outcome(mut self) {
+        self.0 = None;
+    }
+}
+
+impl Drop for CommitUnderWay<'_> {
+    fn drop(&mut self) {
+        if let Some(shared) = self.0 {
+            shared.signals.forget(Doubt::UnknownCommit);
+            shared.database.announce(vec![GAP.to_owned()]);
+        }
     }
 }
 
@@ -307,6 +325,14 @@ impl Tx {
         self.collected().effects.push(Box::new(effect));
     }
 
+    /// Runs a function if the database fails a later statement or the commit of a locking transaction. A planned one is
+    /// repeated with locks, which then shows the failure.
+    pub fn after_failure(&self, effect: impl FnOnce() + Send + Sync + 'static) {
+        if !self.is_planned() {
+            self.work().pending().failure_effects.push(Box::new(effect));
+        }
+    }
+
     /// Makes the changes durable.
     pub async fn commit(self) -> Result {
         self.try_commit().boxed().await.map_err(Failure::into_error)
@@ -388,15 +414,14 @@ impl Tx {
     async fn finish(self) -> std::result::Result<(), Failure> {
         let transaction = self.connection();
         let commit = if self.purges { transaction.commit_and_purge() } else { transaction.commit() };
-        if let Err(error) = commit.await {
-            self.note_failure();
-            if transaction.was_refused() {
+        let under_way = CommitUnderWay(Some(&self.shared));
+        match commit.await.inspect_err(|_| self.note_failure()) {
+            Ok(()) => under_way.note_outcome(),
+            Err(error) if transaction.was_refused() => {
+                under_way.note_outcome();
                 return Err(Failure::RolledBack(error));
             }
-            // It may have been committed, so any cache may be out of date now.
-            self.shared.signals.wake_all();
-            self.shared.database.announce(vec![GAP.to_owned()]);
-            return Err(Failure::Final(error));
+            Err(error) => return Err(Failure::Final(error)),
         }
         let generations = std::mem::take(&mut self.work().pending().generations);
         let Collected { topics, effects, publications, .. } = std::mem::take(&mut *self.collected());

@@ -11,6 +11,7 @@ use std::time::Duration;
 /// Not a flag, which other users of the machine could read.
 const KEY: &str = "CENTRALITA_API_KEY";
 const KEY_REMEDY: &str = "create a key under Administration, API keys";
+const AUTHORITY_REMEDY: &str = "set SSL_CERT_FILE to the file of the installation's certificate authority";
 /// A little more than the server gives a request.
 const REQUEST_MAX: Duration = Duration::from_secs(130);
 const ANSWER_BYTES_MAX: usize = 256 << 20;
@@ -66,7 +67,13 @@ impl ApiClient {
         path: &str,
         body: String,
     ) -> Result<T, Failure> {
-        let unreachable = |failure| Failure::new(Kind::Unreachable, format!("{}: {failure}", self.origin));
+        let unreachable = |failure| {
+            let message = format!("{}: {failure}", self.origin);
+            if message.contains("UnknownIssuer") {
+                return Failure::new(Kind::Unreachable, message).remedy(AUTHORITY_REMEDY);
+            }
+            Failure::new(Kind::Unreachable, message)
+        };
         let mut waited = Duration::ZERO;
         loop {
             let request = Request::builder()

@@ -28,6 +28,7 @@ impl Due {
 pub(super) async fn look(tier: Arc<Tier>) -> Result {
     let due = due_work::read(&tier.store).await;
     due.iter().flat_map(|due| &due.lanes).for_each(|lane| jobs::wake_due(&tier.store, lane.word()));
+    due.iter().for_each(|due| tier.metrics.due_work(due));
     *tier.due.0.lock().unwrap_or_else(PoisonError::into_inner) = due.as_ref().ok().cloned();
     Ok(due.map(drop)?)
 }

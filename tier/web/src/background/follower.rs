@@ -254,8 +254,8 @@ impl Follower {
             }
             tx.commit().await?;
         }
-        let tx = store.begin().await?;
-        restore::finish(&tx, &self.domain).await?;
+        let mut tx = store.begin().await?;
+        restore::finish(&mut tx, &self.domain).await?;
         Ok(tx.commit().await?)
     }
 

@@ -48,6 +48,7 @@ const BUSY_INDEX_PAUSE: Duration = Duration::from_secs(8);
 
 pub(crate) fn start(tier: &Arc<Tier>) {
     tier.activity.export();
+    tier.outside_servers.export();
     tier.service_levels.export();
     tier.spawn(crate::health::watch(Arc::clone(tier)));
     tier.spawn(crate::calls::take_over(Arc::clone(tier)));
@@ -206,6 +207,7 @@ async fn find_domains(tier: Arc<Tier>) -> Result {
 
 /// Starts the clean-ups, each as a task of its own.
 fn expire(tier: &Arc<Tier>) {
+    clean_up(tier, "old commit times", |store| store.expire_last_commits().boxed());
     clean_up(tier, "old audit entries", |store| audit::expire(store).boxed());
     clean_up(tier, "old sign-in attempts", |store| login_attempts::expire(store).boxed());
     clean_up(tier, "old failures", |store| failures::expire(store).boxed());

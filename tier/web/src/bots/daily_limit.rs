@@ -19,7 +19,7 @@ pub(super) async fn admit(tier: &Tier, present: &CurrentBot, turn: &Turn) -> Res
         customers: &[&turn.contact],
         amount: 1,
     };
-    Ok(daily_limits::spend_now(&tier.store, spending).await?)
+    Ok(daily_limits::spend_now_from(&tier.store, spending, &turn.network).await?)
 }
 
 /// Counts examples whose embeddings are about to be fetched.

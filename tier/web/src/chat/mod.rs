@@ -287,11 +287,17 @@ async fn write(
         tier.limiter.take(Rate(chats_max, "new chats"), &touchpoint_config.touchpoint)?;
     }
     let context = Context { form, page, data, language };
+    let network = match touchpoint_config.settings.flow.is_empty() {
+        true => String::new(),
+        false => {
+            tier.store.fingerprint(&format!("network {} {}", touchpoint_config.account, request.client()))
+        }
+    };
     let number: Result<i64> = transact!(tier.store, before_locking: admitted.before_locking(), |tx| {
         let slot = Slot::lock(tx, &ticket.handle).await?;
         let identity = if slot.is_open() { Identity::default() } else { ticket.identity(tx, touchpoint_config).await? };
         let mut thread = slot.enter(tx, touchpoint_config, &identity, &Details::default()).await?;
-        let details = context.over(thread.details(tx)?, request);
+        let details = Details { network: network.clone(), ..context.over(thread.details(tx)?, request) };
         customer_actions::describe(tx, touchpoint_config, &mut thread, &details).await?;
         let number = ingest::write(tx, touchpoint_config, &mut thread, draft.clone()).await?;
         if !call.is_empty() && thread.open {

@@ -12,6 +12,7 @@ use axum::response::Response;
 use messages::Store;
 use messages::accounts::follower_position;
 use messages::leases::LEASE_MS;
+use messages::{Doubt, Memory};
 use std::cell::RefCell;
 use std::collections::{BTreeMap, HashMap};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
@@ -30,6 +31,10 @@ tokio::task_local! {
 /// do not wait: a script would otherwise take [`WAIT_MAX`] for each of its changes.
 #[derive(Default)]
 struct OverdueEvents(Mutex<HashMap<String, u64>>);
+
+impl Memory for OverdueEvents {
+    const FORGOTTEN_AFTER: Option<Doubt> = None;
+}
 
 impl OverdueEvents {
     fn by_domain(&self) -> MutexGuard<'_, HashMap<String, u64>> {
@@ -77,14 +82,14 @@ pub(crate) async fn wait_until_visible(store: &Store) {
                     "a change was answered before it was visible, because the store is behind the cluster's \
                      events: see the metric follower_lag_seconds"
                 );
-                store.extension::<OverdueEvents>().by_domain().insert(domain, sequence);
+                store.memory::<OverdueEvents>().by_domain().insert(domain, sequence);
             }
         }
     }
 }
 
 async fn wait_unless_overdue(store: &Store, domain: &str, sequence: u64) -> Result {
-    let overdue_events = store.extension::<OverdueEvents>();
+    let overdue_events = store.memory::<OverdueEvents>();
     let overdue = overdue_events.by_domain().get(domain).copied();
     // A cluster that was restored from a backup counts from a lower number again.
     if let Some(overdue) = overdue.filter(|overdue| *overdue <= sequence)

@@ -1,5 +1,6 @@
 //! The limits that an operator can change.
 
+use super::memory_limit;
 use crate::http::CAP_MIB_MIN;
 
 /// Limits at each instance.
@@ -24,13 +25,25 @@ pub struct Limits {
     pub address_connections: u32,
     /// MiB of all requests' bodies and downloads in flight.
     pub bodies_mib: u32,
-    /// MiB of the search indexes of articles. One workspace can use half.
+    /// MiB of the search indexes of articles. One workspace can use three quarters.
     pub knowledge_mib: u32,
+    /// If not, the indexes take at most an eighth of the process's memory limit.
+    #[serde(skip)]
+    pub is_knowledge_mib_given: bool,
     /// GiB of an account's recordings, from which on no further call is recorded.
     pub recordings_gib: u32,
 }
 
 impl Limits {
+    pub(crate) fn knowledge_bytes(&self) -> usize {
+        self.knowledge_bytes_within(*memory_limit::BYTES)
+    }
+
+    fn knowledge_bytes_within(&self, memory_limit: Option<usize>) -> usize {
+        let bytes = (self.knowledge_mib as usize) << 20;
+        memory_limit.filter(|_| !self.is_knowledge_mib_given).map_or(bytes, |limit| bytes.min(limit / 8))
+    }
+
     pub(crate) fn recording_bytes(&self) -> i64 {
         i64::from(self.recordings_gib) << 30
     }
@@ -49,6 +62,7 @@ impl Default for Limits {
             address_connections: 8_192,
             bodies_mib: 160,
             knowledge_mib: 1_024,
+            is_knowledge_mib_given: false,
             recordings_gib: 1_024,
         }
     }
@@ -67,10 +81,29 @@ impl std::str::FromStr for Limits {
                 .map_err(|_| format!("'{pair}' is no limit: it looks like user_calls=600"))?;
             given.insert(name.trim().to_owned(), number.get().into());
         }
+        let is_knowledge_mib_given = given.contains_key("knowledge_mib");
         let limits: Self = serde_json::from_value(given.into()).map_err(|error| error.to_string())?;
         if limits.bodies_mib < CAP_MIB_MIN {
             return Err(format!("bodies_mib is {CAP_MIB_MIN} at least, so that the largest file fits"));
         }
-        Ok(limits)
+        Ok(Self { is_knowledge_mib_given, ..limits })
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::Limits;
+
+    #[test]
+    fn only_the_default_for_indexes_yields_to_a_memory_limit() {
+        for (text, limit_mib, mib) in [
+            ("", None, 1_024),
+            ("", Some(2_048), 256),
+            ("", Some(16_384), 1_024),
+            ("knowledge_mib=1024", Some(2_048), 1_024),
+        ] {
+            let limits: Limits = text.parse().unwrap();
+            assert_eq!(limits.knowledge_bytes_within(limit_mib.map(|mib| mib << 20)), mib << 20, "{text}");
+        }
     }
 }

@@ -2,6 +2,7 @@
 
 mod extension;
 mod limits;
+mod memory_limit;
 
 pub use extension::Extension;
 pub(crate) use extension::SimulatedTester;

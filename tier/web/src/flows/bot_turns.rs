@@ -25,6 +25,7 @@ pub(crate) async fn of_run(tier: &Tier, pending: &Pending, is_repeat: bool) -> R
         conversation: conversation.id.to_string(),
         channel: conversation.channel,
         contact: conversation.contact.to_string(),
+        network: thread.details(&tier.store)?.network,
         is_repeat,
         ..Turn::default()
     };

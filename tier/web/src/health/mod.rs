@@ -1,8 +1,13 @@
-//! The readiness check: whether this instance can store a message. The cluster is not checked, because customers can
-//! write while it is down.
+//! The readiness check: whether this instance can store a message and a new conversation. The cluster is not checked,
+//! because customers can write while it is down.
 
 mod bucket;
+mod new_conversations;
 mod outage;
+mod outside_servers;
+
+pub(crate) use new_conversations::FailingDomains;
+pub(crate) use outside_servers::OutsideServers;
 
 use crate::{Problem, Result, Tier, Web};
 use axum::extract::State;
@@ -43,8 +48,11 @@ async fn watch_database(tier: &Tier) {
                     "the message store takes no writes: see docs/operate/store-incidents.md"
                 );
             }
-        } else if let Some(outage) = outage.take() {
-            tracing::info!(seconds = outage.seconds(now), "the message store takes writes again");
+        } else {
+            if let Some(outage) = outage.take() {
+                tracing::info!(seconds = outage.seconds(now), "the message store takes writes again");
+            }
+            let _ = timeout(PROBE_MAX, new_conversations::look(tier)).await;
         }
         sleep(PROBE_EVERY).await;
     }
@@ -59,21 +67,32 @@ async fn probe(tier: &Tier) -> std::result::Result<(), String> {
 
 /// `GET /health`. It gives the last verdict, so it never waits for the store.
 pub(crate) async fn handle(State(tier): State<Arc<Tier>>) -> Result<Response> {
-    if tier.is_store_writable.load(Ordering::Relaxed) {
-        Ok("ok\n".into_response())
-    } else {
-        Err(Problem::unavailable("the message store takes no writes: see the server's log"))
+    check_ready(&tier)?;
+    Ok(match tier.failing_domains.count() {
+        0 => "ok\n".into_response(),
+        count => {
+            format!("degraded: new conversations fail in {count} of the domains: see the server's log\n")
+                .into_response()
+        }
+    })
+}
+
+fn check_ready(tier: &Tier) -> Result {
+    if !tier.is_store_writable.load(Ordering::Relaxed) {
+        return Err(Problem::unavailable("the message store takes no writes: see the server's log"));
     }
+    if tier.failing_domains.is_own_fault() {
+        return Err(Problem::unavailable(
+            "this instance cannot store new conversations: see the server's log",
+        ));
+    }
+    Ok(())
 }
 
 impl Web {
     /// Gives the verdict of `GET /health`, and false once the instance stops.
     pub fn readiness(&self) -> impl Fn() -> bool + Send + Sync + use<> {
         let tier = Arc::downgrade(&self.tier);
-        move || {
-            tier.upgrade().is_some_and(|tier| {
-                !tier.stop.is_cancelled() && tier.is_store_writable.load(Ordering::Relaxed)
-            })
-        }
+        move || tier.upgrade().is_some_and(|tier| !tier.stop.is_cancelled() && check_ready(&tier).is_ok())
     }
 }

@@ -123,8 +123,14 @@ impl Watch {
 /// While the store is down no snapshot is published, and pages show the age of their last one.
 async fn keep(tier: Arc<Tier>, domain: Domain, demand: Arc<Demand>, snapshots: watch::Sender<Arc<Snapshot>>) {
     let mut directory = tier.store.subscribe_direct(Topic::Directory(&domain.id));
-    let mut builder = SnapshotBuilder::new(Arc::clone(&tier), domain);
+    let mut builder = SnapshotBuilder::new(Arc::clone(&tier), domain.clone());
+    let mut restored_at = tier.store.restored_at();
     while !snapshots.is_closed() {
+        // Its running totals include what a restore has lost.
+        if restored_at != tier.store.restored_at() {
+            restored_at = tier.store.restored_at();
+            builder = SnapshotBuilder::new(Arc::clone(&tier), domain.clone());
+        }
         let began = Instant::now();
         let former = Arc::clone(&snapshots.borrow());
         match builder.build(&former, &demand.present()).await {

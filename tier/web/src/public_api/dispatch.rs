@@ -26,6 +26,11 @@ static REQUESTS: LazyLock<Counter<u64>> = LazyLock::new(|| {
     counter.with_description("Requests to the REST API, by operation and status.").build()
 });
 
+/// Makes dashboards show 0 instead of no data.
+pub(super) fn start_counting() {
+    REQUESTS.add(0, &[KeyValue::new("operation", ""), KeyValue::new("status", "200")]);
+}
+
 pub(super) async fn handle(request: Request) -> Response {
     let path = request.head.uri.path().strip_prefix(BASE).unwrap_or_default().to_owned();
     let method = request.head.method.clone();

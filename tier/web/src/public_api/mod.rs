@@ -24,6 +24,7 @@ const BASE: &str = "/api/v1";
 
 /// The API finds its operations itself, so that an unknown path or method gets its own kind of error.
 pub(crate) fn routes() -> Router<Arc<Tier>> {
+    dispatch::start_counting();
     Router::new()
         .route(BASE, any(dispatch::handle))
         .route(&format!("{BASE}/{{*rest}}"), any(dispatch::handle))

@@ -15,6 +15,7 @@ use messages::base::signals::{SignalledValues, Topic};
 use messages::content::pictures;
 use messages::content::uploads::Rules;
 use messages::customers::{companies, custom_fields};
+use messages::maintenance::restore_notice;
 use messages::organisation::area::Area;
 use messages::organisation::rights::Right;
 use messages::organisation::statuses::{self, Status};
@@ -71,6 +72,8 @@ answers! {
         automation_notices: Vec<Notice>,
         /// For administrators: the end of the day, while a daily limit is reached.
         daily_limit_until: Option<i64>,
+        /// For administrators: whether a restore awaits them.
+        has_restore_notice: bool,
         /// The connections whose records stand beside a conversation.
         crms: Vec<connections::Crm>,
         /// Whether a search finds the words of messages.
@@ -145,7 +148,7 @@ impl SharedPart {
         if changes_directory(caller) {
             return Self::read(store, domain).await;
         }
-        let cache = store.extension::<SignalledValues<String, Self>>();
+        let cache = store.memory::<SignalledValues<String, Self>>();
         let place = cache.place(domain, SHARED_LIFE, || store.subscribe(Topic::Directory(domain)));
         place.value.get_or_try_init(|| Self::read(store, domain)).await.cloned()
     }
@@ -225,6 +228,8 @@ pub(super) async fn read(caller: &Caller) -> Result<Directory> {
         } else {
             None
         },
+        has_restore_notice: caller.has(Right::ManageSettings)
+            && restore_notice::find(store, &caller.user.account).await?.is_some(),
         crms: connections::crms(caller).await?,
         searches_messages: messages::lists::word_index::setting(store, &caller.user.account)
             .await?

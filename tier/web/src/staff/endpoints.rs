@@ -317,6 +317,7 @@ pub(super) const ENDPOINTS: &[Endpoint] = endpoints! {
         "daily-limits/save" => daily_limits::save,
         "failures" => failures::list,
         "failures/retry" => failures::retry,
+        "failures/dismiss-restore" => failures::dismiss_restore,
         "failures/dismiss" => failures::dismiss;
     [ManagePeople, ManageRouting, ManageTemplates, ImportCases, ManageCustomerData]:
         "imports/preview" => imports::preview,

@@ -60,9 +60,9 @@ pub struct Attempt {
 }
 
 /// Accounts take turns: first the one with the fewest running jobs, then the one whose last turn was longest ago.
-async fn next_due(tx: &Tx, kinds: &[&str]) -> Result<Option<(DueJob, Owner)>> {
+async fn next_due(tx: &Tx, kinds: &[&str], left_out: &[String]) -> Result<Option<(DueJob, Owner)>> {
     let sql = format!(
-        "SELECT {}, {} FROM planning_job j WHERE due_at <= $1 AND kind {} ORDER BY
+        "SELECT {}, {} FROM planning_job j WHERE due_at <= $1 AND kind {} AND NOT (account {}) ORDER BY
             (SELECT COUNT(*) FROM planning_job other WHERE other.account = j.account AND other.due_at > $1),
             (SELECT COALESCE(MAX(started_at), 0) FROM planning_job other WHERE other.account = j.account),
             created_at, id
@@ -70,16 +70,20 @@ async fn next_due(tx: &Tx, kinds: &[&str]) -> Result<Option<(DueJob, Owner)>> {
         DueJob::columns("j"),
         Owner::columns("j"),
         tx.dialect.is_in("$2"),
+        tx.dialect.is_in("$3"),
         tx.dialect.locking("FOR UPDATE OF j SKIP LOCKED"),
     );
-    tx.one(&sql, args![tx.now(), Value::array(kinds)]).await
+    // An empty list has no type.
+    let accounts = Value::array(left_out.iter().map(String::as_str).chain([""]));
+    tx.one(&sql, args![tx.now(), Value::array(kinds), accounts]).await
 }
 
 impl Attempt {
-    /// Takes the next job of some kinds. Other kinds are left to the instances of a later release.
-    pub async fn take(store: &Store, kinds: &[&str]) -> Result<Option<Self>> {
+    /// Takes the next job of some kinds, unless its account is `left_out`. Other kinds are left to the instances of a
+    /// later release.
+    pub async fn take(store: &Store, kinds: &[&str], left_out: &[String]) -> Result<Option<Self>> {
         let tx = store.begin().await?;
-        let Some((job, owner)) = next_due(&tx, kinds).await? else { return Ok(None) };
+        let Some((job, owner)) = next_due(&tx, kinds, left_out).await? else { return Ok(None) };
         let DueJob { id, kind, attempts, due_at, request } = job;
         let now = tx.now();
         let holder = new_id();

@@ -4,6 +4,8 @@ use super::leave_dates::LeaveDates;
 use super::{Decision, State, limits};
 use crate::forecasts::calendar::Workspace;
 use crate::schedules::{self, changes};
+use messages::sql::Value;
+use messages::staff::request_texts::RequestTexts;
 use messages::{DAY_MS, Db, Error, Result, Tx, Write, new_id};
 use serde::Deserialize;
 use std::ops::Range;
@@ -57,21 +59,28 @@ pub struct NewLeave {
     pub note: String,
 }
 
-pub(super) fn select(condition: &str) -> String {
-    format!("SELECT {} FROM leave_request l WHERE {condition}", Leave::columns("l"))
+/// The requests that meet a condition.
+pub(super) async fn select(db: &Db, condition: &str, parameters: Vec<Value>) -> Result<Vec<Leave>> {
+    let sql = format!("SELECT private, {} FROM leave_request l WHERE {condition}", Leave::columns("l"));
+    let decrypted = |(private, leave): (Vec<u8>, Leave)| {
+        let Some(RequestTexts { kind, note, answer }) = RequestTexts::decrypt(db, &leave.id, &private)?
+        else {
+            return Ok(leave);
+        };
+        Ok(Leave { kind: LeaveKind::from_word(&kind).unwrap_or_default(), note, answer, ..leave })
+    };
+    db.all(&sql, parameters).await?.into_iter().map(decrypted).collect()
 }
 
 /// One of an agent's requests.
 pub async fn get(db: &Db, agent: &str, id: &str) -> Result<Leave> {
-    db.one(&select("id = $1 AND agent = $2"), args![id, agent]).await?.ok_or(Error::Unknown("request"))
+    select(db, "id = $1 AND agent = $2", args![id, agent]).await?.pop().ok_or(Error::Unknown("request"))
 }
 
 /// An agent's approved and pending leave that overlaps a period, in order.
 pub async fn during(db: &Db, agent: &str, span: Range<i64>) -> Result<Vec<Leave>> {
-    let sql = select(
-        "agent = $1 AND ends_at > $2 AND starts_at < $3 AND state IN ('pending', 'approved') ORDER BY starts_at",
-    );
-    db.all(&sql, args![agent, span.start, span.end]).await
+    let condition = "agent = $1 AND ends_at > $2 AND starts_at < $3 AND state IN ('pending', 'approved') ORDER BY starts_at";
+    select(db, condition, args![agent, span.start, span.end]).await
 }
 
 /// The agents whose approved leave overlaps a period.
@@ -132,8 +141,10 @@ async fn insert(tx: &Tx, workspace: &Workspace, agent: &str, new: &NewLeave, use
         created_by: user.to_owned(),
         created_at: tx.now(),
     };
-    let write = Write::insert_record(&leave);
+    let row = Leave { kind: LeaveKind::Other, note: String::new(), ..leave.clone() };
+    let write = Write::insert_record(&row);
     write.run(tx).await?;
+    leave.texts().save(tx, TABLE, &leave.id).await?;
     Ok(leave)
 }
 
@@ -144,10 +155,18 @@ pub async fn lock(tx: &Tx, domain: &str, agent: &str, id: &str) -> Result<Leave>
 }
 
 impl Leave {
+    fn texts(&self) -> RequestTexts {
+        RequestTexts {
+            kind: self.kind.word().to_owned(),
+            note: self.note.clone(),
+            answer: self.answer.clone(),
+        }
+    }
+
     /// Approves it, and takes its time out of the agent's shifts.
     pub async fn approve(&self, tx: &Tx, workspace: &Workspace, decision: Decision<'_>) -> Result {
         self.state.require(&[State::Pending])?;
-        decision.save(tx, TABLE, &self.id, State::Approved).await?;
+        decision.save(tx, TABLE, &self.id, self.texts(), State::Approved).await?;
         let period = schedules::period(self.starts_at..self.ends_at);
         changes::clear_period(tx, workspace, &self.agent, period).await
     }
@@ -155,18 +174,18 @@ impl Leave {
     /// Declines it.
     pub async fn decline(&self, tx: &Tx, decision: Decision<'_>) -> Result {
         self.state.require(&[State::Pending])?;
-        decision.save(tx, TABLE, &self.id, State::Declined).await
+        decision.save(tx, TABLE, &self.id, self.texts(), State::Declined).await
     }
 
     /// Takes approved leave back. The shifts that it removed do not return, as others may have taken them over.
     pub async fn cancel(&self, tx: &Tx, decision: Decision<'_>) -> Result {
         self.state.require(&[State::Approved])?;
-        decision.save(tx, TABLE, &self.id, State::Cancelled).await
+        decision.save(tx, TABLE, &self.id, self.texts(), State::Cancelled).await
     }
 
     /// Takes it back for its agent.
     pub async fn withdraw(&self, tx: &Tx, user: &str) -> Result {
         self.state.require(&[State::Pending])?;
-        Decision { user, answer: "" }.save(tx, TABLE, &self.id, State::Withdrawn).await
+        Decision { user, answer: "" }.save(tx, TABLE, &self.id, self.texts(), State::Withdrawn).await
     }
 }

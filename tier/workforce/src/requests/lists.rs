@@ -75,7 +75,7 @@ pub async fn of_agent(db: &Db, agent: &str) -> Result<Requests> {
     let of_leave =
         format!("agent = $1 AND (ends_at > $2 OR state = 'pending') AND state <> 'withdrawn' {order}");
     let of_swaps = format!("(agent = $1 OR colleague = $1) AND starts_at > $2 {order}");
-    let leave = db.all(&leave::select(&of_leave), parameters.clone()).await?;
+    let leave = leave::select(db, &of_leave, parameters.clone()).await?;
     let swaps = swaps::select(db, &of_swaps, parameters).await?;
     Requests::with_names(db, leave, swaps).await
 }
@@ -104,7 +104,7 @@ pub async fn of_people(db: &Db, domain: &str, members: &[Member], list: List) ->
     let of_swaps = format!(
         "domain = $1 AND (agent {is_listed} OR colleague {is_listed}) AND {of_swaps}, id LIMIT {limit}"
     );
-    let leave = db.all(&leave::select(&of_leave), parameters(&of_leave)).await?;
+    let leave = leave::select(db, &of_leave, parameters(&of_leave)).await?;
     let swaps = swaps::select(db, &of_swaps, parameters(&of_swaps)).await?;
     Requests::with_names(db, leave, swaps).await
 }

@@ -1,5 +1,6 @@
 //! The states that both kinds of request pass through.
 
+use messages::staff::request_texts::RequestTexts;
 use messages::{Error, Result, Tx, Write};
 use store::validation;
 
@@ -50,9 +51,17 @@ pub struct Decision<'a> {
 }
 
 impl Decision<'_> {
-    pub(super) async fn save(self, tx: &Tx, table: &'static str, id: &str, state: State) -> Result {
+    pub(super) async fn save(
+        self,
+        tx: &Tx,
+        table: &'static str,
+        id: &str,
+        texts: RequestTexts,
+        state: State,
+    ) -> Result {
         let answer = validation::name("note", self.answer)?;
-        let changes = values![state, answer, decided_by = self.user, decided_at = tx.now()];
+        RequestTexts { answer, ..texts }.save(tx, table, id).await?;
+        let changes = values![state, decided_by = self.user, decided_at = tx.now()];
         Write::update(table, values![id], changes).run(tx).await
     }
 }

@@ -8,6 +8,7 @@ use crate::schedules::people::{self, Member};
 use crate::schedules::{self, changes};
 use messages::base::signals::Topic;
 use messages::sql::Json;
+use messages::staff::request_texts::RequestTexts;
 use messages::{Db, Error, Result, Tx, Write, new_id};
 use planning::schedule::{Period, Shift};
 use serde::Deserialize;
@@ -59,12 +60,16 @@ pub(super) async fn select(
     condition: &str,
     parameters: Vec<messages::sql::Value>,
 ) -> Result<Vec<Swap>> {
-    let sql = format!("SELECT {} FROM swap_request s WHERE {condition}", Swap::columns("s"));
-    let mut swaps: Vec<Swap> = db.all(&sql, parameters).await?;
-    for swap in &mut swaps {
+    let sql = format!("SELECT private, {} FROM swap_request s WHERE {condition}", Swap::columns("s"));
+    let mut swaps = Vec::new();
+    for (private, mut swap) in db.all::<(Vec<u8>, Swap)>(&sql, parameters).await? {
+        if let Some(RequestTexts { note, answer, .. }) = RequestTexts::decrypt(db, &swap.id, &private)? {
+            (swap.note, swap.answer) = (note, answer);
+        }
         if State::OPEN.contains(&swap.state) && swap.starts_at <= db.now() {
             swap.state = State::Expired;
         }
+        swaps.push(swap);
     }
     Ok(swaps)
 }
@@ -125,8 +130,9 @@ pub async fn ask(tx: &Tx, workspace: &Workspace, agent: &str, new: NewSwap) -> R
         answer: String::new(),
         created_at: tx.now(),
     };
-    let write = Write::insert_record(&swap);
+    let write = Write::insert_record(&Swap { note: String::new(), ..swap.clone() });
     write.run(tx).await?;
+    swap.texts().save(tx, TABLE, &swap.id).await?;
     swap.notify_colleague(tx).await?;
     Ok(swap.id)
 }
@@ -144,6 +150,10 @@ async fn check_not_offered(db: &Db, agent: &str, shift: &Shift) -> Result {
 }
 
 impl Swap {
+    fn texts(&self) -> RequestTexts {
+        RequestTexts { kind: String::new(), note: self.note.clone(), answer: self.answer.clone() }
+    }
+
     /// The agent who asked, and the colleague.
     pub async fn people(&self, db: &Db) -> Result<[Member; 2]> {
         let agent = people::get(db, &self.domain, &self.agent).await?;
@@ -183,7 +193,7 @@ impl Swap {
     pub async fn back_out(&self, tx: &Tx, agent: &str, user: &str) -> Result {
         self.state.require(State::OPEN)?;
         let state = if agent == self.agent { State::Withdrawn } else { State::DeclinedByColleague };
-        Decision { user, answer: "" }.save(tx, TABLE, &self.id, state).await?;
+        Decision { user, answer: "" }.save(tx, TABLE, &self.id, self.texts(), state).await?;
         self.notify_colleague(tx).await
     }
 
@@ -194,13 +204,13 @@ impl Swap {
         let week = Week::read(&self.week)?;
         changes::replace_week(tx, workspace, week, &self.agent, &weeks.first.shifts).await?;
         changes::replace_week(tx, workspace, week, &self.colleague, &weeks.second.shifts).await?;
-        decision.save(tx, TABLE, &self.id, State::Approved).await
+        decision.save(tx, TABLE, &self.id, self.texts(), State::Approved).await
     }
 
     /// Declines it for a planner.
     pub async fn decline(&self, tx: &Tx, decision: Decision<'_>) -> Result {
         self.state.require(&[State::Pending])?;
-        decision.save(tx, TABLE, &self.id, State::Declined).await
+        decision.save(tx, TABLE, &self.id, self.texts(), State::Declined).await
     }
 
     /// Makes the colleague's open pages count their offers again.

@@ -29,7 +29,7 @@ async fn add(shop: &Shop, owner: &Owner) -> Result<Job> {
 
 async fn take(shop: &Shop) -> Option<Attempt> {
     shop.clock.advance(1);
-    Attempt::take(&shop.store, &[KIND]).await.unwrap()
+    Attempt::take(&shop.store, &[KIND], &[]).await.unwrap()
 }
 
 async fn start(shop: &Shop) -> Attempt {
@@ -64,7 +64,7 @@ async fn only_its_owner_reads_a_result_and_only_until_it_expires() {
         let store = &shop.store;
         let Job { id, .. } = add(&shop, &ana()).await.unwrap();
         assert!(due_work::read(store).await.unwrap().has_planning_jobs);
-        assert!(Attempt::take(store, &["other"]).await.unwrap().is_none());
+        assert!(Attempt::take(store, &["other"], &[]).await.unwrap().is_none());
         assert_eq!(refusal(jobs::result(store, &ana(), KIND, &id).await), "calculation_without_result");
         succeed(&shop, &take(&shop).await.unwrap()).await;
         assert_eq!(jobs::cancel(store, &ana(), &id).await.unwrap().state, State::Done);
@@ -111,6 +111,17 @@ async fn an_account_that_fills_its_queue_takes_turns_with_the_others() {
                 succeed(&shop, &attempt).await;
             }
         }
+    }
+}
+
+#[tokio::test]
+async fn a_spare_worker_waits_for_an_account_that_has_none() {
+    for shop in shops().await {
+        let busy = ["north".to_owned()];
+        add(&shop, &ana()).await.unwrap();
+        assert!(Attempt::take(&shop.store, &[KIND], &busy).await.unwrap().is_none());
+        add(&shop, &owner("south", "ben")).await.unwrap();
+        assert_eq!(Attempt::take(&shop.store, &[KIND], &busy).await.unwrap().unwrap().owner.account, "south");
     }
 }
 

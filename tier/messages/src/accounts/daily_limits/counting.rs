@@ -18,6 +18,8 @@ use store::{Deferred, Replay};
 const NEARLY_REACHED: i64 = 1_000;
 const TOTAL: &str = "total";
 const CUSTOMER: &str = "customer";
+/// Anyone can become a new visitor, so one network address may use only as much as this many customers.
+const CUSTOMERS_PER_NETWORK: i64 = 10;
 
 static REFUSALS: LazyLock<Counter<u64>> = LazyLock::new(|| {
     let meter = opentelemetry::global::meter("centralita");
@@ -119,6 +121,10 @@ impl<'a> Spending<'a> {
 
 /// Counts a use, or returns false if a limit is reached. The use that reaches a limit is allowed in full.
 pub async fn spend(tx: &mut Tx, spending: Spending<'_>) -> Result<bool> {
+    spend_from(tx, spending, "").await
+}
+
+async fn spend_from(tx: &mut Tx, spending: Spending<'_>, network: &str) -> Result<bool> {
     let Spending { subject, kind, customers, amount, .. } = spending;
     let day = today(tx);
     let name = spending.counter_name();
@@ -132,7 +138,11 @@ pub async fn spend(tx: &mut Tx, spending: Spending<'_>) -> Result<bool> {
         return Ok(false);
     }
     if let Some(most) = row.limit().per_customer {
-        for customer in customers.iter().filter(|customer| !customer.is_empty()) {
+        let limits = customers
+            .iter()
+            .map(|customer| (*customer, most))
+            .chain([(network, most * CUSTOMERS_PER_NETWORK)]);
+        for (customer, most) in limits.filter(|(customer, _)| !customer.is_empty()) {
             let key = tx.fingerprint(&format!("{name} {customer}"));
             if !spend_for_customer(tx, &key, amount, most * kind.unit()).await? {
                 count_refusals(kind, CUSTOMER, 1);
@@ -189,8 +199,13 @@ pub(super) async fn has_room(db: &Db, subject: &str, kind: Kind) -> Result<bool>
 
 /// As [`spend`], in a transaction of its own.
 pub async fn spend_now(store: &Store, spending: Spending<'_>) -> Result<bool> {
+    spend_now_from(store, spending, "").await
+}
+
+/// As [`spend_now`], and it also counts for the hash of a visitor's network address, unless that is empty.
+pub async fn spend_now_from(store: &Store, spending: Spending<'_>, network: &str) -> Result<bool> {
     let mut tx = store.begin().await?;
-    let is_admitted = spend(&mut tx, spending).await?;
+    let is_admitted = spend_from(&mut tx, spending, network).await?;
     tx.commit().await?;
     Ok(is_admitted)
 }

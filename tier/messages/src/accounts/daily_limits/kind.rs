@@ -101,9 +101,8 @@ impl Kind {
             Self::BotTurns => (Some(500_000), Some(50)),
             Self::Mails => (Some(500_000), Some(10)),
             Self::Requests | Self::LookUps => (Some(2_000_000), None),
-            Self::ModelAnswers | Self::Drafts | Self::ToneChanges | Self::Summaries | Self::Translations => {
-                (Some(100_000), None)
-            }
+            Self::ModelAnswers => (Some(100_000), Some(50)),
+            Self::Drafts | Self::ToneChanges | Self::Summaries | Self::Translations => (Some(100_000), None),
         };
         Limit { total, per_customer }
     }
@@ -118,7 +117,7 @@ impl Kind {
             Self::SpokenCharacters,
             Self::TranscriptionMinutes,
         ];
-        !total_only.contains(&self) && !Self::OF_LANGUAGE_MODEL.contains(&self)
+        self == Self::ModelAnswers || !total_only.contains(&self) && !Self::OF_LANGUAGE_MODEL.contains(&self)
     }
 
     /// The counted amount that makes one unit of the limit.

@@ -8,7 +8,7 @@ mod settings;
 mod uses;
 
 pub(crate) use counting::start_counting;
-pub use counting::{Spending, expire, spend, spend_now};
+pub use counting::{Spending, expire, spend, spend_now, spend_now_from};
 pub use kind::{Kind, Limit};
 pub use settings::{Change, Entry, list, reached, reached_until, save};
 pub use uses::require_upload;

@@ -4,6 +4,7 @@ use super::manual_control::wake_action_runs;
 use crate::accounts::cluster_config::{self, Kind};
 use crate::accounts::domains::{self, Domain};
 use crate::automations::connections::{self, health};
+use crate::base::computing::{Work, compute};
 use crate::base::limits;
 use crate::base::signals::Topic;
 use crate::customers::custom_fields::{self, Entity};
@@ -111,7 +112,8 @@ pub async fn review(db: &Db, domain: &str, rule: &Rule) -> Result<Vec<RuleProble
         tags: settings.0.tags.into_iter().collect(),
         queues: queues.filter(|queue| !queue.deleted).map(|queue| queue.id).collect(),
     };
-    Ok(rule::check(rule, &known))
+    let rule = rule.clone();
+    compute(&account, Work::Checks, move || rule::check(&rule, &known)).await
 }
 
 /// Locks out other changes of a domain's rules, and the deletion of a connection that they may name.

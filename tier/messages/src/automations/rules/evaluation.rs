@@ -5,9 +5,11 @@ use super::context;
 use super::enabled::EnabledRule;
 use super::loop_limits::{self, Verdict};
 use super::progress::Progress;
+use crate::accounts::domains;
 use crate::automations::connections::health;
 use crate::automations::rule_runs::{RuleFailure, RuleRun, State};
 use crate::automations::trigger_event::TriggerEvent;
+use crate::base::computing::{Work, compute};
 use crate::base::jobs;
 use crate::conversations::threads;
 use crate::delivery::outbox::Job;
@@ -84,7 +86,13 @@ pub(super) async fn test(
     }
     let needs = rules.iter().fold(Needs::default(), |needs, rule| needs | rule.content.condition_needs());
     let context = context::read(tx, trigger_event, needs, base_url).await?;
-    Ok(rules.iter().map(|rule| context.holds(&rule.content.condition)).collect())
+    let conditions: Vec<String> = rules.iter().map(|rule| rule.content.condition.clone()).collect();
+    let has_patterns = conditions.iter().any(|condition| condition.contains("matches"));
+    let evaluate = move || conditions.iter().map(|condition| context.holds(condition)).collect();
+    if !has_patterns {
+        return Ok(evaluate());
+    }
+    compute(&domains::get(tx, &trigger_event.domain).await?.account, Work::Runs, evaluate).await
 }
 
 /// Executes the action run with an id, which is a flow's tag, priority or note.

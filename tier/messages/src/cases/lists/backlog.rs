@@ -31,7 +31,7 @@ record! {
 
 /// The queues of a domain that have unsolved cases.
 pub async fn by_queue(store: &Store, domain: &str) -> Result<Vec<QueueBacklog>> {
-    let cache = store.extension::<SignalledValues<String, Vec<QueueBacklog>>>();
+    let cache = store.memory::<SignalledValues<String, Vec<QueueBacklog>>>();
     let changes = || store.subscribe(crate::base::signals::Topic::Directory(domain));
     let place = cache.place(&domain.to_owned(), LIFE, changes);
     place.value.get_or_try_init(|| read(store, domain)).await.cloned()

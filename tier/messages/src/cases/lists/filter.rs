@@ -15,6 +15,7 @@ use serde::{Deserialize, Serialize};
 use std::collections::HashMap;
 use std::sync::{Mutex, PoisonError};
 use std::time::Duration;
+use store::cache::{Doubt, Memory};
 use tokio::time::Instant;
 
 /// The most queues or owners that a filter names.
@@ -254,6 +255,10 @@ type CountQuery = (String, Vec<Value>);
 #[derive(Default)]
 struct SharedCounts(Mutex<HashMap<CountQuery, (i64, Instant)>>);
 
+impl Memory for SharedCounts {
+    const FORGOTTEN_AFTER: Option<Doubt> = Some(Doubt::UnknownCommit);
+}
+
 /// The length of a list. A long one may be some seconds old, and one with finished cases stops at 10,000.
 pub async fn count(store: &Store, user: &Visibility, filter: &CaseFilter) -> Result<i64> {
     let select = select(store, "1", user, filter).await?;
@@ -263,7 +268,7 @@ pub async fn count(store: &Store, user: &Visibility, filter: &CaseFilter) -> Res
     // The parameters that are times differ with each call, and the filter says all that they do.
     let texts = select.parameters.iter().filter(|value| !matches!(value, Value::Int(_))).cloned().collect();
     let key = (format!("{sql} {filter:?}"), texts);
-    let shared = store.extension::<SharedCounts>();
+    let shared = store.memory::<SharedCounts>();
     let counts = || shared.0.lock().unwrap_or_else(PoisonError::into_inner);
     let known =
         counts().get(&key).filter(|(_, at)| at.elapsed() < SHARED_COUNT_LIFE).map(|(count, _)| *count);

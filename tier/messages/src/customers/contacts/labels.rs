@@ -22,7 +22,7 @@ type Cache = SignalledValues<ContactId, Labels>;
 
 /// The labels of a contact's root.
 pub(crate) async fn of(store: &Store, id: &ContactId) -> Result<Labels> {
-    let place = store.extension::<Cache>().place(id, LIFE, || store.subscribe(Topic::Contact(id)));
+    let place = store.memory::<Cache>().place(id, LIFE, || store.subscribe(Topic::Contact(id)));
     let read = || async {
         let sql = format!(
             "SELECT {COLUMNS} FROM contact own JOIN contact root ON root.id = own.root WHERE own.id = $1"
@@ -34,7 +34,7 @@ pub(crate) async fn of(store: &Store, id: &ContactId) -> Result<Labels> {
 
 /// Caches the labels of a new contact after its commit.
 pub(super) fn add_new(tx: &Tx, Contact { id, name, visitor, .. }: &Contact) {
-    let place = tx.extension::<Cache>().place(id, LIFE, || tx.subscribe(Topic::Contact(id)));
+    let place = tx.memory::<Cache>().place(id, LIFE, || tx.subscribe(Topic::Contact(id)));
     let labels = Labels { root: id.clone(), name: name.clone(), visitor: *visitor };
     tx.after_commit(move || drop(place.value.set(labels)));
 }

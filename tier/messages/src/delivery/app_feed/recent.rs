@@ -61,7 +61,7 @@ pub(crate) struct Recent(Arc<Place<Mutex<State>>>);
 impl Recent {
     /// The subscription is that to the feed's changes elsewhere.
     pub(crate) fn of(db: &Db, touchpoint: &str, subscribe: impl FnOnce() -> Subscription) -> Self {
-        let all = db.extension::<SignalledValues<String, Mutex<State>>>();
+        let all = db.memory::<SignalledValues<String, Mutex<State>>>();
         let place = all.place(&touchpoint.to_owned(), LIFE, subscribe);
         let _ = place.value.set(Mutex::default());
         Self(place)

@@ -72,6 +72,7 @@ pub fn service_with(connector: &Connector, settings: &Settings) -> Option<&'stat
 }
 
 /// Everything in a workspace that a flow can refer to by name.
+#[derive(Clone)]
 pub struct Names {
     things: Vec<Binding>,
     /// The name of each connection's and touchpoint's service, by its id.

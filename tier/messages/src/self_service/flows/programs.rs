@@ -1,6 +1,8 @@
 //! Flows with their sub-flows, compiled.
 
 use super::names::{self, Binding};
+use crate::accounts::domains;
+use crate::base::computing::{Work, compute};
 use crate::customers::address::{self, Address};
 use crate::sql::Json;
 use crate::{Db, Result};
@@ -47,6 +49,8 @@ pub struct Compiled {
     pub program: Program,
     /// Those of the main flow first.
     pub bindings: Vec<Binding>,
+    /// The account in whose share its calculations run.
+    pub account: String,
 }
 
 record! {
@@ -100,7 +104,13 @@ async fn read(db: &Db, version: &str) -> Result<Content> {
         .unwrap_or_default())
 }
 
-async fn link(db: &Db, main: Content, sub_versions: &BTreeMap<String, String>) -> Result<Compiled> {
+async fn link(
+    db: &Db,
+    account: String,
+    kind: Work,
+    main: Content,
+    sub_versions: &BTreeMap<String, String>,
+) -> Result<Compiled> {
     let mut bindings = main.bindings.0;
     let mut sub_flows = BTreeMap::new();
     for (name, version) in sub_versions {
@@ -108,7 +118,8 @@ async fn link(db: &Db, main: Content, sub_versions: &BTreeMap<String, String>) -
         bindings.extend(content.bindings.0);
         sub_flows.insert(name.clone(), content.flow.0);
     }
-    Ok(Compiled { program: Program::new(main.flow.0, sub_flows, ADDRESSES), bindings })
+    let program = compute(&account, kind, move || Program::new(main.flow.0, sub_flows, ADDRESSES)).await?;
+    Ok(Compiled { program, bindings, account })
 }
 
 /// Compiles a set of versions, or takes it from the cache.
@@ -117,7 +128,12 @@ pub(crate) async fn load(db: &Db, versions: &VersionSet) -> Result<Arc<Compiled>
     if let Some(compiled) = cache().get(versions) {
         return Ok(Arc::clone(compiled));
     }
-    let compiled = Arc::new(link(db, read(db, &versions.version).await?, &versions.sub_versions).await?);
+    let sql =
+        "SELECT d.account FROM flow_version v JOIN flow f ON f.id = v.flow JOIN domain d ON d.id = f.domain
+        WHERE v.id = $1";
+    let account = db.one(sql, args![versions.version]).await?.unwrap_or_default();
+    let main = read(db, &versions.version).await?;
+    let compiled = Arc::new(link(db, account, Work::Runs, main, &versions.sub_versions).await?);
     let mut cache = cache();
     // Ids start with their time, so the oldest version goes.
     if cache.len() >= CACHED_MAX {
@@ -135,5 +151,6 @@ pub async fn compile(db: &Db, domain: &str, flow: Flow, bound: Vec<Binding>) -> 
         called.extend(id.map(|id| Binding { kind: Kind::Flow, name, id }));
     }
     let sub_versions = sub_versions(db, called).await?;
-    link(db, Content { flow: Json(flow), bindings: Json(bound) }, &sub_versions).await
+    let account = domains::get(db, domain).await?.account;
+    link(db, account, Work::Checks, Content { flow: Json(flow), bindings: Json(bound) }, &sub_versions).await
 }

@@ -3,9 +3,10 @@
 use super::drafts::{self, Draft};
 use super::lines::{self, Lines};
 use super::names::{Binding, Names};
-use super::programs::compile;
+use super::programs::{Compiled, compile};
 use super::uses;
 use crate::accounts::domains;
+use crate::base::computing::{Work, compute};
 use crate::content::pictures;
 use crate::sql::Json;
 use crate::voice::{prompts, spoken};
@@ -93,15 +94,19 @@ async fn review_as(
     flow: Flow,
     bound: Vec<Binding>,
 ) -> Result<Review> {
-    let program = compile(db, domain, flow, bound.clone()).await?.program;
+    let Compiled { program, account, .. } = compile(db, domain, flow, bound.clone()).await?;
+    let (own_names, own_bound) = (names.clone(), bound.clone());
+    let check = move || {
+        let problems = check::problems(&program, &|reference| own_names.ids(reference, &own_bound).len());
+        (problems, Report::of(&program), program)
+    };
+    let (mut problems, tests, program) = compute(&account, Work::Checks, check).await?;
     let bind = |reference: Reference| {
         let id = (*names.ids(&reference, &bound).first()?).to_owned();
         Some(Binding { kind: reference.kind, name: reference.name, id })
     };
-    let mut problems = check::problems(&program, &|reference| names.ids(reference, &bound).len());
     problems.extend(missing_pictures(db, domain, program.main()).await?);
     problems.extend(spoken::unknown_prompts(db, domain, program.main()).await?);
-    let tests = Report::of(&program);
     let lines = Lines::of(db, domain, id, program.main()).await?;
     let mut notes = Vec::new();
     if lines.with_audio {

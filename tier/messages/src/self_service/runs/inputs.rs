@@ -3,6 +3,7 @@
 use super::answers::CustomerMessage;
 use super::locked_run::{LockedRun, Row};
 use super::variables;
+use crate::base::due_work::page_in_turns;
 use crate::base::limits::PAGE;
 use crate::conversations::conversation::{self, Conversation, Stage};
 use crate::conversations::threads::Thread;
@@ -250,7 +251,9 @@ pub async fn interrupt(tx: &mut Tx, id: &ConversationId, user: &str) -> Result {
 
 /// Wakes a page of the runs whose deadline has passed. True if there may be more.
 pub async fn wake_due(store: &Store) -> Result<bool> {
-    let sql = format!("SELECT conversation FROM run WHERE due_at <= $1 ORDER BY due_at LIMIT {PAGE}");
+    let sql = page_in_turns(
+        "SELECT conversation AS id, (SELECT domain FROM flow WHERE id = run.flow) AS owner, due_at FROM run",
+    );
     let due: Vec<ConversationId> = store.all(&sql, args![store.now()]).await?;
     let has_more = due.len() == PAGE;
     let wake_one = |id| async move { transact!(store, |tx| wake(tx, &id).await).await };

@@ -2,6 +2,7 @@
 
 pub(super) use crate::self_service::run_row::Row;
 
+use crate::base::computing::{Work, compute};
 use crate::conversations::conversation::Conversation;
 use crate::conversations::threads::Thread;
 use crate::delivery::outbox::{self, Task};
@@ -118,7 +119,7 @@ impl<'a> LockedRun<'a> {
     /// Takes an input, carries out its effects, and stores the run. False if the run does not wait for such an input.
     pub(super) async fn apply(&mut self, input: Input) -> Result<bool> {
         let (passed, turn, had_request) = (self.run.path.len(), self.run.turn, self.run.request().is_some());
-        let Ok(mut effects) = run::step(&self.compiled.program, &mut self.run, input, self.tx.now()) else {
+        let Some(mut effects) = self.step(input).await? else {
             return Ok(false);
         };
         // The job of a request that is over must not hold up the next.
@@ -126,17 +127,29 @@ impl<'a> LockedRun<'a> {
             outbox::withdraw(self.tx, self.conversation, &Task::Request(turn)).await?;
         }
         while let Some(next) = self.apply_effects(effects).await? {
-            effects =
-                run::step(&self.compiled.program, &mut self.run, next, self.tx.now()).unwrap_or_default();
+            effects = self.step(next).await?.unwrap_or_default();
         }
         self.store(passed).await.map(|()| true)
+    }
+
+    /// The effects of an input. `None` if the run does not wait for such an input.
+    async fn step(&mut self, input: Input) -> Result<Option<Vec<run::Effect>>> {
+        let now = self.tx.now();
+        if !self.compiled.program.is_slow() {
+            return Ok(run::step(&self.compiled.program, &mut self.run, input, now).ok());
+        }
+        let (compiled, mut run) = (Arc::clone(&self.compiled), self.run.clone());
+        let step = move || (run::step(&compiled.program, &mut run, input, now).ok(), run);
+        let effects;
+        (effects, self.run) = compute(&self.compiled.account, Work::Runs, step).await?;
+        Ok(effects)
     }
 
     /// Takes inputs whose effects have come about already, and stores the run.
     pub(super) async fn catch_up(&mut self, inputs: impl IntoIterator<Item = Input>) -> Result {
         let passed = self.run.path.len();
         for input in inputs {
-            run::step(&self.compiled.program, &mut self.run, input, self.tx.now()).unwrap_or_default();
+            self.step(input).await?;
         }
         self.store(passed).await
     }

@@ -22,7 +22,7 @@ use std::time::Duration;
 use tokio::time::{Instant, sleep, sleep_until};
 
 /// The time with faults. Then all is healed, and the instances must agree within the second time.
-const FAULTY: Duration = Duration::from_secs(8);
+pub const FAULTY: Duration = Duration::from_secs(8);
 const HEALED: Duration = Duration::from_secs(35);
 
 pub async fn run_all(world: &World) {
@@ -189,7 +189,7 @@ async fn follower(world: &World, until: Instant) {
     }
 }
 
-async fn faults(world: &World, until: Instant) {
+pub async fn faults(world: &World, until: Instant) {
     while Instant::now() < until {
         world.server.pause(400).await;
         let instance = world.server.below(INSTANCES as u64) as usize;

@@ -8,6 +8,7 @@
 mod actors;
 mod database;
 mod model;
+mod new_cases;
 mod world;
 
 use std::panic::AssertUnwindSafe;
@@ -23,14 +24,23 @@ fn variable(name: &str) -> Option<u64> {
     std::env::var(name).ok().map(|text| text.parse().unwrap_or_else(|_| panic!("{name} must be a number")))
 }
 
-/// Runs one seed on a copy of the template, and returns what happened.
-fn run(template: &Path, seed: u64) -> Vec<String> {
+fn seeds() -> std::ops::Range<u64> {
+    variable("WRITE_PATH_SEED")
+        .map_or(0..variable("WRITE_PATH_SEEDS").unwrap_or(SEEDS), |seed| seed..seed + 1)
+}
+
+async fn one_thread(world: &World) {
+    actors::run_all(world).await;
+    model::check(world).await;
+}
+
+/// Runs one seed of a story on a copy of the template, and returns what happened.
+fn run(template: &Path, seed: u64, story: impl AsyncFn(&World)) -> Vec<String> {
     let runtime =
         tokio::runtime::Builder::new_current_thread().enable_time().start_paused(true).build().unwrap();
     let simulate = async {
         let world = World::new(template, seed).await;
-        timeout(SIMULATED_TIME_MAX, actors::run_all(&world)).await.expect("a request never gets an outcome");
-        model::check(&world).await;
+        timeout(SIMULATED_TIME_MAX, story(&world)).await.expect("a request never gets an outcome");
         world.trace()
     };
     std::panic::catch_unwind(AssertUnwindSafe(|| runtime.block_on(simulate)))
@@ -40,18 +50,23 @@ fn run(template: &Path, seed: u64) -> Vec<String> {
 #[test]
 fn instances_that_share_a_thread_agree_with_a_plain_model() {
     let template = world::template();
-    let seeds = variable("WRITE_PATH_SEED")
-        .map_or(0..variable("WRITE_PATH_SEEDS").unwrap_or(SEEDS), |seed| seed..seed + 1);
-    for seed in seeds {
-        run(template.path(), seed);
+    for seed in seeds() {
+        run(template.path(), seed, one_thread);
     }
+}
+
+#[test]
+fn a_lost_commit_keeps_no_later_customer_from_getting_a_case() {
+    let template = world::template();
+    let trace: Vec<_> = seeds().flat_map(|seed| run(template.path(), seed, new_cases::run_all)).collect();
+    assert!(trace.iter().any(|line| line.contains("response is lost")));
 }
 
 #[test]
 fn a_seed_repeats_and_meets_every_kind_of_fault() {
     let template = world::template();
-    let trace = run(template.path(), 1);
-    assert_eq!(trace, run(template.path(), 1));
+    let trace = run(template.path(), 1, one_thread);
+    assert_eq!(trace, run(template.path(), 1, one_thread));
     for fault in ["signals are lost", "commit is lost", "response is lost", "restarts", "clock jumps"] {
         assert!(trace.iter().any(|line| line.contains(fault)), "never: {fault}");
     }

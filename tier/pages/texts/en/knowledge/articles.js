@@ -39,6 +39,8 @@ export const staff = {
   library_translations: "Translations",
   library_name_in: "Name in {language}",
   library_name_hint: "Shown in any language that has no name below.",
+  library_oversized:
+    "Readers cannot see these articles, because their tables or nested lists are too large. Shorten them, and publish again:",
   library_position: "Position",
   library_position_hint: "Lower numbers come first. Categories without a number follow, sorted by name.",
   library_delete_category: "Delete “{name}”? Its articles stay, without a category.",

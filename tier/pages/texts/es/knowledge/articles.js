@@ -39,6 +39,8 @@ export const staff = {
   library_translations: "Traducciones",
   library_name_in: "Nombre ({language})",
   library_name_hint: "Se muestra en los idiomas que no tengan un nombre abajo.",
+  library_oversized:
+    "Los lectores no ven estos artículos porque sus tablas o listas anidadas son demasiado grandes. Acórtalas y vuelve a publicar:",
   library_position: "Posición",
   library_position_hint: "Los números más bajos van primero. Las categorías sin número van después, por nombre.",
   library_delete_category: "¿Eliminar «{name}»? Sus artículos se conservan, sin categoría.",
@@ -129,6 +131,10 @@ export const staff = {
 };
 
 export const refusals = {
+  article_nesting:
+    "Las listas o citas del artículo están demasiado anidadas para su longitud: usa menos sangría o divide el artículo.",
+  article_tables:
+    "Las tablas del artículo tienen más de {max} celdas, contando las vacías: usa menos columnas o divide el artículo.",
   article_language: "Indica el idioma con un código, como en, es o pt-BR.",
   article_slug: "La clave «{slug}» solo puede tener letras, cifras, guiones y guiones bajos.",
   article_slug_taken: "La clave «{slug}» ya está en uso: elige otra.",

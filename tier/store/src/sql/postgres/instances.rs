@@ -59,6 +59,10 @@ impl Instances {
         }
     }
 
+    pub(super) fn has_heard_all_since(&self, time: Instant) -> bool {
+        self.others.values().all(|last| last.heard_at >= time)
+    }
+
     /// Forgets the instances that have fallen silent. True if there was one.
     pub(super) fn forget_silent(&mut self, now: Instant) -> bool {
         let count = self.others.len();

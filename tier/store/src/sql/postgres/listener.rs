@@ -4,13 +4,16 @@
 //! An instance that has heard from no other sends only its heartbeat. When another appears, it reports a gap.
 //! Notifications have consecutive numbers, so the next heartbeat reveals a lost one.
 
+use super::SERVING;
 use super::connect::{Listener, Session};
 use super::instances::{Arrival, Instances};
 use super::notification::{self, Joiner, Notification};
 use super::pool::Pool;
 use super::shared_state::{Generation, SharedState};
+use super::transaction::Pipeline;
 use crate::Result;
-use crate::signals::{GAP, Signals};
+use crate::signals::{Doubt, GAP, Signals};
+use crate::sql::history::Watcher;
 use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
@@ -22,6 +25,9 @@ const WAITING_BYTES_MAX: usize = 32 << 20;
 /// Between notifications, so that a busy instance sends full ones.
 const GATHER: Duration = Duration::from_millis(5);
 const HEARTBEAT: Duration = Duration::from_secs(1);
+const WAITING_HEARTBEAT: Duration = Duration::from_millis(50);
+/// An instance that has not reached a new server after this time has probably stopped.
+const OTHERS_WAIT_MAX: Duration = Duration::from_secs(3);
 const RECONNECT: Duration = Duration::from_millis(250);
 
 #[derive(Default)]
@@ -64,22 +70,32 @@ fn queue(shared: &Shared, outgoing: &mpsc::UnboundedSender<String>, text: String
     let _ = outgoing.send(text);
 }
 
+/// The connection, with its prepared statement.
+struct Notifier<'a> {
+    generation: Generation,
+    session: &'a Session,
+    notify: tokio_postgres::Statement,
+}
+
 struct SignalListener {
     /// Marks this instance's notifications.
     own: String,
     signals: Signals,
+    watcher: Arc<dyn Watcher>,
     shared: Arc<Shared>,
     outgoing: mpsc::UnboundedReceiver<String>,
     /// For its own replies.
     sender: mpsc::WeakUnboundedSender<String>,
 }
 
-pub(super) fn start(pools: [Pool; 3], signals: Signals) -> Announcer {
+/// The last of the pools is the reserve.
+pub(super) fn start(pools: [Pool; 3], watcher: Arc<dyn Watcher>) -> Announcer {
     let (sender, outgoing) = mpsc::unbounded_channel();
     let shared = Arc::new(Shared::default());
     let listener = SignalListener {
         own: crate::new_id(),
-        signals,
+        signals: watcher.signals().clone(),
+        watcher,
         shared: Arc::clone(&shared),
         outgoing,
         sender: sender.downgrade(),
@@ -90,17 +106,13 @@ pub(super) fn start(pools: [Pool; 3], signals: Signals) -> Announcer {
 
 impl SignalListener {
     async fn keep_connected(mut self, pools: [Pool; 3]) {
-        let state = &pools[0].shared;
-        let mut last_generation = None;
+        let [.., reserve] = &pools;
+        let state = &reserve.shared;
         while !self.outgoing.is_closed() {
             match state.dialer.dial(Some(&self.listener())).await {
                 Ok(session) => {
                     let generation = state.reached(session.backend.server);
-                    // After a failover, the database may lack commits that the caches have.
-                    if last_generation.replace(generation).is_some_and(|last| last != generation) {
-                        self.signals.with_cache(|cache| cache.clear_rows());
-                    }
-                    if let Err(error) = self.run(state, generation, &session).await {
+                    if let Err(error) = self.run(reserve, generation, &session).await {
                         tracing::debug!(%error, "the connection for signals broke");
                     }
                 }
@@ -158,20 +170,56 @@ impl SignalListener {
     }
 
     /// Signals follow their commit: a `NOTIFY` within a transaction makes all commits of the server take turns.
-    async fn run(&mut self, state: &SharedState, generation: Generation, session: &Session) -> Result {
-        let client = &session.client;
+    async fn notify(&self, state: &SharedState, notifier: &Notifier<'_>, text: &str) -> Result {
+        let Notifier { generation, session, notify } = notifier;
+        let number = self.shared.instances().next_number(Instant::now());
+        let payloads = notification::split(&self.own, number, text);
+        state.run(*generation, session, session.client.execute(notify, &[&payloads])).await.map(drop)
+    }
+
+    async fn check_for_lost_commits(&self, pool: &Pool, generation: Generation) -> Result {
+        let connection = pool.acquire_in(generation, "ROLLBACK").await?;
+        let tx = Pipeline::new(connection, SERVING.begin, SERVING.commit_max, None);
+        let checked = self.watcher.check(&tx).await;
+        checked.inspect_err(|error| tracing::warn!(%error, "checking the database for lost commits failed"))
+    }
+
+    /// Lets a new generation serve. Only the instance that has made a commit may know that it is lost, so this waits for
+    /// the others too. None of them notifies before its own check.
+    async fn admit(&mut self, pool: &Pool, notifier: &Notifier<'_>) -> Result {
+        let began = Instant::now();
+        self.check_for_lost_commits(pool, notifier.generation).await?;
+        let checked_at = Instant::now();
+        while !self.shared.instances().has_heard_all_since(began) && checked_at.elapsed() < OTHERS_WAIT_MAX {
+            self.notify(&pool.shared, notifier, "").await?;
+            sleep(WAITING_HEARTBEAT).await;
+        }
+        self.check_for_lost_commits(pool, notifier.generation).await?;
+        // These may have the rows of lost commits. The gap that is reported next makes up for the others.
+        while let Ok(text) = self.outgoing.try_recv() {
+            self.shared.waiting_bytes.fetch_sub(text.len(), Ordering::Relaxed);
+        }
+        self.signals.forget(Doubt::Reconnection);
+        pool.shared.note_checked(notifier.generation);
+        Ok(())
+    }
+
+    async fn run(&mut self, pool: &Pool, generation: Generation, session: &Session) -> Result {
+        let (state, client) = (&pool.shared, &session.client);
         state.run(generation, session, client.batch_execute("LISTEN centralita")).await?;
-        self.signals.wake_all();
         let sql = "SELECT pg_notify('centralita', payload) FROM unnest($1::text[]) payload";
         let notify = state.run(generation, session, client.prepare(sql)).await?;
+        let notifier = Notifier { generation, session, notify };
+        if !state.is_checked(generation) {
+            self.admit(pool, &notifier).await?;
+        }
+        self.signals.wake_all();
         let mut texts = vec![GAP.to_owned()];
         loop {
             if self.shared.has_dropped_signals.swap(false, Ordering::Relaxed) {
                 texts.push(GAP.to_owned());
             }
-            let number = self.shared.instances().next_number(Instant::now());
-            let payloads = notification::split(&self.own, number, &texts.join(" "));
-            state.run(generation, session, client.execute(&notify, &[&payloads])).await?;
+            self.notify(state, &notifier, &texts.join(" ")).await?;
             texts.clear();
             self.make_up_for_silence();
             sleep(GATHER).await;

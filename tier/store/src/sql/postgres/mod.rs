@@ -15,8 +15,9 @@ mod watchdog;
 
 pub(crate) use address::Address;
 
+use super::history::Watcher;
+use super::last_commits::LastCommits;
 use super::{Connection, Database, Dialect, Purpose, Statement, Transaction, Value};
-use crate::signals::Signals;
 use crate::{Error, Result};
 use async_trait::async_trait;
 use connect::{Backend, Dialer, ServerRun};
@@ -57,7 +58,7 @@ const SERVING_POOL: Options = Options {
     connections: 14,
     set_up: &[LIMIT_UNREAD_ANSWERS, LIMIT_IDLE_TRANSACTIONS, "SET lock_timeout = '4s'"],
 };
-/// It connects only when the serving pool is exhausted.
+/// It connects only when the serving pool is exhausted, and to check a new generation.
 const RESERVE_POOL: Options = Options { connections: 1, ..SERVING_POOL };
 /// One row that is locked must not hold up the other transactions of a batch for long. A batch finds all rows by their
 /// keys, so its plans are made once, and do not depend on the tables' sizes at the last `ANALYZE`.
@@ -86,27 +87,32 @@ pub(crate) struct Postgres {
     limits: Limits,
     /// `None` during maintenance, which exchanges no signals.
     announcer: Option<Announcer>,
+    /// `None` during maintenance too, which may run before their table exists.
+    commits: Option<Arc<LastCommits>>,
 }
 
 impl Postgres {
-    pub(crate) async fn open(url: &str, purpose: Purpose, signals: Signals) -> Result<Self> {
+    pub(crate) async fn open(url: &str, purpose: Purpose, watcher: Option<Arc<dyn Watcher>>) -> Result<Self> {
         let dialer = Dialer::new(&Address::parse(url)?, purpose)?;
-        if purpose != Purpose::Serve {
+        let Some(watcher) = watcher else {
             let pool = Pool::new(Arc::new(SharedState::new(dialer, purpose, None)), MAINTAINING_POOL)?;
             let (batch_pool, reserve_pool) = (pool.clone(), pool.clone());
-            return Ok(Self { pool, batch_pool, reserve_pool, limits: MAINTAINING, announcer: None });
-        }
+            let limits = MAINTAINING;
+            return Ok(Self { pool, batch_pool, reserve_pool, limits, announcer: None, commits: None });
+        };
         let server = first_contact(&dialer).await?;
         let shared = Arc::new(SharedState::new(dialer, purpose, Some(server)));
         let pool = Pool::new(Arc::clone(&shared), SERVING_POOL)?;
         let batch_pool = Pool::new(Arc::clone(&shared), BATCH_POOL)?;
         let reserve_pool = Pool::new(shared, RESERVE_POOL)?;
-        let announcer = listener::start([pool.clone(), batch_pool.clone(), reserve_pool.clone()], signals);
-        Ok(Self { pool, batch_pool, reserve_pool, limits: SERVING, announcer: Some(announcer) })
+        let commits = Some(Arc::clone(watcher.commits()));
+        let announcer = listener::start([pool.clone(), batch_pool.clone(), reserve_pool.clone()], watcher);
+        Ok(Self { pool, batch_pool, reserve_pool, limits: SERVING, announcer: Some(announcer), commits })
     }
 
     async fn transaction(&self, pool: &Pool, begin: &'static str) -> Result<Pipeline> {
-        Ok(Pipeline::new(pool.acquire("ROLLBACK").await?, begin, self.limits.commit_max))
+        let connection = pool.acquire("ROLLBACK").await?;
+        Ok(Pipeline::new(connection, begin, self.limits.commit_max, self.commits.clone()))
     }
 }
 

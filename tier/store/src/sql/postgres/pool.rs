@@ -1,7 +1,7 @@
 //! The pool, and a connection that is on loan from it.
 
 use super::connect::Session;
-use super::shared_state::{Generation, SharedState};
+use super::shared_state::{Generation, SharedState, another_server};
 use super::value::{bound, type_of, values};
 use crate::sql::{self, Value};
 use crate::{Error, Result};
@@ -88,7 +88,15 @@ impl Pool {
 
     /// A connection. Unless it is [finished](PooledConnection::finish), it must answer `ending` before it is lent again.
     pub(super) async fn acquire(&self, ending: &'static str) -> Result<PooledConnection> {
-        let generation = self.shared.generation().await?;
+        self.acquire_in(self.shared.checked_generation().await?, ending).await
+    }
+
+    /// As [`Self::acquire`], in a generation that need not have been checked.
+    pub(super) async fn acquire_in(
+        &self,
+        generation: Generation,
+        ending: &'static str,
+    ) -> Result<PooledConnection> {
         let connections = self.sessions.status().max_size;
         let pooled = tokio::select! {
             biased;
@@ -98,6 +106,9 @@ impl Pool {
             })?,
             error = self.shared.ended(generation) => return Err(error),
         };
+        if pooled.generation != generation {
+            return Err(another_server());
+        }
         let shared = Arc::clone(&self.shared);
         Ok(PooledConnection { pooled: Some(pooled), shared, ending, is_finished: AtomicBool::new(false) })
     }
@@ -144,6 +155,10 @@ impl PooledConnection {
 
     pub(super) fn client(&self) -> &ClientWrapper {
         &self.pooled().session.client
+    }
+
+    pub(super) fn has_citus(&self) -> bool {
+        self.shared.dialer.has_citus.load(Ordering::Relaxed)
     }
 
     pub(super) async fn prepare(&self, sql: &str, parameters: &[Value]) -> Answer<Statement> {

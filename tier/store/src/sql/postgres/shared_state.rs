@@ -1,5 +1,6 @@
 //! The state that all connections share. One connection that is lost, read-only or at another server ends the current
-//! *generation*: every running statement fails at once, and no connection of that generation is used again.
+//! *generation*: every running statement fails at once, and no connection of that generation is used again. The next
+//! generation serves only once its database has been checked for lost commits.
 
 use super::connect::{Dialer, ServerRun, Session};
 use super::watchdog::Watchdog;
@@ -34,6 +35,8 @@ pub(super) struct SharedState {
     /// The current generation, or the reason why there is none.
     state: watch::Sender<Result<Generation>>,
     last_number: AtomicU64,
+    /// The number of the last generation that was checked.
+    checked: watch::Sender<u64>,
 }
 
 impl SharedState {
@@ -46,6 +49,7 @@ impl SharedState {
             silence_max_s: if serves { SERVING_SILENCE_MAX_S } else { MAINTAINING_SILENCE_MAX_S },
             state: watch::Sender::new(Ok(Generation { number: 0, server })),
             last_number: AtomicU64::new(0),
+            checked: watch::Sender::new(0),
         }
     }
 
@@ -55,6 +59,26 @@ impl SharedState {
             let _ = tokio::time::timeout(RETURN_MAX, self.state.subscribe().wait_for(Result::is_ok)).await;
         }
         self.state.borrow().clone()
+    }
+
+    /// As [`Self::generation`], for work that must not see a database which has gone back in time.
+    pub(super) async fn checked_generation(&self) -> Result<Generation> {
+        let generation = self.generation().await?;
+        if !self.is_checked(generation) {
+            let mut checked = self.checked.subscribe();
+            let check = checked.wait_for(|number| *number == generation.number);
+            let unchecked = |_| Error::Database("the database is being checked for lost commits".to_owned());
+            tokio::time::timeout(RETURN_MAX, check).await.map(drop).map_err(unchecked)?;
+        }
+        Ok(generation)
+    }
+
+    pub(super) fn is_checked(&self, generation: Generation) -> bool {
+        *self.checked.borrow() == generation.number
+    }
+
+    pub(super) fn note_checked(&self, generation: Generation) {
+        self.checked.send_replace(generation.number);
     }
 
     pub(super) fn is_in(&self, generation: Generation) -> bool {
@@ -142,6 +166,6 @@ impl SharedState {
     }
 }
 
-fn another_server() -> Error {
+pub(super) fn another_server() -> Error {
     Error::Database("the database has restarted, or its address leads to another server now".to_owned())
 }

@@ -3,11 +3,13 @@
 
 use super::pool::{Answer, PooledConnection};
 use super::value::{bound, values};
+use crate::sql::last_commits::{LastCommits, Writer};
 use crate::sql::{Connection, Statement, Transaction, Value};
 use crate::{Error, Result};
 use async_trait::async_trait;
 use futures::future::BoxFuture;
 use futures::{FutureExt, TryFutureExt};
+use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::task::Poll;
 use std::time::Duration;
@@ -36,6 +38,8 @@ struct Unsent {
     steps: Vec<Statement>,
     /// Whether a round trip has failed or was dropped. The server would answer a commit with success, and roll back.
     is_broken: bool,
+    /// Its row of `last_commit`, from its first write on.
+    writer: Option<Writer>,
 }
 
 pub(super) struct Pipeline {
@@ -43,12 +47,42 @@ pub(super) struct Pipeline {
     commit_max: Duration,
     unsent: Mutex<Unsent>,
     was_refused: AtomicBool,
+    commits: Option<Arc<LastCommits>>,
 }
 
 impl Pipeline {
-    pub(super) fn new(connection: PooledConnection, begin: &'static str, commit_max: Duration) -> Self {
-        let unsent = Unsent { begin: Some(begin), steps: Vec::new(), is_broken: false };
-        Self { connection, commit_max, unsent: Mutex::new(unsent), was_refused: AtomicBool::new(false) }
+    pub(super) fn new(
+        connection: PooledConnection,
+        begin: &'static str,
+        commit_max: Duration,
+        commits: Option<Arc<LastCommits>>,
+    ) -> Self {
+        let unsent = Unsent { begin: Some(begin), steps: Vec::new(), is_broken: false, writer: None };
+        Self {
+            connection,
+            commit_max,
+            unsent: Mutex::new(unsent),
+            was_refused: AtomicBool::new(false),
+            commits,
+        }
+    }
+
+    /// Lets the first write of the transaction raise its row of `last_commit` too, which saves a statement.
+    fn add(&self, unsent: &mut Unsent, mut step: Statement) {
+        let is_write = ["INSERT", "UPDATE", "DELETE"].iter().any(|verb| step.sql.starts_with(verb));
+        if let Some(commits) = self.commits.as_ref().filter(|_| is_write && unsent.writer.is_none()) {
+            let writer = unsent.writer.insert(commits.take_writer());
+            let values = args![writer.id, writer.committed_at];
+            // Citus cannot run every statement on a distributed table together with one on a local table.
+            if self.connection.has_citus() {
+                unsent.steps.push(Statement::new(raise_last_commit(1), values));
+            } else {
+                let raise = raise_last_commit(step.parameters.len() + 1);
+                step.sql = format!("WITH raised AS ({raise}) {}", step.sql);
+                step.parameters.extend(values);
+            }
+        }
+        unsent.steps.push(step);
     }
 
     /// Sends the waiting statements and then a script, and returns the rows of each statement.
@@ -109,8 +143,22 @@ impl Pipeline {
     }
 }
 
+/// The writer and the time are the parameters from `first` on.
+fn raise_last_commit(first: usize) -> String {
+    format!(
+        "INSERT INTO last_commit (writer, committed_at) VALUES (${first}, ${}) \
+        ON CONFLICT (writer) DO UPDATE SET committed_at = excluded.committed_at",
+        first + 1
+    )
+}
+
 impl Drop for Pipeline {
     fn drop(&mut self) {
+        let Unsent { writer, is_broken, .. } = self.unsent.get_mut();
+        // A statement that has got no answer may hold the row's lock for a long time.
+        if let Some(writer) = writer.take().filter(|_| !*is_broken || *self.was_refused.get_mut()) {
+            writer.give_back();
+        }
         if self.unsent.get_mut().begin.is_some() {
             self.connection.finish();
         }
@@ -121,7 +169,7 @@ impl Drop for Pipeline {
 impl Connection for Pipeline {
     async fn query(&self, sql: &str, parameters: Vec<Value>) -> Result<Vec<Vec<Value>>> {
         let mut unsent = self.unsent.lock().await;
-        unsent.steps.push(Statement { sql: sql.to_owned(), parameters });
+        self.add(&mut unsent, Statement { sql: sql.to_owned(), parameters });
         values(&self.flush(&mut unsent, None).await?.pop().unwrap_or_default())
     }
 
@@ -130,9 +178,13 @@ impl Connection for Pipeline {
             return Ok(Vec::new());
         }
         let mut unsent = self.unsent.lock().await;
-        let writes = unsent.steps.len();
-        unsent.steps.extend(queries);
-        self.flush(&mut unsent, None).await?[writes..].iter().map(|rows| values(rows)).collect()
+        let mut positions = Vec::new();
+        for query in queries {
+            self.add(&mut unsent, query);
+            positions.push(unsent.steps.len() - 1);
+        }
+        let results = self.flush(&mut unsent, None).await?;
+        positions.into_iter().map(|position| values(&results[position])).collect()
     }
 }
 
@@ -140,7 +192,7 @@ impl Connection for Pipeline {
 impl Transaction for Pipeline {
     async fn write(&self, sql: &str, parameters: Vec<Value>) -> Result {
         let mut unsent = self.unsent.lock().await;
-        unsent.steps.push(Statement { sql: sql.to_owned(), parameters });
+        self.add(&mut unsent, Statement { sql: sql.to_owned(), parameters });
         let bytes: usize = unsent.steps.iter().flat_map(|step| &step.parameters).map(Value::bytes).sum();
         if unsent.steps.len() >= WAITING_MAX || bytes >= WAITING_BYTES_MAX {
             self.flush(&mut unsent, None).await?;
@@ -155,7 +207,9 @@ impl Transaction for Pipeline {
 
     async fn commit(&self) -> Result {
         let commit = Script { sql: "COMMIT", time_max: self.commit_max };
-        self.flush(&mut *self.unsent.lock().await, Some(commit)).await?;
+        let mut unsent = self.unsent.lock().await;
+        self.flush(&mut unsent, Some(commit)).await?;
+        unsent.writer.take().into_iter().for_each(Writer::note_commit);
         self.connection.finish();
         Ok(())
     }

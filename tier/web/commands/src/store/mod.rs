@@ -125,6 +125,7 @@ pub async fn run(
         Command::MarkRestored => {
             messages::maintenance::restore::mark(&own).await?;
             println!("Marked {own} as restored. Start the web tier now.");
+            print_withdrawals();
             return Ok(());
         }
         Command::Backup { file } => (own, Location::File(file)),
@@ -149,7 +150,18 @@ pub async fn run(
         messages::maintenance::restore::mark(&to).await?;
     }
     println!("Copied {rows} rows from {from} to {to}. The copy opens with the same key file alone.");
+    if is_restore {
+        print_withdrawals();
+    }
     Ok(())
+}
+
+fn print_withdrawals() {
+    println!("All sessions have ended. If any of this was done since the backup, it must be done again:");
+    for withdrawal in messages::maintenance::restore_notice::WITHDRAWALS {
+        println!("  - {withdrawal}");
+    }
+    println!("Each account's administrators are told when the web tier starts.");
 }
 
 async fn check_bucket(settings: &Settings) -> Result<(), Failure> {

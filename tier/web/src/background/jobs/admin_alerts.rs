@@ -1,5 +1,5 @@
-//! The jobs that e-mail administrators about a touchpoint, connection or rule that keeps failing, or a daily limit that
-//! is reached.
+//! The jobs that e-mail administrators about a touchpoint, connection or rule that keeps failing, a daily limit that
+//! is reached, or a restore.
 
 use super::retry;
 use crate::{Result, Tier};
@@ -9,6 +9,7 @@ use messages::automations::connections;
 use messages::automations::connections::health::{Kind, Notice};
 use messages::base::jobs::{Place, failures};
 use messages::delivery::outbox::Job;
+use messages::maintenance::restore_notice::{self, RestoreNotice};
 use messages::organisation::permissions::Organisation;
 use messages::organisation::rights::Right;
 use messages::staff::users;
@@ -28,6 +29,7 @@ pub(crate) async fn send(tier: &Tier, job: &Job) -> Result {
     let (store, place) = (&tier.store, &job.place);
     let warning = match daily_limits::Kind::from_word(&place.subject) {
         Some(kind) => about_daily_limit(tier, place, kind).await?,
+        None if place.subject == restore_notice::EMAIL_SUBJECT => about_restore(tier, place).await?,
         None => match about_touchpoint(tier, place).await? {
             None => about_automation(tier, place).await?,
             found => found,
@@ -68,6 +70,24 @@ async fn about_daily_limit(tier: &Tier, place: &Place, kind: daily_limits::Kind)
          Check that today's traffic is genuine. If it is, raise the limit:\n\n{link}\n"
     );
     Ok(Some(Alert { subject: format!("{name} has reached a daily limit"), text }))
+}
+
+async fn about_restore(tier: &Tier, place: &Place) -> Result<Option<Alert>> {
+    let Some(RestoreNotice { lost_since, restored_at }) =
+        restore_notice::find(&tier.store, &place.account).await?
+    else {
+        return Ok(None);
+    };
+    let [from, to] = [lost_since, restored_at]
+        .map(|at| jiff::Timestamp::from_millisecond(at).unwrap_or_default().strftime("%Y-%m-%d %H:%M UTC"));
+    let withdrawals = restore_notice::WITHDRAWALS.join("\n- ");
+    let link = format!("{}/admin/failures?domain={}", tier.url, place.domain);
+    let text = format!(
+        "The database was restored to an earlier state. Messages, cases and changes from {from} to {to} may be lost.\n\n\
+         If anybody did one of these things in that time, it must be done again:\n\n- {withdrawals}\n\n\
+         Messages and requests that may have been sent already are held here:\n\n{link}\n"
+    );
+    Ok(Some(Alert { subject: "Recent changes may be lost".to_owned(), text }))
 }
 
 async fn about_touchpoint(tier: &Tier, place: &Place) -> Result<Option<Alert>> {

@@ -4,12 +4,13 @@ use super::configurations;
 use crate::{Problem, Result, Tier};
 use messages::Store;
 use messages::accounts::domains::Domain;
+use messages::fair_pool::{Pool, Shares};
 use messages::organisation::area::Area;
 use planning::progress::{Progress, Stopped};
 use std::ops::Range;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
-use tokio::sync::{OwnedSemaphorePermit, Semaphore};
+use tokio::sync::OwnedSemaphorePermit;
 use workforce::configuration::DayConfiguration;
 use workforce::jobs::{self, SharedProgress};
 
@@ -19,7 +20,13 @@ const BUSY_SLICE: Duration = Duration::from_millis(50);
 const BUSY_PAUSE: Duration = Duration::from_millis(500);
 
 /// The calculations that requests wait for.
-static BRIEF_CALCULATIONS: Semaphore = Semaphore::const_new(2);
+static BRIEF_CALCULATIONS: Pool = Pool::new(Shares { total: 4, per_account: 2, per_destination: 2 });
+
+/// A place for a job at this instance, which is free again when this is dropped.
+pub(super) struct Worker {
+    pub(super) account: String,
+    pub(super) _place: OwnedSemaphorePermit,
+}
 
 pub(crate) struct RunningJob {
     pub(crate) tier: Arc<Tier>,
@@ -27,7 +34,7 @@ pub(crate) struct RunningJob {
     /// What its user could see when starting it, without the teams' agents.
     pub(crate) area: Area,
     pub(super) progress: SharedProgress,
-    pub(super) worker: Arc<OwnedSemaphorePermit>,
+    pub(super) worker: Arc<Worker>,
 }
 
 impl RunningJob {
@@ -71,11 +78,12 @@ impl RunningJob {
     }
 }
 
-/// Runs a calculation that is too short to need a job, on a low-priority thread.
+/// Runs a calculation that is too short to need a job, on a low-priority thread and within its account's share.
 pub(crate) async fn compute_briefly<T: Send + 'static>(
+    account: &str,
     work: impl FnOnce(&mut dyn Progress) -> Result<T> + Send + 'static,
 ) -> Result<T> {
-    let permit = BRIEF_CALCULATIONS.acquire().await.expect("the semaphore is never closed");
+    let permit = BRIEF_CALCULATIONS.take(account, account, 1).await;
     jobs::calculate(drop, move |progress| {
         let _permit = permit;
         work(progress)
@@ -86,10 +94,11 @@ pub(crate) async fn compute_briefly<T: Send + 'static>(
 /// As [`compute_briefly`], for work that also reads so many rows that decoding them would hold up the runtime.
 /// It must not call either function itself, and must not write: its thread has a low priority.
 pub(crate) async fn load_and_compute<T: Send + 'static>(
+    account: &str,
     work: impl Future<Output = Result<T>> + Send + 'static,
 ) -> Result<T> {
     let runtime = tokio::runtime::Handle::current();
-    compute_briefly(move |_| runtime.block_on(work)).await
+    compute_briefly(account, move |_| runtime.block_on(work)).await
 }
 
 /// No user sees this: a calculation is only stopped when nobody waits for it any more.

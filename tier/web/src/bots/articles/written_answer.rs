@@ -18,6 +18,8 @@ pub(super) async fn write(context: &ArticleTurn<'_>, hits: &[Hit]) -> Writing {
     let request = Request {
         purpose: Use::BotAnswers,
         queue: None,
+        contact: &context.turn.contact,
+        network: &context.turn.network,
         instructions: &prompt.instructions,
         input: &[Part::Published(&prompt.passages), Part::Private(&prompt.conversation)],
         deadline: Some(context.deadline),

@@ -26,6 +26,8 @@ pub(crate) struct SpeechClient<'a> {
     pub(super) server: SpeechServer,
     settings: ::bots::Settings,
     key: String,
+    /// Empty for settings that are not stored.
+    domain: String,
 }
 
 impl<'a> SpeechClient<'a> {
@@ -36,14 +38,15 @@ impl<'a> SpeechClient<'a> {
             model: server.model.clone(),
             ..::bots::Settings::default()
         };
-        Self { tier, server, settings, key }
+        Self { tier, server, settings, key, domain: String::new() }
     }
 
     /// The client for one of a workspace's servers, if that is set up.
     pub(crate) async fn stored(tier: &'a Tier, domain: &str, purpose: SpeechUse) -> Result<Option<Self>> {
         let stored = speech::stored(&tier.store, domain).await?;
         let Some(server) = stored.settings.server(purpose) else { return Ok(None) };
-        Ok(Some(Self::new(tier, server.clone(), stored.key(&tier.store, purpose)?)))
+        let client = Self::new(tier, server.clone(), stored.key(&tier.store, purpose)?);
+        Ok(Some(Self { domain: domain.to_owned(), ..client }))
     }
 
     /// The client that can speak `text`, or a refusal that names the text.
@@ -79,7 +82,7 @@ impl<'a> SpeechClient<'a> {
         let began = Instant::now();
         let voice = self.server.voice_for(language);
         let file = requests::synthesise(self.within(INTERACTIVE_MAX), voice, text).await;
-        self.tier.prompts.metrics.count_request(SpeechUse::Synthesis, file.is_ok(), began);
+        self.count_request(SpeechUse::Synthesis, file.is_ok(), began);
         let samples = conversion::from_wav(&account, file.map_err(explain)?.into()).await;
         samples.map_err(|_| explain(Cause::Broken.into()))
     }
@@ -92,8 +95,13 @@ impl<'a> SpeechClient<'a> {
     ) -> std::result::Result<Transcript, Failure> {
         let began = Instant::now();
         let transcript = requests::transcribe(self.within(TRANSCRIPTION_MAX), wav, language).await;
-        self.tier.prompts.metrics.count_request(SpeechUse::Transcription, transcript.is_ok(), began);
+        self.count_request(SpeechUse::Transcription, transcript.is_ok(), began);
         transcript
+    }
+
+    fn count_request(&self, purpose: SpeechUse, is_answered: bool, began: Instant) {
+        self.tier.prompts.metrics.count_request(purpose, is_answered, began);
+        self.tier.outside_servers.note(&self.domain, purpose.word(), is_answered);
     }
 
     /// Sends a second of silence, to see whether the response has the form of a transcript.

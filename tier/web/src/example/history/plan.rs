@@ -36,7 +36,7 @@ pub(super) async fn write(store: &Store, centre: &Centre, today: Date) -> Result
         tx.commit().await?;
     }
     for week in weeks {
-        forecast(store, &scope, week).await?;
+        forecast(store, &domain, &scope, week).await?;
     }
     for week in weeks {
         calculate_need(store, &domain, &scope, week).await?;
@@ -61,13 +61,15 @@ fn shifts(centre: &Centre, week: Week) -> Result<ShiftsByAgent> {
     Ok(shifts)
 }
 
-async fn forecast(store: &Store, scope: &Scope, week: Week) -> Result {
+async fn forecast(store: &Store, domain: &Domain, scope: &Scope, week: Week) -> Result {
     let recorded = history::count_days(store, &scope.workspace, week, drop).await?;
     for queue in &scope.queues {
         let narrowed = scope.narrowed(&queue.id)?;
         let history = QueueHistory::load(store, &narrowed, week, &recorded, OpeningHours::default()).await?;
-        let forecasts =
-            compute_briefly(move |progress| history.forecast(progress).map_err(Problem::invalid)).await?;
+        let forecasts = compute_briefly(&domain.account, move |progress| {
+            history.forecast(progress).map_err(Problem::invalid)
+        })
+        .await?;
         stored::save(store, &scope.workspace, week, &queue.id, &forecasts).await?;
     }
     Ok(())
@@ -76,7 +78,7 @@ async fn forecast(store: &Store, scope: &Scope, week: Week) -> Result {
 async fn calculate_need(store: &Store, domain: &Domain, scope: &Scope, week: Week) -> Result {
     let groups = staffing::current_groups(store, domain, scope, week).await?;
     let (workspace, now) = (scope.workspace.clone(), store.now());
-    let calculation = compute_briefly(move |progress| {
+    let calculation = compute_briefly(&domain.account, move |progress| {
         staffing::calculate(&groups, &workspace, week, now, progress).map_err(Problem::invalid)
     });
     for (queue, need) in calculation.await? {

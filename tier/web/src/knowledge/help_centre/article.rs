@@ -1,14 +1,16 @@
 //! Reads and rates a public article, for its page and for the JSON routes.
 
 use super::Links;
+use super::page_cache::{Key, PageCache};
 use super::visit::Visit;
 use crate::http::Rate;
-use crate::knowledge::indexes;
 use crate::knowledge::insights::{self, Event};
+use crate::knowledge::{indexes, rendering};
 use crate::{Problem, Result};
-use ::knowledge::formats::{self, Reference};
+use ::knowledge::formats::Reference;
 use ::knowledge::search::Reader;
 use articles::library::PublishedTitle;
+use messages::accounts::domains;
 use std::time::Duration;
 
 const RATINGS_PER_CLIENT: Rate = Rate(10, "ratings from this address");
@@ -33,15 +35,40 @@ pub(super) async fn read<'a>(visit: &'a Visit, id: i64, links: &Links) -> Result
         index.get(id, &title.language).filter(|found| Reader::Customer.may_read(found.document().audience));
     let found = found.ok_or_else(|| Problem::unknown("article"))?;
 
-    let html = formats::to_html(&found.document().body, |reference| match reference {
-        Reference::Picture(picture) => Some(links.picture(id, picture)),
-        Reference::Article(slug) => {
-            let linked = visit.title(visit.catalogue.id_of_slug(slug)?)?;
-            Some(links.article(linked.id, &visit.language, &linked.title))
-        }
-    });
+    let html = html(visit, id, &found.document().body, links).await?;
     let description = found.passages().first().map(|passage| first_words(&passage.text)).unwrap_or_default();
     Ok(Article { title, html, description })
+}
+
+async fn html(visit: &Visit, article: i64, body: &str, links: &Links) -> Result<String> {
+    let store = &visit.request.tier.store;
+    let cache = store.memory::<PageCache>();
+    let key = Key {
+        root: links.start(),
+        domain: visit.domain.clone(),
+        revision: visit.catalogue.revision,
+        article,
+        reader_language: visit.language.clone(),
+    };
+    if let Some(html) = cache.get(&key) {
+        return Ok(html);
+    }
+    let with_address = |reference: Reference| {
+        let address = match &reference {
+            Reference::Picture(picture) => links.picture(article, picture),
+            Reference::Article(slug) => {
+                let linked = visit.title(visit.catalogue.id_of_slug(slug)?)?;
+                links.article(linked.id, &visit.language, &linked.title)
+            }
+        };
+        Some((reference, address))
+    };
+    let account = domains::get(store, &visit.domain).await?.account;
+    let addresses =
+        rendering::references(&account, body).await?.into_iter().filter_map(with_address).collect();
+    let html = rendering::to_html(&account, body, addresses).await?;
+    cache.insert(key, html.clone());
+    Ok(html)
 }
 
 fn first_words(text: &str) -> String {

@@ -15,6 +15,7 @@ const NO_CATEGORY: i64 = 0;
 
 /// All that a help centre lists, at one revision of the library.
 pub(crate) struct Catalogue {
+    pub(super) revision: i64,
     /// Every published translation, by its article's id.
     translations: HashMap<i64, Vec<PublishedTitle>>,
     ids_by_slug: HashMap<String, i64>,
@@ -37,7 +38,7 @@ struct TitleKey {
 }
 
 impl Catalogue {
-    pub(super) async fn read(db: &Db, domain: &str) -> Result<Self> {
+    pub(super) async fn read(db: &Db, domain: &str, revision: i64) -> Result<Self> {
         let titles = library::published_titles(db, domain, Reader::Customer, &TitleFilter::default()).await?;
         let categories = categories::published(db, domain, Reader::Customer).await?;
         let categories = categories.into_iter().map(|(category, _)| category).collect();
@@ -49,7 +50,7 @@ impl Catalogue {
         for title in titles {
             translations.entry(title.id).or_default().push(title);
         }
-        Ok(Self { translations, ids_by_slug, sections, languages })
+        Ok(Self { revision, translations, ids_by_slug, sections, languages })
     }
 
     pub(crate) fn article_count(&self) -> usize {

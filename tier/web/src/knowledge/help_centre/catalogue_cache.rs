@@ -3,6 +3,7 @@
 use super::catalogue::Catalogue;
 use crate::{Result, Tier};
 use articles::library;
+use messages::{Doubt, Memory};
 use std::collections::HashMap;
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
@@ -11,16 +12,20 @@ use tokio::time::Instant;
 const CATALOGUES_MAX: usize = 128;
 const UNUSED_MAX: Duration = Duration::from_secs(900);
 
-/// A catalogue with its revision. One request reads it while the others wait.
-type Slot = Arc<tokio::sync::Mutex<Option<(i64, Arc<Catalogue>)>>>;
+/// One request reads a catalogue while the others wait.
+type Slot = Arc<tokio::sync::Mutex<Option<Arc<Catalogue>>>>;
 
 /// The catalogues of an instance, by domain.
 #[derive(Default)]
-pub(crate) struct HelpCentres(Mutex<HashMap<String, Entry>>);
+struct HelpCentres(Mutex<HashMap<String, Entry>>);
 
 struct Entry {
     used_at: Instant,
     slot: Slot,
+}
+
+impl Memory for HelpCentres {
+    const FORGOTTEN_AFTER: Option<Doubt> = Some(Doubt::Restore);
 }
 
 impl HelpCentres {
@@ -40,16 +45,16 @@ impl HelpCentres {
 
 /// A domain's catalogue at the library's current revision.
 pub(crate) async fn catalogue(tier: &Tier, domain: &str) -> Result<Arc<Catalogue>> {
-    let slot = tier.knowledge.help_centres.slot(domain);
+    let slot = tier.store.memory::<HelpCentres>().slot(domain);
     let mut cached = slot.lock().await;
     // The revision is read first, so that a change during the reading makes the next request read again.
     let revision = library::revision(&tier.store, domain).await?;
-    if let Some((cached_revision, catalogue)) = &*cached
-        && *cached_revision == revision
+    if let Some(catalogue) = &*cached
+        && catalogue.revision == revision
     {
         return Ok(Arc::clone(catalogue));
     }
-    let catalogue = Arc::new(Catalogue::read(&tier.store, domain).await?);
-    *cached = Some((revision, Arc::clone(&catalogue)));
+    let catalogue = Arc::new(Catalogue::read(&tier.store, domain, revision).await?);
+    *cached = Some(Arc::clone(&catalogue));
     Ok(catalogue)
 }

@@ -9,12 +9,13 @@ mod catalogue;
 mod catalogue_cache;
 mod languages;
 mod links;
+mod page_cache;
 mod pages;
 mod routes;
 pub(crate) mod search;
 mod sitemap;
 mod visit;
 
-pub(crate) use catalogue_cache::{HelpCentres, catalogue};
+pub(crate) use catalogue_cache::catalogue;
 pub(crate) use links::{Links, article_url, links};
 pub(crate) use routes::routes;

@@ -1,6 +1,7 @@
 //! Keeps the indexes within the instance's memory limit.
 
 use super::loaded::Loaded;
+use messages::{Doubt, Memory};
 use std::collections::HashMap;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Instant;
@@ -24,6 +25,10 @@ impl Entry {
 /// One entry for each workspace that was searched.
 #[derive(Default)]
 pub(super) struct Cache(Mutex<HashMap<String, Entry>>);
+
+impl Memory for Cache {
+    const FORGOTTEN_AFTER: Option<Doubt> = Some(Doubt::Restore);
+}
 
 impl Cache {
     fn entries(&self) -> MutexGuard<'_, HashMap<String, Entry>> {

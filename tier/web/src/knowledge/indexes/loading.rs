@@ -5,7 +5,8 @@ use super::loaded::Loaded;
 use super::metrics::Metrics;
 use super::{compute, passage_hashes};
 use crate::{Result, Tier};
-use ::knowledge::search::{AnalysedDocument, Index};
+use ::knowledge::formats;
+use ::knowledge::search::{AnalysedDocument, Document, Index};
 use articles::library::{self, DOCUMENTS_PER_PAGE};
 use articles::models::{self, embeddings};
 use messages::Store;
@@ -33,11 +34,11 @@ impl Loader {
     pub(super) fn new(tier: &Tier, account: &str, domain: &str) -> Self {
         Self {
             store: tier.store.clone(),
-            cache: Arc::clone(&tier.knowledge.indexes.cache),
+            cache: tier.store.memory(),
             metrics: Arc::clone(&tier.knowledge.indexes.metrics),
             account: account.to_owned(),
             domain: domain.to_owned(),
-            total_bytes_max: (tier.config.limits.knowledge_mib as usize) << 20,
+            total_bytes_max: tier.config.limits.knowledge_bytes(),
         }
     }
 
@@ -57,7 +58,7 @@ impl Loader {
 
     /// The memory for one workspace.
     fn bytes_max(&self) -> usize {
-        self.total_bytes_max / 2
+        self.total_bytes_max / 4 * 3
     }
 
     async fn load(&self) -> Result<Loaded> {
@@ -142,13 +143,27 @@ impl Loader {
 
         let mut bytes: usize = documents.iter().map(AnalysedDocument::memory_bytes).sum();
         for keys in changed.chunks(DOCUMENTS_PER_PAGE) {
-            let mut page = Vec::new();
-            for (key, document) in library::published_documents(&self.store, &self.domain, keys).await? {
+            let page = library::published_documents(&self.store, &self.domain, keys).await?;
+            let analyse = |(key, document): (_, Document)| {
+                (key, (!formats::is_too_large(&document.body)).then(|| AnalysedDocument::new(document)))
+            };
+            let page: Vec<_> = compute(move || page.into_iter().map(analyse).collect()).await?;
+            let (mut analysed, mut oversized) = (Vec::new(), Vec::new());
+            for (key, document) in page {
+                let Some(document) = document else {
+                    oversized.push(key);
+                    continue;
+                };
                 loaded.versions.insert((key.id, key.language), key.version);
-                page.push(document);
+                analysed.push(document);
             }
-            let analysed: Vec<_> =
-                compute(move || page.into_iter().map(AnalysedDocument::new).collect()).await?;
+            if !oversized.is_empty() {
+                tracing::warn!(
+                    domain = self.domain,
+                    "articles are too large to show, and are listed for their writers"
+                );
+                library::oversized::hide(&self.store, &self.domain, &oversized).await?;
+            }
             bytes += analysed.iter().map(AnalysedDocument::memory_bytes).sum::<usize>();
             if bytes > self.bytes_max() {
                 return Ok(None);

@@ -33,7 +33,6 @@ const SEARCHES_MAX: u32 = 1_024;
 
 #[derive(Default)]
 pub(crate) struct Indexes {
-    cache: Arc<Cache>,
     metrics: Arc<Metrics>,
 }
 
@@ -103,7 +102,7 @@ async fn up_to_date(tier: &Tier, domain: &str) -> Result<Arc<Loaded>> {
         return Ok(Arc::default());
     }
     let account = domains::get(&tier.store, domain).await?.account;
-    let cache = &tier.knowledge.indexes.cache;
+    let cache = tier.store.memory::<Cache>();
     let cached = || cache.get(domain).filter(|loaded| loaded.revision >= revision);
     if let Some(loaded) = cached() {
         let stored = models::stored(&tier.store, domain).await?;

@@ -29,6 +29,7 @@ impl Default for Metrics {
             .build();
         // A rate misses the first increase of a series that did not exist.
         dropped.add(0, &[]);
+        events.add(0, &[KeyValue::new("kind", articles::insights::Counter::Views.word())]);
         Self { events, tokens, dropped }
     }
 }

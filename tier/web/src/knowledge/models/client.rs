@@ -18,11 +18,13 @@ pub(crate) struct ModelClient<'a> {
     tier: &'a Tier,
     settings: ::bots::Settings,
     key: String,
+    /// Empty for settings that are not stored.
+    domain: String,
 }
 
 impl<'a> ModelClient<'a> {
     pub(crate) fn new(tier: &'a Tier, server: &ModelServer, key: String) -> Self {
-        Self { tier, settings: server.client_settings(), key }
+        Self { tier, settings: server.client_settings(), key, domain: String::new() }
     }
 
     /// The client for one of a workspace's servers, if that is set up.
@@ -32,7 +34,10 @@ impl<'a> ModelClient<'a> {
         kind: ServerKind,
     ) -> messages::Result<Option<Self>> {
         let Some(server) = stored.settings.server(kind) else { return Ok(None) };
-        Ok(Some(Self::new(tier, server, stored.key(&tier.store, kind)?)))
+        Ok(Some(Self {
+            domain: stored.domain.clone(),
+            ..Self::new(tier, server, stored.key(&tier.store, kind)?)
+        }))
     }
 
     /// Sends a fixed text, to see whether the server gives a usable response.
@@ -74,7 +79,9 @@ impl<'a> ModelClient<'a> {
         input: &str,
         deadline: Instant,
     ) -> Result<Completion, Failure> {
-        openai::complete_text(self.server(deadline), instructions, input).await
+        let completion = openai::complete_text(self.server(deadline), instructions, input).await;
+        self.tier.outside_servers.note(&self.domain, "language_model", completion.is_ok());
+        completion
     }
 
     /// `purpose` labels the metrics.
@@ -88,6 +95,7 @@ impl<'a> ModelClient<'a> {
         let began = Instant::now();
         let fetched = embeddings::fetch_vectors(self.server(deadline), texts, EMBEDDED_CHARACTERS_MAX).await;
         metrics.count(purpose, fetched.as_ref().err(), began);
+        self.tier.outside_servers.note(&self.domain, "embeddings", fetched.is_ok());
         let fetched = fetched?;
         if let Some(usage) = fetched.usage {
             metrics.count_embedding_tokens(purpose, usage.prompt_tokens.into());

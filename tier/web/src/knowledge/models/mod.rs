@@ -49,6 +49,9 @@ pub(crate) struct Request<'a> {
     pub(crate) purpose: Use,
     /// The id of the conversation's queue, if it has one.
     pub(crate) queue: Option<&'a str>,
+    /// The contact's id and the hash of its network address, if a customer has asked. Either may be empty.
+    pub(crate) contact: &'a str,
+    pub(crate) network: &'a str,
     /// The system prompt. It is not masked, so it must hold nothing that users wrote.
     pub(crate) instructions: &'a str,
     /// The pieces of the user message.
@@ -88,8 +91,8 @@ async fn admit_and_ask(tier: &Tier, domain: &str, request: &Request<'_>) -> Resu
     let own_deadline = client.deadline();
     let deadline = request.deadline.map_or(own_deadline, |deadline| deadline.min(own_deadline));
     let _turn = wait_for_turn(tier, domain, request.purpose, deadline).await?;
-    let spending = Spending { subject: domain, domain, kind, customers: &[], amount: 1 };
-    if !daily_limits::spend_now(&tier.store, spending).await? {
+    let spending = Spending { subject: domain, domain, kind, customers: &[request.contact], amount: 1 };
+    if !daily_limits::spend_now_from(&tier.store, spending, request.network).await? {
         return Err(ModelError::BudgetUsedUp);
     }
 

@@ -56,7 +56,7 @@ impl OpenLink {
     /// Refuses a link that has been revoked, or whose creator has lost the rights.
     pub(super) async fn current(tier: &Arc<Tier>, link: &Link) -> Result<Arc<Self>> {
         let store = &tier.store;
-        let cache = store.extension::<SignalledValues<String, Option<Arc<Self>>>>();
+        let cache = store.memory::<SignalledValues<String, Option<Arc<Self>>>>();
         let place = cache.place(&link.id, READ_EVERY, || store.subscribe(Topic::User(&link.creator)));
         let current = place.value.get_or_try_init(|| Self::read(store, &link.id)).await?;
         let current = current.clone().ok_or_else(refusal)?;

@@ -45,8 +45,10 @@ static REQUESTS: LazyLock<Counter<u64>> = LazyLock::new(|| {
 });
 
 pub(crate) fn routes() -> Router<Arc<Tier>> {
-    // Dashboards show 0 instead of no data.
-    REQUESTS.add(0, &[KeyValue::new("status", "200")]);
+    // A rate misses the first increase of a series that did not exist.
+    for status in ["200", "201", "401", "403", "500", "503"] {
+        REQUESTS.add(0, &[KeyValue::new("status", status)]);
+    }
     Router::new().route(ROOT, any(handle)).route(&format!("{ROOT}/{{*path}}"), any(handle))
 }
 

@@ -1,15 +1,16 @@
 //! Endpoints that run a draft: the test chat, and replay.
 
+use crate::Result;
 use crate::api::{Id, answers, requests};
 use crate::flows::{Answer, Requester, bot_turns};
 use crate::staff::Caller;
 use crate::staff::auth::caller::missing_right;
-use crate::{Result, http};
 use flows::Flow;
 use flows::replay::{self, End};
 use flows::run::{Input, Outcome};
 use flows::test_cases::{self, Case, Mismatch, TestRun};
 use messages::ConversationId;
+use messages::base::computing::{Work, compute};
 use messages::organisation::rights::Right;
 use messages::self_service::flows as stored;
 use messages::self_service::runs::{self, EndedRun};
@@ -65,12 +66,16 @@ pub(crate) async fn try_case(
     caller: &Caller,
     TryFlow { flow, mut case, is_live }: TryFlow,
 ) -> Result<TriedFlow> {
-    let compiled = stored::compile(caller.store(), &caller.domain.id, flow, Vec::new()).await?;
+    let compiled = Arc::new(stored::compile(caller.store(), &caller.domain.id, flow, Vec::new()).await?);
     let requester = Requester { tier: &caller.tier, domain: &caller.domain.id, bindings: &compiled.bindings };
     if compiled.program.asks_dates && case.facts.now.is_empty() {
         case.facts.set_now(caller.store().now());
     }
-    let mut trial = test_cases::run(&compiled.program, &case);
+    let run = |case: &Case| {
+        let (compiled, case) = (Arc::clone(&compiled), case.clone());
+        compute(&caller.user.account, Work::Checks, move || test_cases::run(&compiled.program, &case))
+    };
+    let mut trial = run(&case).await?;
     for _ in 0..REQUESTS_MAX {
         let has_stopped = trial.mismatches.iter().any(|mismatch| matches!(mismatch, Mismatch::Input { .. }));
         let Some(request) = trial.request.as_ref().filter(|_| is_live && !has_stopped) else { break };
@@ -82,7 +87,7 @@ pub(crate) async fn try_case(
                 }
             },
         );
-        trial = test_cases::run(&compiled.program, &case);
+        trial = run(&case).await?;
     }
     Ok(TriedFlow { case, trial })
 }
@@ -99,7 +104,7 @@ pub(crate) async fn replay(caller: &Caller, Id { id }: Id) -> Result<FlowReplay>
     while report.runs < REPLAYED_MAX {
         let (mut page, compiled) = (runs::recent(store, &id, last.as_ref()).await?, Arc::clone(&compiled));
         page.truncate(REPLAYED_MAX - report.runs);
-        (report, last) = http::parse_off_thread_for(&caller.user.account, &caller.user.id, move || {
+        (report, last) = compute(&caller.user.account, Work::Checks, move || {
             page.iter()
                 .for_each(|one| report.add(one, replay::replay(&compiled.program, &one.run.recording)));
             (report, page.pop())

@@ -46,7 +46,7 @@ answers! {
 
 async fn today(caller: &Caller, selection: Selection) -> Result<Summary> {
     let (store, domain) = (caller.store(), &caller.domain);
-    let cache = store.extension::<SignalledValues<String, Today>>();
+    let cache = store.memory::<SignalledValues<String, Today>>();
     let place = cache.place(&domain.id, TODAY_SHARED_FOR, || store.subscribe(Topic::Directory(&domain.id)));
     let today = place.value.get_or_try_init(|| Today::load(store, domain)).await?;
     Ok(today.summary(&visible_area(caller), &selection))

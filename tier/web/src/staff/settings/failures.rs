@@ -1,12 +1,13 @@
 //! The endpoints for jobs that keep failing or were given up.
 
 use crate::Result;
-use crate::api::{answers, requests};
-use crate::staff::Caller;
+use crate::api::{Nothing, answers, requests};
+use crate::staff::{Caller, done};
 use messages::ConversationId;
 use messages::automations::rules::log_counts;
 use messages::base::jobs::failures::{self, Failure, PAGE, Selection, Trouble};
 use messages::lists::conversation_lists::{self, Filter, Scope, Summary};
+use messages::maintenance::restore_notice::{self, RestoreNotice};
 use std::collections::BTreeSet;
 
 requests! {
@@ -28,6 +29,8 @@ answers! {
         /// The rows' conversations, unless they have moved to another domain.
         conversations: Vec<Summary>,
         next: Option<String>,
+        /// The last restore, until an administrator has dealt with it.
+        restore: Option<RestoreNotice>,
     }
 
     pub(crate) struct Count {
@@ -53,7 +56,8 @@ pub(crate) async fn list(caller: &Caller, jobs: Jobs) -> Result<Failures> {
     conversations.retain(|one| one.conversation.domain == caller.domain.id);
     let troubles = failures::troubles(caller.store(), jobs.of(caller)).await?;
     let connections = log_counts::troubles(caller.store(), &caller.domain.id).await?;
-    Ok(Failures { troubles, connections, rows, conversations, next })
+    let restore = restore_notice::find(caller.store(), &caller.user.account).await?;
+    Ok(Failures { troubles, connections, rows, conversations, next, restore })
 }
 
 pub(crate) async fn retry(caller: &Caller, jobs: Jobs) -> Result<Count> {
@@ -62,4 +66,10 @@ pub(crate) async fn retry(caller: &Caller, jobs: Jobs) -> Result<Count> {
 
 pub(crate) async fn dismiss(caller: &Caller, jobs: Jobs) -> Result<Count> {
     Ok(Count { count: failures::dismiss(caller.store(), jobs.of(caller)).await? })
+}
+
+pub(crate) async fn dismiss_restore(caller: &Caller, _: Nothing) -> Result<Nothing> {
+    let tx = caller.store().begin().await?;
+    restore_notice::dismiss(&tx, &caller.user.account).await?;
+    done(tx).await
 }

@@ -9,7 +9,9 @@ use crate::{Problem, Result};
 use flows::check::{self, Reference};
 use flows::test_cases::Report;
 use flows::{Flow, Program};
+use messages::base::computing::{Work, compute};
 use messages::self_service::flows::{self as stored, Binding};
+use std::collections::BTreeMap;
 
 /// The number of things that fit a flow's reference. One that is bound to it fits under any name.
 fn count(names: &Names, bound: &[Binding], Reference { kind, name, service }: &Reference) -> usize {
@@ -31,15 +33,27 @@ fn count(names: &Names, bound: &[Binding], Reference { kind, name, service }: &R
     names.of_kind(kind).filter(|(id, own)| *own == name && has_service(id)).count()
 }
 
-fn test(flow: &Flow, names: &Names, bound: &[Binding]) -> Review {
-    let program = Program::among(flow.clone(), |name| names.flows.get(name), stored::ADDRESSES);
-    let problems = check::problems(&program, &|reference| count(names, bound, reference));
-    let report = Report::of(&program);
-    Review {
-        problems: problems.iter().map(ToString::to_string).chain(report.failures()).collect(),
-        notes: Vec::new(),
-        test_cases: report.cases.len(),
-    }
+async fn test(account: &str, flow: &Flow, names: &Names, bound: &[Binding]) -> Result<Review> {
+    let flow = flow.clone();
+    let sub_flows = Program::sub_flows_among(&flow, |name| names.flows.get(name));
+    let compile = move || Program::new(flow, sub_flows, stored::ADDRESSES);
+    let program = compute(account, Work::Checks, compile).await?;
+    // The checks also look for each name without its service, to tell a wrong service from a wrong name.
+    let looked_up = check::references(&program)
+        .into_iter()
+        .flat_map(|one| [Reference { service: None, ..one.clone() }, one]);
+    let counts: BTreeMap<Reference, usize> =
+        looked_up.map(|one| (one.clone(), count(names, bound, &one))).collect();
+    let review = move || {
+        let problems = check::problems(&program, &|reference| counts.get(reference).copied().unwrap_or(0));
+        let report = Report::of(&program);
+        Review {
+            problems: problems.iter().map(ToString::to_string).chain(report.failures()).collect(),
+            notes: Vec::new(),
+            test_cases: report.cases.len(),
+        }
+    };
+    Ok(compute(account, Work::Checks, review).await?)
 }
 
 impl Item for Flow {
@@ -76,7 +90,7 @@ impl Item for Flow {
             Some(former) => stored::published_bindings(store, &former.id).await?,
             None => Vec::new(),
         };
-        let mut review = test(self, names, &bound);
+        let mut review = test(&caller.user.account, self, names, &bound).await?;
         let all = stored::list(store, domain).await?;
         if let Some(listed) = all.into_iter().find(|listed| listed.name == self.name && listed.has_changes)
             && stored::content(store, domain, &listed.id, 0).await? != *self

@@ -7,6 +7,7 @@ use crate::{Problem, Result};
 use flows::action::Action;
 use flows::rule::{self, Known, Trigger};
 use messages::automations::rules::definitions::{self, Change, StoredRule};
+use messages::base::computing::{Work, compute};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 
@@ -89,8 +90,10 @@ impl Item for Rule {
         Ok(Self { is_manual: definitions::is_manual(&self.trigger, self.is_manual), ..self })
     }
 
-    async fn review(&self, _: Option<&Stored<Self>>, _: &Caller, names: &Names) -> Result<Review> {
-        let problems = rule::check(&self.content(), &known(names));
+    async fn review(&self, _: Option<&Stored<Self>>, caller: &Caller, names: &Names) -> Result<Review> {
+        let (rule, known) = (self.content(), known(names));
+        let problems =
+            compute(&caller.user.account, Work::Checks, move || rule::check(&rule, &known)).await?;
         Ok(Review { problems: problems.iter().map(ToString::to_string).collect(), ..Review::default() })
     }
 

@@ -5,6 +5,7 @@ use crate::Result;
 use crate::api::{answers, requests};
 use crate::staff::Caller;
 use articles::library::list::{self, ArticleFilter, ArticleLanguage, ArticleStateFilter, ListedArticle};
+use articles::library::oversized::{self, OversizedArticle};
 use articles::library::versions::{self, ArticleVersion};
 use articles::library::{self, Article, ArticleText, Category, Translation, categories};
 use messages::accounts::audit;
@@ -57,6 +58,7 @@ answers! {
         changes_requested: i64,
         outdated: i64,
         review_due: i64,
+        oversized: Vec<OversizedArticle>,
     }
 
     pub(crate) struct ArticleToEdit {
@@ -99,6 +101,7 @@ pub(super) async fn overview(caller: &Caller, request: GetArticleOverview) -> Re
         categories: categories::list(store, domain).await?,
         article_counts: list::counts_by_category(store, domain).await?,
         languages: list::languages(store, domain).await?,
+        oversized: oversized::list(store, domain).await?,
         in_review: list::count(store, domain, &in_state(ArticleStateFilter::InReview)).await?,
         changes_requested: list::count(store, domain, &in_state(ArticleStateFilter::ChangesRequested))
             .await?,
@@ -137,6 +140,6 @@ pub(super) async fn preview(
     caller: &Caller,
     PreviewArticle { id, body }: PreviewArticle,
 ) -> Result<RenderedArticle> {
-    limits::length("article", &body, library::BODY_MAX)?;
+    library::check_size(&body)?;
     Ok(RenderedArticle { html: render(caller, id, &body).await? })
 }

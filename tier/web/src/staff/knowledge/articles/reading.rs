@@ -3,13 +3,14 @@
 use super::pictures;
 use crate::Result;
 use crate::api::{Nothing, answers, requests};
-use crate::knowledge::{help_centre, indexes};
+use crate::knowledge::{help_centre, indexes, rendering};
 use crate::staff::Caller;
-use ::knowledge::formats::{Reference, references, to_html};
+use ::knowledge::formats::Reference;
 use ::knowledge::search::{Audience, Query, Reader};
 use articles::library::list::PAGE;
 use articles::library::{self, Category, PublishedArticle, PublishedTitle, TitleFilter};
 use messages::base::limits;
+use std::collections::BTreeMap;
 
 requests! {
     pub(crate) struct FindPublishedArticles {
@@ -87,19 +88,19 @@ pub(super) async fn get(
 
 /// An article's body as HTML for the staff's screens. A link to an unpublished article is shown as text.
 pub(super) async fn render(caller: &Caller, article: i64, body: &str) -> Result<String> {
-    let domain = &caller.domain.id;
-    let slugs = references(body).into_iter().filter_map(|reference| match reference {
-        Reference::Article(slug) => Some(slug),
-        Reference::Picture(_) => None,
-    });
-    let filter =
-        TitleFilter { slugs: Some(slugs.collect()), language: Some(String::new()), ..TitleFilter::default() };
-    let linked = library::published_titles(caller.store(), domain, Reader::Staff, &filter).await?;
-    Ok(to_html(body, |reference| match reference {
-        Reference::Picture(id) => Some(pictures::path(domain, article, id)),
-        Reference::Article(slug) => {
-            let target = linked.iter().find(|title| title.slug == *slug)?;
-            Some(format!("/knowledge/articles/{}", target.id))
+    let (account, domain) = (&caller.user.account, &caller.domain.id);
+    let (mut addresses, mut slugs) = (BTreeMap::new(), Vec::new());
+    for reference in rendering::references(account, body).await? {
+        match &reference {
+            Reference::Article(slug) => slugs.push(slug.clone()),
+            Reference::Picture(id) => {
+                drop(addresses.insert(reference.clone(), pictures::path(domain, article, id)))
+            }
         }
-    }))
+    }
+    let filter = TitleFilter { slugs: Some(slugs), language: Some(String::new()), ..TitleFilter::default() };
+    for target in library::published_titles(caller.store(), domain, Reader::Staff, &filter).await? {
+        addresses.insert(Reference::Article(target.slug), format!("/knowledge/articles/{}", target.id));
+    }
+    rendering::to_html(account, body, addresses).await
 }

@@ -35,7 +35,15 @@ impl<'a> Context<'a> {
 
     /// Asks the model, within the switches of the conversation's queue. Private parts are masked before they leave.
     pub(super) async fn ask(&self, purpose: Use, instructions: &str, input: &[Part<'_>]) -> Result<String> {
-        let request = Request { purpose, queue: self.queue(), instructions, input, deadline: None };
+        let request = Request {
+            purpose,
+            queue: self.queue(),
+            contact: "",
+            network: "",
+            instructions,
+            input,
+            deadline: None,
+        };
         Ok(models::complete(&self.caller.tier, &self.caller.domain.id, request).await?)
     }
 

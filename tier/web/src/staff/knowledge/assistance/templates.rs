@@ -79,7 +79,7 @@ pub(super) async fn suggest(
     channel: &str,
 ) -> Result<Vec<SuggestedTemplate>> {
     let (store, domain) = (caller.store(), &caller.domain.id);
-    let cache = store.extension::<SignalledValues<String, TemplateIndex>>();
+    let cache = store.memory::<SignalledValues<String, TemplateIndex>>();
     let place = cache.place(domain, LIFE, || store.subscribe(Topic::Directory(domain)));
     let templates = place.value.get_or_try_init(|| TemplateIndex::read(caller)).await?;
     Ok(templates.search(query, channel))

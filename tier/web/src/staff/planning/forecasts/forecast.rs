@@ -41,7 +41,10 @@ pub(super) async fn export(caller: &Caller, request: PlanningSelection) -> Resul
     let week = Week::read(&request.week)?;
     let scope = access::visible(caller).await?.narrowed(&request.queue)?;
     let overview = Overview::load(caller.store(), scope, week, request.channel).await?;
-    compute_briefly(move |_| Ok(PlanningExport { csv: overview.csv(request.separator)? })).await
+    compute_briefly(&caller.user.account, move |_| {
+        Ok(PlanningExport { csv: overview.csv(request.separator)? })
+    })
+    .await
 }
 
 pub(super) async fn add_change(caller: &Caller, change: Change) -> Result<Id> {

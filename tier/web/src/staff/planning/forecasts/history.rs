@@ -47,7 +47,7 @@ pub(super) async fn list_imports(caller: &Caller, _: Nothing) -> Result<Vec<Hist
 
 async fn read_file(caller: &Caller, content: String) -> Result<HistoryFile> {
     let workspace = Workspace::of(&caller.domain)?;
-    compute_briefly(move |_| {
+    compute_briefly(&caller.user.account, move |_| {
         let bytes =
             BASE64_STANDARD.decode(content).map_err(|_| Problem::invalid("the file is not base64"))?;
         Ok(HistoryFile::read(&bytes, &workspace)?)

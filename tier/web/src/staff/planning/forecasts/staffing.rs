@@ -29,7 +29,7 @@ pub(super) async fn week(caller: &Caller, request: PlanningSelection) -> Result<
     let week = Week::read(&request.week)?;
     let scope = access::visible(caller).await?.narrowed(&request.queue)?;
     let (store, domain) = (caller.store().clone(), caller.domain.clone());
-    load_and_compute(async move {
+    load_and_compute(&caller.user.account, async move {
         let groups = current_groups(&store, &domain, &scope, week).await?;
         let needs = stored::of_week(&store, &scope, week).await?;
         Ok(Overview::new(&scope, week, &needs, &groups))
@@ -40,8 +40,10 @@ pub(super) async fn week(caller: &Caller, request: PlanningSelection) -> Result<
 pub(super) async fn export(caller: &Caller, request: PlanningSelection) -> Result<PlanningExport> {
     let scope = access::visible(caller).await?.narrowed(&request.queue)?;
     let needs = stored::of_week(caller.store(), &scope, Week::read(&request.week)?).await?;
-    compute_briefly(move |_| Ok(PlanningExport { csv: overview::csv(&scope, &needs, request.separator)? }))
-        .await
+    compute_briefly(&caller.user.account, move |_| {
+        Ok(PlanningExport { csv: overview::csv(&scope, &needs, request.separator)? })
+    })
+    .await
 }
 
 pub(super) async fn read_settings(caller: &Caller, _: Nothing) -> Result<AllSettings> {

@@ -68,7 +68,7 @@ async fn coverage(caller: &Caller, member: &Member, span: Range<i64>) -> Result<
     let (first, last) = (scope.workspace.date_at(span.start), scope.workspace.date_at(span.end - 1));
     let dates: Vec<_> = first.series(1.day()).take(COVERAGE_DAYS_MAX).filter(|date| *date <= last).collect();
     let (store, agent) = (caller.store().clone(), member.agent.clone());
-    load_and_compute(async move {
+    load_and_compute(&caller.user.account, async move {
         let inputs = Inputs::load(&store, &scope, &dates).await?;
         Ok(inputs.effect_of_leave(&area, &agent, workforce::schedules::period(span))?)
     })

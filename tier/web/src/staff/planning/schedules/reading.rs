@@ -126,8 +126,10 @@ async fn checked(caller: &Caller, week: Week, members: Vec<Member>) -> Result<Ve
         return Ok(Vec::new());
     }
     let (store, workspace) = (caller.store().clone(), Workspace::of(&caller.domain)?);
-    load_and_compute(async move { Ok(LoadedWeek::load(&store, &workspace, week, members).await?.check()) })
-        .await
+    load_and_compute(&caller.user.account, async move {
+        Ok(LoadedWeek::load(&store, &workspace, week, members).await?.check())
+    })
+    .await
 }
 
 pub(super) async fn coverage(
@@ -145,7 +147,10 @@ pub(super) async fn coverage(
         area = Area { queues: vec![filter.queue], ..Area::default() };
     }
     let store = caller.store().clone();
-    load_and_compute(async move { Ok(Inputs::load(&store, &scope, &dates).await?.calculate(&area)?) }).await
+    load_and_compute(&caller.user.account, async move {
+        Ok(Inputs::load(&store, &scope, &dates).await?.calculate(&area)?)
+    })
+    .await
 }
 
 /// The people whom the caller would publish. For a caller who may only look, it is those in view.
@@ -160,13 +165,17 @@ pub(super) async fn preparation(caller: &Caller, request: ScheduledWeek) -> Resu
 
 pub(super) async fn preparation_of(caller: &Caller, week: Week) -> Result<Preparation> {
     let (store, domain, area) = (caller.store().clone(), caller.domain.clone(), planned_area(caller));
-    load_and_compute(async move { Ok(Preparation::of(&store, &domain, &area, week).await?) }).await
+    load_and_compute(
+        &caller.user.account,
+        async move { Ok(Preparation::of(&store, &domain, &area, week).await?) },
+    )
+    .await
 }
 
 pub(super) async fn changes(caller: &Caller, request: ScheduledWeek) -> Result<Summary> {
     let (week, area) = (Week::read(&request.week)?, planned_area(caller));
     let (store, workspace) = (caller.store().clone(), Workspace::of(&caller.domain)?);
-    load_and_compute(async move {
+    load_and_compute(&caller.user.account, async move {
         let state = weeks::get(&store, &workspace.domain, week).await?;
         let members = people::of_area(&store, &workspace.domain, &area).await?;
         let rows = LoadedWeek::load(&store, &workspace, week, members).await?.check();

@@ -101,5 +101,8 @@ pub(super) async fn discard(caller: &Caller, request: ReviewedWeek) -> Result<No
 async fn load_managed(caller: &Caller, workspace: &Workspace, week: Week) -> Result<LoadedWeek> {
     let members = people::of_area(caller.store(), &caller.domain.id, &caller.area(ManagePlanning)).await?;
     let (store, workspace) = (caller.store().clone(), workspace.clone());
-    load_and_compute(async move { Ok(LoadedWeek::load(&store, &workspace, week, members).await?) }).await
+    load_and_compute(&caller.user.account, async move {
+        Ok(LoadedWeek::load(&store, &workspace, week, members).await?)
+    })
+    .await
 }

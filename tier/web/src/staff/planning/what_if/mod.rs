@@ -57,7 +57,7 @@ pub(crate) async fn start(caller: &Caller, request: Request) -> Result<Job> {
     // A setting that cannot be read is refused now, and not only after all the facts have been loaded.
     let conversions = what_if::conversions(&caller.tier)?;
     let changes = request.settings.clone();
-    compute_briefly(move |_| {
+    compute_briefly(&caller.user.account, move |_| {
         changed_settings::apply(&mut current, &changes)?;
         Ok(conversions.configuration(current, now).map(drop)?)
     })

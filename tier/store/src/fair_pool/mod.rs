@@ -3,6 +3,10 @@
 //! Use it for anything that is held during a wait for the outside or during long work. An account whose servers hang
 //! fills only its own share, and one destination, such as a mailbox, fills only a part of that.
 
+mod threads;
+
+pub use threads::spawn_at_low_priority;
+
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Mutex, MutexGuard, PoisonError};
 use tokio::sync::oneshot;

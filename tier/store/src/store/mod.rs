@@ -1,14 +1,20 @@
 //! Opens a store, and starts its transactions and subscriptions.
 
+mod recovery;
+
+use crate::cache::Doubt;
 use crate::encryption::{self, Key};
 use crate::keys::Keys;
 use crate::master_key::{self, CHECK};
 use crate::online_status::OnlineRegistry;
 use crate::schema::Schema;
 use crate::signals::{DirectSignals, Signals, Subscription, Topic};
+use crate::sql::history::{History, Watcher};
+use crate::sql::last_commits;
 use crate::sql::{Database, Dialect, Purpose, Statement, Value, citus};
 use crate::transaction::{Shared, batch};
 use crate::{Bucket, Clock, Db, Error, Location, Replay, Result, Tx, Write, copy};
+use recovery::Recovery;
 use std::ops::Deref;
 use std::path::Path;
 use std::sync::Arc;
@@ -26,6 +32,7 @@ const COMMIT_COUNTS_FOR: Duration = Duration::from_secs(2);
 pub struct Store {
     pub(crate) db: Db,
     shared: Arc<Shared>,
+    recovery: Arc<Recovery>,
     may_lock: bool,
     /// Set if this handle and its clones have a limit on their locking transactions.
     locking_turns: Option<Arc<Semaphore>>,
@@ -42,7 +49,7 @@ struct Connections<'a> {
     database: Arc<dyn Database>,
     /// The same database, for migrations.
     maintained: Arc<dyn Database>,
-    signals: Signals,
+    recovery: Arc<Recovery>,
 }
 
 impl Store {
@@ -53,10 +60,10 @@ impl Store {
         key_file: &Path,
         clock: Clock,
     ) -> Result<Self> {
-        let signals = Signals::new(OnlineRegistry::new(clock.clone()));
-        let database = location.connect_with(Purpose::Serve, signals.clone()).await?;
+        let recovery = Recovery::new(Signals::new(OnlineRegistry::new(clock.clone())), clock.clone());
+        let database = location.connect_with(Purpose::Serve, Some(recovery.clone())).await?;
         let maintained = location.connect(Purpose::Maintain).await?;
-        Self::open_on(schema, Connections { location, database, maintained, signals }, key_file, clock).await
+        Self::open_on(schema, Connections { location, database, maintained, recovery }, key_file, clock).await
     }
 
     /// Opens a store on a driver of the caller's, as a simulation needs. Other instances' signals go to the function that
@@ -69,8 +76,8 @@ impl Store {
     ) -> Result<(Self, impl Fn(&str) + Send + Sync + use<>)> {
         let signals = Signals::new(OnlineRegistry::new(clock.clone()));
         let location = &Location::File("a simulated store".into());
-        let connections =
-            Connections { location, maintained: database.clone(), database, signals: signals.clone() };
+        let recovery = Recovery::new(signals.clone(), clock.clone());
+        let connections = Connections { location, maintained: database.clone(), database, recovery };
         let store = Self::open_on(schema, connections, key_file, clock).await?;
         Ok((store, move |signal: &str| signals.receive(signal)))
     }
@@ -81,7 +88,7 @@ impl Store {
         key_file: &Path,
         clock: Clock,
     ) -> Result<Self> {
-        let Connections { location, database, maintained, signals } = connections;
+        let Connections { location, database, maintained, recovery } = connections;
         let [database, maintained] =
             [database, maintained].map(|database| citus::in_commit_order(database, schema.distributed));
         schema.migrate_for_serving(maintained.as_ref()).await?;
@@ -107,13 +114,14 @@ impl Store {
             )));
         };
         db.cache.encrypt_signals_with(tickets.derive("signals"), schema.latest());
-        signals.connect_cache(Arc::downgrade(&db.cache) as _);
+        db.cache.set_restored_at(History::read(database.as_ref()).await?.restored_at);
+        recovery.signals().connect_cache(Arc::downgrade(&db.cache) as _);
+        recovery.start(schema, db.dialect, Arc::downgrade(&db.cache));
         batch::start_counting();
         let share = |database| {
-            let (signals, fingerprints) = (signals.clone(), tickets.derive("fingerprints"));
             Arc::new(Shared {
-                signals,
-                fingerprints,
+                signals: recovery.signals().clone(),
+                fingerprints: tickets.derive("fingerprints"),
                 batches: Default::default(),
                 database,
                 distributed: schema.distributed,
@@ -126,7 +134,7 @@ impl Store {
         }
         let (shared, chunk_turns) = (share(database), Arc::new(Semaphore::new(1)));
         let tickets = Arc::new(tickets);
-        Ok(Self { db, shared, may_lock: true, locking_turns: None, chunk_turns, schema, tickets })
+        Ok(Self { db, shared, recovery, may_lock: true, locking_turns: None, chunk_turns, schema, tickets })
     }
 
     /// Sets the bucket for new files.
@@ -172,10 +180,14 @@ impl Store {
         Self { locking_turns: Some(Arc::new(Semaphore::new(limit))), ..self.clone() }
     }
 
-    /// Makes up for lost signals. An instance that serves calls it every second. `verify_rows` is awaited when the
-    /// cached rows are to be compared with the store's.
+    /// Makes up for lost signals, and follows a restore. An instance that serves calls it every second. `verify_rows`
+    /// is awaited when the cached rows are to be compared with the store's.
     pub async fn refresh_caches(&self, verify_rows: impl Future<Output = Result>) -> Result {
-        self.read_generations().await?;
+        let recovery = &self.recovery;
+        let known = recovery.commits().known();
+        if !recovery.accept(&known, self.read_generations().await?, &self.cache) {
+            recovery.check(self.shared.database.begin().await?.as_ref()).await?;
+        }
         if self.cache.start_verification() {
             verify_rows.await.inspect_err(|_| self.cache.verify_rows_soon())?;
         }
@@ -184,7 +196,21 @@ impl Store {
 
     /// Drops the cached settings that any commit so far has changed, without waiting for its signals.
     pub async fn refresh_settings(&self) -> Result {
-        self.read_generations().await
+        self.read_generations().await.map(drop)
+    }
+
+    /// Deletes the rows of `last_commit` whose writers have stopped.
+    pub async fn expire_last_commits(&self) -> Result {
+        let sql = format!(
+            "DELETE FROM last_commit WHERE writer IN (SELECT writer FROM last_commit WHERE committed_at < $1 {})",
+            self.dialect.locking("FOR UPDATE SKIP LOCKED")
+        );
+        self.write(&sql, args![self.now() - last_commits::KEPT_MS]).await
+    }
+
+    /// Drops or verifies all that this instance has in memory about the store.
+    pub fn forget(&self, doubt: Doubt) {
+        self.shared.signals.forget(doubt);
     }
 
     /// A number that changes whenever signals may have been lost.
@@ -329,13 +355,6 @@ impl Store {
     #[must_use]
     pub fn subscribe_to_any<T: Topic>(&self, topics: impl IntoIterator<Item = T>) -> Subscription {
         self.shared.signals.subscribe_to_group(topics.into_iter().map(Topic::name).collect())
-    }
-
-    /// Sets the time of the last restore.
-    #[must_use]
-    pub fn with_restore(mut self, restored_at: Option<i64>) -> Self {
-        self.db.restored_at = restored_at;
-        self
     }
 
     /// A handle whose transactions all belong to this replay, if one is given.
