@@ -255,6 +255,70 @@ groups:
         annotations:
           summary: "The store is behind the cluster's events"
           runbook: docs/operate/alerts/CentralitaFollowerLag.md
+      - alert: CentralitaNewConversationsFailing
+        expr: centralita_new_conversations_failing > 0
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: "{{ $labels.instance }} cannot store the new conversations of {{ $labels.domain }}"
+          runbook: docs/operate/alerts/CentralitaNewConversationsFailing.md
+      - alert: CentralitaStoreRestored
+        expr: time() - max by (namespace, job) (centralita_store_restored_timestamp_seconds) < 3600
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: "The message store has gone back in time"
+          runbook: docs/operate/alerts/CentralitaStoreRestored.md
+      - alert: CentralitaServerFailing
+        expr: max by (namespace, job, domain, server) (centralita_server_failing) > 0
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "The {{ $labels.server }} server of {{ $labels.domain }} keeps failing"
+          runbook: docs/operate/alerts/CentralitaServerFailing.md
+      - alert: CentralitaTimersLate
+        expr: min by (namespace, job, kind) (centralita_due_work_late_seconds{kind!="planning_job"}) > 60
+        for: 2m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Timers of the kind {{ $labels.kind }} are over a minute late"
+          runbook: docs/operate/alerts/CentralitaTimersLate.md
+      - alert: CentralitaPlanningFailing
+        expr: |
+          min by (namespace, job) (centralita_due_work_late_seconds{kind="planning_job"}) > 1800
+          or (
+            sum by (namespace, job) (increase(centralita_planning_jobs_total{outcome="failed"}[1h])) >= 3
+            unless sum by (namespace, job) (increase(centralita_planning_jobs_total{outcome="done"}[1h])) > 0
+          )
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Planning jobs fail, or find no worker"
+          runbook: docs/operate/alerts/CentralitaPlanningFailing.md
+      - alert: CentralitaProvisioningFailing
+        expr: |
+          sum by (namespace, job) (increase(centralita_scim_requests_total{status=~"401|403|5.."}[1h]))
+          > 2 + sum by (namespace, job) (increase(centralita_scim_requests_total{status=~"2.."}[1h]))
+          and sum by (namespace, job) (centralita_scim_requests_total{status=~"2.."}) > 0
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Most requests of identity providers fail"
+          runbook: docs/operate/alerts/CentralitaProvisioningFailing.md
+      - alert: CentralitaApiKeyExpiring
+        expr: max by (namespace, job, key) (centralita_api_key_expiring) > 0
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "The API key {{ $labels.key }} is in use, and about to expire"
+          runbook: docs/operate/alerts/CentralitaApiKeyExpiring.md
   - name: centralita-service-level
     rules:
       - alert: CentralitaServiceLevelLow
