@@ -51,7 +51,10 @@ PARTS = {
         "automations, against stand-ins, with 2,000 conversations under kills; all has 30",
         [checks.AUTOMATIONS_CORE, web.AUTOMATIONS],
     ),
-    "crashes": Part("the store and its backups, with 200 conversations under kills; all has 80", [web.CRASHES]),
+    "crashes": Part(
+        "200 conversations under kills, 50 crashes of the database, and each commit lost in turn; all has samples",
+        [web.CRASHES, web.DATABASE_CRASHES, web.LOST_COMMITS],
+    ),
     "rate-limits": Part("a backlog of 2,000 tickets and 2,000 mails; all has 105", [web.RATE_LIMITS]),
     "scim": Part(
         "provisioning, with two outside suites and requests as of Entra ID and Okta; a part of web", [web.SCIM]

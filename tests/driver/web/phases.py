@@ -60,5 +60,7 @@ AUTOMATIONS = web_tests(
     "automations: tests", "automations/", "--workers=1", uses=_CHANGE_TOOLS, env={"CONVERSATIONS": "2000"}
 )
 CRASHES = web_tests("crashes: tests", "store/crashes-", env={"CONVERSATIONS": "200"})
+DATABASE_CRASHES = web_tests("crashes: database", "store/failover", env={"CRASHES": "50"})
+LOST_COMMITS = web_tests("crashes: lost commits", "store/lost-commits", env={"COMMITS": "all"})
 RATE_LIMITS = web_tests("rate limits: tests", "limits/rate-limits", env={"BACKLOG": "2000"})
 VOICE = web_tests("voice: tests", "voice/", "--workers=1", uses=_VOICE_TOOLS, env={"CALLS": "1000"})

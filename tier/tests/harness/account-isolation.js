@@ -2,14 +2,13 @@
 
 import assert from "node:assert/strict";
 import { randomUUID } from "node:crypto";
-import { createServer } from "node:net";
-import { createInterface } from "node:readline";
 import { setTimeout as sleep } from "node:timers/promises";
 import { action, connect, saveRule } from "./automations/rules.js";
 import { ANSWERS, botServer, newBot } from "./bots/bots.js";
 import { company } from "./company.js";
 import { assign, flowOf, publish, step } from "./flows.js";
-import { defer, listen, until } from "./processes.js";
+import { lineMailbox } from "./mail/line-servers.js";
+import { until } from "./processes.js";
 
 const MIB = 1 << 20;
 const CUSTOMER = "ana@customer.test";
@@ -19,85 +18,6 @@ const WEIGHTS = [{ channel: "CHANNEL_EMAIL", points: 1 }];
 async function soon(look) {
   for (const end = Date.now() + 60_000; Date.now() < end; await sleep(1)) if (look()) return look();
   throw new Error(`never seen: ${look}`);
-}
-
-/** A server of a protocol of lines. `session` gets a connection, and returns the reader of its lines. */
-const lineServer = (greeting, session) =>
-  listen(
-    createServer({ noDelay: true }, (socket) => {
-      defer(() => socket.destroy());
-      socket.on("error", () => {}).write(`${greeting}\r\n`);
-      const reply = (text) => socket.write(`${text}\r\n`);
-      createInterface({ input: socket, crlfDelay: Infinity })
-        .on("error", () => {})
-        .on("line", session(reply, socket));
-    }),
-  );
-
-/** An e-mail without `raw` is announced with its size, and its download never ends. */
-async function imapServer() {
-  const mails = [];
-  const server = { listed: 0 };
-  /** One function for each connection in IDLE. Another connection may be saving a copy of a sent e-mail. */
-  const idlers = new Set();
-  const date = new Date().toUTCString().replace(/^\w+, (\d+) (\w+) (\d+) (\S+) GMT$/, "$1-$2-$3 $4 +0000");
-  server.port = await lineServer("* OK ready", (reply, socket) => {
-    let idleTag;
-    let known = 0;
-    const announce = () => known < mails.length && reply(`* ${mails.length} EXISTS`);
-    socket.on("close", () => idlers.delete(announce));
-    return (line) => {
-      const [tag, command, verb, set] = line.split(" ");
-      idlers.delete(announce);
-      if (line === "DONE") return reply(`${idleTag} OK done`);
-      if (command === "IDLE") {
-        idleTag = tag;
-        reply("+ idling");
-        idlers.add(announce);
-        return announce();
-      }
-      if (command === "CAPABILITY") reply("* CAPABILITY IMAP4rev1 IDLE");
-      if (command === "EXAMINE") reply("* OK [UIDVALIDITY 1] ok\r\n* OK [UIDNEXT 1] ok");
-      if (verb === "SEARCH") {
-        known = mails.length;
-        reply(["* SEARCH", ...mails.map((_, at) => at + 1)].join(" "));
-      }
-      for (const uid of verb === "FETCH" ? set.split(",") : []) {
-        const { raw, size = raw.length } = mails[uid - 1];
-        if (line.includes("RFC822.SIZE")) {
-          server.listed = Number(uid);
-          reply(`* ${uid} FETCH (UID ${uid} RFC822.SIZE ${size} INTERNALDATE "${date}")`);
-        } else if (raw) reply(`* ${uid} FETCH (UID ${uid} BODY[] {${size}}\r\n${raw})`);
-        else return;
-      }
-      reply(`${tag} OK done`);
-    };
-  });
-  server.add = (mail) => {
-    mails.push(mail);
-    for (const announce of idlers) announce();
-    return mails.length;
-  };
-  return server;
-}
-
-async function smtpServer(hangs) {
-  const server = { begun: 0, taken: 0 };
-  server.port = await lineServer("220 ready", (reply, socket) => {
-    let isInData = false;
-    return (line) => {
-      if (isInData && line !== ".") return;
-      if (isInData) server.taken++;
-      isInData = line === "DATA";
-      if (line.startsWith("EHLO")) return reply("250-hello\r\n250 AUTH PLAIN");
-      if (line.startsWith("AUTH")) return reply("235 ok");
-      if (!isInData) return reply("250 ok");
-      server.begun++;
-      reply("354 go on");
-      if (hangs) socket.pause();
-    };
-  });
-  return server;
 }
 
 /** An e-mail with a file that is large enough to need a part of the memory for e-mails. */
@@ -127,21 +47,7 @@ async function office(account, hangs) {
   const app = await firm.app({ flow: await publish(firm, flowOf(steps)), webhook: webhook.url });
 
   async function mailbox(smtpHangs = hangs) {
-    const [imap, smtp] = [await imapServer(), await smtpServer(smtpHangs)];
-    const address = `${randomUUID()}@centre.test`;
-    const routing = { address, channel: "CHANNEL_EMAIL", ...firm.offered };
-    const { id: touchpoint } = await firm.admin.call("Admin/CreateTouchpoint", { settings: routing });
-    const settings = {
-      address,
-      ...{ imap_host: "127.0.0.1", imap_port: imap.port, imap_security: "plain" },
-      ...{ smtp_host: "127.0.0.1", smtp_port: smtp.port, smtp_security: "plain" },
-    };
-    await firm.admin.call("entrances/save", {
-      touchpoint,
-      channel: "email",
-      settings,
-      credentials: { password: "secret" },
-    });
+    const { imap, smtp, address } = await lineMailbox(firm, { smtpHangs });
     function receive() {
       const text = randomUUID();
       imap.add({ raw: rawMail(address, text) });

@@ -13,13 +13,17 @@ export const JOB_LEASE_MS = 20_000;
 /** A company on a server of its own. */
 export async function companyWithClock(args, store, settings) {
   const file = join(folder(), "clock");
-  const server = await serve({ args, store, env: { TEST_CLOCK_FILE: file } });
+  const env = { TEST_CLOCK_FILE: file };
+  const server = await serve({ args, store, env });
   const account = await setUp(server.web, await server.link());
   const firm = await company(account, settings);
   let aheadMs = 0;
   const newSession = (email = "admin@example.com") => signIn(server.web, "password", { email, password: PASSWORD });
 
   return Object.assign(firm, {
+    server,
+    /** A further instance needs this to follow the clock. */
+    env,
     web: server.web,
     now: () => Date.now() + aheadMs,
     /** A user with a new session, for a test whose days outlast the old one. */

@@ -85,6 +85,11 @@ export function user({ web, cookie }, domain) {
   return {
     cookie,
     call,
+    /** For a user whose session has ended. An open desk follows when it reconnects. */
+    async signInAgain(email = this.email ?? "admin@example.com") {
+      cookie = await signIn(web, "password", { email, password: PASSWORD });
+      this.cookie = cookie;
+    },
     download: (what, query) =>
       fetch(`${web}/api/download/${what}?${new URLSearchParams({ domain, ...query })}`, { headers: { cookie } }),
     async page(path = "/desk", { via = web, ...options } = {}) {
@@ -119,7 +124,11 @@ export function user({ web, cookie }, domain) {
       }
       const send = socket(
         `${web}/api/socket?domain=${domain}`,
-        { cookie },
+        {
+          get cookie() {
+            return cookie;
+          },
+        },
         () => [{ type: "desk", window: "one" }, ...[...watched].map((tag) => watch(desk.threads[tag], tag))],
         ({ messages = [], ...news }) => {
           if (news.type === "thread") Object.assign(desk.threads[news.tag], news).messages.push(...messages);

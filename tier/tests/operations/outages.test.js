@@ -4,8 +4,8 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { after, afterEach, before, describe, it } from "node:test";
 import { setTimeout as sleep } from "node:timers/promises";
-import { closePages, needsBrowser, see, write } from "../harness/browser/chromium.js";
-import { company, meet, relay, setUp, socket } from "../harness/company.js";
+import { closePages, fill, needsBrowser, press, see, write } from "../harness/browser/chromium.js";
+import { company, meet, PASSWORD, relay, setUp, socket } from "../harness/company.js";
 import {
   cleanUp,
   folder,
@@ -38,16 +38,18 @@ async function apart(env) {
   const own = ["--data", data, ...(await newStore({ isMigrated: true }))];
   const tier = await start([...args, ...own], env);
   const backup = join(folder(), "store");
+  const firm = await open(tier);
   return {
     node,
     tier,
-    firm: await open(tier),
+    firm,
     backUp: () => succeed("store", "backup", ...own, backup),
     /** Restores the backup into a new store, and starts the tier on it. */
     async restore() {
       const restored = ["--data", folder(), ...(await newStore())];
       await succeed("store", "restore", ...restored, backup);
       await start([...args, ...restored, "--store-key-file", join(data, "messages.key")]);
+      await firm.admin.signInAgain();
     },
   };
 }
@@ -122,7 +124,8 @@ describe("outages", () => {
 
   it("a store that is restored alone skips its lost cursors, marks the gap, and ends what it has lost", async () => {
     const { tier, firm, backUp, restore } = await apart();
-    const [desk, app] = [await (await firm.agent("Ana")).desk(), await firm.app({}, firm.offered)];
+    const [ana, app] = [await firm.agent("Ana"), await firm.app({}, firm.offered)];
+    const desk = await ana.desk();
     const thread = await app.begin("Carla", "Before the backup");
     const kept = await until(() => desk.work[0]);
     await backUp();
@@ -134,6 +137,7 @@ describe("outages", () => {
     await tier.stop();
 
     await restore();
+    await ana.signInAgain();
     const ghost = await until(async () =>
       (await firm.live()).find(({ id, stage }) => id !== kept.id && stage === "wrapping"),
     );
@@ -176,7 +180,7 @@ describe("outages", () => {
     );
   });
 
-  it("both sides of a chat that a restore has lost are told", needsBrowser, async () => {
+  it("the visitor of a chat that a restore has lost is told, and its agent signs in again", needsBrowser, async () => {
     const { tier, firm, backUp, restore } = await apart();
     const [ana, chat] = [await firm.agent("Ana"), await firm.chat()];
     await backUp();
@@ -185,7 +189,8 @@ describe("outages", () => {
     await tier.stop();
     await restore();
     await see(visitor, "This chat was interrupted");
-    await see(desk, "This conversation is no longer stored");
+    await fill(desk, { "E-mail": ana.email, Password: PASSWORD });
+    await press(desk, "Sign in");
     await write(visitor, "Again");
     await see(desk.getByRole("region", { name: "Offers" }), "Again");
     await closePages();

@@ -213,6 +213,7 @@ describe("failures", () => {
       args: ["--store-key-file", join(server.data, "messages.key")],
     });
     const admin = user({ ...account, web }, firm.domain);
+    await admin.signInAgain();
     await until(async () => (await admin.call("conversations/history")).rows[0]?.ending === "unknown");
     const after = await waiting(admin, 2);
     assert.deepEqual(

@@ -3,6 +3,8 @@ import { appendFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { after, afterEach, before, describe, it } from "node:test";
 import { setTimeout as sleep } from "node:timers/promises";
+import { assertAccessible, closePages, needsBrowser, press, see } from "../harness/browser/chromium.js";
+import { follow } from "../harness/browser/navigation.js";
 import { company, persist, post, setUp, socket } from "../harness/company.js";
 import {
   allowError,
@@ -20,6 +22,8 @@ import { databaseProxy } from "../harness/store/database-proxy.js";
 
 const RECOVERY_MAX_S = 15;
 const WRITERS = 8;
+const CRASHES = Number(process.env.CRASHES ?? 3);
+const ADMINISTRATOR = { role: "administrator", scope: "account" };
 const OUTAGE = /the message store takes no writes/;
 
 const seconds = (since) => (performance.now() - since) / 1000;
@@ -195,6 +199,120 @@ describe("a database that fails over", needsPostgres, () => {
       t.diagnostic(`sends work after ${seconds(failed).toFixed(1)} s`);
       await writers.assertNothingIsLost();
     });
+  });
+});
+
+describe("a database that loses its connections or its last commits", needsPostgres, () => {
+  afterEach(async () => {
+    await closePages();
+    await cleanUp();
+  });
+
+  it("crashes again and again while conversations begin, and no instance needs a restart", async (t) => {
+    const database = await postgres({ isMigrated: true });
+    const { tiers, firm, app } = await site(database.url);
+    const call = (tier, method, input) =>
+      persist(() => post(`${tier.web}/apps/v1/${method}`, input, { authorization: `Bearer ${app.api_key}` }));
+    const lastStarts = Array(6).fill(0);
+    let [isRunning, customers, slowest] = [true, 0, 0];
+    defer(() => {
+      isRunning = false;
+    });
+    const arrivals = lastStarts.map(async (_, number) => {
+      while (isRunning) {
+        const [began, tier] = [performance.now(), tiers[number % 2]];
+        const { id: thread } = await call(tier, "Start", { customer: { id: `Customer ${++customers}` } });
+        await call(tier, "Send", { thread, id: "first", text: "Hello" });
+        lastStarts[number] = began;
+      }
+    });
+    for (let crash = 0; crash <= CRASHES; crash++) {
+      if (crash > 0) await database.kill().then(database.start);
+      const restarted = performance.now();
+      await until(() => lastStarts.every((began) => began > restarted), RECOVERY_MAX_S);
+      slowest = Math.max(slowest, seconds(restarted));
+    }
+    isRunning = false;
+    await Promise.all(arrivals);
+
+    const counts = "SELECT COUNT(*), COUNT(DISTINCT thread) FROM message WHERE kind = 'text'";
+    assert.equal(
+      await database.sql(counts, "SELECT COUNT(*) FROM support_case"),
+      `${customers}|${customers}\n${customers}`,
+    );
+    assert.equal((await firm.admin.call("failures")).restore, null, "no commit was lost, so nothing is restored");
+    t.diagnostic(
+      `${CRASHES} crashes, ${customers} conversations; all work again after at most ${slowest.toFixed(1)} s`,
+    );
+  });
+
+  it("a standby that lags is promoted, and the instances treat that as a restore", async (t) => {
+    allowError(/has gone back in time/);
+    const primary = await postgres({ isMigrated: true });
+    const replication = await databaseProxy(primary);
+    const standby = await postgres({ standbyOf: replication });
+    const {
+      tiers,
+      firm,
+      app: inboxApp,
+    } = await site(`postgres://centralita@${primary.address},${standby.address}/postgres`);
+    const [ana, app] = [await firm.agent("Ana"), await firm.app({}, firm.offered)];
+    const desk = await ana.desk();
+    await app.begin("Carla", "Hello");
+    const { id } = await until(() => desk.work.find(({ stage }) => stage === "assigned"));
+    const key = await firm.admin.call("api-keys/create", { name: "Old", assignment: ADMINISTRATOR, days: 1 });
+    await firm.settle(tiers[1].web);
+    const position = await primary.sql("SELECT pg_current_wal_lsn()");
+    await until(async () => (await standby.sql(`SELECT pg_last_wal_replay_lsn() >= '${position}'`)) === "t");
+
+    replication.silence();
+    replication.leadTo({ address: await freeAddress() });
+    for (const text of ["Lost 1", "Lost 2", "Lost 3"]) await desk.say(id, text);
+    await app.begin("Diego", "Lost");
+    await until(() => desk.work.length === 2);
+    await firm.admin.call("api-keys/revoke", { id: key.id });
+    const lastCase = Number(await primary.sql("SELECT MAX(number) FROM support_case"));
+    const { cursor } = (await app.call("Poll", { after: 0 })).updates.at(-1);
+    await primary.kill();
+    await standby.promote();
+    const promoted = performance.now();
+
+    await persist(() => inboxApp.begin("Elena", "After"));
+    t.diagnostic(`new conversations work after ${seconds(promoted).toFixed(1)} s`);
+    await assert.rejects(
+      persist(() => ana.call("me/sessions")),
+      { status: 401 },
+    );
+    for (const person of [firm.admin, ana]) await person.signInAgain();
+    const answers = [1, 2, 3, 4].map((number) => `New ${number}`);
+    for (const text of answers) await persist(() => desk.say(id, text, { id: text }));
+    const isNew = (text) => text?.startsWith("New");
+    const polled = (await app.call("Poll", { after: cursor })).updates.map(({ message }) => message.text);
+    assert.deepEqual(polled.filter(isNew), answers);
+    const shown = () => desk.threads[0].messages.map(({ text }) => text).filter(isNew);
+    await until(() => shown().length >= answers.length);
+    assert.deepEqual(shown(), answers);
+
+    await firm.settle(tiers[1].web);
+    assert.equal(await standby.sql(`SELECT COUNT(*) FROM support_case WHERE number = ${lastCase}`), "0");
+    const placeholders = "SELECT k.state FROM support_case k JOIN conversation c ON c.id = k.id WHERE is_lost = 1";
+    assert.equal(await standby.sql(placeholders), "closed");
+    for (const tier of tiers) await tier.printed(/ERROR.*has gone back in time/);
+    const { lost_since, restored_at } = (await firm.admin.call("failures")).restore;
+    assert.ok(lost_since < restored_at);
+
+    if (needsBrowser.skip) return;
+    const page = await firm.admin.page("/admin/queues");
+    await follow(page, "What to do");
+    await see(page, "Revoke API keys");
+    await assertAccessible(page);
+    await press(page, "Mark as done");
+    await press(page.getByRole("dialog"), "Mark as done");
+    await page
+      .getByText(/database was restored/)
+      .first()
+      .waitFor({ state: "detached" });
+    assert.equal((await firm.admin.call("failures")).restore, null);
   });
 });
 

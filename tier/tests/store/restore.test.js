@@ -143,7 +143,8 @@ describe("nothing leaves twice unless staff send it again", { skip, concurrency:
       const site = await installation();
       const mail = mailServers.pop();
       const { firm, hook, served, automatic, app, bookingApp, sent } = await office(site.account, mail);
-      const desk = await (await firm.agent("Eva")).desk();
+      const eva = await firm.agent("Eva");
+      const desk = await eva.desk();
       const runs = (count) => `(SELECT count(*) FROM firing) = ${count}`;
       await served.write(newNumber(), "My brakes squeak");
       await automatic.write(newNumber(), "A repair, please");
@@ -171,13 +172,14 @@ describe("nothing leaves twice unless staff send it again", { skip, concurrency:
       await site.restore(withCluster);
       await site.sql(endWaits);
       await site.serve();
+      for (const person of [firm.admin, eva]) await person.signInAgain();
       if (withCluster) {
         await site.settles("EXISTS (SELECT 1 FROM conversation WHERE stage = 'inbox')");
         await end();
       }
       // The booking is not repeated, so its conversation goes to an agent and does not end.
-      // A cluster that went on also ends the mail's first conversation, which the store has lost.
-      await site.settles(runs(withCluster ? 8 : 9));
+      // A cluster that went on also ends the mail's first conversation. The store has lost that, so no rule runs for it.
+      await site.settles(runs(8));
       assert.deepEqual(await sent(), once);
       const { rows } = await firm.admin.call("failures");
       assert.deepEqual(
@@ -186,10 +188,7 @@ describe("nothing leaves twice unless staff send it again", { skip, concurrency:
       );
 
       await firm.admin.call("failures/retry");
-      const lost = await site.sql(
-        "SELECT f.id FROM firing f JOIN conversation c ON c.id = f.conversation WHERE origin = 'external'",
-      );
-      for (const { deeds } of (await runsOf(firm)).slice(4).filter((run) => run.id !== lost))
+      for (const { deeds } of (await runsOf(firm)).slice(4))
         await firm.admin.call("rules/retry", { deed: deeds[2].id });
       await site.settles();
       const retried = { ...once, texts: 7, replies: 2, updates: 6, calls: 13 };
@@ -200,7 +199,7 @@ describe("nothing leaves twice unless staff send it again", { skip, concurrency:
       await mail.send({
         raw: `From: ${ANA}\r\nTo: support@centre.test\r\nDate: Mon, 1 Jan 2024 10:00:00 +0000\r\nSubject: New\r\n\r\nHello\r\n`,
       });
-      await site.settles(runs(withCluster ? 9 : 10));
+      await site.settles(runs(9));
       assert.deepEqual(await sent(), { ...retried, replies: 3, posts: 10, mails: 10, calls: 14 });
     });
 
@@ -229,6 +228,7 @@ describe("nothing leaves twice unless staff send it again", { skip, concurrency:
 
     await site.restore(false);
     await site.serve();
+    await firm.admin.signInAgain();
     await site.settles();
     assert.deepEqual(accepted, ["Your refund is on its way"]);
     await firm.admin.call("failures/retry");

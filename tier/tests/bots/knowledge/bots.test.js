@@ -57,6 +57,18 @@ describe("a bot that answers from articles", () => {
     assert.equal((await bot.summary()).unanswered_count, 1);
   });
 
+  it("lets one address use only a part of the day's answers by the model, however many visitors it has", async () => {
+    const own = await company(account);
+    const ownModel = await startModelServer();
+    await publish(own.admin, { title: "Replace a lost card", body: "Order a replacement card in the app." });
+    await useModel(own.admin, ownModel);
+    await own.admin.call("daily-limits/save", { id: own.domain, kind: "model_answers", limit: { per_customer: 1 } });
+    const chat = await chatWith(own, await newBot(own, { articles: "write" }));
+    for (let visitor = 0; visitor < 12; visitor++)
+      assert.match(await (await chatVisitor(chat)).ask(QUESTION), /Order a replacement card/);
+    assert.equal(ownModel.requests.length, 10);
+  });
+
   it("keeps the heading above its quote", async () => {
     await publish(firm.admin, { title: "Insurance", body: "# Insurance\n\n## Not covered\n\nSkiing accidents." });
     const bot = await newBot(firm, { articles: "quote" });

@@ -7,6 +7,8 @@ import { assertAccessible, fill, needsBrowser, press, see, submit } from "../../
 import { company } from "../../harness/company.js";
 import { assignment, withOrganisation } from "../../harness/organisation.js";
 import { sharedAccount } from "../../harness/shared-account.js";
+import { runSql } from "../../harness/store/sql.js";
+import { importFiles } from "./bank.js";
 import { addPicture, PNG, publish, saveDraft, setAudience, unpublish } from "./library.js";
 
 const account = sharedAccount();
@@ -152,6 +154,28 @@ it("other staff get no draft, and a picture only while its own article's publish
   await unpublish(admin, id);
   assert.deepEqual([await status(reader), await status(reader, copy.id)], [404, 404]);
   await assert.rejects(read((await company(account)).admin, copy.id), UNKNOWN);
+});
+
+it("tables that would fill the memory are refused, and a stored article with them is skipped and listed", async () => {
+  const { admin, domain } = await company(account);
+  const body = `${"|a".repeat(400)}\n${"|-".repeat(400)}\n${"|x\n".repeat(600)}`;
+  const TOO_LARGE = { code: "article_tables" };
+  await assert.rejects(saveDraft(admin, { title: "Tariffs", body }), TOO_LARGE);
+  await assert.rejects(act(admin, "preview", { body }), TOO_LARGE);
+  assert.deepEqual(await importFiles(admin, { "tariffs.md": body }), [{ skipped: TOO_LARGE.code }]);
+
+  const { id } = await publish(admin, { title: "Card tariffs", body: "None" });
+  await publish(admin, FEES);
+  for (const table of ["article_version", "article_translation"])
+    runSql(account.server, `UPDATE ${table} SET body = '${body}' WHERE domain = '${domain}' AND article = ${id}`);
+  const found = async () =>
+    (await admin.call("knowledge/published", { search: "card" })).rows.map(({ title }) => title);
+  assert.deepEqual(await found(), [FEES.title]);
+  await assert.rejects(read(admin, id), UNKNOWN);
+  assert.deepEqual((await act(admin, "overview", {})).oversized, [{ id, language: "en", title: "Card tariffs" }]);
+
+  await publish(admin, { id, title: "Card tariffs", body: "Shorter" });
+  assert.deepEqual([(await found()).length, (await act(admin, "overview", {})).oversized], [2, []]);
 });
 
 it("a comparison marks the changed words, and loses nothing of either text", () => {

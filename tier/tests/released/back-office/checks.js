@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { it } from "node:test";
 import { mappingsApplied, scimClient } from "../../harness/auth/scim.js";
 import { post, signIn, user } from "../../harness/company.js";
+import { until } from "../../harness/processes.js";
 import { settles } from "../../harness/voice/company.js";
 import { appOf, losses } from "../reading.js";
 import { SPOKEN_WORDS } from "../tour/audio.js";
@@ -62,6 +63,12 @@ export function checkRecordedBackOffice(store) {
     const decision = { id, revision: appealed.review.revision, answers, note: "You did" };
     const { review } = await admin().call("quality/reviews/decide", decision);
     assert.deepEqual([review.first_score, review.score], [75, 100]);
+  });
+
+  it("has encrypted the kinds and notes of leave", async () => {
+    const inClear = "SELECT id FROM leave_request WHERE note <> '' OR kind = 'holiday' OR LENGTH(private) = 0";
+    await until(async () => (await store.sql(inClear)).length === 0);
+    assert.ok((await store.sql("SELECT id FROM leave_request")).length > 0);
   });
 
   it("approves the pending leave, which takes a shift out of the agent's old calendar link", async () => {

@@ -5,6 +5,7 @@ import { it } from "node:test";
 import { company } from "../../harness/company.js";
 import { assignment } from "../../harness/organisation.js";
 import { sharedAccount } from "../../harness/shared-account.js";
+import { runSql } from "../../harness/store/sql.js";
 import { date, days, draft, ownShifts, ownWeek, publish, publishedCompany, shift } from "./published-week.js";
 
 const account = sharedAccount();
@@ -43,6 +44,24 @@ it("leave changes shifts only when it is approved, and is decided once", async (
     upcoming.leave.map(({ id }) => id),
     [morning.id],
   );
+});
+
+it("the kind, the note and the answer of leave and swaps are stored encrypted", async () => {
+  const { admin, ana, ben } = await publishedCompany(account);
+  const leave = await ask(ana, "leave", { dates: days(5), kind: "sickness", note: "An operation" });
+  await admin.call("planning/leave/approve", { ...leave, answer: "Get well after the operation" });
+  await draft(admin, ben, [shift(3, 9)]);
+  await publish(admin);
+  await ask(ana, "swap", { colleague: ben.agent, given: shift(1, 6), taken: shift(3, 9), note: "Before my operation" });
+
+  const { requests } = await ownWeek(ana);
+  assert.deepEqual(
+    [requests.leave[0].kind, requests.leave[0].note, requests.leave[0].answer, requests.swaps[0].note],
+    ["sickness", "An operation", "Get well after the operation", "Before my operation"],
+  );
+  const rows = ["leave_request", "swap_request"].map((table) => runSql(account.server, `SELECT * FROM ${table}`));
+  const inHex = Buffer.from("operation").toString("hex");
+  assert.doesNotMatch(rows.join(), new RegExp(`sickness|operation|${inHex}`));
 });
 
 it("leave follows the workspace's clock, and has limits", async () => {
