@@ -304,7 +304,6 @@ groups:
         expr: |
           sum by (namespace, job) (increase(centralita_scim_requests_total{status=~"401|403|5.."}[1h]))
           > 2 + sum by (namespace, job) (increase(centralita_scim_requests_total{status=~"2.."}[1h]))
-          and sum by (namespace, job) (centralita_scim_requests_total{status=~"2.."}) > 0
         for: 5m
         labels:
           severity: warning

@@ -51,7 +51,7 @@ pub fn check_size(body: &str) -> Result {
     let max = TABLE_CELLS_MAX;
     Err(Error::invalid(wording!(
         "article_tables",
-        "the article's tables have over {max} cells, with the empty ones: use fewer columns, or split the article",
+        "the article's tables have over {max} cells, counting empty ones: use fewer columns, or split the article",
         max
     )))
 }

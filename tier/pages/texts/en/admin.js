@@ -497,7 +497,8 @@ export const staff = {
   restore_title: "The database was restored",
   restore_lost:
     "Messages, cases and changes from {from} to {to} may be lost. Case numbers have jumped ahead, and everyone was signed out.",
-  restore_again: "If anybody did one of these things in that time, do it again:",
+  restore_again:
+    "Keys that were revoked and users who were disabled in that time work again, and the audit log has lost those entries too. Ask your colleagues whether they did any of the following, and repeat only that:",
   restore_again_users: "Disable or delete users, and take roles away.",
   restore_again_passwords: "Change passwords, and reset second factors and recovery codes.",
   restore_again_keys: "Revoke API keys, reporting keys, wallboard links and calendar links.",
@@ -505,7 +506,7 @@ export const staff = {
   restore_again_customers: "Erase and block contacts, record opt-outs, redact messages and delete recordings.",
   restore_again_content: "Unpublish articles and flows, and switch off rules and scheduled reports.",
   restore_held:
-    "Send open invitations again. Messages and requests that may have been sent already are held, and listed on this page.",
+    "Send open invitations again. If it is unclear whether a message or request has left, it is held and listed below.",
   restore_dismiss: "Mark as done",
   restore_dismiss_text: "This removes the notice for all administrators of the account.",
   dismiss_failures: "Dismiss",

@@ -155,7 +155,7 @@ export const staff = {
   "field_entity.company": "Companies",
   field_type: "Type",
   field_type_hint:
-    "Choice and yes/no fields can also be used in filters, SLA policies and reports. Reports keep their values unencrypted, even after a contact is erased, so use a text field for sensitive data. The type cannot be changed later.",
+    "The type cannot be changed later. Choice and yes/no fields can also be used in filters, SLA policies and reports. They stay in reports unencrypted, even after a contact is erased, so use a text field for sensitive data.",
   "field_type.text": "Text",
   "field_type.number": "Number",
   "field_type.date": "Date",

@@ -509,7 +509,8 @@ export const staff = {
   restore_title: "Se restauró la base de datos",
   restore_lost:
     "Pueden haberse perdido los mensajes, casos y cambios entre el {from} y el {to}. Los números de caso han dado un salto y se cerraron todas las sesiones.",
-  restore_again: "Si alguien hizo algo de esto en ese tiempo, hay que repetirlo:",
+  restore_again:
+    "Las claves revocadas y los usuarios desactivados en ese tiempo vuelven a funcionar, y el registro de auditoría también ha perdido esas entradas. Pregunta a tus compañeros si hicieron algo de lo siguiente y repite solo eso:",
   restore_again_users: "Desactivar o eliminar usuarios y retirar roles.",
   restore_again_passwords: "Cambiar contraseñas y restablecer segundos factores y códigos de recuperación.",
   restore_again_keys: "Revocar claves de API, claves de informes, enlaces de paneles y enlaces de calendario.",
@@ -518,7 +519,7 @@ export const staff = {
     "Borrar y bloquear contactos, registrar bajas, ocultar datos de mensajes y eliminar grabaciones.",
   restore_again_content: "Retirar artículos y flujos publicados, y desactivar reglas e informes programados.",
   restore_held:
-    "Hay que volver a enviar las invitaciones pendientes. Los mensajes y las solicitudes que quizá ya se enviaron quedan retenidos y aparecen en esta página.",
+    "Hay que volver a enviar las invitaciones pendientes. Si no se sabe si un mensaje o una solicitud ya salió, queda retenido y aparece más abajo.",
   restore_dismiss: "Marcar como hecho",
   restore_dismiss_text: "El aviso desaparecerá para todos los administradores de la cuenta.",
   dismiss_failures: "Descartar",

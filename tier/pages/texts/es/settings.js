@@ -161,7 +161,7 @@ export const staff = {
   "field_entity.company": "Empresas",
   field_type: "Tipo",
   field_type_hint:
-    "Los campos de opciones y de sí/no también sirven en filtros, políticas de SLA e informes. Los informes guardan sus valores sin cifrar, incluso tras borrar un contacto, así que usa un campo de texto para los datos sensibles. El tipo no se puede cambiar después.",
+    "El tipo no se puede cambiar después. Los campos de opciones y de sí/no también sirven en filtros, políticas de SLA e informes. Quedan sin cifrar en los informes, incluso tras borrar un contacto, así que usa un campo de texto para los datos sensibles.",
   "field_type.text": "Texto",
   "field_type.number": "Número",
   "field_type.date": "Fecha",

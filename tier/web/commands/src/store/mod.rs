@@ -50,7 +50,7 @@ enum Command {
         #[arg(long)]
         dry_run: bool,
     },
-    /// Prepare a store that other tools have restored, such as PostgreSQL's. Run it before the web tier starts.
+    /// Prepare a store that other tools have restored, such as PostgreSQL's. Running instances follow it.
     MarkRestored,
     /// Copy the store to an empty database, and retire the old one. Stop the web tier first.
     Move {
@@ -124,7 +124,7 @@ pub async fn run(
     let (from, to) = match command {
         Command::MarkRestored => {
             messages::maintenance::restore::mark(&own).await?;
-            println!("Marked {own} as restored. Start the web tier now.");
+            println!("Marked {own} as restored. The web tier can start, or keep running.");
             print_withdrawals();
             return Ok(());
         }
@@ -161,7 +161,7 @@ fn print_withdrawals() {
     for withdrawal in messages::maintenance::restore_notice::WITHDRAWALS {
         println!("  - {withdrawal}");
     }
-    println!("Each account's administrators are told when the web tier starts.");
+    println!("Each account's administrators get this list on their screens.");
 }
 
 async fn check_bucket(settings: &Settings) -> Result<(), Failure> {
