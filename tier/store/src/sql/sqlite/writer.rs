@@ -36,6 +36,8 @@ struct Commit {
     purges: bool,
     is_bulky: bool,
     answer: oneshot::Sender<Result>,
+    /// The channel must stay open until the answer is sent, because its end means a rollback.
+    steps: mpsc::Receiver<Step>,
 }
 
 /// A transaction that waits for its turn.
@@ -122,8 +124,9 @@ fn write(shared: &Mutex<Shared>, mut waiting: mpsc::Receiver<Waiting>) {
             purge_due = (!is_purged).then(|| Instant::now() + PURGE_PAUSE);
         }
         let is_bulky = committing.iter().any(|commit| commit.is_bulky);
-        for Commit { answer, .. } in committing {
+        for Commit { answer, steps, .. } in committing {
             let _ = answer.send(outcome.clone());
+            drop(steps);
         }
         if is_bulky {
             // SQLite's own checkpoints make up for one that fails.
@@ -151,7 +154,7 @@ fn serve(shared: &Mutex<Shared>, mut steps: mpsc::Receiver<Step>) -> Option<Comm
         let goes_on = match step {
             Step::Commit { purges, answer } => {
                 shared.turn = None;
-                return Some(Commit { purges, is_bulky, answer });
+                return Some(Commit { purges, is_bulky, answer, steps });
             }
             Step::Fail => false,
             Step::Query(sql, parameters, answer) => {
@@ -214,9 +217,13 @@ impl Writing {
     }
 
     async fn ask<T>(&self, step: impl FnOnce(oneshot::Sender<Result<T>>) -> Step) -> Result<T> {
-        let (answer, answered) = oneshot::channel();
+        let (answer, mut answered) = oneshot::channel();
         self.steps.send(step(answer)).await.map_err(rolled_back)?;
-        answered.await.map_err(rolled_back)?
+        tokio::select! {
+            outcome = &mut answered => outcome.map_err(rolled_back)?,
+            // A step that is sent just as the thread gives the transaction up stays in the channel, without an answer.
+            () = self.steps.closed() => answered.try_recv().map_err(rolled_back)?,
+        }
     }
 }
 
