@@ -3,8 +3,8 @@
 
 import { readFileSync } from "node:fs";
 import { company, setUp } from "../harness/company.js";
-import { parsers, randomOf, serveWithin2Gib } from "../harness/growth.js";
 import { cleanUp } from "../harness/processes.js";
+import { parsers, randomOf, serveWithin2Gib } from "../limits/growing-inputs.js";
 
 const [SEEDS, ONLY] = [Number(process.argv[2] ?? 200), process.argv[3] ?? ""];
 

@@ -7,10 +7,10 @@ import { importFiles } from "../bots/knowledge/bank.js";
 import { hangingAccount } from "../harness/account-isolation.js";
 import { securedCluster } from "../harness/auth/secured-cluster.js";
 import { company, persist, setUp } from "../harness/company.js";
-import { randomOf } from "../harness/growth.js";
 import { LOOPBACK } from "../harness/messaging/mock-provider.js";
 import { eachOf } from "../harness/people.js";
 import { cleanUp, freeAddress } from "../harness/processes.js";
+import { randomOf } from "../limits/growing-inputs.js";
 
 const MIB = 1 << 20;
 const LIMITS = "knowledge_mib=256,user_calls=1000000,app_calls=1000000,address_calls=1000000";

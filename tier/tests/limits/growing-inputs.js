@@ -2,11 +2,11 @@
 
 import { randomUUID } from "node:crypto";
 import { importFiles } from "../bots/knowledge/bank.js";
+import { assign, flowOf, step } from "../harness/flows.js";
+import { parts } from "../harness/imports.js";
+import { folder, freeAddress, start } from "../harness/processes.js";
+import { tone } from "../harness/voice/tones.js";
 import { newKey } from "../integrations/rest-api.js";
-import { assign, flowOf, step } from "./flows.js";
-import { parts } from "./imports.js";
-import { folder, freeAddress, start } from "./processes.js";
-import { tone } from "./voice/tones.js";
 
 const MARKDOWN = [
   "|",

@@ -3,8 +3,8 @@
 import assert from "node:assert/strict";
 import { after, it } from "node:test";
 import { company, setUp } from "../harness/company.js";
-import { parsers, randomOf, serveWithin2Gib } from "../harness/growth.js";
 import { cleanUp } from "../harness/processes.js";
+import { parsers, randomOf, serveWithin2Gib } from "./growing-inputs.js";
 
 const SEEDS = 3;
 const ANSWER_BYTES_MAX = 8 << 20;
