@@ -302,9 +302,9 @@ it("typing and presence cross instances, and write nothing to the store or the l
   await firm.settle(other.web);
   assert.equal(await database.sql("SELECT MIN(is_indexed) FROM conversation"), "1");
 
-  // Any write gives a row a new `xmin`. Leases are renewed and health is probed all the time.
+  // Any write gives a row a new `xmin`. Leases are renewed and health is probed all the time, which are commits too.
   const tables = `SELECT tablename FROM pg_tables WHERE schemaname = 'public'
-    AND tablename NOT IN ('lease', 'mark', 'sum_state', 'sum_pending', 'fact_sum', 'fact_change')`;
+    AND tablename NOT IN ('lease', 'last_commit', 'mark', 'sum_state', 'sum_pending', 'fact_sum', 'fact_change')`;
   const rows = (await database.sql(tables)).split("\n").map((name) => `SELECT '${name}', xmin::text FROM ${name}`);
   const stored = () =>
     database.sql(

@@ -69,7 +69,7 @@ describe("the chaos kit", () => {
   afterEach(cleanUp);
 
   it(
-    "loses nothing through wrong clocks, a slow disk, a partition, a freeze and a failover",
+    "loses nothing through lost commits, wrong clocks, a slow disk, a partition, a freeze and a failover",
     needsPostgres,
     async () => {
       const faults = [
@@ -85,7 +85,7 @@ describe("the chaos kit", () => {
       const { status, verdict } = await run.result();
       assert.equal(status, 0, run.output);
       assert.ok(verdict.calls_acknowledged > 0 && verdict.messages_acknowledged > 0);
-      assert.ok(verdict.faults[2].without_offers_s >= 5, run.output);
+      assert.ok(verdict.faults[3].without_offers_s >= 5, run.output);
       assert.ok(verdict.troubles.some(({ cause }) => cause === "not_whole"));
       const instances = run.read("logs/instance-1.log") + run.read("logs/instance-2.log");
       assert.match(instances, /clock differs from the database's/);
@@ -93,7 +93,7 @@ describe("the chaos kit", () => {
       assert.match(run.read("logs/standby.log"), /selected new timeline/);
       if (onPath("prometheus"))
         assert.ok(
-          verdict.faults[3].alerts.some(({ alert, owed }) => alert.endsWith("InstanceDown") && owed === "pending"),
+          verdict.faults[4].alerts.some(({ alert, owed }) => alert.endsWith("InstanceDown") && owed === "pending"),
         );
       assert.match(run.read("verdict.html"), /trial has passed.*<svg.*failover of the database/s);
       assert.match(run.read("junit.xml"), /failures="0"/);

@@ -103,7 +103,7 @@ describe("embeddings", () => {
 
   it("that do not fit into memory leave the search by words", async () => {
     const { admin, settle, model } = await withArticles();
-    const sections = Array.from({ length: 140 }, (_, number) => `## Part ${number}\n\n${"Some text. ".repeat(25)}`);
+    const sections = Array.from({ length: 210 }, (_, number) => `## Part ${number}\n\n${"Some text. ".repeat(25)}`);
     await publish(admin, { title: "Parts", body: sections.join("\n\n") });
     model.embed = () => Array(4096).fill(1);
     await useModel(admin, model, { embeddings: true });
