@@ -8,13 +8,49 @@ import { cleanUp, needsPostgres } from "../../tier/tests/harness/processes.js";
 import { runner } from "./load.mjs";
 import { measures } from "./measures.mjs";
 
+const HELP = `Usage: node benches/centre/main.mjs [MEASURE...] [FLAG...]
+
+Measures a build, or compares two, under the load of a whole centre on PostgreSQL.
+Name the measures that you want, or all. The default is limit and cost.
+Those that depend on a limit share one search for it.
+
+Measures of each build:
+  limit      The highest message rate at which it keeps the threshold.
+  cost       Processor time, statements, transactions and database log per message, at half its limit.
+  light      The same figures at 20 messages per second, with the median time to the desk.
+  idle       Statements per second, with the centre set up and no desk open.
+
+Measures of this build:
+  delay      The limit with and without 2 ms more on each round trip to the database. A relay adds
+             the delay, and takes processor time itself. The title gives the delay that it achieved.
+  overload   The rate that it serves at twice its limit's load, and the limit.
+  desks      The cost with ten times the agents and with the usual number, at half its limit.
+  instances  The cost with two instances and with one, at half its limit.
+
+Flags:
+  --binary FILE         This build's centralita. The default is in target/release.
+  --generator FILE      This build's centralita-sim. The default is in target/release.
+  --against FILE        The other build's centralita.
+  --max THRESHOLD       The threshold. The default is to_desk.p99=250ms.
+  --seconds N           How long customers arrive in each stage. The default is 90.
+                        The figures come from the second half.
+  --speed N             The speed at which this build's search starts. The default is 1.
+                        One near the limit saves stages.
+  --against-speed N     The same for the other build.
+  --agents N            The usual number of agents. The default is 500.
+  --database-setting NAME=VALUE
+                        A further setting of PostgreSQL for both builds. It can be repeated.
+  --reports FOLDER      A folder for each run's profile, reports and server log.
+  -h, --help            Prints this text.`;
+
 const built = (name) => fileURLToPath(new URL(`../../target/release/${name}`, import.meta.url));
 const text = (preset) => ({ type: "string", default: preset });
 
-function readOptions() {
-  const { values, positionals } = parseArgs({
+function readArguments() {
+  return parseArgs({
     allowPositionals: true,
     options: {
+      help: { type: "boolean", short: "h" },
       binary: text(built("centralita")),
       against: { type: "string" },
       generator: text(built("centralita-sim")),
@@ -27,6 +63,9 @@ function readOptions() {
       reports: { type: "string" },
     },
   });
+}
+
+function readOptions({ values, positionals }) {
   const program = (flag) => {
     if (existsSync(values[flag])) return resolve(values[flag]);
     throw new Error(`there is no ${values[flag]}: build it, or give another as --${flag}`);
@@ -56,8 +95,10 @@ function readOptions() {
 }
 
 async function main() {
+  const given = readArguments();
+  if (given.values.help) return console.log(HELP);
   if (needsPostgres.skip) throw new Error(needsPostgres.skip);
-  const options = readOptions();
+  const options = readOptions(given);
   const all = measures(options, runner(options));
   const names = options.wanted.flatMap((name) => (name === "all" ? Object.keys(all) : name));
   const unknown = names.find((name) => !Object.hasOwn(all, name));
