@@ -10,7 +10,7 @@ import { freeAddress, ROOT, until } from "../harness/processes.js";
 import { television, watcher } from "../harness/reports/live.js";
 import { sharedAccount } from "../harness/shared-account.js";
 
-const LOGO = readFileSync(`${ROOT}tier/web/src/example/appearance/logo.png`);
+const LOGO = readFileSync(`${ROOT}tier/web/example/src/appearance/logo.png`);
 const KIB = 1024;
 const publicAddress = await freeAddress();
 

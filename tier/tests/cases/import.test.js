@@ -9,7 +9,7 @@ import { company, setUp } from "../harness/company.js";
 import { parts } from "../harness/imports.js";
 import { cleanUp, ROOT, serve } from "../harness/processes.js";
 
-const SAMPLE = readFileSync(join(ROOT, "tier/web/src/imports/samples/cases.csv"), "utf8");
+const SAMPLE = readFileSync(join(ROOT, "tier/web/services/src/imports/samples/cases.csv"), "utf8");
 
 describe("an import", () => {
   let [firm, touchpoint] = [];

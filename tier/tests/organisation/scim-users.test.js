@@ -72,7 +72,7 @@ describe("provisioned users", () => {
     const ana = await firm.agent("Ana");
     await firm.team("North", [ana], [ana]);
     const group = await scim.group("Leavers", [ana]);
-    const portrait = new URL("../../web/src/example/appearance/ana.png", import.meta.url);
+    const portrait = new URL("../../web/example/src/appearance/ana.png", import.meta.url);
     const picture = await ana.call("me/picture", { content: readFileSync(portrait, "base64") });
     await scim.succeed("DELETE", `/Users/${ana.id}`);
 

@@ -18,7 +18,7 @@ const SOURCE = [
   "tier/reports/src",
   "tier/workforce/src",
   "tier/articles/src",
-  "tier/web/src",
+  ...["base", "calls", "example", "public-api", "services", "staff", "."].map((name) => `tier/web/${name}/src`),
 ]
   .flatMap((folder) => readdirSync(join(ROOT, folder), { recursive: true }).map((name) => join(ROOT, folder, name)))
   .filter((file) => file.endsWith(".rs"))

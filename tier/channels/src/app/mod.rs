@@ -1,4 +1,4 @@
-//! The connector for a company's own app. Its API is in `tier/web/src/apps/`.
+//! The connector for a company's own app. Its API is in `tier/web/services/src/apps/`.
 
 use crate::{Capabilities, Channel, Connector, FILE_BYTES_MAX, Transport};
 use outside::form::{self, Control, Field, Values};

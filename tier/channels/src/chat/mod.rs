@@ -1,4 +1,4 @@
-//! The connector for the chat widget. Its routes are in `tier/web/src/chat/`.
+//! The connector for the chat widget. Its routes are in `tier/web/services/src/chat/`.
 
 mod site;
 mod topics;

@@ -1,4 +1,4 @@
-// The tier's table in docs/reference/access.md, which web/src/staff/access_table.rs generates, and a way to try its rows.
+// The tier's table in docs/reference/access.md, which web/tests/web/access_table.rs generates, and a way to try its rows.
 
 import assert from "node:assert/strict";
 import { on } from "node:events";

@@ -1,6 +1,6 @@
 //! Stands in for `web::imports`, and reads a file in slices as an import does.
 
-#[path = "../../../../../tier/web/src/imports/sheet/mod.rs"]
+#[path = "../../../../../tier/web/services/src/imports/sheet/mod.rs"]
 mod sheet;
 
 use sheet::Sheet;

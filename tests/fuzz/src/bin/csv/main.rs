@@ -1,13 +1,14 @@
 //! A file of people, contacts or templates to import, and one with a bot's examples.
 //!
 //! The readers of imports are included by their paths, since the tier takes long to compile. So this program also
-//! stands in for the crates `messages` and `reports`.
+//! stands in for the crates `messages`, `reports` and `web_base`.
 
 #![no_main]
 #![allow(dead_code, unused_imports)]
 
 extern crate self as messages;
 extern crate self as reports;
+extern crate self as web_base;
 
 mod imports;
 mod stand_ins;

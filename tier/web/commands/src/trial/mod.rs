@@ -40,7 +40,7 @@ pub struct Args {
 
 /// What the example company starts with.
 struct Example {
-    company: web::Example,
+    company: web_example::Example,
     customers: u32,
     call_log: Option<CallLog>,
 }
@@ -76,7 +76,7 @@ pub fn run(args: Args) -> Result<(), Failure> {
         tier: WebLayer { web: Some(web), media, ..WebLayer::default() },
         ..Default::default()
     };
-    let example = Example { company: web::Example::default(), customers: args.customers, call_log };
+    let example = Example { company: web_example::Example::default(), customers: args.customers, call_log };
     let extension = example.company.extension();
     let start_company = async move |web: &Web, node: SocketAddr| welcome(web, node, example).await;
     Ok(run_example(flags, |settings| serve::tier(settings, extension, start_company))?)
@@ -92,13 +92,13 @@ pub(super) fn data_in(folder: PathBuf) -> PathBuf {
 /// Starts the example company, and prints its link. A call log is complete by then.
 async fn welcome(web: &Web, node: SocketAddr, example: Example) -> Result<(), Failure> {
     let failure = |problem| Failure::new(Kind::Other, problem);
-    let link = example.company.start(web, example.customers).await.map_err(failure)?;
+    let link = example.company.start(web.tier(), example.customers).await.map_err(failure)?;
     let history = match &example.call_log {
         Some(log) => {
             eprintln!("Loading {} calls.", log.calls().len());
-            Some(web::Example::load_call_log(web, log).await.map_err(failure)?)
+            Some(web_example::Example::load_call_log(web.tier(), log).await.map_err(failure)?)
         }
-        None => example.company.simulate_history(web).await.map_err(failure)?,
+        None => example.company.simulate_history(web.tier()).await.map_err(failure)?,
     };
     println!(
         "Open this link. Write as a customer on the left, and answer as an agent on the right:\n\n  {link}\n"

@@ -1,0 +1,5 @@
+//! The sender of a request, and what it may do.
+
+pub mod access;
+pub mod caller;
+mod granting;

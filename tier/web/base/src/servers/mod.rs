@@ -1,0 +1,5 @@
+//! The clients of a workspace's model and speech servers.
+
+pub mod conversion;
+pub mod speech;
+mod speech_metrics;

@@ -1,0 +1,107 @@
+//! Writes a line's calls to its touchpoint's log in the background, so that no phone waits for the store.
+
+use super::pbx;
+use super::shared::{Shared, with_timeout};
+use messages::ConversationId;
+use messages::touchpoints::health::{self, Kind, Measurement};
+use messages::voice::calls;
+use outside::form::Credentials;
+use outside::{Cause, Fault, Trace};
+use std::net::IpAddr;
+use tokio::sync::mpsc;
+use voice::{Arrival, Attempt, Mismatch};
+use web_base::Result;
+
+/// While the store is unavailable, further entries are dropped.
+pub(super) const WAITING_MAX: usize = 256;
+/// A Call-ID with so many of the last digits of the caller's number contains that number.
+const RECOGNISED_DIGITS: usize = 6;
+
+pub(super) struct Entry {
+    kind: Kind,
+    fault: Option<Fault>,
+    measurement: Measurement,
+    /// The conversation that shows the error too.
+    conversation: Option<ConversationId>,
+}
+
+impl Entry {
+    pub(super) fn outgoing(
+        attempt: &Attempt,
+        fault: Option<Fault>,
+        conversation: Option<ConversationId>,
+    ) -> Self {
+        Self { kind: Kind::Call, fault, measurement: pbx::measurement(attempt), conversation }
+    }
+
+    /// A call that has failed without a response of the PBX.
+    pub(super) fn failure(fault: Fault) -> Self {
+        Self { kind: Kind::Call, fault: Some(fault), measurement: Measurement::default(), conversation: None }
+    }
+
+    /// A call that has succeeded without a response of the PBX.
+    pub(super) fn success() -> Self {
+        Self { kind: Kind::Call, fault: None, measurement: Measurement::default(), conversation: None }
+    }
+
+    /// `None` for a simulated call.
+    pub(super) fn incoming(arrival: &Arrival) -> Option<Self> {
+        let call_id = arrival.call_id.as_deref()?;
+        let number = arrival.caller.number.as_ref().map_or("", |number| number.as_str());
+        // Some gateways build their ids from the number. A withheld one cannot be looked for, so its id is left out too.
+        let is_private = call_id.contains(&number[number.len().saturating_sub(RECOGNISED_DIGITS)..]);
+        let trace = Trace::default().with_request_id(if is_private { "" } else { call_id });
+        let measurement = Measurement { trace, duration_ms: None };
+        Some(Self { kind: Kind::Receive, fault: None, measurement, conversation: None })
+    }
+
+    pub(super) fn unusable_audio(mismatch: Mismatch) -> Self {
+        Self { kind: Kind::Receive, ..Self::failure(Cause::UnusableAudio.with(mismatch)) }
+    }
+
+    pub(super) fn unknown_sender(address: IpAddr) -> Self {
+        let fault = match address {
+            IpAddr::V4(_) => Cause::UnknownPeer.with(address),
+            // The log would take it for a phone number in the detail, and remove it.
+            IpAddr::V6(_) => {
+                Cause::UnknownPeer.with("").traced(Trace::default().with_code(&address.to_string()))
+            }
+        };
+        Self { kind: Kind::Receive, ..Self::failure(fault) }
+    }
+}
+
+pub(super) async fn write_all(
+    shared: &Shared,
+    mut entries: mpsc::Receiver<Entry>,
+    credentials: &Credentials,
+) {
+    while let Some(mut entry) = entries.recv().await {
+        entry.fault = entry.fault.map(|fault| fault.redacted(credentials).anonymous());
+        if let Err(problem) = with_timeout(write(shared, entry)).await {
+            tracing::debug!(%problem, "a call was not written to its touchpoint's log");
+        }
+    }
+}
+
+async fn write(shared: &Shared, Entry { kind, fault, measurement, conversation }: Entry) -> Result {
+    let touchpoint_config = &shared.touchpoint().touchpoint_config;
+    if let Some(fault) = &fault {
+        let Trace { status, code, request_id } = &measurement.trace;
+        let cause = fault.cause.word();
+        tracing::info!(
+            touchpoint = touchpoint_config.touchpoint,
+            cause,
+            status,
+            code,
+            call_id = request_id,
+            "a call has failed"
+        );
+    }
+    let mut tx = shared.tier.store.begin().await?;
+    if let (Some(id), Some(fault)) = (&conversation, &fault) {
+        calls::note_refusal(&mut tx, id, &fault.detail).await?;
+    }
+    health::record_measured(&mut tx, touchpoint_config, kind, fault.as_ref(), measurement);
+    Ok(tx.commit().await?)
+}

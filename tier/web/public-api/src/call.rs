@@ -1,0 +1,137 @@
+//! An authenticated request, as its handler gets it.
+
+use super::errors::INVALID_REQUEST;
+use super::operation::{Audit, Operation};
+use axum::extract::Query;
+use axum::http::Uri;
+use messages::base::limits::NAME_MAX;
+use messages::conversations::conversation::{Conversation, Stage};
+use messages::organisation::api_keys::ApiKey;
+use messages::organisation::api_requests::{self, Request as IdempotentRequest};
+use messages::{Store, Tx};
+use serde::de::DeserializeOwned;
+use serde_json::Value;
+use web_base::Caller;
+use web_base::audit;
+use web_base::{Problem, Result};
+
+/// The most values that an entry of the audit log shows.
+const AUDITED_VALUES_MAX: usize = 200;
+
+pub struct Call {
+    pub(super) caller: Caller,
+    pub(super) key: ApiKey,
+    pub(super) operation: &'static Operation,
+    /// The values of the path's parameters.
+    pub(super) path_values: Vec<String>,
+    pub(super) uri: Uri,
+    /// An object, or `null` for a method without a body.
+    pub(super) body: Value,
+    /// Present if the request is a POST with an `Idempotency-Key`.
+    pub(super) idempotent: Option<IdempotentRequest>,
+}
+
+impl Call {
+    pub(super) fn store(&self) -> &Store {
+        self.caller.store()
+    }
+
+    /// The id of the resource that the path names first.
+    pub(super) fn id(&self) -> &str {
+        self.path_values.first().map_or("", String::as_str)
+    }
+
+    /// Commits a change together with the result of its idempotency key, so that a retry after a crash finds both or
+    /// neither.
+    pub(super) async fn commit(&self, tx: Tx, result_id: &str) -> Result {
+        if let Some(request) = &self.idempotent {
+            api_requests::finish(&tx, request, result_id).await?;
+        }
+        Ok(tx.commit().await?)
+    }
+
+    /// The body or the query, whichever the method has.
+    pub(super) fn input<T: DeserializeOwned>(&self) -> Result<T> {
+        if !self.operation.method.has_body() {
+            return self.query();
+        }
+        self.query::<super::values::NoInput>()?;
+        let input =
+            serde_path_to_error::deserialize(&self.body).map_err(|error| INVALID_REQUEST.problem(error))?;
+        if has_nul(&self.body) {
+            return Err(Problem::invalid("the body has a NUL character in a text: remove it"));
+        }
+        Ok(input)
+    }
+
+    fn query<T: DeserializeOwned>(&self) -> Result<T> {
+        let Query(input) =
+            Query::try_from_uri(&self.uri).map_err(|error| INVALID_REQUEST.problem(error.body_text()))?;
+        // An empty filter would match everything, which its sender hardly meant.
+        let mut pairs = form_urlencoded::parse(self.uri.query().unwrap_or_default().as_bytes());
+        let is_unusable = |value: &str| value.trim().is_empty() || value.contains('\0');
+        match pairs.find(|(_, value)| is_unusable(value)) {
+            Some((name, _)) => {
+                Err(Problem::invalid(format!("{name}: the value is empty or has a NUL character")))
+            }
+            None => Ok(input),
+        }
+    }
+
+    /// Performs a handler's work, with an entry in the audit log if the table asks for one.
+    pub(super) async fn audited<T>(&self, work: impl Future<Output = Result<T>>) -> Result<T> {
+        let Audit::Always(action, fields) = self.operation.audit else { return work.await };
+        let subject = self.subject(fields).await?;
+        audit::record(self.store(), &self.caller.user, action, &subject, work).await
+    }
+
+    /// The workspace, the resource, the values of some fields, and the names of the other fields that are given.
+    async fn subject(&self, shown_fields: &[&str]) -> Result<String> {
+        let mut parts = vec![self.caller.domain.id.as_str(), self.id()];
+        for (name, value) in self.body.as_object().into_iter().flatten() {
+            match value {
+                Value::String(_) | Value::Array(_) if shown_fields.contains(&name.as_str()) => {
+                    gather_texts(value, &mut parts);
+                }
+                _ => parts.push(name),
+            }
+        }
+        let parts = parts.into_iter().filter(|part| !part.is_empty()).take(AUDITED_VALUES_MAX);
+        let mut parts: Vec<String> = parts.map(|part| format!("{part:.NAME_MAX$}")).collect();
+        // The name of a deleted row cannot be looked up later.
+        if self.body.is_null() {
+            let account = &self.caller.user.account;
+            let names = messages::accounts::audit::names(self.store(), account, [self.id()].into()).await?;
+            parts.extend(names.into_values());
+        }
+        Ok(parts.join(", "))
+    }
+
+    /// Records that the content of a conversation is read, if the table asks for an entry.
+    pub(super) async fn note_reading(&self, conversation: &Conversation) -> Result {
+        let action = match self.operation.audit {
+            Audit::EachReading(action) => action,
+            Audit::IfEnded(action) if conversation.stage == Stage::Ended => action,
+            _ => return Ok(()),
+        };
+        audit::note_reading(&self.caller, action, &conversation.id).await
+    }
+}
+
+fn has_nul(value: &Value) -> bool {
+    match value {
+        Value::String(text) => text.contains('\0'),
+        Value::Array(items) => items.iter().any(has_nul),
+        Value::Object(fields) => fields.iter().any(|(name, value)| name.contains('\0') || has_nul(value)),
+        _ => false,
+    }
+}
+
+fn gather_texts<'a>(value: &'a Value, texts: &mut Vec<&'a str>) {
+    match value {
+        Value::String(text) => texts.push(text),
+        Value::Array(items) => items.iter().for_each(|item| gather_texts(item, texts)),
+        Value::Object(fields) => fields.values().for_each(|field| gather_texts(field, texts)),
+        _ => {}
+    }
+}

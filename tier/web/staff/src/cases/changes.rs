@@ -1,0 +1,152 @@
+//! The endpoints that change a case, relate it to another, or write to a third party about it.
+
+use super::changeable;
+use crate::desk::conversations;
+use crate::done;
+use messages::base::limits;
+use messages::cases::actions::{self, Update};
+use messages::cases::import::{self, ImportedCase};
+use messages::cases::relations;
+use messages::cases::side_conversations::{self, Question};
+use messages::touchpoints::touchpoint_configs::{self, TouchpointConfig};
+use messages::{CaseId, ConversationId, transact, wording};
+use web_base::Caller;
+use web_base::api::{Id, Nothing, Written, answers, requests};
+use web_base::{Problem, Result};
+
+/// The cases of one request to import.
+const IMPORTED_MAX: usize = 100;
+
+requests! {
+    pub struct UpdateCase {
+        pub id: CaseId,
+        pub update: Update,
+    }
+
+    pub struct MergeCases {
+        id: CaseId,
+        into: CaseId,
+    }
+
+    pub struct SplitCase {
+        /// The first conversation of the new case.
+        conversation: ConversationId,
+    }
+
+    pub struct LinkCases {
+        id: CaseId,
+        other: CaseId,
+        is_linked: bool,
+    }
+
+    pub(crate) struct AskThirdParty {
+        id: CaseId,
+        /// The side conversation that it continues; optional.
+        conversation: ConversationId,
+        /// The mailbox that sends it.
+        touchpoint: String,
+        to: Vec<String>,
+        subject: String,
+        text: String,
+        /// Uploaded for the case's latest conversation, if that is at the same mailbox.
+        uploads: Vec<String>,
+        /// The page repeats it on retries.
+        message_id: String,
+    }
+
+    pub struct ImportCases {
+        /// The mailbox through which their customers are answered.
+        touchpoint: String,
+        cases: Vec<ImportedCase>,
+    }
+}
+
+answers! {
+    /// What has become of one of the cases to import.
+    pub(crate) struct CaseImportOutcome {
+        external_id: String,
+        /// Absent if it was refused.
+        stored: Option<import::Stored>,
+        /// The reason for the refusal.
+        problem: String,
+    }
+}
+
+pub async fn update(caller: &Caller, UpdateCase { id, update }: UpdateCase) -> Result<Nothing> {
+    changeable(caller, &id).await?;
+    transact!(caller.store(), |tx| actions::update(tx, &id, &update, &caller.user.name).await).await?;
+    Ok(Nothing {})
+}
+
+pub async fn merge(caller: &Caller, MergeCases { id, into }: MergeCases) -> Result<Nothing> {
+    changeable(caller, &id).await?;
+    // A merge lets the user read the other case, so it needs the right to change that or to read it already.
+    if let Err(refusal) = changeable(caller, &into).await {
+        let target = super::find(caller, &into).await?;
+        if !target.state.is_finished() || caller.readable(&target.conversation).await.is_err() {
+            return Err(refusal);
+        }
+    }
+    let mut tx = caller.store().begin().await?;
+    relations::merge(&mut tx, &id, &into, &caller.user.name).await?;
+    done(tx).await
+}
+
+pub async fn split(caller: &Caller, SplitCase { conversation }: SplitCase) -> Result<Id<CaseId>> {
+    changeable(caller, &conversations::find(caller, &conversation).await?.case_id).await?;
+    let mut tx = caller.store().begin().await?;
+    let id = relations::split(&mut tx, &conversation, &caller.user.name).await?;
+    tx.commit().await?;
+    Ok(Id { id })
+}
+
+pub async fn link(caller: &Caller, LinkCases { id, other, is_linked }: LinkCases) -> Result<Nothing> {
+    changeable(caller, &id).await?;
+    super::find(caller, &other).await?;
+    let mut tx = caller.store().begin().await?;
+    relations::link(&mut tx, &id, &other, is_linked).await?;
+    done(tx).await
+}
+
+pub async fn mailbox(caller: &Caller, touchpoint: &str) -> Result<TouchpointConfig> {
+    caller.check_id(touchpoint)?;
+    let config = touchpoint_configs::get(caller.store(), touchpoint).await?;
+    let mailbox =
+        config.filter(|config| config.capabilities().is_ok_and(|capabilities| capabilities.has_letters));
+    mailbox.ok_or_else(|| {
+        Problem::wrong(wording!("needs_mailbox", "this needs a mailbox: choose one, or connect one first"))
+    })
+}
+
+/// Returns the side conversation.
+pub(crate) async fn ask(caller: &Caller, request: AskThirdParty) -> Result<Id<ConversationId>> {
+    let AskThirdParty { id, conversation, touchpoint, to, subject, text, uploads, message_id } = request;
+    changeable(caller, &id).await?;
+    let mailbox = mailbox(caller, &touchpoint).await?;
+    let draft = Written { id: message_id, text, file: None, uploads }.draft(caller.store(), &mailbox).await?;
+    let question = Question { case: id, conversation, to, subject, draft, by: caller.user.name.clone() };
+    let mut tx = caller.store().begin().await?;
+    let id = side_conversations::ask(&mut tx, &mailbox, question).await?;
+    tx.commit().await?;
+    Ok(Id { id })
+}
+
+/// Each case is stored or refused by itself, so a request can be repeated after any failure.
+pub async fn import(
+    caller: &Caller,
+    ImportCases { touchpoint, cases }: ImportCases,
+) -> Result<Vec<CaseImportOutcome>> {
+    limits::count("cases", cases.len(), IMPORTED_MAX)?;
+    let mailbox = mailbox(caller, &touchpoint).await?;
+    let mut outcomes = Vec::new();
+    for case in cases {
+        let mut tx = caller.store().begin().await?;
+        let (stored, problem) = match import::add(&mut tx, &mailbox, &case).await.map_err(Problem::from) {
+            Ok(stored) => (tx.commit().await.map(|()| Some(stored))?, String::new()),
+            Err(problem) if problem.is_transient() => return Err(problem),
+            Err(problem) => (None, problem.to_string()),
+        };
+        outcomes.push(CaseImportOutcome { external_id: case.external_id, stored, problem });
+    }
+    Ok(outcomes)
+}

@@ -1,0 +1,94 @@
+//! The endpoints for SLA policies and typed fields.
+
+use crate::done;
+use messages::Tx;
+use messages::accounts::domains;
+use messages::base::signals::Topic;
+use messages::cases::policies;
+use messages::cases::policy::Policy;
+use messages::customers::companies;
+use messages::customers::custom_fields::{self, Entity, Field};
+use std::collections::HashMap;
+use web_base::Caller;
+use web_base::Result;
+use web_base::api::{Id, Nothing, answers, requests};
+
+requests! {
+    pub(crate) struct SavePolicy {
+        policy: Policy,
+    }
+
+    pub(crate) struct MovePolicy {
+        id: String,
+        /// Counted from 0.
+        position: usize,
+    }
+
+    pub(crate) struct SaveField {
+        field: Field,
+    }
+
+    pub(crate) struct DeleteField {
+        entity: Entity,
+        name: String,
+    }
+}
+
+answers! {
+    pub struct SlaPolicies {
+        /// The first one whose conditions hold applies to a case.
+        policies: Vec<Policy>,
+        /// The names of the companies in their conditions, by id.
+        companies: HashMap<String, String>,
+    }
+}
+
+pub async fn policies(caller: &Caller, _: Nothing) -> Result<SlaPolicies> {
+    let policies = policies::list(caller.store(), &caller.domain.id).await?;
+    let named: Vec<String> = policies.iter().flat_map(|policy| policy.applies_to.companies.clone()).collect();
+    Ok(SlaPolicies { companies: companies::names(caller.store(), &named).await?, policies })
+}
+
+pub(crate) async fn save_policy(caller: &Caller, SavePolicy { policy }: SavePolicy) -> Result<Id> {
+    let mut tx = caller.store().begin().await?;
+    let id = policies::save(&mut tx, &caller.domain.id, policy).await?;
+    tx.commit().await?;
+    Ok(Id { id })
+}
+
+pub(crate) async fn move_policy(caller: &Caller, MovePolicy { id, position }: MovePolicy) -> Result<Nothing> {
+    let mut tx = caller.store().begin().await?;
+    policies::reorder(&mut tx, &caller.domain.id, &id, position).await?;
+    done(tx).await
+}
+
+pub(crate) async fn delete_policy(caller: &Caller, Id { id }: Id) -> Result<Nothing> {
+    let mut tx = caller.store().begin().await?;
+    policies::delete(&mut tx, &caller.domain.id, &id).await?;
+    done(tx).await
+}
+
+/// Starts a change that the pages of all of an account's domains must hear of.
+pub async fn begin_for_account(caller: &Caller) -> Result<Tx> {
+    let domains = domains::list(caller.store(), &caller.user.account).await?;
+    let tx = caller.store().begin().await?;
+    domains.iter().for_each(|domain| tx.wake(Topic::Directory(&domain.id)));
+    Ok(tx)
+}
+
+/// Returns the field's name.
+pub(crate) async fn save_field(caller: &Caller, SaveField { field }: SaveField) -> Result<Id> {
+    let tx = begin_for_account(caller).await?;
+    let id = custom_fields::save(&tx, &caller.user.account, field).await?;
+    tx.commit().await?;
+    Ok(Id { id })
+}
+
+pub(crate) async fn delete_field(
+    caller: &Caller,
+    DeleteField { entity, name }: DeleteField,
+) -> Result<Nothing> {
+    let tx = begin_for_account(caller).await?;
+    custom_fields::delete(&tx, &caller.user.account, entity, &name).await?;
+    done(tx).await
+}

@@ -1,0 +1,140 @@
+//! The endpoints that start and hold a phone call, and that set an agent's phone.
+
+use super::conversations::find;
+use super::outbound;
+use super::phone_lines::Line;
+use crate::done;
+use messages::conversations::conversation::{self, Stage};
+use messages::lists::conversation_lists::Summary;
+use messages::organisation::rights::Right;
+use messages::staff::phones::{self, Phone};
+use messages::staff::users;
+use messages::voice::calls::{self, Call, End, Outcome, Outgoing, StartedCall};
+use messages::{ContactId, ConversationId};
+use web_base::Caller;
+use web_base::api::{Id, Nothing, answers, requests};
+use web_base::{Problem, Result};
+
+requests! {
+    pub struct StartCall {
+        /// Optional with `continues`, or with a whole number.
+        contact: ContactId,
+        /// Optional: the conversation from which the agent calls. It stays open.
+        continues: ConversationId,
+        /// As typed; optional if the contact has one alone. The contact need not have it.
+        number: String,
+        /// Without it, the first of the agent's lines.
+        touchpoint: String,
+        /// The epoch of the desk's session.
+        epoch: u64,
+    }
+
+    pub struct HoldCall {
+        conversation: ConversationId,
+        is_held: bool,
+    }
+
+    pub struct AboutCall {
+        pub conversation: ConversationId,
+    }
+
+    pub(crate) struct SavePhone {
+        /// For administrators; without it, the caller.
+        user: String,
+        /// An extension or a number, as typed. Empty: none.
+        phone: String,
+    }
+}
+
+answers! {
+    pub(crate) struct SavedPhone {
+        phone: String,
+    }
+}
+
+/// Starts a call, and waits a little for the cluster's response. Its switchboard then rings the agent's phone.
+pub async fn start(caller: &Caller, request: StartCall) -> Result<Id<ConversationId>> {
+    let StartCall { contact, continues, number: typed, touchpoint, epoch } = request;
+    let (store, desk) = (caller.store(), (caller.require_agent()?.to_owned(), epoch));
+    let former = if continues.is_empty() { None } else { Some(readable(caller, &continues).await?) };
+    let named = if contact.is_empty() { ContactId::default() } else { caller.contact(&contact).await?.id };
+    let root = former.as_ref().map_or(named.clone(), |former| former.labels.root.clone());
+    if !named.is_empty() && named != root {
+        return Err(Problem::invalid("a conversation continues one of the same contact alone"));
+    }
+    let line = Line::chosen(caller, &touchpoint).await?;
+    let number = line.number(caller, &typed, &root, former.as_ref()).await?;
+    line.check_phone(caller).await?;
+    line.check_pbx(caller).await?;
+    line.check_room(caller).await?;
+
+    let mut tx = store.begin().await?;
+    let contact = if root.is_empty() {
+        messages::conversations::outbound::contact_of(
+            &mut tx,
+            &line.touchpoint_config,
+            &number,
+            caller.authority(),
+        )
+        .await?
+    } else {
+        root
+    };
+    let outgoing = Outgoing { contact, number, desk, continues: former.map(|former| former.conversation) };
+    let StartedCall { conversation, is_new } =
+        calls::begin_outbound(&mut tx, &line.touchpoint_config, outgoing).await?;
+    tx.commit().await?;
+    let id = outbound::started(store, conversation).await?;
+    if is_new {
+        confirm(caller, &id, &continues).await?;
+    }
+    Ok(Id { id })
+}
+
+/// An agent may call again from her own call that has just ended, also without a history.
+async fn readable(caller: &Caller, id: &ConversationId) -> Result<Summary> {
+    let conversation = find(caller, id).await?;
+    if conversation.is_call && caller.is(&conversation.agent) {
+        return Ok(messages::lists::conversation_lists::summary(caller.store(), id).await?);
+    }
+    caller.readable(id).await
+}
+
+/// Notes a call in the conversation that it continues. One that the cluster has not taken must not ring minutes later.
+async fn confirm(caller: &Caller, id: &ConversationId, continues: &ConversationId) -> Result {
+    let mut tx = caller.store().begin().await?;
+    if conversation::get(&tx, id).await?.stage == Stage::Starting {
+        calls::end(&mut tx, id, End::by_system(Outcome::Failed, caller.store().now())).await?;
+        tx.commit().await?;
+        return Err(Problem::unavailable("the routing cluster has not taken the call: try again"));
+    }
+    if !continues.is_empty() {
+        calls::note_called(&mut tx, continues, id).await?;
+    }
+    Ok(tx.commit().await?)
+}
+
+pub async fn hold(caller: &Caller, request: HoldCall) -> Result<Nothing> {
+    let conversation = find(caller, &request.conversation).await?;
+    let mut tx = caller.store().begin().await?;
+    calls::hold(&mut tx, &conversation.id, caller.agent(), request.is_held).await?;
+    done(tx).await
+}
+
+pub async fn get(caller: &Caller, request: AboutCall) -> Result<Call> {
+    readable(caller, &request.conversation).await?.call.ok_or_else(|| Problem::unknown("call"))
+}
+
+pub(crate) async fn save_phone(caller: &Caller, request: SavePhone) -> Result<SavedPhone> {
+    let user = if request.user.is_empty() { &caller.user.id } else { &request.user };
+    if *user != caller.user.id {
+        caller.require(Right::ManagePeople)?;
+        let other = users::get(caller.store(), &caller.user.account, user).await?;
+        caller.check_may_manage(&caller.organisation().await?, &other)?;
+    }
+    let phone = Phone::read(&request.phone, &caller.domain.settings.country)?;
+    let mut tx = caller.store().begin().await?;
+    phones::set(&mut tx, user, &phone).await?;
+    tx.commit().await?;
+    Ok(SavedPhone { phone: phone.typed })
+}

@@ -1,0 +1,117 @@
+//! The endpoints for agents, supervisors and administrators, with a module for each screen.
+
+#![allow(missing_docs, reason = "only the other crates of the web tier use these items")]
+
+pub mod auth;
+pub mod calls;
+pub mod cases;
+pub mod cluster_proxy;
+pub mod connections;
+pub mod contacts;
+pub mod desk;
+mod directory;
+mod endpoints;
+mod feature;
+pub mod flows;
+pub mod history;
+pub mod knowledge;
+pub mod live;
+pub mod organisation;
+pub mod people;
+mod pictures;
+pub mod planning;
+mod quality;
+pub mod reports;
+mod rules;
+pub mod settings;
+pub mod touchpoints;
+
+use self::endpoints::{ENDPOINTS, Endpoint};
+use axum::extract::Path;
+use axum::response::{IntoResponse, Redirect, Response};
+use messages::organisation::rights::Right;
+use web_base::Caller;
+use web_base::Result;
+use web_base::api::Nothing;
+use web_base::http::page::{Entry, Page};
+use web_base::http::{self, BODY_MAX, FILE_BODY_MAX, Request};
+
+pub fn all_endpoints() -> impl Iterator<Item = &'static Endpoint> {
+    ENDPOINTS.iter().chain(feature::all().flat_map(|feature| feature.endpoints))
+}
+
+#[cfg(debug_assertions)]
+pub fn declare(types: &mut web_base::api::typescript::Types) {
+    use ts_rs::TypeVisitor;
+    all_endpoints().for_each(|endpoint| (endpoint.declare)(types));
+    live::declare(types);
+    types.visit::<directory::Directory>();
+    types.visit::<messages::organisation::roles::BuiltInRole>();
+    types.visit::<web_base::api::Uploaded>();
+    types.visit::<desk::session::DeskView>();
+    types.visit::<desk::watch::ThreadView>();
+    types.visit::<desk::inbox_feed::InboxUpdate>();
+}
+
+pub async fn handle(Path(name): Path<String>, mut request: Request) -> Result<Response> {
+    request.check_origin()?;
+    let caller = Caller::of(&request).await?;
+    let own = all_endpoints().find(|endpoint| endpoint.name == name);
+    caller.require_any(own.map_or_else(|| cluster_proxy::rights(&name), |endpoint| Ok(endpoint.rights))?)?;
+    request.sender = http::Client::user(&caller.user);
+    let is_large = matches!(
+        name.as_str(),
+        "conversations/send"
+            | "cases/ask"
+            | "cases/import"
+            | "entrances/save-profile"
+            | "bots/save"
+            | "bots/import"
+            | "flows/save"
+            | "flows/check"
+            | "flows/try"
+            | "pictures/upload"
+            | "me/picture"
+            | "people/picture"
+    ) || feature::all().any(|feature| feature.with_large_body.contains(&name.as_str()));
+    let input = request.input(if is_large { FILE_BODY_MAX } else { BODY_MAX }).await?;
+    let subject = settings::audit::subject(&caller, &name, &input).await?;
+    let act = match own {
+        Some(endpoint) => (endpoint.run)(&caller, input),
+        None => Box::pin(cluster_proxy::forward(&caller, &name, input)),
+    };
+    match subject {
+        Some(subject) => web_base::audit::record(caller.store(), &caller.user, &name, &subject, act).await,
+        None => act.await,
+    }
+}
+
+/// Uploads a file ahead of its message, for the conversation that the query names.
+pub async fn upload(mut request: Request) -> Result<Response> {
+    request.check_origin()?;
+    let caller = Caller::of(&request).await?;
+    caller.require_any(&[Right::UseDesk, Right::ManageConversations])?;
+    request.sender = http::Client::user(&caller.user);
+    let touchpoint_config =
+        desk::conversations::config_for_files(&caller, &request.query("conversation").into()).await?;
+    http::upload::receive(&mut request, &touchpoint_config).await
+}
+
+/// One page holds all screens, so that the desk stays signed on while its agent looks elsewhere.
+pub async fn page(request: Request) -> Result<Response> {
+    let caller = match Caller::of(&request).await {
+        Err(problem) if problem.code == tonic::Code::Unauthenticated => {
+            let wanted = request.head.uri.path_and_query().map_or("/", |wanted| wanted.as_str());
+            return Ok(Redirect::to(&format!("/sign-in?{wanted}")).into_response());
+        }
+        caller => caller?,
+    };
+    let data = serde_json::json!(directory::read(&caller).await?);
+    Ok(Page { entry: Entry::Staff, data, ancestors: "" }.render(&request))
+}
+
+/// Commits a request that has nothing to return.
+async fn done(tx: messages::Tx) -> Result<Nothing> {
+    tx.commit().await?;
+    Ok(Nothing {})
+}

@@ -1,0 +1,86 @@
+//! The endpoints for agents: their load, and a supervisor's moves between queues.
+
+use crate::people::person::editor;
+use access::token;
+use messages::base::limits;
+use messages::organisation::rights::Right;
+use proto::v1;
+use std::collections::BTreeSet;
+use web_base::Caller;
+use web_base::api::{Nothing, answers, requests};
+use web_base::cluster::{Actor, changes, directory};
+use web_base::{Problem, Result};
+use web_services::live::Publishers;
+use web_services::live::capacity::{self, Load, Rules};
+
+/// The queues that an agent can be in.
+const QUEUES_MAX: usize = 64;
+
+requests! {
+    pub struct AgentAndQueues {
+        agent: String,
+        queues: BTreeSet<String>,
+    }
+}
+
+answers! {
+    pub struct AvailableAgent {
+        id: String,
+        name: String,
+        queues: Vec<String>,
+        load: Load,
+    }
+}
+
+/// The agents that a conversation can be transferred to.
+pub async fn available(caller: &Caller, _: Nothing) -> Result<Vec<AvailableAgent>> {
+    let cluster = caller.tier.cluster.acting(Actor::service(&caller.user.account));
+    let domain = &caller.domain.id;
+    let (rules, agents) =
+        tokio::try_join!(Rules::fetch(&cluster, domain), directory::agents(&cluster, domain))?;
+    let row = |agent: v1::Agent| {
+        let load = rules.load(&agent);
+        let v1::AgentSettings { name, queues, .. } = agent.settings.unwrap_or_default();
+        AvailableAgent { id: agent.id, name, queues, load }
+    };
+    Ok(agents.into_iter().filter(capacity::is_available).map(row).collect())
+}
+
+pub async fn join(caller: &Caller, request: AgentAndQueues) -> Result<Nothing> {
+    change_queues(caller, &request, |own| {
+        let new: Vec<String> = request.queues.iter().filter(|queue| !own.contains(queue)).cloned().collect();
+        own.extend(new);
+    })
+    .await
+}
+
+pub(crate) async fn leave(caller: &Caller, request: AgentAndQueues) -> Result<Nothing> {
+    change_queues(caller, &request, |own| own.retain(|queue| !request.queues.contains(queue))).await
+}
+
+/// The cluster lets only administrators change an agent. The tier does it in the supervisor's name, within its queues.
+async fn change_queues(
+    caller: &Caller,
+    AgentAndQueues { agent, queues }: &AgentAndQueues,
+    change: impl Fn(&mut Vec<String>) + Send + Sync,
+) -> Result<Nothing> {
+    limits::count("queues", queues.len(), QUEUES_MAX)?;
+    queues.iter().chain([agent]).try_for_each(|id| caller.check_id(id))?;
+    let area = caller.area(Right::ManageAgents);
+    if !queues.iter().all(|queue| area.has_queue(queue)) {
+        return Err(web_base::auth::access::outside_area());
+    }
+    caller.check_within(Right::ManageAgents, agent).await?;
+    let cluster = caller.tier.cluster.acting(Actor {
+        role: token::Role::Administrator,
+        name: caller.user.email.clone(),
+        domain: Some(caller.domain.id.clone()),
+        ..Actor::service(&caller.user.account)
+    });
+    let editor = editor(caller, &cluster);
+    let desk = editor.desk(agent).await?.ok_or_else(|| Problem::unknown("agent"))?;
+    editor.save_desk(agent, &desk.name, |desk| change(&mut desk.queues)).await?;
+    changes::wait_until_visible(caller.store()).await;
+    caller.tier.state::<Publishers>().nudge(&caller.domain.id);
+    Ok(Nothing {})
+}

@@ -1,0 +1,27 @@
+//! The endpoints for the keys of the REST API and of SCIM.
+
+use crate::done;
+use messages::organisation::api_keys::{self, ApiKey, NewKey, Settings};
+use web_base::Caller;
+use web_base::Result;
+use web_base::api::{Id, Nothing};
+
+pub async fn list(caller: &Caller, _: Nothing) -> Result<Vec<ApiKey>> {
+    Ok(api_keys::list(caller.store(), &caller.domain.id).await?)
+}
+
+pub async fn create(caller: &Caller, mut settings: Settings) -> Result<NewKey> {
+    settings.assignment = caller.grantable(settings.assignment).await?;
+    let tx = caller.store().begin().await?;
+    let key = api_keys::create(&tx, &caller.user, &caller.domain.id, settings).await?;
+    tx.commit().await?;
+    Ok(key)
+}
+
+pub(crate) async fn revoke(caller: &Caller, Id { id }: Id) -> Result<Nothing> {
+    let key = api_keys::get(caller.store(), &caller.domain.id, &id).await?;
+    caller.check_may_grant(&caller.organisation().await?.grants_of(&key.assignment))?;
+    let tx = caller.store().begin().await?;
+    api_keys::revoke(&tx, &key).await?;
+    done(tx).await
+}

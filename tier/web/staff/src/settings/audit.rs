@@ -1,0 +1,226 @@
+//! Decides which actions enter the audit log and with which subject, and lists the log.
+
+use crate::feature;
+use messages::accounts::audit;
+use messages::base::limits;
+use messages::cases::actions::Update;
+use messages::cases::state::State;
+use messages::lists::conversation_lists;
+use messages::organisation::provisioning::mappings;
+use serde::Deserialize;
+use serde_json::Value;
+use std::collections::BTreeMap;
+use web_base::Caller;
+use web_base::Result;
+use web_base::api::answers;
+use web_base::http::Input;
+
+/// Reads, drafts, and the daily work of a desk. Any other endpoint is recorded, so a new one cannot be forgotten.
+const EXEMPT: &str = "agents templates users entrances audit failures live live/figures me/sessions \
+    conversations/claim me/signature connectors entrances/health entrances/log entrances/profile templates/approved \
+    teams roles api-keys sign-in-rule me/second-factor me/second-factor/start \
+    provisioning provisioning/status provisioning/groups \
+    first-steps people people/names people/get imports/preview imports/apply \
+    rules rules/check rules/recent rules/log rules/firing rules/zendesk-names conversations/automations \
+    bots bots/get bots/ask bots/unanswered \
+    flows flows/names flows/get flows/save flows/check flows/version flows/compare flows/try flows/replay \
+    connections connections/log round-trips/latest conversations/run conversations/records \
+    conversations/own-history conversations/tag conversations/snooze conversations/dispose \
+    calls/hold calls/get colleagues mentions mentions/see contacts/blocked search/settings \
+    live/layout live/save-layout wallboard-links agents/load conversations/total set-aside set-aside/count \
+    reports/library reports/choices reports/ask reports/schedules report-keys daily-limits \
+    contacts/search contacts/get contacts/related contacts/create me/hand-back \
+    cases cases/count cases/views cases/get cases/messages cases/ask cases/take cases/take-next \
+    cases/backlog companies companies/get contacts/list sla-policies me/load queues/channel-targets \
+    quality/counts quality/scorecards quality/teams quality/reviewers quality/agents quality/samples/preview \
+    quality/reviews quality/reviews/get quality/reviews/messages quality/reviews/save \
+    quality/calibrations quality/calibrations/get \
+    conversations/inbox conversations/send conversations/history Supervisor/ExplainWait";
+const EXEMPT_PREFIXES: [&str; 3] = ["AgentDesk/", "Admin/List", "Admin/Get"];
+/// The fields that name an action's subject. None holds a secret or a customer's data.
+const SUBJECTS: &str = "/id /into /contact /queue /agent /touchpoint /conversation /user/email /user/role /template/name \
+    /bot/id /bot/name /settings/name /settings/address";
+/// Further such fields, of single endpoints. One may be a list.
+const OWN_SUBJECTS: &[(&str, &str)] = &[
+    ("people/", "/role"),
+    ("people/", "/queues"),
+    ("people/", "/people"),
+    ("people/", "/team"),
+    ("people/", "/assignment/role"),
+    ("people/", "/assignment/ids"),
+    ("teams/save", "/team/name"),
+    ("teams/save", "/team/leads"),
+    ("roles/save", "/role/name"),
+    ("roles/save", "/role/rights"),
+    ("api-keys/create", "/name"),
+    ("api-keys/create", "/assignment/role"),
+    ("api-keys/create", "/assignment/ids"),
+    ("sign-in-rule/save", "/rule"),
+    ("provisioning/save-mapping", "/mapping/group_name"),
+    ("provisioning/save-mapping", "/mapping/assignment/role"),
+    ("provisioning/save-mapping", "/mapping/assignment/ids"),
+    ("provisioning/save-mapping", "/mapping/team"),
+    ("provisioning/save-mapping", "/mapping/queues"),
+    ("provisioning/save-claim", "/claim"),
+    ("queues/change", "/queues"),
+    ("contacts/erase", "/also"),
+    ("cases/link", "/other"),
+    ("cases/update", "/update/owner"),
+    ("cases/update", "/update/queue"),
+    ("cases/save-view", "/view/name"),
+    ("companies/save", "/company/name"),
+    ("sla-policies/save", "/policy/name"),
+    ("fields/save", "/field/label"),
+    ("fields/delete", "/name"),
+    ("queues/add", "/names"),
+    ("Admin/SetSchedule", "/name"),
+    ("connections/save", "/name"),
+    ("agents/", "/queues"),
+    ("calls/start", "/continues"),
+    ("phones/save", "/user"),
+    ("phones/save", "/phone"),
+    ("people/save", "/phone"),
+    ("rules/", "/rule"),
+    ("rules/", "/rule/name"),
+    ("rules/", "/connection"),
+    ("rules/", "/deed"),
+    ("conversations/run-rule", "/rule"),
+    ("quality/", "/scorecard"),
+    ("quality/", "/scorecard/name"),
+    ("quality/", "/reviewer"),
+    ("quality/", "/reviewers"),
+    ("quality/", "/filter/team"),
+    ("quality/", "/filter/queue"),
+    ("quality/", "/filter/agent"),
+    ("quality/", "/seed"),
+    ("reports/", "/name"),
+    ("reports/", "/report"),
+    ("reports/", "/rows"),
+    ("reports/", "/plan/users"),
+    ("reports/", "/plan/addresses"),
+    ("report-keys/", "/name"),
+    ("report-keys/", "/access"),
+    ("report-keys/", "/queues"),
+    ("wallboard-links/create", "/name"),
+    ("wallboard-links/create", "/view/queues"),
+    ("wallboard-links/create", "/view/teams"),
+];
+/// Entries of a list that a subject names.
+const LISTED_MAX: usize = 200;
+const SEPARATOR: &str = ", ";
+
+pub fn covers(name: &str) -> bool {
+    !EXEMPT.split(' ').any(|exempt| exempt == name)
+        && !EXEMPT_PREFIXES.iter().any(|prefix| name.starts_with(prefix))
+        && !feature::all().any(|feature| feature.not_audited.contains(&name))
+}
+
+/// The further fields that name the subject of an endpoint's action.
+fn own_subjects(name: &str) -> impl Iterator<Item = &'static str> {
+    let of_features = feature::all().flat_map(|feature| feature.audit_subjects);
+    let all = OWN_SUBJECTS.iter().chain(of_features);
+    all.filter(move |(calls, _)| name.starts_with(calls)).map(|(_, field)| *field)
+}
+
+/// The texts at a field: its own, or those of its list.
+fn texts_at<'a>(input: &'a Input, field: &str) -> Vec<&'a str> {
+    match input.0.pointer(field) {
+        Some(Value::String(text)) => vec![text],
+        Some(Value::Array(list)) => list.iter().filter_map(Value::as_str).take(LISTED_MAX).collect(),
+        _ => Vec::new(),
+    }
+}
+
+/// Whether a request only moves a case between the states of daily work. The case's thread shows who did that.
+fn only_changes_state(update: &Update) -> bool {
+    let Update { state, until, last_text, .. } = *update;
+    state.is_some_and(|state| state != State::Closed)
+        && *update == Update { state, until, last_text, ..Update::default() }
+}
+
+/// What a request changes in a case, without the values, which could be a customer's data.
+fn changed_parts(update: &Update) -> Vec<&'static str> {
+    let parts = [
+        ("case closed", update.state == Some(State::Closed)),
+        ("case without owner", update.owner.as_deref() == Some("")),
+        ("case priority", update.priority.is_some()),
+        ("case company", update.company.is_some()),
+        ("case subject", update.subject.is_some()),
+        ("case fields", !update.fields.is_empty()),
+    ];
+    parts.into_iter().filter_map(|(part, is_changed)| is_changed.then_some(part)).collect()
+}
+
+/// The subject of a request's entry; `None` if the request is exempt.
+pub async fn subject(caller: &Caller, name: &str, input: &Input) -> Result<Option<String>> {
+    let case_update =
+        (name == "cases/update").then(|| Update::deserialize(&input.0["update"]).ok()).flatten();
+    if !covers(name) || case_update.as_ref().is_some_and(only_changes_state) {
+        return Ok(None);
+    }
+    let mut parts = vec![caller.domain.id.as_str()];
+    // A session's id says nothing to a reader.
+    if name != "me/end-session" {
+        parts.extend(SUBJECTS.split(' ').filter_map(|field| input.0.pointer(field)?.as_str()));
+    }
+    for field in own_subjects(name) {
+        parts.extend(texts_at(input, field));
+    }
+    let assignments = input.0["assignments"].as_array().filter(|_| name == "people/save");
+    parts.extend(assignments.into_iter().flatten().filter_map(|one| one["role"].as_str()).take(LISTED_MAX));
+    if name.starts_with("rules/") {
+        parts.extend(input.0["is_enabled"].as_bool().map(|is_on| if is_on { "rule on" } else { "rule off" }));
+    }
+    parts.extend(case_update.as_ref().map(changed_parts).unwrap_or_default());
+    // Each part is cut, so that a long one cannot push another out.
+    let parts = parts.into_iter().filter(|part| !part.is_empty());
+    let mut parts: Vec<String> = parts.map(|part| format!("{part:.*}", limits::NAME_MAX)).collect();
+    parts.extend(stored_conversation(caller, name, input).await?);
+    // The name of a deleted row cannot be looked up later.
+    if name.ends_with("/delete") {
+        let ids = texts_at(input, "/id").into_iter().collect();
+        parts.extend(audit::names(caller.store(), &caller.user.account, ids).await?.into_values());
+    }
+    // A review's id says nothing to a reader, and it may be deleted.
+    if name.starts_with("quality/reviews/") {
+        let id = input.0["id"].as_str().unwrap_or_default();
+        if let Ok(row) = messages::quality::lists::row(caller.store(), &caller.domain.id, id).await {
+            parts.extend([row.review.agent, row.review.conversation.to_string()]);
+        }
+    }
+    if name == "provisioning/delete-mapping" {
+        let id = input.0["id"].as_str().unwrap_or_default();
+        parts.extend(
+            mappings::get(caller.store(), &caller.domain.id, id).await.ok().map(|one| one.group_name),
+        );
+    }
+    Ok(Some(parts.join(SEPARATOR)))
+}
+
+/// The store's id of the conversation that a supervisor names by the cluster's. The log's link needs it.
+async fn stored_conversation(caller: &Caller, name: &str, input: &Input) -> Result<Option<String>> {
+    let routing = input.0["conversation"].as_str().unwrap_or_default();
+    if !name.starts_with("Supervisor/") || routing.is_empty() || caller.check_id(routing).is_err() {
+        return Ok(None);
+    }
+    Ok(conversation_lists::routed(caller.store(), routing)
+        .await?
+        .map(|summary| summary.conversation.id.to_string()))
+}
+
+answers! {
+    pub struct AuditPage {
+        rows: Vec<audit::Entry>,
+        next: Option<String>,
+        /// The names of the rows' actors, and of the parts of their subjects that have one.
+        names: BTreeMap<String, String>,
+    }
+}
+
+pub async fn list(caller: &Caller, filter: audit::Filter) -> Result<AuditPage> {
+    let (store, account) = (caller.store(), &caller.user.account);
+    let rows = audit::page(store, account, &filter).await?;
+    let keys = rows.iter().flat_map(|row| row.subject.split(SEPARATOR).chain([row.actor.as_str()])).collect();
+    let names = audit::names(store, account, keys).await?;
+    Ok(AuditPage { next: rows.get(limits::PAGE - 1).map(|last| last.id.clone()), rows, names })
+}

@@ -1,0 +1,6 @@
+//! The tests that need several crates of the web tier.
+
+mod access_table;
+mod parsers;
+#[cfg(debug_assertions)]
+mod typescript;
