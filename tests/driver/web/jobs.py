@@ -54,11 +54,11 @@ STORIES = [
     Job("desk/history.test.js", "the history finds contacts, subjects and words"),
     Job("reports/pages.test.js", "a dashboard opens on the log's days"),
     Job("organisation/quality-story.test.js", "go from a scorecard and a sample to an appeal"),
-    Job("reports/planning/schedules.test.js", "a planner assigns a contract"),
+    Job("planning/schedules.test.js", "a planner assigns a contract"),
     Job("contacts/access.test.js", "a search shows that there are more matches"),
     Job("admin/people.test.js", "one form makes a person"),
     Job("flows/pages.test.js", "a flow is built, tested and published by keyboard"),
-    Job("bots/knowledge/library.test.js", "an author writes, survives a reload"),
+    Job("knowledge/library.test.js", "an author writes, survives a reload"),
     Job("admin/setup.test.js", "an empty account becomes a working contact centre"),
 ]
 KILLED_MEDIA_SERVER = Job(f"{LONG_VOICE}/survival.test.js", "moves when its media server is killed or frozen")

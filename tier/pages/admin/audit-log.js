@@ -1,5 +1,7 @@
 // The account's audit log.
 
+import { matcher } from "../components/searchable-choices.js";
+import { truncatedTags } from "../components/truncated-tags.js";
 import { pick } from "../lib/dialog.js";
 import { h, patch } from "../lib/dom.js";
 import { fold } from "../lib/folding.js";
@@ -7,8 +9,6 @@ import { addTexts, dateTime, t, word } from "../lib/text.js";
 import { attempt, button, iconButton, table } from "../lib/ui.js";
 import { has, hasAny } from "../shell/rights.js";
 import { call, directory, url } from "../shell/session.js";
-import { matcher } from "./components/searchable-choices.js";
-import { truncatedTags } from "./components/truncated-tags.js";
 
 /** @typedef {Api.AuditPage["names"]} Names */
 /** @typedef {{name: string, actor: string, detail: string}} Actor a user or an API key */

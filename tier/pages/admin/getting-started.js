@@ -1,5 +1,7 @@
 // The checklist that leads from an empty workspace to its first chat and its first e-mail.
 
+import { causeOf } from "../components/bulk-changes.js";
+import { NEW } from "../components/item-page.js";
 import { h, patch } from "../lib/dom.js";
 import { icon } from "../lib/icons.js";
 import { coalesce } from "../lib/net.js";
@@ -10,8 +12,6 @@ import { named } from "../shell/labels.js";
 import { postponeReload } from "../shell/postponed-reload.js";
 import { has } from "../shell/rights.js";
 import { call, directory, on, unlessTemporary, url } from "../shell/session.js";
-import { causeOf } from "./components/bulk-changes.js";
-import { NEW } from "./components/item-page.js";
 import { mayOpen } from "./navigation.js";
 
 /** @typedef {{name: keyof Api.FirstSteps | "mailbox", section: string, page?: () => string}} Step */

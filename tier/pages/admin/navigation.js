@@ -1,12 +1,12 @@
 // The links to the administration's sections, in groups and with a filter. A narrow screen shows them on demand.
 
+import { matcher } from "../components/searchable-choices.js";
 import { h, patch } from "../lib/dom.js";
 import { fold } from "../lib/folding.js";
 import { t, word } from "../lib/text.js";
 import { button } from "../lib/ui.js";
 import { hasAny } from "../shell/rights.js";
 import { navigate, url } from "../shell/session.js";
-import { matcher } from "./components/searchable-choices.js";
 import { SECTION_RIGHTS } from "./section-rights.js";
 
 /** @param {string} section */

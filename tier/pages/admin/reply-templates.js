@@ -1,3 +1,6 @@
+import { collection } from "../components/editable-table.js";
+import { NEW, showMissing } from "../components/item-page.js";
+import { showItemForm } from "../components/page-form.js";
 import { h } from "../lib/dom.js";
 import { field } from "../lib/form.js";
 import { fromPlain, toPlain } from "../lib/messages/html-sanitizer.js";
@@ -5,9 +8,6 @@ import { richControl } from "../lib/messages/rich-text.js";
 import { choices, t } from "../lib/text.js";
 import { anyOf, CHANNELS } from "../shell/labels.js";
 import { call, navigate, url } from "../shell/session.js";
-import { collection } from "./components/editable-table.js";
-import { NEW, showMissing } from "./components/item-page.js";
-import { showItemForm } from "./components/page-form.js";
 
 /** @param {Template | undefined} template @param {(text: Json) => boolean} isRich @returns {import("../lib/dialog.js").Question} */
 function templateQuestion(template, isRich) {

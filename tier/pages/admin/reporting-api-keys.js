@@ -1,15 +1,15 @@
 // The keys with which other systems read reports.
 
+import { collection } from "../components/editable-table.js";
+import { NEW, showMissing } from "../components/item-page.js";
+import { showItemForm } from "../components/page-form.js";
+import { compare } from "../components/searchable-choices.js";
+import { truncatedTags } from "../components/truncated-tags.js";
 import { ask, dialog } from "../lib/dialog.js";
 import { h } from "../lib/dom.js";
 import { field } from "../lib/form.js";
 import { choices, dateTime, moment, t, word } from "../lib/text.js";
 import { call, directory } from "../shell/session.js";
-import { collection } from "./components/editable-table.js";
-import { NEW, showMissing } from "./components/item-page.js";
-import { showItemForm } from "./components/page-form.js";
-import { compare } from "./components/searchable-choices.js";
-import { truncatedTags } from "./components/truncated-tags.js";
 import { snippet } from "./touchpoints/install.js";
 
 const API = `${location.origin}/reporting/v1`;

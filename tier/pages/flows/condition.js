@@ -1,6 +1,6 @@
 // The control for a condition: rows where they can show it, and else its text.
 
-import { searchable } from "../admin/components/searchable-choices.js";
+import { searchable } from "../components/searchable-choices.js";
 import { focus, h } from "../lib/dom.js";
 import { fields } from "../lib/form.js";
 import { button, toast } from "../lib/ui.js";

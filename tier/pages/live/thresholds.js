@@ -1,7 +1,7 @@
 // The pages of a user's thresholds: the general ones, and those of one queue.
 
-import { itemHeading } from "../admin/components/item-page.js";
-import { returnAfterSave, showForm } from "../admin/components/page-form.js";
+import { itemHeading } from "../components/item-page.js";
+import { returnAfterSave, showForm } from "../components/page-form.js";
 import { h } from "../lib/dom.js";
 import { fields } from "../lib/form.js";
 import { t } from "../lib/text.js";

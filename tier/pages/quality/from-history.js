@@ -1,7 +1,7 @@
 // Starts a review or a calibration of one conversation that the user reads in History.
 
 import "./assets.js";
-import { searchable } from "../admin/components/searchable-choices.js";
+import { searchable } from "../components/searchable-choices.js";
 import { ask } from "../lib/dialog.js";
 import { h } from "../lib/dom.js";
 import { field } from "../lib/form.js";

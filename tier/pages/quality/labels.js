@@ -1,6 +1,6 @@
 // The labels of scores, answers and states, and the fields that several forms share.
 
-import { compare, searchable } from "../admin/components/searchable-choices.js";
+import { compare, searchable } from "../components/searchable-choices.js";
 import { h } from "../lib/dom.js";
 import { field } from "../lib/form.js";
 import { t, word } from "../lib/text.js";

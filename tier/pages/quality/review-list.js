@@ -1,6 +1,6 @@
 // A list of reviews. Its filters are in the URL, so a link or a reload keeps them.
 
-import { searchable } from "../admin/components/searchable-choices.js";
+import { searchable } from "../components/searchable-choices.js";
 import { h } from "../lib/dom.js";
 import { field, fields } from "../lib/form.js";
 import { choices, dateTime, t, word } from "../lib/text.js";

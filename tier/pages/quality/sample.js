@@ -1,7 +1,7 @@
 // The page that draws a sample of conversations to review.
 
-import { itemHeading } from "../admin/components/item-page.js";
-import { formHeading, returnAfterSave, showForm } from "../admin/components/page-form.js";
+import { itemHeading } from "../components/item-page.js";
+import { formHeading, returnAfterSave, showForm } from "../components/page-form.js";
 import { h } from "../lib/dom.js";
 import { field } from "../lib/form.js";
 import { coalesce } from "../lib/net.js";

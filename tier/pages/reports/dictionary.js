@@ -1,6 +1,6 @@
 // The data dictionary: every measure, grouping and column with its meaning.
 
-import { matcher } from "../admin/components/searchable-choices.js";
+import { matcher } from "../components/searchable-choices.js";
 import { h, patch } from "../lib/dom.js";
 import { fold } from "../lib/folding.js";
 import { t, word } from "../lib/text.js";

@@ -1,7 +1,7 @@
 // The page that adds or changes a report's mail schedule.
 
-import { NEW } from "../admin/components/item-page.js";
-import { returnAfterSave, showForm } from "../admin/components/page-form.js";
+import { NEW } from "../components/item-page.js";
+import { returnAfterSave, showForm } from "../components/page-form.js";
 import { t, word, choices as words } from "../lib/text.js";
 import { empty } from "../lib/ui.js";
 import { has } from "../shell/rights.js";

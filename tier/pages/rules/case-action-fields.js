@@ -1,6 +1,6 @@
 // The forms of the actions that change a case.
 
-import { matcher, searchable } from "../admin/components/searchable-choices.js";
+import { matcher, searchable } from "../components/searchable-choices.js";
 import { announce, list, seconds, single } from "../flows/controls.js";
 import { offering } from "../flows/variables.js";
 import { customFieldChoices, definedFields } from "../lib/custom-fields.js";

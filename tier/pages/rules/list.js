@@ -1,6 +1,6 @@
 // The list of rules, as sentences; and the recipes.
 
-import { matcher } from "../admin/components/searchable-choices.js";
+import { matcher } from "../components/searchable-choices.js";
 import { describeCondition } from "../flows/condition-rows.js";
 import { signButton } from "../flows/controls.js";
 import { sign } from "../flows/icons.js";

@@ -1,6 +1,6 @@
 // The names that rules can read, as placeholders and as the fields of a condition's rows.
 
-import { compare } from "../admin/components/searchable-choices.js";
+import { compare } from "../components/searchable-choices.js";
 import { fieldsIn, isSetUp, valuesIn } from "../flows/case-variables.js";
 import { readRows } from "../flows/condition-rows.js";
 import { CHANNELS } from "../shell/labels.js";

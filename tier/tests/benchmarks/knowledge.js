@@ -3,11 +3,11 @@
 
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
-import { BANK, importFiles } from "../bots/knowledge/bank.js";
-import { publish } from "../bots/knowledge/library.js";
 import { company, persist, setUp } from "../harness/company.js";
 import { cleanUp, freeAddress, postgres, serve } from "../harness/processes.js";
 import { statementCounter } from "../harness/store/statement-counter.js";
+import { BANK, importFiles } from "../knowledge/bank.js";
+import { publish } from "../knowledge/library.js";
 
 const ARTICLES = Number(process.argv[2] ?? 10_000);
 const ARTICLES_PER_FILE = 500;

@@ -3,13 +3,13 @@
 
 import { randomUUID } from "node:crypto";
 import { readFileSync } from "node:fs";
-import { importFiles } from "../bots/knowledge/bank.js";
 import { hangingAccount } from "../harness/account-isolation.js";
 import { securedCluster } from "../harness/auth/secured-cluster.js";
 import { company, persist, setUp } from "../harness/company.js";
 import { LOOPBACK } from "../harness/messaging/mock-provider.js";
 import { eachOf } from "../harness/people.js";
 import { cleanUp, freeAddress } from "../harness/processes.js";
+import { importFiles } from "../knowledge/bank.js";
 import { randomOf } from "../limits/growing-inputs.js";
 
 const MIB = 1 << 20;

@@ -2,12 +2,12 @@
 
 import assert from "node:assert/strict";
 import { after, before, describe, it } from "node:test";
-import { addPicture } from "../bots/knowledge/library.js";
 import { securedCluster } from "../harness/auth/secured-cluster.js";
 import { setUp } from "../harness/company.js";
 import { assignment } from "../harness/organisation.js";
 import { cleanUp } from "../harness/processes.js";
 import { runSql } from "../harness/store/sql.js";
+import { addPicture } from "../knowledge/library.js";
 import { apiClient, companyWithData, newKey } from "./rest-api.js";
 
 /** The operations with ids in their paths whose body has required fields. */

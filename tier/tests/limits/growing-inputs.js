@@ -1,12 +1,12 @@
 // Inputs that repeat a few pieces of syntax up to their limit, which is what makes a parser's work outgrow its input.
 
 import { randomUUID } from "node:crypto";
-import { importFiles } from "../bots/knowledge/bank.js";
 import { assign, flowOf, step } from "../harness/flows.js";
 import { parts } from "../harness/imports.js";
 import { folder, freeAddress, start } from "../harness/processes.js";
 import { tone } from "../harness/voice/tones.js";
 import { newKey } from "../integrations/rest-api.js";
+import { importFiles } from "../knowledge/bank.js";
 
 const MARKDOWN = [
   "|",

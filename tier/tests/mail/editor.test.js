@@ -3,9 +3,6 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { describe, it } from "node:test";
-import { QUESTION, REFUNDS } from "../bots/knowledge/desk.js";
-import { publish } from "../bots/knowledge/library.js";
-import { startModelServer, useModel } from "../bots/knowledge/model-server.js";
 import { assertAccessible, button, idle, log, needsBrowser, press, see } from "../harness/browser/chromium.js";
 import { choose } from "../harness/browser/desk.js";
 import { eventually, eventuallyEqual, eventuallyMatch } from "../harness/browser/eventually.js";
@@ -23,6 +20,9 @@ import {
 } from "../harness/mail/desk.js";
 import { ANA, BEN, LOOPBACK, needsMail } from "../harness/mail/servers.js";
 import { sharedAccount } from "../harness/shared-account.js";
+import { QUESTION, REFUNDS } from "../knowledge/desk.js";
+import { publish } from "../knowledge/library.js";
+import { startModelServer, useModel } from "../knowledge/model-server.js";
 
 const sample = (file) => readFileSync(new URL(`clipboard/${file}`, import.meta.url), "utf8");
 const clipboard = (name) => ({ "text/html": sample(`${name}.html.txt`), "text/plain": sample(`${name}.plain.txt`) });

@@ -4,8 +4,6 @@ import assert from "node:assert/strict";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
-import { publish } from "../bots/knowledge/library.js";
-import { startModelServer, useModel } from "../bots/knowledge/model-server.js";
 import { identityProvider, scimClient } from "../harness/auth/scim.js";
 import { DAY_MS, simulatedMailbox } from "../harness/cases/company.js";
 import { companyWithClock } from "../harness/clock.js";
@@ -26,8 +24,10 @@ import {
   until,
 } from "../harness/processes.js";
 import { connectSpeech, speechServer } from "../harness/voice/speech-server.js";
-import { finished } from "../reports/planning/jobs.js";
-import { week } from "../reports/planning/published-week.js";
+import { publish } from "../knowledge/library.js";
+import { startModelServer, useModel } from "../knowledge/model-server.js";
+import { finished } from "../planning/jobs.js";
+import { week } from "../planning/published-week.js";
 
 const skip = needsPostgres.skip || (!onPath("prometheus") && "prometheus is not installed");
 

@@ -2,7 +2,7 @@
 
 import { button, see } from "../harness/browser/chromium.js";
 import { company } from "../harness/company.js";
-import { date, days, draft, publish, shift, week } from "../reports/planning/published-week.js";
+import { date, days, draft, publish, shift, week } from "../planning/published-week.js";
 
 let workspace;
 

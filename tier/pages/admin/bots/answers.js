@@ -1,5 +1,8 @@
 // A bot's answers with their examples, and the import of examples.
 
+import { collection } from "../../components/editable-table.js";
+import { addressByName, NEW, nameInAddress, showMissing } from "../../components/item-page.js";
+import { showItemForm } from "../../components/page-form.js";
 import { toBase64 } from "../../lib/base64.js";
 import { ask } from "../../lib/dialog.js";
 import { h } from "../../lib/dom.js";
@@ -7,9 +10,6 @@ import { fields } from "../../lib/form.js";
 import { choices, number, t, word } from "../../lib/text.js";
 import { toast } from "../../lib/ui.js";
 import { call } from "../../shell/session.js";
-import { collection } from "../components/editable-table.js";
-import { addressByName, NEW, nameInAddress, showMissing } from "../components/item-page.js";
-import { showItemForm } from "../components/page-form.js";
 import { botField } from "./settings.js";
 
 /** Lines in a box that shows a dozen. @param {Field} field @param {Json} value */

@@ -1,11 +1,11 @@
 // The list of bots, and the page of one.
 
+import { collection } from "../../components/editable-table.js";
+import { listAddress, NEW, rememberList, showHeading, showMissing } from "../../components/item-page.js";
 import { h } from "../../lib/dom.js";
 import { moment, number, t, word } from "../../lib/text.js";
 import { button } from "../../lib/ui.js";
 import { call, navigate, url } from "../../shell/session.js";
-import { collection } from "../components/editable-table.js";
-import { listAddress, NEW, rememberList, showHeading, showMissing } from "../components/item-page.js";
 import { answerPage, answers, editOutOfScope, importExamples } from "./answers.js";
 import { described } from "./failure.js";
 import { renewSecret, settingsPage, shownKind } from "./settings.js";

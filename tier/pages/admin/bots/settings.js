@@ -1,13 +1,13 @@
 // The form of a bot's settings, and its signing secret.
 
+import { listAddress, NEW, showHeading, showMissing } from "../../components/item-page.js";
+import { replacePage } from "../../components/leave-guard.js";
+import { showForm } from "../../components/page-form.js";
 import { ask, dialog } from "../../lib/dialog.js";
 import { h } from "../../lib/dom.js";
 import { choices, t, word } from "../../lib/text.js";
 import { named } from "../../shell/labels.js";
 import { call, directory, url } from "../../shell/session.js";
-import { listAddress, NEW, showHeading, showMissing } from "../components/item-page.js";
-import { replacePage } from "../components/leave-guard.js";
-import { showForm } from "../components/page-form.js";
 import { snippet } from "../touchpoints/install.js";
 
 const PHRASES = ["unsure", "none_of_these", "hand_over"];

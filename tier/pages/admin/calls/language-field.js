@@ -1,9 +1,9 @@
 // The choice of a language, among the same ones that flows offer.
 
+import { optional } from "../../components/editable-table.js";
+import { compare } from "../../components/searchable-choices.js";
 import { languageName, OFFERED_LANGUAGES } from "../../flows/languages/names.js";
 import { field } from "../../lib/form.js";
-import { optional } from "../components/editable-table.js";
-import { compare } from "../components/searchable-choices.js";
 
 /** @param {Partial<Field>} more @param {string} [none] the label of the empty choice */
 export function languageField(more, none) {

@@ -1,5 +1,6 @@
 // A field that chooses a prompt by its name, plays it, or adds a new one.
 
+import { compare, matcher } from "../../components/searchable-choices.js";
 import { pick } from "../../lib/dialog.js";
 import { h } from "../../lib/dom.js";
 import { fold } from "../../lib/folding.js";
@@ -7,7 +8,6 @@ import { fields } from "../../lib/form.js";
 import { t } from "../../lib/text.js";
 import { attempt, button, iconButton } from "../../lib/ui.js";
 import { call } from "../../shell/session.js";
-import { compare, matcher } from "../components/searchable-choices.js";
 import { playButton, stopPlaying, storedAudio } from "./player.js";
 import { editPrompt } from "./prompt-form.js";
 

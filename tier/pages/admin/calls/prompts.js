@@ -1,14 +1,14 @@
 // The library of prompts.
 
+import { localListing } from "../../components/editable-table.js";
+import { compare } from "../../components/searchable-choices.js";
+import { truncatedTags } from "../../components/truncated-tags.js";
 import { languageName } from "../../flows/languages/names.js";
 import { ask } from "../../lib/dialog.js";
 import { h } from "../../lib/dom.js";
 import { fill, number, span, t, word } from "../../lib/text.js";
 import { button, iconButton } from "../../lib/ui.js";
 import { call } from "../../shell/session.js";
-import { localListing } from "../components/editable-table.js";
-import { compare } from "../components/searchable-choices.js";
-import { truncatedTags } from "../components/truncated-tags.js";
 import { SAMPLE_RATE } from "./audio-file.js";
 import { playButton, storedAudio } from "./player.js";
 import { editPrompt } from "./prompt-form.js";

@@ -1,12 +1,12 @@
 // The form for the music, the announcements and the callback offer of a queue.
 
+import { formHeading, showItemForm } from "../../components/page-form.js";
 import { dialog } from "../../lib/dialog.js";
 import { h, patch } from "../../lib/dom.js";
 import { field, fields } from "../../lib/form.js";
 import { language, t, word } from "../../lib/text.js";
 import { button, table } from "../../lib/ui.js";
 import { call } from "../../shell/session.js";
-import { formHeading, showItemForm } from "../components/page-form.js";
 import { languageField } from "./language-field.js";
 import { editPrompt } from "./prompt-form.js";
 import { promptControl } from "./prompt-picker.js";

@@ -1,13 +1,13 @@
 // What callers hear in each queue: the workspace's default, and the queues that differ from it.
 
+import { askWithSearch, listAll, localListing } from "../../components/editable-table.js";
+import { itemLink, showMissing } from "../../components/item-page.js";
+import { compare } from "../../components/searchable-choices.js";
 import { ask } from "../../lib/dialog.js";
 import { h } from "../../lib/dom.js";
 import { span, t } from "../../lib/text.js";
 import { button, facts } from "../../lib/ui.js";
 import { call, navigate, url } from "../../shell/session.js";
-import { askWithSearch, listAll, localListing } from "../components/editable-table.js";
-import { itemLink, showMissing } from "../components/item-page.js";
-import { compare } from "../components/searchable-choices.js";
 import { showQueueAudioForm } from "./queue-audio-form.js";
 
 /** Stands for the workspace in an address. */

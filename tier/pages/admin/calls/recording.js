@@ -2,13 +2,13 @@
 
 import "../../calls/recordings/load-assets.js";
 import { failureText } from "../../calls/recordings/failure.js";
+import { formHeading, showForm } from "../../components/page-form.js";
 import { h, patch } from "../../lib/dom.js";
 import { number, t } from "../../lib/text.js";
 import { button, toast } from "../../lib/ui.js";
 import { named } from "../../shell/labels.js";
 import { has } from "../../shell/rights.js";
 import { call, directory } from "../../shell/session.js";
-import { formHeading, showForm } from "../components/page-form.js";
 import { languageField } from "./language-field.js";
 import { promptControl } from "./prompt-picker.js";
 

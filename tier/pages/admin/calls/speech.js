@@ -1,5 +1,7 @@
 // The speech servers: one makes prompts from texts, and one makes transcripts of recordings.
 
+import { showHeading } from "../../components/item-page.js";
+import { returnAfterSave, showForm } from "../../components/page-form.js";
 import { ask } from "../../lib/dialog.js";
 import { h, patch } from "../../lib/dom.js";
 import { field } from "../../lib/form.js";
@@ -8,8 +10,6 @@ import { t, word } from "../../lib/text.js";
 import { button, explain, facts } from "../../lib/ui.js";
 import { call, navigate, url } from "../../shell/session.js";
 import { botField } from "../bots/settings.js";
-import { showHeading } from "../components/item-page.js";
-import { returnAfterSave, showForm } from "../components/page-form.js";
 import { fileOf } from "./audio-file.js";
 import { languageField } from "./language-field.js";
 import { play } from "./player.js";

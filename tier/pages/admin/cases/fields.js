@@ -1,5 +1,6 @@
 // The typed fields of cases, contacts and companies.
 
+import { truncatedTags } from "../../components/truncated-tags.js";
 import { definedFields } from "../../lib/custom-fields.js";
 import { ask } from "../../lib/dialog.js";
 import { h, patch } from "../../lib/dom.js";
@@ -7,7 +8,6 @@ import { field } from "../../lib/form.js";
 import { choices, t, word } from "../../lib/text.js";
 import { button, iconButton, table } from "../../lib/ui.js";
 import { call, directory, on } from "../../shell/session.js";
-import { truncatedTags } from "../components/truncated-tags.js";
 
 /** @type {Api.CustomFieldEntity[]} */
 const ENTITIES = ["case", "contact", "company"];

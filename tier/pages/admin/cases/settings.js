@@ -1,5 +1,7 @@
 // The workspace's settings for cases, and what becomes of the work of an agent who is disconnected.
 
+import { channelChoices } from "../../components/editable-table.js";
+import { guardLeaving } from "../../components/leave-guard.js";
 import { form } from "../../lib/dialog.js";
 import { h } from "../../lib/dom.js";
 import { field, fields } from "../../lib/form.js";
@@ -7,8 +9,6 @@ import { addStyles } from "../../lib/styles.js";
 import { choices, t } from "../../lib/text.js";
 import { toast } from "../../lib/ui.js";
 import { call, directory, url } from "../../shell/session.js";
-import { channelChoices } from "../components/editable-table.js";
-import { guardLeaving } from "../components/leave-guard.js";
 import { settingsCard } from "../settings/field-groups.js";
 
 const REOPEN_DAYS_MAX = 30;

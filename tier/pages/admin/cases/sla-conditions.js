@@ -1,5 +1,6 @@
 // The cases that an SLA policy applies to: the controls of its conditions, and their sentences.
 
+import { searchable } from "../../components/searchable-choices.js";
 import { customFieldChoices, customFieldText, definedFields } from "../../lib/custom-fields.js";
 import { pick } from "../../lib/dialog.js";
 import { h, patch } from "../../lib/dom.js";
@@ -10,7 +11,6 @@ import { button } from "../../lib/ui.js";
 import { CHANNELS, named } from "../../shell/labels.js";
 import { hasAny } from "../../shell/rights.js";
 import { call, directory } from "../../shell/session.js";
-import { searchable } from "../components/searchable-choices.js";
 
 const NAMES_SHOWN = 5;
 export const PRIORITY_MAX = 255;

@@ -1,13 +1,13 @@
 // The editor of one SLA policy.
 
+import { askWithSearch } from "../../components/editable-table.js";
+import { guardLeaving, leaveForm } from "../../components/leave-guard.js";
 import { form } from "../../lib/dialog.js";
 import { focus, h } from "../../lib/dom.js";
 import { field, fields } from "../../lib/form.js";
 import { t, word } from "../../lib/text.js";
 import { button, toast } from "../../lib/ui.js";
 import { call, url } from "../../shell/session.js";
-import { askWithSearch } from "../components/editable-table.js";
-import { guardLeaving, leaveForm } from "../components/leave-guard.js";
 import { scheduleQuestion } from "../queues/opening-hours.js";
 import { settingsCard } from "../settings/field-groups.js";
 import { conditionFields, matchesEveryCase, PRIORITY_MAX } from "./sla-conditions.js";

@@ -1,5 +1,6 @@
 // The SLA policies in their order, and the starters.
 
+import { listAll } from "../../components/editable-table.js";
 import { ask, dialog } from "../../lib/dialog.js";
 import { h, patch } from "../../lib/dom.js";
 import { icon } from "../../lib/icons.js";
@@ -7,7 +8,6 @@ import { addStyles } from "../../lib/styles.js";
 import { t, word } from "../../lib/text.js";
 import { button, empty, facts, iconButton } from "../../lib/ui.js";
 import { call, navigate, url } from "../../shell/session.js";
-import { listAll } from "../components/editable-table.js";
 import { describeConditions, matchesEveryCase } from "./sla-conditions.js";
 import { showEditor } from "./sla-editor.js";
 import { fromStarter, STARTERS } from "./sla-starters.js";

@@ -1,12 +1,12 @@
 // A connection's form and the steps after saving it, for its page and its dialog alike.
 
+import { folded, fromValues, toField, toValues } from "../../components/server-form.js";
 import { patch } from "../../lib/dom.js";
 import { field } from "../../lib/form.js";
 import { addStyles } from "../../lib/styles.js";
 import { t, word } from "../../lib/text.js";
 import { toast } from "../../lib/ui.js";
 import { call } from "../../shell/session.js";
-import { folded, fromValues, toField, toValues } from "../components/server-form.js";
 import { reportArea, verdictOf } from "../health/test-report.js";
 import { connectionErrorTexts, serviceName } from "./error-texts.js";
 import { askToSignIn, showSecret, testConnection } from "./setup-steps.js";

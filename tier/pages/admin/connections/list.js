@@ -1,5 +1,9 @@
 // The list of connections, with their health and their users.
 
+import { itemLink, NEW } from "../../components/item-page.js";
+import { signInOutcome } from "../../components/oauth-sign-in.js";
+import { poll } from "../../components/poll.js";
+import { compare } from "../../components/searchable-choices.js";
 import { openMenu } from "../../desk/actions/menu.js";
 import { ask } from "../../lib/dialog.js";
 import { h, patch } from "../../lib/dom.js";
@@ -8,10 +12,6 @@ import { t } from "../../lib/text.js";
 import { button, empty, iconButton, table, toast } from "../../lib/ui.js";
 import { has } from "../../shell/rights.js";
 import { call, navigate, url } from "../../shell/session.js";
-import { itemLink, NEW } from "../components/item-page.js";
-import { signInOutcome } from "../components/oauth-sign-in.js";
-import { poll } from "../components/poll.js";
-import { compare } from "../components/searchable-choices.js";
 import { serviceName } from "./error-texts.js";
 import { healthSummary, showConnectionHealth } from "./health.js";
 import { connectionPage } from "./page.js";

@@ -1,16 +1,16 @@
 // The pages that add and change a connection.
 
+import { gallery, listAddress, NEW, showHeading, showMissing } from "../../components/item-page.js";
+import { leaveForm } from "../../components/leave-guard.js";
+import { showForm } from "../../components/page-form.js";
 import { h } from "../../lib/dom.js";
 import { icon } from "../../lib/icons.js";
 import { t, word } from "../../lib/text.js";
 import { call, url } from "../../shell/session.js";
-import { gallery, listAddress, NEW, showHeading, showMissing } from "../components/item-page.js";
-import { leaveForm } from "../components/leave-guard.js";
-import { showForm } from "../components/page-form.js";
 import { serviceName } from "./error-texts.js";
 import { connectionForm, SIGNS } from "./form.js";
 
-/** @param {import("./form.js").Service} service @returns {import("../components/item-page.js").GalleryCard} */
+/** @param {import("./form.js").Service} service @returns {import("../../components/item-page.js").GalleryCard} */
 const serviceCard = ({ service }) => ({
   href: url(`/admin/connections/${NEW}/${service}`),
   sign: h("span", "kind-sign", icon(SIGNS[service])),

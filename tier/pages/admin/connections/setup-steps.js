@@ -1,11 +1,11 @@
 // The steps that follow a connection's settings: its test, its signing secret, its sign-in.
 
+import { signInLabel } from "../../components/oauth-sign-in.js";
 import { ask, dialog } from "../../lib/dialog.js";
 import { h, patch } from "../../lib/dom.js";
 import { isolated, t } from "../../lib/text.js";
 import { button } from "../../lib/ui.js";
 import { call, url } from "../../shell/session.js";
-import { signInLabel } from "../components/oauth-sign-in.js";
 import { reportArea, testReport } from "../health/test-report.js";
 import { snippet } from "../touchpoints/install.js";
 import { connectionErrorTexts } from "./error-texts.js";

@@ -1,5 +1,6 @@
 // Sends a test message, and follows it until the reply has come in.
 
+import { poll } from "../../components/poll.js";
 import { dialog, form } from "../../lib/dialog.js";
 import { h, patch, webLink } from "../../lib/dom.js";
 import { field } from "../../lib/form.js";
@@ -7,7 +8,6 @@ import { coalesce } from "../../lib/net.js";
 import { language, moment, t, word } from "../../lib/text.js";
 import { copy, iconButton } from "../../lib/ui.js";
 import { call } from "../../shell/session.js";
-import { poll } from "../components/poll.js";
 import { touchpointErrorTexts } from "./error-texts.js";
 import { advice, reportArea, reportLine, verdictBox } from "./test-report.js";
 

@@ -1,10 +1,10 @@
 // A touchpoint's health, its log, and the Test button.
 
+import { poll } from "../../components/poll.js";
 import { h, patch } from "../../lib/dom.js";
 import { dateTime, moment, t, word } from "../../lib/text.js";
 import { button, facts } from "../../lib/ui.js";
 import { call } from "../../shell/session.js";
-import { poll } from "../components/poll.js";
 import { touchpointErrorTexts } from "./error-texts.js";
 import { diagnosticsButton, requestLog } from "./request-log.js";
 import { testCallButton } from "./test-call.js";

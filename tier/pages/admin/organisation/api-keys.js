@@ -1,5 +1,8 @@
 // The keys of the REST API and of SCIM.
 
+import { localListing } from "../../components/editable-table.js";
+import { NEW } from "../../components/item-page.js";
+import { showItemForm } from "../../components/page-form.js";
 import { ask, dialog } from "../../lib/dialog.js";
 import { h } from "../../lib/dom.js";
 import { field } from "../../lib/form.js";
@@ -7,9 +10,6 @@ import { addTexts, locale, moment, t } from "../../lib/text.js";
 import { button } from "../../lib/ui.js";
 import { postponeReload } from "../../shell/postponed-reload.js";
 import { call, navigate, now, url } from "../../shell/session.js";
-import { localListing } from "../components/editable-table.js";
-import { NEW } from "../components/item-page.js";
-import { showItemForm } from "../components/page-form.js";
 import { snippet } from "../touchpoints/install.js";
 import { assignmentControl, roleName, scopeText } from "./assignment-field.js";
 

@@ -1,12 +1,12 @@
 // A role with its scope: as a form control, and in words. Each function takes the answer of the call `roles`.
 
+import { searchable } from "../../components/searchable-choices.js";
 import { h, patch } from "../../lib/dom.js";
 import { field, fields } from "../../lib/form.js";
 import { addStyles } from "../../lib/styles.js";
 import { addTexts, t, word } from "../../lib/text.js";
 import { named } from "../../shell/labels.js";
 import { directory } from "../../shell/session.js";
-import { searchable } from "../components/searchable-choices.js";
 
 await Promise.all([addTexts("organisation/rights"), addStyles("admin/organisation")]);
 

@@ -1,5 +1,9 @@
 // The built-in roles, and the account's own.
 
+import { localListing } from "../../components/editable-table.js";
+import { itemLink, listAddress, NEW, showHeading, showMissing } from "../../components/item-page.js";
+import { leaveForm } from "../../components/leave-guard.js";
+import { showForm } from "../../components/page-form.js";
 import { ask } from "../../lib/dialog.js";
 import { h } from "../../lib/dom.js";
 import { field } from "../../lib/form.js";
@@ -7,10 +11,6 @@ import { addTexts, t } from "../../lib/text.js";
 import { button, iconButton } from "../../lib/ui.js";
 import { has } from "../../shell/rights.js";
 import { call, navigate, url } from "../../shell/session.js";
-import { localListing } from "../components/editable-table.js";
-import { itemLink, listAddress, NEW, showHeading, showMissing } from "../components/item-page.js";
-import { leaveForm } from "../components/leave-guard.js";
-import { showForm } from "../components/page-form.js";
 import { mayOpen } from "../navigation.js";
 import { roleDescription, roleName } from "./assignment-field.js";
 import { rightsControl, rightsList } from "./rights-field.js";
@@ -109,7 +109,7 @@ export async function rolesPage(element, id) {
     ];
   }
 
-  /** @type {import("../components/editable-table.js").Column[]} */
+  /** @type {import("../../components/editable-table.js").Column[]} */
   const columns = [
     [t("name"), nameCell],
     [t("rights"), (role) => role.rights.length, "figure", (role) => role.rights.length],

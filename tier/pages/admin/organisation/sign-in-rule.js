@@ -1,12 +1,12 @@
 // What the account requires of a sign-in.
 
+import { guardLeaving } from "../../components/leave-guard.js";
 import { form } from "../../lib/dialog.js";
 import { h } from "../../lib/dom.js";
 import { addStyles } from "../../lib/styles.js";
 import { addTexts, number, t, word } from "../../lib/text.js";
 import { toast } from "../../lib/ui.js";
 import { call } from "../../shell/session.js";
-import { guardLeaving } from "../components/leave-guard.js";
 
 /** @type {Api.SignInRule[]} */
 const RULES = ["any", "second_factor", "single_sign_on"];

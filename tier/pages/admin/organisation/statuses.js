@@ -1,5 +1,6 @@
 // The editor of the statuses that agents choose while they are not available.
 
+import { guardLeaving } from "../../components/leave-guard.js";
 import { ask, form } from "../../lib/dialog.js";
 import { focus, h } from "../../lib/dom.js";
 import { field, fields } from "../../lib/form.js";
@@ -7,7 +8,6 @@ import { addStyles } from "../../lib/styles.js";
 import { addTexts, choices, t, word } from "../../lib/text.js";
 import { button, iconButton, toast } from "../../lib/ui.js";
 import { call, directory } from "../../shell/session.js";
-import { guardLeaving } from "../components/leave-guard.js";
 
 /** The server's limits. */
 const STATUSES_MAX = 30;

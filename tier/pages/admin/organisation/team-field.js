@@ -1,11 +1,11 @@
 // The choice of a team, and who may make it.
 
+import { compare } from "../../components/searchable-choices.js";
 import { field } from "../../lib/form.js";
 import { t } from "../../lib/text.js";
 import { named } from "../../shell/labels.js";
 import { areaOf, hasAny } from "../../shell/rights.js";
 import { directory } from "../../shell/session.js";
-import { compare } from "../components/searchable-choices.js";
 
 /** Stands for no team where the empty value means that nothing is chosen. The server's word for it is empty. */
 export const NO_TEAM = "none";

@@ -1,14 +1,14 @@
 // The list of teams, and a team's form.
 
+import { localListing } from "../../components/editable-table.js";
+import { chooser, compare } from "../../components/searchable-choices.js";
+import { truncatedTags } from "../../components/truncated-tags.js";
 import { ask } from "../../lib/dialog.js";
 import { h } from "../../lib/dom.js";
 import { field } from "../../lib/form.js";
 import { addTexts, t } from "../../lib/text.js";
 import { button, iconButton } from "../../lib/ui.js";
 import { call, url } from "../../shell/session.js";
-import { localListing } from "../components/editable-table.js";
-import { chooser, compare } from "../components/searchable-choices.js";
-import { truncatedTags } from "../components/truncated-tags.js";
 import { addTeamMembers, personChoices } from "../people/bulk-actions.js";
 import { mayArrangeTeams } from "./team-field.js";
 

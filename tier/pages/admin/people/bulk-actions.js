@@ -1,14 +1,14 @@
 // Changes of many people at once. Each resolves to whether it was made.
 
+import { causeOf, changeAll } from "../../components/bulk-changes.js";
+import { askWithSearch } from "../../components/editable-table.js";
+import { chooser } from "../../components/searchable-choices.js";
 import { ask, dialog } from "../../lib/dialog.js";
 import { arrows, focus, h } from "../../lib/dom.js";
 import { field } from "../../lib/form.js";
 import { t } from "../../lib/text.js";
 import { has } from "../../shell/rights.js";
 import { call, directory } from "../../shell/session.js";
-import { causeOf, changeAll } from "../components/bulk-changes.js";
-import { askWithSearch } from "../components/editable-table.js";
-import { chooser } from "../components/searchable-choices.js";
 import { assignmentControl, roleChoices } from "../organisation/assignment-field.js";
 import { mayArrangeTeams, NO_TEAM, teamChoices } from "../organisation/team-field.js";
 import { capacityField, queueChoices, skillFields } from "./form.js";

@@ -1,5 +1,9 @@
 // The one form of a person: sign-in, role and desk.
 
+import { listAddress, NEW, rememberList, showHeading, showMissing } from "../../components/item-page.js";
+import { leaveForm } from "../../components/leave-guard.js";
+import { formHeading, showForm } from "../../components/page-form.js";
+import { compare } from "../../components/searchable-choices.js";
 import { ask } from "../../lib/dialog.js";
 import { h } from "../../lib/dom.js";
 import { field } from "../../lib/form.js";
@@ -11,10 +15,6 @@ import { attempt, button, toast } from "../../lib/ui.js";
 import { CHANNELS, named } from "../../shell/labels.js";
 import { has, hasAny } from "../../shell/rights.js";
 import { call, directory, navigate, url } from "../../shell/session.js";
-import { listAddress, NEW, rememberList, showHeading, showMissing } from "../components/item-page.js";
-import { leaveForm } from "../components/leave-guard.js";
-import { formHeading, showForm } from "../components/page-form.js";
-import { compare } from "../components/searchable-choices.js";
 import { mayArrangeTeams, teamField } from "../organisation/team-field.js";
 import { phoneWarning } from "../touchpoints/phone-line.js";
 import { showPerson } from "./details.js";

@@ -1,12 +1,12 @@
 // Invitations and password reset links. A link that was not e-mailed is shown for copying.
 
+import { byCause, causeOf, inBatches } from "../../components/bulk-changes.js";
 import { dialog } from "../../lib/dialog.js";
 import { h } from "../../lib/dom.js";
 import { language, t } from "../../lib/text.js";
 import { button, copy, iconButton, toast } from "../../lib/ui.js";
 import { postponeReload } from "../../shell/postponed-reload.js";
 import { call } from "../../shell/session.js";
-import { byCause, causeOf, inBatches } from "../components/bulk-changes.js";
 
 /** The server's limit. */
 const PEOPLE_PER_CALL = 10;

@@ -1,16 +1,16 @@
 // The list of people, and that of a queue's members. The server searches, sorts and pages them.
 
+import { queryInAddress } from "../../components/editable-table.js";
+import { itemLink, rememberList } from "../../components/item-page.js";
+import { listing } from "../../components/paged-table.js";
+import { compare } from "../../components/searchable-choices.js";
+import { truncatedTags } from "../../components/truncated-tags.js";
 import { ask } from "../../lib/dialog.js";
 import { h } from "../../lib/dom.js";
 import { choices, moment, t, word } from "../../lib/text.js";
 import { attempt, button, iconButton } from "../../lib/ui.js";
 import { areaOf, has, hasAny, teamName } from "../../shell/rights.js";
 import { call, directory, navigate, url } from "../../shell/session.js";
-import { queryInAddress } from "../components/editable-table.js";
-import { itemLink, rememberList } from "../components/item-page.js";
-import { listing } from "../components/paged-table.js";
-import { compare } from "../components/searchable-choices.js";
-import { truncatedTags } from "../components/truncated-tags.js";
 import { roleChoices } from "../organisation/assignment-field.js";
 import { NO_TEAM, teamChoices } from "../organisation/team-field.js";
 import { addMembers, allowedChanges, chooseChange, leave } from "./bulk-actions.js";
@@ -55,16 +55,16 @@ function queuesOf({ agent, queues }) {
  * @param {boolean} [kind.hasCalls] whether the domain carries calls
  * @param {string} [kind.none] the text of a list that is empty although the user has set no filter
  * @param {(filter: Json) => void} [kind.onquery]
- * @param {Partial<import("../components/paged-table.js").Query>} [first]
+ * @param {Partial<import("../../components/paged-table.js").Query>} [first]
  */
 function peopleList({ title, filters, roles, changes, none, onquery, hasCalls }, first) {
   const mayChange = has("people.manage");
 
-  /** @param {import("../components/paged-table.js").Query} query @returns {Json} */
+  /** @param {import("../../components/paged-table.js").Query} query @returns {Json} */
   const filterOf = ({ page, ...query }) =>
     Object.fromEntries(Object.entries({ ...query, ...filters }).filter(([, value]) => value));
 
-  /** @param {import("../components/paged-table.js").Query} query */
+  /** @param {import("../../components/paged-table.js").Query} query */
   const requestOf = (query) => ({ ...filterOf(query), ...(filters.team === NO_TEAM && { team: "" }) });
 
   /** @param {() => unknown} change */
@@ -108,7 +108,7 @@ function peopleList({ title, filters, roles, changes, none, onquery, hasCalls },
 
   const team = { label: t("team"), order: "team", cell: (/** @type {Person} */ one) => teamName(one.team) };
   const phone = { label: t("sip.agent_phone"), cell: (/** @type {Person} */ one) => one.phone, look: "unbroken" };
-  /** @type {import("../components/paged-table.js").Kind<Person>} */
+  /** @type {import("../../components/paged-table.js").Kind<Person>} */
   const kind = {
     title,
     none,

@@ -1,14 +1,14 @@
 // The list of group mappings, and the page of one.
 
+import { localListing } from "../../components/editable-table.js";
+import { NEW, showMissing } from "../../components/item-page.js";
+import { formHeading, showItemForm } from "../../components/page-form.js";
 import { ask } from "../../lib/dialog.js";
 import { h } from "../../lib/dom.js";
 import { field } from "../../lib/form.js";
 import { choices, t } from "../../lib/text.js";
 import { button, iconButton } from "../../lib/ui.js";
 import { call, directory, navigate, url } from "../../shell/session.js";
-import { localListing } from "../components/editable-table.js";
-import { NEW, showMissing } from "../components/item-page.js";
-import { formHeading, showItemForm } from "../components/page-form.js";
 import { assignmentControl, assignmentText } from "../organisation/assignment-field.js";
 import { teamChoices } from "../organisation/team-field.js";
 import { queueChoices, skillFields } from "../people/form.js";

@@ -1,5 +1,6 @@
 // Provisioning: the connection to the identity provider, the group mappings, and the groups that have arrived.
 
+import { guardLeaving } from "../../components/leave-guard.js";
 import { form } from "../../lib/dialog.js";
 import { h } from "../../lib/dom.js";
 import { field, fields } from "../../lib/form.js";
@@ -8,7 +9,6 @@ import { addTexts, t } from "../../lib/text.js";
 import { toast } from "../../lib/ui.js";
 import { has } from "../../shell/rights.js";
 import { call } from "../../shell/session.js";
-import { guardLeaving } from "../components/leave-guard.js";
 import { snippet } from "../touchpoints/install.js";
 import { groupsSection } from "./groups.js";
 import { mappingPage, mappingsSection } from "./mappings.js";

@@ -1,11 +1,11 @@
 // How many people are waiting for the mappings, and who did not get everything.
 
+import { causeOf } from "../../components/bulk-changes.js";
 import { h, patch } from "../../lib/dom.js";
 import { coalesce, sleep } from "../../lib/net.js";
 import { t } from "../../lib/text.js";
 import { button, table } from "../../lib/ui.js";
 import { call } from "../../shell/session.js";
-import { causeOf } from "../components/bulk-changes.js";
 
 const BUSY_POLL_MS = 1000;
 const IDLE_POLL_MS = 10_000;

@@ -1,15 +1,15 @@
 // Sets the service target or the dispositions of the selected queues.
 
+import { causeOf, changeAll } from "../../components/bulk-changes.js";
+import { optional } from "../../components/editable-table.js";
 import { ask } from "../../lib/dialog.js";
 import { field } from "../../lib/form.js";
 import { choices, t } from "../../lib/text.js";
 import { CHANNELS } from "../../shell/labels.js";
 import { call } from "../../shell/session.js";
-import { causeOf, changeAll } from "../components/bulk-changes.js";
-import { optional } from "../components/editable-table.js";
 import { setChannelTarget } from "./channel-targets.js";
 
-/** @typedef {import("../components/editable-table.js").Selected} Selected */
+/** @typedef {import("../../components/editable-table.js").Selected} Selected */
 
 /** The server's limit. */
 const QUEUES_PER_CALL = 50;
@@ -23,7 +23,7 @@ async function change(title, { ids, reload }, wanted) {
   await reload();
 }
 
-/** @param {import("../components/editable-table.js").ChangeSelected} changeSelected @param {Selected} selected */
+/** @param {import("../../components/editable-table.js").ChangeSelected} changeSelected @param {Selected} selected */
 export async function setTarget(changeSelected, selected) {
   const when = (/** @type {Json} */ { target_change }) => target_change === "set";
   const given = await ask(t("queue_target"), {

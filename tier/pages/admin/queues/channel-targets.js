@@ -1,10 +1,10 @@
 // The service targets of a queue's single channels.
 
+import { listAll } from "../../components/editable-table.js";
 import { field } from "../../lib/form.js";
 import { choices, t } from "../../lib/text.js";
 import { CHANNELS } from "../../shell/labels.js";
 import { call } from "../../shell/session.js";
-import { listAll } from "../components/editable-table.js";
 
 /** @typedef {ListRows["Queues"] & {channelTargets: Api.SaveChannelTargets["targets"]}} QueueWithTargets */
 

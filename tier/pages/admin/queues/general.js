@@ -1,12 +1,12 @@
 // The form of a queue's name, routing method, opening hours and wrap-up.
 
+import { listAll, optional, unchanged } from "../../components/editable-table.js";
+import { formHeading } from "../../components/page-form.js";
 import { fold } from "../../lib/folding.js";
 import { field } from "../../lib/form.js";
 import { choices, t } from "../../lib/text.js";
 import { named } from "../../shell/labels.js";
 import { call } from "../../shell/session.js";
-import { listAll, optional, unchanged } from "../components/editable-table.js";
-import { formHeading } from "../components/page-form.js";
 
 const PICKS = ["LONGEST_IDLE", "LEAST_LOADED", "ROUND_ROBIN", "LEAST_FLEXIBLE", "MOST_PROFICIENT"].map(
   (name) => `PICK_POLICY_${name}`,
@@ -49,7 +49,7 @@ async function checkFree(name, own) {
 
 /**
  * @param {ListRows["Queues"] | undefined} row nothing for a new queue
- * @returns {Promise<import("../components/try-last-week.js").RoutingQuestion & {savedId: () => string}>}
+ * @returns {Promise<import("../../components/try-last-week.js").RoutingQuestion & {savedId: () => string}>}
  */
 export async function generalQuestion(row) {
   const schedules = named(await listAll("Schedules"));

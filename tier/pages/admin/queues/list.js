@@ -1,3 +1,5 @@
+import { collection, listAll } from "../../components/editable-table.js";
+import { NEW } from "../../components/item-page.js";
 import { ask } from "../../lib/dialog.js";
 import { h } from "../../lib/dom.js";
 import { field } from "../../lib/form.js";
@@ -6,8 +8,6 @@ import { toast } from "../../lib/ui.js";
 import { named } from "../../shell/labels.js";
 import { has } from "../../shell/rights.js";
 import { call, navigate, url } from "../../shell/session.js";
-import { collection, listAll } from "../components/editable-table.js";
-import { NEW } from "../components/item-page.js";
 import { setDispositions, setTarget } from "./bulk-changes.js";
 import { loadQueues } from "./channel-targets.js";
 import { hoursFields } from "./general.js";
@@ -26,7 +26,7 @@ async function addSeveral() {
     toast(t("queues_added", { count: added }), " ", t("queues_existed", { count: given.names.length - added }));
 }
 
-/** @param {import("../components/editable-table.js").ChangeSelected} changeSelected @param {Choice[]} schedules */
+/** @param {import("../../components/editable-table.js").ChangeSelected} changeSelected @param {Choice[]} schedules */
 async function setHours(changeSelected, schedules) {
   const given = await ask(t("hours"), { fields: hoursFields(schedules), action() {} });
   if (!given) return;
@@ -63,7 +63,7 @@ function pauseOrResume(row) {
   return [[row.paused ? "resume" : "pause", () => pausing(!row.paused)(row)]];
 }
 
-/** @returns {[TextKey, (changeSelected: import("../components/editable-table.js").ChangeSelected) => unknown][]} */
+/** @returns {[TextKey, (changeSelected: import("../../components/editable-table.js").ChangeSelected) => unknown][]} */
 function pauseAndResumeSelected() {
   if (!has("agents.manage")) return [];
   return [

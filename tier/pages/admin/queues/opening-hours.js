@@ -1,13 +1,13 @@
 // Schedules of opening hours.
 
+import { collection, listAll } from "../../components/editable-table.js";
+import { addressByName, NEW, nameInAddress, showMissing } from "../../components/item-page.js";
+import { showItemForm } from "../../components/page-form.js";
+import { truncatedTags } from "../../components/truncated-tags.js";
 import { h } from "../../lib/dom.js";
 import { field } from "../../lib/form.js";
 import { dateTime, language, span, t } from "../../lib/text.js";
 import { call, url } from "../../shell/session.js";
-import { collection, listAll } from "../components/editable-table.js";
-import { addressByName, NEW, nameInAddress, showMissing } from "../components/item-page.js";
-import { showItemForm } from "../components/page-form.js";
-import { truncatedTags } from "../components/truncated-tags.js";
 
 /** @typedef {{from_s: number, to_s: number}} Opening */
 
@@ -97,7 +97,7 @@ const usedBy = ({ queues, policies }) =>
     ? truncatedTags([...queues, ...policies].map(({ name }) => name))
     : h("a", { href: url("/admin/queues") }, t("schedule_unused"));
 
-/** The form of a schedule, or of a new one. @param {Json} [row] @returns {import("../components/try-last-week.js").RoutingQuestion} */
+/** The form of a schedule, or of a new one. @param {Json} [row] @returns {import("../../components/try-last-week.js").RoutingQuestion} */
 export const scheduleQuestion = (row) => ({
   fields: [
     field("name", { required: true, when: () => !row }),

@@ -1,15 +1,15 @@
 // The page of one queue. Each tab has its own address.
 
+import { listAddress, showHeading, showMissing, showTabs } from "../../components/item-page.js";
+import { replacePage } from "../../components/leave-guard.js";
+import { showForm } from "../../components/page-form.js";
+import { tryLastWeekButton } from "../../components/try-last-week.js";
 import { h } from "../../lib/dom.js";
 import { t, word } from "../../lib/text.js";
 import { toast } from "../../lib/ui.js";
 import { named } from "../../shell/labels.js";
 import { hasAny } from "../../shell/rights.js";
 import { directory, url } from "../../shell/session.js";
-import { listAddress, showHeading, showMissing, showTabs } from "../components/item-page.js";
-import { replacePage } from "../components/leave-guard.js";
-import { showForm } from "../components/page-form.js";
-import { tryLastWeekButton } from "../components/try-last-week.js";
 import { members } from "../people/list.js";
 import { loadQueues } from "./channel-targets.js";
 import { generalQuestion } from "./general.js";

@@ -1,15 +1,15 @@
 // A queue's service targets, and its rules for conversations that wait.
 
+import { optional, unchanged } from "../../components/editable-table.js";
 import { field } from "../../lib/form.js";
 import { joinReason, splitReason } from "../../lib/messages/close-reason.js";
 import { choices, t } from "../../lib/text.js";
 import { named } from "../../shell/labels.js";
 import { call } from "../../shell/session.js";
-import { optional, unchanged } from "../components/editable-table.js";
 import { channelTargetRows, channelTargetsField, saveChannelTargets, targetsByChannel } from "./channel-targets.js";
 
 /** @typedef {import("./channel-targets.js").QueueWithTargets} Queue */
-/** @typedef {import("../components/try-last-week.js").RoutingQuestion} Question */
+/** @typedef {import("../../components/try-last-week.js").RoutingQuestion} Question */
 
 const ACTIONS = ["prioritise", "add_queue", "move_to", "to_inbox", "close"];
 /** Rules with these actions come through the API, and are kept as they are. */

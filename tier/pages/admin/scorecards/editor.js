@@ -1,12 +1,12 @@
 // The form of one scorecard.
 
+import { guardLeaving, leaveForm } from "../../components/leave-guard.js";
 import { form } from "../../lib/dialog.js";
 import { h } from "../../lib/dom.js";
 import { field, fields } from "../../lib/form.js";
 import { t } from "../../lib/text.js";
 import { button, toast } from "../../lib/ui.js";
 import { call, url } from "../../shell/session.js";
-import { guardLeaving, leaveForm } from "../components/leave-guard.js";
 import { NEW_QUESTION, questionList } from "./question-list.js";
 
 /** @type {Api.Scorecard} */

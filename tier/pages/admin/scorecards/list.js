@@ -1,14 +1,14 @@
 // The list of scorecards.
 
-import { itemLink } from "../components/item-page.js";
+import { itemLink } from "../../components/item-page.js";
 import "../../quality/assets.js";
+import { localListing } from "../../components/editable-table.js";
 import { ask } from "../../lib/dialog.js";
 import { h } from "../../lib/dom.js";
 import { t } from "../../lib/text.js";
 import { button, iconButton } from "../../lib/ui.js";
 import { percent } from "../../quality/labels.js";
 import { call, navigate, url } from "../../shell/session.js";
-import { localListing } from "../components/editable-table.js";
 import { scorecardEditor } from "./editor.js";
 
 /** @param {Api.Scorecard} scorecard */

@@ -1,5 +1,6 @@
 // The domain's own settings.
 
+import { guardLeaving } from "../../components/leave-guard.js";
 import { ask, form } from "../../lib/dialog.js";
 import { h } from "../../lib/dom.js";
 import { field, fields } from "../../lib/form.js";
@@ -9,7 +10,6 @@ import { t } from "../../lib/text.js";
 import { attempt, button, toast } from "../../lib/ui.js";
 import { has } from "../../shell/rights.js";
 import { call, directory, url } from "../../shell/session.js";
-import { guardLeaving } from "../components/leave-guard.js";
 import { callGroups, callValues, saveCallValues } from "./calls.js";
 import { settingGroups, settingsCard } from "./field-groups.js";
 import { showSearchSetting } from "./message-search.js";

@@ -1,5 +1,8 @@
 // The capacity that a conversation takes on each channel: usually, and while it awaits its customer.
 
+import { channelChoices } from "../../components/editable-table.js";
+import { guardLeaving } from "../../components/leave-guard.js";
+import { tryLastWeekButton } from "../../components/try-last-week.js";
 import { form } from "../../lib/dialog.js";
 import { h } from "../../lib/dom.js";
 import { fields } from "../../lib/form.js";
@@ -7,9 +10,6 @@ import { addStyles } from "../../lib/styles.js";
 import { t } from "../../lib/text.js";
 import { toast } from "../../lib/ui.js";
 import { call } from "../../shell/session.js";
-import { channelChoices } from "../components/editable-table.js";
-import { guardLeaving } from "../components/leave-guard.js";
-import { tryLastWeekButton } from "../components/try-last-week.js";
 
 const WRITTEN_CHANNELS = channelChoices.filter(([name]) => name !== "CHANNEL_VOICE");
 
@@ -77,7 +77,7 @@ async function save(values) {
 /**
  * The form for a what-if. It has no idle weights, because a replay does not know when a customer was awaited.
  * @param {Cluster.Domain} domain @param {Partial<Cluster.DomainSettings>} unsaved shown in place of the saved values
- * @returns {Omit<import("../components/try-last-week.js").RoutingQuestion, "action">}
+ * @returns {Omit<import("../../components/try-last-week.js").RoutingQuestion, "action">}
  */
 export function weightsQuestion({ settings }, unsaved = {}) {
   const usual = (unsaved.weights ?? settings?.weights ?? []).map(({ channel, points }) => [channel, points]);

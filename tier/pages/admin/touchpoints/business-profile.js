@@ -1,5 +1,6 @@
 // The company's profile at a provider, with the account's numbers.
 
+import { showForm } from "../../components/page-form.js";
 import { toBase64 } from "../../lib/base64.js";
 import { dialog } from "../../lib/dialog.js";
 import { h } from "../../lib/dom.js";
@@ -7,7 +8,6 @@ import { field } from "../../lib/form.js";
 import { t, word } from "../../lib/text.js";
 import { table } from "../../lib/ui.js";
 import { call } from "../../shell/session.js";
-import { showForm } from "../components/page-form.js";
 
 const PICTURE_MB_MAX = 5;
 

@@ -1,12 +1,12 @@
 // A new touchpoint: the gallery of channels, and the first step of the set-up.
 
+import { gallery, listAddress, NEW, showHeading } from "../../components/item-page.js";
+import { replacePage } from "../../components/leave-guard.js";
+import { showForm } from "../../components/page-form.js";
 import { h } from "../../lib/dom.js";
 import { t, word } from "../../lib/text.js";
 import { channelIcon } from "../../shell/labels.js";
 import { url } from "../../shell/session.js";
-import { gallery, listAddress, NEW, showHeading } from "../components/item-page.js";
-import { replacePage } from "../components/leave-guard.js";
-import { showForm } from "../components/page-form.js";
 import { tabAddress, tabBar } from "./navigation.js";
 import { routingQuestion } from "./routing.js";
 import { setupSteps } from "./tabs.js";
@@ -15,7 +15,7 @@ import { setupSteps } from "./tabs.js";
 const CHANNELS = ["chat", "email", "whatsapp", "sms", "messenger", "voice", "digital_connect"];
 const GALLERY_PATH = `/admin/touchpoints/${NEW}`;
 
-/** @param {Api.Channel} channel @returns {import("../components/item-page.js").GalleryCard} */
+/** @param {Api.Channel} channel @returns {import("../../components/item-page.js").GalleryCard} */
 const channelCard = (channel) => ({
   href: url(`${GALLERY_PATH}/${channel}`),
   sign: h("span", { class: "kind-sign", "data-channel": channel }, channelIcon(channel)),

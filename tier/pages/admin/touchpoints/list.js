@@ -1,5 +1,10 @@
 // The list of touchpoints, and the way to the page of each.
 
+import { collection, shortChannel } from "../../components/editable-table.js";
+import { NEW } from "../../components/item-page.js";
+import { replacePage } from "../../components/leave-guard.js";
+import { signInOutcome } from "../../components/oauth-sign-in.js";
+import { truncatedTags } from "../../components/truncated-tags.js";
 import { flowChoice } from "../../flows/touchpoint.js";
 import { h } from "../../lib/dom.js";
 import { addStyles } from "../../lib/styles.js";
@@ -7,11 +12,6 @@ import { t, word } from "../../lib/text.js";
 import { toast } from "../../lib/ui.js";
 import { channel } from "../../shell/labels.js";
 import { call, directory } from "../../shell/session.js";
-import { collection, shortChannel } from "../components/editable-table.js";
-import { NEW } from "../components/item-page.js";
-import { replacePage } from "../components/leave-guard.js";
-import { signInOutcome } from "../components/oauth-sign-in.js";
-import { truncatedTags } from "../components/truncated-tags.js";
 import { newTouchpoint } from "./gallery.js";
 import { tabAddress } from "./navigation.js";
 import { addressAfterSignIn, touchpointPage } from "./page.js";

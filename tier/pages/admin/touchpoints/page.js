@@ -1,17 +1,17 @@
 // The page of one touchpoint. Each tab has its own address, and during the set-up each leads on to the next.
 
+import { shortChannel } from "../../components/editable-table.js";
+import { listAddress, showHeading, showMissing, showTabs } from "../../components/item-page.js";
+import { leaveForm, replacePage } from "../../components/leave-guard.js";
+import { signIn } from "../../components/oauth-sign-in.js";
+import { showForm } from "../../components/page-form.js";
+import { poll } from "../../components/poll.js";
 import { h, patch } from "../../lib/dom.js";
 import { inTab } from "../../lib/storage.js";
 import { t } from "../../lib/text.js";
 import { attempt, button, explain, toast } from "../../lib/ui.js";
 import { channel } from "../../shell/labels.js";
 import { call, navigate, url } from "../../shell/session.js";
-import { shortChannel } from "../components/editable-table.js";
-import { listAddress, showHeading, showMissing, showTabs } from "../components/item-page.js";
-import { leaveForm, replacePage } from "../components/leave-guard.js";
-import { signIn } from "../components/oauth-sign-in.js";
-import { showForm } from "../components/page-form.js";
-import { poll } from "../components/poll.js";
 import { touchpointErrorTexts } from "../health/error-texts.js";
 import { verdictOf } from "../health/test-report.js";
 import { healthPanel } from "../health/touchpoint-health.js";

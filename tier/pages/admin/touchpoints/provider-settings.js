@@ -1,5 +1,8 @@
 // A touchpoint's connector. Its form is made from the server's description.
 
+import { listAll, optional, shortChannel } from "../../components/editable-table.js";
+import { formHeading, showForm } from "../../components/page-form.js";
+import { folded, fromValues, toField, toValues } from "../../components/server-form.js";
 import { ask } from "../../lib/dialog.js";
 import { h } from "../../lib/dom.js";
 import { field } from "../../lib/form.js";
@@ -8,9 +11,6 @@ import { addStyles } from "../../lib/styles.js";
 import { t, word } from "../../lib/text.js";
 import { named } from "../../shell/labels.js";
 import { call, url } from "../../shell/session.js";
-import { listAll, optional, shortChannel } from "../components/editable-table.js";
-import { formHeading, showForm } from "../components/page-form.js";
-import { folded, fromValues, toField, toValues } from "../components/server-form.js";
 import { chatPreview } from "./chat-preview.js";
 import { ratingFields, ratingValues, withRating } from "./rating-survey.js";
 import { topicFields } from "./topic-fields.js";

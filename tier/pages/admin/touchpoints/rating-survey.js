@@ -1,8 +1,8 @@
 // The fields of a touchpoint's question for a rating. Its settings have `rating` only while it asks.
 
+import { formHeading } from "../../components/page-form.js";
 import { field } from "../../lib/form.js";
 import { t } from "../../lib/text.js";
-import { formHeading } from "../components/page-form.js";
 
 const PAUSE_DAYS = 7;
 const PAUSE_DAYS_MAX = 365;

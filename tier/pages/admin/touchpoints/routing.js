@@ -1,13 +1,13 @@
 // The form of a touchpoint's name, routing and flow.
 
+import { listAll, optional, shortChannel, unchanged } from "../../components/editable-table.js";
+import { formHeading } from "../../components/page-form.js";
 import { flowChoice } from "../../flows/touchpoint.js";
 import { field } from "../../lib/form.js";
 import { choices, t } from "../../lib/text.js";
 import { explain, toast } from "../../lib/ui.js";
 import { named } from "../../shell/labels.js";
 import { call, directory } from "../../shell/session.js";
-import { listAll, optional, shortChannel, unchanged } from "../components/editable-table.js";
-import { formHeading } from "../components/page-form.js";
 
 const MODES = ["to_queue", "simplified", "dedicated"];
 const CONFIRM_MS = 5000;

@@ -1,9 +1,9 @@
 // Touchpoints with their settings and health, and the tag that sums these up.
 
+import { listAll } from "../../components/editable-table.js";
 import { h } from "../../lib/dom.js";
 import { t } from "../../lib/text.js";
 import { call } from "../../shell/session.js";
-import { listAll } from "../components/editable-table.js";
 import { healthTag } from "../health/touchpoint-health.js";
 import { lineTag } from "./phone-line.js";
 import { connectorsOf } from "./provider-settings.js";

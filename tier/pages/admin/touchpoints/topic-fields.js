@@ -1,12 +1,12 @@
 // The fields in which an administrator lists a chat's topics, each with its queue and its translations.
 
+import { optional } from "../../components/editable-table.js";
+import { searchable } from "../../components/searchable-choices.js";
 import { focus, h } from "../../lib/dom.js";
 import { field, fields } from "../../lib/form.js";
 import { WIDGET_LANGUAGE_CHOICES } from "../../lib/languages.js";
 import { t } from "../../lib/text.js";
 import { button, iconButton } from "../../lib/ui.js";
-import { optional } from "../components/editable-table.js";
-import { searchable } from "../components/searchable-choices.js";
 
 /** @typedef {import("../../lib/form.js").Control} Control */
 /** @typedef {import("./topic-routes.js").TopicRow} TopicRow */

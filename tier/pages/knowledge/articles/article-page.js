@@ -1,6 +1,6 @@
 // An article as its writers and reviewers see it: the latest text, with its settings, languages and history.
 
-import { itemHeading } from "../../admin/components/item-page.js";
+import { itemHeading } from "../../components/item-page.js";
 import { openMenu } from "../../desk/actions/menu.js";
 import { languageName } from "../../flows/languages/names.js";
 import { h, webLink } from "../../lib/dom.js";

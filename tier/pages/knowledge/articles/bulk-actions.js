@@ -1,6 +1,6 @@
 // The actions for a selection of articles.
 
-import { changeAll, inBatches } from "../../admin/components/bulk-changes.js";
+import { changeAll, inBatches } from "../../components/bulk-changes.js";
 import { languageName } from "../../flows/languages/names.js";
 import { ask, dialog } from "../../lib/dialog.js";
 import { h } from "../../lib/dom.js";

@@ -1,6 +1,6 @@
 // The page of categories, with their names in each language.
 
-import { itemHeading, itemLink } from "../../admin/components/item-page.js";
+import { itemHeading, itemLink } from "../../components/item-page.js";
 import { languageName } from "../../flows/languages/names.js";
 import { ask } from "../../lib/dialog.js";
 import { h, patch } from "../../lib/dom.js";

@@ -1,7 +1,7 @@
 // The writers' list of all articles, with what needs their attention.
 
-import { itemLink, NEW } from "../../admin/components/item-page.js";
-import { listing } from "../../admin/components/paged-table.js";
+import { itemLink, NEW } from "../../components/item-page.js";
+import { listing } from "../../components/paged-table.js";
 import { languageName } from "../../flows/languages/names.js";
 import { h, patch } from "../../lib/dom.js";
 import { moment, number, t, word } from "../../lib/text.js";
@@ -41,7 +41,7 @@ function languageTag({ language, state, is_outdated }) {
   return h("span", { class: `tag ${is_outdated ? "warm" : look}`, title }, language.toUpperCase());
 }
 
-/** @param {Api.ArticleCategory[]} categories @returns {import("../../admin/components/paged-table.js").Column<Row>[]} */
+/** @param {Api.ArticleCategory[]} categories @returns {import("../../components/paged-table.js").Column<Row>[]} */
 const columns = (categories) => [
   { label: t("title"), cell: (row) => itemLink(addressOf(row), row.name) },
   { label: t("library_category"), cell: ({ article }) => categoryName(categories, article.settings.category) },
@@ -81,7 +81,7 @@ export async function showList(element, signal) {
   const filters = articleFilters(overview);
   const attention = h("div", { class: "article-buttons grow", tabindex: -1 }, shortcuts(overview));
 
-  /** @type {import("../../admin/components/paged-table.js").Kind<Row>} */
+  /** @type {import("../../components/paged-table.js").Kind<Row>} */
   const kind = {
     title: t("knowledge_tab.articles"),
     columns: columns(categories),

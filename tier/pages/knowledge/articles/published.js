@@ -1,7 +1,7 @@
 // The list and the pages of published articles, for staff who do not write any.
 
-import { itemHeading, itemLink } from "../../admin/components/item-page.js";
-import { listing } from "../../admin/components/paged-table.js";
+import { itemHeading, itemLink } from "../../components/item-page.js";
+import { listing } from "../../components/paged-table.js";
 import { h } from "../../lib/dom.js";
 import { language, moment, t } from "../../lib/text.js";
 import { attempt } from "../../lib/ui.js";
@@ -19,7 +19,7 @@ export async function showPublishedList(element) {
   const choices = [["", t("library_any_category")], ...categoryChoices(categories)];
   const category = selectBox(t("library_category"), choices, inAddress("category"));
 
-  /** @type {import("../../admin/components/paged-table.js").Kind<Row>} */
+  /** @type {import("../../components/paged-table.js").Kind<Row>} */
   const kind = {
     title: t("knowledge_tab.articles"),
     none: t("library_none_published"),

@@ -1,6 +1,6 @@
 // The Articles tab. Writers see all articles with their drafts, and other staff see the published ones.
 
-import { itemHeading, NEW } from "../../admin/components/item-page.js";
+import { itemHeading, NEW } from "../../components/item-page.js";
 import { Problem } from "../../lib/net.js";
 import { t } from "../../lib/text.js";
 import { empty } from "../../lib/ui.js";

@@ -1,6 +1,6 @@
 // The settings of the help centre, and its address while it is on.
 
-import { showForm } from "../../admin/components/page-form.js";
+import { showForm } from "../../components/page-form.js";
 import { languageName } from "../../flows/languages/names.js";
 import { h } from "../../lib/dom.js";
 import { t } from "../../lib/text.js";

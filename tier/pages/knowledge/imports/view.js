@@ -1,6 +1,6 @@
 // The page that previews and imports files of articles.
 
-import { itemHeading } from "../../admin/components/item-page.js";
+import { itemHeading } from "../../components/item-page.js";
 import { h } from "../../lib/dom.js";
 import { field, fields } from "../../lib/form.js";
 import { choices, language, number, t } from "../../lib/text.js";

@@ -1,7 +1,7 @@
 // What is masked before a text goes to a model, with a place to try it.
 
-import { showHeading } from "../../admin/components/item-page.js";
-import { returnAfterSave, showForm } from "../../admin/components/page-form.js";
+import { showHeading } from "../../components/item-page.js";
+import { returnAfterSave, showForm } from "../../components/page-form.js";
 import { h } from "../../lib/dom.js";
 import { choices, t, word } from "../../lib/text.js";
 import { explain } from "../../lib/ui.js";

@@ -1,8 +1,8 @@
 // The form of a model server, which can be tested before it is saved.
 
 import { botField, parseExtraFields, writeExtraFields } from "../../admin/bots/settings.js";
-import { showHeading } from "../../admin/components/item-page.js";
-import { returnAfterSave, showForm } from "../../admin/components/page-form.js";
+import { showHeading } from "../../components/item-page.js";
+import { returnAfterSave, showForm } from "../../components/page-form.js";
 import { h } from "../../lib/dom.js";
 import { t, word } from "../../lib/text.js";
 import { button } from "../../lib/ui.js";

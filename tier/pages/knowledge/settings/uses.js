@@ -1,6 +1,6 @@
 // The kinds of assistance: where each is offered, its daily limit, and today's use.
 
-import { searchable } from "../../admin/components/searchable-choices.js";
+import { searchable } from "../../components/searchable-choices.js";
 import { ask } from "../../lib/dialog.js";
 import { h } from "../../lib/dom.js";
 import { number, t, word } from "../../lib/text.js";

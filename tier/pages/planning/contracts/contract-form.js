@@ -1,7 +1,7 @@
 // The page that adds or changes a contract.
 
-import { itemHeading } from "../../admin/components/item-page.js";
-import { formHeading, returnAfterSave, showForm } from "../../admin/components/page-form.js";
+import { itemHeading } from "../../components/item-page.js";
+import { formHeading, returnAfterSave, showForm } from "../../components/page-form.js";
 import { choices, locale, t, word } from "../../lib/text.js";
 import { call, url } from "../../shell/session.js";
 import { minuteOf } from "../schedules/shifts.js";

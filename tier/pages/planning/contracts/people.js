@@ -1,7 +1,7 @@
 // The list of people with their contracts, in which some or all of them get another.
 
-import { listing, PAGE } from "../../admin/components/paged-table.js";
-import { matcher } from "../../admin/components/searchable-choices.js";
+import { listing, PAGE } from "../../components/paged-table.js";
+import { matcher } from "../../components/searchable-choices.js";
 import { ask } from "../../lib/dialog.js";
 import { h } from "../../lib/dom.js";
 import { fold } from "../../lib/folding.js";
@@ -65,7 +65,7 @@ export function peopleList(all, reload) {
     button(t("contracts_include"), () => assign(agents, { is_left_out: false })),
   ];
 
-  /** @type {import("../../admin/components/paged-table.js").Kind<Row>} */
+  /** @type {import("../../components/paged-table.js").Kind<Row>} */
   const kind = {
     title: t("people"),
     none: t("contracts_no_people"),

@@ -1,7 +1,7 @@
 // The Contracts tab: the rules for working time, and who has which.
 
 import "../weeks/assets.js";
-import { itemHeading, itemLink, NEW } from "../../admin/components/item-page.js";
+import { itemHeading, itemLink, NEW } from "../../components/item-page.js";
 import { ask } from "../../lib/dialog.js";
 import { h, patch } from "../../lib/dom.js";
 import { number, t } from "../../lib/text.js";

@@ -1,8 +1,8 @@
 // A week's manual changes, and the page that adds one.
 
-import { itemHeading } from "../../admin/components/item-page.js";
-import { returnAfterSave, showForm } from "../../admin/components/page-form.js";
 import { roundPercent, written } from "../../charts/units.js";
+import { itemHeading } from "../../components/item-page.js";
+import { returnAfterSave, showForm } from "../../components/page-form.js";
 import { ask } from "../../lib/dialog.js";
 import { h } from "../../lib/dom.js";
 import { field } from "../../lib/form.js";

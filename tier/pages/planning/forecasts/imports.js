@@ -1,9 +1,9 @@
 // The list of imported history, and the page that previews and imports a file.
 
-import { itemHeading } from "../../admin/components/item-page.js";
-import { returnAfterSave, showForm } from "../../admin/components/page-form.js";
 import { chart } from "../../charts/chart.js";
 import { written } from "../../charts/units.js";
+import { itemHeading } from "../../components/item-page.js";
+import { returnAfterSave, showForm } from "../../components/page-form.js";
 import { toBase64 } from "../../lib/base64.js";
 import { ask } from "../../lib/dialog.js";
 import { h, patch } from "../../lib/dom.js";

@@ -1,6 +1,6 @@
 // The page of marked days.
 
-import { itemHeading } from "../../admin/components/item-page.js";
+import { itemHeading } from "../../components/item-page.js";
 import { ask } from "../../lib/dialog.js";
 import { h, patch } from "../../lib/dom.js";
 import { field } from "../../lib/form.js";

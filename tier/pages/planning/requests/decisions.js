@@ -1,6 +1,6 @@
 // The planner's dialogs. Each shows what a decision would change before it is made.
 
-import { searchable } from "../../admin/components/searchable-choices.js";
+import { searchable } from "../../components/searchable-choices.js";
 import { ask, dialog } from "../../lib/dialog.js";
 import { h } from "../../lib/dom.js";
 import { field, fields } from "../../lib/form.js";

@@ -1,8 +1,8 @@
 // Targets and shrinkage: the list of the defaults and the queues, and the form of each.
 
-import { itemHeading, itemLink } from "../../admin/components/item-page.js";
-import { formHeading, returnAfterSave, showForm } from "../../admin/components/page-form.js";
 import { roundPercent, written } from "../../charts/units.js";
+import { itemHeading, itemLink } from "../../components/item-page.js";
+import { formHeading, returnAfterSave, showForm } from "../../components/page-form.js";
 import { h } from "../../lib/dom.js";
 import { number, t, word } from "../../lib/text.js";
 import { call, url } from "../../shell/session.js";

@@ -1,6 +1,6 @@
 // The list of a what-if's changes, with the dialogs that add and edit them.
 
-import { compare, matcher, searchable } from "../../admin/components/searchable-choices.js";
+import { compare, matcher, searchable } from "../../components/searchable-choices.js";
 import { ask, dialog, pick } from "../../lib/dialog.js";
 import { focus, h, patch } from "../../lib/dom.js";
 import { fold } from "../../lib/folding.js";

@@ -1,6 +1,6 @@
 // The result of a what-if: in total, over time and by queue.
 
-import { compare } from "../../admin/components/searchable-choices.js";
+import { compare } from "../../components/searchable-choices.js";
 import { h, patch } from "../../lib/dom.js";
 import { field, fields } from "../../lib/form.js";
 import { choices, t, word } from "../../lib/text.js";

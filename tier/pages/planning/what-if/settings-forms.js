@@ -8,7 +8,7 @@ import { addTexts } from "../../lib/text.js";
 
 await addTexts("settings", "touchpoints");
 
-/** @typedef {Omit<import("../../admin/components/try-last-week.js").RoutingQuestion, "action">} SettingsForm */
+/** @typedef {Omit<import("../../components/try-last-week.js").RoutingQuestion, "action">} SettingsForm */
 
 export const QUEUE_FORMS = ["queue_routing", "queue_rules", "queue_targets"];
 

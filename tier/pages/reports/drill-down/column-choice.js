@@ -1,6 +1,6 @@
 // Which columns a list of rows shows, and in which order.
 
-import { chooser } from "../../admin/components/searchable-choices.js";
+import { chooser } from "../../components/searchable-choices.js";
 import { dialog, form } from "../../lib/dialog.js";
 import { inBrowser } from "../../lib/storage.js";
 import { t } from "../../lib/text.js";

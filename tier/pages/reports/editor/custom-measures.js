@@ -1,6 +1,6 @@
 // A report's custom measures, and the dialog in which a formula is written. The server checks and calculates them.
 
-import { matcher } from "../../admin/components/searchable-choices.js";
+import { matcher } from "../../components/searchable-choices.js";
 import { ask, pick } from "../../lib/dialog.js";
 import { h } from "../../lib/dom.js";
 import { fold } from "../../lib/folding.js";

@@ -1,6 +1,6 @@
 // The tiles of an own dashboard: added, ordered, sized and removed.
 
-import { matcher } from "../../admin/components/searchable-choices.js";
+import { matcher } from "../../components/searchable-choices.js";
 import { pick } from "../../lib/dialog.js";
 import { h } from "../../lib/dom.js";
 import { fold } from "../../lib/folding.js";

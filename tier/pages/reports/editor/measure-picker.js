@@ -1,6 +1,6 @@
 // The measures of a report: those that it has, and all others in groups, with a search.
 
-import { matcher } from "../../admin/components/searchable-choices.js";
+import { matcher } from "../../components/searchable-choices.js";
 import { arrows, h, patch } from "../../lib/dom.js";
 import { fold } from "../../lib/folding.js";
 import { icon } from "../../lib/icons.js";

@@ -1,7 +1,7 @@
 // What tables and pivot tables share: their cells, search and pages. A table's values are one stop of the Tab key.
 
-import { matcher } from "../../admin/components/searchable-choices.js";
 import { tabular, targetText, written } from "../../charts/units.js";
+import { matcher } from "../../components/searchable-choices.js";
 import { focus, h, patch } from "../../lib/dom.js";
 import { fold } from "../../lib/folding.js";
 import { icon } from "../../lib/icons.js";

@@ -1,6 +1,6 @@
 // A result as a table that sorts by any column.
 
-import { compare } from "../../admin/components/searchable-choices.js";
+import { compare } from "../../components/searchable-choices.js";
 import { h } from "../../lib/dom.js";
 import { icon } from "../../lib/icons.js";
 import { t } from "../../lib/text.js";

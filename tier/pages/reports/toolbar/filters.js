@@ -1,6 +1,6 @@
 // Filters as buttons, each with its dialog of values.
 
-import { searchable } from "../../admin/components/searchable-choices.js";
+import { searchable } from "../../components/searchable-choices.js";
 import { openMenu } from "../../desk/actions/menu.js";
 import { ask } from "../../lib/dialog.js";
 import { h } from "../../lib/dom.js";

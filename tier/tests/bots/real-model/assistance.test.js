@@ -7,9 +7,9 @@ import { newBot } from "../../harness/bots/bots.js";
 import { company } from "../../harness/company.js";
 import { LOOPBACK } from "../../harness/messaging/mock-provider.js";
 import { sharedAccount } from "../../harness/shared-account.js";
-import { assistedAgent, QUESTION, REFUNDS } from "../knowledge/desk.js";
-import { publish } from "../knowledge/library.js";
-import { useModel } from "../knowledge/model-server.js";
+import { assistedAgent, QUESTION, REFUNDS } from "../../knowledge/desk.js";
+import { publish } from "../../knowledge/library.js";
+import { useModel } from "../../knowledge/model-server.js";
 import { startLlama } from "./llama-server.js";
 
 const WORDS = /\p{L}+ \p{L}+/u;

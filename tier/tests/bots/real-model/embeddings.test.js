@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { after, before, describe, it } from "node:test";
 import { cleanUp, freeAddress, launch, until } from "../../harness/processes.js";
-import { assertAtLeast, collection, files, measure, needsCollections } from "../knowledge/search-command.js";
+import { assertAtLeast, collection, files, measure, needsCollections } from "../../knowledge/search-command.js";
 
 describe("the search with embeddings from llama.cpp", () => {
   let url;

@@ -1,9 +1,9 @@
 // The picture of the suggestions at the desk. It has a workspace of its own.
 
-import { publish } from "../../bots/knowledge/library.js";
 import { see } from "../../harness/browser/chromium.js";
 import { automatic, open } from "../../harness/browser/desk.js";
 import { company } from "../../harness/company.js";
+import { publish } from "../../knowledge/library.js";
 
 const ARTICLES = [
   { title: "How long a refund takes", body: "A refund takes 5 working days after your return has reached us." },

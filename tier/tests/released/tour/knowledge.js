@@ -1,9 +1,9 @@
 // The tour's part about articles, the help centre, and the help that a language model gives at the desk.
 
-import { PNG } from "../../bots/knowledge/library.js";
-import { embeddingsSettled, startModelServer, useModel } from "../../bots/knowledge/model-server.js";
 import { chatWith, newBot } from "../../harness/bots/bots.js";
 import { chatVisitor } from "../../harness/flows.js";
+import { PNG } from "../../knowledge/library.js";
+import { embeddingsSettled, startModelServer, useModel } from "../../knowledge/model-server.js";
 
 export const QUESTION = "How long does a refund take?";
 const REFUNDS = { language: "en", title: "Refunds", body: "A refund takes 5 days. It goes back to your card." };

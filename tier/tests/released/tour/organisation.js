@@ -1,9 +1,9 @@
 // The tour's part about teams, roles, keys, provisioning, the second factor, and settings that are changed in bulk.
 
-import { PNG } from "../../bots/knowledge/library.js";
 import { mappingsApplied, scimClient } from "../../harness/auth/scim.js";
 import { PASSWORD } from "../../harness/company.js";
 import { assignment } from "../../harness/organisation.js";
+import { PNG } from "../../knowledge/library.js";
 import { authenticatorCode } from "../clients.js";
 
 async function teamsAndRoles({ firm, admin, ana, ben, http }) {

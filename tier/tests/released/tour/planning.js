@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { NOON_ZONE } from "../../harness/reports/company.js";
-import { date, days, shift, week } from "../../reports/planning/published-week.js";
+import { date, days, shift, week } from "../../planning/published-week.js";
 
 const planner =
   ({ admin }, area) =>

@@ -6,15 +6,15 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterEach, describe, it } from "node:test";
 import { setTimeout as sleep } from "node:timers/promises";
-import { QUESTION, REFUNDS } from "../../bots/knowledge/desk.js";
-import { publish } from "../../bots/knowledge/library.js";
-import { startModelServer, useModel } from "../../bots/knowledge/model-server.js";
 import { company, setUp } from "../../harness/company.js";
 import { eachOf } from "../../harness/people.js";
 import { BINARY, cleanUp, folder, launch, needsPostgres, postgres, serve, until } from "../../harness/processes.js";
 import { settle } from "../../harness/settle.js";
 import { runSql } from "../../harness/store/sql.js";
 import { statementCounter } from "../../harness/store/statement-counter.js";
+import { QUESTION, REFUNDS } from "../../knowledge/desk.js";
+import { publish } from "../../knowledge/library.js";
+import { startModelServer, useModel } from "../../knowledge/model-server.js";
 
 const BUDGET = { statements: 15, transactions: 4 };
 /** A fifth of what release 6142e26c ran. */

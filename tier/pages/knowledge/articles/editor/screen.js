@@ -1,7 +1,7 @@
 // The editor of one language of an article.
 
-import { itemHeading } from "../../../admin/components/item-page.js";
-import { guardLeaving, leaveForm } from "../../../admin/components/leave-guard.js";
+import { itemHeading } from "../../../components/item-page.js";
+import { guardLeaving, leaveForm } from "../../../components/leave-guard.js";
 import { languageName } from "../../../flows/languages/names.js";
 import { readOnlyDuring } from "../../../lib/dialog.js";
 import { h } from "../../../lib/dom.js";
