@@ -10,8 +10,6 @@ export const additions = {
   controls: [],
   /** @type {(() => Child)[]} */
   rows: [],
-  /** @type {((party: Api.BrowserParty) => Child)[]} */
-  phoneControls: [],
 };
 
 /** Adds buttons to the row of the agent's own call. @param {(one: TrackedCall) => Child} draw */
@@ -19,9 +17,6 @@ export const addControls = (draw) => additions.controls.push(draw);
 
 /** Adds rows below those of the agent's own calls. @param {() => Child} draw */
 export const addRows = (draw) => additions.rows.push(draw);
-
-/** Adds buttons to the row of a consulted colleague or a supervisor. @param {(party: Api.BrowserParty) => Child} draw */
-export const addPhoneControls = (draw) => additions.phoneControls.push(draw);
 
 /** The phone in the browser fills this in when it is loaded. */
 export const phoneView = {

@@ -44,12 +44,12 @@ class Frame {
     }).observe(this.element);
   }
 
-  /** @param {LiveScene} scene */
-  show(scene) {
-    const isLarge = scene.agents.length + scene.queues.length > SMALL_CENTRE_MAX;
+  /** @param {LiveState} liveState */
+  show(liveState) {
+    const isLarge = liveState.agents.length + liveState.queues.length > SMALL_CENTRE_MAX;
     if (isLarge && !this.#isInView && !this.element.hidden && performance.now() < this.#dueAt) return;
     this.#dueAt = performance.now() + OUT_OF_VIEW_MS;
-    this.#draw(scene);
+    this.#draw(liveState);
   }
 }
 
@@ -66,12 +66,12 @@ export class Grid {
     this.controls = controls;
   }
 
-  /** @param {Api.LiveWidget[]} widgets @param {LiveScene} scene @param {boolean} showsEmpty */
-  show(widgets, scene, showsEmpty) {
+  /** @param {Api.LiveWidget[]} widgets @param {LiveState} liveState @param {boolean} showsEmpty */
+  show(widgets, liveState, showsEmpty) {
     this.#place(widgets);
     this.#hideEmpty(widgets, showsEmpty);
     this.#holdStill();
-    for (const frame of this.frames.values()) frame.show(scene);
+    for (const frame of this.frames.values()) frame.show(liveState);
     // Some may just have got their first content.
     this.#hideEmpty(widgets, showsEmpty);
   }

@@ -28,7 +28,7 @@ type LiveProblem = { id: string; level: LiveLevel } & (
   | { touchpoint: Api.LiveTouchpoint }
 );
 
-/** What a scene is calculated from. */
+/** What the live state is calculated from. */
 interface LiveSource {
   picture: LivePicture;
   filter: LiveFilter;
@@ -42,7 +42,7 @@ interface LiveSource {
 }
 
 /** All that widgets show at one moment. */
-interface LiveScene extends LiveSource {
+interface LiveState extends LiveSource {
   /** Those within the filter, worst first. */
   queues: LiveQueueState[];
   /** Those within the filter, by name. */
@@ -85,8 +85,8 @@ interface LiveSlot extends LiveSurface {
   redraw(): void;
 }
 
-/** It returns the function that shows a scene. */
-type LiveWidgetMaker<Slot = LiveSlot> = (slot: Slot) => (scene: LiveScene) => void;
+/** It returns the function that shows the live state. */
+type LiveWidgetMaker<Slot = LiveSlot> = (slot: Slot) => (liveState: LiveState) => void;
 
 interface LiveColumn<Row> {
   label: string;
@@ -111,5 +111,5 @@ interface WallboardSection {
   title: TextKey;
   /** It is shown if the layout has any of these widgets. */
   kinds: Api.LiveWidgetKind[];
-  pages(scene: LiveScene, room: WallboardRoom): WallboardPage[];
+  pages(liveState: LiveState, room: WallboardRoom): WallboardPage[];
 }

@@ -4,8 +4,8 @@ import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { agentAfterKey } from "../../pages/live/agents/grid-keys.js";
 import { NO_FILTER } from "../../pages/live/state/filtering.js";
+import { liveStateOf } from "../../pages/live/state/live-state.js";
 import { problemsOf } from "../../pages/live/state/problems.js";
-import { sceneOf } from "../../pages/live/state/scene.js";
 import { byTeam, countAgents, isCountedIn } from "../../pages/live/state/teams.js";
 import { closeGaps } from "../../pages/live/state/widths.js";
 import { Rotation } from "../../pages/live/wallboard/rotation.js";
@@ -65,7 +65,7 @@ describe("what needs attention", () => {
   };
 
   it("is listed worst first, with agents after all that affects customers", () => {
-    assert.deepEqual(ids(problemsOf(sceneOf(sourceOf(centre)))), [
+    assert.deepEqual(ids(problemsOf(liveStateOf(sourceOf(centre)))), [
       ...["touchpoint Broken", "queue Crowded"],
       ...["touchpoint Late", "queue Unstaffed", "queue Slow"],
       ...["agent Carl", "agent Ben"],
@@ -84,14 +84,14 @@ describe("what needs attention", () => {
       ["chat", 2, {}, 0],
     ]) {
       const load = { ...waiting("Orders", 0), channel, in_inbox: 1, in_inbox_since: NOW - minutes * MINUTE_MS };
-      const scene = sceneOf(sourceOf({ queues: [queue("Orders", settings)], loads: [load] }));
-      assert.equal(problemsOf(scene).length, count, `${channel} after ${minutes} min`);
+      const liveState = liveStateOf(sourceOf({ queues: [queue("Orders", settings)], loads: [load] }));
+      assert.equal(problemsOf(liveState).length, count, `${channel} after ${minutes} min`);
     }
   });
 
   it("follows the filter, but a queue that another team staffs is not unstaffed", () => {
-    const scene = sceneOf(sourceOf(centre, { queue: "Calm", team: "north" }));
-    assert.deepEqual(ids(problemsOf(scene)), ["touchpoint Broken", "touchpoint Late"]);
+    const liveState = liveStateOf(sourceOf(centre, { queue: "Calm", team: "north" }));
+    assert.deepEqual(ids(problemsOf(liveState)), ["touchpoint Broken", "touchpoint Late"]);
   });
 });
 
@@ -104,7 +104,7 @@ describe("the grid of agents", () => {
   ];
 
   it("has everyone once, and each count equals what its filter shows", () => {
-    const states = sceneOf(sourceOf({ agents })).agents;
+    const states = liveStateOf(sourceOf({ agents })).agents;
     const teams = ["north", "west", "east"].map((id) => ({ id, name: id }));
     const listed = byTeam(states, teams).map(({ id, members }) => `${id}: ${ids(members)}`);
     assert.deepEqual(listed, ["east: Ana", "north: Íñigo,Zoe", ": Ben"]);
@@ -116,9 +116,9 @@ describe("the grid of agents", () => {
 
   it("searches and sorts by the current names", () => {
     const source = sourceOf({ agents }, { search: "inigo" });
-    assert.deepEqual(ids(sceneOf(source).agents), ["Íñigo"]);
+    assert.deepEqual(ids(liveStateOf(source).agents), ["Íñigo"]);
     source.picture.agents.set("Zoe", agent("Zoe", { name: "Alba Iñigo" }));
-    assert.deepEqual(ids(sceneOf(source).agents), ["Zoe", "Íñigo"]);
+    assert.deepEqual(ids(liveStateOf(source).agents), ["Zoe", "Íñigo"]);
   });
 
   it("moves by keys across teams and short rows", () => {

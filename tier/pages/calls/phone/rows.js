@@ -8,7 +8,7 @@ import { isolated, t } from "../../lib/text.js";
 import { button, iconButton } from "../../lib/ui.js";
 import { directory, emit } from "../../shell/session.js";
 import { usesBrowser } from "../agent-phone.js";
-import { additions, callRow, phoneView } from "../call-controls.js";
+import { callRow, phoneView } from "../call-controls.js";
 import { keypad } from "./keypad.js";
 import { answer, failure, hasAnswered, offerOf, parties, partyOf } from "./phone.js";
 import { qualitySign } from "./quality-sign.js";
@@ -73,7 +73,6 @@ function ownRow(party) {
     title: t(`phone_purpose.${stored.purpose}`),
     detail: isElsewhere ? t("phone_in_other_window") : people,
     controls: [
-      additions.phoneControls.map((draw) => draw(stored)),
       controls(party),
       button(t(isAnswered ? "call_hang_up" : "reject"), () => party.hangUp(), { icon: "hang_up", look: "danger" }),
     ],

@@ -24,9 +24,9 @@ export function statusControl(agent) {
 /** @param {LiveControls} controls @param {string} agent */
 export const listConversationsOf = (controls, agent) => controls.list({ agent, search: "", tag: "", waiting: "" });
 
-/** @param {LiveAgentState} agent @param {LiveScene} scene */
-function figures(agent, scene) {
-  const today = agentFigures(scene);
+/** @param {LiveAgentState} agent @param {LiveState} liveState */
+function figures(agent, liveState) {
+  const today = agentFigures(liveState);
   return facts([
     [t("presence"), statusControl(agent)],
     [t("live_presence_for"), statusTimeCell(agent)],
@@ -46,8 +46,8 @@ export class AgentDetails {
   #call = "";
   /** @type {HTMLDialogElement | undefined} */
   #dialog;
-  /** @type {LiveScene | undefined} */
-  #scene;
+  /** @type {LiveState | undefined} */
+  #liveState;
 
   /** @param {LiveControls} controls @param {AbortSignal} signal */
   constructor(controls, signal) {
@@ -57,30 +57,30 @@ export class AgentDetails {
 
   /** @param {string} id @param {Element} anchor */
   open(id, anchor) {
-    const agent = this.#scene?.picture.agents.get(id);
-    if (!this.#scene || !agent) return;
+    const agent = this.#liveState?.picture.agents.get(id);
+    if (!this.#liveState || !agent) return;
     this.#agent = id;
     this.#call = "";
     // It opens empty, so that the status menu does not get the focus: one more arrow key would change the status.
     this.#content.replaceChildren();
     this.#dialog = popover(anchor, agent.name, this.#content);
-    this.show(this.#scene);
+    this.show(this.#liveState);
     if (has("calls.monitor") && directory.browser_phone?.is_available) attempt(() => this.#findCall(id));
   }
 
   /** @param {string} id */
   async #findCall(id) {
     const conversation = await call("conferences/call-of-agent", { id });
-    if (id !== this.#agent || !this.#scene) return;
+    if (id !== this.#agent || !this.#liveState) return;
     this.#call = conversation ?? "";
-    this.show(this.#scene);
+    this.show(this.#liveState);
   }
 
-  /** @param {LiveScene} scene */
-  show(scene) {
-    this.#scene = scene;
+  /** @param {LiveState} liveState */
+  show(liveState) {
+    this.#liveState = liveState;
     if (!this.#dialog?.open) return;
-    const agent = scene.agents.find(({ id }) => id === this.#agent);
+    const agent = liveState.agents.find(({ id }) => id === this.#agent);
     if (!agent) return this.#dialog.close();
 
     /** @param {TextKey} label @param {() => unknown} act */
@@ -92,8 +92,10 @@ export class AgentDetails {
     const actions = [
       this.#call && action("monitor.listen", () => monitor(this.#call, "listen")),
       this.controls.canList && action("live_list_conversations", () => listConversationsOf(this.controls, agent.id)),
-      managesQueues() && managesAgent(agent) && action("live_change_queues", () => changeQueues(agent, scene.picture)),
+      managesQueues() &&
+        managesAgent(agent) &&
+        action("live_change_queues", () => changeQueues(agent, liveState.picture)),
     ];
-    patch(this.#content, figures(agent, scene), h("div", "buttons", actions));
+    patch(this.#content, figures(agent, liveState), h("div", "buttons", actions));
   }
 }

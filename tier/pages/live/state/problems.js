@@ -5,16 +5,16 @@ import { touchpointLevel } from "./levels.js";
 
 /**
  * Worst first. Agents come last, so that many long breaks cannot hide a queue in which customers wait.
- * @param {LiveScene} scene @returns {LiveProblem[]}
+ * @param {LiveState} liveState @returns {LiveProblem[]}
  */
-export function problemsOf(scene) {
-  const touchpoints = touchpointsWithin(scene)
+export function problemsOf(liveState) {
+  const touchpoints = touchpointsWithin(liveState)
     .map((touchpoint) => ({ id: `touchpoint ${touchpoint.id}`, level: touchpointLevel(touchpoint), touchpoint }))
     .filter(({ level }) => level);
-  const queues = scene.queues
+  const queues = liveState.queues
     .filter(({ level }) => level)
     .map((queue) => ({ id: `queue ${queue.id}`, level: queue.level, queue }));
-  const agents = scene.agents
+  const agents = liveState.agents
     .filter(({ level }) => level)
     .sort((one, other) => other.level - one.level || (other.presenceMs ?? 0) - (one.presenceMs ?? 0))
     .map((agent) => ({ id: `agent ${agent.id}`, level: agent.level, agent }));

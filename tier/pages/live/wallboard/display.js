@@ -7,8 +7,8 @@ import { locale, span, t } from "../../lib/text.js";
 import { LOOKS } from "../alert-levels.js";
 import { problemContent } from "../problem-labels.js";
 import { delayTags, staleNotice } from "../stale-notice.js";
+import { liveStateOf } from "../state/live-state.js";
 import { problemsOf } from "../state/problems.js";
-import { sceneOf } from "../state/scene.js";
 import { remPx } from "../widget-parts.js";
 import { places, service, unanswered, waiting } from "../widgets/tiles.js";
 import { Rotation } from "./rotation.js";
@@ -118,9 +118,9 @@ export class Wallboard {
 
     // A television's own clock may be wrong. Stale waits stop growing, since those customers may have been answered.
     const now = picture.status.at + silenceMs;
-    const scene = sceneOf({ ...settings, picture, now: isStale ? picture.status.at : now });
+    const liveState = liveStateOf({ ...settings, picture, now: isStale ? picture.status.at : now });
     if (settings.onlyTeams?.length)
-      scene.agents = scene.agents.filter(({ team }) => settings.onlyTeams?.includes(team));
+      liveState.agents = liveState.agents.filter(({ team }) => settings.onlyTeams?.includes(team));
     patch(
       this.#heading,
       h("h1", "grow clip", settings.title),
@@ -131,39 +131,41 @@ export class Wallboard {
     this.#skeleton.remove();
     this.#panels.hidden = false;
     this.#panels.style.setProperty("--chart-scale", String(remPx() / CHART_REM_PX));
-    this.#showTiles(scene);
-    this.#showProblems(scene);
-    this.#showPage(scene);
+    this.#showTiles(liveState);
+    this.#showProblems(liveState);
+    this.#showPage(liveState);
   }
 
-  /** @param {LiveScene} scene */
-  #showTiles(scene) {
+  /** @param {LiveState} liveState */
+  #showTiles(liveState) {
     for (const { kind, element, show } of this.#tiles) {
-      const place = scene.layout.widgets.findIndex((widget) => widget.kind === kind);
-      element.hidden = place < 0 || !scene.queues.length;
+      const place = liveState.layout.widgets.findIndex((widget) => widget.kind === kind);
+      element.hidden = place < 0 || !liveState.queues.length;
       element.style.order = String(place);
-      show(scene);
+      show(liveState);
     }
   }
 
-  /** The worst stay in view all the time. @param {LiveScene} scene */
-  #showProblems(scene) {
+  /** The worst stay in view all the time. @param {LiveState} liveState */
+  #showProblems(liveState) {
     const { element, tools, body } = this.#problems;
-    const problems = problemsOf(scene).filter((problem) => !("agent" in problem) || problem.agent.name);
+    const problems = problemsOf(liveState).filter((problem) => !("agent" in problem) || problem.agent.name);
     element.hidden = !problems.length;
     const shown = problems.slice(0, Math.max(1, Math.floor(roomIn(body).height / PROBLEM_HEIGHT)));
-    const items = shown.map((one) => h("li", LOOKS[one.level], h("div", {}, problemContent(one, scene.now))));
+    const items = shown.map((one) => h("li", LOOKS[one.level], h("div", {}, problemContent(one, liveState.now))));
     patch(tools, shown.length < problems.length && t("live_part_of", { shown: shown.length, count: problems.length }));
     patch(body, h("ul", "live-problems", items));
   }
 
-  /** @param {LiveScene} scene */
-  #showPage(scene) {
+  /** @param {LiveState} liveState */
+  #showPage(liveState) {
     const { element, heading, body } = this.#pages;
     element.hidden = false;
     const room = roomIn(body);
-    const sections = this.sections.filter(({ kinds }) => scene.layout.widgets.some(({ kind }) => kinds.includes(kind)));
-    const pages = sections.map((section) => section.pages(scene, room));
+    const sections = this.sections.filter(({ kinds }) =>
+      liveState.layout.widgets.some(({ kind }) => kinds.includes(kind)),
+    );
+    const pages = sections.map((section) => section.pages(liveState, room));
     const current = this.#rotation.current(pages.map(({ length }) => length));
     element.hidden = !current;
     if (!current) return;

@@ -108,14 +108,14 @@ const agents = {
 const flows = {
   title: "live_widget.flows",
   kinds: ["flows"],
-  pages(scene, room) {
+  pages(liveState, room) {
     /** @type {[string, (flow: ReturnType<typeof flowStates>[number]) => Child][]} */
     const columns = [
       [t("name"), (flow) => flow.name],
       [t("conversations"), (flow) => number(flow.customers)],
       [t("live_with_bot"), (flow) => number(flow.bots)],
     ];
-    return tablePages(t("live_widget.flows"), flowStates(scene), columns, room);
+    return tablePages(t("live_widget.flows"), flowStates(liveState), columns, room);
   },
 };
 
@@ -123,17 +123,21 @@ const flows = {
 function todayChart() {
   const own = { tools: h("div", { key: "chart" }), body: h("div", { class: "enlarged", key: "chart" }) };
   const show = today(own);
-  /** @param {LiveScene} scene @returns {WallboardPage} */
+  /** @param {LiveState} liveState @returns {WallboardPage} */
   const page =
-    (scene) =>
+    (liveState) =>
     ({ tools, body }) => {
       if (!own.body.isConnected) {
         tools.replaceChildren(own.tools);
         body.replaceChildren(own.body);
       }
-      show(scene);
+      show(liveState);
     };
-  return { title: "today", kinds: ["today"], pages: (scene) => (scene.picture.curves.size ? [page(scene)] : []) };
+  return {
+    title: "today",
+    kinds: ["today"],
+    pages: (liveState) => (liveState.picture.curves.size ? [page(liveState)] : []),
+  };
 }
 
 /** Those that need nothing but the snapshot. */

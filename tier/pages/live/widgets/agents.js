@@ -28,9 +28,9 @@ function queues({ queues }) {
   return h("span", "tags", queueTags(queues.slice(0, QUEUES_SHOWN)), more);
 }
 
-/** @param {LiveControls} controls @param {LiveScene} scene @returns {LiveColumn<LiveAgentState>[]} */
-function columns(controls, scene) {
-  const today = agentFigures(scene);
+/** @param {LiveControls} controls @param {LiveState} liveState @returns {LiveColumn<LiveAgentState>[]} */
+function columns(controls, liveState) {
+  const today = agentFigures(liveState);
   /** @param {LiveAgentState} one */
   const handled = ({ id }) => today(id, "handled") ?? 0;
   /** @param {TextKey} label @param {Api.ReportMeasure} measure @returns {LiveColumn<LiveAgentState>} */
@@ -52,7 +52,7 @@ function columns(controls, scene) {
   const actions = {
     label: t("actions"),
     cell: (one) =>
-      managesAgent(one) && iconButton("transfer", t("live_change_queues"), () => changeQueues(one, scene.picture)),
+      managesAgent(one) && iconButton("transfer", t("live_change_queues"), () => changeQueues(one, liveState.picture)),
     look: "controls",
   };
   return [
@@ -127,9 +127,9 @@ export function agents(slot) {
     slot.redraw();
   }
 
-  return (scene) => {
-    table.columns = columns(controls, scene);
-    const all = scene.agents.toSorted(byUrgency);
+  return (liveState) => {
+    table.columns = columns(controls, liveState);
+    const all = liveState.agents.toSorted(byUrgency);
     const inGroup = grouped(all, (one) => ["", ...groupsOf(one)]);
     const groups = /** @type {const} */ (["", ...shownGroups()]).map((group) => {
       const label = t(group ? `live_group.${group}` : "all");

@@ -15,19 +15,19 @@ const SHOWN_MAX = 50;
 /** @type {LiveLevel[]} */
 const LEVELS = [2, 1];
 
-/** @param {Element} anchor @param {LiveQueueState} queue @param {LiveScene} scene @param {LiveControls} controls */
-function showQueueMenu(anchor, queue, scene, controls) {
+/** @param {Element} anchor @param {LiveQueueState} queue @param {LiveState} liveState @param {LiveControls} controls */
+function showQueueMenu(anchor, queue, liveState, controls) {
   const canResume = queue.is_paused && hasForQueue("agents.manage", queue.id);
   openMenu(anchor, [
     canResume && { label: t("live_resume"), icon: "play", act: () => setPaused(queue, false) },
     { label: t("live_only_this_queue"), icon: "filter", act: () => controls.choose({ queue: queue.id }) },
-    ...queueMenuItems(queue, scene, controls),
+    ...queueMenuItems(queue, liveState, controls),
   ]);
 }
 
-/** @param {LiveProblem} problem @param {LiveScene} scene @param {LiveControls} controls */
-function entry(problem, scene, controls) {
-  const content = problemContent(problem, scene.now);
+/** @param {LiveProblem} problem @param {LiveState} liveState @param {LiveControls} controls */
+function entry(problem, liveState, controls) {
+  const content = problemContent(problem, liveState.now);
   if ("touchpoint" in problem) {
     const href = url(`/admin/touchpoints/${problem.touchpoint.id}/health`);
     return has("touchpoints.manage") ? h("a", { href }, content) : h("div", {}, content);
@@ -36,7 +36,7 @@ function entry(problem, scene, controls) {
   /** @param {Event} event */
   const onclick = ({ currentTarget }) => {
     const anchor = /** @type {Element} */ (currentTarget);
-    if ("queue" in problem) showQueueMenu(anchor, problem.queue, scene, controls);
+    if ("queue" in problem) showQueueMenu(anchor, problem.queue, liveState, controls);
     else controls.showAgent(problem.agent.id, anchor);
   };
   return h("button", { type: "button", "aria-haspopup": "queue" in problem ? "menu" : "dialog", onclick }, content);
@@ -53,14 +53,14 @@ function countTag(problems, level) {
 /** @type {LiveWidgetMaker} */
 export function attention({ tools, body, controls, steady }) {
   body.addEventListener("keydown", arrows);
-  return (scene) => {
-    const problems = problemsOf(scene);
+  return (liveState) => {
+    const problems = problemsOf(liveState);
     const items = steady.keep(problems.slice(0, SHOWN_MAX), problems).map((problem) => {
       const look = steady.isGone(problem.id) ? "is-gone" : LOOKS[problem.level];
       return h(
         "li",
         { key: problem.id, class: look, "data-agent": "agent" in problem },
-        entry(problem, scene, controls),
+        entry(problem, liveState, controls),
       );
     });
     const rest = problems.length - items.length;

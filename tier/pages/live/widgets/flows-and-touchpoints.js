@@ -21,8 +21,8 @@ const entry = (key, name, figure, remark) =>
 /** @type {LiveWidgetMaker} */
 export const flows =
   ({ tools, body, steady, appear }) =>
-  (scene) => {
-    const rows = flowStates(scene);
+  (liveState) => {
+    const rows = flowStates(liveState);
     const entries = steady.keep(rows).map((row) => {
       const { customers, bots, longestMs } = steady.isGone(row.id) ? EMPTY_FLOW : row;
       const remark = t("live_flow_remark", { bots, time: span(longestMs) });
@@ -49,10 +49,10 @@ function touchpointEntry(one, now) {
 /** @type {LiveWidgetMaker} */
 export const touchpoints =
   ({ body, steady, appear }) =>
-  (scene) => {
-    const all = touchpointsWithin(scene);
+  (liveState) => {
+    const all = touchpointsWithin(liveState);
     all.sort((one, other) => touchpointLevel(other) - touchpointLevel(one) || byName(one.name, other.name));
-    const entries = steady.keep(all).map((one) => touchpointEntry(one, scene.now));
+    const entries = steady.keep(all).map((one) => touchpointEntry(one, liveState.now));
     if (all.some(touchpointLevel)) appear();
     patch(body, entries.length ? h("ul", "live-entries", entries) : none(t("no_match")));
   };

@@ -29,7 +29,7 @@ const askPause = (one) =>
     action: () => setPaused(one, true),
   });
 
-/** @param {LiveQueueState} one @param {LiveScene} scene @param {LiveControls} controls @returns {Parameters<typeof openMenu>[1]} */
+/** @param {LiveQueueState} one @param {LiveState} liveState @param {LiveControls} controls @returns {Parameters<typeof openMenu>[1]} */
 export function queueMenuItems(one, { picture }, controls) {
   const report = url("/reports/queues-dashboard", { span: "today", queue: one.id });
   return [
@@ -61,8 +61,8 @@ function demand({ inbound, offered }) {
   return annotated(number(inbound), offered !== inbound && remark);
 }
 
-/** @param {LiveControls} controls @param {() => LiveScene} scene @returns {LiveColumn<LiveQueueState>[]} */
-function columns(controls, scene) {
+/** @param {LiveControls} controls @param {() => LiveState} liveState @returns {LiveColumn<LiveQueueState>[]} */
+function columns(controls, liveState) {
   /** @param {LiveQueueState} one */
   const name = (one) => [
     pressable(one.name, () => controls.choose({ queue: one.id }), t("live_only_this_queue")),
@@ -80,7 +80,7 @@ function columns(controls, scene) {
   /** @param {LiveQueueState} one */
   function showMore(one) {
     const anchor = document.querySelector(`[data-queue="${one.id}"]`) ?? document.body;
-    openMenu(anchor, queueMenuItems(one, scene(), controls));
+    openMenu(anchor, queueMenuItems(one, liveState(), controls));
   }
 
   /** @param {LiveQueueState} one */
@@ -159,7 +159,7 @@ function columns(controls, scene) {
 /** @type {LiveWidgetMaker} */
 export function queues(slot) {
   const { tools, body, controls, steady } = slot;
-  /** @type {LiveScene} */
+  /** @type {LiveState} */
   let last;
   let showsQuiet = false;
   const table = new SortedTable(
@@ -174,12 +174,12 @@ export function queues(slot) {
     slot.redraw();
   }
 
-  return (scene) => {
-    last = scene;
-    const quiet = scene.queues.length > UNFOLDED_MAX ? scene.queues.filter(isQuiet) : [];
-    const unfolded = scene.queues.filter((one) => showsQuiet || !quiet.includes(one));
-    const rows = steady.keep(table.sort(unfolded), scene.queues);
-    const period = periodOf(scene.filter);
+  return (liveState) => {
+    last = liveState;
+    const quiet = liveState.queues.length > UNFOLDED_MAX ? liveState.queues.filter(isQuiet) : [];
+    const unfolded = liveState.queues.filter((one) => showsQuiet || !quiet.includes(one));
+    const rows = steady.keep(table.sort(unfolded), liveState.queues);
+    const period = periodOf(liveState.filter);
     const periods = PERIODS.map((one) => /** @type {Choice} */ ([one, periodName(one)]));
     const folding = t("live_quiet_queues", { count: quiet.length });
     patch(

@@ -12,12 +12,12 @@ import { commonTarget, mixedTarget, percent, pressable } from "../widget-parts.j
 
 /** @typedef {{figure: Child, level?: LiveLevel, remarks: Child[]}} Tile */
 
-/** @param {(scene: LiveScene, controls?: LiveControls) => Tile} read @returns {LiveWidgetMaker<LiveSurface>} */
+/** @param {(liveState: LiveState, controls?: LiveControls) => Tile} read @returns {LiveWidgetMaker<LiveSurface>} */
 const tile =
   (read) =>
   ({ tools, body, controls }) =>
-  (scene) => {
-    const { figure, level = 0, remarks } = read(scene, controls);
+  (liveState) => {
+    const { figure, level = 0, remarks } = read(liveState, controls);
     patch(tools, levelTag(level));
     patch(
       body,

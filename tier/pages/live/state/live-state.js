@@ -3,5 +3,5 @@
 import { agentStates } from "./agent-state.js";
 import { queueStates } from "./queue-state.js";
 
-/** @param {LiveSource} source @returns {LiveScene} */
-export const sceneOf = (source) => ({ ...source, queues: queueStates(source), agents: agentStates(source) });
+/** @param {LiveSource} source @returns {LiveState} */
+export const liveStateOf = (source) => ({ ...source, queues: queueStates(source), agents: agentStates(source) });
