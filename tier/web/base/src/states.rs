@@ -10,7 +10,7 @@ const TYPES_MAX: usize = 32;
 pub(crate) struct States([OnceLock<Box<dyn Any + Send + Sync>>; TYPES_MAX]);
 
 impl States {
-    pub fn get<T: Any + Send + Sync>(&self, create: impl Fn() -> T) -> &T {
+    pub(crate) fn get<T: Any + Send + Sync>(&self, create: impl Fn() -> T) -> &T {
         let found = self.0.iter().find_map(|slot| slot.get_or_init(|| Box::new(create())).downcast_ref());
         found.expect("an instance has too many types of state: raise TYPES_MAX")
     }

@@ -115,6 +115,7 @@ async fn sign_in_link(tier: &Tier) -> Result<String> {
 }
 
 #[cfg(debug_assertions)]
+/// Adds the types of its pages.
 pub fn declare(types: &mut web_base::api::typescript::Types) {
     use ts_rs::TypeVisitor;
     types.endpoint::<mailbox::SimulatedDraft, mailbox::SimulatedMailbox>("ExampleCalls", "mailbox");

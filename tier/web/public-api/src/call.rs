@@ -18,7 +18,7 @@ use web_base::{Problem, Result};
 /// The most values that an entry of the audit log shows.
 const AUDITED_VALUES_MAX: usize = 200;
 
-pub struct Call {
+pub(crate) struct Call {
     pub(super) caller: Caller,
     pub(super) key: ApiKey,
     pub(super) operation: &'static Operation,

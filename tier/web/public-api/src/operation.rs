@@ -160,7 +160,7 @@ impl Output for NoContent {
     }
 }
 
-pub struct Download(pub(super) Response);
+pub(crate) struct Download(pub(super) Response);
 
 impl Output for Download {
     fn respond(self) -> Response {

@@ -30,7 +30,7 @@ macro_rules! list_query {
 pub(super) use list_query;
 
 list_query! {
-    pub struct Unfiltered {}
+    pub(crate) struct Unfiltered {}
 }
 
 #[derive(Deserialize)]
@@ -63,7 +63,7 @@ impl JsonSchema for Limit {
 /// A page of a list.
 #[derive(Serialize, JsonSchema)]
 #[schemars(rename = "{T}Page")]
-pub struct Page<T> {
+pub(crate) struct Page<T> {
     data: Vec<T>,
     /// The `cursor` of the next page; `null` on the last one.
     next_cursor: Option<String>,

@@ -38,7 +38,7 @@ macro_rules! choices {
 pub(super) use {choices, inputs, outputs};
 
 inputs! {
-    pub struct NoInput {}
+    pub(crate) struct NoInput {}
 }
 
 /// A field that may be left out, but is not `null`. With `Optional<Option<T>>`, `null` clears a value.

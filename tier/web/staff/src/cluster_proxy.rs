@@ -1,5 +1,6 @@
 //! The cluster's methods as JSON, at `POST /api/SERVICE/METHOD`. A method that is not listed is refused.
 
+use crate::feature::Feature;
 use axum::response::Response;
 use messages::lists::conversation_lists;
 use messages::organisation::rights::Right::{self, *};
@@ -9,6 +10,14 @@ use web_base::cluster::{Rpc, changes, directory};
 use web_base::http::{Input, no_such_endpoint};
 use web_base::{Problem, Result};
 use web_services::live::Publishers;
+
+/// It has no endpoints of its own: requests are passed on to the cluster's [`METHODS`].
+pub(crate) const FEATURE: Feature = Feature {
+    endpoints: &[],
+    not_audited: &["Supervisor/ExplainWait"],
+    audit_subjects: &[("Admin/SetSchedule", "/name")],
+    with_large_body: &[],
+};
 
 /// Services and their methods, under the rights of which a caller needs one.
 pub const METHODS: &[(&[Right], &str, &str)] = &[

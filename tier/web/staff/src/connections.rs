@@ -1,12 +1,16 @@
 //! The endpoints for connections, and about a contact's record at one of them.
 
 use crate::done;
+use crate::feature::{Feature, endpoints};
 use automations::{Service, TestSuccess};
 use messages::ConversationId;
 use messages::automations::connections::health::{self, Health};
 use messages::automations::connections::{self, Change, Connection, Saved, User, Uses};
 use messages::base::jobs::JobError;
 use messages::base::jobs::failures::{self, Selection};
+use messages::organisation::rights::Right::{
+    ManageAutomations, ManageFlows, ManageSettings, ManageTouchpoints, UseDesk, ViewConversations,
+};
 use messages::touchpoints::health::{LoggedRequest, Measurement};
 use messages::touchpoints::health_evidence::Evidence;
 use outside::form::{Field, Values};
@@ -18,6 +22,25 @@ use web_base::api::{Id, Nothing, answers, requests};
 use web_base::audit;
 use web_base::{Problem, Result};
 use web_services::connections::{Finding, Opened, Records};
+
+pub(crate) const FEATURE: Feature = Feature {
+    endpoints: endpoints! {
+        [UseDesk, ViewConversations]:
+            "conversations/records" => record;
+        [ManageAutomations, ManageFlows, ManageTouchpoints, ManageSettings]:
+            "connections" => list;
+        [ManageAutomations]:
+            "connections/save" => save,
+            "connections/delete" => delete,
+            "connections/test" => test,
+            "connections/log" => log,
+            "connections/renew" => renew,
+            "connections/resume" => resume;
+    },
+    not_audited: &["conversations/records", "connections", "connections/log"],
+    audit_subjects: &[("connections/save", "/name")],
+    with_large_body: &[],
+};
 
 /// Less than the time for which a page waits.
 const TEST_MAX: Duration = Duration::from_secs(12);
@@ -106,7 +129,7 @@ fn view(caller: &Caller, stored: Connection, health: Health, uses: &Uses) -> Res
     })
 }
 
-pub async fn list(caller: &Caller, _: Nothing) -> Result<ConnectionList> {
+pub(crate) async fn list(caller: &Caller, _: Nothing) -> Result<ConnectionList> {
     let (store, domain) = (caller.store(), &caller.domain.id);
     let uses = Uses::of(store, domain).await?;
     let mut healths = health::list(store, domain).await?;
@@ -126,7 +149,7 @@ pub(crate) async fn crms(caller: &Caller) -> Result<Vec<Crm>> {
     Ok(shown.map(|Connection { id, name, service, .. }| Crm { id, name, service }).collect())
 }
 
-pub async fn own(caller: &Caller, id: &str) -> Result<Connection> {
+pub(crate) async fn own(caller: &Caller, id: &str) -> Result<Connection> {
     let connection = connections::get(caller.store(), id).await?;
     if connection.domain == caller.domain.id { Ok(connection) } else { Err(Problem::unknown("connection")) }
 }
@@ -152,7 +175,7 @@ pub async fn delete(caller: &Caller, Id { id }: Id) -> Result<Nothing> {
     done(tx).await
 }
 
-pub async fn renew(caller: &Caller, Id { id }: Id) -> Result<SigningSecret> {
+pub(crate) async fn renew(caller: &Caller, Id { id }: Id) -> Result<SigningSecret> {
     let connection = own(caller, &id).await?;
     let tx = caller.store().begin().await?;
     let signing_secret = connections::renew_signing_secret(&tx, &connection).await?;
@@ -173,7 +196,7 @@ pub(crate) async fn log(caller: &Caller, Id { id }: Id) -> Result<Vec<LoggedRequ
     Ok(connections::log(caller.store(), &own(caller, &id).await?.id).await?)
 }
 
-pub async fn test(caller: &Caller, Id { id }: Id) -> Result<ConnectionTest> {
+pub(crate) async fn test(caller: &Caller, Id { id }: Id) -> Result<ConnectionTest> {
     let opened = Opened::of(&caller.tier, &own(caller, &id).await?)?;
     let began_at = caller.store().now();
     let mut checklist = Checklist::default();
@@ -211,7 +234,7 @@ pub async fn test(caller: &Caller, Id { id }: Id) -> Result<ConnectionTest> {
     })
 }
 
-pub async fn record(caller: &Caller, request: FindRecord) -> Result<Finding> {
+pub(crate) async fn record(caller: &Caller, request: FindRecord) -> Result<Finding> {
     let conversation = caller.readable(&request.conversation).await?.conversation;
     let connection = own(caller, &request.connection).await?;
     if !connection.shows_records {

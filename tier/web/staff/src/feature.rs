@@ -1,19 +1,86 @@
-//! The features that list their own endpoints.
+//! How a feature lists its endpoints, and the list of all features.
 
-use super::endpoints::Endpoint;
-use super::{calls, knowledge, planning};
+use axum::response::Response;
+use futures::future::BoxFuture;
+use messages::organisation::rights::Right;
+#[cfg(debug_assertions)]
+use web_base::api::typescript::Types;
+use web_base::http::Input;
+use web_base::{Caller, Result};
+
+const FEATURES: &[&[Feature]] = &[
+    &[
+        crate::auth::FEATURE,
+        crate::cases::FEATURE,
+        crate::cluster_proxy::FEATURE,
+        crate::connections::FEATURE,
+        crate::contacts::FEATURE,
+        crate::desk::FEATURE,
+        crate::flows::FEATURE,
+        crate::history::FEATURE,
+        crate::live::FEATURE,
+        crate::organisation::FEATURE,
+        crate::people::FEATURE,
+        crate::pictures::FEATURE,
+        crate::quality::FEATURE,
+        crate::reports::FEATURE,
+        crate::rules::FEATURE,
+        crate::settings::FEATURE,
+        crate::touchpoints::FEATURE,
+    ],
+    crate::planning::FEATURES,
+    crate::knowledge::FEATURES,
+    crate::calls::FEATURES,
+];
 
 /// A feature's endpoints, and how their requests are treated.
-pub(super) struct Feature {
-    pub(super) endpoints: &'static [Endpoint],
-    /// The endpoints that stay out of the audit log, because they change nothing that others see.
-    pub(super) not_audited: &'static [&'static str],
+pub(crate) struct Feature {
+    /// The endpoints at `POST /api/NAME`, under the rights of which a caller needs one. A handler then keeps the caller
+    /// within that right's queues and teams.
+    pub(crate) endpoints: &'static [Endpoint],
+    /// Reads, drafts, and the daily work of a desk. Any other endpoint enters the audit log, so a new one cannot be
+    /// forgotten.
+    pub(crate) not_audited: &'static [&'static str],
     /// The fields that the audit log shows: the start of endpoints' names, and a JSON pointer into their requests.
-    pub(super) audit_subjects: &'static [(&'static str, &'static str)],
+    pub(crate) audit_subjects: &'static [(&'static str, &'static str)],
     /// The endpoints whose requests may carry a file.
-    pub(super) with_large_body: &'static [&'static str],
+    pub(crate) with_large_body: &'static [&'static str],
 }
 
-pub(super) fn all() -> impl Iterator<Item = &'static Feature> + Clone {
-    planning::FEATURES.iter().chain(knowledge::FEATURES).chain(calls::FEATURES)
+pub(crate) fn all() -> impl Iterator<Item = &'static Feature> {
+    FEATURES.iter().copied().flatten()
 }
+
+pub struct Endpoint {
+    pub name: &'static str,
+    /// With none, being signed in is enough.
+    pub rights: &'static [Right],
+    pub(crate) run: for<'a> fn(&'a Caller, Input) -> BoxFuture<'a, Result<Response>>,
+    #[cfg(debug_assertions)]
+    pub(crate) declare: fn(&mut Types),
+}
+
+/// A handler's signature gives the types of its endpoint.
+#[cfg(debug_assertions)]
+pub(crate) fn declare<Request: ts_rs::TS + 'static, Answer: ts_rs::TS + 'static>(
+    types: &mut Types,
+    name: &str,
+    _: impl AsyncFn(&Caller, Request) -> Result<Answer>,
+) {
+    types.endpoint::<Request, Answer>("Calls", name);
+}
+
+macro_rules! endpoints {
+    ($($rights:tt: $($name:literal => $handler:path),+;)+) => {
+        &[$($($crate::feature::Endpoint {
+            name: $name,
+            rights: &$rights,
+            run: |caller, input| {
+                Box::pin(async move { Ok(web_base::http::reply(&$handler(caller, input.read()?).await?)) })
+            },
+            #[cfg(debug_assertions)]
+            declare: |types| $crate::feature::declare(types, $name, $handler),
+        }),+),+]
+    };
+}
+pub(crate) use endpoints;

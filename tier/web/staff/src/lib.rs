@@ -10,7 +10,6 @@ pub mod connections;
 pub mod contacts;
 pub mod desk;
 mod directory;
-mod endpoints;
 mod feature;
 pub mod flows;
 pub mod history;
@@ -26,7 +25,7 @@ mod rules;
 pub mod settings;
 pub mod touchpoints;
 
-use self::endpoints::{ENDPOINTS, Endpoint};
+use self::feature::Endpoint;
 use axum::extract::Path;
 use axum::response::{IntoResponse, Redirect, Response};
 use messages::organisation::rights::Right;
@@ -37,7 +36,7 @@ use web_base::http::page::{Entry, Page};
 use web_base::http::{self, BODY_MAX, FILE_BODY_MAX, Request};
 
 pub fn all_endpoints() -> impl Iterator<Item = &'static Endpoint> {
-    ENDPOINTS.iter().chain(feature::all().flat_map(|feature| feature.endpoints))
+    feature::all().flat_map(|feature| feature.endpoints)
 }
 
 #[cfg(debug_assertions)]
@@ -59,21 +58,7 @@ pub async fn handle(Path(name): Path<String>, mut request: Request) -> Result<Re
     let own = all_endpoints().find(|endpoint| endpoint.name == name);
     caller.require_any(own.map_or_else(|| cluster_proxy::rights(&name), |endpoint| Ok(endpoint.rights))?)?;
     request.sender = http::Client::user(&caller.user);
-    let is_large = matches!(
-        name.as_str(),
-        "conversations/send"
-            | "cases/ask"
-            | "cases/import"
-            | "entrances/save-profile"
-            | "bots/save"
-            | "bots/import"
-            | "flows/save"
-            | "flows/check"
-            | "flows/try"
-            | "pictures/upload"
-            | "me/picture"
-            | "people/picture"
-    ) || feature::all().any(|feature| feature.with_large_body.contains(&name.as_str()));
+    let is_large = feature::all().any(|feature| feature.with_large_body.contains(&name.as_str()));
     let input = request.input(if is_large { FILE_BODY_MAX } else { BODY_MAX }).await?;
     let subject = settings::audit::subject(&caller, &name, &input).await?;
     let act = match own {

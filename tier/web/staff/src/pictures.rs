@@ -1,13 +1,29 @@
 //! The endpoints that store pictures. Each returns the picture's id.
 
 use super::people::users::manageable;
+use crate::feature::{Feature, endpoints};
 use base64::prelude::{BASE64_STANDARD, Engine};
 use messages::base::signals::Topic;
 use messages::content::pictures;
+use messages::organisation::rights::Right::{ManageFlows, ManagePeople, ManageTouchpoints};
 use messages::staff::users;
 use web_base::Caller;
 use web_base::api::{Id, requests};
 use web_base::{Problem, Result};
+
+pub(crate) const FEATURE: Feature = Feature {
+    endpoints: endpoints! {
+        []:
+            "me/picture" => set_own;
+        [ManagePeople]:
+            "people/picture" => set_for_person;
+        [ManageFlows, ManageTouchpoints]:
+            "pictures/upload" => upload;
+    },
+    not_audited: &[],
+    audit_subjects: &[],
+    with_large_body: &["pictures/upload", "me/picture", "people/picture"],
+};
 
 requests! {
     pub(super) struct UploadPicture {

@@ -33,7 +33,7 @@ impl Port {
     }
 
     /// Whether the browser uses TLS, to the tier or to its proxy.
-    pub(super) fn is_secure(self, tier: &Tier, peer: &Peer) -> bool {
+    pub fn is_secure(self, tier: &Tier, peer: &Peer) -> bool {
         self.url(tier).map_or(peer.encrypted, Origin::is_secure)
     }
 }
@@ -64,7 +64,7 @@ impl FromRequest<Arc<Tier>> for Request {
 }
 
 impl Request {
-    pub(super) fn new(tier: Arc<Tier>, peer: Peer, port: Port, request: axum::extract::Request) -> Self {
+    pub fn new(tier: Arc<Tier>, peer: Peer, port: Port, request: axum::extract::Request) -> Self {
         let (head, body) = request.into_parts();
         let body = RequestBody::new(&head, body).into();
         let sender = Client::address(address(&tier, &peer, &head));

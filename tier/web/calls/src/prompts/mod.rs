@@ -22,7 +22,12 @@ pub(crate) struct Prompts {
 }
 
 /// The audio of a name or a text, in the closest language that it has.
-pub async fn load(tier: &Tier, domain: &str, reference: &Reference, language: &str) -> Result<Option<Clip>> {
+pub(crate) async fn load(
+    tier: &Tier,
+    domain: &str,
+    reference: &Reference,
+    language: &str,
+) -> Result<Option<Clip>> {
     let Some(prompt) = prompts::find(&tier.store, domain, reference, language).await? else {
         tier.state::<Prompts>().metrics.count_missing();
         return Ok(None);

@@ -22,7 +22,7 @@ const RETRY_PAUSE: Duration = Duration::from_secs(5);
 const DELAY_MAX: Duration = Duration::from_secs(60);
 
 #[derive(Debug, Clone, Default, PartialEq)]
-pub struct Wanted {
+pub(crate) struct Wanted {
     pub speech: Option<Speech>,
     /// `None` until the settings have been read.
     pub(crate) music: Option<Sound>,

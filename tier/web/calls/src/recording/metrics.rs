@@ -21,7 +21,7 @@ static AUDIO: LazyLock<Counter<f64>> = LazyLock::new(|| {
 });
 
 /// Creates each series at zero, because a rate misses the first increase of a new series.
-pub fn start_counting() {
+pub(crate) fn start_counting() {
     for outcome in OUTCOMES {
         STARTS.add(0, &[KeyValue::new("outcome", outcome.word())]);
     }

@@ -18,7 +18,7 @@ const CALL_MARK: u64 = 0x4341_4c4c;
 
 /// The audio that one room records without a break.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct Track {
+pub(crate) struct Track {
     pub id: u64,
     pub is_paused: bool,
 }

@@ -15,7 +15,7 @@ use voice::Party;
 /// A page may be about to connect to a simulated phone, and should not miss the greeting.
 const SIMULATED_WAIT_MAX: Duration = Duration::from_secs(2);
 
-pub struct Member {
+pub(crate) struct Member {
     /// It differs from the party's id, because a port is reserved before a phone is dialled.
     pub(super) id: ParticipantId,
     /// `None` until a browser has made its offer.
@@ -29,7 +29,7 @@ pub struct Member {
 }
 
 impl Member {
-    pub fn new(id: ParticipantId, connection: Option<Connection>) -> Self {
+    pub(crate) fn new(id: ParticipantId, connection: Option<Connection>) -> Self {
         Self {
             id,
             connection,

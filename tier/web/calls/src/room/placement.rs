@@ -15,7 +15,7 @@ pub(crate) const OPENING_WAIT_MAX: Duration = Duration::from_secs(3);
 pub(crate) const MOVING_WAIT_MAX: Duration = Duration::from_secs(30);
 const RETRY_EVERY: Duration = Duration::from_millis(250);
 
-pub async fn open(shared: &Shared, wait_max: Duration) -> Option<Room> {
+pub(crate) async fn open(shared: &Shared, wait_max: Duration) -> Option<Room> {
     let deadline = Instant::now() + wait_max;
     loop {
         match create(shared).await {

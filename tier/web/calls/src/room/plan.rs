@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use voice::Party;
 
 #[derive(Clone, Default, PartialEq)]
-pub struct Plan {
+pub(crate) struct Plan {
     /// `None` until the store and the cluster have been read. The room adds what only it knows.
     pub situation: Option<Situation>,
     pub customer: Option<Party>,

@@ -21,7 +21,7 @@ const WAITING_EVENTS_MAX: usize = 256;
 
 /// What the flow wants of the call's room.
 #[derive(Clone, Default, PartialEq)]
-pub struct Wanted {
+pub(crate) struct Wanted {
     pub speech: Option<Speech>,
     pub is_secret: bool,
     /// Whether the flow may still say something, which a hang-up waits for.
@@ -46,7 +46,7 @@ pub(crate) struct Spoken {
 }
 
 impl Spoken {
-    pub fn start(shared: &Arc<Shared>, id: &ConversationId) -> Self {
+    pub(crate) fn start(shared: &Arc<Shared>, id: &ConversationId) -> Self {
         let (wanted, changes) = watch::channel(Wanted::default());
         let (heard, unstarted) = mpsc::channel(WAITING_EVENTS_MAX);
         Self {
@@ -92,7 +92,7 @@ impl Spoken {
         tokio::spawn(stop.run_until_cancelled_owned(dialogue.run()));
     }
 
-    pub fn note(&mut self, event: &RoomEvent) {
+    pub(crate) fn note(&mut self, event: &RoomEvent) {
         let heard = match event {
             RoomEvent::Key { key, .. } => Heard::Key(*key, self.shared.tier.store.now()),
             RoomEvent::Played { playback, .. } => Heard::End(*playback),
@@ -102,12 +102,12 @@ impl Spoken {
         let _ = self.heard.try_send(heard);
     }
 
-    pub async fn changed(&mut self) {
+    pub(crate) async fn changed(&mut self) {
         // This cannot fail, because `self` keeps a sender.
         let _ = self.changes.changed().await;
     }
 
-    pub fn wanted(&self) -> Wanted {
+    pub(crate) fn wanted(&self) -> Wanted {
         self.changes.borrow().clone()
     }
 }

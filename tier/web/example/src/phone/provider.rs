@@ -32,7 +32,7 @@ pub(super) fn file_address(tier: &Tier, id: &str, name: &str) -> String {
     format!("{}{PROVIDER_PATH}/files/{id}/{name}", tier.url)
 }
 
-pub async fn api(Path(path): Path<String>, mut request: Request) -> Result<Response> {
+pub(crate) async fn api(Path(path): Path<String>, mut request: Request) -> Result<Response> {
     if let Some((id, _)) = path.strip_prefix("files/").and_then(|rest| rest.split_once('/')) {
         return Ok(history::file(id).ok_or_else(|| Problem::unknown("file"))?.into_response());
     }

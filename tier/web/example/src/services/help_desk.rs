@@ -23,7 +23,7 @@ struct NewUser {
     user: Customer,
 }
 
-pub async fn token(mut request: Request) -> Result<Response> {
+pub(crate) async fn token(mut request: Request) -> Result<Response> {
     let body = request.bytes(BODY_MAX).await?;
     let services = Example::of(&request).services;
     let secret =
@@ -32,7 +32,7 @@ pub async fn token(mut request: Request) -> Result<Response> {
     Ok(http::reply(&json!({ "access_token": services.secret })))
 }
 
-pub async fn api(Path(path): Path<String>, mut request: Request) -> Result<Response> {
+pub(crate) async fn api(Path(path): Path<String>, mut request: Request) -> Result<Response> {
     let tier = Arc::clone(&request.tier);
     let services = Example::of(&request).services;
     services.check_token(&request)?;
@@ -88,7 +88,7 @@ fn search(customers: &Customers, external_id: &str, query: &str) -> Vec<Customer
     customers.all(|one| !wanted.is_empty() && has_it(one))
 }
 
-pub async fn page(Path((kind, id)): Path<(String, String)>, request: Request) -> Result<Response> {
+pub(crate) async fn page(Path((kind, id)): Path<(String, String)>, request: Request) -> Result<Response> {
     let services = Example::of(&request).services;
     let Services { customers, tickets, .. } = &*services;
     let id = number(&id);

@@ -31,7 +31,7 @@ impl Posts {
     }
 }
 
-pub async fn api(Path(method): Path<String>, mut request: Request) -> Result<Response> {
+pub(crate) async fn api(Path(method): Path<String>, mut request: Request) -> Result<Response> {
     let tier = Arc::clone(&request.tier);
     let services = Example::of(&request).services;
     services.check_token(&request)?;
@@ -51,7 +51,7 @@ pub async fn api(Path(method): Path<String>, mut request: Request) -> Result<Res
 }
 
 /// A thread's link opens its whole channel.
-pub async fn page(Path((channel, _)): Path<(String, String)>, request: Request) -> Result<Response> {
+pub(crate) async fn page(Path((channel, _)): Path<(String, String)>, request: Request) -> Result<Response> {
     let entry = |post: &Post| SimulatedEntry {
         at: Some(post.at),
         text: post.text.replace("&lt;", "<").replace("&gt;", ">").replace("&amp;", "&"),

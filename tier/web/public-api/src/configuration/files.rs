@@ -13,7 +13,7 @@ use std::borrow::Cow;
 
 inputs! {
     #[schemars(rename = "ConfigurationRequest")]
-    pub struct Request {
+    pub(crate) struct Request {
         pub(super) configuration: Files,
         /// The value of each variable that an item's `secrets` name. Without one, the stored secret stays.
         #[serde(default)]

@@ -26,7 +26,7 @@ pub(super) struct ReplayChanges {
 
 outputs! {
     #[schemars(rename = "ConfigurationReplayStart")]
-    pub struct Started {
+    pub(crate) struct Started {
         /// `null` if none of the changes can be tried.
         id: Option<String>,
         /// The changed items that the replay leaves out, such as flows and new queues.
@@ -34,7 +34,7 @@ outputs! {
     }
 
     #[schemars(rename = "ConfigurationReplay")]
-    pub struct Replay {
+    pub(crate) struct Replay {
         /// Until it is true, ask again every second or so.
         ended: bool,
         /// Why it ended without a result.
@@ -108,7 +108,7 @@ pub(crate) async fn read_started(call: &Call, id: &str) -> Result<Started> {
     Ok(Started { id: (id != NOT_STARTED).then(|| id.to_owned()), not_tried: changes.not_tried })
 }
 
-pub async fn start(call: &Call, request: Request) -> Result<Started> {
+pub(crate) async fn start(call: &Call, request: Request) -> Result<Started> {
     let caller = &call.caller;
     let ReplayChanges { tried, not_tried } = planned_changes(call, request).await?;
     if tried.is_empty() {
@@ -119,7 +119,7 @@ pub async fn start(call: &Call, request: Request) -> Result<Started> {
     Ok(Started { id: Some(job.id), not_tried })
 }
 
-pub async fn get(call: &Call, _: NoInput) -> Result<Replay> {
+pub(crate) async fn get(call: &Call, _: NoInput) -> Result<Replay> {
     let caller = &call.caller;
     let job = jobs::of_kind::<WhatIf>(caller).await?.into_iter().find(|job| job.id == call.id());
     let job = job.ok_or_else(|| Problem::unknown("calculation"))?;

@@ -30,7 +30,7 @@ choices! {
 
 outputs! {
     /// A customer's matter, across its conversations.
-    pub struct Case {
+    pub(crate) struct Case {
         id: String,
         /// The number that staff and customers see.
         number: i64,
@@ -202,11 +202,11 @@ async fn describe(call: &Call, case: StoredCase) -> Result<Case> {
     row.map(Case::from).ok_or_else(|| Problem::unknown("case"))
 }
 
-pub async fn read(call: &Call, id: &str) -> Result<Case> {
+pub(crate) async fn read(call: &Call, id: &str) -> Result<Case> {
     describe(call, readable(call, id).await?).await
 }
 
-pub async fn get(call: &Call, _: NoInput) -> Result<Case> {
+pub(crate) async fn get(call: &Call, _: NoInput) -> Result<Case> {
     read(call, call.id()).await
 }
 

@@ -14,7 +14,7 @@ use web_staff::contacts::companies;
 
 outputs! {
     /// An organisation that contacts belong to.
-    pub struct Company {
+    pub(crate) struct Company {
         id: String,
         name: String,
         /// E-mail from these domains is the company's, unless its contact belongs to another.
@@ -72,11 +72,11 @@ pub(crate) async fn list(call: &Call, query: CompaniesQuery) -> Result<Page<Comp
     Ok(paging.page(rows.into_iter().map(Company::from), next))
 }
 
-pub async fn read(call: &Call, id: &str) -> Result<Company> {
+pub(crate) async fn read(call: &Call, id: &str) -> Result<Company> {
     Ok(companies::get(&call.caller, Id { id: id.to_owned() }).await?.into())
 }
 
-pub async fn get(call: &Call, _: NoInput) -> Result<Company> {
+pub(crate) async fn get(call: &Call, _: NoInput) -> Result<Company> {
     read(call, call.id()).await
 }
 

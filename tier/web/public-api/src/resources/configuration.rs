@@ -11,7 +11,7 @@ use std::collections::HashMap;
 use web_base::Result;
 
 outputs! {
-    pub struct Queue {
+    pub(crate) struct Queue {
         id: String,
         name: String,
         paused: bool,
@@ -20,7 +20,7 @@ outputs! {
     }
 
     /// A place at which customers reach the company: a chat widget, a mailbox, a number or an app.
-    pub struct Touchpoint {
+    pub(crate) struct Touchpoint {
         id: String,
         name: String,
         /// `null` if another service carries its conversations.
@@ -39,7 +39,7 @@ outputs! {
     }
 
     /// The definition of a custom field.
-    pub struct CustomField {
+    pub(crate) struct CustomField {
         /// `case`, `contact` or `company`.
         resource: &'static str,
         /// Its key in that resource's `fields`. It never changes.
@@ -63,7 +63,7 @@ async fn resources(call: &Call, kind: Kind) -> Result<Vec<Resource>> {
     Ok(resources)
 }
 
-pub async fn queues(call: &Call, query: Unfiltered) -> Result<Page<Queue>> {
+pub(crate) async fn queues(call: &Call, query: Unfiltered) -> Result<Page<Queue>> {
     let paging = Paging::<String>::of(call, query.limit, query.cursor)?;
     let queues = resources(call, Kind::Queue).await?.into_iter().map(|queue| Queue {
         id: queue.id,
@@ -74,7 +74,7 @@ pub async fn queues(call: &Call, query: Unfiltered) -> Result<Page<Queue>> {
     Ok(paging.page_of_all(queues, |queue| queue.id.clone()))
 }
 
-pub async fn touchpoints(call: &Call, query: Unfiltered) -> Result<Page<Touchpoint>> {
+pub(crate) async fn touchpoints(call: &Call, query: Unfiltered) -> Result<Page<Touchpoint>> {
     let paging = Paging::<String>::of(call, query.limit, query.cursor)?;
     let configs = touchpoint_configs::list(call.store(), &call.caller.domain.id).await?;
     let channels: HashMap<String, &'static str> =
@@ -101,7 +101,7 @@ pub(crate) async fn statuses(call: &Call, query: Unfiltered) -> Result<Page<Stat
     Ok(paging.page_of_all(statuses, |status| status.id.clone()))
 }
 
-pub async fn fields(call: &Call, query: Unfiltered) -> Result<Page<CustomField>> {
+pub(crate) async fn fields(call: &Call, query: Unfiltered) -> Result<Page<CustomField>> {
     let paging = Paging::<String>::of(call, query.limit, query.cursor)?;
     let stored = custom_fields::list(call.store(), &call.caller.user.account).await?;
     let fields = stored.into_iter().map(|field| CustomField {

@@ -23,7 +23,7 @@ choices! {
 
 outputs! {
     /// A customer.
-    pub struct Contact {
+    pub(crate) struct Contact {
         id: String,
         name: Option<String>,
         /// The customer's page in another system.
@@ -187,12 +187,12 @@ pub(super) async fn root(call: &Call, id: &str) -> Result<ContactId> {
     Ok(call.caller.contact(&id.to_owned().into()).await?.id)
 }
 
-pub async fn read(call: &Call, id: &str) -> Result<Contact> {
+pub(crate) async fn read(call: &Call, id: &str) -> Result<Contact> {
     let root = root(call, id).await?;
     describe(call, &[root]).await?.pop().ok_or_else(|| Problem::unknown("contact"))
 }
 
-pub async fn get(call: &Call, _: NoInput) -> Result<Contact> {
+pub(crate) async fn get(call: &Call, _: NoInput) -> Result<Contact> {
     read(call, call.id()).await
 }
 

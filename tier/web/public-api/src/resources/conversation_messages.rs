@@ -26,7 +26,7 @@ choices! {
 }
 
 outputs! {
-    pub struct Message {
+    pub(crate) struct Message {
         /// It identifies the message within its conversation. Numbers rise, but need not start at 1.
         number: i64,
         conversation_id: String,
@@ -128,7 +128,7 @@ pub(crate) async fn list(call: &Call, query: Unfiltered) -> Result<Page<Message>
     Ok(paging.page(rows.into_iter().map(Message::from), next))
 }
 
-pub async fn read(call: &Call, number: &str) -> Result<Message> {
+pub(crate) async fn read(call: &Call, number: &str) -> Result<Message> {
     let (id, thread) = open(call).await?;
     Ok(message::get(call.store(), &thread, View::Staff(&id), message_number(number)?).await?.into())
 }
@@ -160,7 +160,7 @@ pub(crate) async fn create(call: &Call, new: NewMessage) -> Result<Message> {
     read(call, &number.to_string()).await
 }
 
-pub async fn file(call: &Call, _: NoInput) -> Result<Download> {
+pub(crate) async fn file(call: &Call, _: NoInput) -> Result<Download> {
     let [_, number, position] = call.path_values.as_slice() else { return Err(Problem::unknown("file")) };
     let (id, thread) = open(call).await?;
     let position: u8 = position.parse().map_err(|_| Problem::unknown("file"))?;

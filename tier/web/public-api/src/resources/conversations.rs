@@ -29,7 +29,7 @@ choices! {
 
 outputs! {
     /// One stretch of contact with a customer on one channel.
-    pub struct Conversation {
+    pub(crate) struct Conversation {
         id: String,
         state: ConversationState,
         /// `chat`, `digital_connect` (an app), `email`, `sms`, `whatsapp`, `messenger` or `voice`. More may come.
@@ -187,11 +187,11 @@ pub(super) async fn changeable(call: &Call) -> Result<StoredConversation> {
     Err(outside_area())
 }
 
-pub async fn read(call: &Call, id: &str) -> Result<Conversation> {
+pub(crate) async fn read(call: &Call, id: &str) -> Result<Conversation> {
     Ok(readable(call, id).await?.into())
 }
 
-pub async fn get(call: &Call, _: NoInput) -> Result<Conversation> {
+pub(crate) async fn get(call: &Call, _: NoInput) -> Result<Conversation> {
     read(call, call.id()).await
 }
 

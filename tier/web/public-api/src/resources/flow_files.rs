@@ -12,7 +12,7 @@ use web_base::{Problem, Result};
 use web_staff::flows::editor::{self, CheckFlow};
 
 inputs! {
-    pub struct WhichFlow {
+    pub(crate) struct WhichFlow {
         /// The flow's name.
         name: String,
         /// Whether to get the draft instead of the published version.
@@ -45,7 +45,7 @@ outputs! {
     }
 }
 
-pub async fn export(call: &Call, WhichFlow { name, draft }: WhichFlow) -> Result<FlowFile> {
+pub(crate) async fn export(call: &Call, WhichFlow { name, draft }: WhichFlow) -> Result<FlowFile> {
     let (store, domain) = (call.store(), &call.caller.domain.id);
     let all = stored::list(store, domain).await?;
     let Some(listed) = all.iter().find(|flow| flow.name == name.trim()) else {

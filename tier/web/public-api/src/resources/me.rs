@@ -25,7 +25,7 @@ outputs! {
     }
 }
 
-pub async fn get(Call { caller, key, .. }: &Call, _: NoInput) -> Result<Key> {
+pub(crate) async fn get(Call { caller, key, .. }: &Call, _: NoInput) -> Result<Key> {
     Ok(Key {
         id: key.id.clone(),
         name: key.name.clone(),

@@ -41,7 +41,7 @@ outputs! {
     }
 
     /// A person who can sign in: an agent, a supervisor or an administrator.
-    pub struct Person {
+    pub(crate) struct Person {
         #[serde(flatten)]
         summary: PersonSummary,
         further_roles: Vec<RoleAssignment>,
@@ -211,7 +211,7 @@ async fn stored(call: &Call, id: &str) -> Result<(User, Option<Desk>, String)> {
     Ok((user.ok_or_else(|| Problem::unknown("user"))?, desk, phone))
 }
 
-pub async fn read(call: &Call, id: &str) -> Result<Person> {
+pub(crate) async fn read(call: &Call, id: &str) -> Result<Person> {
     let (user, desk, phone) = stored(call, id).await?;
     let has_desk = desk.is_some();
     let desk = desk.unwrap_or_default();
@@ -236,7 +236,7 @@ pub async fn read(call: &Call, id: &str) -> Result<Person> {
     })
 }
 
-pub async fn get(call: &Call, _: NoInput) -> Result<Person> {
+pub(crate) async fn get(call: &Call, _: NoInput) -> Result<Person> {
     read(call, call.id()).await
 }
 

@@ -13,7 +13,7 @@ use web_staff::organisation::teams::{self, ListedTeam};
 
 outputs! {
     /// A set of people with leads. A person's `team_id` makes them a member.
-    pub struct Team {
+    pub(crate) struct Team {
         id: String,
         name: String,
         /// The people who lead it, and so see its members' work.
@@ -62,11 +62,11 @@ pub(crate) async fn list(call: &Call, query: Unfiltered) -> Result<Page<Team>> {
     Ok(paging.page_of_all(visible(call).await?, Team::id))
 }
 
-pub async fn read(call: &Call, id: &str) -> Result<Team> {
+pub(crate) async fn read(call: &Call, id: &str) -> Result<Team> {
     visible(call).await?.into_iter().find(|team| team.id == id).ok_or_else(|| Problem::unknown("team"))
 }
 
-pub async fn get(call: &Call, _: NoInput) -> Result<Team> {
+pub(crate) async fn get(call: &Call, _: NoInput) -> Result<Team> {
     read(call, call.id()).await
 }
 

@@ -63,7 +63,7 @@ pub struct CurrentBot {
 }
 
 /// Asks a bot. `Err` only when the store fails.
-pub async fn ask(tier: &Tier, bot_id: &str, turn: &Turn) -> Result<Asked> {
+pub(crate) async fn ask(tier: &Tier, bot_id: &str, turn: &Turn) -> Result<Asked> {
     let Some(bot) = find(tier, bot_id).await? else {
         return Ok(Asked::Failed("the bot was deleted".to_owned()));
     };

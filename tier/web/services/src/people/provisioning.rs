@@ -166,7 +166,7 @@ pub(crate) async fn rename_desk(tier: &Tier, user: &User, former_name: &str) -> 
 }
 
 /// Removes a user's desk, in whichever domain it is.
-pub async fn remove_desk(tier: &Tier, user: &User) -> Result {
+pub(crate) async fn remove_desk(tier: &Tier, user: &User) -> Result {
     if user.agent.is_empty() {
         return Ok(());
     }

@@ -28,7 +28,7 @@ fn key(tier: &Tier) -> encryption::Key {
     tier.store.tickets.derive("file links")
 }
 
-pub fn address(tier: &Tier, thread: &ThreadId, number: i64, file: &OutgoingFile) -> String {
+pub(crate) fn address(tier: &Tier, thread: &ThreadId, number: i64, file: &OutgoingFile) -> String {
     let link = Link {
         thread: thread.clone(),
         number,

@@ -4,3 +4,23 @@ pub mod oidc;
 pub(crate) mod passwords;
 pub(crate) mod second_factor;
 pub mod sign_in;
+
+use crate::feature::{Feature, endpoints};
+use messages::organisation::rights::Right::ManagePeople;
+
+pub(crate) const FEATURE: Feature = Feature {
+    endpoints: endpoints! {
+        []:
+            "me/second-factor" => second_factor::get,
+            "me/second-factor/start" => second_factor::start,
+            "me/second-factor/confirm" => second_factor::confirm,
+            "me/second-factor/renew-codes" => second_factor::renew_recovery_codes,
+            "me/second-factor/remove" => second_factor::remove;
+        [ManagePeople]:
+            "people/invite" => passwords::invite,
+            "people/reset" => passwords::reset;
+    },
+    not_audited: &["me/second-factor", "me/second-factor/start"],
+    audit_subjects: &[],
+    with_large_body: &[],
+};

@@ -18,11 +18,11 @@ use web_base::http::Request;
 use web_base::{Problem, Result, Tier};
 
 requests! {
-    pub struct CurrentPassword {
+    pub(crate) struct CurrentPassword {
         password: String,
     }
 
-    pub struct SecondFactorCode {
+    pub(crate) struct SecondFactorCode {
         /// The app's, or where that is set up already a recovery code.
         code: String,
     }
@@ -30,7 +30,7 @@ requests! {
 
 answers! {
     /// What an authenticator app needs.
-    pub struct AuthenticatorSetup {
+    pub(crate) struct AuthenticatorSetup {
         /// In base32, for typing.
         secret: String,
         /// The rows of a QR code with the same secret, in which `1` is dark.
@@ -45,7 +45,7 @@ answers! {
         recovery_codes: Vec<String>,
     }
 
-    pub struct OwnSecondFactor {
+    pub(crate) struct OwnSecondFactor {
         #[serde(flatten)]
         state: State,
         is_required: bool,
@@ -191,7 +191,7 @@ fn qr_code(text: &str) -> Vec<String> {
     (0..code.size()).map(row).collect()
 }
 
-pub async fn get(caller: &Caller, _: Nothing) -> Result<OwnSecondFactor> {
+pub(crate) async fn get(caller: &Caller, _: Nothing) -> Result<OwnSecondFactor> {
     let state = second_factor::state(caller.store(), &caller.user.id).await?;
     let is_required =
         sign_in_rule::get(caller.store(), &caller.user.account).await? == SignInRule::SecondFactor;
@@ -199,7 +199,7 @@ pub async fn get(caller: &Caller, _: Nothing) -> Result<OwnSecondFactor> {
 }
 
 /// It needs the password, so that a stranger at an open desk cannot lock its user out.
-pub async fn start(caller: &Caller, request: CurrentPassword) -> Result<AuthenticatorSetup> {
+pub(crate) async fn start(caller: &Caller, request: CurrentPassword) -> Result<AuthenticatorSetup> {
     let Caller { tier, user, .. } = caller;
     tier.limiter.take(sign_in::PER_USER, &user.email)?;
     if users::verify(&tier.store, &user.account, &user.email, &request.password).await?.is_none() {
@@ -246,7 +246,7 @@ pub(crate) async fn renew_recovery_codes(
 }
 
 /// Where a second factor is required, the next sign-in sets up a new one.
-pub async fn remove(caller: &Caller, request: SecondFactorCode) -> Result<Nothing> {
+pub(crate) async fn remove(caller: &Caller, request: SecondFactorCode) -> Result<Nothing> {
     let tx = begin_with_code(caller, &request.code).await?;
     second_factor::remove(&tx, &caller.user.id).await?;
     done(tx).await

@@ -17,7 +17,6 @@ use tonic::Code;
 use web_base::api::{Nothing, requests};
 use web_base::auth::caller::COOKIE;
 use web_base::cluster::accounts::open_account;
-use web_base::cluster::{Actor, directory};
 use web_base::http::page::{Entry, Page};
 use web_base::http::{self, BODY_MAX, Rate, Request};
 use web_base::{Problem, Result, Tier};
@@ -127,7 +126,7 @@ pub async fn handle(Path(way): Path<String>, mut request: Request) -> Result<Res
 pub(crate) type SetCookie = (&'static str, String);
 
 /// The language of a request's page.
-pub fn language(request: &Request) -> Language {
+pub(crate) fn language(request: &Request) -> Language {
     Language::from_code(http::page::language(request)).unwrap_or_default()
 }
 

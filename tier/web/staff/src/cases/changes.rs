@@ -78,7 +78,7 @@ pub async fn update(caller: &Caller, UpdateCase { id, update }: UpdateCase) -> R
     Ok(Nothing {})
 }
 
-pub async fn merge(caller: &Caller, MergeCases { id, into }: MergeCases) -> Result<Nothing> {
+pub(crate) async fn merge(caller: &Caller, MergeCases { id, into }: MergeCases) -> Result<Nothing> {
     changeable(caller, &id).await?;
     // A merge lets the user read the other case, so it needs the right to change that or to read it already.
     if let Err(refusal) = changeable(caller, &into).await {
@@ -92,7 +92,7 @@ pub async fn merge(caller: &Caller, MergeCases { id, into }: MergeCases) -> Resu
     done(tx).await
 }
 
-pub async fn split(caller: &Caller, SplitCase { conversation }: SplitCase) -> Result<Id<CaseId>> {
+pub(crate) async fn split(caller: &Caller, SplitCase { conversation }: SplitCase) -> Result<Id<CaseId>> {
     changeable(caller, &conversations::find(caller, &conversation).await?.case_id).await?;
     let mut tx = caller.store().begin().await?;
     let id = relations::split(&mut tx, &conversation, &caller.user.name).await?;
@@ -100,7 +100,7 @@ pub async fn split(caller: &Caller, SplitCase { conversation }: SplitCase) -> Re
     Ok(Id { id })
 }
 
-pub async fn link(caller: &Caller, LinkCases { id, other, is_linked }: LinkCases) -> Result<Nothing> {
+pub(crate) async fn link(caller: &Caller, LinkCases { id, other, is_linked }: LinkCases) -> Result<Nothing> {
     changeable(caller, &id).await?;
     super::find(caller, &other).await?;
     let mut tx = caller.store().begin().await?;
@@ -132,7 +132,7 @@ pub(crate) async fn ask(caller: &Caller, request: AskThirdParty) -> Result<Id<Co
 }
 
 /// Each case is stored or refused by itself, so a request can be repeated after any failure.
-pub async fn import(
+pub(crate) async fn import(
     caller: &Caller,
     ImportCases { touchpoint, cases }: ImportCases,
 ) -> Result<Vec<CaseImportOutcome>> {

@@ -90,7 +90,7 @@ pub async fn get(caller: &Caller, request: CaseRequest) -> Result<CaseDetail> {
 }
 
 /// A page of a conversation's messages, for the earlier parts of a case's thread.
-pub async fn messages(
+pub(crate) async fn messages(
     caller: &Caller,
     MessagesRequest { conversation, after }: MessagesRequest,
 ) -> Result<MessagePage> {

@@ -69,7 +69,7 @@ pub(super) fn withhold(caller: &Caller, queues: &[String], row: &mut CaseRow) {
 }
 
 /// A case's number finds it whatever the other conditions are.
-pub async fn list(caller: &Caller, request: CaseListRequest) -> Result<CasePage> {
+pub(crate) async fn list(caller: &Caller, request: CaseListRequest) -> Result<CasePage> {
     let CaseListRequest { filter, order, offset } = request;
     let (store, user) = (caller.store(), visibility(caller).await?);
     if !filter.contact.is_empty() {
@@ -113,7 +113,7 @@ async fn timeline(
 }
 
 /// The number of cases that each filter finds.
-pub async fn count(caller: &Caller, CountRequest { filters }: CountRequest) -> Result<Vec<i64>> {
+pub(crate) async fn count(caller: &Caller, CountRequest { filters }: CountRequest) -> Result<Vec<i64>> {
     limits::count("views", filters.len(), COUNTED_MAX)?;
     let user = visibility(caller).await?;
     let mut counts = Vec::new();

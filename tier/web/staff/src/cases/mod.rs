@@ -6,11 +6,73 @@ pub mod lists;
 pub mod settings;
 pub(super) mod take;
 
+use crate::feature::{Feature, endpoints};
 use messages::cases::locking;
 use messages::cases::row::Case;
+use messages::organisation::rights::Right::{
+    ImportCases, ManageAccount, ManageConversations, ManageRouting, UseDesk, ViewConversations, ViewLive,
+};
 use messages::{CaseId, wording};
 use web_base::Caller;
 use web_base::{Problem, Result};
+
+pub(crate) const FEATURE: Feature = Feature {
+    endpoints: endpoints! {
+        [UseDesk]:
+            "cases/take" => take::take,
+            "cases/take-next" => take::take_next,
+            "me/load" => take::load;
+        [UseDesk, ViewConversations]:
+            "cases" => lists::list,
+            "cases/count" => lists::count,
+            "cases/views" => lists::views,
+            "cases/save-view" => lists::save_view,
+            "cases/delete-view" => lists::delete_view,
+            "cases/get" => detail::get,
+            "cases/messages" => detail::messages;
+        [UseDesk, ManageConversations]:
+            "cases/update" => changes::update,
+            "cases/merge" => changes::merge,
+            "cases/split" => changes::split,
+            "cases/link" => changes::link,
+            "cases/ask" => changes::ask;
+        [ViewLive]:
+            "cases/backlog" => lists::backlog;
+        [ManageRouting]:
+            "sla-policies" => settings::policies,
+            "sla-policies/save" => settings::save_policy,
+            "sla-policies/move" => settings::move_policy,
+            "sla-policies/delete" => settings::delete_policy;
+        [ImportCases]:
+            "cases/import" => changes::import;
+        [ManageAccount]:
+            "fields/save" => settings::save_field,
+            "fields/delete" => settings::delete_field;
+    },
+    not_audited: &[
+        "cases/take",
+        "cases/take-next",
+        "me/load",
+        "cases",
+        "cases/count",
+        "cases/views",
+        "cases/get",
+        "cases/messages",
+        "cases/ask",
+        "cases/backlog",
+        "sla-policies",
+    ],
+    audit_subjects: &[
+        ("cases/link", "/other"),
+        ("cases/update", "/update/owner"),
+        ("cases/update", "/update/queue"),
+        ("cases/save-view", "/view/name"),
+        ("sla-policies/save", "/policy/name"),
+        ("fields/save", "/field/label"),
+        ("fields/delete", "/name"),
+    ],
+    with_large_body: &["cases/ask", "cases/import"],
+};
 
 /// A case of the caller's domain.
 async fn find(caller: &Caller, id: &CaseId) -> Result<Case> {

@@ -43,7 +43,7 @@ answers! {
     }
 }
 
-pub async fn policies(caller: &Caller, _: Nothing) -> Result<SlaPolicies> {
+pub(crate) async fn policies(caller: &Caller, _: Nothing) -> Result<SlaPolicies> {
     let policies = policies::list(caller.store(), &caller.domain.id).await?;
     let named: Vec<String> = policies.iter().flat_map(|policy| policy.applies_to.companies.clone()).collect();
     Ok(SlaPolicies { companies: companies::names(caller.store(), &named).await?, policies })

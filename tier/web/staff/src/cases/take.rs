@@ -26,7 +26,7 @@ const PASSED_OVER: [&str; 6] =
     ["TAKEN", "NOT_OWNER", "WRONG_STATE", "NOT_ALLOWED", "UNKNOWN_CONVERSATION", "CONFLICT"];
 
 requests! {
-    pub struct TakeCase {
+    pub(crate) struct TakeCase {
         id: CaseId,
         /// That of the desk's session.
         epoch: u64,
@@ -48,7 +48,7 @@ answers! {
     }
 
     /// In capacity points.
-    pub struct DeskLoad {
+    pub(crate) struct DeskLoad {
         load: u32,
         capacity: i64,
         /// Whether no further conversation can be offered.
@@ -58,7 +58,7 @@ answers! {
     }
 }
 
-pub async fn take(caller: &Caller, TakeCase { id, epoch }: TakeCase) -> Result<TakenCase> {
+pub(crate) async fn take(caller: &Caller, TakeCase { id, epoch }: TakeCase) -> Result<TakenCase> {
     let case = changeable(caller, &id).await?;
     take_case(caller, &case, epoch).await
 }
@@ -148,7 +148,7 @@ pub(crate) async fn take_next(caller: &Caller, TakeNext { list, epoch }: TakeNex
 }
 
 /// The points that the agent's conversations hold, which only the cluster knows.
-pub async fn load(caller: &Caller, _: web_base::api::Nothing) -> Result<DeskLoad> {
+pub(crate) async fn load(caller: &Caller, _: web_base::api::Nothing) -> Result<DeskLoad> {
     let cluster = caller.tier.cluster.acting(Actor::service(&caller.user.account));
     let agent = directory::fetch_agent(&cluster, caller.require_agent()?)
         .await?

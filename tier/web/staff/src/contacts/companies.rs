@@ -56,7 +56,10 @@ answers! {
     }
 }
 
-pub async fn list(caller: &Caller, CompanySearch { search, after }: CompanySearch) -> Result<CompanyPage> {
+pub(crate) async fn list(
+    caller: &Caller,
+    CompanySearch { search, after }: CompanySearch,
+) -> Result<CompanyPage> {
     let rows = companies::page(caller.store(), &caller.user.account, &search, &after).await?;
     Ok(CompanyPage { next: rows.get(PAGE - 1).map(|last| last.name.clone()), rows })
 }
@@ -76,7 +79,7 @@ pub async fn begin_save(caller: &Caller, id: &str) -> Result<Tx> {
     Ok(tx)
 }
 
-pub async fn save(caller: &Caller, SaveCompany { company }: SaveCompany) -> Result<Id> {
+pub(crate) async fn save(caller: &Caller, SaveCompany { company }: SaveCompany) -> Result<Id> {
     let tx = begin_save(caller, &company.id).await?;
     let id = companies::save(&tx, &caller.user.account, company).await?;
     tx.commit().await?;

@@ -5,6 +5,7 @@ pub mod companies;
 pub mod personal_data;
 
 use crate::done;
+use crate::feature::{Feature, endpoints};
 use messages::base::limits;
 use messages::customers::address::{Address, Kind};
 use messages::customers::companies::{self as stored_companies, Company};
@@ -13,10 +14,50 @@ use messages::customers::contacts::search::{self, Match};
 use messages::customers::contacts::trusted_identity::{self, Unattached};
 use messages::customers::contacts::{self, Contact, Identity};
 use messages::lists::conversation_lists::{self, Filter, Scope, Summary};
+use messages::organisation::rights::Right::{
+    EditContacts, ManageContacts, ManageCustomerData, SearchContacts, ViewContacts,
+};
 use messages::{ContactId, Tx, wording};
 use web_base::Caller;
 use web_base::api::{Id, Nothing, answers, requests};
 use web_base::{Problem, Result};
+
+pub(crate) const FEATURE: Feature = Feature {
+    endpoints: endpoints! {
+        [SearchContacts, ViewContacts]:
+            "contacts/search" => search,
+            "contacts/get" => get,
+            "companies" => companies::list,
+            "companies/get" => companies::get;
+        [EditContacts, ManageContacts]:
+            "contacts/create" => create,
+            "contacts/update" => update,
+            "contacts/attach" => attach,
+            "contacts/detach" => detach,
+            "contacts/merge" => merge,
+            "contacts/split" => split,
+            "contacts/set-company" => companies::set_for_contact;
+        [ViewContacts]:
+            "contacts/list" => companies::browse;
+        [ManageContacts]:
+            "companies/save" => companies::save;
+        [ManageCustomerData]:
+            "contacts/erase" => personal_data::erase,
+            "contacts/related" => personal_data::related,
+            "companies/delete" => companies::delete;
+    },
+    not_audited: &[
+        "contacts/search",
+        "contacts/get",
+        "companies",
+        "companies/get",
+        "contacts/create",
+        "contacts/list",
+        "contacts/related",
+    ],
+    audit_subjects: &[("contacts/erase", "/also"), ("companies/save", "/company/name")],
+    with_large_body: &[],
+};
 
 /// Pages of a contact's past that are searched for the conversations that the caller may read.
 const PAST_PAGES_MAX: usize = 10;
@@ -98,7 +139,7 @@ answers! {
     }
 }
 
-pub async fn search(caller: &Caller, request: Search) -> Result<Vec<Found>> {
+pub(crate) async fn search(caller: &Caller, request: Search) -> Result<Vec<Found>> {
     let search::Found { matches, more } =
         search::find(caller.store(), &caller.user.account, &request.query).await?;
     let mut found: Vec<Found> = matches.into_iter().map(|found| Found { found, more: None }).collect();
@@ -109,7 +150,7 @@ pub async fn search(caller: &Caller, request: Search) -> Result<Vec<Found>> {
     Ok(found)
 }
 
-pub async fn get(caller: &Caller, Id { id }: Id<ContactId>) -> Result<Card> {
+pub(crate) async fn get(caller: &Caller, Id { id }: Id<ContactId>) -> Result<Card> {
     let (store, contact) = (caller.store(), caller.contact(&id).await?);
     let reach = caller.reach(&contact.id).await?;
     let is_held = caller.sees_all_contacts() || reach.holds();
@@ -160,7 +201,7 @@ async fn former(caller: &Caller, root: &ContactId, reach: &ContactAccess) -> Res
     Ok(former)
 }
 
-pub async fn create(caller: &Caller, request: NewContact) -> Result<Id<ContactId>> {
+pub(crate) async fn create(caller: &Caller, request: NewContact) -> Result<Id<ContactId>> {
     let mut addresses = Vec::new();
     for (kind, text) in
         [(Kind::Id, &request.id), (Kind::Email, &request.email), (Kind::Phone, &request.phone)]
@@ -201,13 +242,13 @@ async fn begin(caller: &Caller, id: &ContactId, allows: impl Fn(&ContactAccess) 
     Ok(caller.store().begin().await?)
 }
 
-pub async fn update(caller: &Caller, request: UpdateContact) -> Result<Nothing> {
+pub(crate) async fn update(caller: &Caller, request: UpdateContact) -> Result<Nothing> {
     let mut tx = change(caller, &request.id).await?;
     contacts::update(&mut tx, &request.id, &request.name, &request.link, &request.properties).await?;
     done(tx).await
 }
 
-pub async fn attach(caller: &Caller, request: Attach) -> Result<Nothing> {
+pub(crate) async fn attach(caller: &Caller, request: Attach) -> Result<Nothing> {
     caller.check_id(&request.touchpoint)?;
     let touchpoint_config =
         messages::touchpoints::touchpoint_configs::get(caller.store(), &request.touchpoint).await?;
@@ -222,21 +263,21 @@ pub async fn attach(caller: &Caller, request: Attach) -> Result<Nothing> {
     done(tx).await
 }
 
-pub async fn detach(caller: &Caller, request: Detach) -> Result<Nothing> {
+pub(crate) async fn detach(caller: &Caller, request: Detach) -> Result<Nothing> {
     let address = Address { kind: request.kind, normal: request.normal, typed: request.typed };
     let mut tx = change(caller, &request.id).await?;
     contacts::detach(&mut tx, &request.id, &address).await?;
     done(tx).await
 }
 
-pub async fn merge(caller: &Caller, request: Merge) -> Result<Nothing> {
+pub(crate) async fn merge(caller: &Caller, request: Merge) -> Result<Nothing> {
     let into = caller.contact(&request.into).await?;
     let mut tx = change(caller, &request.id).await?;
     contacts::merge(&mut tx, &request.id, &into.id, caller.authority()).await?;
     done(tx).await
 }
 
-pub async fn split(caller: &Caller, request: Id<ContactId>) -> Result<Nothing> {
+pub(crate) async fn split(caller: &Caller, request: Id<ContactId>) -> Result<Nothing> {
     let mut tx = begin(caller, &request.id, |reach| reach.may_split(&request.id)).await?;
     contacts::split(&mut tx, &request.id).await?;
     done(tx).await

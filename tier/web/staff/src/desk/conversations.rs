@@ -86,7 +86,7 @@ pub(crate) async fn inbox(caller: &Caller, ListRequest { filter }: ListRequest) 
     Ok(Inbox { listing, mine, queues })
 }
 
-pub async fn history(caller: &Caller, request: ListRequest) -> Result<Page> {
+pub(crate) async fn history(caller: &Caller, request: ListRequest) -> Result<Page> {
     let filter = Filter { newest_first: true, ..caller.confine(request.filter) };
     Ok(conversation_lists::page(caller.store(), Scope::Ended(&caller.domain.id), &filter).await?)
 }
@@ -108,7 +108,7 @@ pub(crate) async fn own_history(caller: &Caller, request: ListRequest) -> Result
 }
 
 /// The length of the caller's history. It has its own endpoint, because counting may take longer than reading a page.
-pub async fn total(caller: &Caller, ListRequest { filter }: ListRequest) -> Result<HistoryTotal> {
+pub(crate) async fn total(caller: &Caller, ListRequest { filter }: ListRequest) -> Result<HistoryTotal> {
     let filter =
         if caller.has(Right::ViewConversations) { caller.confine(filter) } else { own(caller, filter)? };
     let count =
@@ -117,7 +117,7 @@ pub async fn total(caller: &Caller, ListRequest { filter }: ListRequest) -> Resu
     Ok(HistoryTotal { count: count.unwrap_or(TOTAL_MAX), has_more: count.is_none() })
 }
 
-pub async fn find(caller: &Caller, id: &ConversationId) -> Result<Conversation> {
+pub(crate) async fn find(caller: &Caller, id: &ConversationId) -> Result<Conversation> {
     let conversation = conversation::get(caller.store(), id).await?;
     if conversation.domain == caller.domain.id {
         Ok(conversation)

@@ -16,7 +16,7 @@ use web_base::api::{Id, Nothing, answers, requests};
 use web_base::{Problem, Result};
 
 requests! {
-    pub struct StartCall {
+    pub(crate) struct StartCall {
         /// Optional with `continues`, or with a whole number.
         contact: ContactId,
         /// Optional: the conversation from which the agent calls. It stays open.
@@ -29,12 +29,12 @@ requests! {
         epoch: u64,
     }
 
-    pub struct HoldCall {
+    pub(crate) struct HoldCall {
         conversation: ConversationId,
         is_held: bool,
     }
 
-    pub struct AboutCall {
+    pub(crate) struct AboutCall {
         pub conversation: ConversationId,
     }
 
@@ -53,7 +53,7 @@ answers! {
 }
 
 /// Starts a call, and waits a little for the cluster's response. Its switchboard then rings the agent's phone.
-pub async fn start(caller: &Caller, request: StartCall) -> Result<Id<ConversationId>> {
+pub(crate) async fn start(caller: &Caller, request: StartCall) -> Result<Id<ConversationId>> {
     let StartCall { contact, continues, number: typed, touchpoint, epoch } = request;
     let (store, desk) = (caller.store(), (caller.require_agent()?.to_owned(), epoch));
     let former = if continues.is_empty() { None } else { Some(readable(caller, &continues).await?) };
@@ -114,14 +114,14 @@ async fn confirm(caller: &Caller, id: &ConversationId, continues: &ConversationI
     Ok(tx.commit().await?)
 }
 
-pub async fn hold(caller: &Caller, request: HoldCall) -> Result<Nothing> {
+pub(crate) async fn hold(caller: &Caller, request: HoldCall) -> Result<Nothing> {
     let conversation = find(caller, &request.conversation).await?;
     let mut tx = caller.store().begin().await?;
     calls::hold(&mut tx, &conversation.id, caller.agent(), request.is_held).await?;
     done(tx).await
 }
 
-pub async fn get(caller: &Caller, request: AboutCall) -> Result<Call> {
+pub(crate) async fn get(caller: &Caller, request: AboutCall) -> Result<Call> {
     readable(caller, &request.conversation).await?.call.ok_or_else(|| Problem::unknown("call"))
 }
 

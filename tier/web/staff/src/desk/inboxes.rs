@@ -17,7 +17,7 @@ const KEPT_MAX: usize = 256;
 answers! {
     /// A page, and the length of its list.
     #[derive(Clone)]
-    pub struct Listing {
+    pub(crate) struct Listing {
         /// Its conversations.
         #[ts(as = "Vec<Summary>")]
         rows: Box<RawValue>,
@@ -70,7 +70,7 @@ struct Wanted {
 pub(crate) struct Inboxes(Mutex<HashMap<Wanted, Arc<Shared>>>);
 
 impl Inboxes {
-    pub async fn read(
+    pub(crate) async fn read(
         &self,
         store: &Store,
         domain: &str,

@@ -30,7 +30,7 @@ answers! {
         name: String,
     }
 
-    pub struct ListedMention {
+    pub(crate) struct ListedMention {
         #[serde(flatten)]
         mention: Mention,
         summary: Summary,
@@ -53,7 +53,7 @@ pub(crate) async fn colleagues(caller: &Caller, request: ColleagueSearch) -> Res
 }
 
 /// Refuses users that a note cannot name. Its author is one of them, since a mention gives access to the conversation.
-pub async fn check(caller: &Caller, ids: &[String]) -> Result {
+pub(crate) async fn check(caller: &Caller, ids: &[String]) -> Result {
     limits::count("mentions", ids.len(), mentions::USERS_MAX)?;
     for id in ids {
         if !is_colleague(
@@ -67,7 +67,7 @@ pub async fn check(caller: &Caller, ids: &[String]) -> Result {
     Ok(())
 }
 
-pub async fn list(caller: &Caller, _: Nothing) -> Result<Vec<ListedMention>> {
+pub(crate) async fn list(caller: &Caller, _: Nothing) -> Result<Vec<ListedMention>> {
     let mut listed = Vec::new();
     for mention in mentions::list(caller.store(), &caller.domain.id, &caller.user.id).await? {
         listed.push(ListedMention {

@@ -11,7 +11,70 @@ pub(crate) mod outbound;
 pub(crate) mod phone_lines;
 pub(crate) mod provider_templates;
 pub(crate) mod sender_verification;
-pub mod session;
+pub(crate) mod session;
 pub mod socket;
 pub(crate) mod staggered_signal;
 pub(crate) mod watch;
+
+use crate::feature::{Feature, endpoints};
+use messages::organisation::rights::Right::{
+    EditContacts, ManageContacts, ManageConversations, UseDesk, ViewConversations,
+};
+
+pub(crate) const FEATURE: Feature = Feature {
+    endpoints: endpoints! {
+        []:
+            "phones/save" => dialling::save_phone;
+        [UseDesk]:
+            "templates/approved" => provider_templates::list,
+            "conversations/inbox" => conversations::inbox,
+            "conversations/start" => outbound::start,
+            "conversations/own-history" => conversations::own_history,
+            "calls/start" => dialling::start,
+            "calls/hold" => dialling::hold,
+            "me/hand-back" => session::hand_back;
+        [UseDesk, ViewConversations]:
+            "conversations/claim" => sender_verification::get,
+            "conversations/total" => conversations::total,
+            "calls/get" => dialling::get,
+            "mentions" => mentions::list,
+            "mentions/see" => mentions::see;
+        [UseDesk, ManageConversations]:
+            "colleagues" => mentions::colleagues,
+            "conversations/send" => conversations::send,
+            "conversations/tag" => conversation_actions::tag,
+            "conversations/snooze" => conversation_actions::snooze,
+            "conversations/dispose" => conversation_actions::dispose,
+            "conversations/redact" => conversation_actions::redact,
+            "conversations/block" => conversation_actions::block;
+        [EditContacts, ManageContacts]:
+            "conversations/confirm" => sender_verification::confirm,
+            "conversations/change-customer" => sender_verification::change_customer;
+        [ManageContacts]:
+            "contacts/blocked" => conversation_actions::blocked,
+            "contacts/unblock" => conversation_actions::unblock;
+        [ViewConversations]:
+            "conversations/history" => conversations::history;
+    },
+    not_audited: &[
+        "templates/approved",
+        "conversations/inbox",
+        "conversations/own-history",
+        "calls/hold",
+        "me/hand-back",
+        "conversations/claim",
+        "conversations/total",
+        "calls/get",
+        "mentions",
+        "mentions/see",
+        "colleagues",
+        "conversations/send",
+        "conversations/tag",
+        "conversations/snooze",
+        "conversations/dispose",
+        "contacts/blocked",
+        "conversations/history",
+    ],
+    audit_subjects: &[("calls/start", "/continues"), ("phones/save", "/user"), ("phones/save", "/phone")],
+    with_large_body: &["conversations/send"],
+};

@@ -12,7 +12,7 @@ use web_base::api::{Id, requests};
 use web_base::{Problem, Result, cluster};
 
 requests! {
-    pub struct Outbound {
+    pub(crate) struct Outbound {
         /// Optional with an address.
         contact: ContactId,
         touchpoint: String,
@@ -27,7 +27,7 @@ requests! {
 }
 
 /// Starts an outbound conversation, and waits a little for the cluster's response.
-pub async fn start(caller: &Caller, request: Outbound) -> Result<Id<ConversationId>> {
+pub(crate) async fn start(caller: &Caller, request: Outbound) -> Result<Id<ConversationId>> {
     let Outbound { contact, touchpoint, subject, address, continues, epoch } = request;
     let store = caller.store();
     let known = if contact.is_empty() && !address.is_empty() {

@@ -20,7 +20,7 @@ use web_services::live::capacity::{Rules, Shortage};
 
 answers! {
     /// A touchpoint at which an agent can call.
-    pub struct CallLine {
+    pub(crate) struct CallLine {
         touchpoint: String,
         is_simulated: bool,
         /// Whether it can ring a browser.
@@ -57,7 +57,7 @@ async fn own_lines(caller: &Caller, touchpoint_configs: &[TouchpointConfig]) -> 
 }
 
 /// The caller's lines, for the pages.
-pub async fn list(caller: &Caller, touchpoint_configs: &[TouchpointConfig]) -> Result<Vec<CallLine>> {
+pub(crate) async fn list(caller: &Caller, touchpoint_configs: &[TouchpointConfig]) -> Result<Vec<CallLine>> {
     let own = phones::of_user(caller.store(), &caller.user.id).await?.normal;
     let shown = |Line { touchpoint_config, settings }| CallLine {
         carries_audio: settings.carries_audio,
@@ -122,7 +122,7 @@ impl Line {
     }
 
     /// The typed number; or else that at which the previous conversation has its customer, or the contact's only one.
-    pub async fn number(
+    pub(crate) async fn number(
         &self,
         caller: &Caller,
         typed: &str,

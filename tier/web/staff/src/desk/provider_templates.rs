@@ -30,7 +30,7 @@ async fn find(
     Err(Problem::wrong(wording!("no_template", "the provider has no such approved template: choose another")))
 }
 
-pub async fn list(caller: &Caller, request: OfTouchpoint) -> Result<Vec<Template>> {
+pub(crate) async fn list(caller: &Caller, request: OfTouchpoint) -> Result<Vec<Template>> {
     let touchpoint_config = own(caller, &request.touchpoint).await?;
     let mut templates =
         template_cache::get(&caller.tier, &touchpoint_config, LIST_AGE_MAX_MS).await?.to_vec();
@@ -39,7 +39,7 @@ pub async fn list(caller: &Caller, request: OfTouchpoint) -> Result<Vec<Template
 }
 
 /// A message whose text is that of an approved template. Call it outside any transaction.
-pub async fn draft(
+pub(crate) async fn draft(
     caller: &Caller,
     touchpoint_config: &TouchpointConfig,
     given: FilledTemplate,

@@ -11,7 +11,7 @@ use web_base::api::{Nothing, requests};
 use web_base::{Problem, Result};
 
 requests! {
-    pub struct OfConversation {
+    pub(crate) struct OfConversation {
         conversation: ConversationId,
     }
 
@@ -28,7 +28,7 @@ async fn thread(caller: &Caller, request: &OfConversation) -> Result<Thread> {
     Ok(threads::get(caller.store(), &conversation.thread).await?)
 }
 
-pub async fn get(caller: &Caller, request: OfConversation) -> Result<Option<Claim>> {
+pub(crate) async fn get(caller: &Caller, request: OfConversation) -> Result<Option<Claim>> {
     Ok(sender_verification::of(caller.store(), &thread(caller, &request).await?).await?)
 }
 

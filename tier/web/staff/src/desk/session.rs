@@ -9,12 +9,11 @@ use messages::new_id;
 use messages::staff::desk_locks::{self, Holder};
 use messages::voice::calls;
 use messages::voice::conferences::lookups;
-use serde_json::json;
 use tokio::time::Instant;
 use web_base::Caller;
 use web_base::api::{Nothing, answers};
 use web_base::cluster::desk::{Claim, Session};
-use web_base::cluster::{Actor, directory, domain_of};
+use web_base::cluster::directory;
 use web_base::{Problem, Result};
 use web_services::people::sign_out::log_out;
 
@@ -51,14 +50,14 @@ answers! {
 }
 
 #[derive(serde::Serialize)]
-pub struct DeskUpdate {
+pub(crate) struct DeskUpdate {
     /// `here`, `connecting`, or the reason why the window has no desk.
     status: String,
     #[serde(flatten)]
     view: Option<DeskView>,
 }
 
-pub enum Desk {
+pub(crate) enum Desk {
     /// Not asked for; or, with a reason, lost or elsewhere: then the window stays quiet until its user asks again.
     Off(String),
     Here {
@@ -68,7 +67,7 @@ pub enum Desk {
 }
 
 impl Desk {
-    pub async fn claim(caller: &Caller, window: &str, force: bool) -> Result<Self> {
+    pub(crate) async fn claim(caller: &Caller, window: &str, force: bool) -> Result<Self> {
         let claim = Claim {
             store: caller.store().clone(),
             agent: caller.require_agent()?.to_owned(),
@@ -85,7 +84,7 @@ impl Desk {
 
     /// True if another window has taken the desk. Another socket of this window fails it: a page that is still here then
     /// connects again, and takes its desk back.
-    pub async fn review(&mut self) -> Result<bool> {
+    pub(crate) async fn review(&mut self) -> Result<bool> {
         let Self::Here { claim, .. } = self else { return Ok(false) };
         match claim.holder().await? {
             Holder::Socket => Ok(false),
@@ -97,7 +96,7 @@ impl Desk {
         }
     }
 
-    pub async fn release(&mut self, caller: &Caller, reason: String) -> Result {
+    pub(crate) async fn release(&mut self, caller: &Caller, reason: String) -> Result {
         if let Self::Here { claim, .. } = std::mem::replace(self, Self::Off(reason)) {
             desk_locks::release(caller.store(), &caller.user, &claim.socket).await?;
         }
@@ -111,14 +110,14 @@ impl Desk {
     }
 
     /// Waits for a change in the session, and returns the reason if it has ended. Safe to cancel.
-    pub async fn changed(&mut self) -> Option<String> {
+    pub(crate) async fn changed(&mut self) -> Option<String> {
         let Self::Here { session, .. } = self else { return std::future::pending().await };
         let closed = session.state.changed().await.is_err();
         session.state.borrow().ended.clone().or_else(|| closed.then(|| "logged_out".to_owned()))
     }
 
     /// The whole state of the desk, for the page.
-    pub async fn show(&self, caller: &Caller, work: &mut Work) -> Result<DeskUpdate> {
+    pub(crate) async fn show(&self, caller: &Caller, work: &mut Work) -> Result<DeskUpdate> {
         let state = match self {
             Self::Off(reason) => {
                 work.expire();

@@ -10,7 +10,7 @@ use web_base::admission::load::Load;
 const SLOWDOWN_WHEN_BUSY: u32 = 4;
 
 #[derive(Clone, Copy)]
-pub struct Pace {
+pub(crate) struct Pace {
     /// The instance's time for one window's reaction. A round of all windows takes that many times as long.
     pub(crate) per_window: Duration,
     /// Between two reactions of one window.
@@ -33,12 +33,12 @@ pub(crate) struct StaggeredSignal {
 }
 
 impl StaggeredSignal {
-    pub fn new(changes: Subscription, pace: Pace) -> Self {
+    pub(crate) fn new(changes: Subscription, pace: Pace) -> Self {
         Self { changes, pace, due: None, rests_until: Instant::now() }
     }
 
     /// As [`Subscription::changed`], at a random moment of the next round. Safe to cancel.
-    pub async fn changed(&mut self, windows: u32, load: &Load) -> bool {
+    pub(crate) async fn changed(&mut self, windows: u32, load: &Load) -> bool {
         let due = match self.due {
             Some(due) => due,
             None => {

@@ -82,11 +82,11 @@ answers! {
     }
 }
 
-pub async fn list(caller: &Caller, _: Nothing) -> Result<Vec<Summary>> {
+pub(crate) async fn list(caller: &Caller, _: Nothing) -> Result<Vec<Summary>> {
     Ok(stored::list(caller.store(), &caller.domain.id).await?)
 }
 
-pub async fn get(caller: &Caller, Id { id }: Id) -> Result<Bot> {
+pub(crate) async fn get(caller: &Caller, Id { id }: Id) -> Result<Bot> {
     Ok(stored::get(caller.store(), &caller.domain.id, &id).await?)
 }
 
@@ -119,7 +119,7 @@ pub(crate) async fn renew_secret(caller: &Caller, Id { id }: Id) -> Result<Saved
     Ok(Saved { secret: Some(secret), ..saved })
 }
 
-pub async fn import(
+pub(crate) async fn import(
     caller: &Caller,
     ImportExamples { id, file }: ImportExamples,
 ) -> Result<ImportedExamples> {
@@ -197,7 +197,7 @@ pub(crate) async fn unanswered(caller: &Caller, Id { id }: Id) -> Result<Vec<Que
     Ok(unanswered::list(caller.store(), &id).await?)
 }
 
-pub async fn settle(caller: &Caller, request: SettleQuestion) -> Result<Nothing> {
+pub(crate) async fn settle(caller: &Caller, request: SettleQuestion) -> Result<Nothing> {
     let SettleQuestion { id, thread, number, answer, example } = request;
     let mut tx = caller.store().begin().await?;
     let mut bot = stored::lock(&tx, &caller.domain.id, &id).await?;

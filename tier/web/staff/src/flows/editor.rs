@@ -102,7 +102,7 @@ answers! {
     }
 }
 
-pub async fn list(caller: &Caller, _: Nothing) -> Result<Vec<FlowRow>> {
+pub(crate) async fn list(caller: &Caller, _: Nothing) -> Result<Vec<FlowRow>> {
     let touchpoint_configs = touchpoint_configs::list(caller.store(), &caller.domain.id).await?;
     let row = |listed: Listed| {
         let users = touchpoint_configs
@@ -129,7 +129,7 @@ async fn names_for(caller: &Caller, flow: &Flow) -> Result<Names> {
     Ok(Names::of(caller.store(), &caller.domain.id, Vec::new()).await?)
 }
 
-pub async fn names(caller: &Caller, _: Nothing) -> Result<FlowNames> {
+pub(crate) async fn names(caller: &Caller, _: Nothing) -> Result<FlowNames> {
     let names = match all_names(caller).await {
         Err(problem) if problem.is_transient() => names_for(caller, &Flow::default()).await?,
         names => names?,
@@ -165,7 +165,7 @@ async fn touchpoints(caller: &Caller) -> Result<Vec<FlowTouchpoint>> {
     Ok(named.into_iter().filter_map(describe).collect())
 }
 
-pub async fn get(caller: &Caller, Id { id }: Id) -> Result<OpenedFlow> {
+pub(crate) async fn get(caller: &Caller, Id { id }: Id) -> Result<OpenedFlow> {
     let store = caller.store();
     Ok(OpenedFlow {
         draft: stored::get(store, &caller.domain.id, &id).await?,
@@ -174,7 +174,7 @@ pub async fn get(caller: &Caller, Id { id }: Id) -> Result<OpenedFlow> {
     })
 }
 
-pub async fn save(caller: &Caller, SaveFlow { id, revision, flow }: SaveFlow) -> Result<FlowRevision> {
+pub(crate) async fn save(caller: &Caller, SaveFlow { id, revision, flow }: SaveFlow) -> Result<FlowRevision> {
     let mut tx = caller.store().begin().await?;
     let draft = Draft { id, revision, draft: Json(flow) };
     let Draft { id, revision, .. } =
@@ -213,11 +213,11 @@ pub(crate) async fn go_back(caller: &Caller, OfVersion { id, number }: OfVersion
     Ok(stored::go_back(store, domain, &names, &id, number).await?)
 }
 
-pub async fn version(caller: &Caller, OfVersion { id, number }: OfVersion) -> Result<Flow> {
+pub(crate) async fn version(caller: &Caller, OfVersion { id, number }: OfVersion) -> Result<Flow> {
     Ok(stored::content(caller.store(), &caller.domain.id, &id, number).await?)
 }
 
-pub async fn compare(
+pub(crate) async fn compare(
     caller: &Caller,
     CompareVersions { id, from, to }: CompareVersions,
 ) -> Result<Vec<Difference>> {
@@ -231,7 +231,7 @@ pub async fn delete(caller: &Caller, Id { id }: Id) -> Result<Nothing> {
     done(tx).await
 }
 
-pub async fn run(caller: &Caller, Id { id }: Id<ConversationId>) -> Result<runs::View> {
+pub(crate) async fn run(caller: &Caller, Id { id }: Id<ConversationId>) -> Result<runs::View> {
     let conversation = caller.readable(&id).await?.conversation;
     if conversation.ended_at.is_some() {
         web_base::audit::note_reading(caller, "conversations/run", &id).await?;

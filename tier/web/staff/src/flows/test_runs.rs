@@ -92,7 +92,7 @@ pub(crate) async fn try_case(
     Ok(TriedFlow { case, trial })
 }
 
-pub async fn replay(caller: &Caller, Id { id }: Id) -> Result<FlowReplay> {
+pub(crate) async fn replay(caller: &Caller, Id { id }: Id) -> Result<FlowReplay> {
     // Its examples quote customers.
     if !caller.has_everywhere(Right::ViewConversations) {
         return Err(missing_right(Right::ViewConversations));

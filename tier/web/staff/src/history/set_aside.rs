@@ -13,12 +13,12 @@ use web_base::audit;
 use web_base::http::{self, Client, Request};
 
 answers! {
-    pub struct SetAsidePage {
+    pub(crate) struct SetAsidePage {
         rows: Vec<Listed>,
         next: Option<String>,
     }
 
-    pub struct SetAsideCount {
+    pub(crate) struct SetAsideCount {
         count: i64,
     }
 
@@ -27,32 +27,32 @@ answers! {
     }
 }
 
-pub async fn list(caller: &Caller, filter: Filter) -> Result<SetAsidePage> {
+pub(crate) async fn list(caller: &Caller, filter: Filter) -> Result<SetAsidePage> {
     let rows = set_aside::page(caller.store(), &caller.domain, &filter).await?;
     let next = rows.get(PAGE - 1).map(|last| last.id.clone());
     Ok(SetAsidePage { rows, next })
 }
 
-pub async fn count(caller: &Caller, _: Nothing) -> Result<SetAsideCount> {
+pub(crate) async fn count(caller: &Caller, _: Nothing) -> Result<SetAsideCount> {
     Ok(SetAsideCount { count: set_aside::count(caller.store(), &caller.domain.id).await? })
 }
 
-pub async fn open(caller: &Caller, Id { id }: Id) -> Result<Opened> {
+pub(crate) async fn open(caller: &Caller, Id { id }: Id) -> Result<Opened> {
     Ok(set_aside::open(caller.store(), &caller.domain.id, &id).await?)
 }
 
-pub async fn release(caller: &Caller, Id { id }: Id) -> Result<ReleasedMessage> {
+pub(crate) async fn release(caller: &Caller, Id { id }: Id) -> Result<ReleasedMessage> {
     Ok(ReleasedMessage { conversation: ingest::release(caller.store(), &caller.domain.id, &id).await? })
 }
 
-pub async fn delete(caller: &Caller, Id { id }: Id) -> Result<Nothing> {
+pub(crate) async fn delete(caller: &Caller, Id { id }: Id) -> Result<Nothing> {
     let mut tx = caller.store().begin().await?;
     set_aside::delete(&mut tx, &caller.domain.id, &id).await?;
     done(tx).await
 }
 
 /// Downloads the file at the query's `position`, or without one the original e-mail.
-pub async fn download(request: &Request, caller: &Caller) -> Result<Response> {
+pub(crate) async fn download(request: &Request, caller: &Caller) -> Result<Response> {
     caller.require(Right::ManageSetAside)?;
     let id = request.query("id");
     let position = request.query("position").parse().ok();

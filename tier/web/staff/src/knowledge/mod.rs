@@ -2,10 +2,10 @@
 
 pub mod articles;
 pub(crate) mod assistance;
-pub mod help_centre;
-pub mod imports;
-pub mod insights;
-pub mod settings;
+pub(crate) mod help_centre;
+pub(crate) mod imports;
+pub(crate) mod insights;
+pub(crate) mod settings;
 
 use super::feature::Feature;
 

@@ -6,11 +6,15 @@ pub(super) mod staffing;
 pub(super) mod wallboard_links;
 
 use super::desk::conversations::ListRequest;
+use crate::feature::{Feature, endpoints};
 use messages::accounts::cluster_config::{self, Kind, Resource};
 use messages::accounts::domains;
 use messages::base::jobs::failures;
 use messages::lists::conversation_lists::{self, Page, Scope};
 use messages::organisation::area::Area;
+use messages::organisation::rights::Right::{
+    ManageAgents, ManageConversations, ManageKeys, Share, UseDesk, ViewLive,
+};
 use messages::organisation::rights::{Level, Right};
 use messages::reporting::legacy_live::{self, Figures, Load};
 use messages::reporting::live::layouts::{self, Layout};
@@ -18,6 +22,44 @@ use messages::{DAY_MS, leases};
 use web_base::Caller;
 use web_base::Result;
 use web_base::api::{Nothing, answers, requests};
+
+pub(crate) const FEATURE: Feature = Feature {
+    endpoints: endpoints! {
+        []:
+            "agents" => agents;
+        [UseDesk, ManageConversations]:
+            "agents/load" => staffing::available;
+        [ViewLive]:
+            "live" => overview,
+            "live/figures" => figures,
+            "live/layout" => layout,
+            "live/save-layout" => save_layout;
+        [Share]:
+            "wallboard-links/create" => wallboard_links::create;
+        [Share, ManageKeys]:
+            "wallboard-links" => wallboard_links::list,
+            "wallboard-links/revoke" => wallboard_links::revoke;
+        [ManageAgents]:
+            "agents/join" => staffing::join,
+            "agents/leave" => staffing::leave;
+    },
+    not_audited: &[
+        "agents",
+        "agents/load",
+        "live",
+        "live/figures",
+        "live/layout",
+        "live/save-layout",
+        "wallboard-links",
+    ],
+    audit_subjects: &[
+        ("agents/", "/queues"),
+        ("wallboard-links/create", "/name"),
+        ("wallboard-links/create", "/view/queues"),
+        ("wallboard-links/create", "/view/teams"),
+    ],
+    with_large_body: &[],
+};
 
 requests! {
     pub(super) struct Period {

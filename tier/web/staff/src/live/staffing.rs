@@ -17,14 +17,14 @@ use web_services::live::capacity::{self, Load, Rules};
 const QUEUES_MAX: usize = 64;
 
 requests! {
-    pub struct AgentAndQueues {
+    pub(crate) struct AgentAndQueues {
         agent: String,
         queues: BTreeSet<String>,
     }
 }
 
 answers! {
-    pub struct AvailableAgent {
+    pub(crate) struct AvailableAgent {
         id: String,
         name: String,
         queues: Vec<String>,
@@ -33,7 +33,7 @@ answers! {
 }
 
 /// The agents that a conversation can be transferred to.
-pub async fn available(caller: &Caller, _: Nothing) -> Result<Vec<AvailableAgent>> {
+pub(crate) async fn available(caller: &Caller, _: Nothing) -> Result<Vec<AvailableAgent>> {
     let cluster = caller.tier.cluster.acting(Actor::service(&caller.user.account));
     let domain = &caller.domain.id;
     let (rules, agents) =
@@ -46,7 +46,7 @@ pub async fn available(caller: &Caller, _: Nothing) -> Result<Vec<AvailableAgent
     Ok(agents.into_iter().filter(capacity::is_available).map(row).collect())
 }
 
-pub async fn join(caller: &Caller, request: AgentAndQueues) -> Result<Nothing> {
+pub(crate) async fn join(caller: &Caller, request: AgentAndQueues) -> Result<Nothing> {
     change_queues(caller, &request, |own| {
         let new: Vec<String> = request.queues.iter().filter(|queue| !own.contains(queue)).cloned().collect();
         own.extend(new);

@@ -13,7 +13,7 @@ use web_base::auth::access::outside_area;
 use web_base::{Problem, Result};
 
 answers! {
-    pub struct WallboardLink {
+    pub(crate) struct WallboardLink {
         id: String,
         name: String,
         view: View,
@@ -26,7 +26,7 @@ answers! {
         is_working: bool,
     }
 
-    pub struct NewWallboardLink {
+    pub(crate) struct NewWallboardLink {
         id: String,
         /// The fragment of the link's URL. It cannot be read again.
         secret: String,
@@ -39,7 +39,7 @@ async fn manageable(caller: &Caller) -> Result<Vec<Link>> {
     Ok(links)
 }
 
-pub async fn list(caller: &Caller, _: Nothing) -> Result<Vec<WallboardLink>> {
+pub(crate) async fn list(caller: &Caller, _: Nothing) -> Result<Vec<WallboardLink>> {
     let links = manageable(caller).await?;
     let creators: Vec<&String> = links.iter().map(|link| &link.creator).collect();
     let names = users::names(caller.store(), &creators).await?;
@@ -53,7 +53,7 @@ pub async fn list(caller: &Caller, _: Nothing) -> Result<Vec<WallboardLink>> {
     Ok(rows)
 }
 
-pub async fn create(caller: &Caller, settings: Settings) -> Result<NewWallboardLink> {
+pub(crate) async fn create(caller: &Caller, settings: Settings) -> Result<NewWallboardLink> {
     RIGHTS.into_iter().try_for_each(|right| caller.require(right))?;
     check_view(caller, &settings.view).await?;
     let secret = wallboard_links::new_secret();

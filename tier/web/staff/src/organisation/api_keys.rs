@@ -6,11 +6,11 @@ use web_base::Caller;
 use web_base::Result;
 use web_base::api::{Id, Nothing};
 
-pub async fn list(caller: &Caller, _: Nothing) -> Result<Vec<ApiKey>> {
+pub(crate) async fn list(caller: &Caller, _: Nothing) -> Result<Vec<ApiKey>> {
     Ok(api_keys::list(caller.store(), &caller.domain.id).await?)
 }
 
-pub async fn create(caller: &Caller, mut settings: Settings) -> Result<NewKey> {
+pub(crate) async fn create(caller: &Caller, mut settings: Settings) -> Result<NewKey> {
     settings.assignment = caller.grantable(settings.assignment).await?;
     let tx = caller.store().begin().await?;
     let key = api_keys::create(&tx, &caller.user, &caller.domain.id, settings).await?;

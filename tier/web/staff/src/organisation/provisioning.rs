@@ -30,7 +30,7 @@ requests! {
 }
 
 answers! {
-    pub struct ProvisioningSettings {
+    pub(crate) struct ProvisioningSettings {
         /// Whether the operator has set up an identity provider.
         has_single_sign_on: bool,
         claim: String,
@@ -39,7 +39,7 @@ answers! {
         mappings: Vec<Mapping>,
     }
 
-    pub struct ProvisioningStatus {
+    pub(crate) struct ProvisioningStatus {
         /// The people to whom the mappings are still to be applied.
         due: i64,
         /// The first page of those who did not get everything.
@@ -55,7 +55,7 @@ answers! {
     }
 }
 
-pub async fn settings(caller: &Caller, _: Nothing) -> Result<ProvisioningSettings> {
+pub(crate) async fn settings(caller: &Caller, _: Nothing) -> Result<ProvisioningSettings> {
     let claim = claims::settings(caller.store(), &caller.user.account).await?;
     Ok(ProvisioningSettings {
         has_single_sign_on: caller.tier.config.oidc.is_some(),
@@ -65,7 +65,7 @@ pub async fn settings(caller: &Caller, _: Nothing) -> Result<ProvisioningSetting
     })
 }
 
-pub async fn status(caller: &Caller, _: Nothing) -> Result<ProvisioningStatus> {
+pub(crate) async fn status(caller: &Caller, _: Nothing) -> Result<ProvisioningStatus> {
     let (store, account) = (caller.store(), &caller.user.account);
     Ok(ProvisioningStatus {
         due: due::count(store, account).await?,
@@ -131,7 +131,7 @@ pub(crate) async fn save_claim(caller: &Caller, request: SaveGroupsClaim) -> Res
 }
 
 /// Applies the mappings again to those who did not get everything.
-pub async fn retry(caller: &Caller, _: Nothing) -> Result<Nothing> {
+pub(crate) async fn retry(caller: &Caller, _: Nothing) -> Result<Nothing> {
     let refused = results::refused_ids(caller.store(), &caller.user.account).await?;
     let tx = caller.store().begin().await?;
     due::add(&tx, &refused).await?;

@@ -75,7 +75,7 @@ pub async fn save(caller: &Caller, SaveRole { role }: SaveRole) -> Result<Id> {
     Ok(Id { id })
 }
 
-pub async fn delete(caller: &Caller, Id { id }: Id) -> Result<Nothing> {
+pub(crate) async fn delete(caller: &Caller, Id { id }: Id) -> Result<Nothing> {
     check_author(caller, &roles::get(caller.store(), &caller.user.account, &id).await?)?;
     let tx = caller.store().begin().await?;
     roles::delete(&tx, &caller.user.account, &id).await?;

@@ -10,13 +10,13 @@ use web_base::api::{Nothing, answers, requests};
 use web_base::{Problem, Result};
 
 requests! {
-    pub struct SaveSignInRule {
+    pub(crate) struct SaveSignInRule {
         rule: SignInRule,
     }
 }
 
 answers! {
-    pub struct SignInSettings {
+    pub(crate) struct SignInSettings {
         rule: SignInRule,
         /// Whether the operator has set up an identity provider.
         has_single_sign_on: bool,
@@ -24,7 +24,7 @@ answers! {
     }
 }
 
-pub async fn get(caller: &Caller, _: Nothing) -> Result<SignInSettings> {
+pub(crate) async fn get(caller: &Caller, _: Nothing) -> Result<SignInSettings> {
     let (store, account) = (caller.store(), &caller.user.account);
     Ok(SignInSettings {
         rule: sign_in_rule::get(store, account).await?,
@@ -33,7 +33,7 @@ pub async fn get(caller: &Caller, _: Nothing) -> Result<SignInSettings> {
     })
 }
 
-pub async fn save(caller: &Caller, SaveSignInRule { rule }: SaveSignInRule) -> Result<Nothing> {
+pub(crate) async fn save(caller: &Caller, SaveSignInRule { rule }: SaveSignInRule) -> Result<Nothing> {
     if rule == SignInRule::SingleSignOn {
         check_way_in(caller).await?;
     }

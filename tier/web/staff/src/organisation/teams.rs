@@ -62,7 +62,7 @@ pub async fn begin_change(caller: &Caller, id: &str) -> Result<(Tx, Team)> {
     Ok((tx, team))
 }
 
-pub async fn save(caller: &Caller, SaveTeam { team, original }: SaveTeam) -> Result<Id> {
+pub(crate) async fn save(caller: &Caller, SaveTeam { team, original }: SaveTeam) -> Result<Id> {
     let (tx, mut stored) = begin_change(caller, &team.id).await?;
     match original.filter(|_| !team.id.is_empty()) {
         Some(shown) => {

@@ -42,7 +42,7 @@ requests! {
 
 answers! {
     /// A person or a queue that a change has left out.
-    pub struct LeftOut {
+    pub(crate) struct LeftOut {
         name: String,
         refusal: Refusal,
     }

@@ -19,7 +19,7 @@ use web_services::people::{Desk, PeopleEditor, Skill};
 const LISTED_MAX: usize = 64;
 
 requests! {
-    pub struct PeopleAndQueues {
+    pub(crate) struct PeopleAndQueues {
         people: BTreeSet<String>,
         queues: BTreeSet<String>,
     }
@@ -47,7 +47,7 @@ enum WithoutDesk {
     IsLeftOut,
 }
 
-pub async fn join(caller: &Caller, request: PeopleAndQueues) -> Result<Vec<LeftOut>> {
+pub(crate) async fn join(caller: &Caller, request: PeopleAndQueues) -> Result<Vec<LeftOut>> {
     check_queues(caller, &request.queues)?;
     let join = |desk: &mut Desk| {
         let new: Vec<String> =

@@ -20,7 +20,7 @@ const DISPOSITIONS_MAX: usize = 256;
 const TARGET_MS: std::ops::RangeInclusive<u64> = 1_000..=24 * 3_600_000;
 
 requests! {
-    pub struct ChangeQueues {
+    pub(crate) struct ChangeQueues {
         queues: BTreeSet<String>,
         /// Absent: each queue keeps its own.
         target: Option<QueueServiceTarget>,
@@ -41,7 +41,7 @@ requests! {
     }
 }
 
-pub async fn change(caller: &Caller, request: ChangeQueues) -> Result<Vec<LeftOut>> {
+pub(crate) async fn change(caller: &Caller, request: ChangeQueues) -> Result<Vec<LeftOut>> {
     let request = request.checked()?;
     request.queues.iter().try_for_each(|id| caller.check_id(id))?;
     if !request.queues.iter().all(|id| id.starts_with("queue_")) {

@@ -2,17 +2,16 @@
 //! them.
 
 use base64::prelude::{BASE64_STANDARD, Engine};
-use messages::organisation::rights::Right;
 use web_base::Caller;
 use web_base::api::{answers, requests};
 use web_base::cluster::Cluster;
 use web_base::problem::Refusal;
 use web_base::{Problem, Result, http};
 use web_services::imports::sheet::{Column, Cursor, Heading, Sheet, Slice};
-use web_services::imports::{Change, Importer, Job, Key, Kind, Options, Outcome, Part, Row, Seen, Step};
+use web_services::imports::{Change, Job, Key, Kind, Options, Outcome, Part, Row, Seen, Step};
 
 requests! {
-    pub struct ImportSlice {
+    pub(crate) struct ImportSlice {
         kind: Kind,
         options: Options,
         /// The name of the file, for the audit log.
@@ -47,7 +46,7 @@ requests! {
 }
 
 answers! {
-    pub struct ImportPart {
+    pub(crate) struct ImportPart {
         headings: Vec<Heading>,
         rows: Vec<ImportRow>,
         notes: Vec<Refusal>,
@@ -149,7 +148,7 @@ impl ImportSlice {
     }
 }
 
-pub async fn preview(caller: &Caller, mut request: ImportSlice) -> Result<ImportPart> {
+pub(crate) async fn preview(caller: &Caller, mut request: ImportSlice) -> Result<ImportPart> {
     caller.require(request.kind.right())?;
     if request.headings_only {
         let (sheet, bytes) = request.open()?;
@@ -166,7 +165,7 @@ pub async fn preview(caller: &Caller, mut request: ImportSlice) -> Result<Import
     Ok(request.job(caller, &cluster).run(slice, &mut request.seen(), Step::Preview).await?.into())
 }
 
-pub async fn apply(caller: &Caller, mut request: ImportSlice) -> Result<ImportPart> {
+pub(crate) async fn apply(caller: &Caller, mut request: ImportSlice) -> Result<ImportPart> {
     caller.require(request.kind.right())?;
     let slice = request.read(caller).await?;
     let cluster = caller.admin_cluster();

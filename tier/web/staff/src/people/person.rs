@@ -91,7 +91,7 @@ answers! {
     }
 }
 
-pub fn editor<'a>(caller: &'a Caller, cluster: &'a Cluster) -> PeopleEditor<'a> {
+pub(crate) fn editor<'a>(caller: &'a Caller, cluster: &'a Cluster) -> PeopleEditor<'a> {
     PeopleEditor::new(caller.store(), cluster, &caller.domain).on_behalf_of(&caller.user.email)
 }
 
@@ -103,7 +103,7 @@ pub(crate) enum UserOrAgent {
 }
 
 impl UserOrAgent {
-    pub async fn of(caller: &Caller, id: &str) -> Result<Self> {
+    pub(crate) async fn of(caller: &Caller, id: &str) -> Result<Self> {
         if !id.starts_with("agent_") {
             let user = users::get(caller.store(), &caller.user.account, id).await?;
             let is_known = caller.permissions.grants().has_for_account(Right::ManagePeople)
@@ -118,7 +118,7 @@ impl UserOrAgent {
         Ok(Self::Agent(agent))
     }
 
-    pub fn name(&self) -> &str {
+    pub(crate) fn name(&self) -> &str {
         match self {
             Self::User(user) => &user.name,
             Self::Agent(agent) => &agent.name,
@@ -126,7 +126,7 @@ impl UserOrAgent {
     }
 
     /// The agent, in any domain; empty without one.
-    pub fn agent(&self) -> &str {
+    pub(crate) fn agent(&self) -> &str {
         match self {
             Self::User(user) => &user.agent,
             Self::Agent(agent) => &agent.id,
@@ -144,7 +144,7 @@ pub async fn find(caller: &Caller, filter: Filter) -> Result<Vec<Person>> {
     Ok(list::find(caller.store(), &caller.domain, &filter).await?)
 }
 
-pub async fn list(caller: &Caller, request: ListPeople) -> Result<PeoplePage> {
+pub(crate) async fn list(caller: &Caller, request: ListPeople) -> Result<PeoplePage> {
     let people = find(caller, request.filter).await?;
     let total = people.len();
     let page = request.page.min(total.saturating_sub(1) / PAGE);
@@ -152,7 +152,7 @@ pub async fn list(caller: &Caller, request: ListPeople) -> Result<PeoplePage> {
 }
 
 /// All that a filter admits, for choosers and for a selection beyond one page.
-pub async fn names(caller: &Caller, filter: Filter) -> Result<Vec<PersonName>> {
+pub(crate) async fn names(caller: &Caller, filter: Filter) -> Result<Vec<PersonName>> {
     let people = find(caller, filter).await?;
     Ok(people.into_iter().map(|Person { id, name, email, .. }| PersonName { id, name, email }).collect())
 }
@@ -181,7 +181,7 @@ pub async fn get(caller: &Caller, Id { id }: Id) -> Result<PersonDetails> {
 }
 
 /// Returns the person's id in the list.
-pub async fn save(caller: &Caller, request: SavePerson) -> Result<Id> {
+pub(crate) async fn save(caller: &Caller, request: SavePerson) -> Result<Id> {
     let SavePerson { user, assignments, team, agent, desk, password, language, phone, reset_sso, original } =
         request;
     caller.check_id(&agent)?;
@@ -208,7 +208,7 @@ pub async fn save(caller: &Caller, request: SavePerson) -> Result<Id> {
 }
 
 /// Deletes an agent. A user is never deleted, so that the audit log keeps its names.
-pub async fn delete(caller: &Caller, Id { id }: Id) -> Result<Nothing> {
+pub(crate) async fn delete(caller: &Caller, Id { id }: Id) -> Result<Nothing> {
     caller.check_id(&id)?;
     let cluster = caller.admin_cluster();
     editor(caller, &cluster).remove_desk(&id).await?;

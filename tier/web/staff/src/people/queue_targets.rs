@@ -16,7 +16,7 @@ requests! {
     }
 }
 
-pub async fn list(caller: &Caller, _: Nothing) -> Result<BTreeMap<String, ChannelTargets>> {
+pub(crate) async fn list(caller: &Caller, _: Nothing) -> Result<BTreeMap<String, ChannelTargets>> {
     Ok(cluster_config::channel_targets_by_queue(caller.store(), &caller.domain.id).await?)
 }
 

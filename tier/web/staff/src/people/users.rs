@@ -5,7 +5,6 @@ use messages::accounts::audit;
 use messages::accounts::domains::{self, Domain};
 use messages::base::limits;
 use messages::organisation::api_requests::{self, Request as IdempotentRequest};
-use messages::organisation::permissions::Organisation;
 use messages::organisation::rights::Right;
 use messages::sql::Json;
 use messages::staff::people::{self, Language};
@@ -53,7 +52,7 @@ answers! {
     }
 }
 
-pub async fn list(caller: &Caller, _: Nothing) -> Result<Vec<ListedUser>> {
+pub(crate) async fn list(caller: &Caller, _: Nothing) -> Result<Vec<ListedUser>> {
     let (store, account) = (caller.store(), &caller.user.account);
     let bound: HashSet<String> = oidc_subjects::bound_users(store, account).await?.into_iter().collect();
     let mut users = users::list(store, account).await?;
@@ -66,7 +65,7 @@ pub async fn list(caller: &Caller, _: Nothing) -> Result<Vec<ListedUser>> {
 }
 
 /// Replaces all fields that earlier releases know.
-pub async fn save(caller: &Caller, request: SaveUser) -> Result<Id> {
+pub(crate) async fn save(caller: &Caller, request: SaveUser) -> Result<Id> {
     let id = former(caller, &request.user.id).await?.id;
     let given = within_account(caller, &own_domains(caller).await?, request.user)?;
     let password_hash = match request.password.as_str() {
@@ -81,7 +80,7 @@ pub async fn save(caller: &Caller, request: SaveUser) -> Result<Id> {
 }
 
 /// The stored user that a request is about. For a new one, which has no id, it is empty.
-pub async fn former(caller: &Caller, id: &str) -> Result<User> {
+pub(crate) async fn former(caller: &Caller, id: &str) -> Result<User> {
     if id.is_empty() {
         return Ok(User::default());
     }
@@ -120,8 +119,8 @@ pub(crate) fn within_account(caller: &Caller, own: &[Domain], given: User) -> Re
 /// The changes that are stored together with a user.
 #[derive(Default)]
 pub struct Extras {
-    pub(crate) password_hash: Option<String>,
-    pub(crate) reset_sso: bool,
+    pub password_hash: Option<String>,
+    pub reset_sso: bool,
     pub language: Option<Language>,
     pub phone: Option<Phone>,
     /// The request of the REST API whose result is this user.
@@ -142,7 +141,12 @@ pub type UserChange<'a> = &'a (dyn Fn(User) -> Result<User> + Sync);
 /// Changes a user, or creates one if the id is empty. It ends the sessions that the change outdates, and returns the id.
 ///
 /// The change is applied to the locked user, so it undoes no other change that was made since the request began.
-pub async fn store(caller: &Caller, id: &str, change: UserChange<'_>, extras: Extras) -> Result<String> {
+pub(crate) async fn store(
+    caller: &Caller,
+    id: &str,
+    change: UserChange<'_>,
+    extras: Extras,
+) -> Result<String> {
     let organisation = caller.organisation().await?;
     let mut tx = caller.store().begin().await?;
     let former = users::lock_or_new(&tx, &caller.user.account, id).await?;
@@ -215,7 +219,7 @@ pub(crate) async fn change_password(caller: &Caller, request: ChangePassword) ->
     crate::done(tx).await
 }
 
-pub async fn sessions(caller: &Caller, _: Nothing) -> Result<Sessions> {
+pub(crate) async fn sessions(caller: &Caller, _: Nothing) -> Result<Sessions> {
     let sessions = sessions::list(caller.store(), &caller.user.id).await?;
     Ok(Sessions { current: caller.session.clone(), sessions })
 }

@@ -1,7 +1,7 @@
 //! The endpoints for today against its plan, and for one agent's day.
 
 use super::{Feature, visible_area};
-use crate::endpoints::endpoints;
+use crate::feature::endpoints;
 use messages::base::signals::{SignalledValues, Topic};
 use messages::organisation::rights::Right::{ManagePlanning, ViewPlanning};
 use std::time::Duration;

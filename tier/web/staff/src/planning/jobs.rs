@@ -1,7 +1,7 @@
 //! A user's planning jobs. Each feature has its own endpoints to start a job and to read its result.
 
 use super::{Feature, visible_area};
-use crate::endpoints::endpoints;
+use crate::feature::endpoints;
 use messages::organisation::rights::Right::{ManagePlanning, ViewPlanning};
 use messages::sql::Json;
 use web_base::Caller;

@@ -17,7 +17,7 @@ use web_base::Result;
 use web_base::api::{Id, Nothing, answers, requests};
 
 requests! {
-    pub struct Sample {
+    pub(crate) struct Sample {
         scorecard: String,
         filter: Filter,
         size: i64,
@@ -29,7 +29,7 @@ requests! {
         seed: String,
     }
 
-    pub struct NewReview {
+    pub(crate) struct NewReview {
         conversation: ConversationId,
         /// Without one, the last agent whom the caller may review.
         agent: String,
@@ -38,13 +38,13 @@ requests! {
         reviewer: String,
     }
 
-    pub struct ReviewedConversation {
+    pub(crate) struct ReviewedConversation {
         conversation: ConversationId,
     }
 }
 
 answers! {
-    pub struct DrawnSample {
+    pub(crate) struct DrawnSample {
         seed: String,
         /// The number of those that it was drawn from.
         candidates: usize,
@@ -53,7 +53,7 @@ answers! {
         reviews: Vec<String>,
     }
 
-    pub struct NamedPerson {
+    pub(crate) struct NamedPerson {
         id: String,
         name: String,
     }
@@ -71,7 +71,7 @@ pub(crate) async fn reviewers(caller: &Caller, _: Nothing) -> Result<Vec<NamedPe
 }
 
 /// The teams whose work the caller may see. A queue's work may be that of any team.
-pub async fn teams(caller: &Caller, _: Nothing) -> Result<Vec<NamedPerson>> {
+pub(crate) async fn teams(caller: &Caller, _: Nothing) -> Result<Vec<NamedPerson>> {
     let area = access::reader(caller).area;
     let mut teams = teams::list(caller.store(), &caller.domain.id).await?;
     teams.retain(|team| area.has_team(&team.id) || !area.queues.is_empty());
@@ -79,7 +79,7 @@ pub async fn teams(caller: &Caller, _: Nothing) -> Result<Vec<NamedPerson>> {
 }
 
 /// The agents of an ended conversation whose work the caller may have reviewed, the last one first.
-pub async fn agents(caller: &Caller, request: ReviewedConversation) -> Result<Vec<NamedPerson>> {
+pub(crate) async fn agents(caller: &Caller, request: ReviewedConversation) -> Result<Vec<NamedPerson>> {
     let area =
         if caller.has(Right::ManageQuality) { Area::whole() } else { caller.area(Right::ReviewQuality) };
     let mut agents = Vec::new();
@@ -107,7 +107,7 @@ async fn select(caller: &Caller, sample: &Sample, reviewer: &Reviewer) -> Result
 }
 
 /// What a sample would draw now.
-pub async fn preview(caller: &Caller, sample: Sample) -> Result<DrawnSample> {
+pub(crate) async fn preview(caller: &Caller, sample: Sample) -> Result<DrawnSample> {
     select(caller, &sample, &Reviewer::find(caller, &sample.reviewer).await?).await
 }
 
@@ -130,7 +130,7 @@ pub(crate) async fn draw(caller: &Caller, sample: Sample) -> Result<DrawnSample>
 }
 
 /// Creates the review of one conversation.
-pub async fn add(caller: &Caller, request: NewReview) -> Result<Id> {
+pub(crate) async fn add(caller: &Caller, request: NewReview) -> Result<Id> {
     let all_work = access::work_in(caller, &request.conversation).await?;
     let work = access::choose_work(&all_work, &request.agent, &caller.area(Right::ReviewQuality))?;
     let reviewer = Reviewer::find(caller, &request.reviewer).await?;

@@ -16,12 +16,12 @@ use web_base::Result;
 use web_base::api::{Id, Nothing, answers, requests};
 
 requests! {
-    pub struct CalibrationsRequest {
+    pub(crate) struct CalibrationsRequest {
         /// `next` of the previous page.
         before: String,
     }
 
-    pub struct NewCalibration {
+    pub(crate) struct NewCalibration {
         conversation: ConversationId,
         /// Without one, the last agent.
         agent: String,
@@ -63,11 +63,11 @@ fn visible(caller: &Caller) -> Visible<'_> {
     Visible { domain: &caller.domain.id, participant, own_agent: &caller.user.agent }
 }
 
-pub async fn list(caller: &Caller, request: CalibrationsRequest) -> Result<CalibrationPage> {
+pub(crate) async fn list(caller: &Caller, request: CalibrationsRequest) -> Result<CalibrationPage> {
     Ok(calibrations::page(caller.store(), visible(caller), &request.before).await?)
 }
 
-pub async fn get(caller: &Caller, Id { id }: Id) -> Result<CalibrationDetail> {
+pub(crate) async fn get(caller: &Caller, Id { id }: Id) -> Result<CalibrationDetail> {
     let store = caller.store();
     let row = calibrations::get(store, visible(caller), &id).await?;
     let calibration = &row.calibration;
@@ -108,7 +108,7 @@ pub async fn get(caller: &Caller, Id { id }: Id) -> Result<CalibrationDetail> {
 }
 
 /// Reviewers of different teams calibrate together, so the work need not be within their own queues and teams.
-pub async fn create(caller: &Caller, request: NewCalibration) -> Result<Id> {
+pub(crate) async fn create(caller: &Caller, request: NewCalibration) -> Result<Id> {
     let NewCalibration { conversation, agent, scorecard, mut reviewers } = request;
     reviewers.retain(|id| !id.is_empty());
     reviewers.sort();
@@ -130,14 +130,14 @@ pub async fn create(caller: &Caller, request: NewCalibration) -> Result<Id> {
     Ok(Id { id })
 }
 
-pub async fn close(caller: &Caller, Id { id }: Id) -> Result<Nothing> {
+pub(crate) async fn close(caller: &Caller, Id { id }: Id) -> Result<Nothing> {
     let row = calibrations::get(caller.store(), visible(caller), &id).await?;
     let tx = caller.store().begin().await?;
     calibrations::close(&tx, &row.calibration).await?;
     done(tx).await
 }
 
-pub async fn delete(caller: &Caller, Id { id }: Id) -> Result<Nothing> {
+pub(crate) async fn delete(caller: &Caller, Id { id }: Id) -> Result<Nothing> {
     let row = calibrations::get(caller.store(), visible(caller), &id).await?;
     let tx = caller.store().begin().await?;
     calibrations::delete(&tx, &row.calibration).await?;

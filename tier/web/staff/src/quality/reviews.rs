@@ -18,11 +18,11 @@ use web_base::api::{Id, Nothing, answers, requests};
 use web_base::audit;
 
 requests! {
-    pub struct ReviewsRequest {
+    pub(crate) struct ReviewsRequest {
         filter: Filter,
     }
 
-    pub struct ReviewMessagesRequest {
+    pub(crate) struct ReviewMessagesRequest {
         id: String,
         /// The number of the last message that the page has.
         after: i64,
@@ -34,7 +34,7 @@ requests! {
 }
 
 answers! {
-    pub struct ReviewDetail {
+    pub(crate) struct ReviewDetail {
         review: ReviewRow,
         /// In the review's version.
         scorecard: Scorecard,
@@ -46,17 +46,17 @@ answers! {
         may: ReviewActions,
     }
 
-    pub struct ReviewMessages {
+    pub(crate) struct ReviewMessages {
         messages: Vec<Message>,
         has_more: bool,
     }
 }
 
-pub async fn list(caller: &Caller, ReviewsRequest { filter }: ReviewsRequest) -> Result<ReviewPage> {
+pub(crate) async fn list(caller: &Caller, ReviewsRequest { filter }: ReviewsRequest) -> Result<ReviewPage> {
     Ok(lists::page(caller.store(), &access::reader(caller), &filter).await?)
 }
 
-pub async fn counts(caller: &Caller, _: Nothing) -> Result<ReviewCounts> {
+pub(crate) async fn counts(caller: &Caller, _: Nothing) -> Result<ReviewCounts> {
     Ok(lists::counts(caller.store(), &access::reader(caller)).await?)
 }
 
@@ -74,12 +74,12 @@ pub(super) async fn describe(caller: &Caller, row: ReviewRow) -> Result<ReviewDe
     Ok(ReviewDetail { review: row, scorecard, answers, first_answers, texts, may })
 }
 
-pub async fn get(caller: &Caller, Id { id }: Id) -> Result<ReviewDetail> {
+pub(crate) async fn get(caller: &Caller, Id { id }: Id) -> Result<ReviewDetail> {
     describe(caller, access::visible(caller, &id).await?).await
 }
 
 /// A page of the transcript, which is open to all who may see the review.
-pub async fn messages(caller: &Caller, request: ReviewMessagesRequest) -> Result<ReviewMessages> {
+pub(crate) async fn messages(caller: &Caller, request: ReviewMessagesRequest) -> Result<ReviewMessages> {
     let store = caller.store();
     let review = access::visible(caller, &request.id).await?.review;
     let Some(conversation) = conversation::find(store, &review.conversation).await? else {
@@ -91,7 +91,7 @@ pub async fn messages(caller: &Caller, request: ReviewMessagesRequest) -> Result
     Ok(ReviewMessages { has_more: messages.len() == PAGE, messages })
 }
 
-pub async fn delete(caller: &Caller, Id { id }: Id) -> Result<Nothing> {
+pub(crate) async fn delete(caller: &Caller, Id { id }: Id) -> Result<Nothing> {
     let seen = access::visible(caller, &id).await?.review;
     let tx = caller.store().begin().await?;
     // It may have been submitted in the meantime.

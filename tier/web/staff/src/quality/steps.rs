@@ -11,7 +11,7 @@ use web_base::Result;
 use web_base::api::requests;
 
 requests! {
-    pub struct ReviewForm {
+    pub(crate) struct ReviewForm {
         id: String,
         revision: i64,
         /// In the order of the questions.
@@ -56,7 +56,7 @@ async fn take(caller: &Caller, id: &str, revision: i64, step: Step) -> Result<Re
     describe(caller, lists::row(caller.store(), &caller.domain.id, id).await?).await
 }
 
-pub async fn save(caller: &Caller, form: ReviewForm) -> Result<ReviewDetail> {
+pub(crate) async fn save(caller: &Caller, form: ReviewForm) -> Result<ReviewDetail> {
     let ReviewForm { id, revision, answers, notes, summary, comments } = form;
     take(caller, &id, revision, Step::Save(Form { answers, notes, summary, comments })).await
 }

@@ -4,9 +4,11 @@ pub mod report_files;
 pub(crate) mod report_keys;
 pub(super) mod schedules;
 
+use crate::feature::{Feature, endpoints};
 use futures::{StreamExt, TryStreamExt, stream};
 use messages::base::limits;
 use messages::organisation::rights::Right;
+use messages::organisation::rights::Right::{ManageKeys, ViewOwnReports, ViewReports};
 use messages::reporting::facts::quality_scores;
 use messages::wording;
 use reports::library::{Reader, Report, Scope, ShownReport, TILES_MAX, View, defaults, saved};
@@ -17,6 +19,39 @@ use web_base::Caller;
 use web_base::api::{Id, Nothing, answers, requests};
 use web_base::problem::Refusal;
 use web_base::{Problem, Result};
+
+pub(crate) const FEATURE: Feature = Feature {
+    endpoints: endpoints! {
+        [ViewOwnReports, ViewReports]:
+            "reports/library" => library,
+            "reports/choices" => choices,
+            "reports/ask" => ask,
+            "reports/rows" => list_rows,
+            "reports/save" => save,
+            "reports/delete" => delete,
+            "reports/schedules" => schedules::list,
+            "reports/schedule" => schedules::save,
+            "reports/unschedule" => schedules::delete,
+            "reports/send-now" => schedules::send_now;
+        [ManageKeys]:
+            "report-keys" => report_keys::list,
+            "report-keys/create" => report_keys::create,
+            "report-keys/change" => report_keys::change,
+            "report-keys/revoke" => report_keys::revoke;
+    },
+    not_audited: &["reports/library", "reports/choices", "reports/ask", "reports/schedules", "report-keys"],
+    audit_subjects: &[
+        ("reports/", "/name"),
+        ("reports/", "/report"),
+        ("reports/", "/rows"),
+        ("reports/", "/plan/users"),
+        ("reports/", "/plan/addresses"),
+        ("report-keys/", "/name"),
+        ("report-keys/", "/access"),
+        ("report-keys/", "/queues"),
+    ],
+    with_large_body: &[],
+};
 
 /// Reports of one request that are worked out at once.
 const AT_ONCE: usize = 2;

@@ -58,7 +58,7 @@ fn style(request: &Request) -> Result<Style> {
 }
 
 async fn file(caller: &Caller, wanted: Wanted, style: Style, title: &str) -> Result<Response> {
-    let (rights, language) = (reader_of(&caller).rights(), style.reader.language());
+    let (rights, language) = (reader_of(caller).rights(), style.reader.language());
     let title = limits::name("title", title)?;
     let title_or = |usual: &str| if title.is_empty() { usual.to_owned() } else { title.clone() };
     let (list, query, data_set) = match wanted {
@@ -77,7 +77,7 @@ async fn file(caller: &Caller, wanted: Wanted, style: Style, title: &str) -> Res
             return turn.send_result(&title_or(question.data_set.title(language)), answer, style).await;
         }
     };
-    check_may_list_rows(&caller)?;
+    check_may_list_rows(caller)?;
     let title = title_or(data_set.title(language));
     let listing = Listing { list, query, rights, style, title, origin: caller.tier.url.clone() };
     ExportPermit::take(&caller.tier, &caller.user.account, &caller.user.id).await?.send_list(listing).await

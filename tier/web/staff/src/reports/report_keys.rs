@@ -10,7 +10,7 @@ use web_base::api::{Id, Nothing, requests};
 use web_base::auth::caller::missing_right;
 
 requests! {
-    pub struct ReportingKeyChange {
+    pub(crate) struct ReportingKeyChange {
         id: String,
         #[serde(flatten)]
         settings: Settings,
@@ -28,11 +28,11 @@ fn check_may_grant(caller: &Caller, settings: &Settings) -> Result {
         .map_or(Ok(()), |right| Err(missing_right(right)))
 }
 
-pub async fn list(caller: &Caller, _: Nothing) -> Result<Vec<Key>> {
+pub(crate) async fn list(caller: &Caller, _: Nothing) -> Result<Vec<Key>> {
     Ok(api_keys::list(caller.store(), &caller.domain.id).await?)
 }
 
-pub async fn create(caller: &Caller, settings: Settings) -> Result<NewKey> {
+pub(crate) async fn create(caller: &Caller, settings: Settings) -> Result<NewKey> {
     check_may_grant(caller, &settings)?;
     let tx = caller.store().begin().await?;
     let made = api_keys::create(&tx, &caller.domain.id, settings).await?;
@@ -40,7 +40,7 @@ pub async fn create(caller: &Caller, settings: Settings) -> Result<NewKey> {
     Ok(made)
 }
 
-pub async fn change(caller: &Caller, request: ReportingKeyChange) -> Result<Nothing> {
+pub(crate) async fn change(caller: &Caller, request: ReportingKeyChange) -> Result<Nothing> {
     check_may_grant(caller, &request.settings)?;
     let tx = caller.store().begin().await?;
     api_keys::change(&tx, &caller.domain.id, &request.id, request.settings).await?;

@@ -25,7 +25,7 @@ requests! {
 }
 
 answers! {
-    pub struct ReportSchedule {
+    pub(crate) struct ReportSchedule {
         #[serde(flatten)]
         schedule: Schedule,
         /// The newest first.
@@ -59,7 +59,7 @@ pub(crate) async fn recipients(caller: &Caller) -> Result<Vec<ReportRecipient>> 
     Ok(eligible.map(|user| ReportRecipient { id: user.id, name: user.name, email: user.email }).collect())
 }
 
-pub async fn list(caller: &Caller, _: Nothing) -> Result<Vec<ReportSchedule>> {
+pub(crate) async fn list(caller: &Caller, _: Nothing) -> Result<Vec<ReportSchedule>> {
     let owner = (!caller.has(Right::ManageReports)).then_some(caller.user.id.as_str());
     let listed = schedules::list(caller.store(), &caller.domain.id, owner).await?;
     let mut mailings = schedules::mailings(caller.store(), &listed).await?;
@@ -70,7 +70,7 @@ pub async fn list(caller: &Caller, _: Nothing) -> Result<Vec<ReportSchedule>> {
     Ok(listed.into_iter().map(for_page).collect())
 }
 
-pub async fn save(caller: &Caller, mut draft: Draft) -> Result<ReportSchedule> {
+pub(crate) async fn save(caller: &Caller, mut draft: Draft) -> Result<ReportSchedule> {
     check_recipients(caller, &mut draft.plan).await?;
     let tx = caller.store().begin().await?;
     schedules::lock(&tx, &caller.domain.id).await?;
@@ -115,7 +115,7 @@ async fn check_recipients(caller: &Caller, plan: &mut ScheduleSettings) -> Resul
     Ok(())
 }
 
-pub async fn delete(caller: &Caller, Id { id }: Id) -> Result<Nothing> {
+pub(crate) async fn delete(caller: &Caller, Id { id }: Id) -> Result<Nothing> {
     let tx = caller.store().begin().await?;
     schedules::delete(&tx, &managed(&tx, caller, &id).await?).await?;
     done(tx).await

@@ -19,7 +19,7 @@ use web_base::api::{Id, answers, requests};
 const RUNS_MAX: usize = 20;
 
 requests! {
-    pub struct AutomationsRequest {
+    pub(crate) struct AutomationsRequest {
         conversation: ConversationId,
     }
 
@@ -30,7 +30,7 @@ requests! {
 }
 
 answers! {
-    pub struct ConversationAutomations {
+    pub(crate) struct ConversationAutomations {
         links: Vec<ConversationLink>,
         /// Those that the user may run for it.
         rules: Vec<OfferedRule>,
@@ -66,7 +66,10 @@ async fn may_run_rules(caller: &Caller, conversation: &Conversation) -> Result<b
         || caller.may_act_through_case(conversation).await?)
 }
 
-pub async fn automations(caller: &Caller, request: AutomationsRequest) -> Result<ConversationAutomations> {
+pub(crate) async fn automations(
+    caller: &Caller,
+    request: AutomationsRequest,
+) -> Result<ConversationAutomations> {
     let (store, domain) = (caller.store(), &caller.domain.id);
     let conversation = caller.readable(&request.conversation).await?.conversation;
     let offered = if may_run_rules(caller, &conversation).await? {

@@ -8,12 +8,12 @@ use web_base::Result;
 use web_base::api::Id;
 use web_base::audit;
 
-pub async fn list(caller: &Caller, filter: Filter) -> Result<Page> {
+pub(crate) async fn list(caller: &Caller, filter: Filter) -> Result<Page> {
     Ok(log::page(caller.store(), &caller.domain.id, &filter, PAGE).await?)
 }
 
 /// Its requests hold a customer's words, so the audit log names the conversation.
-pub async fn open(caller: &Caller, Id { id }: Id) -> Result<Opened> {
+pub(crate) async fn open(caller: &Caller, Id { id }: Id) -> Result<Opened> {
     let opened = log::open(caller.store(), &caller.domain.id, &id).await?;
     let conversation = &opened.entry.head.conversation;
     if !conversation.is_empty() {
@@ -22,6 +22,6 @@ pub async fn open(caller: &Caller, Id { id }: Id) -> Result<Opened> {
     Ok(opened)
 }
 
-pub async fn retry(caller: &Caller, selection: Selection) -> Result<Retried> {
+pub(crate) async fn retry(caller: &Caller, selection: Selection) -> Result<Retried> {
     Ok(retries::queue(caller.store(), &caller.domain.id, &selection, &caller.tier.url).await?)
 }

@@ -6,6 +6,7 @@ pub(crate) mod zendesk_names;
 
 use super::desk::conversations::find;
 use super::done;
+use crate::feature::{Feature, endpoints};
 use automations::Service;
 use channels::Channel;
 use flows::rule::{Event, Rule, RuleProblem, TERMS, Term};
@@ -19,9 +20,51 @@ use messages::automations::rules::log_counts::{self, Tally};
 use messages::automations::rules::time_triggers;
 use messages::automations::trigger_event::TriggerEvent;
 use messages::lists::conversation_lists::{self, Filter, Scope, Summary};
+use messages::organisation::rights::Right::{
+    ManageAutomations, ManageConversations, UseDesk, ViewConversations,
+};
 use web_base::Caller;
 use web_base::api::{Id, Nothing, answers, requests};
 use web_base::{Problem, Result};
+
+pub(crate) const FEATURE: Feature = Feature {
+    endpoints: endpoints! {
+        [UseDesk, ViewConversations]:
+            "conversations/automations" => desk::automations;
+        [UseDesk, ManageConversations]:
+            "conversations/run-rule" => desk::run_rule;
+        [ManageAutomations]:
+            "rules" => list,
+            "rules/check" => check,
+            "rules/zendesk-names" => zendesk_names::list,
+            "rules/save" => save,
+            "rules/enable" => enable,
+            "rules/delete" => delete,
+            "rules/move" => reorder,
+            "rules/recent" => recent,
+            "rules/try" => try_out,
+            "rules/log" => log::list,
+            "rules/firing" => log::open,
+            "rules/retry" => log::retry;
+    },
+    not_audited: &[
+        "conversations/automations",
+        "rules",
+        "rules/check",
+        "rules/zendesk-names",
+        "rules/recent",
+        "rules/log",
+        "rules/firing",
+    ],
+    audit_subjects: &[
+        ("rules/", "/rule"),
+        ("rules/", "/rule/name"),
+        ("rules/", "/connection"),
+        ("rules/", "/deed"),
+        ("conversations/run-rule", "/rule"),
+    ],
+    with_large_body: &[],
+};
 
 /// Live conversations that are offered for a test, and as many ended ones.
 const SAMPLES_MAX: usize = 10;

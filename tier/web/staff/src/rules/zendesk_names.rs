@@ -14,7 +14,7 @@ use web_services::connections::Opened;
 const READ_MAX: Duration = Duration::from_secs(12);
 
 requests! {
-    pub struct ListZendeskNames {
+    pub(crate) struct ListZendeskNames {
         /// Its id, as in a rule, or its name, as in a flow.
         connection: String,
         list: ZendeskList,
@@ -22,7 +22,7 @@ requests! {
 }
 
 answers! {
-    pub struct ZendeskNames {
+    pub(crate) struct ZendeskNames {
         names: Vec<ZendeskName>,
         /// Present if the list could not be read.
         failure: Option<JobError>,
@@ -35,7 +35,7 @@ impl ZendeskNames {
     }
 }
 
-pub async fn list(caller: &Caller, request: ListZendeskNames) -> Result<ZendeskNames> {
+pub(crate) async fn list(caller: &Caller, request: ListZendeskNames) -> Result<ZendeskNames> {
     let all = connections::list(caller.store(), &caller.domain.id).await?;
     let is_wanted = |one: &&Connection| {
         one.service == Service::Zendesk && (one.id == request.connection || one.name == request.connection)

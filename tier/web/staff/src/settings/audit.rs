@@ -15,110 +15,23 @@ use web_base::Result;
 use web_base::api::answers;
 use web_base::http::Input;
 
-/// Reads, drafts, and the daily work of a desk. Any other endpoint is recorded, so a new one cannot be forgotten.
-const EXEMPT: &str = "agents templates users entrances audit failures live live/figures me/sessions \
-    conversations/claim me/signature connectors entrances/health entrances/log entrances/profile templates/approved \
-    teams roles api-keys sign-in-rule me/second-factor me/second-factor/start \
-    provisioning provisioning/status provisioning/groups \
-    first-steps people people/names people/get imports/preview imports/apply \
-    rules rules/check rules/recent rules/log rules/firing rules/zendesk-names conversations/automations \
-    bots bots/get bots/ask bots/unanswered \
-    flows flows/names flows/get flows/save flows/check flows/version flows/compare flows/try flows/replay \
-    connections connections/log round-trips/latest conversations/run conversations/records \
-    conversations/own-history conversations/tag conversations/snooze conversations/dispose \
-    calls/hold calls/get colleagues mentions mentions/see contacts/blocked search/settings \
-    live/layout live/save-layout wallboard-links agents/load conversations/total set-aside set-aside/count \
-    reports/library reports/choices reports/ask reports/schedules report-keys daily-limits \
-    contacts/search contacts/get contacts/related contacts/create me/hand-back \
-    cases cases/count cases/views cases/get cases/messages cases/ask cases/take cases/take-next \
-    cases/backlog companies companies/get contacts/list sla-policies me/load queues/channel-targets \
-    quality/counts quality/scorecards quality/teams quality/reviewers quality/agents quality/samples/preview \
-    quality/reviews quality/reviews/get quality/reviews/messages quality/reviews/save \
-    quality/calibrations quality/calibrations/get \
-    conversations/inbox conversations/send conversations/history Supervisor/ExplainWait";
-const EXEMPT_PREFIXES: [&str; 3] = ["AgentDesk/", "Admin/List", "Admin/Get"];
+/// The cluster's methods that only read, or are the daily work of a desk.
+const UNAUDITED_METHODS: [&str; 3] = ["AgentDesk/", "Admin/List", "Admin/Get"];
 /// The fields that name an action's subject. None holds a secret or a customer's data.
 const SUBJECTS: &str = "/id /into /contact /queue /agent /touchpoint /conversation /user/email /user/role /template/name \
     /bot/id /bot/name /settings/name /settings/address";
-/// Further such fields, of single endpoints. One may be a list.
-const OWN_SUBJECTS: &[(&str, &str)] = &[
-    ("people/", "/role"),
-    ("people/", "/queues"),
-    ("people/", "/people"),
-    ("people/", "/team"),
-    ("people/", "/assignment/role"),
-    ("people/", "/assignment/ids"),
-    ("teams/save", "/team/name"),
-    ("teams/save", "/team/leads"),
-    ("roles/save", "/role/name"),
-    ("roles/save", "/role/rights"),
-    ("api-keys/create", "/name"),
-    ("api-keys/create", "/assignment/role"),
-    ("api-keys/create", "/assignment/ids"),
-    ("sign-in-rule/save", "/rule"),
-    ("provisioning/save-mapping", "/mapping/group_name"),
-    ("provisioning/save-mapping", "/mapping/assignment/role"),
-    ("provisioning/save-mapping", "/mapping/assignment/ids"),
-    ("provisioning/save-mapping", "/mapping/team"),
-    ("provisioning/save-mapping", "/mapping/queues"),
-    ("provisioning/save-claim", "/claim"),
-    ("queues/change", "/queues"),
-    ("contacts/erase", "/also"),
-    ("cases/link", "/other"),
-    ("cases/update", "/update/owner"),
-    ("cases/update", "/update/queue"),
-    ("cases/save-view", "/view/name"),
-    ("companies/save", "/company/name"),
-    ("sla-policies/save", "/policy/name"),
-    ("fields/save", "/field/label"),
-    ("fields/delete", "/name"),
-    ("queues/add", "/names"),
-    ("Admin/SetSchedule", "/name"),
-    ("connections/save", "/name"),
-    ("agents/", "/queues"),
-    ("calls/start", "/continues"),
-    ("phones/save", "/user"),
-    ("phones/save", "/phone"),
-    ("people/save", "/phone"),
-    ("rules/", "/rule"),
-    ("rules/", "/rule/name"),
-    ("rules/", "/connection"),
-    ("rules/", "/deed"),
-    ("conversations/run-rule", "/rule"),
-    ("quality/", "/scorecard"),
-    ("quality/", "/scorecard/name"),
-    ("quality/", "/reviewer"),
-    ("quality/", "/reviewers"),
-    ("quality/", "/filter/team"),
-    ("quality/", "/filter/queue"),
-    ("quality/", "/filter/agent"),
-    ("quality/", "/seed"),
-    ("reports/", "/name"),
-    ("reports/", "/report"),
-    ("reports/", "/rows"),
-    ("reports/", "/plan/users"),
-    ("reports/", "/plan/addresses"),
-    ("report-keys/", "/name"),
-    ("report-keys/", "/access"),
-    ("report-keys/", "/queues"),
-    ("wallboard-links/create", "/name"),
-    ("wallboard-links/create", "/view/queues"),
-    ("wallboard-links/create", "/view/teams"),
-];
 /// Entries of a list that a subject names.
 const LISTED_MAX: usize = 200;
 const SEPARATOR: &str = ", ";
 
 pub fn covers(name: &str) -> bool {
-    !EXEMPT.split(' ').any(|exempt| exempt == name)
-        && !EXEMPT_PREFIXES.iter().any(|prefix| name.starts_with(prefix))
+    !UNAUDITED_METHODS.iter().any(|prefix| name.starts_with(prefix))
         && !feature::all().any(|feature| feature.not_audited.contains(&name))
 }
 
 /// The further fields that name the subject of an endpoint's action.
 fn own_subjects(name: &str) -> impl Iterator<Item = &'static str> {
-    let of_features = feature::all().flat_map(|feature| feature.audit_subjects);
-    let all = OWN_SUBJECTS.iter().chain(of_features);
+    let all = feature::all().flat_map(|feature| feature.audit_subjects);
     all.filter(move |(calls, _)| name.starts_with(calls)).map(|(_, field)| *field)
 }
 
@@ -152,7 +65,7 @@ fn changed_parts(update: &Update) -> Vec<&'static str> {
 }
 
 /// The subject of a request's entry; `None` if the request is exempt.
-pub async fn subject(caller: &Caller, name: &str, input: &Input) -> Result<Option<String>> {
+pub(crate) async fn subject(caller: &Caller, name: &str, input: &Input) -> Result<Option<String>> {
     let case_update =
         (name == "cases/update").then(|| Update::deserialize(&input.0["update"]).ok()).flatten();
     if !covers(name) || case_update.as_ref().is_some_and(only_changes_state) {
@@ -217,7 +130,7 @@ answers! {
     }
 }
 
-pub async fn list(caller: &Caller, filter: audit::Filter) -> Result<AuditPage> {
+pub(crate) async fn list(caller: &Caller, filter: audit::Filter) -> Result<AuditPage> {
     let (store, account) = (caller.store(), &caller.user.account);
     let rows = audit::page(store, account, &filter).await?;
     let keys = rows.iter().flat_map(|row| row.subject.split(SEPARATOR).chain([row.actor.as_str()])).collect();

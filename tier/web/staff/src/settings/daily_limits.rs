@@ -6,11 +6,11 @@ use web_base::Caller;
 use web_base::Result;
 use web_base::api::Nothing;
 
-pub async fn list(caller: &Caller, _: Nothing) -> Result<Vec<Entry>> {
+pub(crate) async fn list(caller: &Caller, _: Nothing) -> Result<Vec<Entry>> {
     Ok(daily_limits::list(caller.store(), &caller.domain.id).await?)
 }
 
-pub async fn save(caller: &Caller, change: Change) -> Result<Nothing> {
+pub(crate) async fn save(caller: &Caller, change: Change) -> Result<Nothing> {
     let mut tx = caller.store().begin().await?;
     daily_limits::save(&mut tx, &caller.domain.id, change).await?;
     done(tx).await

@@ -17,7 +17,7 @@ requests! {
     }
 }
 
-pub async fn templates(caller: &Caller, _: Nothing) -> Result<Vec<Template>> {
+pub(crate) async fn templates(caller: &Caller, _: Nothing) -> Result<Vec<Template>> {
     Ok(reply_templates::list(caller.store(), &caller.domain.id).await?)
 }
 

@@ -13,7 +13,7 @@ use web_base::api::{Nothing, answers, requests};
 
 requests! {
     /// The domain's jobs; optionally those of a touchpoint, or one.
-    pub struct Jobs {
+    pub(crate) struct Jobs {
         touchpoint: String,
         id: String,
         /// For the list: `next` of the previous page.
@@ -22,7 +22,7 @@ requests! {
 }
 
 answers! {
-    pub struct Failures {
+    pub(crate) struct Failures {
         troubles: Vec<Trouble>,
         /// The action runs of rules and flows, which have a log of their own.
         connections: Vec<log_counts::Trouble>,
@@ -34,7 +34,7 @@ answers! {
         restore: Option<RestoreNotice>,
     }
 
-    pub struct Count {
+    pub(crate) struct Count {
         count: usize,
     }
 }
@@ -45,7 +45,7 @@ impl Jobs {
     }
 }
 
-pub async fn list(caller: &Caller, jobs: Jobs) -> Result<Failures> {
+pub(crate) async fn list(caller: &Caller, jobs: Jobs) -> Result<Failures> {
     let rows = failures::page(caller.store(), jobs.of(caller), &jobs.before).await?;
     let next = rows.get(PAGE - 1).map(|last| last.id.clone());
     let mut conversations = Vec::new();
@@ -61,7 +61,7 @@ pub async fn list(caller: &Caller, jobs: Jobs) -> Result<Failures> {
     Ok(Failures { troubles, connections, rows, conversations, next, restore })
 }
 
-pub async fn retry(caller: &Caller, jobs: Jobs) -> Result<Count> {
+pub(crate) async fn retry(caller: &Caller, jobs: Jobs) -> Result<Count> {
     Ok(Count { count: failures::retry(caller.store(), jobs.of(caller)).await? })
 }
 

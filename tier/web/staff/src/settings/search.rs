@@ -7,7 +7,7 @@ use web_base::Result;
 use web_base::api::{Nothing, requests};
 
 requests! {
-    pub struct SaveSearch {
+    pub(crate) struct SaveSearch {
         is_enabled: bool,
     }
 }
@@ -16,7 +16,7 @@ pub(crate) async fn setting(caller: &Caller, _: Nothing) -> Result<Setting> {
     Ok(word_index::setting(caller.store(), &caller.user.account).await?)
 }
 
-pub async fn save(caller: &Caller, request: SaveSearch) -> Result<Nothing> {
+pub(crate) async fn save(caller: &Caller, request: SaveSearch) -> Result<Nothing> {
     let mut tx = caller.store().begin().await?;
     word_index::enable(&mut tx, &caller.user.account, request.is_enabled).await?;
     done(tx).await

@@ -10,7 +10,7 @@ use web_base::{Problem, Result};
 use web_services::providers::Opened;
 
 requests! {
-    pub struct SaveProfile {
+    pub(crate) struct SaveProfile {
         touchpoint: String,
         profile: Profile,
         /// A new picture, in base64; optional.
@@ -18,12 +18,12 @@ requests! {
     }
 }
 
-pub async fn get(caller: &Caller, request: OfTouchpoint) -> Result<Account> {
+pub(crate) async fn get(caller: &Caller, request: OfTouchpoint) -> Result<Account> {
     let opened = Opened::of(&caller.tier, &own(caller, &request.touchpoint).await?).await?;
     opened.provider.account().await.map_err(|fault| opened.problem(fault))
 }
 
-pub async fn save(caller: &Caller, request: SaveProfile) -> Result<Nothing> {
+pub(crate) async fn save(caller: &Caller, request: SaveProfile) -> Result<Nothing> {
     let opened = Opened::of(&caller.tier, &own(caller, &request.touchpoint).await?).await?;
     let mut profile = request.profile.checked()?;
     if !profile.email.is_empty() {

@@ -124,7 +124,7 @@ pub(crate) async fn connectors(_: &Caller, _: Nothing) -> Result<Vec<&'static Co
     Ok(registry::CONNECTORS.to_vec())
 }
 
-pub async fn list(caller: &Caller, _: Nothing) -> Result<Vec<TouchpointView>> {
+pub(crate) async fn list(caller: &Caller, _: Nothing) -> Result<Vec<TouchpointView>> {
     let mut views = Vec::new();
     for touchpoint_config in touchpoint_configs::list(caller.store(), &caller.domain.id).await? {
         views.push(view(caller, touchpoint_config).await?);
@@ -180,14 +180,14 @@ pub(crate) async fn renew_secrets(caller: &Caller, request: RenewSecrets) -> Res
     Ok(Secrets { api_key, secret })
 }
 
-pub async fn own(caller: &Caller, touchpoint: &str) -> Result<TouchpointConfig> {
+pub(crate) async fn own(caller: &Caller, touchpoint: &str) -> Result<TouchpointConfig> {
     let touchpoint_config = touchpoint_configs::get(caller.store(), touchpoint).await?;
     touchpoint_config
         .filter(|touchpoint_config| touchpoint_config.domain == caller.domain.id)
         .ok_or_else(|| Problem::unknown("touchpoint"))
 }
 
-pub async fn health(caller: &Caller, _: Nothing) -> Result<Vec<Health>> {
+pub(crate) async fn health(caller: &Caller, _: Nothing) -> Result<Vec<Health>> {
     health::save_successes(caller.store()).await?;
     Ok(health::list(caller.store(), &caller.domain.id).await?)
 }
@@ -198,7 +198,7 @@ pub(crate) async fn log(caller: &Caller, request: OfTouchpoint) -> Result<Vec<Lo
     Ok(health::log(caller.store(), &touchpoint_config.touchpoint).await?)
 }
 
-pub async fn settle(caller: &Caller, request: OfTouchpoint) -> Result<Nothing> {
+pub(crate) async fn settle(caller: &Caller, request: OfTouchpoint) -> Result<Nothing> {
     let touchpoint_config = own(caller, &request.touchpoint).await?;
     let mut tx = caller.store().begin().await?;
     health::settle(&mut tx, &touchpoint_config).await?;
@@ -207,7 +207,7 @@ pub async fn settle(caller: &Caller, request: OfTouchpoint) -> Result<Nothing> {
     Ok(Nothing {})
 }
 
-pub async fn test(caller: &Caller, request: TestTouchpoint) -> Result<TestResult> {
+pub(crate) async fn test(caller: &Caller, request: TestTouchpoint) -> Result<TestResult> {
     let touchpoint_config = own(caller, &request.touchpoint).await?;
     let began_at = caller.store().now();
     let mut checklist = Checklist::default();

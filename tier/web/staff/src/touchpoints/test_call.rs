@@ -24,7 +24,7 @@ use web_calls::pbx;
 const RING_TIME: Duration = Duration::from_secs(25);
 
 requests! {
-    pub struct MakeTestCall {
+    pub(crate) struct MakeTestCall {
         touchpoint: String,
         /// An extension or a number, as typed.
         number: String,
@@ -34,7 +34,7 @@ requests! {
 }
 
 answers! {
-    pub struct TestCallResult {
+    pub(crate) struct TestCallResult {
         /// Absent if the PBX has put the call through.
         failure: Option<JobError>,
         checks: Vec<Check>,
@@ -42,7 +42,7 @@ answers! {
     }
 }
 
-pub async fn make(caller: &Caller, request: MakeTestCall) -> Result<TestCallResult> {
+pub(crate) async fn make(caller: &Caller, request: MakeTestCall) -> Result<TestCallResult> {
     let store = caller.store();
     let touchpoint_config = settings::own(caller, &request.touchpoint).await?;
     let number = allowed_number(caller, &touchpoint_config, &request.number).await?;

@@ -7,7 +7,7 @@ use web_base::config::SimulatedTester;
 use web_base::{Problem, Result};
 
 requests! {
-    pub struct StartRoundTrip {
+    pub(crate) struct StartRoundTrip {
         /// The touchpoint or mail connection.
         id: String,
         /// The recipient, unless the administrator must write first.
@@ -31,7 +31,7 @@ async fn own(caller: &Caller, id: &str) -> Result<Origin> {
     origin.filter(|origin| origin.domain() == caller.domain.id).ok_or_else(|| Problem::unknown("touchpoint"))
 }
 
-pub async fn start(caller: &Caller, request: StartRoundTrip) -> Result<Progress> {
+pub(crate) async fn start(caller: &Caller, request: StartRoundTrip) -> Result<Progress> {
     let origin = own(caller, &request.id).await?;
     let mut tx = caller.store().begin().await?;
     let progress = test_messages::start(&mut tx, &origin, &request.address, request.language).await?;
@@ -39,7 +39,7 @@ pub async fn start(caller: &Caller, request: StartRoundTrip) -> Result<Progress>
     Ok(progress)
 }
 
-pub async fn latest(caller: &Caller, Id { id }: Id) -> Result<LatestRoundTrip> {
+pub(crate) async fn latest(caller: &Caller, Id { id }: Id) -> Result<LatestRoundTrip> {
     let origin = own(caller, &id).await?;
     let mut tx = caller.store().begin().await?;
     let round_trip = test_messages::latest(&mut tx, &origin).await?;

@@ -47,11 +47,11 @@ impl Site {
     }
 
     /// The same, after a development build has looked for edits in its folder.
-    pub fn latest() -> Arc<Self> {
+    pub(crate) fn latest() -> Arc<Self> {
         folder::read_if_changed().unwrap_or_else(|| Arc::clone(&EMBEDDED))
     }
 
-    pub fn url(&self, name: &str) -> String {
+    pub(crate) fn url(&self, name: &str) -> String {
         format!("/assets/{}/{name}", self.version)
     }
 

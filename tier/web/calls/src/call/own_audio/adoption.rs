@@ -27,7 +27,7 @@ impl SavedCall {
 }
 
 impl Call {
-    pub async fn resume(mut self, id: ConversationId, adopted: Adopted<SavedCall>) {
+    pub(crate) async fn resume(mut self, id: ConversationId, adopted: Adopted<SavedCall>) {
         self.id = id.clone();
         let Some(saved) = adopted.state else { return self.interrupt(Vec::new(), None).await };
         let Some(room) = self.shared.stop.run_until_cancelled(self.find_room(&saved)).await else { return };

@@ -13,7 +13,7 @@ use voice::decision::Line;
 use web_base::Result;
 
 #[derive(Clone, PartialEq, Serialize, Deserialize)]
-pub struct SavedCall {
+pub(crate) struct SavedCall {
     pub(super) room: RoomAddress,
     pub(super) lines: Vec<SavedLine>,
     pub(super) is_incoming: bool,

@@ -26,7 +26,7 @@ pub(crate) struct Centre {
 }
 
 #[derive(Debug, Clone, Default)]
-pub struct Queue {
+pub(crate) struct Queue {
     pub id: String,
     /// The time of its service target.
     pub(crate) target_ms: Option<i64>,
@@ -37,14 +37,14 @@ pub struct Queue {
 }
 
 #[derive(Debug, Clone, Default)]
-pub struct Agent {
+pub(crate) struct Agent {
     pub id: String,
     /// The ids of its queues.
     pub queues: Vec<String>,
 }
 
 #[derive(Debug, Clone, Default)]
-pub struct Touchpoint {
+pub(crate) struct Touchpoint {
     pub id: String,
     pub(crate) channel: Channel,
     /// The ids of the queues to which it leads, the most usual first.

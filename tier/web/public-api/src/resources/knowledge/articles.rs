@@ -27,7 +27,7 @@ outputs! {
         updated_at: Time,
     }
 
-    pub struct Article {
+    pub(crate) struct Article {
         #[serde(flatten)]
         summary: ArticleSummary,
         texts: Vec<LatestArticleText>,
@@ -136,14 +136,14 @@ pub(crate) async fn list(call: &Call, query: ArticlesQuery) -> Result<Page<Artic
     Ok(paging.page(rows.into_iter().map(ArticleSummary::from), next))
 }
 
-pub async fn read(call: &Call, id: &str) -> Result<Article> {
+pub(crate) async fn read(call: &Call, id: &str) -> Result<Article> {
     let (domain, id) = (&call.caller.domain.id, stored_id("article", id)?);
     let summary = library::get(call.store(), domain, id).await?.into();
     let texts = library::translations(call.store(), domain, id).await?;
     Ok(Article { summary, texts: texts.into_iter().map(LatestArticleText::from).collect() })
 }
 
-pub async fn get(call: &Call, _: NoInput) -> Result<Article> {
+pub(crate) async fn get(call: &Call, _: NoInput) -> Result<Article> {
     read(call, call.id()).await
 }
 

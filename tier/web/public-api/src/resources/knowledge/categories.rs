@@ -12,7 +12,7 @@ use std::collections::BTreeMap;
 use web_base::{Problem, Result};
 
 outputs! {
-    pub struct ArticleCategory {
+    pub(crate) struct ArticleCategory {
         id: String,
         name: String,
         /// Its name in other languages, by their codes.
@@ -67,11 +67,11 @@ pub(crate) async fn list(call: &Call, query: Unfiltered) -> Result<Page<ArticleC
     Ok(paging.page_of_all(all.into_iter().map(ArticleCategory::from), ArticleCategory::id))
 }
 
-pub async fn read(call: &Call, id: &str) -> Result<ArticleCategory> {
+pub(crate) async fn read(call: &Call, id: &str) -> Result<ArticleCategory> {
     Ok(find(call.store(), call, id).await?.into())
 }
 
-pub async fn get(call: &Call, _: NoInput) -> Result<ArticleCategory> {
+pub(crate) async fn get(call: &Call, _: NoInput) -> Result<ArticleCategory> {
     read(call, call.id()).await
 }
 

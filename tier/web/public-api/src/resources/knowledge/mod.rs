@@ -1,6 +1,6 @@
 //! The knowledge base. Any key reads what customers can read, and everything else needs a right of authors.
 
-pub mod articles;
+pub(crate) mod articles;
 pub(crate) mod categories;
 pub(crate) mod published;
 

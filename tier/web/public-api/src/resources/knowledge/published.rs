@@ -33,7 +33,7 @@ inputs! {
 
     #[derive(Default)]
     #[serde(default)]
-    pub struct ReadingQuery {
+    pub(crate) struct ReadingQuery {
         /// The preferred language. If the article lacks it, another is returned.
         language: Optional<String>,
         /// Allows an article for staff. It needs `knowledge.write` or `knowledge.publish`.
@@ -65,7 +65,7 @@ outputs! {
         url: Option<String>,
     }
 
-    pub struct PublishedArticle {
+    pub(crate) struct PublishedArticle {
         id: String,
         audience: ArticleAudience,
         language: String,
@@ -111,7 +111,7 @@ pub(crate) async fn search(call: &Call, request: SearchQuery) -> Result<ArticleS
     Ok(ArticleSearchResults { data: hits.into_iter().map(found).collect() })
 }
 
-pub async fn get(call: &Call, query: ReadingQuery) -> Result<PublishedArticle> {
+pub(crate) async fn get(call: &Call, query: ReadingQuery) -> Result<PublishedArticle> {
     let (reader, id) = (reader(call, query.include_staff)?, stored_id("article", call.id())?);
     let language = query.language.or_default();
     let article =

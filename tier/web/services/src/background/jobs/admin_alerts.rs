@@ -25,7 +25,7 @@ struct Alert {
 }
 
 /// Sends the e-mails if the failure still lasts. A retry sends them to all administrators again.
-pub async fn send(tier: &Tier, job: &Job) -> Result {
+pub(crate) async fn send(tier: &Tier, job: &Job) -> Result {
     let (store, place) = (&tier.store, &job.place);
     let warning = match daily_limits::Kind::from_word(&place.subject) {
         Some(kind) => about_daily_limit(tier, place, kind).await?,

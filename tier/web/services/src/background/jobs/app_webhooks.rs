@@ -18,7 +18,7 @@ const GIVE_UP_AFTER_MS: i64 = 3 * DAY_MS;
 const PAUSE_MAX_MS: i64 = DAY_MS / 24;
 
 /// Posts an entry of a feed. Then it ends the job, puts it back, or gives it up.
-pub async fn deliver(tier: &Tier, job: &mut Job, position: i64) -> Result {
+pub(crate) async fn deliver(tier: &Tier, job: &mut Job, position: i64) -> Result {
     let (store, touchpoint) = (&tier.store, &job.place.destination);
     let touchpoint_config = touchpoint_configs::get(store, touchpoint).await?.filter(apps::has_webhook);
     let entry = app_updates::after(store, touchpoint, position - 1, 1).await?.pop();

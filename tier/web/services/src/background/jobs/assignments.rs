@@ -24,7 +24,7 @@ pub(crate) fn add_to_start(request: &mut Value, assign: &Assign) {
 }
 
 /// The request that puts a started conversation into its inbox, if its touchpoint has none.
-pub fn move_to_inbox(assign: &Assign, conversation: &Conversation) -> Option<(&'static str, Value)> {
+pub(crate) fn move_to_inbox(assign: &Assign, conversation: &Conversation) -> Option<(&'static str, Value)> {
     let waits = matches!(conversation.stage, Stage::Queued | Stage::Offered) && conversation.agent.is_empty();
     let target = json!({ "inbox": assign.queues.first() });
     let request =

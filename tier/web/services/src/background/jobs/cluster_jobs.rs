@@ -47,7 +47,7 @@ impl<E: Into<Problem>> From<E> for Setback {
 type Attempt<T = ()> = std::result::Result<T, Setback>;
 
 /// Makes a job's request, and ends the job. An error asks for another attempt.
-pub async fn make(tier: &Tier, store: &Store, job: &mut Job) -> Result {
+pub(crate) async fn make(tier: &Tier, store: &Store, job: &mut Job) -> Result {
     let problem = match send_request(tier, store, job).await {
         Ok(()) => return Ok(()),
         Err(Setback::Problem(problem)) => return Err(problem),

@@ -11,7 +11,7 @@ use messages::self_service::{bots, runs};
 use web_base::{Result, Tier};
 
 /// Makes a turn's request, and gives the run its result. A result for a turn that is over is dropped.
-pub async fn make(tier: &Tier, job: &Job, turn: i64) -> Result {
+pub(crate) async fn make(tier: &Tier, job: &Job, turn: i64) -> Result {
     let id = &ConversationId::from(job.place.subject.clone());
     let pending = runs::pending(&tier.store, id, turn).await?;
     let Some((pending, request)) =

@@ -21,7 +21,7 @@ static MEMORY: Pool = Pool::new(Shares {
 });
 
 /// Starts the provider's follow-up, if it has one. A failure goes to the touchpoint's log.
-pub fn start(tier: &Tier, touchpoint_config: &TouchpointConfig, opened: &Opened) {
+pub(crate) fn start(tier: &Tier, touchpoint_config: &TouchpointConfig, opened: &Opened) {
     let Some(FollowUp { bytes, work }) = opened.provider.take_follow_up() else { return };
     let (store, touchpoint_config, credentials) =
         (tier.store.clone(), touchpoint_config.clone(), opened.credentials.clone());

@@ -16,7 +16,7 @@ const EARLY_MAX_MS: i64 = 60_000;
 const EARLY_PAUSE_MIN_MS: i64 = 200;
 
 /// Stores a webhook's events. One that cannot be stored goes to the failures, and is kept for a retry.
-pub async fn read(tier: &Tier, job: &Job, id: &str) -> Result {
+pub(crate) async fn read(tier: &Tier, job: &Job, id: &str) -> Result {
     let store = &tier.store;
     let found = touchpoint_configs::get(store, &job.place.destination)
         .await?

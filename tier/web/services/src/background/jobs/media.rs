@@ -29,7 +29,7 @@ enum Outcome {
 }
 
 /// Fetches a file. Then it ends the job, puts it back, or gives it up.
-pub async fn fetch(tier: &Tier, job: &Job, fetch: &Fetch) -> Result {
+pub(crate) async fn fetch(tier: &Tier, job: &Job, fetch: &Fetch) -> Result {
     let store = &tier.store;
     let thread = threads::get(store, &job.place.thread.clone().into()).await?;
     let Some(touchpoint_config) = touchpoint_configs::get(store, &thread.touchpoint).await? else {

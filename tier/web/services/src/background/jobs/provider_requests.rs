@@ -13,7 +13,7 @@ use messages::touchpoints::touchpoint_configs::{self, TouchpointConfig};
 use outside::Checklist;
 use web_base::{Result, Tier};
 
-pub async fn run(tier: &Tier, store: &Store, job: &Job) -> Result {
+pub(crate) async fn run(tier: &Tier, store: &Store, job: &Job) -> Result {
     if let Some(touchpoint_config) = touchpoint_configs::get(&tier.store, &job.place.destination).await? {
         let opened = Opened::of(tier, &touchpoint_config).await?;
         let thread = || async { threads::get(store, &job.place.thread.clone().into()).await };

@@ -35,7 +35,7 @@ pub(crate) async fn never(store: &Store, job: &Job) -> web_base::Result {
 }
 
 /// Puts a job back. False if another instance has taken it meanwhile.
-pub async fn later(tx: &Tx, job: &Job, fault: &Fault, pause_ms: i64) -> Result<bool> {
+pub(crate) async fn later(tx: &Tx, job: &Job, fault: &Fault, pause_ms: i64) -> Result<bool> {
     if job.attempts > 1 && job.attempts.cast_unsigned().is_power_of_two() {
         tracing::warn!(
             lane = job.place.lane,

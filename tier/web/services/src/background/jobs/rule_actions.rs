@@ -13,7 +13,7 @@ use web_base::{Result, Tier};
 const PAUSE_MAX_MS: i64 = 900_000;
 
 /// Makes one attempt at an action run. Afterwards the job has ended, or is queued for a retry.
-pub async fn perform(tier: &Tier, job: &mut Job, action_run: &str) -> Result {
+pub(crate) async fn perform(tier: &Tier, job: &mut Job, action_run: &str) -> Result {
     let Some(departure) = attempts::begin(&tier.store, job, action_run, &tier.url).await? else {
         return Ok(());
     };

@@ -30,7 +30,7 @@ static FILES_MIB: Pool = Pool::new(memory_budget::SHARES);
 type Outcome = std::result::Result<Vec<String>, Fault>;
 
 /// Sends a reply. Then it ends the job, puts it back, or gives it up.
-pub async fn send(tier: &Tier, store: &Store, job: &mut Job, number: i64) -> Result {
+pub(crate) async fn send(tier: &Tier, store: &Store, job: &mut Job, number: i64) -> Result {
     let thread = threads::get(store, &job.place.thread.clone().into()).await?;
     let Some(touchpoint_config) = touchpoint_configs::get(store, &thread.touchpoint).await? else {
         return end_unsent(tier, job, &thread, number, Cause::Rejected.with("the touchpoint was deleted"))

@@ -17,7 +17,7 @@ use web_base::{Result, Tier};
 /// The provider's ids for the message, or its refusal without credentials.
 type Outcome = std::result::Result<Vec<String>, Fault>;
 
-pub async fn send(tier: &Tier, job: &Job, id: &str) -> Result {
+pub(crate) async fn send(tier: &Tier, job: &Job, id: &str) -> Result {
     let store = &tier.store;
     let Some(origin) = Origin::find(store, &job.place.destination).await? else {
         return retry::never(store, job).await;

@@ -20,7 +20,7 @@ const PAUSE_MAX_MS: i64 = 300_000;
 const LINK_MAX: usize = 200;
 
 /// Sends one e-mail for the replies that are unread. An instance that dies meanwhile sends none, rather than two.
-pub async fn send(tier: &Tier, job: &mut Job, Unread { first, last }: Unread) -> Result {
+pub(crate) async fn send(tier: &Tier, job: &mut Job, Unread { first, last }: Unread) -> Result {
     let store = &tier.store;
     let id = ThreadId::from(job.place.thread.clone());
     let touchpoint_config = touchpoint_configs::get(store, &job.place.destination).await?;

@@ -41,7 +41,7 @@ fn limits(lane: Lane) -> Limits {
     Limits { places, per_account, per_destination, lease_ms: LEASE.as_millis() as i64, is_throttled }
 }
 
-pub async fn work(tier: Arc<Tier>, lane: Lane) {
+pub(crate) async fn work(tier: Arc<Tier>, lane: Lane) {
     let mut worker = Worker::new(&tier.store, lane.word(), limits(lane));
     let mut attempts = JoinSet::new();
     loop {

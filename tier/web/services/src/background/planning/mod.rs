@@ -1,6 +1,6 @@
 //! Planning's background work: its jobs, and the recording of configurations.
 
-pub mod adherence;
+pub(crate) mod adherence;
 pub mod configurations;
 pub mod forecasts;
 mod job_kind;

@@ -12,7 +12,7 @@ mod links;
 mod page_cache;
 mod pages;
 mod routes;
-pub mod search;
+pub(crate) mod search;
 mod sitemap;
 mod visit;
 

@@ -21,7 +21,7 @@ const RELATED_MAX: usize = 5;
 
 requests! {
     /// What a visitor has typed but not sent.
-    pub struct UnsentQuestion {
+    pub(crate) struct UnsentQuestion {
         question: String,
         language: String,
     }
@@ -29,11 +29,11 @@ requests! {
 
 answers! {
     #[derive(Default)]
-    pub struct FoundArticles {
+    pub(crate) struct FoundArticles {
         pub(super) articles: Vec<FoundArticle>,
     }
 
-    pub struct FoundArticle {
+    pub(crate) struct FoundArticle {
         pub(super) id: i64,
         pub(super) language: String,
         pub(super) title: String,
@@ -109,7 +109,7 @@ pub(super) async fn submit(visit: &Visit, question: &str) -> Result<FoundArticle
 }
 
 /// The few articles that fit an unsent text. The text is not stored, and no model server gets it.
-pub async fn suggest(
+pub(crate) async fn suggest(
     request: &Request,
     domain: &str,
     links: &Links,

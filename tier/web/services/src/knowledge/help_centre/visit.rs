@@ -19,7 +19,7 @@ const REQUESTS_PER_ACCOUNT: Rate = Rate(30_000, "requests to this help centre");
 const ARTICLES_PER_PAGE: usize = 30;
 const CRAWLER_MARKS: [&str; 5] = ["bot/", "bot-", "crawler", "spider", "+http"];
 
-pub struct Visit {
+pub(super) struct Visit {
     pub(super) request: Request,
     pub(super) domain: String,
     pub(super) settings: Settings,

@@ -29,7 +29,7 @@ pub fn first_kept_day(store: &Store, domain: &Domain) -> Result<String> {
     day_at(domain, store.now() - i64::from(retention::count_days(domain)) * DAY_MS)
 }
 
-pub async fn expire(store: Store, domain: Domain) -> Result {
+pub(crate) async fn expire(store: Store, domain: Domain) -> Result {
     let first_kept_day = first_kept_day(&store, &domain)?;
     Ok(retention::expire(&store, &domain.id, &first_kept_day).await?)
 }

@@ -13,17 +13,17 @@ pub(crate) struct PhoneFeed {
 }
 
 impl PhoneFeed {
-    pub fn start(&mut self, caller: &Caller) {
+    pub(crate) fn start(&mut self, caller: &Caller) {
         self.signals.get_or_insert_with(|| Box::new(caller.store().subscribe(Topic::Phone(&caller.user.id))));
     }
 
     /// An idle phone reads the store only after a signal. Safe to cancel.
-    pub async fn changed(&mut self) {
+    pub(crate) async fn changed(&mut self) {
         let Some(signals) = &mut self.signals else { return std::future::pending().await };
         while !signals.changed().await && self.is_idle {}
     }
 
-    pub async fn read(&mut self, caller: &Caller) -> Result<Vec<BrowserParty>> {
+    pub(crate) async fn read(&mut self, caller: &Caller) -> Result<Vec<BrowserParty>> {
         let parties = page::list(caller.store(), &caller.user.id).await?;
         self.is_idle = parties.is_empty();
         Ok(parties)

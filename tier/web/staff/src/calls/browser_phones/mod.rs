@@ -3,8 +3,8 @@
 mod feed;
 
 use crate::done;
-use crate::endpoints::endpoints;
 use crate::feature::Feature;
+use crate::feature::endpoints;
 use messages::organisation::rights::Right;
 use messages::touchpoints::touchpoint_configs::{self, TouchpointConfig};
 use messages::voice::browser_phones::{self, PartyId, Preferences, Stage};
@@ -60,7 +60,7 @@ answers! {
 }
 
 impl BrowserPhone {
-    pub async fn read(caller: &Caller, touchpoint_configs: &[TouchpointConfig]) -> Result<Self> {
+    pub(crate) async fn read(caller: &Caller, touchpoint_configs: &[TouchpointConfig]) -> Result<Self> {
         let takes_calls = !caller.agent().is_empty() || caller.has(Right::MonitorCalls);
         let is_available = takes_calls && carry_audio(touchpoint_configs);
         let preferences = match is_available {

@@ -5,8 +5,8 @@ mod guests;
 mod monitoring;
 mod views;
 
-use crate::endpoints::endpoints;
 use crate::feature::Feature;
+use crate::feature::endpoints;
 use messages::organisation::rights::Right::{MonitorCalls, UseDesk};
 
 pub(super) const FEATURE: Feature = Feature {

@@ -4,8 +4,8 @@ mod library;
 mod queues;
 mod speech;
 
-use crate::endpoints::endpoints;
 use crate::feature::Feature;
+use crate::feature::endpoints;
 use messages::organisation::rights::Right::{ManageFlows, ManageRouting};
 
 pub(super) const FEATURE: Feature = Feature {

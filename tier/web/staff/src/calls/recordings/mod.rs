@@ -6,8 +6,8 @@ mod settings;
 pub mod wav_file;
 
 use crate::done;
-use crate::endpoints::endpoints;
 use crate::feature::Feature;
+use crate::feature::endpoints;
 use crate::quality::access::readable_or_reviewed;
 use messages::ConversationId;
 use messages::content::redaction;

@@ -11,8 +11,8 @@ mod reading;
 mod review;
 mod writing;
 
-use crate::endpoints::endpoints;
 use crate::feature::Feature;
+use crate::feature::endpoints;
 use articles::library::{self, Writer};
 use messages::Tx;
 use messages::organisation::rights::Right::{PublishArticles, WriteArticles};

@@ -12,7 +12,7 @@ use web_base::api::answers;
 answers! {
     /// The help that a domain's desks have.
     #[derive(Clone)]
-    pub struct DeskAssistance {
+    pub(crate) struct DeskAssistance {
         /// The uses that are on, each with the queues in which it is off.
         uses: BTreeMap<Use, Vec<String>>,
         /// Stored translations are shown even after the model has been removed.
@@ -21,7 +21,7 @@ answers! {
 }
 
 /// `None` while the domain has no articles, no model and no translations.
-pub async fn read(store: &Store, domain: &str, queues: &[Resource]) -> Result<Option<DeskAssistance>> {
+pub(crate) async fn read(store: &Store, domain: &str, queues: &[Resource]) -> Result<Option<DeskAssistance>> {
     let has_articles = library::revision(store, domain).await? > 0;
     let has_translations = translations::exist(store, domain).await?;
     let settings = models::settings(store, domain).await?;

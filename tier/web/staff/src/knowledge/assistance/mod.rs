@@ -9,8 +9,8 @@ mod suggestions;
 mod summaries;
 mod templates;
 
-use crate::endpoints::endpoints;
 use crate::feature::Feature;
+use crate::feature::endpoints;
 use messages::organisation::rights::Right::{UseDesk, ViewConversations};
 
 pub(super) const FEATURE: Feature = Feature {

@@ -1,8 +1,8 @@
 //! The endpoints for the settings of the help centre.
 
 use crate::done;
-use crate::endpoints::endpoints;
 use crate::feature::Feature;
+use crate::feature::endpoints;
 use articles::help_centre::{self, Settings};
 use articles::library;
 use messages::accounts::domains;

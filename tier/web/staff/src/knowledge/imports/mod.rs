@@ -1,8 +1,8 @@
 //! Imports articles. The page has its files read, and then sends the articles back in batches with their pictures, so
 //! that the server keeps nothing between requests.
 
-use crate::endpoints::endpoints;
 use crate::feature::Feature;
+use crate::feature::endpoints;
 use ::articles::imports::{self, Action, Import, Options, Outcome, Picture};
 use ::articles::library::{self, Writer, categories};
 use ::knowledge::formats::files::{self, ArticleFiles, File, FileArticle, SkipReason, SkippedArticleFile};

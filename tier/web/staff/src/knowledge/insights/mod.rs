@@ -5,8 +5,8 @@ mod measures;
 mod questions;
 mod self_service;
 
-use crate::endpoints::endpoints;
 use crate::feature::Feature;
+use crate::feature::endpoints;
 use messages::organisation::rights::Right::{ManageKnowledge, PublishArticles, WriteArticles};
 
 pub(super) const FEATURE: Feature = Feature {

@@ -1,7 +1,7 @@
 //! The endpoints for a workspace's model servers, their uses and masking.
 
-use crate::endpoints::endpoints;
 use crate::feature::Feature;
+use crate::feature::endpoints;
 use ::articles::models::embedding_progress::{self, EmbeddingProgress};
 use ::articles::models::{self, Change, ModelServer, ServerKind, Settings, Use};
 use ::bots::Failure;

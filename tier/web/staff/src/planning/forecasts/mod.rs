@@ -6,7 +6,7 @@ mod history;
 mod staffing;
 
 use super::Feature;
-use crate::endpoints::endpoints;
+use crate::feature::endpoints;
 use channels::Channel;
 use messages::organisation::rights::Right::{ManagePlanning, ViewPlanning};
 use reports::file_formats::Separator;

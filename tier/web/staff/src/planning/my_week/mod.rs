@@ -5,7 +5,7 @@ mod own_requests;
 mod week;
 
 use super::Feature;
-use crate::endpoints::endpoints;
+use crate::feature::endpoints;
 use messages::organisation::rights::Right::UseDesk;
 
 pub(super) const FEATURE: Feature = Feature {

@@ -6,7 +6,7 @@ mod list;
 mod swaps;
 
 use super::Feature;
-use crate::endpoints::endpoints;
+use crate::feature::endpoints;
 use messages::organisation::rights::Right::ManagePlanning;
 use web_base::Caller;
 use web_base::api::requests;

@@ -5,7 +5,7 @@ mod reading;
 mod writing;
 
 use super::Feature;
-use crate::endpoints::endpoints;
+use crate::feature::endpoints;
 use messages::organisation::rights::Right::{ManagePlanning, ViewPlanning};
 use messages::organisation::teams;
 use web_base::Caller;

@@ -6,7 +6,7 @@
 mod choices;
 
 use super::{Feature, jobs, visible_area};
-use crate::endpoints::endpoints;
+use crate::feature::endpoints;
 use messages::organisation::rights::Right::{ManagePlanning, ViewPlanning};
 use messages::wording;
 use std::collections::BTreeSet;

@@ -38,7 +38,7 @@ static REQUESTS: LazyLock<Counter<u64>> = LazyLock::new(|| {
 });
 
 /// Transcribes the rest of a recording. Then it ends the job, puts it back, or gives it up.
-pub async fn write(tier: &Tier, job: &Job) -> Result {
+pub(crate) async fn write(tier: &Tier, job: &Job) -> Result {
     let store = &tier.store;
     while let Some(recording) = pending(store, job).await? {
         let Some(client) = SpeechClient::stored(tier, &recording.domain, SpeechUse::Transcription).await?

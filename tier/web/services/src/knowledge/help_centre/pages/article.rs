@@ -12,7 +12,7 @@ use web_base::{Problem, Result};
 
 const FORM_BYTES_MAX: usize = 100;
 
-pub async fn show(visit: &Visit, id: i64) -> Result<Page> {
+pub(crate) async fn show(visit: &Visit, id: i64) -> Result<Page> {
     let Article { title, html, description } = article::read(visit, id, &visit.relative).await?;
     let related = search::related(visit, title).await?;
     let has_rated = !visit.request.query("rated").is_empty();
@@ -46,7 +46,7 @@ pub async fn show(visit: &Visit, id: i64) -> Result<Page> {
 }
 
 /// Takes the form, and leads back to the article so that a reload does not send it again.
-pub async fn rate(visit: &mut Visit, id: i64) -> Result<Response> {
+pub(crate) async fn rate(visit: &mut Visit, id: i64) -> Result<Response> {
     let is_helpful = match visit.request.bytes(FORM_BYTES_MAX).await?.as_slice() {
         b"helpful=yes" => true,
         b"helpful=no" => false,

@@ -24,7 +24,7 @@ pub(super) enum Kind {
 }
 
 #[derive(Default)]
-pub struct Page {
+pub(crate) struct Page {
     pub(super) kind: Kind,
     pub(super) title: String,
     pub(super) description: String,
@@ -39,7 +39,7 @@ pub struct Page {
 }
 
 impl Page {
-    pub async fn respond(self, visit: &Visit) -> Result<Response> {
+    pub(crate) async fn respond(self, visit: &Visit) -> Result<Response> {
         let brand = Brand::of(visit).await?;
         let response = visit.respond(HTML, self.html(visit, &brand)).await?;
         // A 304 needs the policy too, or the default one would replace it in the browser's cache.

@@ -12,7 +12,7 @@ const ARTICLES_PER_CARD: usize = 4;
 /// The only category of a help centre has the home page to itself.
 const ARTICLES_ON_ONLY_CARD: usize = 12;
 
-pub fn home(visit: &Visit) -> Page {
+pub(crate) fn home(visit: &Visit) -> Page {
     let cards: String = visit.catalogue.sections.iter().map(|section| card(visit, section)).collect();
     let content = if cards.is_empty() {
         format!(r#"<p class="notice calm">{}</p>"#, visit.text(text!("help_centre.empty")))
@@ -47,7 +47,7 @@ fn card(visit: &Visit, section: &Section) -> String {
     )
 }
 
-pub fn category(visit: &Visit, id: i64) -> Result<Page> {
+pub(crate) fn category(visit: &Visit, id: i64) -> Result<Page> {
     let listing = visit.listing(id)?;
     let name = visit.section_name(listing.section);
     let path_in = |language: &str| {

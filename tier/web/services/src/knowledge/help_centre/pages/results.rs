@@ -8,7 +8,7 @@ use ::knowledge::search::{content_words, stemmed_words};
 use texts::text;
 use web_base::Result;
 
-pub async fn show(visit: &Visit) -> Result<Page> {
+pub(crate) async fn show(visit: &Visit) -> Result<Page> {
     let question = search::cleaned(&visit.request.query("q"));
     if question.is_empty() {
         return Ok(lists::home(visit));
