@@ -3,7 +3,6 @@
 use crate::{Error, Result};
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
-use ts_rs::TS;
 
 /// The parameters of a statement.
 #[macro_export]
@@ -140,7 +139,8 @@ impl<T> std::ops::Deref for Json<T> {
 }
 
 /// Pages see the value alone.
-impl<T: TS + 'static> TS for Json<T> {
+#[cfg(debug_assertions)]
+impl<T: ts_rs::TS + 'static> ts_rs::TS for Json<T> {
     type WithoutGenerics = Self;
     type OptionInnerType = Self;
 
