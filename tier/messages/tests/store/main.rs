@@ -16,7 +16,6 @@ mod daily_limits;
 mod database;
 mod facts;
 mod flow_runs;
-mod imports;
 mod inbox;
 mod maintenance;
 mod providers;

@@ -1,6 +1,7 @@
 //! Opens a dialer, keeps its settings and health up to date, and closes it.
 
-use super::log::{self, Entry};
+use super::log::Entry;
+use super::log_writer;
 use super::party_events::PartyEvents;
 use super::refusals::Refusals;
 use super::shared::{PAUSE, Shared, Touchpoint, with_timeout};
@@ -124,7 +125,7 @@ impl<'a> DialerLifecycle<'a> {
             let account = pbx::account(tier, &touchpoint_config).await?;
             voice::sip::open(account).await.map_err(|fault| pbx::fault(&fault))?
         };
-        let (log, log_entries) = mpsc::channel(log::WAITING_MAX);
+        let (log, log_entries) = mpsc::channel(log_writer::WAITING_MAX);
         let shared = Shared {
             tier: Arc::clone(tier),
             holder: holder.to_owned(),
@@ -160,7 +161,7 @@ impl<'a> DialerLifecycle<'a> {
         tokio::select! {
             () = stop.cancelled() => {}
             () = self.dispatch(inputs.events) => {}
-            () = log::write_all(&self.shared, inputs.log_entries, &self.setup.credentials) => {}
+            () = log_writer::write_all(&self.shared, inputs.log_entries, &self.setup.credentials) => {}
             never = self.hang_up_orphans() => match never {},
             () = self.follow_settings() => {}
             () = self.record_health() => {}

@@ -13,6 +13,7 @@ mod dialer_lifecycle;
 mod dispatch;
 mod known_state;
 mod log;
+mod log_writer;
 mod metrics;
 mod orphans;
 mod party_events;

@@ -1,7 +1,8 @@
 //! Generates and checks the tables of `docs/reference/rest-api.md`.
 
 use super::errors::KINDS;
-use super::operation::{Audit, Method, Operation};
+use super::method::{Audit, Method};
+use super::operation::Operation;
 use super::operations::OPERATIONS;
 
 const PAGE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../../docs/reference/rest-api.md");

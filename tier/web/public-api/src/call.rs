@@ -1,7 +1,7 @@
 //! An authenticated request, as its handler gets it.
 
 use super::errors::INVALID_REQUEST;
-use super::operation::{Audit, Operation};
+use super::method::{Audit, Method};
 use axum::extract::Query;
 use axum::http::Uri;
 use messages::base::limits::NAME_MAX;
@@ -21,7 +21,10 @@ const AUDITED_VALUES_MAX: usize = 200;
 pub(crate) struct Call {
     pub(super) caller: Caller,
     pub(super) key: ApiKey,
-    pub(super) operation: &'static Operation,
+    /// The operation's id.
+    pub(super) operation: &'static str,
+    pub(super) method: Method,
+    pub(super) audit: Audit,
     /// The values of the path's parameters.
     pub(super) path_values: Vec<String>,
     pub(super) uri: Uri,
@@ -52,7 +55,7 @@ impl Call {
 
     /// The body or the query, whichever the method has.
     pub(super) fn input<T: DeserializeOwned>(&self) -> Result<T> {
-        if !self.operation.method.has_body() {
+        if !self.method.has_body() {
             return self.query();
         }
         self.query::<super::values::NoInput>()?;
@@ -80,7 +83,7 @@ impl Call {
 
     /// Performs a handler's work, with an entry in the audit log if the table asks for one.
     pub(super) async fn audited<T>(&self, work: impl Future<Output = Result<T>>) -> Result<T> {
-        let Audit::Always(action, fields) = self.operation.audit else { return work.await };
+        let Audit::Always(action, fields) = self.audit else { return work.await };
         let subject = self.subject(fields).await?;
         audit::record(self.store(), &self.caller.user, action, &subject, work).await
     }
@@ -109,7 +112,7 @@ impl Call {
 
     /// Records that the content of a conversation is read, if the table asks for an entry.
     pub(super) async fn note_reading(&self, conversation: &Conversation) -> Result {
-        let action = match self.operation.audit {
+        let action = match self.audit {
             Audit::EachReading(action) => action,
             Audit::IfEnded(action) if conversation.stage == Stage::Ended => action,
             _ => return Ok(()),

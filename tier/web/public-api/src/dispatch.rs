@@ -2,7 +2,8 @@
 
 use super::call::Call;
 use super::errors::{self, INVALID_REQUEST, METHOD_NOT_ALLOWED};
-use super::operation::{Method, Operation};
+use super::method::Method;
+use super::operation::Operation;
 use super::operations::OPERATIONS;
 use super::{BASE, idempotency, openapi};
 use axum::http::{StatusCode, header};
@@ -68,11 +69,21 @@ async fn authenticate_and_run(
     let admitted = tier.admit(&key.account, &key.id, tier.config.limits.app_calls);
     let headers = rate_headers(&tier, &key);
     let uri = request.head.uri.clone();
-    let call = Call { caller, key, operation, path_values, uri, body: Value::Null, idempotent: None };
+    let call = Call {
+        caller,
+        key,
+        operation: operation.id,
+        method: operation.method,
+        audit: operation.audit,
+        path_values,
+        uri,
+        body: Value::Null,
+        idempotent: None,
+    };
     let response = match admitted {
         Err(problem) => Err(problem),
-        Ok(()) if operation.method == Method::Get => run(request, call).await,
-        Ok(()) => run_to_its_end(&tier, request, call).await,
+        Ok(()) if operation.method == Method::Get => run(request, operation, call).await,
+        Ok(()) => run_to_its_end(&tier, request, operation, call).await,
     };
     (headers, response.unwrap_or_else(errors::respond)).into_response()
 }
@@ -89,17 +100,21 @@ fn rate_headers(tier: &Tier, key: &ApiKey) -> [(&'static str, i64); 3] {
 }
 
 /// A change goes on if its client hangs up, so that it is not left half done and a retry finds its result.
-async fn run_to_its_end(tier: &Tier, request: Request, call: Call) -> Result<Response> {
+async fn run_to_its_end(
+    tier: &Tier,
+    request: Request,
+    operation: &'static Operation,
+    call: Call,
+) -> Result<Response> {
     let store = tier.store.clone();
-    let work = Box::pin(tokio::time::timeout(REQUEST_MAX, run(request, call)));
+    let work = Box::pin(tokio::time::timeout(REQUEST_MAX, run(request, operation, call)));
     // The route's middleware does not see the changes of another task.
     let task = tier.tasks.spawn(async move { changes::visibly(&store, work).await });
     let in_time = task.await.map_err(Problem::unavailable)?;
     in_time.map_err(|_| Problem::unavailable("the request took too long: try again"))?
 }
 
-async fn run(mut request: Request, mut call: Call) -> Result<Response> {
-    let operation = call.operation;
+async fn run(mut request: Request, operation: &Operation, mut call: Call) -> Result<Response> {
     let _slot = request.tier.limiter.hold(AT_ONCE_MAX, "requests of this key at once", &call.key.id)?;
     operation.rights.check(&call.caller)?;
     if operation.method.has_body() && operation.takes_files() {
@@ -113,7 +128,9 @@ async fn run(mut request: Request, mut call: Call) -> Result<Response> {
         call.idempotent = idempotency::identify(&request, &call.key.id, &call.body)?;
     }
     let mut response = match (&call.idempotent, operation.replay) {
-        (Some(idempotent), Some(replay)) => idempotency::run_once(&call, idempotent, replay).await?,
+        (Some(idempotent), Some(replay)) => {
+            idempotency::run_once(&call, idempotent, operation.run, replay).await?
+        }
         _ => (operation.run)(&call).await?.response,
     };
     *response.status_mut() = StatusCode::from_u16(operation.status).expect("the table has valid statuses");

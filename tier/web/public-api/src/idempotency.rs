@@ -2,7 +2,7 @@
 
 use super::call::Call;
 use super::errors::{IDEMPOTENCY_KEY_REUSED, INVALID_REQUEST, REQUEST_IN_PROGRESS};
-use super::operation::Replay;
+use super::operation::{Replay, Run};
 use axum::response::{IntoResponse, Response};
 use messages::organisation::api_requests::{self, Claim, Request as IdempotentRequest};
 use serde_json::Value;
@@ -35,9 +35,14 @@ pub(super) fn identify(request: &Request, api_key: &str, body: &Value) -> Result
     Ok(Some(IdempotentRequest::new(&request.tier.store, api_key, key, &content)))
 }
 
-pub(super) async fn run_once(call: &Call, request: &IdempotentRequest, replay: Replay) -> Result<Response> {
+pub(super) async fn run_once(
+    call: &Call,
+    request: &IdempotentRequest,
+    run: Run,
+    replay: Replay,
+) -> Result<Response> {
     match api_requests::claim(call.store(), request).await? {
-        Claim::New => run(call, request).await,
+        Claim::New => run_claimed(call, request, run).await,
         Claim::Done(id) => Ok(([(REPLAYED_HEADER, "true")], replay(call, &id).await?).into_response()),
         Claim::Running => {
             Err(REQUEST_IN_PROGRESS.problem("this request is still running: try again shortly"))
@@ -47,8 +52,8 @@ pub(super) async fn run_once(call: &Call, request: &IdempotentRequest, replay: R
     }
 }
 
-async fn run(call: &Call, request: &IdempotentRequest) -> Result<Response> {
-    let outcome = (call.operation.run)(call).await;
+async fn run_claimed(call: &Call, request: &IdempotentRequest, run: Run) -> Result<Response> {
+    let outcome = run(call).await;
     let noted = match &outcome {
         Ok(outcome) => finish(call, request, &outcome.result_id).await,
         Err(_) => api_requests::release(call.store(), request).await,

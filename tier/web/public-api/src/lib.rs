@@ -7,6 +7,7 @@ mod configuration;
 mod dispatch;
 mod errors;
 mod idempotency;
+mod method;
 mod openapi;
 mod operation;
 mod operations;

@@ -1,6 +1,7 @@
 //! What the table of operations says about each.
 
 use super::call::Call;
+use super::method::{Audit, Method};
 use axum::response::{IntoResponse, Response};
 use futures::future::BoxFuture;
 use messages::organisation::rights::Right;
@@ -55,32 +56,6 @@ impl Operation {
     }
 }
 
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Method {
-    Get,
-    Post,
-    Put,
-    Patch,
-    Delete,
-}
-
-impl Method {
-    pub(super) fn name(self) -> &'static str {
-        match self {
-            Self::Get => "GET",
-            Self::Post => "POST",
-            Self::Put => "PUT",
-            Self::Patch => "PATCH",
-            Self::Delete => "DELETE",
-        }
-    }
-
-    /// Otherwise its input is the query.
-    pub(super) fn has_body(self) -> bool {
-        matches!(self, Self::Post | Self::Put | Self::Patch)
-    }
-}
-
 /// The rights that a key needs. A handler then keeps it within their queues and teams.
 #[derive(Clone, Copy)]
 pub(crate) enum Rights {
@@ -105,18 +80,6 @@ impl Rights {
         let words: Vec<String> = rights.iter().map(|right| format!("`{}`", right.word())).collect();
         if words.is_empty() { "none".to_owned() } else { words.join(separator) }
     }
-}
-
-/// An operation's entry in the audit log.
-#[derive(Clone, Copy)]
-pub(crate) enum Audit {
-    Never,
-    /// The action, and the fields whose values the entry shows. None may hold a secret or a customer's data.
-    Always(&'static str, &'static [&'static str]),
-    /// The action, if the conversation has ended.
-    IfEnded(&'static str),
-    /// The action, each time the content is read.
-    EachReading(&'static str),
 }
 
 /// A handler's response, and for a POST the id of its result.

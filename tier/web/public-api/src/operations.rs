@@ -3,9 +3,10 @@
 //! Everything here is released: add operations and optional fields, and change or remove none.
 
 use super::configuration as files;
-use super::operation::Audit::{Always, EachReading, IfEnded, Never};
+use super::method::Audit::{Always, EachReading, IfEnded, Never};
+use super::method::Method;
 use super::operation::Rights::{self, AllOf, AnyOf};
-use super::operation::{Identified, Method, Operation, Outcome, Output, Replay, Run, Schemas};
+use super::operation::{Identified, Operation, Outcome, Output, Replay, Run, Schemas};
 use super::resources::knowledge::{AUTHORS, articles, categories, published};
 use super::resources::{
     case_import, cases, companies, configuration, contacts, conversation_messages, conversations, flow_files,

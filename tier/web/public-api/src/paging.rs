@@ -79,7 +79,7 @@ pub(crate) struct Paging<Position> {
 
 impl<Position: Serialize + DeserializeOwned> Paging<Position> {
     pub(super) fn of(call: &Call, limit: Optional<Limit>, cursor: Optional<String>) -> Result<Self> {
-        let operation = call.operation.id;
+        let operation = call.operation;
         let after = cursor.0.map(|cursor| Self::decode(operation, &cursor).ok_or_else(unknown_cursor));
         Ok(Self { operation, limit: limit.or(Limit(DEFAULT_LIMIT)).0, after: after.transpose()? })
     }

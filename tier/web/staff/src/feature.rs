@@ -1,4 +1,4 @@
-//! How a feature lists its endpoints, and the list of all features.
+//! How a feature lists its endpoints.
 
 use axum::response::Response;
 use futures::future::BoxFuture;
@@ -7,31 +7,6 @@ use messages::organisation::rights::Right;
 use web_base::api::typescript::Types;
 use web_base::http::Input;
 use web_base::{Caller, Result};
-
-const FEATURES: &[&[Feature]] = &[
-    &[
-        crate::auth::FEATURE,
-        crate::cases::FEATURE,
-        crate::cluster_proxy::FEATURE,
-        crate::connections::FEATURE,
-        crate::contacts::FEATURE,
-        crate::desk::FEATURE,
-        crate::flows::FEATURE,
-        crate::history::FEATURE,
-        crate::live::FEATURE,
-        crate::organisation::FEATURE,
-        crate::people::FEATURE,
-        crate::pictures::FEATURE,
-        crate::quality::FEATURE,
-        crate::reports::FEATURE,
-        crate::rules::FEATURE,
-        crate::settings::FEATURE,
-        crate::touchpoints::FEATURE,
-    ],
-    crate::planning::FEATURES,
-    crate::knowledge::FEATURES,
-    crate::calls::FEATURES,
-];
 
 /// A feature's endpoints, and how their requests are treated.
 pub(crate) struct Feature {
@@ -45,10 +20,6 @@ pub(crate) struct Feature {
     pub(crate) audit_subjects: &'static [(&'static str, &'static str)],
     /// The endpoints whose requests may carry a file.
     pub(crate) with_large_body: &'static [&'static str],
-}
-
-pub(crate) fn all() -> impl Iterator<Item = &'static Feature> {
-    FEATURES.iter().copied().flatten()
 }
 
 pub struct Endpoint {

@@ -22,10 +22,11 @@ pub mod planning;
 mod quality;
 pub mod reports;
 mod rules;
-pub mod settings;
+pub(crate) mod settings;
+pub mod socket;
 pub mod touchpoints;
 
-use self::feature::Endpoint;
+use self::feature::{Endpoint, Feature};
 use axum::extract::Path;
 use axum::response::{IntoResponse, Redirect, Response};
 use messages::organisation::rights::Right;
@@ -35,8 +36,49 @@ use web_base::api::Nothing;
 use web_base::http::page::{Entry, Page};
 use web_base::http::{self, BODY_MAX, FILE_BODY_MAX, Request};
 
+const FEATURES: &[&[Feature]] = &[
+    &[
+        auth::FEATURE,
+        cases::FEATURE,
+        connections::FEATURE,
+        contacts::FEATURE,
+        desk::FEATURE,
+        flows::FEATURE,
+        history::FEATURE,
+        live::FEATURE,
+        organisation::FEATURE,
+        people::FEATURE,
+        pictures::FEATURE,
+        quality::FEATURE,
+        reports::FEATURE,
+        rules::FEATURE,
+        settings::FEATURE,
+        touchpoints::FEATURE,
+    ],
+    planning::FEATURES,
+    knowledge::FEATURES,
+    calls::FEATURES,
+];
+
+fn features() -> impl Iterator<Item = &'static Feature> {
+    FEATURES.iter().copied().flatten()
+}
+
 pub fn all_endpoints() -> impl Iterator<Item = &'static Endpoint> {
-    feature::all().flat_map(|feature| feature.endpoints)
+    features().flat_map(|feature| feature.endpoints)
+}
+
+/// An endpoint with its feature. Any other name may be a method of the cluster.
+fn find(name: &str) -> (&'static Feature, Option<&'static Endpoint>) {
+    let own = |feature: &'static Feature| {
+        Some((feature, Some(feature.endpoints.iter().find(|one| one.name == name)?)))
+    };
+    features().find_map(own).unwrap_or((&cluster_proxy::FEATURE, None))
+}
+
+/// Whether the requests of an endpoint or a method enter the audit log.
+pub fn is_audited(name: &str) -> bool {
+    settings::audit::covers(find(name).0, name)
 }
 
 #[cfg(debug_assertions)]
@@ -55,12 +97,12 @@ pub fn declare(types: &mut web_base::api::typescript::Types) {
 pub async fn handle(Path(name): Path<String>, mut request: Request) -> Result<Response> {
     request.check_origin()?;
     let caller = Caller::of(&request).await?;
-    let own = all_endpoints().find(|endpoint| endpoint.name == name);
+    let (feature, own) = find(&name);
     caller.require_any(own.map_or_else(|| cluster_proxy::rights(&name), |endpoint| Ok(endpoint.rights))?)?;
     request.sender = http::Client::user(&caller.user);
-    let is_large = feature::all().any(|feature| feature.with_large_body.contains(&name.as_str()));
+    let is_large = feature.with_large_body.contains(&name.as_str());
     let input = request.input(if is_large { FILE_BODY_MAX } else { BODY_MAX }).await?;
-    let subject = settings::audit::subject(&caller, &name, &input).await?;
+    let subject = settings::audit::subject(&caller, feature, &name, &input).await?;
     let act = match own {
         Some(endpoint) => (endpoint.run)(&caller, input),
         None => Box::pin(cluster_proxy::forward(&caller, &name, input)),

@@ -2,8 +2,7 @@
 
 use messages::organisation::rights::Right::{self, *};
 use messages::organisation::roles::BuiltInRole;
-use web_staff::settings::audit;
-use web_staff::{all_endpoints, cluster_proxy};
+use web_staff::{all_endpoints, cluster_proxy, is_audited};
 
 const PAGE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs/reference/access.md");
 /// Routes that no table in the code lists, and whether they are audited. All screens share one page.
@@ -44,7 +43,7 @@ fn table() -> String {
     }
     table += &row("POST /api/uploads", Some(&[UseDesk, ManageConversations]), false);
     let endpoint =
-        |name: &str, rights: &[Right]| row(&format!("POST /api/{name}"), Some(rights), audit::covers(name));
+        |name: &str, rights: &[Right]| row(&format!("POST /api/{name}"), Some(rights), is_audited(name));
     table.extend(all_endpoints().map(|own| endpoint(own.name, own.rights)));
     for (rights, service, methods) in cluster_proxy::METHODS {
         table.extend(methods.split(' ').map(|method| endpoint(&format!("{service}/{method}"), rights)));

@@ -32,7 +32,7 @@ pub struct Options {
     keep_columns: bool,
 }
 
-mod report {
+mod shown {
     pub fn shown(text: &str) -> String {
         format!("{text:.80}")
     }

@@ -1,7 +1,9 @@
 //! The limits that an operator can change.
 
 use super::memory_limit;
-use crate::http::CAP_MIB_MIN;
+
+/// The least value of the limit `bodies_mib`.
+pub(crate) const CAP_MIB_MIN: u32 = 64;
 
 /// Limits at each instance.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, serde::Deserialize)]

@@ -6,6 +6,7 @@ mod memory_limit;
 
 pub use extension::Extension;
 pub use extension::SimulatedTester;
+pub(crate) use limits::CAP_MIB_MIN;
 pub use limits::Limits;
 
 use crate::oidc::Oidc;

@@ -1,5 +1,6 @@
 //! The memory budget for all request and response bodies in flight, and each client's share of it.
 
+use crate::config::CAP_MIB_MIN;
 use crate::{Problem, Result};
 use access::budget::{Budget, Room, SMALL_BYTES_MAX};
 use messages::base::limits::FILE_BYTES_MAX;
@@ -9,8 +10,6 @@ use std::time::Duration;
 pub const BODY_MAX: usize = 256 << 10;
 /// A body with a file in base64. An eighth more is for line breaks and escapes.
 pub const FILE_BODY_MAX: usize = FILE_BYTES_MAX / 3 * 4 / 8 * 9 + BODY_MAX;
-/// The least value of the limit `bodies_mib`.
-pub const CAP_MIB_MIN: u32 = 64;
 
 /// Values of a body. A `Start` with all its earlier messages has 850.
 pub const VALUES_MAX: usize = 2_048;

@@ -17,7 +17,7 @@ mod websocket;
 
 pub use access::header::bearer;
 pub use assets::Assets;
-pub use body_budget::{BODY_MAX, BodyBudget, CAP_MIB_MIN, Client, FILE_BODY_MAX, VALUES_MAX};
+pub use body_budget::{BODY_MAX, BodyBudget, Client, FILE_BODY_MAX, VALUES_MAX};
 pub use input::{Input, mistyped};
 pub use rate_limiter::{Rate, RateLimiter};
 pub use request::{Port, Request, parse_off_thread, parse_off_thread_for};

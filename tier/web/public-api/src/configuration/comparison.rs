@@ -1,13 +1,11 @@
 //! Compares a section's items in a request with those of the workspace.
 
-use super::apply::{Pass, Run};
 use super::differences::{self, Difference};
 use super::item::{Item, Object, Order, Saving, Stored, name_of, to_object};
 use super::names::Names;
-use super::plan::{Action, Change, Finding, Plan};
-use super::replays::ReplayChanges;
+use super::outcome::{Action, Change, Finding, Plan, ReplayChanges};
+use super::run::{Pass, Run};
 use super::secrets::{self, References, Variables};
-use super::section::Given;
 use futures::FutureExt;
 use futures::future::BoxFuture;
 use outside::form::Credentials;
@@ -18,6 +16,13 @@ use web_base::Caller;
 use web_base::{Problem, Result};
 
 const DIFFERENCES_MAX: usize = 50;
+
+/// A section's items in a request.
+pub(super) struct Given<'a> {
+    pub(super) items: Vec<&'a Object>,
+    pub(super) variables: &'a Variables,
+    pub(super) deletes_others: bool,
+}
 
 /// The result of a comparison, without the type of its items.
 pub(super) trait Comparison: Send + Sync {

@@ -1,5 +1,6 @@
 //! The form in which a configuration is sent and received: one JSON field for each section.
 
+use super::comparison::Given;
 use super::item::Object;
 use super::secrets::Variables;
 use super::section::Section;
@@ -21,6 +22,13 @@ inputs! {
         /// Whether to delete the items that a given section does not list. Fields and roles are never deleted.
         #[serde(default)]
         pub(super) delete_others: bool,
+    }
+}
+
+impl Request {
+    pub(super) fn given(&self, section: &Section) -> Option<Given<'_>> {
+        let items = self.configuration.get(section)?;
+        Some(Given { items, variables: &self.secrets, deletes_others: self.delete_others })
     }
 }
 

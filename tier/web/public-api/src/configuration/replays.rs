@@ -2,6 +2,7 @@
 
 use super::files::Request;
 use super::names::Names;
+use super::outcome::ReplayChanges;
 use super::plan;
 use super::sections::SECTIONS;
 use crate::call::Call;
@@ -12,17 +13,10 @@ use web_base::{Problem, Result};
 use web_services::background::planning::what_if::WhatIf;
 use web_staff::planning::{jobs, what_if};
 use workforce::jobs::State;
-use workforce::what_if::{self as stored, Group, SettingsChange, Warning};
+use workforce::what_if::{self as stored, Group, Warning};
 
 /// What an idempotency key remembers of a request that had nothing to try.
 const NOT_STARTED: &str = "none";
-
-/// A plan's changes, sorted by whether a replay can try them.
-#[derive(Default)]
-pub(super) struct ReplayChanges {
-    pub(super) tried: Vec<SettingsChange>,
-    pub(super) not_tried: Vec<String>,
-}
 
 outputs! {
     #[schemars(rename = "ConfigurationReplayStart")]

@@ -1,21 +1,14 @@
 //! A section of a configuration, without the type of its items.
 
-use super::comparison::{self, Comparison};
-use super::item::{Item, Object, to_object};
+use super::comparison::{self, Comparison, Given};
+use super::item::{Item, to_object};
 use super::names::Names;
-use super::secrets::{self, Variables};
+use super::secrets;
 use futures::future::BoxFuture;
 use messages::organisation::rights::Right;
 use serde_json::Value;
 use web_base::Caller;
 use web_base::Result;
-
-/// A section's items in a request.
-pub(super) struct Given<'a> {
-    pub(super) items: Vec<&'a Object>,
-    pub(super) variables: &'a Variables,
-    pub(super) deletes_others: bool,
-}
 
 type Export = for<'a> fn(&'a Caller, &'a Names) -> BoxFuture<'a, Result<Vec<Value>>>;
 type Compare = for<'a> fn(&'a Caller, &'a Names, Given<'a>) -> BoxFuture<'a, Result<Box<dyn Comparison>>>;

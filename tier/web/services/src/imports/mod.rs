@@ -15,6 +15,7 @@ mod report;
 mod rights;
 mod shared_addresses;
 pub mod sheet;
+mod shown;
 mod templates;
 
 pub use command::{Import, Progress};

@@ -2,8 +2,9 @@
 
 use super::cells;
 use super::queue_names::Queues;
-use super::report::{Changes, shown};
+use super::report::Changes;
 use super::sheet::{Column, Record, tidy};
+use super::shown::shown;
 use super::{Job, Key, Part, Row, Seen, Step};
 use crate::people::PeopleEditor;
 use messages::base::limits;

@@ -1,13 +1,11 @@
 //! The report of an import: the outcome of each row.
 
 use super::sheet::Record;
+use super::shown::shown;
 use messages::wording;
 use ring::digest::{SHA256, digest};
 use std::collections::HashMap;
 use web_base::{Problem, Result};
-
-/// Characters of a value in a report.
-const SHOWN_MAX: usize = 300;
 
 /// A row of a file, and its effect.
 #[derive(Debug)]
@@ -67,13 +65,6 @@ impl Changes {
             changes if changes.is_empty() => Outcome::Unchanged,
             changes => Outcome::Changed(changes),
         }
-    }
-}
-
-pub(super) fn shown(text: &str) -> String {
-    match text.char_indices().nth(SHOWN_MAX) {
-        Some((end, _)) => format!("{}…", &text[..end]),
-        None => text.to_owned(),
     }
 }
 

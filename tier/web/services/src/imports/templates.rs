@@ -1,7 +1,8 @@
 //! Imports rows of reply templates, one for each text. A row adds or replaces a text; the template's other texts stay.
 
-use super::report::{Changes, shown};
+use super::report::Changes;
 use super::sheet::{Column, Record, tidy, word_of};
+use super::shown::shown;
 use super::{Job, Key, Outcome, Part, Row, Seen, Step};
 use messages::base::limits::{self, FIELDS_MAX, TEXT_MAX};
 use messages::staff::reply_templates::{self, TEMPLATES_MAX, Template, Text};

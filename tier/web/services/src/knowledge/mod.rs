@@ -5,6 +5,7 @@ pub mod indexes;
 pub mod insights;
 pub mod models;
 pub mod pictures;
+pub mod questions;
 pub mod rendering;
 
 /// What an instance keeps in memory for the knowledge base.

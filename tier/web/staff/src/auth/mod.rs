@@ -3,10 +3,10 @@
 pub mod oidc;
 pub(crate) mod passwords;
 pub(crate) mod second_factor;
+pub(crate) mod session;
 pub mod sign_in;
 
 use crate::feature::{Feature, endpoints};
-use messages::organisation::rights::Right::ManagePeople;
 
 pub(crate) const FEATURE: Feature = Feature {
     endpoints: endpoints! {
@@ -16,9 +16,6 @@ pub(crate) const FEATURE: Feature = Feature {
             "me/second-factor/confirm" => second_factor::confirm,
             "me/second-factor/renew-codes" => second_factor::renew_recovery_codes,
             "me/second-factor/remove" => second_factor::remove;
-        [ManagePeople]:
-            "people/invite" => passwords::invite,
-            "people/reset" => passwords::reset;
     },
     not_audited: &["me/second-factor", "me/second-factor/start"],
     audit_subjects: &[],

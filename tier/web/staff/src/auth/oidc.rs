@@ -3,7 +3,7 @@
 //!
 //! The first sign-in finds the user by a verified e-mail address. Later ones go by the provider's id of that person.
 
-use super::sign_in::{self, Way};
+use super::session::{self, Way};
 use axum::extract::Path;
 use axum::response::{AppendHeaders, IntoResponse, Redirect, Response};
 use messages::organisation::provisioning::claims as group_claims;
@@ -23,7 +23,7 @@ const NO_USER: &str = "NO_USER";
 
 pub async fn step(Path(step): Path<String>, request: Request) -> Result<Response> {
     let oidc = request.tier.config.oidc.as_ref().ok_or_else(no_such_endpoint)?;
-    request.tier.limiter.take(sign_in::PER_CLIENT, &request.client())?;
+    request.tier.limiter.take(session::PER_CLIENT, &request.client())?;
     let answer = match step.as_str() {
         "sso" => begin(oidc, &request).await,
         "callback" => finish(oidc, &request).await,
@@ -32,7 +32,7 @@ pub async fn step(Path(step): Path<String>, request: Request) -> Result<Response
     Ok(answer.unwrap_or_else(|problem| {
         tracing::warn!(%problem, "single sign-on failed");
         request.tier.metrics.refused(&problem);
-        let is_unknown = [NO_USER, sign_in::DISABLED].contains(&problem.reason.as_str());
+        let is_unknown = [NO_USER, session::DISABLED].contains(&problem.reason.as_str());
         back(if is_unknown { "unknown" } else { "failed" }).into_response()
     }))
 }
@@ -62,7 +62,7 @@ async fn finish(oidc: &Oidc, request: &Request) -> Result<Response> {
         None => recognise(oidc, request, &grant).await?,
     };
     apply_groups(oidc, &request.tier, &grant, &user).await?;
-    let session = sign_in::start_session(request, store.begin().await?, &user, Way::Sso).await?;
+    let session = session::start_session(request, store.begin().await?, &user, Way::Sso).await?;
     Ok((AppendHeaders([session, request.set_secret(COOKIE, "", 0)]), back("done")).into_response())
 }
 
@@ -110,7 +110,7 @@ async fn recognise(oidc: &Oidc, request: &Request, grant: &Grant) -> Result<User
                        single sign-on under People";
         Problem::new(Code::Unauthenticated, "OTHER_PERSON", message)
     };
-    Err(sign_in::refuse(request, store.begin().await?, &user, Way::Sso, refusal).await)
+    Err(session::refuse(request, store.begin().await?, &user, Way::Sso, refusal).await)
 }
 
 async fn user_with(store: &Store, address: &str) -> Result<User> {

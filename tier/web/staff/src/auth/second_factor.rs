@@ -2,7 +2,7 @@
 //!
 //! Nothing is kept between the steps. The page sends the password again together with the code.
 
-use super::sign_in::{self, SetCookie, Way};
+use super::session::{self, SetCookie, Way};
 use crate::done;
 use messages::accounts::{audit, domains};
 use messages::staff::second_factor::{self, Accepted, State};
@@ -118,7 +118,7 @@ pub(super) async fn sign_in(
         None => store.begin().await?,
         Some(need @ Need::SingleSignOn) => {
             return Err(
-                sign_in::refuse(request, store.begin().await?, user, Way::Password, need.refusal()).await
+                session::refuse(request, store.begin().await?, user, Way::Password, need.refusal()).await
             );
         }
         Some(need) if code.trim().is_empty() => return Err(need.refusal()),
@@ -132,12 +132,12 @@ pub(super) async fn sign_in(
             };
             if !is_right {
                 let wrong = Problem::new(Code::Unauthenticated, "WRONG_CODE", WRONG_CODE);
-                return Err(sign_in::refuse(request, tx, user, Way::Password, wrong).await);
+                return Err(session::refuse(request, tx, user, Way::Password, wrong).await);
             }
             tx
         }
     };
-    Ok((sign_in::start_session(request, tx, user, Way::Password).await?, answer))
+    Ok((session::start_session(request, tx, user, Way::Password).await?, answer))
 }
 
 /// The recovery codes; none if the code is wrong.
@@ -201,7 +201,7 @@ pub(crate) async fn get(caller: &Caller, _: Nothing) -> Result<OwnSecondFactor> 
 /// It needs the password, so that a stranger at an open desk cannot lock its user out.
 pub(crate) async fn start(caller: &Caller, request: CurrentPassword) -> Result<AuthenticatorSetup> {
     let Caller { tier, user, .. } = caller;
-    tier.limiter.take(sign_in::PER_USER, &user.email)?;
+    tier.limiter.take(session::PER_USER, &user.email)?;
     if users::verify(&tier.store, &user.account, &user.email, &request.password).await?.is_none() {
         return Err(Problem::wrong(wording!("wrong_current_password", "the current password is wrong")));
     }

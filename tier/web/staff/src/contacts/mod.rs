@@ -3,6 +3,7 @@
 
 pub mod companies;
 pub mod personal_data;
+mod sender_verification;
 
 use crate::done;
 use crate::feature::{Feature, endpoints};
@@ -17,6 +18,7 @@ use messages::lists::conversation_lists::{self, Filter, Scope, Summary};
 use messages::organisation::rights::Right::{
     EditContacts, ManageContacts, ManageCustomerData, SearchContacts, ViewContacts,
 };
+use messages::organisation::rights::Right::{UseDesk, ViewConversations};
 use messages::{ContactId, Tx, wording};
 use web_base::Caller;
 use web_base::api::{Id, Nothing, answers, requests};
@@ -29,7 +31,11 @@ pub(crate) const FEATURE: Feature = Feature {
             "contacts/get" => get,
             "companies" => companies::list,
             "companies/get" => companies::get;
+        [UseDesk, ViewConversations]:
+            "conversations/claim" => sender_verification::get;
         [EditContacts, ManageContacts]:
+            "conversations/confirm" => sender_verification::confirm,
+            "conversations/change-customer" => sender_verification::change_customer,
             "contacts/create" => create,
             "contacts/update" => update,
             "contacts/attach" => attach,
@@ -47,6 +53,7 @@ pub(crate) const FEATURE: Feature = Feature {
             "companies/delete" => companies::delete;
     },
     not_audited: &[
+        "conversations/claim",
         "contacts/search",
         "contacts/get",
         "companies",

@@ -41,13 +41,13 @@ answers! {
     }
 }
 
-pub(super) struct InboxFeed {
+pub(crate) struct InboxFeed {
     queues: Vec<String>,
-    pub(super) changes: StaggeredSignal,
+    pub(crate) changes: StaggeredSignal,
     /// The rows of the last update. `None` unless the page has asked for updates; it then gets only hints.
     sent: Option<HashMap<ConversationId, Row>>,
     /// Whether the last update had no conversation or voicemail, and the queues are still the same.
-    pub(super) is_empty: bool,
+    pub(crate) is_empty: bool,
 }
 
 fn subscribe(caller: &Caller, queues: &[String]) -> StaggeredSignal {
@@ -58,12 +58,12 @@ fn subscribe(caller: &Caller, queues: &[String]) -> StaggeredSignal {
 }
 
 impl InboxFeed {
-    pub(super) fn new(caller: &Caller) -> Self {
+    pub(crate) fn new(caller: &Caller) -> Self {
         Self { queues: Vec::new(), changes: subscribe(caller, &[]), sent: None, is_empty: false }
     }
 
     /// Follows the agent's present queues. An update comes at once.
-    pub(super) async fn renew(&mut self, caller: &Caller) -> Result {
+    pub(crate) async fn renew(&mut self, caller: &Caller) -> Result {
         self.queues = caller.queues().await?;
         self.changes = subscribe(caller, &self.queues);
         self.is_empty = false;
@@ -71,17 +71,17 @@ impl InboxFeed {
     }
 
     /// As [`Self::renew`], if the agent's queues have changed.
-    pub(super) async fn follow_queues(&mut self, caller: &Caller) -> Result {
+    pub(crate) async fn follow_queues(&mut self, caller: &Caller) -> Result {
         if caller.queues().await? == self.queues { Ok(()) } else { self.renew(caller).await }
     }
 
     /// Sends updates from now on, starting with all rows.
-    pub(super) async fn start(&mut self, caller: &Caller) -> Result {
+    pub(crate) async fn start(&mut self, caller: &Caller) -> Result {
         self.sent = Some(HashMap::new());
         self.renew(caller).await
     }
 
-    pub(super) async fn next_update(&mut self, caller: &Caller) -> Result<Option<InboxUpdate>> {
+    pub(crate) async fn next_update(&mut self, caller: &Caller) -> Result<Option<InboxUpdate>> {
         let Some(sent) = &mut self.sent else { return Ok(None) };
         let (store, queues) = (caller.store(), &self.queues);
         let page = |newest_first| {

@@ -10,15 +10,13 @@ pub(crate) mod mentions;
 pub(crate) mod outbound;
 pub(crate) mod phone_lines;
 pub(crate) mod provider_templates;
-pub(crate) mod sender_verification;
 pub(crate) mod session;
-pub mod socket;
 pub(crate) mod staggered_signal;
 pub(crate) mod watch;
 
 use crate::feature::{Feature, endpoints};
 use messages::organisation::rights::Right::{
-    EditContacts, ManageContacts, ManageConversations, UseDesk, ViewConversations,
+    ManageContacts, ManageConversations, UseDesk, ViewConversations,
 };
 
 pub(crate) const FEATURE: Feature = Feature {
@@ -34,7 +32,6 @@ pub(crate) const FEATURE: Feature = Feature {
             "calls/hold" => dialling::hold,
             "me/hand-back" => session::hand_back;
         [UseDesk, ViewConversations]:
-            "conversations/claim" => sender_verification::get,
             "conversations/total" => conversations::total,
             "calls/get" => dialling::get,
             "mentions" => mentions::list,
@@ -47,9 +44,6 @@ pub(crate) const FEATURE: Feature = Feature {
             "conversations/dispose" => conversation_actions::dispose,
             "conversations/redact" => conversation_actions::redact,
             "conversations/block" => conversation_actions::block;
-        [EditContacts, ManageContacts]:
-            "conversations/confirm" => sender_verification::confirm,
-            "conversations/change-customer" => sender_verification::change_customer;
         [ManageContacts]:
             "contacts/blocked" => conversation_actions::blocked,
             "contacts/unblock" => conversation_actions::unblock;
@@ -62,7 +56,6 @@ pub(crate) const FEATURE: Feature = Feature {
         "conversations/own-history",
         "calls/hold",
         "me/hand-back",
-        "conversations/claim",
         "conversations/total",
         "calls/get",
         "mentions",

@@ -49,15 +49,15 @@ answers! {
 
 impl ThreadView {
     /// Whether the page will mark a message as seen.
-    pub(super) fn ends_with_customer(&self) -> bool {
+    pub(crate) fn ends_with_customer(&self) -> bool {
         self.messages.last().is_some_and(|last| last.head.author == Author::Customer)
     }
 }
 
-pub(super) struct Watch {
+pub(crate) struct Watch {
     /// The page's own number for it.
-    pub(super) tag: i64,
-    pub(super) conversation: ConversationId,
+    pub(crate) tag: i64,
+    pub(crate) conversation: ConversationId,
     after: i64,
     change: i64,
     since: i64,
@@ -66,19 +66,19 @@ pub(super) struct Watch {
     is_read: bool,
     customer_types: DirectSignals,
     /// Its thread, if the last update showed it open.
-    pub(super) open_thread: Option<ThreadId>,
-    pub(super) is_owned: bool,
+    pub(crate) open_thread: Option<ThreadId>,
+    pub(crate) is_owned: bool,
 }
 
 /// What has happened in a watched conversation.
-pub(super) enum WatchEvent {
+pub(crate) enum WatchEvent {
     Changed,
     Typing,
 }
 
 impl Watch {
     /// `after` and `change` are the last message and the last change that the page has.
-    pub(super) async fn new(
+    pub(crate) async fn new(
         store: &Store,
         tag: i64,
         conversation: ConversationId,
@@ -118,7 +118,7 @@ impl Watch {
         conversation.stage == Stage::Ended && !is_resumed
     }
 
-    pub(super) async fn read(&mut self, caller: &Caller) -> Result<(Box<ThreadView>, Span)> {
+    pub(crate) async fn read(&mut self, caller: &Caller) -> Result<(Box<ThreadView>, Span)> {
         self.open_thread = None;
         let store = &caller.store().with_cached_rows();
         let summary = match std::mem::take(&mut self.is_owned) {
@@ -188,7 +188,7 @@ async fn follow_ups(store: &Store, conversation: &Conversation) -> Result<Vec<Fo
 }
 
 /// Waits for an event in any watched conversation, and returns it with that one's index. Safe to cancel.
-pub(super) async fn next_watch_event(watches: &mut [Watch]) -> (usize, WatchEvent) {
+pub(crate) async fn next_watch_event(watches: &mut [Watch]) -> (usize, WatchEvent) {
     if watches.is_empty() {
         return std::future::pending().await;
     }

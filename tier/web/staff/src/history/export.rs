@@ -21,9 +21,6 @@ use web_services::imports::{self, export};
 pub async fn download(Path(what): Path<String>, request: Request) -> Result<Response> {
     let what = what.as_str();
     let caller = Caller::of(&request).await?;
-    if what == "person" {
-        return crate::contacts::personal_data::download(&caller, &request).await;
-    }
     let answer = respond(&request, &caller, what);
     if !matches!(what, "history" | "transcript") && imports::Kind::from_word(what).is_none() {
         return answer.await;

@@ -1,6 +1,6 @@
 //! The endpoints for agents: their load, and a supervisor's moves between queues.
 
-use crate::people::person::editor;
+use crate::people::changes::editor;
 use access::token;
 use messages::base::limits;
 use messages::organisation::rights::Right;

@@ -1,8 +1,9 @@
 //! The endpoints that change many people's desks at once: their queues, skills and capacity.
 
 use super::bulk::{LeftOut, PEOPLE_MAX, look_up};
+use super::changes::editor;
 use super::changes::{undo_if_refused, with_agent};
-use super::person::{UserOrAgent, editor};
+use super::person::UserOrAgent;
 use super::users::{self as user_calls, Extras};
 use futures::future::join_all;
 use messages::base::limits;

@@ -2,7 +2,7 @@
 //! nothing.
 
 use super::bulk::LeftOut;
-use super::person::editor;
+use super::changes::editor;
 use messages::base::limits;
 use messages::staff::people::fold;
 use messages::wording;

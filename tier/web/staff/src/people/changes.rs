@@ -1,12 +1,12 @@
 //! Changes one person's user and desk. The pages and the REST API both describe a change as functions of the stored
 //! values, so that two changes of different fields do not undo each other.
 
-use super::person::editor;
 use super::users::{self as user_calls, Extras, UserChange};
 use messages::staff::phones::Phone;
 use messages::staff::users::{self, User};
 use web_base::Caller;
 use web_base::Result;
+use web_base::cluster::Cluster;
 use web_base::cluster::domain_of;
 use web_services::people::{Desk, PeopleEditor, SavedDesk, desk_changed_meanwhile};
 
@@ -144,4 +144,8 @@ pub(super) async fn undo_if_refused(
         editor.undo_creation(&desk.agent).await?;
     }
     stored
+}
+
+pub(crate) fn editor<'a>(caller: &'a Caller, cluster: &'a Cluster) -> PeopleEditor<'a> {
+    PeopleEditor::new(caller.store(), cluster, &caller.domain).on_behalf_of(&caller.user.email)
 }

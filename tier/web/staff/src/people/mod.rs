@@ -6,6 +6,7 @@ pub(crate) mod bulk_queues;
 pub mod changes;
 pub(crate) mod form;
 pub(crate) mod imports;
+mod invitations;
 pub mod person;
 pub mod queue_targets;
 pub mod users;
@@ -41,6 +42,8 @@ pub(crate) const FEATURE: Feature = Feature {
             "people/remove-role" => bulk::remove_role,
             "people/disable" => bulk::disable,
             "people/enable" => bulk::enable,
+            "people/invite" => invitations::invite,
+            "people/reset" => invitations::reset,
             "people/reset-second-factor" => users::reset_second_factor,
             "users/save" => users::save,
             "users/sign-out" => users::sign_out;

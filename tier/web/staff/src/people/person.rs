@@ -1,5 +1,6 @@
 //! The endpoints for single people, and their list.
 
+use super::changes::editor;
 use super::changes::{self, PersonChange};
 use super::form::{self, OriginalPerson, SubmittedUser};
 use super::users::{self as user_calls, Extras};
@@ -16,8 +17,8 @@ use messages::staff::{oidc_subjects, second_factor};
 use web_base::Caller;
 use web_base::Result;
 use web_base::api::{Id, Nothing, answers, requests};
-use web_base::cluster::{Cluster, domain_of};
-use web_services::people::{Desk, PeopleEditor};
+use web_base::cluster::domain_of;
+use web_services::people::Desk;
 
 /// Rows of a page.
 const PAGE: usize = 50;
@@ -89,10 +90,6 @@ answers! {
     pub(crate) struct AddedQueues {
         added: usize,
     }
-}
-
-pub(crate) fn editor<'a>(caller: &'a Caller, cluster: &'a Cluster) -> PeopleEditor<'a> {
-    PeopleEditor::new(caller.store(), cluster, &caller.domain).on_behalf_of(&caller.user.email)
 }
 
 /// The user or agent that an id in the list refers to.

@@ -1,6 +1,6 @@
 //! The endpoints for users, passwords and sessions.
 
-use crate::auth::sign_in;
+use crate::auth::session;
 use messages::accounts::audit;
 use messages::accounts::domains::{self, Domain};
 use messages::base::limits;
@@ -205,7 +205,7 @@ pub(crate) async fn sign_out(caller: &Caller, request: Id) -> Result<Nothing> {
 }
 
 pub(crate) async fn change_password(caller: &Caller, request: ChangePassword) -> Result<Nothing> {
-    caller.tier.limiter.take(sign_in::PER_USER, &caller.user.email)?;
+    caller.tier.limiter.take(session::PER_USER, &caller.user.email)?;
     if users::verify(caller.store(), &caller.user.account, &caller.user.email, &request.current)
         .await?
         .is_none()

@@ -1,6 +1,6 @@
 //! Decides which actions enter the audit log and with which subject, and lists the log.
 
-use crate::feature;
+use crate::feature::Feature;
 use messages::accounts::audit;
 use messages::base::limits;
 use messages::cases::actions::Update;
@@ -24,15 +24,8 @@ const SUBJECTS: &str = "/id /into /contact /queue /agent /touchpoint /conversati
 const LISTED_MAX: usize = 200;
 const SEPARATOR: &str = ", ";
 
-pub fn covers(name: &str) -> bool {
-    !UNAUDITED_METHODS.iter().any(|prefix| name.starts_with(prefix))
-        && !feature::all().any(|feature| feature.not_audited.contains(&name))
-}
-
-/// The further fields that name the subject of an endpoint's action.
-fn own_subjects(name: &str) -> impl Iterator<Item = &'static str> {
-    let all = feature::all().flat_map(|feature| feature.audit_subjects);
-    all.filter(move |(calls, _)| name.starts_with(calls)).map(|(_, field)| *field)
+pub(crate) fn covers(feature: &Feature, name: &str) -> bool {
+    !UNAUDITED_METHODS.iter().any(|prefix| name.starts_with(prefix)) && !feature.not_audited.contains(&name)
 }
 
 /// The texts at a field: its own, or those of its list.
@@ -65,10 +58,15 @@ fn changed_parts(update: &Update) -> Vec<&'static str> {
 }
 
 /// The subject of a request's entry; `None` if the request is exempt.
-pub(crate) async fn subject(caller: &Caller, name: &str, input: &Input) -> Result<Option<String>> {
+pub(crate) async fn subject(
+    caller: &Caller,
+    feature: &Feature,
+    name: &str,
+    input: &Input,
+) -> Result<Option<String>> {
     let case_update =
         (name == "cases/update").then(|| Update::deserialize(&input.0["update"]).ok()).flatten();
-    if !covers(name) || case_update.as_ref().is_some_and(only_changes_state) {
+    if !covers(feature, name) || case_update.as_ref().is_some_and(only_changes_state) {
         return Ok(None);
     }
     let mut parts = vec![caller.domain.id.as_str()];
@@ -76,7 +74,7 @@ pub(crate) async fn subject(caller: &Caller, name: &str, input: &Input) -> Resul
     if name != "me/end-session" {
         parts.extend(SUBJECTS.split(' ').filter_map(|field| input.0.pointer(field)?.as_str()));
     }
-    for field in own_subjects(name) {
+    for (_, field) in feature.audit_subjects.iter().filter(|(start, _)| name.starts_with(start)) {
         parts.extend(texts_at(input, field));
     }
     let assignments = input.0["assignments"].as_array().filter(|_| name == "people/save");

@@ -1,7 +1,7 @@
 //! Reads the times, states, priorities and authors of imported cases, as other systems and spreadsheets write them.
 
-use crate::imports::report::shown;
 use crate::imports::sheet::word_of;
+use crate::imports::shown::shown;
 use jiff::civil::Time;
 use jiff::fmt::temporal::Pieces;
 use jiff::tz::TimeZone;

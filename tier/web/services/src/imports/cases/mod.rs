@@ -79,7 +79,7 @@ async fn check_row<'a>(
     record.check()?;
     let mailbox = names.mailbox(record.get(Column::Mailbox))?;
     let case = read(job, names, record, &mut row.notes)?;
-    row.name = super::report::shown(format!("{} {}", case.external_id, case.subject).trim());
+    row.name = super::shown::shown(format!("{} {}", case.external_id, case.subject).trim());
     let missing = import::preview(job.store, mailbox, &case).await?;
     let is_first_row =
         missing.is_new && earlier.iter().all(|other| other.case.external_id != case.external_id);

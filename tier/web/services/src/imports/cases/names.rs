@@ -2,7 +2,7 @@
 
 use crate::imports::Job;
 use crate::imports::queue_names::Queues;
-use crate::imports::report::shown;
+use crate::imports::shown::shown;
 use messages::accounts::cluster_config::{self, Kind};
 use messages::staff::people::fold;
 use messages::staff::users::{self, User};

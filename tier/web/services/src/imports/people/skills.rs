@@ -1,8 +1,8 @@
 //! Reads and writes a person's skills as `name:level`.
 
 use crate::imports::cells;
-use crate::imports::report::shown;
 use crate::imports::sheet::tidy;
+use crate::imports::shown::shown;
 use crate::people::Skill;
 use messages::base::limits;
 use messages::staff::people::fold;

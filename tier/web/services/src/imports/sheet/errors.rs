@@ -1,7 +1,7 @@
 //! The messages for a file or a row that cannot be read, and the warnings about one that can.
 
 use crate::imports::Kind;
-use crate::imports::report::shown;
+use crate::imports::shown::shown;
 use csv_reader::EncodingError;
 use messages::wording;
 use web_base::Problem;

@@ -1,7 +1,7 @@
 //! The search for a file's header, under any delimiter. A title may be above it.
 
 use super::{COLUMNS_MAX, Column, Cursor, FIELD_PREFIX, Sheet, Slice, columns, errors, texts};
-use crate::imports::report::shown;
+use crate::imports::shown::shown;
 use csv_reader::{Delimiter, Encoding, Quoting, Row};
 use messages::base::limits;
 use messages::customers::address::{Address, Kind};

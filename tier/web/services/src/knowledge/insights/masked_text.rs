@@ -7,7 +7,7 @@ const MASK: &str = "•••";
 const DIGITS_MAX: usize = 4;
 
 /// Hides the workspace's listed data, e-mail addresses and long numbers.
-pub(super) fn masked(text: &str, rules: &Rules) -> String {
+pub(crate) fn masked(text: &str, rules: &Rules) -> String {
     let text = Masker::new(rules).mask(text);
     let has_long_number = text.chars().filter(|character| character.is_numeric()).count() > DIGITS_MAX;
     let is_private = |word: &str| {

@@ -1,13 +1,10 @@
-//! Counts how articles and models are used, and learns from what customers ask.
+//! Counts how articles and models are used, and keeps what customers ask.
 //!
 //! Recording only changes memory. A periodic task stores what has gathered, so a crash loses the last few seconds.
 
-mod masked_text;
+pub(super) mod masked_text;
 mod metrics;
-pub mod missing;
 mod recorder;
-pub mod replay;
-pub mod sample;
 
 pub use articles::insights::bot_questions::BotQuestion;
 pub use articles::insights::{DraftOutcome, Event};

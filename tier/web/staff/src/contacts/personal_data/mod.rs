@@ -62,7 +62,8 @@ pub async fn erase(caller: &Caller, person: ContactsOfPerson) -> Result<Nothing>
 }
 
 /// A ZIP file with what is stored about the contact `id`, and about those in the comma-separated list `also`.
-pub(crate) async fn download(caller: &Caller, request: &Request) -> Result<Response> {
+pub async fn download(request: Request) -> Result<Response> {
+    let caller = &Caller::of(&request).await?;
     let also = request.query("also");
     let also = also.split(',').filter(|id| !id.is_empty()).map(|id| id.to_owned().into()).collect();
     let person = ContactsOfPerson { id: request.query("id").into(), also };

@@ -11,9 +11,9 @@ use messages::organisation::rights::Right;
 use web_base::Caller;
 use web_base::Result;
 use web_base::api::{Nothing, requests};
-use web_services::knowledge::insights::missing::{MissingArticles, missing};
-use web_services::knowledge::insights::replay::{ArticleReplay, replay};
-use web_services::knowledge::insights::sample::examine;
+use web_services::knowledge::questions::missing::{MissingArticles, missing};
+use web_services::knowledge::questions::replay::{ArticleReplay, replay};
+use web_services::knowledge::questions::sample::examine;
 
 #[derive(serde::Deserialize, ts_rs::TS)]
 pub(super) struct ArticleReplayRequest {

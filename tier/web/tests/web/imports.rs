@@ -1,21 +1,48 @@
-//! Imports point down: the modules of `store/` and of `messages/` form no cycle.
+//! Imports point down: the modules of `store/`, of `messages/` and of the web crates form no cycle.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 
+/// The most lines of a crate, without its unit tests. A larger one takes too much memory to compile.
+const CRATE_LINES_MAX: usize = 50_000;
+
 type Modules = BTreeMap<String, PathBuf>;
 type Graph = BTreeMap<String, BTreeSet<String>>;
 
-/// The code of a file, or of all files below a folder, without the unit tests at their ends.
-fn code(path: &Path) -> String {
+fn tier() -> &'static Path {
+    Path::new(env!("CARGO_MANIFEST_DIR")).parent().unwrap()
+}
+
+/// The `src` folders of the crates directly within a folder.
+fn sources_in(folder: &Path) -> Vec<PathBuf> {
+    let sources = folder.read_dir().unwrap().map(|entry| entry.unwrap().path().join("src"));
+    sources.filter(|source| source.is_dir()).collect()
+}
+
+/// The crates that make up the server. The command line is not among them.
+fn web_sources() -> Vec<PathBuf> {
+    let mut sources = sources_in(&tier().join("web"));
+    sources.retain(|source| !source.ends_with("commands/src"));
+    assert!(sources.len() >= 6, "too few crates were found");
+    sources.push(tier().join("web/src"));
+    sources
+}
+
+/// The text of a Rust file, or of all those below a folder, without the unit tests at their ends.
+fn text(path: &Path) -> String {
     match path.read_dir() {
-        Ok(entries) => entries.map(|entry| code(&entry.unwrap().path())).collect(),
+        Ok(entries) => entries.map(|entry| text(&entry.unwrap().path())).collect(),
+        Err(_) if path.extension().is_none_or(|ending| ending != "rs") => String::new(),
         Err(_) => {
-            let text = std::fs::read_to_string(path).unwrap();
-            let product = text.split("#[cfg(test)]\nmod tests {").next().unwrap();
-            product.lines().filter(|line| !line.trim().starts_with("//")).collect::<Vec<_>>().join("\n")
+            let whole = std::fs::read_to_string(path).unwrap();
+            whole.split("#[cfg(test)]\nmod tests {").next().unwrap().to_owned()
         }
     }
+}
+
+/// The same without comments.
+fn code(path: &Path) -> String {
+    text(path).lines().filter(|line| !line.trim().starts_with("//")).collect::<Vec<_>>().join("\n")
 }
 
 /// The paths that a text starts with: one, or several if it has braces, as in `a::{b, c::{d, e}}`.
@@ -95,29 +122,45 @@ fn cycles(mut graph: Graph) -> Vec<String> {
 fn assert_no_cycles(source: &Path, modules: &Modules) {
     let exports = paths_after("pub use ", &code(&source.join("lib.rs")));
     let imports = graph(modules, &exports);
-    assert!(imports.values().flatten().count() > modules.len(), "too few imports were recognised");
-    assert_eq!(cycles(imports), [""; 0], "{}", source.display());
+    assert_ne!(imports.values().flatten().count(), 0, "no import was recognised in {}", source.display());
+    let mut found = cycles(imports);
     for (module, folder) in modules {
-        assert_eq!(cycles(graph(&children(module, folder), &exports)), [""; 0], "{}", folder.display());
+        found.extend(cycles(graph(&children(module, folder), &exports)));
     }
+    assert_eq!(found, [""; 0], "these are in a cycle in {}, or import one", source.display());
 }
 
 #[test]
 fn the_modules_of_store_have_no_import_cycle() {
-    let source = Path::new(env!("CARGO_MANIFEST_DIR")).join("../store/src");
+    let source = tier().join("store/src");
     assert_no_cycles(&source, &children("", &source));
 }
 
 /// The top folders only group modules by subject, and may import each other. The modules in them may not.
 #[test]
 fn the_modules_of_messages_have_no_import_cycle() {
-    let source = Path::new(env!("CARGO_MANIFEST_DIR")).join("src");
+    let source = tier().join("messages/src");
     let mut modules = children("", &source);
     modules.retain(|_, path| path.is_file());
     for (subject, folder) in children("", &source) {
         modules.extend(children(&subject, &folder));
     }
     assert_no_cycles(&source, &modules);
+}
+
+#[test]
+fn the_modules_of_the_web_crates_have_no_import_cycle() {
+    for source in web_sources() {
+        assert_no_cycles(&source, &children("", &source));
+    }
+}
+
+#[test]
+fn no_crate_of_the_tier_is_too_large() {
+    for source in [sources_in(tier()), sources_in(&tier().join("web"))].concat() {
+        let lines = text(&source).lines().count();
+        assert!(lines <= CRATE_LINES_MAX, "{} has {lines} lines: split it", source.display());
+    }
 }
 
 #[test]
@@ -139,11 +182,12 @@ fn a_cycle_is_found_through_braces_parents_and_exports() {
 /// Only a connector's own folder may name its channel.
 #[test]
 fn no_other_code_names_a_channel() {
-    let root = Path::new(env!("CARGO_MANIFEST_DIR"));
-    let mut sources = code(&root.join("src")) + &code(&root.join("../store/src"));
-    for path in root.join("../web/src").read_dir().unwrap().map(|entry| entry.unwrap().path()) {
-        if !["chat", "apps", "example"].iter().any(|own| path.ends_with(own)) {
-            sources += &code(&path);
+    let mut sources = code(&tier().join("messages/src")) + &code(&tier().join("store/src"));
+    for source in web_sources().iter().filter(|source| !source.ends_with("example/src")) {
+        for path in children("", source).into_values() {
+            if !["chat", "apps"].iter().any(|own| path.ends_with(own)) {
+                sources += &code(&path);
+            }
         }
     }
     let names =

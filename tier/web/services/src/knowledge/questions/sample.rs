@@ -1,7 +1,7 @@
 //! Prepares a workspace's recent questions for being searched again, away from the threads that serve requests.
 
-use super::masked_text::masked;
 use crate::knowledge::indexes;
+use crate::knowledge::insights::masked_text::masked;
 use ::knowledge::masking::Rules;
 use ::knowledge::search::{Confidence, Hit, Index, Query, Reader, Results};
 use articles::insights::questions::{Question, Recent};
@@ -85,7 +85,7 @@ pub async fn examine<T: Send + 'static>(
     area: Area,
     work: impl FnOnce(Sample) -> T + Send + 'static,
 ) -> Result<T> {
-    super::save(tier, &domain.id).await?;
+    crate::knowledge::insights::save(tier, &domain.id).await?;
     let index = indexes::current(tier, &domain.id).await?;
     let masking = articles::models::settings(&tier.store, &domain.id).await?.masking.clone();
     let permit = THREADS.take(&domain.account, &domain.id, 1).await;

@@ -2,11 +2,11 @@
 //!
 //! Any failure closes the socket, and the page resumes from the numbers that it has.
 
-use super::inbox_feed::{InboxFeed, InboxUpdate};
-use super::session::{Desk, DeskUpdate};
-use super::staggered_signal::{Pace, StaggeredSignal};
-use super::watch::{ThreadView, Watch, WatchEvent, next_watch_event};
 use crate::calls::browser_phones::PhoneFeed;
+use crate::desk::inbox_feed::{InboxFeed, InboxUpdate};
+use crate::desk::session::{Desk, DeskUpdate};
+use crate::desk::staggered_signal::{Pace, StaggeredSignal};
+use crate::desk::watch::{ThreadView, Watch, WatchEvent, next_watch_event};
 use crate::directory::{self, Directory};
 use axum::response::Response;
 use futures::FutureExt;
