@@ -25,12 +25,7 @@ record! {
 impl Stored {
     /// The key of a server, which is empty if it has none.
     pub fn key(&self, db: &Db, kind: ServerKind) -> Result<String> {
-        if self.server_keys.is_empty() {
-            return Ok(String::new());
-        }
-        let mut keys: Keys =
-            db.keys.with_any(|key| key.decrypt_json(&self.domain, self.server_keys.clone()))?;
-        Ok(keys.remove(&kind).unwrap_or_default())
+        server_key::read(db, &self.domain, &self.server_keys, kind.word())
     }
 
     /// The key for a server in a form: the one that was typed, or else the stored one if the address is the same.
@@ -41,13 +36,9 @@ impl Stored {
         server: &ModelServer,
         typed: Option<&str>,
     ) -> Result<String> {
-        if let Some(key) = typed.map(str::trim) {
-            server_key::check(key)?;
-            return Ok(key.to_owned());
-        }
         let has_same_address =
             self.settings.server(kind).is_some_and(|stored| stored.address == server.address);
-        if has_same_address { self.key(db, kind) } else { Ok(String::new()) }
+        server_key::choose(typed, has_same_address, || self.key(db, kind))
     }
 }
 

@@ -69,7 +69,7 @@ pub struct Tier {
     pub media: media::Servers,
     pub is_store_writable: AtomicBool,
     failing_domains: health::FailingDomains,
-    pub outside_servers: health::OutsideServers,
+    outside_servers: health::OutsideServers,
     pub activity: tasks::activity::Activity,
     #[cfg(debug_assertions)]
     pub tracker: tasks::tracker::Tracker,

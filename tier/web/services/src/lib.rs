@@ -7,6 +7,7 @@ pub mod background;
 pub mod bots;
 pub mod chat;
 pub mod connections;
+mod fair_cache;
 pub mod flows;
 pub mod imports;
 pub mod knowledge;

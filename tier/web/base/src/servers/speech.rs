@@ -1,10 +1,11 @@
 //! Requests to one of a workspace's speech servers.
 
+use super::client::ServerClient;
 use super::conversion;
 use super::speech_metrics::SpeechMetrics;
 use crate::{Problem, Result, Tier};
+use ::bots::remote::Server;
 use ::bots::remote::speech::{self as requests, Transcript};
-use ::bots::remote::{NoPauses, Server};
 use ::bots::{Cause, Failure};
 use messages::accounts::daily_limits::{self, Kind, Spending};
 use messages::accounts::domains;
@@ -23,12 +24,8 @@ const INTERACTIVE_MAX: Duration = Duration::from_secs(60);
 const TRANSCRIPTION_MAX: Duration = Duration::from_secs(120);
 
 pub struct SpeechClient<'a> {
-    tier: &'a Tier,
+    client: ServerClient<'a>,
     pub server: SpeechServer,
-    settings: ::bots::Settings,
-    key: String,
-    /// Empty for settings that are not stored.
-    domain: String,
 }
 
 impl<'a> SpeechClient<'a> {
@@ -39,15 +36,16 @@ impl<'a> SpeechClient<'a> {
             model: server.model.clone(),
             ..::bots::Settings::default()
         };
-        Self { tier, server, settings, key, domain: String::new() }
+        Self { client: ServerClient { tier, settings, key, domain: String::new() }, server }
     }
 
     /// The client for one of a workspace's servers, if that is set up.
     pub async fn stored(tier: &'a Tier, domain: &str, purpose: SpeechUse) -> Result<Option<Self>> {
         let stored = speech::stored(&tier.store, domain).await?;
         let Some(server) = stored.settings.server(purpose) else { return Ok(None) };
-        let client = Self::new(tier, server.clone(), stored.key(&tier.store, purpose)?);
-        Ok(Some(Self { domain: domain.to_owned(), ..client }))
+        let mut speech = Self::new(tier, server.clone(), stored.key(&tier.store, purpose)?);
+        domain.clone_into(&mut speech.client.domain);
+        Ok(Some(speech))
     }
 
     /// The client that can speak `text`, or a refusal that names the text.
@@ -64,12 +62,12 @@ impl<'a> SpeechClient<'a> {
     /// The µ-law samples of a sentence, within the workspace's daily limit.
     pub async fn speak(&self, domain: &str, Sentence { text, language }: &Sentence) -> Result<Vec<u8>> {
         limits::length("text", text, library::TEXT_MAX)?;
-        let account = domains::get(&self.tier.store, domain).await?.account;
+        let account = domains::get(&self.client.tier.store, domain).await?.account;
         let _turn = SYNTHESES.take(&account, domain, 1).await;
         let amount = text.chars().count() as i64;
         let spending =
             Spending { subject: domain, domain, kind: Kind::SpokenCharacters, customers: &[], amount };
-        if !daily_limits::spend_now(&self.tier.store, spending).await? {
+        if !daily_limits::spend_now(&self.client.tier.store, spending).await? {
             let refusal = wording!(
                 "speech_budget",
                 "the daily limit of characters made into speech is reached: ask an administrator to raise it"
@@ -93,8 +91,8 @@ impl<'a> SpeechClient<'a> {
     }
 
     fn count_request(&self, purpose: SpeechUse, is_answered: bool, began: Instant) {
-        self.tier.state::<SpeechMetrics>().count_request(purpose, is_answered, began);
-        self.tier.outside_servers.note(&self.domain, purpose.word(), is_answered);
+        self.client.tier.state::<SpeechMetrics>().count_request(purpose, is_answered, began);
+        self.client.note(purpose.word(), is_answered);
     }
 
     /// Sends a second of silence, to see whether the response has the form of a transcript.
@@ -104,14 +102,7 @@ impl<'a> SpeechClient<'a> {
     }
 
     fn within(&self, time_max: Duration) -> Server<'_> {
-        Server {
-            client: &self.tier.to_bots,
-            settings: &self.settings,
-            secret: &self.key,
-            now: self.tier.store.now(),
-            deadline: Instant::now() + time_max,
-            pauses: &NoPauses,
-        }
+        self.client.until(Instant::now() + time_max)
     }
 }
 

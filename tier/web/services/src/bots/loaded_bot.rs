@@ -4,6 +4,7 @@ use super::Outcome;
 use super::articles::ArticleTurn;
 use super::rate_limit::SharedPauses;
 use super::training::{Embeddings, Model, Training, TrainingInput};
+use crate::fair_cache::Weighed;
 use ::bots::built_in::Dialogue;
 use ::bots::learn::Ranking;
 use ::bots::remote::{Server, embeddings, openai, rasa, webhook};
@@ -47,12 +48,6 @@ impl LoadedBot {
 
     fn training(&self) -> MutexGuard<'_, Option<Training>> {
         self.training.lock().unwrap_or_else(PoisonError::into_inner)
-    }
-
-    /// About the memory that it takes by now.
-    pub(super) fn bytes(&self) -> usize {
-        let model = self.training().clone().and_then(FutureExt::now_or_never).and_then(Result::ok);
-        BYTES_MIN + 2 * self.text_bytes + model.map_or(0, |model| model.bytes())
     }
 
     /// The checked reply to a turn, before its deadline.
@@ -175,4 +170,12 @@ impl LoadedBot {
 fn unreadable_articles(problem: Problem) -> Failure {
     tracing::warn!(?problem, "a bot could not search the articles");
     Cause::Busy.with("the articles could not be searched")
+}
+
+impl Weighed for LoadedBot {
+    /// About the memory that it takes by now.
+    fn bytes(&self) -> usize {
+        let model = self.training().clone().and_then(FutureExt::now_or_never).and_then(Result::ok);
+        BYTES_MIN + 2 * self.text_bytes + model.map_or(0, |model| model.bytes())
+    }
 }

@@ -50,9 +50,14 @@ impl Loader {
             let _turn = BUILDS.take(&self.account, &self.domain, 1).await;
             let began = Instant::now();
             let loaded = Arc::new(self.load().await?);
-            let displaced = self.cache.insert(&self.domain, Arc::clone(&loaded), self.total_bytes_max);
+            let displaced = self.cache.indexes().insert(
+                &self.account,
+                &self.domain,
+                Arc::clone(&loaded),
+                self.total_bytes_max,
+            );
             tokio::task::spawn_blocking(move || drop(displaced));
-            self.metrics.count_build(self.cache.bytes(), began);
+            self.metrics.count_build(self.cache.indexes().bytes(), began);
             Ok(loaded)
         })
     }
@@ -71,7 +76,7 @@ impl Loader {
             embeddings_revision: stored.embeddings_revision,
             ..Loaded::default()
         };
-        let previous = self.cache.get(&self.domain).unwrap_or_default();
+        let previous = self.cache.indexes().get(&self.domain).unwrap_or_default();
         let Some(documents) = self.documents(&previous, &mut loaded).await? else {
             return Ok(self.too_large(loaded));
         };

@@ -104,17 +104,17 @@ async fn up_to_date(tier: &Tier, domain: &str) -> Result<Arc<Loaded>> {
     }
     let account = domains::get(&tier.store, domain).await?.account;
     let cache = tier.store.memory::<Cache>();
-    let cached = || cache.get(domain).filter(|loaded| loaded.revision >= revision);
+    let cached = || cache.indexes().get(domain).filter(|loaded| loaded.revision >= revision);
     if let Some(loaded) = cached() {
         let stored = models::stored(&tier.store, domain).await?;
         if loaded.has_outdated_embeddings(&stored)
-            && let Ok(lock) = cache.loading_lock(&account, domain).try_lock_owned()
+            && let Ok(lock) = cache.loading_lock(domain).try_lock_owned()
         {
             Loader::new(tier, &account, domain).start(lock);
         }
         return Ok(loaded);
     }
-    let lock = cache.loading_lock(&account, domain).lock_owned().await;
+    let lock = cache.loading_lock(domain).lock_owned().await;
     match cached() {
         Some(loaded) => Ok(loaded),
         None => Loader::new(tier, &account, domain).start(lock).await.map_err(stopped)?,

@@ -1,13 +1,14 @@
 //! One model server with its key. Only this module's neighbours, which mask, can send it arbitrary text.
 
 use crate::knowledge::Knowledge;
+use ::bots::remote::embeddings;
 use ::bots::remote::openai::{self, Completion};
-use ::bots::remote::{NoPauses, Server, embeddings};
 use ::bots::{Cause, Failure};
 use ::knowledge::search::{Embedding, Passage};
 use articles::models::{ModelServer, ServerKind, Stored};
 use tokio::time::Instant;
 use web_base::Tier;
+use web_base::servers::client::ServerClient;
 
 /// A longer text is cut before it is embedded.
 const EMBEDDED_CHARACTERS_MAX: usize = 2_000;
@@ -15,26 +16,23 @@ const EMBEDDED_CHARACTERS_MAX: usize = 2_000;
 const SHORT_TEXT_BYTES: usize = 500;
 const PASSAGES: &str = "passage_embeddings";
 
-pub struct ModelClient<'a> {
-    tier: &'a Tier,
-    settings: ::bots::Settings,
-    key: String,
-    /// Empty for settings that are not stored.
-    domain: String,
-}
+pub struct ModelClient<'a>(ServerClient<'a>);
 
 impl<'a> ModelClient<'a> {
     pub fn new(tier: &'a Tier, server: &ModelServer, key: String) -> Self {
-        Self { tier, settings: server.client_settings(), key, domain: String::new() }
+        Self(ServerClient { tier, settings: server.client_settings(), key, domain: String::new() })
     }
 
     /// The client for one of a workspace's servers, if that is set up.
     pub fn stored(tier: &'a Tier, stored: &Stored, kind: ServerKind) -> messages::Result<Option<Self>> {
         let Some(server) = stored.settings.server(kind) else { return Ok(None) };
-        Ok(Some(Self {
+        let key = stored.key(&tier.store, kind)?;
+        Ok(Some(Self(ServerClient {
+            tier,
+            settings: server.client_settings(),
+            key,
             domain: stored.domain.clone(),
-            ..Self::new(tier, server, stored.key(&tier.store, kind)?)
-        }))
+        })))
     }
 
     /// Sends a fixed text, to see whether the server gives a usable response.
@@ -67,7 +65,7 @@ impl<'a> ModelClient<'a> {
 
     /// The deadline of a request that begins now.
     pub(super) fn deadline(&self) -> Instant {
-        Instant::now() + self.settings.time_limit()
+        Instant::now() + self.0.settings.time_limit()
     }
 
     pub(super) async fn complete(
@@ -76,8 +74,8 @@ impl<'a> ModelClient<'a> {
         input: &str,
         deadline: Instant,
     ) -> Result<Completion, Failure> {
-        let completion = openai::complete_text(self.server(deadline), instructions, input).await;
-        self.tier.outside_servers.note(&self.domain, "language_model", completion.is_ok());
+        let completion = openai::complete_text(self.0.until(deadline), instructions, input).await;
+        self.0.note("language_model", completion.is_ok());
         completion
     }
 
@@ -88,11 +86,11 @@ impl<'a> ModelClient<'a> {
         texts: &[&str],
         deadline: Instant,
     ) -> Result<Vec<Embedding>, Failure> {
-        let metrics = &self.tier.state::<Knowledge>().models.metrics;
+        let metrics = &self.0.tier.state::<Knowledge>().models.metrics;
         let began = Instant::now();
-        let fetched = embeddings::fetch_vectors(self.server(deadline), texts, EMBEDDED_CHARACTERS_MAX).await;
+        let fetched = embeddings::fetch_vectors(self.0.until(deadline), texts, EMBEDDED_CHARACTERS_MAX).await;
         metrics.count(purpose, fetched.as_ref().err(), began);
-        self.tier.outside_servers.note(&self.domain, "embeddings", fetched.is_ok());
+        self.0.note("embeddings", fetched.is_ok());
         let fetched = fetched?;
         if let Some(usage) = fetched.usage {
             metrics.count_embedding_tokens(purpose, usage.prompt_tokens.into());
@@ -100,16 +98,5 @@ impl<'a> ModelClient<'a> {
         let embeddings: Option<Vec<_>> =
             fetched.vectors.iter().map(|vector| Embedding::new(vector)).collect();
         embeddings.ok_or_else(|| Cause::Broken.with("an embedding has unusable numbers"))
-    }
-
-    fn server(&self, deadline: Instant) -> Server<'_> {
-        Server {
-            client: &self.tier.to_bots,
-            settings: &self.settings,
-            secret: &self.key,
-            now: self.tier.store.now(),
-            deadline,
-            pauses: &NoPauses,
-        }
     }
 }
