@@ -15,6 +15,9 @@ fn embed_manual(out: &Path) -> Result<(), Box<dyn Error>> {
     let rendered = manual::render(folder)?;
     println!("cargo:rerun-if-changed={}", folder.join("SUMMARY.md").display());
 
+    println!("cargo:rerun-if-changed={}", folder.join("book.toml").display());
+    std::fs::write(out.join("manual_moved.rs"), format!("&{:?}", rendered.moved))?;
+
     let mut pages = String::new();
     for page in &rendered.pages {
         println!("cargo:rerun-if-changed={}", folder.join(&page.source).display());

@@ -7,6 +7,7 @@ pub fn install() {
     web::Assets {
         pages: include!(concat!(env!("OUT_DIR"), "/pages.rs")),
         manual_pages: include!(concat!(env!("OUT_DIR"), "/manual_pages.rs")),
+        manual_moved: include!(concat!(env!("OUT_DIR"), "/manual_moved.rs")),
         manual_images: include!(concat!(env!("OUT_DIR"), "/manual_images.rs")),
     }
     .install();

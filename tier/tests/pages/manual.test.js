@@ -24,6 +24,8 @@ describe("the manual that the program serves", () => {
     }
     assert.ok(bodies.size > 100);
     assert.equal((await fetch(`${account.web}/manual/gone`)).status, 404);
+    const moved = await fetch(`${account.web}/manual/administer/voice-calls`);
+    assert.deepEqual([moved.status, moved.url], [200, `${account.web}/manual/voice/call-handling`]);
   });
 
   it("opens from Help, at a page of its own for each screen and section", needsBrowser, async () => {

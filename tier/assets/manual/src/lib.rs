@@ -1,5 +1,5 @@
 //! Renders the manual as HTML for the build script of `assets`. It reads the same Markdown and table of contents as
-//! mdBook, so building the program needs no mdBook, and the running program contains no Markdown parser.
+//! mdBook, so building the program needs no mdBook.
 
 mod contents;
 mod markdown;
@@ -28,6 +28,8 @@ pub struct Manual {
     pub pages: Vec<Page>,
     /// The image files that those pages show, relative to the manual's folder.
     pub images: BTreeSet<String>,
+    /// The earlier and the present URL path of each page that has moved.
+    pub moved: Vec<(String, String)>,
 }
 
 /// Renders the pages that `SUMMARY.md` lists in `folder`.
@@ -39,7 +41,7 @@ pub fn render(folder: &Path) -> io::Result<Manual> {
     let entries = || parts.iter().flat_map(|part| &part.entries);
     let served: BTreeSet<&str> = entries().map(|entry| entry.source.as_str()).collect();
 
-    let mut manual = Manual::default();
+    let mut manual = Manual { moved: moved_pages(&read(folder, "book.toml")?), ..Manual::default() };
     for entry in entries() {
         let text = markdown::render(&entry.source, &read(folder, &entry.source)?, &served);
         let html = format!(
@@ -58,6 +60,13 @@ pub fn render(folder: &Path) -> io::Result<Manual> {
 pub fn url(file: &str) -> String {
     let path = format!("/manual/{file}");
     path.trim_end_matches(".md").trim_end_matches("/README").to_owned()
+}
+
+/// Reads mdBook's redirects, such as `"/old/page.html" = "../new/page.html"`. Their pages are one folder deep.
+fn moved_pages(settings: &str) -> Vec<(String, String)> {
+    let page = |quoted: &str| url(quoted.trim_matches(['"', '.', '/']).trim_end_matches(".html"));
+    let redirects = settings.lines().skip_while(|line| *line != "[output.html.redirect]");
+    redirects.filter_map(|line| line.split_once(" = ")).map(|(old, new)| (page(old), page(new))).collect()
 }
 
 fn read(folder: &Path, file: &str) -> io::Result<String> {

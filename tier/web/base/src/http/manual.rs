@@ -2,7 +2,7 @@
 
 use super::{Assets, assets};
 use axum::http::{StatusCode, Uri, header};
-use axum::response::{Html, IntoResponse, Response};
+use axum::response::{Html, IntoResponse, Redirect, Response};
 
 const POLICY: &str =
     "default-src 'none'; style-src 'self'; img-src 'self'; base-uri 'none'; frame-ancestors 'none'";
@@ -15,6 +15,9 @@ pub async fn serve(uri: Uri) -> Response {
         let kind = if path.ends_with(".svg") { "image/svg+xml" } else { "image/png" };
         let headers = [(header::CONTENT_TYPE, kind), (header::CACHE_CONTROL, "public, max-age=3600")];
         return (headers, *bytes).into_response();
+    }
+    if let Some((_, present)) = Assets::get().manual_moved.iter().find(|(earlier, _)| *earlier == path) {
+        return Redirect::permanent(present).into_response();
     }
     match Assets::get().manual_pages.iter().find(|(url, _)| *url == path) {
         Some((_, content)) => document(StatusCode::OK, content),

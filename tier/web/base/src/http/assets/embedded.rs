@@ -10,6 +10,8 @@ pub struct Assets {
     pub pages: &'static [(&'static str, &'static str)],
     /// The manual's HTML, by URL path.
     pub manual_pages: &'static [(&'static str, &'static str)],
+    /// The earlier and the present URL path of each page of the manual that has moved.
+    pub manual_moved: &'static [(&'static str, &'static str)],
     /// The manual's images, by URL path.
     pub manual_images: &'static [(&'static str, &'static [u8])],
 }
