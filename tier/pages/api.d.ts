@@ -3,36 +3,14 @@
 declare namespace Api {
 
 interface Calls {
-  "agents": { request: AgentsRequest, answer: Array<Resource> };
-  "templates": { request: Nothing, answer: Array<Template> };
-  "phones/save": { request: SavePhone, answer: SavedPhone };
-  "me/password": { request: ChangePassword, answer: Nothing };
-  "me/signature": { request: Signature, answer: Nothing };
-  "me/picture": { request: UploadPicture, answer: Id<string> };
-  "me/sessions": { request: Nothing, answer: Sessions };
-  "me/end-session": { request: Id<string>, answer: Nothing };
   "me/second-factor": { request: Nothing, answer: OwnSecondFactor };
   "me/second-factor/start": { request: CurrentPassword, answer: AuthenticatorSetup };
   "me/second-factor/confirm": { request: SecondFactorCode, answer: RecoveryCodes };
   "me/second-factor/renew-codes": { request: SecondFactorCode, answer: RecoveryCodes };
   "me/second-factor/remove": { request: SecondFactorCode, answer: Nothing };
-  "templates/approved": { request: OfTouchpoint, answer: Array<ApprovedTemplate> };
-  "conversations/inbox": { request: ListRequest, answer: Inbox };
-  "conversations/start": { request: Outbound, answer: Id<ConversationId> };
-  "conversations/own-history": { request: ListRequest, answer: Page };
   "cases/take": { request: TakeCase, answer: TakenCase };
   "cases/take-next": { request: TakeNext, answer: TakenCase };
-  "calls/start": { request: StartCall, answer: Id<ConversationId> };
-  "calls/hold": { request: HoldCall, answer: Nothing };
-  "quality/reviews/acknowledge": { request: ReviewAcknowledgement, answer: ReviewDetail };
-  "quality/reviews/appeal": { request: ReviewAppeal, answer: ReviewDetail };
   "me/load": { request: Nothing, answer: DeskLoad };
-  "me/hand-back": { request: Nothing, answer: Nothing };
-  "conversations/claim": { request: OfConversation, answer: Claim | null };
-  "conversations/run": { request: Id<ConversationId>, answer: FlowRun };
-  "conversations/records": { request: FindRecord, answer: CrmFinding };
-  "conversations/total": { request: ListRequest, answer: HistoryTotal };
-  "conversations/automations": { request: AutomationsRequest, answer: ConversationAutomations };
   "cases": { request: CaseListRequest, answer: CasePage };
   "cases/count": { request: CountRequest, answer: Array<number> };
   "cases/views": { request: Nothing, answer: Array<CaseView> };
@@ -40,27 +18,35 @@ interface Calls {
   "cases/delete-view": { request: Id<string>, answer: Nothing };
   "cases/get": { request: CaseRequest, answer: CaseDetail };
   "cases/messages": { request: MessagesRequest, answer: MessagePage };
-  "calls/get": { request: AboutCall, answer: Call };
-  "mentions": { request: Nothing, answer: Array<ListedMention> };
-  "mentions/see": { request: SeeMentions, answer: Nothing };
-  "agents/load": { request: Nothing, answer: Array<AvailableAgent> };
-  "colleagues": { request: ColleagueSearch, answer: Array<Colleague> };
-  "conversations/send": { request: StaffMessage, answer: Sent };
-  "conversations/tag": { request: TagRequest, answer: Nothing };
-  "conversations/snooze": { request: SnoozeRequest, answer: Nothing };
-  "conversations/dispose": { request: DisposeRequest, answer: Nothing };
-  "conversations/redact": { request: RedactRequest, answer: Nothing };
-  "conversations/block": { request: BlockRequest, answer: Nothing };
-  "conversations/run-rule": { request: RunRule, answer: Id<string> };
   "cases/update": { request: UpdateCase, answer: Nothing };
   "cases/merge": { request: MergeCases, answer: Nothing };
   "cases/split": { request: SplitCase, answer: Id<CaseId> };
   "cases/link": { request: LinkCases, answer: Nothing };
   "cases/ask": { request: AskThirdParty, answer: Id<ConversationId> };
+  "cases/backlog": { request: Nothing, answer: Backlog };
+  "sla-policies": { request: Nothing, answer: SlaPolicies };
+  "sla-policies/save": { request: SavePolicy, answer: Id<string> };
+  "sla-policies/move": { request: MovePolicy, answer: Nothing };
+  "sla-policies/delete": { request: Id<string>, answer: Nothing };
+  "cases/import": { request: ImportCases, answer: Array<CaseImportOutcome> };
+  "fields/save": { request: SaveField, answer: Id<string> };
+  "fields/delete": { request: DeleteField, answer: Nothing };
+  "references/used-by": { request: UsedByRequest, answer: Array<UserGroup> };
+  "references/broken-in": { request: BrokenInRequest, answer: BrokenReferences };
+  "references/broken": { request: Nothing, answer: BrokenReferences };
+  "conversations/records": { request: FindRecord, answer: CrmFinding };
+  "connections": { request: Nothing, answer: ConnectionList };
+  "connections/save": { request: SaveConnection, answer: SavedConnection };
+  "connections/delete": { request: Id<string>, answer: Nothing };
+  "connections/test": { request: Id<string>, answer: ConnectionTest };
+  "connections/log": { request: Id<string>, answer: Array<LoggedRequest> };
+  "connections/renew": { request: Id<string>, answer: SigningSecret };
+  "connections/resume": { request: Id<string>, answer: Nothing };
   "contacts/search": { request: Search, answer: Array<Found> };
   "contacts/get": { request: Id<ContactId>, answer: Card };
   "companies": { request: CompanySearch, answer: CompanyPage };
   "companies/get": { request: Id<string>, answer: Company };
+  "conversations/claim": { request: OfConversation, answer: Claim | null };
   "conversations/confirm": { request: OfConversation, answer: Nothing };
   "conversations/change-customer": { request: ChangeCustomer, answer: Nothing };
   "contacts/create": { request: NewContact, answer: Id<ContactId> };
@@ -72,30 +58,126 @@ interface Calls {
   "contacts/set-company": { request: SetCompany, answer: Nothing };
   "contacts/list": { request: BrowseContacts, answer: ContactPage };
   "companies/save": { request: SaveCompany, answer: Id<string> };
+  "contacts/erase": { request: ContactsOfPerson, answer: Nothing };
+  "contacts/related": { request: Id<ContactId>, answer: RelatedContacts };
+  "companies/delete": { request: Id<string>, answer: Nothing };
+  "phones/save": { request: SavePhone, answer: SavedPhone };
+  "templates/approved": { request: OfTouchpoint, answer: Array<ApprovedTemplate> };
+  "conversations/inbox": { request: ListRequest, answer: Inbox };
+  "conversations/start": { request: Outbound, answer: Id<ConversationId> };
+  "conversations/own-history": { request: ListRequest, answer: Page };
+  "calls/start": { request: StartCall, answer: Id<ConversationId> };
+  "calls/hold": { request: HoldCall, answer: Nothing };
+  "me/hand-back": { request: Nothing, answer: Nothing };
+  "conversations/total": { request: ListRequest, answer: HistoryTotal };
+  "calls/get": { request: AboutCall, answer: Call };
+  "mentions": { request: Nothing, answer: Array<ListedMention> };
+  "mentions/see": { request: SeeMentions, answer: Nothing };
+  "colleagues": { request: ColleagueSearch, answer: Array<Colleague> };
+  "conversations/send": { request: StaffMessage, answer: Sent };
+  "conversations/tag": { request: TagRequest, answer: Nothing };
+  "conversations/snooze": { request: SnoozeRequest, answer: Nothing };
+  "conversations/dispose": { request: DisposeRequest, answer: Nothing };
+  "conversations/redact": { request: RedactRequest, answer: Nothing };
+  "conversations/block": { request: BlockRequest, answer: Nothing };
   "contacts/blocked": { request: Nothing, answer: Array<Blocked> };
   "contacts/unblock": { request: Id<ContactId>, answer: Nothing };
-  "reports/library": { request: LibraryRequest, answer: ReportLibrary };
-  "reports/choices": { request: Nothing, answer: ReportChoices };
-  "reports/ask": { request: AskReports, answer: ReportResults };
-  "reports/rows": { request: ReportRowsRequest, answer: ReportPage };
-  "reports/save": { request: ReportDraft, answer: SavedReport };
-  "reports/delete": { request: Id<string>, answer: Nothing };
-  "reports/schedules": { request: Nothing, answer: Array<ReportSchedule> };
-  "reports/schedule": { request: ScheduleDraft, answer: ReportSchedule };
-  "reports/unschedule": { request: Id<string>, answer: Nothing };
-  "reports/send-now": { request: SendReportNow, answer: ReportSchedule };
+  "conversations/history": { request: ListRequest, answer: Page };
+  "conversations/run": { request: Id<ConversationId>, answer: FlowRun };
+  "conversations/leave-flow": { request: Id<ConversationId>, answer: Nothing };
+  "flows": { request: Nothing, answer: Array<FlowRow> };
+  "bots": { request: Nothing, answer: Array<BotSummary> };
+  "flows/names": { request: Nothing, answer: FlowNames };
+  "flows/get": { request: Id<string>, answer: OpenedFlow };
+  "flows/save": { request: SaveFlow, answer: FlowRevision };
+  "flows/check": { request: CheckFlow, answer: FlowReview };
+  "flows/publish": { request: FlowRevision, answer: FlowPublication };
+  "flows/go-back": { request: OfVersion, answer: FlowPublication };
+  "flows/version": { request: OfVersion, answer: Flow };
+  "flows/compare": { request: CompareVersions, answer: Array<FlowDifference> };
+  "flows/delete": { request: Id<string>, answer: Nothing };
+  "flows/try": { request: TryFlow, answer: TriedFlow };
+  "flows/replay": { request: Id<string>, answer: FlowReplay };
+  "bots/get": { request: Id<string>, answer: Bot };
+  "bots/save": { request: SaveBot, answer: SavedBot };
+  "bots/delete": { request: Id<string>, answer: Nothing };
+  "bots/renew": { request: Id<string>, answer: SavedBot };
+  "bots/import": { request: ImportExamples, answer: ImportedExamples };
+  "bots/ask": { request: AskBot, answer: BotTrial };
+  "bots/unanswered": { request: Id<string>, answer: Array<UnansweredQuestion> };
+  "bots/settle": { request: SettleQuestion, answer: Nothing };
+  "set-aside": { request: SetAsideFilter, answer: SetAsidePage };
+  "set-aside/count": { request: Nothing, answer: SetAsideCount };
+  "set-aside/open": { request: Id<string>, answer: SetAsideMessage };
+  "set-aside/release": { request: Id<string>, answer: ReleasedMessage };
+  "set-aside/delete": { request: Id<string>, answer: Nothing };
+  "agents": { request: AgentsRequest, answer: Array<Resource> };
+  "agents/load": { request: Nothing, answer: Array<AvailableAgent> };
   "live": { request: ListRequest, answer: Overview };
   "live/figures": { request: Period, answer: Array<Figures> };
   "live/layout": { request: Nothing, answer: LiveLayout };
   "live/save-layout": { request: LiveLayout, answer: LiveLayout };
-  "cases/backlog": { request: Nothing, answer: Backlog };
   "wallboard-links/create": { request: WallboardLinkSettings, answer: NewWallboardLink };
   "wallboard-links": { request: Nothing, answer: Array<WallboardLink> };
   "wallboard-links/revoke": { request: Id<string>, answer: Nothing };
-  "conversations/history": { request: ListRequest, answer: Page };
-  "conversations/leave-flow": { request: Id<ConversationId>, answer: Nothing };
   "agents/join": { request: AgentAndQueues, answer: Nothing };
   "agents/leave": { request: AgentAndQueues, answer: Nothing };
+  "teams": { request: Nothing, answer: Array<ListedTeam> };
+  "roles": { request: Nothing, answer: RoleList };
+  "teams/save": { request: SaveTeam, answer: Id<string> };
+  "teams/delete": { request: Id<string>, answer: Nothing };
+  "statuses/save": { request: SaveStatuses, answer: Array<AgentStatus> };
+  "api-keys": { request: Nothing, answer: Array<ApiKey> };
+  "api-keys/create": { request: ApiKeySettings, answer: NewApiKey };
+  "api-keys/revoke": { request: Id<string>, answer: Nothing };
+  "roles/save": { request: SaveRole, answer: Id<string> };
+  "roles/delete": { request: Id<string>, answer: Nothing };
+  "provisioning": { request: Nothing, answer: ProvisioningSettings };
+  "provisioning/status": { request: Nothing, answer: ProvisioningStatus };
+  "provisioning/groups": { request: FindGroups, answer: ProvisionedGroups };
+  "provisioning/save-mapping": { request: SaveMapping, answer: Id<string> };
+  "provisioning/delete-mapping": { request: Id<string>, answer: Nothing };
+  "provisioning/save-claim": { request: SaveGroupsClaim, answer: Nothing };
+  "provisioning/retry": { request: Nothing, answer: Nothing };
+  "sign-in-rule": { request: Nothing, answer: SignInSettings };
+  "sign-in-rule/save": { request: SaveSignInRule, answer: Nothing };
+  "me/password": { request: ChangePassword, answer: Nothing };
+  "me/signature": { request: Signature, answer: Nothing };
+  "me/sessions": { request: Nothing, answer: Sessions };
+  "me/end-session": { request: Id<string>, answer: Nothing };
+  "people": { request: ListPeople, answer: PeoplePage };
+  "people/names": { request: PeopleFilter, answer: Array<PersonName> };
+  "people/get": { request: Id<string>, answer: PersonDetails };
+  "users": { request: Nothing, answer: Array<ListedUser> };
+  "people/save": { request: SavePerson, answer: Id<string> };
+  "people/delete": { request: Id<string>, answer: Nothing };
+  "people/join": { request: PeopleAndQueues, answer: Array<LeftOut> };
+  "people/leave": { request: PeopleAndQueues, answer: Array<LeftOut> };
+  "people/set-skills": { request: PeopleAndSkills, answer: Array<LeftOut> };
+  "people/set-capacity": { request: PeopleAndCapacity, answer: Array<LeftOut> };
+  "people/set-role": { request: PeopleAndRole, answer: Array<LeftOut> };
+  "people/add-role": { request: PeopleAndAssignment, answer: Array<LeftOut> };
+  "people/remove-role": { request: PeopleAndAssignment, answer: Array<LeftOut> };
+  "people/disable": { request: SomePeople, answer: Array<LeftOut> };
+  "people/enable": { request: SomePeople, answer: Array<LeftOut> };
+  "people/invite": { request: Recipients, answer: Array<GivenLink> };
+  "people/reset": { request: Recipients, answer: Array<GivenLink> };
+  "people/reset-second-factor": { request: Id<string>, answer: Nothing };
+  "users/save": { request: SaveUser, answer: Id<string> };
+  "users/sign-out": { request: Id<string>, answer: Nothing };
+  "people/set-team": { request: PeopleAndTeam, answer: Array<LeftOut> };
+  "first-steps": { request: Nothing, answer: FirstSteps };
+  "queues/add": { request: AddQueues, answer: AddedQueues };
+  "queues/change": { request: ChangeQueues, answer: Array<LeftOut> };
+  "queues/channel-targets": { request: Nothing, answer: { [key in string]: { [key in Channel]?: ChannelTarget } } };
+  "queues/save-channel-targets": { request: SaveChannelTargets, answer: Nothing };
+  "imports/preview": { request: ImportSlice, answer: ImportPart };
+  "imports/apply": { request: ImportSlice, answer: ImportPart };
+  "me/picture": { request: UploadPicture, answer: Id<string> };
+  "people/picture": { request: SetPersonPicture, answer: Id<string> };
+  "pictures/upload": { request: UploadPicture, answer: Id<string> };
+  "quality/reviews/acknowledge": { request: ReviewAcknowledgement, answer: ReviewDetail };
+  "quality/reviews/appeal": { request: ReviewAppeal, answer: ReviewDetail };
   "quality/counts": { request: Nothing, answer: ReviewCounts };
   "quality/reviews": { request: ReviewsRequest, answer: ReviewPage };
   "quality/reviews/get": { request: Id<string>, answer: ReviewDetail };
@@ -119,46 +201,47 @@ interface Calls {
   "quality/calibrations/create": { request: NewCalibration, answer: Id<string> };
   "quality/calibrations/close": { request: Id<string>, answer: Nothing };
   "quality/calibrations/delete": { request: Id<string>, answer: Nothing };
-  "set-aside": { request: SetAsideFilter, answer: SetAsidePage };
-  "set-aside/count": { request: Nothing, answer: SetAsideCount };
-  "set-aside/open": { request: Id<string>, answer: SetAsideMessage };
-  "set-aside/release": { request: Id<string>, answer: ReleasedMessage };
-  "set-aside/delete": { request: Id<string>, answer: Nothing };
-  "people": { request: ListPeople, answer: PeoplePage };
-  "people/names": { request: PeopleFilter, answer: Array<PersonName> };
-  "people/get": { request: Id<string>, answer: PersonDetails };
-  "teams": { request: Nothing, answer: Array<ListedTeam> };
-  "roles": { request: Nothing, answer: RoleList };
-  "users": { request: Nothing, answer: Array<ListedUser> };
-  "people/save": { request: SavePerson, answer: Id<string> };
-  "people/picture": { request: SetPersonPicture, answer: Id<string> };
-  "people/delete": { request: Id<string>, answer: Nothing };
-  "people/join": { request: PeopleAndQueues, answer: Array<LeftOut> };
-  "people/leave": { request: PeopleAndQueues, answer: Array<LeftOut> };
-  "people/set-skills": { request: PeopleAndSkills, answer: Array<LeftOut> };
-  "people/set-capacity": { request: PeopleAndCapacity, answer: Array<LeftOut> };
-  "people/set-role": { request: PeopleAndRole, answer: Array<LeftOut> };
-  "people/add-role": { request: PeopleAndAssignment, answer: Array<LeftOut> };
-  "people/remove-role": { request: PeopleAndAssignment, answer: Array<LeftOut> };
-  "people/disable": { request: SomePeople, answer: Array<LeftOut> };
-  "people/enable": { request: SomePeople, answer: Array<LeftOut> };
-  "people/invite": { request: Recipients, answer: Array<GivenLink> };
-  "people/reset": { request: Recipients, answer: Array<GivenLink> };
-  "people/reset-second-factor": { request: Id<string>, answer: Nothing };
-  "users/save": { request: SaveUser, answer: Id<string> };
-  "users/sign-out": { request: Id<string>, answer: Nothing };
-  "people/set-team": { request: PeopleAndTeam, answer: Array<LeftOut> };
-  "teams/save": { request: SaveTeam, answer: Id<string> };
-  "teams/delete": { request: Id<string>, answer: Nothing };
-  "first-steps": { request: Nothing, answer: FirstSteps };
-  "queues/add": { request: AddQueues, answer: AddedQueues };
-  "queues/change": { request: ChangeQueues, answer: Array<LeftOut> };
-  "queues/channel-targets": { request: Nothing, answer: { [key in string]: { [key in Channel]?: ChannelTarget } } };
-  "queues/save-channel-targets": { request: SaveChannelTargets, answer: Nothing };
-  "sla-policies": { request: Nothing, answer: SlaPolicies };
-  "sla-policies/save": { request: SavePolicy, answer: Id<string> };
-  "sla-policies/move": { request: MovePolicy, answer: Nothing };
-  "sla-policies/delete": { request: Id<string>, answer: Nothing };
+  "reports/library": { request: LibraryRequest, answer: ReportLibrary };
+  "reports/choices": { request: Nothing, answer: ReportChoices };
+  "reports/ask": { request: AskReports, answer: ReportResults };
+  "reports/rows": { request: ReportRowsRequest, answer: ReportPage };
+  "reports/save": { request: ReportDraft, answer: SavedReport };
+  "reports/delete": { request: Id<string>, answer: Nothing };
+  "reports/schedules": { request: Nothing, answer: Array<ReportSchedule> };
+  "reports/schedule": { request: ScheduleDraft, answer: ReportSchedule };
+  "reports/unschedule": { request: Id<string>, answer: Nothing };
+  "reports/send-now": { request: SendReportNow, answer: ReportSchedule };
+  "report-keys": { request: Nothing, answer: Array<ReportingKey> };
+  "report-keys/create": { request: ReportingKeySettings, answer: NewReportingKey };
+  "report-keys/change": { request: ReportingKeyChange, answer: Nothing };
+  "report-keys/revoke": { request: Id<string>, answer: Nothing };
+  "conversations/automations": { request: AutomationsRequest, answer: ConversationAutomations };
+  "conversations/run-rule": { request: RunRule, answer: Id<string> };
+  "rules": { request: Nothing, answer: RuleList };
+  "rules/check": { request: CheckRule, answer: RuleReview };
+  "rules/zendesk-names": { request: ListZendeskNames, answer: ZendeskNames };
+  "rules/save": { request: SaveRule, answer: SavedRule };
+  "rules/enable": { request: EnableRule, answer: SavedRule };
+  "rules/delete": { request: Id<string>, answer: Nothing };
+  "rules/move": { request: MoveRule, answer: Nothing };
+  "rules/recent": { request: FindSamples, answer: Array<RuleSample> };
+  "rules/try": { request: TryRule, answer: RuleTrial };
+  "rules/log": { request: RuleLogRequest, answer: RuleLog };
+  "rules/firing": { request: Id<string>, answer: OpenedRun };
+  "rules/retry": { request: RetryActionRuns, answer: RetriedActionRuns };
+  "templates": { request: Nothing, answer: Array<Template> };
+  "templates/save": { request: SaveTemplate, answer: Nothing };
+  "templates/delete": { request: Id<string>, answer: Nothing };
+  "settings/save": { request: SaveSettings, answer: DomainSettings };
+  "daily-limits": { request: Nothing, answer: Array<DailyLimitEntry> };
+  "daily-limits/save": { request: SaveDailyLimit, answer: Nothing };
+  "failures": { request: Jobs, answer: Failures };
+  "failures/retry": { request: Jobs, answer: Count };
+  "failures/dismiss-restore": { request: Nothing, answer: Nothing };
+  "failures/dismiss": { request: Jobs, answer: Count };
+  "audit": { request: AuditRequest, answer: AuditPage };
+  "search/settings": { request: Nothing, answer: SearchSetting };
+  "search/save": { request: SaveSearch, answer: Nothing };
   "connectors": { request: Nothing, answer: Array<Connector> };
   "entrances": { request: Nothing, answer: Array<TouchpointView> };
   "entrances/save": { request: SaveTouchpoint, answer: TouchpointView };
@@ -173,87 +256,7 @@ interface Calls {
   "calls/test": { request: MakeTestCall, answer: TestCallResult };
   "round-trips/start": { request: StartRoundTrip, answer: RoundTrip };
   "round-trips/latest": { request: Id<string>, answer: LatestRoundTrip };
-  "pictures/upload": { request: UploadPicture, answer: Id<string> };
-  "flows": { request: Nothing, answer: Array<FlowRow> };
-  "bots": { request: Nothing, answer: Array<BotSummary> };
-  "flows/names": { request: Nothing, answer: FlowNames };
-  "flows/get": { request: Id<string>, answer: OpenedFlow };
-  "flows/save": { request: SaveFlow, answer: FlowRevision };
-  "flows/check": { request: CheckFlow, answer: FlowReview };
-  "flows/publish": { request: FlowRevision, answer: FlowPublication };
-  "flows/go-back": { request: OfVersion, answer: FlowPublication };
-  "flows/version": { request: OfVersion, answer: Flow };
-  "flows/compare": { request: CompareVersions, answer: Array<FlowDifference> };
-  "flows/delete": { request: Id<string>, answer: Nothing };
-  "flows/try": { request: TryFlow, answer: TriedFlow };
-  "flows/replay": { request: Id<string>, answer: FlowReplay };
-  "bots/get": { request: Id<string>, answer: Bot };
-  "bots/save": { request: SaveBot, answer: SavedBot };
-  "bots/delete": { request: Id<string>, answer: Nothing };
-  "bots/renew": { request: Id<string>, answer: SavedBot };
-  "bots/import": { request: ImportExamples, answer: ImportedExamples };
-  "bots/ask": { request: AskBot, answer: BotTrial };
-  "bots/unanswered": { request: Id<string>, answer: Array<UnansweredQuestion> };
-  "bots/settle": { request: SettleQuestion, answer: Nothing };
-  "templates/save": { request: SaveTemplate, answer: Nothing };
-  "templates/delete": { request: Id<string>, answer: Nothing };
-  "connections": { request: Nothing, answer: ConnectionList };
-  "rules": { request: Nothing, answer: RuleList };
-  "rules/check": { request: CheckRule, answer: RuleReview };
-  "rules/zendesk-names": { request: ListZendeskNames, answer: ZendeskNames };
-  "rules/save": { request: SaveRule, answer: SavedRule };
-  "rules/enable": { request: EnableRule, answer: SavedRule };
-  "rules/delete": { request: Id<string>, answer: Nothing };
-  "rules/move": { request: MoveRule, answer: Nothing };
-  "rules/recent": { request: FindSamples, answer: Array<RuleSample> };
-  "rules/try": { request: TryRule, answer: RuleTrial };
-  "rules/log": { request: RuleLogRequest, answer: RuleLog };
-  "rules/firing": { request: Id<string>, answer: OpenedRun };
-  "rules/retry": { request: RetryActionRuns, answer: RetriedActionRuns };
-  "connections/save": { request: SaveConnection, answer: SavedConnection };
-  "connections/delete": { request: Id<string>, answer: Nothing };
-  "connections/test": { request: Id<string>, answer: ConnectionTest };
-  "connections/log": { request: Id<string>, answer: Array<LoggedRequest> };
   "connections/diagnostics": { request: Id<string>, answer: ProviderDiagnostics };
-  "connections/renew": { request: Id<string>, answer: SigningSecret };
-  "connections/resume": { request: Id<string>, answer: Nothing };
-  "settings/save": { request: SaveSettings, answer: Nothing };
-  "statuses/save": { request: SaveStatuses, answer: Array<AgentStatus> };
-  "daily-limits": { request: Nothing, answer: Array<DailyLimitEntry> };
-  "daily-limits/save": { request: SaveDailyLimit, answer: Nothing };
-  "failures": { request: Jobs, answer: Failures };
-  "failures/retry": { request: Jobs, answer: Count };
-  "failures/dismiss-restore": { request: Nothing, answer: Nothing };
-  "failures/dismiss": { request: Jobs, answer: Count };
-  "imports/preview": { request: ImportSlice, answer: ImportPart };
-  "imports/apply": { request: ImportSlice, answer: ImportPart };
-  "cases/import": { request: ImportCases, answer: Array<CaseImportOutcome> };
-  "api-keys": { request: Nothing, answer: Array<ApiKey> };
-  "api-keys/create": { request: ApiKeySettings, answer: NewApiKey };
-  "api-keys/revoke": { request: Id<string>, answer: Nothing };
-  "report-keys": { request: Nothing, answer: Array<ReportingKey> };
-  "report-keys/create": { request: ReportingKeySettings, answer: NewReportingKey };
-  "report-keys/change": { request: ReportingKeyChange, answer: Nothing };
-  "report-keys/revoke": { request: Id<string>, answer: Nothing };
-  "contacts/erase": { request: ContactsOfPerson, answer: Nothing };
-  "contacts/related": { request: Id<ContactId>, answer: RelatedContacts };
-  "companies/delete": { request: Id<string>, answer: Nothing };
-  "roles/save": { request: SaveRole, answer: Id<string> };
-  "roles/delete": { request: Id<string>, answer: Nothing };
-  "provisioning": { request: Nothing, answer: ProvisioningSettings };
-  "provisioning/status": { request: Nothing, answer: ProvisioningStatus };
-  "provisioning/groups": { request: FindGroups, answer: ProvisionedGroups };
-  "provisioning/save-mapping": { request: SaveMapping, answer: Id<string> };
-  "provisioning/delete-mapping": { request: Id<string>, answer: Nothing };
-  "provisioning/save-claim": { request: SaveGroupsClaim, answer: Nothing };
-  "provisioning/retry": { request: Nothing, answer: Nothing };
-  "sign-in-rule": { request: Nothing, answer: SignInSettings };
-  "sign-in-rule/save": { request: SaveSignInRule, answer: Nothing };
-  "audit": { request: AuditRequest, answer: AuditPage };
-  "fields/save": { request: SaveField, answer: Id<string> };
-  "fields/delete": { request: DeleteField, answer: Nothing };
-  "search/settings": { request: Nothing, answer: SearchSetting };
-  "search/save": { request: SaveSearch, answer: Nothing };
   "planning/jobs": { request: PlanningJobFilter, answer: Array<PlanningJob> };
   "planning/jobs/get": { request: Id<string>, answer: PlanningJob };
   "planning/jobs/cancel": { request: Id<string>, answer: PlanningJob };
@@ -1724,6 +1727,19 @@ articles: BotArticleReport | null, };
  */
 type BotWriting = { "outcome": "accepted", text: string, cited: Array<number>, } | { "outcome": "rejected", text: string, rejection: AnswerRejection, } | { "outcome": "failed", failure: BotFailure, } | { "outcome": "switched_off" } | { "outcome": "budget_used_up" };
 
+type BrokenInRequest = { kinds: Array<ConfiguredKind>, };
+
+type BrokenReferences = { things: Array<BrokenThing>,
+/**
+ * The further ones: beyond the limit, or hidden from the caller.
+ */
+unnamed: number, };
+
+/**
+ * A thing that names something deleted.
+ */
+type BrokenThing = { kind: ConfiguredKind, id: string, name: string, missing: Array<MissingThing>, };
+
 type BrowseContacts = {
 /**
  * Optional.
@@ -2597,6 +2613,11 @@ type Conference = { conversation: ConversationId, is_owner: boolean, owner_name:
  */
 customer: string, guests: Array<CallGuest>, };
 
+/**
+ * A kind of thing that an administrator sets up. Contacts, cases and the texts of articles are not among them.
+ */
+type ConfiguredKind = "touchpoint" | "flow" | "queue" | "disposition" | "hours" | "bot" | "rule" | "connection" | "template" | "picture" | "settings" | "tag" | "status" | "sla_policy" | "case_view" | "field" | "field_choice" | "company" | "prompt" | "queue_audio" | "recording" | "speech" | "help_centre" | "models" | "article" | "article_category" | "person" | "agent" | "team" | "role" | "group_mapping" | "api_key" | "scorecard" | "saved_report" | "report_schedule" | "report_key" | "wallboard_link" | "contract" | "marked_day" | "staffing";
+
 type ConnectBrowser = { id: BrowserPartyId, offer: BrowserOffer, };
 
 /**
@@ -2977,6 +2998,11 @@ span: ReportSpan, content: ReportContent, };
 type DeleteArticleCategory = { slug: string, };
 
 type DeleteField = { entity: CustomFieldEntity, name: string, };
+
+/**
+ * What the deletion of a thing does to one that uses it.
+ */
+type DeletionEffect = "refused" | "broken" | "deleted" | "removed";
 
 /**
  * A message's state, with the cause of its last error.
@@ -6068,6 +6094,12 @@ is_dismissed: boolean, };
 
 type MissingSentences = { sentences: Array<SpokenSentence>, };
 
+type MissingThing = { kind: ConfiguredKind,
+/**
+ * Empty if it is no longer known.
+ */
+name: string, };
+
 type ModelOverview = { revision: string, settings: ModelSettings,
 /**
  * The values that the form of a new server starts with.
@@ -6165,6 +6197,8 @@ type NamedContract = { id: string,
 name: string, version: number, rules: WorkContract, };
 
 type NamedPerson = { id: string, name: string, };
+
+type NamedThing = { id: string, name: string, };
 
 /**
  * A service level target, such as 80 % within 20 seconds.
@@ -10513,6 +10547,8 @@ type TestTouchpoint = { touchpoint: string,
  */
 subscribe: boolean | null, };
 
+type ThingId = { kind: ConfiguredKind, id: string, };
+
 /**
  * The id of a thread.
  */
@@ -10901,6 +10937,12 @@ type Uploaded = {
  */
 upload: string, };
 
+type UsedByRequest = {
+/**
+ * Those that are to be deleted together.
+ */
+things: Array<ThingId>, };
+
 /**
  * A user. A new one has no id.
  */
@@ -10925,6 +10967,15 @@ assignments: Array<RoleAssignment>,
  * Empty without one.
  */
 team: string, };
+
+/**
+ * The things of one kind on which a deletion has the same effect.
+ */
+type UserGroup = { kind: ConfiguredKind, effect: DeletionEffect, named: Array<NamedThing>,
+/**
+ * The further ones: beyond the limit, in other workspaces, or hidden from the caller.
+ */
+unnamed: number, };
 
 type VisitorMessage = { id: string, text: string, file: InlineFile | null, uploads: Array<string>, form: { [key in string]: string }, page: string | null, data: { [key in string]: string } | null, language: string,
 /**

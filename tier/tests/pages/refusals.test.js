@@ -18,7 +18,9 @@ const SOURCE = [
   "tier/reports/src",
   "tier/workforce/src",
   "tier/articles/src",
-  ...["base", "calls", "example", "public-api", "services", "staff", "."].map((name) => `tier/web/${name}/src`),
+  ...["base", "calls", "catalogue", "example", "public-api", "services", "staff", "."].map(
+    (name) => `tier/web/${name}/src`,
+  ),
 ]
   .flatMap((folder) => readdirSync(join(ROOT, folder), { recursive: true }).map((name) => join(ROOT, folder, name)))
   .filter((file) => file.endsWith(".rs"))

@@ -118,3 +118,10 @@ async fn check_room(db: &Db, domain: &str, more_bytes: i64) -> Result {
     }
     Ok(())
 }
+
+/// All pictures of a workspace's articles: the article's slug, the picture's id, and its size in bytes.
+pub async fn sizes(db: &Db, domain: &str) -> Result<Vec<(String, (String, i64))>> {
+    let sql = "SELECT a.slug, p.id, p.size_bytes FROM article_picture p
+        JOIN article a ON a.domain = p.domain AND a.id = p.article WHERE p.domain = $1";
+    db.all(sql, args![domain]).await
+}

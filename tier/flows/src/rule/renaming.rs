@@ -1,4 +1,4 @@
-//! Updates a rule's condition when a queue or touchpoint is renamed.
+//! Finds the names in a rule's condition, and updates them when a queue or touchpoint is renamed.
 
 use super::Rule;
 use crate::limits::EXPRESSION_BYTES_MAX;
@@ -28,6 +28,34 @@ impl Rule {
             self.condition = renamed;
         }
         is_changed
+    }
+
+    /// The texts that a condition compares with one of `names`, by `==`, `!=` or `in`.
+    #[must_use]
+    pub fn values_compared_with(condition: &str, names: &[&str]) -> Vec<String> {
+        let is_operator = |token: &str| token.trim().is_empty() || "=!()[],".contains(token) || token == "in";
+        let mut values = Vec::new();
+        for test in tokens(condition).split(|token| matches!(*token, "&" | "|")) {
+            let mut others = test.iter().filter(|token| !is_operator(token) && unquoted(token).is_none());
+            if others.next().is_some_and(|name| names.contains(name)) && others.next().is_none() {
+                values.extend(test.iter().filter_map(|token| unquoted(token)));
+            }
+        }
+        values
+    }
+
+    /// The keys that a condition reads from a map, as `map["key"]` or `map.key`.
+    #[must_use]
+    pub fn keys_read_from(condition: &str, map: &str) -> Vec<String> {
+        let tokens = tokens(condition);
+        let key_at = |at: usize| match tokens[at..] {
+            [name, "[", key, ..] if name == map => unquoted(key),
+            // A single name before a parenthesis is a function, such as `size`.
+            [name, "(", ..] => Some(name.strip_prefix(map)?.strip_prefix('.')?.split_once('.')?.0.to_owned()),
+            [name, ..] => Some(name.strip_prefix(map)?.strip_prefix('.')?.split('.').next()?.to_owned()),
+            [] => None,
+        };
+        (0..tokens.len()).filter_map(key_at).collect()
     }
 }
 
@@ -64,5 +92,31 @@ fn unquoted(token: &str) -> Option<String> {
     match token.strip_prefix('\'') {
         Some(rest) => Some(rest.strip_suffix('\'')?.replace("\\'", "'")),
         None => serde_json::from_str(token).ok(),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_exact_comparisons_name_a_value() {
+        let cases: [(&str, &[&str]); 5] = [
+            (r#"(queue.name == "Sales") && (channel == "chat")"#, &["Sales"]),
+            (r#"!(conversation.queue in ["A", 'B']) || subject == "C""#, &["A", "B"]),
+            (r#"queue.name.contains("Sal")"#, &[]),
+            (r#"queue.name + "s" == "Sales""#, &[]),
+            ("", &[]),
+        ];
+        for (condition, values) in cases {
+            assert_eq!(Rule::values_compared_with(condition, QUEUE_NAMES), values, "{condition}");
+        }
+    }
+
+    #[test]
+    fn keys_are_found_in_brackets_and_after_a_dot() {
+        let condition =
+            r#"case.fields["a"] == case.fields.b && case.fields.c.size() > case.fields.size() && form["d"]"#;
+        assert_eq!(Rule::keys_read_from(condition, "case.fields"), ["a", "b", "c"]);
     }
 }

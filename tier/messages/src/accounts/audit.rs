@@ -37,9 +37,14 @@ pub async fn begin(store: &Store, user: &User, action: &str, subject: &str) -> R
     Ok(id)
 }
 
-/// Adds the outcome: `OK`, or the reason of a refusal.
-pub async fn finish(store: &Store, id: &str, outcome: &str) -> Result {
-    store.write("UPDATE audit SET outcome = $2 WHERE id = $1", args![id, outcome]).await
+/// Adds the outcome: `OK`, or the reason of a refusal. `more` is added to the subject.
+pub async fn finish(store: &Store, id: &str, outcome: &str, more: &str) -> Result {
+    store
+        .write(
+            "UPDATE audit SET outcome = $2, subject = subject || $3 WHERE id = $1",
+            args![id, outcome, more],
+        )
+        .await
 }
 
 /// Whether one of a user's latest entries has this action and subject, and was made after a time.
@@ -102,30 +107,18 @@ pub async fn page(db: &Db, account: &str, filter: &Filter) -> Result<Vec<Entry>>
     db.all(&format!("{} ORDER BY id DESC LIMIT {PAGE}", select.sql), select.parameters).await
 }
 
-/// The current names of an account's objects by id, and of its users also by e-mail address. Customers are not
-/// included.
+/// The current names of an account, its workspaces and its actors by id, and of its users also by e-mail address.
+/// It also names what the catalogue no longer lists but the store keeps: former users, and revoked keys and links.
 pub async fn names(db: &Db, account: &str, keys: BTreeSet<&str>) -> Result<BTreeMap<String, String>> {
     const OF_ACCOUNT: &str = "account = ?";
-    const OF_DOMAINS: &str = "domain IN (SELECT id FROM domain WHERE account = ?)";
-    const SOURCES: [(&str, &str, &str); 18] = [
+    const SOURCES: [(&str, &str, &str); 7] = [
         ("account", "id", "id = ?"),
         ("domain", "id", OF_ACCOUNT),
         ("staff", "id", OF_ACCOUNT),
         ("staff", "email", OF_ACCOUNT),
-        ("team", "id", OF_ACCOUNT),
-        ("custom_role", "id", OF_ACCOUNT),
         ("api_key", "id", OF_ACCOUNT),
         ("wallboard_link", "id", OF_ACCOUNT),
-        ("resource", "id", OF_DOMAINS),
-        ("template", "id", OF_DOMAINS),
-        ("bot", "id", OF_DOMAINS),
-        ("flow", "id", OF_DOMAINS),
-        ("prompt", "id", OF_DOMAINS),
-        ("connection", "id", OF_DOMAINS),
-        ("rule", "id", OF_DOMAINS),
-        ("scorecard", "id", OF_DOMAINS),
-        ("saved_report", "id", OF_DOMAINS),
-        ("report_key", "id", OF_DOMAINS),
+        ("report_key", "id", "domain IN (SELECT id FROM domain WHERE account = ?)"),
     ];
     let keys: Vec<_> = keys.into_iter().map(Parameter::value).collect();
     let mut names = BTreeMap::new();

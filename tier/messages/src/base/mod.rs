@@ -8,7 +8,7 @@ pub(crate) mod ids;
 pub(crate) mod job_lanes;
 pub mod jobs;
 pub mod limits;
-pub(crate) mod name_comparison;
+pub mod name_comparison;
 pub(crate) mod number_blocks;
 pub mod refusals;
 pub(crate) mod schema;

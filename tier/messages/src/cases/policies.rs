@@ -2,6 +2,7 @@
 
 use crate::accounts::{cluster_config, domains};
 use crate::base::limits::{self, Fields};
+use crate::base::name_comparison::require_unique;
 use crate::base::signals::Topic;
 use crate::cases::calendar::{Allowance, Calendar, Schedule};
 use crate::cases::policy::{Policy, Subject};
@@ -59,6 +60,11 @@ pub async fn schedule(db: &Db, domain: &str, name: &str) -> Result<Option<Schedu
         .map(|found| found.0))
 }
 
+/// The names of those schedules.
+pub async fn schedule_names(db: &Db, domain: &str) -> Result<Vec<String>> {
+    db.all("SELECT name FROM schedule WHERE domain = $1 ORDER BY name", args![domain]).await
+}
+
 /// If a policy's schedule was deleted, every hour counts, so that no deadline is lost.
 pub(crate) async fn calendar(db: &Db, domain: &str, policy: &Policy) -> Result<Calendar> {
     let found =
@@ -77,6 +83,8 @@ pub async fn save(tx: &mut Tx, domain: &str, mut policy: Policy) -> Result<Strin
         return Err(Error::Unknown("SLA policy"));
     }
     policy.name = limits::required("name", &policy.name)?;
+    let taken = wording!("sla_name_taken", "another SLA policy has this name: choose another");
+    require_unique(&policy.id, &policy.name, others.iter().map(|other| (&other.id, &other.name)), taken)?;
     check_targets(&policy)?;
     if needs_schedule(&policy) && schedule(tx, domain, &policy.schedule).await?.is_none() {
         return Err(no_schedule());

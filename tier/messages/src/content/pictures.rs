@@ -79,6 +79,11 @@ pub async fn ids(db: &Db, account: &str) -> Result<Vec<String>> {
     db.all(&format!("SELECT id FROM picture WHERE {UPLOADED} ORDER BY id"), args![account]).await
 }
 
+/// The same, each with the hash of its file.
+pub async fn hashes(db: &Db, account: &str) -> Result<Vec<(String, String)>> {
+    db.all(&format!("SELECT id, hash FROM picture WHERE {UPLOADED} ORDER BY id"), args![account]).await
+}
+
 /// The id of a user's picture, from the cache; empty without one.
 pub async fn of_user(db: &Db, user: &str) -> Result<String> {
     let sql = "SELECT picture FROM staff WHERE id = $1";

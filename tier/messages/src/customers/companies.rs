@@ -89,6 +89,12 @@ pub async fn names(db: &Db, ids: &[String]) -> Result<HashMap<String, String>> {
     Ok(db.all::<(String, String)>(&sql, vec![Value::array(ids)]).await?.into_iter().collect())
 }
 
+/// The same as ids and names, for ids that need not be those of an account's companies.
+pub async fn names_in_account(db: &Db, account: &str, ids: &[String]) -> Result<Vec<(String, String)>> {
+    let sql = format!("SELECT id, name FROM company WHERE account = $1 AND id {}", db.dialect.is_in("$2"));
+    db.all(&sql, args![account, Value::array(ids)]).await
+}
+
 /// The query for an account's companies whose names contain a text.
 fn matching(account: &str, search: &str) -> Result<Statement> {
     let mut select = Statement::default();

@@ -3,6 +3,7 @@
 use super::rights::{Right, RightSet};
 use crate::base::limits;
 use crate::base::name_comparison::fold;
+use crate::base::name_comparison::require_unique;
 use crate::sql::Json;
 use crate::{Db, Error, Result, Tx, Write, new_id};
 use std::sync::Arc;
@@ -150,14 +151,11 @@ pub async fn save(tx: &Tx, mut role: CustomRole) -> Result<String> {
     let all = list(tx, &role.account).await?;
     let others: Vec<&CustomRole> = all.iter().filter(|other| other.id != role.id).collect();
     limits::count("roles", others.len() + 1, ROLES_MAX)?;
-    let name = fold(&role.name);
-    let is_built_in = BuiltInRole::from_word(&name.replace([' ', '-'], "_")).is_some();
-    if is_built_in || others.iter().any(|other| fold(&other.name) == name) {
-        return Err(Error::conflict(wording!(
-            "role_name_taken",
-            "another role has this name: choose another"
-        )));
+    let taken = wording!("role_name_taken", "another role has this name: choose another");
+    if BuiltInRole::from_word(&fold(&role.name).replace([' ', '-'], "_")).is_some() {
+        return Err(Error::conflict(taken));
     }
+    require_unique(&role.id, &role.name, all.iter().map(|other| (&other.id, &other.name)), taken)?;
     Write::insert_record(&role).on_conflict_update("id", &["name", "description", "rights"]).run(tx).await?;
     Ok(role.id)
 }

@@ -3,6 +3,7 @@
 use super::team_changes;
 use crate::base::limits;
 use crate::base::name_comparison::fold;
+use crate::base::name_comparison::require_unique;
 use crate::base::signals::Topic;
 use crate::sql::Json;
 use crate::{Db, Error, Result, Tx, Write, new_id};
@@ -100,7 +101,8 @@ pub async fn save(tx: &Tx, mut team: Team) -> Result<String> {
     }
     limits::count("teams", others.len() + 1, TEAMS_MAX)?;
     if former.is_none_or(|former| former.name != team.name) {
-        check_name(&team.name, &others)?;
+        let taken = wording!("team_name_taken", "another team has this name: choose another");
+        require_unique(&team.id, &team.name, others.iter().map(|other| (&other.id, &other.name)), taken)?;
         tx.wake(Topic::Directory(&team.domain));
     }
     for lead in team.leads.iter() {
@@ -113,17 +115,6 @@ pub async fn save(tx: &Tx, mut team: Team) -> Result<String> {
     former_leads.chain(team.leads.iter()).for_each(|lead| tx.wake(Topic::User(lead)));
     Write::insert_record(&team).on_conflict_update("id", &["name", "leads"]).run(tx).await?;
     Ok(team.id)
-}
-
-fn check_name(name: &str, others: &[Team]) -> Result {
-    let name = fold(name);
-    if others.iter().any(|other| fold(&other.name) == name) {
-        return Err(Error::conflict(wording!(
-            "team_name_taken",
-            "another team has this name: choose another"
-        )));
-    }
-    Ok(())
 }
 
 /// The id of a domain's team of this name, ignoring case and accents. A missing team is created.

@@ -2,7 +2,7 @@
 
 use super::scoring::{POINTS_MAX, Question, WEIGHT_MAX, check_range};
 use crate::base::limits;
-use crate::base::name_comparison::fold;
+use crate::base::name_comparison::require_unique;
 use crate::base::signals::Topic;
 use crate::sql::Json;
 use crate::{Db, Error, Result, Tx, Write, new_id};
@@ -104,18 +104,13 @@ fn checked(scorecard: Scorecard) -> Result<Scorecard> {
 }
 
 async fn check_among_others(db: &Db, domain: &str, scorecard: &Scorecard) -> Result {
-    let sql = "SELECT name, is_archived FROM scorecard WHERE domain = $1 AND id <> $2";
-    let others: Vec<(String, bool)> = db.all(sql, args![domain, scorecard.id]).await?;
+    let sql = "SELECT id, name, is_archived FROM scorecard WHERE domain = $1 AND id <> $2";
+    let others: Vec<(String, (String, bool))> = db.all(sql, args![domain, scorecard.id]).await?;
     limits::count("scorecards", others.len() + 1, SCORECARDS_MAX)?;
-    let active = others.iter().filter(|(_, is_archived)| !is_archived).count();
+    let active = others.iter().filter(|(_, (_, is_archived))| !is_archived).count();
     limits::count("scorecards", active + usize::from(!scorecard.is_archived), ACTIVE_MAX)?;
-    if others.iter().any(|(name, _)| fold(name) == fold(&scorecard.name)) {
-        return Err(Error::conflict(wording!(
-            "scorecard_name_taken",
-            "another scorecard has this name: choose another"
-        )));
-    }
-    Ok(())
+    let taken = wording!("scorecard_name_taken", "another scorecard has this name: choose another");
+    require_unique(&scorecard.id, &scorecard.name, others.iter().map(|(id, (name, _))| (id, name)), taken)
 }
 
 /// Whether a review or a calibration uses this version of a scorecard, or a later one.

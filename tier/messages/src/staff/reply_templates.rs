@@ -61,11 +61,14 @@ pub async fn save(tx: &mut Tx, domain: &str, template: &Template) -> Result {
     let (collection, name) =
         (limits::name("collection", &template.collection)?, limits::required("name", &template.name)?);
     let texts = Json(checked_texts(&template.texts)?);
-    delete(tx, domain, &template.id).await?;
+    let is_stored =
+        tx.any("SELECT id FROM template WHERE domain = $1 AND id = $2", args![domain, template.id]).await?;
+    let id = if is_stored { template.id.clone() } else { new_id() };
+    delete(tx, domain, &id).await?;
     let others: i64 =
         tx.one("SELECT COUNT(*) FROM template WHERE domain = $1", args![domain]).await?.unwrap_or(0);
     limits::count("templates", others as usize + 1, TEMPLATES_MAX)?;
-    let row = values![id = new_id(), domain, collection, name, texts];
+    let row = values![id, domain, collection, name, texts];
     let insert = Write::insert("template", row).on_conflict_ignore().returning("id");
     let stored = insert.any(tx).await?;
     stored.then_some(()).ok_or_else(|| {

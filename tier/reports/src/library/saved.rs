@@ -5,8 +5,8 @@
 use super::Content;
 use crate::{Span, schedules};
 use messages::base::limits;
+use messages::base::name_comparison::require_unique;
 use messages::sql::{FromRow, Json, Row};
-use messages::staff::people::fold;
 use messages::{Db, Error, Result, Tx, Write, args, new_id, values, wording};
 use serde::{Deserialize, Serialize};
 
@@ -210,17 +210,12 @@ fn checked(mut draft: Draft) -> Result<Draft> {
 
 /// Rejects a report that exceeds a limit, or whose owner already has one with that name.
 async fn check_room(tx: &Tx, domain: &str, owner: &str, draft: &Draft) -> Result {
-    let sql = "SELECT name FROM saved_report WHERE domain = $1 AND owner = $2 AND id <> $3";
-    let names: Vec<String> = tx.all(sql, args![domain, owner, draft.id]).await?;
+    let sql = "SELECT id, name FROM saved_report WHERE domain = $1 AND owner = $2 AND id <> $3";
+    let names: Vec<(String, String)> = tx.all(sql, args![domain, owner, draft.id]).await?;
     limits::count("saved reports", names.len() + 1, OWN_MAX)?;
     let name = &draft.name;
-    if names.iter().any(|other| fold(other) == fold(name)) {
-        return Err(Error::conflict(wording!(
-            "report_name_taken",
-            "another report is called '{name}': choose another name",
-            name
-        )));
-    }
+    let taken = wording!("report_name_taken", "another report is called '{name}': choose another name", name);
+    require_unique(&draft.id, name, names.iter().map(|(id, name)| (id, name)), taken)?;
     if draft.is_shared {
         let sql = "SELECT id FROM saved_report WHERE domain = $1 AND is_shared = 1 AND id <> $2";
         let others: Vec<String> = tx.all(sql, args![domain, draft.id]).await?;

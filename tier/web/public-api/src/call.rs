@@ -103,9 +103,8 @@ impl Call {
         let mut parts: Vec<String> = parts.map(|part| format!("{part:.NAME_MAX$}")).collect();
         // The name of a deleted row cannot be looked up later.
         if self.body.is_null() {
-            let account = &self.caller.user.account;
-            let names = messages::accounts::audit::names(self.store(), account, [self.id()].into()).await?;
-            parts.extend(names.into_values());
+            let workspace = web_catalogue::Workspace::of(&self.caller, &self.caller.domain);
+            parts.extend(web_catalogue::names(workspace, &[self.id()].into()).await?.into_values());
         }
         Ok(parts.join(", "))
     }

@@ -5,7 +5,9 @@ use axum::response::Response;
 use messages::lists::conversation_lists;
 use messages::organisation::rights::Right::{self, *};
 use messages::wording;
+use serde_json::{Value, json};
 use web_base::Caller;
+use web_base::cluster::{self, Cluster, schedules};
 use web_base::cluster::{Rpc, changes, directory};
 use web_base::http::{Input, no_such_endpoint};
 use web_base::{Problem, Result};
@@ -16,6 +18,7 @@ pub(crate) const FEATURE: Feature = Feature {
     endpoints: &[],
     not_audited: &["Supervisor/ExplainWait"],
     audit_subjects: &[("Admin/SetSchedule", "/name")],
+    things: &[],
     with_large_body: &[],
 };
 
@@ -54,7 +57,8 @@ pub(super) fn rights(name: &str) -> Result<&'static [Right]> {
     Ok(listed.ok_or_else(no_such_endpoint)?.0)
 }
 
-pub(super) async fn forward(caller: &Caller, name: &str, input: Input) -> Result<Response> {
+pub(super) async fn forward(caller: &Caller, name: &str, mut input: Input) -> Result<Response> {
+    input.0.as_object_mut().map(|fields| fields.remove("original"));
     let (service, method) = name.split_once('/').unwrap_or_default();
     let right = rights(name)?[0];
     let cluster = match right {
@@ -78,6 +82,9 @@ pub(super) async fn forward(caller: &Caller, name: &str, input: Input) -> Result
             caller.check_within(right, id).await?;
         }
     }
+    if !caller.original.is_empty() {
+        caller.require_original(&stored_settings(caller, &cluster, method, &input).await?)?;
+    }
     if method == "DeleteTouchpoint" {
         check_unused(caller, input.0["id"].as_str().unwrap_or_default()).await?;
     }
@@ -98,6 +105,25 @@ pub(super) async fn forward(caller: &Caller, name: &str, input: Input) -> Result
         directory::sync_domains(&caller.tier, &caller.user.account).await?;
     }
     Ok(web_base::http::reply(&answer))
+}
+
+/// What a method would replace, for those whose requests cannot bring the version that they expect.
+async fn stored_settings(caller: &Caller, cluster: &Cluster, method: &str, input: &Input) -> Result<Value> {
+    let read = async |name: &str, request: Value| cluster.call(&caller.domain.id, name, request).await;
+    let domain = &caller.domain.id;
+    Ok(match method {
+        "ChangeDomain" => read("Admin/GetDomain", json!({ "domain": domain })).await?["settings"].take(),
+        "SetSchedule" => {
+            let known = schedules::known(cluster, domain).await?;
+            let stored = known.into_iter().find(|known| input.0["name"] == known.name.as_str());
+            let schedule = stored.and_then(|stored| stored.schedule);
+            schedule.map_or(
+                Value::Null,
+                |schedule| json!({ "schedule": cluster::json::of("Schedule", &schedule) }),
+            )
+        }
+        _ => json!({}),
+    })
 }
 
 /// The cluster would leave a caller on the line in an inbox, where no phone rings.

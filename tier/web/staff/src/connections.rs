@@ -21,6 +21,7 @@ use web_base::Caller;
 use web_base::api::{Id, Nothing, answers, requests};
 use web_base::audit;
 use web_base::{Problem, Result};
+use web_catalogue::Kind;
 use web_services::connections::{Finding, Opened, Records};
 
 pub(crate) const FEATURE: Feature = Feature {
@@ -39,6 +40,7 @@ pub(crate) const FEATURE: Feature = Feature {
     },
     not_audited: &["conversations/records", "connections", "connections/log"],
     audit_subjects: &[("connections/save", "/name")],
+    things: &[("connections/", Kind::Connection, "/id")],
     with_large_body: &[],
 };
 
@@ -162,6 +164,14 @@ pub(crate) async fn retry_jobs_now(caller: &Caller, id: &str) -> Result {
 
 pub async fn save(caller: &Caller, change: Change) -> Result<Saved> {
     let mut tx = caller.store().begin().await?;
+    caller
+        .require_unchanged(&tx, async {
+            Ok(connections::list(&tx, &caller.domain.id)
+                .await?
+                .into_iter()
+                .find(|stored| stored.id == change.id))
+        })
+        .await?;
     let saved = connections::save(&mut tx, &caller.domain.id, change).await?;
     tx.commit().await?;
     retry_jobs_now(caller, &saved.id).await?;

@@ -5,6 +5,7 @@
 pub mod auth;
 pub mod calls;
 pub mod cases;
+mod catalogue;
 pub mod cluster_proxy;
 pub mod connections;
 pub mod contacts;
@@ -40,6 +41,7 @@ const FEATURES: &[&[Feature]] = &[
     &[
         auth::FEATURE,
         cases::FEATURE,
+        catalogue::FEATURE,
         connections::FEATURE,
         contacts::FEATURE,
         desk::FEATURE,
@@ -96,19 +98,20 @@ pub fn declare(types: &mut web_base::api::typescript::Types) {
 
 pub async fn handle(Path(name): Path<String>, mut request: Request) -> Result<Response> {
     request.check_origin()?;
-    let caller = Caller::of(&request).await?;
+    let mut caller = Caller::of(&request).await?;
     let (feature, own) = find(&name);
     caller.require_any(own.map_or_else(|| cluster_proxy::rights(&name), |endpoint| Ok(endpoint.rights))?)?;
     request.sender = http::Client::user(&caller.user);
     let is_large = feature.with_large_body.contains(&name.as_str());
     let input = request.input(if is_large { FILE_BODY_MAX } else { BODY_MAX }).await?;
-    let subject = settings::audit::subject(&caller, feature, &name, &input).await?;
+    caller.original = input.0["original"].as_object().cloned().unwrap_or_default();
+    let entry = settings::audit::Entry::of(&caller, feature, &name, &input).await?;
     let act = match own {
         Some(endpoint) => (endpoint.run)(&caller, input),
         None => Box::pin(cluster_proxy::forward(&caller, &name, input)),
     };
-    match subject {
-        Some(subject) => web_base::audit::record(caller.store(), &caller.user, &name, &subject, act).await,
+    match entry {
+        Some(entry) => entry.record(&caller, &name, act).await,
         None => act.await,
     }
 }

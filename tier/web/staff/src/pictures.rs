@@ -22,6 +22,7 @@ pub(crate) const FEATURE: Feature = Feature {
     },
     not_audited: &[],
     audit_subjects: &[],
+    things: &[],
     with_large_body: &["pictures/upload", "me/picture", "people/picture"],
 };
 

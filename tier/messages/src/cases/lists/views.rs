@@ -2,6 +2,7 @@
 
 use super::filter::{CaseFilter, CaseOrder};
 use crate::base::limits;
+use crate::base::name_comparison::require_unique;
 use crate::sql::Json;
 use crate::{Db, Error, Result, Tx, Write, new_id};
 use serde::{Deserialize, Serialize};
@@ -69,6 +70,11 @@ pub async fn save(tx: &Tx, editor: Editor<'_>, mut view: CaseView) -> Result<Str
     }
     let others = all.iter().filter(|other| other.is_shared == view.is_shared && other.id != view.id);
     limits::count("views", others.count() + 1, VIEWS_MAX)?;
+    if view.is_shared {
+        let shared = all.iter().filter(|other| other.is_shared).map(|other| (&other.id, &other.name));
+        let taken = wording!("view_name_taken", "another shared view has this name: choose another");
+        require_unique(&view.id, &view.name, shared, taken)?;
+    }
     let staff = if view.is_shared { "" } else { editor.user };
     let row = values![id = view.id, domain = editor.domain, staff, name = view.name, content = Json(&view)];
     Write::insert("case_view", row).on_conflict_update("id", &["staff", "name", "content"]).run(tx).await?;

@@ -12,6 +12,5 @@ pub use lines::{carries_audio, keep_prompts, published_with_sub_flows};
 pub use names::{Binding, Names, find, of_kind, service_of, service_with};
 pub use programs::{ADDRESSES, Compiled, compile, published_bindings};
 pub(crate) use programs::{VersionSet, load};
-pub use uses::check_unused;
-pub(crate) use uses::{Bound, bound};
+pub use uses::{Bound, bound, check_unused};
 pub use versions::{Publication, Review, Version, content, go_back, publish, review, to_be_spoken, versions};

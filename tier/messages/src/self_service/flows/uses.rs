@@ -10,10 +10,11 @@ pub(super) async fn lock(tx: &Tx, domain: &str) -> Result {
 }
 
 /// A published flow, with the things that it names.
-pub(crate) struct Bound {
-    pub(crate) id: String,
-    pub(crate) name: String,
-    bindings: Vec<Binding>,
+#[allow(missing_docs)]
+pub struct Bound {
+    pub id: String,
+    pub name: String,
+    pub bindings: Vec<Binding>,
 }
 
 impl Bound {
@@ -24,7 +25,7 @@ impl Bound {
 }
 
 /// A workspace's published flows, by name.
-pub(crate) async fn bound(db: &Db, domain: &str) -> Result<Vec<Bound>> {
+pub async fn bound(db: &Db, domain: &str) -> Result<Vec<Bound>> {
     let sql = "SELECT f.id, f.name, v.bindings FROM flow f JOIN flow_version v ON v.id = f.published
         WHERE f.domain = $1 ORDER BY f.name";
     let flows = db.all(sql, args![domain]).await?.into_iter();

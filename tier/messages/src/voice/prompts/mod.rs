@@ -12,4 +12,4 @@ pub mod uses;
 
 pub use lookup::{find, names, require};
 pub use prompt::{Prompt, Reference, SAMPLES_PER_SECOND, Sentence, Source, checked_language};
-pub use storage::{ACCOUNT_MINUTES_MAX, PROMPT_MINUTES_MAX, audio, samples_of_account};
+pub use storage::{ACCOUNT_MINUTES_MAX, PROMPT_MINUTES_MAX, audio, check_length, samples_of_account};

@@ -56,7 +56,8 @@ pub enum Reference {
 
 impl Reference {
     /// A hash that ignores case, spacing, and the encoding of accents.
-    pub(super) fn key(&self) -> String {
+    #[must_use]
+    pub fn key(&self) -> String {
         let (kind, text) = match self {
             Self::Name(name) => ("name", name),
             Self::Text(text) => ("text", text),

@@ -86,6 +86,15 @@ pub struct Settings {
 }
 
 impl Settings {
+    /// The settings with tidy texts.
+    pub fn checked(&self) -> Result<Self> {
+        let checked = |purpose| self.server(purpose).map(|server| server.checked(purpose)).transpose();
+        Ok(Self {
+            synthesis: checked(SpeechUse::Synthesis)?,
+            transcription: checked(SpeechUse::Transcription)?,
+        })
+    }
+
     /// The server for a use, if it is set up.
     #[must_use]
     pub fn server(&self, purpose: SpeechUse) -> Option<&SpeechServer> {
@@ -141,11 +150,7 @@ pub async fn save(
     settings: &Settings,
     typed_keys: &Keys,
 ) -> Result {
-    let checked = |purpose| settings.server(purpose).map(|server| server.checked(purpose)).transpose();
-    let settings = Settings {
-        synthesis: checked(SpeechUse::Synthesis)?,
-        transcription: checked(SpeechUse::Transcription)?,
-    };
+    let settings = settings.checked()?;
     tx.exclusively(&format!("speech servers of {domain}")).await?;
     let previous = stored(tx, domain).await?;
     require_revision(&previous.revision, revision)?;

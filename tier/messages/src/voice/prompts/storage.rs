@@ -55,8 +55,9 @@ pub(super) async fn remove(tx: &Tx, id: &str) -> Result {
     tx.run("DELETE FROM prompt WHERE id = $1", args![id]).await
 }
 
-async fn require_room(tx: &Tx, prompt: &Prompt) -> Result {
-    if prompt.samples > PROMPT_MINUTES_MAX * SAMPLES_PER_MINUTE {
+/// Refuses a prompt with too many samples.
+pub fn check_length(samples: i64) -> Result {
+    if samples > PROMPT_MINUTES_MAX * SAMPLES_PER_MINUTE {
         let minutes = PROMPT_MINUTES_MAX;
         return Err(Error::invalid(wording!(
             "prompt_too_long",
@@ -64,6 +65,11 @@ async fn require_room(tx: &Tx, prompt: &Prompt) -> Result {
             minutes
         )));
     }
+    Ok(())
+}
+
+async fn require_room(tx: &Tx, prompt: &Prompt) -> Result {
+    check_length(prompt.samples)?;
     let account = domains::get(tx, &prompt.domain).await?.account;
     if samples_of_account(tx, &account).await? + prompt.samples > ACCOUNT_MINUTES_MAX * SAMPLES_PER_MINUTE {
         let minutes = ACCOUNT_MINUTES_MAX;

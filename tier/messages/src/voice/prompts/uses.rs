@@ -82,6 +82,17 @@ impl Users {
     }
 }
 
+/// The ids of published flows, each with the name of a prompt of the library that it plays.
+pub async fn played_by_flows(db: &Db, domain: &str) -> Result<Vec<(String, String)>> {
+    let by = |key: &str| {
+        format!(
+            "SELECT u.owner, p.name FROM prompt_use u JOIN prompt p ON p.domain = u.domain AND p.{key} = u.prompt_key \
+             WHERE u.domain = $1 AND u.kind = $2 AND p.name <> ''"
+        )
+    };
+    db.all(&format!("{} UNION {}", by("name_key"), by("text_key")), args![domain, UserKind::Flow]).await
+}
+
 /// Refuses a change after which no prompt has a name or a text that is in use.
 pub(super) async fn require_still_served(tx: &Tx, previous: &Prompt) -> Result {
     let sql = format!(

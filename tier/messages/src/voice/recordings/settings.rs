@@ -45,7 +45,9 @@ impl Settings {
         }
     }
 
-    fn records_any(&self) -> bool {
+    /// Whether any call is recorded.
+    #[must_use]
+    pub fn records_any(&self) -> bool {
         self.records_all_incoming || self.records_outgoing || !self.queues.is_empty()
     }
 }

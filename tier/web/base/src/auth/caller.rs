@@ -12,6 +12,7 @@ use messages::organisation::rights::Right;
 use messages::staff::sessions;
 use messages::staff::users::User;
 use messages::{Store, encryption, wording};
+use serde_json::{Map, Value};
 use std::sync::Arc;
 
 /// The name of the cookie that holds a session's secret.
@@ -27,6 +28,8 @@ pub struct Caller {
     pub user: User,
     pub domain: Domain,
     pub permissions: Permissions,
+    /// The values that the request's form started with, for [`Self::require_unchanged`].
+    pub original: Map<String, Value>,
 }
 
 impl Caller {
@@ -61,7 +64,7 @@ impl Caller {
         }
         let (user, domain) = (key.as_user(), domains::get(store, &key.domain).await?);
         let permissions = Permissions::of(store, &user, &domain.id).await?;
-        Ok((Self { tier, session: String::new(), user, domain, permissions }, key))
+        Ok((Self { tier, session: String::new(), user, domain, permissions, original: Map::new() }, key))
     }
 
     /// Without a wanted domain: that of the user's agent, or the first in which the user has a role.
@@ -83,7 +86,7 @@ impl Caller {
             ))
         })?;
         let permissions = Permissions::with_grants(&tier.store, grants, &domain.id).await?;
-        Ok(Self { tier, session, user, domain, permissions })
+        Ok(Self { tier, session, user, domain, permissions, original: Map::new() })
     }
 
     /// The same session with the current rights and settings.

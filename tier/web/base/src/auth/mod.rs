@@ -3,3 +3,4 @@
 pub mod access;
 pub mod caller;
 mod granting;
+mod original;

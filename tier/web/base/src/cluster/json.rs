@@ -87,3 +87,10 @@ impl Decoder for Dynamic {
             .map_err(|error| Status::internal(error.to_string()))
     }
 }
+
+/// The JSON of a message of the cluster's API, whose type has this name.
+pub fn of(name: &str, message: &impl prost::Message) -> Value {
+    let mut dynamic = DynamicMessage::new(super::message(name));
+    dynamic.transcode_from(message).expect("the descriptor is the message's own");
+    write(&dynamic)
+}

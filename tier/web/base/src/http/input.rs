@@ -8,6 +8,9 @@ use std::fmt::Display;
 
 /// The fields in which a request may have its one file, in base64. Every large request must read them as texts.
 const FILE_FIELDS: [&str; 3] = ["/file/data", "/content", "/picture"];
+/// The lists whose items each have a file in their field `content`.
+const FILE_LISTS: [&str; 3] =
+    ["/configuration/prompts", "/configuration/pictures", "/configuration/article_pictures"];
 
 /// JSON within the limits of size and memory.
 pub struct Input(pub Value);
@@ -24,7 +27,11 @@ impl Input {
             .map_err(|refusal| Problem::invalid(format!("the request {refusal}")))?;
         if bytes.len() > BODY_MAX {
             let file = FILE_FIELDS.into_iter().find_map(|field| parsed.value.pointer(field));
-            check_texts(&parsed.value, file.unwrap_or(&Value::Null), "request")?;
+            let lists = FILE_LISTS.into_iter().filter_map(|list| parsed.value.pointer(list)?.as_array());
+            let files = lists.flatten().filter_map(|item| item.get("content")).chain(file);
+            // Only long texts are looked up, and a request has room for few of them.
+            let is_long = |file: &&Value| file.as_str().is_some_and(|text| text.len() > BODY_MAX);
+            check_texts(&parsed.value, &files.filter(is_long).collect::<Vec<_>>(), "request")?;
         }
         Ok((Self(parsed.value), parsed.tree_bytes))
     }
@@ -44,17 +51,17 @@ pub fn mistyped(field: impl Display, error: impl Display) -> Problem {
 }
 
 /// Only a file may be long: type errors quote a text, at up to six times its size.
-fn check_texts(value: &Value, file: &Value, name: &str) -> Result {
+fn check_texts(value: &Value, files: &[&Value], name: &str) -> Result {
     let check = |text: &str| match text.len() {
         ..=BODY_MAX => Ok(()),
         length => Err(mistyped(name, format_args!("a text of {length} bytes is too long"))),
     };
     match value {
-        Value::String(text) if !std::ptr::eq(value, file) => check(text),
-        Value::Array(items) => items.iter().try_for_each(|item| check_texts(item, file, name)),
-        Value::Object(fields) => {
-            fields.iter().try_for_each(|(key, field)| check(key).and_then(|()| check_texts(field, file, key)))
-        }
+        Value::String(text) if !files.iter().any(|file| std::ptr::eq(value, *file)) => check(text),
+        Value::Array(items) => items.iter().try_for_each(|item| check_texts(item, files, name)),
+        Value::Object(fields) => fields
+            .iter()
+            .try_for_each(|(key, field)| check(key).and_then(|()| check_texts(field, files, key))),
         _ => Ok(()),
     }
 }

@@ -18,7 +18,7 @@ const FILE_NAME_MAX: usize = 60;
 
 pub(super) type Sections = Map<String, Value>;
 
-fn refuse(path: &Path, cause: impl Display) -> Failure {
+pub(super) fn refuse(path: &Path, cause: impl Display) -> Failure {
     Failure::new(Kind::Config, format!("{}: {cause}", path.display()))
 }
 
@@ -115,7 +115,7 @@ fn write_items(folder: &Path, items: &[Value]) -> Result<(), Failure> {
 }
 
 /// A name that every file system takes and keeps as it is, and that cannot lead out of its folder.
-fn file_name(name: &str) -> String {
+pub(super) fn file_name(name: &str) -> String {
     let folded = messages::staff::people::fold(name);
     let words = folded.split(|sign: char| !sign.is_ascii_alphanumeric() && sign != '_');
     let joined = words.filter(|word| !word.is_empty()).collect::<Vec<_>>().join("-");

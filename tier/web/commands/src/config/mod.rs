@@ -1,5 +1,6 @@
 //! `config`: a node's configuration file, and a workspace's configuration as files.
 
+mod contents;
 mod folder;
 mod last_week;
 mod node_file;

@@ -36,14 +36,14 @@ struct Difference {
     after: String,
 }
 
-#[derive(Deserialize)]
+#[derive(PartialEq, Deserialize)]
 struct Finding {
     #[serde(flatten)]
     subject: Subject,
     message: String,
 }
 
-#[derive(Deserialize)]
+#[derive(PartialEq, Deserialize)]
 struct Subject {
     section: String,
     name: String,
@@ -64,6 +64,21 @@ fn print(text: &str) {
 }
 
 impl Plan {
+    /// Adds the plan of some items' files, which knows more about those items than this one.
+    pub(super) fn add_part(&mut self, section: &str, part: Self) {
+        for change in part.changes {
+            if change.subject.section == section && change.action != Action::Keep {
+                self.changes.retain(|known| known.subject != change.subject);
+                self.changes.push(change);
+            }
+        }
+        for problem in part.problems {
+            if problem.subject.section == section && !self.problems.contains(&problem) {
+                self.problems.push(problem);
+            }
+        }
+    }
+
     fn count(&self, actions: &[Action]) -> usize {
         self.changes.iter().filter(|change| actions.contains(&change.action)).count()
     }

@@ -1,5 +1,6 @@
 //! `config export`, `config plan` and `config apply`. The installation does the work, and these carry the files.
 
+use super::contents::{self, Part};
 use super::folder::{self, Sections};
 use super::last_week;
 use super::plan::Plan;
@@ -9,8 +10,8 @@ use hyper::Method;
 use node::terminal;
 use serde::Deserialize;
 use serde_json::{Value, json};
-use std::collections::BTreeMap;
-use std::path::PathBuf;
+use std::collections::{BTreeMap, BTreeSet};
+use std::path::{Path, PathBuf};
 
 /// Only such variables are read, so that a changed file cannot send any other to a server of its choice.
 const SECRET_PREFIX: &str = "CENTRALITA_SECRET_";
@@ -32,7 +33,7 @@ struct Place {
 pub(super) struct Export {
     #[command(flatten)]
     place: Place,
-    /// Replace the folder's files, and remove those of flows, bots and articles that the workspace does not have.
+    /// Replace the folder's files, and remove those of flows, bots, articles, prompts and pictures that the workspace does not have.
     #[arg(long)]
     overwrite: bool,
 }
@@ -64,6 +65,7 @@ struct Exported {
     left_out: Vec<String>,
     #[serde(default)]
     too_large: Vec<String>,
+    next_item: Option<usize>,
 }
 
 #[derive(Deserialize)]
@@ -99,11 +101,25 @@ impl Place {
     }
 }
 
+/// A folder's configuration, as requests.
+struct Requests {
+    /// It has every item, but not the contents of their files.
+    whole: Value,
+    parts: Vec<Part>,
+}
+
 impl Source {
-    fn request(&self) -> Result<Value, Failure> {
+    fn read(&self) -> Result<Requests, Failure> {
         let sections = self.place.chosen(folder::read(&self.place.folder)?)?;
-        Ok(json!({ "secrets": secrets(&sections), "configuration": sections, "delete_others": self.delete }))
+        let parts = contents::parts(&self.place.folder, &sections)?;
+        let whole =
+            json!({ "secrets": secrets(&sections), "configuration": sections, "delete_others": self.delete });
+        Ok(Requests { whole, parts })
     }
+}
+
+fn request_of(part: &Part) -> Result<Value, Failure> {
+    Ok(json!({ "configuration": { part.section: part.read()? } }))
 }
 
 /// The values of the variables that the items name for their secrets, as far as they are set.
@@ -122,8 +138,22 @@ pub(super) async fn export(Export { place, overwrite }: Export) -> Result<(), Fa
     }
     let wants_articles = place.only.iter().any(|key| key.trim() == "articles");
     let path = if wants_articles { "/configuration?large_section=articles" } else { "/configuration" };
-    let Exported { configuration, left_out, too_large } = place.connect().await?.get(path).await?;
-    let sections = place.chosen(configuration)?;
+    let api = place.connect().await?;
+    let Exported { mut configuration, left_out, mut too_large, .. } = api.get(path).await?;
+    let in_parts: Vec<String> =
+        too_large.extract_if(.., |key| contents::SECTIONS.contains(&key.as_str())).collect();
+    configuration.extend(in_parts.iter().map(|key| (key.clone(), json!([]))));
+    let mut sections = place.chosen(configuration)?;
+    for key in contents::SECTIONS {
+        let Some(Value::Array(items)) = sections.get_mut(key) else { continue };
+        let folder = place.folder.join(key);
+        contents::remove_all(&folder)?;
+        if in_parts.iter().any(|large| large == key) {
+            *items = export_in_parts(&api, key, &folder).await?;
+        } else {
+            contents::write(&folder, items, &mut BTreeSet::new())?;
+        }
+    }
     folder::write(&place.folder, &sections)?;
     println!("Sections written to {}: {}.", place.folder.display(), sections.len());
     if place.only.is_empty() && !too_large.is_empty() {
@@ -138,9 +168,34 @@ pub(super) async fn export(Export { place, overwrite }: Export) -> Result<(), Fa
     Ok(())
 }
 
+/// Writes the files of a large section as they arrive, and returns its items.
+async fn export_in_parts(api: &ApiClient, key: &str, folder: &Path) -> Result<Vec<Value>, Failure> {
+    let (mut all, mut written, mut next) = (Vec::new(), BTreeSet::new(), Some(0));
+    while let Some(from) = next {
+        let mut part: Exported =
+            api.get(&format!("/configuration?large_section={key}&from_item={from}")).await?;
+        if let Some(Value::Array(mut items)) = part.configuration.remove(key) {
+            contents::write(folder, &mut items, &mut written)?;
+            all.extend(items);
+        }
+        next = part.next_item.filter(|next| *next > from);
+    }
+    Ok(all)
+}
+
 /// Prints the plan, and fails if it has problems.
-async fn checked_plan(api: &ApiClient, request: &Value) -> Result<Plan, Failure> {
-    let plan: Plan = api.send(Method::POST, "/configuration/plan", request).await?;
+async fn checked_plan(api: &ApiClient, Requests { whole, parts }: &Requests) -> Result<Plan, Failure> {
+    let mut plan: Plan = api.send(Method::POST, "/configuration/plan", whole).await?;
+    for part in parts {
+        let mut request = request_of(part)?;
+        // The articles of new pictures may not be stored yet.
+        if let Some(articles) =
+            whole["configuration"].get("articles").filter(|_| part.section == contents::OF_ARTICLES)
+        {
+            request["configuration"]["articles"] = articles.clone();
+        }
+        plan.add_part(part.section, api.send(Method::POST, "/configuration/plan", &request).await?);
+    }
     plan.print();
     if plan.has_problems() {
         return Err(Failure::new(Kind::Other, "nothing was changed, because of the problems above"));
@@ -149,11 +204,11 @@ async fn checked_plan(api: &ApiClient, request: &Value) -> Result<Plan, Failure>
 }
 
 pub(super) async fn plan(Check { source, fail_on_changes, try_last_week }: Check) -> Result<(), Failure> {
-    let request = source.request()?;
+    let requests = source.read()?;
     let api = source.place.connect().await?;
-    let plan = checked_plan(&api, &request).await?;
+    let plan = checked_plan(&api, &requests).await?;
     if try_last_week && plan.has_changes() {
-        last_week::try_changes(&api, &request).await?;
+        last_week::try_changes(&api, &requests.whole).await?;
     }
     if fail_on_changes && plan.has_changes() {
         return Err(Failure::new(Kind::Other, "the workspace differs from the files"));
@@ -162,9 +217,9 @@ pub(super) async fn plan(Check { source, fail_on_changes, try_last_week }: Check
 }
 
 pub(super) async fn apply(source: Source) -> Result<(), Failure> {
-    let request = source.request()?;
+    let requests = source.read()?;
     let api = source.place.connect().await?;
-    if !checked_plan(&api, &request).await?.has_changes() {
+    if !checked_plan(&api, &requests).await?.has_changes() {
         return Ok(());
     }
     let interrupted = |failure: Failure| match failure.kind() {
@@ -173,7 +228,22 @@ pub(super) async fn apply(source: Source) -> Result<(), Failure> {
         }
         _ => failure,
     };
-    api.send::<Plan>(Method::PATCH, "/configuration", &request).await.map_err(interrupted)?;
+    let send = async |request: Value| {
+        api.send::<Plan>(Method::PATCH, "/configuration", &request).await.map_err(interrupted)
+    };
+    let Requests { mut whole, parts } = requests;
+    let (later, earlier): (Vec<Part>, _) =
+        parts.into_iter().partition(|part| part.section == contents::OF_ARTICLES);
+    for part in &earlier {
+        send(request_of(part)?).await?;
+    }
+    if !later.is_empty() {
+        whole["configuration"][contents::OF_ARTICLES] = json!([]);
+    }
+    send(whole).await?;
+    for part in &later {
+        send(request_of(part)?).await?;
+    }
     println!("Applied.");
     Ok(())
 }

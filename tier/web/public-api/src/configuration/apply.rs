@@ -5,7 +5,7 @@
 
 use super::cluster_json;
 use super::files::Request;
-use super::names::{Kind, Names};
+use super::names::Names;
 use super::outcome::Plan;
 use super::plan;
 use super::run::{Pass, Run};
@@ -20,6 +20,7 @@ use std::time::Duration;
 use web_base::Caller;
 use web_base::cluster::changes;
 use web_base::{Problem, Result};
+use web_catalogue::Kind;
 
 const LOCK_RETRY: Duration = Duration::from_secs(2);
 
@@ -48,7 +49,8 @@ impl Run<'_> {
         if let Some(request_id) = self.lock.request_id() {
             fence(self.caller, request_id).await?;
         }
-        let plan = plan::make(self.caller, request).await?;
+        let mut plan = plan::make(self.caller, request).await?;
+        plan.problems.append(&mut plan.without_content);
         if let Some(first) = plan.problems.first() {
             let count = plan.problems.len();
             let message =
@@ -113,11 +115,11 @@ impl Run<'_> {
         for (kind, in_store) in [(Kind::Queue, Queue), (Kind::Touchpoint, Touchpoint)] {
             let stored = stored_flows::of_kind(store, domain, in_store).await?;
             let stored: BTreeSet<&String> = stored.iter().map(|thing| &thing.id).collect();
-            if stored != names.of_kind(kind).map(|(id, _)| id).collect() {
+            if stored != names.index.of_kind(kind).map(|(id, _)| id).collect() {
                 return Ok(false);
             }
         }
-        let schedules: Vec<&String> = names.of_kind(Kind::Hours).map(|(_, name)| name).collect();
+        let schedules: Vec<&String> = names.index.of_kind(Kind::Hours).map(|(_, name)| name).collect();
         for name in schedules {
             if policies::schedule(store, domain, name).await?.is_none() {
                 return Ok(false);

@@ -37,9 +37,7 @@ described! {
 }
 
 pub(super) fn write<T: Described>(message: &T) -> Value {
-    let mut dynamic = DynamicMessage::new(cluster::message(T::NAME));
-    dynamic.transcode_from(message).expect("the descriptor is the message's own");
-    json::write(&dynamic)
+    json::of(T::NAME, message)
 }
 
 /// The fields of a message whose names pass a test. An absent one is `null`.

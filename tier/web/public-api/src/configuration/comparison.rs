@@ -1,9 +1,11 @@
 //! Compares a section's items in a request with those of the workspace.
 
+use super::content::{self, Content};
 use super::differences::{self, Difference};
 use super::item::{Item, Object, Order, Saving, Stored, name_of, to_object};
 use super::names::Names;
-use super::outcome::{Action, Change, Finding, Plan, ReplayChanges};
+use super::outcome::{Action, Change, Deletion, Finding, Plan, ReplayChanges};
+use super::references::{self, Stages, with_ids, with_known_ids};
 use super::run::{Pass, Run};
 use super::secrets::{self, References, Variables};
 use futures::FutureExt;
@@ -14,6 +16,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use tonic::Code;
 use web_base::Caller;
 use web_base::{Problem, Result};
+use web_catalogue::ThingId;
 
 const DIFFERENCES_MAX: usize = 50;
 
@@ -33,10 +36,12 @@ pub(super) trait Comparison: Send + Sync {
     fn report<'a>(
         &'a self,
         caller: &'a Caller,
-        present: &'a Names,
-        planned: &'a Names,
+        stages: Stages<'a>,
         plan: &'a mut Plan,
     ) -> BoxFuture<'a, Result>;
+
+    /// The items that are to go.
+    fn deletions(&self) -> Vec<Deletion>;
 
     /// Adds what would change to a replay of past days, and the names of what is new in that replay.
     fn add_to_replay(&self, names: &mut Names, changes: &mut ReplayChanges);
@@ -53,11 +58,7 @@ pub(super) trait Comparison: Send + Sync {
 pub(super) async fn current<T: Item>(caller: &Caller, names: &Names) -> Result<Vec<(String, Stored<T>)>> {
     let (mut items, mut seen) = (Vec::new(), BTreeSet::new());
     for mut stored in T::list(caller).await? {
-        for (kind, id) in stored.item.references() {
-            if let Some(name) = names.name(kind, id) {
-                id.clone_from(name);
-            }
-        }
+        references::put_names(caller, &mut stored.item, names).await?;
         // An earlier release may have stored it in another form.
         if let Ok(normalised) = stored.item.clone().normalised() {
             stored.item = normalised;
@@ -87,21 +88,26 @@ pub(super) async fn compare<T: Item>(
     let (mut wanted, mut problems, mut listed) = (Vec::new(), Vec::new(), BTreeSet::new());
     for (index, fields) in given.items.into_iter().enumerate() {
         let name = name_of::<T>(fields);
-        let read = if name.is_empty() && !T::KEY_FIELDS.is_empty() {
+        let read = if name.is_empty() && !T::KEY_FIELDS.is_empty() && !T::HAS_DEFAULT {
             Err(Problem::invalid(format!("item {} needs its {}", index + 1, T::KEY_FIELDS.join(" and "))))
         } else if !listed.insert(name.clone()) {
             Err(Problem::invalid("it is listed twice: remove or rename one"))
         } else {
-            Wanted::read(name.clone(), fields, by_name.get(&name).copied(), given.variables)
+            Wanted::read(caller, names, fields, by_name.get(&name).copied(), given.variables).await
         };
         match read {
             Ok(item) => wanted.push(item),
+            Err(problem) if problem.is_transient() => return Err(problem),
             Err(problem) => problems.push(finding::<T>(&name, problem)),
         }
     }
     let stored_order =
         stored.iter().map(|(name, _)| name.clone()).filter(|name| listed.contains(name)).collect();
-    let others = stored.into_iter().filter(|(name, _)| !listed.contains(name)).collect();
+    let is_default = |name: &String| T::HAS_DEFAULT && name.is_empty();
+    let is_other = |(name, stored): &(String, Stored<T>)| {
+        !listed.contains(name) && !is_default(name) && stored.is_exported
+    };
+    let others = stored.into_iter().filter(is_other).collect();
     let deletes_others = given.deletes_others && !T::IS_SHARED;
     Ok(Box::new(Compared { wanted, problems, stored_order, others, deletes_others }))
 }
@@ -119,19 +125,29 @@ struct Wanted<T> {
     credentials: Credentials,
     /// A missing secret leaves it fit for the other checks, and for the items that refer to it.
     secrets_problem: Option<Problem>,
+    content: Content,
     differences: Vec<Difference>,
 }
 
 impl<T: Item> Wanted<T> {
-    fn read(name: String, given: &Object, former: Option<&Stored<T>>, variables: &Variables) -> Result<Self> {
+    async fn read(
+        caller: &Caller,
+        names: &Names,
+        given: &Object,
+        former: Option<&Stored<T>>,
+        variables: &Variables,
+    ) -> Result<Self> {
+        let name = name_of::<T>(given);
         let references = References::of(given)?;
         let mut given = given.clone();
         given.remove(secrets::FIELD);
+        let content = content::take::<T>(caller, &mut given).await?;
         let base = former.filter(|_| !T::IS_PROGRAM).map(|former| former.item.clone()).unwrap_or_default();
         let defaults = to_object(&T::default());
         let merged = Value::Object(differences::merge(to_object(&base), &given, &defaults, T::ALTERNATIVES));
         let item: T = serde_path_to_error::deserialize(merged).map_err(unreadable)?;
-        let item = item.with_defaults(&given).normalised()?;
+        let mut item = item.with_defaults(&given).normalised()?;
+        references::name_pictures(&mut item, names);
         let fields = Value::Object(to_object(&item));
         if let Some(field) = differences::unknown_field("", &Value::Object(given), &fields) {
             return Err(Problem::invalid(format!(
@@ -145,9 +161,10 @@ impl<T: Item> Wanted<T> {
         if let Some(former) = former {
             differences::gather("", &Value::Object(to_object(&former.item)), &fields, &mut found);
             found.extend(outcome.iter().flat_map(|new| changed_secrets(&former.credentials, new)));
+            found.extend(content.difference(caller, former).await?);
         }
         let (former, secrets_problem) = (former.cloned(), outcome.err());
-        Ok(Self { name, item, former, credentials, secrets_problem, differences: found })
+        Ok(Self { name, item, former, credentials, secrets_problem, content, differences: found })
     }
 
     fn action(&self) -> Option<Action> {
@@ -157,21 +174,20 @@ impl<T: Item> Wanted<T> {
         }
     }
 
-    async fn report(&self, caller: &Caller, present: &Names, planned: &Names, plan: &mut Plan) -> Result {
-        let mut review = self.item.review(self.former.as_ref(), caller, planned).await?;
+    async fn report(&self, caller: &Caller, stages: Stages<'_>, plan: &mut Plan) -> Result {
+        let mut review = self.item.review(self.former.as_ref(), caller, stages.planned).await?;
         plan.test_cases += review.test_cases;
-        let mut loses_reference = false;
-        for (kind, name) in self.item.clone().references() {
-            if let Some(problem) = planned.id(kind, name).err().filter(|_| !name.is_empty()) {
-                loses_reference |= present.id(kind, name).is_ok();
-                review.problems.push(problem);
-            }
+        let loses_reference = references::check(caller, self.item.clone(), stages, &mut review).await?;
+        if T::HAS_FILE && self.former.is_none() && self.content.bytes.is_none() {
+            let findings = if self.content.is_named { &mut plan.without_content } else { &mut plan.problems };
+            findings.push(finding::<T>(&self.name, "it is new, so it needs its file"));
         }
         review.problems.extend(self.secrets_problem.as_ref().map(Problem::to_string));
         // A fault that the workspace already has must not block every other change.
         let blocks = self.action().is_some() || loses_reference || T::IS_PROGRAM;
         let findings = if blocks { &mut plan.problems } else { &mut plan.notes };
         findings.extend(review.problems.iter().map(|problem| finding::<T>(&self.name, problem)));
+        plan.notes.extend(review.missing.iter().map(|note| finding::<T>(&self.name, note)));
 
         let Some(action) = self.action() else { return Ok(()) };
         plan.notes.extend(review.notes.iter().map(|note| finding::<T>(&self.name, note)));
@@ -183,17 +199,19 @@ impl<T: Item> Wanted<T> {
     async fn save(&self, run: &mut Run<'_>, names: &Names, pass: Pass) -> Result {
         let former = self.former.as_ref();
         let mut item = self.item.clone();
-        if pass == Pass::First && with_ids(item.clone(), names).is_err() {
+        if pass == Pass::First && with_known_ids(item.clone(), names).is_err() {
             item = item.without_forward_references(former.map(|former| &former.item));
         }
         let changed_fields = changed_fields(&item, former);
         let (caller, changed_fields) = (run.caller, &changed_fields[..]);
         let credentials = self.credentials.clone();
         let save = move |request_id| {
-            let saving = Saving { caller, former, changed_fields, credentials, request_id };
-            async move { with_ids(item, names)?.save(saving).await }.boxed()
+            let content = self.content.bytes.as_deref();
+            let saving = Saving { caller, former, changed_fields, credentials, content, request_id };
+            async move { with_ids(caller, item, names).await?.save(saving).await }.boxed()
         };
-        run.change("configuration/save", T::SECTION, &self.name, names, save).await
+        let settings = if T::KEY_FIELDS.is_empty() { changed_fields } else { &[] };
+        run.change("configuration/save", T::SECTION, &self.name, names, settings, save).await
     }
 }
 
@@ -222,15 +240,6 @@ fn changed_secrets(before: &Credentials, after: &Credentials) -> Vec<Difference>
     changed.map(difference).collect()
 }
 
-fn with_ids<T: Item>(mut item: T, names: &Names) -> Result<T> {
-    for (kind, name) in item.references() {
-        if !name.is_empty() {
-            *name = names.id(kind, name).map_err(Problem::invalid)?.clone();
-        }
-    }
-    Ok(item)
-}
-
 struct Compared<T> {
     wanted: Vec<Wanted<T>>,
     /// Those of the items that could not be read.
@@ -257,8 +266,8 @@ impl<T: Item> Compared<T> {
 impl<T: Item> Comparison for Compared<T> {
     fn declare(&self, names: &mut Names) {
         for (_, other) in &self.others {
-            match T::KIND {
-                Some(kind) if self.deletes_others => names.remove(kind, &other.id),
+            match T::KINDS.first() {
+                Some(kind) if self.deletes_others => names.remove(*kind, &other.id),
                 _ => other.item.declare(&other.id, names),
             }
         }
@@ -272,14 +281,13 @@ impl<T: Item> Comparison for Compared<T> {
     fn report<'a>(
         &'a self,
         caller: &'a Caller,
-        present: &'a Names,
-        planned: &'a Names,
+        stages: Stages<'a>,
         plan: &'a mut Plan,
     ) -> BoxFuture<'a, Result> {
         Box::pin(async move {
             plan.problems.extend_from_slice(&self.problems);
             for wanted in &self.wanted {
-                wanted.report(caller, present, planned, plan).await?;
+                wanted.report(caller, stages, plan).await?;
                 // A flow's tests take time, in which this thread serves no other request.
                 tokio::task::yield_now().await;
             }
@@ -296,6 +304,16 @@ impl<T: Item> Comparison for Compared<T> {
         })
     }
 
+    fn deletions(&self) -> Vec<Deletion> {
+        let Some(&kind) = T::KINDS.first().filter(|_| self.deletes_others) else { return Vec::new() };
+        let deletion = |(name, other): &(String, Stored<T>)| Deletion {
+            section: T::SECTION,
+            name: name.clone(),
+            thing: ThingId { kind, id: other.id.clone() },
+        };
+        self.others.iter().map(deletion).collect()
+    }
+
     fn add_to_replay(&self, names: &mut Names, changes: &mut ReplayChanges) {
         let label = |name: &str| match name {
             "" => T::SECTION.to_owned(),
@@ -305,7 +323,7 @@ impl<T: Item> Comparison for Compared<T> {
         {
             let id = former.as_ref().map(|former| former.id.as_str());
             let fields = changed_fields(item, former.as_ref());
-            match with_ids(item.clone(), names).ok().and_then(|item| item.replay_change(id, &fields)) {
+            match with_known_ids(item.clone(), names).ok().and_then(|item| item.replay_change(id, &fields)) {
                 Some(change) => {
                     item.declare(id.unwrap_or_default(), names);
                     changes.tried.push(change);
@@ -335,7 +353,7 @@ impl<T: Item> Comparison for Compared<T> {
                 let all = listed.chain(self.others.iter().map(|(_, other)| other));
                 let ids: Vec<String> = all.map(|stored| stored.id.clone()).collect();
                 let reorder = T::reorder(run.caller, ids).boxed();
-                run.change("configuration/save", T::SECTION, "", names, |_| reorder).await?;
+                run.change("configuration/save", T::SECTION, "", names, &[], |_| reorder).await?;
             }
             Ok(())
         })
@@ -350,7 +368,7 @@ impl<T: Item> Comparison for Compared<T> {
             let mut refusal = None;
             for (name, other) in if self.deletes_others { &self.others[..] } else { &[] } {
                 let delete = T::delete(run.caller, other.id.clone()).boxed();
-                match run.change("configuration/delete", T::SECTION, name, names, |_| delete).await {
+                match run.change("configuration/delete", T::SECTION, name, names, &[], |_| delete).await {
                     Err(problem) if problem.is_transient() => return Err(problem),
                     outcome => refusal = outcome.err().or(refusal),
                 }

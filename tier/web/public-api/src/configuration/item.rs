@@ -1,6 +1,6 @@
 //! What each section says about its items.
 
-use super::names::{Kind, Names};
+use super::names::{Names, Touchpoints};
 use outside::form::Credentials;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
@@ -8,6 +8,7 @@ use serde_json::Value;
 use std::future::ready;
 use web_base::Caller;
 use web_base::Result;
+use web_catalogue::{Kind, References};
 use workforce::what_if::SettingsChange;
 
 pub(super) type Object = serde_json::Map<String, Value>;
@@ -19,11 +20,20 @@ pub(super) struct Stored<T> {
     pub(super) item: T,
     /// The secrets that an administrator has entered for it.
     pub(super) credentials: Credentials,
+    /// False for a picture that nothing uses. Exports and plans do not list it.
+    pub(super) is_exported: bool,
+}
+
+/// The file of an item.
+pub(super) struct File {
+    /// A proposal, with its ending.
+    pub(super) name: String,
+    pub(super) content: Vec<u8>,
 }
 
 impl<T> Stored<T> {
     pub(super) fn new(id: impl Into<String>, item: T) -> Self {
-        Self { id: id.into(), item, credentials: Credentials::new() }
+        Self { id: id.into(), item, credentials: Credentials::new(), is_exported: true }
     }
 }
 
@@ -44,6 +54,8 @@ pub(super) struct Review {
     pub(super) problems: Vec<String>,
     /// What a person should know before the item is saved.
     pub(super) notes: Vec<String>,
+    /// What it names in vain, and can be saved without. A plan says so also if the item does not change.
+    pub(super) missing: Vec<String>,
     /// The number of its test cases that were run.
     pub(super) test_cases: usize,
 }
@@ -56,6 +68,8 @@ pub(super) struct Saving<'a, T> {
     pub(super) changed_fields: &'a [String],
     /// The secrets that the request gives it.
     pub(super) credentials: Credentials,
+    /// The file that the request gives it.
+    pub(super) content: Option<&'a [u8]>,
     /// For a request to the cluster that must not take effect after this apply has lost its lock.
     pub(super) request_id: String,
 }
@@ -75,8 +89,15 @@ pub(super) trait Item: Clone + Default + Serialize + DeserializeOwned + Send + S
     const KEY_FIELDS: &'static [&'static str] = &["name"];
     /// Fields of which only one can be set, so that giving one clears the others.
     const ALTERNATIVES: &'static [&'static str] = &[];
-    /// The kind under which other items refer to it.
-    const KIND: Option<Kind> = None;
+    /// Its kind in the catalogue, and then the kinds that travel within it.
+    const KINDS: &'static [Kind];
+    /// Whether one item has no key, and is the workspace's default.
+    const HAS_DEFAULT: bool = false;
+    /// Whether it has a [file](Self::file).
+    const HAS_FILE: bool = false;
+    /// Whether it is not saved while a name that it stores as a name leads nowhere.
+    const NEEDS_ALL_NAMES: bool = false;
+    const TOUCHPOINTS: Touchpoints = Touchpoints::OfAccount;
     const ORDER: Order = Order::ByName;
     /// Whether it belongs to the account. The files of one workspace then never delete it.
     const IS_SHARED: bool = false;
@@ -104,9 +125,23 @@ pub(super) trait Item: Clone + Default + Serialize + DeserializeOwned + Send + S
         ready(Ok(()))
     }
 
-    /// Its fields that hold a name in a file, and an id in the workspace.
-    fn references(&mut self) -> Vec<(Kind, &mut String)> {
-        Vec::new()
+    /// What it refers to. A file has names in place of the ids.
+    fn references(&mut self) -> References<'_> {
+        References::default()
+    }
+
+    /// Reads its file.
+    fn file(_caller: &Caller, _stored: &Stored<Self>) -> impl Future<Output = Result<File>> + Send {
+        ready(Ok(File { name: String::new(), content: Vec::new() }))
+    }
+
+    /// Validates the file of a given item, and gives it the form in which it would be exported.
+    fn checked_file(
+        _caller: &Caller,
+        _given: &Object,
+        content: Vec<u8>,
+    ) -> impl Future<Output = Result<Vec<u8>>> + Send {
+        ready(Ok(content))
     }
 
     /// Adds the defaults that depend on its other fields, where its file leaves them out.

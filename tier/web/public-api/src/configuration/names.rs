@@ -1,72 +1,67 @@
-//! Everything in a workspace that an item can refer to, with its name and its id.
+//! How files name the things that an item refers to.
 
 use channels::{Transport, registry};
 use flows::Flow;
-use messages::accounts::{cluster_config, domains};
+use messages::accounts::domains;
 use messages::automations::connections;
-use messages::customers::custom_fields::{self, Entity};
 use messages::self_service::flows as stored_flows;
 use messages::staff::users;
 use messages::touchpoints::touchpoint_configs;
 use proto::v1;
 use std::collections::{BTreeMap, BTreeSet};
-use web_base::Caller;
-use web_base::Result;
 use web_base::cluster::{directory, schedules};
+use web_base::{Caller, Result};
+use web_catalogue::{Index, Kind, Workspace};
 
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Kind {
-    Queue,
-    Hours,
-    /// An agent, by its user's e-mail address. One without a user goes by its name.
-    Person,
-    /// An agent by its name, as flows refer to it.
-    Agent,
-    Skill,
-    Bot,
-    Connection,
-    Flow,
-    Tag,
-    Touchpoint,
-    /// A touchpoint for chat. Those of other channels may have the same address.
-    Chat,
-    /// A touchpoint of another workspace, as `Workspace / address`. If that is ambiguous, its id stands for it.
-    OutsideTouchpoint,
-    CaseField,
-    ArticleCategory,
-}
+/// The start of a picture's id. The files of earlier releases have ids in place of pictures' names.
+pub(super) const PICTURE_ID: &str = "pic_";
 
-impl Kind {
-    pub(super) fn noun(self) -> &'static str {
-        match self {
-            Self::Queue => "queue",
-            Self::Hours => "schedule of opening hours",
-            Self::Person | Self::Agent => "agent",
-            Self::Skill => "skill",
-            Self::Bot => "bot",
-            Self::Connection => "connection",
-            Self::Flow => "published flow",
-            Self::Tag => "tag",
-            Self::Touchpoint | Self::OutsideTouchpoint => "touchpoint",
-            Self::Chat => "chat touchpoint",
-            Self::CaseField => "field",
-            Self::ArticleCategory => "category",
-        }
-    }
+/// The kinds that items refer to, and that the store has first. The others come from the cluster.
+const STORED_KINDS: [Kind; 11] = [
+    Kind::Bot,
+    Kind::Connection,
+    Kind::Flow,
+    Kind::Tag,
+    Kind::Field,
+    Kind::FieldChoice,
+    Kind::Disposition,
+    Kind::Team,
+    Kind::Prompt,
+    Kind::Picture,
+    Kind::ArticleCategory,
+];
+
+/// The touchpoints that an item can refer to.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Touchpoints {
+    /// Those of every workspace, as `Workspace / address`. If that is ambiguous, the id stands for it.
+    OfAccount,
+    /// The workspace's chats, by their address. Touchpoints of other channels may have the same one.
+    Chats,
 }
 
 #[derive(Clone, Default)]
 pub(super) struct Names {
-    /// The name of each thing, by its kind and its id.
-    things: BTreeMap<(Kind, String), String>,
-    /// The names of deleted queues, which rules and policies may still refer to.
-    deleted: BTreeMap<(Kind, String), String>,
+    pub(super) index: Index,
+    /// The e-mail addresses of agents' users, by the agents' ids. An agent without a user goes by its name.
+    emails: Index,
+    chats: Index,
+    touchpoints_of_account: Index,
+    pub(super) skills: BTreeSet<String>,
     /// The service of each connection and touchpoint, by its id.
     pub(super) services: BTreeMap<String, &'static str>,
     /// The ids of the connections to Slack that leave the channel to their actions.
     pub(super) without_channel: BTreeSet<String>,
     /// The flows of a plan, by their names.
     pub(super) flows: BTreeMap<String, Flow>,
+    /// The slugs of a plan's articles.
+    pub(super) articles: BTreeSet<String>,
+    /// The pictures of a plan, each as its article's slug and its id.
+    pub(super) article_pictures: BTreeSet<(String, String)>,
+    /// The words of a plan's prompts.
+    pub(super) recorded_texts: Vec<String>,
+    /// Whether a plan has a server that speaks texts, if it has the settings of speech.
+    pub(super) has_synthesis: Option<bool>,
 }
 
 impl Names {
@@ -74,17 +69,17 @@ impl Names {
         let mut names = Self::default();
         names.load_from_cluster(caller).await?;
         names.load_from_store(caller).await?;
-        names.load_from_other_workspaces(caller).await?;
+        names.load_touchpoints_of_account(caller).await?;
         Ok(names)
     }
 
     async fn load_from_cluster(&mut self, caller: &Caller) -> Result {
         let (cluster, domain) = (caller.admin_cluster(), &caller.domain.id);
         for queue in directory::queues(&cluster, domain).await? {
-            self.add(Kind::Queue, &queue.id, &queue.name);
+            self.index.add(Kind::Queue, &queue.id, &queue.name);
         }
         for name in schedules::all(&cluster, domain).await?.keys() {
-            self.add(Kind::Hours, name, name);
+            self.index.add(Kind::Hours, name, name);
         }
         for touchpoint in directory::touchpoints(&cluster, domain).await? {
             self.add_touchpoint(&touchpoint.id, &touchpoint.settings.unwrap_or_default());
@@ -94,28 +89,21 @@ impl Names {
             users.into_iter().map(|user| (user.agent, user.email)).collect();
         for agent in directory::agents(&cluster, domain).await? {
             let name = agent.settings.unwrap_or_default().name;
-            self.add(Kind::Agent, &agent.id, &name);
-            self.add(Kind::Person, &agent.id, emails.get(&agent.id).unwrap_or(&name));
-            for skill in agent.skills {
-                self.add(Kind::Skill, &skill.name, &skill.name);
-            }
+            self.index.add(Kind::Agent, &agent.id, &name);
+            self.emails.add(Kind::Agent, &agent.id, emails.get(&agent.id).unwrap_or(&name));
+            self.skills.extend(agent.skills.into_iter().map(|skill| skill.name));
         }
         Ok(())
     }
 
     async fn load_from_store(&mut self, caller: &Caller) -> Result {
         let (store, domain) = (caller.store(), &caller.domain.id);
-        for queue in cluster_config::list(store, domain, cluster_config::Kind::Queue).await? {
-            if queue.deleted {
-                self.deleted.insert((Kind::Queue, queue.id), queue.name);
-            }
+        let workspace = Workspace::of(caller, &caller.domain);
+        for kind in STORED_KINDS {
+            self.index.add_all(&kind.read(workspace).await?);
         }
-        for (kind, in_flows) in [(Kind::Bot, flows::check::Kind::Bot), (Kind::Flow, flows::check::Kind::Flow)]
-        {
-            for thing in stored_flows::of_kind(store, domain, in_flows).await? {
-                self.add(kind, &thing.id, &thing.name);
-            }
-        }
+        // Rules and policies may still refer to deleted queues.
+        self.index.add_all(Kind::Queue.read(workspace).await?.iter().filter(|queue| !queue.is_usable));
         for connection in connections::list(store, domain).await? {
             self.add_connection(&connection.id, &connection.name, connection.service, &connection.settings);
         }
@@ -124,22 +112,14 @@ impl Names {
                 self.services.insert(config.touchpoint, service);
             }
         }
-        for field in custom_fields::of(store, &caller.user.account, Entity::Case).await? {
-            self.add(Kind::CaseField, &field.name, &field.name);
-        }
-        for category in articles::library::categories::list(store, domain).await? {
-            self.add(Kind::ArticleCategory, &category.id.to_string(), &category.name);
-        }
-        self.set_tags(&domains::get(store, domain).await?.settings.tags);
         Ok(())
     }
 
-    async fn load_from_other_workspaces(&mut self, caller: &Caller) -> Result {
+    async fn load_touchpoints_of_account(&mut self, caller: &Caller) -> Result {
         let mut ids_by_name: BTreeMap<String, Vec<String>> = BTreeMap::new();
         for domain in domains::list(caller.store(), &caller.user.account).await? {
-            for touchpoint in
-                stored_flows::of_kind(caller.store(), &domain.id, flows::check::Kind::Touchpoint).await?
-            {
+            let touchpoints = Kind::Touchpoint.read(Workspace::of(caller, &domain)).await?;
+            for touchpoint in touchpoints.into_iter().filter(|touchpoint| touchpoint.is_usable) {
                 ids_by_name
                     .entry(format!("{} / {}", domain.name, touchpoint.name))
                     .or_default()
@@ -147,21 +127,18 @@ impl Names {
             }
         }
         for (name, ids) in &ids_by_name {
-            ids.iter()
-                .for_each(|id| self.add(Kind::OutsideTouchpoint, id, if ids.len() == 1 { name } else { id }));
+            for id in ids {
+                self.touchpoints_of_account.add(Kind::Touchpoint, id, if ids.len() == 1 { name } else { id });
+            }
         }
         Ok(())
     }
 
-    pub(super) fn add(&mut self, kind: Kind, id: &str, name: &str) {
-        self.things.insert((kind, id.to_owned()), name.trim().to_owned());
-    }
-
     pub(super) fn add_touchpoint(&mut self, id: &str, settings: &v1::TouchpointSettings) {
-        self.add(Kind::Touchpoint, id, &settings.address);
+        self.index.add(Kind::Touchpoint, id, &settings.address);
         let connector = registry::of_channel(directory::channel(settings.channel()), "");
         if connector.is_some_and(|one| matches!(one.transport, Transport::Widget)) {
-            self.add(Kind::Chat, id, &settings.address);
+            self.chats.add(Kind::Touchpoint, id, &settings.address);
         }
     }
 
@@ -172,7 +149,7 @@ impl Names {
         service: automations::Service,
         settings: &outside::form::Values,
     ) {
-        self.add(Kind::Connection, id, name);
+        self.index.add(Kind::Connection, id, name);
         self.services.insert(id.to_owned(), service.word());
         self.without_channel.remove(id);
         if automations::lacks_channel(service, settings) {
@@ -180,29 +157,26 @@ impl Names {
         }
     }
 
-    pub(super) fn set_tags(&mut self, tags: &[String]) {
-        self.things.retain(|(kind, _), _| *kind != Kind::Tag);
-        tags.iter().for_each(|tag| self.add(Kind::Tag, tag, tag));
+    pub(super) fn remove(&mut self, kind: Kind, id: &str) {
+        self.index.remove(kind, id);
+        self.chats.remove(kind, id);
     }
 
-    pub(super) fn remove(&mut self, kind: Kind, id: &str) {
-        self.things.remove(&(kind, id.to_owned()));
-        if kind == Kind::Touchpoint {
-            self.remove(Kind::Chat, id);
+    /// The names that files have in place of a kind's ids.
+    fn in_files(&self, kind: Kind, touchpoints: Touchpoints) -> &Index {
+        match (kind, touchpoints) {
+            (Kind::Agent, _) => &self.emails,
+            (Kind::Touchpoint, Touchpoints::Chats) => &self.chats,
+            (Kind::Touchpoint, Touchpoints::OfAccount) => &self.touchpoints_of_account,
+            _ => &self.index,
         }
     }
 
-    /// The ids and names of one kind.
-    pub(super) fn of_kind(&self, kind: Kind) -> impl Iterator<Item = (&String, &String)> {
-        let following = self.things.range((kind, String::new())..);
-        following.take_while(move |((own, _), _)| *own == kind).map(|((_, id), name)| (id, name))
-    }
-
-    pub(super) fn name(&self, kind: Kind, id: &str) -> Option<&String> {
-        let key = (kind, id.to_owned());
+    pub(super) fn name(&self, kind: Kind, touchpoints: Touchpoints, id: &str) -> Option<&String> {
+        let index = self.in_files(kind, touchpoints);
         // A reference to a deleted queue must differ from one to its successor, so that an apply renews it.
-        let is_unused = |name: &&String| self.of_kind(kind).all(|(_, own)| own != *name);
-        self.things.get(&key).or_else(|| self.deleted.get(&key).filter(is_unused))
+        let is_unused = |name: &&String| index.ids_named(kind, name).next().is_none();
+        index.name(kind, id).or_else(|| index.former_name(kind, id).filter(is_unused))
     }
 
     /// Puts names in place of the ids in a message of the cluster, since files have no ids.
@@ -210,8 +184,9 @@ impl Names {
         let is_separator = |letter: char| !letter.is_ascii_alphanumeric() && letter != '_';
         let with_name = |part: &str| {
             let word = part.trim_end_matches(is_separator);
-            let kinds = [Kind::Queue, Kind::Touchpoint, Kind::Person];
-            match kinds.into_iter().find_map(|kind| self.name(kind, word)) {
+            let own =
+                || [Kind::Queue, Kind::Touchpoint].into_iter().find_map(|kind| self.index.name(kind, word));
+            match self.emails.name(Kind::Agent, word).or_else(own) {
                 Some(name) => part.replacen(word, &format!("'{name}'"), 1),
                 None => part.to_owned(),
             }
@@ -220,19 +195,31 @@ impl Names {
     }
 
     /// The id of the one thing with a name, or the reason why there is none.
-    pub(super) fn id(&self, kind: Kind, name: &str) -> std::result::Result<&String, String> {
-        let with_name = |kind| self.of_kind(kind).filter(|(_, own)| *own == name.trim()).map(|(id, _)| id);
-        let mut ids: Vec<&String> = with_name(kind).collect();
-        if ids.is_empty() && kind == Kind::Person {
-            ids.extend(with_name(Kind::Agent));
+    pub(super) fn id(
+        &self,
+        kind: Kind,
+        touchpoints: Touchpoints,
+        name: &str,
+    ) -> std::result::Result<String, String> {
+        let mut ids: Vec<&String> = self.in_files(kind, touchpoints).ids_named(kind, name).collect();
+        if ids.is_empty() && kind == Kind::Agent {
+            ids.extend(self.index.ids_named(kind, name));
         }
+        let is_chat = kind == Kind::Touchpoint && touchpoints == Touchpoints::Chats;
+        let noun = if is_chat { "chat touchpoint".to_owned() } else { kind.noun() };
         match ids[..] {
-            [id] => Ok(id),
-            [] if kind == Kind::Skill => {
-                Err(format!("no agent has the skill '{name:.80}': give it to one first"))
-            }
-            [] => Err(format!("there is no {} '{name:.80}'", kind.noun())),
-            _ => Err(format!("more than one {} is named '{name:.80}'", kind.noun())),
+            [id] => Ok(id.clone()),
+            [] if kind == Kind::Picture && name.starts_with(PICTURE_ID) => Ok(name.to_owned()),
+            [] => Err(format!("there is no {noun} '{name:.80}'")),
+            _ => Err(format!("more than one {noun} is named '{name:.80}'")),
         }
+    }
+
+    /// A problem for each skill in some criteria that no agent has.
+    pub(super) fn missing_skills(&self, criteria: &v1::Criteria) -> impl Iterator<Item = String> {
+        let skills = criteria.steps.iter().flat_map(|step| step.required.iter().chain(&step.preferred));
+        let missing =
+            skills.filter(|skill| !skill.name.is_empty() && !self.skills.contains(skill.name.trim()));
+        missing.map(|skill| format!("no agent has the skill '{:.80}': give it to one first", skill.name))
     }
 }

@@ -22,6 +22,9 @@ outputs! {
         pub(super) notes: Vec<Finding>,
         /// The number of the flows' test cases that were run. Each one that fails is a problem.
         pub(super) test_cases: usize,
+        /// The new items that name a file without bringing its content. They can be planned, but not applied.
+        #[serde(skip)]
+        pub(super) without_content: Vec<Finding>,
     }
 
     #[schemars(rename = "ConfigurationChange")]
@@ -58,4 +61,11 @@ impl std::fmt::Display for Finding {
 pub(super) struct ReplayChanges {
     pub(super) tried: Vec<SettingsChange>,
     pub(super) not_tried: Vec<String>,
+}
+
+/// An item that a plan deletes.
+pub(super) struct Deletion {
+    pub(super) section: &'static str,
+    pub(super) name: String,
+    pub(super) thing: web_catalogue::ThingId,
 }

@@ -33,6 +33,7 @@ impl Run<'_> {
         section: &'static str,
         name: &str,
         names: &Names,
+        changed_settings: &[String],
         work: impl FnOnce(String) -> BoxFuture<'w, Result> + Send,
     ) -> Result {
         let Caller { user, domain, .. } = self.caller;
@@ -40,8 +41,8 @@ impl Run<'_> {
         let work = until_expiry(Instant::now() + configuration_lock::EXPIRY, work(request_id.clone()));
         self.lock.begin_change(self.caller.store(), &request_id).await?;
         let subject = format!("{}, {section}, {name:.200}", domain.id);
-        let outcome =
-            audit::record(self.caller.store(), user, action, subject.trim_end_matches(", "), work).await;
+        let subject = subject.trim_end_matches(", ").to_owned() + &audit::changed_settings(changed_settings);
+        let outcome = audit::record(self.caller.store(), user, action, &subject, work).await;
         if let Err(problem) = outcome.map_err(unknown_reference) {
             let cause =
                 Finding { section, name: name.to_owned(), message: names.replace_ids(&problem.to_string()) };

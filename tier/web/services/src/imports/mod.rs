@@ -175,7 +175,7 @@ impl Job<'_> {
     pub async fn apply(&self, slice: Slice, seen: &mut Seen, entry: &str) -> Result<Part> {
         let part = self.run(slice, seen, Step::Apply).await;
         let outcome = part.as_ref().err().map_or("OK", |problem| &problem.reason);
-        if let Err(error) = audit::finish(self.store, entry, outcome).await {
+        if let Err(error) = audit::finish(self.store, entry, outcome, "").await {
             tracing::warn!(entry, outcome, %error, "an entry of the audit log lacks its outcome");
         }
         part

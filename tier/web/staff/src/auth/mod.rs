@@ -19,5 +19,6 @@ pub(crate) const FEATURE: Feature = Feature {
     },
     not_audited: &["me/second-factor", "me/second-factor/start"],
     audit_subjects: &[],
+    things: &[],
     with_large_body: &[],
 };

@@ -133,6 +133,14 @@ pub(crate) async fn views(caller: &Caller, _: Nothing) -> Result<Vec<CaseView>> 
 
 pub(crate) async fn save_view(caller: &Caller, SaveView { view }: SaveView) -> Result<Id> {
     let tx = caller.store().begin().await?;
+    caller
+        .require_unchanged(&tx, async {
+            Ok(views::list(&tx, &caller.domain.id, &caller.user.id)
+                .await?
+                .into_iter()
+                .find(|stored| stored.id == view.id))
+        })
+        .await?;
     let id = views::save(&tx, editor(caller), view).await?;
     tx.commit().await?;
     Ok(Id { id })

@@ -51,6 +51,14 @@ pub(crate) async fn policies(caller: &Caller, _: Nothing) -> Result<SlaPolicies>
 
 pub(crate) async fn save_policy(caller: &Caller, SavePolicy { policy }: SavePolicy) -> Result<Id> {
     let mut tx = caller.store().begin().await?;
+    caller
+        .require_unchanged(&tx, async {
+            Ok(policies::list(&tx, &caller.domain.id)
+                .await?
+                .into_iter()
+                .find(|stored| stored.id == policy.id))
+        })
+        .await?;
     let id = policies::save(&mut tx, &caller.domain.id, policy).await?;
     tx.commit().await?;
     Ok(Id { id })
@@ -79,6 +87,14 @@ pub async fn begin_for_account(caller: &Caller) -> Result<Tx> {
 /// Returns the field's name.
 pub(crate) async fn save_field(caller: &Caller, SaveField { field }: SaveField) -> Result<Id> {
     let tx = begin_for_account(caller).await?;
+    caller
+        .require_unchanged(&tx, async {
+            Ok(custom_fields::of(&tx, &caller.user.account, field.entity)
+                .await?
+                .into_iter()
+                .find(|stored| stored.name == field.name))
+        })
+        .await?;
     let id = custom_fields::save(&tx, &caller.user.account, field).await?;
     tx.commit().await?;
     Ok(Id { id })

@@ -81,6 +81,7 @@ pub async fn begin_save(caller: &Caller, id: &str) -> Result<Tx> {
 
 pub(crate) async fn save(caller: &Caller, SaveCompany { company }: SaveCompany) -> Result<Id> {
     let tx = begin_save(caller, &company.id).await?;
+    caller.require_unchanged(&tx, companies::get(&tx, &caller.user.account, &company.id)).await?;
     let id = companies::save(&tx, &caller.user.account, company).await?;
     tx.commit().await?;
     Ok(Id { id })

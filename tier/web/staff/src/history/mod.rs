@@ -17,5 +17,6 @@ pub(crate) const FEATURE: Feature = Feature {
     },
     not_audited: &["set-aside", "set-aside/count"],
     audit_subjects: &[],
+    things: &[],
     with_large_body: &[],
 };

@@ -11,6 +11,7 @@ use crate::feature::{Feature, endpoints};
 use messages::organisation::rights::Right::{
     ManageKeys, ManagePeople, ManageRoles, ManageSettings, ManageSignIn, ManageTeams, ViewPeople,
 };
+use web_catalogue::Kind;
 
 pub(crate) const FEATURE: Feature = Feature {
     endpoints: endpoints! {
@@ -65,6 +66,11 @@ pub(crate) const FEATURE: Feature = Feature {
         ("provisioning/save-mapping", "/mapping/team"),
         ("provisioning/save-mapping", "/mapping/queues"),
         ("provisioning/save-claim", "/claim"),
+    ],
+    things: &[
+        ("teams/delete", Kind::Team, "/id"),
+        ("roles/delete", Kind::Role, "/id"),
+        ("provisioning/delete-mapping", Kind::GroupMapping, "/id"),
     ],
     with_large_body: &[],
 };

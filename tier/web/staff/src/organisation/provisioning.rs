@@ -7,6 +7,7 @@ use messages::organisation::provisioning::groups::{self, GroupSize};
 use messages::organisation::provisioning::mappings::{self, Mapping, TeamPosition};
 use messages::organisation::provisioning::results::{self, RefusedUser};
 use messages::organisation::rights::Right;
+use serde_json::json;
 use web_base::Caller;
 use web_base::Result;
 use web_base::api::{Id, Nothing, answers, requests};
@@ -106,6 +107,7 @@ pub(crate) async fn save_mapping(caller: &Caller, SaveMapping { mapping }: SaveM
     }
     check_may_give(caller, &mapping).await?;
     let tx = caller.store().begin().await?;
+    caller.require_unchanged(&tx, mappings::get(&tx, &caller.domain.id, &mapping.id)).await?;
     let id = mappings::save(&tx, mapping).await?;
     tx.commit().await?;
     Ok(Id { id })
@@ -126,6 +128,12 @@ pub(crate) async fn save_claim(caller: &Caller, request: SaveGroupsClaim) -> Res
     let settings =
         ClaimSettings { name: request.claim, missing_removes_groups: request.missing_claim_removes_groups };
     let tx = caller.store().begin().await?;
+    caller
+        .require_unchanged(&tx, async {
+            let stored = claims::settings(&tx, &caller.user.account).await?;
+            Ok(json!({ "claim": stored.name, "missing_claim_removes_groups": stored.missing_removes_groups }))
+        })
+        .await?;
     claims::set_settings(&tx, &caller.user.account, &settings).await?;
     done(tx).await
 }

@@ -70,6 +70,7 @@ pub async fn save(caller: &Caller, SaveRole { role }: SaveRole) -> Result<Id> {
         check_author(caller, &roles::get(caller.store(), &account, &role.id).await?)?;
     }
     let tx = crate::cases::settings::begin_for_account(caller).await?;
+    caller.require_unchanged(&tx, roles::get(&tx, &account, &role.id)).await?;
     let id = roles::save(&tx, CustomRole { account, ..role }).await?;
     tx.commit().await?;
     Ok(Id { id })

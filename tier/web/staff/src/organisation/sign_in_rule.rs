@@ -5,6 +5,7 @@ use messages::staff::sign_in_rule::{self, Counts, SignInRule};
 use messages::staff::users::{self, Role};
 use messages::staff::{oidc_subjects, second_factor};
 use messages::wording;
+use serde_json::json;
 use web_base::Caller;
 use web_base::api::{Nothing, answers, requests};
 use web_base::{Problem, Result};
@@ -38,6 +39,11 @@ pub(crate) async fn save(caller: &Caller, SaveSignInRule { rule }: SaveSignInRul
         check_way_in(caller).await?;
     }
     let tx = caller.store().begin().await?;
+    caller
+        .require_unchanged(&tx, async {
+            Ok(json!({ "rule": sign_in_rule::get(&tx, &caller.user.account).await? }))
+        })
+        .await?;
     sign_in_rule::set(&tx, &caller.user.account, rule).await?;
     done(tx).await
 }

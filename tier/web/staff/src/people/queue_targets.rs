@@ -2,6 +2,7 @@
 
 use messages::accounts::channel_targets::ChannelTargets;
 use messages::accounts::cluster_config;
+use serde_json::json;
 use std::collections::BTreeMap;
 use web_base::Caller;
 use web_base::api::{Nothing, requests};
@@ -28,6 +29,11 @@ pub async fn save(caller: &Caller, request: SaveChannelTargets) -> Result<Nothin
     let queue = directory::fetch_queue(&caller.admin_cluster(), &request.queue).await?;
     let queue = queue.map(directory::queue).ok_or_else(|| Problem::unknown("queue"))?;
     let tx = caller.store().begin().await?;
+    caller
+        .require_unchanged(&tx, async {
+            Ok(json!({ "targets": cluster_config::get(&tx, &queue.id).await?.channel_targets }))
+        })
+        .await?;
     cluster_config::save_channel_targets(&tx, queue, request.targets).await?;
     crate::done(tx).await
 }

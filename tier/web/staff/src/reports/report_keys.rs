@@ -43,6 +43,14 @@ pub(crate) async fn create(caller: &Caller, settings: Settings) -> Result<NewKey
 pub(crate) async fn change(caller: &Caller, request: ReportingKeyChange) -> Result<Nothing> {
     check_may_grant(caller, &request.settings)?;
     let tx = caller.store().begin().await?;
+    caller
+        .require_unchanged(&tx, async {
+            Ok(api_keys::list(&tx, &caller.domain.id)
+                .await?
+                .into_iter()
+                .find(|stored| stored.id == request.id))
+        })
+        .await?;
     api_keys::change(&tx, &caller.domain.id, &request.id, request.settings).await?;
     done(tx).await
 }

@@ -63,6 +63,7 @@ pub(crate) const FEATURE: Feature = Feature {
         ("rules/", "/deed"),
         ("conversations/run-rule", "/rule"),
     ],
+    things: &[("rules/", web_catalogue::Kind::Rule, "/id")],
     with_large_body: &[],
 };
 

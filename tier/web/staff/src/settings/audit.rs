@@ -1,19 +1,21 @@
 //! Decides which actions enter the audit log and with which subject, and lists the log.
 
 use crate::feature::Feature;
-use messages::accounts::audit;
+use axum::response::Response;
+use messages::accounts::{audit, domains};
 use messages::base::limits;
 use messages::cases::actions::Update;
 use messages::cases::state::State;
 use messages::lists::conversation_lists;
-use messages::organisation::provisioning::mappings;
 use serde::Deserialize;
 use serde_json::Value;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use web_base::Caller;
 use web_base::Result;
 use web_base::api::answers;
+use web_base::audit::{changed_settings, record_with_details};
 use web_base::http::Input;
+use web_catalogue::{Kind, Thing, Workspace};
 
 /// The cluster's methods that only read, or are the daily work of a desk.
 const UNAUDITED_METHODS: [&str; 3] = ["AgentDesk/", "Admin/List", "Admin/Get"];
@@ -57,13 +59,66 @@ fn changed_parts(update: &Update) -> Vec<&'static str> {
     parts.into_iter().filter_map(|(part, is_changed)| is_changed.then_some(part)).collect()
 }
 
-/// The subject of a request's entry; `None` if the request is exempt.
-pub(crate) async fn subject(
+/// The entry of a request that is about to be performed.
+pub(crate) struct Entry {
+    subject: String,
+    /// The kind and id of the configured thing that it is about.
+    about: Option<(Kind, String)>,
+    before: Option<Thing>,
+}
+
+impl Entry {
+    /// `None` if the request is exempt.
+    pub(crate) async fn of(
+        caller: &Caller,
+        feature: &Feature,
+        name: &str,
+        input: &Input,
+    ) -> Result<Option<Self>> {
+        let Some(mut parts) = subject(caller, feature, name, input).await? else { return Ok(None) };
+        let about =
+            feature.things.iter().find(|(start, ..)| name.starts_with(start)).map(|(_, kind, field)| {
+                let id = input.0.pointer(field).and_then(Value::as_str);
+                (*kind, id.unwrap_or_default().to_owned())
+            });
+        let before = find(caller, about.as_ref()).await?;
+        // Its name cannot be looked up once it is deleted.
+        let unlisted = before.as_ref().filter(|thing| !thing.name.is_empty() && !parts.contains(&thing.name));
+        parts.extend(unlisted.map(|thing| thing.name.clone()));
+        Ok(Some(Self { subject: parts.join(SEPARATOR), about, before }))
+    }
+
+    pub(crate) async fn record(
+        self,
+        caller: &Caller,
+        name: &str,
+        act: impl Future<Output = Result<Response>>,
+    ) -> Result<Response> {
+        let act_and_compare = async {
+            let response = act.await?;
+            // The action has succeeded, also if its effect cannot be read.
+            let about = self.about.as_ref().filter(|_| self.before.as_ref().is_some_and(Thing::has_settings));
+            let after = find(caller, about).await.ok().flatten();
+            let changed =
+                self.before.as_ref().zip(after).map(|(before, after)| before.changed_settings(&after));
+            Ok((response, changed_settings(changed.iter().flatten())))
+        };
+        record_with_details(caller.store(), &caller.user, name, &self.subject, act_and_compare).await
+    }
+}
+
+async fn find(caller: &Caller, about: Option<&(Kind, String)>) -> Result<Option<Thing>> {
+    let Some((kind, id)) = about else { return Ok(None) };
+    web_catalogue::find(Workspace::of(caller, &caller.domain), *kind, id).await
+}
+
+/// The parts of a request's subject; `None` if the request is exempt.
+async fn subject(
     caller: &Caller,
     feature: &Feature,
     name: &str,
     input: &Input,
-) -> Result<Option<String>> {
+) -> Result<Option<Vec<String>>> {
     let case_update =
         (name == "cases/update").then(|| Update::deserialize(&input.0["update"]).ok()).flatten();
     if !covers(feature, name) || case_update.as_ref().is_some_and(only_changes_state) {
@@ -87,10 +142,10 @@ pub(crate) async fn subject(
     let parts = parts.into_iter().filter(|part| !part.is_empty());
     let mut parts: Vec<String> = parts.map(|part| format!("{part:.*}", limits::NAME_MAX)).collect();
     parts.extend(stored_conversation(caller, name, input).await?);
-    // The name of a deleted row cannot be looked up later.
-    if name.ends_with("/delete") {
-        let ids = texts_at(input, "/id").into_iter().collect();
-        parts.extend(audit::names(caller.store(), &caller.user.account, ids).await?.into_values());
+    if name.starts_with("Admin/Change") {
+        parts.extend(
+            texts_at(input, "/mask").iter().map(|field| format!("setting:{field:.*}", limits::NAME_MAX)),
+        );
     }
     // A review's id says nothing to a reader, and it may be deleted.
     if name.starts_with("quality/reviews/") {
@@ -99,13 +154,7 @@ pub(crate) async fn subject(
             parts.extend([row.review.agent, row.review.conversation.to_string()]);
         }
     }
-    if name == "provisioning/delete-mapping" {
-        let id = input.0["id"].as_str().unwrap_or_default();
-        parts.extend(
-            mappings::get(caller.store(), &caller.domain.id, id).await.ok().map(|one| one.group_name),
-        );
-    }
-    Ok(Some(parts.join(SEPARATOR)))
+    Ok(Some(parts))
 }
 
 /// The store's id of the conversation that a supervisor names by the cluster's. The log's link needs it.
@@ -131,7 +180,14 @@ answers! {
 pub(crate) async fn list(caller: &Caller, filter: audit::Filter) -> Result<AuditPage> {
     let (store, account) = (caller.store(), &caller.user.account);
     let rows = audit::page(store, account, &filter).await?;
-    let keys = rows.iter().flat_map(|row| row.subject.split(SEPARATOR).chain([row.actor.as_str()])).collect();
-    let names = audit::names(store, account, keys).await?;
+    let keys: BTreeSet<&str> =
+        rows.iter().flat_map(|row| row.subject.split(SEPARATOR).chain([row.actor.as_str()])).collect();
+    let mut names = BTreeMap::new();
+    for domain in
+        domains::list(store, account).await?.iter().filter(|domain| keys.contains(domain.id.as_str()))
+    {
+        names.extend(web_catalogue::names(Workspace::of(caller, domain), &keys).await?);
+    }
+    names.extend(audit::names(store, account, keys).await?);
     Ok(AuditPage { next: rows.get(limits::PAGE - 1).map(|last| last.id.clone()), rows, names })
 }

@@ -2,6 +2,7 @@
 
 use crate::done;
 use messages::accounts::daily_limits::{self, Change, Entry};
+use serde_json::json;
 use web_base::Caller;
 use web_base::Result;
 use web_base::api::Nothing;
@@ -12,6 +13,13 @@ pub(crate) async fn list(caller: &Caller, _: Nothing) -> Result<Vec<Entry>> {
 
 pub(crate) async fn save(caller: &Caller, change: Change) -> Result<Nothing> {
     let mut tx = caller.store().begin().await?;
+    caller
+        .require_unchanged(&tx, async {
+            let entries = daily_limits::list(&tx, &caller.domain.id).await?;
+            let stored = entries.into_iter().find(|entry| entry.id == change.id && entry.kind == change.kind);
+            Ok(stored.map(|entry| json!({ "limit": entry.limit })))
+        })
+        .await?;
     daily_limits::save(&mut tx, &caller.domain.id, change).await?;
     done(tx).await
 }

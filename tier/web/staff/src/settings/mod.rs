@@ -8,6 +8,7 @@ pub(crate) mod search;
 
 use crate::feature::{Feature, endpoints};
 use messages::organisation::rights::Right::{ManageAccount, ManageSettings, ManageTemplates, ViewAuditLog};
+use web_catalogue::Kind;
 
 pub(crate) const FEATURE: Feature = Feature {
     endpoints: endpoints! {
@@ -32,5 +33,6 @@ pub(crate) const FEATURE: Feature = Feature {
     },
     not_audited: &["templates", "daily-limits", "failures", "audit", "search/settings"],
     audit_subjects: &[],
+    things: &[("templates/delete", Kind::Template, "/id"), ("settings/save", Kind::Settings, "")],
     with_large_body: &[],
 };

@@ -13,6 +13,7 @@ use messages::organisation::rights::Right::{
     ImportCases, ManageAutomations, ManageFlows, ManageRouting, ManageSettings, ManageTemplates,
     ManageTouchpoints,
 };
+use web_catalogue::Kind;
 
 pub(crate) const FEATURE: Feature = Feature {
     endpoints: endpoints! {
@@ -44,5 +45,6 @@ pub(crate) const FEATURE: Feature = Feature {
         "round-trips/latest",
     ],
     audit_subjects: &[],
+    things: &[("entrances/save", Kind::Touchpoint, "/touchpoint")],
     with_large_body: &["entrances/save-profile"],
 };

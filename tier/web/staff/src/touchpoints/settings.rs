@@ -11,6 +11,7 @@ use messages::touchpoints::health::{self, Health, LoggedRequest, Measurement};
 use messages::touchpoints::touchpoint_configs::{self, Change, Settings, TouchpointConfig};
 use messages::wording;
 use outside::{Cause, Check, Checklist, Fault, Trace, form};
+use serde_json::json;
 use web_base::Caller;
 use web_base::api::{Nothing, answers, requests};
 use web_base::cluster::directory;
@@ -77,6 +78,16 @@ answers! {
     }
 }
 
+fn for_pages(mut settings: Settings) -> Settings {
+    // Release 126654f gave every touchpoint the settings of both its channels.
+    let released =
+        [form::write(&channels::chat::Settings::default()), form::write(&channels::app::Settings::default())];
+    for (name, default) in released.into_iter().flatten() {
+        settings.own.entry(name).or_insert(default);
+    }
+    settings
+}
+
 async fn view(caller: &Caller, touchpoint_config: TouchpointConfig) -> Result<TouchpointView> {
     let sign_in =
         Opened::of(&caller.tier, &touchpoint_config).await.ok().and_then(|opened| opened.provider.sign_in());
@@ -94,13 +105,7 @@ async fn view(caller: &Caller, touchpoint_config: TouchpointConfig) -> Result<To
         connected_at,
         ..
     } = touchpoint_config;
-    let mut settings = settings.0;
-    // Release 126654f gave every touchpoint the settings of both its channels.
-    let released =
-        [form::write(&channels::chat::Settings::default()), form::write(&channels::app::Settings::default())];
-    for (name, default) in released.into_iter().flatten() {
-        settings.own.entry(name).or_insert(default);
-    }
+    let settings = for_pages(settings.0);
     let credentials = credentials::get(caller.store(), &touchpoint).await?;
     Ok(TouchpointView {
         touchpoint,
@@ -140,6 +145,12 @@ pub async fn save(caller: &Caller, change: Change) -> Result<TouchpointView> {
     }
     let starts_speaking = crate::flows::audio::prepare_line(caller, &change).await?;
     let mut tx = caller.store().begin().await?;
+    caller
+        .require_unchanged(&tx, async {
+            let stored = touchpoint_configs::get(&tx, &change.touchpoint).await?;
+            Ok(json!({ "settings": stored.map(|stored| for_pages(stored.settings.0)) }))
+        })
+        .await?;
     let former = touchpoint_configs::get(&tx, &change.touchpoint).await?.unwrap_or_default();
     let has_credentials = change.credentials.values().any(|value| !value.trim().is_empty());
     let touchpoint_config = touchpoint_configs::save(&mut tx, &caller.domain, change).await?;

@@ -93,7 +93,8 @@ impl Settings {
         field(self.or(Self::BUILT_IN)).unwrap_or(0) as f64
     }
 
-    fn check(self) -> Result {
+    /// Refuses a setting outside its range.
+    pub fn check(self) -> Result {
         let limits = [
             ("service level", self.target_percent, 1..=100, "1–100 %"),
             ("answer time", self.target_ms, 1_000..=DAY_MS, "1 s–24 h"),
@@ -150,6 +151,12 @@ pub async fn read(db: &Db, scope: &Scope) -> Result<AllSettings> {
     queues.retain(|queue, _| scope.is_affected_by(queue));
     let own_targets = scope.queues.iter().map(|queue| (queue.id.clone(), targets_of(queue))).collect();
     Ok(AllSettings { built_in: Settings::BUILT_IN, defaults, queues, own_targets })
+}
+
+/// The settings that were saved for a queue, or with an empty `queue` for the workspace.
+pub async fn own(db: &Db, domain: &str, queue: &str) -> Result<Settings> {
+    let sql = "SELECT content FROM staffing_setting WHERE domain = $1 AND queue = $2";
+    Ok(db.one::<Json<Settings>>(sql, args![domain, queue]).await?.unwrap_or_default().0)
 }
 
 fn targets_of(queue: &Resource) -> Vec<Settings> {

@@ -1,13 +1,14 @@
 //! The categories of articles.
 
 use super::super::item::{Item, Saving, Stored};
-use super::super::names::{Kind, Names};
+use super::super::names::Names;
 use ::articles::library::{Category, categories};
 use messages::sql::Json;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use web_base::Caller;
 use web_base::{Problem, Result};
+use web_catalogue::Kind;
 
 #[derive(Clone, Default, Serialize, Deserialize)]
 #[serde(default)]
@@ -19,7 +20,7 @@ pub(super) struct ArticleCategory {
 
 impl Item for ArticleCategory {
     const SECTION: &'static str = "article_categories";
-    const KIND: Option<Kind> = Some(Kind::ArticleCategory);
+    const KINDS: &'static [Kind] = &[Kind::ArticleCategory];
 
     async fn list(caller: &Caller) -> Result<Vec<Stored<Self>>> {
         let stored = |Category { id, name, position, translations, .. }| {
@@ -34,7 +35,7 @@ impl Item for ArticleCategory {
     }
 
     fn declare(&self, id: &str, names: &mut Names) {
-        names.add(Kind::ArticleCategory, id, &self.name);
+        names.index.add(Kind::ArticleCategory, id, &self.name);
     }
 
     async fn save(self, saving: Saving<'_, Self>) -> Result {

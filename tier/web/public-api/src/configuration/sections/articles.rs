@@ -1,7 +1,7 @@
-//! Articles. Each language has its published text, or its draft if it has none. Pictures are not in the files.
+//! Articles. Each language has its published text, or its draft if it has none.
 
 use super::super::item::{Item, Review, Saving, Stored};
-use super::super::names::{Kind, Names};
+use super::super::names::Names;
 use ::articles::imports::exports::{self, ExportedText};
 use ::articles::library::{self, ArticleSettings, ArticleText, NewArticle, ReviewState, Writer, pictures};
 use ::knowledge::formats::{Reference, references};
@@ -11,6 +11,7 @@ use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use web_base::Caller;
 use web_base::{Problem, Result};
+use web_catalogue::{Effect, Kind, References, uses};
 
 /// Within these limits, the articles leave room for the other sections in the request that applies them.
 const TEXTS_MAX: i64 = 3_000;
@@ -42,6 +43,17 @@ impl Text {
     }
 }
 
+impl Article {
+    /// The pictures in its texts, each with its slug.
+    pub(super) fn pictures(&self) -> impl Iterator<Item = (String, String)> {
+        let all = self.texts.values().flat_map(|text| references(&text.body));
+        all.filter_map(|reference| match reference {
+            Reference::Picture(id) => Some((self.name.clone(), id)),
+            _ => None,
+        })
+    }
+}
+
 /// A code that is a key must be written as it is stored, or every plan would show a change.
 pub(super) fn check_language(language: &str) -> Result {
     match library::language_code(language)? {
@@ -52,6 +64,7 @@ pub(super) fn check_language(language: &str) -> Result {
 
 impl Item for Article {
     const SECTION: &'static str = "articles";
+    const KINDS: &'static [Kind] = &[Kind::Article];
 
     async fn is_large(caller: &Caller) -> Result<bool> {
         let (texts, bytes) = exports::size(caller.store(), &caller.domain.id).await?;
@@ -82,8 +95,8 @@ impl Item for Article {
         Ok(all.into_iter().filter_map(stored).collect())
     }
 
-    fn references(&mut self) -> Vec<(Kind, &mut String)> {
-        vec![(Kind::ArticleCategory, &mut self.category)]
+    fn references(&mut self) -> References<'_> {
+        uses::of_id(Kind::ArticleCategory, Effect::Removed, &mut self.category)
     }
 
     fn normalised(mut self) -> Result<Self> {
@@ -108,7 +121,11 @@ impl Item for Article {
         Ok(self)
     }
 
-    async fn review(&self, former: Option<&Stored<Self>>, caller: &Caller, _: &Names) -> Result<Review> {
+    fn declare(&self, _: &str, names: &mut Names) {
+        names.articles.insert(self.name.clone());
+    }
+
+    async fn review(&self, former: Option<&Stored<Self>>, caller: &Caller, names: &Names) -> Result<Review> {
         let (mut review, mut stored_pictures) = (Review::default(), Vec::new());
         if let Some(Stored { id, item: former, .. }) = former {
             if self.original_language != former.original_language {
@@ -134,8 +151,10 @@ impl Item for Article {
                 }
             }
         }
-        let is_missing =
-            |reference| matches!(reference, Reference::Picture(id) if !stored_pictures.contains(&id));
+        let is_known = |id: &String| {
+            stored_pictures.contains(id) || names.article_pictures.contains(&(self.name.clone(), id.clone()))
+        };
+        let is_missing = |reference| matches!(reference, Reference::Picture(id) if !is_known(&id));
         if self.texts.values().flat_map(|text| references(&text.body)).any(is_missing) {
             review.notes.push("its pictures are not in the files: add them again in the editor".to_owned());
         }

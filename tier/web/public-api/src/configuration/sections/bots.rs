@@ -1,7 +1,7 @@
 //! Bots, with their answers and examples.
 
 use super::super::item::{Item, Review, Saving, Stored};
-use super::super::names::{Kind, Names};
+use super::super::names::Names;
 use ::bots::{Kind as BotKind, Knowledge, Settings};
 use messages::self_service::bots::{self as stored, Bot as StoredBot};
 use outside::form::Credentials;
@@ -9,6 +9,7 @@ use serde::{Deserialize, Serialize};
 use web_base::Caller;
 use web_base::Result;
 use web_base::api::Id;
+use web_catalogue::{Kind, References, uses};
 use web_staff::flows::bots::{self as handlers, SaveBot};
 
 /// The name of a bot's only secret: the key of its server.
@@ -47,7 +48,7 @@ impl Bot {
 
 impl Item for Bot {
     const SECTION: &'static str = "bots";
-    const KIND: Option<Kind> = Some(Kind::Bot);
+    const KINDS: &'static [Kind] = &[Kind::Bot];
 
     async fn list(caller: &Caller) -> Result<Vec<Stored<Self>>> {
         let (store, domain) = (caller.store(), &caller.domain.id);
@@ -57,13 +58,14 @@ impl Item for Bot {
             let key = stored::secrets::get(store, &id, &bot.revision).await?;
             let item = Self::from(bot);
             let key = key.filter(|key| !key.is_empty() && !item.is_webhook());
-            all.push(Stored {
-                id,
-                item,
-                credentials: key.map(|key| (KEY.to_owned(), key)).into_iter().collect(),
-            });
+            let credentials = key.map(|key| (KEY.to_owned(), key)).into_iter().collect();
+            all.push(Stored { credentials, ..Stored::new(id, item) });
         }
         Ok(all)
+    }
+
+    fn references(&mut self) -> References<'_> {
+        uses::of_bot(&self.settings)
     }
 
     fn normalised(self) -> Result<Self> {
@@ -77,7 +79,7 @@ impl Item for Bot {
     }
 
     fn declare(&self, id: &str, names: &mut Names) {
-        names.add(Kind::Bot, id, &self.name);
+        names.index.add(Kind::Bot, id, &self.name);
     }
 
     async fn review(&self, former: Option<&Stored<Self>>, _: &Caller, _: &Names) -> Result<Review> {

@@ -1,7 +1,7 @@
 //! Connections to other systems.
 
 use super::super::item::{Item, Review, Saving, Stored};
-use super::super::names::{Kind, Names};
+use super::super::names::Names;
 use super::super::secrets;
 use automations::Service;
 use messages::automations::connections::{self, Change};
@@ -11,6 +11,7 @@ use serde::{Deserialize, Serialize};
 use web_base::Caller;
 use web_base::Result;
 use web_base::api::Id;
+use web_catalogue::Kind;
 use web_staff::connections as handlers;
 
 #[derive(Clone, Default, Serialize, Deserialize)]
@@ -24,7 +25,7 @@ pub(super) struct Connection {
 
 impl Item for Connection {
     const SECTION: &'static str = "connections";
-    const KIND: Option<Kind> = Some(Kind::Connection);
+    const KINDS: &'static [Kind] = &[Kind::Connection];
 
     async fn list(caller: &Caller) -> Result<Vec<Stored<Self>>> {
         let mut all = Vec::new();
@@ -34,7 +35,7 @@ impl Item for Connection {
             let credentials = secrets::entered(&stored.service.form(), opened.credentials, from_sign_in);
             let (name, service, shows_records) = (stored.name, stored.service, stored.shows_records);
             let item = Self { name, service, settings: opened.settings, shows_records };
-            all.push(Stored { id: stored.id, item, credentials });
+            all.push(Stored { credentials, ..Stored::new(stored.id, item) });
         }
         Ok(all)
     }

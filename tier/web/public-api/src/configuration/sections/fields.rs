@@ -1,15 +1,18 @@
 //! The account's custom fields, which rules and SLA policies refer to.
 
 use super::super::item::{Item, Order, Review, Saving, Stored};
-use super::super::names::{Kind, Names};
+use super::super::names::Names;
 pub(super) use messages::customers::custom_fields::Field;
-use messages::customers::custom_fields::{self, Entity};
+use messages::customers::custom_fields::{self};
 use web_base::Caller;
 use web_base::Result;
+use web_catalogue::Kind;
+use web_catalogue::field_with_choices;
 use web_staff::cases::settings::begin_for_account;
 
 impl Item for Field {
     const SECTION: &'static str = "fields";
+    const KINDS: &'static [Kind] = &[Kind::Field, Kind::FieldChoice];
     const KEY_FIELDS: &'static [&'static str] = &["entity", "name"];
     const ORDER: Order = Order::OfCreation;
     const IS_SHARED: bool = true;
@@ -20,9 +23,9 @@ impl Item for Field {
     }
 
     fn declare(&self, _: &str, names: &mut Names) {
-        if self.entity == Entity::Case {
-            names.add(Kind::CaseField, &self.name, &self.name);
-        }
+        let things = field_with_choices(self);
+        names.index.remove_all(Kind::FieldChoice, &format!("{}:", things[0].id));
+        names.index.add_all(&things);
     }
 
     async fn review(&self, former: Option<&Stored<Self>>, _: &Caller, _: &Names) -> Result<Review> {

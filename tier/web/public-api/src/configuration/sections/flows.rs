@@ -1,16 +1,18 @@
 //! Published flows, in the format of flow files. A flow that has only a draft is no part of the configuration.
 
 use super::super::item::{Item, Review, Saving, Stored};
-use super::super::names::{Kind, Names};
+use super::super::names::Names;
 use flows::check::{self, Reference};
+use flows::spoken::Source;
 use flows::test_cases::Report;
 use flows::{Flow, Program};
 use messages::base::computing::{Work, compute};
 use messages::self_service::flows::{self as stored, Binding};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use web_base::Caller;
 use web_base::api::Id;
 use web_base::{Problem, Result};
+use web_catalogue::{Effect, Kind, References, uses};
 use web_staff::flows::editor;
 
 /// The number of things that fit a flow's reference. One that is bound to it fits under any name.
@@ -19,18 +21,18 @@ fn count(names: &Names, bound: &[Binding], Reference { kind, name, service }: &R
     let kind = match kind {
         check::Kind::Queue => Kind::Queue,
         check::Kind::Agent => Kind::Agent,
-        check::Kind::Skill => Kind::Skill,
+        check::Kind::Skill => return usize::from(names.skills.contains(name)),
         check::Kind::Bot => Kind::Bot,
         check::Kind::Connection => Kind::Connection,
         check::Kind::Flow => Kind::Flow,
         check::Kind::Tag => Kind::Tag,
         check::Kind::Touchpoint => Kind::Touchpoint,
     };
-    if binding.is_some_and(|binding| names.of_kind(kind).any(|(id, _)| *id == binding.id)) {
+    if binding.is_some_and(|binding| names.index.of_kind(kind).any(|(id, _)| *id == binding.id)) {
         return 1;
     }
     let has_service = |id: &String| service.is_none() || names.services.get(id) == service.as_ref();
-    names.of_kind(kind).filter(|(id, own)| *own == name && has_service(id)).count()
+    names.index.of_kind(kind).filter(|(id, own)| *own == name && has_service(id)).count()
 }
 
 async fn test(account: &str, flow: &Flow, names: &Names, bound: &[Binding]) -> Result<Review> {
@@ -49,8 +51,8 @@ async fn test(account: &str, flow: &Flow, names: &Names, bound: &[Binding]) -> R
         let report = Report::of(&program);
         Review {
             problems: problems.iter().map(ToString::to_string).chain(report.failures()).collect(),
-            notes: Vec::new(),
             test_cases: report.cases.len(),
+            ..Review::default()
         }
     };
     Ok(compute(account, Work::Checks, review).await?)
@@ -58,8 +60,9 @@ async fn test(account: &str, flow: &Flow, names: &Names, bound: &[Binding]) -> R
 
 impl Item for Flow {
     const SECTION: &'static str = "flows";
-    const KIND: Option<Kind> = Some(Kind::Flow);
+    const KINDS: &'static [Kind] = &[Kind::Flow];
     const IS_PROGRAM: bool = true;
+    const NEEDS_ALL_NAMES: bool = true;
 
     async fn list(caller: &Caller) -> Result<Vec<Stored<Self>>> {
         let (store, domain) = (caller.store(), &caller.domain.id);
@@ -74,12 +77,23 @@ impl Item for Flow {
         Ok(all)
     }
 
+    /// The flow's own checks find its other references.
+    fn references(&mut self) -> References<'_> {
+        let utterances = flows::spoken::utterances(self).into_iter().map(|(_, utterance)| utterance.source);
+        let prompts: BTreeSet<String> = utterances
+            .filter_map(|source| if let Source::Prompt(name) = source { Some(name) } else { None })
+            .collect();
+        let mut found = uses::of_flow(self);
+        found.names(Kind::Prompt, Effect::Refused, &prompts);
+        found
+    }
+
     fn normalised(self) -> Result<Self> {
         Ok(Self { name: self.name.trim().to_owned(), ..self })
     }
 
     fn declare(&self, id: &str, names: &mut Names) {
-        names.add(Kind::Flow, id, &self.name);
+        names.index.add(Kind::Flow, id, &self.name);
         names.flows.insert(self.name.clone(), self.clone());
     }
 

@@ -1,15 +1,18 @@
 //! The settings of the help centre.
 
 use super::super::item::{Item, Review, Saving, Stored};
-use super::super::names::{Kind, Names};
+use super::super::names::{Names, Touchpoints};
 use ::articles::help_centre;
 pub(super) use ::articles::help_centre::Settings;
 use web_base::Caller;
 use web_base::Result;
+use web_catalogue::{Effect, Kind, References, uses};
 
 impl Item for Settings {
     const SECTION: &'static str = "help_centre";
+    const KINDS: &'static [Kind] = &[Kind::HelpCentre];
     const KEY_FIELDS: &'static [&'static str] = &[];
+    const TOUCHPOINTS: Touchpoints = Touchpoints::Chats;
 
     async fn list(caller: &Caller) -> Result<Vec<Stored<Self>>> {
         let (store, domain) = (caller.store(), &caller.domain.id);
@@ -21,8 +24,8 @@ impl Item for Settings {
         Ok(vec![Stored::new(domain, settings)])
     }
 
-    fn references(&mut self) -> Vec<(Kind, &mut String)> {
-        vec![(Kind::Chat, &mut self.chat)]
+    fn references(&mut self) -> References<'_> {
+        uses::of_id(Kind::Touchpoint, Effect::Broken, &mut self.chat)
     }
 
     async fn review(&self, _: Option<&Stored<Self>>, caller: &Caller, _: &Names) -> Result<Review> {

@@ -2,7 +2,7 @@
 
 use super::super::cluster_json;
 use super::super::item::{Item, Saving, Stored};
-use super::super::names::{Kind, Names};
+use super::super::names::Names;
 use messages::accounts::domains;
 use proto::v1;
 use serde::{Deserialize, Serialize};
@@ -10,6 +10,7 @@ use serde_json::json;
 use web_base::Caller;
 use web_base::Result;
 use web_base::cluster::schedules;
+use web_catalogue::Kind;
 use workforce::what_if::SettingsChange;
 
 #[derive(Clone, Default, Serialize, Deserialize)]
@@ -22,7 +23,7 @@ pub(super) struct Hours {
 
 impl Item for Hours {
     const SECTION: &'static str = "hours";
-    const KIND: Option<Kind> = Some(Kind::Hours);
+    const KINDS: &'static [Kind] = &[Kind::Hours];
 
     async fn list(caller: &Caller) -> Result<Vec<Stored<Self>>> {
         let known = schedules::known(&caller.admin_cluster(), &caller.domain.id).await?;
@@ -43,7 +44,7 @@ impl Item for Hours {
     }
 
     fn declare(&self, _: &str, names: &mut Names) {
-        names.add(Kind::Hours, &self.name, &self.name);
+        names.index.add(Kind::Hours, &self.name, &self.name);
     }
 
     fn replay_change(self, _: Option<&str>, _: &[String]) -> Option<SettingsChange> {

@@ -1,7 +1,6 @@
 //! The model servers, their uses and the masking. Each server's key is a secret under that server's field name.
 
 use super::super::item::{Item, Saving, Stored};
-use super::super::names::Kind;
 use ::articles::models::{self, Change, ModelServer, ServerKind, Settings, Use, UseSettings};
 use ::knowledge::masking::Rules;
 use outside::form::Credentials;
@@ -9,6 +8,7 @@ use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use web_base::Caller;
 use web_base::Result;
+use web_catalogue::{Effect, Kind, References, uses};
 
 const SERVERS: [ServerKind; 2] = [ServerKind::LanguageModel, ServerKind::Embeddings];
 
@@ -52,6 +52,7 @@ impl Models {
 
 impl Item for Models {
     const SECTION: &'static str = "models";
+    const KINDS: &'static [Kind] = &[Kind::Models];
     const KEY_FIELDS: &'static [&'static str] = &[];
 
     /// Its id is the revision of the settings.
@@ -68,12 +69,16 @@ impl Item for Models {
             id: stored.revision,
             item: Self { language_model, embeddings, uses, masking },
             credentials,
+            is_exported: true,
         }])
     }
 
-    fn references(&mut self) -> Vec<(Kind, &mut String)> {
-        let queues = self.uses.values_mut().flat_map(|switch| &mut switch.off_in_queues);
-        queues.map(|queue| (Kind::Queue, queue)).collect()
+    fn references(&mut self) -> References<'_> {
+        uses::of_ids(
+            Kind::Queue,
+            Effect::Broken,
+            self.uses.values_mut().flat_map(|switch| &mut switch.off_in_queues),
+        )
     }
 
     fn normalised(mut self) -> Result<Self> {

@@ -1,8 +1,8 @@
 //! Queues, with their waiting rules and opening hours. Their members are set with the people.
 
 use super::super::cluster_json;
-use super::super::item::{Item, Saving, Stored};
-use super::super::names::{Kind, Names};
+use super::super::item::{Item, Review, Saving, Stored};
+use super::super::names::Names;
 use messages::accounts::channel_targets::{self, ChannelTargets};
 use messages::accounts::cluster_config;
 use proto::v1::{self, hours::Closing, rule::Then};
@@ -11,6 +11,7 @@ use serde_json::json;
 use web_base::Caller;
 use web_base::Result;
 use web_base::cluster::directory;
+use web_catalogue::{Kind, References, uses};
 use web_services::people::PeopleEditor;
 use web_staff::people::queue_targets::{self, SaveChannelTargets};
 use workforce::what_if::{QueueChange, SettingsChange};
@@ -38,21 +39,9 @@ impl Default for Queue {
     }
 }
 
-/// The agents, queues and skills that some criteria name.
-pub(super) fn references_in(criteria: &mut v1::Criteria) -> Vec<(Kind, &mut String)> {
-    let mut references = Vec::new();
-    for step in &mut criteria.steps {
-        references.extend(step.agents.iter_mut().map(|agent| (Kind::Person, agent)));
-        references.extend(step.widen.iter_mut().map(|queue| (Kind::Queue, queue)));
-        let skills = step.required.iter_mut().chain(&mut step.preferred);
-        references.extend(skills.map(|skill| (Kind::Skill, &mut skill.name)));
-    }
-    references
-}
-
 impl Item for Queue {
     const SECTION: &'static str = "queues";
-    const KIND: Option<Kind> = Some(Kind::Queue);
+    const KINDS: &'static [Kind] = &[Kind::Queue, Kind::Disposition];
 
     async fn list(caller: &Caller) -> Result<Vec<Stored<Self>>> {
         let queues = directory::queues_with_settings(&caller.admin_cluster(), &caller.domain.id).await?;
@@ -69,19 +58,8 @@ impl Item for Queue {
         Ok(queues.into_iter().map(stored).collect())
     }
 
-    fn references(&mut self) -> Vec<(Kind, &mut String)> {
-        let mut references = Vec::new();
-        references.extend(self.hours.iter_mut().map(|hours| (Kind::Hours, &mut hours.schedule)));
-        for rule in self.policy.iter_mut().flat_map(|policy| &mut policy.rules) {
-            references.extend(rule.when.iter_mut().map(|condition| (Kind::Queue, &mut condition.of)));
-            match &mut rule.then {
-                Some(Then::AddQueue(queue) | Then::MoveTo(queue)) => references.push((Kind::Queue, queue)),
-                Some(Then::SendTo(touchpoint)) => references.push((Kind::OutsideTouchpoint, touchpoint)),
-                Some(Then::Ask(criteria)) => references.extend(references_in(criteria)),
-                _ => {}
-            }
-        }
-        references
+    fn references(&mut self) -> References<'_> {
+        uses::of_queue(self.policy.as_mut(), self.hours.as_mut())
     }
 
     fn normalised(mut self) -> Result<Self> {
@@ -99,7 +77,20 @@ impl Item for Queue {
     }
 
     fn declare(&self, id: &str, names: &mut Names) {
-        names.add(Kind::Queue, id, &self.settings.name);
+        names.index.add(Kind::Queue, id, &self.settings.name);
+        for disposition in &self.settings.dispositions {
+            names.index.add(Kind::Disposition, disposition, disposition);
+        }
+    }
+
+    async fn review(&self, _: Option<&Stored<Self>>, _: &Caller, names: &Names) -> Result<Review> {
+        let mut review = Review::default();
+        for rule in self.policy.iter().flat_map(|policy| &policy.rules) {
+            if let Some(Then::Ask(criteria)) = &rule.then {
+                review.problems.extend(names.missing_skills(criteria));
+            }
+        }
+        Ok(review)
     }
 
     fn without_forward_references(self, former: Option<&Self>) -> Self {

@@ -9,6 +9,7 @@ use messages::sql::Json;
 use serde::{Deserialize, Serialize};
 use web_base::Caller;
 use web_base::Result;
+use web_catalogue::Kind;
 use web_staff::organisation::roles::{self as handlers, SaveRole};
 
 #[derive(Clone, Default, Serialize, Deserialize)]
@@ -27,6 +28,7 @@ impl Role {
 
 impl Item for Role {
     const SECTION: &'static str = "roles";
+    const KINDS: &'static [Kind] = &[Kind::Role];
     const IS_SHARED: bool = true;
 
     async fn list(caller: &Caller) -> Result<Vec<Stored<Self>>> {

@@ -7,6 +7,7 @@ use serde::{Deserialize, Serialize};
 use serde_json::json;
 use web_base::Caller;
 use web_base::Result;
+use web_catalogue::Kind;
 use workforce::what_if::SettingsChange;
 
 #[derive(Clone, Default, Serialize, Deserialize)]
@@ -17,6 +18,7 @@ pub(super) struct Routing {
 
 impl Item for Routing {
     const SECTION: &'static str = "routing";
+    const KINDS: &'static [Kind] = &[];
     const KEY_FIELDS: &'static [&'static str] = &[];
     const ALTERNATIVES: &'static [&'static str] = &["by_priority", "by_aging"];
 

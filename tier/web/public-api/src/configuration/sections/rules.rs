@@ -1,7 +1,7 @@
 //! Rules and macros.
 
 use super::super::item::{Item, Order, Review, Saving, Stored};
-use super::super::names::{Kind, Names};
+use super::super::names::Names;
 use flows::action::Action;
 use flows::rule::{self, Known, Trigger};
 use messages::automations::rules::definitions::{self, Change, StoredRule};
@@ -10,6 +10,7 @@ use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 use web_base::Caller;
 use web_base::{Problem, Result};
+use web_catalogue::{Kind, References, uses};
 
 #[derive(Clone, Serialize, Deserialize)]
 #[serde(default)]
@@ -43,15 +44,19 @@ impl Rule {
 
 /// What the checks of a rule know, with names in place of ids.
 fn known(names: &Names) -> Known {
-    let all = |kind| names.of_kind(kind).map(|(_, name)| name.clone()).collect::<BTreeSet<String>>();
+    let all = |kind| names.index.of_kind(kind).map(|(_, name)| name.clone()).collect::<BTreeSet<String>>();
     let mut known = Known {
         connections: std::collections::BTreeMap::new(),
         without_channel: BTreeSet::new(),
         tags: all(Kind::Tag),
         queues: all(Kind::Queue),
-        case_fields: all(Kind::CaseField),
+        case_fields: names
+            .index
+            .of_kind(Kind::Field)
+            .filter_map(|(id, _)| Some(id.strip_prefix("case:")?.to_owned()))
+            .collect(),
     };
-    for (id, name) in names.of_kind(Kind::Connection) {
+    for (id, name) in names.index.of_kind(Kind::Connection) {
         known.connections.extend(names.services.get(id).map(|service| (name.clone(), (*service).to_owned())));
         known.without_channel.extend(names.without_channel.contains(id).then(|| name.clone()));
     }
@@ -60,6 +65,7 @@ fn known(names: &Names) -> Known {
 
 impl Item for Rule {
     const SECTION: &'static str = "rules";
+    const KINDS: &'static [Kind] = &[Kind::Rule];
     const ORDER: Order = Order::Significant;
 
     async fn list(caller: &Caller) -> Result<Vec<Stored<Self>>> {
@@ -68,22 +74,8 @@ impl Item for Rule {
         Ok(definitions::list(caller.store(), &caller.domain.id).await?.into_iter().map(stored).collect())
     }
 
-    fn references(&mut self) -> Vec<(Kind, &mut String)> {
-        let mut references = Vec::new();
-        if let Trigger::Queue { queues, .. } = &mut self.trigger {
-            references.extend(queues.iter_mut().map(|queue| (Kind::Queue, queue)));
-        }
-        for action in &mut self.actions {
-            match action {
-                Action::Assign(assign) => {
-                    let targets = [(Kind::Queue, &mut assign.queue), (Kind::Person, &mut assign.agent)];
-                    // A placeholder is filled in when the rule runs.
-                    references.extend(targets.into_iter().filter(|(_, target)| !target.contains('{')));
-                }
-                action => references.extend(action.connection_mut().map(|name| (Kind::Connection, name))),
-            }
-        }
-        references
+    fn references(&mut self) -> References<'_> {
+        uses::of_rule(&mut self.trigger, &self.condition, &mut self.actions)
     }
 
     fn normalised(self) -> Result<Self> {

@@ -6,9 +6,11 @@ use messages::accounts::domains;
 pub(super) use messages::accounts::domains::Settings;
 use web_base::Caller;
 use web_base::Result;
+use web_catalogue::Kind;
 
 impl Item for Settings {
     const SECTION: &'static str = "settings";
+    const KINDS: &'static [Kind] = &[Kind::Settings, Kind::Tag];
     const KEY_FIELDS: &'static [&'static str] = &[];
 
     async fn list(caller: &Caller) -> Result<Vec<Stored<Self>>> {
@@ -21,7 +23,8 @@ impl Item for Settings {
     }
 
     fn declare(&self, _: &str, names: &mut Names) {
-        names.set_tags(&self.tags);
+        names.index.remove_all(Kind::Tag, "");
+        self.tags.iter().for_each(|tag| names.index.add(Kind::Tag, tag, tag));
     }
 
     async fn review(&self, former: Option<&Stored<Self>>, _: &Caller, _: &Names) -> Result<Review> {

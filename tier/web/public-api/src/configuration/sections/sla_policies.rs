@@ -1,13 +1,12 @@
-//! SLA policies. Companies are customers' data and not configuration, so those that a policy names must exist.
+//! SLA policies.
 
-use super::super::item::{Item, Order, Review, Saving, Stored};
-use super::super::names::{Kind, Names};
+use super::super::item::{Item, Order, Saving, Stored};
 use messages::cases::policies;
 use messages::cases::policy::{Conditions, Policy, Target};
-use messages::customers::companies;
 use serde::{Deserialize, Serialize};
 use web_base::Caller;
-use web_base::{Problem, Result};
+use web_base::Result;
+use web_catalogue::{Kind, References, uses};
 
 #[derive(Clone, Serialize, Deserialize)]
 #[serde(default)]
@@ -59,30 +58,19 @@ impl Default for SlaPolicy {
     }
 }
 
-async fn company_id(caller: &Caller, name: &str) -> Result<String> {
-    let id = companies::named(caller.store(), &caller.user.account, name).await?;
-    id.ok_or_else(|| Problem::invalid(format!("there is no company '{name:.80}': create it under Contacts")))
-}
-
 impl Item for SlaPolicy {
     const SECTION: &'static str = "sla_policies";
+    const KINDS: &'static [Kind] = &[Kind::SlaPolicy];
     const ORDER: Order = Order::Significant;
+    const NEEDS_ALL_NAMES: bool = true;
 
     async fn list(caller: &Caller) -> Result<Vec<Stored<Self>>> {
-        let mut all = Vec::new();
-        for mut policy in policies::list(caller.store(), &caller.domain.id).await? {
-            let names = companies::names(caller.store(), &policy.applies_to.companies).await?;
-            for company in &mut policy.applies_to.companies {
-                *company = names.get(company).unwrap_or(company).clone();
-            }
-            all.push(Stored::new(policy.id.clone(), policy.into()));
-        }
-        Ok(all)
+        let all = policies::list(caller.store(), &caller.domain.id).await?;
+        Ok(all.into_iter().map(|policy| Stored::new(policy.id.clone(), policy.into())).collect())
     }
 
-    fn references(&mut self) -> Vec<(Kind, &mut String)> {
-        let queues = self.applies_to.queues.iter_mut().map(|queue| (Kind::Queue, queue));
-        queues.chain([(Kind::Hours, &mut self.schedule)]).collect()
+    fn references(&mut self) -> References<'_> {
+        uses::of_sla_policy(&mut self.applies_to, &mut self.schedule)
     }
 
     fn normalised(mut self) -> Result<Self> {
@@ -92,22 +80,8 @@ impl Item for SlaPolicy {
         Ok(self)
     }
 
-    async fn review(&self, _: Option<&Stored<Self>>, caller: &Caller, _: &Names) -> Result<Review> {
-        let mut review = Review::default();
-        for name in &self.applies_to.companies {
-            match company_id(caller, name).await {
-                Err(problem) if problem.is_transient() => return Err(problem),
-                outcome => review.problems.extend(outcome.err().map(|problem| problem.to_string())),
-            }
-        }
-        Ok(review)
-    }
-
-    async fn save(mut self, saving: Saving<'_, Self>) -> Result {
+    async fn save(self, saving: Saving<'_, Self>) -> Result {
         let caller = saving.caller;
-        for company in &mut self.applies_to.companies {
-            *company = company_id(caller, company).await?;
-        }
         let policy = Policy { id: saving.id(), ..self.into() };
         let mut tx = caller.store().begin().await?;
         policies::save(&mut tx, &caller.domain.id, policy).await?;

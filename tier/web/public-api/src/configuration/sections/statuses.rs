@@ -5,6 +5,7 @@ use messages::organisation::statuses::{self, Colour, Status as StoredStatus};
 use serde::{Deserialize, Serialize};
 use web_base::Caller;
 use web_base::Result;
+use web_catalogue::Kind;
 use web_staff::organisation::statuses::{self as handlers, SaveStatuses};
 
 #[derive(Clone, Default, Serialize, Deserialize)]
@@ -25,6 +26,7 @@ async fn change(caller: &Caller, edit: impl FnOnce(&mut Vec<StoredStatus>)) -> R
 
 impl Item for Status {
     const SECTION: &'static str = "statuses";
+    const KINDS: &'static [Kind] = &[Kind::Status];
     const ORDER: Order = Order::Significant;
 
     async fn list(caller: &Caller) -> Result<Vec<Stored<Self>>> {

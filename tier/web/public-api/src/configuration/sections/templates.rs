@@ -6,6 +6,7 @@ use messages::staff::reply_templates::{self, Template as StoredTemplate, Text};
 use serde::{Deserialize, Serialize};
 use web_base::Caller;
 use web_base::Result;
+use web_catalogue::Kind;
 
 #[derive(Clone, Default, Serialize, Deserialize)]
 #[serde(default)]
@@ -17,6 +18,7 @@ pub(super) struct Template {
 
 impl Item for Template {
     const SECTION: &'static str = "templates";
+    const KINDS: &'static [Kind] = &[Kind::Template];
     const KEY_FIELDS: &'static [&'static str] = &["collection", "name"];
 
     async fn list(caller: &Caller) -> Result<Vec<Stored<Self>>> {

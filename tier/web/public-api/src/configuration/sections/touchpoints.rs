@@ -1,20 +1,20 @@
 //! Touchpoints. The cluster has each one's routing, and the store has its connector.
 
 use super::super::item::{Item, Object, Review, Saving, Stored};
-use super::super::names::{Kind, Names};
+use super::super::names::Names;
 use super::super::{cluster_json, secrets};
-use super::queues;
 use channels::{Connector, Transport, registry};
 use messages::self_service::flows::service_with;
 use messages::touchpoints::credentials;
 use messages::touchpoints::touchpoint_configs::{self, Change, Settings, TouchpointConfig};
 use outside::form::Credentials;
-use proto::v1::{self, touchpoint_settings::Mode};
+use proto::v1::{self};
 use serde::{Deserialize, Serialize};
 use serde_json::json;
 use web_base::Caller;
 use web_base::cluster::directory;
 use web_base::{Problem, Result};
+use web_catalogue::{Kind, References, uses};
 use web_services::providers::Opened;
 use web_staff::cluster_proxy;
 use web_staff::touchpoints::settings as handlers;
@@ -70,9 +70,9 @@ async fn entered_credentials(caller: &Caller, config: &TouchpointConfig) -> Resu
 
 impl Item for Touchpoint {
     const SECTION: &'static str = "touchpoints";
+    const KINDS: &'static [Kind] = &[Kind::Touchpoint];
     const KEY_FIELDS: &'static [&'static str] = &["address", "channel"];
     const ALTERNATIVES: &'static [&'static str] = MODES;
-    const KIND: Option<Kind> = Some(Kind::Touchpoint);
 
     async fn list(caller: &Caller) -> Result<Vec<Stored<Self>>> {
         let mut all = Vec::new();
@@ -89,23 +89,8 @@ impl Item for Touchpoint {
         Ok(all)
     }
 
-    fn references(&mut self) -> Vec<(Kind, &mut String)> {
-        let mut references = self.criteria.as_mut().map(queues::references_in).unwrap_or_default();
-        let queue = |queue| (Kind::Queue, queue);
-        match &mut self.routing.mode {
-            Some(Mode::Simplified(mode)) => references.extend(mode.queues.iter_mut().map(queue)),
-            Some(Mode::ToQueue(mode)) => references.extend(mode.queues.iter_mut().map(queue)),
-            Some(Mode::Dedicated(mode)) => {
-                references.push((Kind::Person, &mut mode.agent));
-                references.extend(mode.fallback_queue.iter_mut().map(queue));
-            }
-            None => {}
-        }
-        if let Some(settings) = &mut self.settings {
-            references.push((Kind::Flow, &mut settings.flow));
-            references.extend(settings.routes.iter_mut().map(|route| queue(&mut route.queue)));
-        }
-        references
+    fn references(&mut self) -> References<'_> {
+        uses::of_touchpoint(&mut self.routing, self.criteria.as_mut(), self.settings.as_mut())
     }
 
     /// An empty list of file types allows all, so a file that has none gets the connector's list.
@@ -140,7 +125,13 @@ impl Item for Touchpoint {
         let connector = registry::of_channel(channel, &name).ok_or_else(|| {
             Problem::invalid(format!("connector: this channel has no connector '{name:.80}'"))
         })?;
-        let settings = self.settings.unwrap_or_default().checked(connector)?;
+        let mut settings = self.settings.unwrap_or_default();
+        // A logo has its name here. Its id is checked when it is saved.
+        let has_logo = matches!(connector.transport, Transport::Widget)
+            && settings.own.get("logo").is_some_and(|logo| logo.is_string());
+        let logo = has_logo.then(|| settings.own.remove_entry("logo")).flatten();
+        let mut settings = settings.checked(connector)?;
+        settings.own.extend(logo);
         Ok(Self { connector: Some(connector.name.to_owned()), settings: Some(settings), ..self })
     }
 
@@ -160,8 +151,9 @@ impl Item for Touchpoint {
         }
     }
 
-    async fn review(&self, former: Option<&Stored<Self>>, _: &Caller, _: &Names) -> Result<Review> {
+    async fn review(&self, former: Option<&Stored<Self>>, _: &Caller, names: &Names) -> Result<Review> {
         let mut review = Review::default();
+        review.problems.extend(self.criteria.iter().flat_map(|criteria| names.missing_skills(criteria)));
         let former_connector = former.and_then(|former| former.item.connector.as_ref());
         if former_connector.is_some_and(|former| Some(former) != self.connector.as_ref()) {
             review

@@ -39,6 +39,7 @@ pub(super) const FEATURE: Feature = Feature {
         "browser-phone/echo",
     ],
     audit_subjects: &[],
+    things: &[],
     with_large_body: &[],
 };
 

@@ -34,5 +34,6 @@ pub(super) const FEATURE: Feature = Feature {
         "conferences/remove",
     ],
     audit_subjects: &[],
+    things: &[],
     with_large_body: &[],
 };

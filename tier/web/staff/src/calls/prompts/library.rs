@@ -108,6 +108,11 @@ pub(super) async fn save(caller: &Caller, request: SavePrompt) -> Result<Prompt>
         audio = Some((source, conversion::from_wav(&caller.domain.account, file).await?));
     }
     let tx = caller.store().begin().await?;
+    caller
+        .require_unchanged(&tx, async {
+            Ok(library::list(&tx, &caller.domain.id).await?.into_iter().find(|stored| stored.id == id))
+        })
+        .await?;
     let saved = library::save(&tx, &caller.domain.id, Change { id, name, language, text }, audio).await?;
     tx.commit().await?;
     Ok(saved)

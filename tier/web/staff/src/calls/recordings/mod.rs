@@ -39,6 +39,7 @@ pub(super) const FEATURE: Feature = Feature {
     },
     not_audited: &["recordings", "recordings/settings"],
     audit_subjects: &[("recordings/save-settings", "/queues")],
+    things: &[("recordings/save-settings", web_catalogue::Kind::Recording, "")],
     with_large_body: &[],
 };
 

@@ -32,6 +32,7 @@ pub(super) async fn read(caller: &Caller, _: Nothing) -> Result<RecordingOvervie
 
 pub(super) async fn save(caller: &Caller, wanted: Settings) -> Result<Nothing> {
     let tx = caller.store().begin().await?;
+    caller.require_unchanged(&tx, settings::get(&tx, &caller.domain.id)).await?;
     // A shorter period deletes recordings, so it takes the same right as deleting one.
     if wanted.retention_days != settings::get(&tx, &caller.domain.id).await?.retention_days {
         caller.require(Right::ManageCustomerData)?;

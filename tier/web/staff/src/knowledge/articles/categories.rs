@@ -14,6 +14,14 @@ requests! {
 
 pub(super) async fn save(caller: &Caller, category: Category) -> Result<Id<i64>> {
     let tx = caller.store().begin().await?;
+    caller
+        .require_unchanged(&tx, async {
+            Ok(categories::list(&tx, &caller.domain.id)
+                .await?
+                .into_iter()
+                .find(|stored| stored.id == category.id))
+        })
+        .await?;
     let id = categories::save(&tx, &caller.domain.id, category).await?;
     tx.commit().await?;
     Ok(Id { id })

@@ -43,5 +43,6 @@ pub(super) const FEATURE: Feature = Feature {
         "knowledge/desk/translations",
     ],
     audit_subjects: &[],
+    things: &[],
     with_large_body: &[],
 };

@@ -8,9 +8,11 @@ use articles::library;
 use messages::accounts::domains;
 use messages::organisation::rights::Right::ManageKnowledge;
 use messages::touchpoints::touchpoint_configs;
+use serde_json::json;
 use web_base::Caller;
 use web_base::Result;
 use web_base::api::{Nothing, answers};
+use web_catalogue::Kind;
 use web_services::knowledge::help_centre::{Links, catalogue};
 
 pub(super) const FEATURE: Feature = Feature {
@@ -21,6 +23,7 @@ pub(super) const FEATURE: Feature = Feature {
     },
     not_audited: &["knowledge/help-centre"],
     audit_subjects: &[("knowledge/help-centre/save", "/address")],
+    things: &[("knowledge/help-centre/save", Kind::HelpCentre, "")],
     with_large_body: &[],
 };
 
@@ -44,8 +47,6 @@ async fn read(caller: &Caller, _: Nothing) -> Result<HelpCentreOverview> {
     touchpoints.retain(help_centre::has_widget);
     let chats: Vec<String> = touchpoints.into_iter().map(|chat| chat.touchpoint).collect();
     let settings = match help_centre::get(caller.store(), domain).await? {
-        // Its chat has been deleted since.
-        Some(saved) if !chats.contains(&saved.chat) => Settings { chat: String::new(), ..saved },
         Some(saved) => saved,
         None => proposal(caller, &chats).await?,
     };
@@ -68,6 +69,11 @@ async fn proposal(caller: &Caller, chats: &[String]) -> Result<Settings> {
 
 async fn save(caller: &Caller, settings: Settings) -> Result<Nothing> {
     let tx = caller.store().begin().await?;
+    caller
+        .require_unchanged(&tx, async {
+            Ok(help_centre::get(&tx, &caller.domain.id).await?.map_or(json!({}), |stored| json!(stored)))
+        })
+        .await?;
     help_centre::save(&tx, &caller.domain.id, settings).await?;
     done(tx).await
 }

@@ -22,5 +22,6 @@ pub(super) const FEATURE: Feature = Feature {
     },
     not_audited: &["knowledge/replay", "knowledge/missing", "knowledge/measures"],
     audit_subjects: &[],
+    things: &[],
     with_large_body: &["knowledge/replay"],
 };

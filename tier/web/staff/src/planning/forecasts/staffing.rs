@@ -3,6 +3,7 @@
 use super::{PlanningExport, PlanningSelection, PlanningWeek, access};
 use crate::done;
 use crate::planning::jobs;
+use serde_json::json;
 use web_base::Caller;
 use web_base::Result;
 use web_base::api::{Nothing, requests};
@@ -54,6 +55,11 @@ pub(super) async fn read_settings(caller: &Caller, _: Nothing) -> Result<AllSett
 pub(super) async fn save_settings(caller: &Caller, request: SaveStaffingSettings) -> Result<Nothing> {
     access::check_manages(caller, &request.queue).await?;
     let tx = caller.store().begin().await?;
+    caller
+        .require_unchanged(&tx, async {
+            Ok(json!({ "settings": settings::own(&tx, &caller.domain.id, &request.queue).await? }))
+        })
+        .await?;
     settings::save(&tx, &caller.domain.id, &request.queue, request.settings).await?;
     done(tx).await
 }

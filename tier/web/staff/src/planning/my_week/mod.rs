@@ -29,5 +29,6 @@ pub(super) const FEATURE: Feature = Feature {
         ("my-week/ask-leave", "/dates/last_day"),
         ("my-week/ask-swap", "/colleague"),
     ],
+    things: &[],
     with_large_body: &[],
 };

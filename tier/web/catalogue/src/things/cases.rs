@@ -1,0 +1,36 @@
+//! SLA policies, views of cases, and companies.
+
+use crate::thing::Thing;
+use crate::workspace::Workspace;
+use crate::{Kind, uses};
+use messages::cases::lists::views::{self as stored_views, CaseView};
+use messages::cases::policy::Policy;
+use messages::customers::companies::names_in_account;
+use web_base::Result;
+
+pub(crate) async fn policies(workspace: Workspace<'_>) -> Result<Vec<Thing>> {
+    let thing = |mut policy: Policy| {
+        Thing::new(Kind::SlaPolicy, &policy.id, &policy.name)
+            .using(uses::of_sla_policy(&mut policy.applies_to, &mut policy.schedule))
+    };
+    Ok(messages::cases::policies::list(workspace.store(), workspace.id())
+        .await?
+        .into_iter()
+        .map(thing)
+        .collect())
+}
+
+/// The shared views and the caller's own. Those of all other users could be a hundred thousand.
+pub(crate) async fn views(workspace: Workspace<'_>) -> Result<Vec<Thing>> {
+    let thing = |mut view: CaseView| {
+        Thing::new(Kind::CaseView, &view.id, &view.name)
+            .using(uses::of_case_view(&mut view.filter, &view.columns))
+    };
+    let views = stored_views::list(workspace.store(), workspace.id(), &workspace.caller.user.id).await?;
+    Ok(views.into_iter().map(thing).collect())
+}
+
+pub(crate) async fn companies(workspace: Workspace<'_>) -> Result<Vec<Thing>> {
+    let names = names_in_account(workspace.store(), workspace.account(), workspace.companies).await?;
+    Ok(names.iter().map(|(id, name)| Thing::new(Kind::Company, id, name)).collect())
+}
