@@ -56,6 +56,7 @@ type TextKey =
   | keyof typeof import("./texts/en/planning/what-if.js").staff
   | keyof typeof import("./texts/en/reports/charts.js").staff
   | keyof typeof import("./texts/en/reports/reports.js").staff
+  | keyof typeof import("./texts/en/references.js").staff
   | keyof typeof import("./texts/en/settings.js").staff
   | keyof typeof import("./texts/en/organisation/sign-in.js").staff
   | keyof typeof import("./texts/en/touchpoints.js").staff;
@@ -98,9 +99,12 @@ interface ListRows {
   Schedules: ListRow<Cluster.Responses["Admin/ListSchedules"]["schedules"][number]>;
   Touchpoints: ListRow<Cluster.Responses["Admin/ListTouchpoints"]["touchpoints"][number]>;
 }
+/** The stored values that a form started with. A save is refused if they have changed since. */
+type FromForm = { original?: object };
+
 type StaffCall = <Name extends keyof Api.Calls | ClusterMethod>(
   name: Name,
-  input?: Name extends keyof Api.Calls ? Sparse<Api.Calls[Name]["request"]> : Json,
+  input?: Name extends keyof Api.Calls ? Sparse<Api.Calls[Name]["request"]> & FromForm : Json,
 ) => Promise<Name extends keyof Api.Calls ? Api.Calls[Name]["answer"] : Cluster.Responses[Name & ClusterMethod]>;
 
 /** A message on its way. */

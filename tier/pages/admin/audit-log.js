@@ -5,7 +5,7 @@ import { truncatedTags } from "../components/truncated-tags.js";
 import { pick } from "../lib/dialog.js";
 import { h, patch } from "../lib/dom.js";
 import { fold } from "../lib/folding.js";
-import { addTexts, dateTime, t, word } from "../lib/text.js";
+import { addTexts, dateTime, labelOfField, t, word } from "../lib/text.js";
 import { attempt, button, iconButton, table } from "../lib/ui.js";
 import { has, hasAny } from "../shell/rights.js";
 import { call, directory, url } from "../shell/session.js";
@@ -14,6 +14,7 @@ import { call, directory, url } from "../shell/session.js";
 /** @typedef {{name: string, actor: string, detail: string}} Actor a user or an API key */
 
 const STORED_ID = /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/;
+const SETTING = "setting:";
 const CLUSTER_ID = /^[a-z]+(_\d+)+$/;
 const ABOUT_CONVERSATION =
   /^(conversations\/|download\/(?!set-aside$)|html$|reporting\/conversation$|rules\/(try|firing)$|Supervisor\/)/;
@@ -42,8 +43,12 @@ function reference(action, id, domain) {
   return h("a", { href: url(`/history/${id}`, { domain }), target }, t("conversation"));
 }
 
+/** The label that a setting has in its form, or else its name in configuration files. @param {string} name */
+const settingName = (name) => labelOfField(name) ?? name;
+
 /** The text of a built-in role, a right or another word of the server. @param {string} action @param {string} part */
 function fixedWord(action, part) {
+  if (part.startsWith(SETTING)) return settingName(part.slice(SETTING.length));
   if (action === "sign-in-rule/save") return word("sign_in_rule", part);
   return word("role", part, "") || word("right", part, "") || word("subject", part);
 }

@@ -38,7 +38,8 @@ function templateQuestion(template, isRich) {
       }),
     ],
     values: { ...template, texts: template?.texts.map(shown) ?? [{}] },
-    action: (values) => call("templates/save", { template: { ...values, texts: values.texts.map(stored) } }),
+    action: (values) =>
+      call("templates/save", { template: { ...values, texts: values.texts.map(stored) }, original: template }),
   };
 }
 
@@ -56,6 +57,7 @@ async function templatePage(element, id) {
 export async function templates(element, id) {
   if (id) return templatePage(element, id);
   await collection(element, {
+    kind: "template",
     add: "new_template",
     none: t("empty_templates"),
     load: () => call("templates"),

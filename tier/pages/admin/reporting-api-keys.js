@@ -52,7 +52,12 @@ function settingsOf(key) {
       }),
     ],
     action: async (values) =>
-      key ? call("report-keys/change", values) : showSecret(await call("report-keys/create", values)),
+      key
+        ? call("report-keys/change", {
+            ...values,
+            original: { name: key.name, access: key.access, queues: key.queues },
+          })
+        : showSecret(await call("report-keys/create", values)),
   };
 }
 
@@ -80,6 +85,7 @@ async function keyPage(element, id) {
 export async function reportKeys(element, id) {
   if (id) return keyPage(element, id);
   await collection(element, {
+    kind: "report_key",
     add: "new_report_key",
     none: t("empty_keys"),
     load: () => call("report-keys"),

@@ -2,6 +2,8 @@
 
 import { coalesce, Problem } from "../lib/net.js";
 import { explain } from "../lib/ui.js";
+import { brokenMarks, NO_MARKS } from "../references/marks.js";
+import { has } from "../shell/rights.js";
 import { call, unlessTemporary } from "../shell/session.js";
 import { casesUrl, setConditions } from "./address.js";
 import { usualColumns } from "./columns.js";
@@ -31,6 +33,7 @@ export class CaseList {
   total;
   /** By the views' ids. @type {Map<string, number>} */
   counts = new Map();
+  viewMarks = NO_MARKS;
   /** @type {Api.CaseView[]} */
   #savedViews = [];
   /** Requests for rows run one at a time. @type {Promise<void>} */
@@ -83,6 +86,8 @@ export class CaseList {
 
   async loadViews() {
     this.#savedViews = await call("cases/views");
+    const mayFix = this.#savedViews.some(({ is_shared }) => !is_shared || has("reports.share"));
+    this.viewMarks = mayFix ? await brokenMarks("case_view") : NO_MARKS;
   }
 
   /** Shows another list, from its first page unless an offset is given. @param {Partial<ListAddress>} changes */

@@ -319,7 +319,7 @@ export class ListScreen {
 
   #draw() {
     const { views, view, counts, page, problem, address } = this.list;
-    patch(this.#views, viewList(views, view, counts));
+    patch(this.#views, viewList(views, view, counts, this.list.viewMarks));
     this.#drawTitle();
     this.#drawTools();
     this.#drawConditions();

@@ -47,7 +47,7 @@ export async function saveView({ filter, order, columns }, replaced) {
     values: { name: replaced?.name, is_shared: replaced?.group === "shared" },
     async action({ name, is_shared }) {
       const view = { id: replaced?.id, name, is_shared, filter, order, columns };
-      savedId = (await call("cases/save-view", { view })).id;
+      savedId = (await call("cases/save-view", { view, original: replaced?.stored })).id;
     },
   });
   return savedId;

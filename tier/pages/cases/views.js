@@ -13,6 +13,7 @@ const FINISHED_COUNT_MAX = 10_000;
 /**
  * @typedef {object} ListView
  * @property {string} id
+ * @property {Api.CaseView} [stored] absent for a built-in one
  * @property {string} name
  * @property {"built_in" | "shared" | "own"} group
  * @property {Partial<Api.CaseFilter>} filter
@@ -27,7 +28,12 @@ const FINISHED_COUNT_MAX = 10_000;
 const builtIn = (id, filter, order) => ({ id, name: t(`backlog_view.${id}`), group: "built_in", filter, order });
 
 /** @param {Api.CaseView} view @returns {ListView} */
-const saved = (view) => ({ ...view, group: view.is_shared ? "shared" : "own", filter: setConditions(view.filter) });
+const saved = (view) => ({
+  ...view,
+  group: view.is_shared ? "shared" : "own",
+  filter: setConditions(view.filter),
+  stored: view,
+});
 
 /** The first is the one that the screen opens with. @param {Api.CaseView[]} savedViews */
 export function allViews(savedViews) {
@@ -56,8 +62,9 @@ export const hasFinishedCases = ({ states = [] }) => states.some((state) => !UNS
 export const countText = (count, filter) =>
   number(count) + (hasFinishedCases(filter) && count >= FINISHED_COUNT_MAX ? "+" : "");
 
-/** @param {ListView[]} views @param {ListView} current @param {Map<string, number>} counts by the views' ids */
-export function viewList(views, current, counts) {
+/** @param {ListView[]} views @param {ListView} current @param {Map<string, number>} counts by the views' ids
+ * @param {import("../references/marks.js").Marks} marks */
+export function viewList(views, current, counts, marks) {
   /** @param {ListView} view */
   function link({ id, name, filter }) {
     const count = counts.get(id);
@@ -76,6 +83,7 @@ export function viewList(views, current, counts) {
       "a",
       attributes,
       h("span", "grow clip", name),
+      marks(id) && h("span", "tag warm", t("backlog_view_broken")),
       " ",
       count != null && h("b", look, countText(count, filter)),
     );

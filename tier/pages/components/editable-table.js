@@ -5,6 +5,8 @@ import { h } from "../lib/dom.js";
 import { fold } from "../lib/folding.js";
 import { number, t, word } from "../lib/text.js";
 import { button, explain, iconButton } from "../lib/ui.js";
+import { askToDelete } from "../references/deletion.js";
+import { brokenMarks, NO_MARKS } from "../references/marks.js";
 import { CHANNELS } from "../shell/labels.js";
 import { call, navigate, url } from "../shell/session.js";
 import { changeAll } from "./bulk-changes.js";
@@ -146,6 +148,7 @@ function keepInAddress(section, query) {
 /**
  * @param {HTMLElement} element
  * @param {object} kind
+ * @param {Api.ConfiguredKind} [kind.kind] that of its rows, if they are configured things
  * @param {TextKey} kind.add the label of the button that adds a row
  * @param {() => Promise<Json[]>} kind.load
  * @param {Column[]} kind.columns those after the name
@@ -153,18 +156,26 @@ function keepInAddress(section, query) {
  * @param {string} kind.section each row has a page under this section's address
  * @param {(row: Json) => string} [kind.address] that of a row's page, if it does not end with the row's id
  * @param {(row: Json) => Promise<unknown>} [kind.remove]
+ * @param {string} [kind.warning] what else a deletion does
  * @param {(row: Json) => [TextKey, () => unknown][]} [kind.actions]
  * @param {[TextKey, () => unknown][]} [kind.tools] further buttons above the list
  * @param {[TextKey, (changeSelected: ChangeSelected, selected: Selected) => unknown][]} [kind.inBulk] further buttons for a selection
  */
 export async function collection(
   element,
-  { add, load, columns, section, address, none, remove, actions, tools = [], inBulk = [] },
+  { kind, add, load: loadRows, columns, section, address, none, remove, warning, actions, tools = [], inBulk = [] },
 ) {
   const addressOf = address ?? (({ id }) => url(`/admin/${section}/${id}`));
+  let marks = NO_MARKS;
+  const loadMarks = async () => (kind ? brokenMarks(kind) : NO_MARKS);
+  async function load() {
+    const [loaded, found] = await Promise.all([loadRows(), loadMarks()]);
+    marks = found;
+    return loaded;
+  }
   let rows = await load();
   /** @type {Column[]} */
-  const shown = [[t("name"), (row) => itemLink(addressOf(row), row.name)], ...columns];
+  const shown = [[t("name"), (row) => [itemLink(addressOf(row), row.name), marks(row.id)]], ...columns];
 
   /** @param {() => unknown} change */
   const changing = (change) => async () => {
@@ -176,9 +187,10 @@ export async function collection(
   /** @param {Json} [row] nothing for a new one */
   const open = (row) => navigate(row ? addressOf(row) : url(`/admin/${section}/${NEW}`));
 
-  /** @param {string} text @param {() => unknown} action */
-  const askToDelete = (text, action) => ask(t("delete"), { text, verb: t("delete"), danger: true, action });
-
+  /** @param {string[]} ids */
+  const things = (ids) => (kind ? ids.map((id) => ({ kind, id })) : []);
+  /** @param {string} question */
+  const withWarning = (question) => (warning ? `${question} ${warning}` : question);
   /** @param {Json} row */
   const controls = (row) => [
     actions?.(row).map(([label, action]) => button(t(label), changing(action))),
@@ -186,7 +198,9 @@ export async function collection(
       iconButton(
         "bin",
         t("delete"),
-        changing(() => askToDelete(t("delete_text", row), () => remove(row))),
+        changing(() =>
+          askToDelete(things([row.id]), { text: withWarning(t("delete_text", row)), action: () => remove(row) }),
+        ),
       ),
   ];
 
@@ -199,15 +213,19 @@ export async function collection(
         () => [],
         (error) => [{ name: row.name, cause: explain(error) }],
       );
-      rows = await load();
+      rows = await loadRows();
       return leftOut;
     });
+    marks = await loadMarks();
     await list.settle();
   };
 
   /** @param {string[]} ids @param {(row: Json) => Promise<unknown>} remove */
   async function removeAll(ids, remove) {
-    const isSure = await askToDelete(t("delete_selected", { count: ids.length }), () => {});
+    const isSure = await askToDelete(things(ids), {
+      text: withWarning(t("delete_selected", { count: ids.length })),
+      action() {},
+    });
     if (isSure) await changerOf(ids)(t("delete"), remove);
   }
 

@@ -2,7 +2,7 @@
 
 import { arrows, focus, h, patch } from "../lib/dom.js";
 import { fold } from "../lib/folding.js";
-import { fields } from "../lib/form.js";
+import { fields, unoffered } from "../lib/form.js";
 import { icon } from "../lib/icons.js";
 import { language, number, t } from "../lib/text.js";
 import { button } from "../lib/ui.js";
@@ -85,7 +85,7 @@ export function chooser({ label, hint, choices = [], max = Number.POSITIVE_INFIN
 
   /** A value that is no longer offered stays removable. @param {string} one */
   function tag(one) {
-    const name = labels.get(one) ?? one;
+    const name = labels.get(one) ?? unoffered.label(one);
     const own = { type: "button", key: one, class: "tag good", "aria-label": t("remove_choice", { name }) };
     return h("button", { ...own, onclick: () => toggle(one) }, h("span", "clip", name), icon("close"));
   }

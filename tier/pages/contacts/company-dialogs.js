@@ -4,6 +4,7 @@ import { customFieldInputs, definedFields, readCustomFields } from "../lib/custo
 import { ask, pick } from "../lib/dialog.js";
 import { field } from "../lib/form.js";
 import { addTexts, t } from "../lib/text.js";
+import { askToDelete } from "../references/deletion.js";
 import { call, directory } from "../shell/session.js";
 
 await addTexts("customers");
@@ -34,7 +35,8 @@ export async function editCompany(company) {
   async function save(values) {
     const fields = { ...company?.fields, ...readCustomFields(definitions, values) };
     const { name, domains } = values;
-    savedId = (await call("companies/save", { company: { id: company?.id, name, domains, fields } })).id;
+    savedId = (await call("companies/save", { company: { id: company?.id, name, domains, fields }, original: company }))
+      .id;
   }
 
   await ask(t(company ? "company_edit" : "company_new"), {
@@ -51,9 +53,11 @@ export async function editCompany(company) {
 
 /** @param {Api.Company} company @param {() => unknown} onDeleted */
 export const deleteCompany = ({ id, name }, onDeleted) =>
-  ask(t("company_delete"), {
-    text: t("company_delete_text", { name }),
-    verb: t("delete"),
-    danger: true,
-    action: () => call("companies/delete", { id }).then(onDeleted),
-  });
+  askToDelete(
+    [{ kind: "company", id }],
+    {
+      text: t("company_delete_text", { name }),
+      action: () => call("companies/delete", { id }).then(onDeleted),
+    },
+    t("company_delete"),
+  );

@@ -6,6 +6,8 @@ import { fold } from "../lib/folding.js";
 import { addStyles } from "../lib/styles.js";
 import { moment } from "../lib/text.js";
 import { button, iconButton, table, toast } from "../lib/ui.js";
+import { askToDelete } from "../references/deletion.js";
+import { brokenMarks } from "../references/marks.js";
 import { adminLink } from "../shell/admin-link.js";
 import { call, directory, url } from "../shell/session.js";
 import { single } from "./controls.js";
@@ -74,14 +76,14 @@ function touchpointsOf({ touchpoints }) {
 
 /** @param {HTMLElement} element */
 export async function showList(element) {
-  let [flows] = await Promise.all([call("flows"), addStyles("screens")]);
+  let [flows, marks] = await Promise.all([call("flows"), brokenMarks("flow"), addStyles("screens")]);
   const search = h("input", { type: "search", placeholder: t("search"), "aria-label": t("search"), oninput: show });
   const list = h("div", { tabindex: -1 });
 
   /** @param {Listed} flow */
   async function remove({ id, name }) {
     const action = () => call("flows/delete", { id });
-    await ask(t("delete"), { text: t("delete_text", { name }), verb: t("delete"), danger: true, action });
+    await askToDelete([{ kind: "flow", id }], { text: t("delete_text", { name }), action });
     flows = await call("flows");
     show();
   }
@@ -100,7 +102,7 @@ export async function showList(element) {
         t("flows"),
         found,
         [
-          [t("name"), ({ id, name }) => h("a", { href: url(`/flows/${id}`) }, name)],
+          [t("name"), ({ id, name }) => [h("a", { href: url(`/flows/${id}`) }, name), marks(id)]],
           [t("version"), statusTags, "prose"],
           [t("touchpoints"), touchpointsOf],
           [t("changed"), (flow) => [moment(flow.changed_at), flow.changed_by].filter(Boolean).join(" · ")],

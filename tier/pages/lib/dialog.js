@@ -133,6 +133,7 @@ export function dialog(title, content, look = "") {
  * @property {Field[]} [fields]
  * @property {Json} [values]
  * @property {string} [text]
+ * @property {Child} [details] shown below the text
  * @property {string} [verb] the label of the button
  * @property {boolean} [danger]
  * @property {Child} [more] further buttons of its dialog
@@ -140,7 +141,7 @@ export function dialog(title, content, look = "") {
  */
 
 /** @param {Question} question @param {Child} [more] further buttons */
-export function form({ fields: list = [], values, text, verb = t("save"), danger, action }, more) {
+export function form({ fields: list = [], values, text, details, verb = t("save"), danger, action }, more) {
   const { element, read } = fields(list, values);
   const error = h("p", { class: "bad", role: "alert" });
   let editCount = 0;
@@ -159,6 +160,7 @@ export function form({ fields: list = [], values, text, verb = t("save"), danger
     "form",
     { class: "form", onsubmit },
     text && h("p", {}, text),
+    details,
     element,
     h("div", "buttons", error, more, h("button", danger ? "danger" : "primary", verb)),
   );

@@ -6,6 +6,9 @@ import { emailInput } from "./email-input.js";
 import { t } from "./text.js";
 import { button, iconButton } from "./ui.js";
 
+/** Names a stored value that its field does not offer. The staff's pages know the names of deleted things. */
+export const unoffered = { label: (/** @type {string} */ value) => value };
+
 /** @typedef {{element: HTMLElement, read(): Json, refresh?(): void}} Control */
 
 let lastId = 0;
@@ -84,7 +87,8 @@ const CONTROLS = {
     function list(chosen) {
       const known = field.current?.() ?? field.choices ?? [];
       // A value that was set through the API stays.
-      const all = chosen && !known.some(([one]) => one === chosen) ? [...known, [chosen, chosen]] : known;
+      const all =
+        chosen && !known.some(([one]) => one === chosen) ? [...known, [chosen, unoffered.label(chosen)]] : known;
       patch(
         input,
         all.map(([one, label]) => h("option", { key: one, value: one }, label)),
@@ -113,7 +117,7 @@ const CONTROLS = {
       );
     // A value that is no longer offered must stay removable.
     const gone = [...chosen].filter((one) => !field.choices?.some(([offered]) => offered === one));
-    const boxes = [...(field.choices ?? []).map(box), ...gone.map((one) => box([one, one]))];
+    const boxes = [...(field.choices ?? []).map(box), ...gone.map((one) => box([one, unoffered.label(one)]))];
     return { element: group(field, h("div", "boxes", boxes)), read: () => [...chosen] };
   },
   rows(field, value) {

@@ -38,6 +38,9 @@ export const t = (key, values) => fill(texts.staff[key], values);
  */
 export const word = (group, value, otherwise = value) => texts.staff[`${group}.${value}`] ?? otherwise;
 
+/** The label of a form's field with this name, if the page has one. @param {string} name */
+export const labelOfField = (name) => (typeof texts.staff[name] === "string" ? texts.staff[name] : undefined);
+
 /** @param {string} group @param {string[]} values @returns {Choice[]} */
 export const choices = (group, values) => values.map((value) => [value, word(group, value)]);
 

@@ -1,8 +1,9 @@
 // The home of reports: dashboards, default reports, own and shared ones, and the e-mails.
 
-import { h } from "../lib/dom.js";
+import { h, patch } from "../lib/dom.js";
 import { t, word } from "../lib/text.js";
 import { button } from "../lib/ui.js";
+import { brokenMarks } from "../references/marks.js";
 import { directory, navigate } from "../shell/session.js";
 import { sign } from "./icons.js";
 import { entries, isRelevant, library } from "./library.js";
@@ -30,7 +31,7 @@ function card(entry) {
     "a",
     { class: "card report-link", href: linkTo(`/${id}`) },
     sign(content.kind === "report" ? content.chart : content.kind),
-    h("span", "about", h("strong", {}, name), " ", h("small", {}, about(entry))),
+    h("span", "about", h("strong", {}, name), " ", h("small", {}, about(entry)), h("span", { "data-marks": id })),
   );
 }
 
@@ -45,8 +46,16 @@ function shelf(title, list, otherwise) {
   );
 }
 
+/** The page does not wait for them. @param {HTMLElement} element */
+async function showMarks(element) {
+  const marks = await brokenMarks("saved_report");
+  for (const place of element.querySelectorAll("[data-marks]"))
+    patch(place, marks(place.getAttribute("data-marks") ?? ""));
+}
+
 /** @param {HTMLElement} element @param {AbortSignal} signal */
 export function showHome(element, signal) {
+  if (entries().some(({ saved }) => saved)) showMarks(element);
   const all = entries();
   const defaults = all.filter((one) => !one.saved && isRelevant(one));
   const isOwn = (/** @type {ReportEntry} */ { saved }) => saved?.owner === directory.user.id;

@@ -1,10 +1,10 @@
 // A dashboard, a report or a list, below the bar.
 
 import { openMenu } from "../desk/actions/menu.js";
-import { ask } from "../lib/dialog.js";
 import { h, patch } from "../lib/dom.js";
 import { t } from "../lib/text.js";
 import { button, copy, iconButton } from "../lib/ui.js";
+import { askToDelete } from "../references/deletion.js";
 import { call, navigate } from "../shell/session.js";
 import { choiceInAddress } from "./drill-down/column-choice.js";
 import { rowList } from "./drill-down/row-list.js";
@@ -21,7 +21,7 @@ import { linkTo, selection, withQuery } from "./url-state.js";
 /** @param {ReportEntry} entry */
 async function remove({ id, name }) {
   const action = () => call("reports/delete", { id });
-  if (await ask(t("delete"), { text: t("reports_delete_text", { name }), verb: t("delete"), danger: true, action })) {
+  if (await askToDelete([{ kind: "saved_report", id }], { text: t("reports_delete_text", { name }), action })) {
     navigate(linkTo(""));
   }
 }

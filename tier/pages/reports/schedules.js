@@ -5,6 +5,7 @@ import { ask, dialog } from "../lib/dialog.js";
 import { focus, h, patch } from "../lib/dom.js";
 import { dateTime, t, word } from "../lib/text.js";
 import { attempt, iconButton, once, table } from "../lib/ui.js";
+import { brokenMarks, NO_MARKS } from "../references/marks.js";
 import { call, directory, navigate, unlessTemporary } from "../shell/session.js";
 import { entryOf, library } from "./library.js";
 import { HOURS, periodText } from "./time-labels.js";
@@ -128,6 +129,8 @@ export function scheduleList(entry, signal) {
     );
   }
 
+  let marks = NO_MARKS;
+
   /** @param {ReportSchedule[]} all */
   function show(all) {
     const schedules = all.filter(({ report }) => !entry || report === entry.id);
@@ -139,7 +142,10 @@ export function scheduleList(entry, signal) {
       table(t("reports_mails"), schedules, [
         [
           t("reports_report"),
-          ({ report }) => h("a", { href: linkTo(`/${report}`) }, entryOf(report)?.name ?? t("reports_not_shared")),
+          ({ id, report }) => [
+            h("a", { href: linkTo(`/${report}`) }, entryOf(report)?.name ?? t("reports_not_shared")),
+            marks(id),
+          ],
         ],
         [t("reports_frequency"), planText, "prose"],
         [
@@ -166,7 +172,9 @@ export function scheduleList(entry, signal) {
   }
 
   async function reload() {
-    show(await call("reports/schedules"));
+    const all = await call("reports/schedules");
+    marks = all.length ? await brokenMarks("report_schedule") : NO_MARKS;
+    show(all);
   }
 
   show(library.schedules);

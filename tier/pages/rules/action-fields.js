@@ -99,7 +99,8 @@ async function createTag() {
   async function action({ name }) {
     const { settings } = directory.domain;
     const known = settings.tags.find((one) => fold(one) === fold(name));
-    if (!known) await call("settings/save", { settings: { ...settings, tags: [...settings.tags, name] } });
+    if (!known)
+      await call("settings/save", { settings: { tags: [...settings.tags, name] }, original: { tags: settings.tags } });
     tag = known ?? name;
   }
   const name = field("name", { required: true, hint: t("new_tag_hint") });

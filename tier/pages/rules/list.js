@@ -11,6 +11,7 @@ import { icon } from "../lib/icons.js";
 import { coalesce } from "../lib/net.js";
 import { moment, number } from "../lib/text.js";
 import { attempt, button, iconButton, once, toast } from "../lib/ui.js";
+import { brokenMarks } from "../references/marks.js";
 import { call, navigate, unlessTemporary, url } from "../shell/session.js";
 import { actionIcon, describeAction } from "./actions.js";
 import { drafts, keepDraft, newRuleAddress } from "./drafts.js";
@@ -18,7 +19,7 @@ import { isInMacros, isMacro, sectionPath } from "./macros.js";
 import { fromRecipe, RECIPE_NAMES } from "./recipes.js";
 import { field, t, word } from "./texts.js";
 import { describeTrigger } from "./triggers.js";
-import { deletedValues, OF_RULES } from "./variables.js";
+import { OF_RULES } from "./variables.js";
 
 const REFRESH_MS = 15_000;
 /** The server counts up to this. */
@@ -86,15 +87,16 @@ function unsavedRules(rules) {
 }
 
 /** @param {HTMLElement} element @param {Api.RuleList} listed @param {AbortSignal} signal */
-export function showList(element, listed, signal) {
+export async function showList(element, listed, signal) {
   const search = h("input", { type: "search", placeholder: t("search"), "aria-label": t("search"), oninput: show });
   const fromRecipes = button(t("recipes"), chooseRecipe);
   const list = h("div", { class: "stack", tabindex: -1 });
 
   const rows = () => listed.rules.filter(({ rule }) => isInSection(rule));
 
+  let marks = await brokenMarks("rule");
   const load = coalesce(async () => {
-    listed = await call("rules");
+    [listed, marks] = await Promise.all([call("rules"), brokenMarks("rule")]);
     show();
   });
 
@@ -170,7 +172,7 @@ export function showList(element, listed, signal) {
           h("a", { class: "rule-name", href: url(`${sectionPath()}/${id}`) }, rule.name),
           !is_enabled && h("span", "tag", t("is_off")),
           row.is_manual && !isInMacros() && h("span", "tag", t(isMacro(rule) ? "macro" : "by_agents")),
-          deletedValues(rule.condition).map((name) => h("span", "tag warm", t("value_gone", { name }))),
+          marks(id),
           drafts().has(id) && h("span", "tag warm", t("unsaved_changes")),
         ),
         h(

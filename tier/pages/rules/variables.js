@@ -2,7 +2,6 @@
 
 import { compare } from "../components/searchable-choices.js";
 import { fieldsIn, isSetUp, valuesIn } from "../flows/case-variables.js";
-import { readRows } from "../flows/condition-rows.js";
 import { CHANNELS } from "../shell/labels.js";
 import { directory } from "../shell/session.js";
 import { CASE_STATES, stateChoices } from "./case-names.js";
@@ -103,15 +102,6 @@ const VALUES = {
 
 /** @type {import("../flows/condition-rows.js").Vocabulary} */
 export const OF_RULES = { sorts: SORTS, labelOf, valuesOf: (name, key) => VALUES[name]?.() ?? valuesIn(name, key) };
-
-/** Conditions hold names, which may have been deleted since. @param {string} condition */
-export function deletedValues(condition) {
-  const rows = readRows(condition, OF_RULES)?.rows ?? [];
-  const gone = rows.flatMap(({ field, value, values = [value] }) =>
-    field in VALUES ? values.filter((one) => one && !VALUES[field]().some(([known]) => known === one)) : [],
-  );
-  return [...new Set(gone)];
-}
 
 /** The names that have a value at an event. @param {Api.RuleTerm[]} table @param {Api.RuleEvent} event */
 export const namesAt = (table, event) => table.filter(({ events }) => events.includes(event)).map(({ name }) => name);

@@ -14,5 +14,5 @@ export async function rules(element, id, signal) {
   if (actions.some((action) => action.kind === "assign" && action.agent)) await loadAgents();
   if (signal.aborted) return;
   if (id) showEditor(element, id, listed, signal);
-  else showList(element, listed, signal);
+  else await showList(element, listed, signal);
 }

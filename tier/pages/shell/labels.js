@@ -1,6 +1,7 @@
 // The labels that all screens use for contacts, channels, priorities and statuses.
 
 import { h } from "../lib/dom.js";
+import { unoffered } from "../lib/form.js";
 import { icon } from "../lib/icons.js";
 import { initialsOf, storedPicture } from "../lib/pictures/stored.js";
 import { t, word } from "../lib/text.js";
@@ -117,3 +118,11 @@ export function presenceSelect(label, presence, set) {
   const options = values.map((value) => h("option", { value }, statusName(value)));
   return withStatusDot(presence, h("select", { "aria-label": label, value: presence, onchange }, options));
 }
+
+const STORED_ID = /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/;
+
+unoffered.label = (value) => {
+  const resource = [...directory.queues, ...directory.touchpoints].find(({ id }) => id === value);
+  if (resource) return resource.deleted ? t("deleted_choice", resource) : resource.name;
+  return STORED_ID.test(value) ? t("deleted_unnamed") : value;
+};

@@ -202,7 +202,7 @@ describe("automations in a browser", needsBrowser, () => {
     await saveRule(firm, { kind: "overdue", after_s: 90 }, [note("2")], { name: "Two" });
     const page = await firm.admin.page("/admin/rules", { viewport: { width: 390, height: 800 } });
     const row = (name) => page.getByRole("listitem").filter({ has: link(page, name) });
-    await see(row("One"), "“Sales” no longer exists");
+    await see(row("One"), "Deleted: Sales (Queue)");
     await enter(row("One").getByRole("switch"));
     await see(row("One"), "Off");
     await enter(button(row("Two"), "Move up"));

@@ -27,6 +27,7 @@ export async function bots(element, id, _signal, part) {
     return page(element, id);
   }
   await collection(element, {
+    kind: "bot",
     add: "new_bot",
     none: t("empty_bots"),
     section: "bots",

@@ -56,7 +56,8 @@ export async function editPrompt(prompt, onSaved) {
   async function action() {
     const { source, file } = (await newAudio()) ?? {};
     const content = file && (await toBase64(file));
-    const saved = await patientCall("prompts/save", { ...details.read(), id, source, content });
+    const original = id ? { name, language, text } : undefined;
+    const saved = await patientCall("prompts/save", { ...details.read(), id, source, content, original });
     await onSaved?.(saved);
   }
 

@@ -4,10 +4,10 @@ import { localListing } from "../../components/editable-table.js";
 import { compare } from "../../components/searchable-choices.js";
 import { truncatedTags } from "../../components/truncated-tags.js";
 import { languageName } from "../../flows/languages/names.js";
-import { ask } from "../../lib/dialog.js";
 import { h } from "../../lib/dom.js";
 import { fill, number, span, t, word } from "../../lib/text.js";
 import { button, iconButton } from "../../lib/ui.js";
+import { askToDelete } from "../../references/deletion.js";
 import { call } from "../../shell/session.js";
 import { SAMPLE_RATE } from "./audio-file.js";
 import { playButton, storedAudio } from "./player.js";
@@ -25,10 +25,8 @@ const lengthOf = ({ samples }) => span(1000 * Math.ceil(samples / SAMPLE_RATE), 
 
 /** @param {Api.VoicePrompt} prompt */
 const remove = ({ id, name, language }) =>
-  ask(t("delete"), {
+  askToDelete([{ kind: "prompt", id }], {
     text: t("prompt_delete_text", { name: language ? `${name} (${languageName(language)})` : name }),
-    verb: t("delete"),
-    danger: true,
     action: () => call("prompts/delete", { id }),
   });
 

@@ -83,11 +83,12 @@ export async function showRecording(element) {
   await showUsage(usage, overview);
   element.append(usage);
 
-  const { settings } = overview;
-  const existing = new Map(named(directory.queues));
-  const queues = settings.queues.filter((queue) => existing.has(queue));
-  const values = { ...settings, queues, retention_days: settings.retention_days || null };
-  const action = (/** @type {Json} */ wanted) =>
-    call("recordings/save-settings", { ...wanted, retention_days: wanted.retention_days ?? 0 });
+  let original = overview.settings;
+  const values = { ...original, retention_days: original.retention_days || null };
+  /** @param {Json} wanted */
+  async function action(wanted) {
+    await call("recordings/save-settings", { ...wanted, retention_days: wanted.retention_days ?? 0, original });
+    original = (await call("recordings/settings")).settings;
+  }
   showForm(element, { fields: settingFields(overview), values, action }, { onSaved: () => toast(t("saved")) });
 }

@@ -7,6 +7,7 @@ import { h, patch } from "../../lib/dom.js";
 import { field } from "../../lib/form.js";
 import { choices, t, word } from "../../lib/text.js";
 import { button, iconButton, table } from "../../lib/ui.js";
+import { askToDelete, confirmRemoval } from "../../references/deletion.js";
 import { call, directory, on } from "../../shell/session.js";
 
 /** @type {Api.CustomFieldEntity[]} */
@@ -42,16 +43,20 @@ function edit(stored) {
       }),
     ],
     values: stored ?? { name: "" },
-    action: (definition) => call("fields/save", { field: definition }),
+    async action(definition) {
+      const removed = stored?.choices.filter((choice) => !definition.choices.includes(choice)) ?? [];
+      /** @param {string} choice @returns {Api.ThingId} */
+      const thing = (choice) => ({ kind: "field_choice", id: `${definition.entity}:${definition.name}:${choice}` });
+      await confirmRemoval(removed.map(thing), removed);
+      await call("fields/save", { field: definition, original: stored });
+    },
   });
 }
 
 /** @param {Api.CustomField} definition */
 const remove = ({ entity, name, label }) =>
-  ask(t("delete"), {
+  askToDelete([{ kind: "field", id: `${entity}:${name}` }], {
     text: t("field_delete_text", { name: label }),
-    verb: t("delete"),
-    danger: true,
     action: () => call("fields/delete", { entity, name }),
   });
 

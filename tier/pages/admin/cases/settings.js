@@ -10,6 +10,7 @@ import { choices, t } from "../../lib/text.js";
 import { toast } from "../../lib/ui.js";
 import { call, directory, url } from "../../shell/session.js";
 import { settingsCard } from "../settings/field-groups.js";
+import { routingSaver, settingsSaver } from "../settings/saving.js";
 
 const REOPEN_DAYS_MAX = 30;
 const OWNER_WAIT_MINUTES_MAX = 23 * 60;
@@ -57,12 +58,12 @@ export async function caseSettings(element) {
   const leases = leaseForm(domain.settings?.leases ?? []);
   const read = () => ({ cases: { ...reopening.read(), ...numbers.read() }, leases: leases.read() });
   let saved = read();
+  const [saveSettings, saveRouting] = [settingsSaver(), routingSaver(domain)];
 
   async function action() {
     const typed = read();
-    if (JSON.stringify(typed.leases) !== JSON.stringify(saved.leases))
-      await call("Admin/ChangeDomain", { settings: { leases: typed.leases }, mask: ["leases"] });
-    await call("settings/save", { settings: { ...directory.domain.settings, cases: typed.cases } });
+    if (JSON.stringify(typed.leases) !== JSON.stringify(saved.leases)) await saveRouting({ leases: typed.leases });
+    if (JSON.stringify(typed.cases) !== JSON.stringify(saved.cases)) await saveSettings({ cases: typed.cases });
     saved = typed;
     toast(t("saved"));
   }

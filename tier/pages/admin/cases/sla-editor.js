@@ -54,7 +54,7 @@ const warningFields = () => [
 
 /** A new policy with conditions goes above one for every case, below which it would never apply. @param {Api.SlaPolicy} policy @param {Api.SlaPolicy[]} others */
 async function save(policy, others) {
-  const { id } = await call("sla-policies/save", { policy });
+  const { id } = await call("sla-policies/save", { policy, original: others.find((one) => one.id === policy.id) });
   const position = others.findIndex(({ applies_to }) => matchesEveryCase(applies_to));
   if (policy.id || position < 0 || matchesEveryCase(policy.applies_to)) return;
   await call("sla-policies/move", { id, position });

@@ -1,12 +1,14 @@
 // The SLA policies in their order, and the starters.
 
 import { listAll } from "../../components/editable-table.js";
-import { ask, dialog } from "../../lib/dialog.js";
+import { dialog } from "../../lib/dialog.js";
 import { h, patch } from "../../lib/dom.js";
 import { icon } from "../../lib/icons.js";
 import { addStyles } from "../../lib/styles.js";
 import { t, word } from "../../lib/text.js";
 import { button, empty, facts, iconButton } from "../../lib/ui.js";
+import { askToDelete } from "../../references/deletion.js";
+import { brokenMarks } from "../../references/marks.js";
 import { call, navigate, url } from "../../shell/session.js";
 import { describeConditions, matchesEveryCase } from "./sla-conditions.js";
 import { showEditor } from "./sla-editor.js";
@@ -18,8 +20,12 @@ await Promise.all([addStyles("screens"), addStyles("admin/rules"), addStyles("ad
 const NEW = "new";
 
 async function load() {
-  const [listed, schedules] = await Promise.all([call("sla-policies"), listAll("Schedules")]);
-  return { ...listed, schedules: schedules.map(({ name }) => name) };
+  const [listed, schedules, marks] = await Promise.all([
+    call("sla-policies"),
+    listAll("Schedules"),
+    brokenMarks("sla_policy"),
+  ]);
+  return { ...listed, marks, schedules: schedules.map(({ name }) => name) };
 }
 
 /** @typedef {Awaited<ReturnType<typeof load>>} Listed */
@@ -42,14 +48,10 @@ function chooseStarter() {
   element.querySelector("a")?.focus();
 }
 
-/** What keeps a policy from working as it reads. @param {Api.SlaPolicy} policy @param {number} at @param {Listed} listed */
-function warnings(policy, at, { policies, schedules }) {
+/** What keeps a policy from working as it reads. @param {number} at @param {Listed} listed */
+function warnings(at, { policies }) {
   const above = policies.slice(0, at).find(({ applies_to }) => matchesEveryCase(applies_to));
-  const lacksSchedule = needsSchedule(policy) && !schedules.includes(policy.schedule);
-  return [
-    above && h("p", "notice", t("sla_never_applies", { name: above.name })),
-    lacksSchedule && h("p", "notice", t("sla_schedule_deleted", { name: policy.schedule })),
-  ];
+  return above && h("p", "notice", t("sla_never_applies", { name: above.name }));
 }
 
 /** @param {Api.SlaPolicy} policy @param {Fields} companies their names, by id @returns {[string, Child][]} */
@@ -86,7 +88,7 @@ function showList(element, listed) {
   /** @param {Api.SlaPolicy} policy */
   async function remove({ id, name }) {
     const action = () => call("sla-policies/delete", { id });
-    await ask(t("delete"), { text: t("sla_delete_text", { name }), verb: t("delete"), danger: true, action });
+    await askToDelete([{ kind: "sla_policy", id }], { text: t("sla_delete_text", { name }), action });
     await reload();
   }
 
@@ -115,9 +117,14 @@ function showList(element, listed) {
       h(
         "div",
         "about",
-        h("a", { class: "rule-name", href: url(`/admin/sla/${policy.id}`) }, policy.name),
+        h(
+          "div",
+          {},
+          h("a", { class: "rule-name", href: url(`/admin/sla/${policy.id}`) }, policy.name),
+          listed.marks(policy.id),
+        ),
         facts(summary(policy, listed.companies)),
-        warnings(policy, at, listed),
+        warnings(at, listed),
       ),
       controls(policy, at),
     );

@@ -54,7 +54,12 @@ export function connectionForm(service, connections, former) {
   async function save({ connection_name: name, shows_records, advanced: _, ...values }) {
     patch(report);
     const settings = fromValues(service.form, values);
-    const answer = await call("connections/save", { id, name, service: service.service, shows_records, ...settings });
+    const original = saved.connection ?? former;
+    const change = { id, name, service: service.service, shows_records, ...settings };
+    const answer = await call("connections/save", {
+      ...change,
+      original: original && { name: original.name, settings: original.settings, shows_records: original.shows_records },
+    });
     id = answer.id;
     saved.secret ??= answer.signing_secret;
     saved.connection = await stored(id);

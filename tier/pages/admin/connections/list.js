@@ -5,11 +5,11 @@ import { signInOutcome } from "../../components/oauth-sign-in.js";
 import { poll } from "../../components/poll.js";
 import { compare } from "../../components/searchable-choices.js";
 import { openMenu } from "../../desk/actions/menu.js";
-import { ask } from "../../lib/dialog.js";
 import { h, patch } from "../../lib/dom.js";
 import { coalesce } from "../../lib/net.js";
 import { t } from "../../lib/text.js";
 import { button, empty, iconButton, table, toast } from "../../lib/ui.js";
+import { askToDelete } from "../../references/deletion.js";
 import { has } from "../../shell/rights.js";
 import { call, navigate, url } from "../../shell/session.js";
 import { serviceName } from "./error-texts.js";
@@ -51,10 +51,8 @@ function users({ id: connection, rules, flows, shows_records }) {
 
 /** @param {Connection} connection */
 const remove = ({ id, name }) =>
-  ask(t("delete"), {
+  askToDelete([{ kind: "connection", id }], {
     text: t("delete_text", { name }),
-    verb: t("delete"),
-    danger: true,
     action: () => call("connections/delete", { id }),
   });
 

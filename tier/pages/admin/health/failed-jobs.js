@@ -36,7 +36,12 @@ const counted = (count, look) => (count ? h("span", `tag ${look}`, count) : "–
 /** @param {HTMLElement} element */
 export async function failures(element) {
   const results = element.appendChild(h("div", "stack"));
-  const configs = new Map((await call("entrances")).map((one) => [one.touchpoint, one]));
+  const [touchpoints, broken] = await Promise.all([
+    call("entrances"),
+    import("../../references/broken.js").then(({ brokenReferences }) => brokenReferences()),
+  ]);
+  const configs = new Map(touchpoints.map((one) => [one.touchpoint, one]));
+  if (broken) results.before(broken);
   let before = "";
 
   /** @param {Partial<Api.Jobs>} selection */
@@ -114,7 +119,7 @@ export async function failures(element) {
     patch(
       results,
       restore && restoreNotice(restore, load),
-      troubles.length ? byTouchpoint(troubles) : !ofRules && empty("check", t("no_failures")),
+      troubles.length ? byTouchpoint(troubles) : !ofRules && !broken && empty("check", t("no_failures")),
       ofRules,
       rows.length > 0 && [h("h2", {}, t("given_up")), oneByOne(found)],
       h(

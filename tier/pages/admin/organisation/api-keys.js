@@ -8,6 +8,7 @@ import { h } from "../../lib/dom.js";
 import { field } from "../../lib/form.js";
 import { addTexts, locale, moment, t } from "../../lib/text.js";
 import { button } from "../../lib/ui.js";
+import { brokenMarks } from "../../references/marks.js";
 import { postponeReload } from "../../shell/postponed-reload.js";
 import { call, navigate, now, url } from "../../shell/session.js";
 import { snippet } from "../touchpoints/install.js";
@@ -94,11 +95,12 @@ export async function apiKeysPage(element, id) {
   /** @param {Api.ApiKey} key */
   const lastUse = ({ used_at }) => (used_at ? moment(used_at) : t("report_key_unused"));
 
+  const marks = await brokenMarks("api_key");
   const list = localListing({
     title: t("section.api-keys"),
     load: () => call("api-keys"),
     columns: [
-      [t("name"), (key) => twoLines(key.name, `…${key.ending}`)],
+      [t("name"), (key) => twoLines([key.name, marks(key.id)], `…${key.ending}`)],
       [t("role"), ({ assignment }) => twoLines(roleName(roles, assignment.role), scopeText(assignment)), "prose"],
       [t("api_key_expiry"), expiry, "", (key) => key.expires_at],
       [t("report_key_used"), lastUse, "unbroken", (key) => key.used_at],

@@ -4,11 +4,11 @@ import { localListing } from "../../components/editable-table.js";
 import { itemLink, listAddress, NEW, showHeading, showMissing } from "../../components/item-page.js";
 import { leaveForm } from "../../components/leave-guard.js";
 import { showForm } from "../../components/page-form.js";
-import { ask } from "../../lib/dialog.js";
 import { h } from "../../lib/dom.js";
 import { field } from "../../lib/form.js";
 import { addTexts, t } from "../../lib/text.js";
 import { button, iconButton } from "../../lib/ui.js";
+import { askToDelete } from "../../references/deletion.js";
 import { has } from "../../shell/rights.js";
 import { call, navigate, url } from "../../shell/session.js";
 import { mayOpen } from "../navigation.js";
@@ -25,7 +25,7 @@ const openRole = (id, query) => navigate(url(`/admin/roles/${id}`, query));
 function editRole(element, list, role) {
   /** @param {Json} values */
   async function action({ id, name, description, rights }) {
-    await call("roles/save", { role: { id, name, description, rights } });
+    await call("roles/save", { role: { id, name, description, rights }, original: role.id ? role : undefined });
   }
   const question = {
     text: role.id && t("role_change_text"),
@@ -62,10 +62,8 @@ async function rolePage(element, id) {
 
 /** @param {Api.ListedRole} role */
 const deleteRole = ({ id, name }) =>
-  ask(t("delete"), {
+  askToDelete([{ kind: "role", id }], {
     text: t("delete_text", { name }),
-    verb: t("delete"),
-    danger: true,
     action: () => call("roles/delete", { id }),
   });
 

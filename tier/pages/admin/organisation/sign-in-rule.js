@@ -54,7 +54,7 @@ export async function signInPage(element) {
 
   async function action() {
     const rule = chosen;
-    await call("sign-in-rule/save", { rule });
+    await call("sign-in-rule/save", { rule, original: { rule: saved } });
     saved = rule;
     toast(t("saved"));
   }

@@ -90,17 +90,19 @@ export async function statusesPage(element) {
   await Promise.all([addTexts("organisation/administration"), addStyles("screens"), addStyles("admin/organisation")]);
   const list = statusList();
   let saved = "";
+  let original = { statuses: directory.statuses };
 
   /** @param {Api.AgentStatus[]} statuses none for the default ones */
   function show(statuses) {
     list.show(statuses);
+    original = { statuses };
     saved = JSON.stringify(list.read());
     reset.hidden = !statuses.length;
   }
 
   /** The answer has the reasons of new statuses, which a later rename must keep. @param {Api.AgentStatus[]} statuses */
   async function save(statuses) {
-    show(await call("statuses/save", { statuses }));
+    show(await call("statuses/save", { statuses, original }));
   }
 
   const reset = button(t("default_statuses"), () =>

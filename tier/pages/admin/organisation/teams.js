@@ -8,6 +8,7 @@ import { h } from "../../lib/dom.js";
 import { field } from "../../lib/form.js";
 import { addTexts, t } from "../../lib/text.js";
 import { button, iconButton } from "../../lib/ui.js";
+import { askToDelete } from "../../references/deletion.js";
 import { call, url } from "../../shell/session.js";
 import { addTeamMembers, personChoices } from "../people/bulk-actions.js";
 import { mayArrangeTeams } from "./team-field.js";
@@ -36,10 +37,8 @@ async function editTeam(team) {
 
 /** @param {Api.ListedTeam} team */
 const deleteTeam = ({ id, name }) =>
-  ask(t("delete"), {
+  askToDelete([{ kind: "team", id }], {
     text: t("delete_team_text", { name }),
-    verb: t("delete"),
-    danger: true,
     action: () => call("teams/delete", { id }),
   });
 

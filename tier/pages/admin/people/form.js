@@ -12,6 +12,7 @@ import { Problem } from "../../lib/net.js";
 import { profilePictureField } from "../../lib/pictures/picker.js";
 import { choices, t } from "../../lib/text.js";
 import { attempt, button, toast } from "../../lib/ui.js";
+import { confirmRemoval } from "../../references/deletion.js";
 import { CHANNELS, named } from "../../shell/labels.js";
 import { has, hasAny } from "../../shell/rights.js";
 import { call, directory, navigate, url } from "../../shell/session.js";
@@ -250,6 +251,8 @@ export async function personPage(element, id) {
     values: toValues(known),
     more: known.user && userActions(known.user, known.has_second_factor),
     async action(values) {
+      const agent = known.user?.agent;
+      if (known.desk && agent && !values.has_desk) await confirmRemoval([{ kind: "agent", id: agent }], [t("desk")]);
       savedId = (await call("people/save", toChanges(values, known, agentWithoutUser))).id;
     },
   };

@@ -5,10 +5,11 @@ import { itemLink, rememberList } from "../../components/item-page.js";
 import { listing } from "../../components/paged-table.js";
 import { compare } from "../../components/searchable-choices.js";
 import { truncatedTags } from "../../components/truncated-tags.js";
-import { ask } from "../../lib/dialog.js";
 import { h } from "../../lib/dom.js";
 import { choices, moment, t, word } from "../../lib/text.js";
 import { attempt, button, iconButton } from "../../lib/ui.js";
+import { askToDelete } from "../../references/deletion.js";
+import { brokenMarks, NO_MARKS } from "../../references/marks.js";
 import { areaOf, has, hasAny, teamName } from "../../shell/rights.js";
 import { call, directory, navigate, url } from "../../shell/session.js";
 import { roleChoices } from "../organisation/assignment-field.js";
@@ -33,11 +34,11 @@ const signInStatus = ({ state, signed_in_at }) =>
     ? h("span", "muted", moment(signed_in_at ?? 0))
     : h("span", `tag ${LOOKS[state]}`, word("person", state));
 
-/** @param {Person} person */
-function nameCell({ id, name, email }) {
+/** @param {Person} person @param {import("../../references/marks.js").Marks} marks */
+function nameCell({ id, name, email }, marks) {
   const link = itemLink(url(`/admin/people/${id}`), name);
   link.onclick = () => rememberList("people");
-  return [h("div", {}, has("people.manage") ? link : name), h("small", {}, email)];
+  return [h("div", {}, has("people.manage") ? link : name, marks(id)), h("small", {}, email)];
 }
 
 /** @param {Person} person */
@@ -59,6 +60,8 @@ function queuesOf({ agent, queues }) {
  */
 function peopleList({ title, filters, roles, changes, none, onquery, hasCalls }, first) {
   const mayChange = has("people.manage");
+  let marks = NO_MARKS;
+  const marksLoaded = mayChange && brokenMarks("person");
 
   /** @param {import("../../components/paged-table.js").Query} query @returns {Json} */
   const filterOf = ({ page, ...query }) =>
@@ -75,10 +78,8 @@ function peopleList({ title, filters, roles, changes, none, onquery, hasCalls },
 
   /** @param {Person} person */
   const removeAgent = ({ id, name }) =>
-    ask(t("delete"), {
+    askToDelete([{ kind: "agent", id }], {
       text: t("delete_text", { name }),
-      verb: t("delete"),
-      danger: true,
       action: () => call("people/delete", { id }),
     });
 
@@ -113,7 +114,7 @@ function peopleList({ title, filters, roles, changes, none, onquery, hasCalls },
     title,
     none,
     columns: [
-      { label: t("name"), order: "name", cell: nameCell },
+      { label: t("name"), order: "name", cell: (person) => nameCell(person, marks) },
       { label: t("role"), order: "role", cell: (person) => roleNames(roles, person).join(", ") },
       ...(directory.teams.length ? [team] : []),
       { label: t("queues"), order: "queues", cell: queuesOf, look: "prose" },
@@ -121,7 +122,8 @@ function peopleList({ title, filters, roles, changes, none, onquery, hasCalls },
       { label: t("last_sign_in"), order: "state", cell: signInStatus, look: "unbroken" },
       { label: t("actions"), cell: controls, look: "controls" },
     ],
-    find(query) {
+    async find(query) {
+      marks = (await marksLoaded) || NO_MARKS;
       onquery?.({ ...filterOf(query), ...(query.page > 0 && { page: query.page }) });
       return call("people", { filter: requestOf(query), page: query.page });
     },

@@ -8,6 +8,7 @@ import { h } from "../../lib/dom.js";
 import { field } from "../../lib/form.js";
 import { choices, t } from "../../lib/text.js";
 import { button, iconButton } from "../../lib/ui.js";
+import { brokenMarks } from "../../references/marks.js";
 import { call, directory, navigate, url } from "../../shell/session.js";
 import { assignmentControl, assignmentText } from "../organisation/assignment-field.js";
 import { teamChoices } from "../organisation/team-field.js";
@@ -46,7 +47,10 @@ export function mappingPage(element, id, mappings, roles) {
     fields: mappingFields(roles),
     values: { group_name, ...mapping, has_role: Boolean(mapping?.assignment) },
     action: ({ has_role, ...values }) =>
-      call("provisioning/save-mapping", { mapping: { ...values, assignment: has_role ? values.assignment : null } }),
+      call("provisioning/save-mapping", {
+        mapping: { ...values, assignment: has_role ? values.assignment : null },
+        original: mapping,
+      }),
   });
 }
 
@@ -97,12 +101,13 @@ export async function mappingsSection(roles, onChange) {
     iconButton("bin", t("delete"), () => removeAndReload(mapping)),
   ];
 
+  const marks = await brokenMarks("group_mapping");
   const list = localListing({
     title: t("group_mappings"),
     none: t("no_mappings"),
     load: async () => (await call("provisioning")).mappings,
     columns: [
-      [t("mapping_group"), groupOf],
+      [t("mapping_group"), (mapping) => [groupOf(mapping), marks(mapping.id)]],
       [t("mapping_gives"), (mapping) => summary(roles, mapping), "prose"],
     ],
     controls,

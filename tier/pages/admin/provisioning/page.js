@@ -27,9 +27,12 @@ function claimForm({ claim, missing_claim_removes_groups }, onChange) {
   const controls = fields(list, { claim, missing_claim_removes_groups });
   let saved = JSON.stringify(controls.read());
 
+  let original = { claim, missing_claim_removes_groups };
   async function action() {
     const typed = controls.read();
-    await call("provisioning/save-claim", typed);
+    await call("provisioning/save-claim", { ...typed, original });
+    const stored = await call("provisioning");
+    original = { claim: stored.claim, missing_claim_removes_groups: stored.missing_claim_removes_groups };
     saved = JSON.stringify(typed);
     toast(t("saved"));
     await onChange();

@@ -38,7 +38,7 @@ export function targetsByChannel(rows) {
 export async function saveChannelTargets(queue, rows) {
   const targets = targetsByChannel(rows);
   if (JSON.stringify(targets) === JSON.stringify(queue.channelTargets)) return;
-  await call("queues/save-channel-targets", { queue: queue.id, targets });
+  await call("queues/save-channel-targets", { queue: queue.id, targets, original: { targets: queue.channelTargets } });
   queue.channelTargets = targets;
 }
 

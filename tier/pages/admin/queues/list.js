@@ -78,6 +78,7 @@ export async function queues(element, id, _signal, tab) {
   if (id) return queuePage(element, id, tab);
   const schedules = named(await listAll("Schedules"));
   await collection(element, {
+    kind: "queue",
     add: "new_queue",
     none: t("empty_queues"),
     section: "queues",
@@ -97,6 +98,7 @@ export async function queues(element, id, _signal, tab) {
       [t("rules"), (row) => row.policy?.policy.rules.length ?? 0],
     ],
     remove: ({ id }) => call("Admin/DeleteQueue", { id }),
+    warning: t("queue_deletion_warning"),
     actions: pauseOrResume,
     tools: [
       ["queue_files", () => navigate(url("/admin/import/queues"))],

@@ -113,7 +113,8 @@ export const scheduleQuestion = (row) => ({
   toChange: (values) => ({ kind: "hours", name: values.name, schedule: toSchedule(values) }),
   async action(values) {
     if (!row && (await listAll("Schedules")).some(({ name }) => name === values.name)) throw new Error(t("name_taken"));
-    await call("Admin/SetSchedule", { name: values.name, schedule: toSchedule(values) });
+    const original = row && { schedule: row.schedule };
+    await call("Admin/SetSchedule", { name: values.name, schedule: toSchedule(values), original });
   },
 });
 
@@ -130,6 +131,7 @@ export function hours(element, id) {
   if (id === NEW) return showItemForm(element, "hours", t("new_schedule"), scheduleQuestion());
   if (id) return schedulePage(element);
   return collection(element, {
+    kind: "hours",
     add: "new_schedule",
     none: t("empty_schedules"),
     section: "hours",

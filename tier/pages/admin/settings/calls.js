@@ -36,14 +36,14 @@ export function callGroups() {
   ];
 }
 
-/** The values of those fields. */
-export async function callValues() {
-  const { handling, callback } = await call("Admin/GetDomain");
+/** The values of those fields. @param {Cluster.Domain} domain */
+export function callValues({ handling, callback }) {
   return { ...CALLBACK, ...callback, has_callbacks: Boolean(callback), connect_ms: connectTime(handling) };
 }
 
-/** Each setting is replaced as a whole, so its other parts are read again. @param {Json} before @param {Json} values */
-export async function saveCallValues(before, values) {
+/** Each setting is replaced as a whole, so its other parts are read again. @param {Json} before @param {Json} values
+ * @param {(settings: Json) => Promise<void>} saveRouting */
+export async function saveCallValues(before, values, saveRouting) {
   const hasChanged = (/** @type {string} */ name) => values[name] !== before[name];
   const changesCallback = ["has_callbacks", ...Object.keys(CALLBACK)].some(hasChanged);
   if (!hasChanged("connect_ms") && !changesCallback) return;
@@ -55,7 +55,7 @@ export async function saveCallValues(before, values) {
     const typed = Object.fromEntries(Object.keys(CALLBACK).map((name) => [name, values[name]]));
     settings.callback = values.has_callbacks ? { ...callback, ...typed } : undefined;
   }
-  await call("Admin/ChangeDomain", { settings, mask: Object.keys(settings) });
+  await saveRouting(settings);
 }
 
 /** @param {Cluster.Handling | undefined} handling @param {number | null} ms */

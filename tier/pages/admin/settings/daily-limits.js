@@ -59,7 +59,7 @@ function edit(entry) {
       max: LIMIT_MAX,
       hint: t("daily_limit_default", { limit: shown(entry.default[scope]) }),
     })),
-    action: (limit) => call("daily-limits/save", { id, kind, limit }),
+    action: (limit) => call("daily-limits/save", { id, kind, limit, original: { limit: entry.limit } }),
   });
 }
 

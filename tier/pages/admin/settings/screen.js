@@ -8,11 +8,13 @@ import { Problem } from "../../lib/net.js";
 import { addStyles } from "../../lib/styles.js";
 import { t } from "../../lib/text.js";
 import { attempt, button, toast } from "../../lib/ui.js";
+import { mayRemove } from "../../references/deletion.js";
 import { has } from "../../shell/rights.js";
 import { call, directory, url } from "../../shell/session.js";
 import { callGroups, callValues, saveCallValues } from "./calls.js";
 import { settingGroups, settingsCard } from "./field-groups.js";
 import { showSearchSetting } from "./message-search.js";
+import { routingSaver, settingsSaver } from "./saving.js";
 import { HANDLING_OF_NEW_DOMAINS } from "./weights.js";
 
 /** @param {Json} settings */
@@ -39,6 +41,15 @@ async function mayDelete(kind, settings) {
   const before = directory.domain.settings[`${kind}_days`] || Number.POSITIVE_INFINITY;
   const warning = { text: t(`${kind}_text`, { count: days }), verb: t("delete"), danger: true, action() {} };
   return days === 0 || days >= before || (await ask(t(`${kind}_days`), warning));
+}
+
+/** @param {string[]} before @param {string[]} after */
+function mayRemoveTags(before, after) {
+  const removed = before.filter((tag) => !after.includes(tag));
+  return mayRemove(
+    removed.map((id) => ({ kind: "tag", id })),
+    removed,
+  );
 }
 
 /** A form also passes the values through that it has no field for. @param {{fields: Field[], read(): Json}} group */
@@ -70,25 +81,25 @@ export async function settings(element) {
 async function domainSettings(element, more) {
   const stored = () => ({ name: directory.domain.name, ...directory.domain.settings });
   const groups = settingGroups().map((group) => ({ ...group, ...fields(group.fields, stored()) }));
-  const ofCalls = await callValues();
+  const domain = await call("Admin/GetDomain");
+  const ofCalls = callValues(domain);
   const groupsOfCalls = callGroups().map((group) => ({ ...group, ...fields(group.fields, ofCalls) }));
   const read = () => Object.fromEntries(groups.flatMap(ownValues));
   const readCalls = () => Object.fromEntries(groupsOfCalls.flatMap(ownValues));
   let [saved, savedCalls] = [read(), readCalls()];
-  /** Only these replace stored values: the others may be unknown here, or a colleague may have changed them. */
-  let edited = {};
+  const [saveSettings, saveRouting] = [settingsSaver(), routingSaver(domain)];
 
   async function save() {
     const [values, calls] = [read(), readCalls()];
-    const wanted = { ...edited, ...changes(saved, values) };
-    const { name, ...settings } = { ...stored(), ...wanted };
+    const { name, ...changed } = changes(saved, values);
+    const settings = { ...directory.domain.settings, ...changed };
     if (!(await mayDelete("retention", settings)) || !(await mayDelete("facts_retention", settings))) return;
-    if (!(await mayDelete("contact_retention", settings))) return;
-    if (name !== directory.domain.name) await call("Admin/ChangeDomain", { settings: { name }, mask: ["name"] });
-    await saveCallValues(savedCalls, calls);
+    if (!(await mayDelete("contact_retention", settings)) || !(await mayRemoveTags(saved.tags, values.tags))) return;
+    if (name !== undefined) await saveRouting({ name });
+    await saveCallValues(savedCalls, calls, saveRouting);
     savedCalls = calls;
-    await call("settings/save", { settings });
-    [saved, edited] = [values, wanted];
+    await saveSettings(changed);
+    saved = values;
     toast(t("saved"));
   }
 

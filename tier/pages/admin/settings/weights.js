@@ -10,6 +10,7 @@ import { addStyles } from "../../lib/styles.js";
 import { t } from "../../lib/text.js";
 import { toast } from "../../lib/ui.js";
 import { call } from "../../shell/session.js";
+import { routingSaver } from "./saving.js";
 
 const WRITTEN_CHANNELS = channelChoices.filter(([name]) => name !== "CHANNEL_VOICE");
 
@@ -66,14 +67,6 @@ function toSettings(values, handling) {
   return settings;
 }
 
-/** @param {Json} values */
-async function save(values) {
-  const { handling } = await call("Admin/GetDomain");
-  const settings = toSettings(values, handling);
-  await call("Admin/ChangeDomain", { settings, mask: Object.keys(settings) });
-  toast(t("saved"));
-}
-
 /**
  * The form for a what-if. It has no idle weights, because a replay does not know when a customer was awaited.
  * @param {Cluster.Domain} domain @param {Partial<Cluster.DomainSettings>} unsaved shown in place of the saved values
@@ -97,11 +90,13 @@ export async function weights(element) {
     handlingOf(domain.handling, channel)?.idle_weight,
   ]);
   const controls = fields(WRITTEN_CHANNELS.flatMap(channelFields), { ...question.values, ...Object.fromEntries(idle) });
+  const saveRouting = routingSaver(domain);
   let saved = JSON.stringify(controls.read());
 
   async function action() {
     const typed = controls.read();
-    await save(typed);
+    await saveRouting(toSettings(typed, (await call("Admin/GetDomain")).handling));
+    toast(t("saved"));
     saved = JSON.stringify(typed);
   }
 

@@ -38,6 +38,7 @@ async function showList(element, connectors) {
   const flows = await flowChoice(connectors);
   element.classList.add("touchpoint-list");
   await collection(element, {
+    kind: "touchpoint",
     add: "new_touchpoint",
     section: "touchpoints",
     load: () => loadTouchpoints(connectors),

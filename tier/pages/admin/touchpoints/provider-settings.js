@@ -170,7 +170,8 @@ export async function showSettings(element, { id, config, offered }, connector, 
       if (dropsPassword(config, values)) await confirmNoPassword();
       // The audio of the line's flow may have to be made first.
       const send = values.carries_audio ? (await import("../calls/requests.js")).patientCall : call;
-      await send("entrances/save", { touchpoint: id, channel, connector: name, ...toRequest(values) });
+      const original = config && { settings: config.settings };
+      await send("entrances/save", { touchpoint: id, channel, connector: name, ...toRequest(values), original });
     },
   };
   if (!config && offered.length > 1) element.append(providerLinks(offered, connector));

@@ -7,6 +7,7 @@ import { h, patch } from "../../lib/dom.js";
 import { field } from "../../lib/form.js";
 import { number, t } from "../../lib/text.js";
 import { button, iconButton, table } from "../../lib/ui.js";
+import { askToDelete } from "../../references/deletion.js";
 import { call, url } from "../../shell/session.js";
 import { listAddress } from "./addresses.js";
 import { mayPublish } from "./rights.js";
@@ -30,18 +31,22 @@ function edit(category, usedLanguages, reload) {
     ],
     values: { ...category.translations, name: category.name, position: category.position || null },
     async action({ name, position, ...translations }) {
-      await call("knowledge/categories/save", { id: category.id, name, position: position ?? 0, translations });
+      await call("knowledge/categories/save", {
+        id: category.id,
+        name,
+        position: position ?? 0,
+        translations,
+        original: category.id ? category : undefined,
+      });
       await reload();
     },
   });
 }
 
 /** @param {Api.ArticleCategory} category @param {() => Promise<void>} reload */
-const remove = ({ slug, name }, reload) =>
-  ask(t("delete"), {
+const remove = ({ id, slug, name }, reload) =>
+  askToDelete([{ kind: "article_category", id: String(id) }], {
     text: t("library_delete_category", { name }),
-    verb: t("delete"),
-    danger: true,
     action: () => call("knowledge/categories/delete", { slug }).then(reload),
   });
 

@@ -76,10 +76,13 @@ export async function view(element) {
   const status = h("div", {}, statusCard(overview));
   element.append(status);
 
+  let original = overview.settings;
   async function onSaved() {
-    status.replaceChildren(statusCard(await call("knowledge/help-centre")));
+    const stored = await call("knowledge/help-centre");
+    original = stored.settings;
+    status.replaceChildren(statusCard(stored));
     toast(t("saved"));
   }
-  const action = (/** @type {Json} */ settings) => call("knowledge/help-centre/save", settings);
+  const action = (/** @type {Json} */ settings) => call("knowledge/help-centre/save", { ...settings, original });
   showForm(element, { fields: settingFields(overview), values: overview.settings, action }, { onSaved });
 }

@@ -5,6 +5,7 @@ import { focus, h, patch } from "../../lib/dom.js";
 import { field } from "../../lib/form.js";
 import { choices, language, moment, t, word } from "../../lib/text.js";
 import { attempt, button, copy, iconButton, table } from "../../lib/ui.js";
+import { brokenMarks } from "../../references/marks.js";
 import { anyOf, CHANNELS, named } from "../../shell/labels.js";
 import { has, hasAny, hasForQueue, teamChoices, teamName } from "../../shell/rights.js";
 import { call, directory, navigate } from "../../shell/session.js";
@@ -96,11 +97,15 @@ function scopeOf({ view }) {
   return annotated(queues.join(", ") || t("live_backlog_all_queues"), details.filter(Boolean).join(" · "));
 }
 
-/** @param {Api.WallboardLink[]} links @param {(link: Api.WallboardLink) => unknown} revoke */
-function linkTable(links, revoke) {
+/** @param {Api.WallboardLink[]} links @param {(link: Api.WallboardLink) => unknown} revoke
+ * @param {import("../../references/marks.js").Marks} marks */
+function linkTable(links, revoke, marks) {
   /** @type {[string, (link: Api.WallboardLink) => Child, string?][]} */
   const columns = [
-    [t("name"), (link) => annotated(link.name, !link.is_working && h("span", "bad", t("live_link_broken")))],
+    [
+      t("name"),
+      (link) => annotated([link.name, marks(link.id)], !link.is_working && h("span", "bad", t("live_link_broken"))),
+    ],
     [t("live_link_shows"), scopeOf, "prose"],
     [t("live_link_creator"), (link) => annotated(link.created_by, moment(link.created_at))],
     [t("live_link_used"), (link) => (link.used_at ? moment(link.used_at) : t("live_link_unused"))],
@@ -119,7 +124,8 @@ export async function showLinks(element) {
 
   async function refresh() {
     patch(cards, newLinks.map(newLinkCard));
-    patch(list, linkTable(await call("wallboard-links"), askRevoke));
+    const [links, marks] = await Promise.all([call("wallboard-links"), brokenMarks("wallboard_link")]);
+    patch(list, linkTable(links, askRevoke, marks));
   }
 
   /** @param {Api.WallboardLink} link */

@@ -1,8 +1,8 @@
 // The Contracts tab: the rules for working time, and who has which.
 
+import { askToDelete } from "../../references/deletion.js";
 import "../weeks/assets.js";
 import { itemHeading, itemLink, NEW } from "../../components/item-page.js";
-import { ask } from "../../lib/dialog.js";
 import { h, patch } from "../../lib/dom.js";
 import { number, t } from "../../lib/text.js";
 import { button, empty, iconButton, table } from "../../lib/ui.js";
@@ -22,10 +22,8 @@ const hoursRange = (minutes) => [...new Set([Math.min(...minutes), Math.max(...m
 function contractTable({ contracts, people, may_change_contracts: mayChange }, reload) {
   /** @param {Api.NamedContract} contract */
   const remove = ({ id, name }) =>
-    ask(t("delete"), {
+    askToDelete([{ kind: "contract", id }], {
       text: t("delete_text", { name }),
-      verb: t("delete"),
-      danger: true,
       action: () => call("planning/contracts/delete", { id }).then(reload),
     });
   return table(t("planning_tab.contracts"), contracts, [

@@ -66,7 +66,8 @@ function settingsForm(all, queue) {
       const settings = { ...all.defaults };
       // An empty duration reads as 0.
       for (const name of NAMES) settings[name] = isDuration(name) ? values[name] || null : values[name];
-      return call("planning/staffing/save-settings", { queue, settings });
+      const shown = ownSettings(all, queue) ?? Object.fromEntries(NAMES.map((name) => [name, null]));
+      return call("planning/staffing/save-settings", { queue, settings, original: { settings: shown } });
     },
   };
 }

@@ -69,6 +69,7 @@ export const staff = {
   wrap_up_hint: "For example, 90 s or 2 min. Leave empty for no wrap-up.",
   dispositions: "Dispositions",
   disposition_required: "A disposition is required",
+  queue_deletion_warning: "Conversations that wait in no other queue will end.",
   queue_files: "Import or export",
   queue_target: "Service target",
   queue_target_column: "Target",
@@ -485,7 +486,7 @@ export const staff = {
   reject_reasons: "Reasons for rejecting an offer",
   failures: "Failures",
   "about.failures":
-    "Messages, webhooks and requests that are being retried, and those that failed permanently in the last 30 days.",
+    "Messages, webhooks and requests that are being retried, and those that failed permanently in the last 30 days. Settings that name something deleted are here too.",
   no_failures: "Nothing is failing",
   late: "Retrying",
   given_up: "Failed permanently",

@@ -84,6 +84,7 @@ export const staff = {
   "backlog_view.solved": "Recently solved",
   "backlog_view.all": "All cases",
   backlog_view_options: "View options",
+  backlog_view_broken: "Check filter",
   backlog_save_as: "Save as a new view",
   backlog_save_changes: "Save this view",
   backlog_save_text: "A view keeps its filters, order and columns. It does not keep the search.",

@@ -223,6 +223,8 @@ export const staff = {
   "author.agent": "Agent",
   "author.bot": "Bot",
   "author.rule": "Rule",
+  deleted_choice: "{name} (deleted)",
+  deleted_unnamed: "Deleted",
   "kind.note": "note",
   "kind.earlier": "earlier",
   "state.sending": "Sending…",

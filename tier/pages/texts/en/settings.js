@@ -177,7 +177,6 @@ export const staff = {
   sla_move_down: "Move down",
   sla_delete_text: "Delete “{name}”? Its unsolved cases get the next policy that matches them, or no deadlines.",
   sla_never_applies: "This policy never applies, because “{name}” comes first and matches every case. Move it up.",
-  sla_schedule_deleted: "The schedule “{name}” was deleted, so every hour counts. Choose another.",
   sla_saved: "“{name}” is saved. The deadlines of unsolved cases are being updated.",
 
   // Conditions

@@ -73,6 +73,7 @@ export const staff = {
   wrap_up_hint: "Por ejemplo, 90 s o 2 min. Déjalo vacío si no hay tiempo de cierre.",
   dispositions: "Tipificaciones",
   disposition_required: "La tipificación es obligatoria",
+  queue_deletion_warning: "Las conversaciones que no esperen en otra cola terminarán.",
   queue_files: "Importar o exportar",
   queue_target: "Objetivo de servicio",
   queue_target_column: "Objetivo",
@@ -497,7 +498,7 @@ export const staff = {
   reject_reasons: "Motivos para rechazar una oferta",
   failures: "Fallos",
   "about.failures":
-    "Mensajes, webhooks y peticiones que se están reintentando, y los que fallaron definitivamente en los últimos 30 días.",
+    "Mensajes, webhooks y peticiones que se están reintentando, y los que fallaron definitivamente en los últimos 30 días. También aparecen los ajustes que nombran algo eliminado.",
   no_failures: "Nada está fallando",
   late: "En reintento",
   given_up: "Fallidos",

@@ -89,6 +89,7 @@ export const staff = {
   "backlog_view.solved": "Resueltos hace poco",
   "backlog_view.all": "Todos los casos",
   backlog_view_options: "Opciones de la vista",
+  backlog_view_broken: "Revisar filtro",
   backlog_save_as: "Guardar como vista nueva",
   backlog_save_changes: "Guardar esta vista",
   backlog_save_text: "Una vista guarda sus filtros, su orden y sus columnas. No guarda la búsqueda.",

@@ -225,6 +225,8 @@ export const staff = {
   "author.agent": "Agente",
   "author.bot": "Bot",
   "author.rule": "Regla",
+  deleted_choice: "{name} (ya no existe)",
+  deleted_unnamed: "Ya no existe",
   "kind.note": "nota",
   "kind.earlier": "antes",
   "state.sending": "Enviando…",

@@ -144,6 +144,9 @@ export const refusals = {
   second_factor_is_on: "Ya hay una app de autenticación configurada. Quítala primero.",
   status_twice: "Dos estados se llaman «{name}». Cambia el nombre de uno.",
   team_elsewhere: "Esta persona está en un equipo de otro espacio de trabajo. Quítala allí primero.",
+  changed_meanwhile: "Otra persona ha cambiado esto desde que lo abriste. Recarga la página y repite tu cambio.",
+  sla_name_taken: "Otra política de SLA tiene este nombre. Elige otro.",
+  view_name_taken: "Otra vista compartida tiene este nombre. Elige otro.",
   team_name_taken: "Otro equipo tiene este nombre. Elige otro.",
   wrong_code: "Este código es incorrecto o ya se usó. Espera al siguiente.",
 
@@ -576,6 +579,7 @@ export const nouns = {
   routes: "Rutas",
   scope: "Ámbito",
   search: "Búsqueda",
+  things: "Elementos",
   secret: "Secreto",
   server: "Servidor",
   "service SID": "Messaging Service SID",

@@ -184,7 +184,6 @@ export const staff = {
   sla_delete_text:
     "¿Eliminar «{name}»? Sus casos sin resolver pasan a la siguiente política que coincida, o se quedan sin plazos.",
   sla_never_applies: "Esta política nunca se aplica, porque «{name}» va antes y coincide con todos los casos. Súbela.",
-  sla_schedule_deleted: "El horario «{name}» se ha eliminado, así que cuentan todas las horas. Elige otro.",
   sla_saved: "«{name}» se ha guardado. Se están actualizando los plazos de los casos sin resolver.",
 
   // Conditions

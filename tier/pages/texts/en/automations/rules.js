@@ -14,7 +14,6 @@ export const rules = {
   by_agents: "Agents may run it",
   unsaved_changes: "Unsaved changes",
   unsaved_rules: "Not saved yet:",
-  value_gone: "“{name}” no longer exists",
   never_ran: "No runs in 30 days",
   last_run: "Last run: {time}",
   runs_day: "{count} in 24 hours",

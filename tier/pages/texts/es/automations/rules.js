@@ -15,7 +15,6 @@ export const rules = {
   by_agents: "La pueden ejecutar los agentes",
   unsaved_changes: "Cambios sin guardar",
   unsaved_rules: "Aún sin guardar:",
-  value_gone: "«{name}» ya no existe",
   never_ran: "Sin ejecuciones en 30 días",
   last_run: "Última: {time}",
   runs_day: "{count} en 24 horas",
