@@ -2,12 +2,20 @@
 
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
+import { createHash } from "node:crypto";
 import { mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { persist, user } from "../harness/company.js";
 import { assign, flowOf, say, step } from "../harness/flows.js";
-import { BINARY, folder } from "../harness/processes.js";
+import { BINARY, folder, ROOT } from "../harness/processes.js";
+import { tone } from "../harness/voice/tones.js";
 import { newKey } from "./rest-api.js";
+
+const hashOf = (content) => createHash("sha256").update(content).digest("hex");
+export const LOGO = readFileSync(`${ROOT}tier/web/example/src/appearance/logo.png`);
+const LOGO_NAME = hashOf(LOGO).slice(0, 16);
+const ARTICLE_PICTURE = createHash("sha256").update(LOGO).digest("base64").replace(/\W/g, "").slice(0, 20);
+const ARTICLE_PICTURE_FILE = `punctures-${ARTICLE_PICTURE.slice(0, 12).toLowerCase()}.png`;
 
 /** Writes a new folder. A content that is not a buffer is written as JSON. */
 export function folderOf(files) {
@@ -19,10 +27,11 @@ export function folderOf(files) {
   return root;
 }
 
-/** The text of each file in a folder, by its path. */
+/** The text of each file in a folder, by its path. Audio and pictures are given as their hash. */
 export function textsIn(root) {
   const names = readdirSync(root, { recursive: true }).filter((name) => statSync(join(root, name)).isFile());
-  return Object.fromEntries(names.sort().map((name) => [name, readFileSync(join(root, name), "utf8")]));
+  const read = (name) => (name.endsWith(".json") ? String : hashOf)(readFileSync(join(root, name)));
+  return Object.fromEntries(names.sort().map((name) => [name, read(name)]));
 }
 
 /** The command, with an API key at an address. */
@@ -143,7 +152,7 @@ export const handWritten = (server, number) => ({
       address: "Shop",
       channel: "CHANNEL_CHAT",
       to_queue: { queues: ["Support"], accept: { manual: { ring_ms: 30_000 } } },
-      settings: { flow: "Menu", sites: ["https://shop.example.com"] },
+      settings: { flow: "Menu", logo: LOGO_NAME, sites: ["https://shop.example.com"] },
     },
     {
       address: "Shop",
@@ -159,13 +168,29 @@ export const handWritten = (server, number) => ({
     uses: { draft: { off_in_queues: ["Support", "Billing"] } },
     secrets: { language_model: "CENTRALITA_SECRET_MODEL" },
   },
+  "speech.json": { transcription: { address: server, model: "small" } },
+  "prompts.json": [{ name: "Notice", text: "We record this call.", file: "notice.wav" }],
+  "prompts/notice.wav": tone(1000, 1),
+  "pictures.json": [{ name: LOGO_NAME, file: `${LOGO_NAME}.png` }],
+  [`pictures/${LOGO_NAME}.png`]: LOGO,
+  "queue_audio.json": [{ queue: "Billing", music: "Notice" }],
+  "recording.json": { queues: ["Billing"], announcement: "Notice" },
+  "case_views.json": [{ name: "Helmets", filter: { queues: ["Support"], tag: "vip" } }],
+  "contracts.json": [{ name: "Part time" }],
+  "marked_days.json": [{ day: "2030-12-25", queue: "Billing", kind: "closed", name: "Christmas" }],
+  "staffing.json": [{ queue: "Support", concurrency: 3 }],
+  "article_pictures.json": [{ article: "punctures", name: ARTICLE_PICTURE, file: ARTICLE_PICTURE_FILE }],
+  [`article_pictures/${ARTICLE_PICTURE_FILE}`]: LOGO,
   "help_centre.json": { is_on: true, address: `shop-${number.slice(1)}`, chat: "Shop" },
   "article_categories.json": [{ name: "Repairs", translations: { es: "Reparaciones" } }],
   "articles/punctures.json": {
     name: "punctures",
     category: "Repairs",
     original_language: "es",
-    texts: { es: { title: "Pinchazos", body: "Tráela.\r\n", is_published: true }, en: { title: "Punctures" } },
+    texts: {
+      es: { title: "Pinchazos", body: "Tráela.\r\n", is_published: true },
+      en: { title: "Punctures", body: `![A tyre](picture:${ARTICLE_PICTURE})` },
+    },
   },
   "flows/menu.json": menu,
   "flows/welcome.json": greeting,

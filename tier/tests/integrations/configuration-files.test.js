@@ -1,7 +1,7 @@
 // `centralita config export`, `plan` and `apply`.
 
 import assert from "node:assert/strict";
-import { writeFileSync } from "node:fs";
+import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, it } from "node:test";
 import { LOOPBACK } from "../harness/automations/rules.js";
@@ -10,12 +10,14 @@ import { example } from "../harness/example.js";
 import { assignment } from "../harness/organisation.js";
 import { freeAddress } from "../harness/processes.js";
 import { sharedAccount } from "../harness/shared-account.js";
+import { tone } from "../harness/voice/tones.js";
 import {
   commandWith,
   emptyWorkspace,
   folderOf,
   greeting,
   handWritten,
+  LOGO,
   menu,
   SECRETS,
   secretsFor,
@@ -68,6 +70,11 @@ describe("an export, applied to an empty workspace, exports the same bytes", () 
     const chat = (await admin.call("entrances")).find(({ channel }) => channel === "chat");
     assert.equal(chat.settings.flow, (await admin.call("flows")).find(({ name }) => name === "Menu").id);
 
+    assert.deepEqual(
+      Buffer.from(await (await fetch(`${account.web}/pictures/${chat.settings.logo}`)).arrayBuffer()),
+      LOGO,
+    );
+
     // A phone number and the address of a help centre can be in one workspace only.
     await config.apply({ "touchpoints.json": [], "help_centre.json": { address: "moved", chat: null } }, ["--delete"]);
     await copy(exported, (await emptyWorkspace(await newAccount())).config);
@@ -79,6 +86,18 @@ describe("an export, applied to an empty workspace, exports the same bytes", () 
     await server.stop();
     for (const [name, text] of Object.entries(textsIn(exported))) assert.doesNotMatch(text, ID, name);
     await copy(exported, (await emptyWorkspace(await newAccount())).config);
+  });
+
+  it("of more audio than fits one request", async () => {
+    const { config } = await emptyWorkspace(account);
+    const names = ["a", "b", "c", "d"];
+    await config.apply({
+      "prompts.json": names.map((name) => ({ name, file: `${name}.wav` })),
+      ...Object.fromEntries(names.map((name, at) => [`prompts/${name}.wav`, tone(1000 + 150 * at, 240)])),
+    });
+    const exported = await config.export();
+    assert.equal(readFileSync(join(exported, "prompts/d.wav")).length, tone(0, 240).length);
+    await copy(exported, (await emptyWorkspace(account)).config);
   });
 });
 
@@ -161,6 +180,8 @@ describe("a plan", () => {
     const { config, files } = await configured();
     const before = textsIn(await config.export());
     const [orders] = files["connections.json"];
+    const [shop] = files["touchpoints.json"];
+    const playing = (prompt) => ({ ...greeting, steps: [{ ...greeting.steps[0], prompt }, greeting.steps[1]] });
     const inDays = { allowance: { counts: "working_days", days: 2 } };
     const wrongGreeting = { ...greeting, steps: [{ ...greeting.steps[0], text: "Hi" }, greeting.steps[1]] };
     for (const [wrong, expected, flags = [], env = {}] of [
@@ -172,6 +193,12 @@ describe("a plan", () => {
       [{ "queues.json": [{ name: "A", hours: "Office" }] }, /hours: .* these fields: schedule, closing/],
       [{ "queues.json": [{ name: "A", hours: { schedule: "Night" } }] }, /no schedule of opening hours 'Night'/],
       [{ "queues.json": [{ name: "A" }, { name: "A " }] }, /queues 'A': it is listed twice/],
+      [{ "flows/a.json": playing("Jingle") }, /^problem: flows 'Welcome': .*there is no prompt 'Jingle'/m],
+      [{ "queue_audio.json": [{ queue: "Billing", music: "Jazz" }] }, /^problem: .*there is no prompt 'Jazz'/m],
+      [{ "recording.json": { queues: ["Sales"] } }, /^problem: recording: there is no queue 'Sales'/m],
+      [{ "prompts.json": [{ name: "Jingle" }] }, /^problem: prompts 'Jingle': .*file/m],
+      [{ "touchpoints.json": [{ ...shop, settings: { logo: "0123" } }] }, /^problem: .*there is no picture '0123'/m],
+      [{ "case_views.json": [{ name: "A", filter: { queues: ["B"] } }] }, /^problem: .*there is no queue 'B'/m],
       [{ "queues.json": [{}] }, /queues: item 1 needs its name/],
       [{ "sla_policies.json": [{ name: "A" }] }, /^problem: sla_policies 'A': the policy has no target/m],
       [{ "sla_policies.json": [{ name: "A", resolution: inDays }] }, /^problem: .* need a schedule/m],
@@ -193,6 +220,24 @@ describe("a plan", () => {
     assert.deepEqual(textsIn(await config.export()), before);
   });
 
+  it("names what uses the items that it would delete", async () => {
+    const { config, files } = await configured();
+    const noted = await config.plan({ "queues.json": [files["queues.json"][1]] }, ["--delete"]);
+    assert.match(noted.said, /^note: queues 'Billing': it is used by the published flow 'Menu': that will stop/m);
+    assert.match(noted.said, /^note: queues 'Billing': it is used by the marked day 'Christmas': .* deleted too/m);
+    const refused = await config.plan({ "connections.json": [] }, ["--delete"]);
+    assert.match(refused.said, /^problem: connections 'Orders': it is used by the rule 'Tell the shop': change that/m);
+    assert.equal(refused.status, 1);
+  });
+
+  it("takes a picture's id, as an earlier release has exported it", async () => {
+    const { config, admin, files } = await configured();
+    const { logo } = (await admin.call("entrances")).find(({ channel }) => channel === "chat").settings;
+    const [shop] = files["touchpoints.json"];
+    const earlier = { "touchpoints.json": [{ ...shop, settings: { ...shop.settings, logo } }] };
+    assert.match((await config.plan(earlier)).said, NOTHING);
+  });
+
   it("reads files as Windows saves them, and names one that it cannot read", async () => {
     const { config } = await emptyWorkspace(account);
     const text = `\ufeff${JSON.stringify([{ name: "Atención" }], null, 2).replaceAll("\n", "\r\n")}`;
@@ -201,6 +246,9 @@ describe("a plan", () => {
       [{ "Queues.JSON": Buffer.from(text, "utf16le") }, 0, /^\+ queues 'Atención'/],
       [{ "queues.json": Buffer.from(text.slice(1), "latin1") }, 2, /queues.json: it is not UTF-8/],
       [{ "queues.json": Buffer.from('[{"name": "A"},]') }, 2, /queues.json: it is not JSON: .* line 1/],
+      [{ "prompts.json": [{ name: "A", file: "a.wav" }] }, 2, /prompts.a.wav: /],
+      [{ "prompts.json": [{ name: "A", file: "../prompts.json" }] }, 2, /must be the name of a file in this folder/],
+      [{ "prompts.json": [{ name: "A", file: "a.wav" }], "prompts/a.wav": LOGO }, 1, /^problem: prompts 'A': .*WAV/m],
       [{ "queus.json": [] }, 2, /'queus' is not a section: use fields, /],
       [{ "queues.json": {} }, 2, /'queues' must be a list of objects/],
       [{ "README.md": Buffer.from("Hello") }, 2, /it has no configuration files/],
@@ -218,12 +266,15 @@ describe("an apply", () => {
     await admin.call("flows/save", { flow: { name: "Idea" } });
     const lists = Object.keys(files).filter((name) => Array.isArray(files[name]));
     const none = Object.fromEntries([...lists, "flows.json", "bots.json", "articles.json"].map((name) => [name, []]));
+    await config.apply({ "recording.json": { queues: [], announcement: "" } });
     assert.match(await config.apply(none), NOTHING);
     assert.doesNotMatch(await config.apply(none, ["--delete"]), /^- (fields|roles)/m);
     const left = Object.entries(textsIn(await config.export())).filter(([, text]) => text !== "[]\n");
     assert.deepEqual(
       left.map(([name]) => name),
-      ["fields.json", "help_centre.json", "models.json", "roles.json", "routing.json", "settings.json"],
+      "contracts fields help_centre models recording roles routing settings speech staffing"
+        .split(" ")
+        .map((section) => `${section}.json`),
     );
     assert.equal((await admin.call("flows"))[0].name, "Idea");
   });
@@ -309,9 +360,11 @@ describe("a key", () => {
     });
     const api = await newKey(account.web, { admin }, assignment(role, "account"));
     const { configuration, left_out } = await api.get("/configuration");
-    assert.deepEqual(Object.keys(configuration), ["bots", "flows", "roles"]);
+    assert.deepEqual(Object.keys(configuration), ["bots", "flows", "prompts", "roles"]);
     for (const section of left_out) {
-      const content = ["settings", "routing", "models", "help_centre"].includes(section) ? {} : [];
+      const content = ["settings", "routing", "models", "help_centre", "speech", "recording"].includes(section)
+        ? {}
+        : [];
       for (const [method, path] of [
         ["POST", "/configuration/plan"],
         ["PATCH", "/configuration"],

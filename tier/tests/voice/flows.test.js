@@ -7,6 +7,7 @@ import { after, afterEach, before, describe, it } from "node:test";
 import { labelled, panel, saved, step as stepInDiagram } from "../flows/editor.js";
 import { assertAccessible, closePages, idle, log, needsBrowser, press, see } from "../harness/browser/chromium.js";
 import { company, setUp } from "../harness/company.js";
+import { example } from "../harness/example.js";
 import { assign, flowOf, pathOf, publish, say, step } from "../harness/flows.js";
 import { whatsappLine } from "../harness/messaging/meta.js";
 import { smsLine } from "../harness/messaging/twilio.js";
@@ -29,6 +30,8 @@ import {
   TONES,
   voicemail,
 } from "../harness/voice/spoken-flows.js";
+import { commandWith, emptyWorkspace, secretsFor } from "../integrations/configuration-files.js";
+import { newKey } from "../integrations/rest-api.js";
 
 const [LONG_MENU_HZ, FAREWELL_HZ] = [1600, 1750];
 
@@ -46,6 +49,25 @@ describe("spoken flows", needsPhones(), () => {
   });
   afterEach(() => Promise.all([ana.hangUp(), rosa.hangUp(), closePages()]));
   after(cleanUp);
+
+  it("plays the example's menu in an installation that has only its exported files", async () => {
+    const source = await example();
+    const exported = await commandWith(source.web, (await newKey(source.web, source)).secret).export();
+    await source.server.stop();
+    const { domain, admin, config } = await emptyWorkspace(account);
+    await config.succeed(["config", "apply", exported], secretsFor(exported));
+
+    const { id: flow } = (await admin.call("flows")).find(({ name }) => name === "Shop phone");
+    const { id: support } = (await admin.call("Admin/ListQueues")).queues.find(
+      (one) => one.settings.name === "Support",
+    );
+    const copy = { ...(await company(account, PATIENT)), domain, admin, support };
+    const line = await audioLine(copy, pbx, { flow });
+    const heard = await dial(rosa, line);
+    await until(() => heard().length > 0);
+    await rosa.press("1");
+    assert.equal(pathOf(await runOf(copy)), "Welcome>next Main menu>Agent Support");
+  });
 
   it("makes audio when a line gets a flow, and at each publication, also for sub-flows and translations", async () => {
     const firm = await centre(account, speech);
