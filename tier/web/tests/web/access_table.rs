@@ -7,7 +7,8 @@ use web_staff::{all_endpoints, cluster_proxy, is_audited};
 const PAGE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs/reference/access.md");
 /// Routes that no table in the code lists, and whether they are audited. All screens share one page.
 const ROUTES: &[(&str, &[Right], bool)] = &[
-    ("/ /desk /live /history /reports /contacts /people /admin /api/socket", &[], false),
+    ("/ /desk /cases /live /history /quality /reports /planning /contacts /people /flows", &[], false),
+    ("/admin /schedule /knowledge /api/socket", &[], false),
     ("/api/download/file /api/download/original /api/html", &[UseDesk, ViewConversations], false),
     ("/api/oauth/start", &[ManageTouchpoints], false),
     ("/api/live/socket", &[ViewLive], false),
@@ -66,4 +67,23 @@ fn the_documented_table_is_that_of_the_code() {
             .unwrap();
     }
     assert_eq!(documented, table(), "run this test with CENTRALITA_WRITE_DOCS=1");
+}
+
+/// A router cannot list its routes, so this reads its source. Paths are compared up to their first variable.
+#[test]
+fn the_page_names_every_route_and_screen() {
+    let (page, source) = (std::fs::read_to_string(PAGE).unwrap(), include_str!("../../src/routes.rs"));
+    let first_text = |rest: &'static str| rest.trim_start().strip_prefix('"')?.split(['"', '{']).next();
+    let routes = source.split(".route(").skip(1).filter_map(first_text).map(str::to_owned);
+    let (screens, _) = source.split_once("const SCREENS").unwrap().1.split_once("\",\n];").unwrap();
+    let screens = screens.split('"').skip(1).step_by(2).map(|screen| format!("/{screen}"));
+    let paths: Vec<String> = routes.chain(screens).collect();
+    assert!(paths.len() > 50);
+    let named: Vec<&str> =
+        page.split('`').skip(1).step_by(2).filter_map(|code| code.rsplit(' ').next()).collect();
+    for path in paths {
+        let is_named =
+            named.iter().any(|named| *named == path || path.ends_with('/') && named.starts_with(&path));
+        assert!(is_named, "say in docs/reference/access.md who may use {path}");
+    }
 }
