@@ -89,7 +89,11 @@ TARGETS = {
     "rtp": Target([], [], texts, input_bytes_max=2 << 10),
     "wav": Target([], ["tier/audio/src/wav.rs"], texts, input_bytes_max=1 << 10),
     "csv": Target(
-        ["tier/web/services/src/imports/samples/*.csv", "tier/tests/admin/imports*.test.js", "tier/bots/tests/bots/sheet.rs"],
+        [
+            "tier/web/services/src/imports/samples/*.csv",
+            "tier/tests/admin/imports*.test.js",
+            "tier/bots/tests/bots/sheet.rs",
+        ],
         ["tier/csv-reader/src/*.rs", "tier/web/services/src/imports/sheet/*.rs", "tier/bots/src/sheet.rs"],
         texts_with(b"\n"),
     ),
