@@ -19,6 +19,13 @@ export const ADMINISTRATION = {
       await pageForm(page).waitFor();
     },
   },
+  "used-by": {
+    path: "/admin/queues",
+    async steps(page) {
+      await press(page.getByRole("row", { name: "Orders" }), "Delete");
+      await see(page, "Used by");
+    },
+  },
   people: { path: "/admin/people", steps: rowsLoaded },
   teams: { path: "/admin/teams", size: SHORT, steps: (page) => see(page, "Valencia") },
   roles: { path: "/admin/roles", steps: (page) => see(page, "Planner") },
