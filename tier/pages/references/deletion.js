@@ -1,6 +1,7 @@
 // Asks before a configured thing is deleted, and says what uses it.
 
 import { ask } from "../lib/dialog.js";
+import { Problem } from "../lib/net.js";
 import { t } from "../lib/text.js";
 
 /** @param {Api.ThingId[]} things */
@@ -13,7 +14,16 @@ const usedBy = async (things) => things.length > 0 && (await import("./used-by.j
  */
 export async function askToDelete(things, question, title = t("delete")) {
   const details = await usedBy(things);
-  return ask(title, { verb: t("delete"), danger: true, details, ...question });
+  const isRefused = details instanceof Element && details.querySelector(".refused");
+  /** The cluster's refusal has ids, and is not translated. @param {Json} values */
+  async function action(values) {
+    try {
+      return await question.action(values);
+    } catch (error) {
+      throw isRefused && Problem.of(error).reason === "IN_USE" ? new Error(t("deletion_in_use")) : error;
+    }
+  }
+  return ask(title, { verb: t("delete"), danger: true, details, ...question, action });
 }
 
 /**

@@ -3,7 +3,9 @@
 import assert from "node:assert/strict";
 import { it } from "node:test";
 import { assertAccessible, fill, needsBrowser, press, see } from "../harness/browser/chromium.js";
+import { eventuallyEqual } from "../harness/browser/eventually.js";
 import { goTo } from "../harness/browser/navigation.js";
+import { openQueue } from "../harness/browser/page-form.js";
 import { company } from "../harness/company.js";
 import { sharedAccount } from "../harness/shared-account.js";
 import { KINDS } from "./catalogue-kinds.js";
@@ -20,8 +22,7 @@ it(
     const flow = await KINDS.flow.create(firm, "Invoices", { queue });
     await KINDS.sla_policy.create(firm, "Gold", { queue });
     await KINDS.marked_day.create(firm, "Christmas", { queue });
-    await admin.call("settings/save", { settings: { tags: ["vip", "outage"] } });
-    await KINDS.rule.create(firm, "Escalate", { tag: { name: "vip" } });
+    await KINDS.rule.create(firm, "Block the sender", { disposition: { name: "Spam" } });
 
     const page = await admin.page("/admin/queues");
     const dialog = page.getByRole("dialog");
@@ -31,6 +32,16 @@ it(
     await assertAccessible(page);
     await press(dialog, "Delete");
     await dialog.waitFor({ state: "detached" });
+
+    await openQueue(page, "Support", "General");
+    await fill(page, { Dispositions: "Solved" });
+    await press(page, "Save");
+    await see(dialog, "Block the sender");
+    await press(dialog, "Remove");
+    await eventuallyEqual(
+      async () => (await admin.call("Admin/ListQueues")).queues[0].settings.dispositions,
+      ["Solved"],
+    );
 
     await goTo(page, "/admin/sla");
     await see(page, "Deleted: Billing (Queue)");

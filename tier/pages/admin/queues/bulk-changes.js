@@ -3,11 +3,13 @@
 import { causeOf, changeAll } from "../../components/bulk-changes.js";
 import { optional } from "../../components/editable-table.js";
 import { ask } from "../../lib/dialog.js";
+import { fold } from "../../lib/folding.js";
 import { field } from "../../lib/form.js";
 import { choices, t } from "../../lib/text.js";
 import { CHANNELS } from "../../shell/labels.js";
 import { call } from "../../shell/session.js";
 import { setChannelTarget } from "./channel-targets.js";
+import { confirmDispositions } from "./dispositions.js";
 
 /** @typedef {import("../../components/editable-table.js").Selected} Selected */
 
@@ -71,10 +73,17 @@ export async function setDispositions(selected) {
         choices: choices("disposition_requirement", ["keep", "required", "optional"]),
       }),
     ],
-    action({ disposition_change, dispositions, requirement }) {
-      if (disposition_change === "clear" || dispositions.length > 0) return;
+    async action({ disposition_change, dispositions, requirement }) {
+      if (disposition_change === "clear") return confirmDispositions(selected.ids, () => true);
       // Only the requirement may change without a list. An empty list must not replace anything by accident.
-      if (disposition_change === "replace" || requirement === "keep") throw new Error(t("enter_disposition"));
+      if (!dispositions.length && (disposition_change === "replace" || requirement === "keep"))
+        throw new Error(t("enter_disposition"));
+      if (disposition_change === "add") return;
+      const listed = dispositions.map(fold);
+      await confirmDispositions(
+        selected.ids,
+        (name) => listed.includes(fold(name)) === (disposition_change === "remove"),
+      );
     },
   });
   if (!given) return;

@@ -7,6 +7,7 @@ import { field } from "../../lib/form.js";
 import { choices, t } from "../../lib/text.js";
 import { named } from "../../shell/labels.js";
 import { call } from "../../shell/session.js";
+import { confirmDispositions } from "./dispositions.js";
 
 const PICKS = ["LONGEST_IDLE", "LEAST_LOADED", "ROUND_ROBIN", "LEAST_FLEXIBLE", "MOST_PROFICIENT"].map(
   (name) => `PICK_POLICY_${name}`,
@@ -70,6 +71,8 @@ export async function generalQuestion(row) {
     toChange: (values) => toChange(queue, values),
     async action({ schedule, closing, ...settings }) {
       if (settings.name !== row?.settings.name) await checkFree(settings.name, queue);
+      const isRemoved = (/** @type {string} */ name) => !settings.dispositions?.includes(name);
+      if (row?.settings.dispositions.some(isRemoved)) await confirmDispositions([queue], isRemoved);
       queue ||= (await call("Admin/CreateQueue", { settings })).id;
       await call("Admin/ChangeQueue", {
         mutation: row && unchanged(row),

@@ -165,8 +165,7 @@ export const staff = {
   field_choices_changed_hint:
     "One per line. If you rename or remove a choice, stored values, rules and SLA policies keep the old one.",
   field_variable: "Variable",
-  field_delete_text:
-    "Delete “{name}”? Its values are no longer shown, but stay stored. Check the rules, flows and SLA policies that use it.",
+  field_delete_text: "Delete “{name}”? Its values are no longer shown, but stay stored.",
 
   sla_new_policy: "New policy",
   sla_edit_policy: "Policy",

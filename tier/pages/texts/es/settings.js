@@ -171,8 +171,7 @@ export const staff = {
   field_choices_changed_hint:
     "Una por línea. Si renombras o quitas una opción, los valores guardados, las reglas y las políticas de SLA conservan la anterior.",
   field_variable: "Variable",
-  field_delete_text:
-    "¿Eliminar «{name}»? Sus valores dejan de mostrarse, pero siguen guardados. Revisa las reglas, los flujos y las políticas de SLA que lo usan.",
+  field_delete_text: "¿Eliminar «{name}»? Sus valores dejan de mostrarse, pero siguen guardados.",
 
   sla_new_policy: "Nueva política",
   sla_edit_policy: "Política",
