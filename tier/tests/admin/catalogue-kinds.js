@@ -6,7 +6,9 @@
 // effects    what the deletion of each kind that it uses does to it.
 // elsewhere  the kind that it can name only in another workspace, which has a test of its own.
 // open       reads it as its form does, and returns a function that saves the form with a number from 1 to 3.
-// exempt     the checks that do not apply, each with its reason: `audit`, `duplicate`, `stale`, `export` or `remove`.
+// changes    the setting that this form changes, if the audit log must name it.
+// nameFor    gives its name, if that is not the one that `create` got.
+// exempt     the checks that do not apply, each with its reason: audit, dialog, duplicate, export, remove or stale.
 
 import { randomUUID } from "node:crypto";
 import { readFileSync } from "node:fs";
@@ -474,6 +476,7 @@ export const KINDS = {
     },
     effects: { role: "refused", queue: "broken", team: "broken" },
     exempt: {
+      dialog: "only provisioning deletes one",
       duplicate: "two people may have one name",
       stale: "its form is merged, which organisation/concurrent-changes.test.js tries",
       export: NOT_IN_FILES,

@@ -1,7 +1,7 @@
 // The duties of every configured thing. catalogue-kinds.js has a row for each kind.
 
 import assert from "node:assert/strict";
-import { readFileSync } from "node:fs";
+import { readdirSync, readFileSync } from "node:fs";
 import { describe, it } from "node:test";
 import { STAFF_ROWS } from "../harness/auth/access-table.js";
 import { company, PASSWORD, signIn, user } from "../harness/company.js";
@@ -13,6 +13,10 @@ import { KINDS, OTHER_DELETIONS } from "./catalogue-kinds.js";
 
 const account = sharedAccount({ args: ["--web-limits", "user_calls=100000"] });
 const TABLE = "tier/tests/admin/catalogue-kinds.js";
+const PAGES = readdirSync(`${ROOT}tier/pages`, { recursive: true })
+  .filter((file) => file.endsWith(".js"))
+  .map((file) => readFileSync(`${ROOT}tier/pages/${file}`, "utf8"));
+const hasPageWith = (...patterns) => PAGES.some((page) => patterns.every((pattern) => page.match(pattern)));
 let numbers = 0;
 
 /** The kinds that the server declares, each with the kinds that it uses. */
@@ -50,6 +54,7 @@ async function remove(firm, thing) {
   await firm.settle();
 }
 
+const canBreak = ({ effects = {} }) => Object.values(effects).includes("broken");
 const label = ({ kind, id }) => `${kind} ${id}`;
 const broken = async ({ admin }) => (await admin.call("references/broken")).things;
 
@@ -58,11 +63,19 @@ async function usersOf({ admin }, { kind, id }) {
   return groups.flatMap((group) => group.named.map(({ id }) => `${label({ ...group, id })} ${group.effect}`)).sort();
 }
 
+/** Makes calls, and checks that a page sends `original` too wherever one of them does. */
+const asPageWould = (firm) => (endpoint, input) => {
+  if (input?.original)
+    assert.ok(hasPageWith(`"${endpoint}"`, /\boriginal\b/), `send original to ${endpoint} in its form`);
+  return firm.admin.call(endpoint, input);
+};
+
 describe("the table", () => {
   it("has a row for each kind, with an effect for each kind that it uses", () => {
     const declared = declaredKinds();
     const types = readFileSync(`${ROOT}tier/pages/api.d.ts`, "utf8");
-    assert.equal(Object.keys(declared).length, types.match(/type ConfiguredKind = (.*);/)[1].split("|").length);
+    const generated = types.match(/type ConfiguredKind = (.*);/)[1].split("|");
+    assert.equal(Object.keys(declared).length, generated.length, "regenerate api.d.ts, as the recipe says");
     for (const [kind, uses] of Object.entries(declared)) {
       assert.ok(KINDS[kind], `add a row for ${kind} to ${TABLE}`);
       assert.deepEqual(
@@ -77,18 +90,28 @@ describe("the table", () => {
   it("has a kind for each endpoint that deletes", () => {
     const known = [...Object.values(KINDS).flatMap(({ endpoint }) => endpoint?.split(" ") ?? []), ...OTHER_DELETIONS];
     const names = STAFF_ROWS.map(({ path }) => path.replace("/api/", ""));
-    const deleting = names.filter((name) => /delete|remove|revoke|unschedule/i.test(name));
+    const deleting = names.filter((name) => /delete|remove|revoke|unschedule|drop|destroy/i.test(name));
     assert.deepEqual(deleting.sort(), known.sort(), `declare the kind in web/catalogue, and give it a row in ${TABLE}`);
   });
 
-  it("has kinds whose names and pages the screens know, and whose deletion asks what uses them", async () => {
+  it("has kinds whose names and pages the screens know", async () => {
     const read = (file) => readFileSync(`${ROOT}tier/pages/${file}`, "utf8");
-    const { staff: texts } = await import("../../pages/texts/en/references.js");
-    for (const [kind, { effects = {} }] of Object.entries(KINDS)) {
-      assert.ok(texts[`thing.${kind}`], `add the text thing.${kind} to references.js in both languages`);
-      if (Object.values(effects).includes("broken"))
-        assert.ok(texts[`deletion_broken.${kind}`], `add the text deletion_broken.${kind} to references.js`);
+    for (const [kind, row] of Object.entries(KINDS)) {
+      for (const file of ["texts/en/references.js", "texts/es/references.js"])
+        for (const key of [`thing.${kind}`, ...(canBreak(row) ? [`deletion_broken.${kind}`] : [])])
+          assert.ok(read(file).includes(`"${key}":`), `add the text ${key} to ${file}`);
       assert.match(read("references/things.js"), new RegExp(`^  ${kind}: `, "m"), `add the address of ${kind}`);
+    }
+  });
+
+  it("has kinds whose screens ask what uses them before a deletion, and mark the broken ones", () => {
+    for (const [kind, row] of Object.entries(KINDS)) {
+      const isInCollection = hasPageWith(/\bcollection\(/, `kind: "${kind}"`);
+      const isUsed = Object.values(KINDS).some(({ effects }) => effects?.[kind]);
+      const asks = isInCollection || hasPageWith(/askToDelete|mayRemove|confirmRemoval/, `"${kind}"`);
+      if (isUsed && !row.exempt?.remove && !row.exempt?.dialog) assert.ok(asks, `delete ${kind} with askToDelete`);
+      const marks = isInCollection || hasPageWith(`brokenMarks\\("${kind}"`);
+      if (canBreak(row) && (row.endpoint || row.exempt?.dialog)) assert.ok(marks, `mark ${kind} with brokenMarks`);
     }
   });
 });
@@ -153,7 +176,7 @@ for (const [kind, row] of Object.entries(KINDS)) {
         const [mine, theirs] = [await row.open(firm, thing), await row.open(firm, thing)];
         await theirs(1);
         await assert.rejects(mine(2), { status: 409 }, "refuse a stale form with Caller::require_unchanged");
-        await (await row.open(firm, thing))(2);
+        await (await row.open({ ...firm, admin: { ...firm.admin, call: asPageWould(firm) } }, thing))(2);
         if (row.changes) {
           const settings = (await entries()).rows[0].subject.split(", ").filter((part) => part.startsWith("setting:"));
           assert.deepEqual(settings, [`setting:${row.changes}`]);

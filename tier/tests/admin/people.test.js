@@ -51,6 +51,7 @@ it("each audited call has its sentence in both languages", () => {
   assert.deepEqual(
     actions.filter((action) => !sentences[`audit_action.${action}`] || !spanishSentences[`audit_action.${action}`]),
     [],
+    "add the text audit_action.ENDPOINT to audit.js in both languages",
   );
   assert.equal(spanishSentences["audit_action.templates/delete"], "Eliminó una plantilla");
 });

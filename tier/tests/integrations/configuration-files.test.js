@@ -59,7 +59,11 @@ describe("an export, applied to an empty workspace, exports the same bytes", () 
       assert.doesNotMatch(text, /s3cr3t/, name);
       assert.ok(text.length > 10, name);
     }
-    assert.deepEqual(Object.keys(textsIn(exported)), Object.keys(files).sort());
+    assert.deepEqual(
+      Object.keys(textsIn(exported)),
+      Object.keys(files).sort(),
+      "give each section a file in handWritten",
+    );
 
     // The pages see ids where the files have names.
     const [billing, support] = (await admin.call("Admin/ListQueues")).queues;
