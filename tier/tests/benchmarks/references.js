@@ -3,7 +3,7 @@
 
 import { KINDS } from "../admin/catalogue-kinds.js";
 import { company, setUp } from "../harness/company.js";
-import { addPeople, addQueues, eachOf } from "../harness/people.js";
+import { addPeople, eachOf } from "../harness/people.js";
 import { cleanUp, serve } from "../harness/processes.js";
 
 const [QUEUES, PEOPLE, RUNS] = [300, 5_000, 7];
@@ -13,7 +13,11 @@ try {
   const server = await serve({ args: ["--web-limits", "user_calls=1000000"] });
   const firm = await company(await setUp(server.web, await server.link()));
   const { admin } = firm;
-  const queues = [...(await addQueues(admin, QUEUES - 2))].map(([name, id]) => ({ name, id }));
+  const queues = [];
+  while (queues.length < QUEUES - 2) {
+    const name = `Queue ${queues.length}`;
+    queues.push({ name, id: await KINDS.queue.create(firm, name, {}) });
+  }
   const queueAt = (at) => queues[at % queues.length];
   await addPeople(admin, PEOPLE, (at) => [0, 7, 19].map((step) => queueAt(at + step).id));
   for (const [kind, length] of Object.entries(USERS))
