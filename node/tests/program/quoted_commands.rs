@@ -195,6 +195,7 @@ fn every_command_that_a_text_names_can_be_run() {
     let root = root();
     let mut texts_found = Vec::new();
     for part in [
+        "node/ctl/src",
         "node/library/src",
         "tier/web/commands/src",
         "actors/src",
@@ -235,7 +236,7 @@ fn every_command_that_a_text_names_can_be_run() {
 
 #[test]
 fn everything_is_printed_in_one_place() {
-    let folder = root().join("node/library/src/commands/ctl");
+    let folder = root().join("node/ctl/src");
     for file in files(&folder, "rs") {
         if file.ends_with("output.rs") {
             continue;

@@ -1,14 +1,13 @@
-//! The cluster's commands, one file each. The crate `commands` lists them together with the web tier's.
+//! The cluster's commands, one file each. The crate `commands` lists them together with `ctl` and the web tier's.
 //!
 //! No `run` is `async`, because the calling crate would compile all that it awaits a second time.
 
 pub mod certs;
-pub mod ctl;
 pub mod demo;
 pub mod diagnostics;
 pub mod doctor;
 mod key_file;
 pub mod restore;
 pub mod serve;
-mod time_of_day;
+pub mod time_of_day;
 pub mod token;

@@ -1,10 +1,10 @@
 //! Parses times of day on the command line.
 
 /// Seconds of a day.
-pub(super) const DAY_S: u32 = 86_400;
+pub const DAY_S: u32 = 86_400;
 
 /// Seconds from midnight of 9:00, 09:00 or 09:00:30, up to 48:00.
-pub(super) fn parse(text: &str) -> Result<u32, String> {
+pub fn parse(text: &str) -> Result<u32, String> {
     let bad = || format!("'{text}' is not a time of day: it looks like 09:00, or 09:00:30");
     let parts: Vec<&str> = text.trim().split(':').collect();
     let number = |part: &str, below: u32| {

@@ -6,7 +6,7 @@ use crate::{
     bot, config, deadline, flow, import, inspect, knowledge, plan, report, serve, store, trial, web,
 };
 use clap::{Parser, Subcommand};
-use node::commands::{certs, ctl, demo, doctor, restore, token};
+use node::commands::{certs, demo, doctor, restore, token};
 use node::failure::EXIT_CODES;
 use node::runtime;
 use simulator::commands::centre;

@@ -1,11 +1,11 @@
 //! `deadline`: prints the time at which an SLA target is due, by the arithmetic that cases use.
 
 use crate::failure::{Failure, Kind};
+use ctl::OpeningHours;
 use jiff::civil::DateTime;
 use jiff::tz::TimeZone;
 use jiff::{SignedDuration, Timestamp};
 use messages::cases::calendar::{Allowance, Calendar, DAYS_MAX};
-use node::commands::ctl::OpeningHours;
 use node::convert::hours;
 
 const EXAMPLES: &str = "\
