@@ -1,7 +1,7 @@
 //! An authenticated request, as its handler gets it.
 
 use super::errors::INVALID_REQUEST;
-use super::method::{Audit, Method};
+use super::method::Audit;
 use axum::extract::Query;
 use axum::http::Uri;
 use messages::base::limits::NAME_MAX;
@@ -13,6 +13,7 @@ use serde::de::DeserializeOwned;
 use serde_json::Value;
 use web_base::Caller;
 use web_base::audit;
+use web_base::http::typed;
 use web_base::{Problem, Result};
 
 /// The most values that an entry of the audit log shows.
@@ -23,7 +24,6 @@ pub(crate) struct Call {
     pub(super) key: ApiKey,
     /// The operation's id.
     pub(super) operation: &'static str,
-    pub(super) method: Method,
     pub(super) audit: Audit,
     /// The values of the path's parameters.
     pub(super) path_values: Vec<String>,
@@ -53,21 +53,18 @@ impl Call {
         Ok(tx.commit().await?)
     }
 
-    /// The body or the query, whichever the method has.
-    pub(super) fn input<T: DeserializeOwned>(&self) -> Result<T> {
-        if !self.method.has_body() {
-            return self.query();
-        }
+    /// The input of a method with a body.
+    pub(super) fn body<T: DeserializeOwned>(&self) -> Result<T> {
         self.query::<super::values::NoInput>()?;
-        let input =
-            serde_path_to_error::deserialize(&self.body).map_err(|error| INVALID_REQUEST.problem(error))?;
+        let input = typed::read(self.body.clone()).map_err(|mismatch| INVALID_REQUEST.problem(mismatch))?;
         if has_nul(&self.body) {
             return Err(Problem::invalid("the body has a NUL character in a text: remove it"));
         }
         Ok(input)
     }
 
-    fn query<T: DeserializeOwned>(&self) -> Result<T> {
+    /// The input of a method without a body.
+    pub(super) fn query<T: DeserializeOwned>(&self) -> Result<T> {
         let Query(input) =
             Query::try_from_uri(&self.uri).map_err(|error| INVALID_REQUEST.problem(error.body_text()))?;
         // An empty filter would match everything, which its sender hardly meant.

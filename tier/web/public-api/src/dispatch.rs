@@ -73,7 +73,6 @@ async fn authenticate_and_run(
         caller,
         key,
         operation: operation.id,
-        method: operation.method,
         audit: operation.audit,
         path_values,
         uri,

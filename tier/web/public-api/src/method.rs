@@ -21,7 +21,7 @@ impl Method {
     }
 
     /// Otherwise its input is the query.
-    pub(super) fn has_body(self) -> bool {
+    pub(super) const fn has_body(self) -> bool {
         matches!(self, Self::Post | Self::Put | Self::Patch)
     }
 }

@@ -14,20 +14,27 @@ use super::resources::{
 };
 use messages::organisation::rights::Right::*;
 
+/// The condition is a constant, so that only one of the two readers is compiled for each operation.
+macro_rules! input {
+    ($call:ident, $method:ident) => {
+        if const { Method::$method.has_body() } { $call.body()? } else { $call.query()? }
+    };
+}
+
 macro_rules! run {
-    ($handler:path) => {{
+    ($method:ident, $handler:path) => {{
         const RUN: Run = |call| {
             Box::pin(async move {
-                let output = call.audited($handler(call, call.input()?)).await?;
+                let output = call.audited($handler(call, input!(call, $method))).await?;
                 Ok(Outcome { result_id: String::new(), response: output.respond() })
             })
         };
         RUN
     }};
-    ($handler:path, $read:path) => {{
+    ($method:ident, $handler:path, $read:path) => {{
         const RUN: Run = |call| {
             Box::pin(async move {
-                let output = call.audited($handler(call, call.input()?)).await?;
+                let output = call.audited($handler(call, input!(call, $method))).await?;
                 Ok(Outcome { result_id: output.id(), response: output.respond() })
             })
         };
@@ -59,7 +66,7 @@ macro_rules! operations {
             status: $status,
             rights: $rights,
             audit: $audit,
-            run: run!($handler $(, $read)?),
+            run: run!($method, $handler $(, $read)?),
             replay: replay!($($read)?),
             schemas: || Schemas::of($handler),
         }),+),+]

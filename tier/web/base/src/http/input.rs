@@ -1,6 +1,6 @@
 //! The JSON of a request or of a socket's message.
 
-use super::{BODY_MAX, VALUES_MAX};
+use super::{BODY_MAX, VALUES_MAX, typed};
 use crate::{Problem, Result};
 use serde::de::DeserializeOwned;
 use serde_json::{Map, Value};
@@ -38,10 +38,13 @@ impl Input {
 
     /// Reads it as a request. A field that is `null` counts as missing, and unknown fields are left alone.
     pub fn read<T: DeserializeOwned>(self) -> Result<T> {
+        typed::read(self.without_nulls()).map_err(|mismatch| mistyped(mismatch.path, mismatch.cause))
+    }
+
+    fn without_nulls(self) -> Value {
         let mut fields = if let Value::Object(fields) = self.0 { fields } else { Map::new() };
         fields.retain(|_, value| !value.is_null());
-        serde_path_to_error::deserialize(Value::Object(fields))
-            .map_err(|error| mistyped(error.path(), error.inner()))
+        Value::Object(fields)
     }
 }
 

@@ -12,6 +12,7 @@ mod request;
 mod request_body;
 pub mod socket;
 mod streamed_response;
+pub mod typed;
 pub mod upload;
 mod websocket;
 

@@ -15,6 +15,7 @@ use serde_json::Value;
 use std::collections::{BTreeMap, BTreeSet};
 use tonic::Code;
 use web_base::Caller;
+use web_base::http::typed::{self, Mismatch};
 use web_base::{Problem, Result};
 use web_catalogue::ThingId;
 
@@ -145,7 +146,7 @@ impl<T: Item> Wanted<T> {
         let base = former.filter(|_| !T::IS_PROGRAM).map(|former| former.item.clone()).unwrap_or_default();
         let defaults = to_object(&T::default());
         let merged = Value::Object(differences::merge(to_object(&base), &given, &defaults, T::ALTERNATIVES));
-        let item: T = serde_path_to_error::deserialize(merged).map_err(unreadable)?;
+        let item: T = typed::read(merged).map_err(unreadable)?;
         let mut item = item.with_defaults(&given).normalised()?;
         references::name_pictures(&mut item, names);
         let fields = Value::Object(to_object(&item));
@@ -222,12 +223,8 @@ fn changed_fields<T: Item>(item: &T, former: Option<&Stored<T>>) -> Vec<String> 
     changed.map(|(field, _)| field).collect()
 }
 
-fn unreadable(error: serde_path_to_error::Error<serde_json::Error>) -> Problem {
-    let (place, cause) = (error.path().to_string(), error.inner().to_string());
-    match error.path().iter().next() {
-        Some(_) => Problem::invalid(format!("{place:.200}: {cause:.1000}")),
-        None => Problem::invalid(format!("{cause:.1000}")),
-    }
+fn unreadable(mismatch: Mismatch) -> Problem {
+    Problem::invalid(format!("{:.1200}", mismatch.to_string()))
 }
 
 fn changed_secrets(before: &Credentials, after: &Credentials) -> Vec<Difference> {

@@ -98,7 +98,7 @@ async fn planned_changes(Call { caller, .. }: &Call, request: Request) -> Result
 
 /// Answers a retry with the replay that the first request started.
 pub(crate) async fn read_started(call: &Call, id: &str) -> Result<Started> {
-    let changes = planned_changes(call, call.input()?).await?;
+    let changes = planned_changes(call, call.body()?).await?;
     Ok(Started { id: (id != NOT_STARTED).then(|| id.to_owned()), not_tried: changes.not_tried })
 }
 

@@ -7,7 +7,7 @@ use flows::Flow;
 use messages::self_service::flows as stored;
 use serde_json::{Map, Value};
 use web_base::audit;
-use web_base::http::mistyped;
+use web_base::http::{mistyped, typed};
 use web_base::{Problem, Result};
 use web_staff::flows::editor::{self, CheckFlow};
 
@@ -59,8 +59,8 @@ pub(crate) async fn export(call: &Call, WhichFlow { name, draft }: WhichFlow) ->
 
 pub(crate) async fn import(call: &Call, FlowImport { flow, publish }: FlowImport) -> Result<ImportedFlow> {
     let caller = &call.caller;
-    let flow: Flow = serde_path_to_error::deserialize(Value::Object(flow))
-        .map_err(|error| mistyped(format_args!("flow.{}", error.path()), error.inner()))?;
+    let flow: Flow = typed::read(Value::Object(flow))
+        .map_err(|mismatch| mistyped(format_args!("flow.{}", mismatch.path), mismatch.cause))?;
     let draft = editor::save_by_name(caller, flow.clone()).await.map_err(unknown_reference)?;
     let is_new = draft.revision == 1;
     if !publish {
