@@ -42,7 +42,7 @@ it("each code has its sentence, with the values that the server sends", () => {
 });
 
 it("each noun of a limit or of a missing record is translated", () => {
-  const used = SOURCE.match(/(?<=(limits::(count|length|name|required|link)|[uU]nknown)\(\s*")[^"]+/g);
+  const used = SOURCE.match(/(?<=((limits|validation)::(count|length|name|required|link)|[uU]nknown)\(\s*")[^"]+/g);
   assert.ok(used.length > 50);
   assert.deepEqual(
     used.filter((noun) => !nouns[noun]),

@@ -211,3 +211,14 @@ export const refusals = {
   scorecard_name_taken: "Otra plantilla de evaluación tiene este nombre. Elige otro.",
   scorecard_without_weight: "Añade al menos una pregunta con un peso mayor que 0.",
 };
+
+/** @type {Fields} */
+export const nouns = {
+  "open calibrations": "Calibraciones abiertas",
+  guidance: "Indicaciones",
+  "pass mark": "Mínimo para aprobar",
+  "reviews to do": "Evaluaciones pendientes",
+  seed: "Semilla",
+  "size of the sample": "Tamaño de la muestra",
+  "top of the scale": "Máximo de la escala",
+};
