@@ -9,6 +9,9 @@ import { kindName, thingLink } from "./things.js";
 
 await addStyles("references");
 
+/** A longer group is folded, so that it does not push the others out of sight. */
+const UNFOLDED_MAX = 3;
+
 /** @param {Api.UserGroup} group */
 function consequence({ kind, effect }) {
   return word(`deletion_${effect}`, kind, "") || word("deletion", effect);
@@ -19,11 +22,13 @@ function entry(group) {
   const { kind, effect, named, unnamed } = group;
   const links = named.map((thing) => thingLink({ kind, ...thing }, "_blank"));
   const others = unnamed > 0 && t(named.length ? "users_further" : "users_unnamed", { count: unnamed });
+  const users = h("div", "users", links, others && h("span", "muted", others));
+  const summary = h("summary", {}, t("users_folded", { count: named.length + unnamed }));
   return h(
     "li",
     effect,
     h("strong", {}, kindName(kind)),
-    h("div", "users", links, others && h("span", "muted", others)),
+    named.length > UNFOLDED_MAX ? h("details", {}, summary, users) : users,
     h("small", {}, consequence(group)),
   );
 }

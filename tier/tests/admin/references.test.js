@@ -22,12 +22,14 @@ it(
     const flow = await KINDS.flow.create(firm, "Invoices", { queue });
     await KINDS.sla_policy.create(firm, "Gold", { queue });
     await KINDS.marked_day.create(firm, "Christmas", { queue });
+    for (const name of ["North", "East", "South", "West"]) await KINDS.group_mapping.create(firm, name, { queue });
     await KINDS.rule.create(firm, "Block the sender", { disposition: { name: "Spam" } });
 
     const page = await admin.page("/admin/queues");
     const dialog = page.getByRole("dialog");
     await page.getByRole("row", { name: "Billing" }).getByRole("button", { name: "Delete" }).click();
     await see(dialog, "customers go to the flow’s fallback queue");
+    await see(dialog, "4 in all");
     assert.deepEqual(await dialog.getByRole("link").allTextContents(), ["Invoices", "Gold", "Christmas"]);
     await assertAccessible(page);
     await press(dialog, "Delete");

@@ -41,7 +41,7 @@ export async function failures(element) {
     import("../../references/broken.js").then(({ brokenReferences }) => brokenReferences()),
   ]);
   const configs = new Map(touchpoints.map((one) => [one.touchpoint, one]));
-  if (broken) results.before(broken);
+  if (broken) results.after(broken);
   let before = "";
 
   /** @param {Partial<Api.Jobs>} selection */

@@ -3,6 +3,7 @@
 export const staff = {
   used_by_title: "Used by",
   used_by_unknown: "It is not known what uses this.",
+  users_folded: "{count} in all",
   users_further: { one: "and one more", other: "and {count} more" },
   users_unnamed: { one: "One that you cannot open here", other: "{count} that you cannot open here" },
   deletion_in_use: "It is still in use. First change the things that prevent its deletion.",

@@ -3,6 +3,7 @@
 export const staff = {
   used_by_title: "Lo usan",
   used_by_unknown: "No se sabe qué lo usa.",
+  users_folded: "{count} en total",
   users_further: { one: "y uno más", other: "y {count} más" },
   users_unnamed: { one: "Uno que no puedes abrir aquí", other: "{count} que no puedes abrir aquí" },
   deletion_in_use: "Sigue en uso. Cambia primero lo que impide eliminarlo.",
