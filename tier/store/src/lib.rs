@@ -45,6 +45,10 @@ mod transaction;
 pub mod validation;
 mod write;
 
+/// Boxes the future of an `async fn`, so that its own crate compiles it once. Otherwise each crate that awaits it
+/// compiles a copy, with all that it awaits in turn. Use it on large functions that several crates reach. It
+/// cannot take an argument such as `Scope<'_>`, which borrows without being a reference.
+pub use async_recursion::async_recursion as boxed_future;
 pub use bucket::{Bucket, BucketName};
 pub use clock::{Clock, DAY_MS};
 pub use db::{CachedReads, Db, Replay};

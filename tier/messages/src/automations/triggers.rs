@@ -37,6 +37,7 @@ pub(crate) fn set_causes(tx: &Tx, rules: Vec<String>) {
 }
 
 /// Queues the evaluation of an event, if a rule waits for it.
+#[store::boxed_future]
 pub(crate) async fn raise(tx: &mut Tx, mut trigger_event: TriggerEvent) -> Result {
     let sql = "SELECT event, MIN(armed_at) FROM rule WHERE domain = $1 AND is_enabled = 1 GROUP BY event";
     let armed = tx.cached().even_if_empty().all::<(String, i64)>(sql, args![trigger_event.domain]).await?;

@@ -23,6 +23,7 @@ pub(crate) async fn save(tx: &Tx, case: &mut Case) -> Result {
 }
 
 /// Stores a case with new deadlines, because something that they depend on has changed elsewhere.
+#[store::boxed_future]
 pub(crate) async fn refresh(tx: &Tx, case: &mut Case) -> Result {
     if !case.sla.follows_messages {
         take_replies_from_conversation(tx, case).await?;
@@ -80,6 +81,7 @@ async fn take_replies_from_conversation(tx: &Tx, case: &mut Case) -> Result {
 }
 
 /// Moves a case to another state. The caller deals with its conversations, and saves it.
+#[store::boxed_future]
 pub(crate) async fn enter(tx: &mut Tx, case: &mut Case, state: State) -> Result {
     let (former, now) = (case.state, tx.now());
     if state == former {

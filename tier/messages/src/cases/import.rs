@@ -163,6 +163,7 @@ async fn check(db: &Db, mailbox: &TouchpointConfig, case: &ImportedCase) -> Resu
 }
 
 /// Stores a case at a mailbox, through which its customer can be answered.
+#[store::boxed_future]
 pub async fn add(tx: &mut Tx, mailbox: &TouchpointConfig, imported: &ImportedCase) -> Result<Stored> {
     let (address, content) = check(tx, mailbox, imported).await?;
     let external_id = limits::name("id", &imported.external_id)?;

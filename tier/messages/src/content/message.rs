@@ -211,6 +211,7 @@ async fn insert_with(
 }
 
 /// Stores a message in a locked thread, sends it if it is for the customer, and returns its number.
+#[store::boxed_future]
 pub(crate) async fn append(
     tx: &mut Tx,
     thread: &Thread,

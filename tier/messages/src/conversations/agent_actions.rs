@@ -58,6 +58,7 @@ pub async fn answer_for_company(tx: &mut Tx, id: &ConversationId, name: &str, dr
 }
 
 /// Stores a person's reply in a locked thread, and returns its number. The caller has checked the author's right.
+#[store::boxed_future]
 pub(crate) async fn add_reply(
     tx: &mut Tx,
     thread: &Thread,

@@ -20,6 +20,7 @@ pub(crate) async fn end_contact(
 }
 
 /// Ends the contact with a given notice. A call gets its outcome in place of the notice.
+#[store::boxed_future]
 pub(crate) async fn end_contact_with(
     tx: &mut Tx,
     thread: &mut Thread,

@@ -19,6 +19,7 @@ use channels::Channel;
 
 /// Starts a customer's conversation: with the owner of a case that it continues, in its touchpoint's flow, or else with a
 /// plain start at the cluster.
+#[store::boxed_future]
 pub(crate) async fn begin(
     tx: &mut Tx,
     config: &TouchpointConfig,

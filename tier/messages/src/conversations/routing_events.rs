@@ -158,6 +158,7 @@ pub async fn all_live(db: &Db, domain: &str) -> Result<Vec<Conversation>> {
 
 /// Binds an arrival to its conversation, or records it as external. Returns the store's id; `None` if the conversation
 /// has moved on already, since each domain's events are followed at their own pace.
+#[store::boxed_future]
 pub async fn arrive(
     tx: &mut Tx,
     domain: &Domain,

@@ -130,6 +130,7 @@ pub async fn erase(tx: &mut Tx, contact: &ContactId) -> Result {
     delete_contact(tx, contact).await
 }
 
+#[store::boxed_future]
 pub(crate) async fn delete_contact(tx: &mut Tx, contact: &ContactId) -> Result {
     let root = contacts::lock_root(tx, contact).await?.id;
     let family = "SELECT id FROM contact WHERE root = $1";

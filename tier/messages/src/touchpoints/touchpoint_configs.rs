@@ -239,6 +239,7 @@ pub struct Change {
 }
 
 /// Creates a touchpoint's configuration, or replaces its settings.
+#[store::boxed_future]
 pub async fn save(tx: &mut Tx, domain: &Domain, mut change: Change) -> Result<TouchpointConfig> {
     let touchpoint = &change.touchpoint;
     tx.exclusively(touchpoint).await?;

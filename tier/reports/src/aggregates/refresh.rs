@@ -93,6 +93,7 @@ struct Refresh<'a> {
 }
 
 impl Refresh<'_> {
+    #[store::boxed_future]
     async fn run(&mut self, folding: Folding) -> Result<Progress> {
         let now = self.store.now().max(self.state.as_of);
         let sql = format!(

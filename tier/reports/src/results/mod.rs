@@ -51,6 +51,7 @@ pub async fn run_query(
 }
 
 /// Like [`run_query`], with another row limit.
+#[store::boxed_future]
 pub async fn run_query_within(
     store: &Store,
     rights: &Rights,

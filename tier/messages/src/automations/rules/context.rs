@@ -12,6 +12,7 @@ use flows::facts::Facts;
 use flows::rule::{self, Agent, Context, Needs, Queue, Record};
 
 /// Reads the context of a trigger event. `base_url` is the address of the staff's pages.
+#[store::boxed_future]
 pub async fn read(db: &Db, trigger_event: &TriggerEvent, needs: Needs, base_url: &str) -> Result<Context> {
     if trigger_event.conversation.is_empty() {
         return of_queue(db, trigger_event, base_url).await;

@@ -60,6 +60,7 @@ pub(crate) fn start_counting() {
 }
 
 /// Asks for a rating of a conversation that has just ended, if its touchpoint is set to ask and an agent has replied.
+#[store::boxed_future]
 pub(crate) async fn ask(tx: &mut Tx, thread: &Thread, conversation: &Conversation) -> Result {
     if thread.open || !conversation.is_written() {
         return Ok(());

@@ -17,6 +17,7 @@ use crate::{ContactId, Db, Error, Result, ThreadId, Tx, Write, encryption, new_i
 use std::collections::BTreeSet;
 
 /// The id of an identity's contact, which is made if it is new.
+#[store::boxed_future]
 pub async fn resolve(tx: &mut Tx, account: &str, identity: &Identity) -> Result<ContactId> {
     let settled = match find(tx, account, identity).await? {
         Some(id) => is_unchanged(tx, account, &id, identity).await?.then_some(id),

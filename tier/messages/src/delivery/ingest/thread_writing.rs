@@ -57,6 +57,7 @@ impl Slot {
 
 /// Stores a customer's message in a locked thread once, and returns its number. After an end it starts a new
 /// conversation.
+#[store::boxed_future]
 pub async fn write(tx: &mut Tx, config: &TouchpointConfig, thread: &mut Thread, draft: Draft) -> Result<i64> {
     let draft = draft.by(Author::Customer, "");
     if let Some(number) = message::repeated(tx, thread, &draft).await? {

@@ -10,6 +10,7 @@ use crate::sql::NamedValues;
 use crate::{Db, Result, Tx, Write, new_id};
 
 /// The columns that both tables have.
+#[store::boxed_future]
 async fn keys(tx: &Tx, case: &Case, at: i64) -> Result<NamedValues> {
     let Case { conversation, domain, queue, channel, touchpoint, priority, company, .. } = case;
     Ok(values![

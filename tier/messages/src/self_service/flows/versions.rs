@@ -86,6 +86,7 @@ pub async fn review(db: &Db, domain: &str, names: &Names, flow: Flow, bound: Vec
 }
 
 /// The review of a flow whose id is known. An archived version may have another name than its flow has now.
+#[store::boxed_future]
 async fn review_as(
     db: &Db,
     domain: &str,

@@ -19,6 +19,7 @@ use flows::run::{ActionRequest, Awaited, Effect, Input};
 
 impl LockedRun<'_> {
     /// Returns the run's next input if an effect fails or has an immediate result.
+    #[store::boxed_future]
     pub(super) async fn apply_effects(&mut self, effects: Vec<Effect>) -> Result<Option<Input>> {
         let (mut messages, mut others) = (Vec::new(), Vec::new());
         for effect in effects {

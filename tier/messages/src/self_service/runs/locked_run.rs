@@ -90,6 +90,7 @@ pub(super) struct LockedRun<'a> {
 }
 
 impl<'a> LockedRun<'a> {
+    #[store::boxed_future]
     pub(super) async fn of(
         tx: &'a mut Tx,
         thread: &'a mut Thread,
@@ -133,6 +134,7 @@ impl<'a> LockedRun<'a> {
     }
 
     /// The effects of an input. `None` if the run does not wait for such an input.
+    #[store::boxed_future]
     async fn step(&mut self, input: Input) -> Result<Option<Vec<run::Effect>>> {
         let now = self.tx.now();
         if !self.compiled.program.is_slow() {
@@ -155,6 +157,7 @@ impl<'a> LockedRun<'a> {
     }
 
     /// Stores the run, and the reporting data for its path from a position on.
+    #[store::boxed_future]
     async fn store(&mut self, from: usize) -> Result {
         self.record_steps(from).await?;
         self.record_outcomes(from).await?;
