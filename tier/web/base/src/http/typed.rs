@@ -335,10 +335,6 @@ mod tests {
         value
     }
 
-    fn ours(value: Value) -> Result<Request, String> {
-        read(value).map_err(|mismatch| format!("{}: {}", mismatch.path, mismatch.cause))
-    }
-
     #[test]
     fn any_value_in_any_place_gives_the_result_of_serde_path_to_error() {
         let replacements =
@@ -346,18 +342,16 @@ mod tests {
         for place in places(&example(), String::new()) {
             for replacement in replacements.as_array().unwrap() {
                 let value = changed(&place, replacement);
-                let theirs = serde_path_to_error::deserialize(value.clone())
-                    .map_err(|error| format!("{}: {}", error.path(), error.inner()));
-                match (ours(value), theirs) {
-                    // Only the words for what was expected may differ.
+                match (read::<Request>(value.clone()), serde_path_to_error::deserialize(value)) {
+                    (Ok(ours), Ok(theirs)) => assert_eq!(ours, theirs),
                     (Err(ours), Err(theirs)) => {
-                        assert_eq!(
-                            ours.split(": ").next(),
-                            theirs.split(": ").next(),
-                            "{place} = {replacement}"
-                        );
+                        let (ours, theirs) = (ours.path.to_string(), theirs.path().to_string());
+                        // The library writes `?` for a key that is not read as a text.
+                        let is_within =
+                            theirs.strip_suffix('?').is_some_and(|object| ours.starts_with(object));
+                        assert!(ours == theirs || is_within, "{place} = {replacement}: {ours}, not {theirs}");
                     }
-                    (ours, theirs) => assert_eq!(ours, theirs, "{place} = {replacement}"),
+                    (ours, theirs) => panic!("{place} = {replacement}: {ours:?}, not {theirs:?}"),
                 }
             }
         }
@@ -376,15 +370,15 @@ mod tests {
             ("/options", json!(["x"]), "options: invalid type: sequence, expected struct Options"),
             ("/pair", json!([1, true, 2]), "pair: invalid length 3, expected fewer elements in array"),
             ("/weights", json!({ "x": 1 }), "weights.x: invalid type: string \"x\", expected i16"),
-            ("", json!({}), ".: missing field `id`"),
+            ("", json!({}), "missing field `id`"),
         ];
         for (place, replacement, refusal) in cases {
-            assert_eq!(ours(changed(place, &replacement)).unwrap_err(), refusal);
+            assert_eq!(read::<Request>(changed(place, &replacement)).unwrap_err().to_string(), refusal);
         }
     }
 
     #[test]
     fn an_empty_list_stands_for_an_empty_object() {
-        assert_eq!(ours(changed("/options", &json!([]))).unwrap().options, Options::default());
+        assert_eq!(read::<Request>(changed("/options", &json!([]))).unwrap().options, Options::default());
     }
 }
