@@ -8,6 +8,11 @@ import { outcomeText, t, word } from "./texts.js";
 /** It holds for every conversation of this window. */
 let isPathShown = false;
 
+/** The event `toggle` would come too late: the card may be drawn again before it, and close the path. */
+function togglePath() {
+  isPathShown = !isPathShown;
+}
+
 /** @param {Api.FlowPlace} place */
 const placeText = ({ flow, step }) => (flow ? `${flow} › ${step}` : step);
 
@@ -27,10 +32,6 @@ const valueText = (value = "") => (typeof value === "boolean" ? t(value ? "yes" 
 /** Reads a run, and returns the function that draws its section. @param {string} id the conversation */
 export async function loadRun(id) {
   const { flow, version, variables, path, place, outcome } = await call("conversations/run", { id });
-  /** @param {Event} event */
-  function ontoggle({ currentTarget }) {
-    isPathShown = /** @type {HTMLDetailsElement} */ (currentTarget).open;
-  }
   return () =>
     h(
       "section",
@@ -42,8 +43,8 @@ export async function loadRun(id) {
       path.length > 0 &&
         h(
           "details",
-          { open: isPathShown, ontoggle },
-          h("summary", {}, t("run_path")),
+          { open: isPathShown },
+          h("summary", { onclick: togglePath }, t("run_path")),
           h("ol", "steps", path.map(passageItem)),
         ),
     );

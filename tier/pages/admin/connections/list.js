@@ -43,10 +43,9 @@ function users({ id: connection, rules, flows, shows_records }) {
   ];
   if (all.length <= USERS_SHOWN + 1) return all.length ? all : "–";
   const rest = all.splice(USERS_SHOWN);
-  const summary = h("summary", {}, t("and_more", { count: rest.length }));
-  const ontoggle = (/** @type {ToggleEvent} */ { newState }) =>
-    unfolded[newState === "open" ? "add" : "delete"](connection);
-  return [all, h("details", { class: "more-tags", open: unfolded.has(connection), ontoggle }, summary, rest)];
+  const onclick = () => unfolded[unfolded.has(connection) ? "delete" : "add"](connection);
+  const summary = h("summary", { onclick }, t("and_more", { count: rest.length }));
+  return [all, h("details", { class: "more-tags", open: unfolded.has(connection) }, summary, rest)];
 }
 
 /** @param {Connection} connection */
