@@ -100,7 +100,7 @@ describe("the test channel's pages", () => {
 
       await openHealth(page, "App");
       await press(page, "Test");
-      await see(page, "The test has passed.");
+      await see(page.getByRole("main"), "The test has passed.");
       assert.deepEqual(
         bodies.map(({ cursor, message }) => [cursor, message.event]),
         [[0, "test"]],
