@@ -156,8 +156,9 @@ describe("the alerts of the web tier", { skip }, () => {
 
   it("planning jobs fail", () =>
     assertRings("PlanningFailing", async () => {
-      for (let job = 0; job < 3; job++)
-        await finished(firm.admin, await firm.admin.call("planning/forecasts/make", { week }));
+      // A new workspace has no history, also if the tests above have moved the clock past midnight.
+      const { admin } = await company({ web: firm.web, cookie: firm.admin.cookie });
+      for (let job = 0; job < 3; job++) await finished(admin, await admin.call("planning/forecasts/make", { week }));
     }));
 
   it("an identity provider is refused", async () => {
