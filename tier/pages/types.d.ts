@@ -124,6 +124,8 @@ interface Outgoing {
   template?: Api.FilledTemplate;
   /** What the agent wrote, if the text is its translation. */
   before_translation?: string;
+  /** What the server does with the case after storing it. */
+  afterwards?: Sparse<Api.AfterReply>;
   /** It marks a note that began as a model's summary. */
   summarised_change?: number;
   /** It waits for this after its files are uploaded, and is not sent on `false`. A reload ends the wait. */

@@ -38,12 +38,14 @@ choice! {
         Deadline,
         /// A case has stayed in one state for a time.
         TimePassed,
+        /// A case has been created.
+        CaseCreated,
     }
 }
 
 impl Event {
     /// All events.
-    pub const ALL: [Self; 15] = [
+    pub const ALL: [Self; 16] = [
         Self::Started,
         Self::Assigned,
         Self::Transferred,
@@ -59,6 +61,7 @@ impl Event {
         Self::FieldChanged,
         Self::Deadline,
         Self::TimePassed,
+        Self::CaseCreated,
     ];
 
     /// Its name in JSON, in conditions and in the store.
@@ -80,6 +83,7 @@ impl Event {
             Self::FieldChanged => "field_changed",
             Self::Deadline => "deadline",
             Self::TimePassed => "time_passed",
+            Self::CaseCreated => "case_created",
         }
     }
 }

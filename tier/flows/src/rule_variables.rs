@@ -3,8 +3,8 @@
 use crate::context::{Context, Event};
 use crate::facts::Value;
 use Event::{
-    Assigned, Deadline, DeliveryFailed, Ended, FieldChanged, Flow, Manual, Message, Overdue, Queue, Rated,
-    Started, StateChanged, TimePassed, Transferred,
+    Assigned, CaseCreated, Deadline, DeliveryFailed, Ended, FieldChanged, Flow, Manual, Message, Overdue,
+    Queue, Rated, Started, StateChanged, TimePassed, Transferred,
 };
 use serde::Serialize;
 
@@ -58,6 +58,7 @@ const CONVERSATION: &[Event] = &[
     FieldChanged,
     Deadline,
     TimePassed,
+    CaseCreated,
 ];
 const UNDER_WAY: &[Event] = &[
     Assigned,

@@ -20,16 +20,29 @@ const isText = (value) => typeof value === "string" && value !== "";
 /** @param {unknown} value */
 const isList = (value) => Array.isArray(value) && value.length > 0 && value.every((one) => typeof one === "string");
 
+/** @param {Json} value */
+const isCount = (value) => Number.isInteger(value) && value > 0;
+
 /** For each condition, whether a value is valid and narrows the list. @type {Record<string, (value: Json) => boolean>} */
 const IS_SET = {
   states: isList,
   is_waiting: (value) => value === true,
   is_mine: (value) => value === true,
+  is_in_inbox: (value) => value === true,
+  is_followed: (value) => value === true,
+  removal: (value) => value === "spam" || value === "deleted",
+  created_within_days: isCount,
+  older_than_days: isCount,
+  created_from: isCount,
+  created_until: isCount,
+  last_message_by: (value) => value === "customer" || value === "agent",
+  silent_for_hours: isCount,
+  touchpoints: isList,
   queues: isList,
   owners: isList,
   teams: isList,
   channels: isList,
-  priority_min: (value) => Number.isInteger(value) && value > 0,
+  priority_min: isCount,
   due_within_minutes: (value) => Number.isInteger(value) && value >= 0,
   company: isText,
   tag: isText,

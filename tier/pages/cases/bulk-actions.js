@@ -2,12 +2,14 @@
 
 import { openMenu } from "../desk/actions/menu.js";
 import { askTags, changeTags } from "../desk/actions/tags.js";
+import { askToRemove } from "../desk/case/removal.js";
 import { ask, dialog } from "../lib/dialog.js";
 import { h } from "../lib/dom.js";
 import { field } from "../lib/form.js";
 import { t } from "../lib/text.js";
 import { explain, toast } from "../lib/ui.js";
 import { caseStateName } from "../shell/case-labels.js";
+import { has } from "../shell/rights.js";
 import { call, directory } from "../shell/session.js";
 import { caseTitle, STATES } from "./case-row.js";
 import { askPriority, pickChoice, pickOwner, pickQueue } from "./pickers.js";
@@ -17,24 +19,31 @@ const REQUESTS_AT_ONCE = 4;
 const MACRO_LOOKUPS_MAX = 5;
 const REMINDER_TIME = "09:00";
 
-/** @typedef {(row: Api.CaseRow) => Promise<unknown>} Action */
-/** It asks for its input and returns the action, or nothing if the user cancels. @typedef {(rows: Api.CaseRow[]) => Promise<Action | undefined>} Plan */
+/** @typedef {{update: Sparse<Api.CaseUpdate>} | Exclude<Api.BulkAction, {update: unknown}>} Action */
+/** It asks for its input and returns the action, or nothing if the user cancels. `count` may go beyond the rows. @typedef {(rows: Api.CaseRow[], count: number) => Promise<Action | undefined>} Plan */
 
-/**
- * A case whose customer has written since the list was read stays open.
- * @param {Sparse<Api.CaseUpdate>} update @returns {Action}
- */
-const updating = (update) => (row) =>
-  call("cases/update", { id: row.id, update: { ...update, last_text: row.latest.last_text } });
+/** @param {Sparse<Api.CaseUpdate>} update @returns {Action} */
+const updating = (update) => ({ update });
+
+/** A case whose customer has written, or whose message has failed, since the list was read stays open. @param {Action} action @param {Api.CaseRow} row */
+function applyToCase(action, { id, conversation, latest, failure }) {
+  if ("macro" in action) return call("conversations/run-rule", { conversation, rule: action.macro });
+  if ("tags" in action) return changeTags(latest, action.tags);
+  return call("cases/update", { id, update: { ...action.update, last_text: latest.last_text, failure } });
+}
+
+/** @param {"spam" | "deleted"} removal @returns {Plan} */
+const removing = (removal) => async (_, count) =>
+  (await askToRemove(removal, count, () => {})) ? updating({ removal }) : undefined;
 
 /** @type {Plan} */
-async function changeState(rows) {
+async function changeState(_, count) {
   /** @type {[Api.CaseRow["state"], string][]} */
   const states = STATES.map((state) => [state, caseStateName(state)]);
   const state = await pickChoice(t("backlog_state"), states);
   if (!state) return;
   const reminder = field("backlog_reminder", { name: "day", type: "date", hint: t("backlog_reminder_hint") });
-  const values = await ask(t("backlog_set_state", { count: rows.length, state: caseStateName(state) }), {
+  const values = await ask(t("backlog_set_state", { count, state: caseStateName(state) }), {
     text: t(`backlog_state_effect.${state}`),
     fields: state === "pending" || state === "on_hold" ? [reminder] : [],
     verb: t("backlog_apply"),
@@ -66,7 +75,7 @@ async function changePriority() {
 /** @type {Plan} */
 async function tag(rows) {
   const change = await askTags(rows.map(({ latest }) => latest));
-  return change && (({ latest }) => changeTags(latest, change));
+  return change && { tags: change };
 }
 
 /** @param {Api.CaseRow[]} rows @returns {Promise<Choice[]>} */
@@ -79,14 +88,14 @@ async function offeredMacros(rows) {
 }
 
 /** A macro may write to customers, so it needs a confirmation. @type {Plan} */
-async function runMacro(rows) {
+async function runMacro(rows, count) {
   const macros = await offeredMacros(rows);
   if (!macros.length) throw new Error(t("backlog_no_macros"));
   const rule = await pickChoice(t("backlog_run_macro"), macros);
   if (!rule) return;
-  const text = t("backlog_macro_text", { count: rows.length, name: new Map(macros).get(rule) });
+  const text = t("backlog_macro_text", { count, name: new Map(macros).get(rule) });
   if (!(await ask(t("confirm"), { text, verb: t("backlog_apply"), action() {} }))) return;
-  return ({ conversation }) => call("conversations/run-rule", { conversation, rule });
+  return { macro: rule };
 }
 
 /** @param {Api.CaseRow[]} rows @param {Map<Api.CaseRow, string>} causes */
@@ -108,7 +117,7 @@ async function applyToCases(rows, action) {
   async function work() {
     for (const row of waiting) {
       try {
-        await action(row);
+        await applyToCase(action, row);
         done++;
       } catch (error) {
         causes.set(row, explain(error));
@@ -125,15 +134,24 @@ async function applyToCases(rows, action) {
 /**
  * @param {Element} anchor @param {Api.CaseRow[]} rows
  * @param {{onstart(): void, onend(refused: Api.CaseRow[]): unknown}} listener
+ * @param {{filter: Partial<Api.CaseFilter>, count: number}} [whole] the list, if all its cases are selected
  */
-export function openBulkMenu(anchor, rows, { onstart, onend }) {
+export function openBulkMenu(anchor, rows, { onstart, onend }, whole) {
   /** @param {Plan} plan */
   const run = (plan) => async () => {
-    const action = await plan(rows);
+    const action = await plan(rows, whole?.count ?? rows.length);
     if (!action) return;
+    if (!whole) {
+      onstart();
+      return onend(await applyToCases(rows, action));
+    }
+    const { withheld } = await call("cases/bulk/start", { filter: whole.filter, action: /** @type {Json} */ (action) });
+    if (withheld) toast(t("bulk_withheld", { count: withheld }));
     onstart();
-    await onend(await applyToCases(rows, action));
+    return onend([]);
   };
+  if (rows.some(({ removal }) => removal))
+    return openMenu(anchor, [{ label: t("case_restore"), icon: "history", act: run(async () => updating({ removal: "" })) }]);
   openMenu(anchor, [
     { label: t("backlog_state"), icon: "check", act: run(changeState) },
     { label: t("backlog_owner"), icon: "person", act: run(changeOwner) },
@@ -141,5 +159,7 @@ export function openBulkMenu(anchor, rows, { onstart, onend }) {
     { label: t("priority"), icon: "flag", act: run(changePriority) },
     directory.domain.settings.tags.length > 0 && { label: t("tags"), icon: "tag", act: run(tag) },
     directory.has_manual_rules && { label: t("backlog_run_macro"), icon: "play", act: run(runMacro) },
+    { label: t("case_mark_spam"), icon: "block", act: run(removing("spam")) },
+    has("conversations.manage") && { label: t("delete"), icon: "bin", act: run(removing("deleted")) },
   ]);
 }

@@ -5,7 +5,7 @@ import { customFieldText, definedFields } from "../lib/custom-fields.js";
 import { h } from "../lib/dom.js";
 import { inBrowser } from "../lib/storage.js";
 import { dateTime, moment, span, t } from "../lib/text.js";
-import { caseStateTag, deadlineTag } from "../shell/case-labels.js";
+import { caseFlags, caseStateTag, deadlineTag } from "../shell/case-labels.js";
 import { channel, clippedName, priority } from "../shell/labels.js";
 import { directory, now } from "../shell/session.js";
 import { nextDeadline, queueName } from "./case-row.js";
@@ -40,6 +40,15 @@ function due(row) {
   return deadline && deadlineTag(deadline);
 }
 
+/** A failed message says more than the state that it has caused. @param {Api.CaseRow} row */
+const stateCell = (row) => (row.failure === "new" ? caseFlags(row)[0] : caseStateTag(row.state));
+
+/** @param {Api.CaseRow} row */
+function lastMessage({ latest: { customer_wrote_at, replied_at } }) {
+  const at = Math.max(customer_wrote_at ?? 0, replied_at ?? 0);
+  return at > 0 && [timeSince(at), ` · ${t(at === replied_at ? "author.agent" : "author.customer")}`];
+}
+
 /** @param {Api.CustomField} definition @returns {Column} */
 const fieldColumn = (definition) => ({
   name: `field.${definition.name}`,
@@ -55,7 +64,7 @@ export function optionalColumns() {
     { name: "number", label: t("backlog_number"), cell: (row) => row.number },
     { name: "customer", label: t("author.customer"), cell: (row) => h("bdi", "clip", clippedName(row.latest)) },
     has_companies && { name: "company", label: t("company"), cell: (row) => clipped(row.company_name) },
-    { name: "state", label: t("backlog_state"), cell: (row) => caseStateTag(row.state) },
+    { name: "state", label: t("backlog_state"), cell: stateCell },
     { name: "priority", label: t("priority"), cell: (row) => priority(row.priority), orders: ["priority"] },
     has_sla_policies && { name: "due", label: t("backlog_due"), cell: due, orders: ["due"] },
     has_sla_policies && { name: "policy", label: t("backlog_policy"), cell: (row) => clipped(row.policy_name) },
@@ -69,6 +78,7 @@ export function optionalColumns() {
       cell: (row) => timeSince(row.state_since),
       orders: ["longest_in_state", "latest_change"],
     },
+    { name: "last_message", label: t("backlog_last_message"), cell: lastMessage },
     { name: "reminder", label: t("backlog_reminder"), cell: (row) => row.reminder_at && moment(row.reminder_at) },
     domain.settings.tags.length > 0 && {
       name: "tags",

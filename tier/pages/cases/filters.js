@@ -4,15 +4,24 @@ import { pickCompany } from "../contacts/company-dialogs.js";
 import { customFieldChoices, customFieldText, definedFields } from "../lib/custom-fields.js";
 import { h } from "../lib/dom.js";
 import { icon } from "../lib/icons.js";
-import { span, t, word } from "../lib/text.js";
+import { language, span, t, word } from "../lib/text.js";
 import { caseStateName } from "../shell/case-labels.js";
-import { CHANNELS } from "../shell/labels.js";
+import { CHANNELS, named } from "../shell/labels.js";
 import { has, readsContacts, teamChoices, teamName } from "../shell/rights.js";
 import { call, directory } from "../shell/session.js";
 import { queueName, STATES } from "./case-row.js";
-import { askPriority, pickChoice, pickOwner, pickQueue } from "./pickers.js";
+import { askDay, askPriority, pickChoice, pickOwner, pickQueue } from "./pickers.js";
 
 const DUE_WITHIN_MINUTES = [0, 60, 4 * 60, 24 * 60, 7 * 24 * 60];
+const DAYS = [1, 3, 7, 14, 30, 90];
+const SILENT_HOURS = [1, 4, 24, 3 * 24, 7 * 24, 30 * 24];
+const HOUR_MS = 3_600_000;
+
+/** @param {number} count */
+const daysText = (count) => t("backlog_days", { count });
+
+/** @param {number} at */
+const dayText = (at) => new Date(at).toLocaleDateString(language, { dateStyle: "medium" });
 
 /** @typedef {Partial<Api.CaseFilter>} Filter */
 
@@ -115,10 +124,20 @@ function conditions(filter) {
       ask: async (label) => (await pickCompany(label, false))?.id,
       text: (id) => names.get(id) ?? "…",
     },
+    { name: "touchpoints", label: t("touchpoint"), isList: true, ask: (label) => pickChoice(label, named(directory.touchpoints)), text: (id) => directory.touchpoints.find((one) => one.id === id)?.name ?? "–" },
+    { name: "created_within_days", label: t("backlog_created_within"), ...among(DAYS, daysText) },
+    { name: "older_than_days", label: t("backlog_older_than"), ...among(DAYS, daysText) },
+    { name: "created_from", label: t("backlog_created_from"), ask: () => askDay("backlog_created_from"), text: dayText },
+    { name: "created_until", label: t("backlog_created_until"), ask: () => askDay("backlog_created_until"), text: dayText },
+    { name: "last_message_by", label: t("backlog_last_message_by"), ...among(["customer", "agent"], (side) => word("author", side)) },
+    { name: "silent_for_hours", label: t("backlog_silent_for"), ...among(SILENT_HOURS, (hours) => span(hours * HOUR_MS)) },
     { name: "tag", label: t("tag"), isHidden: !tags.length, ...among(tags, String) },
     ...fields.map(fieldCondition),
     ...deletedFields.map(deletedFieldCondition),
     { name: "is_waiting", label: t("backlog_only_waiting"), ask: async () => true },
+    { name: "is_in_inbox", label: t("backlog_view.inbox"), isHidden: !directory.agent, ask: async () => true },
+    { name: "is_followed", label: t("backlog_view.followed"), ask: async () => true },
+    { name: "removal", label: t("backlog_state"), isHidden: true, ...among([], (removal) => word("backlog_view", removal)) },
     { name: "is_mine", label: t("backlog_only_mine"), isHidden: !directory.agent, ask: async () => true },
   ];
 }

@@ -5,10 +5,11 @@ import { focus, h, patch } from "../lib/dom.js";
 import { number, t } from "../lib/text.js";
 import { attempt, button, empty, iconButton } from "../lib/ui.js";
 import { caseUrl } from "../shell/case-labels.js";
-import { changesConversations } from "../shell/rights.js";
-import { directory, navigate, on } from "../shell/session.js";
+import { changesConversations, has } from "../shell/rights.js";
+import { directory, navigate, on, url } from "../shell/session.js";
 import { ORDERS, readAddress } from "./address.js";
 import { openBulkMenu } from "./bulk-actions.js";
+import { bulkProgress } from "./bulk-progress.js";
 import { CaseList } from "./case-list.js";
 import { setUsualColumns } from "./columns.js";
 import { addCondition, conditionButtons } from "./filters.js";
@@ -52,6 +53,8 @@ export class ListScreen {
   #alert = h("div", { role: "alert" });
   #footer = h("div", { class: "bar case-footer", tabindex: -1 });
   #typing = 0;
+  /** Whether the selection is the whole list, beyond its page. */
+  #isWhole = false;
 
   /** @param {AbortSignal} signal */
   constructor(signal) {
@@ -83,6 +86,7 @@ export class ListScreen {
       left = { address: this.list.address, position: this.table.position };
     });
     this.signal = signal;
+    this.progress = bulkProgress(() => this.list.refresh(), signal);
   }
 
   /** @param {HTMLElement} element */
@@ -94,7 +98,7 @@ export class ListScreen {
     element.className = "cases";
     element.append(
       this.#views,
-      h("div", "case-list", heading, this.#conditions, this.#alert, this.table.element, this.#footer),
+      h("div", "case-list", heading, this.#conditions, this.progress.element, this.#alert, this.table.element, this.#footer),
     );
     this.table.element.focus();
     // A dialog gives the focus to the whole screen if its row has gone meanwhile.
@@ -162,8 +166,8 @@ export class ListScreen {
 
   /** Whether the list can have cases that wait for an agent. */
   get #hasWork() {
-    const { states } = this.list.filter;
-    return Boolean(directory.agent) && (!states || states.includes("open"));
+    const { states, removal } = this.list.filter;
+    return Boolean(directory.agent) && !removal && (!states || states.includes("open"));
   }
 
   /** A list without such cases leaves "Take the next" with the list that it had. */
@@ -171,7 +175,7 @@ export class ListScreen {
     const { view, filter, order, address } = this.list;
     if (!this.#hasWork) return;
     const name = address.filter || address.search ? t("backlog_filtered_view", { name: view.name }) : view.name;
-    workThrough({ name, filter: { ...filter, search: address.search, states: [] }, order });
+    workThrough({ name, filter: { ...filter, search: address.search ?? "", states: [] }, order });
   }
 
   async #takeCurrent() {
@@ -192,16 +196,33 @@ export class ListScreen {
     const { table } = this;
     if (!table.selected.length && table.current) table.select([table.current]);
     if (!table.selected.length) return;
-    openBulkMenu(this.#title.lastElementChild ?? this.#title, table.selected, {
+    const whole = this.#isWhole ? { filter: this.#searchedFilter, count: this.list.total ?? 0 } : undefined;
+    const listener = {
       onstart() {
         table.element.focus();
         table.select([]);
       },
-      onend: (refused) => {
+      onend: async (/** @type {Api.CaseRow[]} */ refused) => {
         table.select([...table.selected, ...refused]);
+        if (whole) await this.progress.read();
         return this.list.refresh();
       },
-    });
+    };
+    openBulkMenu(this.#title.lastElementChild ?? this.#title, table.selected, listener, whole);
+  }
+
+  get #searchedFilter() {
+    return { ...this.list.filter, search: this.list.address.search };
+  }
+
+  #selectWhole() {
+    this.#isWhole = true;
+    this.table.element.focus();
+    this.#drawTitle();
+  }
+
+  #download() {
+    h("a", { href: url("/api/download/cases", { filter: JSON.stringify(this.#searchedFilter) }), download: true }).click();
   }
 
   async #chooseColumns() {
@@ -233,18 +254,23 @@ export class ListScreen {
       mayChangeView(view) && { label: t("backlog_save_changes"), icon: "edit", act: () => this.#saveView(view) },
       { label: t("backlog_save_as"), icon: "plus", act: () => this.#saveView() },
       mayChangeView(view) && { label: t("backlog_delete_view"), icon: "bin", act: () => this.#deleteView() },
+      has("conversations.export") && { label: t("backlog_download"), icon: "download", act: () => this.#download() },
       { label: t("backlog_refresh"), icon: "history", act: () => this.list.refresh() },
     ]);
   }
 
   #drawTitle() {
-    const count = this.table.selected.length;
+    const { rows, total = 0 } = this.list;
+    const isPageSelected = rows.length > 0 && this.table.selected.length === rows.length;
+    this.#isWhole &&= isPageSelected;
+    const count = this.#isWhole ? total : this.table.selected.length;
     const actions = button(t("actions"), () => this.#showActions(), { icon: "down", look: "active", keys: "Alt+X" });
     actions.ariaHasPopup = "menu";
     patch(
       this.#title,
       h("h1", count ? "unseen" : "clip", this.list.view.name),
       h("strong", { role: "status" }, count > 0 && t("selected_count", { count })),
+      isPageSelected && total > count && button(t("bulk_select_all", { count: total }), () => this.#selectWhole()),
       count > 0 && [iconButton("close", t("clear_selection"), () => this.#clearSelection()), actions],
     );
   }

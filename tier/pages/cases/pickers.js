@@ -44,3 +44,13 @@ export async function askPriority(label) {
   });
   return values?.priority;
 }
+
+/** The time at which the chosen day begins. @param {TextKey} label @returns {Promise<number | undefined>} */
+export async function askDay(label) {
+  const values = await ask(t(label), {
+    fields: [field("backlog_day", { name: "day", type: "date", required: true })],
+    verb: t("backlog_apply"),
+    action() {},
+  });
+  return values && new Date(`${values.day}T00:00`).getTime();
+}

@@ -22,7 +22,9 @@ async function take(request) {
   isTaking = true;
   try {
     const { id, to_call_back } = await request(desk.epoch);
-    if (id) navigate(url(`/desk/${id}`));
+    // The desk takes this event if it is open.
+    const taken = new CustomEvent("casetaken", { detail: id, cancelable: true });
+    if (id && dispatchEvent(taken)) navigate(url(`/desk/${id}`));
     if (to_call_back) navigate(caseUrl(to_call_back));
     return Boolean(id || to_call_back);
   } finally {
@@ -33,12 +35,12 @@ async function take(request) {
 /** @param {string} id */
 export const takeCase = (id) => take((epoch) => call("cases/take", { id, epoch }));
 
-/** Without a list that the agent is working through, it takes the most urgent case of their queues. */
-export async function takeNext() {
+/** Without a list that the agent is working through, it takes the first case of the inbox. @param {boolean} isQuiet says nothing if none is free */
+export async function takeNext(isQuiet = false) {
   /** @type {WorkedList} */
-  const { name, filter, order } = inTab.get(STORAGE_KEY) ?? { name: "", filter: {}, order: "priority" };
+  const { name, filter, order } = inTab.get(STORAGE_KEY) ?? { name: "", filter: { is_in_inbox: true }, order: "priority" };
   const isTaken = await take((epoch) => call("cases/take-next", { list: { filter, order }, epoch }));
-  if (isTaken !== false) return;
+  if (isTaken !== false || isQuiet) return;
   await addTexts("cases");
   toast(t(name ? "backlog_none_to_take_in" : "backlog_none_to_take", { name }));
 }

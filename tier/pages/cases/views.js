@@ -2,7 +2,7 @@
 
 import { arrows, h } from "../lib/dom.js";
 import { number, t } from "../lib/text.js";
-import { isForTeamsOnly } from "../shell/rights.js";
+import { has, isForTeamsOnly } from "../shell/rights.js";
 import { directory } from "../shell/session.js";
 import { casesUrl, setConditions } from "./address.js";
 import { STATES, UNSOLVED } from "./case-row.js";
@@ -22,7 +22,7 @@ const FINISHED_COUNT_MAX = 10_000;
  */
 
 /**
- * @param {"waiting" | "mine" | "due_soon" | "overdue" | "pending" | "on_hold" | "unsolved" | "solved" | "all"} id
+ * @param {"inbox" | "followed" | "spam" | "deleted" | "waiting" | "mine" | "due_soon" | "overdue" | "pending" | "on_hold" | "unsolved" | "solved" | "all"} id
  * @param {ListView["filter"]} filter @param {Api.CaseOrder} order @returns {ListView}
  */
 const builtIn = (id, filter, order) => ({ id, name: t(`backlog_view.${id}`), group: "built_in", filter, order });
@@ -42,8 +42,10 @@ export function allViews(savedViews) {
   const unsolved = builtIn("unsolved", {}, "priority");
   const views = [
     startsWithAll && unsolved,
+    directory.agent && builtIn("inbox", { is_in_inbox: true }, "priority"),
     builtIn("waiting", { is_waiting: true }, "priority"),
     directory.agent && builtIn("mine", { is_mine: true }, "priority"),
+    builtIn("followed", { is_followed: true }, "latest_change"),
     directory.has_sla_policies && builtIn("due_soon", { due_within_minutes: 60 }, "due"),
     directory.has_sla_policies && builtIn("overdue", { due_within_minutes: 0 }, "due"),
     builtIn("pending", { states: ["pending"] }, "longest_in_state"),
@@ -51,12 +53,14 @@ export function allViews(savedViews) {
     !startsWithAll && unsolved,
     builtIn("solved", { states: ["solved"] }, "latest_change"),
     builtIn("all", { states: STATES }, "newest"),
+    builtIn("spam", { removal: "spam" }, "newest"),
+    has("conversations.manage") && builtIn("deleted", { removal: "deleted" }, "newest"),
   ];
   return [...views.flatMap((view) => view || []), ...savedViews.map(saved)];
 }
 
 /** The server chooses the order of such a list. @param {ListView["filter"]} filter */
-export const hasFinishedCases = ({ states = [] }) => states.some((state) => !UNSOLVED.includes(state));
+export const hasFinishedCases = ({ states = [], removal }) => Boolean(removal) || states.some((state) => !UNSOLVED.includes(state));
 
 /** @param {number} count @param {ListView["filter"]} filter */
 export const countText = (count, filter) =>

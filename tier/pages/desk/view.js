@@ -2,40 +2,51 @@
 
 import { h, patch } from "../lib/dom.js";
 import { t } from "../lib/text.js";
-import { button, empty } from "../lib/ui.js";
+import { attempt, button, empty } from "../lib/ui.js";
 import { inboxFeed } from "../shell/inbox-feed.js";
 import { command, desk, on, QUIET, url } from "../shell/session.js";
-import { conversationPanel } from "./conversation/panel.js";
+import { conversationStage } from "./conversation/stage.js";
 import { byWait } from "./lists/badges.js";
 import { lists } from "./lists/lists.js";
 
-const takeNext = async () => (await import("../cases/take.js")).takeNext();
+const takeNext = async (isQuiet = false) => (await import("../cases/take.js")).takeNext(isQuiet);
 
 /** @type {View} */
 export function view(element, [first = ""], signal) {
   let selected = "";
-  let closing = new AbortController();
   /** @type {Set<string>} */
   let known = new Set();
-  const stage = h("div", { class: "stage", tabindex: -1 });
+  const { element: stage, show } = conversationStage({ back: () => open(""), next, onshow }, signal);
   const idle = h("div", "idle");
   const side = lists(() => selected, open, signal);
 
   /** @param {string} id */
-  function open(id, takesFocus = true) {
-    closing.abort();
-    closing = new AbortController();
+  function onshow(id) {
     selected = id;
     history.replaceState(null, "", url(id ? `/desk/${id}` : "/desk"));
     element.classList.toggle("reading", Boolean(id));
-    stage.replaceChildren(id ? conversationPanel(id, { back: () => open(""), next }, closing.signal) : idle);
     side.show();
+  }
+
+  /** @param {string} id */
+  function open(id, takesFocus = true) {
+    show(id, idle);
     if (takesFocus) (id ? stage : side.element).focus();
   }
 
-  function next() {
-    const others = byWait(desk.work).filter(({ id, snoozed_until }) => id !== selected && !snoozed_until);
-    open(others[0]?.id ?? "");
+  /** Work at the desk goes before the next waiting case, unless it awaits its customer. */
+  function next(wantsCase = false) {
+    const [other] = byWait(desk.work).filter(({ id, snoozed_until }) => id !== selected && !snoozed_until);
+    open(other?.id ?? "");
+    if (wantsCase && !other?.waits_since) attempt(() => takeNext(true));
+  }
+
+  /** A case that was just taken opens without building the lists again. @param {Event} event */
+  function openTaken(event) {
+    const { detail: id } = /** @type {CustomEvent<string>} */ (event);
+    event.preventDefault();
+    if (id === selected) stage.focus();
+    else open(id);
   }
 
   function follow() {
@@ -44,9 +55,7 @@ export function view(element, [first = ""], signal) {
     // Not on a phone, where the conversation would replace the lists.
     if (fresh && !selected && stage.checkVisibility()) open(fresh.id, false);
     const away = desk.status === "here" && desk.presence !== "available";
-    const take =
-      Boolean(inboxFeed.latest?.count || inboxFeed.latest?.voicemails) &&
-      button(t("take_next_case"), takeNext, { keys: "Alt+N" });
+    const take = Boolean(inboxFeed.latest?.count) && button(t("take_next_case"), () => takeNext(), { keys: "Alt+N" });
     idle.hidden = QUIET.includes(desk.status);
     patch(
       idle,
@@ -62,7 +71,7 @@ export function view(element, [first = ""], signal) {
     );
   }
 
-  signal.addEventListener("abort", () => closing.abort());
+  addEventListener("casetaken", openTaken, { signal });
   on(["desk", "inbox"], follow, signal);
   element.append(h("h1", "unseen", t("desk")), side.element, stage);
   open(first, Boolean(first));

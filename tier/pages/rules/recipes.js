@@ -48,15 +48,15 @@ const recipes = () => ({
     actions: [newAction("priority", { priority: 9 }), newAction("note", { text: t("recipe_missed") })],
   },
   ticket: {
-    trigger: { kind: "started" },
+    trigger: { kind: "case_created" },
     actions: [newAction("ticket", { subject, comment: t("recipe_opening") })],
   },
   transcript: {
-    trigger: { kind: "ended" },
+    trigger: { kind: "state_changed", state: "solved" },
     actions: [newAction("ticket", { subject, comment: t("recipe_summary") })],
   },
   case: {
-    trigger: { kind: "ended" },
+    trigger: { kind: "state_changed", state: "solved" },
     actions: [newAction("case", { subject, description: t("recipe_summary") })],
   },
   overdue: {
@@ -77,7 +77,7 @@ const recipes = () => ({
     actions: [newAction("slack", { text: t("recipe_undelivered") })],
   },
   mail: {
-    trigger: { kind: "ended" },
+    trigger: { kind: "state_changed", state: "solved" },
     condition: only("contact.email", "filled"),
     actions: [
       newAction("mail", { to: ["{contact.email}"], subject: t("recipe_mail_subject"), text: t("recipe_mail") }),

@@ -20,6 +20,7 @@ const KINDS = [
   "overdue",
   "delivery_failed",
   "message",
+  "case_created",
   "state_changed",
   "field_changed",
   "deadline",

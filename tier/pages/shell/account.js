@@ -118,6 +118,7 @@ export async function openAccount() {
           hint: t("notifications_hint"),
           when: () => "Notification" in window,
         }),
+        field("opens_next_case", { type: "checkbox", hint: t("opens_next_case_hint"), when: () => Boolean(directory.agent) }),
         field("signature", {
           control: richControl,
           hint: t("signature_hint"),
@@ -131,6 +132,7 @@ export async function openAccount() {
         sounds: enabledSounds(),
         notifications: inBrowser.get("notifies") && window.Notification?.permission === "granted",
         signature: directory.signature,
+        opens_next_case: !inBrowser.get("stays_after_reply"),
         phone: directory.phone,
       },
       async action(values) {
@@ -139,6 +141,7 @@ export async function openAccount() {
         inBrowser.set("notifies", values.notifications);
         if (values.signature !== directory.signature) await call("me/signature", { html: values.signature });
         if (values.new_picture !== undefined) await call("me/picture", { content: values.new_picture });
+        inBrowser.set("stays_after_reply", !values.opens_next_case);
         inBrowser.set("theme", values.theme);
         inBrowser.set("sounds", values.sounds);
         // biome-ignore lint/suspicious/noDocumentCookie: not all browsers have the Cookie Store API
@@ -163,6 +166,8 @@ export async function openAccount() {
         "tags",
         readsConversations() && button(t("mentions"), instead(listMentions)),
         phoneSettings && button(t("own_phone"), instead(phoneSettings.openPhoneSettings), { icon: "voice" }),
+        readsConversations() && button(t("own_notices"), instead(async () => (await import("../cases/preferences.js")).chooseNotices()), { icon: "email" }),
+        directory.agent && button(t("own_absence"), instead(async () => (await import("../cases/preferences.js")).editAbsence()), { icon: "calendar" }),
         button(t("shortcuts"), instead(listShortcuts)),
       ),
       preferences,

@@ -1,34 +1,32 @@
 // Work that arrives while the user looks elsewhere: replies, the inbox and mentions. Each gives a tone and a count.
 
-import { coalesce } from "../lib/net.js";
 import { inBrowser } from "../lib/storage.js";
 import { attempt } from "../lib/ui.js";
 import { inboxFeed } from "./inbox-feed.js";
-import { call, desk, directory, emit, mentions, on, unlessTemporary } from "./session.js";
+import { desk, directory, emit, mentions, now, on } from "./session.js";
 import { play } from "./sounds.js";
 
 /** The inbox's conversations with news that the agent has not looked at. @type {Set<string>} */
 export const arrivals = new Set();
 
-/** While the desk lists the whole inbox, it passes that on, and the inbox is not read twice. */
-export const inboxList = { isWhole: false };
-
 /** @type {Map<string, Summary> | undefined} */
 let work;
-/** The inbox's newest page. Rows that started before `since` may have been on its next one. @type {{rows: Map<string, Summary>, since: number} | undefined} */
+/** The inbox's first page. Rows that started before `since` may have been on its next one. @type {{rows: Map<string, Summary>, since: number} | undefined} */
 let listed;
 /** @type {number | undefined} */
 let unseenMentions;
 
-/** @param {Page} page the whole inbox, or its newest rows */
-export function noteInbox({ rows, next }) {
+function noteInbox() {
+  if (!inboxFeed.latest) return;
+  const { rows, next } = inboxFeed.latest;
   const known = listed;
-  listed = { rows: new Map(rows.map((one) => [one.id, one])), since: next?.[0] ?? 0 };
+  listed = { rows: new Map(rows.map((one) => [one.id, one])), since: next ? now() : 0 };
   for (const id of arrivals) if (!listed.rows.has(id)) arrivals.delete(id);
   const news = rows.filter((one) => {
     const former = known?.rows.get(one.id);
     if (former) return one.last_text > former.last_text;
-    return known && one.started_at >= known.since && one.agent !== directory.agent;
+    const isAssigned = one.case?.owner === directory.agent && one.case.reservation === "assigned";
+    return known && (isAssigned || (one.started_at >= known.since && one.agent !== directory.agent));
   });
   for (const { id } of news) arrivals.add(id);
   if (news.length && desk.status === "here" && desk.presence === "available") {
@@ -37,10 +35,6 @@ export function noteInbox({ rows, next }) {
   }
   emit("arrivals");
 }
-
-const readInbox = coalesce(async () =>
-  noteInbox(inboxFeed.latest?.newest ?? (await call("conversations/inbox", { filter: { newest_first: true } }))),
-);
 
 function noteWork() {
   if (!desk.at) return;
@@ -63,5 +57,5 @@ function noteMentions() {
 
 on(["desk"], noteWork);
 on(["mentions"], noteMentions);
-on(["inbox"], () => directory.agent && !inboxList.isWhole && attempt(() => readInbox().catch(unlessTemporary)));
+on(["inbox"], noteInbox);
 if (inBrowser.get("notifies")) attempt(() => import("./notifications.js"));

@@ -3,7 +3,7 @@
 import { h } from "../lib/dom.js";
 import { icon } from "../lib/icons.js";
 import { dateTime, span, t, word } from "../lib/text.js";
-import { now, url } from "./session.js";
+import { directory, now, url } from "./session.js";
 
 /** @type {Fields} */
 const LOOKS = { open: "warm", solved: "good" };
@@ -39,3 +39,9 @@ export function deadlineTag(deadline) {
     t(isMissed ? "deadline_overdue" : "deadline_due", { time: span(Math.abs(due_at - now())) }),
   );
 }
+
+/** What sets a case apart in a list: a message has failed, or it waits for the reader. @param {Pick<Api.CaseLabel, "failure" | "reservation" | "owner"> | null} label */
+export const caseFlags = (label) => [
+  label?.failure === "new" && h("span", "tag bad", icon("warning"), t("case_undelivered")),
+  Boolean(label?.reservation) && label?.owner === directory.agent && h("span", "tag good", t("case_yours")),
+];

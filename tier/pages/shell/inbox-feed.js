@@ -1,22 +1,21 @@
 // The agent's inbox as the server sends it. An update has only those rows that the one before it lacked.
 
+/** A page of waiting cases, each as its latest conversation. @typedef {{rows: Summary[], next: number | null, count: number}} InboxPage */
+
 /** @type {Map<string, Summary>} */
 let rows = new Map();
 
-/** The first page in each order, and the inbox's length. It is absent while the socket has sent none. */
+/** The first page, with the inbox's length. It is absent while the socket has sent none. */
 export const inboxFeed = {
-  /** @type {{oldest: Page, newest: Page, count: number, voicemails: number, queues: string[]} | undefined} */
+  /** @type {(InboxPage & {queues: string[]}) | undefined} */
   latest: undefined,
 };
 
-/** @param {Api.InboxUpdate | undefined} update an older server sends only a hint */
+/** @param {Api.InboxUpdate | undefined} update */
 export function applyInboxUpdate(update) {
   if (!update) return;
+  const { oldest: page, count, queues } = update;
   for (const one of update.rows) rows.set(one.id, one);
-  /** @param {Api.InboxPage} page @returns {Page} */
-  const filled = ({ ids, next }) => ({ rows: ids.flatMap((id) => rows.get(id) ?? []), next });
-  const oldest = filled(update.oldest);
-  const newest = update.newest ? filled(update.newest) : { rows: [...oldest.rows].reverse(), next: null };
-  rows = new Map([...oldest.rows, ...newest.rows].map((one) => [one.id, one]));
-  inboxFeed.latest = { oldest, newest, count: update.count, voicemails: update.voicemails, queues: update.queues };
+  inboxFeed.latest = { rows: page.ids.flatMap((id) => rows.get(id) ?? []), next: page.next, count, queues };
+  rows = new Map(inboxFeed.latest.rows.map((one) => [one.id, one]));
 }

@@ -63,6 +63,7 @@ const GROUPS = [
       ["note", "Alt+O"],
       ["send", "Enter"],
       ["send_and_pending", "Alt+Enter"],
+      ["send_and_solve", `${CONTROL}+Shift+Enter`],
       ["keys_new_line", "Shift+Enter"],
       ["templates", "/", "Alt+P"],
       ["emoji", "Alt+Y"],

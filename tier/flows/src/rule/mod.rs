@@ -68,6 +68,8 @@ pub enum Trigger {
     Manual,
     /// A customer's message arrives.
     Message,
+    /// A case is created, by a first message or by a split.
+    CaseCreated,
     /// A case enters a state.
     StateChanged {
         /// One of [`CASE_STATES`](crate::action::CASE_STATES); empty: any.
@@ -123,6 +125,7 @@ impl Trigger {
             Self::Queue { .. } => Event::Queue,
             Self::Manual => Event::Manual,
             Self::Message => Event::Message,
+            Self::CaseCreated => Event::CaseCreated,
             Self::StateChanged { .. } => Event::StateChanged,
             Self::FieldChanged { .. } => Event::FieldChanged,
             Self::Deadline { .. } => Event::Deadline,

@@ -52,6 +52,12 @@ record! {
         /// A queue's targets for single channels. Only the store has them, so [`save`] keeps the stored ones.
         #[serde(skip)]
         pub channel_targets: Json<ChannelTargets>,
+        /// The time since which an agent has had no session.
+        #[serde(skip)]
+        pub offline_since: Option<i64>,
+        /// The queue that gets the cases of this one when it is deleted; optional.
+        #[serde(skip)]
+        pub successor: String,
     }
 }
 
@@ -139,8 +145,18 @@ pub async fn save(tx: &mut Tx, resource: &Resource) -> Result {
         "capacity",
         "has_inbox",
     ];
-    let existing = Resource { deleted: false, ..resource.clone() };
-    Write::insert_record(&existing).on_conflict_update("id", &changed).run(tx).await
+    let offline_since = (!resource.online).then(|| tx.now());
+    let existing = Resource { deleted: false, offline_since, ..resource.clone() };
+    Write::insert_record(&existing)
+        .on_conflict_update("id", &changed)
+        .set("offline_since = CASE WHEN excluded.online = 0 THEN COALESCE(resource.offline_since, excluded.offline_since) END")
+        .run(tx)
+        .await
+}
+
+/// Chooses the queue that gets the cases of another when that is deleted.
+pub async fn set_successor(tx: &Tx, queue: &str, successor: &str) -> Result {
+    tx.run("UPDATE resource SET successor = $2 WHERE id = $1", args![queue, successor]).await
 }
 
 /// The channel targets of a domain's queues, by the IDs of those that have any.
@@ -190,7 +206,13 @@ pub async fn delete(tx: &mut Tx, domain: &str, id: &str) -> Result {
 /// Records whether an agent has a session, or a queue is within its hours.
 pub async fn set_online(tx: &Tx, id: &str, online: bool) -> Result {
     tx.invalidate(STATUSES);
-    tx.run_uncached("UPDATE resource SET online = $2 WHERE id = $1", args![id, online]).await
+    if online {
+        return tx
+            .run_uncached("UPDATE resource SET online = 1, offline_since = NULL WHERE id = $1", args![id])
+            .await;
+    }
+    let sql = "UPDATE resource SET online = 0, offline_since = COALESCE(offline_since, $2) WHERE id = $1";
+    tx.run_uncached(sql, args![id, tx.now()]).await
 }
 
 /// Records an agent's status.

@@ -120,6 +120,14 @@ impl Default for Settings {
     }
 }
 
+impl Settings {
+    /// Those of a workspace that the screens create.
+    #[must_use]
+    pub fn of_new_workspace() -> Self {
+        Self { cases: CaseSettings::of_new_workspace(), ..Self::default() }
+    }
+}
+
 /// Ids and names of the accounts.
 pub async fn accounts(db: &Db) -> Result<Vec<(String, String)>> {
     db.all("SELECT id, name FROM account ORDER BY id", args![]).await

@@ -5,10 +5,10 @@
 
 use crate::automations::trigger_event::{Event, TriggerEvent, Undelivered};
 use crate::base::jobs;
-use crate::conversations::conversation::{self, Conversation};
+use crate::conversations::conversation::Conversation;
 use crate::delivery::outbox::Task;
 use crate::maintenance::rerouting;
-use crate::{ConversationId, Result, ThreadId, Tx};
+use crate::{Result, Tx};
 
 /// Records an event of a conversation, which is in the state that the event has left.
 pub(crate) async fn fire(tx: &mut Tx, conversation: &Conversation, event: Event, at: i64) -> Result {
@@ -18,11 +18,14 @@ pub(crate) async fn fire(tx: &mut Tx, conversation: &Conversation, event: Event,
     raise(tx, TriggerEvent::of(conversation, event, at)).await
 }
 
-/// Records that a message has not arrived. A notice that an app has missed is no such message.
-pub(crate) async fn fire_undelivered(tx: &mut Tx, thread: &ThreadId, number: i64, cause: &str) -> Result {
-    let sql = "SELECT conversation FROM message WHERE thread = $1 AND number = $2 AND kind = 'text'";
-    let Some(id) = tx.one::<ConversationId>(sql, args![thread, number]).await? else { return Ok(()) };
-    let trigger_event = TriggerEvent::of(&conversation::get(tx, &id).await?, Event::DeliveryFailed, tx.now());
+/// Records that a message has not arrived.
+pub(crate) async fn fire_undelivered(
+    tx: &mut Tx,
+    conversation: &Conversation,
+    number: i64,
+    cause: &str,
+) -> Result {
+    let trigger_event = TriggerEvent::of(conversation, Event::DeliveryFailed, tx.now());
     let undelivered = Some(Undelivered { number, cause: cause.to_owned() });
     raise(tx, TriggerEvent { undelivered, ..trigger_event }).await
 }

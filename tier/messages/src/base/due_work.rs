@@ -25,6 +25,10 @@ pub struct DueWork {
     pub has_recalculations: bool,
     /// Whether a conversation of an earlier release has no case yet.
     pub lacks_cases: bool,
+    /// Whether a change of many cases needs an instance.
+    pub has_bulk_changes: bool,
+    /// Whether a user is to get notices by e-mail.
+    pub has_notices: bool,
     /// Whether group mappings are to be applied to a user.
     pub has_mappings: bool,
     /// Whether a planning job needs a worker.
@@ -50,6 +54,8 @@ words! {
         CaseTimer = "case_timer",
         Recalculation = "recalculation",
         Backfill = "backfill",
+        BulkChange = "bulk_change",
+        Notice = "notice",
         Mapping = "mapping",
         PlanningJob = "planning_job",
         Configuration = "configuration",
@@ -75,6 +81,8 @@ fn sql() -> String {
         UNION ALL SELECT 'lease', kind, MIN(leased_until) FROM lease GROUP BY kind
         UNION ALL SELECT 'snooze', '', MIN(snoozed_until) FROM conversation WHERE snoozed_until IS NOT NULL
         UNION ALL SELECT 'case_timer', '', MIN(timer_at) FROM support_case WHERE timer_at IS NOT NULL
+        UNION ALL SELECT 'bulk_change', '', MIN(due_at) FROM bulk_change WHERE due_at IS NOT NULL
+        UNION ALL SELECT 'notice', '', MIN(due_at) FROM staff_notice
         UNION ALL SELECT 'mapping', '', MIN(due_at) FROM mapping_due
         UNION ALL SELECT 'planning_job', '', MIN(due_at) FROM planning_job WHERE due_at IS NOT NULL
         UNION ALL SELECT 'configuration', '', MIN(due_at) FROM configuration_due
@@ -117,6 +125,8 @@ pub async fn read(db: &Db) -> Result<DueWork> {
             Source::CaseTimer => due.has_case_timers = is_due,
             Source::Recalculation => due.has_recalculations = true,
             Source::Backfill => due.lacks_cases = true,
+            Source::BulkChange => due.has_bulk_changes = is_due,
+            Source::Notice => due.has_notices = is_due,
             Source::Mapping => due.has_mappings = is_due,
             Source::PlanningJob => due.has_planning_jobs = is_due,
             Source::Configuration => due.has_configurations = is_due,

@@ -286,6 +286,15 @@ pub static SCHEMA: Schema = Schema {
                     Dialect::Postgres,
                     include_str!("../../migrations/unreleased/0045-requests.postgres.sql"),
                 ),
+                Script::Both(include_str!("../../migrations/unreleased/0045-cases.sql")),
+                Script::Only(
+                    Dialect::Sqlite,
+                    include_str!("../../migrations/unreleased/0045-cases.sqlite.sql"),
+                ),
+                Script::Only(
+                    Dialect::Postgres,
+                    include_str!("../../migrations/unreleased/0045-cases.postgres.sql"),
+                ),
             ],
             backfills: crate::staff::request_texts::BACKFILLS,
             oldest_reader: 45,

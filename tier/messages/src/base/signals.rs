@@ -12,14 +12,12 @@ pub enum Topic<'a> {
     Thread(&'a str),
     /// An agent's conversations.
     Work(&'a str),
-    /// A queue's inbox.
+    /// The inbox of a queue or an agent.
     Inbox(&'a str),
     /// The lengths of a domain's inboxes.
     InboxCounts(&'a str),
     /// A conversation that an inbox lists.
     InboxRow(&'a str),
-    /// A domain's waiting voicemails.
-    Voicemails(&'a str),
     /// An agent's queues.
     Agent(&'a str),
     /// A contact's name, or what it is merged with.
@@ -56,11 +54,9 @@ impl store::signals::Topic for Topic<'_> {
     fn audience(&self) -> Audience {
         match self {
             Self::FeedElsewhere(_) => Audience::CachesElsewhere,
-            Self::InboxCounts(_)
-            | Self::InboxRow(_)
-            | Self::Voicemails(_)
-            | Self::Contact(_)
-            | Self::FollowUps(_) => Audience::Caches,
+            Self::InboxCounts(_) | Self::InboxRow(_) | Self::Contact(_) | Self::FollowUps(_) => {
+                Audience::Caches
+            }
             _ => Audience::Readers,
         }
     }
@@ -72,7 +68,6 @@ impl store::signals::Topic for Topic<'_> {
             Self::Inbox(id) => ("queue-inbox", id),
             Self::InboxCounts(id) => ("inbox-counts", id),
             Self::InboxRow(id) => ("inbox-row", id),
-            Self::Voicemails(id) => ("voicemails", id),
             Self::Agent(id) => ("agent", id),
             Self::Contact(id) => ("contact", id),
             Self::FollowUps(id) => ("follow-ups", id),

@@ -2,26 +2,29 @@
 
 use crate::accounts::cluster_config::{self, Kind as ResourceKind};
 use crate::base::ids::CaseId;
-use crate::base::limits::Fields;
-use crate::base::refusals;
-use crate::cases::row::Case;
+use crate::base::limits::{self, Fields};
+use crate::cases::content::Content;
+use crate::cases::row::{Case, Failure, Removal};
 use crate::cases::state::State;
-use crate::cases::{changes, content, locking};
-use crate::content::message::{self, Draft, Kind};
+use crate::cases::{
+    changes, content, history, locking, notices, ownership, participants, removal, shared_threads,
+};
+use crate::content::message::{Draft, Kind};
 use crate::conversations::conversation::{self, Conversation, Ending, Origin, Stage};
-use crate::conversations::threads::Thread;
 use crate::conversations::{endings, lifecycle, ratings};
 use crate::customers::companies;
-use crate::delivery::outbox::{self, Destination, Task};
+use crate::customers::custom_fields::{self, Entity};
+use crate::delivery::email_replies::{self, RECIPIENTS_MAX};
+use crate::delivery::outbox::{self, Task};
+use crate::lists::word_index;
 use crate::self_service::runs::{self, RunEvent};
-use crate::touchpoints::touchpoint_configs::{self, TouchpointConfig};
 use crate::{DAY_MS, Db, Error, Result, Tx};
-use serde::Deserialize;
+use serde::{Deserialize, Serialize};
 
 const REMINDER_DAYS_MAX: i64 = 365;
 
 /// Changes of a case. Whatever is absent stays as it is.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Deserialize, ts_rs::TS)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ts_rs::TS)]
 #[serde(default)]
 #[ts(rename = "CaseUpdate")]
 #[allow(missing_docs)]
@@ -31,6 +34,8 @@ pub struct Update {
     pub until: Option<i64>,
     /// The last text that the user has seen. A later one from the customer keeps the case open.
     pub last_text: Option<i64>,
+    /// The failure that the user has seen. Any other failed message keeps the case open.
+    pub failure: Option<Failure>,
     pub priority: Option<u8>,
     /// An agent's id, or an empty text for no owner.
     pub owner: Option<String>,
@@ -40,59 +45,103 @@ pub struct Update {
     pub subject: Option<String>,
     /// An empty value removes its field.
     pub fields: Fields,
+    /// The addresses that get a copy of its e-mails.
+    pub copies: Option<Vec<String>>,
+    /// Marks it as spam, deletes it or restores it. The other changes are then ignored.
+    pub removal: Option<Removal>,
 }
 
-/// Applies changes in the name of a user or a rule. A refusal changes nothing.
-pub async fn update(tx: &mut Tx, id: &CaseId, update: &Update, by: &str) -> Result {
+/// Who changes a case.
+#[derive(Debug, Clone, Copy)]
+pub struct Actor<'a> {
+    /// The name that its history shows.
+    pub name: &'a str,
+    /// The id of a user; empty for a rule.
+    pub user: &'a str,
+}
+
+impl<'a> Actor<'a> {
+    /// A rule with a name.
+    #[must_use]
+    pub fn rule(name: &'a str) -> Self {
+        Self { name, user: "" }
+    }
+}
+
+/// Applies changes. A refusal changes nothing.
+pub async fn update(tx: &mut Tx, id: &CaseId, update: &Update, by: Actor<'_>) -> Result {
     let mut case = locking::lock(tx, id).await?;
+    if let Some(removal) = update.removal {
+        return removal::set(tx, case, removal, by.name).await;
+    }
     let open = locking::open_conversations(tx, &case).await?;
     check(tx, &case, &open, update).await?;
+    let content = changed_content(tx, &case, update).await?;
+    if update.state.is_some_and(State::is_finished) && !case.state.is_finished() && !by.user.is_empty() {
+        check_required_fields(tx, &case, content.as_ref().map(|(_, present)| present)).await?;
+    }
+    if let Some(typed) = &update.copies {
+        limits::count("recipients", typed.len() + 1, RECIPIENTS_MAX)?;
+        participants::replace(tx, &case.conversation, email_replies::read_recipients(typed)?).await?;
+    }
     let former = case.clone();
 
-    let mut changed = change_content(tx, &mut case, update).await?;
+    let mut changed = Vec::new();
+    if let Some((former, present)) = content {
+        changed = history::add_content_changes(tx, &case, &former, &present, by.name).await?;
+        content::write(tx, &mut case, present).await?;
+        word_index::renew(tx, &case.conversation).await?;
+    }
     case.company = update.company.clone().unwrap_or(case.company);
     case.priority = update.priority.map_or(case.priority, i64::from);
     let stays_open = update.state.is_none_or(|state| state == State::Open);
-    let mut live = open.iter().filter(|_| stays_open);
-    for conversation in live.clone().filter(|_| case.priority != former.priority) {
+    let live = if stays_open { open.as_slice() } else { &[] };
+    for conversation in live.iter().filter(|_| case.priority != former.priority) {
         prioritise(tx, conversation, case.priority).await?;
     }
-    reassign(tx, &mut case, live.next_back(), update).await?;
+    let queue = update.queue.as_ref().unwrap_or(&former.queue);
+    let kept_owner = if *queue == former.queue { former.owner.as_str() } else { "" };
+    let owner = update.owner.as_deref().unwrap_or(kept_owner);
+    if *queue != former.queue || owner != former.owner {
+        ownership::reassign(tx, &mut case, live, owner, queue).await?;
+    }
     changes::save(tx, &mut case).await?;
 
-    let own = [
-        ("company", case.company != former.company),
-        ("priority", case.priority != former.priority),
-        ("owner", case.owner != former.owner),
-        ("queue", case.queue != former.queue),
-    ];
-    changed.extend(own.into_iter().filter(|(_, has_changed)| *has_changed).map(|(name, _)| name.to_owned()));
+    changed.extend(history::add_changes(tx, &former, &case, by.name).await?);
+    if case.owner != former.owner && !update.state.unwrap_or(case.state).is_finished() {
+        notices::tell_owner(tx, &case, by.user).await?;
+    }
+    if case.owner != former.owner
+        || update.state.is_some_and(|state| state != State::Open && state != case.state)
+    {
+        notices::tell_followers(tx, &case, by.user).await?;
+    }
     changes::trigger_fields(tx, &case, changed).await?;
     match update.state {
-        Some(State::Open) if open.is_empty() => resume(tx, case, "case_opened", by).await,
+        Some(State::Open) if open.is_empty() => {
+            resume(tx, case, Draft::event(Kind::Event, "case_opened", by.name, "")).await
+        }
         Some(State::Open) | None => Ok(()),
-        Some(state) => leave_open(tx, case, &open, (state, update.until), by).await,
+        Some(state) => leave_open(tx, case, &open, (state, update.until), by.name).await,
     }
 }
 
 async fn check(db: &Db, case: &Case, open: &[Conversation], update: &Update) -> Result {
     check_not_closed(db, case)?;
     if let Some(state) = update.state.filter(|state| *state != State::Open) {
-        if open.iter().any(|conversation| !conversation.is_written()) {
-            return Err(Error::conflict(wording!(
-                "case_has_call",
-                "this case has a call under way: end that first"
-            )));
-        }
+        check_no_call(open)?;
         let is_unseen = |one: &Conversation| {
             one.id == case.conversation
                 && one.waits_since.is_some()
                 && update.last_text.is_some_and(|seen| one.last_text > seen)
         };
         if open.iter().any(is_unseen) {
+            return Err(has_news());
+        }
+        if case.failure == Failure::New && update.failure.is_some_and(|seen| seen != Failure::New) {
             return Err(Error::conflict(wording!(
-                "case_has_news",
-                "the customer has just written again: read that first"
+                "case_has_failure",
+                "a message of this case has not arrived: look at that first"
             )));
         }
         let latest = db.now() + REMINDER_DAYS_MAX * DAY_MS;
@@ -105,19 +154,53 @@ async fn check(db: &Db, case: &Case, open: &[Conversation], update: &Update) -> 
             )));
         }
     }
-    for (id, kind) in [(&update.owner, ResourceKind::Agent), (&update.queue, ResourceKind::Queue)] {
-        let Some(id) = id.as_ref().filter(|id| !id.is_empty() || kind == ResourceKind::Queue) else {
-            continue;
-        };
-        let resource = cluster_config::settings_of(db, id).await?;
-        if resource.domain != case.domain || resource.kind != kind || resource.deleted {
-            return Err(Error::Unknown(kind.word()));
-        }
+    if let Some(owner) = update.owner.as_ref().filter(|owner| !owner.is_empty()) {
+        ownership::check_agent(db, &case.domain, owner).await?;
+    }
+    if let Some(queue) = &update.queue {
+        check_queue(db, &case.domain, queue).await?;
     }
     if let Some(company) = update.company.as_ref().filter(|company| !company.is_empty()) {
         companies::get(db, &case.account, company).await?;
     }
     Ok(())
+}
+
+pub(crate) fn has_news() -> Error {
+    Error::conflict(wording!("case_has_news", "the customer has just written again: read that first"))
+}
+
+pub(crate) fn check_no_call(open: &[Conversation]) -> Result {
+    if open.iter().all(Conversation::is_written) {
+        return Ok(());
+    }
+    Err(Error::conflict(wording!("case_has_call", "this case has a call under way: end that first")))
+}
+
+/// Refuses an id that is no queue of a domain.
+pub async fn check_queue(db: &Db, domain: &str, id: &str) -> Result {
+    let queue = cluster_config::settings_of(db, id).await?;
+    let is_usable = queue.domain == domain && queue.kind == ResourceKind::Queue && !queue.deleted;
+    if is_usable { Ok(()) } else { Err(Error::Unknown("queue")) }
+}
+
+async fn check_required_fields(db: &Db, case: &Case, changed: Option<&Content>) -> Result {
+    let mut missing = custom_fields::of(db, &case.account, Entity::Case).await?;
+    missing.retain(|field| field.is_required);
+    if missing.is_empty() {
+        return Ok(());
+    }
+    let stored = content::read(db, case).await?;
+    missing.retain(|field| !changed.unwrap_or(&stored).fields.contains_key(&field.name));
+    if missing.is_empty() {
+        return Ok(());
+    }
+    let fields = Vec::from_iter(missing.into_iter().map(|field| field.label)).join(", ");
+    Err(Error::conflict(wording!(
+        "case_lacks_fields",
+        "fill in these fields before you solve the case: {fields}",
+        fields
+    )))
 }
 
 pub(crate) fn check_not_closed(db: &Db, case: &Case) -> Result {
@@ -127,22 +210,15 @@ pub(crate) fn check_not_closed(db: &Db, case: &Case) -> Result {
     Err(Error::conflict(wording!("case_is_closed", "this case is closed: start a new conversation instead")))
 }
 
-/// Returns the names of what has changed.
-async fn change_content(db: &Db, case: &mut Case, update: &Update) -> Result<Vec<String>> {
+/// The former and the new content, if they differ.
+async fn changed_content(db: &Db, case: &Case, update: &Update) -> Result<Option<(Content, Content)>> {
     if update.subject.is_none() && update.fields.is_empty() {
-        return Ok(Vec::new());
+        return Ok(None);
     }
     let former = content::read(db, case).await?;
     let mut present = former.clone();
     present.change(db, &case.account, update.subject.as_deref(), &update.fields).await?;
-    let removed = former.fields.keys().filter(|name| !present.fields.contains_key(*name));
-    let set = present.fields.iter().filter(|(name, value)| former.fields.get(*name) != Some(value));
-    let mut changed: Vec<String> = set.map(|(name, _)| name).chain(removed).cloned().collect();
-    changed.extend((present.subject != former.subject).then(|| "subject".to_owned()));
-    if present != former {
-        content::write(db, case, present).await?;
-    }
-    Ok(changed)
+    Ok((present != former).then_some((former, present)))
 }
 
 /// Only a waiting conversation has a place in line, so any other gets the priority at its next wait.
@@ -151,31 +227,6 @@ pub(crate) async fn prioritise(tx: &mut Tx, conversation: &Conversation, priorit
         outbox::push(tx, conversation, Task::Prioritise(priority)).await?;
     }
     conversation::change(tx, &conversation.id, |row| row.given_priority = Some(priority)).await
-}
-
-/// A live conversation follows by a transfer. If its new owner is off duty, it waits in the queue for whoever is free.
-async fn reassign(tx: &mut Tx, case: &mut Case, live: Option<&Conversation>, update: &Update) -> Result {
-    let owner = update.owner.clone().filter(|owner| *owner != case.owner);
-    let queue = update.queue.clone().filter(|queue| *queue != case.queue);
-    if owner.is_none() && queue.is_none() {
-        return Ok(());
-    }
-    let has_new_queue = queue.is_some();
-    case.owner = update.owner.clone().unwrap_or_default();
-    case.queue = queue.unwrap_or_else(|| case.queue.clone());
-    let Some(live) = live else { return Ok(()) };
-
-    let goes_to_owner = !case.owner.is_empty() && cluster_config::is_online(tx, &case.owner).await?;
-    let leaves_agent = !live.owner.is_empty() && !goes_to_owner;
-    if (has_new_queue || leaves_agent) && !case.queue.is_empty() {
-        let queue = case.queue.clone();
-        let place = if case.uses_inbox { Destination::Inbox(queue) } else { Destination::Queue(queue) };
-        outbox::push(tx, live, Task::Transfer(place)).await?;
-    }
-    if goes_to_owner {
-        outbox::push(tx, live, Task::Transfer(Destination::Agent(case.owner.clone()))).await?;
-    }
-    Ok(())
 }
 
 async fn leave_open(
@@ -197,7 +248,7 @@ async fn leave_open(
     case.reminder_at = until;
     changes::save(tx, &mut case).await?;
     let until = until.map(|until| until.to_string()).unwrap_or_default();
-    add_event(tx, &case, &format!("case_{}", state.word()), by, &until).await?;
+    history::add(tx, &case, &format!("case_{}", state.word()), by, &until).await?;
     for conversation in open {
         end_conversation(tx, conversation, state).await?;
     }
@@ -217,29 +268,18 @@ async fn end_conversation(tx: &mut Tx, conversation: &Conversation, state: State
     if state.is_finished() { ratings::ask(tx, &thread, &conversation).await } else { Ok(()) }
 }
 
-/// Tells staff of something in the thread of a locked case.
-pub(crate) async fn add_event(tx: &mut Tx, case: &Case, event: &str, name: &str, text: &str) -> Result {
-    let (thread, conversation) = conversation::lock(tx, &case.conversation).await?;
-    message::append(tx, &thread, &conversation, Draft::event(Kind::Event, event, name, text)).await.map(drop)
-}
-
-/// The thread in which a locked case can have another conversation. A call has none, nor has a thread that is busy
-/// with another case.
-async fn free_thread(tx: &Tx, case: &Case) -> Result<Option<(TouchpointConfig, Thread)>> {
-    let (thread, latest) = conversation::lock(tx, &case.conversation).await?;
-    let config = touchpoint_configs::get(tx, &thread.touchpoint).await?;
-    Ok(config.filter(|_| latest.is_written() && !thread.open).map(|config| (config, thread)))
-}
-
-/// Brings a locked case back to its owner, and shows the cause as an event. If it cannot have a conversation, it is open
-/// in the lists without one.
-pub(crate) async fn resume(tx: &mut Tx, mut case: Case, event: &str, name: &str) -> Result {
+/// Brings a locked case back to its owner, and adds a line with the cause. If it cannot have a conversation, it is open in
+/// the lists without one.
+#[store::boxed_future]
+pub(crate) async fn resume(tx: &mut Tx, mut case: Case, cause: Draft) -> Result {
     if let Some(open) = locking::open_conversations(tx, &case).await?.pop() {
         case.point_at(&open);
         conversation::await_answer(tx, &open.id, tx.now()).await?;
         open.wake(tx);
         changes::refresh(tx, &mut case).await?;
-    } else if let Some((config, mut thread)) = free_thread(tx, &case).await? {
+    } else if case.is_reserved() {
+        changes::refresh(tx, &mut case).await?;
+    } else if let Some((config, mut thread)) = shared_threads::free_thread(tx, &case).await? {
         let id = case.id.clone();
         let next = lifecycle::return_to_owner(tx, &config, &mut thread, case, Origin::Outbound).await?;
         conversation::await_answer(tx, &next.id, tx.now()).await?;
@@ -248,37 +288,6 @@ pub(crate) async fn resume(tx: &mut Tx, mut case: Case, event: &str, name: &str)
         changes::enter(tx, &mut case, State::Open).await?;
         changes::save(tx, &mut case).await?;
     }
-    add_event(tx, &case, event, name, "").await
-}
-
-/// The conversation in which an agent can work on a case: its live one, or else a new one for that agent's desk. The flag
-/// says whether it is new.
-pub async fn take(tx: &mut Tx, id: &CaseId, desk: (String, u64)) -> Result<(Conversation, bool)> {
-    let case = locking::lock(tx, id).await?;
-    check_not_closed(tx, &case)?;
-    if let Some(open) = locking::open_conversations(tx, &case).await?.pop() {
-        return Ok((open, false));
-    }
-    let Some((config, mut thread)) = free_thread(tx, &case).await? else {
-        return Err(Error::conflict(wording!(
-            "case_has_no_channel",
-            "this case cannot continue on its last channel: start a conversation from its contact"
-        )));
-    };
-    let latest = conversation::get(tx, &case.conversation).await?;
-    Ok((lifecycle::begin_outbound(tx, &config, &mut thread, desk, Some(latest)).await?, true))
-}
-
-/// Makes an agent the owner of a case that waits for a call back, as after a voicemail. False for any other case.
-pub async fn take_to_call_back(tx: &mut Tx, id: &CaseId, agent: &str, by: &str) -> Result<bool> {
-    let case = locking::lock(tx, id).await?;
-    let latest = conversation::get(tx, &case.conversation).await?;
-    if !case.is_waiting || !latest.is_call || latest.stage != Stage::Ended {
-        return Ok(false);
-    }
-    if !case.owner.is_empty() && case.owner != agent {
-        return Err(refusals::not_owner(cluster_config::name(tx, &case.owner).await?));
-    }
-    update(tx, id, &Update { owner: Some(agent.to_owned()), ..Update::default() }, by).await?;
-    Ok(true)
+    notices::tell_followers(tx, &case, "").await?;
+    history::append(tx, &case, cause).await
 }

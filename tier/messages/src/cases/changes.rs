@@ -4,18 +4,21 @@ use crate::accounts::domains;
 use crate::automations::trigger_event::{Event, TriggerEvent};
 use crate::automations::triggers;
 use crate::base::signals::Topic;
+use crate::cases::lists::inbox;
 use crate::cases::metrics::{self, CaseEvent, SlaEvent};
 use crate::cases::policies;
 use crate::cases::policy::TargetKind;
-use crate::cases::row::Case;
+use crate::cases::row::{Case, Failure};
 use crate::cases::sla::Alert;
 use crate::cases::state::State;
+use crate::conversations::conversation::{self, Conversation};
 use crate::reporting::facts::cases as facts;
 use crate::thread_cache::access::{self as thread_cache, Key};
 use crate::{DAY_MS, Db, Result, Tx};
 
 /// Stores a case with new deadlines, unless nothing has changed.
 pub(crate) async fn save(tx: &Tx, case: &mut Case) -> Result {
+    list(tx, case).await?;
     if thread_cache::locked_case(tx, &case.id).await?.as_ref() != Some(case) {
         refresh(tx, case).await?;
     }
@@ -29,21 +32,32 @@ pub(crate) async fn refresh(tx: &Tx, case: &mut Case) -> Result {
         take_replies_from_conversation(tx, case).await?;
     }
     calculate(tx, case).await?;
+    list(tx, case).await?;
     case.revision += 1;
     thread_cache::put_case(tx, case);
     tx.wake(Topic::Thread(&case.thread));
     if !case.owner.is_empty() {
         tx.wake(Topic::Work(&case.owner));
     }
-    // Only a voicemail uses an inbox although its channel has none.
-    if case.uses_inbox && !channels::Channel::WITH_INBOX.contains(&case.channel) {
-        tx.wake(Topic::Voicemails(&case.domain));
-        tx.wake(Topic::Inbox(&case.queue));
-    }
-    if case.is_waiting && case.uses_inbox && case.revision > 1 {
-        tx.wake(Topic::InboxRow(&case.conversation));
-    }
+    inbox::wake_row(tx, case);
     Ok(())
+}
+
+/// Puts a case into the inboxes in which it belongs.
+async fn list(tx: &Tx, case: &mut Case) -> Result {
+    let live = if case.is_waiting { live_conversation(tx, case).await? } else { None };
+    let inboxes = inbox::of(case, live.as_ref());
+    inbox::set(tx, case, inboxes);
+    Ok(())
+}
+
+/// A case's latest conversation, if that takes the customer's messages.
+pub(crate) async fn live_conversation(db: &Db, case: &Case) -> Result<Option<Conversation>> {
+    let thread = thread_cache::thread(db, Key::Id(&case.thread)).await?;
+    if !thread.is_some_and(|thread| thread.is_open_for(&case.conversation)) {
+        return Ok(None);
+    }
+    conversation::find(db, &case.conversation).await
 }
 
 /// Chooses a case's policy, and sets its deadlines and its timer.
@@ -104,7 +118,11 @@ pub(crate) async fn enter(tx: &mut Tx, case: &mut Case, state: State) -> Result 
         case.sla.0.stop_reply_clock();
     }
     (case.state, case.state_since, case.time_passed_s) = (state, now, 0);
-    (case.reminder_at, case.inbox_at, case.is_waiting) = (None, None, state == State::Open);
+    (case.reminder_at, case.is_waiting) = (None, state == State::Open);
+    case.end_reservation();
+    if former == State::Open && case.failure == Failure::New {
+        case.failure = Failure::Known;
+    }
     triggers::raise(tx, TriggerEvent::of_case(case, Event::StateChanged, now)).await
 }
 
@@ -122,7 +140,13 @@ async fn solve(tx: &Tx, case: &mut Case, now: i64) -> Result {
         }
     }
     metrics::count_case(tx, CaseEvent::Solved);
-    facts::solve(tx, case, now).await
+    facts::solve(tx, case, was_answered(tx, case).await?, now).await
+}
+
+/// Whether a person has spoken with the customer in a case's latest conversation, or replied in any.
+async fn was_answered(tx: &Tx, case: &Case) -> Result<bool> {
+    let latest = conversation::get(tx, &case.conversation).await?;
+    Ok(if latest.is_written() { latest.replied_at.is_some() } else { !latest.agent.is_empty() })
 }
 
 /// Records that a target was met or missed.

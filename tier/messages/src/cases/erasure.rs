@@ -1,6 +1,7 @@
 //! What happens to cases when conversations are erased or expire. A case goes with its last conversation.
 
 use crate::base::ids::CaseId;
+use crate::cases::lists::inbox;
 use crate::cases::row::Case;
 use crate::cases::state::State;
 use crate::cases::{changes, locking};
@@ -27,7 +28,7 @@ pub(crate) async fn release(tx: &Tx, deleted: &[ConversationId]) -> Result {
     let sql =
         format!("SELECT id FROM support_case WHERE id {} AND merged_into <> ''", tx.dialect.is_in("$1"));
     let mut gone: Vec<CaseId> = tx.all(&sql, vec![Value::array(deleted)]).await?;
-    for case in locking::several(tx, &ids).await? {
+    for mut case in locking::several(tx, &ids).await? {
         let mut kept = if case.conversation_count > 1 {
             locking::conversations(tx, &case.id).await?
         } else {
@@ -36,7 +37,10 @@ pub(crate) async fn release(tx: &Tx, deleted: &[ConversationId]) -> Result {
         kept.retain(|conversation| !deleted.contains(&conversation.id));
         match kept.iter().rfind(|conversation| !conversation.is_side).or(kept.last()) {
             Some(latest) => keep(tx, &case.id, latest, &kept).await?,
-            None => gone.push(case.id),
+            None => {
+                inbox::set(tx, &mut case, Vec::new());
+                gone.push(case.id);
+            }
         }
     }
     if gone.is_empty() {
@@ -48,6 +52,7 @@ pub(crate) async fn release(tx: &Tx, deleted: &[ConversationId]) -> Result {
     );
     tx.run(&sql, gone.clone()).await?;
     tx.run(&format!("DELETE FROM case_link WHERE case_id {is_listed}"), gone.clone()).await?;
+    tx.run(&format!("DELETE FROM case_draft WHERE case_id {is_listed}"), gone.clone()).await?;
     tx.run(&format!("DELETE FROM support_case WHERE id {is_listed}"), gone).await
 }
 

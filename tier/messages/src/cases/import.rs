@@ -7,9 +7,9 @@ use crate::accounts::cluster_config;
 use crate::base::ids::CaseId;
 use crate::base::limits::{self, Fields, TEXT_MAX};
 use crate::cases::content::{self, Content};
-use crate::cases::row::Case;
+use crate::cases::row::{Case, Reservation};
 use crate::cases::state::State;
-use crate::cases::{changes, locking, tracking};
+use crate::cases::{changes, locking, ownership, tracking};
 use crate::content::message::{self, Author, Body, Draft, Kind};
 use crate::conversations::conversation::{self, Conversation, Ending, Origin, Stage};
 use crate::conversations::threads::{self, Details, Thread};
@@ -212,10 +212,13 @@ pub async fn add(tx: &mut Tx, mailbox: &TouchpointConfig, imported: &ImportedCas
         is_waiting: imported.state == State::Open,
         queue: conversation.queue.clone(),
         uses_inbox: touchpoint.has_inbox == Some(1),
-        owner: imported.owner.clone(),
         external_id,
         ..tracking::new_case(tx, &thread, &conversation).await?
     };
+    ownership::set_owner(tx, &mut case, &imported.owner).await?;
+    if case.is_waiting && !case.owner.is_empty() {
+        ownership::reserve(tx, &mut case, Reservation::Assigned).await?;
+    }
     content::write(tx, &mut case, content).await?;
     set_clocks(tx, &mut case, &added).await?;
     tracking::add(tx, &mut case).await?;
@@ -323,7 +326,12 @@ async fn add_message(
     if !id.is_empty() && !provider_id.is_known(tx).await? {
         provider_id.bind(tx, &thread.id, number).await?;
     }
-    conversation::note_text(tx, &conversation.id, preview, |row| row.last_text = number).await.map(|()| true)
+    let note = |row: &mut Conversation| {
+        row.last_text = number;
+        let time = if is_customers { &mut row.customer_wrote_at } else { &mut row.replied_at };
+        *time = (*time).max(Some(imported.sent_at));
+    };
+    conversation::note_text(tx, &conversation.id, preview, note).await.map(|()| true)
 }
 
 /// Deadlines that have passed before the import show as overdue, but are neither announced nor counted.

@@ -118,15 +118,20 @@ async fn lock_threads(tx: &Tx, ids: &[&CaseId]) -> Result {
 /// The conversations of a locked case that still take the customer's messages.
 pub(crate) async fn open_conversations(tx: &Tx, case: &Case) -> Result<Vec<Conversation>> {
     if case.has_several_threads {
-        let sql = format!(
-            "SELECT {} FROM conversation c WHERE id IN ({CONVERSATION_IDS})
-            AND EXISTS (SELECT 1 FROM thread t WHERE t.id = c.thread AND t.conversation = c.id AND t.open = 1)
-            ORDER BY started_at, id",
-            activity::conversation_columns()
-        );
-        return tx.all(&sql, args![case.id]).await;
+        return open_in_several_threads(tx, case).await;
     }
     let Some(state) = thread_cache::lock(tx, Key::Id(&case.thread)).await? else { return Ok(Vec::new()) };
     let last = state.conversation(&state.thread.conversation).map(|last| &last.row);
     Ok(Vec::from_iter(last.filter(|last| state.thread.open && last.case_id == case.id).cloned()))
+}
+
+/// The same by a query.
+pub(crate) async fn open_in_several_threads(db: &Db, case: &Case) -> Result<Vec<Conversation>> {
+    let sql = format!(
+        "SELECT {} FROM conversation c WHERE id IN ({CONVERSATION_IDS})
+        AND EXISTS (SELECT 1 FROM thread t WHERE t.id = c.thread AND t.conversation = c.id AND t.open = 1)
+        ORDER BY started_at, id",
+        activity::conversation_columns()
+    );
+    db.all(&sql, args![case.id]).await
 }

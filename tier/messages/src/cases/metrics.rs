@@ -1,6 +1,7 @@
 //! The counters of cases and of SLA targets.
 
 use crate::Tx;
+use crate::cases::place::Cause;
 use opentelemetry::KeyValue;
 use opentelemetry::metrics::Counter;
 use std::sync::LazyLock;
@@ -25,6 +26,16 @@ static TARGETS: LazyLock<Counter<u64>> = LazyLock::new(|| {
     meter.u64_counter("centralita.sla.targets").with_description("Targets of SLA policies, by event.").build()
 });
 
+static MISPLACED: LazyLock<Counter<u64>> = LazyLock::new(|| {
+    let meter = opentelemetry::global::meter("centralita");
+    let description = "Unsolved cases that a check has found in nobody's list, by cause.";
+    meter.u64_counter("centralita.cases.misplaced").with_description(description).build()
+});
+
+pub(crate) fn count_misplaced(cause: Cause, cases: usize) {
+    MISPLACED.add(cases as u64, &[KeyValue::new("cause", cause.word())]);
+}
+
 pub(crate) fn count_case(tx: &Tx, event: CaseEvent) {
     tx.after_commit(move || CASES.add(1, &[KeyValue::new("event", event.word())]));
 }
@@ -35,6 +46,9 @@ pub(crate) fn count_target(tx: &Tx, event: SlaEvent) {
 
 /// Creates each series at zero, because a rate misses the first increase of a new series.
 pub(crate) fn start_counting() {
+    for cause in Cause::FAULTS {
+        count_misplaced(cause, 0);
+    }
     for event in [CaseEvent::Created, CaseEvent::Paused, CaseEvent::Solved, CaseEvent::Reopened] {
         CASES.add(0, &[KeyValue::new("event", event.word())]);
     }

@@ -2,12 +2,17 @@
 
 use crate::base::ids::CaseId;
 use crate::base::limits;
-use crate::cases::row::{CONVERSATIONS_MAX, Case};
+use crate::cases::row::{CONVERSATIONS_MAX, Case, Removal, Reservation};
 use crate::cases::state::State;
-use crate::cases::{actions, changes, content, locking, tracking};
+use crate::cases::{
+    actions, changes, content, drafts, history, locking, notices, ownership, participants, tracking,
+};
 use crate::conversations::conversation::{self, Conversation, Stage};
+use crate::conversations::threads;
 use crate::customers::contacts;
+use crate::delivery::outbox::{self, Destination, Task};
 use crate::{ConversationId, Db, Error, Result, Tx, Write};
+use channels::Channel;
 
 const LINKS_MAX: usize = 50;
 
@@ -43,18 +48,30 @@ pub async fn merge(tx: &mut Tx, id: &CaseId, into: &CaseId, by: &str) -> Result 
     fields.fields = inherited.into_iter().chain(fields.fields).collect();
     content::write(tx, &mut target, fields).await?;
 
-    let open = locking::open_conversations(tx, &source).await?.pop();
-    let is_target_idle = locking::open_conversations(tx, &target).await?.is_empty();
+    let theirs = locking::open_conversations(tx, &source).await?;
+    let own = locking::open_conversations(tx, &target).await?;
     for conversation in locking::conversations(tx, id).await? {
         move_conversation(tx, &conversation.id, into).await?;
     }
     target.has_several_threads |= source.has_several_threads || source.thread != target.thread;
     target.priority = target.priority.max(source.priority);
-    if open.is_some() || is_target_idle && target.state.is_finished() && !source.state.is_finished() {
-        take_over_work(tx, &mut target, &source, open.as_ref().filter(|_| is_target_idle)).await?;
+    // The work continues in the conversation that an agent has, and otherwise in the target's own.
+    let kept = theirs.iter().chain(&own).max_by_key(|live| !live.owner.is_empty());
+    let is_theirs = kept.is_some_and(|kept| theirs.contains(kept));
+    if !theirs.is_empty() || own.is_empty() && target.state.is_finished() && !source.state.is_finished() {
+        take_over_work(tx, &mut target, &source, kept.filter(|_| is_theirs)).await?;
     }
+    if let Some(kept) = kept {
+        for other in theirs.iter().chain(&own).filter(|live| live.id != kept.id) {
+            set_back(tx, &mut target, kept, other).await?;
+        }
+    }
+    let added = source.followers.iter().filter(|user| !target.followers.contains(user));
+    target.followers.0.extend(Vec::from_iter(added.cloned()));
+    target.followers.0.truncate(notices::FOLLOWERS_MAX);
+    drafts::move_to(tx, &source, &target).await?;
     changes::refresh(tx, &mut target).await?;
-    actions::add_event(tx, &target, "case_merged", by, &source.number.to_string()).await?;
+    history::add(tx, &target, "case_merged", by, &source.number.to_string()).await?;
 
     changes::enter(tx, &mut source, State::Closed).await?;
     (source.merged_into, source.has_several_threads) = (into.clone(), true);
@@ -65,6 +82,30 @@ pub async fn merge(tx: &mut Tx, id: &CaseId, into: &CaseId, by: &str) -> Result 
         changes::save(tx, &mut earlier).await?;
     }
     Ok(())
+}
+
+/// Keeps a second live conversation of a merged case from reaching a second agent. One with the same customer at the same
+/// touchpoint ends. Any other waits in the cluster's inbox until the case's owner takes it too.
+async fn set_back(tx: &mut Tx, case: &mut Case, kept: &Conversation, other: &Conversation) -> Result {
+    if !other.can_wait() || other.stage == Stage::Flow {
+        return Ok(());
+    }
+    let (kept_thread, other_thread) =
+        (threads::get(tx, &kept.thread).await?, threads::get(tx, &other.thread).await?);
+    let (kept_details, other_details) = (kept_thread.details(tx)?, other_thread.details(tx)?);
+    let is_same_mailbox = kept.touchpoint == other.touchpoint && kept.channel == Channel::Email;
+    if is_same_mailbox && kept_details.reply_to == other_details.reply_to {
+        participants::replace(tx, &kept.id, [kept_details.copies, other_details.copies].concat()).await?;
+        if let Some(since) = other.waits_since {
+            conversation::await_answer(tx, &kept.id, since).await?;
+        }
+        return ownership::detach(tx, case, &other.id).await;
+    }
+    let is_with_same_agent = !other.owner.is_empty() && other.owner == kept.owner;
+    if other.stage == Stage::Inbox || is_with_same_agent || case.queue.is_empty() {
+        return Ok(());
+    }
+    outbox::push(tx, other, Task::MoveQuietly(Destination::Inbox(case.queue.clone()))).await
 }
 
 /// Unsolved work stays unsolved, and a customer who awaits a reply keeps waiting from the same time.
@@ -80,7 +121,9 @@ async fn take_over_work(
     if is_taken_whole {
         latest.into_iter().for_each(|latest| target.point_at(latest));
         (target.is_waiting, target.uses_inbox) = (source.is_waiting, source.uses_inbox);
-        (target.inbox_at, target.reminder_at) = (source.inbox_at, source.reminder_at);
+        (target.reservation, target.inbox_at) = (source.reservation, source.inbox_at);
+        (target.reminder_at, target.failure) = (source.reminder_at, source.failure);
+        target.is_owner_outside |= source.is_owner_outside;
         for (own, theirs) in [(&mut target.owner, &source.owner), (&mut target.queue, &source.queue)] {
             if !theirs.is_empty() {
                 own.clone_from(theirs);
@@ -138,24 +181,55 @@ pub async fn split(tx: &mut Tx, id: &ConversationId, by: &str) -> Result<CaseId>
     own.sla.0.has_reply |= moved.iter().any(|(_, one)| one.stage == Stage::Ended && !one.agent.is_empty());
     changes::enter(tx, &mut own, State::Open).await?;
     own.is_waiting = last_moved.owner.is_empty();
-    own.inbox_at = former.inbox_at.take_if(|_| former.conversation == last_moved.id);
-    if is_restored {
-        changes::refresh(tx, &mut own).await?
+    own.is_owner_outside = former.is_owner_outside;
+    if former.conversation == last_moved.id && former.is_reserved() {
+        (own.reservation, own.inbox_at) = (former.reservation, former.inbox_at);
     } else {
-        tracking::add(tx, &mut own).await?
+        reserve_if_idle(tx, &mut own).await?;
     }
-    actions::add_event(tx, &own, "case_split_from", by, &former.number.to_string()).await?;
+    if is_restored {
+        changes::refresh(tx, &mut own).await?;
+    } else {
+        tracking::add(tx, &mut own).await?;
+        tracking::announce(tx, &own).await?;
+    }
+    history::add(tx, &own, "case_split_from", by, &former.number.to_string()).await?;
 
     // Nobody has said that the earlier matter is solved, so it stays as it is.
     if former.conversation == last_moved.id {
         former.sla.0.stop_reply_clock();
+        former.end_reservation();
     }
     former.point_at(last_kept);
     former.conversation_count = kept.len() as i64;
     former.is_waiting = former.state == State::Open && last_kept.owner.is_empty();
+    reserve_if_idle(tx, &mut former).await?;
     changes::refresh(tx, &mut former).await?;
-    actions::add_event(tx, &former, "case_split_into", by, &own.number.to_string()).await?;
+    history::add(tx, &former, "case_split_into", by, &own.number.to_string()).await?;
     Ok(own_id)
+}
+
+/// A half of a split that has no live conversation waits for its owner.
+async fn reserve_if_idle(tx: &Tx, case: &mut Case) -> Result {
+    if case.is_waiting && !case.owner.is_empty() && changes::live_conversation(tx, case).await?.is_none() {
+        ownership::reserve(tx, case, Reservation::Assigned).await?;
+    }
+    Ok(())
+}
+
+/// Links a new case to the closed one of the conversation that it follows in its thread, if there is one.
+pub(crate) async fn link_follow_up(tx: &mut Tx, case: &Case, follows: &ConversationId) -> Result {
+    let Some(former) = conversation::find(tx, follows).await? else { return Ok(()) };
+    let former = locking::find(tx, &former.case_id).await?;
+    let Some(former) =
+        former.filter(|former| former.domain == case.domain && former.removal == Removal::None)
+    else {
+        return Ok(());
+    };
+    if linked(tx, &former.id).await?.len() < LINKS_MAX {
+        link(tx, &case.id, &former.id, true).await?;
+    }
+    history::add(tx, case, "case_follow_up", "", &former.number.to_string()).await
 }
 
 /// Links two related cases, or removes their link.

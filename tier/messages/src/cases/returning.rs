@@ -2,8 +2,10 @@
 
 use crate::accounts::cluster_config::{self, Resource};
 use crate::accounts::domains;
-use crate::cases::row::Case;
+use crate::cases::ownership;
+use crate::cases::row::{Case, Reservation};
 use crate::delivery::routing_start::Start;
+use crate::staff::absences;
 use crate::touchpoints::touchpoint_configs::TouchpointConfig;
 use crate::{Db, Result};
 use channels::Channel;
@@ -14,6 +16,17 @@ const LIVE_WAIT_MAX_S: u32 = 20;
 /// The cluster cannot widen a wait to an inbox, so a timer moves the conversation there. If that timer is late by this
 /// much, the cluster offers the conversation to the queue instead.
 const TIMER_MARGIN_S: u32 = 300;
+
+/// Passes the case of an absent owner to the owner's deputy, or to nobody. Returns the name of that former owner.
+pub(crate) async fn replace_absent_owner(db: &Db, case: &mut Case) -> Result<Option<String>> {
+    if case.owner.is_empty() || !Channel::WITH_INBOX.contains(&case.channel) {
+        return Ok(None);
+    }
+    let Some(deputy) = absences::stand_in(db, &case.owner).await? else { return Ok(None) };
+    let name = cluster_config::name(db, &case.owner).await?;
+    ownership::set_owner(db, case, &deputy).await?;
+    Ok(Some(name))
+}
 
 /// Changes a plain start so that it leads to the case's owner and queue. Call it before the new conversation joins.
 pub(crate) async fn route(
@@ -39,9 +52,11 @@ pub(crate) async fn route(
     if !Channel::WITH_INBOX.contains(&config.channel) {
         wait_s = wait_s.min(LIVE_WAIT_MAX_S);
     }
+    let owner = cluster_config::settings_of(db, &case.owner).await?;
     let asks_owner = wait_s > 0
         && touchpoint.dedicated_agent.is_empty()
-        && is_usable(&cluster_config::settings_of(db, &case.owner).await?)
+        && is_usable(&owner)
+        && !ownership::has_left_queue(case, &owner)
         && cluster_config::is_online(db, &case.owner).await?;
 
     let queues = match start.route.queue.as_str() {
@@ -59,7 +74,8 @@ pub(crate) async fn route(
         (false, _) => None,
     }
     .map(Box::new);
-    let inbox_at = (asks_owner && uses_inbox).then(|| db.now() + i64::from(wait_s) * 1_000);
+    let inbox_at = (asks_owner && Channel::WITH_INBOX.contains(&config.channel))
+        .then(|| db.now() + i64::from(wait_s) * 1_000);
     Ok(Place { uses_inbox, inbox_at })
 }
 
@@ -72,5 +88,8 @@ pub(crate) struct Place {
 impl Place {
     pub(crate) fn note_in(self, case: &mut Case) {
         (case.uses_inbox, case.inbox_at, case.is_waiting) = (self.uses_inbox, self.inbox_at, true);
+        if self.inbox_at.is_some() {
+            case.reservation = Reservation::Returning;
+        }
     }
 }

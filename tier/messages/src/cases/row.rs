@@ -13,6 +13,42 @@ use serde::Serialize;
 /// A further message starts a new case.
 pub(crate) const CONVERSATIONS_MAX: i64 = 200;
 
+words! {
+    /// Why an open case waits for its owner alone.
+    #[derive(ts_rs::TS)]
+    #[ts(rename = "CaseReservation")]
+    pub enum Reservation {
+        /// It does not.
+        None = "",
+        /// It has come back, and its owner gets the first offer.
+        Returning = "returning",
+        /// It was assigned, and its conversation is on the way to the cluster's inbox, where it rings nobody.
+        Moving = "moving",
+        /// It was assigned.
+        Assigned = "assigned",
+    }
+}
+
+words! {
+    /// Whether a message of a case has failed since its last reply.
+    #[derive(ts_rs::TS)]
+    #[ts(rename = "CaseFailure")]
+    pub enum Failure {
+        None = "",
+        /// Nobody has dealt with it.
+        New = "new",
+        /// A person has paused or solved the case all the same.
+        Known = "known",
+    }
+}
+
+words! {
+    /// Why a case has left the lists. It can be restored until it is erased.
+    #[derive(ts_rs::TS)]
+    #[ts(rename = "CaseRemoval")]
+    pub enum Removal { None = "", Spam = "spam", Deleted = "deleted" }
+}
+
 record! {
     /// A case.
     #[derive(ts_rs::TS)]
@@ -47,6 +83,7 @@ record! {
         pub is_waiting: bool,
         pub priority: i64,
         pub reminder_at: Option<i64>,
+        /// When its reservation ends, or is looked at again.
         #[serde(skip)]
         pub(crate) inbox_at: Option<i64>,
         #[serde(skip)]
@@ -65,6 +102,18 @@ record! {
         pub merged_into: CaseId,
         pub external_id: String,
         pub revision: i64,
+        pub reservation: Reservation,
+        /// Whether its owner was no agent of its queue on getting it. Any other owner loses it on leaving the queue.
+        #[serde(skip)]
+        pub(crate) is_owner_outside: bool,
+        /// The queues, or the one agent, in whose inbox it is listed.
+        pub inboxes: Json<Vec<String>>,
+        pub failure: Failure,
+        /// The ids of the users who are told of its changes.
+        #[serde(skip)]
+        pub followers: Json<Vec<String>>,
+        pub removal: Removal,
+        pub removed_at: Option<i64>,
     }
 }
 
@@ -76,6 +125,9 @@ pub struct CaseLabel {
     pub state: State,
     pub priority: i64,
     pub conversation_count: i64,
+    pub owner: String,
+    pub reservation: Reservation,
+    pub failure: Failure,
     /// Whether it has links, fields or a subject of its own.
     pub has_details: bool,
     /// The next deadline whose clock runs.
@@ -86,7 +138,7 @@ pub struct CaseLabel {
 
 impl Case {
     /// The columns that an update writes.
-    pub(crate) const CHANGING: [&str; 28] = [
+    pub(crate) const CHANGING: [&str; 35] = [
         "domain",
         "state",
         "state_since",
@@ -115,6 +167,13 @@ impl Case {
         "has_links",
         "merged_into",
         "revision",
+        "reservation",
+        "is_owner_outside",
+        "inboxes",
+        "failure",
+        "followers",
+        "removal",
+        "removed_at",
     ];
 
     /// Its state at a time. A solved case closes without a write.
@@ -130,10 +189,39 @@ impl Case {
     }
 
     pub(crate) fn label(&self, now: i64) -> CaseLabel {
-        let Self { number, priority, conversation_count, revision, .. } = *self;
+        let Self { number, priority, conversation_count, reservation, failure, revision, .. } = *self;
+        let owner = self.owner.clone();
         let (state, deadline) = (self.state_at(now), self.sla.next_deadline());
         let has_details = self.has_links || !self.content.is_empty() || !self.choices.is_empty();
-        CaseLabel { number, state, priority, conversation_count, has_details, deadline, revision }
+        CaseLabel {
+            number,
+            state,
+            priority,
+            conversation_count,
+            owner,
+            reservation,
+            failure,
+            has_details,
+            deadline,
+            revision,
+        }
+    }
+
+    /// Whether it waits for its owner alone.
+    #[must_use]
+    pub fn is_reserved(&self) -> bool {
+        self.reservation != Reservation::None
+    }
+
+    pub(crate) fn end_reservation(&mut self) {
+        self.reservation = Reservation::None;
+        self.inbox_at = None;
+    }
+
+    /// Whether the agents of one of these queues have it in their lists.
+    #[must_use]
+    pub fn is_in(&self, queues: &[String]) -> bool {
+        queues.contains(&self.queue) || self.inboxes.iter().any(|inbox| queues.contains(inbox))
     }
 
     /// Makes a conversation its latest.

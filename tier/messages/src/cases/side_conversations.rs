@@ -134,6 +134,6 @@ pub(crate) async fn receive(
         draft.body.marks.push(Mark::ThirdParty);
     }
     let number = append(tx, thread, side, draft.by(Author::Customer, "")).await?;
-    actions::resume(tx, case, "side_reply", &sender).await?;
+    actions::resume(tx, case, Draft::event(message::Kind::Event, "side_reply", &sender, "")).await?;
     Ok(number)
 }

@@ -29,6 +29,19 @@ pub struct Sla {
     pub(crate) pauses: Vec<Pause>,
     pub(crate) reply: Clock,
     pub(crate) resolution: Clock,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(crate) answered: Option<Answered>,
+}
+
+/// The reply that last stopped the clock, and the clock as it was, in case that reply does not arrive.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct Answered {
+    /// The reply's number in its thread.
+    pub(crate) number: i64,
+    pub(crate) at: i64,
+    pub(crate) was_first: bool,
+    awaits_since: i64,
+    alert: Alert,
 }
 
 /// A past period in which a case was not open.
@@ -119,6 +132,27 @@ impl Sla {
     pub(crate) fn stop_reply_clock(&mut self) {
         self.awaits_since = None;
         self.reply = Clock::default();
+    }
+
+    /// A person has replied with the message of this number.
+    pub(crate) fn answer(&mut self, number: i64, at: i64) {
+        if let Some(awaits_since) = self.awaits_since {
+            let (was_first, alert) = (!self.has_reply, self.reply.alert);
+            self.answered = Some(Answered { number, at, was_first, awaits_since, alert });
+        }
+        self.has_reply = true;
+        self.stop_reply_clock();
+    }
+
+    /// Lets the clock run on if this message had stopped it, and then returns that answer.
+    pub(crate) fn take_back(&mut self, number: i64) -> Option<Answered> {
+        let answered = self.answered.take_if(|answered| answered.number == number)?;
+        self.awaits_since = Some(answered.awaits_since);
+        self.has_reply = !answered.was_first;
+        self.reply.alert = answered.alert;
+        // Otherwise the conversation's own count of replies would apply again.
+        self.follows_messages = true;
+        Some(answered)
     }
 
     /// Calculates the deadlines anew.

@@ -11,11 +11,9 @@ use crate::base::limits::PAGE;
 use crate::cases::metrics::{self, SlaEvent};
 use crate::cases::row::Case;
 use crate::cases::sla::{Alert, Clock, Deadline, Sla};
-use crate::cases::state::State;
-use crate::cases::{actions, changes, locking, policies};
-use crate::delivery::outbox::{self, Task};
+use crate::cases::{actions, changes, history, locking, notices, ownership, policies};
+use crate::content::message::{Draft, Kind};
 use crate::{Error, Result, Store, Tx};
-use flows::format::Assign;
 use futures::{StreamExt, stream};
 
 /// PostgreSQL's pool must keep room for other work.
@@ -61,16 +59,17 @@ async fn fire(tx: &mut Tx, id: &CaseId) -> Result {
     if is_warned {
         raise_priority(tx, &mut case).await?;
     }
-    if case.inbox_at.take_if(|at| *at <= now).is_some() {
-        move_to_inbox(tx, &case).await?;
+    let is_reservation_due = case.inbox_at.is_some_and(|at| at <= now);
+    if is_reservation_due || is_warned && case.is_reserved() {
+        ownership::review_reservation(tx, &mut case, !is_reservation_due).await?;
     }
     let is_reminded = case.reminder_at.take_if(|at| *at <= now).is_some();
     changes::save(tx, &mut case).await?;
-    match case.state {
-        State::Pending | State::OnHold if is_reminded => actions::resume(tx, case, "case_reminder", "").await,
-        State::Pending | State::OnHold if is_warned => actions::resume(tx, case, "case_due_soon", "").await,
-        _ => Ok(()),
+    if !case.state.is_paused() || !(is_reminded || is_warned) {
+        return Ok(());
     }
+    let event = if is_reminded { "case_reminder" } else { "case_due_soon" };
+    actions::resume(tx, case, Draft::event(Kind::Event, event, "", "")).await
 }
 
 async fn announce(
@@ -86,7 +85,8 @@ async fn announce(
         metrics::count_target(tx, SlaEvent::Warned);
     }
     let event = if is_missed { "sla_missed" } else { "sla_warning" };
-    actions::add_event(tx, case, event, target.word(), &due_at.to_string()).await?;
+    history::add(tx, case, event, target.word(), &due_at.to_string()).await?;
+    notices::tell_of_deadline(tx, case).await?;
     let deadline = Some(DeadlineAlert { target: target.word().to_owned(), due_at, is_missed });
     triggers::raise(tx, TriggerEvent { deadline, ..TriggerEvent::of_case(case, Event::Deadline, tx.now()) })
         .await
@@ -100,14 +100,4 @@ async fn raise_priority(tx: &mut Tx, case: &mut Case) -> Result {
         actions::prioritise(tx, &conversation, priority).await?;
     }
     changes::trigger_fields(tx, case, vec!["priority".to_owned()]).await
-}
-
-async fn move_to_inbox(tx: &mut Tx, case: &Case) -> Result {
-    for conversation in
-        locking::open_conversations(tx, case).await?.iter().filter(|one| one.id == case.conversation)
-    {
-        let inbox = Assign { queues: vec![case.queue.clone()], ..Assign::default() };
-        outbox::push(tx, conversation, Task::MoveToInbox(Box::new(inbox))).await?;
-    }
-    Ok(())
 }

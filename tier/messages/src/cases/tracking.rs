@@ -4,20 +4,24 @@
 //! predicted at the start, and messages write the case only if an SLA policy times them.
 
 use crate::accounts::{cluster_config, domains};
+use crate::automations::trigger_event::{Event, TriggerEvent};
+use crate::automations::triggers;
 use crate::base::ids::CaseId;
 use crate::base::number_blocks::{self, Counter};
 use crate::cases::metrics::{self, CaseEvent};
-use crate::cases::row::Case;
+use crate::cases::row::{Case, Failure, Reservation};
 use crate::cases::state::State;
-use crate::cases::{changes, locking, quoted_numbers};
+use crate::cases::{changes, locking, notices, ownership, quoted_numbers, relations};
 use crate::conversations::conversation::{self, Conversation, Origin, Stage};
 use crate::conversations::tags;
 use crate::conversations::threads::Thread;
 use crate::customers::{companies, contacts};
 use crate::delivery::routing_start::Start;
 use crate::thread_cache::access as thread_cache;
+use crate::thread_cache::state::ConversationState;
 use crate::voice::call_record::{self, Outcome};
 use crate::{Result, Tx};
+use channels::Channel;
 
 /// The case of a thread's last conversation, if a new one may continue it.
 pub(crate) async fn continued(tx: &Tx, former: Option<&Conversation>) -> Result<Option<Case>> {
@@ -78,6 +82,15 @@ async fn company_of(tx: &Tx, account: &str, thread: &Thread) -> Result<String> {
     companies::of_address(tx, account, &thread.details(tx)?.reply_to).await
 }
 
+/// Gives a case the company of the customer that its thread has just got.
+pub(crate) async fn follow_customer(tx: &Tx, thread: &Thread, conversation: &Conversation) -> Result {
+    let Some(mut case) = locking::lock_of(tx, conversation).await? else { return Ok(()) };
+    if case.contact == thread.contact {
+        case.company = company_of(tx, &case.account, thread).await?;
+    }
+    changes::save(tx, &mut case).await
+}
+
 /// Stores such a case.
 pub(crate) async fn add(tx: &Tx, case: &mut Case) -> Result {
     thread_cache::create_case(tx, case);
@@ -102,8 +115,21 @@ pub(crate) async fn begin(
     if let Some(start) = start {
         predict_place(tx, &mut case, start).await?;
     }
+    add(tx, &mut case).await?;
+    // The cluster's consultation of a colleague is no matter of a customer.
+    if !conversation.is_enquiry {
+        announce(tx, &case).await?;
+    }
+    if conversation.channel == Channel::Email && conversation.origin == Origin::Inbound {
+        relations::link_follow_up(tx, &case, &conversation.continues).await?;
+    }
+    Ok(())
+}
+
+/// Counts a new case, and triggers its rules.
+pub(crate) async fn announce(tx: &mut Tx, case: &Case) -> Result {
     metrics::count_case(tx, CaseEvent::Created);
-    add(tx, &mut case).await
+    triggers::raise(tx, TriggerEvent::of_case(case, Event::CaseCreated, tx.now())).await
 }
 
 /// Gives a conversation that only holds a message, or stands in for a lost one, a case, which is closed.
@@ -124,10 +150,16 @@ async fn predict_place(tx: &Tx, case: &mut Case, start: &Start) -> Result {
 /// Adds a new conversation to a locked case, which opens. The caller saves the case.
 pub(crate) async fn join(tx: &mut Tx, case: &mut Case, conversation: &mut Conversation) -> Result {
     // A case's tags are those of its latest conversation.
-    let mut kept =
-        thread_cache::read_conversation(tx, &case.conversation, |state| state.tags.clone()).await?;
+    let read =
+        |state: &ConversationState| (state.tags.clone(), state.row.customer_wrote_at, state.row.replied_at);
+    let (mut kept, customer_wrote_at, replied_at) =
+        thread_cache::read_conversation(tx, &case.conversation, read).await?;
     conversation.case_id = case.id.clone();
-    conversation::change(tx, &conversation.id, |row| row.case_id = case.id.clone()).await?;
+    conversation::change(tx, &conversation.id, |row| {
+        row.case_id = case.id.clone();
+        (row.customer_wrote_at, row.replied_at) = (customer_wrote_at, replied_at);
+    })
+    .await?;
     if !kept.is_empty() {
         let listed = domains::get(tx, &conversation.domain).await?.settings.0.tags;
         kept.retain(|tag| listed.contains(tag));
@@ -138,6 +170,7 @@ pub(crate) async fn join(tx: &mut Tx, case: &mut Case, conversation: &mut Conver
     }
     case.point_at(conversation);
     case.conversation_count += 1;
+    case.end_reservation();
     changes::enter(tx, case, State::Open).await
 }
 
@@ -147,23 +180,16 @@ pub(crate) async fn follow(tx: &mut Tx, conversation: &Conversation, former_prio
     let Some(mut case) = case.filter(|case| case.state == State::Open) else { return Ok(()) };
     let former = case.clone();
     match conversation.stage {
+        // It was assigned to someone else while this agent accepted it, and is about to move.
+        Stage::Assigned if case.reservation == Reservation::Moving && case.owner != conversation.owner => {
+            return Ok(());
+        }
         Stage::Assigned => {
-            case.owner.clone_from(&conversation.owner);
-            (case.is_waiting, case.inbox_at) = (false, None);
+            ownership::set_owner(tx, &mut case, &conversation.owner).await?;
+            case.is_waiting = false;
         }
         _ if case.conversation != conversation.id => return Ok(()),
-        Stage::Queued | Stage::Inbox => {
-            // An agent who has given it up no longer owns it.
-            if case.owner == conversation.agent {
-                case.owner.clear();
-            }
-            case.is_waiting = true;
-            case.inbox_at.take_if(|_| conversation.stage == Stage::Inbox);
-            // A call cannot wait in an inbox, so it says nothing about where its case waits.
-            if !conversation.is_call {
-                case.uses_inbox = conversation.stage == Stage::Inbox || case.inbox_at.is_some();
-            }
-        }
+        Stage::Queued | Stage::Inbox => follow_wait(&mut case, conversation),
         Stage::Flow => case.is_waiting = false,
         Stage::Offered => {}
         Stage::Starting | Stage::Transferring | Stage::Wrapping | Stage::Ended => return Ok(()),
@@ -171,7 +197,9 @@ pub(crate) async fn follow(tx: &mut Tx, conversation: &Conversation, former_prio
     if case.conversation == conversation.id {
         case.domain.clone_from(&conversation.domain);
         // An agent's own conversation has waited in no queue, so its touchpoint's does not replace the case's.
-        if case.queue.is_empty() || conversation.queues.contains(&conversation.queue) {
+        let has_waited =
+            conversation.queues.contains(&conversation.queue) && case.reservation != Reservation::Moving;
+        if case.queue.is_empty() || has_waited {
             case.queue.clone_from(&conversation.queue);
         }
         // The case may have a higher priority, which its conversation is still to get.
@@ -192,26 +220,50 @@ pub(crate) async fn follow(tx: &mut Tx, conversation: &Conversation, former_prio
     changes::trigger_fields(tx, &case, changed.collect()).await
 }
 
-/// Starts the clock for a reply, unless it runs.
+fn follow_wait(case: &mut Case, conversation: &Conversation) {
+    // An agent who has given it up no longer owns it.
+    if case.owner == conversation.agent && !case.is_waiting {
+        case.owner.clear();
+    }
+    case.is_waiting = true;
+    let is_in_inbox = conversation.stage == Stage::Inbox;
+    match case.reservation {
+        Reservation::Moving if is_in_inbox && conversation.queue == case.queue => {
+            case.reservation = Reservation::Assigned
+        }
+        // A supervisor or the queue has moved it on.
+        Reservation::Returning if is_in_inbox => case.end_reservation(),
+        Reservation::Assigned if !is_in_inbox => case.end_reservation(),
+        _ => {}
+    }
+    // A call cannot wait in an inbox, and a reserved case waits out of turn. Neither says where the case usually waits.
+    if !conversation.is_call && !case.is_reserved() {
+        case.uses_inbox = is_in_inbox;
+    }
+}
+
+/// Follows a customer's message that needs a reply. It starts the clock for one, unless that runs.
 pub(crate) async fn await_reply(tx: &Tx, conversation: &Conversation) -> Result {
-    let Some(mut case) = timed_case(tx, conversation).await? else { return Ok(()) };
+    let Some(mut case) = locking::lock_of(tx, conversation).await? else { return Ok(()) };
+    notices::tell_followers(tx, &case, "").await?;
+    if !case.sla.follows_messages {
+        return Ok(());
+    }
     case.sla.0.awaits_since.get_or_insert(tx.now());
     changes::save(tx, &mut case).await
 }
 
-/// Stops that clock, because a person has replied to the customer.
-pub(crate) async fn note_reply(tx: &Tx, conversation: &Conversation) -> Result {
-    let Some(mut case) = timed_case(tx, conversation).await? else { return Ok(()) };
-    if let Some((target, is_met)) = case.sla.reply.result(tx.now()) {
-        changes::record_result(tx, &case, target, is_met, tx.now()).await?;
+/// Stops that clock, because a person has replied to the customer with the message of this number.
+pub(crate) async fn note_reply(tx: &Tx, conversation: &Conversation, number: i64) -> Result {
+    let Some(mut case) = locking::lock_of(tx, conversation).await? else { return Ok(()) };
+    case.failure = Failure::None;
+    if case.sla.follows_messages {
+        if let Some((target, is_met)) = case.sla.reply.result(tx.now()) {
+            changes::record_result(tx, &case, target, is_met, tx.now()).await?;
+        }
+        case.sla.0.answer(number, tx.now());
     }
-    case.sla.0.has_reply = true;
-    case.sla.0.stop_reply_clock();
     changes::save(tx, &mut case).await
-}
-
-async fn timed_case(tx: &Tx, conversation: &Conversation) -> Result<Option<Case>> {
-    Ok(locking::lock_of(tx, conversation).await?.filter(|case| case.sla.follows_messages))
 }
 
 /// The way in which the contact with a customer has ended.
@@ -229,6 +281,7 @@ pub(crate) async fn end(tx: &mut Tx, conversation: &Conversation, end: End) -> R
     let Some(mut case) = case.filter(|case| case.state == State::Open) else { return Ok(()) };
     if let Some(other) = locking::open_conversations(tx, &case).await?.pop() {
         case.point_at(&other);
+        case.is_waiting = other.owner.is_empty() && other.stage != Stage::Flow;
         return changes::save(tx, &mut case).await;
     }
     case.point_at(conversation);
@@ -236,14 +289,22 @@ pub(crate) async fn end(tx: &mut Tx, conversation: &Conversation, end: End) -> R
     if !conversation.agent.is_empty() && !case.is_waiting {
         case.owner.clone_from(&conversation.agent);
     }
-    let can_wait = conversation.origin != Origin::External
-        && channels::Channel::WITH_INBOX.contains(&conversation.channel);
     let has_content = conversation.last_text > 0 || case.conversation_count > 1;
-    if end == End::Interrupted && can_wait && has_content || awaits_call(tx, &case, conversation).await? {
-        (case.is_waiting, case.inbox_at) = (true, None);
+    if end == End::Interrupted && conversation.can_wait() && has_content
+        || awaits_call(tx, &case, conversation).await?
+    {
+        case.is_waiting = true;
+        // An agent who has not reached the customer keeps the call back, and an assignment outlasts its conversation.
+        let stays_reserved =
+            conversation.is_call || matches!(case.reservation, Reservation::Moving | Reservation::Assigned);
+        case.end_reservation();
+        if stays_reserved && !case.owner.is_empty() {
+            ownership::reserve(tx, &mut case, Reservation::Assigned).await?;
+        }
     } else {
         let is_solved = !case.owner.is_empty() && !conversation.is_enquiry;
         changes::enter(tx, &mut case, if is_solved { State::Solved } else { State::Closed }).await?;
+        notices::tell_followers(tx, &case, "").await?;
     }
     changes::save(tx, &mut case).await
 }

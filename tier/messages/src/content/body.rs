@@ -38,10 +38,22 @@ pub struct Body {
     #[serde(skip_serializing_if = "String::is_empty")]
     #[ts(as = "Option<String>", optional)]
     pub agent: String,
+    /// Whether that agent owned the case already, so that staff need not see the notice.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[ts(as = "Option<bool>", optional)]
+    pub is_same_owner: bool,
     /// The number of the message that an event is about, or that this one quotes or amends.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub about: Option<i64>,
+    /// The thread of that message, if an e-mail quotes one from another thread of its case.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub about_thread: Option<ThreadId>,
+    /// Whether it asks for a rating, or thanks for one.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[ts(as = "Option<bool>", optional)]
+    pub is_survey: bool,
     /// The score of the event `rated`, from 1 to 5.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[ts(optional)]

@@ -13,6 +13,8 @@ record! {
         idle_due: Option<i64>,
         answered_at: Option<i64>,
         warned_at: Option<i64>,
+        customer_wrote_at: Option<i64>,
+        replied_at: Option<i64>,
         /// The agent's read mark.
         seen_number: Option<i64>,
     }
@@ -20,7 +22,15 @@ record! {
 
 impl Activity {
     /// Those that a conversation's row has too.
-    const COLUMNS: [&str; 5] = ["last_text", "waits_since", "idle_due", "answered_at", "warned_at"];
+    const COLUMNS: [&str; 7] = [
+        "last_text",
+        "waits_since",
+        "idle_due",
+        "answered_at",
+        "warned_at",
+        "customer_wrote_at",
+        "replied_at",
+    ];
 
     /// What the thread of this last conversation stores.
     pub(crate) fn of(conversation: &Conversation, seen_number: Option<i64>) -> Self {
@@ -28,7 +38,17 @@ impl Activity {
             return Self::default();
         }
         let &Conversation { last_text, waits_since, idle_due, answered_at, warned_at, .. } = conversation;
-        Self { last_text: Some(last_text), waits_since, idle_due, answered_at, warned_at, seen_number }
+        let &Conversation { customer_wrote_at, replied_at, .. } = conversation;
+        Self {
+            last_text: Some(last_text),
+            waits_since,
+            idle_due,
+            answered_at,
+            warned_at,
+            customer_wrote_at,
+            replied_at,
+            seen_number,
+        }
     }
 
     pub(crate) fn has_read_mark(&self) -> bool {
@@ -46,6 +66,8 @@ impl Activity {
             idle_due: None,
             answered_at: None,
             warned_at: None,
+            customer_wrote_at: None,
+            replied_at: None,
             ..conversation
         }
     }

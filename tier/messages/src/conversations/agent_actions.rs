@@ -3,10 +3,13 @@
 pub use crate::conversations::conversation_row::IDLE_AFTER_MS;
 
 use crate::accounts::cluster_config;
+use crate::automations::rules::manual_rules;
 use crate::base::limits;
 use crate::base::refusals;
 use crate::base::signals::Topic;
-use crate::cases::tracking;
+use crate::cases::actions::{self, Actor, Update};
+use crate::cases::state::State;
+use crate::cases::{participants, tracking};
 use crate::content::message::{self, Author, Draft, Kind, Mark};
 use crate::content::uploads;
 use crate::conversations::activity;
@@ -39,6 +42,48 @@ pub async fn answer(tx: &mut Tx, id: &ConversationId, agent: &str, draft: Draft)
     add_reply(tx, &thread, &conversation, draft).await
 }
 
+/// What follows a reply in its transaction.
+#[derive(Debug, Clone, Default, serde::Deserialize, ts_rs::TS)]
+#[serde(default)]
+pub struct AfterReply {
+    /// The last text that the agent has seen. A later one from the customer refuses the reply.
+    pub last_text: Option<i64>,
+    /// The state that the case enters.
+    pub state: Option<State>,
+    /// The id of the macro that wrote the reply. Its other actions run first; optional.
+    pub rule: String,
+}
+
+/// As [`answer`], with what follows it. A repeated request does that only once, and a refusal of it refuses the reply too.
+pub async fn answer_then(
+    tx: &mut Tx,
+    id: &ConversationId,
+    (agent, by): (&str, Actor<'_>),
+    draft: Draft,
+    AfterReply { last_text, state, rule }: &AfterReply,
+    base_url: &str,
+) -> Result<i64> {
+    tx.require_locks("a reply with a change of its case")?;
+    let (thread, conversation) = conversation::lock(tx, id).await?;
+    let first_new = thread.next_number(tx);
+    let number = answer(tx, id, agent, draft).await?;
+    if number < first_new {
+        return Ok(number);
+    }
+    // Now that the reply is the last text, only this copy tells whether the customer wrote before it.
+    if conversation.waits_since.is_some() && last_text.is_some_and(|seen| conversation.last_text > seen) {
+        return Err(actions::has_news());
+    }
+    if !rule.is_empty() {
+        manual_rules::run_after_reply(tx, rule, &conversation, by.name, base_url).await?;
+    }
+    if state.is_some() {
+        let update = Update { state: *state, ..Update::default() };
+        actions::update(tx, &conversation.case_id, &update, by).await?;
+    }
+    Ok(number)
+}
+
 /// Stores a reply that another system of the company gives in a live conversation, once, and returns its number. The
 /// conversation stays with its agent or in its queue. The caller has checked the right.
 pub async fn answer_for_company(tx: &mut Tx, id: &ConversationId, name: &str, draft: Draft) -> Result<i64> {
@@ -52,7 +97,7 @@ pub async fn answer_for_company(tx: &mut Tx, id: &ConversationId, name: &str, dr
     }
     let connector = touchpoint_configs::connector(tx, &thread.touchpoint).await?;
     if connector.is_some_and(|connector| connector.capabilities.has_letters) {
-        draft.body.envelope = Some(closing_message::envelope_of_person(tx, &thread).await?);
+        draft.body.envelope = Some(closing_message::envelope_of_person(tx, &thread, &conversation).await?);
     }
     add_reply(tx, &thread, &conversation, draft).await
 }
@@ -78,6 +123,7 @@ pub(crate) async fn add_reply(
         envelope.subject = tracking::numbered_subject(tx, conversation, &envelope.subject).await?;
     }
     let is_to_customer = !draft.body.marks.contains(&Mark::Forward);
+    participants::follow_reply(tx, thread, conversation, &draft.body).await?;
     let number = thread.next_number(tx);
     let parts = fit_channel(tx, thread, draft).await?;
     let preview = parts.first().map(|first| first.body.preview()).unwrap_or_default();
@@ -85,13 +131,18 @@ pub(crate) async fn add_reply(
         message::append(tx, thread, conversation, part).await?;
     }
     let is_open = thread.is_open_for(&conversation.id);
-    conversation::note_text(tx, &conversation.id, preview, |row| match is_open {
-        true => row.note_reply(number, tx.now()),
-        false => row.last_text = number,
-    })
-    .await?;
+    let note = |row: &mut Conversation| {
+        row.last_text = number;
+        if is_open {
+            row.note_reply(number, tx.now());
+        }
+        if is_to_customer {
+            row.replied_at = Some(tx.now());
+        }
+    };
+    conversation::note_text(tx, &conversation.id, preview, note).await?;
     if is_to_customer {
-        tracking::note_reply(tx, conversation).await?;
+        tracking::note_reply(tx, conversation, number).await?;
     }
     conversation.wake(tx);
     Ok(number)

@@ -1,7 +1,7 @@
 //! An automatic text after a conversation's end, for a customer whom no notice reaches.
 
-use crate::base::limits::PAGE;
-use crate::content::message::{self, Body, Draft, Kind, Mark, View};
+use crate::cases::participants;
+use crate::content::message::{self, Body, Draft, Mark};
 use crate::conversations::conversation::{Author, Conversation};
 use crate::conversations::threads::{Details, Thread};
 use crate::delivery::{email_replies, reply_restrictions};
@@ -9,22 +9,36 @@ use crate::touchpoints::touchpoint_configs::TouchpointConfig;
 use crate::{Db, Result, Tx};
 use channels::incoming::Envelope;
 
-/// Queues it at a provider, with its buttons if the channel has them. False if the customer must not get it.
+/// What an automatic text is for.
+pub(crate) enum Purpose {
+    /// It goes to all participants.
+    Reply,
+    /// It asks the customer for a rating, with these buttons if the channel has them, or thanks for one.
+    Survey(Vec<String>),
+}
+
+/// Queues it at a provider. False if the customer must not get it.
 pub(crate) async fn send(
     tx: &mut Tx,
     config: &TouchpointConfig,
     thread: &Thread,
     conversation: &Conversation,
     text: &str,
-    buttons: Vec<String>,
+    purpose: Purpose,
 ) -> Result<bool> {
     let capabilities = config.capabilities()?;
     let mut body = Body { text: text.to_owned(), marks: vec![Mark::Automatic], ..Body::default() };
-    if buttons.len() <= capabilities.buttons.count_max {
-        body.buttons = buttons;
+    if let Purpose::Survey(buttons) = purpose {
+        body.is_survey = true;
+        if buttons.len() <= capabilities.buttons.count_max {
+            body.buttons = buttons;
+        }
     }
     if capabilities.has_letters {
-        let Some(mut envelope) = reply_envelope(tx, thread).await? else { return Ok(false) };
+        let Some(mut envelope) = reply_envelope(tx, thread, conversation).await? else { return Ok(false) };
+        if !body.is_survey {
+            envelope.cc = participants::for_rules(tx, conversation).await?;
+        }
         envelope.subject =
             crate::cases::tracking::numbered_subject(tx, conversation, &envelope.subject).await?;
         body.envelope = Some(envelope);
@@ -40,14 +54,10 @@ pub(crate) async fn send(
 }
 
 /// The header of a reply to the customer's last e-mail. A mailing list, or an address that takes no replies, gets none.
-async fn reply_envelope(db: &Db, thread: &Thread) -> Result<Option<Envelope>> {
-    let details = thread.details(db)?;
-    let recent = message::after(db, thread, View::All, thread.last_number - PAGE as i64).await?;
-    let parent = recent.into_iter().rfind(|one| {
-        one.head.kind == Kind::Text
-            && one.head.author == Author::Customer
-            && !email_replies::is_with_others(one)
-    });
+async fn reply_envelope(db: &Db, thread: &Thread, conversation: &Conversation) -> Result<Option<Envelope>> {
+    let details = conversation.details(db, thread)?;
+    let parent = email_replies::last_with_customer(db, thread, conversation, Some(Author::Customer)).await?;
+    let parent = parent.map(|(_, parent)| parent);
     let Some(parent) = parent.filter(|parent| !parent.body.takes_no_replies && !details.reply_to.is_empty())
     else {
         return Ok(None);
@@ -61,9 +71,13 @@ async fn reply_envelope(db: &Db, thread: &Thread) -> Result<Option<Envelope>> {
     }))
 }
 
-/// The same for a reply that a person has asked for, which the customer gets in any case.
-pub(crate) async fn envelope_of_person(db: &Db, thread: &Thread) -> Result<Envelope> {
-    let Details { subject, reply_to, .. } = thread.details(db)?;
+/// The same for a reply that a person has asked for, which the customer and the participants get in any case.
+pub(crate) async fn envelope_of_person(
+    db: &Db,
+    thread: &Thread,
+    conversation: &Conversation,
+) -> Result<Envelope> {
+    let Details { subject, reply_to, copies, .. } = conversation.details(db, thread)?;
     let new = Envelope { id: email_replies::new_id(), subject, to: vec![reply_to], ..Envelope::default() };
-    Ok(reply_envelope(db, thread).await?.unwrap_or(new))
+    Ok(Envelope { cc: copies, ..reply_envelope(db, thread, conversation).await?.unwrap_or(new) })
 }

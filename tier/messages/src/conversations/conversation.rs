@@ -4,6 +4,7 @@ pub use crate::conversations::conversation_row::{Author, Conversation, Ending, O
 
 use crate::accounts::domains;
 use crate::base::signals::Topic;
+use crate::cases::lists::inbox;
 use crate::conversations::activity;
 use crate::conversations::failed_starts;
 use crate::conversations::follow_ups;
@@ -31,9 +32,10 @@ impl Conversation {
         if !self.owner.is_empty() {
             tx.wake(Topic::Work(&self.owner));
         }
-        if self.stage == Stage::Inbox {
-            tx.wake(Topic::InboxRow(&self.id));
-            self.queues.iter().for_each(|queue| tx.wake(Topic::Inbox(queue)));
+        if self.owner.is_empty()
+            && let Some(case) = thread_cache::case_in_hand(tx, &self.case_id)
+        {
+            inbox::wake_row(tx, &case);
         }
     }
 

@@ -104,6 +104,10 @@ record! {
         pub case_id: CaseId,
         /// Whether it is with a third party.
         pub is_side: bool,
+        /// The time of the customer's last message, here or in an earlier conversation of the case.
+        pub customer_wrote_at: Option<i64>,
+        /// The same of the last reply of a person.
+        pub replied_at: Option<i64>,
         #[serde(skip)]
         pub is_call: bool,
         #[serde(skip)]
@@ -129,7 +133,7 @@ record! {
 
 impl Conversation {
     /// The columns that change in the cache, besides the details.
-    pub(crate) const CHANGING: [&str; 27] = [
+    pub(crate) const CHANGING: [&str; 30] = [
         "domain",
         "routing",
         "hop",
@@ -151,18 +155,27 @@ impl Conversation {
         "snoozed_until",
         "case_id",
         "is_call",
+        "is_enquiry",
         "transfer_to",
         "criteria",
         "given_priority",
         "idle_due",
         "answered_at",
         "warned_at",
+        "customer_wrote_at",
+        "replied_at",
     ];
 
     /// Whether the store carries messages to and from its customer.
     #[must_use]
     pub fn is_written(&self) -> bool {
         self.origin != Origin::External && !self.is_call
+    }
+
+    /// Whether its customer expects no immediate reply, so that it can wait in an inbox.
+    #[must_use]
+    pub fn can_wait(&self) -> bool {
+        self.origin != Origin::External && Channel::WITH_INBOX.contains(&self.channel)
     }
 
     /// Takes the columns that follow the cluster from another copy.
@@ -193,6 +206,7 @@ impl Conversation {
     /// A customer's text makes it active, and starts the wait for a reply.
     pub(crate) fn note_customer_text(&mut self, number: i64, at: i64) {
         self.last_text = number;
+        self.customer_wrote_at = Some(at);
         // No agent owes a reply to a message that a flow takes.
         self.waits_since = (self.stage != Stage::Flow).then(|| self.waits_since.unwrap_or(at));
         self.answered_at = None;

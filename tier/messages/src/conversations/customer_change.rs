@@ -1,6 +1,7 @@
 //! Giving an e-mail thread to another customer, such as the writer of an e-mail that a colleague has forwarded.
 
 use crate::base::{limits, refusals};
+use crate::cases::tracking;
 use crate::content::message::{self, Draft, Kind};
 use crate::conversations::conversation::{self, Conversation};
 use crate::conversations::thread_details::SenderCheck;
@@ -30,6 +31,7 @@ pub async fn apply(tx: &mut Tx, id: &ConversationId, address: &Address, name: &s
         reply_to: address.normal.clone(),
         form: [("name".to_owned(), name), ("email".to_owned(), address.normal.clone())].into(),
         sender_check: Some(SenderCheck::Unverified),
+        copies: Vec::new(),
         ..details
     };
     thread.set_details(tx, &details).await?;
@@ -38,6 +40,7 @@ pub async fn apply(tx: &mut Tx, id: &ConversationId, address: &Address, name: &s
     let event = Draft::event(Kind::Event, "customer_changed", by, &address.normal);
     message::append(tx, &thread, &conversation, event).await?;
     conversation.wake(tx);
+    tracking::follow_customer(tx, &thread, &conversation).await?;
     erasure::delete_if_anonymous(tx, &former.contact).await
 }
 
@@ -61,6 +64,9 @@ async fn move_thread(tx: &mut Tx, thread: &Thread, customer: &ContactId, name: &
     tx.run(sql, args![former.id, thread.id, contact]).await?;
     let sql = "UPDATE support_case SET contact = $3
         WHERE contact = $1 AND id IN (SELECT id FROM conversation WHERE contact = $3 AND thread = $2)";
+    tx.run(sql, args![former.id, thread.id, contact]).await?;
+    let sql = "UPDATE case_draft SET contact = $3
+        WHERE contact = $1 AND case_id IN (SELECT id FROM conversation WHERE contact = $3 AND thread = $2)";
     tx.run(sql, args![former.id, thread.id, contact]).await?;
     move_side_conversations(tx, &thread.id, &former.id, &contact).await?;
     let sql = "UPDATE rating_request SET contact = $3 WHERE contact = $1 AND thread = $2";

@@ -42,6 +42,15 @@ pub(crate) async fn interrupt(
     tracking::end(tx, conversation, End::Interrupted).await
 }
 
+/// Ends the contact, and leaves the case to the caller.
+pub(crate) async fn close_without_case(
+    tx: &mut Tx,
+    thread: &mut Thread,
+    conversation: &Conversation,
+) -> Result {
+    close_thread(tx, thread, conversation, Draft::event(Kind::Notice, "ended", "", "")).await
+}
+
 async fn close_thread(
     tx: &mut Tx,
     thread: &mut Thread,

@@ -2,6 +2,8 @@
 
 use crate::base::folding::fold;
 use crate::base::signals::Topic;
+use crate::cases::locking;
+use crate::cases::notices::{self, NoticeKind};
 use crate::content::message::{self, View};
 use crate::conversations::conversation::Conversation;
 use crate::conversations::threads;
@@ -51,7 +53,11 @@ pub async fn add(tx: &mut Tx, conversation: &Conversation, number: i64, user: &s
         conversation = conversation.id,
         made_at = tx.now()
     ];
-    Write::insert("mention", row).on_conflict_ignore().run(tx).await
+    Write::insert("mention", row).on_conflict_ignore().run(tx).await?;
+    match locking::find(tx, &conversation.case_id).await? {
+        Some(case) => notices::add(tx, &case, NoticeKind::Mention, &[user.to_owned()]).await,
+        None => Ok(()),
+    }
 }
 
 /// Whether a note of a conversation names a user.

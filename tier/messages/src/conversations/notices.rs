@@ -1,6 +1,7 @@
 //! The notices to a customer whose conversation is closed or moves to an inbox.
 
 use crate::content::message::{self, Draft, Kind};
+use crate::conversations::closing_message::Purpose;
 use crate::conversations::conversation::{Conversation, Stage};
 use crate::conversations::threads::Thread;
 use crate::conversations::{closing_message, endings};
@@ -44,7 +45,7 @@ pub(crate) async fn close(
         && conversation.is_written()
     {
         let former = crate::maintenance::rerouting::enter_ending(tx, &conversation.id).await?;
-        closing_message::send(tx, &config, thread, conversation, for_customer, Vec::new()).await?;
+        closing_message::send(tx, &config, thread, conversation, for_customer, Purpose::Reply).await?;
         tx.set_replay(former);
     }
     Ok(())

@@ -6,7 +6,7 @@ use crate::automations::trigger_event::Event;
 use crate::automations::triggers;
 use crate::base::signals::Topic;
 use crate::cases::state::State;
-use crate::cases::tracking;
+use crate::cases::{check, removal, tracking};
 use crate::content::message::{self, Author, Draft, Kind};
 use crate::conversations::activity;
 use crate::conversations::conversation::{self, Conversation, Ending, Origin, Stage};
@@ -16,7 +16,6 @@ use crate::conversations::{customer_change, endings, lifecycle, ratings};
 use crate::customers::address::Address;
 use crate::customers::contacts::{self, Identity};
 use crate::delivery::outbox::{self, Task};
-use crate::lists::inbox::{self, Group};
 use crate::lists::word_index;
 use crate::maintenance::restore;
 use crate::reporting::facts::legs::{self, Cause};
@@ -196,7 +195,6 @@ pub async fn arrive(
         }
     }
     note_move(tx, &mut conversation, domain, arrival, at).await?;
-    let group = Group::of(&conversation);
     conversation.hop = arrival.hop;
     conversation.wake(tx);
     thread.wake(tx);
@@ -207,7 +205,6 @@ pub async fn arrive(
     conversation.priority = arrival.priority;
     conversation.criteria.0.clear();
     conversation.owner.clear();
-    inbox::follow(tx, &conversation, group).await?;
     conversation.save(tx).await?;
     runs::note(tx, &mut thread, &mut conversation, RunEvent::Arrived).await?;
     Ok(Some(conversation.id))
@@ -268,12 +265,13 @@ async fn external(
     let mut conversation =
         conversation::insert(tx, &mut thread, &domain.id, arrival.channel, Origin::External, at).await?;
     conversation.priority = arrival.priority;
+    conversation.is_enquiry = is_enquiry(tx, arrival).await?;
+    conversation::change(tx, &conversation.id, |row| row.is_enquiry = conversation.is_enquiry).await?;
     if is_lost {
         tracking::begin_closed(tx, &thread, &conversation).await?;
     } else {
         tracking::begin(tx, &thread, &mut conversation, None, None).await?;
     }
-    conversation.is_enquiry = mark_enquiry(tx, &conversation.id, arrival).await?;
     contacts::note_address(tx, &thread.id, &domain.account, &identity).await?;
     if is_lost {
         restore::end_lost(tx, &conversation.id).await?;
@@ -284,10 +282,10 @@ async fn external(
 }
 
 /// An enquiry continues a conversation of its touchpoint while an agent still has that. True if this is one.
-async fn mark_enquiry(tx: &Tx, id: &ConversationId, arrival: &Arrival) -> Result<bool> {
-    let sql = "UPDATE conversation SET is_enquiry = 1 WHERE id = $1 AND EXISTS (SELECT 1 FROM conversation
-        WHERE routing = $2 AND routing <> '' AND stage <> 'ended' AND touchpoint = $3 AND stage = 'assigned') RETURNING id";
-    Ok(!arrival.continues.is_empty() && tx.any(sql, args![id, arrival.continues, arrival.touchpoint]).await?)
+async fn is_enquiry(db: &Db, arrival: &Arrival) -> Result<bool> {
+    let sql = "SELECT id FROM conversation
+        WHERE routing = $1 AND routing <> '' AND stage <> 'ended' AND touchpoint = $2 AND stage = 'assigned'";
+    Ok(!arrival.continues.is_empty() && db.any(sql, args![arrival.continues, arrival.touchpoint]).await?)
 }
 
 /// Applies a decision of the time `at` to the conversation with the store's `id`.
@@ -297,7 +295,6 @@ pub async fn apply(tx: &mut Tx, id: &ConversationId, change: Change, at: i64) ->
 }
 
 async fn apply_change(mut locked: Locked<'_>, change: Change) -> Result {
-    let group = Group::of(&locked.conversation);
     locked.conversation.wake(locked.tx);
     locked.thread.wake(locked.tx);
     match &change {
@@ -346,7 +343,6 @@ async fn apply_change(mut locked: Locked<'_>, change: Change) -> Result {
         Change::Ended(end) if locked.is_taken_back(&end) => locked.take_back().await?,
         Change::Ended(end) => locked.end(end).await?,
     }
-    inbox::follow(locked.tx, &locked.conversation, group).await?;
     locked.conversation.save(locked.tx).await?;
     if concerns_case && locked.thread.is_open_for(&locked.conversation.id) {
         tracking::follow(locked.tx, &locked.conversation, former_priority).await?;
@@ -390,6 +386,8 @@ impl Locked<'_> {
         let mut draft = Draft::event(kind, event, &cluster_config::name(self.tx, about).await?, text);
         if event == "joined" {
             about.clone_into(&mut draft.body.agent);
+            let case = thread_cache::case_in_hand(self.tx, &self.conversation.case_id);
+            draft.body.is_same_owner = case.is_some_and(|case| case.conversation_count > 1 && case.owner == about);
         }
         message::append(self.tx, &self.thread, &self.conversation, draft).await.map(drop)
     }
@@ -620,6 +618,7 @@ impl Locked<'_> {
         conversation.ended_at = Some(self.at);
         conversation.ending = end.ending;
         conversation.disposition = end.disposition;
+        removal::forget_if_spam(self.tx, &self.conversation).await?;
         self.fire(Event::Ended).await
     }
 }
@@ -664,5 +663,6 @@ pub async fn delete_resource(tx: &mut Tx, domain: &str, id: &str, at: i64) -> Re
             lifecycle::abandon(tx, &mut thread, conversation, "ended").await?;
         }
     }
+    check::request(tx, domain).await?;
     cluster_config::delete(tx, domain, id).await
 }

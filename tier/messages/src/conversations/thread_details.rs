@@ -35,6 +35,10 @@ pub struct Details {
     pub customer_id: String,
     /// The address that a provider sends replies to.
     pub reply_to: String,
+    /// The addresses that get a copy of each e-mail to the customer.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[ts(as = "Option<Vec<String>>", optional)]
+    pub copies: Vec<String>,
     /// The address of the visitor's page.
     pub page: String,
     /// The visitor's browser and system.

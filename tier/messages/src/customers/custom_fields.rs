@@ -40,6 +40,8 @@ record! {
         pub label: String,
         pub kind: Kind,
         pub choices: Json<Vec<String>>,
+        /// Whether staff must fill it in before they solve a case.
+        pub is_required: bool,
     }
 }
 
@@ -149,8 +151,7 @@ pub fn read_date(text: &str) -> Option<Date> {
     Date::new(year, month.try_into().ok()?, day.try_into().ok()?).ok()
 }
 
-const SELECT: &str =
-    "SELECT entity, name, label, kind, choices FROM custom_field WHERE account = $1 ORDER BY position, name";
+const SELECT: &str = "SELECT entity, name, label, kind, choices, is_required FROM custom_field WHERE account = $1 ORDER BY position, name";
 
 /// All fields of an account, in their order.
 pub async fn list(db: &Db, account: &str) -> Result<Vec<Field>> {
@@ -235,13 +236,14 @@ pub async fn save(tx: &Tx, account: &str, mut field: Field) -> Result<String> {
             "a field keeps its type: add a new field instead"
         )));
     }
-    let Field { entity, name, label, kind, choices } = field;
-    let row = values![account, entity, name, label, kind, choices].computed(
+    let Field { entity, name, label, kind, choices, is_required } = field;
+    let is_required = is_required && entity == Entity::Case;
+    let row = values![account, entity, name, label, kind, choices, is_required].computed(
         "position",
         "(SELECT COALESCE(MAX(position), 0) + 1 FROM custom_field WHERE account = $account)",
     );
     Write::insert("custom_field", row)
-        .on_conflict_update("account, entity, name", &["label", "choices"])
+        .on_conflict_update("account, entity, name", &["label", "choices", "is_required"])
         .run(tx)
         .await?;
     Ok(name)

@@ -13,6 +13,8 @@ pub struct Claim {
     pub address: String,
     /// The contact that has it.
     pub holder: Option<Contact>,
+    /// Whether the company knows that contact from more than unverified e-mails. Only then could a forger learn anything.
+    pub is_known: bool,
 }
 
 /// A thread's claim, until staff have confirmed it.
@@ -23,14 +25,14 @@ pub async fn of(db: &Db, thread: &Thread) -> Result<Option<Claim>> {
     if details.sender_check.is_some() {
         return Ok(details
             .is_sender_unverified()
-            .then_some(Claim { address: address.normal, holder: Some(own) }));
+            .then_some(Claim { address: address.normal, is_known: !own.is_provisional, holder: Some(own) }));
     }
     let holder = match contacts::holder(db, &own.account, &address).await? {
         Some(id) => Some(contacts::whole(db, &id).await?),
         None => None,
     };
     let is_open = holder.as_ref().is_none_or(|holder| holder.id != own.id);
-    Ok(is_open.then_some(Claim { address: address.normal, holder }))
+    Ok(is_open.then_some(Claim { address: address.normal, is_known: holder.is_some(), holder }))
 }
 
 /// Records that a thread's sender is who they claim to be.
@@ -58,7 +60,7 @@ pub async fn confirm(tx: &mut Tx, thread: &Thread, by: Authority) -> Result {
 /// Merges a thread's contact into the one with its address. Without such a one, it gets the address and the claimed name.
 async fn join_holder(tx: &mut Tx, thread: &Thread, by: Authority) -> Result {
     let own = contacts::lock_root(tx, &thread.contact).await?;
-    let Some(Claim { address, holder }) = of(tx, thread).await? else { return Ok(()) };
+    let Some(Claim { address, holder, .. }) = of(tx, thread).await? else { return Ok(()) };
     if let Some(holder) = holder {
         return contacts::merge(tx, &own.id, &holder.id, by).await;
     }

@@ -1,8 +1,8 @@
 //! The entries of an app's feed, as the app gets them.
 
-use crate::automations::triggers;
 use crate::base::limits::PAGE;
 use crate::base::signals::Topic;
+use crate::cases::undelivered;
 use crate::content::message::{self, Draft, Kind, Message, View};
 use crate::conversations::conversation;
 use crate::conversations::threads::{self, Details};
@@ -95,10 +95,11 @@ pub async fn report(tx: &mut Tx, message: &Message, report: Report<'_>) -> Resul
         Report::Failed(fault) => ("undelivered", fault.detail.as_str(), number),
         Report::Arrived => ("redelivered", "", number),
     };
-    if let Report::Failed(fault) = report {
-        triggers::fire_undelivered(tx, &thread.id, message.head.number, fault.cause.word()).await?;
-    }
     let mut draft = Draft::event(Kind::Event, event, "", reason);
     draft.body.about = about;
-    message::append(tx, &thread, &conversation, draft).await.map(drop)
+    message::append(tx, &thread, &conversation, draft).await?;
+    if let Report::Failed(fault) = report {
+        undelivered::follow(tx, &thread, message.head.number, fault.cause.word()).await?;
+    }
+    Ok(())
 }

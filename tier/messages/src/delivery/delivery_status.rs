@@ -3,9 +3,9 @@
 
 pub use crate::delivery::delivery_state::State;
 
-use crate::automations::triggers;
 use crate::base::error_texts;
 use crate::base::limits::PAGE;
+use crate::cases::undelivered;
 use crate::conversations::threads::{self, Thread};
 use crate::delivery::delivery_state::StoredDelivery;
 use crate::encryption;
@@ -89,14 +89,15 @@ pub(crate) async fn record(
     if new.state != State::Received && old_failure != Some(new.failure()) {
         traffic::set_failure(tx, &thread.id, number, new.failure()).await?;
     }
-    if new.state == State::Failed && old.is_none_or(|old| old.state != State::Failed) {
-        triggers::fire_undelivered(tx, &thread.id, number, &new.cause).await?;
-    }
     let change = next_change(tx, thread).await?;
     let detail = error_texts::encrypt(&key, &thread.id, &new.detail);
     let stored =
         StoredDelivery { number, change, state: new.state, cause: new.cause.clone(), detail, left_at };
-    save(tx, thread, stored).await.map(|()| true)
+    save(tx, thread, stored).await?;
+    if new.state == State::Failed && old.is_none_or(|old| old.state != State::Failed) {
+        undelivered::follow(tx, thread, number, &new.cause).await?;
+    }
+    Ok(true)
 }
 
 /// A message's stored state.

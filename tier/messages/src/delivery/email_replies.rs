@@ -1,30 +1,34 @@
 //! E-mail replies: their recipients, subject and formatting.
 
 use crate::base::limits::{self, PAGE, TEXT_MAX};
+use crate::cases::locking;
 use crate::content::attachments::Part;
-use crate::content::message::{self, Draft, Mark, Message, View};
+use crate::content::message::{self, Author, Draft, Mark, Message, View};
 use crate::content::uploads::Upload;
-use crate::conversations::threads::Thread;
+use crate::conversations::conversation::{self, Conversation};
+use crate::conversations::threads::{self, Thread};
 use crate::customers::address::{Address, Kind};
 use crate::touchpoints::touchpoint_configs::TouchpointConfig;
-use crate::{ConversationId, Error, Result, Store, encryption};
+use crate::{ConversationId, Db, Error, Result, Store, encryption};
 use channels::html;
 use channels::incoming::Envelope;
 
 /// The most recipients of an e-mail, in all.
 pub(crate) const RECIPIENTS_MAX: usize = 50;
 /// The most characters of its HTML.
-const HTML_MAX: usize = 5 * TEXT_MAX;
+pub(crate) const HTML_MAX: usize = 5 * TEXT_MAX;
 /// The ids that it names: the first of its thread, and the latest.
 const REFERENCES_MAX: usize = 20;
 
 /// An e-mail's header and formatting.
-#[derive(Debug, Clone, Default, serde::Deserialize, ts_rs::TS)]
+#[derive(Debug, Clone, Default, serde::Serialize, serde::Deserialize, ts_rs::TS)]
 #[serde(default)]
 #[allow(missing_docs)]
 pub struct EmailReply {
     /// The number of the message that it quotes; 0: none.
     pub about: i64,
+    /// The conversation of that message, if it is another one of the same case.
+    pub about_conversation: ConversationId,
     /// Whether it passes that message on, with its files.
     pub is_forward: bool,
     pub subject: String,
@@ -87,26 +91,76 @@ pub(crate) fn no_recipient() -> Error {
     Error::invalid(wording!("no_recipient", "the recipient is missing: give an address under To"))
 }
 
-/// The last message between the company and the customer.
-async fn last_with_customer(store: &Store, thread: &Thread) -> Result<Option<Message>> {
-    let recent = message::after(store, thread, View::All, thread.last_number - PAGE as i64).await?;
-    Ok(recent.into_iter().rfind(|one| one.head.kind == message::Kind::Text && !is_with_others(one)))
+/// The last message between the company and a conversation's customer, or the last of one side, with its thread. It may be in
+/// another thread of the case, if that has the same address.
+pub(crate) async fn last_with_customer(
+    db: &Db,
+    thread: &Thread,
+    conversation: &Conversation,
+    author: Option<Author>,
+) -> Result<Option<(Thread, Message)>> {
+    let last_in = async |thread: Thread| {
+        let recent = message::after(db, &thread, View::All, thread.last_number - PAGE as i64).await?;
+        let is_wanted = |one: &Message| {
+            one.head.kind == message::Kind::Text
+                && !is_with_others(one)
+                && author.is_none_or(|author| one.head.author == author)
+        };
+        Result::Ok(recent.into_iter().rfind(is_wanted).map(|last| (thread, last)))
+    };
+    let own = last_in(thread.clone()).await?;
+    if own.is_some() || *conversation.case_id == *conversation.id {
+        return Ok(own);
+    }
+    let all = locking::conversations(db, &conversation.case_id).await?;
+    let is_elsewhere =
+        |one: &&Conversation| one.thread != thread.id && one.touchpoint == thread.touchpoint && !one.is_side;
+    let Some(earlier) = all.iter().rfind(is_elsewhere) else { return Ok(None) };
+    let other = threads::get(db, &earlier.thread).await?;
+    if other.details(db)?.reply_to != thread.details(db)?.reply_to {
+        return Ok(None);
+    }
+    let last = message::find(db, &other, View::Staff(&earlier.id), earlier.last_text).await?;
+    Ok(last.filter(|last| !is_with_others(last)).map(|last| (other, last)))
 }
 
-/// Makes a draft an e-mail; without its parts, a reply to the customer. It stores the HTML, so call it outside any
-/// transaction.
+/// The message that an e-mail quotes, with its thread.
+async fn quoted(
+    db: &Db,
+    conversation: &Conversation,
+    email: &EmailReply,
+) -> Result<Option<(Thread, Message)>> {
+    if email.about == 0 {
+        return Ok(None);
+    }
+    let source =
+        conversation::find(db, &email.about_conversation).await?.unwrap_or_else(|| conversation.clone());
+    if source.case_id != conversation.case_id {
+        return Err(Error::Unknown("message"));
+    }
+    let thread = threads::get(db, &source.thread).await?;
+    let quoted = message::get(db, &thread, View::Staff(&source.id), email.about).await?;
+    if !matches!(quoted.head.kind, message::Kind::Text | message::Kind::Aside) {
+        return Err(Error::invalid("a note or an event cannot be quoted"));
+    }
+    Ok(Some((thread, quoted)))
+}
+
+/// Makes a draft an e-mail; without its parts, a reply to the customer and the participants. It stores the HTML, so call
+/// it outside any transaction. The caller has checked that the author may read what it quotes.
 pub async fn address(
     store: &Store,
     config: &TouchpointConfig,
     thread: &Thread,
-    conversation: &ConversationId,
+    conversation: &Conversation,
     email: Option<EmailReply>,
     mut draft: Draft,
 ) -> Result<Draft> {
     let details = thread.details(store)?;
-    let last = last_with_customer(store, thread).await?;
+    let last = last_with_customer(store, thread, conversation, None).await?.map(|(_, last)| last);
     let email = email.unwrap_or_else(|| EmailReply {
         to: vec![details.reply_to.clone()],
+        cc: details.copies.clone(),
         subject: if last.is_some() { reply_subject(&details.subject) } else { details.subject.clone() },
         ..EmailReply::default()
     });
@@ -123,16 +177,7 @@ pub async fn address(
         return Err(no_recipient());
     }
 
-    let quoted = match email.about {
-        0 => None,
-        number => Some(message::get(store, thread, View::Staff(conversation), number).await?),
-    };
-    if quoted
-        .as_ref()
-        .is_some_and(|quoted| !matches!(quoted.head.kind, message::Kind::Text | message::Kind::Aside))
-    {
-        return Err(Error::invalid("a note or an event cannot be quoted"));
-    }
+    let (quoted_thread, quoted) = quoted(store, conversation, &email).await?.unzip();
     let is_forward = email.is_forward && quoted.is_some();
     let forwarded = quoted.iter().filter(|_| is_forward).flat_map(|quoted| &quoted.body.files);
     let bytes = draft.body.files.iter().chain(forwarded).map(|file| file.size).sum();
@@ -147,6 +192,7 @@ pub async fn address(
         parent.and_then(|parent| parent.body.envelope.as_ref()).map(references_to).unwrap_or_default();
     draft.body.envelope = Some(envelope);
     draft.body.about = quoted.map(|quoted| quoted.head.number);
+    draft.body.about_thread = quoted_thread.map(|other| other.id).filter(|other| *other != thread.id);
     draft.body.is_forward = is_forward;
 
     let cleaned = html::clean_reply(&email.html);

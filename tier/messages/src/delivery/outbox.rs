@@ -97,6 +97,8 @@ pub enum Task {
     Prioritise(i64),
     /// Its case was reassigned.
     Transfer(Destination),
+    /// It moves within its queue, because its case starts or ends a wait for its owner. That is no transfer.
+    MoveQuietly(Destination),
     /// It ends, because its case has entered this state.
     EndWithCase(State),
     /// The rules are tested for a trigger event.
@@ -118,7 +120,7 @@ impl Task {
     fn lane(&self) -> Lane {
         match self {
             Self::Start(_) | Self::Idle | Self::Wake | Self::Leave => Lane::Cluster,
-            Self::Transfer(_) | Self::EndWithCase(_) => Lane::Cluster,
+            Self::Transfer(_) | Self::MoveQuietly(_) | Self::EndWithCase(_) => Lane::Cluster,
             Self::TakeBack(_) | Self::CallBack(_) | Self::MoveToInbox(_) | Self::Prioritise(_) => {
                 Lane::Cluster
             }
@@ -190,7 +192,7 @@ impl jobs::Task for Task {
             Self::CallBack(_) => "call_back",
             Self::MoveToInbox(_) => "shelve",
             Self::Prioritise(_) => "prioritise",
-            Self::Transfer(_) => "transfer",
+            Self::Transfer(_) | Self::MoveQuietly(_) => "transfer",
             Self::EndWithCase(_) => "end_with_case",
             Self::EvaluateRules(_) => "decide",
             Self::RunLocalAction(_) => "act",

@@ -4,6 +4,7 @@ use crate::content::message::{self, Body, Message, View};
 use crate::conversations::threads::Thread;
 use crate::delivery::delivery_status::State;
 use crate::delivery::reply_restrictions;
+use crate::thread_cache::access::{self as thread_cache, Key};
 use crate::touchpoints::touchpoint_configs::TouchpointConfig;
 use crate::{Db, Result};
 use channels::incoming::Envelope;
@@ -16,18 +17,21 @@ const QUOTED_HTML_BYTES_MAX: usize = 256 << 10;
 /// A reply, with the message that it quotes. Its files are not read yet.
 pub struct OutgoingReply {
     message: Message,
-    quoted: Option<Message>,
+    quoted: Option<(Thread, Message)>,
 }
 
 impl OutgoingReply {
     /// Reads it. A quoted message that retention has deleted is left out.
     pub async fn read(db: &Db, thread: &Thread, number: i64) -> Result<Self> {
         let message = message::get(db, thread, View::All, number).await?;
-        let quoted = match message.body.about {
-            Some(about) => message::after(db, thread, View::All, about - 1)
-                .await?
-                .into_iter()
-                .find(|one| one.head.number == about),
+        let source = match &message.body.about_thread {
+            Some(other) => thread_cache::thread(db, Key::Id(other)).await?,
+            None => Some(thread.clone()),
+        };
+        let quoted = match source.zip(message.body.about) {
+            Some((source, about)) => {
+                message::find(db, &source, View::All, about).await?.map(|one| (source, one))
+            }
             None => None,
         };
         Ok(Self { message, quoted })
@@ -59,7 +63,7 @@ impl OutgoingReply {
     /// The bytes of the files that go with it.
     #[must_use]
     pub fn file_bytes(&self) -> usize {
-        let forwarded = self.quoted.iter().filter(|_| self.message.body.is_forward);
+        let forwarded = self.quoted.iter().map(|(_, quoted)| quoted).filter(|_| self.message.body.is_forward);
         forwarded.chain([&self.message]).flat_map(|message| &message.body.files).map(|file| file.size).sum()
     }
 
@@ -80,7 +84,7 @@ impl OutgoingReply {
             envelope.from.clone_from(alias);
         }
         let quoted = match quoted {
-            Some(quoted) => Some(quote(db, thread, quoted, body.is_forward).await?),
+            Some((source, quoted)) => Some(quote(db, &source, quoted, body.is_forward).await?),
             None => None,
         };
         Ok(Outgoing {

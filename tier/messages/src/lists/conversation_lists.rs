@@ -9,7 +9,6 @@ use crate::conversations::activity;
 use crate::conversations::conversation::{Conversation, Stage};
 use crate::conversations::thread_details::Details;
 use crate::customers::contacts::labels;
-use crate::lists::inbox::Inboxes;
 use crate::lists::latest_messages::{self, Latest, READ_MARK};
 use crate::lists::list_search::{Search, WALKED_AT_ONCE};
 use crate::online_status::OnlineStatus;
@@ -98,7 +97,7 @@ pub enum Scope<'a> {
     Routed(&'a str),
     /// Those that this agent owns.
     Work(&'a str),
-    /// The inboxes of these queues of a domain.
+    /// Those that the cluster has in the inboxes of these queues of a domain.
     Inbox(&'a str, &'a [String]),
     /// A domain's live ones.
     Live(&'a str),
@@ -160,36 +159,6 @@ pub struct Page {
 
 fn time_of(scope: Scope<'_>) -> &'static str {
     if matches!(scope, Scope::Ended(_)) { "c.ended_at" } else { "c.started_at" }
-}
-
-/// The same list in the terms of the inboxes' index, if that knows all its conditions.
-fn indexed<'a>(scope: Scope<'a>, filter: &'a Filter) -> Option<Inboxes<'a>> {
-    let Scope::Inbox(_, own) = scope else { return None };
-    let Filter {
-        search,
-        tag,
-        waiting,
-        contact,
-        channel,
-        touchpoint,
-        queue,
-        within,
-        team,
-        agent,
-        disposition,
-        from,
-        until,
-        ..
-    } = filter;
-    let has_other_conditions = [search, tag, team, agent, disposition].iter().any(|text| !text.is_empty())
-        || *waiting
-        || !contact.is_empty()
-        || within.is_some()
-        || from.or(*until).is_some();
-    let queues =
-        if queue.is_empty() { own } else { std::slice::from_ref(own.iter().find(|own| *own == queue)?) };
-    let fits = !has_other_conditions && (1..=Inboxes::QUEUES_MAX).contains(&queues.len());
-    fits.then_some(Inboxes { queues, channel, touchpoint })
 }
 
 async fn search(store: &Store, scope: Scope<'_>, filter: &Filter) -> Result<Option<Search>> {
@@ -311,7 +280,6 @@ fn select_unsearched(columns: &str, scope: Scope<'_>, filter: &Filter, is_narrow
             select.push("c.domain = ? AND c.stage = 'ended'", args![domain])
         }
         Scope::Ended(domain) => select.push("c.domain = ? AND c.ended_at IS NOT NULL", args![domain]),
-        // With conditions that the inboxes' index lacks, walking by age finds a page soonest.
         Scope::Inbox(domain, queues) => {
             select
                 .push("c.domain = ? AND c.ended_at IS NULL AND c.stage = 'inbox' AND (FALSE", args![domain]);
@@ -321,7 +289,9 @@ fn select_unsearched(columns: &str, scope: Scope<'_>, filter: &Filter, is_narrow
             select.push(")", args![]);
         }
     }
-    if matches!(scope, Scope::Ended(_)) {
+    if let Scope::Ended(domain) = scope {
+        let removed = "SELECT id FROM support_case WHERE domain = ? AND removal <> ''";
+        select.push(&format!("AND c.case_id NOT IN ({removed})"), args![domain]);
         select.filter(
             "(c.queue = ? OR EXISTS (SELECT 1 FROM leg WHERE conversation = c.id AND queue = ?))",
             &filter.queue,
@@ -364,9 +334,6 @@ fn select_unsearched(columns: &str, scope: Scope<'_>, filter: &Filter, is_narrow
 
 /// The length of a list.
 pub async fn count(store: &Store, scope: Scope<'_>, filter: &Filter) -> Result<i64> {
-    if let (Scope::Inbox(domain, _), Some(inboxes)) = (scope, indexed(scope, filter)) {
-        return inboxes.count(store, domain).await;
-    }
     let select =
         select(store, "COUNT(*)", scope, filter, Wanted { after: None, count: COUNTED_MATCHES_MAX }).await?;
     Ok(store.one(&select.sql, select.parameters).await?.unwrap_or(0))
@@ -423,16 +390,7 @@ pub async fn page(store: &Store, scope: Scope<'_>, filter: &Filter) -> Result<Pa
     let columns = format!("{own}, {}, {LABELS}, {READ_MARK}, {case}", labels::COLUMNS);
     let limit = if matches!(scope, Scope::Work(_)) { WORK_MAX } else { PAGE };
     let wanted = Wanted { after: filter.after.as_ref(), count: limit + 1 };
-    let mut select = match indexed(scope, filter) {
-        Some(inboxes) => {
-            let mut select = Statement::default();
-            select.push(&format!("SELECT {columns} {FROM} WHERE c.id IN ("), args![]);
-            inboxes.push_page(&mut select, wanted.after, filter.newest_first, wanted.count);
-            select.push(")", args![]);
-            select
-        }
-        None => select(store, &columns, scope, filter, wanted).await?,
-    };
+    let mut select = select(store, &columns, scope, filter, wanted).await?;
     push_order(&mut select, scope, filter, wanted.after, wanted.count);
     let mut rows: Vec<(Conversation, (Labels, Sources))> = store.all(&select.sql, select.parameters).await?;
     let next = (rows.len() > limit)

@@ -2,8 +2,6 @@
 
 pub mod conversation_lists;
 pub mod desk_summaries;
-pub(crate) mod inbox;
-pub mod inbox_pages;
 pub mod index_queue;
 mod latest_messages;
 pub mod list_search;

@@ -67,12 +67,15 @@ const TABLES: &[(Link, &[&str])] = &[
         ],
     ),
     (Link::Conversation, OF_CONVERSATION),
-    (Link::Contact, &["conversation", "thread", "address", "unattached_address", "term", "block"]),
+    (
+        Link::Contact,
+        &["conversation", "thread", "address", "unattached_address", "term", "block", "case_draft"],
+    ),
     (Link::Own, &["contact"]),
     // Nothing opens a blob without its attachment, and the sweep deletes it.
     (Link::None, &["blob", "chunk"]),
-    // These list live conversations, which are never erased.
-    (Link::None, &["conversation_queue", "inbox_count"]),
+    // These name cases by their ids alone, and are deleted within days.
+    (Link::None, &["staff_notice", "bulk_change", "bulk_case"]),
     // Facts name a conversation by an id that leads nowhere after its erasure.
     (Link::None, &["leg", "offer", "traffic", "presence", "closure", "passage", "rating"]),
     (
@@ -199,7 +202,7 @@ pub async fn expire(store: &Store, domain: &str, before: i64) -> Result<bool> {
 }
 
 /// A thread goes with its last conversation, and an anonymous contact with its last thread.
-async fn delete(tx: &mut Tx, id: &ConversationId) -> Result {
+pub(crate) async fn delete(tx: &mut Tx, id: &ConversationId) -> Result {
     let (thread, _) = conversation::lock(tx, id).await?;
     cases::release(tx, std::slice::from_ref(id)).await?;
     reviews::release(tx, std::slice::from_ref(id)).await?;

@@ -1,5 +1,6 @@
-//! The people who work in the centre: their sign-ins, desks, signatures and reply templates.
+//! The people who work in the centre: their sign-ins, desks, absences, signatures and reply templates.
 
+pub mod absences;
 pub mod desk_locks;
 pub mod imports;
 pub mod login_attempts;

@@ -96,6 +96,11 @@ pub async fn get(db: &Db, account: &str, id: &str) -> Result<User> {
     by(db, "id", id).await?.pop().filter(|user| user.account == account).ok_or(Error::Unknown("user"))
 }
 
+/// The user with an id, unless that one is disabled or deleted.
+pub async fn find_enabled(db: &Db, id: &str) -> Result<Option<User>> {
+    Ok(by(db, "id", id).await?.pop().filter(|user| !user.disabled))
+}
+
 /// The user with an e-mail address.
 pub async fn find(db: &Db, email: &str) -> Result<Option<User>> {
     Ok(by(db, "email", &backfill::stored_email(db, email).await?).await?.pop())

@@ -43,6 +43,15 @@ pub(crate) async fn locked_case(db: &Db, id: &CaseId) -> Result<Option<Case>> {
     Ok(db.with_working_set(|set: &mut LockedThreads| set.case(id).cloned()).flatten())
 }
 
+/// This transaction's copy of a case, without any query. It may be out of date if the case has several threads.
+pub(crate) fn case_in_hand(db: &Db, id: &CaseId) -> Option<Case> {
+    let find = |set: &mut LockedThreads| {
+        let exact = set.case(id).cloned();
+        exact.or_else(|| set.threads.iter().find_map(|locked| locked.present.case(id)).cloned())
+    };
+    db.with_working_set(find).flatten()
+}
+
 /// Keeps a case whose row this transaction has just locked.
 pub(crate) fn hold_case(tx: &Tx, case: &Case) {
     with_set(tx, |set| set.set_case(case, None));

@@ -56,6 +56,12 @@ impl TouchpointConfig {
         Ok(Capabilities { reply_window_ms: self.line().reply_window_ms.or(usual.reply_window_ms), ..usual })
     }
 
+    /// A mailbox's address, followed by its aliases.
+    pub(crate) fn own_addresses(&self) -> Result<Vec<String>> {
+        let identity = (self.connector()?.sender_identity)(&self.settings.own);
+        Ok([identity.address].into_iter().chain(identity.aliases).collect())
+    }
+
     /// Its number or Page.
     #[must_use]
     pub fn line(&self) -> Line {
@@ -346,4 +352,15 @@ pub async fn renew_secrets(tx: &mut Tx, touchpoint: &str, overlap: bool) -> Resu
     tx.wake(Topic::Feed(touchpoint));
     tx.wake(Topic::Directory(&domain.ok_or(Error::Unknown("touchpoint"))?));
     Ok((api_key, secret))
+}
+
+/// The addresses and aliases of an account's mailboxes.
+pub(crate) async fn mailbox_addresses(db: &Db, account: &str) -> Result<Vec<String>> {
+    let mut addresses = Vec::new();
+    for domain in crate::accounts::domains::cached_list(db, account).await?.iter() {
+        for config in list(db, &domain.id).await?.iter().filter(|config| config.channel == Channel::Email) {
+            addresses.extend(config.own_addresses().unwrap_or_default());
+        }
+    }
+    Ok(addresses)
 }

@@ -1,9 +1,10 @@
 //! The pages and counts of inboxes.
 
-use crate::harness::{DOMAIN, NOW, Shop, draft, shops};
+use crate::harness::{ACCOUNT, DOMAIN, NOW, Shop, draft, shops};
 use channels::Channel;
 use messages::Store;
 use messages::base::limits::PAGE;
+use messages::cases::lists::{self, CaseFilter, CaseOrder, Visibility};
 use messages::conversations::agent_actions;
 use messages::conversations::conversation::Stage;
 use messages::conversations::routing_events::{self, Arrival, Change, End, Wait};
@@ -99,10 +100,31 @@ async fn pages_and_counts_agree_with_the_list_of_all_live_conversations() {
             }
         }
         assert!(longest > PAGE);
-        for one in routing_events::all_live(&shop.store, DOMAIN).await.unwrap() {
-            change!(shop, routing_events::apply(&one.id, Change::Ended(End::default()), NOW)).unwrap();
-        }
-        assert_eq!((shop.rows("conversation_queue").await, shop.rows("inbox_count").await), (0, 0));
+        compare_with_lists_of_cases(&shop).await;
+    }
+}
+
+/// The desk's inbox has the rows, the order and the count of the same list under Cases.
+async fn compare_with_lists_of_cases(shop: &Shop) {
+    for own in [&[][..], &["a"], &["c", "b"], &QUEUES] {
+        let own_queues: Vec<String> = own.iter().map(|queue| (*queue).into()).collect();
+        let conversations = whole(&shop.store, Scope::Inbox(DOMAIN, &own_queues), &Filter::default()).await;
+        let user = Visibility {
+            account: ACCOUNT.into(),
+            domain: DOMAIN.into(),
+            own_queues,
+            ..Visibility::default()
+        };
+        let page =
+            lists::page(&shop.store, &user, &CaseFilter::inbox(), CaseOrder::Priority, 0).await.unwrap();
+        let (entries, has_more) = user.inbox().first_page(&shop.store).await.unwrap();
+        let at_desk = entries.iter().map(|entry| &entry.case).take(page.rows.len());
+        assert!(at_desk.eq(page.rows.iter().map(|row| &row.case.id)), "{own:?}");
+        assert_eq!(has_more, conversations.len() > PAGE);
+        assert_eq!(
+            lists::count(&shop.store, &user, &CaseFilter::inbox()).await,
+            Ok(conversations.len() as i64)
+        );
     }
 }
 

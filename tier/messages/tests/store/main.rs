@@ -8,7 +8,7 @@ mod automations;
 mod bots;
 mod caches;
 mod calls;
-mod case_import;
+mod cases;
 mod connections;
 mod conversations;
 mod customers;

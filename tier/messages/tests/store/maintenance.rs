@@ -123,7 +123,7 @@ async fn retention_takes_ended_conversations_and_at_last_the_anonymous_contact()
 
         let case = old.conversation.to_string().into();
         let solve = Update { state: Some(State::Solved), ..Update::default() };
-        change!(shop, actions::update(&case, &solve, "Ana")).unwrap();
+        change!(shop, actions::update(&case, &solve, actions::Actor::rule("Solve"))).unwrap();
         erasure::expire(&shop.store, DOMAIN, i64::MAX).await.unwrap();
         assert_eq!(shop.rows("support_case").await, 0);
         for table in PERSONAL {

@@ -14,6 +14,7 @@ import { routingSaver, settingsSaver } from "../settings/saving.js";
 
 const REOPEN_DAYS_MAX = 30;
 const OWNER_WAIT_MINUTES_MAX = 23 * 60;
+const OWNER_AWAY_HOURS_MAX = 14 * 24;
 const KEEP = "LEASE_LOSS_KEEP";
 const LEASE_ENDINGS = ["LEASE_LOSS_REQUEUE", KEEP, "LEASE_LOSS_CLOSE"];
 
@@ -27,6 +28,14 @@ const reopeningFields = () => [
     required: true,
     hint: t("owner_wait_minutes_hint"),
   }),
+  field("owner_away_hours", { type: "number", min: 1, max: OWNER_AWAY_HOURS_MAX, required: true, hint: t("owner_away_hours_hint") }),
+];
+
+/** @returns {Field[]} */
+const staffFields = () => [
+  field("queue_reads_solved", { type: "checkbox", hint: t("queue_reads_solved_hint") }),
+  field("sends_notices", { type: "checkbox", hint: t("sends_notices_hint") }),
+  field("notices_have_subjects", { type: "checkbox", hint: t("notices_have_subjects_hint"), when: ({ sends_notices }) => sends_notices }),
 ];
 
 /** @type {Required<Field>["control"]} */
@@ -51,12 +60,13 @@ function leaseForm(leases) {
 /** @param {HTMLElement} element */
 export async function caseSettings(element) {
   const [domain] = await Promise.all([call("Admin/GetDomain"), addStyles("screens"), addStyles("admin/cases")]);
-  const { number_in_subject, ...ofReopening } = directory.domain.settings.cases;
+  const { number_in_subject, queue_reads_solved, sends_notices, notices_have_subjects, ...ofReopening } = directory.domain.settings.cases;
   const reopening = fields(reopeningFields(), ofReopening);
   const inSubject = field("number_in_subject", { type: "checkbox", hint: t("number_in_subject_hint") });
   const numbers = fields([inSubject], { number_in_subject });
+  const staff = fields(staffFields(), { queue_reads_solved, sends_notices, notices_have_subjects });
   const leases = leaseForm(domain.settings?.leases ?? []);
-  const read = () => ({ cases: { ...reopening.read(), ...numbers.read() }, leases: leases.read() });
+  const read = () => ({ cases: { ...reopening.read(), ...numbers.read(), ...staff.read() }, leases: leases.read() });
   let saved = read();
   const [saveSettings, saveRouting] = [settingsSaver(), routingSaver(domain)];
 
@@ -74,6 +84,7 @@ export async function caseSettings(element) {
   page.prepend(
     settingsCard(t("reopening_title"), reopening.element),
     settingsCard(t("case_numbers_title"), numbers.element),
+    settingsCard(t("case_staff_title"), staff.element),
     settingsCard(t("idle_title"), h("p", {}, t("idle_text"), " ", toWeights)),
     settingsCard(t("leases_title"), h("small", {}, t("leases_hint")), leases.element),
   );

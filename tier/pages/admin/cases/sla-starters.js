@@ -22,13 +22,16 @@ const EMPTY = {
 /** @param {Api.SlaAllowance} allowance @returns {Api.SlaTarget} */
 const pausing = (allowance) => ({ allowance, pauses_in: ["pending", "on_hold"] });
 
+/** A customer who awaits a reply does so in any state. @param {Api.SlaAllowance} allowance @returns {Api.SlaTarget} */
+const running = (allowance) => ({ allowance, pauses_in: [] });
+
 /** @type {Record<string, {icon: import("../../lib/icons.js").Icon, policy: Partial<Api.SlaPolicy>}>} */
 export const STARTERS = {
   standard: {
     icon: "email",
     policy: {
-      first_reply: pausing({ counts: "opening_hours", ms: 4 * HOUR_MS }),
-      next_reply: pausing({ counts: "opening_hours", ms: 8 * HOUR_MS }),
+      first_reply: running({ counts: "opening_hours", ms: 4 * HOUR_MS }),
+      next_reply: running({ counts: "opening_hours", ms: 8 * HOUR_MS }),
       resolution: pausing({ counts: "working_days", days: 3 }),
     },
   },
@@ -36,8 +39,8 @@ export const STARTERS = {
     icon: "flag",
     policy: {
       applies_to: { ...EVERY_CASE, priority_min: 5 },
-      first_reply: pausing({ counts: "calendar_time", ms: HOUR_MS }),
-      next_reply: pausing({ counts: "calendar_time", ms: 2 * HOUR_MS }),
+      first_reply: running({ counts: "calendar_time", ms: HOUR_MS }),
+      next_reply: running({ counts: "calendar_time", ms: 2 * HOUR_MS }),
       resolution: pausing({ counts: "calendar_time", ms: 24 * HOUR_MS }),
     },
   },

@@ -12,6 +12,7 @@ import { setDispositions, setTarget } from "./bulk-changes.js";
 import { loadQueues } from "./channel-targets.js";
 import { hoursFields } from "./general.js";
 import { maySeeMembers, newQueuePage, queueAddress, queuePage } from "./page.js";
+import { deleteQueue } from "./deletion.js";
 
 async function addSeveral() {
   let added = 0;
@@ -97,7 +98,7 @@ export async function queues(element, id, _signal, tab) {
       [t("queue_target_column"), targetLines],
       [t("rules"), (row) => row.policy?.policy.rules.length ?? 0],
     ],
-    remove: ({ id }) => call("Admin/DeleteQueue", { id }),
+    remove: deleteQueue,
     warning: t("queue_deletion_warning"),
     actions: pauseOrResume,
     tools: [

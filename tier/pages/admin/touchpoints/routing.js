@@ -136,7 +136,9 @@ function routingFields(stored, queues, agents) {
  */
 export async function routingQuestion(channel, connectors, touchpoint) {
   const [queues, agents, flows] = await Promise.all([listAll("Queues"), listAll("Agents"), flowChoice(connectors)]);
-  const defaults = { channel, queues: queues.length === 1 ? [queues[0].id] : [] };
+  const onlyQueue = { queues: queues.length === 1 ? [queues[0].id] : [] };
+  // A mail team takes its work from a list.
+  const defaults = channel === "CHANNEL_EMAIL" ? { channel, simplified: onlyQueue } : { channel, ...onlyQueue };
   const values = { ...toValues(touchpoint?.settings ?? defaults), flow: touchpoint?.config?.settings.flow };
   let id = "";
   /** @type {import("../../lib/dialog.js").Question} */

@@ -13,14 +13,15 @@ import { editTags } from "./tags.js";
 import { dispose } from "./wrap-up.js";
 
 export { caseAtDesk } from "../case/at-desk.js";
-export { askHold, askToLeaveUnsent, pauseCase } from "../case/pause.js";
+export { announceState, askHold, askToLeaveUnsent, pauseCase, takeHere } from "../case/pause.js";
+export { storedDraft } from "../case/stored-draft.js";
 export { addKeyHandlers, mentionedIn } from "../editor/key-handlers.js";
 export { lengthCounter } from "../editor/length-counter.js";
 export { chooseTemplate } from "../editor/reply-templates.js";
 export { addAssistance } from "./assistance.js";
 export { endWithUndo } from "./end-with-undo.js";
 export { transfer } from "./transfer.js";
-export { wrapUp } from "./wrap-up.js";
+export { isWrapUpEmpty, wrapUp } from "./wrap-up.js";
 
 /** @param {Summary} one @param {import("../conversation/reader.js").Reader} reader */
 export async function callFrom(one, reader, wantsOther = false) {

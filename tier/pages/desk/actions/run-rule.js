@@ -39,20 +39,25 @@ async function follow(conversation, id) {
 export const describeMacro = ({ actions }) =>
   [...new Set(actions)].map((kind) => word("action_kind", kind)).join(" · ");
 
+/** Puts a macro's reply into the editor. False if the user cannot write there. @typedef {(macro: Macro) => Promise<boolean>} FillEditor */
+/** @typedef {{flushed(): Promise<void>, fillEditor: FillEditor}} Screen */
+
 /**
- * A macro may end the conversation, so the user's messages leave first.
- * @param {string} conversation @param {Macro} macro @param {() => Promise<void>} flushed
+ * A macro that replies fills the editor, and does the rest when that reply is sent. Any other may end the conversation, so the
+ * user's messages leave first.
+ * @param {string} conversation @param {Macro} macro @param {Screen} screen
  */
-export async function runMacro(conversation, macro, flushed) {
-  await flushed();
+export async function runMacro(conversation, macro, screen) {
+  if (macro.actions.includes("reply") && (await screen.fillEditor(macro))) return;
+  await screen.flushed();
   if (macro.actions.includes("state") && !(await mayEnd(conversation))) return;
   const { id } = await call("conversations/run-rule", { conversation, rule: macro.id });
   toast(t("manual_run_started", { name: isolated(macro.name) }));
   follow(conversation, id);
 }
 
-/** @param {string} conversation @param {() => Promise<void>} flushed */
-export async function chooseMacro(conversation, flushed) {
+/** @param {string} conversation @param {Screen} screen */
+export async function chooseMacro(conversation, screen) {
   const { rules } = await call("conversations/automations", { conversation });
   if (!rules.length) return toast(t("manual_run_none"));
   const choices = rules.map((rule) => ({
@@ -63,5 +68,5 @@ export async function chooseMacro(conversation, flushed) {
   const rule = await pick(t("run_rule"), async (query) =>
     choices.filter(({ label }) => fold(label).includes(fold(query))),
   );
-  if (rule) await runMacro(conversation, rule, flushed);
+  if (rule) await runMacro(conversation, rule, screen);
 }

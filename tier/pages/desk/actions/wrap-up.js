@@ -9,7 +9,7 @@ import { call, directory, now, on } from "../../shell/session.js";
 import { canWait } from "../case/can-wait.js";
 import { submitOnControlEnter } from "../case/submit-by-keys.js";
 import { sending } from "../editor/editor.js";
-import { addSummary } from "./assistance.js";
+import { addSummary, isOffered } from "./assistance.js";
 
 /** The dispositions that the queues of all these conversations allow; any text if none has a list. @param {Summary[]} rows */
 export function dispositionField(rows) {
@@ -24,6 +24,12 @@ export function dispositionField(rows) {
     choices: [["", "–"], ...shared],
     required: queues.some(({ disposition_required }) => disposition_required),
   });
+}
+
+/** Whether its queue asks for neither a disposition nor a summary. @param {Summary} one */
+export function isWrapUpEmpty({ queue }) {
+  const { dispositions = [], disposition_required } = directory.queues.find(({ id }) => id === queue) ?? {};
+  return !dispositions.length && !disposition_required && !isOffered("summary", queue);
 }
 
 /** @param {Summary} one @param {string} disposition */

@@ -1,4 +1,4 @@
-// The dialog for a case's subject, priority and fields.
+// The dialogs for a case's subject, priority and fields.
 
 import "./load-assets.js";
 import { customFieldInputs, definedFields, readCustomFields } from "../../lib/custom-fields.js";
@@ -37,4 +37,25 @@ export async function editCase(detail, { reload }) {
   });
   submitOnControlEnter(document.querySelector("dialog[open] form"));
   if (await saving) await reload();
+}
+
+/**
+ * Asks for the required fields that are empty. False if the user cancels.
+ * @param {Api.CaseDetail} detail @param {import("./menu-items.js").Context} context
+ */
+export async function completeFields(detail, { update }) {
+  const missing = definedFields(directory.fields, "case").filter((one) => one.is_required && !detail.fields[one.name]);
+  if (!missing.length) return true;
+
+  /** @param {Json} values */
+  function save(values) {
+    const fields = readCustomFields(missing, values);
+    const empty = missing.find(({ name }) => !fields[name].trim());
+    if (empty) throw new Error(t("case_field_missing", { name: empty.label }));
+    return update({ fields });
+  }
+
+  const saving = ask(t("case_required_fields"), { fields: customFieldInputs(missing), verb: t("solve"), action: save });
+  submitOnControlEnter(document.querySelector("dialog[open] form"));
+  return Boolean(await saving);
 }

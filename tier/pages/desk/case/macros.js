@@ -21,7 +21,7 @@ export function macroSection(reader) {
       import("../actions/run-rule.js"),
     ]);
     const buttons = rules.slice(0, BUTTONS_MAX).map((macro) => {
-      const run = button(macro.name, () => runMacro(conversation, macro, reader.flushed));
+      const run = button(macro.name, () => runMacro(conversation, macro, reader));
       run.title = describeMacro(macro);
       return run;
     });
@@ -35,9 +35,9 @@ export function macroSection(reader) {
 
   return {
     element,
-    /** Only a conversation's owner may run them. @param {string} conversation @param {boolean} isMine */
-    show(conversation, isMine) {
-      element.hidden = !isMine || !directory.has_manual_rules;
+    /** @param {string} conversation @param {boolean} mayRun */
+    show(conversation, mayRun) {
+      element.hidden = !mayRun || !directory.has_manual_rules;
       if (element.hidden || isRequested) return;
       isRequested = true;
       attempt(() => load(conversation).catch(unlessTemporary));

@@ -1,18 +1,18 @@
-// Setting a case to pending or on hold, which ends its conversation and frees the agent's capacity.
+// Taking a case, and setting it to pending or on hold, which ends its conversation and frees the agent's capacity.
 
 import "./load-assets.js";
 import { ask } from "../../lib/dialog.js";
 import { h } from "../../lib/dom.js";
-import { t } from "../../lib/text.js";
+import { fill, t, word } from "../../lib/text.js";
 import { toast } from "../../lib/ui.js";
 import { caseUrl } from "../../shell/case-labels.js";
-import { call } from "../../shell/session.js";
+import { call, desk } from "../../shell/session.js";
 import { askUntil } from "../actions/snooze.js";
 import { hasEmailDraft } from "../email/reply-headers.js";
 
 const HOLD_DAYS_MAX = 365;
 
-/** @typedef {{state: "pending" | "on_hold", until?: number | null, last_text: number}} Pause */
+/** @typedef {{state: "pending" | "on_hold", until?: number | null, last_text: number, failure?: Api.CaseFailure}} Pause */
 
 /** The time at which the case comes back; null for none, and undefined if the user cancels. */
 export const askHold = () =>
@@ -28,9 +28,15 @@ export const mayEnd = async (conversation) => !hasEmailDraft(conversation) || Bo
 /** @param {Summary} one @param {Partial<Api.CaseUpdate>} update */
 export const updateCaseOf = (one, update) => call("cases/update", { id: one.case_id, update });
 
-/** The conversation leaves the desk, so a notice says where its case is. @param {Summary} one @param {Pause} pause */
+/** The conversation leaves the desk, so a notice says where its case is. @param {number} number @param {Api.CaseState} state */
+export const announceState = (number, state) =>
+  toast(`${fill(word("case_is", state), { number })} `, h("a", { href: caseUrl(number) }, t("open")));
+
+/** @param {Summary} one @param {Pause} pause */
 export async function pauseCase(one, pause) {
   await updateCaseOf(one, pause);
-  const number = one.case?.number ?? 0;
-  toast(`${t(`case_is.${pause.state}`, { number })} `, h("a", { href: caseUrl(number) }, t("open")));
+  announceState(one.case?.number ?? 0, pause.state);
 }
+
+/** Takes a case without leaving the screen, and returns its conversation. A voicemail has none. @param {string} id */
+export const takeHere = async (id) => (await call("cases/take", { id, epoch: desk.epoch })).id;

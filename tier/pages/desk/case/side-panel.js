@@ -1,13 +1,12 @@
-// The sections about a case beside its thread: its fields, and the cases that are related to it.
+// The sections about a case beside its thread, and the one with the cases that are related to it.
 
 import "./load-assets.js";
-import { customFieldText, definedFields } from "../../lib/custom-fields.js";
 import { h } from "../../lib/dom.js";
 import { t } from "../../lib/text.js";
-import { facts, iconButton } from "../../lib/ui.js";
+import { iconButton } from "../../lib/ui.js";
 import { caseLink, caseStateTag } from "../../shell/case-labels.js";
 import { nameOf } from "../../shell/labels.js";
-import { call, directory } from "../../shell/session.js";
+import { call } from "../../shell/session.js";
 
 /** @typedef {import("./menu-items.js").Context} Context */
 
@@ -23,20 +22,8 @@ export const caseSection = (title, action, ...content) =>
     content,
   );
 
-/** Empty fields show too, so that the agent sees what is still to be filled in. @param {Api.CaseDetail} detail @param {Context} context */
-function fieldSection(detail, context) {
-  const definitions = definedFields(directory.fields, "case");
-  if (!definitions.length) return null;
-  const edit = async () => (await import("./edit.js")).editCase(detail, context);
-  return caseSection(
-    t("case_field_section"),
-    isChangeable(detail) && iconButton("edit", t("edit_case"), edit),
-    facts(definitions.map((one) => [one.label, customFieldText(one, detail.fields[one.name]) || "–"])),
-  );
-}
-
 /** @param {Api.CaseDetail} detail @param {Context} context */
-function relatedSection(detail, { reload }) {
+export function relatedSection(detail, { reload }) {
   const { id, linked, merged } = detail;
   if (!linked.length && !merged.length) return null;
 
@@ -59,6 +46,3 @@ function relatedSection(detail, { reload }) {
     numbers && h("small", {}, t("merged_cases", { numbers })),
   );
 }
-
-/** @param {Api.CaseDetail} detail @param {Context} context */
-export const caseSections = (detail, context) => [fieldSection(detail, context), relatedSection(detail, context)];

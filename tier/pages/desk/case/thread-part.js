@@ -1,4 +1,4 @@
-// The messages of one of a case's conversations, to be read only.
+// The messages of one of a case's other conversations.
 
 import "./load-assets.js";
 import { h, patch } from "../../lib/dom.js";
@@ -10,19 +10,20 @@ import { staffThread } from "../conversation/staff-thread.js";
 
 /**
  * @param {Summary} summary
- * @param {((news: ThreadNews) => void) | undefined} onnews with it, the part follows its conversation through the socket
+ * @param {boolean} isWatched whether the part follows its conversation through the socket
+ * @param {import("../conversation/reader.js").Reader} reader its editor answers the e-mails
  * @param {AbortSignal} signal
  */
-export function threadPart(summary, onnews, signal) {
+export function threadPart(summary, isWatched, reader, signal) {
   const conversation = summary.id;
   /** @type {Details | undefined} */
   let details;
   /** @type {number | undefined} */
   let change;
-  /** @type {Message | undefined} */
-  let lastMail;
+  /** @type {Message[]} */
+  const mails = [];
   let readUpTo = -1;
-  const thread = staffThread(conversation, { summary: () => summary, details: () => details });
+  const thread = staffThread(conversation, { summary: () => summary, details: () => details, answer: (mail, way) => reader.onanswer(mail, way), editAgain: (message) => reader.oneditagain(message) });
   const status = h("div", {}, h("p", "event", t("case_part_loading")));
   // Screen readers would announce these messages as new ones.
   thread.log.removeAttribute("role");
@@ -30,11 +31,12 @@ export function threadPart(summary, onnews, signal) {
 
   /** @param {Message[]} messages */
   function add(messages) {
+    mails.push(...messages.filter(({ envelope, number }) => envelope && number > thread.last));
     thread.add(messages);
-    lastMail = messages.findLast(({ envelope, marks }) => envelope && !marks?.includes("bounce")) ?? lastMail;
     // A number means a message of the open conversation to those who look for it.
     for (const element of thread.log.querySelectorAll("[data-number]")) element.removeAttribute("data-number");
     patch(status);
+    reader.onchange([]);
   }
 
   const read = coalesce(async () => {
@@ -58,18 +60,18 @@ export function threadPart(summary, onnews, signal) {
       thread.revise(news.changed);
       add(news.messages);
     }
-    onnews?.(news);
   }
 
-  if (onnews) watch(conversation, () => ({ after: thread.last, change }), take, signal);
+  if (isWatched) watch(conversation, () => ({ after: thread.last, change }), take, signal);
 
   return {
     element: h("div", {}, thread.log, status),
-    isWatched: Boolean(onnews),
-    lastMail: () => lastMail,
+    isWatched,
+    mails,
+    lastMail: () => mails.findLast(({ marks }) => !marks?.includes("bounce")),
     /** @param {Summary} current */
     update({ last_text }) {
-      if (!onnews && last_text !== readUpTo) read();
+      if (!isWatched && last_text !== readUpTo) read();
       readUpTo = last_text;
     },
   };

@@ -4,9 +4,8 @@ import "./load-assets.js";
 import { focus, h, patch } from "../../lib/dom.js";
 import { icon } from "../../lib/icons.js";
 import { dateTime, t } from "../../lib/text.js";
-import { attempt, button } from "../../lib/ui.js";
+import { button } from "../../lib/ui.js";
 import { channel, nameOf } from "../../shell/labels.js";
-import { unlessTemporary } from "../../shell/session.js";
 import { isChangeable } from "./side-panel.js";
 import { threadPart } from "./thread-part.js";
 
@@ -14,9 +13,6 @@ import { threadPart } from "./thread-part.js";
 const PARTS_AT_ONCE = 5;
 /** A window may follow only so many conversations through its socket. */
 const WATCHED_MAX = 8;
-
-/** Taking a case continues it with a conversation that has nothing to split off yet. @param {Summary} one */
-const isMerelyTaken = (one) => one.origin === "outbound" && Boolean(one.continues) && !one.call && !one.last_text;
 
 /**
  * @typedef {object} Part
@@ -27,9 +23,9 @@ const isMerelyTaken = (one) => one.origin === "outbound" && Boolean(one.continue
  */
 
 /**
- * With a reader, the case's other conversations are placed around the reader's own. Without, `element` has them all.
+ * The case's other conversations are placed around the reader's own.
  * @param {import("./menu-items.js").Context} context @param {AbortSignal} signal
- * @param {import("../conversation/reader.js").Reader} [reader]
+ * @param {import("../conversation/reader.js").Reader} reader
  */
 export function caseThread(context, signal, reader) {
   /** @type {Api.CaseDetail} */
@@ -39,7 +35,11 @@ export function caseThread(context, signal, reader) {
   const parts = new Map();
   const [top, list, ownHeading] = [h("div", "intro"), h("div"), h("div")];
   const element = h("div", { class: "case-thread", tabindex: -1 }, top, list, ownHeading);
-  reader?.thread.log.before(element);
+  reader.thread.log.before(element);
+  reader.earlierMails = () =>
+    detail.conversations
+      .filter(({ is_side, root }) => !is_side && root === reader.news?.summary.root)
+      .flatMap(({ id }) => parts.get(id)?.messages.mails ?? []);
   signal.addEventListener("abort", () => [...parts.keys()].forEach(remove));
 
   /** @param {string} id */
@@ -52,13 +52,16 @@ export function caseThread(context, signal, reader) {
   /** @param {Summary} one */
   function divider(one) {
     const isFirst = one.id === detail.id || one.id === detail.conversations[0].id;
+    const before = detail.conversations.slice(0, detail.conversations.indexOf(one)).findLast(({ is_side }) => !is_side);
+    // A turn that staff or a reminder began just continues the thread.
+    if (one.origin === "outbound" && !one.call && one.continues && one.channel === before?.channel) return null;
     const split = async () => (await import("./relations.js")).splitCase(one, context);
     const hasSeveralCustomers = detail.conversations.some(({ root, is_side }) => !is_side && root !== one.root);
     return h(
       "div",
       "divider",
       h("h3", {}, channel(one.channel), hasSeveralCustomers && h("bdi", {}, nameOf(one)), dateTime(one.started_at)),
-      !isFirst && !isMerelyTaken(one) && isChangeable(detail) && button(t("split_case"), split),
+      !isFirst && isChangeable(detail) && button(t("split_case"), split),
     );
   }
 
@@ -76,20 +79,13 @@ export function caseThread(context, signal, reader) {
     );
   }
 
-  /** Without a reader, only these updates tell that the case has changed. @param {ThreadNews} news */
-  function follow({ problem, summary }) {
-    const label = problem ? undefined : summary.case;
-    const hasChanged = label && (label.number !== detail.number || label.revision > detail.revision);
-    if (hasChanged && !reader) attempt(() => context.reload().catch(unlessTemporary));
-  }
-
   /** @param {Summary} one @returns {Part} */
   function createPart(one) {
     const mayChange = one.is_side || one.stage !== "ended" || one.id === detail.conversation;
     const watchedCount = [...parts.values()].filter(({ messages }) => messages.isWatched).length;
     const isWatched = mayChange && (watchedCount < WATCHED_MAX || one.id === detail.conversation);
     const closing = new AbortController();
-    const messages = threadPart(one, isWatched ? follow : undefined, closing.signal);
+    const messages = threadPart(one, isWatched, reader, closing.signal);
     const heading = h("div");
     const element = h("div", one.is_side ? "case-part side" : "case-part", heading, messages.element);
     return { element, heading, messages, closing };
@@ -115,7 +111,7 @@ export function caseThread(context, signal, reader) {
   /** One that began during the reader's conversation goes between its messages. @param {Summary} one */
   function showLater(one) {
     const part = showPart(one);
-    if (!reader || part.isConnected) return;
+    if (part.isConnected) return;
     const { log } = reader.thread;
     const next = [...reader.messages.values()].find(({ sent_at, event }) => !event && sent_at > one.started_at);
     log.insertBefore(part, log.querySelector(`:scope > [data-number="${next?.number}"]`));
@@ -132,7 +128,7 @@ export function caseThread(context, signal, reader) {
   function show(current) {
     detail = current;
     const { conversations, withheld } = detail;
-    const own = conversations.find(({ id }) => id === reader?.news?.summary.id);
+    const own = conversations.find(({ id }) => id === reader.news?.summary.id);
     const position = own ? conversations.indexOf(own) : conversations.length;
     const [earlier, later] = [conversations.slice(0, position), conversations.slice(position + 1)];
     const firstShown = earlier.findIndex((one, at) => parts.has(one.id) || at >= earlier.length - shownCount);
@@ -148,5 +144,5 @@ export function caseThread(context, signal, reader) {
     later.forEach(showLater);
   }
 
-  return { element, show };
+  return { show };
 }

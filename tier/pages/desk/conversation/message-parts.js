@@ -218,7 +218,7 @@ export const messageParts = (conversation, answer, details, editAgain, afterText
     const place = { conversation, number: `${number}` };
     const plain = [h("div", { dir: "auto" }, written), quote && folded(quote)];
     const shown = html && formatted(place, plain, message.author !== "customer");
-    const ways = envelope ? replyModesOf(message) : [];
+    const ways = envelope ? replyModesOf(message, details()) : [];
     const tools = [
       ...ways.map((way) =>
         button(word("reply_mode", way), () => answer(message, way), { icon: way, look: "reply-mode" }),

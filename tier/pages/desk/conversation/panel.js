@@ -2,8 +2,10 @@
 
 import { focus, h, patch } from "../../lib/dom.js";
 import { Problem } from "../../lib/net.js";
+import { inBrowser } from "../../lib/storage.js";
 import { t } from "../../lib/text.js";
 import { attempt, button, explain } from "../../lib/ui.js";
+import { inboxFeed } from "../../shell/inbox-feed.js";
 import { command, desk, directory, on, socket } from "../../shell/session.js";
 import { play } from "../../shell/sounds.js";
 import { canWait } from "../case/can-wait.js";
@@ -28,12 +30,18 @@ async function loadActions() {
 /** The conversations whose end can still be undone. @type {Map<string, import("../actions/end-with-undo.js").Ending>} */
 const endings = new Map();
 
-/** @param {string} id @param {{back(): void, next(): void}} go @param {AbortSignal} signal */
+/** @typedef {import("./stage.js").Host & {follow(id: string): Promise<{writing: ReturnType<typeof editor>} | undefined>}} Navigation */
+
+/** @param {string} id @param {Navigation} go @param {AbortSignal} signal */
 export function conversationPanel(id, go, signal) {
   const reader = new Reader(id, signal);
-  const writing = editor(id, reader, () => pause("pending"), signal);
+  const writing = editor(id, reader, { take, mayFinish, finish }, signal);
+  const loaded = Promise.withResolvers();
   /** @type {ReturnType<typeof import("../case/at-desk.js").caseAtDesk> | undefined} */
   let ownCase;
+  /** Whether the agent has finished the case with a reply, and so wants the next one. */
+  let wantsNextCase = false;
+  let isCompleting = false;
   /** @type {HTMLElement | undefined} */
   let wrapping;
   /** The command by which the agent has just given the conversation up. */
@@ -60,9 +68,45 @@ export function conversationPanel(id, go, signal) {
     await writing.flushed();
     // A refused reply has come back as a draft, with its reason.
     if (!one || (writing.hasReply() && !hadDraft)) return;
-    await (await loadActions()).pauseCase(one, { state, until, last_text: seen });
-    leftBy = state;
+    await (await loadActions()).pauseCase(one, { state, until, last_text: seen, failure: one.case?.failure });
+    leftBy = one.owner === directory.agent ? state : "";
     if (!signal.aborted) show();
+  }
+
+  /** Returns the editor in which the agent can then send. */
+  async function take() {
+    const taken = await (await loadActions()).takeHere(reader.news?.summary.case_id ?? inbox.rows.find((row) => row.id === id)?.case_id ?? "");
+    if (!taken || signal.aborted) return;
+    if (taken !== id) return (await go.follow(taken))?.writing;
+    // Without the preview, it could not be read until now.
+    if (reader.problem) return (await go.follow(id))?.writing;
+    return writing;
+  }
+
+  /** A case is solved only with its required fields. @param {string} state */
+  async function mayFinish(state) {
+    return state !== "solved" || (await ownCase?.completeFields()) !== false;
+  }
+
+  /** A reply has arrived at the server, which has changed the case's state with it. @param {Api.CaseState} state */
+  function finish(state) {
+    const number = reader.news?.summary.case?.number ?? 0;
+    [leftBy, wantsNextCase] = [state, inBrowser.get("stays_after_reply") !== true];
+    acts?.announceState(number, state);
+    if (!signal.aborted) show();
+  }
+
+  /** A case that can wait needs no wrap-up unless there is something to fill in. @param {Summary} one */
+  function skipWrapUp(one) {
+    if (isCompleting || !leftBy || !canWait(one) || !acts?.isWrapUpEmpty(one)) return isCompleting;
+    isCompleting = true;
+    attempt(() =>
+      leave("Complete").catch((error) => {
+        [isCompleting, leftBy] = [false, ""];
+        throw error;
+      }),
+    );
+    return true;
   }
 
   async function hold() {
@@ -79,14 +123,14 @@ export function conversationPanel(id, go, signal) {
 
   /** Of several inboxes, to one of the agent's own. @param {Summary} one */
   async function sendBack(one) {
-    const own = one.queues.find((queue) => inbox.queues.includes(queue)) ?? one.queue;
+    const own = one.queues.find((queue) => inboxFeed.latest?.queues.includes(queue)) ?? one.queue;
     await leave("Transfer", { target: { inbox: own } });
   }
 
   /** @param {Summary} one */
   function more(one) {
     const anchor = () => reader.actions.firstElementChild ?? reader.actions;
-    const open = async () => (await loadActions()).showMore(anchor(), one, reader, go.next, ownCase?.menuItems(one));
+    const open = async () => (await loadActions()).showMore(anchor(), one, reader, () => go.next(), ownCase?.menuItems(one));
     const element = button(t("more_actions"), open, { icon: "more", look: "icon more", keys: "Alt+X" });
     element.ariaHasPopup = "menu";
     return element;
@@ -100,7 +144,9 @@ export function conversationPanel(id, go, signal) {
   }
 
   /** @param {Summary} one */
-  const end = async (one) => (await loadActions()).endWithUndo(one, () => leave("EndContact"), endings);
+  async function end(one) {
+    if (await mayFinish("solved")) (await loadActions()).endWithUndo(one, () => leave("EndContact"), endings);
+  }
 
   /** @param {Summary} one */
   const dial = async (one) => (await loadActions()).callFrom(one, reader);
@@ -132,15 +178,15 @@ export function conversationPanel(id, go, signal) {
 
   /** The stage of a conversation that is not the agent's. @param {Summary | undefined} one */
   function standing(one) {
-    if (one?.stage === "inbox") {
-      const assign = button(t("assign"), () => command("Assign", { conversation: one.routing }), { look: "primary" });
-      return h("p", "notice calm", t(reader.problem ? "assign_to_read" : "previewing"), assign);
-    }
+    const takeButton = button(t("assign"), take, { look: "primary" });
+    if (one && reader.problem && !one.owner) return h("p", "notice calm", t("assign_to_read"), takeButton);
+    const ofCase = !reader.problem && one && ownCase?.standing(one, takeButton);
+    if (ofCase !== undefined && ofCase !== false) return ofCase;
     const problem =
       reader.problem ??
       new Problem({ reason: one?.stage === "ended" ? "ENDED" : "NOT_OWNER", about: one?.owner && one.agent_name });
     const cause = problem.reason === "UNKNOWN" ? t("conversation_gone") : explain(problem);
-    return h("p", "notice", cause, writing.isUnsent() && ` ${t("draft_kept")}`, button(t("next"), go.next));
+    return h("p", "notice", cause, writing.isUnsent() && ` ${t("draft_kept")}`, !go.showsFacts && button(t("next"), () => go.next()));
   }
 
   function show() {
@@ -151,17 +197,24 @@ export function conversationPanel(id, go, signal) {
     // The next one opens only at the agent's own action. Later, when a colleague accepts or the wrap-up's time runs out,
     // keys meant for this customer would reach another.
     const leaving = wrapping ? leftBy === "Complete" : leftBy;
-    if (!mine && leaving && !writing.isUnsent()) return go.next();
+    if (!mine && leaving && !writing.isUnsent()) {
+      leftBy = "";
+      go.next(wantsNextCase);
+      if (signal.aborted) return;
+    }
     const hadFocus = reader.element.parentElement?.contains(document.activeElement);
     const here = desk.status === "here" || desk.status === "connecting";
     if (one && reader.problem) reader.showTitle(one);
     const ending = mine?.stage === "assigned" ? endings.get(id) : undefined;
     const isLive = here && mine?.stage === "assigned" && !ending;
-    patch(reader.actions, here && mine && !ending && [more(mine), isLive && actions(mine)]);
+    const readable = reader.problem ? undefined : one;
+    if (readable) ownCase?.show(readable, here && Boolean(mine));
+    const ofOthers = readable && !mine && ownCase?.actions(readable, hold);
+    patch(reader.actions, here && mine && !ending && [more(mine), isLive && actions(mine)], ofOthers);
     patch(reader.notice, mine ? ending?.notice() : standing(one));
-    writing.show(isLive);
-    if (!reader.problem && one) ownCase?.show(one, here && Boolean(mine));
-    if (mine?.stage === "wrapping")
+    writing.show(isLive, Boolean(here && readable && !mine && ownCase?.mayTake(readable)));
+    if (readable || reader.problem) loaded.resolve(undefined);
+    if (mine?.stage === "wrapping" && here && !skipWrapUp(mine))
       wrapping ??= reader.foot.appendChild(
         acts.wrapUp(
           mine,
@@ -203,9 +256,9 @@ export function conversationPanel(id, go, signal) {
   );
   on(["desk", "refused", "second", "ending"], show, signal);
   attempt(async () => {
-    const loaded = await loadActions();
-    writing.equip(loaded);
-    ownCase = loaded.caseAtDesk(reader, pause, signal);
+    const parts = await loadActions();
+    writing.equip(parts);
+    ownCase = parts.caseAtDesk(reader, { ...go, pause, onchange: show, fillEditor: writing.fillFromMacro }, signal);
     if (!signal.aborted) show();
   });
   on(
@@ -217,5 +270,17 @@ export function conversationPanel(id, go, signal) {
   );
   reader.before.append(button(t("back"), go.back, { icon: "back", look: "icon" }));
   reader.foot.append(writing.element);
-  return reader.element;
+  return {
+    element: reader.element,
+    writing,
+    /** Resolves when it can be shown. */
+    ready: loaded.promise,
+    /** It has just replaced another panel. @param {import("../editor/editor.js").HandOver} [handOver] */
+    appear(handOver) {
+      if (reader.news) reader.showSummary(reader.news.summary);
+      reader.thread.add([]);
+      show();
+      if (handOver) writing.takeOver(handOver);
+    },
+  };
 }

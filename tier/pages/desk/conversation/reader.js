@@ -5,7 +5,7 @@ import { icon } from "../../lib/icons.js";
 import { Problem } from "../../lib/net.js";
 import { moment, t, word } from "../../lib/text.js";
 import { attempt, button, explain, once } from "../../lib/ui.js";
-import { caseLink, deadlineTag, priorityOf } from "../../shell/case-labels.js";
+import { caseFlags, caseLink, deadlineTag, priorityOf } from "../../shell/case-labels.js";
 import { avatar, channel, clippedName, priority, routeTags } from "../../shell/labels.js";
 import { changesConversations } from "../../shell/rights.js";
 import { desk, directory, emit, navigate, on, url, watch } from "../../shell/session.js";
@@ -39,6 +39,10 @@ export class Reader {
   oneditagain = async () => {};
   /** Resolves when the user's messages have left. */
   flushed = async () => {};
+  /** @type {import("../actions/run-rule.js").FillEditor} */
+  fillEditor = async () => false;
+  /** The e-mails with the same customer in the case's earlier conversations. @type {() => Message[]} */
+  earlierMails = () => [];
   /** The case, once the desk has loaded it. Its conversations are then a part of the thread. @type {Api.CaseDetail | undefined} */
   case;
   /** The messages with a heading. @type {Message[]} */
@@ -117,10 +121,12 @@ export class Reader {
         "div",
         "about",
         h("div", "bar", h("h2", "clip", clippedName(one)), one.case && caseLink(one.case.number)),
+        subject && h("bdi", { class: "clip subject", title: subject }, subject),
         h(
           "div",
           "tags",
           deadlineTag(one.case?.deadline),
+          caseFlags(one.case),
           channel(one.channel),
           one.call && [numberOf(one), callerBadges(one), callBadge(one)],
           onlineBadge(one),
@@ -128,7 +134,6 @@ export class Reader {
           priority(priorityOf(one)),
           tagBadges(one, 2),
           one.call && simulatedBadge(one),
-          subject && h("span", "clip muted", subject),
         ),
       ),
     );
@@ -160,7 +165,7 @@ export class Reader {
 
   async runRule() {
     if (this.news && directory.has_manual_rules && changesConversations())
-      await (await import("../actions/run-rule.js")).chooseMacro(this.news.summary.id, this.flushed);
+      await (await import("../actions/run-rule.js")).chooseMacro(this.news.summary.id, this);
   }
 
   /** @param {Api.CaseDetail} detail */
@@ -169,6 +174,11 @@ export class Reader {
     if (!this.news) return;
     patch(this.thread.intro, this.#links(this.news));
     this.showTitle(this.#titled ?? this.news.summary);
+  }
+
+  /** The actions on an e-mail's sender that no notice shows. */
+  senderItems() {
+    return this.#claim?.menuItems() ?? [];
   }
 
   reloadContact() {

@@ -23,6 +23,19 @@ const RECORDING_EVENT = /^recording_|^voicemail_recorded$/;
 /** @param {{channel: string} | undefined} one */
 export const hasFormats = (one) => FORMATTED_CHANNELS.includes(one?.channel ?? "");
 
+/** @param {string} recipients @param {string} cause */
+const undelivered = (recipients, cause) =>
+  h(
+    "span",
+    "bad",
+    t(recipients ? "event.case_undelivered.to" : "event.case_undelivered", { name: recipients }),
+    cause && ` ${word("cause", cause)}.`,
+  );
+
+/** A case's history is about the case, so the turns of its conversations are left out. @param {Message} message @param {string} [channel] */
+const isFolded = ({ event, is_same_owner, is_closed }, channel) =>
+  (event === "joined" && Boolean(is_same_owner)) || (event === "ended" && channel === "email" && !is_closed);
+
 /** @param {Message} message @returns {Child} */
 function sentence({ event = "", name = "", text, rating = 0, is_closed }) {
   const time = () => dateTime(Number(text));
@@ -33,6 +46,9 @@ function sentence({ event = "", name = "", text, rating = 0, is_closed }) {
   if (event === "guest_unreached") return t("event.guest_unreached", { name, text: word("call", text) });
   if (event === "sla_warning" || event === "sla_missed")
     return t(`event.${event}`, { name: word("deadline_target", name), time: time() });
+  if (event === "case_undelivered") return undelivered(name, text);
+  if ((event === "case_owner" || event === "case_company" || event === "case_owner_absent") && !text)
+    return t(`event.${event}.none`, { name });
   if ((event === "case_pending" || event === "case_on_hold") && text)
     return t("event_until", { event: plain, time: time() });
   if (event !== "rated") return plain;
@@ -86,7 +102,10 @@ export function staffThread(conversation, { summary, details, answer = () => {},
     parts: messageParts(conversation, answer, details, editAgain, afterText),
     label: t("messages"),
     author,
-    event: (message) => (RECORDING_EVENT.test(message.event ?? "") ? recordingPart(message) : sentence(message)),
+    event(message) {
+      if (isFolded(message, summary()?.channel)) return null;
+      return RECORDING_EVENT.test(message.event ?? "") ? recordingPart(message) : sentence(message);
+    },
     isPlain: ({ kind }) => kind !== "note" && !hasFormats(summary()),
     state: (state) => word("state", state),
     unseen: (count) => t("new_messages", { count }),

@@ -23,10 +23,11 @@ async function sentHtml(place) {
   });
 }
 
-/** @param {string} conversation @param {Message} message @param {boolean} isMail @returns {Promise<Outgoing>} */
-export async function copyOf(conversation, message, isMail) {
-  const { number, text, envelope, about = 0, is_forward = false } = message;
-  const place = { conversation, number: `${number}` };
+/** @param {string} conversation @param {Message} message @param {boolean} isMail @param {Message} [quoted] @returns {Promise<Outgoing>} */
+export async function copyOf(conversation, message, isMail, quoted) {
+  const { number, text, envelope, is_forward = false } = message;
+  const { number: about = 0, conversation: about_conversation = "" } = quoted ?? {};
+  const place = { conversation: message.conversation, number: `${number}` };
   const files = [];
   for (const [position, { name, media_type }] of (message.files ?? []).entries()) {
     const content = await download("/api/download/file", { ...place, position: `${position}` });
@@ -36,5 +37,5 @@ export async function copyOf(conversation, message, isMail) {
   if (!isMail || !envelope) return copy;
   const { subject, to, cc, bcc } = envelope;
   const html = message.html ? await sentHtml(place) : fromPlain(text);
-  return { ...copy, letter: { about, is_forward, subject, to, cc, bcc, html } };
+  return { ...copy, letter: { about, about_conversation, is_forward, subject, to, cc, bcc, html } };
 }

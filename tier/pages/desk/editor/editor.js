@@ -1,6 +1,7 @@
 // Replies and notes. Each conversation keeps its mode and a draft of each kind; only the agent switches to Reply.
 
-import { h } from "../../lib/dom.js";
+import { h, isApple, patch } from "../../lib/dom.js";
+import { caretOf, placeCaret } from "../../lib/messages/caret.js";
 import { composer, hasDraft, PLAIN_RULES, restoreDraft } from "../../lib/messages/composer.js";
 import { outbox } from "../../lib/messages/outbox.js";
 import { Problem, sleep } from "../../lib/net.js";
@@ -9,10 +10,11 @@ import { t, word } from "../../lib/text.js";
 import { attempt, button, explain, iconButton, toast } from "../../lib/ui.js";
 import { call, desk, directory, emit, on, url } from "../../shell/session.js";
 import { canWait } from "../case/can-wait.js";
-import { hasEmailDraft, usesEmailEditor } from "../email/reply-headers.js";
+import { draftsOf, hasEmailDraft, keepDrafts, usesEmailEditor } from "../email/reply-headers.js";
 import { replyWindow } from "./reply-window.js";
 
 const FLUSH_MS = 10_000;
+const FLUSH_POLL_MS = 5;
 
 /** Only a desk with mail loads its editor. @type {typeof import("../email/editor.js") | undefined} */
 let mailModule;
@@ -27,6 +29,18 @@ const modeKey = (conversation) => `mode.${directory.user.id}.${conversation}`;
 
 /** @param {string | undefined} conversation */
 const hasReply = (conversation) => hasDraft(draftKey({ conversation })) || hasEmailDraft(conversation);
+
+/** Passes the drafts of a case's conversation to its next one. @param {string} from @param {string} to */
+export function moveDrafts(from, to) {
+  if (from === to) return;
+  for (const note of [false, true]) {
+    const text = inTab.get(draftKey({ conversation: from, note }));
+    if (text) inTab.set(draftKey({ conversation: to, note }), text);
+    inTab.set(draftKey({ conversation: from, note }), "");
+  }
+  if (draftsOf(from).length) keepDrafts(to, draftsOf(from));
+  keepDrafts(from, []);
+}
 
 /** Without a stored mode, the draft of a note decides. @param {string} conversation */
 function isInNoteMode(conversation) {
@@ -60,12 +74,32 @@ export const sending = outbox(`outbox.${directory.user.id}.${directory.domain.id
   },
 });
 
+/** @typedef {import("../actions/run-rule.js").Macro} Macro */
+/** What passes to the editor of a case's next conversation. @typedef {{conversation: string, note: boolean, caret?: number, macro?: Macro}} HandOver */
+
+/**
+ * @typedef {object} Panel
+ * @property {() => Promise<{submit(state?: Api.CaseState): unknown} | undefined>} take takes the case, and returns the editor that can send
+ * @property {(state: string) => Promise<boolean>} mayFinish
+ * @property {(state: Api.CaseState) => void} finish
+ */
+
 /**
  * @param {string} conversation @param {import("../conversation/reader.js").Reader} reader
- * @param {() => Promise<void>} setPending @param {AbortSignal} signal
+ * @param {Panel} panel @param {AbortSignal} signal
  */
-export function editor(conversation, reader, setPending, signal) {
+export function editor(conversation, reader, panel, signal) {
   let note = false;
+  /** Whether the first key takes the case. */
+  let isTakeable = false;
+  /** @type {ReturnType<Panel["take"]> | undefined} */
+  let taking;
+  /** The macro that wrote the draft. Its other actions follow the reply. @type {Macro | undefined} */
+  let macro;
+  /** While a reply is being submitted with a change of its case: one for each of its messages. @type {Sparse<Api.AfterReply>[] | undefined} */
+  let afterwards;
+  /** @type {ReturnType<NonNullable<typeof aids>["storedDraft"]> | undefined} */
+  let stored;
   let isEmail = false;
   /** @type {typeof import("../actions/index.js") | undefined} */
   let aids;
@@ -99,11 +133,12 @@ export function editor(conversation, reader, setPending, signal) {
 
   /** @param {Api.TemplateText} [suggested] */
   async function insertTemplate(suggested) {
-    const one = desk.work.find(({ id }) => id === conversation);
+    const one = desk.work.find(({ id }) => id === conversation) ?? (isTakeable && reader.news?.summary);
     if (!one || !reader.news) return;
     const template = await aids?.chooseTemplate(one, reader.news.details, suggested);
     if (isEmail) letter?.insert(template);
     else box.insert(template?.text ?? "");
+    takeByTyping();
   }
 
   async function sendApproved() {
@@ -132,23 +167,105 @@ export function editor(conversation, reader, setPending, signal) {
     letter?.sendNow();
     const mentions = note ? aids?.mentionedIn(content.text) : [];
     const assisted = note || content.template || !content.text ? {} : hooks.sending?.();
-    const message = sending.add({ ...content, ...assisted, conversation, note, mentions });
+    afterwards?.push({ last_text: reader.thread.seen });
+    const message = sending.add({ ...content, ...assisted, conversation, note, mentions, afterwards: afterwards?.at(-1) });
     reader.thread.expect(message);
     return message;
   }
-  const send = (/** @type {Omit<Outgoing, "id">} */ content) => void enqueue(content);
+  /** @param {Omit<Outgoing, "id">} content */
+  const send = (content) => void enqueue(content);
 
-  /** An editor that cannot send says why, and the case stays open. @param {() => void} submit */
-  function sendAndSetPendingButton(submit) {
-    async function act() {
-      const before = waiting().length;
-      submit();
-      if (waiting().length > before || (before > 0 && !hasReply(conversation))) await setPending();
-    }
-    const element = button(t("send_and_pending"), act, { icon: "pending", look: "icon", keys: "Alt+Enter" });
-    element.hidden = note || !canWait(reader.news?.summary);
-    return element;
+  /** A refusal says who has the case, and leaves the draft. */
+  function take() {
+    taking ??= panel.take().catch((error) => {
+      toast(explain(error));
+      return undefined;
+    });
+    return taking;
   }
+
+  function takeByTyping() {
+    if (isTakeable && !note && hasReply(conversation)) take();
+    if (macro && !afterwards && !hasReply(conversation)) setMacro(undefined);
+  }
+
+  /** False if the reply leaves another way: after the case is taken, or with what its macro does. */
+  function maySend() {
+    if (note || afterwards || !(isTakeable || macro)) return true;
+    attempt(() => submit());
+    return false;
+  }
+
+  /** Sends the reply, and changes the case with it. An editor that cannot send says why. @param {Api.CaseState} [state] */
+  async function submit(state) {
+    if (isTakeable) {
+      const own = await take();
+      [taking, isTakeable] = [undefined, !own];
+      return void (await own?.submit(state));
+    }
+    const last = state ?? /** @type {Api.CaseState | undefined} */ (macro?.state || undefined);
+    if (!(await panel.mayFinish(last ?? ""))) return;
+    const [rule, sent] = [macro?.id, /** @type {Sparse<Api.AfterReply>[]} */ ([])];
+    afterwards = sent;
+    if (isEmail) letter?.send();
+    else box.element.requestSubmit();
+    afterwards = undefined;
+    if (!sent.length) return;
+    Object.assign(sent[sent.length - 1], { rule, state: state === macro?.state ? undefined : state });
+    const former = macro;
+    setMacro(undefined);
+    await flushed();
+    // A refused reply has come back as a draft, with its reason.
+    if (hasReply(conversation)) setMacro(former);
+    else if (last && last !== "open") panel.finish(last);
+  }
+
+  /** @param {Macro | undefined} chosen */
+  function setMacro(chosen) {
+    macro = chosen;
+    const rest = macro?.actions.filter((kind) => kind !== "reply").map((kind) => word("action_kind", kind)) ?? [];
+    const drop = iconButton("close", t("macro_drop"), () => setMacro(undefined));
+    patch(macroNotice, rest.length > 0 && h("p", "notice calm", t("macro_follows", { name: macro?.name, rest: [...new Set(rest)].join(", ") }), drop));
+  }
+
+  /** @param {Macro} chosen */
+  async function fillFromMacro(chosen) {
+    if (element.hidden || modes[0].hidden) return false;
+    const { text } = await call("conversations/macro-reply", { conversation, rule: chosen.id });
+    switchTo(false);
+    if (isEmail) letter?.insert({ text, html: "", filled: () => "" });
+    else box.insert(text);
+    setMacro(chosen);
+    takeByTyping();
+    return true;
+  }
+
+  function finishButtons() {
+    if (note || !canWait(reader.news?.summary)) return null;
+    const solve = button(t("send_and_solve"), () => submit("solved"), { icon: "check", look: "finish" });
+    solve.title = `${t("send_and_solve")} (${isApple() ? "⌘" : "Ctrl"}+Shift+Enter)`;
+    const pending = button(t("send_and_pending"), () => submit("pending"), { icon: "pending", look: "finish", keys: "Alt+Enter" });
+    return [pending, solve];
+  }
+
+  /** @param {KeyboardEvent} event */
+  function solveByKeys(event) {
+    const isKey = event.key === "Enter" && event.shiftKey && (event.ctrlKey || event.metaKey) && !event.isComposing;
+    if (!isKey || !finishButtons()) return;
+    event.preventDefault();
+    if (!event.repeat) attempt(() => submit("solved"));
+  }
+
+  /** A last message must arrive before the conversation ends or moves. */
+  async function flushed() {
+    letter?.sendNow();
+    for (const until = Date.now() + FLUSH_MS; waiting().length; await sleep(FLUSH_POLL_MS)) {
+      if (Date.now() <= until) continue;
+      throw new Problem({ reason: waiting().some(({ upload }) => upload?.share) ? "UPLOADING" : "OFFLINE" });
+    }
+  }
+
+  const writtenField = () => /** @type {HTMLElement | null} */ (element.querySelector(".rich, textarea"));
 
   /** @param {Outgoing} message */
   async function editAgain(message) {
@@ -160,16 +277,19 @@ export function editor(conversation, reader, setPending, signal) {
 
   /** @type {ReturnType<typeof import("../email/editor.js").emailEditor> | undefined} */
   let letter;
-  const element = h("div", { hidden: true });
-  const sendAndSetPending = sendAndSetPendingButton(() => box.element.requestSubmit());
+  const element = h("div", { hidden: true, onkeydown: solveByKeys });
+  const [macroNotice, finishing] = [h("div", { role: "status" }), h("div", "finishing")];
   const box = composer({
     text: t,
     rules,
     tools: [timeLeft, approved, emoji, iconButton("template", t("templates"), insertTemplate, "Alt+P")],
-    besideSend: sendAndSetPending,
+    besideSend: finishing,
     send,
+    maySend,
     onchange: showLength,
   });
+  box.field.addEventListener("input", takeByTyping);
+  reader.foot.append(macroNotice);
 
   function showWindow() {
     const { isClosed, text, takesTemplates } = replyWindow(note ? undefined : reader.news);
@@ -177,7 +297,7 @@ export function editor(conversation, reader, setPending, signal) {
     box.lock(isClosed ? text : "");
     box.explainFiles(fileRefusal ? word("problem", fileRefusal.toUpperCase()) : "");
     timeLeft.textContent = isClosed ? "" : text;
-    sendAndSetPending.hidden = note || !canWait(reader.news?.summary);
+    patch(finishing, !isClosed && finishButtons());
     approved.hidden = !takesTemplates;
     approved.firstElementChild?.classList.toggle("primary", isClosed);
     showLength(box.field.value);
@@ -220,7 +340,7 @@ export function editor(conversation, reader, setPending, signal) {
     letter ??= mailModule.emailEditor(
       conversation,
       reader,
-      { send: enqueue, editAgain, template: insertTemplate, besideSend: sendAndSetPendingButton },
+      { send: enqueue, editAgain, template: insertTemplate, finishButtons, maySend, onedit: takeByTyping },
       signal,
     );
     if (!element.contains(letter.element)) {
@@ -253,7 +373,10 @@ export function editor(conversation, reader, setPending, signal) {
   };
   reader.oneditagain = async (message) => {
     const { copyOf } = await import("./edit-failed-message.js");
-    await editAgain(await copyOf(conversation, message, usesEmailEditor(reader.news?.summary.touchpoint)));
+    const mails = [...reader.earlierMails(), ...reader.mails];
+    const quoted = message.about_thread ? undefined : mails.findLast(({ number }) => number === message.about);
+    await editAgain(await copyOf(conversation, message, usesEmailEditor(reader.news?.summary.touchpoint), quoted));
+    takeByTyping();
   };
 
   return {
@@ -265,14 +388,36 @@ export function editor(conversation, reader, setPending, signal) {
       timeLeft.after(length.element);
       aids.addKeyHandlers(conversation, box, { isNote: () => note, isFormatted: () => note || reader.isFormatted });
       const email = () => (isEmail ? letter : undefined);
+      stored = aids.storedDraft(reader, () => showMode(note), signal);
+      macroNotice.before(stored.element);
       aids.addAssistance({ conversation, reader, element, box, email, insertTemplate, hooks }, signal);
+    },
+    submit,
+    fillFromMacro,
+    flushed,
+    /** @returns {HandOver} */
+    handOver() {
+      const field = writtenField();
+      stored?.stop();
+      return { conversation, note, macro, caret: field && field === document.activeElement ? caretOf(field) : undefined };
+    },
+    /** @param {HandOver} former */
+    takeOver(former) {
+      moveDrafts(former.conversation, conversation);
+      switchTo(former.note);
+      setMacro(former.macro);
+      const field = writtenField();
+      if (field && former.caret !== undefined) placeCaret(field, former.caret);
     },
     hasReply: () => hasReply(conversation),
     hasUnsentEmail: () => hasEmailDraft(conversation),
     isUnsent: () => hasDrafts() || waiting().length > 0,
-    /** A draft stays visible after the right to send it has gone. @param {boolean} mayWrite */
-    show(mayWrite) {
+    /** A draft stays visible after the right to send it has gone. @param {boolean} isMine @param {boolean} mayTake */
+    show(isMine, mayTake) {
       const one = reader.news?.summary;
+      const mayWrite = isMine || mayTake;
+      if (!mayTake) taking = undefined;
+      isTakeable = mayTake;
       modes[0].hidden = one?.origin === "external" || Boolean(one?.call);
       if (modes[0].hidden && !note) switchTo(true);
       if (isEmail !== wantsEmailEditor()) showMode(note);
@@ -281,14 +426,6 @@ export function editor(conversation, reader, setPending, signal) {
       reader.middle.classList.toggle("writable", mayWrite);
       reader.middle.classList.toggle("answerable", mayWrite && usesEmailEditor(reader.news?.summary.touchpoint));
       showWindow();
-    },
-    /** A last message must arrive before the conversation ends or moves. */
-    async flushed() {
-      letter?.sendNow();
-      for (const until = Date.now() + FLUSH_MS; waiting().length; await sleep(20)) {
-        if (Date.now() <= until) continue;
-        throw new Problem({ reason: waiting().some(({ upload }) => upload?.share) ? "UPLOADING" : "OFFLINE" });
-      }
     },
   };
 }

@@ -12,6 +12,7 @@ import { draftsOf, keepDrafts, splitAddresses } from "./reply-headers.js";
  * @property {string} html
  * @property {string[]} names of its files and images, in case the browser loses them
  * @property {boolean} isWritten more than a choice of Reply or Forward
+ * @property {boolean} [isChosen] false if its heading is the usual one, which follows new e-mails
  */
 
 /** By draft: its files, and all that it has with its images. @type {Map<string, {files: File[], uploads: File[], isSaved?: boolean}>} */

@@ -40,7 +40,7 @@ const withHeaders = (headers) => ({ headers, showsCopies: Boolean(headers.cc || 
 
 /**
  * @param {string} conversation @param {import("../conversation/reader.js").Reader} reader
- * @param {import("./send-with-undo.js").Sender & {template(): Promise<void>, besideSend(send: () => void): Child}} on
+ * @param {import("./send-with-undo.js").Sender & {template(): Promise<void>, finishButtons(): Child, maySend(): boolean, onedit(): void}} on
  * @param {AbortSignal} signal
  */
 export function emailEditor(conversation, reader, on, signal) {
@@ -56,6 +56,8 @@ export function emailEditor(conversation, reader, on, signal) {
     error: "",
   };
   const capabilities = () => directory.carriage[reader.news?.summary.touchpoint ?? ""];
+  const mails = () => [...reader.earlierMails(), ...reader.mails];
+  const usualHeaders = () => defaultHeaders(mails(), reader.news?.details);
   const rules = () => capabilities() ?? PLAIN_RULES;
 
   const body = richText({
@@ -72,6 +74,7 @@ export function emailEditor(conversation, reader, on, signal) {
   const outgoing = sendWithUndo(reader, on, signal);
   const picker = h("input", { type: "file", multiple: true, hidden: true, onchange: () => attach(picker.files) });
   const [aboveBody, belowBody, modes, actions] = [h("div", "headers"), h("div"), h("div", "modes"), h("div", "ends")];
+  const finishing = h("div", "finishing");
   const element = h(
     "form",
     { class: "composer email-editor", onsubmit: (event) => event.preventDefault() },
@@ -79,7 +82,7 @@ export function emailEditor(conversation, reader, on, signal) {
     suggestions.element,
     body.field,
     belowBody,
-    h("div", "tools", body.sizes, modes, body.toolbar, picker, actions),
+    h("div", "tools", body.sizes, modes, body.toolbar, picker, h("div", "endings", actions, finishing)),
   );
 
   /** @param {Partial<State>} changes */
@@ -95,6 +98,7 @@ export function emailEditor(conversation, reader, on, signal) {
       h("p", { class: "bad", role: "alert" }, state.error),
     );
     patch(actions, actionButtons());
+    patch(finishing, on.finishButtons());
     if (body.read() === state.emptyBody) body.field.dataset.hint = t("write_reply");
     else delete body.field.dataset.hint;
   }
@@ -113,8 +117,8 @@ export function emailEditor(conversation, reader, on, signal) {
   }
 
   function quoteNotice() {
-    const { about, is_forward } = state.headers;
-    const mail = reader.mails.find((one) => one.number === about);
+    const { about, about_conversation, is_forward } = state.headers;
+    const mail = mails().find((one) => one.number === about && one.conversation === (about_conversation || conversation));
     const isThirdParty = Boolean(mail && isWithThirdParty(mail));
     const name = isolated(mail?.envelope?.from_name || mail?.envelope?.from || capabilities()?.address || "");
     const quotes = isThirdParty ? "quotes_third_party" : "quotes";
@@ -163,7 +167,6 @@ export function emailEditor(conversation, reader, on, signal) {
       discardButton,
       iconButton("template", t("templates"), on.template, "Alt+P"),
       iconButton("file", t("attach"), pick),
-      on.besideSend(send),
       sendButton,
     ];
   }
@@ -196,9 +199,10 @@ export function emailEditor(conversation, reader, on, signal) {
   /** Shows a change that the agent made, and saves the draft. @param {Partial<State>} changes */
   function edit(changes = {}) {
     render({ error: "", isEditedSinceSend: true, ...changes });
-    const draft = { heading: state.headers, html: body.read(), isWritten: isWritten() };
+    const draft = { heading: state.headers, html: body.read(), isWritten: isWritten(), isChosen: state.isChosen || state.isTyped };
     if (hasDraft()) saveEmailDraft(conversation, draft, state.files);
     else deleteEmailDraft(conversation);
+    on.onedit();
   }
 
   function showCopies() {
@@ -238,9 +242,9 @@ export function emailEditor(conversation, reader, on, signal) {
     state.emptyBody = signatures();
     body.write(draft?.html ?? state.emptyBody);
     render({
-      ...withHeaders(draft?.heading ?? defaultHeaders(reader.mails, reader.news?.details)),
+      ...withHeaders(draft?.heading ?? usualHeaders()),
       files,
-      isChosen: Boolean(draft),
+      isChosen: Boolean(draft) && draft?.isChosen !== false,
       isTyped: Boolean(draft?.isWritten) && isUntouched() && !files.length,
       error: problem || (draft?.lost.length ? t("problem.FILE_LOST", { name: draft.lost.join(", ") }) : ""),
     });
@@ -273,7 +277,7 @@ export function emailEditor(conversation, reader, on, signal) {
     const message = toMessage({ heading: state.headers, html: body.read() }, state.files);
     render({ error: validate(message) });
     if (!message.letter.to.length) inputOf("to").focus();
-    if (state.error) return;
+    if (state.error || !on.maySend()) return;
     outgoing.send(message);
     state.isEditedSinceSend = false;
     reset();
@@ -283,7 +287,7 @@ export function emailEditor(conversation, reader, on, signal) {
   element.onkeydown = (event) => {
     if (event.isComposing || event.defaultPrevented || event.altKey) return;
     const isInLine = event.target instanceof HTMLInputElement;
-    const isSend = event.key === "Enter" && (event.ctrlKey || event.metaKey);
+    const isSend = event.key === "Enter" && (event.ctrlKey || event.metaKey) && !event.shiftKey;
     // Keys that are held down must not skip the time to undo.
     if (isSend && event.repeat) return event.preventDefault();
     if (isSend) send();
@@ -327,16 +331,18 @@ export function emailEditor(conversation, reader, on, signal) {
       if (last) getSelection()?.collapse(last, last instanceof Text ? last.length : last.childNodes.length);
       edit();
     },
-    /** An editor that was not used follows new e-mails and signatures. */
+    send,
+    /** An editor that was not used follows new e-mails and signatures. One with a text still follows who is in copy. */
     refresh() {
-      if (hasDraft()) return render();
-      const usual = defaultHeaders(reader.mails, reader.news?.details);
-      if (usual.about !== state.headers.about || usual.to !== state.headers.to || signatures() !== state.emptyBody)
-        load();
+      const usual = usualHeaders();
+      const isUsual = JSON.stringify(usual) === JSON.stringify(state.headers);
+      if (!hasDraft()) return isUsual && signatures() === state.emptyBody ? render() : load();
+      if (state.isTyped || state.isChosen || isUsual) return render();
+      render(withHeaders(usual));
     },
     /** The text that is written stays. @param {Message} mail @param {import("./reply-headers.js").Way} way */
     answer(mail, way) {
-      edit({ ...withHeaders(replyHeaders(mail, way)), isChosen: true, isTyped: false });
+      edit({ ...withHeaders(replyHeaders(mail, way, reader.news?.details)), isChosen: true, isTyped: false });
       if (state.headers.to) body.enter();
       else inputOf("to").focus();
     },

@@ -4,10 +4,10 @@ import { inTab } from "../../lib/storage.js";
 import { directory } from "../../shell/session.js";
 
 /** @typedef {"reply" | "reply_all" | "forward"} Way */
-/** The fields above an e-mail, as they are typed. @typedef {{about: number, is_forward: boolean, subject: string, to: string, cc: string, bcc: string}} Heading */
+/** The fields above an e-mail, as they are typed. @typedef {{about: number, about_conversation: string, is_forward: boolean, subject: string, to: string, cc: string, bcc: string}} Heading */
 
 /** @type {Heading} */
-const EMPTY = { about: 0, is_forward: false, subject: "", to: "", cc: "", bcc: "" };
+const EMPTY = { about: 0, about_conversation: "", is_forward: false, subject: "", to: "", cc: "", bcc: "" };
 
 /** @param {string | undefined} touchpoint */
 export const usesEmailEditor = (touchpoint) => Boolean(directory.carriage[touchpoint ?? ""]?.has_letters);
@@ -50,10 +50,11 @@ const isMarked = ({ marks = [] }, ...some) => some.some((mark) => marks.includes
 /** @param {Message} message */
 export const isWithThirdParty = (message) => isMarked(message, "third_party", "forward");
 
-/** @param {Message} message @returns {Way[]} */
-export function replyModesOf(message) {
+/** @param {Message} message @param {Details} [details] @returns {Way[]} */
+export function replyModesOf(message, details) {
   if (message.author === "system" || isMarked(message, "bounce")) return ["forward"];
-  return replyHeaders(message, "reply_all").cc ? ["reply", "reply_all", "forward"] : ["reply", "forward"];
+  const count = (/** @type {Way} */ way) => splitAddresses(replyHeaders(message, way, details).cc).length;
+  return count("reply_all") > count("reply") ? ["reply", "reply_all", "forward"] : ["reply", "forward"];
 }
 
 /** @param {string} subject */
@@ -62,19 +63,31 @@ const replySubject = (subject) => `Re: ${subject.replace(/^(\s*(re|aw|sv)\s*:)+/
 /** @param {string} subject */
 const forwardSubject = (subject) => `Fwd: ${subject.replace(/^(\s*(fwd?|rv|wg)\s*:)+/i, "").trim()}`.trim();
 
-/** A reply to our own mail goes to its recipients. @param {Message} message @param {Way} way @returns {Heading} */
-export function replyHeaders({ number: about, author, envelope }, way) {
+/** @param {string[]} addresses @param {string[]} left those that are left out */
+const without = (addresses, left) =>
+  addresses.filter((one, at) => ![...left, ...addresses.slice(0, at)].some((other) => bare(other) === bare(one)));
+
+/** The customer and the people in copy. @param {Details | undefined} details */
+const participantsOf = (details) => (details?.reply_to ? [details.reply_to, ...(details.copies ?? [])] : []);
+
+/**
+ * A reply to our own mail goes to its recipients. One to a participant of the case goes to the others too.
+ * @param {Message} message @param {Way} way @param {Details} [details] @returns {Heading}
+ */
+export function replyHeaders(message, way, details) {
+  const { number: about, conversation: about_conversation, author, envelope } = message;
   const { subject = "", from = "", reply_to = [], to = [], cc = [] } = envelope ?? {};
-  if (way === "forward") return { ...EMPTY, about, is_forward: true, subject: forwardSubject(subject) };
+  const quoting = { ...EMPTY, about, about_conversation };
+  if (way === "forward") return { ...quoting, is_forward: true, subject: forwardSubject(subject) };
   const first = author !== "customer" ? to : reply_to.length ? reply_to : [from];
-  const others = [...to, ...cc].filter(
-    (one, at, all) => !isOurs(one) && ![...first, ...all.slice(0, at)].some((other) => bare(other) === bare(one)),
-  );
-  const copies = way === "reply_all" ? others : [];
-  return { ...EMPTY, about, subject: replySubject(subject), to: first.join(", "), cc: copies.join(", ") };
+  const participants = isWithThirdParty(message) ? [] : participantsOf(details);
+  const isAmongThem = first.some((one) => participants.includes(bare(one)));
+  const named = way === "reply_all" ? [...to, ...cc].filter((one) => !isOurs(one)) : [];
+  const copies = without([...named, ...(isAmongThem ? participants : [])], first);
+  return { ...quoting, subject: replySubject(subject), to: first.join(", "), cc: copies.join(", ") };
 }
 
-/** By default a reply goes to the customer, even if a third party wrote last. @param {Message[]} mails @param {Details | undefined} details @returns {Heading} */
+/** By default a reply goes to the participants, even if someone else wrote last. @param {Message[]} mails @param {Details | undefined} details @returns {Heading} */
 export function defaultHeaders(mails, details) {
   // An unverified mail shows a contact's name, so it must not be able to send the reply to another address.
   const isFixed = details?.sender_check !== undefined;
@@ -83,5 +96,11 @@ export function defaultHeaders(mails, details) {
     (one) => one.author === "customer" && !isMarked(one, "third_party", "automatic", "bounce"),
   );
   const heading = last ? replyHeaders(last, "reply") : { ...EMPTY, subject: details?.subject ?? "" };
-  return { ...heading, to: (!isFixed && heading.to) || (details?.reply_to ?? "") };
+  const participants = participantsOf(details);
+  const asked = splitAddresses(heading.to);
+  const isOwn = last && details && isFromCustomer(last, details);
+  const keepsAsked = !isFixed && (isOwn || !participants.length || asked.some((one) => participants.includes(bare(one))));
+  const to = keepsAsked ? asked : participants.slice(0, 1);
+  const others = isOwn && keepsAsked ? participants.slice(1) : participants;
+  return { ...heading, to: to.join(", "), cc: without(others, to).join(", ") };
 }

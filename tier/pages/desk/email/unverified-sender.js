@@ -1,4 +1,5 @@
-// The notice above an e-mail conversation whose sender is not verified, or that was forwarded for another person.
+// The notice above an e-mail conversation that was forwarded for another person, or whose sender claims to be a known
+// customer without proof. Any other unverified sender needs no warning, so the same actions are in the menu.
 
 import "../load-styles.js";
 import { ask } from "../../lib/dialog.js";
@@ -16,6 +17,8 @@ export function unverifiedSenderNotice(conversation, reader) {
   const element = h("div", { role: "status" });
   let loadedFor = "";
   let isMine = false;
+  /** @type {Api.Claim | null} */
+  let claim = null;
   /** @type {import("./forwarded-sender.js").Writer | undefined} */
   let writer;
 
@@ -39,14 +42,19 @@ export function unverifiedSenderNotice(conversation, reader) {
   ];
 
   const load = coalesce(async () => {
-    const claim = await call("conversations/claim", { conversation });
-    const text = claim ? warning(claim) : writer && t("forwarded_for", { address: isolated(writer.email) });
+    claim = await call("conversations/claim", { conversation });
+    const text = claim?.is_known ? warning(claim) : writer && t("forwarded_for", { address: isolated(writer.email) });
     const actions = [claim && button(t("confirm_sender"), confirm), button(t("change_customer"), changeCustomer)];
     patch(element, text && h("p", "notice sender-notice", h("span", {}, text), isMine && actions));
   });
 
   reader.thread.element.before(element);
   return {
+    /** @returns {Parameters<typeof import("../actions/menu.js").openMenu>[1]} */
+    menuItems: () => [
+      claim && { label: t("confirm_sender"), icon: "check", act: confirm },
+      { label: t("change_customer"), icon: "person", act: changeCustomer },
+    ],
     /** @param {Summary} summary @param {Details} details */
     show({ owner, root, name }, { sender_check, reply_to }) {
       isMine = Boolean(owner) && owner === directory.agent;

@@ -6,7 +6,7 @@ import { h, patch } from "../../lib/dom.js";
 import { Problem, sleep } from "../../lib/net.js";
 import { t } from "../../lib/text.js";
 import { button, iconButton } from "../../lib/ui.js";
-import { command, desk, directory } from "../../shell/session.js";
+import { call, command, desk, directory } from "../../shell/session.js";
 import { openMenu } from "../actions/menu.js";
 import { askSnooze, snooze } from "../actions/snooze.js";
 import { askTags, changeTags } from "../actions/tags.js";
@@ -32,18 +32,20 @@ async function awaitDesk(isShown) {
   }
 }
 
-/** Only its owner acts on a conversation, so one from the inbox is assigned first. @type {Act} */
+/** Only its owner acts on a conversation, so a case of the inbox is taken first. Returns its conversation at the desk. @param {Summary} one */
 async function take(one) {
-  if (stageAtDesk(one)) return;
-  await command("Assign", { conversation: one.routing });
-  await awaitDesk(() => stageAtDesk(one));
+  if (stageAtDesk(one)) return one;
+  const { id } = await call("cases/take", { id: one.case_id, epoch: desk.epoch });
+  const find = () => desk.work.find((other) => other.id === id);
+  if (id) await awaitDesk(find);
+  return find() ?? one;
 }
 
-/** Ends it, and its wrap-up too. @param {Summary} one @param {string} chosen the disposition of those that have none */
-async function close(one, chosen) {
+/** Ends it, and its wrap-up too. @param {Summary} listed @param {string} chosen the disposition of those that have none */
+async function close(listed, chosen) {
+  const one = await take(listed);
   const about = { conversation: one.routing };
   const disposition = one.disposition || chosen || undefined;
-  await take(one);
   if (stageAtDesk(one) === "assigned") {
     if (chosen && !one.disposition) await saveDisposition(one, chosen);
     await command("EndContact", about);
@@ -55,7 +57,7 @@ async function close(one, chosen) {
 /** @param {Summary} one @param {"pending" | "on_hold"} state @param {number | null} [until] */
 async function pause(one, state, until) {
   await take(one);
-  await updateCaseOf(one, { state, until, last_text: one.last_text });
+  await updateCaseOf(one, { state, until, last_text: one.last_text, failure: one.case?.failure });
 }
 
 /** Each asks for its input and returns the action, or nothing if the agent cancels. @type {Record<string, (rows: Summary[], anchor: Element) => Promise<Act | undefined>>} */
@@ -64,8 +66,8 @@ const PLANS = {
   async transfer(rows, anchor) {
     const chosen = await askTransfer(rows, directory.agent, anchor);
     if (!chosen) return;
-    return async (one) => {
-      await take(one);
+    return async (listed) => {
+      const one = await take(listed);
       await sendNote(one, chosen.note);
       await command("Transfer", { conversation: one.routing, target: chosen.target });
     };

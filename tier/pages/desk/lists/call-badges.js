@@ -31,11 +31,3 @@ export const callerBadges = (one) => [
 export const simulatedBadge = (one) =>
   directory.lines.some(({ touchpoint, is_simulated }) => is_simulated && touchpoint === one.touchpoint) &&
   h("span", "tag", t("simulated_phone"));
-
-/** Voicemails are cases without a live conversation, so the inbox leads to their list. @param {{voicemails: number, queues: string[]}} [inbox] */
-export function voicemailLink(inbox) {
-  if (!inbox?.voicemails) return null;
-  const filter = JSON.stringify({ is_waiting: true, queues: inbox.queues, channels: ["voice"] });
-  const href = url("/cases", { view: "waiting", filter });
-  return h("p", "none", h("a", { href }, t("voicemails_waiting", { count: inbox.voicemails })));
-}

@@ -5,17 +5,17 @@ import { icon } from "../../lib/icons.js";
 import { coalesce } from "../../lib/net.js";
 import { t } from "../../lib/text.js";
 import { attempt, button, iconButton } from "../../lib/ui.js";
-import { arrivals, inboxList, noteInbox } from "../../shell/alerts.js";
-import { deadlineTag, priorityOf } from "../../shell/case-labels.js";
+import { arrivals } from "../../shell/alerts.js";
+import { caseFlags, deadlineTag, priorityOf } from "../../shell/case-labels.js";
 import { inboxFeed } from "../../shell/inbox-feed.js";
-import { avatar, channel, clippedName, period, priority, routeTags } from "../../shell/labels.js";
-import { call, desk, directory, on, QUIET, unlessTemporary } from "../../shell/session.js";
+import { avatar, channel, clippedName, priority, routeTags } from "../../shell/labels.js";
+import { desk, directory, on, QUIET, unlessTemporary } from "../../shell/session.js";
 import { byWait, leftBadge, tagBadges, timeBadge } from "./badges.js";
-import { callBadge, numberOf, voicemailLink } from "./call-badges.js";
+import { callBadge, numberOf } from "./call-badges.js";
 import { deskLoad } from "./desk-load.js";
 
-/** The inbox as last read. @type {Page & {count: number, mine: string[], queues: string[]}} */
-export const inbox = { rows: [], next: null, count: 0, mine: [], queues: [] };
+/** The inbox as last read. `mine` are those of the agent's conversations that match the filters. @type {import("../../shell/inbox-feed.js").InboxPage & {mine: string[], problem: string}} */
+export const inbox = { rows: [], next: null, count: 0, mine: [], problem: "" };
 /** The filters stay while the agent visits other screens. @type {Json} */
 let chosen = {};
 
@@ -53,6 +53,7 @@ function describe(one) {
         "span",
         "tags",
         one.case && [h("span", "tag plain", `#${one.case.number}`), deadlineTag(one.case.deadline)],
+        caseFlags(one.case),
         channel(one.channel),
         routeTags(one),
         priority(priorityOf(one)),
@@ -74,8 +75,7 @@ function inFormerOrder(rows, former) {
 
 /** @param {() => string} selected @param {(id: string) => void} open @param {AbortSignal} signal */
 export function lists(selected, open, signal) {
-  /** @type {Page["next"]} */
-  let after = null;
+  let offset = 0;
   /** The rows of both lists, as they stand on the screen. @type {Summary[]} */
   let shown = [];
   let isPointedAt = false;
@@ -163,7 +163,6 @@ export function lists(selected, open, signal) {
       { key: name },
       h("h2", {}, t(name), " ", h("span", "tag", count)),
       name === "assigned_to_you" && workload(),
-      name === "inbox" && voicemailLink(inboxFeed.latest),
       rows.length
         ? h("div", { role: "listbox", "aria-label": t(name), onkeydown: arrows }, rows.map(item))
         : h("p", "none", none),
@@ -172,19 +171,16 @@ export function lists(selected, open, signal) {
 
   /** Rows keep their order while the agent points at the list or moves through it. @param {Summary[]} rows */
   function arranged(rows) {
-    const sorted = chosen.order ? rows : byWait(rows);
-    return isPointedAt || both.contains(document.activeElement) ? inFormerOrder(sorted, shown) : sorted;
+    return isPointedAt || both.contains(document.activeElement) ? inFormerOrder(rows, shown) : rows;
   }
 
   function show() {
-    const mine = arranged(
-      isFiltered() ? inbox.mine.flatMap((id) => desk.work.filter((one) => one.id === id)) : desk.work,
-    );
+    const work = isFiltered() ? inbox.mine.flatMap((id) => desk.work.filter((one) => one.id === id)) : desk.work;
+    const mine = arranged(chosen.order ? work : byWait(work));
     const waiting = arranged(inbox.rows.filter((one) => !desk.work.some(({ id }) => id === one.id)));
     const isElsewhere = QUIET.includes(desk.status) && inbox.mine.length > 0;
     const noMatch = isFiltered() && t("no_match");
     const noWork = isElsewhere ? t("work_elsewhere") : noMatch || (desk.at ? t("no_work") : "");
-    const voicemails = inboxFeed.latest?.voicemails ?? 0;
     shown = [...mine, ...waiting];
     arrivals.delete(selected());
     bulk?.show();
@@ -193,35 +189,28 @@ export function lists(selected, open, signal) {
     patch(
       both,
       section("assigned_to_you", mine, isElsewhere ? inbox.mine.length : desk.work.length, "Alt+J", noWork),
-      section("inbox", waiting, inbox.count + voicemails, "Alt+B", noMatch || (voicemails ? "" : t("inbox_empty"))),
+      section("inbox", waiting, inbox.count, "Alt+B", inbox.problem || noMatch || t("inbox_empty")),
       h(
         "div",
         "buttons",
-        after && button(t("first_page"), () => turn(null)),
-        inbox.next && button(t("next_page"), () => turn(inbox.next)),
+        offset > 0 && button(t("first_page"), () => turn(0)),
+        Boolean(inbox.next) && button(t("next_page"), () => turn(inbox.next ?? 0)),
       ),
     );
   }
 
   const load = coalesce(async () => {
-    const isPart = isFiltered() || after;
-    const newest_first = chosen.order === "newest";
-    // Only a call brings the agent's work, which a window without the desk lacks.
-    const sent = isPart || QUIET.includes(desk.status) ? undefined : inboxFeed.latest;
-    const read = sent
-      ? { ...(newest_first ? sent.newest : sent.oldest), count: sent.count, queues: sent.queues }
-      : await call("conversations/inbox", { filter: { ...chosen, ...period(chosen), newest_first, after } });
-    Object.assign(inbox, read);
-    if (signal.aborted) return;
-    inboxList.isWhole = !isPart && !inbox.next;
-    if (inboxList.isWhole) noteInbox(inbox);
-    show();
+    // Only a request brings the agent's work, which a window without the desk lacks.
+    const needsRequest = isFiltered() || offset > 0 || QUIET.includes(desk.status);
+    const read = needsRequest ? await (await import("./filters.js")).readInbox(chosen, offset) : inboxFeed.latest;
+    Object.assign(inbox, { problem: "" }, read);
+    if (!signal.aborted) show();
   });
   const refresh = () => attempt(() => load().catch(unlessTemporary));
 
-  /** @param {Page["next"]} position */
-  function turn(position) {
-    after = position;
+  /** @param {number} first the position of the page's first row */
+  function turn(first) {
+    offset = first;
     both.scrollTop = 0;
     chosen = { ...chosen, ...filters?.read(), search: search.value.trim() };
     return refresh();
@@ -245,12 +234,9 @@ export function lists(selected, open, signal) {
   // A pointer that rests on the list while the agent types does not freeze the order.
   for (const sign of ["pointermove", "keydown"]) addEventListener(sign, followPointer, { signal });
   both.onpointerleave = followPointer;
-  signal.addEventListener("abort", () => {
-    inboxList.isWhole = false;
-  });
   attempt(() => unfold(isFiltered()));
   refresh();
-  const tools = h("div", { class: "finder", oninput: () => turn(null) }, bar);
+  const tools = h("div", { class: "finder", oninput: () => turn(0) }, bar);
   return {
     element: h("section", { class: "lists", tabindex: -1, "aria-label": t("conversations") }, tools, both),
     show,

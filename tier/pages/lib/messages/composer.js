@@ -50,11 +50,12 @@ export function fileError({ name, size }, rules, text) {
  * @param {Texts} options.text
  * @param {() => Rules} options.rules
  * @param {(content: {text: string, files?: File[]}) => string | undefined} options.send may return a reason against it
+ * @param {() => boolean} [options.maySend]
  * @param {Child} [options.tools]
  * @param {Child} [options.besideSend]
  * @param {(text: string) => void} [options.onchange]
  */
-export function composer({ text, rules, send, tools, besideSend, onchange }) {
+export function composer({ text, rules, send, maySend, tools, besideSend, onchange }) {
   let key = "";
   let fileRefusal = "";
   /** @type {File[]} */
@@ -147,7 +148,7 @@ export function composer({ text, rules, send, tools, besideSend, onchange }) {
   /** @param {Event} event */
   function submit(event) {
     event.preventDefault();
-    if (field.readOnly) return;
+    if (field.readOnly || maySend?.() === false) return;
     const against = sendAll(field.value);
     error.textContent = against ?? "";
     if (against) return;

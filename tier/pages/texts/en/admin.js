@@ -572,4 +572,8 @@ export const staff = {
   "subject.figures": "Figures only",
   "subject.customers": "Figures and customers' data",
   report_key_openapi: "OpenAPI description",
+  queue_cases_title: "Where do its cases go?",
+  queue_cases_text: { one: "{name} has {count} unsolved case.", other: "{name} has {count} unsolved cases." },
+  queue_cases_move: "Move them there",
+  queue_cases_cancelled: "The queue was not deleted.",
 };

@@ -325,4 +325,9 @@ export const staff = {
   "refusal.TOUCHPOINT_IN_USE": "Still in use",
   "refusal.TOO_MANY": "Too many attempts",
   "refusal.UNAVAILABLE": "No response",
+  "audit_action.cases/bulk/start": "Changed all cases of a list",
+  "audit_action.cases/bulk/remove": "Stopped or dismissed a change of many cases",
+  "audit_action.cases/set-successor": "Chose where a queue’s cases go",
+  "audit_action.absence/save": "Changed an absence",
+  "audit_action.download/cases": "Exported a list of cases",
 };

@@ -14,7 +14,7 @@ export const staff = {
   clear_selection: "Clear the selection",
   order: "Order",
   "order.newest": "Newest first",
-  "order.": "Longest wait",
+  "order.": "Most urgent first",
   "order.oldest": "Oldest first",
   only_waiting: "Only unanswered",
   selection: "Selection",
@@ -353,4 +353,8 @@ export const staff = {
   load_room: "Can take {count}",
   load_has: "handling {count}",
   load_spare_capacity: "spare capacity: {count}",
+  own_notices: "Notices by e-mail",
+  own_absence: "Absence",
+  opens_next_case: "Open the next case after sending",
+  opens_next_case_hint: "This applies to “Send and solve” and “Send and set to pending”.",
 };

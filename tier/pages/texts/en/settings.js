@@ -247,4 +247,15 @@ export const staff = {
     "Answered and solved within 15 working days. The clock never pauses, as with a legal deadline.",
   "sla_starter_advice.complaints":
     "Choose the queue or the field that marks your complaints. Spain’s Ley 10/2025 generally asks for an answer within 15 working days, and for a tracking code: put {case.number} in your automatic reply. Check which rules apply to you, as this example does not ensure compliance.",
+  owner_away_hours: "Hours for which a signed-out owner keeps open cases",
+  owner_away_hours_hint: "After that, colleagues in the queue can take them.",
+  case_staff_title: "Access and notices",
+  queue_reads_solved: "Agents read the solved cases of their queues",
+  queue_reads_solved_hint: "Otherwise they find only their own.",
+  sends_notices: "Tell staff by e-mail about assignments, mentions and deadlines",
+  sends_notices_hint: "Each person can turn their own notices off.",
+  notices_have_subjects: "Name the subjects of cases in those e-mails",
+  notices_have_subjects_hint: "Otherwise they have only a number and a link, and no text of a customer.",
+  field_required: "Required to solve a case",
+  field_required_hint: "Staff must fill it in first. Rules can solve a case without it.",
 };

@@ -586,4 +586,8 @@ export const staff = {
   "subject.figures": "Solo cifras",
   "subject.customers": "Cifras y datos de clientes",
   report_key_openapi: "Descripción OpenAPI",
+  queue_cases_title: "¿Adónde van sus casos?",
+  queue_cases_text: { one: "{name} tiene {count} caso sin resolver.", other: "{name} tiene {count} casos sin resolver." },
+  queue_cases_move: "Moverlos allí",
+  queue_cases_cancelled: "La cola no se ha eliminado.",
 };

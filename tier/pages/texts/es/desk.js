@@ -15,7 +15,7 @@ export const staff = {
   clear_selection: "Quitar la selección",
   order: "Orden",
   "order.newest": "Más recientes",
-  "order.": "Mayor espera",
+  "order.": "Más urgentes primero",
   "order.oldest": "Más antiguas",
   only_waiting: "Solo sin responder",
   selection: "Selección",
@@ -350,4 +350,8 @@ export const staff = {
   load_room: "Admite {count} más",
   load_has: "atiende {count}",
   load_spare_capacity: "capacidad libre: {count}",
+  own_notices: "Avisos por correo",
+  own_absence: "Ausencia",
+  opens_next_case: "Abrir el siguiente caso tras enviar",
+  opens_next_case_hint: "Se aplica a «Enviar y resolver» y «Enviar y dejar pendiente».",
 };

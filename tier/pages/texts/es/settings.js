@@ -143,8 +143,7 @@ export const staff = {
   idle_text:
     "Un caso pendiente o en espera no ocupa capacidad. El peso de una conversación abierta que espera al cliente se elige aquí:",
   leases_title: "Cuando un agente se desconecta",
-  leases_hint:
-    "Elige qué ocurre con las conversaciones abiertas de un agente cuando cierra su puesto o pierde la conexión. Los casos pendientes o en espera conservan su responsable.",
+  leases_hint: "Elige qué ocurre con las conversaciones abiertas de un agente cuando cierra su puesto o pierde la conexión. Los casos pendientes o en pausa conservan su responsable.",
   lease_ending: "Conversaciones abiertas",
   "lease_ending.LEASE_LOSS_REQUEUE": "Vuelven a la cola",
   "lease_ending.LEASE_LOSS_KEEP": "Siguen con el agente",
@@ -255,4 +254,15 @@ export const staff = {
     "Respondidas y resueltas en 15 días hábiles. El plazo nunca se detiene, como un plazo legal.",
   "sla_starter_advice.complaints":
     "Elige la cola o el campo que identifica tus reclamaciones. La Ley 10/2025 pide en general una respuesta en 15 días hábiles y un código de seguimiento: pon {case.number} en tu respuesta automática. Comprueba qué normas se te aplican, porque este ejemplo no garantiza su cumplimiento.",
+  owner_away_hours: "Horas que un responsable sin sesión conserva sus casos abiertos",
+  owner_away_hours_hint: "Después, los demás agentes de la cola pueden tomarlos.",
+  case_staff_title: "Acceso y avisos",
+  queue_reads_solved: "Los agentes leen los casos resueltos de sus colas",
+  queue_reads_solved_hint: "Si no, solo encuentran los suyos.",
+  sends_notices: "Avisar al personal por correo de asignaciones, menciones y plazos",
+  sends_notices_hint: "Cada persona puede desactivar sus propios avisos.",
+  notices_have_subjects: "Incluir el asunto de los casos en esos correos",
+  notices_have_subjects_hint: "Si no, solo llevan un número y un enlace, sin ningún texto del cliente.",
+  field_required: "Obligatorio para resolver un caso",
+  field_required_hint: "El personal debe rellenarlo antes. Las reglas pueden resolver un caso sin él.",
 };

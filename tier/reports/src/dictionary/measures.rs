@@ -139,7 +139,7 @@ measures! {
     CasesSolved = "cases_solved", Count, Up, Count(Solution);
     CasesReopened = "cases_reopened", Count, Down, Count(Reopened);
     ReopenRate = "reopen_rate", Share, Down, Share(Reopened, Solution);
-    FirstContactResolution = "first_contact_resolution", Share, Up, Share(FirstContact, CaseResolution);
+    FirstContactResolution = "first_contact_resolution", Share, Up, Share(FirstContact, Solution);
     CaseResolutionMeanMs = "case_resolution_mean_ms", Ms, Down, Mean(CaseResolution);
     CaseResolutionP50Ms = "case_resolution_p50_ms", Ms, Down, Percentile(CaseResolution, 50);
     CaseResolutionP90Ms = "case_resolution_p90_ms", Ms, Down, Percentile(CaseResolution, 90);

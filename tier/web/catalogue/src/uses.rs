@@ -172,7 +172,17 @@ pub fn of_case_view<'a>(filter: &'a mut CaseFilter, columns: &[String]) -> Refer
         states: _,
         is_mine: _,
         is_waiting: _,
+        is_in_inbox: _,
+        is_followed: _,
+        removal: _,
         channels: _,
+        touchpoints,
+        created_within_days: _,
+        older_than_days: _,
+        created_from: _,
+        created_until: _,
+        last_message_by: _,
+        silent_for_hours: _,
         priority_min: _,
         due_within_minutes: _,
         contact: _,
@@ -181,6 +191,7 @@ pub fn of_case_view<'a>(filter: &'a mut CaseFilter, columns: &[String]) -> Refer
     let mut found = References::default();
     found.ids(Kind::Queue, Broken, queues);
     found.ids(Kind::Agent, Broken, owners);
+    found.ids(Kind::Touchpoint, Broken, touchpoints);
     found.ids(Kind::Team, Broken, teams);
     found.ids(Kind::Company, Broken, [company]);
     found.names(Kind::Tag, Broken, [&*tag]);

@@ -5,16 +5,20 @@ use crate::accounts::cluster_config::{self, Kind};
 use crate::automations::rule_runs::RuleFailure;
 use crate::base::limits::TEXT_MAX;
 use crate::base::name_comparison::fold;
-use crate::cases::actions::{self, Update};
+use crate::cases::actions::{self, Actor, Update};
 use crate::cases::locking;
+use crate::cases::row::{Failure, Removal};
 use crate::cases::state::State;
 use crate::content::message::{self, Author, Draft, Mark};
+use crate::conversations::closing_message::Purpose;
 use crate::conversations::conversation::{self, Conversation, Stage};
 use crate::conversations::threads::Thread;
 use crate::conversations::{agent_actions, closing_message};
 use crate::delivery::auto_reply_limits::{self, Limit};
-use crate::touchpoints::touchpoint_configs;
+use crate::delivery::email_replies;
+use crate::touchpoints::touchpoint_configs::{self, TouchpointConfig};
 use crate::{ConversationId, Db, Error, Result, Tx, new_id};
+use channels::html;
 use flows::action::Action;
 use flows::rule::Context;
 
@@ -47,7 +51,7 @@ pub(super) async fn change(
             return Ok(Some(job_error(RuleFailure::ConversationOver, "")));
         }
         let update = Update { priority: Some(action.priority), ..Update::default() };
-        return refusal_of(actions::update(tx, &conversation.case_id, &update, by).await);
+        return refusal_of(actions::update(tx, &conversation.case_id, &update, Actor::rule(by)).await);
     }
     if matches!(action, Action::Assign(_)) && conversation.stage == Stage::Flow {
         return refusal_of(Err(Error::conflict(
@@ -55,7 +59,7 @@ pub(super) async fn change(
         )));
     }
     match update_for(tx, &conversation.domain, action, context).await {
-        Ok(update) => refusal_of(actions::update(tx, &conversation.case_id, &update, by).await),
+        Ok(update) => refusal_of(actions::update(tx, &conversation.case_id, &update, Actor::rule(by)).await),
         Err(error) => refusal_of(Err(error)),
     }
 }
@@ -73,6 +77,8 @@ async fn update_for(db: &Db, domain: &str, action: &Action, context: &Context) -
         }
         Action::State(set) => {
             update.state = State::from_word(&set.state);
+            // A rule has seen no failure, so it neither pauses nor solves a case whose message has not arrived.
+            update.failure = Some(Failure::None);
             update.until = (set.reminder_s > 0).then(|| db.now() + i64::from(set.reminder_s) * 1_000);
         }
         _ => unreachable!("any other action has a connection, or a function of its own"),
@@ -110,10 +116,14 @@ async fn send(tx: &mut Tx, thread: &Thread, conversation: &Conversation, user: &
     let Some(config) = config.filter(|_| conversation.is_written() && !conversation.is_side) else {
         return Err(Error::conflict("this conversation carries no messages to the customer"));
     };
+    if locking::find(tx, &conversation.case_id).await?.is_some_and(|case| case.removal != Removal::None) {
+        return Err(Error::conflict("this case is spam, or was deleted"));
+    }
     let mut draft = Draft::new(&new_id(), text, Vec::new())?;
     if !user.is_empty() {
         if config.capabilities()?.has_letters {
-            draft.body.envelope = Some(closing_message::envelope_of_person(tx, thread).await?);
+            draft.body.envelope = Some(closing_message::envelope_of_person(tx, thread, conversation).await?);
+            sign_and_quote(tx, &config, thread, conversation, &mut draft).await?;
         }
         return agent_actions::add_reply(tx, thread, conversation, draft.by(Author::Agent, user))
             .await
@@ -128,8 +138,27 @@ async fn send(tx: &mut Tx, thread: &Thread, conversation: &Conversation, user: &
         draft.body.marks.push(Mark::Automatic);
         return message::append(tx, thread, conversation, draft).await.map(drop);
     }
-    match closing_message::send(tx, &config, thread, conversation, text, Vec::new()).await? {
+    match closing_message::send(tx, &config, thread, conversation, text, Purpose::Reply).await? {
         true => Ok(()),
         false => Err(Error::conflict("the channel takes no automatic reply to this customer now")),
     }
+}
+
+/// Gives a macro's e-mail what the editor gives an agent's: the mailbox's signature, and the customer's last e-mail.
+async fn sign_and_quote(
+    db: &Db,
+    config: &TouchpointConfig,
+    thread: &Thread,
+    conversation: &Conversation,
+    draft: &mut Draft,
+) -> Result {
+    let signature = html::to_text(&(config.connector()?.sender_identity)(&config.settings.own).signature);
+    draft.body.text = format!("{}\n\n{signature}", draft.body.text).trim_end().to_owned();
+    if let Some((source, last)) =
+        email_replies::last_with_customer(db, thread, conversation, Some(Author::Customer)).await?
+    {
+        draft.body.about = Some(last.head.number);
+        draft.body.about_thread = Some(source.id).filter(|other| *other != thread.id);
+    }
+    Ok(())
 }

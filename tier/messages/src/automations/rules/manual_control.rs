@@ -26,14 +26,23 @@ pub async fn run_manually(
     user: &str,
     base_url: &str,
 ) -> Result<String> {
+    run_those(tx, rule, conversation, user, base_url, |_| true).await
+}
+
+/// The same for some of the rule's actions.
+pub(super) async fn run_those(
+    tx: &mut Tx,
+    rule: &str,
+    conversation: &ConversationId,
+    user: &str,
+    base_url: &str,
+    is_wanted: fn(&Action) -> bool,
+) -> Result<String> {
     let (thread, conversation) = conversation::lock(tx, conversation).await?;
     let rule = enabled(tx, rule).await?;
     let trigger_event = TriggerEvent::present(tx, &conversation, Event::Manual).await?;
     if evaluation::test(tx, &trigger_event, std::slice::from_ref(&rule), base_url).await? != [Ok(true)] {
-        return Err(Error::conflict(wording!(
-            "condition_not_met",
-            "this conversation does not meet the rule's condition, so nothing was done"
-        )));
+        return Err(condition_not_met());
     }
     let customer = loop_limits::customer(tx, &thread).await?;
     if loop_limits::judge(tx, &rule.id, &trigger_event, &customer).await? != Verdict::Admitted {
@@ -48,8 +57,15 @@ pub async fn run_manually(
     let mut rule_run = evaluation::new_rule_run(tx, &rule, &trigger_event, &customer);
     user.clone_into(&mut rule_run.fired_by);
     let mut progress = Progress::lock(tx, rule_run, base_url).await?;
-    progress.begin(&rule.content.actions).await?;
+    progress.begin_those(&rule.content.actions, is_wanted).await?;
     Ok(progress.rule_run.id)
+}
+
+pub(super) fn condition_not_met() -> Error {
+    Error::conflict(wording!(
+        "condition_not_met",
+        "this conversation does not meet the rule's condition, so nothing was done"
+    ))
 }
 
 /// Queues a domain's failed or unclear action run again; false for any other.

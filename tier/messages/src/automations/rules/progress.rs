@@ -69,10 +69,15 @@ impl<'a> Progress<'a> {
 
     /// Stores a new rule run with an action run for each action, and starts the first.
     pub(super) async fn begin(&mut self, actions: &[Action]) -> Result {
+        self.begin_those(actions, |_| true).await
+    }
+
+    /// The same for some of the actions, which keep their positions.
+    pub(super) async fn begin_those(&mut self, actions: &[Action], is_wanted: fn(&Action) -> bool) -> Result {
         self.rule_run.insert(self.tx).await?;
         let keys = RequestKeys::of_rule(self.tx, &self.rule_run, actions).await?;
         let mut action_runs: Vec<ActionRun> = Vec::new();
-        for (position, action) in (0..).zip(actions) {
+        for (position, action) in (0..).zip(actions).filter(|(_, action)| is_wanted(action)) {
             let mut action_run = ActionRun::new(&self.rule_run, position);
             action_run.request_key = keys.key(self.tx, position, action);
             let before = action_runs.last().map_or("", |before| &before.id);

@@ -1,8 +1,10 @@
-//! A conversation's tickets, cases and threads in Slack. They last as long as it does.
+//! A case's tickets, records and threads in other systems. Each is stored with the conversation for which it was last
+//! changed, and lasts as long as that.
 
 use crate::automations::rule_runs::ActionRun;
 use crate::{ConversationId, Db, Result, Tx, Write};
 use automations::Link;
+use std::collections::BTreeSet;
 
 record! {
     /// A link, with its connection and the kind of the action that has made it.
@@ -23,12 +25,22 @@ impl StoredLink {
     }
 }
 
-/// A conversation's links, oldest first.
+/// The links of a conversation's case, oldest first. Of several for one place, the conversation's own counts, and else the
+/// latest.
 pub async fn links(db: &Db, conversation: &ConversationId) -> Result<Vec<StoredLink>> {
-    let columns = StoredLink::columns("l");
-    let sql =
-        format!("SELECT {columns} FROM outside_link l WHERE conversation = $1 ORDER BY made_at, connection");
-    db.all(&sql, args![conversation]).await
+    let sql = format!(
+        "SELECT {} FROM outside_link l WHERE conversation IN (
+            SELECT $1 UNION SELECT case_id FROM conversation WHERE id = $1
+            UNION SELECT id FROM conversation
+            WHERE case_id = (SELECT case_id FROM conversation WHERE id = $1 AND case_id <> '') AND case_id <> id)
+        ORDER BY conversation = $1 DESC, made_at DESC, connection DESC",
+        StoredLink::columns("l")
+    );
+    let mut links: Vec<StoredLink> = db.all(&sql, args![conversation]).await?;
+    let mut places = BTreeSet::new();
+    links.retain(|link| places.insert((link.connection.clone(), link.place.clone())));
+    links.reverse();
+    Ok(links)
 }
 
 /// Those at an action run's connection.

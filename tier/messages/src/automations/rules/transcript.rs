@@ -1,9 +1,12 @@
-//! A conversation's messages up to a trigger event, as plain text.
+//! The messages of a conversation, or of a whole case, up to a trigger event, as plain text.
 
 use crate::automations::trigger_event::TriggerEvent;
+use crate::cases::locking;
 use crate::content::message::{self, Author, Body, Head, Message};
-use crate::conversations::threads::Thread;
-use crate::{Db, Result};
+use crate::conversations::conversation;
+use crate::conversations::threads::{self, Thread};
+use crate::customers::contacts;
+use crate::{ConversationId, Db, Result};
 use flows::rule::Rating;
 
 /// The last messages of a transcript, and the last notes.
@@ -23,21 +26,28 @@ pub(super) struct Transcript<'a> {
 }
 
 impl Transcript<'_> {
-    /// The last messages that meet a condition, oldest first.
+    /// The last messages that meet a condition, oldest first. For an event of a case, those of its earlier conversations
+    /// count too, unless they were with someone else.
     async fn last(&self, condition: &str, count: usize) -> Result<Vec<Message>> {
         let Self { db, thread, trigger_event } = self;
-        let sql = format!(
-            "SELECT {}, body FROM message WHERE thread = $1 AND number <= $2 AND conversation = $3 AND {condition}
-            ORDER BY number DESC LIMIT {count}",
-            Head::columns("message")
-        );
-        let rows: Vec<(Head, Vec<u8>)> =
-            db.all(&sql, args![thread.id, trigger_event.last_number, trigger_event.conversation]).await?;
-        let key = thread.key(db)?;
-        let open = |(head, encrypted): (Head, Vec<u8>)| {
-            Ok(Message { body: Body::open(&key, &thread.id, head.number, encrypted)?, head, delivery: None })
-        };
-        rows.into_iter().rev().map(open).collect()
+        let own = &trigger_event.conversation;
+        let mut messages = last_of(db, thread, own, trigger_event.last_number, condition, count).await?;
+        if trigger_event.state.is_none() || messages.len() == count {
+            return Ok(messages);
+        }
+        let all = locking::conversations(db, &conversation::get(db, own).await?.case_id).await?;
+        let customer = contacts::get(db, &thread.contact).await?.root;
+        for earlier in all.iter().rev().skip_while(|one| one.id != *own).skip(1).filter(|one| !one.is_side) {
+            if messages.len() < count && contacts::get(db, &earlier.contact).await?.root == customer {
+                let thread = threads::get(db, &earlier.thread).await?;
+                let wanted = count - messages.len();
+                messages.splice(
+                    ..0,
+                    last_of(db, &thread, &earlier.id, thread.last_number, condition, wanted).await?,
+                );
+            }
+        }
+        Ok(messages)
     }
 
     /// The customer's last message.
@@ -66,6 +76,27 @@ impl Transcript<'_> {
             .map(|body| Rating { score: body.rating.map(i64::from), comment: body.text })
             .unwrap_or_default())
     }
+}
+
+async fn last_of(
+    db: &Db,
+    thread: &Thread,
+    conversation: &ConversationId,
+    last_number: i64,
+    condition: &str,
+    count: usize,
+) -> Result<Vec<Message>> {
+    let sql = format!(
+        "SELECT {}, body FROM message WHERE thread = $1 AND number <= $2 AND conversation = $3 AND {condition}
+        ORDER BY number DESC LIMIT {count}",
+        Head::columns("message")
+    );
+    let rows: Vec<(Head, Vec<u8>)> = db.all(&sql, args![thread.id, last_number, conversation]).await?;
+    let key = thread.key(db)?;
+    let open = |(head, encrypted): (Head, Vec<u8>)| {
+        Ok(Message { body: Body::open(&key, &thread.id, head.number, encrypted)?, head, delivery: None })
+    };
+    rows.into_iter().rev().map(open).collect()
 }
 
 fn line(Message { head, body, .. }: &Message, customer: &str) -> String {

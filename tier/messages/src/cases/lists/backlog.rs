@@ -1,7 +1,9 @@
 //! The unsolved cases of each queue, by state, age and deadline.
 
 use crate::cases::state::UNSOLVED;
+use crate::sql::Json;
 use crate::{DAY_MS, Result, Store};
+use std::collections::BTreeSet;
 use std::time::Duration;
 use store::cache::SignalledValues;
 
@@ -35,6 +37,14 @@ pub async fn by_queue(store: &Store, domain: &str) -> Result<Vec<QueueBacklog>> 
     let changes = || store.subscribe(crate::base::signals::Topic::Directory(domain));
     let place = cache.place(&domain.to_owned(), LIFE, changes);
     place.value.get_or_try_init(|| read(store, domain)).await.cloned()
+}
+
+/// The queues of a domain that an enabled agent has.
+pub async fn staffed_queues(store: &Store, domain: &str) -> Result<BTreeSet<String>> {
+    let sql = "SELECT DISTINCT queues FROM resource r WHERE domain = $1 AND kind = 'agent' AND deleted = 0
+        AND NOT EXISTS (SELECT 1 FROM staff WHERE agent = r.id AND agent <> '' AND disabled = 1)";
+    let lists = store.cached().even_if_empty().all::<Json<Vec<String>>>(sql, args![domain]).await?;
+    Ok(lists.iter().flat_map(|queues| queues.iter().cloned()).collect())
 }
 
 async fn read(store: &Store, domain: &str) -> Result<Vec<QueueBacklog>> {

@@ -4,11 +4,15 @@
 //! the order of an index.
 
 use crate::base::limits::{self, Fields};
+use crate::cases::lists::inbox::Reader;
+use crate::cases::row::Removal;
 use crate::cases::settings::REOPEN_DAYS_MAX;
 use crate::cases::state::{FINISHED, State, UNSOLVED};
+use crate::conversations::activity;
+use crate::conversations::conversation::Author;
 use crate::lists::list_search::{self, Search};
 use crate::organisation::area::Area;
-use crate::sql::{Statement, Value};
+use crate::sql::{Json, Statement, Value};
 use crate::{ContactId, DAY_MS, Error, Result, Store};
 use channels::Channel;
 use serde::{Deserialize, Serialize};
@@ -60,7 +64,26 @@ pub struct CaseFilter {
     pub is_mine: bool,
     /// Only open ones that nobody is working on.
     pub is_waiting: bool,
+    /// Only those in the inbox of the agent who reads the list.
+    pub is_in_inbox: bool,
+    /// Only those that the reader follows.
+    pub is_followed: bool,
+    /// Only spam, or only deleted cases. Otherwise neither is listed.
+    pub removal: Removal,
     pub channels: Vec<Channel>,
+    pub touchpoints: Vec<String>,
+    /// Only those that were created in the last so many days.
+    pub created_within_days: Option<u16>,
+    /// Only those that were created before that.
+    pub older_than_days: Option<u16>,
+    /// Only those that were created from this time on.
+    pub created_from: Option<i64>,
+    /// Only those that were created before this time.
+    pub created_until: Option<i64>,
+    /// The side that wrote the last message: `customer` or `agent`.
+    pub last_message_by: Option<Author>,
+    /// Only those in which neither side has written for this many hours.
+    pub silent_for_hours: Option<u16>,
     pub priority_min: u8,
     /// Only those that are due within this many minutes, or overdue.
     pub due_within_minutes: Option<u32>,
@@ -88,17 +111,36 @@ pub struct Visibility {
     /// The unsolved cases of this agent, and with `has_history` its finished ones too.
     pub agent: String,
     pub has_history: bool,
+    /// Whether the finished cases of the own queues are shown too.
+    pub has_queue_history: bool,
+    /// The user's id.
+    pub user: String,
     /// Whether a search must leave out the words of messages.
     pub subjects_only: bool,
 }
 
+impl Visibility {
+    /// The user's inbox.
+    #[must_use]
+    pub fn inbox(&self) -> Reader<'_> {
+        Reader { domain: &self.domain, agent: &self.agent, queues: &self.own_queues }
+    }
+}
+
 impl CaseFilter {
+    /// That of the whole inbox.
+    #[must_use]
+    pub fn inbox() -> Self {
+        Self { is_in_inbox: true, ..Self::default() }
+    }
+
     pub(super) fn check(&self) -> Result {
         limits::count("queues", self.queues.len(), NAMED_MAX)?;
         limits::count("agents", self.owners.len(), NAMED_MAX)?;
         limits::count("teams", self.teams.len(), NAMED_MAX)?;
         limits::count("fields", self.states.len().max(self.channels.len()), limits::FIELDS_MAX)?;
-        let ids = self.queues.iter().chain(&self.owners).chain(&self.teams);
+        limits::count("touchpoints", self.touchpoints.len(), NAMED_MAX)?;
+        let ids = self.queues.iter().chain(&self.owners).chain(&self.teams).chain(&self.touchpoints);
         ids.chain([&self.company, &self.tag, &self.search])
             .map(String::as_str)
             .chain([&*self.contact])
@@ -107,11 +149,12 @@ impl CaseFilter {
     }
 
     fn has_finished(&self) -> bool {
-        self.states.iter().any(|state| state.is_finished())
+        self.removal != Removal::None || self.states.iter().any(|state| state.is_finished())
     }
 
     fn has_unsolved(&self) -> bool {
-        self.states.is_empty() || self.states.iter().any(|state| !state.is_finished())
+        self.removal == Removal::None
+            && (self.states.is_empty() || self.states.iter().any(|state| !state.is_finished()))
     }
 
     /// The clause that sorts its cases.
@@ -120,6 +163,13 @@ impl CaseFilter {
             !(self.contact.is_empty() && self.company.is_empty() && self.search.trim().is_empty());
         let due = format!("COALESCE(k.due_at, {})", i64::MAX);
         let columns = match order {
+            _ if self.removal != Removal::None => "k.removed_at DESC, k.id".to_owned(),
+            // The agent's own cases are the reserved ones.
+            CaseOrder::Priority if self.is_in_inbox => {
+                format!(
+                    "CASE WHEN k.reservation = '' THEN 1 ELSE 0 END, k.priority DESC, {due}, k.created_at, k.number"
+                )
+            }
             _ if is_narrow && self.has_finished() => {
                 format!("CASE WHEN k.{FINISHED} THEN 1 ELSE 0 END, k.number + 0 DESC")
             }
@@ -148,12 +198,30 @@ pub(super) async fn select(
     let mut select = Statement::default();
     select.push(&format!("SELECT {columns} FROM support_case k WHERE k.domain = ?"), args![user.domain]);
     select.push("AND k.merged_into = ''", args![]);
+    match filter.removal {
+        Removal::None => select.push("AND k.removal = ''", args![]),
+        removal => select.push("AND k.removal <> '' AND k.removal = ?", args![removal]),
+    }
     push_states(&mut select, user, filter, now);
-    if !user.supervised.is_whole {
+    push_times(&mut select, filter, now);
+    if filter.is_in_inbox {
+        let values = user.inbox().values(store).await?.into_iter().map(Json);
+        select.push(&format!("AND k.inboxes <> '[]' AND k.inboxes {is_in}"), vec![Value::array(values)]);
+    }
+    if filter.is_followed {
+        select.push("AND k.followers LIKE ?", args![format!("%\"{}\"%", user.user)]);
+    }
+    if !user.supervised.is_whole && !filter.is_in_inbox {
         push_visibility(&mut select, user, &is_in);
     }
     let channels: Vec<String> = filter.channels.iter().map(|channel| channel.word().to_owned()).collect();
-    for (column, values) in [("queue", &filter.queues), ("owner", &filter.owners), ("channel", &channels)] {
+    let listed = [
+        ("queue", &filter.queues),
+        ("owner", &filter.owners),
+        ("channel", &channels),
+        ("touchpoint", &filter.touchpoints),
+    ];
+    for (column, values) in listed {
         if !values.is_empty() {
             select.push(&format!("AND k.{column} {is_in}"), vec![Value::array(values)]);
         }
@@ -214,12 +282,46 @@ fn push_states(select: &mut Statement, user: &Visibility, filter: &CaseFilter, n
     select.push(")", args![]);
 }
 
+fn push_times(select: &mut Statement, filter: &CaseFilter, now: i64) {
+    let days_ago = |days: u16| now - i64::from(days) * DAY_MS;
+    for from in filter.created_within_days.map(days_ago).into_iter().chain(filter.created_from) {
+        select.push("AND k.created_at >= ?", args![from]);
+    }
+    for until in filter.older_than_days.map(days_ago).into_iter().chain(filter.created_until) {
+        select.push("AND k.created_at < ?", args![until]);
+    }
+    if filter.last_message_by.is_none() && filter.silent_for_hours.is_none() {
+        return;
+    }
+    let [customer, reply] =
+        ["customer_wrote_at", "replied_at"].map(|name| format!("COALESCE({}, 0)", activity::column(name)));
+    select.push("AND EXISTS (SELECT 1 FROM conversation c WHERE c.id = k.conversation", args![]);
+    match filter.last_message_by {
+        Some(Author::Customer) => select.push(&format!("AND {customer} > {reply}"), args![]),
+        Some(_) => select.push(&format!("AND {reply} >= {customer} AND {reply} > 0"), args![]),
+        None => {}
+    }
+    if let Some(since) = filter.silent_for_hours.map(|hours| now - i64::from(hours) * 3_600_000) {
+        select.push(
+            &format!("AND {customer} < ? AND {reply} < ? AND k.created_at < ?"),
+            args![since, since, since],
+        );
+    }
+    select.push(")", args![]);
+}
+
 fn push_visibility(select: &mut Statement, user: &Visibility, is_in: &str) {
     select.push(&format!("AND (k.queue {is_in}"), vec![Value::array(&user.supervised.queues)]);
     if !user.supervised.agents.is_empty() {
         select.push(&format!("OR k.owner {is_in}"), vec![Value::array(&user.supervised.agents)]);
     }
-    select.push(&format!("OR k.{UNSOLVED} AND k.queue {is_in}"), vec![Value::array(&user.own_queues)]);
+    // An agent can take back a wrong click on Spam.
+    let states = if user.has_queue_history {
+        "TRUE".to_owned()
+    } else {
+        format!("(k.{UNSOLVED} OR k.removal = 'spam')")
+    };
+    select.push(&format!("OR {states} AND k.queue {is_in}"), vec![Value::array(&user.own_queues)]);
     if !user.agent.is_empty() {
         let states = if user.has_history { String::new() } else { format!("AND k.{UNSOLVED}") };
         select.push(&format!("OR k.owner = ? {states}"), args![user.agent]);
@@ -261,6 +363,9 @@ impl Memory for SharedCounts {
 
 /// The length of a list. A long one may be some seconds old, and one with finished cases stops at 10,000.
 pub async fn count(store: &Store, user: &Visibility, filter: &CaseFilter) -> Result<i64> {
+    if *filter == CaseFilter::inbox() {
+        return user.inbox().count(store).await;
+    }
     let select = select(store, "1", user, filter).await?;
     let limit = if filter.has_finished() { format!("LIMIT {FINISHED_COUNT_MAX}") } else { String::new() };
     let sql = format!("SELECT COUNT(*) FROM ({} {limit}) found", select.sql);

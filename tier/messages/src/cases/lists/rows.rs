@@ -11,7 +11,8 @@ use crate::customers::companies;
 use crate::encryption::Key;
 use crate::lists::conversation_lists::{self, Summary};
 use crate::sql::Value;
-use crate::{ContactId, ConversationId, Result, Store};
+use crate::{CaseId, ContactId, ConversationId, Result, Store};
+use channels::Channel;
 use serde::Serialize;
 use std::collections::{BTreeSet, HashMap};
 
@@ -132,4 +133,34 @@ async fn keys(store: &Store, cases: &[Case]) -> Result<HashMap<ContactId, Key>> 
     let sql = format!("SELECT id, wrapped_key FROM contact WHERE id {}", store.dialect.is_in("$1"));
     let wrapped: Vec<(ContactId, Vec<u8>)> = store.all(&sql, vec![Value::array(ids)]).await?;
     wrapped.into_iter().map(|(id, wrapped)| Ok((id.clone(), store.keys.unwrap_key(&id, &wrapped)?))).collect()
+}
+
+/// The ids of the first cases of a list that its reader can take, the reader's own first.
+pub async fn next_to_take(
+    store: &Store,
+    user: &Visibility,
+    filter: &CaseFilter,
+    order: CaseOrder,
+) -> Result<Vec<CaseId>> {
+    if *filter == CaseFilter::inbox() && order == CaseOrder::Priority {
+        let (entries, _) = user.inbox().first_page(store).await?;
+        return Ok(entries.into_iter().map(|entry| entry.case).collect());
+    }
+    let is_in = store.dialect.is_in("?");
+    let mut ids = Vec::new();
+    for is_own in [true, false] {
+        let mut select = filter::select(store, "k.id", user, filter).await?;
+        select.push("AND k.is_waiting = 1", args![]);
+        if is_own {
+            select.push("AND k.reservation <> '' AND k.owner = ?", args![user.agent]);
+        } else {
+            select.push(
+                &format!("AND k.reservation = '' AND (k.inboxes <> '[]' OR k.channel {is_in})"),
+                vec![Value::array(Channel::WITH_INBOX)],
+            );
+        }
+        let sql = format!("{} {} LIMIT {ROWS_PER_PAGE}", select.sql, filter.order_by(order));
+        ids.extend(store.all::<CaseId>(&sql, select.parameters).await?);
+    }
+    Ok(ids)
 }

@@ -8,6 +8,7 @@ use crate::base::limits::{self, VALUE_MAX};
 use crate::content::message::{self, Draft, Kind, Mark};
 use crate::content::thanks_detection::{self, Names};
 use crate::conversations::closing_message;
+use crate::conversations::closing_message::Purpose;
 use crate::conversations::conversation::{self, Author, Conversation, Origin};
 use crate::conversations::threads::Thread;
 use crate::customers::contacts;
@@ -75,7 +76,9 @@ pub(crate) async fn ask(tx: &mut Tx, thread: &Thread, conversation: &Conversatio
     if config.connector()?.has_provider() {
         let question = if survey.question.is_empty() { QUESTION } else { &survey.question };
         let buttons = SCORES.rev().map(reply::label).collect();
-        if !closing_message::send(tx, &config, thread, conversation, question, buttons).await? {
+        if !closing_message::send(tx, &config, thread, conversation, question, Purpose::Survey(buttons))
+            .await?
+        {
             return Ok(());
         }
     } else {
@@ -187,7 +190,7 @@ pub(crate) async fn take_reply(
     let thanks = config.settings.rating.as_ref().map_or("", |survey| &survey.thanks);
     if is_first && !reply.needs_agent && !thanks.is_empty() {
         let conversation = conversation::get(tx, &thread.conversation).await?;
-        closing_message::send(tx, config, thread, &conversation, thanks, Vec::new()).await?;
+        closing_message::send(tx, config, thread, &conversation, thanks, Purpose::Survey(Vec::new())).await?;
     }
     Ok(())
 }

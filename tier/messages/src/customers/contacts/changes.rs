@@ -304,7 +304,8 @@ pub async fn split(tx: &mut Tx, id: &ContactId) -> Result {
 pub(super) async fn changed(tx: &mut Tx, root: &ContactId) -> Result {
     let family = family(tx, root).await?;
     if !is_new(tx, root) {
-        let sql = "SELECT id, owner FROM conversation WHERE contact IN (SELECT id FROM contact WHERE root = $1) AND stage <> 'ended'";
+        let sql = "SELECT id, owner FROM conversation c WHERE contact IN (SELECT id FROM contact WHERE root = $1)
+            AND (stage <> 'ended' OR EXISTS (SELECT 1 FROM support_case WHERE id = c.case_id AND inboxes <> '[]'))";
         for (id, owner) in tx.all::<(String, String)>(sql, args![root]).await? {
             tx.wake(if owner.is_empty() { Topic::InboxRow(&id) } else { Topic::Work(&owner) });
         }

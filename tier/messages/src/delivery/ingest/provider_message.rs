@@ -99,7 +99,9 @@ async fn add(
     sms_links::note_referral(tx, &config.touchpoint, &customer.address, &draft.body.cards).await?;
     let handle = match &key {
         ThreadKey::Sender => Some(customer.handle(tx, config).await?),
-        ThreadKey::References(ids) => email_threading::join(tx, config, customer, ids, &mut draft).await?,
+        ThreadKey::References(ids) => {
+            email_threading::join(tx, config, customer, ids, &mut draft, !is_aside).await?
+        }
     };
     let slot = Slot::lock(tx, &handle.unwrap_or_else(new_id)).await?;
     if is_aside && slot.known.is_none() {
@@ -192,7 +194,7 @@ pub(super) async fn deliver_released(
         (Some(thread), _) => Some(threads::get(&tx, thread).await?.handle),
         (None, ThreadKey::Sender) => Some(customer.handle(&tx, config).await?),
         (None, ThreadKey::References(ids)) => {
-            email_threading::join(&tx, config, &customer, ids, &mut draft).await?
+            email_threading::join(&mut tx, config, &customer, ids, &mut draft, true).await?
         }
     };
     let is_senders_thread = thread.is_none() && message.key == ThreadKey::Sender;

@@ -11,7 +11,6 @@ use crate::customers::opt_outs;
 use crate::delivery::sender_threads;
 use crate::touchpoints::touchpoint_configs::TouchpointConfig;
 use crate::{Db, Result, Store, Tx};
-use channels::SenderIdentity;
 use channels::incoming::{Envelope, Sender};
 use tokio::sync::OnceCell;
 
@@ -62,7 +61,7 @@ impl Customer {
             customer.details.form.extend(claims.into_iter().filter(|(_, claim)| !claim.is_empty()));
             // A web form may send all its customers' requests from the mailbox's own address.
             if config.connector()?.capabilities.has_letters
-                && !own_addresses(config)?.contains(&customer.address)
+                && !config.own_addresses()?.contains(&customer.address)
             {
                 customer.details.sender_check = read.is_some().then_some(SenderCheck::Unverified);
                 customer.unverified_address = read;
@@ -83,7 +82,7 @@ impl Customer {
         envelope: Option<&Envelope>,
     ) -> Result<Self> {
         let Some(envelope) = envelope else { return Ok(self) };
-        let own = own_addresses(config)?;
+        let own = config.own_addresses()?;
         if let [main, _, ..] = &own[..] {
             let mut recipients = envelope.to.iter().chain(&envelope.cc);
             let used = recipients.find_map(|to| own.iter().find(|own| own.eq_ignore_ascii_case(to)));
@@ -154,12 +153,6 @@ impl Customer {
         let details = Details { reply_to: self.address.clone(), ..thread.details(tx)? };
         thread.set_details(tx, &details).await
     }
-}
-
-/// A mailbox's address, followed by its aliases.
-fn own_addresses(config: &TouchpointConfig) -> Result<Vec<String>> {
-    let SenderIdentity { address, aliases, .. } = (config.connector()?.sender_identity)(&config.settings.own);
-    Ok([address].into_iter().chain(aliases).collect())
 }
 
 /// An address that a contact has comes first, and so names it. People choose their names at a provider as they like, so

@@ -1,6 +1,7 @@
 //! A customer's "thanks, bye" right after the end, which needs no agent.
 
 use crate::accounts::domains;
+use crate::cases::locking;
 use crate::content::message::{self, Body, View};
 use crate::content::thanks_detection::{self, Names, reaction};
 use crate::conversations::conversation::{self, Author, Conversation};
@@ -10,7 +11,7 @@ use crate::{Db, Result};
 /// A reaction must quote one of this many last messages.
 const RECENT_MESSAGES: i64 = 30;
 
-/// The conversation to which a message only says goodbye, if an agent ended it within the domain's grace period.
+/// The conversation to which a message only says goodbye, if an agent solved its case within the domain's grace period.
 pub(super) async fn answered(db: &Db, thread: &Thread, body: &Body) -> Result<Option<Conversation>> {
     let approved = reaction::approved_text(&body.text);
     let is_candidate = approved.is_some() || thanks_detection::may_be_thanks(&body.text);
@@ -19,6 +20,10 @@ pub(super) async fn answered(db: &Db, thread: &Thread, body: &Body) -> Result<Op
     }
     let former = conversation::find(db, &thread.conversation).await?;
     let Some(former) = former.filter(|former| !former.agent.is_empty()) else { return Ok(None) };
+    // To a case that still waits, "Ok, thanks" may be the answer to a question.
+    if locking::find(db, &former.case_id).await?.is_some_and(|case| !case.state.is_finished()) {
+        return Ok(None);
+    }
     let grace_ms = 1_000 * i64::from(domains::get(db, &former.domain).await?.settings.farewell_seconds);
     let sql = "SELECT sent_at FROM message
         WHERE thread = $1 AND conversation = $2 AND kind = 'notice' ORDER BY number DESC LIMIT 1";

@@ -3,7 +3,7 @@
 use super::thanks_after_close;
 use crate::automations::trigger_event::Event;
 use crate::automations::triggers;
-use crate::cases::tracking;
+use crate::cases::{participants, tracking};
 use crate::content::message::{self, Author, Draft, Mark};
 use crate::conversations::conversation::{Conversation, Origin, Stage};
 use crate::conversations::threads::{self, Details, Thread};
@@ -82,6 +82,9 @@ pub async fn write(tx: &mut Tx, config: &TouchpointConfig, thread: &mut Thread, 
     };
     let heard = (is_own && conversation.has_run && conversation.agent.is_empty())
         .then(|| runs::CustomerMessage::of(&draft));
+    if is_own {
+        participants::add_recipients(tx, config, thread, &conversation, &draft.body).await?;
+    }
     let preview = draft.body.preview();
     let number = message::append(tx, thread, &conversation, draft).await?;
     conversation::note_text(tx, &conversation.id, preview, |row| row.note_customer_text(number, tx.now()))
@@ -104,16 +107,21 @@ pub async fn write(tx: &mut Tx, config: &TouchpointConfig, thread: &mut Thread, 
     Ok(number)
 }
 
-/// A customer can continue a case on another channel by quoting its number. An e-mail cannot, since its sender is easily
-/// forged: it finds its case by its headers.
+/// A customer can continue a case elsewhere by quoting its number. The sender of an e-mail is easily forged, so that needs
+/// a verified one, and an e-mail that answers no other.
 async fn begin(
     tx: &mut Tx,
     config: &TouchpointConfig,
     thread: &mut Thread,
     first: &Draft,
 ) -> Result<Conversation> {
-    let text = if config.capabilities()?.has_letters { "" } else { &first.body.text };
-    match tracking::quoted(tx, thread, &config.domain, text).await? {
+    let mut text = first.body.text.clone();
+    if config.capabilities()?.has_letters {
+        let details = thread.details(tx)?;
+        let may_quote = thread.conversation.is_empty() && details.sender_check.is_none();
+        text = if may_quote { format!("{}\n{text}", details.subject) } else { String::new() };
+    }
+    match tracking::quoted(tx, thread, &config.domain, &text).await? {
         Some(case) => lifecycle::return_to_owner(tx, config, thread, case, Origin::Inbound).await,
         None => lifecycle::begin(tx, config, thread).await,
     }

@@ -4,6 +4,8 @@ use super::progress::Progress;
 use super::spellings;
 use super::words::{self, Part};
 use crate::base::limits::PAGE;
+use crate::cases::content::{self, Content};
+use crate::cases::locking;
 use crate::content::message::{self, Kind, Message, View};
 use crate::conversations::thread_details::Details;
 use crate::conversations::threads::{self, Thread};
@@ -65,6 +67,11 @@ impl NewWords {
     async fn add_all(&mut self, store: &Store, thread: &Thread) -> Result {
         let details: Details = thread.key(store)?.decrypt_json(&thread.id, self.basis.details.clone())?;
         self.add(store, Part::Subject, spellings::of_text(&details.subject));
+        if let Some(case) = locking::find(store, &self.basis.described_case).await? {
+            let Content { subject, fields } = content::read(store, &case).await?;
+            let texts = fields.values().chain([&subject]);
+            self.add(store, Part::Subject, texts.flat_map(|text| spellings::of_text(text)).collect());
+        }
         if self.basis.searches_messages {
             let view = View::Staff(&self.basis.conversation);
             let messages = message::after(store, thread, view, self.basis.indexed_number).await?;

@@ -2,11 +2,12 @@
 
 use crate::base::limits::PAGE;
 use crate::sql::Value;
-use crate::{ConversationId, Db, Result, ThreadId, Tx};
+use crate::{CaseId, ConversationId, Db, Result, ThreadId, Tx};
 use std::collections::BTreeSet;
 
 const SELECT: &str =
-    "SELECT c.id, c.thread, t.version, a.id AS account, a.searches_messages, c.indexed_number, c.details
+    "SELECT c.id, c.thread, t.version, a.id AS account, a.searches_messages, c.indexed_number, c.details,
+    COALESCE((SELECT id FROM support_case k WHERE k.id = c.case_id AND k.conversation = c.id AND LENGTH(k.content) > 0), '') AS described
     FROM conversation c JOIN thread t ON t.id = c.thread
     JOIN contact ON contact.id = c.contact LEFT JOIN account a ON a.id = contact.account";
 
@@ -22,6 +23,8 @@ record! {
         /// The number of the last indexed message. With 0, all words are written again.
         pub(super) indexed_number: i64,
         pub(super) details: Vec<u8>,
+        /// The case whose latest conversation it is, if that has a subject or texts of its own.
+        pub(super) described_case: CaseId,
     }
 }
 

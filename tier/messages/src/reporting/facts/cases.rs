@@ -54,9 +54,11 @@ async fn choices(db: &Db, case: &Case) -> Result<Vec<String>> {
 }
 
 /// Records that a case is solved.
-pub(crate) async fn solve(tx: &Tx, case: &Case, at: i64) -> Result {
-    let is_first_contact =
-        *case.conversation == *case.id && case.conversation_count == 1 && case.sla.pauses.is_empty();
+pub(crate) async fn solve(tx: &Tx, case: &Case, was_answered: bool, at: i64) -> Result {
+    let is_first_contact = was_answered
+        && *case.conversation == *case.id
+        && case.conversation_count == 1
+        && case.sla.pauses.is_empty();
     let row = values![resolution_ms = (at - case.created_at).max(0), is_first_contact];
     note(tx, case, Fact::Solution, at);
     Write::insert("solution", keys(tx, case, at).await?.and(row)).within("case_id").run(tx).await
@@ -78,6 +80,25 @@ pub(crate) async fn reopen(tx: &Tx, case: &Case) -> Result {
     note(tx, case, Fact::SlaResult, case.state_since);
     let met = values![case_id = case.id, target = TargetKind::Resolution, is_met = true];
     Write::delete("sla_result", met).run(tx).await
+}
+
+/// Takes back that a reply met its target at a time, because the reply has not arrived.
+pub(crate) async fn withdraw_reply(tx: &Tx, case: &Case, target: TargetKind, at: i64) -> Result {
+    note(tx, case, Fact::SlaResult, at);
+    Write::delete("sla_result", values![case_id = case.id, target, is_met = true, happened_at = at])
+        .run(tx)
+        .await
+}
+
+/// Takes a case out of the figures.
+pub(crate) async fn forget(tx: &Tx, case: &Case) -> Result {
+    for fact in [Fact::Solution, Fact::SlaResult] {
+        let sql = format!("DELETE FROM {} WHERE case_id = $1 RETURNING domain, happened_at", fact.word());
+        for (domain, at) in tx.all_uncached::<(String, i64)>(&sql, args![case.id]).await? {
+            changes::note(tx, &domain, fact, at..=at);
+        }
+    }
+    Ok(())
 }
 
 fn note(tx: &Tx, case: &Case, fact: Fact, at: i64) {

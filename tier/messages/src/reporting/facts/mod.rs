@@ -16,7 +16,7 @@ pub(crate) mod traffic;
 
 pub use changes::Fact;
 
-use crate::{Result, Store, Tx};
+use crate::{ConversationId, Result, Store, Tx};
 
 /// The most rows of one table that a transaction deletes.
 const EXPIRED_MAX: usize = 1_000;
@@ -176,4 +176,25 @@ pub async fn expire(store: &Store, domain: &str, before: i64) -> Result<bool> {
         traffic::expire(store, domain, before, EXPIRED_MAX).await?;
     }
     Ok(has_more)
+}
+
+/// Takes an ended conversation out of the figures.
+pub(crate) async fn forget(tx: &Tx, conversation: &ConversationId) -> Result {
+    let traffic = Table {
+        name: "traffic",
+        key: "conversation",
+        is_old: "",
+        time: "sent_at, sent_at",
+        summed_in: &[Fact::Traffic],
+    };
+    for Table { name, key, time, summed_in, .. } in TABLES.into_iter().chain([traffic]) {
+        if !key.starts_with("conversation") {
+            continue;
+        }
+        let sql = format!("DELETE FROM {name} WHERE conversation = $1 RETURNING domain, {time}");
+        for (domain, (first, last)) in tx.all::<(String, (i64, i64))>(&sql, args![conversation]).await? {
+            summed_in.iter().for_each(|fact| changes::note(tx, &domain, *fact, first..=last));
+        }
+    }
+    Ok(())
 }

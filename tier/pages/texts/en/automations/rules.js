@@ -341,9 +341,9 @@ export const rules = {
   },
 
   // Recipes
-  "recipe.ticket": "A ticket for each conversation",
+  "recipe.ticket": "A ticket for each case",
   "recipe.transcript": "Transcript to the ticket",
-  "recipe.case": "A Salesforce case for each conversation",
+  "recipe.case": "A Salesforce case for each solved case",
   "recipe.overdue": "Alert on an overdue reply",
   "recipe.long_queue": "Alert on a long queue",
   "recipe.bad_rating": "Alert on a bad rating",
@@ -358,14 +358,14 @@ export const rules = {
   "recipe.solve_pending": "Solve after 5 days pending",
   "recipe.remind_pending": "Remind after 2 days pending",
   "recipe.missed_deadline": "Escalate when a deadline is missed",
-  "about_recipe.ticket": "Zendesk gets a ticket as soon as a conversation starts.",
-  "about_recipe.transcript": "When a conversation ends, the Zendesk ticket gets the transcript and the notes.",
-  "about_recipe.case": "When a conversation ends, Salesforce gets a case with the transcript.",
+  "about_recipe.ticket": "Zendesk gets a ticket as soon as a case is created.",
+  "about_recipe.transcript": "When a case is solved, its Zendesk ticket gets the transcript and the notes.",
+  "about_recipe.case": "When a case is solved, Salesforce gets a case with the transcript.",
   "about_recipe.overdue": "Posts to Slack when a customer has waited five minutes.",
   "about_recipe.long_queue": "Posts to Slack when more than ten customers are waiting in a queue.",
   "about_recipe.bad_rating": "Posts each rating of 1 or 2 to Slack, with its comment.",
   "about_recipe.undelivered": "Posts to Slack when a message does not reach the customer.",
-  "about_recipe.mail": "When a conversation ends, the customer gets the conversation by e-mail.",
+  "about_recipe.mail": "When a case is solved, the customer gets its transcript by e-mail.",
   "about_recipe.vip": "A contact whose plan is “VIP” gets priority, and a mark for agents.",
   "about_recipe.call": "When a conversation ends, a webhook sends its details to your system as JSON.",
   "about_recipe.escalate": "Lets an agent escalate a conversation to Zendesk as a high-priority ticket.",
@@ -395,4 +395,9 @@ export const rules = {
   recipe_solved: "We have solved your case {case.number}. If you need anything else, just reply.",
   recipe_reminder: "We are still waiting for your answer about case {case.number}. Just reply to this message.",
   recipe_missed: "This case has missed a deadline, so its priority was raised.",
+};
+
+export const staff = {
+  "trigger.case_created": "A case is created",
+  "about_trigger.case_created": "Runs once for each case, however many conversations it has later.",
 };

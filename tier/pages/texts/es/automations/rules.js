@@ -347,9 +347,9 @@ export const rules = {
   },
 
   // Recipes
-  "recipe.ticket": "Un ticket por conversación",
+  "recipe.ticket": "Un ticket por cada caso",
   "recipe.transcript": "Transcripción al ticket",
-  "recipe.case": "Un caso de Salesforce por conversación",
+  "recipe.case": "Un caso de Salesforce por cada caso resuelto",
   "recipe.overdue": "Aviso de respuesta retrasada",
   "recipe.long_queue": "Aviso de cola larga",
   "recipe.bad_rating": "Aviso de mala valoración",
@@ -364,14 +364,14 @@ export const rules = {
   "recipe.solve_pending": "Resolver tras 5 días pendiente",
   "recipe.remind_pending": "Recordar tras 2 días pendiente",
   "recipe.missed_deadline": "Escalar al vencer un plazo",
-  "about_recipe.ticket": "Zendesk recibe un ticket en cuanto empieza una conversación.",
-  "about_recipe.transcript": "Al terminar, el ticket de Zendesk recibe la transcripción y las notas.",
-  "about_recipe.case": "Al terminar, Salesforce recibe un caso con la transcripción.",
+  "about_recipe.ticket": "Zendesk recibe un ticket en cuanto se crea un caso.",
+  "about_recipe.transcript": "Cuando se resuelve un caso, su ticket de Zendesk recibe la transcripción y las notas.",
+  "about_recipe.case": "Cuando se resuelve un caso, Salesforce recibe un caso con la transcripción.",
   "about_recipe.overdue": "Se avisa en Slack cuando un cliente lleva cinco minutos esperando.",
   "about_recipe.long_queue": "Se avisa en Slack cuando esperan más de diez en una cola.",
   "about_recipe.bad_rating": "Se avisa en Slack de cada valoración de 1 o 2, con su comentario.",
   "about_recipe.undelivered": "Se avisa en Slack cuando un mensaje no llega a su cliente.",
-  "about_recipe.mail": "Al terminar, el cliente recibe la conversación por correo.",
+  "about_recipe.mail": "Cuando se resuelve un caso, el cliente recibe su transcripción por correo.",
   "about_recipe.vip": "Un contacto cuyo plan es «VIP» recibe prioridad y una marca para los agentes.",
   "about_recipe.call": "Al terminar una conversación, un webhook envía sus datos a tu sistema en JSON.",
   "about_recipe.escalate": "Un agente pasa una conversación a Zendesk como ticket de prioridad alta.",
@@ -403,4 +403,9 @@ export const rules = {
   recipe_reminder:
     "Seguimos esperando tu respuesta sobre el caso {case.number}. Basta con que respondas a este mensaje.",
   recipe_missed: "Este caso ha superado un plazo, así que se ha subido su prioridad.",
+};
+
+export const staff = {
+  "trigger.case_created": "Se crea un caso",
+  "about_trigger.case_created": "Se ejecuta una vez por caso, aunque después tenga más conversaciones.",
 };

@@ -4,8 +4,8 @@ use crate::Caller;
 use crate::cluster::{Actor, directory, domain_of};
 use crate::{Problem, Result};
 use messages::accounts::cluster_config;
-use messages::cases::locking;
-use messages::cases::row::Case;
+use messages::cases::row::{Case, Removal};
+use messages::cases::{actions, locking};
 use messages::conversations::conversation::{Conversation, Stage};
 use messages::conversations::{agent_actions, mentions};
 use messages::customers::contact_access::ContactAccess;
@@ -150,14 +150,24 @@ impl Caller {
         self.has_case(Right::ManageConversations, case, queues)
     }
 
-    /// The same, but those agents read it only where the preview is enabled.
+    /// The same, but those agents read it only where the preview is enabled. A workspace can open its finished cases to them
+    /// too.
     pub fn may_read_case(&self, case: &Case, queues: &[String]) -> bool {
-        self.has_case(Right::ViewConversations, case, if self.domain.settings.preview { queues } else { &[] })
+        let settings = &self.domain.settings;
+        self.has_case(Right::ViewConversations, case, if settings.preview { queues } else { &[] })
+            || settings.cases.queue_reads_solved && case.state.is_finished() && case.is_in(queues)
     }
 
     fn has_case(&self, right: Right, case: &Case, queues: &[String]) -> bool {
-        let is_free = (case.is_waiting || case.state.is_paused()) && queues.contains(&case.queue);
-        self.area(right).has_work(&case.queue, &case.owner) || self.owns_case(case) || is_free
+        let is_free = case.is_waiting || case.state.is_paused() || case.removal == Removal::Spam;
+        self.area(right).has_work(&case.queue, &case.owner)
+            || self.owns_case(case)
+            || is_free && case.is_in(queues)
+    }
+
+    /// The user as the author of a change of a case.
+    pub fn case_actor(&self) -> actions::Actor<'_> {
+        actions::Actor { name: &self.user.name, user: &self.user.id }
     }
 
     /// Whether the user may read a conversation as a part of its case, while no agent has that conversation.
@@ -171,15 +181,16 @@ impl Caller {
             && conversation.stage == Stage::Ended
             && !conversation.is_side
             && !queues.contains(&conversation.queue);
-        // A conversation that waits for an offer is not for the whole queue to read.
-        let is_routed = !matches!(conversation.stage, Stage::Inbox | Stage::Ended);
+        // A chat or a call that waits for an offer is not for the whole queue to read.
+        let is_routed =
+            !matches!(conversation.stage, Stage::Inbox | Stage::Ended) && !conversation.can_wait();
         Ok(!is_withheld && self.may_read_case(&case, if is_routed { &[] } else { &queues }))
     }
 
-    /// Whether the user may add notes and tags to an ended conversation and run macros on it, because its case is pending,
-    /// on hold or open without a conversation.
+    /// Whether the user may add notes and tags to a conversation that no agent has, and run macros on it, because its case is
+    /// pending, on hold or waiting.
     pub async fn may_act_through_case(&self, conversation: &Conversation) -> Result<bool> {
-        if conversation.stage != Stage::Ended {
+        if !conversation.owner.is_empty() {
             return Ok(false);
         }
         let case = locking::find(self.store(), &conversation.case_id).await?;

@@ -26,6 +26,9 @@ pub async fn open_account(tier: &Tier, id: &str, name: &str, administrator: &str
                 created => created?,
             };
         directory::save_domain(tier, &account, &domain, name).await?;
+        let mut tx = tier.store.begin().await?;
+        domains::configure(&mut tx, &domain, domains::Settings::of_new_workspace()).await?;
+        tx.commit().await?;
     }
     Ok(account)
 }

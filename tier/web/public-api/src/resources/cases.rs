@@ -216,13 +216,13 @@ pub(crate) async fn update(call: &Call, wanted: CaseChanges) -> Result<Case> {
     let update = Update {
         state,
         until,
-        last_text: None,
         priority: wanted.priority.0,
         owner: wanted.agent_id.text(),
         queue: wanted.queue_id.0,
         company: wanted.company_id.text(),
         subject: wanted.subject.text(),
         fields: wanted.fields.or_default().into_texts(),
+        ..Update::default()
     };
     changes::update(&call.caller, UpdateCase { id: case.id.clone(), update })
         .await

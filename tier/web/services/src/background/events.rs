@@ -1,6 +1,7 @@
 //! Translates the cluster's events into changes in the store.
 
 use super::jobs::assignments::INBOX_SUPERVISOR;
+use super::jobs::cluster_jobs::QUIET_SUPERVISOR;
 use messages::accounts::cluster_config;
 use messages::accounts::domains::Domain;
 use messages::cases::policies;
@@ -228,6 +229,11 @@ fn change(kind: Kind, wall_time: impl Fn(u64) -> i64) -> Option<Change> {
         Kind::Reprioritised(changed) => Change::Priority(changed.priority.into()),
         Kind::CriteriaChanged(changed) => {
             Change::Criteria(criteria::from_api(changed.criteria.unwrap_or_default()))
+        }
+        Kind::TransferStarted(transfer)
+            if transfer.by.strip_prefix("supervisor:") == Some(QUIET_SUPERVISOR) =>
+        {
+            return None;
         }
         Kind::TransferStarted(transfer) => match transfer.target?.target? {
             // A phone line withdraws an offer by a transfer to the same queue. Rules and reports do not count that as a

@@ -1,5 +1,6 @@
 //! The work that instances share: following the cluster's events, jobs, maintenance.
 
+mod cases;
 mod events;
 mod follower;
 pub mod jobs;
@@ -26,7 +27,7 @@ use messages::reporting::facts;
 use messages::self_service::runs;
 use messages::staff::login_attempts;
 use messages::touchpoints::{provider_watch, rate_limits};
-use messages::{DAY_MS, Store, blobs, cases};
+use messages::{DAY_MS, Store, blobs};
 use service_levels::ServiceLevels;
 use std::sync::Arc;
 use std::time::Duration;
@@ -69,9 +70,7 @@ pub fn start(tier: &Arc<Tier>) {
     repeat(tier, "size", Duration::from_secs(30), measure_store);
     repeat(tier, "silences", Duration::from_secs(5), mark_idle);
     repeat(tier, "snoozes", Duration::from_secs(2), end_snoozes);
-    repeat(tier, "case timers", Duration::from_secs(1), fire_case_timers);
-    repeat(tier, "deadlines", Duration::from_secs(1), recalculate_deadlines);
-    repeat(tier, "earlier cases", Duration::from_secs(1), backfill_cases);
+    cases::start(tier);
     repeat(tier, "group mappings", due::LOOK_EVERY, apply_group_mappings);
     repeat(tier, "configurations", Duration::from_secs(1), planning::configurations::record_due);
     repeat(tier, "adherence", Duration::from_secs(1), planning::adherence::count_due);
@@ -128,25 +127,6 @@ async fn end_snoozes(tier: Arc<Tier>) -> Result {
     while tier.due.has(|due| due.has_snoozes)
         && messages::conversations::snoozes::wake_due(&tier.store).await?
     {}
-    Ok(())
-}
-
-async fn fire_case_timers(tier: Arc<Tier>) -> Result {
-    while tier.due.has(|due| due.has_case_timers) && cases::timers::fire_due(&tier.store).await? {}
-    Ok(())
-}
-
-async fn recalculate_deadlines(tier: Arc<Tier>) -> Result {
-    while tier.due.has(|due| due.has_recalculations) && cases::recalculation::advance(&tier.store).await? {
-        tier.load.yield_to_conversations().await;
-    }
-    Ok(())
-}
-
-async fn backfill_cases(tier: Arc<Tier>) -> Result {
-    while tier.due.has(|due| due.lacks_cases) && cases::backfill::advance(&tier.store).await? {
-        tier.load.yield_to_conversations().await;
-    }
     Ok(())
 }
 

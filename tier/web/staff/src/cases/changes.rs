@@ -6,8 +6,10 @@ use crate::done;
 use messages::base::limits;
 use messages::cases::actions::{self, Update};
 use messages::cases::import::{self, ImportedCase};
-use messages::cases::relations;
+use messages::cases::row::{Case, Removal};
 use messages::cases::side_conversations::{self, Question};
+use messages::cases::{notices, relations};
+use messages::organisation::rights::Right;
 use messages::touchpoints::touchpoint_configs::{self, TouchpointConfig};
 use messages::{CaseId, ConversationId, transact, wording};
 use web_base::Caller;
@@ -21,6 +23,11 @@ requests! {
     pub struct UpdateCase {
         pub id: CaseId,
         pub update: Update,
+    }
+
+    pub(crate) struct FollowCase {
+        id: CaseId,
+        is_following: bool,
     }
 
     pub struct MergeCases {
@@ -73,8 +80,31 @@ answers! {
 }
 
 pub async fn update(caller: &Caller, UpdateCase { id, update }: UpdateCase) -> Result<Nothing> {
-    changeable(caller, &id).await?;
-    transact!(caller.store(), |tx| actions::update(tx, &id, &update, &caller.user.name).await).await?;
+    check_update(caller, &changeable(caller, &id).await?, &update)?;
+    transact!(caller.store(), |tx| actions::update(tx, &id, &update, caller.case_actor()).await).await?;
+    Ok(Nothing {})
+}
+
+/// Only a supervisor deletes a case, or restores a deleted one.
+pub(super) fn check_update(caller: &Caller, case: &Case, update: &Update) -> Result {
+    let is_about_deletion =
+        update.removal.is_some_and(|removal| [removal, case.removal].contains(&Removal::Deleted));
+    if is_about_deletion && !caller.area(Right::ManageConversations).has_work(&case.queue, &case.owner) {
+        return Err(Problem::forbidden(wording!(
+            "case_deletion_forbidden",
+            "only supervisors delete and restore cases: ask one"
+        )));
+    }
+    Ok(())
+}
+
+pub(crate) async fn follow(caller: &Caller, FollowCase { id, is_following }: FollowCase) -> Result<Nothing> {
+    if is_following {
+        super::readable(caller, &id).await?;
+    } else {
+        super::find(caller, &id).await?;
+    }
+    transact!(caller.store(), |tx| notices::follow(tx, &id, &caller.user.id, is_following).await).await?;
     Ok(Nothing {})
 }
 

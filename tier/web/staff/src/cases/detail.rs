@@ -9,6 +9,7 @@ use messages::content::message::{self, Message, View};
 use messages::conversations::conversation::Stage;
 use messages::conversations::threads::{self, Details};
 use messages::lists::conversation_lists::{self, Summary};
+use messages::staff::users;
 use messages::{CaseId, ConversationId};
 use web_base::Caller;
 use web_base::api::{answers, requests};
@@ -34,6 +35,9 @@ answers! {
         #[serde(flatten)]
         row: CaseRow,
         may_change: bool,
+        is_followed: bool,
+        /// The names of its followers.
+        followers: Vec<String>,
         /// Those that the user may read, oldest first.
         pub conversations: Vec<Summary>,
         /// The number of the others.
@@ -81,12 +85,17 @@ pub async fn get(caller: &Caller, request: CaseRequest) -> Result<CaseDetail> {
     linked.iter_mut().for_each(|row| withhold(caller, &queues, row));
     let merged = relations::merged_into(store, &case.id).await?.iter().map(|merged| merged.number).collect();
     let may_change = caller.may_change_case(&case, &queues);
+    let is_followed = case.followers.contains(&caller.user.id);
+    let followers = match &case.followers[..] {
+        [] => Vec::new(),
+        ids => users::names(store, &Vec::from_iter(ids)).await?.into_values().collect(),
+    };
     let mut row = lists::describe(store, vec![case]).await?.pop().ok_or_else(|| Problem::unknown("case"))?;
     let withheld = ids.len().saturating_sub(conversations.len());
     if withheld > 0 {
         withhold(caller, &queues, &mut row);
     }
-    Ok(CaseDetail { row, may_change, conversations, withheld, linked, merged })
+    Ok(CaseDetail { row, may_change, is_followed, followers, conversations, withheld, linked, merged })
 }
 
 /// A page of a conversation's messages, for the earlier parts of a case's thread.

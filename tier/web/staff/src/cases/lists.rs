@@ -36,6 +36,8 @@ requests! {
 answers! {
     pub(crate) struct Backlog {
         queues: Vec<QueueBacklog>,
+        /// Those of the queues that no enabled agent has.
+        unstaffed: Vec<String>,
     }
 }
 
@@ -47,6 +49,8 @@ pub async fn visibility(caller: &Caller) -> Result<Visibility> {
         own_queues: caller.queues().await?,
         agent: caller.agent().to_owned(),
         has_history: caller.domain.settings.own_history,
+        has_queue_history: caller.domain.settings.cases.queue_reads_solved,
+        user: caller.user.id.clone(),
         subjects_only: !caller.has(Right::ViewConversations) && !caller.domain.settings.preview,
     })
 }
@@ -59,7 +63,7 @@ pub(super) fn withhold(caller: &Caller, queues: &[String], row: &mut CaseRow) {
     row.latest.preview.clear();
     row.fields.clear();
     // The inbox shows the subjects of a queue's conversations too.
-    if row.case.state.is_finished() || !queues.contains(&row.case.queue) {
+    if row.case.state.is_finished() || !row.case.is_in(queues) {
         row.subject.clear();
         row.latest.subject.clear();
         row.latest.tags.clear();
@@ -156,5 +160,10 @@ pub(crate) async fn backlog(caller: &Caller, _: Nothing) -> Result<Backlog> {
     let mut queues = backlog::by_queue(caller.store(), &caller.domain.id).await?;
     let area = caller.area(Right::ViewLive);
     queues.retain(|row| area.has_queue(&row.queue));
-    Ok(Backlog { queues })
+    let staffed = backlog::staffed_queues(caller.store(), &caller.domain.id).await?;
+    let unstaffed = queues
+        .iter()
+        .map(|row| row.queue.clone())
+        .filter(|queue| !queue.is_empty() && !staffed.contains(queue));
+    Ok(Backlog { unstaffed: unstaffed.collect(), queues })
 }

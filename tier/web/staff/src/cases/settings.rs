@@ -1,11 +1,11 @@
-//! The endpoints for SLA policies and typed fields.
+//! The endpoints for SLA policies, typed fields, and the cases of a queue that is deleted.
 
 use crate::done;
 use messages::Tx;
-use messages::accounts::domains;
+use messages::accounts::{cluster_config, domains};
 use messages::base::signals::Topic;
-use messages::cases::policies;
 use messages::cases::policy::Policy;
+use messages::cases::{actions, policies};
 use messages::customers::companies;
 use messages::customers::custom_fields::{self, Entity, Field};
 use std::collections::HashMap;
@@ -22,6 +22,13 @@ requests! {
         id: String,
         /// Counted from 0.
         position: usize,
+    }
+
+    pub(crate) struct SetSuccessor {
+        /// The queue that is about to be deleted.
+        id: String,
+        /// The queue that gets its unsolved cases.
+        successor: String,
     }
 
     pub(crate) struct SaveField {
@@ -73,6 +80,18 @@ pub(crate) async fn move_policy(caller: &Caller, MovePolicy { id, position }: Mo
 pub(crate) async fn delete_policy(caller: &Caller, Id { id }: Id) -> Result<Nothing> {
     let mut tx = caller.store().begin().await?;
     policies::delete(&mut tx, &caller.domain.id, &id).await?;
+    done(tx).await
+}
+
+pub(crate) async fn set_successor(
+    caller: &Caller,
+    SetSuccessor { id, successor }: SetSuccessor,
+) -> Result<Nothing> {
+    let tx = caller.store().begin().await?;
+    for queue in [&id, &successor] {
+        actions::check_queue(&tx, &caller.domain.id, queue).await?;
+    }
+    cluster_config::set_successor(&tx, &id, &successor).await?;
     done(tx).await
 }
 

@@ -3,22 +3,20 @@
 use super::changeable;
 use super::lists::{CaseListRequest, visibility};
 use crate::desk::outbound::started;
-use channels::Channel;
-use messages::accounts::cluster_config;
-use messages::base::refusals;
-use messages::cases::actions;
-use messages::cases::lists::{self, CaseFilter, CaseRow};
+use messages::base::signals::Topic;
 use messages::cases::row::Case;
-use messages::conversations::conversation::{Conversation, Stage};
+use messages::cases::taking::{self, Step, Taker};
+use messages::cases::{lists, locking};
+use messages::conversations::conversation::{self, Conversation, Stage};
 use messages::organisation::area::Area;
 use messages::reporting::live::current;
-use messages::{CaseId, ConversationId, wording};
+use messages::{CaseId, ConversationId, transact};
 use serde_json::json;
+use tokio::time::{Instant, timeout_at};
 use web_base::Caller;
 use web_base::api::{answers, requests};
-use web_base::cluster::{Actor, directory};
+use web_base::cluster::{self, Actor, directory};
 use web_base::{Problem, Result};
-use web_services::background::jobs::assignments::INBOX_SUPERVISOR;
 use web_services::live::capacity::Rules;
 
 /// The cluster's reasons for which another case of the list may still be free.
@@ -64,82 +62,65 @@ pub(crate) async fn take(caller: &Caller, TakeCase { id, epoch }: TakeCase) -> R
 }
 
 async fn take_case(caller: &Caller, case: &Case, epoch: u64) -> Result<TakenCase> {
-    if !Channel::WITH_INBOX.contains(&case.channel) {
-        let mut tx = caller.store().begin().await?;
-        let is_taken =
-            actions::take_to_call_back(&mut tx, &case.id, caller.require_agent()?, &caller.user.name).await?;
-        tx.commit().await?;
-        if is_taken {
-            return Ok(TakenCase { to_call_back: Some(case.number), ..TakenCase::default() });
-        }
+    let queues = caller.queues().await?;
+    let taker = Taker { agent: caller.require_agent()?, epoch, queues: &queues, actor: caller.case_actor() };
+    let begin = || transact!(caller.store(), |tx| taking::begin(tx, &case.id, taker).await);
+    let mut step = begin().await?;
+    let mut former_owner = None;
+    if let Step::PullSoon(moving, owner) = step {
+        former_owner = Some(owner);
+        let moved = reach_inbox(caller, moving).await?;
+        // If the cluster has refused the move, the conversation has ended, and the agent starts another.
+        step = if moved.stage == Stage::Ended { begin().await? } else { Step::Pull(moved) };
     }
-    Ok(TakenCase { id: take_conversation(caller, case, epoch).await?, to_call_back: None })
+    let taken = match step {
+        Step::CallBack => return Ok(TakenCase { to_call_back: Some(case.number), ..TakenCase::default() }),
+        Step::Wait(conversation) => started(caller.store(), conversation).await,
+        Step::Pull(conversation) | Step::PullSoon(conversation, _) => pull(caller, conversation, epoch).await,
+    };
+    if let Some(owner) = former_owner.filter(|_| taken.is_err()) {
+        transact!(caller.store(), |tx| taking::give_back(tx, &case.id, taker.agent, &owner).await).await?;
+    }
+    Ok(TakenCase { id: taken?, to_call_back: None })
 }
 
-async fn take_conversation(caller: &Caller, case: &Case, epoch: u64) -> Result<ConversationId> {
-    let agent = caller.require_agent()?;
-    let mut tx = caller.store().begin().await?;
-    let (conversation, is_new) = actions::take(&mut tx, &case.id, (agent.to_owned(), epoch)).await?;
-    tx.commit().await?;
-    if is_new {
-        return started(caller.store(), conversation).await;
-    }
-    match conversation.stage {
-        _ if caller.is(&conversation.owner) => return Ok(conversation.id),
-        _ if !conversation.owner.is_empty() => {
-            return Err(refusals::not_owner(
-                cluster_config::name(caller.store(), &conversation.owner).await?,
-            )
-            .into());
-        }
-        Stage::Inbox => {}
-        Stage::Queued if caller.is(&case.owner) && Channel::WITH_INBOX.contains(&conversation.channel) => {
-            move_to_inbox(caller, &conversation).await?;
-        }
-        _ => {
-            let message =
-                wording!("case_is_offered", "this case is being routed: it rings at the next free agent");
-            return Err(messages::Error::conflict(message).into());
+/// Waits a little until a conversation is in the cluster's inbox, from which alone an agent can pull it.
+async fn reach_inbox(caller: &Caller, moving: Conversation) -> Result<Conversation> {
+    let mut changes = caller.store().subscribe(Topic::Thread(&moving.thread));
+    let deadline = Instant::now() + cluster::CALL_MAX;
+    loop {
+        let present = conversation::get(caller.store(), &moving.id).await?;
+        if matches!(present.stage, Stage::Inbox | Stage::Ended)
+            || timeout_at(deadline, changes.changed()).await.is_err()
+        {
+            return Ok(present);
         }
     }
-    assign(caller, &conversation, epoch).await?;
+}
+
+async fn pull(caller: &Caller, conversation: Conversation, epoch: u64) -> Result<ConversationId> {
+    let request = json!({ "agent": caller.agent(), "epoch": epoch, "conversation": conversation.routing });
+    caller.agent_cluster()?.command(&caller.domain.id, "AgentDesk/Assign", request).await?;
     started(caller.store(), conversation).await
 }
 
-/// The cluster lets agents pull only from an inbox, so an owner's case that waits for an offer passes through there.
-async fn move_to_inbox(caller: &Caller, conversation: &Conversation) -> Result {
-    let queues = caller.queues().await?;
-    let Some(queue) = conversation.queues.iter().find(|queue| queues.contains(queue)) else {
-        return Err(Problem::forbidden(wording!("outside_queues", "this is outside your queues")));
-    };
-    let domain = Some(caller.domain.id.clone());
-    let actor =
-        Actor { role: access::token::Role::Supervisor, domain, ..Actor::service(&caller.user.account) };
-    let request = json!({ "conversation": conversation.routing, "supervisor": INBOX_SUPERVISOR, "target": { "inbox": queue } });
-    caller.tier.cluster.acting(actor).command(&caller.domain.id, "Supervisor/Transfer", request).await
-}
-
-async fn assign(caller: &Caller, conversation: &Conversation, epoch: u64) -> Result {
-    let request = json!({ "agent": caller.agent(), "epoch": epoch, "conversation": conversation.routing });
-    caller.agent_cluster()?.command(&caller.domain.id, "AgentDesk/Assign", request).await
-}
-
-/// Takes the first case of a list that is free, if there is one.
+/// Takes the first case of a list that is free, if there is one. The agent's own come first.
 pub(crate) async fn take_next(caller: &Caller, TakeNext { list, epoch }: TakeNext) -> Result<TakenCase> {
     caller.require_agent()?;
     // A supervisor's lists have other queues too.
     let user = lists::Visibility { supervised: Area::default(), ..visibility(caller).await? };
-    let filter = CaseFilter { is_waiting: true, ..list.filter };
-    let is_free = |CaseRow { case, latest, .. }: &&CaseRow| match latest.conversation.stage {
-        Stage::Inbox => true,
-        Stage::Queued => caller.is(&case.owner),
+    for id in lists::next_to_take(caller.store(), &user, &list.filter, list.order).await? {
+        let Some(case) = locking::find(caller.store(), &id).await?.filter(|case| case.is_waiting) else {
+            continue;
+        };
+        let latest = conversation::get(caller.store(), &case.conversation).await?;
         // Otherwise an agent whose customer does not answer would get the same voicemail again and again.
-        Stage::Ended if latest.conversation.is_call => case.owner.is_empty(),
-        Stage::Ended => latest.conversation.is_written() && (case.owner.is_empty() || caller.is(&case.owner)),
-        _ => false,
-    };
-    for row in lists::page(caller.store(), &user, &filter, list.order, 0).await?.rows.iter().filter(is_free) {
-        match take_case(caller, &row.case, epoch).await {
+        let is_being_called = latest.is_call && case.is_reserved();
+        let rings_elsewhere = latest.stage == Stage::Offered && !caller.is(&case.owner);
+        if is_being_called || rings_elsewhere {
+            continue;
+        }
+        match take_case(caller, &case, epoch).await {
             Err(problem) if PASSED_OVER.contains(&problem.reason.as_str()) => {}
             outcome => return outcome,
         }

@@ -125,7 +125,7 @@ pub async fn set_for_contact(caller: &Caller, SetCompany { id, company }: SetCom
     let update = Update { company: Some(company), ..Update::default() };
     for row in lists::page(store, &all, &filter, CaseOrder::Newest, 0).await?.rows {
         let mut tx = store.begin().await?;
-        actions::update(&mut tx, &row.case.id, &update, &caller.user.name).await?;
+        actions::update(&mut tx, &row.case.id, &update, caller.case_actor()).await?;
         tx.commit().await?;
     }
     Ok(Nothing {})

@@ -1,11 +1,10 @@
 //! The endpoints that list conversations and write in them.
 
-use super::inboxes::Listing;
 use super::provider_templates;
-use crate::desk::inboxes::Inboxes;
 use channels::templates::FilledTemplate;
 use messages::base::refusals;
 use messages::content::{redaction, translations};
+use messages::conversations::agent_actions::AfterReply;
 use messages::conversations::conversation::{self, Conversation, Origin};
 use messages::conversations::{agent_actions, mentions, threads};
 use messages::delivery::email_replies::{self, EmailReply};
@@ -44,6 +43,8 @@ requests! {
         before_translation: Option<String>,
         /// For a note that began as a model's summary: the number that came with that summary.
         summarised_change: Option<i64>,
+        /// For a reply. If that is refused, the reply is not sent either.
+        afterwards: Option<AfterReply>,
     }
 }
 
@@ -56,7 +57,8 @@ answers! {
 
     pub struct Inbox {
         #[serde(flatten)]
-        listing: Listing,
+        page: Page,
+        count: i64,
         /// The agent's own conversations that match the filter.
         mine: Vec<ConversationId>,
         /// The agent's queues.
@@ -77,13 +79,24 @@ pub(crate) fn hide_preview(caller: &Caller, summary: &mut Summary) {
     }
 }
 
+/// The conversations in the cluster's inboxes, for programs. The pages list cases instead.
 pub(crate) async fn inbox(caller: &Caller, ListRequest { filter }: ListRequest) -> Result<Inbox> {
     let queues = caller.queues().await?;
     let unowned = Filter { subjects_only: !caller.domain.settings.preview, ..filter.clone() };
-    let listing =
-        caller.tier.state::<Inboxes>().read(caller.store(), &caller.domain.id, &queues, &unowned).await?;
+    let scope = Scope::Inbox(&caller.domain.id, &queues);
+    let mut page = conversation_lists::page(caller.store(), scope, &unowned).await?;
+    page.rows.iter_mut().for_each(|row| hide_preview(caller, row));
+    let count = match unowned.after.is_none() && page.next.is_none() {
+        true => page.rows.len() as i64,
+        false => conversation_lists::count(caller.store(), scope, &unowned).await?,
+    };
     let mine = conversation_lists::ids_of_work(caller.store(), caller.agent(), &filter).await?;
-    Ok(Inbox { listing, mine, queues })
+    Ok(Inbox { page, count, mine, queues })
+}
+
+/// The ids of the agent's own conversations that match a filter.
+pub(crate) async fn mine(caller: &Caller, ListRequest { filter }: ListRequest) -> Result<Vec<ConversationId>> {
+    Ok(conversation_lists::ids_of_work(caller.store(), caller.agent(), &filter).await?)
 }
 
 pub(crate) async fn history(caller: &Caller, request: ListRequest) -> Result<Page> {
@@ -165,6 +178,7 @@ pub async fn send(caller: &Caller, message: StaffMessage) -> Result<Sent> {
         template,
         before_translation,
         summarised_change,
+        afterwards,
     } = message;
     let template = template.filter(|_| !is_note);
     // A reply's transaction checks its owner again.
@@ -197,15 +211,28 @@ pub async fn send(caller: &Caller, message: StaffMessage) -> Result<Sent> {
     };
     if is_letter {
         let thread = threads::get(caller.store(), &conversation.thread).await?;
+        if let Some(other) =
+            letter.as_ref().map(|letter| &letter.about_conversation).filter(|other| !other.is_empty())
+        {
+            caller.readable(other).await?;
+        }
         draft =
-            email_replies::address(caller.store(), &touchpoint_config, &thread, id, letter, draft).await?;
+            email_replies::address(caller.store(), &touchpoint_config, &thread, &conversation, letter, draft)
+                .await?;
     }
     if is_note && summarised_change.is_some() {
         draft = draft.into_summary();
     }
     let number = transact!(caller.store(), |tx| {
         if !is_note {
-            let number = agent_actions::answer(tx, id, caller.agent(), draft.clone()).await?;
+            let number = match &afterwards {
+                Some(afterwards) => {
+                    let author = (caller.agent(), caller.case_actor());
+                    agent_actions::answer_then(tx, id, author, draft.clone(), afterwards, &caller.tier.url)
+                        .await?
+                }
+                None => agent_actions::answer(tx, id, caller.agent(), draft.clone()).await?,
+            };
             if let Some(original) = &before_translation {
                 translations::keep_original(tx, id, number, original).await?;
             }

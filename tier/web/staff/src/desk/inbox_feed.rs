@@ -1,11 +1,10 @@
 //! Sends a window its agent's inbox after each change, with only those rows that the page lacks.
 
 use super::staggered_signal::{Pace, StaggeredSignal};
-use futures::TryFutureExt;
 use messages::ConversationId;
 use messages::base::signals::Topic;
+use messages::cases::lists::inbox::{self, Reader, Row};
 use messages::lists::conversation_lists::Summary;
-use messages::lists::inbox_pages::{self, Position, Row};
 use serde_json::value::RawValue;
 use std::collections::HashMap;
 use std::sync::Arc;
@@ -18,24 +17,23 @@ use web_base::api::answers;
 const PACE: Pace = Pace { per_window: Duration::from_micros(200), pause_min: Duration::from_millis(500) };
 
 answers! {
-    /// The first page of an inbox in one order.
+    /// The first page of an inbox.
     pub(crate) struct InboxPage {
+        /// The latest conversations of its cases.
         ids: Vec<ConversationId>,
-        /// The position of the next page, if there is one.
-        next: Option<Position>,
+        /// The offset of the next page, if there is one.
+        next: Option<usize>,
     }
 
     /// An agent's inbox.
     pub(crate) struct InboxUpdate {
-        oldest: InboxPage,
-        /// Absent if the other page is the whole inbox.
-        newest: Option<InboxPage>,
-        /// The conversations of both pages that were not in the last update, or have changed since.
+        /// In the inbox's order. Released load testers know it by this name.
+        #[serde(rename = "oldest")]
+        first_page: InboxPage,
+        /// The conversations of that page that were not in the last update, or have changed since.
         #[ts(as = "Vec<Summary>")]
         rows: Vec<Box<RawValue>>,
         count: i64,
-        /// The voicemails that wait beside those conversations.
-        voicemails: i64,
         /// The agent's queues.
         queues: Vec<String>,
     }
@@ -46,15 +44,13 @@ pub(crate) struct InboxFeed {
     pub(crate) changes: StaggeredSignal,
     /// The rows of the last update. `None` unless the page has asked for updates; it then gets only hints.
     sent: Option<HashMap<ConversationId, Row>>,
-    /// Whether the last update had no conversation or voicemail, and the queues are still the same.
+    /// Whether the last update had no case, and the queues are still the same.
     pub(crate) is_empty: bool,
 }
 
 fn subscribe(caller: &Caller, queues: &[String]) -> StaggeredSignal {
-    StaggeredSignal::new(
-        caller.store().subscribe_to_any(queues.iter().map(|queue| Topic::Inbox(queue))),
-        PACE,
-    )
+    let inboxes = queues.iter().map(String::as_str).chain([caller.agent()]);
+    StaggeredSignal::new(caller.store().subscribe_to_any(inboxes.map(Topic::Inbox)), PACE)
 }
 
 impl InboxFeed {
@@ -84,16 +80,11 @@ impl InboxFeed {
     pub(crate) async fn next_update(&mut self, caller: &Caller) -> Result<Option<InboxUpdate>> {
         let Some(sent) = &mut self.sent else { return Ok(None) };
         let (store, queues) = (caller.store(), &self.queues);
-        let page = |newest_first| {
-            inbox_pages::first_page(store, queues, newest_first).map_ok(|(ids, next)| InboxPage { ids, next })
-        };
-        let mut oldest = page(false).await?;
-        let mut newest = if oldest.next.is_some() { Some(page(true).await?) } else { None };
-        let mut ids: Vec<ConversationId> =
-            newest.iter().chain([&oldest]).flat_map(|page| page.ids.clone()).collect();
-        ids.sort();
-        ids.dedup();
-        let present = inbox_pages::rows(store, &ids, caller.domain.settings.preview).await?;
+        let reader = Reader { domain: &caller.domain.id, agent: caller.agent(), queues };
+        let (entries, has_more) = reader.first_page(store).await?;
+        let mut ids = Vec::from_iter(entries.into_iter().map(|entry| entry.conversation));
+        let next = has_more.then_some(ids.len());
+        let present = inbox::rows(store, &ids, caller.domain.settings.preview).await?;
         let is_sent = |id: &ConversationId, row: &Row| {
             sent.get(id).is_some_and(|former| Arc::ptr_eq(former, row) || former.get() == row.get())
         };
@@ -103,15 +94,9 @@ impl InboxFeed {
             .map(|(_, row)| RawValue::to_owned(row))
             .collect();
         *sent = present.into_iter().collect();
-        for page in newest.iter_mut().chain([&mut oldest]) {
-            page.ids.retain(|id| sent.contains_key(id));
-        }
-        let count = match newest {
-            Some(_) => inbox_pages::count(store, &caller.domain.id, queues).await?,
-            None => oldest.ids.len() as i64,
-        };
-        let voicemails = inbox_pages::voicemails(store, &caller.domain.id, queues).await?;
-        self.is_empty = sent.is_empty() && voicemails == 0;
-        Ok(Some(InboxUpdate { oldest, newest, rows, count, voicemails, queues: queues.clone() }))
+        ids.retain(|id| sent.contains_key(id));
+        let count = if has_more { reader.count(store).await? } else { ids.len() as i64 };
+        self.is_empty = sent.is_empty();
+        Ok(Some(InboxUpdate { first_page: InboxPage { ids, next }, rows, count, queues: queues.clone() }))
     }
 }

@@ -5,7 +5,6 @@ pub mod conversations;
 pub(crate) mod dialling;
 pub mod html;
 pub(crate) mod inbox_feed;
-pub(crate) mod inboxes;
 pub(crate) mod mentions;
 pub(crate) mod outbound;
 pub(crate) mod phone_lines;
@@ -25,6 +24,7 @@ pub(crate) const FEATURE: Feature = Feature {
             "phones/save" => dialling::save_phone;
         [UseDesk]:
             "templates/approved" => provider_templates::list,
+            "conversations/mine" => conversations::mine,
             "conversations/inbox" => conversations::inbox,
             "conversations/start" => outbound::start,
             "conversations/own-history" => conversations::own_history,
@@ -53,6 +53,7 @@ pub(crate) const FEATURE: Feature = Feature {
     not_audited: &[
         "templates/approved",
         "conversations/inbox",
+        "conversations/mine",
         "conversations/own-history",
         "calls/hold",
         "me/hand-back",

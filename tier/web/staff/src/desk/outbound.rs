@@ -75,6 +75,8 @@ pub(crate) async fn start(caller: &Caller, request: Outbound) -> Result<Id<Conve
 /// Fails with the cluster's reason, if that comes in time.
 pub(crate) async fn started(store: &Store, mut conversation: Conversation) -> Result<ConversationId> {
     let mut changes = store.subscribe(Topic::Thread(&conversation.thread));
+    // The follower may have been quicker than the subscription.
+    conversation = conversation::get(&store.with_cached_rows(), &conversation.id).await?;
     let deadline = tokio::time::Instant::now() + cluster::CALL_MAX;
     while conversation.stage < Stage::Assigned
         && tokio::time::timeout_at(deadline, changes.changed()).await.is_ok()

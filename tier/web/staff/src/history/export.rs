@@ -1,4 +1,4 @@
-//! Downloads: a message's file, a conversation's transcript, and CSV of the history, people, contacts and templates.
+//! Downloads: a message's file, a conversation's transcript, and CSV of the history, cases, people, contacts and templates.
 
 use crate::quality::access::readable_or_reviewed;
 use axum::body::Body;
@@ -22,7 +22,7 @@ pub async fn download(Path(what): Path<String>, request: Request) -> Result<Resp
     let what = what.as_str();
     let caller = Caller::of(&request).await?;
     let answer = respond(&request, &caller, what);
-    if !matches!(what, "history" | "transcript") && imports::Kind::from_word(what).is_none() {
+    if !matches!(what, "history" | "cases" | "transcript") && imports::Kind::from_word(what).is_none() {
         return answer.await;
     }
     let subject = format!("{}, {:.64}", caller.domain.id, request.query("conversation"));
@@ -51,10 +51,13 @@ async fn respond(request: &Request, caller: &Caller, what: &str) -> Result<Respo
     if what == "set-aside" {
         return super::set_aside::download(request, caller).await;
     }
+    if what == "cases" {
+        let cases = crate::cases::export::body(caller, filter(request)?).await?;
+        return Ok(download::attachment("cases.csv", "text/csv; charset=utf-8", cases));
+    }
     if what == "history" {
         caller.require(Right::ExportConversations)?;
-        let filter = serde_json::from_str(&request.query("filter"))
-            .map_err(|error| Problem::invalid(format!("filter: {error}")))?;
+        let filter = filter(request)?;
         return Ok(download::attachment(
             "history.csv",
             "text/csv; charset=utf-8",
@@ -88,7 +91,12 @@ async fn respond(request: &Request, caller: &Caller, what: &str) -> Result<Respo
     }
 }
 
-fn time(unix_ms: i64) -> String {
+fn filter<F: serde::de::DeserializeOwned>(request: &Request) -> Result<F> {
+    serde_json::from_str(&request.query("filter"))
+        .map_err(|error| Problem::invalid(format!("filter: {error}")))
+}
+
+pub(crate) fn time(unix_ms: i64) -> String {
     jiff::Timestamp::from_millisecond(unix_ms).unwrap_or_default().strftime("%Y-%m-%d %H:%M:%S").to_string()
 }
 
@@ -106,12 +114,17 @@ const COLUMNS: [&str; 11] = [
     "disposition",
 ];
 
-fn cells(Summary { conversation, labels, subject, unverified_name, .. }: Summary) -> [String; COLUMNS.len()] {
-    let contact = match (labels.name.as_str(), unverified_name.as_str()) {
+pub(crate) fn contact_name(Summary { labels, unverified_name, .. }: &Summary) -> String {
+    match (labels.name.as_str(), unverified_name.as_str()) {
         ("", "") => format!("Visitor #{}", labels.visitor),
         ("", unverified) => format!("{unverified} (unverified)"),
         (name, _) => name.to_owned(),
-    };
+    }
+}
+
+fn cells(summary: Summary) -> [String; COLUMNS.len()] {
+    let contact = contact_name(&summary);
+    let Summary { conversation, labels, subject, .. } = summary;
     let (started, ended) =
         (time(conversation.started_at), conversation.ended_at.map(time).unwrap_or_default());
     [
@@ -130,7 +143,7 @@ fn cells(Summary { conversation, labels, subject, unverified_name, .. }: Summary
 }
 
 /// The byte order mark makes Windows programs read UTF-8.
-fn with_head(head: &str, pages: stream::BoxStream<'static, Result<Vec<u8>>>) -> Body {
+pub(crate) fn with_head(head: &str, pages: stream::BoxStream<'static, Result<Vec<u8>>>) -> Body {
     Body::from_stream(stream::iter([Ok(format!("\u{feff}{head}").into_bytes())]).chain(pages))
 }
 

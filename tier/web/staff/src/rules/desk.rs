@@ -51,12 +51,23 @@ answers! {
         name: String,
         /// Their kinds.
         actions: Vec<&'static str>,
+        /// The state that it gives the case; optional.
+        state: String,
+    }
+
+    pub(crate) struct MacroReply {
+        text: String,
     }
 }
 
 impl From<StoredRule> for OfferedRule {
     fn from(StoredRule { id, content, .. }: StoredRule) -> Self {
-        Self { id, actions: content.actions.iter().map(Action::kind).collect(), name: content.0.name }
+        let state = |action: &Action| match action {
+            Action::State(set) => Some(set.state.clone()),
+            _ => None,
+        };
+        let state = content.actions.iter().rev().find_map(state).unwrap_or_default();
+        Self { id, state, actions: content.actions.iter().map(Action::kind).collect(), name: content.0.name }
     }
 }
 
@@ -96,14 +107,28 @@ async fn named_links(caller: &Caller, conversation: &ConversationId) -> Result<V
     Ok(named.collect())
 }
 
+/// What a macro would reply, for the editor.
+pub(crate) async fn macro_reply(
+    caller: &Caller,
+    RunRule { conversation, rule }: RunRule,
+) -> Result<MacroReply> {
+    let conversation = runnable(caller, &conversation).await?;
+    Ok(MacroReply {
+        text: manual_rules::reply_text(caller.store(), &rule, &conversation, &caller.tier.url).await?,
+    })
+}
+
+async fn runnable(caller: &Caller, id: &ConversationId) -> Result<Conversation> {
+    let conversation = find(caller, id).await?;
+    if may_run_rules(caller, &conversation).await? {
+        return Ok(conversation);
+    }
+    Err(refusals::not_owner(cluster_config::name(caller.store(), &conversation.owner).await?).into())
+}
+
 /// Returns the run.
 pub(crate) async fn run_rule(caller: &Caller, RunRule { conversation, rule }: RunRule) -> Result<Id> {
-    let conversation = find(caller, &conversation).await?;
-    if !may_run_rules(caller, &conversation).await? {
-        return Err(
-            refusals::not_owner(cluster_config::name(caller.store(), &conversation.owner).await?).into()
-        );
-    }
+    let conversation = runnable(caller, &conversation).await?;
     let mut tx = caller.store().begin().await?;
     let id = manual_rules::run(&mut tx, &rule, &conversation.id, &caller.user.name, &caller.tier.url).await?;
     tx.commit().await?;

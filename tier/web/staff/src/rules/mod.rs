@@ -32,6 +32,7 @@ pub(crate) const FEATURE: Feature = Feature {
         [UseDesk, ViewConversations]:
             "conversations/automations" => desk::automations;
         [UseDesk, ManageConversations]:
+            "conversations/macro-reply" => desk::macro_reply,
             "conversations/run-rule" => desk::run_rule;
         [ManageAutomations]:
             "rules" => list,
@@ -54,6 +55,7 @@ pub(crate) const FEATURE: Feature = Feature {
         "rules/zendesk-names",
         "rules/recent",
         "rules/log",
+        "conversations/macro-reply",
         "rules/firing",
     ],
     audit_subjects: &[

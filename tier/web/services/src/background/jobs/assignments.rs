@@ -7,7 +7,7 @@ use serde_json::{Value, json};
 /// The time in which a desk confirms an automatic offer.
 const CONFIRM_MS: u64 = 5_000;
 /// The supervisor in whose name a conversation moves into its inbox.
-pub const INBOX_SUPERVISOR: &str = "flow";
+pub(crate) const INBOX_SUPERVISOR: &str = "flow";
 
 /// Adds its fields to a `Routing/Start`.
 pub(crate) fn add_to_start(request: &mut Value, assign: &Assign) {

@@ -6,9 +6,10 @@ use channels::Connector;
 use messages::Store;
 use messages::base::jobs;
 use messages::base::signals::Topic;
+use messages::cases::ownership;
 use messages::conversations::conversation::{self, Conversation, Ending, Origin, Stage};
 use messages::conversations::routing_events::{self, Change, End};
-use messages::delivery::outbox::{Job, Start, Task};
+use messages::delivery::outbox::{Destination, Job, Start, Task};
 use messages::self_service::runs;
 use messages::touchpoints::touchpoint_configs::{self, Route};
 use messages::voice::calls;
@@ -22,6 +23,8 @@ use web_base::{Problem, Result, Tier};
 
 /// The supervisor in whose name a conversation follows its case.
 const CASE_SUPERVISOR: &str = "case";
+/// The one in whose name it moves within its queue, which is no transfer.
+pub(crate) const QUIET_SUPERVISOR: &str = "assignment";
 /// Time for which a route's skill is required.
 const SKILL_MS: u64 = 60_000;
 /// Between the starts of a conversation that the cluster refuses.
@@ -158,6 +161,7 @@ async fn acting(tier: &Tier, task: &Task, domain: &str) -> Result<Cluster> {
         | Task::MoveToInbox(_)
         | Task::Prioritise(_)
         | Task::Transfer(_)
+        | Task::MoveQuietly(_)
         | Task::EndWithCase(_) => Actor { role: Role::Supervisor, ..service },
         _ => service,
     }))
@@ -198,6 +202,11 @@ fn request(
         (Task::Transfer(target), _) => Some((
             "Supervisor/Transfer",
             json!({ "conversation": conversation.routing, "supervisor": CASE_SUPERVISOR, "target": target }),
+        )),
+        (Task::MoveQuietly(Destination::Inbox(_)), Stage::Inbox) if conversation.queues.len() > 1 => None,
+        (Task::MoveQuietly(target), _) => Some((
+            "Supervisor/Transfer",
+            json!({ "conversation": conversation.routing, "supervisor": QUIET_SUPERVISOR, "target": target }),
         )),
         // Its agent still gets the queue's wrap-up.
         (Task::EndWithCase(state), Stage::Assigned) if state.is_finished() => Some((
@@ -267,6 +276,12 @@ async fn classify_refusal(
             if !start.assignment.as_deref_mut().is_some_and(assignments::offer_instead) {
                 return Ok(Some(problem.to_string()));
             }
+        }
+        (_, Task::MoveQuietly(_) | Task::Transfer(Destination::Inbox(_) | Destination::Queue(_))) => {
+            let mut tx = tier.store.begin().await?;
+            ownership::follow_refused_move(&mut tx, &conversation.id).await?;
+            tx.commit().await?;
+            return Ok(None);
         }
         _ => return Ok(None),
     }

@@ -2,7 +2,7 @@
 
 pub(crate) mod admin_alerts;
 pub(crate) mod app_webhooks;
-pub mod assignments;
+pub(crate) mod assignments;
 pub(crate) mod cluster_jobs;
 pub(crate) mod flow_requests;
 pub(crate) mod follow_ups;

@@ -106,6 +106,7 @@ async fn attempt(tier: Arc<Tier>, mut job: Job, slot: Slot) {
         | Task::CallBack(_)
         | Task::MoveToInbox(_)
         | Task::Transfer(_)
+        | Task::MoveQuietly(_)
         | Task::EndWithCase(_)
         | Task::Prioritise(_) => (cluster_jobs::make(&tier, &store, &mut job).await, Cause::Cluster),
     };

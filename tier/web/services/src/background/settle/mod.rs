@@ -209,6 +209,8 @@ impl Settler {
             ("case timers", due.has_case_timers),
             ("deadlines", due.has_recalculations),
             ("earlier cases", due.lacks_cases),
+            ("bulk changes", due.has_bulk_changes),
+            ("notices", due.has_notices),
             ("group mappings", due.has_mappings),
             ("configurations", due.has_configurations),
             ("adherence", due.has_adherence),
