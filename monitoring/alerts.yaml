@@ -287,6 +287,15 @@ groups:
         annotations:
           summary: "Timers of the kind {{ $labels.kind }} are over a minute late"
           runbook: docs/operate/alerts/CentralitaTimersLate.md
+      - alert: CentralitaCasesMisplaced
+        # Each workspace is checked once an hour, so a longer window keeps a lasting cause firing.
+        expr: sum by (namespace, job, cause) (increase(centralita_cases_misplaced_total[90m])) > 0
+        for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Unsolved cases were in nobody's list, with the cause {{ $labels.cause }}"
+          runbook: docs/operate/alerts/CentralitaCasesMisplaced.md
       - alert: CentralitaPlanningFailing
         expr: |
           min by (namespace, job) (centralita_due_work_late_seconds{kind="planning_job"}) > 1800

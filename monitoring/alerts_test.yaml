@@ -361,6 +361,19 @@ tests:
         exp_samples: [{ labels: "{}", value: 1 }]
   - interval: 1m
     input_series:
+      - { series: 'up{job="centralita"}', values: 1x120 }
+      - series: centralita_cases_misplaced_total{cause="no_agent"}
+        values: 0x20 3x99
+      - series: centralita_cases_misplaced_total{cause="unread"}
+        values: 0x120
+    promql_expr_test:
+      - { expr: ALERTS, eval_time: 20m, exp_samples: [] }
+      - expr: count(ALERTS{alertname="CentralitaCasesMisplaced", alertstate="firing"})
+        eval_time: 85m
+        exp_samples: [{ labels: "{}", value: 1 }]
+      - { expr: ALERTS, eval_time: 120m, exp_samples: [] }
+  - interval: 1m
+    input_series:
       - *scraped
       - series: centralita_media_recording_dropped_total
         values: 0x20 0+5x30
