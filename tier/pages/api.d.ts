@@ -10,20 +10,31 @@ interface Calls {
   "me/second-factor/remove": { request: SecondFactorCode, answer: Nothing };
   "cases/take": { request: TakeCase, answer: TakenCase };
   "cases/take-next": { request: TakeNext, answer: TakenCase };
+  "cases/draft": { request: Id<CaseId>, answer: CaseDrafts };
+  "cases/save-draft": { request: SaveCaseDraft, answer: Nothing };
   "me/load": { request: Nothing, answer: DeskLoad };
   "cases": { request: CaseListRequest, answer: CasePage };
   "cases/count": { request: CountRequest, answer: Array<number> };
   "cases/views": { request: Nothing, answer: Array<CaseView> };
   "cases/save-view": { request: SaveView, answer: Id<string> };
   "cases/delete-view": { request: Id<string>, answer: Nothing };
+  "cases/follow": { request: FollowCase, answer: Nothing };
+  "me/notices": { request: Nothing, answer: NoticeSettings };
+  "me/mute-notices": { request: MuteNotices, answer: Nothing };
   "cases/get": { request: CaseRequest, answer: CaseDetail };
   "cases/messages": { request: MessagesRequest, answer: MessagePage };
   "cases/update": { request: UpdateCase, answer: Nothing };
+  "cases/bulk": { request: Nothing, answer: Array<BulkProgress> };
+  "cases/bulk/start": { request: StartBulkChange, answer: StartedBulkChange };
+  "cases/bulk/remove": { request: Id<string>, answer: Nothing };
+  "absence": { request: AbsenceRequest, answer: Absence };
+  "absence/save": { request: SaveAbsence, answer: Nothing };
   "cases/merge": { request: MergeCases, answer: Nothing };
   "cases/split": { request: SplitCase, answer: Id<CaseId> };
   "cases/link": { request: LinkCases, answer: Nothing };
   "cases/ask": { request: AskThirdParty, answer: Id<ConversationId> };
   "cases/backlog": { request: Nothing, answer: Backlog };
+  "cases/set-successor": { request: SetSuccessor, answer: Nothing };
   "sla-policies": { request: Nothing, answer: SlaPolicies };
   "sla-policies/save": { request: SavePolicy, answer: Id<string> };
   "sla-policies/move": { request: MovePolicy, answer: Nothing };
@@ -63,6 +74,7 @@ interface Calls {
   "companies/delete": { request: Id<string>, answer: Nothing };
   "phones/save": { request: SavePhone, answer: SavedPhone };
   "templates/approved": { request: OfTouchpoint, answer: Array<ApprovedTemplate> };
+  "conversations/mine": { request: ListRequest, answer: Array<ConversationId> };
   "conversations/inbox": { request: ListRequest, answer: Inbox };
   "conversations/start": { request: Outbound, answer: Id<ConversationId> };
   "conversations/own-history": { request: ListRequest, answer: Page };
@@ -216,6 +228,7 @@ interface Calls {
   "report-keys/change": { request: ReportingKeyChange, answer: Nothing };
   "report-keys/revoke": { request: Id<string>, answer: Nothing };
   "conversations/automations": { request: AutomationsRequest, answer: ConversationAutomations };
+  "conversations/macro-reply": { request: RunRule, answer: MacroReply };
   "conversations/run-rule": { request: RunRule, answer: Id<string> };
   "rules": { request: Nothing, answer: RuleList };
   "rules/check": { request: CheckRule, answer: RuleReview };
@@ -432,6 +445,25 @@ type AboutCall = { conversation: ConversationId, };
 type AboutGuest = { conversation: ConversationId, guest: string, };
 
 /**
+ * A user's absence.
+ */
+type Absence = {
+/**
+ * Both times are absent if none is entered.
+ */
+absent_from: number | null, absent_until: number | null,
+/**
+ * The agent who gets the user's open cases meanwhile, and during approved leave. Without one, their queues do.
+ */
+deputy: string, };
+
+type AbsenceRequest = {
+/**
+ * Empty for the caller.
+ */
+user: string, };
+
+/**
  * An action run as lists show it.
  */
 type ActionRun = {
@@ -608,6 +640,23 @@ worked_ms: number,
  * The time in shifts in which the presence is unknown.
  */
 unknown_ms: number, };
+
+/**
+ * What follows a reply in its transaction.
+ */
+type AfterReply = {
+/**
+ * The last text that the agent has seen. A later one from the customer refuses the reply.
+ */
+last_text: number | null,
+/**
+ * The state that the case enters.
+ */
+state: CaseState | null,
+/**
+ * The id of the macro that wrote the reply. Its other actions run first; optional.
+ */
+rule: string, };
 
 type AgentAdherence = { name: string, date: string, zone: string, day: AdherenceDay, };
 
@@ -1273,7 +1322,11 @@ type AutomationsRequest = { conversation: ConversationId, };
 
 type AvailableAgent = { id: string, name: string, queues: Array<string>, load: AgentLoad, };
 
-type Backlog = { queues: Array<QueueBacklog>, };
+type Backlog = { queues: Array<QueueBacklog>,
+/**
+ * Those of the queues that no enabled agent has.
+ */
+unstaffed: Array<string>, };
 
 /**
  * A block that is in force.
@@ -1332,9 +1385,21 @@ event?: string,
  */
 agent?: string,
 /**
+ * Whether that agent owned the case already, so that staff need not see the notice.
+ */
+is_same_owner?: boolean,
+/**
  * The number of the message that an event is about, or that this one quotes or amends.
  */
 about?: number,
+/**
+ * The thread of that message, if an e-mail quotes one from another thread of its case.
+ */
+about_thread?: ThreadId,
+/**
+ * Whether it asks for a rating, or thanks for one.
+ */
+is_survey?: boolean,
 /**
  * The score of the event `rated`, from 1 to 5.
  */
@@ -1846,6 +1911,25 @@ type BrowserPurpose = "call" | "consultation" | "monitoring";
 type BuiltInRole = "agent" | "supervisor" | "administrator" | "team_lead" | "planner" | "author" | "reviewer" | "read_only" | "provisioning";
 
 /**
+ * What is done with each case.
+ */
+type BulkAction = { "update": CaseUpdate } | { "tags": { add: Array<string>, remove: Array<string>, } } | { "macro": string };
+
+/**
+ * How far a change has come.
+ */
+type BulkProgress = { id: string, total: number, remaining: number, refused: number,
+/**
+ * The first of those.
+ */
+refusals: Array<BulkRefusal>, };
+
+/**
+ * Why a case was not changed, as an endpoint would say it.
+ */
+type BulkRefusal = { number: number, code: string, values: { [key in string]: string }, message: string, };
+
+/**
  * A touchpoint's account at its provider.
  */
 type BusinessAccount = { profile: BusinessProfile,
@@ -2178,7 +2262,11 @@ replaces_subject: boolean, description: string, status: string, origin: string,
  */
 fields: { [key in string]: string }, };
 
-type CaseDetail = { may_change: boolean,
+type CaseDetail = { may_change: boolean, is_followed: boolean,
+/**
+ * The names of its followers.
+ */
+followers: Array<string>,
 /**
  * Those that the user may read, oldest first.
  */
@@ -2210,7 +2298,43 @@ conversation_count: number, queue: string, owner: string,
 /**
  * Whether it is open while neither an agent nor a flow is working on it.
  */
-is_waiting: boolean, priority: number, reminder_at: number | null, due_at: number | null, merged_into: CaseId, external_id: string, revision: number, };
+is_waiting: boolean, priority: number, reminder_at: number | null, due_at: number | null, merged_into: CaseId, external_id: string, revision: number, reservation: CaseReservation,
+/**
+ * The queues, or the one agent, in whose inbox it is listed.
+ */
+inboxes: Array<string>, failure: CaseFailure, removal: CaseRemoval, removed_at: number | null, };
+
+/**
+ * A reply as far as it is written.
+ */
+type CaseDraft = {
+/**
+ * Its text, unless it is an e-mail.
+ */
+text: string,
+/**
+ * Its header and its formatted text, if it is one.
+ */
+letter: EmailReply | null,
+/**
+ * The names of its files and images, which stay in the author's browser.
+ */
+file_names: Array<string>,
+/**
+ * The time of its last change, by the author's clock.
+ */
+changed_at: number, };
+
+type CaseDrafts = { own: CaseDraft | null,
+/**
+ * The names of the colleagues who have one.
+ */
+others: Array<string>, };
+
+/**
+ * Whether a message of a case has failed since its last reply.
+ */
+type CaseFailure = "" | "new" | "known";
 
 /**
  * The conditions of a list. All must hold, and an empty one always does.
@@ -2235,7 +2359,43 @@ is_mine: boolean,
 /**
  * Only open ones that nobody is working on.
  */
-is_waiting: boolean, channels: Array<Channel>, priority_min: number,
+is_waiting: boolean,
+/**
+ * Only those in the inbox of the agent who reads the list.
+ */
+is_in_inbox: boolean,
+/**
+ * Only those that the reader follows.
+ */
+is_followed: boolean,
+/**
+ * Only spam, or only deleted cases. Otherwise neither is listed.
+ */
+removal: CaseRemoval, channels: Array<Channel>, touchpoints: Array<string>,
+/**
+ * Only those that were created in the last so many days.
+ */
+created_within_days: number | null,
+/**
+ * Only those that were created before that.
+ */
+older_than_days: number | null,
+/**
+ * Only those that were created from this time on.
+ */
+created_from: number | null,
+/**
+ * Only those that were created before this time.
+ */
+created_until: number | null,
+/**
+ * The side that wrote the last message: `customer` or `agent`.
+ */
+last_message_by: Author | null,
+/**
+ * Only those in which neither side has written for this many hours.
+ */
+silent_for_hours: number | null, priority_min: number,
 /**
  * Only those that are due within this many minutes, or overdue.
  */
@@ -2278,7 +2438,7 @@ problem: string, };
 /**
  * What a conversation shows of its case.
  */
-type CaseLabel = { number: number, state: CaseState, priority: number, conversation_count: number,
+type CaseLabel = { number: number, state: CaseState, priority: number, conversation_count: number, owner: string, reservation: CaseReservation, failure: CaseFailure,
 /**
  * Whether it has links, fields or a subject of its own.
  */
@@ -2313,9 +2473,19 @@ type CasePage = { rows: Array<CaseRow>,
 next: number | null, };
 
 /**
+ * Why a case has left the lists. It can be restored until it is erased.
+ */
+type CaseRemoval = "" | "spam" | "deleted";
+
+/**
  * By its id, or else by its number.
  */
 type CaseRequest = { id: CaseId, number: number, };
+
+/**
+ * Why an open case waits for its owner alone.
+ */
+type CaseReservation = "" | "returning" | "moving" | "assigned";
 
 /**
  * A case as lists show it.
@@ -2340,10 +2510,14 @@ conversation_count: number, queue: string, owner: string,
 /**
  * Whether it is open while neither an agent nor a flow is working on it.
  */
-is_waiting: boolean, priority: number, reminder_at: number | null, due_at: number | null, merged_into: CaseId, external_id: string, revision: number, };
+is_waiting: boolean, priority: number, reminder_at: number | null, due_at: number | null, merged_into: CaseId, external_id: string, revision: number, reservation: CaseReservation,
+/**
+ * The queues, or the one agent, in whose inbox it is listed.
+ */
+inboxes: Array<string>, failure: CaseFailure, removal: CaseRemoval, removed_at: number | null, };
 
 /**
- * How cases come back, and how customers learn their numbers.
+ * How cases come back, who may read them, and who is told of them.
  */
 type CaseSettings = {
 /**
@@ -2357,7 +2531,23 @@ owner_wait_minutes: number,
 /**
  * Whether the subject of an e-mail ends with the case's number.
  */
-number_in_subject: boolean, };
+number_in_subject: boolean,
+/**
+ * The hours for which an owner may be signed out before the queue can take the owner's open cases.
+ */
+owner_away_hours: number,
+/**
+ * Whether agents find and read the solved and closed cases of their queues.
+ */
+queue_reads_solved: boolean,
+/**
+ * Whether staff get e-mails about assignments, mentions, deadlines and the cases that they follow.
+ */
+sends_notices: boolean,
+/**
+ * Whether those e-mails name the subjects of cases.
+ */
+notices_have_subjects: boolean, };
 
 /**
  * Whose turn it is.
@@ -2375,7 +2565,11 @@ until: number | null,
 /**
  * The last text that the user has seen. A later one from the customer keeps the case open.
  */
-last_text: number | null, priority: number | null,
+last_text: number | null,
+/**
+ * The failure that the user has seen. Any other failed message keeps the case open.
+ */
+failure: CaseFailure | null, priority: number | null,
 /**
  * An agent's id, or an empty text for no owner.
  */
@@ -2387,7 +2581,15 @@ company: string | null, subject: string | null,
 /**
  * An empty value removes its field.
  */
-fields: { [key in string]: string }, };
+fields: { [key in string]: string },
+/**
+ * The addresses that get a copy of its e-mails.
+ */
+copies: Array<string> | null,
+/**
+ * Marks it as spam, deletes it or restores it. The other changes are then ignored.
+ */
+removal: CaseRemoval | null, };
 
 /**
  * A saved view.
@@ -2543,7 +2745,11 @@ type Claim = { address: string,
 /**
  * The contact that has it.
  */
-holder: Contact | null, };
+holder: Contact | null,
+/**
+ * Whether the company knows that contact from more than unverified e-mails. Only then could a forger learn anything.
+ */
+is_known: boolean, };
 
 /**
  * Ends the conversation without an agent.
@@ -2900,7 +3106,11 @@ type CustomField = { entity: CustomFieldEntity,
 /**
  * Its name in placeholders, rules and files. It never changes. A new field may leave it to be made from the label.
  */
-name: string, label: string, kind: CustomFieldKind, choices: Array<string>, };
+name: string, label: string, kind: CustomFieldKind, choices: Array<string>,
+/**
+ * Whether staff must fill it in before they solve a case.
+ */
+is_required: boolean, };
 
 /**
  * What a field belongs to.
@@ -3093,6 +3303,10 @@ customer_id: string,
  * The address that a provider sends replies to.
  */
 reply_to: string,
+/**
+ * The addresses that get a copy of each e-mail to the customer.
+ */
+copies?: Array<string>,
 /**
  * The address of the visitor's page.
  */
@@ -3391,6 +3605,10 @@ type EmailReply = {
  * The number of the message that it quotes; 0: none.
  */
 about: number,
+/**
+ * The conversation of that message, if it is another one of the same case.
+ */
+about_conversation: ConversationId,
 /**
  * Whether it passes that message on, with its files.
  */
@@ -4414,6 +4632,8 @@ type FlowVersion = { number: number, published_at: number, published_by: string,
  */
 is_published: boolean, live_runs: number, };
 
+type FollowCase = { id: CaseId, is_following: boolean, };
+
 /**
  * A conversation that continues another.
  */
@@ -4949,7 +5169,7 @@ is_note: boolean,
  */
 message_id: string, };
 
-type Inbox = {
+type Inbox = { count: number,
 /**
  * The agent's own conversations that match the filter.
  */
@@ -4965,33 +5185,33 @@ rows: Array<Summary>,
 /**
  * The position of the next page, if there is one.
  */
-next: [number, string] | null, count: number, };
+next: [number, string] | null, };
 
 /**
- * The first page of an inbox in one order.
+ * The first page of an inbox.
  */
-type InboxPage = { ids: Array<ConversationId>,
+type InboxPage = {
 /**
- * The position of the next page, if there is one.
+ * The latest conversations of its cases.
  */
-next: [number, ConversationId] | null, };
+ids: Array<ConversationId>,
+/**
+ * The offset of the next page, if there is one.
+ */
+next: number | null, };
 
 /**
  * An agent's inbox.
  */
-type InboxUpdate = { oldest: InboxPage,
+type InboxUpdate = {
 /**
- * Absent if the other page is the whole inbox.
+ * In the inbox's order. Released load testers know it by this name.
  */
-newest: InboxPage | null,
+oldest: InboxPage,
 /**
- * The conversations of both pages that were not in the last update, or have changed since.
+ * The conversations of that page that were not in the last update, or have changed since.
  */
 rows: Array<Summary>, count: number,
-/**
- * The voicemails that wait beside those conversations.
- */
-voicemails: number,
 /**
  * The agent's queues.
  */
@@ -5607,6 +5827,8 @@ body: { [key in string]: string },
  */
 save: { [key in string]: string }, timeout_s: number, };
 
+type MacroReply = { text: string, };
+
 /**
  * Sends an e-mail.
  */
@@ -5870,9 +6092,21 @@ event?: string,
  */
 agent?: string,
 /**
+ * Whether that agent owned the case already, so that staff need not see the notice.
+ */
+is_same_owner?: boolean,
+/**
  * The number of the message that an event is about, or that this one quotes or amends.
  */
 about?: number,
+/**
+ * The thread of that message, if an e-mail quotes one from another thread of its case.
+ */
+about_thread?: ThreadId,
+/**
+ * Whether it asks for a rating, or thanks for one.
+ */
+is_survey?: boolean,
 /**
  * The score of the event `rated`, from 1 to 5.
  */
@@ -6187,6 +6421,8 @@ type MoveRule = { id: string,
  */
 before: string, };
 
+type MuteNotices = { muted: Array<NoticeKind>, };
+
 /**
  * A contract with its name. A new one has no id.
  */
@@ -6317,6 +6553,17 @@ type NoteAction = { text: string, };
  */
 type Nothing = Record<symbol, never>;
 
+/**
+ * The reason for a notice.
+ */
+type NoticeKind = "assignment" | "mention" | "deadline" | "followed";
+
+type NoticeSettings = { muted: Array<NoticeKind>,
+/**
+ * Whether this installation can send e-mails.
+ */
+has_mailer: boolean, };
+
 type OfConversation = { conversation: ConversationId, };
 
 type OfTouchpoint = { touchpoint: string, };
@@ -6349,7 +6596,11 @@ type OfferedRule = { id: string, name: string,
 /**
  * Their kinds.
  */
-actions: Array<string>, };
+actions: Array<string>,
+/**
+ * The state that it gives the case; optional.
+ */
+state: string, };
 
 type OneTranslation = { slug: string, language: string, };
 
@@ -8434,7 +8685,7 @@ type RuleConnection = { id: string, name: string, service: Service, };
 /**
  * The event that triggers actions.
  */
-type RuleEvent = "started" | "assigned" | "transferred" | "ended" | "rated" | "overdue" | "delivery_failed" | "queue" | "manual" | "flow" | "message" | "state_changed" | "field_changed" | "deadline" | "time_passed";
+type RuleEvent = "started" | "assigned" | "transferred" | "ended" | "rated" | "overdue" | "delivery_failed" | "queue" | "manual" | "flow" | "message" | "state_changed" | "field_changed" | "deadline" | "time_passed" | "case_created";
 
 type RuleList = { rules: Array<RuleRow>,
 /**
@@ -8630,7 +8881,7 @@ measure: RuleMeasure,
 /**
  * The threshold.
  */
-above: number, } | { "kind": "manual" } | { "kind": "message" } | { "kind": "state_changed",
+above: number, } | { "kind": "manual" } | { "kind": "message" } | { "kind": "case_created" } | { "kind": "state_changed",
 /**
  * One of [`CASE_STATES`](crate::action::CASE_STATES); empty: any.
  */
@@ -8723,6 +8974,12 @@ rating_min: number | null,
  */
 rating_max: number | null, };
 
+type SaveAbsence = {
+/**
+ * Empty for the caller.
+ */
+user: string, absence: Absence, };
+
 type SaveArticleText = { slug: string, text: ArticleText,
 /**
  * That of the text which the user has edited; zero for a new language.
@@ -8734,6 +8991,12 @@ type SaveBot = { bot: Bot,
  * The key of its server. Absent keeps the current one, and an empty one removes it.
  */
 key: string | null, };
+
+type SaveCaseDraft = { id: CaseId,
+/**
+ * Without one, the stored draft is deleted.
+ */
+draft: CaseDraft | null, };
 
 type SaveChannelTargets = { queue: string,
 /**
@@ -9646,6 +9909,16 @@ value: string,
  */
 is_expression: boolean, };
 
+type SetSuccessor = {
+/**
+ * The queue that is about to be deleted.
+ */
+id: string,
+/**
+ * The queue that gets its unsolved cases.
+ */
+successor: string, };
+
 /**
  * A value of a [`Control::Select`].
  */
@@ -10132,7 +10405,11 @@ before_translation: string | null,
 /**
  * For a note that began as a model's summary: the number that came with that summary.
  */
-summarised_change: number | null, };
+summarised_change: number | null,
+/**
+ * For a reply. If that is refused, the reply is not sent either.
+ */
+afterwards: AfterReply | null, };
 
 /**
  * The series have the average number of agents in each quarter hour. `working` and `unknown` end with the current one.
@@ -10263,6 +10540,8 @@ patience_ms: number | null, };
  */
 type Stage = "starting" | "flow" | "queued" | "inbox" | "offered" | "assigned" | "transferring" | "wrapping" | "ended";
 
+type StartBulkChange = { filter: CaseFilter, action: BulkAction, };
+
 type StartCall = {
 /**
  * Optional with `continues`, or with a whole number.
@@ -10300,6 +10579,12 @@ id: string,
  * The recipient, unless the administrator must write first.
  */
 address: string, language: MailLanguage, };
+
+type StartedBulkChange = { id: string,
+/**
+ * The cases of the list that the user may not change, and that are left out.
+ */
+withheld: number, };
 
 /**
  * Moves the case to a state.
@@ -10359,7 +10644,15 @@ case: CaseLabel | null, id: ConversationId, thread: ThreadId, contact: ContactId
 /**
  * Whether it is with a third party.
  */
-is_side: boolean, root: ContactId, name: string, visitor: number, agent_name: string, queue_name: string, touchpoint_name: string, unread: number, unread_notes: number, };
+is_side: boolean,
+/**
+ * The time of the customer's last message, here or in an earlier conversation of the case.
+ */
+customer_wrote_at: number | null,
+/**
+ * The same of the last reply of a person.
+ */
+replied_at: number | null, root: ContactId, name: string, visitor: number, agent_name: string, queue_name: string, touchpoint_name: string, unread: number, unread_notes: number, };
 
 type SummaryRequest = { conversation: ConversationId, language: string, proposes_disposition: boolean, };
 

@@ -31,11 +31,17 @@ function groupLinks(group, sections, current) {
   return sections.length > 0 && h("div", { role: "group", "aria-labelledby": title.id }, title, sections.map(link));
 }
 
-/** Descriptions are searched only if no title matches. @param {string[]} sections @param {string} typed */
+/**
+ * Titles are searched with the words for what a section has, also those of other products. Descriptions are searched only
+ * if none of these matches.
+ * @param {string[]} sections @param {string} typed
+ */
 function matching(sections, typed) {
   const fits = matcher(typed);
-  const byTitle = sections.filter((section) => fits(fold(titleOf(section))));
-  return byTitle.length ? byTitle : sections.filter((section) => fits(fold(word("about", section, ""))));
+  const having = (/** @type {(section: string) => string} */ text) =>
+    sections.filter((section) => fits(fold(text(section))));
+  const byName = new Set([...having(titleOf), ...having((section) => word("section_words", section, ""))]);
+  return byName.size ? [...byName] : having((section) => word("about", section, ""));
 }
 
 /**

@@ -151,7 +151,9 @@ export function openBulkMenu(anchor, rows, { onstart, onend }, whole) {
     return onend([]);
   };
   if (rows.some(({ removal }) => removal))
-    return openMenu(anchor, [{ label: t("case_restore"), icon: "history", act: run(async () => updating({ removal: "" })) }]);
+    return openMenu(anchor, [
+      { label: t("case_restore"), icon: "history", act: run(async () => updating({ removal: "" })) },
+    ]);
   openMenu(anchor, [
     { label: t("backlog_state"), icon: "check", act: run(changeState) },
     { label: t("backlog_owner"), icon: "person", act: run(changeOwner) },

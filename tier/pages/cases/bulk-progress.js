@@ -31,7 +31,11 @@ export function bulkProgress(onend, signal) {
     return h(
       "p",
       { class: "notice calm", key: id },
-      h("span", { role: remaining ? null : "status" }, t("bulk_done", { done: total - remaining - refused, count: total })),
+      h(
+        "span",
+        { role: remaining ? null : "status" },
+        t("bulk_done", { done: total - remaining - refused, count: total }),
+      ),
       remaining > 0 && h("progress", { max: total, value: total - remaining, "aria-label": t("bulk_progress") }),
       refused > 0 && button(t("bulk_refused", { count: refused }), () => showRefusals(change)),
       button(t(remaining ? "bulk_stop" : "close"), remove),

@@ -98,7 +98,16 @@ export class ListScreen {
     element.className = "cases";
     element.append(
       this.#views,
-      h("div", "case-list", heading, this.#conditions, this.progress.element, this.#alert, this.table.element, this.#footer),
+      h(
+        "div",
+        "case-list",
+        heading,
+        this.#conditions,
+        this.progress.element,
+        this.#alert,
+        this.table.element,
+        this.#footer,
+      ),
     );
     this.table.element.focus();
     // A dialog gives the focus to the whole screen if its row has gone meanwhile.
@@ -222,7 +231,10 @@ export class ListScreen {
   }
 
   #download() {
-    h("a", { href: url("/api/download/cases", { filter: JSON.stringify(this.#searchedFilter) }), download: true }).click();
+    h("a", {
+      href: url("/api/download/cases", { filter: JSON.stringify(this.#searchedFilter) }),
+      download: true,
+    }).click();
   }
 
   async #chooseColumns() {

@@ -14,7 +14,9 @@ export async function chooseNotices() {
   const { muted, has_mailer } = await call("me/notices");
   const isOff = !directory.domain.settings.cases.sends_notices;
   await ask(t("own_notices"), {
-    text: t(!has_mailer ? "notices_no_mailer" : isOff ? "notices_off" : "notices_text", { email: directory.user.email }),
+    text: t(!has_mailer ? "notices_no_mailer" : isOff ? "notices_off" : "notices_text", {
+      email: directory.user.email,
+    }),
     fields: [field("notices_wanted", { name: "wanted", type: "several", choices: choices("notice_kind", KINDS) })],
     values: { wanted: KINDS.filter((kind) => !muted.includes(kind)) },
     action: ({ wanted }) => call("me/mute-notices", { muted: KINDS.filter((kind) => !wanted.includes(kind)) }),
@@ -34,7 +36,10 @@ function startOf(day, daysLater = 0) {
 /** @param {{id: string, name: string, agent: string}} [person] without one, the user */
 export async function editAbsence(person) {
   const { id: user = "", agent = directory.agent } = person ?? {};
-  const [{ absent_from, absent_until, deputy }, agents] = await Promise.all([call("absence", { user }), call("agents")]);
+  const [{ absent_from, absent_until, deputy }, agents] = await Promise.all([
+    call("absence", { user }),
+    call("agents"),
+  ]);
   const colleagues = named(agents).filter(([id]) => id !== agent);
   await ask(person ? t("absence_of", { name: person.name }) : t("own_absence"), {
     text: t("absence_text"),

@@ -38,7 +38,11 @@ export const takeCase = (id) => take((epoch) => call("cases/take", { id, epoch }
 /** Without a list that the agent is working through, it takes the first case of the inbox. @param {boolean} isQuiet says nothing if none is free */
 export async function takeNext(isQuiet = false) {
   /** @type {WorkedList} */
-  const { name, filter, order } = inTab.get(STORAGE_KEY) ?? { name: "", filter: { is_in_inbox: true }, order: "priority" };
+  const { name, filter, order } = inTab.get(STORAGE_KEY) ?? {
+    name: "",
+    filter: { is_in_inbox: true },
+    order: "priority",
+  };
   const isTaken = await take((epoch) => call("cases/take-next", { list: { filter, order }, epoch }));
   if (isTaken !== false || isQuiet) return;
   await addTexts("cases");

@@ -10,7 +10,8 @@ await Promise.all([addTexts("cases", "customers"), addStyles("screens"), addStyl
 /** @type {View} */
 export async function view(element, [number], signal) {
   // The e-mails with notices link to this.
-  if (new URLSearchParams(location.search).has("notices")) attempt(async () => (await import("./preferences.js")).chooseNotices());
+  if (new URLSearchParams(location.search).has("notices"))
+    attempt(async () => (await import("./preferences.js")).chooseNotices());
   if (!number) return new ListScreen(signal).show(element);
   const { casePage } = await import("./case-page.js");
   if (!signal.aborted) await casePage(element, number, signal);

@@ -60,7 +60,8 @@ export function allViews(savedViews) {
 }
 
 /** The server chooses the order of such a list. @param {ListView["filter"]} filter */
-export const hasFinishedCases = ({ states = [], removal }) => Boolean(removal) || states.some((state) => !UNSOLVED.includes(state));
+export const hasFinishedCases = ({ states = [], removal }) =>
+  Boolean(removal) || states.some((state) => !UNSOLVED.includes(state));
 
 /** @param {number} count @param {ListView["filter"]} filter */
 export const countText = (count, filter) =>

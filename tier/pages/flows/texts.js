@@ -8,13 +8,16 @@ const [editor, content, speech] = await Promise.all(
 );
 
 /** @type {Fields} */
-const all = { ...texts.staff, ...editor.flows, ...content.flows, ...speech.flows };
+const own = { ...editor.flows, ...content.flows, ...speech.flows };
+
+/** More of the staff's texts load later, so they are looked up each time. @param {string} key */
+const find = (key) => [own, texts.staff].find((known) => Object.hasOwn(known, key))?.[key];
 
 /** @param {FlowTextKey} key @param {Record<string, unknown>} [values] */
-export const t = (key, values) => fill(all[key], values);
+export const t = (key, values) => fill(find(key) ?? key, values);
 
 /** The text for a value from the server or from a file. @param {string} group @param {string} value */
-export const word = (group, value, otherwise = value) => all[`${group}.${value}`] ?? otherwise;
+export const word = (group, value, otherwise = value) => find(`${group}.${value}`) ?? otherwise;
 
 /** @param {string} group @param {string[]} values @returns {Choice[]} */
 export const choices = (group, values) => values.map((value) => [value, word(group, value)]);
@@ -23,7 +26,7 @@ export const choices = (group, values) => values.map((value) => [value, word(gro
 export const field = (name, more) => ({ name, label: t(name), ...more });
 
 /** The label of a field of the file. @param {string} name */
-export const labelOf = (name) => (Object.hasOwn(all, name) ? all[name] : name);
+export const labelOf = (name) => find(name) ?? name;
 
 /** @param {Api.FlowOutcome} outcome */
 export const outcomeText = ({ ending, destination }) =>

@@ -60,6 +60,8 @@ interface LiveControls {
   isTurned(): boolean;
   /** Whether the user may see conversations. */
   canList: boolean;
+  /** The counts of unsolved cases. */
+  backlog: import("./widgets/backlog.js").BacklogReader;
   /** Opens an agent's details beside an element. */
   showAgent(id: string, anchor: Element): void;
   /** Goes to the page of the general thresholds, or of those of one queue. */

@@ -20,6 +20,7 @@ import { showThresholds } from "./thresholds.js";
 import { isUsable, usableLayout } from "./usable-widgets.js";
 import { managesLinks, showLinks } from "./wallboard/links.js";
 import { openWallboard, showWallboard } from "./wallboard/signed-in.js";
+import { BacklogReader, caseWarnings } from "./widgets/backlog.js";
 
 await Promise.all([addTexts("live"), addStyles("screens"), addStyles("live"), addStyles("live/agents")]);
 
@@ -67,6 +68,7 @@ async function showBoard(element, signal) {
     },
     isTurned: () => Boolean(place.after),
     canList: has("conversations.view"),
+    backlog: new BacklogReader(),
     showAgent: (id, anchor) => details.open(id, anchor),
     async openThresholds(queue) {
       // That page saves the whole layout too, so it must not overtake a change of the widgets.
@@ -130,7 +132,7 @@ async function showBoard(element, signal) {
     patch(
       heading,
       h("h1", "grow", t("live")),
-      delayTags(feed.picture?.status),
+      h("div", "tags", caseWarnings(controls.backlog, filter, controls.canList), delayTags(feed.picture?.status)),
       h("button", toggle, icon("filter"), h("span", {}, t("live_filter")), count > 0 && h("b", "count", count)),
       !arranger.isOn && hasPlan() && button(t("live_plan"), openPlan, { icon: "calendar", look: "brief" }),
       !arranger.isOn && button(t("live_wallboard"), openWallboard, { icon: "live", look: "brief" }),
@@ -149,6 +151,7 @@ async function showBoard(element, signal) {
     element.classList.toggle("is-stale", feed.isStale);
     if (!picture || signal.aborted) return;
     skeleton.remove();
+    if (isUsable("backlog")) controls.backlog.readIfDue(draw);
     if (answered !== feed.answered) grid.forget();
     const { teams, statuses } = directory;
     const liveState = liveStateOf({ picture, filter, layout, teams, statuses, now: now(), zone: BROWSER_ZONE });

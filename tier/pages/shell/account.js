@@ -118,7 +118,11 @@ export async function openAccount() {
           hint: t("notifications_hint"),
           when: () => "Notification" in window,
         }),
-        field("opens_next_case", { type: "checkbox", hint: t("opens_next_case_hint"), when: () => Boolean(directory.agent) }),
+        field("opens_next_case", {
+          type: "checkbox",
+          hint: t("opens_next_case_hint"),
+          when: () => Boolean(directory.agent),
+        }),
         field("signature", {
           control: richControl,
           hint: t("signature_hint"),
@@ -166,8 +170,18 @@ export async function openAccount() {
         "tags",
         readsConversations() && button(t("mentions"), instead(listMentions)),
         phoneSettings && button(t("own_phone"), instead(phoneSettings.openPhoneSettings), { icon: "voice" }),
-        readsConversations() && button(t("own_notices"), instead(async () => (await import("../cases/preferences.js")).chooseNotices()), { icon: "email" }),
-        directory.agent && button(t("own_absence"), instead(async () => (await import("../cases/preferences.js")).editAbsence()), { icon: "calendar" }),
+        readsConversations() &&
+          button(
+            t("own_notices"),
+            instead(async () => (await import("../cases/preferences.js")).chooseNotices()),
+            { icon: "email" },
+          ),
+        directory.agent &&
+          button(
+            t("own_absence"),
+            instead(async () => (await import("../cases/preferences.js")).editAbsence()),
+            { icon: "calendar" },
+          ),
         button(t("shortcuts"), instead(listShortcuts)),
       ),
       preferences,

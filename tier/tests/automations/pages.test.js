@@ -37,7 +37,7 @@ describe("automations in a browser", needsBrowser, () => {
     const [service, app] = await Promise.all([zendesk(), firm.app()]);
     await app.begin("Ana", "Where is my bike?");
     const page = await firm.admin.page("/admin/rules");
-    await link(page, /A ticket for each conversation/).click();
+    await link(page, /A ticket for each case/).click();
     await press(page, "Save");
     await see(page, "Choose a connection, or create one.");
     await hasFocus(labelled(page, "Connection"));
@@ -79,7 +79,7 @@ describe("automations in a browser", needsBrowser, () => {
     await page.goBack();
     await link(page, "1 failed").click();
     await link(page, HOSTILE).waitFor();
-    await press(page, "A ticket for each conversation");
+    await press(page, "A ticket for each case");
     await see(dialog(page), '"error": "RecordInvalid"');
     await see(dialog(page), `"description": ${JSON.stringify(HOSTILE)}`);
     assert.equal(await page.locator("img").count(), 0);

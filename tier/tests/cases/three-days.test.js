@@ -64,7 +64,7 @@ describe("a case that lasts three days", { skip: needsBrowser.skip || needsMail.
     const evas = allowEditing(await eva.page());
     await mail.send({ subject: SUBJECT, text: "Dear Sir or Madam, you charged me twice." });
     await item(evas, "Inbox", /Charged twice · Dear Sir.*#\d+ Due in [34] h/).click();
-    await press(evas, "Assign to me");
+    await press(evas, "Take");
     const number = await shownNumber(evas);
     await see(evas, /^Load: \d+%/);
     assert.ok((await eva.call("me/load")).load > 0);
@@ -90,7 +90,7 @@ describe("a case that lasts three days", { skip: needsBrowser.skip || needsMail.
     await firm.advance(5 * HOUR_MS);
     const leos = allowEditing(await leo.page());
     await item(leos, "Inbox", new RegExp(`#${number} 1 h overdue`)).click();
-    await press(leos, "Assign to me");
+    await press(leos, "Take");
     for (const text of ["you charged me twice", "Eva set the case to pending", "It was payment 7731."])
       await see(caseThread(leos), text);
     await choose(leos, "Ask a third party");

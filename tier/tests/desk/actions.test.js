@@ -206,7 +206,7 @@ describe("actions at the desk", needsBrowser, () => {
     for (const key of ["ArrowDown", "Shift+X"]) await ana.keyboard.press(key);
     await see(ana, "2 selected");
     await assertUsable(ana);
-    await act("Assign to me");
+    await act("Take");
     await lists(ana, "Inbox", "Emma");
 
     async function selectMine() {

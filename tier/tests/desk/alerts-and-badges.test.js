@@ -134,7 +134,7 @@ describe("a day at the desk", needsBrowser, () => {
     await titled("(1) Desk");
     await item(ana, "Inbox", /Carla.*(New|unread)/).click();
     await titled("Desk");
-    await press(ana, "Assign to me");
+    await press(ana, "Take");
     await write(ana, "One moment");
     await press(ana, "Return to inbox");
     await item(ana, "Inbox", "Carla").waitFor();

@@ -121,10 +121,10 @@ describe("the desk", needsBrowser, () => {
     await shows("José Núñez", "Carla");
     await item(ana, "Inbox", "Carla").click();
     await see(log(ana), "I cannot help");
-    await button(ana, "Assign to me").waitFor();
+    await button(ana, "Take").waitFor();
     assert.equal(await editor(ana).isVisible(), false);
     await assertUsable(ana);
-    await press(ana, "Assign to me");
+    await press(ana, "Take");
     await item(ana, MINE, "Carla").waitFor();
     await press(ana, "Return to inbox");
     await shows("José Núñez", "Carla");
@@ -132,9 +132,9 @@ describe("the desk", needsBrowser, () => {
     await firm.admin.call("settings/save", { settings: { preview: false, priority_numbers: true } });
     await see(ana.getByRole("img", { name: "Priority 7" }), "7");
     await item(ana, "Inbox", "José").click();
-    await see(ana, "Assign the conversation to read it");
+    await see(ana, "Take the case to read it");
     await ana.getByText("Otra talla").waitFor({ state: "detached" });
-    await press(ana, "Assign to me");
+    await press(ana, "Take");
     await see(log(ana), "Otra talla");
   });
 
@@ -152,7 +152,7 @@ describe("the desk", needsBrowser, () => {
     const [carla, diego] = await firm.live();
 
     await item(ana, "Inbox", "Carla").click();
-    await press(ana, "Assign to me");
+    await press(ana, "Take");
     const lateAssignment = await assigning;
     await bensDesk.command("Assign", { conversation: carla.routing });
     await lateAssignment.continue();
@@ -161,7 +161,7 @@ describe("the desk", needsBrowser, () => {
     assert.equal(await editor(ana).isVisible(), false);
 
     await item(ana, "Inbox", "Diego").click();
-    await press(ana, "Assign to me");
+    await press(ana, "Take");
     await write(ana, "Too late");
     const lateAnswer = await sending;
     await firm.admin.call("Supervisor/Transfer", { conversation: diego.routing, target: { agent: ben.agent } });
@@ -256,7 +256,7 @@ print(services.RoutingStub(channel).Start(call, metadata=[("authorization", "Bea
     assert.equal(await second.locator(".lists .scroll").evaluate(({ scrollTop }) => scrollTop), 0);
 
     await item(second, "Inbox").first().click();
-    await press(second, "Assign to me");
+    await press(second, "Take");
     await see(second, "Your desk is not active in this window");
   });
 
@@ -312,7 +312,7 @@ print(services.RoutingStub(channel).Start(call, metadata=[("authorization", "Bea
     await item(ana, "Inbox", "Diego").waitFor();
     await keys(["Alt+b", "ArrowDown"], item(ana, "Inbox", "Diego"));
     await eventuallyEqual(() => ana.locator("[role=option][tabindex='0']").count(), 1);
-    await keys(["Enter"], button(ana, "Assign to me"));
+    await keys(["Enter"], button(ana, "Take"));
     await keys(["Enter"], editor(ana));
     await keys(["/"], search);
     await keys(["ship\n"], ana.getByLabel("order", { exact: true }));
@@ -436,7 +436,7 @@ print(services.RoutingStub(channel).Start(call, metadata=[("authorization", "Bea
       [],
     );
     await item(ana, "Bandeja", "Carla").click();
-    await press(ana, "Asignármela");
+    await press(ana, "Tomar");
     await write(ana, "Buenas");
     await assertAccessible(ana);
     const bytes = files.reduce((sum, { transferSize }) => sum + transferSize, 0);

@@ -353,7 +353,7 @@ describe("messaging in a browser", needsBrowser, () => {
       await phone.getByLabel("Text").fill(`By ${channel}`);
       await press(phone, "Send");
       await desk.getByRole("listbox", { name: "Inbox" }).getByText(`By ${channel}`).click();
-      await press(desk, "Assign to me");
+      await press(desk, "Take");
       await write(desk, `Answer by ${channel}`);
       await see(phone, `Answer by ${channel}`);
       await see(log(desk), channel === "SMS" ? /^Delivered$/ : /^Read$/);

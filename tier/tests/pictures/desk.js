@@ -17,7 +17,7 @@ async function asCustomer(page, path, steps) {
 
 async function assign(page, name) {
   await openConversation(page, name);
-  await press(page, "Assign to me");
+  await press(page, "Take");
 }
 
 async function complete(page) {

@@ -3,6 +3,7 @@
 use crate::base::ids::CaseId;
 use crate::base::limits::{self, FILES_MAX, TEXT_MAX};
 use crate::cases::row::Case;
+use crate::content::redacted_passages::Passages;
 use crate::customers::contacts;
 use crate::delivery::email_replies::{EmailReply, HTML_MAX, RECIPIENTS_MAX};
 use crate::{ContactId, Db, Result, Tx, Write};
@@ -89,6 +90,19 @@ pub(crate) async fn move_to(tx: &Tx, source: &Case, target: &Case) -> Result {
         draft.changed_at = tx.now();
         put(tx, target, &user, &draft).await?;
         save(tx, source, &user, None).await?;
+    }
+    Ok(())
+}
+
+/// Removes the copies of a redacted passage from a case's drafts.
+pub(crate) async fn redact(tx: &Tx, case: &Case, copies: &Passages) -> Result {
+    for user in authors(tx, &case.id).await? {
+        let mut draft = get(tx, &case.id, &user).await?.unwrap_or_default();
+        let of_letter = draft.letter.iter_mut().flat_map(|letter| [&mut letter.subject, &mut letter.html]);
+        if copies.remove_from(of_letter.chain([&mut draft.text])) {
+            draft.changed_at = tx.now();
+            put(tx, case, &user, &draft).await?;
+        }
     }
     Ok(())
 }

@@ -40,7 +40,9 @@ pub(crate) async fn set(tx: &mut Tx, mut case: Case, removal: Removal, by: &str)
     changes::refresh(tx, &mut case).await?;
     history::add(tx, &case, &format!("case_{}", removal.word()), by, "").await?;
     if removal == Removal::Spam {
-        blocks::add(tx, &case.contact, 0, by).await?;
+        if blocks::of(tx, &case.contact).await?.is_none_or(|block| block.until.is_some()) {
+            blocks::add(tx, &case.contact, 0, by).await?;
+        }
         facts::cases::forget(tx, &case).await?;
         for ended in
             locking::conversations(tx, &case.id).await?.iter().filter(|one| one.stage == Stage::Ended)
@@ -54,7 +56,9 @@ pub(crate) async fn set(tx: &mut Tx, mut case: Case, removal: Removal, by: &str)
 /// A case that its removal has closed opens again.
 async fn restore(tx: &mut Tx, mut case: Case, by: &str) -> Result {
     let was_unsolved = case.state == State::Closed && case.removed_at == Some(case.state_since);
-    if case.removal == Removal::Spam {
+    // An earlier block had another reason.
+    let block = blocks::of(tx, &case.contact).await?;
+    if case.removal == Removal::Spam && block.is_some_and(|block| Some(block.at) >= case.removed_at) {
         blocks::lift(tx, &case.contact).await?;
     }
     (case.removal, case.removed_at) = (Removal::None, None);

@@ -63,7 +63,14 @@ pub async fn begin(tx: &mut Tx, id: &CaseId, taker: Taker<'_>) -> Result<Step> {
         {
             let former = case.owner.clone();
             if case.conversation_count > 1 && former != taker.agent {
-                history::add(tx, &case, "case_owner", taker.actor.name, &cluster_config::name(tx, taker.agent).await?).await?;
+                history::add(
+                    tx,
+                    &case,
+                    "case_owner",
+                    taker.actor.name,
+                    &cluster_config::name(tx, taker.agent).await?,
+                )
+                .await?;
             }
             ownership::set_owner(tx, &mut case, taker.agent).await?;
             ownership::hold_for_owner(tx, &mut case, &live, false).await?;

@@ -1,7 +1,7 @@
 //! Permanently removes a message's content, or a passage in it.
 
 use crate::automations::rule_runs;
-use crate::cases::{changes, content, locking};
+use crate::cases::{changes, content, drafts, locking};
 use crate::content::attachments::{self, Part};
 use crate::content::message::{self, Author, Body, Kind, Message, View, place};
 use crate::content::redacted_passages::{BAR, Passages};
@@ -149,7 +149,7 @@ impl Redaction<'_> {
     }
 }
 
-/// A case has a subject and fields of its own, and so has each one that was merged into it.
+/// A case has a subject, fields and drafts of its own, and so has each one that was merged into it.
 async fn remove_from_case(tx: &Tx, conversation: &Conversation, copies: &Passages) -> Result {
     if conversation.case_id.is_empty() {
         return Ok(());
@@ -158,6 +158,7 @@ async fn remove_from_case(tx: &Tx, conversation: &Conversation, copies: &Passage
     let sql = format!("SELECT id FROM support_case WHERE id = $1 OR id IN ({})", locking::CONVERSATION_IDS);
     for id in tx.all::<CaseId>(&sql, args![conversation.case_id]).await? {
         let mut case = locking::lock(tx, &id).await?;
+        drafts::redact(tx, &case, copies).await?;
         let mut content = content::read(tx, &case).await?;
         let typed = content.fields.iter_mut().filter(|(name, _)| !case.choices.contains_key(*name));
         if copies.remove_from(typed.map(|(_, value)| value).chain([&mut content.subject])) {

@@ -387,7 +387,8 @@ impl Locked<'_> {
         if event == "joined" {
             about.clone_into(&mut draft.body.agent);
             let case = thread_cache::case_in_hand(self.tx, &self.conversation.case_id);
-            draft.body.is_same_owner = case.is_some_and(|case| case.conversation_count > 1 && case.owner == about);
+            draft.body.is_same_owner =
+                case.is_some_and(|case| case.conversation_count > 1 && case.owner == about);
         }
         message::append(self.tx, &self.thread, &self.conversation, draft).await.map(drop)
     }

@@ -23,9 +23,11 @@ pub async fn of(db: &Db, thread: &Thread) -> Result<Option<Claim>> {
     let Some(address) = Address::guess(&details.reply_to, "") else { return Ok(None) };
     let own = contacts::whole(db, &thread.contact).await?;
     if details.sender_check.is_some() {
-        return Ok(details
-            .is_sender_unverified()
-            .then_some(Claim { address: address.normal, is_known: !own.is_provisional, holder: Some(own) }));
+        return Ok(details.is_sender_unverified().then_some(Claim {
+            address: address.normal,
+            is_known: !own.is_provisional,
+            holder: Some(own),
+        }));
     }
     let holder = match contacts::holder(db, &own.account, &address).await? {
         Some(id) => Some(contacts::whole(db, &id).await?),

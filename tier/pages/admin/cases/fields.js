@@ -41,7 +41,12 @@ function edit(stored) {
         hint: t(stored ? "field_choices_changed_hint" : "one_per_line"),
         when: ({ kind }) => kind === "choice",
       }),
-      field("field_required", { name: "is_required", type: "checkbox", hint: t("field_required_hint"), when: ({ entity }) => entity === "case" }),
+      field("field_required", {
+        name: "is_required",
+        type: "checkbox",
+        hint: t("field_required_hint"),
+        when: ({ entity }) => entity === "case",
+      }),
     ],
     values: stored ?? { name: "" },
     async action(definition) {

@@ -28,14 +28,24 @@ const reopeningFields = () => [
     required: true,
     hint: t("owner_wait_minutes_hint"),
   }),
-  field("owner_away_hours", { type: "number", min: 1, max: OWNER_AWAY_HOURS_MAX, required: true, hint: t("owner_away_hours_hint") }),
+  field("owner_away_hours", {
+    type: "number",
+    min: 1,
+    max: OWNER_AWAY_HOURS_MAX,
+    required: true,
+    hint: t("owner_away_hours_hint"),
+  }),
 ];
 
 /** @returns {Field[]} */
 const staffFields = () => [
   field("queue_reads_solved", { type: "checkbox", hint: t("queue_reads_solved_hint") }),
   field("sends_notices", { type: "checkbox", hint: t("sends_notices_hint") }),
-  field("notices_have_subjects", { type: "checkbox", hint: t("notices_have_subjects_hint"), when: ({ sends_notices }) => sends_notices }),
+  field("notices_have_subjects", {
+    type: "checkbox",
+    hint: t("notices_have_subjects_hint"),
+    when: ({ sends_notices }) => sends_notices,
+  }),
 ];
 
 /** @type {Required<Field>["control"]} */
@@ -60,7 +70,8 @@ function leaseForm(leases) {
 /** @param {HTMLElement} element */
 export async function caseSettings(element) {
   const [domain] = await Promise.all([call("Admin/GetDomain"), addStyles("screens"), addStyles("admin/cases")]);
-  const { number_in_subject, queue_reads_solved, sends_notices, notices_have_subjects, ...ofReopening } = directory.domain.settings.cases;
+  const { number_in_subject, queue_reads_solved, sends_notices, notices_have_subjects, ...ofReopening } =
+    directory.domain.settings.cases;
   const reopening = fields(reopeningFields(), ofReopening);
   const inSubject = field("number_in_subject", { type: "checkbox", hint: t("number_in_subject_hint") });
   const numbers = fields([inSubject], { number_in_subject });

@@ -196,6 +196,10 @@ async function resetSecondFactor({ id, name }) {
 
 /** @param {Api.User} user @param {boolean} hasSecondFactor */
 const userActions = (user, hasSecondFactor) => [
+  Boolean(user.agent) &&
+    button(t("own_absence"), async () => (await import("../../cases/preferences.js")).editAbsence(user), {
+      look: "quiet",
+    }),
   hasSecondFactor && button(t("reset_second_factor"), () => resetSecondFactor(user), { look: "quiet" }),
   button(t("reset_password"), () => resetPassword(user.id), { look: "quiet" }),
   button(t("end_sessions"), () => call("users/sign-out", { id: user.id }).then(() => toast(t("sessions_ended"))), {

@@ -10,9 +10,9 @@ import { has } from "../../shell/rights.js";
 import { call, navigate, url } from "../../shell/session.js";
 import { setDispositions, setTarget } from "./bulk-changes.js";
 import { loadQueues } from "./channel-targets.js";
+import { deleteQueue } from "./deletion.js";
 import { hoursFields } from "./general.js";
 import { maySeeMembers, newQueuePage, queueAddress, queuePage } from "./page.js";
-import { deleteQueue } from "./deletion.js";
 
 async function addSeveral() {
   let added = 0;

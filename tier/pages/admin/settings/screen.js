@@ -4,7 +4,7 @@ import { guardLeaving } from "../../components/leave-guard.js";
 import { ask, form } from "../../lib/dialog.js";
 import { h } from "../../lib/dom.js";
 import { field, fields } from "../../lib/form.js";
-import { Problem } from "../../lib/net.js";
+import { Problem, post } from "../../lib/net.js";
 import { addStyles } from "../../lib/styles.js";
 import { t } from "../../lib/text.js";
 import { attempt, button, toast } from "../../lib/ui.js";
@@ -28,11 +28,21 @@ async function createDomain(settings) {
   }
 }
 
+/** A released call leaves these off, so the page turns them on. */
+const CASES_OF_NEW_DOMAINS = { queue_reads_solved: true, sends_notices: true };
+
+/** @param {Json} settings */
+async function createAndOpen(settings) {
+  const query = { domain: (await createDomain(settings)).id };
+  await post(url("/api/settings/save", query), { settings: { cases: CASES_OF_NEW_DOMAINS } });
+  location.assign(url("/admin", query));
+}
+
 const addDomain = () =>
   ask(t("new_domain"), {
     text: t("new_domain_text"),
     fields: [field("name", { required: true })],
-    action: async (settings) => location.assign(url("/admin", { domain: (await createDomain(settings)).id })),
+    action: createAndOpen,
   });
 
 /** Asks before a retention gets shorter. @param {"retention" | "contact_retention" | "facts_retention"} kind @param {Json} settings */

@@ -42,7 +42,9 @@ export function fieldInputs({ update }) {
       const definitions = definedFields(directory.fields, "case");
       if (!definitions.length) return null;
       if (!isChangeable(detail)) {
-        const lines = facts(definitions.map((one) => [one.label, customFieldText(one, detail.fields[one.name]) || "–"]));
+        const lines = facts(
+          definitions.map((one) => [one.label, customFieldText(one, detail.fields[one.name]) || "–"]),
+        );
         return caseSection(t("case_field_section"), null, lines);
       }
       // A colleague's change does not interrupt typing.

@@ -52,7 +52,9 @@ export function storedDraft(reader, onrestore, signal) {
 
   /** @param {Summary} one */
   async function load(one) {
-    const { own, others } = mayHaveDraft(one) ? await call("cases/draft", { id: one.case_id }) : { own: null, others: [] };
+    const { own, others } = mayHaveDraft(one)
+      ? await call("cases/draft", { id: one.case_id })
+      : { own: null, others: [] };
     if (signal.aborted) return;
     patch(element, others.length > 0 && t("case_drafts_of", { count: others.length, names: others.join(", ") }));
     if (own && !localDraft(one.id)) {

@@ -23,7 +23,12 @@ export function threadPart(summary, isWatched, reader, signal) {
   /** @type {Message[]} */
   const mails = [];
   let readUpTo = -1;
-  const thread = staffThread(conversation, { summary: () => summary, details: () => details, answer: (mail, way) => reader.onanswer(mail, way), editAgain: (message) => reader.oneditagain(message) });
+  const thread = staffThread(conversation, {
+    summary: () => summary,
+    details: () => details,
+    answer: (mail, way) => reader.onanswer(mail, way),
+    editAgain: (message) => reader.oneditagain(message),
+  });
   const status = h("div", {}, h("p", "event", t("case_part_loading")));
   // Screen readers would announce these messages as new ones.
   thread.log.removeAttribute("role");

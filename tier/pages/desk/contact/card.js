@@ -207,7 +207,8 @@ export function contactCard(
     // An e-mail's sender is confirmed above its thread.
     const typed = usesEmailEditor(context?.summary.touchpoint) ? {} : context?.details.form;
     const dataTitle = usesEmailEditor(context?.summary.touchpoint) ? "mail_data" : "site_data";
-    const former = held?.former.filter((one) => one.id !== context?.summary.id && one.case_id !== context?.summary.case_id) ?? [];
+    const former =
+      held?.former.filter((one) => one.id !== context?.summary.id && one.case_id !== context?.summary.case_id) ?? [];
     const properties = parts?.labelledProperties(held?.properties ?? {}) ?? Object.entries(held?.properties ?? {});
     const past = section(
       isPartial ? "previous_in_queues" : "previous_conversations",

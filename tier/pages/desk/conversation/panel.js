@@ -36,7 +36,11 @@ const endings = new Map();
 export function conversationPanel(id, go, signal) {
   const reader = new Reader(id, signal);
   const writing = editor(id, reader, { take, mayFinish, finish }, signal);
-  const loaded = Promise.withResolvers();
+  /** @type {(value?: unknown) => void} */
+  let markReady;
+  const ready = new Promise((resolve) => {
+    markReady = resolve;
+  });
   /** @type {ReturnType<typeof import("../case/at-desk.js").caseAtDesk> | undefined} */
   let ownCase;
   /** Whether the agent has finished the case with a reply, and so wants the next one. */
@@ -75,7 +79,9 @@ export function conversationPanel(id, go, signal) {
 
   /** Returns the editor in which the agent can then send. */
   async function take() {
-    const taken = await (await loadActions()).takeHere(reader.news?.summary.case_id ?? inbox.rows.find((row) => row.id === id)?.case_id ?? "");
+    const taken = await (await loadActions()).takeHere(
+      reader.news?.summary.case_id ?? inbox.rows.find((row) => row.id === id)?.case_id ?? "",
+    );
     if (!taken || signal.aborted) return;
     if (taken !== id) return (await go.follow(taken))?.writing;
     // Without the preview, it could not be read until now.
@@ -130,7 +136,8 @@ export function conversationPanel(id, go, signal) {
   /** @param {Summary} one */
   function more(one) {
     const anchor = () => reader.actions.firstElementChild ?? reader.actions;
-    const open = async () => (await loadActions()).showMore(anchor(), one, reader, () => go.next(), ownCase?.menuItems(one));
+    const open = async () =>
+      (await loadActions()).showMore(anchor(), one, reader, () => go.next(), ownCase?.menuItems(one));
     const element = button(t("more_actions"), open, { icon: "more", look: "icon more", keys: "Alt+X" });
     element.ariaHasPopup = "menu";
     return element;
@@ -186,7 +193,13 @@ export function conversationPanel(id, go, signal) {
       reader.problem ??
       new Problem({ reason: one?.stage === "ended" ? "ENDED" : "NOT_OWNER", about: one?.owner && one.agent_name });
     const cause = problem.reason === "UNKNOWN" ? t("conversation_gone") : explain(problem);
-    return h("p", "notice", cause, writing.isUnsent() && ` ${t("draft_kept")}`, !go.showsFacts && button(t("next"), () => go.next()));
+    return h(
+      "p",
+      "notice",
+      cause,
+      writing.isUnsent() && ` ${t("draft_kept")}`,
+      !go.showsFacts && button(t("next"), () => go.next()),
+    );
   }
 
   function show() {
@@ -213,7 +226,7 @@ export function conversationPanel(id, go, signal) {
     patch(reader.actions, here && mine && !ending && [more(mine), isLive && actions(mine)], ofOthers);
     patch(reader.notice, mine ? ending?.notice() : standing(one));
     writing.show(isLive, Boolean(here && readable && !mine && ownCase?.mayTake(readable)));
-    if (readable || reader.problem) loaded.resolve(undefined);
+    if (readable || reader.problem) markReady();
     if (mine?.stage === "wrapping" && here && !skipWrapUp(mine))
       wrapping ??= reader.foot.appendChild(
         acts.wrapUp(
@@ -274,7 +287,7 @@ export function conversationPanel(id, go, signal) {
     element: reader.element,
     writing,
     /** Resolves when it can be shown. */
-    ready: loaded.promise,
+    ready,
     /** It has just replaced another panel. @param {import("../editor/editor.js").HandOver} [handOver] */
     appear(handOver) {
       if (reader.news) reader.showSummary(reader.news.summary);

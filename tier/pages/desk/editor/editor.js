@@ -168,7 +168,14 @@ export function editor(conversation, reader, panel, signal) {
     const mentions = note ? aids?.mentionedIn(content.text) : [];
     const assisted = note || content.template || !content.text ? {} : hooks.sending?.();
     afterwards?.push({ last_text: reader.thread.seen });
-    const message = sending.add({ ...content, ...assisted, conversation, note, mentions, afterwards: afterwards?.at(-1) });
+    const message = sending.add({
+      ...content,
+      ...assisted,
+      conversation,
+      note,
+      mentions,
+      afterwards: afterwards?.at(-1),
+    });
     reader.thread.expect(message);
     return message;
   }
@@ -225,7 +232,11 @@ export function editor(conversation, reader, panel, signal) {
     macro = chosen;
     const rest = macro?.actions.filter((kind) => kind !== "reply").map((kind) => word("action_kind", kind)) ?? [];
     const drop = iconButton("close", t("macro_drop"), () => setMacro(undefined));
-    patch(macroNotice, rest.length > 0 && h("p", "notice calm", t("macro_follows", { name: macro?.name, rest: [...new Set(rest)].join(", ") }), drop));
+    patch(
+      macroNotice,
+      rest.length > 0 &&
+        h("p", "notice calm", t("macro_follows", { name: macro?.name, rest: [...new Set(rest)].join(", ") }), drop),
+    );
   }
 
   /** @param {Macro} chosen */
@@ -244,7 +255,11 @@ export function editor(conversation, reader, panel, signal) {
     if (note || !canWait(reader.news?.summary)) return null;
     const solve = button(t("send_and_solve"), () => submit("solved"), { icon: "check", look: "finish" });
     solve.title = `${t("send_and_solve")} (${isApple() ? "⌘" : "Ctrl"}+Shift+Enter)`;
-    const pending = button(t("send_and_pending"), () => submit("pending"), { icon: "pending", look: "finish", keys: "Alt+Enter" });
+    const pending = button(t("send_and_pending"), () => submit("pending"), {
+      icon: "pending",
+      look: "finish",
+      keys: "Alt+Enter",
+    });
     return [pending, solve];
   }
 
@@ -399,7 +414,12 @@ export function editor(conversation, reader, panel, signal) {
     handOver() {
       const field = writtenField();
       stored?.stop();
-      return { conversation, note, macro, caret: field && field === document.activeElement ? caretOf(field) : undefined };
+      return {
+        conversation,
+        note,
+        macro,
+        caret: field && field === document.activeElement ? caretOf(field) : undefined,
+      };
     },
     /** @param {HandOver} former */
     takeOver(former) {

@@ -118,7 +118,9 @@ export function emailEditor(conversation, reader, on, signal) {
 
   function quoteNotice() {
     const { about, about_conversation, is_forward } = state.headers;
-    const mail = mails().find((one) => one.number === about && one.conversation === (about_conversation || conversation));
+    const mail = mails().find(
+      (one) => one.number === about && one.conversation === (about_conversation || conversation),
+    );
     const isThirdParty = Boolean(mail && isWithThirdParty(mail));
     const name = isolated(mail?.envelope?.from_name || mail?.envelope?.from || capabilities()?.address || "");
     const quotes = isThirdParty ? "quotes_third_party" : "quotes";
@@ -199,7 +201,12 @@ export function emailEditor(conversation, reader, on, signal) {
   /** Shows a change that the agent made, and saves the draft. @param {Partial<State>} changes */
   function edit(changes = {}) {
     render({ error: "", isEditedSinceSend: true, ...changes });
-    const draft = { heading: state.headers, html: body.read(), isWritten: isWritten(), isChosen: state.isChosen || state.isTyped };
+    const draft = {
+      heading: state.headers,
+      html: body.read(),
+      isWritten: isWritten(),
+      isChosen: state.isChosen || state.isTyped,
+    };
     if (hasDraft()) saveEmailDraft(conversation, draft, state.files);
     else deleteEmailDraft(conversation);
     on.onedit();

@@ -99,7 +99,8 @@ export function defaultHeaders(mails, details) {
   const participants = participantsOf(details);
   const asked = splitAddresses(heading.to);
   const isOwn = last && details && isFromCustomer(last, details);
-  const keepsAsked = !isFixed && (isOwn || !participants.length || asked.some((one) => participants.includes(bare(one))));
+  const keepsAsked =
+    !isFixed && (isOwn || !participants.length || asked.some((one) => participants.includes(bare(one))));
   const to = keepsAsked ? asked : participants.slice(0, 1);
   const others = isOwn && keepsAsked ? participants.slice(1) : participants;
   return { ...heading, to: to.join(", "), cc: without(others, to).join(", ") };

@@ -2,7 +2,7 @@
 
 import { h } from "../../lib/dom.js";
 import { t, word } from "../../lib/text.js";
-import { directory, url } from "../../shell/session.js";
+import { directory } from "../../shell/session.js";
 
 /** Its outcome, or else its state. Nothing for another conversation. @param {Pick<Summary, "call">} one */
 export function callBadge({ call }) {

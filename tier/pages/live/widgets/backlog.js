@@ -94,6 +94,8 @@ export const briefColumns = () => columns(false, []).map(({ label, cell }) => [l
 export class BacklogReader {
   /** @type {Api.QueueBacklog[] | undefined} */
   counts;
+  /** The queues with cases that no enabled agent has. @type {string[]} */
+  unstaffed = [];
   problem = "";
   #nextReadAt = 0;
 
@@ -102,7 +104,7 @@ export class BacklogReader {
     if (Date.now() < this.#nextReadAt) return;
     this.#nextReadAt = Number.POSITIVE_INFINITY;
     try {
-      this.counts = (await call("cases/backlog")).queues;
+      ({ queues: this.counts, unstaffed: this.unstaffed } = await call("cases/backlog"));
       this.problem = "";
     } catch (error) {
       this.problem = explain(error);
@@ -117,12 +119,41 @@ export class BacklogReader {
   }
 }
 
+/**
+ * What a supervisor should see of the cases without scrolling: missed and near deadlines, and queues that nobody serves.
+ * @param {BacklogReader} reader @param {LiveFilter} filter @param {boolean} hasLinks
+ */
+export function caseWarnings(reader, filter, hasLinks) {
+  const rows = reader.rows(filter);
+  /** @param {TextKey} text @param {number} count @param {string} look @param {Partial<Api.CaseFilter>} conditions */
+  function warning(text, count, look, conditions) {
+    const queues = filter.queue ? [filter.queue] : [];
+    const href = casesUrl({ view: "unsolved", filter: { queues, ...conditions }, order: "due" });
+    return (
+      count > 0 &&
+      h(hasLinks ? "a" : "span", { class: `tag ${look}`, href: hasLinks ? href : null }, t(text, { count }))
+    );
+  }
+  const unstaffed = rows.filter(({ id, open }) => open > 0 && reader.unstaffed.includes(id));
+  const [overdue, dueSoon] = [sum(rows, (row) => row.overdue), sum(rows, (row) => row.due_within_hour)];
+  return [
+    warning("live_cases_overdue", overdue, "bad", { due_within_minutes: 0 }),
+    warning("live_cases_due_soon", dueSoon, "warm", { due_within_minutes: 60 }),
+    warning(
+      "live_cases_unstaffed",
+      sum(unstaffed, (row) => row.open),
+      "bad",
+      { queues: unstaffed.map(({ id }) => id) },
+    ),
+  ];
+}
+
 /** @type {LiveWidgetMaker} */
 export function backlog(slot) {
   const { tools, body, steady, controls } = slot;
-  const reader = new BacklogReader();
-  /** The filter with which the present counts were drawn. */
-  let drawnFor = "";
+  const reader = controls.backlog;
+  /** The filter and the counts that were last drawn. */
+  let [drawnFor, drawnCounts, drawnProblem] = ["", reader.counts, ""];
   const table = new SortedTable(t("live_widget.backlog"), columns(controls.canList), { ...slot, redraw });
 
   function redraw() {
@@ -131,12 +162,11 @@ export function backlog(slot) {
   }
 
   return ({ filter }) => {
-    reader.readIfDue(redraw);
     // With hundreds of queues, the table is too large to draw every second.
-    if (drawnFor === JSON.stringify(filter)) return;
-    drawnFor = JSON.stringify(filter);
-    table.columns = columns(controls.canList);
     const { counts, problem } = reader;
+    if (drawnFor === JSON.stringify(filter) && drawnCounts === counts && drawnProblem === problem) return;
+    [drawnFor, drawnCounts, drawnProblem] = [JSON.stringify(filter), counts, problem];
+    table.columns = columns(controls.canList);
     const rows = reader.rows(filter);
     if (rows.length || problem) slot.appear();
     const total = [

@@ -170,7 +170,10 @@ export const staff = {
   case_follow: "Follow",
   case_unfollow: "Stop following",
   case_followers: "Followers",
-  case_drafts_of: { one: "{names} has a draft in this case.", other: "These colleagues have a draft in this case: {names}." },
+  case_drafts_of: {
+    one: "{names} has a draft in this case.",
+    other: "These colleagues have a draft in this case: {names}.",
+  },
   case_required_fields: "Fill in these fields to solve the case",
   case_field_missing: "“{name}” is still empty.",
   case_mark_spam: "Mark as spam",
@@ -178,7 +181,8 @@ export const staff = {
   case_restore: "Restore",
   "case_remove.spam": { one: "Mark {count} case as spam", other: "Mark {count} cases as spam" },
   "case_remove.deleted": { one: "Delete {count} case", other: "Delete {count} cases" },
-  "case_remove_text.spam": "Spam leaves all lists and figures, and its sender is blocked. You can restore it under Spam for 30 days.",
+  "case_remove_text.spam":
+    "Spam leaves all lists and figures, and its sender is blocked. You can restore it under Spam for 30 days.",
   "case_remove_text.deleted": "You can restore a case under Deleted for 30 days. Then it is erased with its messages.",
   "backlog_view.inbox": "Inbox",
   "backlog_view.followed": "Followed",
@@ -195,7 +199,10 @@ export const staff = {
   backlog_day: "Day",
   backlog_days: { one: "{count} day", other: "{count} days" },
   bulk_select_all: { one: "Select {count}", other: "Select all {count}" },
-  bulk_withheld: { one: "{count} case is left out, because you may not change it.", other: "{count} cases are left out, because you may not change them." },
+  bulk_withheld: {
+    one: "{count} case is left out, because you may not change it.",
+    other: "{count} cases are left out, because you may not change them.",
+  },
   bulk_refused: { one: "{count} was not changed", other: "{count} were not changed" },
   bulk_progress: "Progress",
   bulk_stop: "Stop",
@@ -208,7 +215,8 @@ export const staff = {
   "notice_kind.deadline": "A deadline is near, or was missed",
   "notice_kind.followed": "A case that I follow has news",
   absence_of: "Absence of {name}",
-  absence_text: "During an absence, open cases and those that come back go to the deputy. Approved leave of a day or more counts too.",
+  absence_text:
+    "During an absence, open cases and those that come back go to the deputy. Approved leave of a day or more counts too.",
   absence_first_day: "First day",
   absence_last_day: "Last day",
   deputy: "Deputy",

@@ -357,4 +357,5 @@ export const staff = {
   own_absence: "Absence",
   opens_next_case: "Open the next case after sending",
   opens_next_case_hint: "This applies to “Send and solve” and “Send and set to pending”.",
+  command_search_cases: "Search the cases for “{text}”",
 };

@@ -176,7 +176,10 @@ export const staff = {
   case_follow: "Seguir",
   case_unfollow: "Dejar de seguir",
   case_followers: "Seguidores",
-  case_drafts_of: { one: "{names} tiene un borrador en este caso.", other: "Estas personas tienen un borrador en este caso: {names}." },
+  case_drafts_of: {
+    one: "{names} tiene un borrador en este caso.",
+    other: "Estas personas tienen un borrador en este caso: {names}.",
+  },
   case_required_fields: "Rellena estos campos para resolver el caso",
   case_field_missing: "«{name}» sigue vacío.",
   case_mark_spam: "Marcar como spam",
@@ -184,8 +187,10 @@ export const staff = {
   case_restore: "Restaurar",
   "case_remove.spam": { one: "Marcar {count} caso como spam", other: "Marcar {count} casos como spam" },
   "case_remove.deleted": { one: "Eliminar {count} caso", other: "Eliminar {count} casos" },
-  "case_remove_text.spam": "El spam sale de todas las listas y cifras, y su remitente queda bloqueado. Puedes restaurarlo en Spam durante 30 días.",
-  "case_remove_text.deleted": "Puedes restaurar un caso en Eliminados durante 30 días. Después se borra con sus mensajes.",
+  "case_remove_text.spam":
+    "El spam sale de todas las listas y cifras, y su remitente queda bloqueado. Puedes restaurarlo en Spam durante 30 días.",
+  "case_remove_text.deleted":
+    "Puedes restaurar un caso en Eliminados durante 30 días. Después se borra con sus mensajes.",
   "backlog_view.inbox": "Bandeja de entrada",
   "backlog_view.followed": "Seguidos",
   "backlog_view.spam": "Spam",
@@ -201,7 +206,10 @@ export const staff = {
   backlog_day: "Día",
   backlog_days: { one: "{count} día", other: "{count} días" },
   bulk_select_all: { one: "Seleccionar {count}", other: "Seleccionar los {count}" },
-  bulk_withheld: { one: "Se omite {count} caso, porque no puedes cambiarlo.", other: "Se omiten {count} casos, porque no puedes cambiarlos." },
+  bulk_withheld: {
+    one: "Se omite {count} caso, porque no puedes cambiarlo.",
+    other: "Se omiten {count} casos, porque no puedes cambiarlos.",
+  },
   bulk_refused: { one: "{count} no se cambió", other: "{count} no se cambiaron" },
   bulk_progress: "Progreso",
   bulk_stop: "Detener",
@@ -214,7 +222,8 @@ export const staff = {
   "notice_kind.deadline": "Un plazo está cerca o ha vencido",
   "notice_kind.followed": "Hay novedades en un caso que sigo",
   absence_of: "Ausencia de {name}",
-  absence_text: "Durante una ausencia, los casos abiertos y los que vuelven pasan al suplente. También cuentan las ausencias aprobadas de un día o más.",
+  absence_text:
+    "Durante una ausencia, los casos abiertos y los que vuelven pasan al suplente. También cuentan las ausencias aprobadas de un día o más.",
   absence_first_day: "Primer día",
   absence_last_day: "Último día",
   deputy: "Suplente",
@@ -226,7 +235,8 @@ export const refusals = {
   case_has_failure: "Un mensaje de este caso no ha llegado. Revísalo primero.",
   case_lacks_fields: "Rellena estos campos antes de resolver el caso: {fields}",
   case_is_reserved: "Este caso espera a {name}. Para tomarlo, ponte como su responsable.",
-  case_channel_is_busy: "El cliente está escribiendo en el caso {number} por este canal. Responde allí, o espera a que ese caso quede pendiente o en pausa.",
+  case_channel_is_busy:
+    "El cliente está escribiendo en el caso {number} por este canal. Responde allí, o espera a que ese caso quede pendiente o en pausa.",
   case_deletion_forbidden: "Solo los supervisores eliminan y restauran casos. Pídeselo a uno.",
   owner_is_disabled: "{name} está desactivado. Elige a otra persona.",
   bulk_is_busy: "Hay demasiados cambios de casos en curso. Espera a que termine uno.",

@@ -354,4 +354,5 @@ export const staff = {
   own_absence: "Ausencia",
   opens_next_case: "Abrir el siguiente caso tras enviar",
   opens_next_case_hint: "Se aplica a «Enviar y resolver» y «Enviar y dejar pendiente».",
+  command_search_cases: "Buscar «{text}» en los casos",
 };

@@ -19,9 +19,15 @@ pub async fn build(
     conversation: &ConversationId,
     action_run: &str,
 ) -> Result<std::result::Result<Request, Fault>> {
-    let (verified, claimed_email) = match conversation::find(db, conversation).await? {
-        Some(found) => (connections::verified(db, &found).await?, claimed_email(db, &found).await?),
+    let found = conversation::find(db, conversation).await?;
+    let (verified, claimed_email) = match &found {
+        Some(found) => (connections::verified(db, found).await?, claimed_email(db, found).await?),
         None => (VerifiedAddresses::default(), String::new()),
+    };
+    // Salesforce finds its record by this id. A case has that of its first conversation.
+    let conversation: &str = match &found {
+        Some(found) if matches!(action, Action::Case(_)) && !found.case_id.is_empty() => &found.case_id,
+        _ => conversation,
     };
     let subject =
         RequestContext { conversation, action_run, verified: &verified, claimed_email: &claimed_email };

@@ -120,10 +120,7 @@ impl Office {
             let envelope = mail.body.envelope.unwrap();
             change!(self.shop, sending::accept(&thread, number, &[])).unwrap();
             change!(self.shop, jobs::finish(job)).unwrap();
-            self.sent.push(SentMail {
-                id: envelope.id,
-                to: envelope.to[0].clone()
-            });
+            self.sent.push(SentMail { id: envelope.id, to: envelope.to[0].clone() });
         }
         !due.is_empty()
     }

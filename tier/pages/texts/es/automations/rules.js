@@ -377,7 +377,7 @@ export const rules = {
   "about_recipe.escalate": "Un agente pasa una conversación a Zendesk como ticket de prioridad alta.",
   "about_recipe.reply_pending": "Una macro que pide más detalles al cliente y espera su respuesta.",
   "about_recipe.reply_solve": "Una macro que envía una respuesta final y resuelve el caso.",
-  "about_recipe.hold": "Una macro que pone el caso en espera. Vuelve a su responsable a los dos días.",
+  "about_recipe.hold": "Una macro que pone el caso en pausa. Vuelve a su responsable a los dos días.",
   "about_recipe.solve_pending": "Resuelve un caso cuyo cliente lleva cinco días sin responder.",
   "about_recipe.remind_pending": "Escribe a un cliente que lleva dos días sin responder.",
   "about_recipe.missed_deadline": "Sube la prioridad del caso a 9 y añade una nota.",

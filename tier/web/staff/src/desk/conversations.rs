@@ -95,7 +95,10 @@ pub(crate) async fn inbox(caller: &Caller, ListRequest { filter }: ListRequest) 
 }
 
 /// The ids of the agent's own conversations that match a filter.
-pub(crate) async fn mine(caller: &Caller, ListRequest { filter }: ListRequest) -> Result<Vec<ConversationId>> {
+pub(crate) async fn mine(
+    caller: &Caller,
+    ListRequest { filter }: ListRequest,
+) -> Result<Vec<ConversationId>> {
     Ok(conversation_lists::ids_of_work(caller.store(), caller.agent(), &filter).await?)
 }
 
