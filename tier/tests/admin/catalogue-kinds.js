@@ -635,7 +635,7 @@ export const OTHER_DELETIONS = [
   ...["me/second-factor/remove", "my-week/revoke-link", "people/remove-role", "recordings/delete", "set-aside/delete"],
   ...["quality/reviews/delete", "quality/reviews/delete-unfinished", "quality/calibrations/delete"],
   ...["planning/forecasts/remove-change", "planning/imports/remove", "knowledge/articles/remove-language"],
-  "conferences/remove",
+  ...["conferences/remove", "cases/bulk/remove"],
 ];
 
 async function storedCategory({ admin }, { id }) {

@@ -9,7 +9,8 @@ import { eventuallyEqual, eventuallyMatch } from "../harness/browser/eventually.
 import { goTo, redraw } from "../harness/browser/navigation.js";
 import { companyWithMailbox, listsCases, pickByKeys, pressKeys, subjects } from "../harness/cases/backlog.js";
 import { calendarTime, caseOf, DAY_MS, MINUTE_MS, settledCase } from "../harness/cases/company.js";
-import { allowEditing, body, sendNow } from "../harness/mail/desk.js";
+import { allowEditing, body } from "../harness/mail/desk.js";
+import { until } from "../harness/processes.js";
 import { sharedAccount } from "../harness/shared-account.js";
 
 const LAPTOP = { viewport: { width: 1366, height: 768 } };
@@ -151,7 +152,7 @@ describe("the Cases screen", needsBrowser, () => {
     const view = new URL(ana.url()).searchParams.get("view");
     await goTo(ana, "/cases", { view, filter: '{"queues":7,', order: "up", offset: "-3" });
     await listsCases(ana, "Cracked shell", "Bent wheel");
-    await ana.getByRole("heading", { name: "Waiting for an agent" }).waitFor();
+    await ana.getByRole("heading", { name: "Inbox" }).waitFor();
   });
 
   it("changes many cases by keyboard, and tells which were refused", async () => {
@@ -191,7 +192,7 @@ describe("the Cases screen", needsBrowser, () => {
     for (const { id } of [first, second]) assert.equal((await settledCase(firm, id)).state, "solved");
   });
 
-  it("lets an agent answer one mail after another without the mouse", async () => {
+  it("lets an agent answer, solve and open the next mail with one key", async () => {
     const firm = await companyWithMailbox(account);
     await firm.admin.call("Admin/ChangeQueue", {
       queue: firm.support,
@@ -207,25 +208,23 @@ describe("the Cases screen", needsBrowser, () => {
     ]);
     const page = allowEditing(await (await firm.agent("Ana")).page("/cases", LAPTOP));
     await page.getByLabel("Status").waitFor();
+    await link(page, "Waiting for an agent 4").click();
     await focused(link(page, "Of Ben"));
     await pressKeys(page, "f");
     await pickByKeys(page, "Filter by", "minimum");
     await page.keyboard.type("5");
     await pressKeys(page, "Enter");
     await listsCases(page, "Of Ben", "Urgent", "Important");
+    await pressKeys(page, "Alt+n");
     for (const { id, number } of [urgent, important]) {
-      await pressKeys(page, "Alt+n");
       await see(page.locator(".head"), `#${number}`);
       await focused(body(page));
       await page.keyboard.type("We are on it.");
-      await sendNow(page);
-      await see(page.getByRole("log"), /^Sent$/);
-      await pressKeys(page, "Alt+w");
-      await button(page, "Undo").waitFor();
-      await pressKeys(page, "Alt+w");
-      await see(page, "Ready for the next one");
+      await pressKeys(page, "Control+Shift+Enter");
+      await see(page, `Case #${number} is solved.`);
       assert.equal((await settledCase(firm, id)).state, "solved");
     }
+    await see(page, "Ready for the next one");
     await pressKeys(page, "Alt+n");
     await see(page, "No case is waiting for you in “Waiting for an agent, with your filters”");
     assert.equal((await caseOf(firm, ofBen.id)).owner, ben.agent);
@@ -235,6 +234,33 @@ describe("the Cases screen", needsBrowser, () => {
     await listsCases(page, "Of Ben", "Routine");
     await pressKeys(page, "End", "t");
     await see(page.locator(".head"), `#${routine.number}`);
+  });
+
+  it("keeps a draft when its tab is closed, and marks all matches as spam", async () => {
+    const firm = await companyWithMailbox(account);
+    const offers = Array.from({ length: 55 }, (_, at) => ({ subject: `Offer ${at}`, customer: "Seller" }));
+    const [{ id, number }] = await firm.addCases([{ subject: "Flat tyre" }, ...offers]);
+    const ana = await firm.agent("Ana");
+    const first = allowEditing(await ana.page(`/cases/${number}`, LAPTOP));
+    await first.getByLabel("Status").waitFor();
+    await see(first, "Writing a reply takes it to your desk.");
+    await body(first).click();
+    await first.keyboard.type("We will mend it today.", { delay: 30 });
+    await until(async () => /We will mend it today/.test(JSON.stringify(await ana.call("cases/draft", { id }))));
+    assert.equal((await caseOf(firm, id)).owner, ana.agent);
+    await first.close();
+
+    const page = allowEditing(await ana.page(`/cases/${number}`, LAPTOP));
+    await see(body(page), "We will mend it today.");
+    await assertUsable(page);
+    await link(page, "Cases").click();
+    await focused(link(page, "Offer 0"));
+    await pressKeys(page, "Control+a");
+    await press(page, "Select all 55");
+    await choose(page, "Mark as spam", "Actions");
+    await press(page.getByRole("dialog"), /spam|Apply/);
+    await link(page, "Spam 55").waitFor();
+    assert.equal((await caseOf(firm, id)).state, "open");
   });
 
   it("keys alone edit, merge and solve a case, and an unsent reply is not left by mistake", async () => {

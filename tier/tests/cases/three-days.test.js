@@ -128,7 +128,7 @@ describe("a case that lasts three days", { skip: needsBrowser.skip || needsMail.
     await see(side, VERDICT);
     const channels = async () =>
       (await dividers(leos).allTextContents()).map((text) => text.match(/^(E-mail|Side|WhatsApp)/)?.[0]);
-    await eventuallyEqual(channels, ["E-mail", "E-mail", "Side", "E-mail", "WhatsApp"]);
+    await eventuallyEqual(channels, ["E-mail", "E-mail", "Side", "WhatsApp"]);
     await write(leos, "Within two days.");
     await see(caseThread(leos), "Within two days.");
     await solve(leos);

@@ -61,9 +61,9 @@ describe("the customer of an e-mail", needsMail, () => {
     assert.equal((await queued(1))[0].queue, firm.billing);
     const page = await (await firm.agent("Eva", [firm.billing])).page();
     await press(page, "Accept");
-    await see(page, `Sam · ${SALES}: sender not verified`);
+    await see(page, "This looks like a forwarded e-mail from");
     await idle(page);
-    assert.equal(await page.getByText(/not verified|unverified/i).count(), 1);
+    assert.equal(await page.getByText(/sender not verified/).count(), 0);
     assert.equal(await page.getByRole("button", { name: "Reply to all" }).count(), 0);
 
     const change = { conversation: (await firm.live())[0].id, email: ANA };

@@ -233,7 +233,7 @@ describe("actions at the desk", needsBrowser, () => {
     await press(ana, "Billing Inbox");
     await lists(ana, MINE, "Diego");
 
-    await ana.route("**/Assign?*", (route) => route.abort(), { times: 1 });
+    await ana.route("**/cases/take?*", (route) => route.abort(), { times: 1 });
     await item(ana, MINE, "Diego").locator(".selector").click();
     await item(ana, "Inbox", "Emma").locator(".selector").click();
     await act("End and complete");

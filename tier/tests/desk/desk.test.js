@@ -72,7 +72,6 @@ describe("the desk", needsBrowser, () => {
     await see(ben, "Ready for the next one");
 
     await meet(visitor, ana, "One more thing");
-    await button(ana, /Solved/).waitFor();
     await eventuallyEqual(
       () => ana.locator(".case-part .bubble").allTextContents(),
       ["My invoice is wrong", "Ben knows more", "Charged twice", "Refunded", "Refund of 20"],
@@ -97,7 +96,7 @@ describe("the desk", needsBrowser, () => {
     const firm = await company(account);
     const app = await firm.app({ routes: [{ field: "plan", value: "plus", priority: 7 }] });
     const ana = await (await firm.agent("Ana")).page("/desk", { timezoneId: "UTC" });
-    const askedPeriod = watchPeriod(ana, "conversations/inbox");
+    const askedPeriod = watchPeriod(ana, "cases");
     await app.begin("Carla", "Where is it?", {
       data: { plan: "Plus" },
       earlier: [{ author: "bot", text: "I cannot help" }],
@@ -121,8 +120,7 @@ describe("the desk", needsBrowser, () => {
     await shows("José Núñez", "Carla");
     await item(ana, "Inbox", "Carla").click();
     await see(log(ana), "I cannot help");
-    await button(ana, "Take").waitFor();
-    assert.equal(await editor(ana).isVisible(), false);
+    await see(ana, "Writing a reply takes it to your desk");
     await assertUsable(ana);
     await press(ana, "Take");
     await item(ana, MINE, "Carla").waitFor();
@@ -145,7 +143,7 @@ describe("the desk", needsBrowser, () => {
     const ben = await firm.agent("Ben");
     const bensDesk = await ben.desk();
     const hold = (address) => new Promise((resolve) => ana.route(address, resolve, { times: 1 }));
-    const [assigning, sending] = [hold("**/Assign?*"), hold("**/send?*")];
+    const [assigning, sending] = [hold("**/cases/take?*"), hold("**/send?*")];
     await arrive(app, ana, "Inbox", "Carla");
     const thread = await app.begin("Diego", "Hello");
     await firm.settle();
@@ -155,8 +153,8 @@ describe("the desk", needsBrowser, () => {
     await press(ana, "Take");
     const lateAssignment = await assigning;
     await bensDesk.command("Assign", { conversation: carla.routing });
+    await firm.settle();
     await lateAssignment.continue();
-    await see(ana, "Another agent has already taken this conversation");
     await see(ana, "Ben has this conversation now");
     assert.equal(await editor(ana).isVisible(), false);
 
@@ -185,8 +183,9 @@ describe("the desk", needsBrowser, () => {
     const transcript = async () => (await firm.admin.download("transcript", { conversation: id })).text();
     // The page sends the note when it hears of the end.
     await eventuallyMatch(transcript, /Half a note/);
-    await idle(ana);
-    assert.equal(await editor(ana).isVisible(), false);
+    await see(ana, "This case is solved.");
+    await see(ana.locator(".head"), "Carla");
+    await focused(ana.locator(".stage"));
   });
 
   it("a call that another service starts takes notes, but no replies", async () => {

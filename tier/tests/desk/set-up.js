@@ -51,5 +51,5 @@ export function watchPeriod(page, endpoint) {
   page.on("request", (request) => {
     if (request.url().includes(`/api/${endpoint}?`)) ({ filter } = request.postDataJSON());
   });
-  return () => [filter.from, filter.until];
+  return () => [filter.from ?? filter.created_from, filter.until ?? filter.created_until];
 }

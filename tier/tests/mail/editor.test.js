@@ -233,7 +233,7 @@ describe("the editor of e-mails", { skip: needsBrowser.skip || needsMail.skip },
     );
 
     await firm.admin.call("contacts/create", { name: "Rosalía Known", email: "rk@customer.test.example" });
-    await press(page, "Cc, Bcc");
+    await line(page, "Cc").fill("");
     await typeAll(page, "be");
     await see(page.getByRole("option", { name: BEN, selected: true }), "In this conversation");
     await assertAccessible(page);

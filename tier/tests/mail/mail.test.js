@@ -271,7 +271,7 @@ describe("e-mail", needsMail, () => {
     assert.deepEqual([sent.headers.subject, desk.threads], ["Offer", []]);
   });
 
-  it("a bounce marks its message; delays and absence notes open and wake nothing", async () => {
+  it("a bounce marks its message and opens its case; delays and absence notes open and wake nothing", async () => {
     const { mail, firm, all, shown, answer, close, logged } = await office({ auto_reply: THANKS });
     await mail.send({ text: "Question" });
     const question = await shown("Question");
@@ -295,10 +295,12 @@ describe("e-mail", needsMail, () => {
     const transcript = () => firm.admin.download("transcript", question).then((answer) => answer.text());
     await until(async () => (await transcript()).includes("Away"));
     assert.deepEqual((await firm.admin.call("failures")).rows, []);
+    assert.deepEqual(await firm.live(), []);
     await mail.send({ returnPath: "", raw: lateBounce(slow.envelope.id) });
     const failure = await until(async () => (await firm.admin.call("failures")).rows[0]);
     assert.deepEqual([failure.subject, failure.cause], [question.conversation, "no_recipient"]);
-    assert.deepEqual(await firm.live(), []);
+    const [opened] = await firm.live();
+    assert.deepEqual([opened.case.state, opened.case.failure], ["open", "new"]);
   });
 
   it("two help desks cannot loop, and a blocked sender is set aside", async () => {

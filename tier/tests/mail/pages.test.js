@@ -103,8 +103,8 @@ describe("the pages of e-mail", { skip: needsBrowser.skip || needsMail.skip }, (
     await saveForm(page, { ...servers(mail, SUPPORT), Password: mail.password });
     for (const text of ["The test has passed.", `Send an e-mail to ${SUPPORT}`]) await see(page, text);
     await mail.send({ text: "My first e-mail" });
-    await press(page, "Accept");
-    await page.getByRole("option").filter({ hasText: "Hello" }).click();
+    await follow(/^Desk/);
+    await page.getByRole("listbox", { name: "Inbox" }).getByRole("option").filter({ hasText: "Hello" }).click();
     await see(log(page), "My first e-mail");
   });
 
@@ -162,12 +162,12 @@ describe("the pages of e-mail", { skip: needsBrowser.skip || needsMail.skip }, (
       files: { "a.txt": "A", "b.pdf": "B" },
     });
     for (const text of ["a.txt", "b.pdf", "Automatic message"]) await see(log(page), text);
-    await hasHeading(page, ANA, "", "", "Re: Bell");
+    await hasHeading(page, ANA, BEN, "", "Re: Bell");
     await see(body(page), "Eva Marín");
     await press(page, "Send");
     await see(page, "Write a message or attach a file.");
 
-    await press(mailWith(page, "a.txt"), "Reply to all");
+    await press(mailWith(page, "a.txt"), "Reply");
     await hasHeading(page, ANA, BEN, "", "Re: Bell");
     await typeAll(page, "A ", "Control+b", "new", "Control+b", " bell:\nbrass", "Control+Shift+8", "\nloud\n\n");
     await typeAll(page, "Control+k");
@@ -204,7 +204,7 @@ describe("the pages of e-mail", { skip: needsBrowser.skip || needsMail.skip }, (
     // Ben also has the customer's own e-mail.
     const copies = [(await mail.expect(BEN, "Bell", 2))[1], (await mail.expect(SALES, "Bell"))[0]];
     for (const { headers } of copies) assert.equal(headers["message-id"], answer.headers["message-id"]);
-    await hasHeading(page, ANA, "", "", "Re: Bell");
+    await hasHeading(page, ANA, BEN, "", "Re: Bell");
 
     await mail.send({ ...mail.replyTo(answer), text: "Thanks!" });
     const [download] = await Promise.all([

@@ -200,15 +200,14 @@ describe("spoken flows", needsPhones(), () => {
     await hasRecorded(firm, id);
     await rosa.hangUp();
     await hasCalls(firm, "voicemail by customer");
-    await page.getByRole("link", { name: "1 voicemail is waiting" }).click();
-    await page.getByText("Voicemail", { exact: true }).waitFor();
-    await press(page, "Take the next");
+    await page.getByRole("listbox", { name: "Inbox" }).getByText("Voicemail", { exact: true }).waitFor();
+    await press(page, /^Take the next/);
     await page.getByRole("button", { name: /^Play/ }).waitFor();
     await assertAccessible(page);
     assert.equal((await firm.admin.call("cases/get", { id })).owner, agent.agent);
     const colleague = await firm.agent("Ben", [firm.billing]);
     assert.deepEqual(await colleague.call("cases/take-next"), { id: "", to_call_back: null });
-    await assert.rejects(colleague.call("cases/take", { id }), { reason: "NOT_OWNER" });
+    await assert.rejects(colleague.call("cases/take", { id }), { code: "case_is_reserved" });
     await press(page, "Call back");
     await ana.answer();
     await rosa.answer();

@@ -87,18 +87,24 @@ async fn without_own(
     addresses: Vec<String>,
 ) -> Result<Vec<String>> {
     let read = |address| email_replies::read_recipients(&[address]).ok()?.pop();
-    let mut known = vec![details.reply_to.clone()];
-    known.extend(config.own_addresses()?.into_iter().filter_map(read));
+    let own: Vec<String> = config.own_addresses()?.into_iter().filter_map(read).collect();
     let mut copies: Vec<String> = Vec::new();
     for address in addresses.into_iter().filter_map(read) {
-        if !known.contains(&address) && !copies.contains(&address) {
+        if address != details.reply_to && !reaches(&address, &own) && !copies.contains(&address) {
             copies.push(address);
         }
     }
     if copies.iter().any(|address| !details.copies.contains(address)) {
         let mailboxes = touchpoint_configs::mailbox_addresses(db, &config.account).await?;
-        copies.retain(|address| !mailboxes.iter().any(|own| own.eq_ignore_ascii_case(address)));
+        copies.retain(|address| !reaches(address, &mailboxes));
     }
     copies.truncate(RECIPIENTS_MAX - 1);
     Ok(copies)
+}
+
+/// Whether mail to an address arrives in one of some mailboxes, as that to `help+bells@shop.test` does in `help@shop.test`.
+fn reaches(address: &str, mailboxes: &[String]) -> bool {
+    let (name, domain) = address.rsplit_once('@').unwrap_or((address, ""));
+    let untagged = format!("{}@{domain}", name.split_once('+').map_or(name, |(name, _)| name));
+    mailboxes.iter().any(|own| own.eq_ignore_ascii_case(address) || own.eq_ignore_ascii_case(&untagged))
 }

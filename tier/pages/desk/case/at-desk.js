@@ -92,7 +92,7 @@ export function caseAtDesk(reader, panel, signal) {
   }
 
   const reload = () => attempt(() => load().catch(retryLater));
-  const isUnattended = () => reader.news?.summary.owner !== directory.agent;
+  const isUnattended = () => !directory.agent || reader.news?.summary.owner !== directory.agent;
 
   reader.aboveCard.append(side, macros.element);
   reader.fillEditor = panel.fillEditor;

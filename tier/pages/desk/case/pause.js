@@ -3,10 +3,11 @@
 import "./load-assets.js";
 import { ask } from "../../lib/dialog.js";
 import { h } from "../../lib/dom.js";
+import { Problem } from "../../lib/net.js";
 import { fill, t, word } from "../../lib/text.js";
 import { toast } from "../../lib/ui.js";
 import { caseUrl } from "../../shell/case-labels.js";
-import { call, desk } from "../../shell/session.js";
+import { call, desk, QUIET } from "../../shell/session.js";
 import { askUntil } from "../actions/snooze.js";
 import { hasEmailDraft } from "../email/reply-headers.js";
 
@@ -39,4 +40,7 @@ export async function pauseCase(one, pause) {
 }
 
 /** Takes a case without leaving the screen, and returns its conversation. A voicemail has none. @param {string} id */
-export const takeHere = async (id) => (await call("cases/take", { id, epoch: desk.epoch })).id;
+export async function takeHere(id) {
+  if (QUIET.includes(desk.status)) throw new Problem({ reason: "STALE_EPOCH" }, 400);
+  return (await call("cases/take", { id, epoch: desk.epoch })).id;
+}

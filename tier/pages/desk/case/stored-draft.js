@@ -5,7 +5,7 @@ import { randomId } from "../../lib/net.js";
 import { inTab } from "../../lib/storage.js";
 import { t } from "../../lib/text.js";
 import { attempt } from "../../lib/ui.js";
-import { call, now, on, unlessTemporary, url } from "../../shell/session.js";
+import { call, directory, now, on, unlessTemporary, url } from "../../shell/session.js";
 import { draftKey, moveDrafts } from "../editor/editor.js";
 import { draftsOf, keepDrafts, splitAddresses } from "../email/reply-headers.js";
 import { canWait } from "./can-wait.js";
@@ -87,10 +87,16 @@ export function storedDraft(reader, onrestore, signal) {
     });
   }
 
+  /** @param {unknown} error */
+  function loadLater(error) {
+    unlessTemporary(error);
+    isRequested = false;
+  }
+
   function follow() {
     const one = reader.news?.summary;
-    if (!one || !canWait(one)) return;
-    if (!isRequested) attempt(() => load(one).catch(unlessTemporary));
+    if (!one || !canWait(one) || !directory.agent) return;
+    if (!isRequested) attempt(() => load(one).catch(loadLater));
     isRequested = true;
     const request = change();
     const pauseMs = request?.draft ? PAUSE_MS[one.channel === "email" ? "email" : "other"] : 0;

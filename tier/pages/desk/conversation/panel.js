@@ -27,6 +27,9 @@ async function loadActions() {
   }
 }
 
+/** A user without a desk owns nothing, not even a conversation without an owner. @param {Summary | undefined} one */
+const isMine = (one) => Boolean(directory.agent) && one?.owner === directory.agent;
+
 /** The conversations whose end can still be undone. @type {Map<string, import("../actions/end-with-undo.js").Ending>} */
 const endings = new Map();
 
@@ -46,6 +49,7 @@ export function conversationPanel(id, go, signal) {
   /** Whether the agent has finished the case with a reply, and so wants the next one. */
   let wantsNextCase = false;
   let isCompleting = false;
+  let wasMine = false;
   /** @type {HTMLElement | undefined} */
   let wrapping;
   /** The command by which the agent has just given the conversation up. */
@@ -73,7 +77,7 @@ export function conversationPanel(id, go, signal) {
     // A refused reply has come back as a draft, with its reason.
     if (!one || (writing.hasReply() && !hadDraft)) return;
     await (await loadActions()).pauseCase(one, { state, until, last_text: seen, failure: one.case?.failure });
-    leftBy = one.owner === directory.agent ? state : "";
+    leftBy = isMine(one) ? state : "";
     if (!signal.aborted) show();
   }
 
@@ -206,7 +210,7 @@ export function conversationPanel(id, go, signal) {
     if (!acts || (!reader.news && !reader.problem)) return;
     const listed = reader.problem?.about ? undefined : inbox.rows.find((row) => row.id === id);
     const one = reader.problem ? listed : reader.news?.summary;
-    const mine = one?.owner === directory.agent ? one : undefined;
+    const mine = isMine(one) ? one : undefined;
     // The next one opens only at the agent's own action. Later, when a colleague accepts or the wrap-up's time runs out,
     // keys meant for this customer would reach another.
     const leaving = wrapping ? leftBy === "Complete" : leftBy;
@@ -225,7 +229,8 @@ export function conversationPanel(id, go, signal) {
     const ofOthers = readable && !mine && ownCase?.actions(readable, hold);
     patch(reader.actions, here && mine && !ending && [more(mine), isLive && actions(mine)], ofOthers);
     patch(reader.notice, mine ? ending?.notice() : standing(one));
-    writing.show(isLive, Boolean(here && readable && !mine && ownCase?.mayTake(readable)));
+    const mayTake = Boolean(here && readable && !mine && ownCase?.mayTake(readable));
+    writing.show(isLive, mayTake);
     if (readable || reader.problem) markReady();
     if (mine?.stage === "wrapping" && here && !skipWrapUp(mine))
       wrapping ??= reader.foot.appendChild(
@@ -237,16 +242,19 @@ export function conversationPanel(id, go, signal) {
         ),
       );
     if (wrapping) wrapping.hidden = !mine || !here;
-    const stage = `${one?.stage} ${Boolean(mine)} ${Boolean(ending)}`;
+    const stage = `${one?.stage} ${Boolean(mine)} ${Boolean(ending)} ${mayTake && !go.showsFacts}`;
     const typing =
       document.activeElement?.matches("textarea, .email-editor :is(input, .rich)") &&
       document.activeElement.checkVisibility();
     if (hadFocus && stage !== shown && !typing) {
-      // No button except Assign gets the focus, because typing a space would press it.
+      // No button except Take gets the focus, because typing a space would press it.
       const controls = reader.middle.querySelectorAll(".notice .primary, .foot select, .foot textarea, .foot .rich");
-      focus([...controls].find((control) => control.checkVisibility()) ?? reader.element.parentElement);
+      // Keys that were meant for work that has just gone must not take it back.
+      const first = wasMine && !mine ? undefined : [...controls].find((control) => control.checkVisibility());
+      focus(first ?? reader.element.parentElement);
     }
     shown = stage;
+    wasMine ||= Boolean(mine);
     if (mine && here && !document.hidden && reader.thread.seen > seen) {
       seen = reader.thread.seen;
       socket.send({ type: "seen", conversation: id, number: seen });

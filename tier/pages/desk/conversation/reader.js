@@ -5,7 +5,7 @@ import { icon } from "../../lib/icons.js";
 import { Problem } from "../../lib/net.js";
 import { moment, t, word } from "../../lib/text.js";
 import { attempt, button, explain, once } from "../../lib/ui.js";
-import { caseFlags, caseLink, deadlineTag, priorityOf } from "../../shell/case-labels.js";
+import { caseFlags, caseLink, caseStateTag, deadlineTag, priorityOf } from "../../shell/case-labels.js";
 import { avatar, channel, clippedName, priority, routeTags } from "../../shell/labels.js";
 import { changesConversations } from "../../shell/rights.js";
 import { desk, directory, emit, navigate, on, url, watch } from "../../shell/session.js";
@@ -114,6 +114,7 @@ export class Reader {
   showTitle(one) {
     this.#titled = one;
     const subject = this.case?.subject || one.subject;
+    const showsState = one.stage === "ended" || (one.stage === "wrapping" && one.owner !== directory.agent);
     patch(
       this.title,
       avatar(one),
@@ -125,6 +126,7 @@ export class Reader {
         h(
           "div",
           "tags",
+          one.case && showsState && caseStateTag(one.case.state),
           deadlineTag(one.case?.deadline),
           caseFlags(one.case),
           channel(one.channel),

@@ -585,7 +585,7 @@ export const staff = {
   "section_words.weights": "capacity, concurrency, workload",
   "section_words.people": "users, agents, staff, team members, invitations, absence, out of office, deputy",
   "section_words.roles": "permissions, rights, access",
-  "section_words.statuses": "presence, breaks, away reasons",
+  "section_words.statuses": "availability, breaks, away reasons",
   "section_words.sign-in": "login, password, two-factor authentication, 2FA, MFA",
   "section_words.provisioning": "SCIM, Entra ID, Okta, directory",
   "section_words.cases": "tickets, reopening, auto-close, notifications, notices",

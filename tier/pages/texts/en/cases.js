@@ -172,7 +172,7 @@ export const staff = {
   case_followers: "Followers",
   case_drafts_of: {
     one: "{names} has a draft in this case.",
-    other: "These colleagues have a draft in this case: {names}.",
+    other: "{count} colleagues have a draft in this case: {names}.",
   },
   case_required_fields: "Fill in these fields to solve the case",
   case_field_missing: "“{name}” is still empty.",
@@ -208,7 +208,7 @@ export const staff = {
   bulk_stop: "Stop",
   notices_text: "Notices go to {email}. Those of one minute come in one e-mail.",
   notices_off: "This workspace sends no notices. An administrator can turn them on under Case settings.",
-  notices_no_mailer: "This installation has no mail server for notices. Ask whoever runs it.",
+  notices_no_mailer: "This installation has no mail server for notices. Ask its operator.",
   notices_wanted: "Write to me when",
   "notice_kind.assignment": "A case is assigned to me",
   "notice_kind.mention": "A note mentions me",

@@ -602,7 +602,7 @@ export const staff = {
   "section_words.weights": "capacidad, concurrencia, carga de trabajo",
   "section_words.people": "usuarios, agentes, personal, miembros del equipo, invitaciones, ausencia, sustituto",
   "section_words.roles": "permisos, derechos, acceso",
-  "section_words.statuses": "presencia, pausas, motivos de ausencia",
+  "section_words.statuses": "disponibilidad, pausas, motivos de ausencia",
   "section_words.sign-in": "acceso, contraseña, autenticación de dos factores, 2FA, MFA",
   "section_words.provisioning": "SCIM, Entra ID, Okta, directorio",
   "section_words.cases": "tickets, reapertura, cierre automático, notificaciones, avisos",

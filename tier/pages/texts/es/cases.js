@@ -178,7 +178,7 @@ export const staff = {
   case_followers: "Seguidores",
   case_drafts_of: {
     one: "{names} tiene un borrador en este caso.",
-    other: "Estas personas tienen un borrador en este caso: {names}.",
+    other: "{count} personas tienen un borrador en este caso: {names}.",
   },
   case_required_fields: "Rellena estos campos para resolver el caso",
   case_field_missing: "«{name}» sigue vacío.",
@@ -242,4 +242,10 @@ export const refusals = {
   bulk_is_busy: "Hay demasiados cambios de casos en curso. Espera a que termine uno.",
   bad_absence: "Indica el primer y el último día de la ausencia, en ese orden y en un plazo de dos años.",
   own_deputy: "Nadie puede ser su propio suplente. Elige a otra persona.",
+};
+
+export const nouns = {
+  followers: "Seguidores",
+  hours: "Horas",
+  touchpoints: "Puntos de contacto",
 };

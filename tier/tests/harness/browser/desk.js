@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { assertAccessible, button, editor, press, see } from "./chromium.js";
 import { eventually, eventuallyEqual } from "./eventually.js";
+import { pageModule } from "./modules.js";
 
 export const MINE = "Assigned to you";
 
@@ -64,7 +65,8 @@ export function fetched(page, part) {
 /** Waits until an arrival is news: the window has its desk, and knows the inbox as it was before. */
 export async function attentive(page) {
   await page.getByLabel("Status").waitFor();
-  await fetched(page, "/conversations/inbox");
+  const feed = await pageModule(page, "shell/inbox-feed.js");
+  await page.waitForFunction(({ inboxFeed }) => inboxFeed.latest, feed);
 }
 
 /** Records the pitches that the page plays from now on. The returned function waits for one, or for any. */

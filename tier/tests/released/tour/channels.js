@@ -48,6 +48,9 @@ export async function failures(trip) {
   peers.sms.answer = () => {};
   await admin.call("failures/retry", { id: rows[0].id });
   await admin.call("failures/dismiss", { id: rows[1].id });
+  // After 64c82415, a failed message opens its case again.
+  const live = await trip.firm.live();
+  if (live.some((one) => one.case?.failure)) await trip.end(await trip.assigned());
 }
 
 export async function telephone(trip) {

@@ -235,7 +235,10 @@ const SOLUTIONS = {
   cases_solved: all,
   cases_reopened: none,
   reopen_rate: ratioOf(none, all),
-  first_contact_resolution: ratioOf(all, all),
+  first_contact_resolution: ratioOf(
+    counting(({ wasAnswered }) => wasAnswered),
+    all,
+  ),
   case_resolution_mean_ms: meanOf(resolutionTimes),
   case_resolution_p50_ms: percentileOf(resolutionTimes, 50),
   case_resolution_p90_ms: percentileOf(resolutionTimes, 90),

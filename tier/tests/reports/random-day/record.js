@@ -130,7 +130,10 @@ function solutionsOf(visit, legs) {
   const queue = legs.findLast((leg) => leg.queue)?.queue ?? ofTouchpoint;
   const keys = { ...placeOf(visit), queue, agent: last.agent, priority: last.priority, company: "", field: "" };
   const resolutionMs = shown.state_since - shown.created_at;
-  return [{ ...keys, sla_policy: centre.policy, sla_target: "resolution", resolutionMs }];
+  const isWritten = visit.direction !== "external" && !visit.view.summary.call;
+  const wasAnswered =
+    !isWritten || visit.view.messages.some(({ kind, author }) => kind === "text" && author === "agent");
+  return [{ ...keys, sla_policy: centre.policy, sla_target: "resolution", resolutionMs, wasAnswered }];
 }
 
 /** A review belongs to the queue of its agent's last segment. */

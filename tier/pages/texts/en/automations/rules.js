@@ -377,8 +377,7 @@ export const rules = {
   "about_recipe.missed_deadline": "Raises the case’s priority to 9, and adds a note.",
   recipe_subject: "Conversation with {contact.name|a visitor}",
   recipe_opening: "{message|A conversation has started.}\n\n{link}",
-  recipe_summary:
-    "Agent: {agent.name|none}\nDisposition: {disposition|none}\nNotes: {notes|none}\n{link}\n\n{transcript}",
+  recipe_summary: "Agent: {agent.name|none}\nNotes: {notes|none}\n{link}\n\n{transcript}",
   recipe_overdue:
     "{contact.name|A visitor} is waiting for a reply in {conversation.queue|no queue}. Agent: {agent.name|none yet}.\n{link}",
   recipe_long_queue:

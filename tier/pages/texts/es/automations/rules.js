@@ -383,8 +383,7 @@ export const rules = {
   "about_recipe.missed_deadline": "Sube la prioridad del caso a 9 y añade una nota.",
   recipe_subject: "Conversación con {contact.name|un visitante}",
   recipe_opening: "{message|Ha empezado una conversación.}\n\n{link}",
-  recipe_summary:
-    "Agente: {agent.name|ninguno}\nTipificación: {disposition|ninguna}\nNotas: {notes|ninguna}\n{link}\n\n{transcript}",
+  recipe_summary: "Agente: {agent.name|ninguno}\nNotas: {notes|ninguna}\n{link}\n\n{transcript}",
   recipe_overdue:
     "{contact.name|Un visitante} espera respuesta en {conversation.queue|ninguna cola}. Agente: {agent.name|aún ninguno}.\n{link}",
   recipe_long_queue:

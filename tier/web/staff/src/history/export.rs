@@ -22,7 +22,7 @@ pub async fn download(Path(what): Path<String>, request: Request) -> Result<Resp
     let what = what.as_str();
     let caller = Caller::of(&request).await?;
     let answer = respond(&request, &caller, what);
-    if !matches!(what, "history" | "cases" | "transcript") && imports::Kind::from_word(what).is_none() {
+    if !matches!(what, "history" | "transcript") && imports::Kind::from_word(what).is_none() {
         return answer.await;
     }
     let subject = format!("{}, {:.64}", caller.domain.id, request.query("conversation"));
@@ -40,6 +40,10 @@ async fn respond(request: &Request, caller: &Caller, what: &str) -> Result<Respo
     let store = caller.store().clone();
     let table =
         |parts| download::attachment(&format!("{what}.csv"), "text/csv; charset=utf-8", with_head("", parts));
+    if what == "cases" {
+        let cases = crate::cases::export::body(caller, filter(request)?).await?;
+        return Ok(download::attachment("cases.csv", "text/csv; charset=utf-8", cases));
+    }
     if let Some(kind) = imports::Kind::from_word(what) {
         caller.require(kind.right())?;
         let cluster = caller.admin_cluster();
@@ -50,10 +54,6 @@ async fn respond(request: &Request, caller: &Caller, what: &str) -> Result<Respo
     }
     if what == "set-aside" {
         return super::set_aside::download(request, caller).await;
-    }
-    if what == "cases" {
-        let cases = crate::cases::export::body(caller, filter(request)?).await?;
-        return Ok(download::attachment("cases.csv", "text/csv; charset=utf-8", cases));
     }
     if what == "history" {
         caller.require(Right::ExportConversations)?;
