@@ -58,6 +58,7 @@ function noRights(element) {
  * @property {string} name the first step of its address
  * @property {TextKey} title
  * @property {import("../lib/icons.js").Icon} sign
+ * @property {TextKey} [group] the tab that it shares with others, if the user has many screens
  * @property {() => boolean} isAllowed
  * @property {() => Promise<{view: View}>} load
  */
@@ -74,6 +75,7 @@ const SCREENS = [
   },
   {
     name: "cases",
+    group: "cases",
     title: "cases",
     sign: "inbox",
     isAllowed: () => has("conversations.view") || Boolean(directory.agent),
@@ -102,6 +104,7 @@ const SCREENS = [
   },
   {
     name: "planning",
+    group: "workforce",
     title: "planning_screen",
     sign: "calendar",
     isAllowed: () => hasAny("planning.view", "planning.manage"),
@@ -109,6 +112,7 @@ const SCREENS = [
   },
   {
     name: "schedule",
+    group: "workforce",
     title: "my_schedule",
     sign: "shifts",
     isAllowed: () => directory.has_published_week && Boolean(directory.agent),
@@ -116,6 +120,7 @@ const SCREENS = [
   },
   {
     name: "history",
+    group: "cases",
     title: "history",
     sign: "history",
     isAllowed: () => has("conversations.view") || (Boolean(directory.agent) && directory.domain.settings.own_history),
@@ -123,6 +128,7 @@ const SCREENS = [
   },
   {
     name: "quality",
+    group: "workforce",
     title: "quality_screen",
     sign: "quality",
     isAllowed: usesQuality,
@@ -167,7 +173,19 @@ const NO_SCREEN = {
 };
 const allowedScreens = () => SCREENS.filter(({ isAllowed }) => isAllowed());
 
+/** An agent has no more screens than this, and reaches each with one click. */
+const UNGROUPED_MAX = 8;
+
+/** The screens of each tab. @returns {[Screen, ...Screen[]][]} */
+function tabs() {
+  const screens = allowedScreens();
+  const tabOf = (/** @type {Screen} */ { name, group }) => (screens.length > UNGROUPED_MAX && group) || name;
+  const firsts = screens.filter((screen) => screens.find((other) => tabOf(other) === tabOf(screen)) === screen);
+  return firsts.map((first) => [first, ...screens.filter((other) => other !== first && tabOf(other) === tabOf(first))]);
+}
+
 const top = h("header", { class: "top", tabindex: -1 });
+const tabScreens = h("div", "tab-screens");
 const notice = h("div", { role: "alert" });
 const main = h("main", { tabindex: -1 });
 let [current = NO_SCREEN] = allowedScreens();
@@ -202,20 +220,30 @@ function showFrame() {
   const count = desk.work.filter((one) => one.unread || one.unread_notes).length + desk.offers.length + arrivals.size;
   const total = count + mentions.unseen;
   document.title = `${total ? `(${total}) ` : ""}${t(current.title)} · Centralita`;
-  const link = (/** @type {Screen} */ { name, title, sign }) =>
-    h(
+  /** @type {Record<string, number | null>} */
+  const counts = { desk: count, schedule: directory.swap_offers, quality: waitingReviews.count };
+  /** @param {[Screen, ...Screen[]]} screens */
+  function link(screens) {
+    const [{ name, title, group, sign }] = screens;
+    const label = t((screens.length > 1 && group) || title);
+    const waiting = screens.reduce((sum, screen) => sum + (counts[screen.name] ?? 0), 0);
+    return h(
       "a",
-      { href: url(`/${name}`), title: t(title), "aria-current": name === current.name ? "page" : null },
+      { href: url(`/${name}`), title: label, "aria-current": screens.includes(current) ? "page" : null },
       icon(sign),
-      h("span", "name", t(title)),
-      name === "desk" && count > 0 && h("b", "count", count),
-      name === "schedule" && directory.swap_offers ? countBadge(directory.swap_offers) : null,
-      name === "quality" && waitingReviews.count > 0 && countBadge(waitingReviews.count),
+      h("span", "name", label),
+      waiting > 0 && countBadge(waiting),
     );
+  }
+  const related = tabs().find((screens) => screens.length > 1 && screens.includes(current));
+  // One case or conversation needs the whole height.
+  const isReading = current.group === "cases" && Boolean(location.pathname.split("/")[2]);
+  const links = !isReading && related?.map((screen) => link([screen]));
+  patch(tabScreens, links && h("nav", { "aria-label": t(current.group ?? current.title) }, links));
   patch(
     top,
     h("div", "brand", h("span", "clip", directory.domain.name)),
-    h("nav", { "aria-label": t("screens") }, allowedScreens().map(link)),
+    h("nav", { "aria-label": t("screens") }, tabs().map(link)),
     mentions.unseen > 0 &&
       h(
         "button",
@@ -358,7 +386,7 @@ addEventListener("keydown", (event) => {
 });
 
 document.documentElement.style.colorScheme = inBrowser.get("theme") ?? "";
-document.body.prepend(top, notice, offers, main);
+document.body.prepend(top, tabScreens, notice, offers, main);
 reloadWhenOutdated();
 // An outdated page was reloaded on its way to this dialog.
 if (location.hash === "#account") {

@@ -326,7 +326,7 @@ describe("people", () => {
     const firm = await company(account);
     await firm.admin.call("Admin/CreateQueue", { settings: { name: "Billing" } });
     const page = await firm.admin.page("/admin/hours");
-    await press(page, "New schedule");
+    await press(page, "New opening hours");
     await saveForm(page, { Name: "Office", "Search: Time zone": "madr" });
     await see(row(page, "Office Europe/Madrid"), "No queue yet");
     await go(page, "Queues");

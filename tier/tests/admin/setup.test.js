@@ -65,7 +65,7 @@ describe("administrators and supervisors", needsBrowser, () => {
     await saveForm(page, { Name: "Overflow" });
     await nextStep("Add agents to it").waitFor();
     await go(page, "Opening hours");
-    await press(page, "New schedule");
+    await press(page, "New opening hours");
     await fill(pageForm(page), {
       Name: "Always",
       "Time zone": "Europe/Madrid",

@@ -1,10 +1,11 @@
-// The time in which the views of the Cases screen open, on PostgreSQL with a large centre's cases.
+// The time in which the views of the Cases screen and the next case open, on PostgreSQL with a large centre's cases.
 // Usage: node tests/benchmarks/case-views.js [CASES [UNSOLVED]]
 
 import { setTimeout as sleep } from "node:timers/promises";
 import { needsBrowser } from "../harness/browser/chromium.js";
 import { DAY_MS, simulatedMailbox } from "../harness/cases/company.js";
 import { company, setUp } from "../harness/company.js";
+import { allowEditing, body } from "../harness/mail/desk.js";
 import { addQueues } from "../harness/people.js";
 import { cleanUp, postgres, serve } from "../harness/processes.js";
 
@@ -34,7 +35,7 @@ async function fillCentre() {
   const server = await serve({ args: ["--store", database.url, "--web-limits", "user_calls=1000000"] });
   const firm = await company(await setUp(server.web, await server.link()));
   const queues = [...(await addQueues(firm.admin, QUEUES - 2)).values()];
-  const ana = await firm.agent("Ana", queues.slice(0, 3));
+  const ana = await firm.agent("Ana", [...new Set([firm.billing, ...queues])].slice(0, 3));
   const field = { entity: "case", label: "Topic", kind: "choice", choices: ["Billing", "Repair"] };
   await firm.admin.call("fields/save", { field });
   const now = Date.now();
@@ -48,7 +49,8 @@ async function fillCentre() {
     fields: { topic: at % 3 ? "Billing" : "Repair" },
     messages: [{ sent_at: now - DAY_MS, author: "customer", text: "Where is my order?" }],
   }));
-  await firm.admin.call("cases/import", { touchpoint: await simulatedMailbox(firm), cases });
+  const touchpoint = await simulatedMailbox(firm);
+  await firm.admin.call("cases/import", { touchpoint, cases });
 
   // The unsolved cases are spread over the whole table, which is the worst order for reading them.
   const isUnsolved = `(n * 7919) % ${CASES} < ${UNSOLVED}`;
@@ -66,6 +68,7 @@ async function fillCentre() {
     external_id: "''",
     state: `CASE WHEN ${isUnsolved} THEN 'open' ELSE 'solved' END`,
     is_waiting: `CASE WHEN ${isUnsolved} AND n % 7 > 0 THEN 1 ELSE 0 END`,
+    inboxes: `CASE WHEN ${isUnsolved} AND n % 7 > 0 THEN '["' || original.queue || '"]' ELSE '[]' END`,
     owner: `CASE WHEN n % 997 = 0 THEN '${ana.agent}' ELSE '' END`,
     priority: "n % 11",
     created_at: createdAt,
@@ -73,6 +76,16 @@ async function fillCentre() {
     closes_at: `CASE WHEN NOT ${isUnsolved} THEN ${createdAt} + ${4 * DAY_MS} END`,
     due_at: `CASE WHEN ${isUnsolved} THEN ${now} + (n % 1000 - 100) * 600000 END`,
   });
+  // A copy shares its thread with thousands of others, so it cannot be answered. These come before all copies.
+  const urgent = cases.slice(0, RUNS + 1).map((one, at) => ({
+    ...one,
+    external_id: `urgent-${at}`,
+    subject: `Urgent ${at}`,
+    state: "open",
+    queue: firm.billing,
+    priority: 100,
+  }));
+  await firm.admin.call("cases/import", { touchpoint, cases: urgent });
   await database.sql("VACUUM ANALYZE");
   return { admin: firm.admin, ana, queue: queues[0] };
 }
@@ -128,6 +141,40 @@ async function measureInBrowser(ana, admin) {
   }
 }
 
+/** In the page: the time from the next key until the frame that has another case's message and editor is drawn. */
+function timeNextCase() {
+  const number = () => document.querySelector(".head .case-number")?.textContent;
+  const former = number();
+  const isShown = () =>
+    number() && number() !== former && document.querySelector(".message") && document.querySelector(".email-editor");
+  window.nextCaseMs = (async () => {
+    const start = await new Promise((resolve) =>
+      addEventListener("keydown", ({ key, timeStamp }) => key === "Enter" && resolve(timeStamp), true),
+    );
+    await new Promise((resolve, reject) => {
+      const observer = new MutationObserver(() => isShown() && resolve(observer.disconnect()));
+      observer.observe(document.body, { childList: true, subtree: true, characterData: true });
+      setTimeout(() => reject(new Error("no further case has opened")), 30_000);
+    });
+    await new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
+    return performance.now() - start;
+  })();
+}
+
+async function measureNextCase(ana) {
+  const page = allowEditing(await ana.page());
+  await page.getByRole("button", { name: /^Take the next/ }).click();
+  async function answer() {
+    await body(page).click();
+    await page.keyboard.type("It is on its way.");
+    await sleep(READING_MS);
+    await page.evaluate(timeNextCase);
+    await page.keyboard.press("Control+Shift+Enter");
+    return page.evaluate(() => window.nextCaseMs);
+  }
+  console.log(`| in a browser: send, solve and open the next | ${await repeated(answer)} |`);
+}
+
 try {
   const { admin, ana, queue } = await fillCentre();
   const views = [
@@ -140,6 +187,7 @@ try {
     ["closed", admin, { states: ["closed"] }, "latest_change"],
     ["a case's number", admin, { search: `${100_000 + CASES - 2 * ORIGINALS}` }, "priority"],
     ["an agent's waiting cases", ana, { is_waiting: true }, "priority"],
+    ["an agent's inbox", ana, { is_in_inbox: true }, "priority"],
     ["an agent's own cases", ana, { is_mine: true }, "priority"],
   ];
   console.log(`${CASES} cases, ${UNSOLVED} of them open; ms of ${RUNS} runs for a page and its count`);
@@ -155,7 +203,10 @@ try {
     console.log(`| ${name} | ${await timed(open)} |`);
   }
   console.log(`| the backlog in Live | ${await timed(() => admin.call("cases/backlog"))} |`);
-  if (!needsBrowser.skip) await measureInBrowser(ana, admin);
+  if (!needsBrowser.skip) {
+    await measureInBrowser(ana, admin);
+    await measureNextCase(ana);
+  }
 } finally {
   await cleanUp();
 }

@@ -125,7 +125,7 @@ describe("calls at the desk", needsBrowser, () => {
     await press(bar(ana), "Wrap up");
     await see(ana, "Your next call may not ring until you press Complete.");
     await fill(ana, { Disposition: "Solved", Notes: "A new card" });
-    await press(ana, "Complete");
+    await press(ana, "Finish wrap-up");
     await see(log(ana), "Here is the link");
     await button(ana, /^Call, .*Answered$/).waitFor();
 
@@ -182,7 +182,7 @@ describe("calls at the desk", needsBrowser, () => {
 
     await glimpse(ana, "needs 51 points, and you have 40 free", () => press(ana, "Call"));
     await press(ana, "Solve");
-    await press(ana, "Complete");
+    await press(ana, "Finish wrap-up");
     await see(ana, "Nothing is assigned to you");
 
     await follow(ana, "Contacts");

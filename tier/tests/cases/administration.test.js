@@ -54,8 +54,8 @@ describe("the administration of cases", needsBrowser, () => {
     await follow(page, /^Complaints/);
     await fill(page, { Reason: "Complaint" });
     await press(page, "Save");
-    await see(page, "need a schedule");
-    await press(page, "New schedule");
+    await see(page, "need opening hours");
+    await press(page, "New opening hours");
     await submit(page, { Name: "Office", "Time zone": "Europe/Madrid" });
     await assertAccessible(page);
     await press(page, "Save");

@@ -60,7 +60,7 @@ describe("a case at the desk", needsBrowser, () => {
     await idle(ana);
     assert.equal(await button(ana, /Pending|On hold|Solve|pending/).count(), 0);
     await press(ana, "End");
-    await press(ana, "Complete");
+    await press(ana, "Finish wrap-up");
     await see(ana, "Ready for the next one");
     await idle(ana);
     assert.equal(await requestsTo(ana, "/api/cases/"), 0);

@@ -71,11 +71,14 @@ it("a side conversation follows its case's customer into her export and her eras
   await ask("About Carla Ruiz", "Did Carla Ruiz return it?");
   await ana.call("conversations/change-customer", { conversation, email: `${randomUUID()}@ruiz.test`, name: "Carla" });
   await ana.leave(id, { state: "solved" });
+  await ana.call("cases/save-draft", { id, draft: { text: "We owe you an apology" } });
   await firm.settle();
   const root = runSql(account.server, `SELECT root FROM contact WHERE id = '${(await caseOf(firm, id)).contact}'`);
 
   const input = Buffer.from(await (await firm.admin.download("person", { id: root })).arrayBuffer());
-  assert.match(`${execFileSync("python3", ["-c", UNZIP], { input })}`, /Did Carla Ruiz return it/);
+  const exported = `${execFileSync("python3", ["-c", UNZIP], { input })}`;
+  assert.match(exported, /Did Carla Ruiz return it/);
+  assert.match(exported, /We owe you an apology/);
   await firm.admin.call("contacts/erase", { id: root });
   assert.deepEqual((await firm.admin.call("conversations/history")).rows, []);
   await assert.rejects(caseOf(firm, id), { reason: "UNKNOWN" });

@@ -42,7 +42,7 @@ const day = (at) => new Date(at).toISOString().slice(0, 10);
 async function solve(page) {
   await press(page, "Solve");
   await fill(page, { Disposition: "Solved" });
-  await press(page, "Complete");
+  await press(page, "Finish wrap-up");
   await see(page, "Ready for the next one");
 }
 
@@ -158,5 +158,12 @@ describe("a case that lasts three days", { skip: needsBrowser.skip || needsMail.
     assert.deepEqual(totals.slice(0, -1), [2, 1, 0, 4, 0.75]);
     assert.equal(Math.floor(totals.at(-1) / HOUR_MS), 50);
     assert.equal(totals.at(-1), solved.state_since - solved.created_at);
+
+    // It was created once, and was unsolved in all but two of its fifty hours.
+    const reports = [{ data_set: "cases", measures: ["cases_created", "backlog"], groupings: ["day"] }];
+    const { answer } = (await admin.call("reports/ask", { reports, period })).results[0];
+    const [created, backlog] = answer.totals;
+    assert.deepEqual([created, answer.rows[1].values], [1, [0, 1]]);
+    assert.equal(Math.round(backlog * 50), 48);
   });
 });

@@ -59,7 +59,7 @@ describe("actions at the desk", needsBrowser, () => {
     const [{ thread }] = await firm.live();
     await app.call("Send", { thread, id: "bye", text: "Thanks, bye!" });
     await see(log(ana), "Thanks, bye!");
-    await press(ana, "Complete");
+    await press(ana, "Finish wrap-up");
     await see(ana, "Ready for the next one");
     await firm.settle();
     assert.deepEqual(await firm.live(), []);
@@ -73,7 +73,7 @@ describe("actions at the desk", needsBrowser, () => {
     await press(ana, "Solve");
     await button(ana, "Undo").waitFor();
     await ana.reload();
-    await button(ana, "Complete").waitFor();
+    await button(ana, "Finish wrap-up").waitFor();
   });
 
   it("the list has a snoozed chat last until its customer writes, and shows and filters by tags", async () => {

@@ -194,12 +194,12 @@ describe("a day at the desk", needsBrowser, () => {
     await notified(/^In the inbox: Diego/m);
     const visitor = await chat.visitor();
     await visitor.call("send", { id: "1", text: "Hello" });
-    await notified(/^Offer: Visitor #\d+ \/ Hello$/m);
+    await notified(/^Offer: Visitor \d+ \/ Hello$/m);
     await press(ana, "Accept");
     await write(ana, "Yes?");
     await see(log(ana), "Yes?");
     await visitor.call("send", { id: "2", text: "My order" });
-    await notified(/^New message: Visitor #\d+ \/ My order$/m);
+    await notified(/^New message: Visitor \d+ \/ My order$/m);
     assert.doesNotMatch(await texts(), /Carla|Yes\?/);
     await ana.evaluate(() => window.notified[0].onclick());
     await see(log(ana), "Is it blue?");

@@ -33,7 +33,7 @@ describe("the desk", needsBrowser, () => {
     const ben = await (await firm.agent("Ben", [firm.billing])).page();
     const visitor = await (await firm.chat({ rating: {} })).visit();
     await write(visitor, "My invoice is wrong");
-    await see(ana, /Visitor #\d+/);
+    await see(ana, /Visitor \d+/);
     await eventuallyMatch(() => ana.getByRole("timer").textContent(), /min/);
     await press(ana, "Accept");
     await write(ana, "*Ben* knows _more_");
@@ -68,7 +68,7 @@ describe("the desk", needsBrowser, () => {
     await see(log(ben), "Quick <b>help</b>");
     await fill(ben, { Disposition: "Solved", Notes: "Refund of 20" });
     await assertUsable(ben);
-    await press(ben, "Complete");
+    await press(ben, "Finish wrap-up");
     await see(ben, "Ready for the next one");
 
     await meet(visitor, ana, "One more thing");
@@ -401,7 +401,7 @@ print(services.RoutingStub(channel).Start(call, metadata=[("authorization", "Bea
     await press(ana, "Accept");
     await see(log(ana), "Hello");
     const card = ana.getByRole("region", { name: "Contact" });
-    await see(card, /Visitor #/);
+    await see(card, /Visitor /);
     await press(card, "Confirm");
     await submit(ana, {}, "Merge");
     await eventuallyEqual(
@@ -411,7 +411,7 @@ print(services.RoutingStub(channel).Start(call, metadata=[("authorization", "Bea
     await write(ana, "Welcome");
     await eventuallyEqual(visitor.texts, ["Hello", "Welcome"]);
     await press(card, "Split");
-    await see(card.getByRole("heading"), /Visitor #/);
+    await see(card.getByRole("heading"), /Visitor /);
   });
 
   it("it loads in one round trip and under 200 kB, also in Spanish on a phone", async (t) => {

@@ -205,7 +205,7 @@ describe("a plan", () => {
       [{ "case_views.json": [{ name: "A", filter: { queues: ["B"] } }] }, /^problem: .*there is no queue 'B'/m],
       [{ "queues.json": [{}] }, /queues: item 1 needs its name/],
       [{ "sla_policies.json": [{ name: "A" }] }, /^problem: sla_policies 'A': the policy has no target/m],
-      [{ "sla_policies.json": [{ name: "A", resolution: inDays }] }, /^problem: .* need a schedule/m],
+      [{ "sla_policies.json": [{ name: "A", resolution: inDays }] }, /^problem: .* need opening hours/m],
       [{ "settings.json": { retension_days: 30 } }, /settings: retension_days: there is no such setting/],
       [{ "settings.json": { tags: "vip" } }, /settings: tags: invalid type/],
       [{ "queues.json": [QUEUES[0]] }, /queues 'Billing': there is no queue 'Support'/, ["--delete"]],

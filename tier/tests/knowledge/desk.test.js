@@ -284,7 +284,7 @@ describe("the help at the desk", () => {
     await press(page, "Use the proposed disposition: Solved");
     await eventuallyEqual(() => page.locator(".wrap-up select").inputValue(), "Solved");
     await assertAccessible(page);
-    await press(page, "Complete");
+    await press(page, "Finish wrap-up");
 
     await open(page, "Diego");
     const transferred = new URL(page.url()).pathname.split("/").at(-1);

@@ -131,7 +131,7 @@ describe("messaging in a browser", needsBrowser, () => {
     await eventuallyEqual(() => isLocked(page), false);
     await press(page, "Solve");
     await fill(page, { Disposition: "Solved" });
-    await press(page, "Complete");
+    await press(page, "Finish wrap-up");
     await see(page, "Ready for the next one");
 
     await openTab(admin, "Settings");

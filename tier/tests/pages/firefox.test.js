@@ -61,7 +61,7 @@ describe("in Firefox", needsFirefox, () => {
     await release();
     await hasFocus(ana, ".wrap-up select");
     await ana.keyboard.type("Sol");
-    await control(ana, "button", "Complete").click();
+    await control(ana, "button", "Finish wrap-up").click();
     await see(visitor, "The chat has ended");
     await see(ana, "Ready for the next one");
     await firm.settle();

@@ -68,7 +68,7 @@ export const ADMINISTRATION = {
   "opening-hours": {
     path: "/admin/hours",
     async steps(page) {
-      await press(page, "New schedule");
+      await press(page, "New opening hours");
       await press(page.getByRole("group", { name: "Special dates" }), /^Add/);
       const newYear = `${new Date().getFullYear() + 1}-01-01`;
       await fill(pageForm(page), { Name: "Shop hours", "Time zone": "Europe/Madrid", Date: newYear });

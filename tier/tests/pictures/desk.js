@@ -22,8 +22,8 @@ async function assign(page, name) {
 
 async function complete(page) {
   await fill(page, { Disposition: "Solved" });
-  await press(page, "Complete");
-  await button(page, "Complete").waitFor({ state: "hidden" });
+  await press(page, "Finish wrap-up");
+  await button(page, "Finish wrap-up").waitFor({ state: "hidden" });
 }
 
 async function end(page) {

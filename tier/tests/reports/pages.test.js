@@ -392,7 +392,7 @@ describe("the screens of reports", needsBrowser, () => {
 
     // The list before its copy still has the week and the queue.
     await page.evaluate(() => history.go(-2));
-    await heading(page, "Contacts");
+    await heading(page, "Segments");
     await follow(page, "All reports");
     await follow(page, /^Queue totals/);
     await heading(page, "Queue totals");

@@ -104,3 +104,20 @@ CREATE TABLE bulk_case (
   refusal TEXT NOT NULL DEFAULT '',
   PRIMARY KEY (bulk_change, number)
 );
+
+-- 1 if its conversation is not the first of a case, or is the consultation of a colleague.
+ALTER TABLE leg ADD COLUMN continues_case BIGINT NOT NULL DEFAULT 0;
+UPDATE leg SET continues_case = 1
+WHERE conversation IN (SELECT id FROM conversation WHERE case_id <> '' AND case_id <> id OR is_enquiry = 1);
+
+-- A fact: the unsolved cases of a queue and channel at the start of an hour.
+CREATE TABLE backlog_hour (
+  domain TEXT NOT NULL,
+  began_at BIGINT NOT NULL,
+  id TEXT NOT NULL,
+  queue TEXT NOT NULL,
+  channel TEXT NOT NULL,
+  unsolved BIGINT NOT NULL,
+  overdue BIGINT NOT NULL,
+  PRIMARY KEY (domain, began_at, id)
+);

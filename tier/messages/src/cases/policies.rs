@@ -128,7 +128,10 @@ fn needs_schedule(policy: &Policy) -> bool {
 }
 
 fn no_schedule() -> Error {
-    Error::invalid(wording!("sla_no_schedule", "opening hours and working days need a schedule: choose one"))
+    Error::invalid(wording!(
+        "sla_no_schedule",
+        "business hours and working days need opening hours: choose them"
+    ))
 }
 
 /// Validates a policy's targets, except for whether its schedule exists.

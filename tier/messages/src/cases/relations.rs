@@ -11,6 +11,7 @@ use crate::conversations::conversation::{self, Conversation, Stage};
 use crate::conversations::threads;
 use crate::customers::contacts;
 use crate::delivery::outbox::{self, Destination, Task};
+use crate::reporting::facts::legs;
 use crate::{ConversationId, Db, Error, Result, Tx, Write};
 use channels::Channel;
 
@@ -192,6 +193,7 @@ pub async fn split(tx: &mut Tx, id: &ConversationId, by: &str) -> Result<CaseId>
     } else {
         tracking::add(tx, &mut own).await?;
         tracking::announce(tx, &own).await?;
+        legs::note_new_case(tx, id).await?;
     }
     history::add(tx, &own, "case_split_from", by, &former.number.to_string()).await?;
 

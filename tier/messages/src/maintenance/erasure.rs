@@ -105,7 +105,7 @@ const TABLES: &[(Link, &[&str])] = &[
     (Link::None, &["leave_request", "swap_request", "calendar_token"]),
     (Link::None, &["knowledge_base", "article_category", "article", "article_translation"]),
     (Link::None, &["article_version", "article_picture"]),
-    (Link::None, &["adherence_hour", "forecast_hour", "adherence_due"]),
+    (Link::None, &["adherence_hour", "forecast_hour", "adherence_due", "backlog_hour"]),
     (Link::None, &["model_setting", "passage_embedding", "embedding_progress"]),
     (Link::None, &["scim_user", "scim_group", "scim_member", "claimed_groups"]),
     (Link::None, &["group_mapping", "mapping_result", "mapping_due"]),

@@ -12,6 +12,7 @@ record! {
         pub(crate) channel: String,
         pub(crate) touchpoint: String,
         pub(crate) origin: String,
+        pub(crate) continues_case: bool,
         pub(crate) priority: Option<i64>,
         pub(crate) requirements: Json<Requirements>,
         pub(crate) waiting_at: i64,

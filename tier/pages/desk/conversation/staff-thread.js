@@ -47,7 +47,13 @@ function sentence({ event = "", name = "", text, rating = 0, is_closed }) {
   if (event === "sla_warning" || event === "sla_missed")
     return t(`event.${event}`, { name: word("deadline_target", name), time: time() });
   if (event === "case_undelivered") return undelivered(name, text);
-  if ((event === "case_owner" || event === "case_company" || event === "case_owner_absent") && !text)
+  if (
+    (event === "case_owner" ||
+      event === "case_company" ||
+      event === "case_owner_absent" ||
+      event === "case_queue_deleted") &&
+    !text
+  )
     return t(`event.${event}.none`, { name });
   if ((event === "case_pending" || event === "case_on_hold") && text)
     return t("event_until", { event: plain, time: time() });

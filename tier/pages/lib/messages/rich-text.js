@@ -5,6 +5,7 @@ import { h } from "../dom.js";
 import { isEmail } from "../email-input.js";
 import { field as formField } from "../form.js";
 import { t } from "../text.js";
+import { toast } from "../ui.js";
 import { formatWhileTyping, withLinks } from "./auto-format.js";
 import { formatToolbar } from "./format-toolbar.js";
 import { escaped, isLink, parse, reduce, toPlain } from "./html-sanitizer.js";
@@ -243,7 +244,8 @@ let lastId = 0;
 
 /** For a form's field. Its value is HTML without images. @type {NonNullable<Field["control"]>} */
 export function richControl({ label, hint }, value) {
-  const { field, toolbar, enter, read, write } = richText({ label });
+  const refuseImages = () => toast(t("images_not_kept"));
+  const { field, toolbar, enter, read, write } = richText({ label, onfiles: refuseImages, onlostimages: refuseImages });
   const id = `rich-${++lastId}-hint`;
   if (hint) field.setAttribute("aria-describedby", id);
   write(value ?? "");

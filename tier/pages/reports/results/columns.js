@@ -66,7 +66,8 @@ export function drillDown(question, { measure, index }, row) {
   const value = row?.values[index];
   if (!row || value == null || !measure) return undefined;
   if (data_set === "adherence") return agentDayOf(question, row);
-  if (data_set === "forecasts" || !library.may_list_rows) return undefined;
+  if (data_set === "forecasts" || measure === "backlog" || measure === "overdue_backlog") return undefined;
+  if (!library.may_list_rows) return undefined;
   const ofKeys = row.keys.map(({ id }, at) => ({ dimension: groupings[at], values: [id] }));
   // A row may have several tags or field values, so a key of them does not make their filter needless.
   const kept = filters.filter(

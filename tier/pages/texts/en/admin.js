@@ -453,9 +453,9 @@ export const staff = {
   variables_in_templates_hint:
     "{contact.name} and {agent.name} are filled in automatically, and so are the links {link.whatsapp}, {link.messenger} and {link.Touchpoint name}. For a value that the agent enters, use a variable such as {vars.order}.",
   hours: "Opening hours",
-  "about.hours": "A queue that has a schedule offers conversations to agents only while it is open.",
-  empty_schedules: "All queues are always open. Create a schedule to set their hours and holidays.",
-  new_schedule: "New schedule",
+  "about.hours": "A queue that has opening hours offers conversations to agents only while it is open.",
+  empty_schedules: "All queues are always open. Add opening hours to close them at night and on holidays.",
+  new_schedule: "New opening hours",
   name_taken: "This name is in use. Choose another.",
   zone: "Time zone",
   week: "Every week",

@@ -8,6 +8,7 @@ export const staff = {
   history: "History",
   my_schedule: "My schedule",
   knowledge_screen: "Knowledge",
+  workforce: "Workforce",
   planning_screen: "Planning",
   quality_screen: "Quality",
   contacts: "Contacts",
@@ -423,7 +424,7 @@ export const staff = {
 
   // Contacts
   contact: "Contact",
-  visitor: "Visitor #{number}",
+  visitor: "Visitor {number}",
   unverified: "(unverified)",
   search_contacts: "Search by name, number or address",
   link: "Link",
@@ -595,6 +596,7 @@ export const staff = {
   "event.case_owner_absent.none": "{name} is absent, so the case went to its queue",
   "event.case_owner_left": "{name} has left, so the case has no owner",
   "event.case_queue_deleted": "The queue {name} was deleted. The case is now in: {text}",
+  "event.case_queue_deleted.none": "The queue {name} was deleted, so the case needs a new one",
   "event.case_found": "The case was in nobody’s list, and has been put back",
   "event.case_follow_up": "Follow-up to #{text}",
   "event.case_spam": "{name} marked the case as spam",

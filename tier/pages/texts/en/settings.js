@@ -224,8 +224,8 @@ export const staff = {
   "sla_pauses.pending": "pauses while pending",
   "sla_pauses.on_hold": "pauses while on hold",
   "sla_pauses.never": "never pauses",
-  sla_schedule: "Schedule",
-  sla_schedule_hint: "It gives the opening hours, the working days and the holidays. Calendar time needs none.",
+  sla_schedule: "Opening hours",
+  sla_schedule_hint: "They also give the working days and the holidays. Calendar time needs none.",
 
   // The warning
   sla_warning_title: "Warning",

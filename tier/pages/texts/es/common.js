@@ -9,6 +9,7 @@ export const staff = {
   history: "Historial",
   my_schedule: "Mis turnos",
   knowledge_screen: "Conocimiento",
+  workforce: "Personal",
   planning_screen: "Planificación",
   quality_screen: "Calidad",
   contacts: "Contactos",
@@ -429,7 +430,7 @@ export const staff = {
 
   // Contacts
   contact: "Contacto",
-  visitor: "Visitante #{number}",
+  visitor: "Visitante {number}",
   unverified: "(sin verificar)",
   search_contacts: "Buscar por nombre, número o dirección",
   link: "Enlace",
@@ -604,6 +605,7 @@ export const staff = {
   "event.case_owner_absent.none": "{name} está ausente, así que el caso pasó a su cola",
   "event.case_owner_left": "{name} ya no está, así que el caso no tiene responsable",
   "event.case_queue_deleted": "Se eliminó la cola {name}. El caso está ahora en: {text}",
+  "event.case_queue_deleted.none": "Se eliminó la cola {name}, así que el caso necesita otra",
   "event.case_found": "El caso no estaba en la lista de nadie, y se ha devuelto",
   "event.case_follow_up": "Continuación del caso #{text}",
   "event.case_spam": "{name} marcó el caso como spam",

@@ -45,9 +45,9 @@ export const staff = {
   "warning.WARNING_QUEUE_CLOSED": "Transferida. Esa cola está cerrada ahora.",
   "warning.WARNING_QUEUE_PAUSED": "Transferida. Esa cola está en pausa.",
   "warning.WARNING_QUEUE_UNSTAFFED": "Transferida. Esa cola no tiene agentes conectados.",
-  complete: "Completar",
+  complete: "Terminar el cierre",
   time_left: "Quedan {time}",
-  wrap_up_delays_calls: "Es posible que la siguiente llamada no suene hasta que pulses Completar.",
+  wrap_up_delays_calls: "Es posible que la siguiente llamada no suene hasta que termines el cierre.",
   no_own_app:
     "Ninguna de tus colas tiene un punto de contacto que pueda escribir a este cliente. Consulta a un administrador.",
   conversation_with: "Para {name}",

@@ -59,6 +59,7 @@ fn of_hours(fact: Fact) -> Choices {
         | Fact::BotTalk
         | Fact::Solution
         | Fact::SlaResult
+        | Fact::Backlog
         | Fact::QualityScore
         | Fact::Adherence
         | Fact::Forecast => &[],
@@ -97,7 +98,7 @@ fn of_days(fact: Fact) -> Choices {
         Fact::Rating => &[&[Channel, Score], &[Queue, Channel, Touchpoint, Score], &[Queue, Agent, Team]],
         Fact::Survey | Fact::QualityScore => &[&[Queue, Channel, Touchpoint], &[Queue, Agent, Team]],
         Fact::Adherence => &[&[Team], &[Agent, Team]],
-        Fact::Forecast => &[&[Queue, Channel]],
+        Fact::Backlog | Fact::Forecast => &[&[Queue, Channel]],
         Fact::Journey => &[&[Queue, Channel, Touchpoint, Outcome, Flow]],
         Fact::BotTalk => &[&[Queue, Channel, Touchpoint, Outcome, Flow, Bot]],
         Fact::Solution => &[

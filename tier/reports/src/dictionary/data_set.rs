@@ -202,8 +202,11 @@ impl DataSet {
             ],
             Self::Deliveries => &[Deliveries, FailedDeliveries, FailureRate],
             Self::Cases => &[
+                CasesCreated,
                 CasesSolved,
                 CasesReopened,
+                Backlog,
+                OverdueBacklog,
                 ReopenRate,
                 FirstContactResolution,
                 CaseResolutionMeanMs,

@@ -121,7 +121,7 @@ impl Dimension {
             Fact::Rating => &[Queue, Agent, Team, Channel, Touchpoint, Score],
             Fact::Survey | Fact::QualityScore => &[Queue, Agent, Team, Channel, Touchpoint],
             Fact::Adherence => &[Agent, Team],
-            Fact::Forecast => &[Queue, Channel],
+            Fact::Backlog | Fact::Forecast => &[Queue, Channel],
             Fact::Journey => &[Queue, Channel, Touchpoint, Outcome, Flow],
             Fact::BotTalk => &[Queue, Channel, Touchpoint, Outcome, Flow, Bot],
             Fact::Solution => &[Queue, Agent, Team, Channel, Touchpoint, Priority, Company, Field, SlaPolicy],

@@ -40,6 +40,8 @@ pub(crate) enum Formula {
     Mean(Series),
     /// The mean of percentages, as a fraction of 1.
     MeanPercent(Series),
+    /// The sum over the number of hours in which the backlog was counted.
+    HourlyMean(Series),
     Max(Series),
     /// The smallest value that this percentage of values does not exceed.
     Percentile(Series, u8),
@@ -76,7 +78,7 @@ impl Formula {
         use Formula::*;
         match self {
             Count(series) | Sum(series) | Mean(series) | MeanPercent(series) | Max(series) => series,
-            Percentile(series, _) | Share(series, _) | Ratio(series, _) => series,
+            HourlyMean(series) | Percentile(series, _) | Share(series, _) | Ratio(series, _) => series,
         }
     }
 
@@ -92,7 +94,7 @@ impl Formula {
         std::iter::once(self.subject()).chain(self.divisor())
     }
 
-    /// Applies it to the series that have values. `None` if a sum is not known, or if it needs a distribution.
+    /// Applies it to the series that have values. `None` if a sum is not known, or if it needs more than tallies.
     pub(crate) fn fraction<'a>(self, tally: impl Fn(Series) -> Option<&'a Tally>) -> Option<Fraction> {
         let count = |series| tally(series).map_or(0, |tally| tally.count);
         let sum = |series| tally(series).map(|tally| tally.sum);
@@ -104,7 +106,7 @@ impl Formula {
             Self::MeanPercent(series) => (sum(series)?, Some(100 * count(series))),
             Self::Share(part, whole) => (count(part), Some(count(whole))),
             Self::Ratio(part, whole) => (sum(part)?, Some(sum(whole)?)),
-            Self::Max(_) | Self::Percentile(..) => return None,
+            Self::HourlyMean(_) | Self::Max(_) | Self::Percentile(..) => return None,
         };
         Some(Fraction { dividend, divisor })
     }

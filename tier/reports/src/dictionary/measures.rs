@@ -136,8 +136,11 @@ measures! {
     BotSolvedRate = "bot_solved_rate", Share, Up, Share(BotSolved, WithBot);
     BotMeanMs = "bot_mean_ms", Ms, Neither, Mean(WithBot);
 
+    CasesCreated = "cases_created", Count, Neither, Count(NewCase);
     CasesSolved = "cases_solved", Count, Up, Count(Solution);
     CasesReopened = "cases_reopened", Count, Down, Count(Reopened);
+    Backlog = "backlog", Number, Down, HourlyMean(Unsolved);
+    OverdueBacklog = "overdue_backlog", Number, Down, HourlyMean(Overdue);
     ReopenRate = "reopen_rate", Share, Down, Share(Reopened, Solution);
     FirstContactResolution = "first_contact_resolution", Share, Up, Share(FirstContact, Solution);
     CaseResolutionMeanMs = "case_resolution_mean_ms", Ms, Down, Mean(CaseResolution);

@@ -9,6 +9,8 @@ use strum::VariantArray;
 pub(crate) enum Series {
     Leg,
     FirstLeg,
+    /// The first leg of a case.
+    NewCase,
     Open,
     HasGap,
     Answered,
@@ -112,6 +114,10 @@ pub(crate) enum Series {
     SlaMet,
     SlaMissed,
 
+    /// The number of such cases at the start of an hour.
+    Unsolved,
+    Overdue,
+
     /// The basis points that a quality review gave.
     ReviewPoints,
     /// Those that it could have given.
@@ -149,6 +155,7 @@ impl Series {
             Fact::BotTalk => (Self::WithBot, Self::BotFailed),
             Fact::Solution => (Self::Solution, Self::FirstContact),
             Fact::SlaResult => (Self::SlaResult, Self::SlaMissed),
+            Fact::Backlog => (Self::Unsolved, Self::Overdue),
             Fact::QualityScore => (Self::ReviewPoints, Self::RescoredReview),
             Fact::Adherence => (Self::Scheduled, Self::UnknownStatus),
             Fact::Forecast => (Self::ForecastVolume, Self::ForecastError),

@@ -11,6 +11,7 @@ record! {
     /// A leg's times and counts.
     pub struct Leg {
         pub(crate) part: i64,
+        pub(crate) continues_case: bool,
         pub(crate) origin: String,
         pub(crate) channel: String,
         pub(crate) outcome: String,
@@ -179,8 +180,8 @@ impl Leg {
 
 impl Observed for Leg {
     /// [`Leg::is_open`] and [`Leg::set_first_reply`] rely on the last three.
-    const COLUMNS: &str = "f.part, f.origin, f.channel, f.outcome, f.priority, f.waiting_at, f.answered_at,
-        f.contact_ended_at, f.target_ms, f.short_abandon_ms, f.has_gap, f.agent_messages,
+    const COLUMNS: &str = "f.part, f.continues_case, f.origin, f.channel, f.outcome, f.priority, f.waiting_at,
+        f.answered_at, f.contact_ended_at, f.target_ms, f.short_abandon_ms, f.has_gap, f.agent_messages,
         f.business_wait_ms, f.business_ms, f.shared_ms, f.resolution_ms, f.business_resolution_ms, f.talk_ms, f.hold_ms,
         f.target_percent,
         CASE WHEN f.part = 1 THEN 0 ELSE (
@@ -196,6 +197,7 @@ impl Observed for Leg {
     fn observe(&self, values: &mut Values) {
         values.count(Series::Leg, true);
         values.count(Series::FirstLeg, self.part == 1);
+        values.count(Series::NewCase, self.part == 1 && !self.continues_case);
         values.count(Series::Open, self.ended_at.is_none());
         values.count(Series::HasGap, self.has_gap);
         values.count(Series::Answered, self.answered_at.is_some());

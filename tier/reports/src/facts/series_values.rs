@@ -1,5 +1,5 @@
-//! Extracts the series values of an offer, message, rating, flow run, bot session, solved case, SLA target or
-//! quality review.
+//! Extracts the series values of an offer, message, rating, flow run, bot session, solved case, SLA target, count of the
+//! backlog or quality review.
 
 use super::Values;
 use super::source::Observed;
@@ -140,6 +140,19 @@ impl Observed for SlaResult {
     fn observe(&self, values: &mut Values) {
         values.count(Series::SlaResult, true);
         values.count(if self.is_met { Series::SlaMet } else { Series::SlaMissed }, true);
+    }
+}
+
+record! {
+    pub struct BacklogHour { unsolved: i64, overdue: i64 }
+}
+
+impl Observed for BacklogHour {
+    const COLUMNS: &str = "f.unsolved, f.overdue";
+
+    fn observe(&self, values: &mut Values) {
+        values.add(Series::Unsolved, self.unsolved);
+        values.add(Series::Overdue, self.overdue);
     }
 }
 

@@ -2,7 +2,7 @@
 
 use super::planned_hours::{AdherenceHour, ForecastHour};
 use super::series_values::{
-    BotTalk, Journey, Message, Offer, QualityScore, Rating, SlaResult, Solution, Survey,
+    BacklogHour, BotTalk, Journey, Message, Offer, QualityScore, Rating, SlaResult, Solution, Survey,
 };
 use super::{Leg, Values};
 use crate::Dimension;
@@ -64,6 +64,7 @@ impl Source {
             Fact::Solution => Self::new::<Solution>(fact, "", LAST_PART, "f.id"),
             Fact::SlaResult => Self::new::<SlaResult>(fact, "", LAST_PART, "f.id"),
             Fact::QualityScore => Self::new::<QualityScore>(fact, FIRST_LEG, LAST_PART_OF_AGENT, "f.review"),
+            Fact::Backlog => Self::without_conversation::<BacklogHour>(fact),
             Fact::Adherence => Self::without_conversation::<AdherenceHour>(fact),
             Fact::Forecast => Self::without_conversation::<ForecastHour>(fact),
         })

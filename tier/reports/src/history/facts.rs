@@ -194,6 +194,18 @@ row! {
 }
 
 row! {
+    /// The unsolved cases of a queue and channel at the start of an hour.
+    pub struct BacklogHour in "backlog_hour" {
+        began_at: i64,
+        id: String,
+        queue: String,
+        channel: Channel,
+        unsolved: i64,
+        overdue: i64,
+    }
+}
+
+row! {
     /// A solved case.
     pub struct Solution in "solution" {
         case_id: String,
@@ -267,6 +279,7 @@ pub struct Facts {
     pub bot_talks: Vec<BotTalk>,
     pub solutions: Vec<Solution>,
     pub sla_results: Vec<SlaResult>,
+    pub backlog_hours: Vec<BacklogHour>,
     pub quality_scores: Vec<QualityScore>,
 }
 
@@ -285,6 +298,7 @@ impl Facts {
         insert(tx, domain, &self.bot_talks).await?;
         insert(tx, domain, &self.solutions).await?;
         insert(tx, domain, &self.sla_results).await?;
+        insert(tx, domain, &self.backlog_hours).await?;
         insert(tx, domain, &self.quality_scores).await?;
         match self.time() {
             Some(time) => changes::note_bulk(tx, domain, time).await,
@@ -306,6 +320,7 @@ impl Facts {
         self.bot_talks.extend(other.bot_talks);
         self.solutions.extend(other.solutions);
         self.sla_results.extend(other.sla_results);
+        self.backlog_hours.extend(other.backlog_hours);
         self.quality_scores.extend(other.quality_scores);
     }
 
@@ -321,6 +336,7 @@ impl Facts {
             .chain(self.bot_talks.iter().map(|talk| talk.began_at..=talk.ended_at))
             .chain(self.solutions.iter().map(|case| case.happened_at..=case.happened_at))
             .chain(self.sla_results.iter().map(|result| result.happened_at..=result.happened_at))
+            .chain(self.backlog_hours.iter().map(|hour| hour.began_at..=hour.began_at))
             .chain(self.quality_scores.iter().map(|score| score.ended_at..=score.ended_at));
         spans.reduce(|all, span| *all.start().min(span.start())..=*all.end().max(span.end()))
     }

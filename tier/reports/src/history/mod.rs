@@ -9,8 +9,8 @@ mod note;
 
 pub use call_log::{Call, CallLog, Ids, Service};
 pub use facts::{
-    BotTalk, CAPACITY, Closure, Facts, Journey, JourneyOutcome, Leg, Offer, Presence, QualityScore, Rating,
-    SlaResult, Solution, Survey, Tagging, Traffic,
+    BacklogHour, BotTalk, CAPACITY, Closure, Facts, Journey, JourneyOutcome, Leg, Offer, Presence,
+    QualityScore, Rating, SlaResult, Solution, Survey, Tagging, Traffic,
 };
 pub use load::Load;
 pub use note::{Note, Progress, Source, note};

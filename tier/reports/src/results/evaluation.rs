@@ -6,10 +6,13 @@ use super::groups::{Group, TOTAL};
 use super::{Key, Row};
 use crate::dictionary::{Expression, Formula, Series};
 use crate::names::Names;
+use crate::period::HOUR_MS;
+use crate::timeline::Timeline;
 use crate::{Dimension, Language, Measure, Time};
 use messages::Result;
 use messages::reporting::facts::Fact;
 use std::collections::BTreeMap;
+use std::ops::RangeInclusive;
 
 /// The figures of one period.
 pub(super) struct Figures {
@@ -32,6 +35,8 @@ pub(super) struct Evaluation {
     pub(super) time: Time,
     /// The facts that the reader may count, each with the time from which it was recorded.
     pub(super) known_since: BTreeMap<Fact, i64>,
+    /// The first and the last hour in which the backlog was counted, if a measure needs them.
+    pub(super) backlog_hours: Option<RangeInclusive<i64>>,
     pub(super) names: Names,
     pub(super) language: Language,
 }
@@ -47,8 +52,18 @@ enum Rank {
 impl Evaluation {
     /// Intervals that start after `now` have no figures.
     pub(super) fn figures(&self, aggregation: &Aggregation, now: i64) -> Result<Figures> {
+        let counted_hours = self.counted_hours(&aggregation.timeline);
         let value = |measure: Measure, group: usize| {
-            self.value(aggregation, measure.formula_in(self.time), group, now)
+            let formula = measure.formula_in(self.time);
+            let value = self.value(aggregation, formula, group, now)?;
+            let hours = match formula {
+                Formula::HourlyMean(_) if group == TOTAL => {
+                    counted_hours.values().copied().reduce(|sum, hours| sum + hours)?
+                }
+                Formula::HourlyMean(_) => *counted_hours.get(&aggregation.groups.all[group].time.start)?,
+                _ => 1,
+            };
+            Some(value / f64::from(hours))
         };
         let values = |group: usize| -> Vec<Option<f64>> {
             self.columns.iter().map(|column| column.value(&|measure| value(measure, group))).collect()
@@ -80,6 +95,16 @@ impl Evaluation {
         Ok(Figures { rows, places, target: target(TOTAL), totals: values(TOTAL), is_truncated })
     }
 
+    /// The number of hours in which the backlog was counted, by the start of their slot.
+    fn counted_hours(&self, timeline: &Timeline) -> BTreeMap<i64, u32> {
+        let mut hours = BTreeMap::new();
+        let all = self.backlog_hours.clone().into_iter().flat_map(|all| all.step_by(HOUR_MS as usize));
+        for slot in all.filter_map(|hour| timeline.slot_at(hour)) {
+            *hours.entry(timeline.slots[slot].time.start).or_default() += 1;
+        }
+        hours
+    }
+
     fn keys(&self, aggregation: &Aggregation, group: &Group) -> impl Iterator<Item = (Rank, Key)> {
         aggregation.groupings.iter().zip(group.codes).map(move |(dimension, code)| {
             if dimension.is_time() {
@@ -100,6 +125,7 @@ impl Evaluation {
         })
     }
 
+    /// An hourly mean is still to be divided by its hours.
     fn value(&self, aggregation: &Aggregation, formula: Formula, group: usize, now: i64) -> Option<f64> {
         let (fact, time) = (formula.subject().fact(), &aggregation.groups.all[group].time);
         let tally = |series: Series| aggregation.tally(series, group);
@@ -109,6 +135,7 @@ impl Evaluation {
             return None;
         }
         match formula {
+            Formula::HourlyMean(series) => Some(tally(series).map_or(0, |tally| tally.sum) as f64),
             Formula::Max(series) => tally(series)?.max().map(|max| max as f64),
             Formula::Percentile(series, percent) => tally(series)?.percentile(percent).map(|it| it as f64),
             _ => formula.fraction(tally)?.value(),

@@ -20,7 +20,7 @@ use crate::{Language, Measure, Period, Query, Rights, throttle};
 use aggregation::Aggregation;
 use evaluation::{Evaluation, Figures};
 use messages::fair_pool::{Pool, Shares};
-use messages::reporting::facts::Fact;
+use messages::reporting::facts::{Fact, backlog_hours};
 use messages::{Db, Result, Store};
 use plan::{Folded, Read};
 use std::collections::{BTreeMap, BTreeSet};
@@ -151,6 +151,10 @@ impl<'a> PreparedQuery<'a> {
             selections.insert(fact, Arc::new(selection));
             known_since.insert(fact, recorded_since(db, domain, fact).await?);
         }
+        let backlog_hours = match known_since.get(&Fact::Backlog) {
+            Some(first) => backlog_hours::last_counted(db, domain).await?.map(|last| *first..=last),
+            None => None,
+        };
         let formulas = measures.iter().map(|measure| measure.formula_in(query.time)).collect();
         let names = Names::read(db, domain, &query.groupings).await?;
         let evaluation = Arc::new(Evaluation {
@@ -159,6 +163,7 @@ impl<'a> PreparedQuery<'a> {
             formulas,
             time: query.time,
             known_since,
+            backlog_hours,
             names,
             language,
         });
@@ -260,9 +265,9 @@ fn end_of_quarter_hour(at: i64) -> i64 {
 }
 
 /// Before this time, the absence of facts means "not known" rather than 0. Release 126654f and call logs have legs, but
-/// no offers or presence, and a centre may start to plan at any time.
+/// no offers, presence or backlog, and a centre may start to plan at any time.
 async fn recorded_since(db: &Db, domain: &str, fact: Fact) -> Result<i64> {
-    if !matches!(fact, Fact::Offer | Fact::Presence | Fact::Adherence | Fact::Forecast) {
+    if !matches!(fact, Fact::Offer | Fact::Presence | Fact::Backlog | Fact::Adherence | Fact::Forecast) {
         return Ok(i64::MIN);
     }
     let sql = "SELECT MIN(began_at) FROM fact_sum WHERE domain = $1 AND fact = $2 AND cut = $3";

@@ -89,7 +89,9 @@ impl List {
         match (query.measure, self) {
             (None, Self::Legs) => (Fact::Leg, None),
             (None, Self::Traffic) => (Fact::Traffic, None),
-            (Some(measure), _) if measure.fact() == Fact::Forecast => (Fact::Leg, None),
+            (Some(measure), _) if matches!(measure.fact(), Fact::Backlog | Fact::Forecast) => {
+                (Fact::Leg, None)
+            }
             (Some(measure), _) if matches!(measure.fact(), Fact::Presence | Fact::Adherence) => {
                 (Fact::Leg, Some(Formula::Count(Series::Answered)))
             }

@@ -53,7 +53,7 @@ fn tables() -> String {
             Measure::ALL.iter().map(measure),
         ),
         table("## Dimensions", &["dimension", "title", "fixed values"], Dimension::ALL.iter().map(dimension)),
-        table("## Columns of contacts", &of_list, dictionary.leg_columns.into_iter().map(column)),
+        table("## Columns of segments", &of_list, dictionary.leg_columns.into_iter().map(column)),
         table("## Columns of traffic", &of_list, dictionary.traffic_columns.into_iter().map(column)),
     ]
     .concat()

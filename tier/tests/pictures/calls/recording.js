@@ -53,8 +53,8 @@ export const RECORDING = {
       await recordCall(page);
       const inHistory = page.url().replace("/desk/", "/history/");
       await fill(page, { Disposition: "Solved" });
-      await press(page, "Complete");
-      await button(page, "Complete").waitFor({ state: "hidden" });
+      await press(page, "Finish wrap-up");
+      await button(page, "Finish wrap-up").waitFor({ state: "hidden" });
       await page.goto(inHistory);
       await see(page.locator(".recording-player"), "Customer");
     },

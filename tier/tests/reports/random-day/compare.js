@@ -21,9 +21,14 @@ function reportsOf({ data_sets, dimensions }) {
   });
 }
 
-/** Plans are counted by whole quarter hours, which this day does not last. planning/adherence.test.js checks their measures. */
+/**
+ * Plans are counted by whole quarter hours and the backlog by hours, which this day does not last.
+ * planning/adherence.test.js and cases/mail-team.test.js check their measures.
+ */
 function withoutPlans(dictionary) {
-  const data_sets = dictionary.data_sets.filter(({ id }) => id !== "adherence" && id !== "forecasts");
+  const data_sets = dictionary.data_sets
+    .filter(({ id }) => id !== "adherence" && id !== "forecasts")
+    .map((set) => ({ ...set, measures: set.measures.filter((id) => !id.endsWith("backlog")) }));
   const measures = dictionary.measures.filter(({ id }) => data_sets.some((set) => set.measures.includes(id)));
   return { ...dictionary, data_sets, measures };
 }

@@ -76,6 +76,8 @@ const all = (rows) => rows.length;
 const LEGS = {
   arrived: all,
   conversations: counting((leg) => leg.isFirst),
+  // Each conversation of the day is a case of its own.
+  cases_created: counting((leg) => leg.isFirst),
   answered: counting(isAnswered),
   abandoned: counting(isAbandoned),
   short_abandons: (legs) => countKnown(legs, (leg) => leg.queue, isShortAbandon),

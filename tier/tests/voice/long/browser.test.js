@@ -250,7 +250,7 @@ describe("the phone in the browser", needsPhones(), () => {
       await settles(ana.microphones, []);
       await customer.page.close();
       await fill(ana.page, { Disposition: "Solved" });
-      await press(ana.page, "Complete");
+      await press(ana.page, "Finish wrap-up");
     }
   });
 

@@ -26,6 +26,7 @@ words! {
         BotTalk = "bot_talk",
         Solution = "solution",
         SlaResult = "sla_result",
+        Backlog = "backlog_hour",
         QualityScore = "quality_score",
         Adherence = "adherence_hour",
         Forecast = "forecast_hour",
@@ -34,7 +35,7 @@ words! {
 
 impl Fact {
     /// All.
-    pub const ALL: [Self; 13] = [
+    pub const ALL: [Self; 14] = [
         Self::Leg,
         Self::Offer,
         Self::Presence,
@@ -45,6 +46,7 @@ impl Fact {
         Self::BotTalk,
         Self::Solution,
         Self::SlaResult,
+        Self::Backlog,
         Self::QualityScore,
         Self::Adherence,
         Self::Forecast,
@@ -59,7 +61,8 @@ impl Fact {
             Self::Traffic => "sent_at",
             Self::Rating => "rated_at",
             Self::Survey => "asked_at",
-            Self::Presence | Self::Journey | Self::BotTalk | Self::Adherence | Self::Forecast => "began_at",
+            Self::Presence | Self::Journey | Self::BotTalk => "began_at",
+            Self::Backlog | Self::Adherence | Self::Forecast => "began_at",
             Self::Solution | Self::SlaResult => "happened_at",
             Self::QualityScore => "ended_at",
         }

@@ -101,6 +101,7 @@ pub(crate) async fn begin(tx: &Tx, conversation: &Conversation, queue: &str, at:
         channel: conversation.channel.word().to_owned(),
         touchpoint: conversation.touchpoint.clone(),
         origin: conversation.origin.word().to_owned(),
+        continues_case: *conversation.case_id != *conversation.id || conversation.is_enquiry,
         priority: Some(conversation.priority),
         requirements: Json(requirements(conversation, queue)),
         waiting_at: at,
@@ -191,6 +192,12 @@ async fn share_time(tx: &Tx, domain: &str, agent: &str, at: i64) -> Result {
 pub async fn record_weight(tx: &Tx, routing: &str, points: i64) -> Result {
     let Some((_, conversation)) = conversation::lock_routed(tx, routing).await? else { return Ok(()) };
     change_open_leg(tx, &conversation.id, |leg| leg.points = Some(points)).await
+}
+
+/// Records that a conversation has become the first of a case, by a split.
+pub(crate) async fn note_new_case(tx: &Tx, conversation: &ConversationId) -> Result {
+    changes::note_all_of(tx, &[Fact::Leg], conversation);
+    tx.run_uncached("UPDATE leg SET continues_case = 0 WHERE conversation = $1", args![conversation]).await
 }
 
 /// Adds to the time for which a call's agent has talked to the customer, and had the customer on hold.

@@ -1,6 +1,7 @@
 //! Facts for reports, recorded as they happen. They hold no personal data of customers, so erasure and the retention of
 //! conversations leave them alone, and past totals stay the same.
 
+pub mod backlog_hours;
 pub(crate) mod cases;
 pub mod changes;
 pub mod closed_hours;
@@ -34,7 +35,7 @@ struct Table {
 }
 
 /// The facts of a stored conversation stay: its next segment is numbered by them.
-const TABLES: [Table; 15] = [
+const TABLES: [Table; 16] = [
     Table {
         name: "leg",
         key: "conversation, part",
@@ -105,6 +106,13 @@ const TABLES: [Table; 15] = [
         is_old: "happened_at < $2",
         time: "happened_at, happened_at",
         summed_in: &[Fact::SlaResult],
+    },
+    Table {
+        name: "backlog_hour",
+        key: "domain, began_at, id",
+        is_old: "began_at < $2",
+        time: "began_at, began_at",
+        summed_in: &[Fact::Backlog],
     },
     Table {
         name: "quality_score",

@@ -15,6 +15,7 @@ export const staff = {
   picture_medium: "Medium",
   picture_large: "Large",
   picture_original: "Original size",
+  images_not_kept: "This text cannot have images or files, so they were left out.",
   pasted_images_lost: "The images in the pasted text were left out. Copy and paste each one by itself.",
 
   // Recipients

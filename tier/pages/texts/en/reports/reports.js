@@ -273,7 +273,7 @@ export const staff = {
   reports_formula: "Formula",
   reports_column: "Column",
   reports_meaning: "Meaning",
-  reports_columns_legs: "Columns of the list of contacts",
+  reports_columns_legs: "Columns of the list of segments",
   reports_columns_traffic: "Columns of the message traffic",
   reports_personal: "Personal data",
   "reports_good.neither": "Neither higher nor lower",

@@ -16,6 +16,7 @@ export const staff = {
   picture_medium: "Mediana",
   picture_large: "Grande",
   picture_original: "Tamaño original",
+  images_not_kept: "Este texto no admite imágenes ni archivos, así que se han omitido.",
   pasted_images_lost: "Se han omitido las imágenes del texto pegado. Copia y pega cada una por separado.",
 
   // Recipients

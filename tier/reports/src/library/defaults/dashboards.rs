@@ -245,6 +245,8 @@ fn cases() -> Vec<Part> {
         [CasesSolved, CaseResolutionP50Ms, FirstContactResolution, ReopenRate, SlaAttainment, SlaMissed];
     vec![
         full(text!("tile.cases"), figures(data, &main)),
+        half(text!("tile.cases_created"), lines(data, &[CasesCreated, CasesSolved])),
+        half(text!("tile.backlog"), lines(data, &[Backlog, OverdueBacklog])),
         half(text!("tile.cases_solved"), lines(data, &[CasesSolved, CasesReopened])),
         half(text!("tile.sla_attainment"), lines(data, &[SlaAttainment]).compared()),
         full(text!("tile.queues"), table(data, &[By::Queue], &main).highest_first(CasesSolved)),

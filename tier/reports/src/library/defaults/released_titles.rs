@@ -10,6 +10,7 @@ use texts::{Language, Text, text};
 /// Add a line when you change the English name of a default report, or the title of one of its tiles.
 const RELEASED: &[(Text, &str)] = &[
     (text!("report.presence.name"), "Time in each presence"),
+    (text!("report.contacts.name"), "Contacts"),
     (text!("tile.inbound"), "Arrivals"),
     (text!("tile.work_and_csat"), "Work and satisfaction"),
     (text!("tile.inbound_heat_map"), "Arrivals by weekday and hour"),

@@ -60,6 +60,7 @@ pub(crate) fn simulate(centre: &Centre, date: Date, until: i64) -> Result<Facts>
     }
     concurrent_handling::divide(&mut facts.legs);
     cases::solve(&mut facts, &centre.mail_policy);
+    cases::count_backlog(&mut facts, day);
     quality_scores::review_sample(&mut facts, &mut random);
     facts.presence = queueing.presence(until);
     facts.closures = closures(centre, day, until);

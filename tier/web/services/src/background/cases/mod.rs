@@ -6,6 +6,7 @@ use futures::FutureExt;
 use messages::Store;
 use messages::accounts::domains::Domain;
 use messages::cases::{backfill, bulk, check, recalculation, removal, timers};
+use messages::reporting::facts::backlog_hours;
 use std::sync::Arc;
 use std::time::Duration;
 use web_base::tasks::periodic_tasks::{self, clean_up, clean_up_domains, repeat};
@@ -19,6 +20,7 @@ pub(super) fn start(tier: &Arc<Tier>) {
     repeat(tier, "bulk changes", second, change_in_bulk);
     repeat(tier, "case owners", half_minute, check_owners);
     repeat(tier, "case places", half_minute, check_places);
+    repeat(tier, "backlog history", half_minute, count_backlog);
     repeat(tier, "notices", second, notices::send_due);
     clean_up(tier, "old bulk changes", |store| bulk::expire(store).boxed());
     clean_up_domains(tier, "spam and deleted cases", erase_removed);
@@ -64,6 +66,16 @@ async fn check_places(tier: Arc<Tier>) -> Result {
         }
     }
     Ok(outcome?)
+}
+
+async fn count_backlog(tier: Arc<Tier>) -> Result {
+    for domain in
+        backlog_hours::due_domains(&tier.store).await?.iter().filter(|id| periodic_tasks::covers(id))
+    {
+        tier.load.yield_to_conversations().await;
+        backlog_hours::count(&tier.store, domain).await?;
+    }
+    Ok(())
 }
 
 async fn erase_removed(store: Store, domain: Domain) -> Result {

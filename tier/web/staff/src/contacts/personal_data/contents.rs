@@ -20,7 +20,7 @@ use messages::lists::conversation_lists::{self, Summary};
 use messages::quality::texts::{self, Texts};
 use messages::self_service::runs;
 use messages::voice::recordings;
-use messages::{ContactId, ConversationId, Store, cases};
+use messages::{CaseId, ContactId, ConversationId, Store, cases};
 use serde::Serialize;
 use web_base::{Problem, Result};
 
@@ -47,6 +47,8 @@ struct ConversationFile<'a> {
     flow_variables: Variables,
     /// The subject and the fields of the case that it has started.
     case_content: Option<cases::content::Content>,
+    /// The replies that agents have begun in that case.
+    case_drafts: Vec<cases::drafts::CaseDraft>,
     /// The tickets, cases and posts that rules created in other systems.
     external_links: Vec<String>,
     has_opted_out: bool,
@@ -93,7 +95,12 @@ async fn add_conversation(archive: &mut Archive, store: &Store, folder: &str, id
     let thread = threads::get(store, &summary.conversation.thread).await?;
     let links = rules::links(store, id).await?;
     let external_links = links.into_iter().map(|link| link.url).collect();
-    let case_content = match cases::locking::find(store, &id.to_string().into()).await? {
+    let case_id = CaseId::from(id.to_string());
+    let mut case_drafts = Vec::new();
+    for author in cases::drafts::authors(store, &case_id).await? {
+        case_drafts.extend(cases::drafts::get(store, &case_id, &author).await?);
+    }
+    let case_content = match cases::locking::find(store, &case_id).await? {
         Some(case) => Some(cases::content::read(store, &case).await?),
         None => None,
     };
@@ -102,6 +109,7 @@ async fn add_conversation(archive: &mut Archive, store: &Store, folder: &str, id
         review_texts: reviews.into_iter().map(|(_, texts)| texts).collect(),
         translations: translations::list(store, &thread, id).await?,
         case_content,
+        case_drafts,
         summary: &summary,
         details: &summary.details,
         flow_variables: runs::variables(store, &thread, id).await?,
