@@ -6,6 +6,7 @@ use crate::cases::row::{CONVERSATIONS_MAX, Case, Removal, Reservation};
 use crate::cases::state::State;
 use crate::cases::{
     actions, changes, content, drafts, history, locking, notices, ownership, participants, tracking,
+    undelivered,
 };
 use crate::conversations::conversation::{self, Conversation, Stage};
 use crate::conversations::threads;
@@ -208,6 +209,9 @@ pub async fn split(tx: &mut Tx, id: &ConversationId, by: &str) -> Result<CaseId>
     reserve_if_idle(tx, &mut former).await?;
     changes::refresh(tx, &mut former).await?;
     history::add(tx, &former, "case_split_into", by, &own.number.to_string()).await?;
+    for half in [&former.id, &own_id] {
+        undelivered::review(tx, half).await?;
+    }
     Ok(own_id)
 }
 

@@ -9,7 +9,7 @@ use crate::content::message::{self, Draft, Kind, Mark, Message, View};
 use crate::conversations::conversation;
 use crate::conversations::threads::Thread;
 use crate::reporting::facts::cases as facts;
-use crate::{Result, Tx};
+use crate::{CaseId, Result, Tx};
 
 /// Follows the failure of a message in a locked thread. `cause` is its code.
 #[store::boxed_future]
@@ -47,6 +47,21 @@ pub(crate) async fn follow(tx: &mut Tx, thread: &Thread, number: i64, cause: &st
 pub(crate) async fn open(tx: &mut Tx, mut case: Case, recipients: &str, cause: &str) -> Result {
     case.failure = Failure::New;
     actions::resume(tx, case, Draft::event(Kind::Event, "case_undelivered", recipients, cause)).await
+}
+
+/// Looks at one half of a split again. Its last message may have failed, and the reply that made up for it may now be in the
+/// other half.
+pub(crate) async fn review(tx: &mut Tx, id: &CaseId) -> Result {
+    let mut case = locking::lock(tx, id).await?;
+    let sql = "SELECT cause FROM delivery WHERE thread = $1 AND state = 'failed' AND number = (
+        SELECT MAX(number) FROM message WHERE thread = $1 AND conversation = $2 AND kind = 'text' AND author <> 'customer')";
+    let cause: Option<String> = tx.one(sql, args![case.thread, case.conversation]).await?;
+    let Some(cause) = cause.filter(|_| case.failure == Failure::None) else { return Ok(()) };
+    if case.state.is_paused() {
+        return open(tx, case, "", &cause).await;
+    }
+    case.failure = Failure::New;
+    changes::save(tx, &mut case).await
 }
 
 /// An automatic message of a finished case opens it only once, because a rule may send another whenever it is solved. A

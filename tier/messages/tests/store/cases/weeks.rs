@@ -25,6 +25,8 @@ use rand::{RngExt, SeedableRng};
 use rand_chacha::ChaCha8Rng;
 
 const HOUR_MS: i64 = 3_600_000;
+/// In these weeks, a split separates a failed message from the reply that followed it.
+const ONCE_FAILED: [u64; 2] = [14, 34];
 const STEPS_PER_DAY: usize = 9;
 const UNSOLVED: &str = "state IN ('open', 'pending', 'on_hold')";
 /// This agent stays, with all queues, so that the work can always be done.
@@ -390,7 +392,7 @@ async fn no_week_leaves_a_case_in_no_place() {
     let wanted = std::env::var("CENTRALITA_CASE_WEEKS").unwrap_or_else(|_| "0..4".to_owned());
     let (first, end) = wanted.split_once("..").expect("a range, such as 0..1000");
     let seeds = first.parse().unwrap()..end.parse().unwrap();
-    for seed in seeds.clone() {
+    for seed in seeds.clone().chain(ONCE_FAILED) {
         Box::pin(play_week(Shop::on_sqlite().await, seed)).await;
     }
     if let Some(shop) = Shop::on_postgres().await {
