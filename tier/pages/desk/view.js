@@ -16,7 +16,7 @@ export function view(element, [first = ""], signal) {
   let selected = "";
   /** @type {Set<string>} */
   let known = new Set();
-  const { element: stage, show } = conversationStage({ back: () => open(""), next, onshow }, signal);
+  const { element: stage, show, enter } = conversationStage({ back: () => open(""), next, onshow }, signal);
   const idle = h("div", "idle");
   const side = lists(() => selected, open, signal);
 
@@ -45,7 +45,8 @@ export function view(element, [first = ""], signal) {
   function openTaken(event) {
     const { detail: id } = /** @type {CustomEvent<string>} */ (event);
     event.preventDefault();
-    if (id === selected) stage.focus();
+    // The socket may have brought it before the answer to the request.
+    if (id === selected) enter();
     else open(id);
   }
 
@@ -66,6 +67,7 @@ export function view(element, [first = ""], signal) {
             button(t("become_available"), () => command("SetPresence", { intent: { available: {} } }), {
               look: "primary",
             }),
+            take,
           )
         : empty("chat", t("ready"), h("p", {}, t("ready_text")), take),
     );

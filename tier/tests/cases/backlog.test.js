@@ -200,7 +200,8 @@ describe("the Cases screen", needsBrowser, () => {
       mask: ["wrap_up_max_ms", "dispositions"],
     });
     const ben = await firm.agent("Ben");
-    const [routine, ofBen, urgent, important] = await firm.addCases([
+    const [offer, routine, ofBen, urgent, important] = await firm.addCases([
+      { subject: "Offer", customer: "Seller", priority: 8 },
       { subject: "Routine" },
       { subject: "Of Ben", priority: 9, owner: ben.agent },
       { subject: "Urgent", priority: 8 },
@@ -208,14 +209,24 @@ describe("the Cases screen", needsBrowser, () => {
     ]);
     const page = allowEditing(await (await firm.agent("Ana")).page("/cases", LAPTOP));
     await page.getByLabel("Status").waitFor();
-    await link(page, "Waiting for an agent 4").click();
+    await link(page, "Waiting for an agent 5").click();
     await focused(link(page, "Of Ben"));
     await pressKeys(page, "f");
     await pickByKeys(page, "Filter by", "minimum");
     await page.keyboard.type("5");
     await pressKeys(page, "Enter");
-    await listsCases(page, "Of Ben", "Urgent", "Important");
+    await listsCases(page, "Of Ben", "Offer", "Urgent", "Important");
     await pressKeys(page, "Alt+n");
+    await focused(body(page));
+    // From now on, the socket brings a case before the answer to the request that took it.
+    await page.route(/cases\/take-next/, async (route) => {
+      const response = await route.fetch();
+      if ((await response.json()).id) await body(page).waitFor();
+      await route.fulfill({ response });
+    });
+    await see(page.locator(".head"), `#${offer.number}`);
+    await choose(page, "Mark as spam");
+    await press(page.getByRole("dialog"), "Mark as spam");
     for (const { id, number } of [urgent, important]) {
       await see(page.locator(".head"), `#${number}`);
       await focused(body(page));

@@ -28,6 +28,7 @@ const hasMore = (one, label) =>
  * @typedef {object} Panel
  * @property {(state: "pending" | "on_hold") => Promise<void>} pause
  * @property {() => void} onchange
+ * @property {() => void} onremove the case is spam now, or deleted
  * @property {import("../actions/run-rule.js").FillEditor} fillEditor
  */
 
@@ -45,7 +46,7 @@ export function caseAtDesk(reader, panel, signal) {
   const side = h("div");
   const macros = macroSection(reader);
   /** @type {import("./menu-items.js").Context} */
-  const context = { reload: () => load(), flushed: () => reader.flushed(), hold, update };
+  const context = { reload: () => load(), flushed: () => reader.flushed(), hold, update, onremove: panel.onremove };
 
   const read = () => call("cases/get", { id: reader.news?.summary.case_id });
 

@@ -10,6 +10,7 @@ import { usesEmailEditor } from "../email/reply-headers.js";
  * What an action needs from the screen that shows the case.
  * @typedef {object} Context
  * @property {() => Promise<void>} reload
+ * @property {() => void} onremove
  * @property {() => Promise<void>} flushed resolves when the user's messages have left
  * @property {() => Promise<unknown>} hold puts the case on hold without a time
  * @property {(changes: Sparse<Api.CaseUpdate>) => Promise<void>} update

@@ -3,6 +3,7 @@
 import "./load-assets.js";
 import { ask } from "../../lib/dialog.js";
 import { t } from "../../lib/text.js";
+import { toast } from "../../lib/ui.js";
 
 /** Resolves like `ask`. @param {"spam" | "deleted"} removal @param {number} count @param {() => unknown} action */
 export const askToRemove = (removal, count, action) =>
@@ -14,4 +15,8 @@ export const askToRemove = (removal, count, action) =>
   });
 
 /** @param {"spam" | "deleted"} removal @param {import("./menu-items.js").Context} context */
-export const removeCase = (removal, { update }) => askToRemove(removal, 1, () => update({ removal }));
+export async function removeCase(removal, { update, onremove }) {
+  if (!(await askToRemove(removal, 1, () => update({ removal })))) return;
+  toast(t(`case_removed.${removal}`));
+  onremove();
+}

@@ -106,6 +106,11 @@ export function conversationPanel(id, go, signal) {
     if (!signal.aborted) show();
   }
 
+  /** The case's own page stays, so that it can be restored there. */
+  function onremove() {
+    if (!go.showsFacts && !signal.aborted) go.next(wasMine && inBrowser.get("stays_after_reply") !== true);
+  }
+
   /** A case that can wait needs no wrap-up unless there is something to fill in. @param {Summary} one */
   function skipWrapUp(one) {
     if (isCompleting || !leftBy || !canWait(one) || !acts?.isWrapUpEmpty(one)) return isCompleting;
@@ -279,7 +284,8 @@ export function conversationPanel(id, go, signal) {
   attempt(async () => {
     const parts = await loadActions();
     writing.equip(parts);
-    ownCase = parts.caseAtDesk(reader, { ...go, pause, onchange: show, fillEditor: writing.fillFromMacro }, signal);
+    const fillEditor = writing.fillFromMacro;
+    ownCase = parts.caseAtDesk(reader, { ...go, pause, onchange: show, onremove, fillEditor }, signal);
     if (!signal.aborted) show();
   });
   on(
@@ -296,6 +302,11 @@ export function conversationPanel(id, go, signal) {
     writing,
     /** Resolves when it can be shown. */
     ready,
+    /** Its stage has just got the focus. */
+    enter() {
+      shown = "";
+      show();
+    },
     /** It has just replaced another panel. @param {import("../editor/editor.js").HandOver} [handOver] */
     appear(handOver) {
       if (reader.news) reader.showSummary(reader.news.summary);

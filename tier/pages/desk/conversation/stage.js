@@ -55,5 +55,12 @@ export function conversationStage(host, signal) {
     return panel;
   }
 
-  return { element, show };
+  /** Gives the focus to the editor, unless it is within already. */
+  function enter() {
+    if (element.contains(document.activeElement)) return;
+    element.focus();
+    panel?.enter();
+  }
+
+  return { element, show, enter };
 }

@@ -181,6 +181,8 @@ export const staff = {
   case_restore: "Restore",
   "case_remove.spam": { one: "Mark {count} case as spam", other: "Mark {count} cases as spam" },
   "case_remove.deleted": { one: "Delete {count} case", other: "Delete {count} cases" },
+  "case_removed.spam": "The case is marked as spam. You can restore it under Cases.",
+  "case_removed.deleted": "The case is deleted. You can restore it under Cases.",
   "case_remove_text.spam":
     "Spam leaves all lists and figures, and its sender is blocked. You can restore it under Spam for 30 days.",
   "case_remove_text.deleted": "You can restore a case under Deleted for 30 days. Then it is erased with its messages.",

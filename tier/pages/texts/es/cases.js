@@ -187,6 +187,8 @@ export const staff = {
   case_restore: "Restaurar",
   "case_remove.spam": { one: "Marcar {count} caso como spam", other: "Marcar {count} casos como spam" },
   "case_remove.deleted": { one: "Eliminar {count} caso", other: "Eliminar {count} casos" },
+  "case_removed.spam": "El caso se ha marcado como spam. Puedes restaurarlo en Casos.",
+  "case_removed.deleted": "El caso se ha eliminado. Puedes restaurarlo en Casos.",
   "case_remove_text.spam":
     "El spam sale de todas las listas y cifras, y su remitente queda bloqueado. Puedes restaurarlo en Spam durante 30 días.",
   "case_remove_text.deleted":
