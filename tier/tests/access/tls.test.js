@@ -5,6 +5,7 @@ import { get } from "node:https";
 import { after, afterEach, before, describe, it } from "node:test";
 import { securedCluster } from "../harness/auth/secured-cluster.js";
 import { closePages, fill, needsBrowser, newPage, press, see } from "../harness/browser/chromium.js";
+import { openHistory } from "../harness/browser/navigation.js";
 import { company, meet, PASSWORD, post, relay, request, setUp } from "../harness/company.js";
 import { cleanUp, freeAddress, until } from "../harness/processes.js";
 
@@ -90,7 +91,7 @@ describe("TLS", () => {
     await fill(page, { Company: "Example", "Your name": "Ana", "E-mail": "ana@example.com", Password: PASSWORD });
     await press(page, "Create");
     await see(page, "New queue");
-    await page.getByRole("link", { name: "History" }).click();
+    await openHistory(page);
     await page.getByLabel("Search contacts, subjects and messages").waitFor();
   });
 });

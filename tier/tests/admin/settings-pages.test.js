@@ -145,9 +145,9 @@ describe("the domain's settings", needsBrowser, () => {
 
     // It asks before an unsaved change is left behind, and shows the saved values on return.
     await page.getByRole("textbox", { name: "Name", exact: true }).fill("Changed");
-    await page.getByRole("link", { name: "History" }).click();
+    await page.getByRole("banner").getByRole("link", { name: "Contacts" }).click();
     await press(page.getByRole("dialog"), "Discard changes");
-    await page.waitForURL("**/history?*");
+    await page.waitForURL("**/contacts?*");
     await page.goBack();
     await eventuallyEqual(() => group(page, "Reply target").getByLabel("E-mail").inputValue(), "240");
   });

@@ -15,6 +15,7 @@ import {
   submit,
   write,
 } from "../harness/browser/chromium.js";
+import { openHistory } from "../harness/browser/navigation.js";
 import { eventuallyEqual } from "../harness/browser/eventually.js";
 import { openQueue, pageForm, saveForm } from "../harness/browser/page-form.js";
 import { addTouchpoint, openTab, openTouchpoint } from "../harness/browser/touchpoint-page.js";
@@ -217,7 +218,7 @@ describe("administrators and supervisors", needsBrowser, () => {
     await see(page, "Solved");
     await assertAccessible(page);
 
-    await go(page, "History");
+    await openHistory(page);
     const customers = page.locator("td a:not(.case-number)");
     const shows = (names) => eventuallyEqual(async () => String(await customers.allTextContents()), names);
     for (const [label, value, names] of [

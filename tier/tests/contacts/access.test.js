@@ -3,6 +3,7 @@ import { randomUUID } from "node:crypto";
 import { describe, it } from "node:test";
 import { identityToken } from "../harness/auth/identity-token.js";
 import { assertAccessible, needsBrowser, press, see, submit } from "../harness/browser/chromium.js";
+import { openHistory } from "../harness/browser/navigation.js";
 import { company, socket } from "../harness/company.js";
 import { until } from "../harness/processes.js";
 import { sharedAccount } from "../harness/shared-account.js";
@@ -261,7 +262,7 @@ describe("contacts", () => {
     assert.deepEqual([contact.name, addresses], ["", []]);
     await firm.admin.call("Supervisor/ForceClose", { conversation: one.routing, reason: "done" });
     await allEnded(firm);
-    await page.getByRole("link", { name: "History" }).click();
+    await openHistory(page);
     await see(page.getByRole("table"), "Pepe Gil (unverified)");
     assert.match(await (await firm.admin.download("history", { filter: "{}" })).text(), /Pepe Gil \(unverified\)/);
   });

@@ -16,7 +16,7 @@ import { sharedAccount } from "../harness/shared-account.js";
 const account = sharedAccount();
 
 const link = (scope, name) => scope.getByRole("link", { name });
-const menuItem = (page) => link(page.getByRole("navigation", { name: "Screens" }), /^Quality/);
+const menuItem = (page) => link(page.getByRole("navigation", { name: "Screens" }), /^(Quality|Workforce)/);
 const score = (page) => page.locator(".review-score");
 const question = (page, name) => page.getByRole("group", { name });
 const message = (page, text) => page.locator(".message", { hasText: text });

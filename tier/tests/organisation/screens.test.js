@@ -5,7 +5,7 @@ import { randomUUID } from "node:crypto";
 import { before, describe, it } from "node:test";
 import { assertAccessible, button, fill, idle, needsBrowser, press, see } from "../harness/browser/chromium.js";
 import { eventuallyEqual } from "../harness/browser/eventually.js";
-import { blankPage, goTo } from "../harness/browser/navigation.js";
+import { blankPage, goTo, openHistory } from "../harness/browser/navigation.js";
 import { companyWithClock } from "../harness/clock.js";
 import { company, PASSWORD, signIn, user } from "../harness/company.js";
 import { until } from "../harness/processes.js";
@@ -267,7 +267,7 @@ describe("teams and own statuses", needsBrowser, () => {
     await row(admin, "Conversations", "Diego").waitFor({ state: "detached" });
     await row(admin, "Agents", "Ana").waitFor({ state: "detached" });
     await row(admin, "Agents", "Ben").waitFor();
-    await open(admin, "History");
+    await openHistory(admin);
     await row(admin, "History", "Carla").waitFor();
     await fill(admin, { Team: "South" });
     await row(admin, "History", "Carla").waitFor({ state: "detached" });

@@ -85,6 +85,7 @@ describe("in Firefox", needsFirefox, () => {
     // Firefox reports an error if the first screen is left while its socket is still connecting.
     await see(page, "Carla", "main");
     for (const [link, text] of [
+      ["Cases", "All unsolved"],
       ["History", "Nothing matches"],
       ["Administration", "Billing"],
       ["People", "Ben"],

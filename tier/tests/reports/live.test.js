@@ -7,7 +7,7 @@ import { button, fill, needsBrowser, newPage, press, see, submit } from "../harn
 import { assertUsable, focused } from "../harness/browser/desk.js";
 import { eventually, eventuallyEqual } from "../harness/browser/eventually.js";
 import { modulesAt } from "../harness/browser/modules.js";
-import { blankPage } from "../harness/browser/navigation.js";
+import { blankPage, openHistory } from "../harness/browser/navigation.js";
 import { assertKeepsTyping, saveForm } from "../harness/browser/page-form.js";
 import { company } from "../harness/company.js";
 import { chatVisitor } from "../harness/flows.js";
@@ -326,7 +326,7 @@ describe("the live view's page", needsBrowser, () => {
     await focused(page.getByRole("link", { name: "Elena" }));
     await page.keyboard.press("Alt+K");
     await lists(page, "Conversations", "Elena");
-    await page.getByRole("link", { name: "History" }).click();
+    await openHistory(page);
     await see(page, /^2 conversations$/);
     await fill(page, { Queue: "Billing" });
     await see(page, /^0 conversations$/);

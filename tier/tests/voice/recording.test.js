@@ -5,6 +5,7 @@ import { execFileSync } from "node:child_process";
 import { join } from "node:path";
 import { after, afterEach, before, describe, it } from "node:test";
 import { assertAccessible, button, closePages, needsBrowser, press, see, submit } from "../harness/browser/chromium.js";
+import { openHistory } from "../harness/browser/navigation.js";
 import { eventually } from "../harness/browser/eventually.js";
 import { company, setUp } from "../harness/company.js";
 import { assignment } from "../harness/organisation.js";
@@ -278,7 +279,7 @@ describe("recording", needsPhones(), () => {
     await agentsPage.close();
 
     const call = await own.lastCall();
-    await follow("History");
+    await openHistory(page);
     await page.locator(`a[href^="/history/${call.id}"]`).click();
     await see(page, "Ana paused the recording");
     await see(page, "The transcript is automatic");

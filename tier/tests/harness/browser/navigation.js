@@ -11,6 +11,12 @@ export async function blankPage(web, { cookie }, options) {
 
 export const follow = (page, name) => page.getByRole("link", { name }).first().click();
 
+/** A user with many screens finds History under the tab Cases. */
+export async function openHistory(page) {
+  await page.getByRole("navigation", { name: "Screens" }).getByRole("link", { name: "Cases" }).click();
+  await page.getByRole("link", { name: "History", exact: true }).click();
+}
+
 /** Does what a link to this path would do. The screen is drawn anew, and reads its data again. */
 export const goTo = (page, path, query = {}) =>
   page.evaluate(
