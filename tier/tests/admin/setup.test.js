@@ -15,8 +15,8 @@ import {
   submit,
   write,
 } from "../harness/browser/chromium.js";
-import { openHistory } from "../harness/browser/navigation.js";
 import { eventuallyEqual } from "../harness/browser/eventually.js";
+import { openHistory } from "../harness/browser/navigation.js";
 import { openQueue, pageForm, saveForm } from "../harness/browser/page-form.js";
 import { addTouchpoint, openTab, openTouchpoint } from "../harness/browser/touchpoint-page.js";
 import { company, meet, PASSWORD, setUp, site, user } from "../harness/company.js";

@@ -123,7 +123,7 @@ describe("calls at the desk", needsBrowser, () => {
     await see(log(ana), "Ana called the customer");
     await ana.keyboard.press("Alt+g");
     await press(bar(ana), "Wrap up");
-    await see(ana, "Your next call may not ring until you press Complete.");
+    await see(ana, "Your next call may not ring until you finish the wrap-up.");
     await fill(ana, { Disposition: "Solved", Notes: "A new card" });
     await press(ana, "Finish wrap-up");
     await see(log(ana), "Here is the link");

@@ -236,14 +236,14 @@ describe("actions at the desk", needsBrowser, () => {
     await ana.route("**/cases/take?*", (route) => route.abort(), { times: 1 });
     await item(ana, MINE, "Diego").locator(".selector").click();
     await item(ana, "Inbox", "Emma").locator(".selector").click();
-    await act("End and complete");
+    await act("End and wrap up");
     await fill(dialog(ana), { Disposition: "Spam" });
-    await press(dialog(ana), "End and complete");
+    await press(dialog(ana), "End and wrap up");
     await see(ana.getByRole("dialog", { name: "Not done: 1 of 2" }), "Emma: The server cannot be reached");
     await press(dialog(ana), "Close");
     await see(ana, "1 selected");
-    await act("End and complete");
-    await submit(ana, { Disposition: "Solved" }, "End and complete");
+    await act("End and wrap up");
+    await submit(ana, { Disposition: "Solved" }, "End and wrap up");
     await see(ana, "Done: 1 of 1");
     await firm.settle();
     assert.equal((await firm.live()).length, 1);

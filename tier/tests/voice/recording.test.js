@@ -5,8 +5,8 @@ import { execFileSync } from "node:child_process";
 import { join } from "node:path";
 import { after, afterEach, before, describe, it } from "node:test";
 import { assertAccessible, button, closePages, needsBrowser, press, see, submit } from "../harness/browser/chromium.js";
-import { openHistory } from "../harness/browser/navigation.js";
 import { eventually } from "../harness/browser/eventually.js";
+import { openHistory } from "../harness/browser/navigation.js";
 import { company, setUp } from "../harness/company.js";
 import { assignment } from "../harness/organisation.js";
 import { cleanUp, folder, freeAddress, run, serve, succeed, until } from "../harness/processes.js";
@@ -261,7 +261,6 @@ describe("recording", needsPhones(), () => {
       scorecard: { name: "Calls", questions: QUESTIONS },
     });
     const page = await own.admin.page("/admin/recording");
-    const follow = (name) => page.getByRole("link", { name, exact: true }).click();
     await page.getByLabel("Billing").check();
     await page.getByLabel("Transcribe every recorded call").check();
     await press(page, "Save");

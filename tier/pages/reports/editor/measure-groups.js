@@ -15,7 +15,7 @@ const PATTERNS = {
   messages: /messages$|deliveries$|^failure_rate/,
   flows: /^(runs|flow_)/,
   bots: /^bot_/,
-  cases: /^(case|reopen_|first_contact_)/,
+  cases: /^(case|reopen_|first_contact_)|backlog$/,
   sla: /^sla_/,
   quality: /^(quality_|critical_|appeals|reviews_)/,
   ratings: /rating|^satisfaction|^response_rate/,
