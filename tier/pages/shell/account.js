@@ -155,6 +155,7 @@ export async function openAccount() {
     },
     [button(t("sign_out"), signOut), button(t("change_password"), changePassword)],
   );
+  preferences.classList.add("preferences");
   /** @param {() => unknown} open */
   const instead = (open) => () => {
     element.close();

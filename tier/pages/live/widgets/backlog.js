@@ -138,7 +138,7 @@ export function caseWarnings(reader, filter, hasLinks) {
   const [overdue, dueSoon] = [sum(rows, (row) => row.overdue), sum(rows, (row) => row.due_within_hour)];
   return [
     warning("live_cases_overdue", overdue, "bad", { due_within_minutes: 0 }),
-    warning("live_cases_due_soon", dueSoon, "warm", { due_within_minutes: 60 }),
+    warning(overdue ? "live_cases_more_due_soon" : "live_cases_due_soon", dueSoon, "warm", { due_within_minutes: 60 }),
     warning(
       "live_cases_unstaffed",
       sum(unstaffed, (row) => row.open),

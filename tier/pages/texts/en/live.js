@@ -219,6 +219,7 @@ export const staff = {
   "live_threshold.shortfall": "Service level: points below its target",
   "live_threshold.away_ms": "An agent’s time on a break or away",
   live_cases_overdue: { one: "{count} case overdue", other: "{count} cases overdue" },
+  live_cases_more_due_soon: { one: "{count} more is due within 1 h", other: "{count} more are due within 1 h" },
   live_cases_due_soon: { one: "{count} case due within 1 h", other: "{count} cases due within 1 h" },
   live_cases_unstaffed: {
     one: "{count} open case in a queue without agents",

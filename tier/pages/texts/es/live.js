@@ -226,6 +226,7 @@ export const staff = {
   "live_threshold.shortfall": "Nivel de servicio: puntos bajo su objetivo",
   "live_threshold.away_ms": "Tiempo de un agente en pausa o ausente",
   live_cases_overdue: { one: "{count} caso vencido", other: "{count} casos vencidos" },
+  live_cases_more_due_soon: { one: "{count} más vence en 1 h", other: "{count} más vencen en 1 h" },
   live_cases_due_soon: { one: "{count} caso vence en 1 h", other: "{count} casos vencen en 1 h" },
   live_cases_unstaffed: {
     one: "{count} caso abierto en una cola sin agentes",
