@@ -2321,6 +2321,10 @@ letter: EmailReply | null,
  */
 file_names: Array<string>,
 /**
+ * The id of the macro that wrote it, whose other actions follow the reply; optional.
+ */
+rule: string,
+/**
  * The time of its last change, by the author's clock.
  */
 changed_at: number, };

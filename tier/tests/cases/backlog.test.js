@@ -247,23 +247,37 @@ describe("the Cases screen", needsBrowser, () => {
     await see(page.locator(".head"), `#${routine.number}`);
   });
 
-  it("keeps a draft when its tab is closed, and marks all matches as spam", async () => {
+  it("keeps a draft and its macro when its tab is closed, and marks all matches as spam", async () => {
     const firm = await companyWithMailbox(account);
     const offers = Array.from({ length: 55 }, (_, at) => ({ subject: `Offer ${at}`, customer: "Seller" }));
     const [{ id, number }] = await firm.addCases([{ subject: "Flat tyre" }, ...offers]);
+    const askForPhoto = [
+      { kind: "reply", text: "Please send a photo." },
+      { kind: "priority", priority: 7 },
+      { kind: "state", state: "pending" },
+    ];
+    await saveRule(firm, "manual", askForPhoto, { name: "Ask for a photo", is_manual: true });
     const ana = await firm.agent("Ana");
     const first = allowEditing(await ana.page(`/cases/${number}`, LAPTOP));
     await first.getByLabel("Status").waitFor();
     await see(first, "Writing a reply takes it to your desk.");
     await body(first).click();
     await first.keyboard.type("We will mend it today.", { delay: 30 });
-    await until(async () => /We will mend it today/.test(JSON.stringify(await ana.call("cases/draft", { id }))));
+    await press(first, "Ask for a photo");
+    await until(async () => (await ana.call("cases/draft", { id })).own?.rule);
     assert.equal((await caseOf(firm, id)).owner, ana.agent);
     await first.close();
 
     const page = allowEditing(await ana.page(`/cases/${number}`, LAPTOP));
-    await see(body(page), "We will mend it today.");
+    await eventuallyMatch(() => body(page).innerText(), /^We will mend it today\.\n+Please send a photo\./);
+    await see(page, "Set the case to “Pending”");
     await assertUsable(page);
+    await press(page, "Send and solve");
+    await button(page, "Finish wrap-up").waitFor();
+    // Without an editor, a macro asks before it writes to the customer.
+    await press(page, "Ask for a photo");
+    await see(page.getByRole("dialog"), "Please send a photo.");
+    await press(page.getByRole("dialog"), "Cancel");
     await link(page, "Cases").click();
     await focused(link(page, "Offer 0"));
     await pressKeys(page, "Control+a");
@@ -271,7 +285,8 @@ describe("the Cases screen", needsBrowser, () => {
     await choose(page, "Mark as spam", "Actions");
     await press(page.getByRole("dialog"), /spam|Apply/);
     await link(page, "Spam 55").waitFor();
-    assert.equal((await caseOf(firm, id)).state, "open");
+    const { state, priority } = await caseOf(firm, id);
+    assert.deepEqual([state, priority], ["solved", 7]);
   });
 
   it("keys alone edit, merge and solve a case, and an unsent reply is not left by mistake", async () => {

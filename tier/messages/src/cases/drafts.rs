@@ -19,6 +19,8 @@ pub struct CaseDraft {
     pub letter: Option<EmailReply>,
     /// The names of its files and images, which stay in the author's browser.
     pub file_names: Vec<String>,
+    /// The id of the macro that wrote it, whose other actions follow the reply; optional.
+    pub rule: String,
     /// The time of its last change, by the author's clock.
     pub changed_at: i64,
 }
@@ -31,7 +33,7 @@ impl CaseDraft {
         limits::length("message", &letter.html, HTML_MAX)?;
         let recipients = [letter.to, letter.cc, letter.bcc].concat();
         limits::count("recipients", recipients.len(), RECIPIENTS_MAX)?;
-        let others = [letter.subject, letter.about_conversation.to_string()];
+        let others = [letter.subject, letter.about_conversation.to_string(), self.rule.clone()];
         let mut lines = self.file_names.iter().chain(&recipients).chain(&others);
         lines.try_for_each(|line| limits::length("name", line, limits::VALUE_MAX))
     }

@@ -1,6 +1,7 @@
 // Running a macro, which is a rule that staff start themselves. Its result comes as a notice, also when the agent has gone on to another conversation.
 
-import { pick } from "../../lib/dialog.js";
+import { ask, pick } from "../../lib/dialog.js";
+import { h } from "../../lib/dom.js";
 import { fold } from "../../lib/folding.js";
 import { backOff, sleep } from "../../lib/net.js";
 import { fill, isolated, t, word } from "../../lib/text.js";
@@ -42,13 +43,23 @@ export const describeMacro = ({ actions }) =>
 /** Puts a macro's reply into the editor. False if the user cannot write there. @typedef {(macro: Macro) => Promise<boolean>} FillEditor */
 /** @typedef {{flushed(): Promise<void>, fillEditor: FillEditor}} Screen */
 
+/** Without an editor, as during a wrap-up, the reply can only be sent as it is. @param {string} conversation @param {Macro} macro */
+async function askToSendReply(conversation, macro) {
+  const { text } = await call("conversations/macro-reply", { conversation, rule: macro.id });
+  const details = h("p", { class: "bubble", dir: "auto" }, text);
+  return ask(macro.name, { text: t("macro_sends_now"), details, verb: t("send"), action() {} });
+}
+
 /**
  * A macro that replies fills the editor, and does the rest when that reply is sent. Any other may end the conversation, so the
  * user's messages leave first.
  * @param {string} conversation @param {Macro} macro @param {Screen} screen
  */
 export async function runMacro(conversation, macro, screen) {
-  if (macro.actions.includes("reply") && (await screen.fillEditor(macro))) return;
+  if (macro.actions.includes("reply")) {
+    if (await screen.fillEditor(macro)) return;
+    if (!(await askToSendReply(conversation, macro))) return;
+  }
   await screen.flushed();
   if (macro.actions.includes("state") && !(await mayEnd(conversation))) return;
   const { id } = await call("conversations/run-rule", { conversation, rule: macro.id });

@@ -6,7 +6,7 @@ import { inTab } from "../../lib/storage.js";
 import { t } from "../../lib/text.js";
 import { attempt } from "../../lib/ui.js";
 import { call, directory, now, on, unlessTemporary, url } from "../../shell/session.js";
-import { draftKey, moveDrafts } from "../editor/editor.js";
+import { draftKey, macroKey, moveDrafts } from "../editor/editor.js";
 import { draftsOf, keepDrafts, splitAddresses } from "../email/reply-headers.js";
 import { canWait } from "./can-wait.js";
 
@@ -20,10 +20,11 @@ const PAGE_LOADED_AT = now();
 function localDraft(conversation) {
   const mail = draftsOf(conversation).find(({ isWritten }) => isWritten);
   const text = inTab.get(draftKey({ conversation })) ?? "";
-  if (!mail) return text.trim() ? { text, letter: null, file_names: [] } : null;
+  const rule = inTab.get(macroKey(conversation))?.id ?? "";
+  if (!mail) return text.trim() ? { text, letter: null, file_names: [], rule } : null;
   const { heading, html, names } = mail;
   const [to, cc, bcc] = [heading.to, heading.cc, heading.bcc].map(splitAddresses);
-  return { text: "", letter: { ...heading, to, cc, bcc, html }, file_names: names };
+  return { text: "", letter: { ...heading, to, cc, bcc, html }, file_names: names, rule };
 }
 
 /** @param {string} conversation @param {Api.CaseDraft} draft */
@@ -55,12 +56,14 @@ export function storedDraft(reader, onrestore, signal) {
     const { own, others } = mayHaveDraft(one)
       ? await call("cases/draft", { id: one.case_id })
       : { own: null, others: [] };
+    const offered = own?.rule ? await call("conversations/automations", { conversation: one.id }) : undefined;
     if (signal.aborted) return;
     patch(element, others.length > 0 && t("case_drafts_of", { count: others.length, names: others.join(", ") }));
     if (own && !localDraft(one.id)) {
       // This tab's own copy has the files.
       moveDrafts(one.continues, one.id);
       if (!localDraft(one.id)) restore(one.id, own);
+      inTab.set(macroKey(one.id), offered?.rules.find(({ id }) => id === own.rule) ?? "");
       onrestore();
     }
     saved = own ? "" : "null";

@@ -27,16 +27,24 @@ export const draftKey = ({ conversation, note }) => `${note ? "note" : "draft"}.
 /** @param {string | undefined} conversation */
 const modeKey = (conversation) => `mode.${directory.user.id}.${conversation}`;
 
+/** Holds the macro that wrote the draft of a reply. @param {string} conversation */
+export const macroKey = (conversation) => `macro.${directory.user.id}.${conversation}`;
+
 /** @param {string | undefined} conversation */
 const hasReply = (conversation) => hasDraft(draftKey({ conversation })) || hasEmailDraft(conversation);
 
 /** Passes the drafts of a case's conversation to its next one. @param {string} from @param {string} to */
 export function moveDrafts(from, to) {
   if (from === to) return;
-  for (const note of [false, true]) {
-    const text = inTab.get(draftKey({ conversation: from, note }));
-    if (text) inTab.set(draftKey({ conversation: to, note }), text);
-    inTab.set(draftKey({ conversation: from, note }), "");
+  const [former, next] = [from, to].map((conversation) => [
+    draftKey({ conversation }),
+    draftKey({ conversation, note: true }),
+    macroKey(conversation),
+  ]);
+  for (const [at, key] of former.entries()) {
+    const value = inTab.get(key);
+    if (value) inTab.set(next[at], value);
+    inTab.set(key, "");
   }
   if (draftsOf(from).length) keepDrafts(to, draftsOf(from));
   keepDrafts(from, []);
@@ -75,7 +83,7 @@ export const sending = outbox(`outbox.${directory.user.id}.${directory.domain.id
 });
 
 /** @typedef {import("../actions/run-rule.js").Macro} Macro */
-/** What passes to the editor of a case's next conversation. @typedef {{conversation: string, note: boolean, caret?: number, macro?: Macro}} HandOver */
+/** What passes to the editor of a case's next conversation. @typedef {{conversation: string, note: boolean, caret?: number}} HandOver */
 
 /**
  * @typedef {object} Panel
@@ -230,8 +238,16 @@ export function editor(conversation, reader, panel, signal) {
   /** @param {Macro | undefined} chosen */
   function setMacro(chosen) {
     macro = chosen;
-    const rest = macro?.actions.filter((kind) => kind !== "reply").map((kind) => word("action_kind", kind)) ?? [];
-    const drop = iconButton("close", t("macro_drop"), () => setMacro(undefined));
+    inTab.set(macroKey(conversation), macro ?? "");
+    const describe = (/** @type {string} */ kind) =>
+      kind === "state"
+        ? t("macro_state", { state: word("case_state", macro?.state ?? "") })
+        : word("action_kind", kind);
+    const rest = macro?.actions.filter((kind) => kind !== "reply").map(describe) ?? [];
+    const drop = button(t("macro_drop"), () => {
+      setMacro(undefined);
+      focus();
+    });
     patch(
       macroNotice,
       rest.length > 0 &&
@@ -241,11 +257,15 @@ export function editor(conversation, reader, panel, signal) {
 
   /** @param {Macro} chosen */
   async function fillFromMacro(chosen) {
-    if (element.hidden || modes[0].hidden) return false;
+    if (!reader.middle.classList.contains("writable") || modes[0].hidden) return false;
     const { text } = await call("conversations/macro-reply", { conversation, rule: chosen.id });
     switchTo(false);
-    if (isEmail) letter?.insert({ text, html: "", filled: () => "" });
-    else box.insert(text);
+    if (isEmail) letter?.append(text);
+    else {
+      const { length } = box.field.value;
+      box.field.setSelectionRange(length, length);
+      box.insert(length ? `\n${text}` : text);
+    }
     setMacro(chosen);
     takeByTyping();
     return true;
@@ -327,6 +347,7 @@ export function editor(conversation, reader, panel, signal) {
   /** @param {boolean} isNote */
   function showMode(isNote, problem = "") {
     note = isNote;
+    setMacro((hasReply(conversation) && inTab.get(macroKey(conversation))) || undefined);
     for (const [at, mode] of modes.entries()) {
       const isShown = Boolean(at) === note;
       const hidesDraft = !isShown && holdsDraft(!note);
@@ -417,7 +438,6 @@ export function editor(conversation, reader, panel, signal) {
       return {
         conversation,
         note,
-        macro,
         caret: field && field === document.activeElement ? caretOf(field) : undefined,
       };
     },
@@ -425,7 +445,6 @@ export function editor(conversation, reader, panel, signal) {
     takeOver(former) {
       moveDrafts(former.conversation, conversation);
       switchTo(former.note);
-      setMacro(former.macro);
       const field = writtenField();
       if (field && former.caret !== undefined) placeCaret(field, former.caret);
     },

@@ -290,6 +290,15 @@ export function emailEditor(conversation, reader, on, signal) {
     reset();
   }
 
+  /** Keeps the signatures, and puts the caret before them. @param {string} html */
+  function replaceWritten(html) {
+    body.write(html + splitBody().ending);
+    body.enter();
+    const last = body.field.childNodes[parse(html).childNodes.length - 1];
+    if (last) getSelection()?.collapse(last, last instanceof Text ? last.length : last.childNodes.length);
+    edit();
+  }
+
   body.field.oninput = () => edit();
   element.onkeydown = (event) => {
     if (event.isComposing || event.defaultPrevented || event.altKey) return;
@@ -330,14 +339,9 @@ export function emailEditor(conversation, reader, on, signal) {
       body.insert(html || fromPlain(template.text));
     },
     readWritten: () => splitBody().written,
-    /** Keeps the signatures, and puts the caret before them. @param {string} html */
-    replaceWritten(html) {
-      body.write(html + splitBody().ending);
-      body.enter();
-      const last = body.field.childNodes[parse(html).childNodes.length - 1];
-      if (last) getSelection()?.collapse(last, last instanceof Text ? last.length : last.childNodes.length);
-      edit();
-    },
+    replaceWritten,
+    /** Adds a text below what is written. @param {string} text */
+    append: (text) => replaceWritten(`${isUntouched() ? "" : splitBody().written}<div>${fromPlain(text)}</div>`),
     send,
     /** An editor that was not used follows new e-mails and signatures. One with a text still follows who is in copy. */
     refresh() {

@@ -580,6 +580,7 @@ export const staff = {
   case_undelivered: "Not delivered",
   case_yours: "Yours",
   macro_follows: "When you send this, “{name}” also does: {rest}",
+  macro_state: "Set the case to “{state}”",
   macro_drop: "Send only the text",
   "event.case_owner": "{name} assigned the case to {text}",
   "event.case_owner.none": "{name} removed the owner",

@@ -340,6 +340,7 @@ export const staff = {
   "action_kind.state": "Case state",
   "action_kind.note": "Note",
 
+  macro_sends_now: "This macro sends the customer this reply now:",
   manual_run_none: "No macro can be run on this conversation now.",
   manual_run_started: "Running “{name}”…",
   "manual_run.done": "“{name}” is done.",

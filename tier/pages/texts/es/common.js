@@ -589,6 +589,7 @@ export const staff = {
   case_undelivered: "No entregado",
   case_yours: "Tuyo",
   macro_follows: "Al enviarlo, «{name}» también hace esto: {rest}",
+  macro_state: "Poner el caso en «{state}»",
   macro_drop: "Enviar solo el texto",
   "event.case_owner": "{name} asignó el caso a {text}",
   "event.case_owner.none": "{name} quitó el responsable",

@@ -336,6 +336,7 @@ export const staff = {
   "action_kind.state": "Estado del caso",
   "action_kind.note": "Nota",
 
+  macro_sends_now: "Esta macro envía ahora esta respuesta al cliente:",
   manual_run_none: "Ahora no se puede ejecutar ninguna macro en esta conversación.",
   manual_run_started: "Ejecutando «{name}»…",
   "manual_run.done": "«{name}» se ha ejecutado.",
