@@ -17,6 +17,12 @@ words! {
 impl Channel {
     /// Those whose conversations the cluster lets wait in an inbox.
     pub const WITH_INBOX: [Self; 5] = [Self::App, Self::Sms, Self::Email, Self::WhatsApp, Self::Messenger];
+
+    /// Whether its messages have a subject and recipients.
+    #[must_use]
+    pub fn has_letters(self) -> bool {
+        self == Self::Email
+    }
 }
 
 words! {

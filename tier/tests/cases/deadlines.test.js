@@ -79,6 +79,10 @@ describe("deadlines", () => {
     await firm.admin.call("sla-policies/save", { policy: { name: "Late", first_reply: calendarTime(4 * HOUR_MS) } });
     const timed = await settledCase(firm, stored.id);
     assert.equal(dueAt(timed, "first_reply"), created_at + 4 * HOUR_MS);
+
+    for (const removal of ["deleted", ""])
+      await firm.admin.call("cases/update", { id: stored.id, update: { removal } });
+    assert.equal(dueAt(await settledCase(firm, stored.id), "first_reply"), created_at + 4 * HOUR_MS);
   });
 
   it("follow replies, pauses and changes of the policy, and a warning raises the priority", async () => {

@@ -129,6 +129,7 @@ describe("the cases of a list", () => {
     const lines = (await (await firm.admin.download("cases", { filter: "{}" })).text()).trim().split("\n");
     assert.equal(lines.length, 2);
     assert.match(lines[1], new RegExp(`^${number},"'=Flat, tyre",open,`));
+    assert.match(JSON.stringify(await firm.admin.call("audit")), /download\/cases/);
 
     const [ana, ben] = [await firm.agent("Ana"), await firm.agent("Ben")];
     const text = randomUUID();

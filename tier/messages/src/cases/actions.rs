@@ -7,11 +7,11 @@ use crate::cases::content::Content;
 use crate::cases::row::{Case, Failure, Removal};
 use crate::cases::state::State;
 use crate::cases::{
-    changes, content, history, locking, notices, ownership, participants, removal, shared_threads,
+    changes, content, detaching, history, locking, notices, ownership, participants, removal, reopening,
 };
 use crate::content::message::{Draft, Kind};
-use crate::conversations::conversation::{self, Conversation, Ending, Origin, Stage};
-use crate::conversations::{endings, lifecycle, ratings};
+use crate::conversations::conversation::{self, Conversation, Ending, Stage};
+use crate::conversations::{endings, ratings};
 use crate::customers::companies;
 use crate::customers::custom_fields::{self, Entity};
 use crate::delivery::email_replies::{self, RECIPIENTS_MAX};
@@ -119,7 +119,7 @@ pub async fn update(tx: &mut Tx, id: &CaseId, update: &Update, by: Actor<'_>) ->
     changes::trigger_fields(tx, &case, changed).await?;
     match update.state {
         Some(State::Open) if open.is_empty() => {
-            resume(tx, case, Draft::event(Kind::Event, "case_opened", by.name, "")).await
+            reopening::resume(tx, case, Draft::event(Kind::Event, "case_opened", by.name, "")).await
         }
         Some(State::Open) | None => Ok(()),
         Some(state) => leave_open(tx, case, &open, (state, update.until), by.name).await,
@@ -129,7 +129,7 @@ pub async fn update(tx: &mut Tx, id: &CaseId, update: &Update, by: Actor<'_>) ->
 async fn check(db: &Db, case: &Case, open: &[Conversation], update: &Update) -> Result {
     check_not_closed(db, case)?;
     if let Some(state) = update.state.filter(|state| *state != State::Open) {
-        check_no_call(open)?;
+        detaching::check_no_call(open)?;
         let is_unseen = |one: &Conversation| {
             one.id == case.conversation
                 && one.waits_since.is_some()
@@ -168,13 +168,6 @@ async fn check(db: &Db, case: &Case, open: &[Conversation], update: &Update) -> 
 
 pub(crate) fn has_news() -> Error {
     Error::conflict(wording!("case_has_news", "the customer has just written again: read that first"))
-}
-
-pub(crate) fn check_no_call(open: &[Conversation]) -> Result {
-    if open.iter().all(Conversation::is_written) {
-        return Ok(());
-    }
-    Err(Error::conflict(wording!("case_has_call", "this case has a call under way: end that first")))
 }
 
 /// Refuses an id that is no queue of a domain.
@@ -266,28 +259,4 @@ async fn end_conversation(tx: &mut Tx, conversation: &Conversation, state: State
     conversation.wake(tx);
     outbox::push(tx, &conversation, Task::EndWithCase(state)).await?;
     if state.is_finished() { ratings::ask(tx, &thread, &conversation).await } else { Ok(()) }
-}
-
-/// Brings a locked case back to its owner, and adds a line with the cause. If it cannot have a conversation, it is open in
-/// the lists without one.
-#[store::boxed_future]
-pub(crate) async fn resume(tx: &mut Tx, mut case: Case, cause: Draft) -> Result {
-    if let Some(open) = locking::open_conversations(tx, &case).await?.pop() {
-        case.point_at(&open);
-        conversation::await_answer(tx, &open.id, tx.now()).await?;
-        open.wake(tx);
-        changes::refresh(tx, &mut case).await?;
-    } else if case.is_reserved() {
-        changes::refresh(tx, &mut case).await?;
-    } else if let Some((config, mut thread)) = shared_threads::free_thread(tx, &case).await? {
-        let id = case.id.clone();
-        let next = lifecycle::return_to_owner(tx, &config, &mut thread, case, Origin::Outbound).await?;
-        conversation::await_answer(tx, &next.id, tx.now()).await?;
-        case = locking::lock(tx, &id).await?;
-    } else {
-        changes::enter(tx, &mut case, State::Open).await?;
-        changes::save(tx, &mut case).await?;
-    }
-    notices::tell_followers(tx, &case, "").await?;
-    history::append(tx, &case, cause).await
 }

@@ -5,7 +5,7 @@ use crate::base::ids::CaseId;
 use crate::base::number_blocks::{self, Counter};
 use crate::base::signals::Topic;
 use crate::cases::changes;
-use crate::cases::lists::inbox;
+use crate::cases::inboxes;
 use crate::cases::row::Case;
 use crate::cases::state::State;
 use crate::conversations::activity;
@@ -65,7 +65,7 @@ pub async fn advance(store: &Store) -> Result<bool> {
         let count = cases.len() as i64;
         let last = number_blocks::reserve(&tx, Counter::Cases, &account, count).await?;
         for (case, number) in cases.into_iter().zip(last - count + 1..) {
-            inbox::wake_row(&tx, &case);
+            inboxes::wake_row(&tx, &case);
             tx.wake(Topic::InboxCounts(&case.domain));
             writes.push(Write::insert_record(&Case { number, ..case }).within("id").uncached());
         }
@@ -107,7 +107,7 @@ async fn case_of(db: &Db, conversation: &Conversation, is_open: bool) -> Result<
         ..Case::default()
     };
     case.point_at(conversation);
-    case.inboxes.0 = inbox::of(&case, Some(conversation));
+    case.inboxes.0 = inboxes::of(&case, Some(conversation));
     case.sla.0.has_reply = !conversation.agent.is_empty();
     case.sla.0.awaits_since = conversation.waits_since;
     changes::calculate(db, &mut case).await?;

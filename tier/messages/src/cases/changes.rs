@@ -4,7 +4,7 @@ use crate::accounts::domains;
 use crate::automations::trigger_event::{Event, TriggerEvent};
 use crate::automations::triggers;
 use crate::base::signals::Topic;
-use crate::cases::lists::inbox;
+use crate::cases::inboxes;
 use crate::cases::metrics::{self, CaseEvent, SlaEvent};
 use crate::cases::policies;
 use crate::cases::policy::TargetKind;
@@ -39,15 +39,15 @@ pub(crate) async fn refresh(tx: &Tx, case: &mut Case) -> Result {
     if !case.owner.is_empty() {
         tx.wake(Topic::Work(&case.owner));
     }
-    inbox::wake_row(tx, case);
+    inboxes::wake_row(tx, case);
     Ok(())
 }
 
 /// Puts a case into the inboxes in which it belongs.
 async fn list(tx: &Tx, case: &mut Case) -> Result {
     let live = if case.is_waiting { live_conversation(tx, case).await? } else { None };
-    let inboxes = inbox::of(case, live.as_ref());
-    inbox::set(tx, case, inboxes);
+    let listed_in = inboxes::of(case, live.as_ref());
+    inboxes::set(tx, case, listed_in);
     Ok(())
 }
 

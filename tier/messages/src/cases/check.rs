@@ -10,7 +10,7 @@ use crate::cases::place::{Cause, Person};
 use crate::cases::place_facts::Staffing;
 use crate::cases::row::Case;
 use crate::cases::state::UNSOLVED;
-use crate::cases::{actions, changes, history, locking, metrics, notices, ownership, undelivered};
+use crate::cases::{changes, history, locking, metrics, ownership, reopening, returning, undelivered};
 use crate::content::message::{Draft, Kind};
 use crate::conversations::activity;
 use crate::sql::Value;
@@ -148,8 +148,17 @@ fn report(domain: &str, findings: &Findings) {
     }
 }
 
-/// Looks at a case again under its lock, because it may have been in the middle of a change.
+/// Returns the first cause. Its remedy may uncover another, as when the queue is deleted and the owner is absent too.
 async fn put_back(store: &Store, staffing: &Staffing, id: &CaseId) -> Result<Option<Cause>> {
+    let mut causes = Vec::new();
+    while let Some(cause) = mend_one(store, staffing, id).await?.filter(|cause| !causes.contains(cause)) {
+        causes.push(cause);
+    }
+    Ok(causes.first().copied())
+}
+
+/// Looks at a case again under its lock, because it may have been in the middle of a change.
+async fn mend_one(store: &Store, staffing: &Staffing, id: &CaseId) -> Result<Option<Cause>> {
     let mut tx = store.begin().await?;
     let case = locking::lock(&tx, id).await?;
     let place = staffing.places(&tx, std::slice::from_ref(&case)).await?.pop();
@@ -164,7 +173,7 @@ async fn remedy(tx: &mut Tx, mut case: Case, cause: Cause) -> Result {
     match cause {
         Cause::NoAgent => return Ok(()),
         Cause::Unread => {
-            return actions::resume(tx, case, Draft::event(Kind::Event, "case_found", "", "")).await;
+            return reopening::resume(tx, case, Draft::event(Kind::Event, "case_found", "", "")).await;
         }
         Cause::Undelivered => return undelivered::open(tx, case, "", "").await,
         Cause::NotListed => {
@@ -182,7 +191,7 @@ async fn remedy(tx: &mut Tx, mut case: Case, cause: Cause) -> Result {
         Cause::OwnerAbsent => {
             let Some(deputy) = absences::stand_in(tx, &case.owner).await? else { return Ok(()) };
             ownership::reassign(tx, &mut case, &open, &deputy, &former.queue).await?;
-            announce_stand_in(tx, &case, &owner_name).await?;
+            returning::announce_stand_in(tx, &case, &owner_name).await?;
         }
         Cause::QueueDeleted => {
             let queue = successor(tx, &case).await?;
@@ -197,12 +206,6 @@ async fn remedy(tx: &mut Tx, mut case: Case, cause: Cause) -> Result {
     let changed =
         changed.into_iter().filter(|(_, has_changed)| *has_changed).map(|(name, _)| name.to_owned());
     changes::trigger_fields(tx, &case, changed.collect()).await
-}
-
-/// Tells that a case has passed from an absent owner, who has this name, to a deputy or to its queue.
-pub(crate) async fn announce_stand_in(tx: &mut Tx, case: &Case, absent: &str) -> Result {
-    notices::tell_owner(tx, case, "").await?;
-    history::add(tx, case, "case_owner_absent", absent, &cluster_config::name(tx, &case.owner).await?).await
 }
 
 /// The queue that was chosen for the cases of a deleted one, or else that of the case's touchpoint; optional.

@@ -1,10 +1,9 @@
 //! What happens to cases when conversations are erased or expire. A case goes with its last conversation.
 
 use crate::base::ids::CaseId;
-use crate::cases::lists::inbox;
 use crate::cases::row::Case;
 use crate::cases::state::State;
-use crate::cases::{changes, locking};
+use crate::cases::{changes, inboxes, locking};
 use crate::conversations::conversation::{self, Conversation};
 use crate::sql::Value;
 use crate::{ContactId, ConversationId, Result, Tx};
@@ -38,7 +37,7 @@ pub(crate) async fn release(tx: &Tx, deleted: &[ConversationId]) -> Result {
         match kept.iter().rfind(|conversation| !conversation.is_side).or(kept.last()) {
             Some(latest) => keep(tx, &case.id, latest, &kept).await?,
             None => {
-                inbox::set(tx, &mut case, Vec::new());
+                inboxes::set(tx, &mut case, Vec::new());
                 gone.push(case.id);
             }
         }

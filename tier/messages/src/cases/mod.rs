@@ -10,10 +10,11 @@
 //! | [`policies`], [`recalculation`] | stored SLA policies, and new deadlines after a change |
 //! | [`locking`], `changes`, [`content`], `history` | how a transaction reads and changes a case |
 //! | `tracking`, `quoted_numbers`, `returning`, `undelivered` | how a case follows its conversations and their messages |
+//! | `reopening`, [`detaching`] | how it starts and ends a conversation itself |
 //! | `participants`, `shared_threads` | whom its e-mails reach, and in which thread |
-//! | [`ownership`], [`taking`] | who owns a case, and how an agent takes it |
+//! | `ownership`, `inboxes`, [`taking`] | who owns a case, where it is listed, and how an agent takes it |
 //! | [`place`], [`place_facts`], [`check`] | the rule that no case is lost, and its check |
-//! | [`actions`], [`relations`], [`side_conversations`], [`removal`], [`bulk`] | what staff and rules do with cases |
+//! | [`actions`], [`relations`], [`links`], [`side_conversations`], `removal`, [`bulk`] | what staff and rules do with cases |
 //! | [`drafts`], [`notices`] | unsent replies, and e-mails to staff |
 //! | [`timers`] | warnings, missed deadlines and reminders |
 //! | [`lists`] | lists, the inbox, saved views and the backlog by age |
@@ -26,15 +27,18 @@ pub mod calendar;
 pub(crate) mod changes;
 pub mod check;
 pub mod content;
+pub mod detaching;
 pub mod drafts;
 pub(crate) mod erasure;
 pub(crate) mod history;
 pub mod import;
+pub(crate) mod inboxes;
+pub mod links;
 pub mod lists;
 pub mod locking;
 pub(crate) mod metrics;
 pub mod notices;
-pub mod ownership;
+pub(crate) mod ownership;
 pub(crate) mod participants;
 pub mod place;
 pub mod place_facts;
@@ -43,7 +47,8 @@ pub mod policy;
 mod quoted_numbers;
 pub mod recalculation;
 pub mod relations;
-pub mod removal;
+pub(crate) mod removal;
+mod reopening;
 pub(crate) mod returning;
 pub mod row;
 pub mod settings;

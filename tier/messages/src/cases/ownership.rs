@@ -7,12 +7,10 @@ use crate::accounts::cluster_config::{self, Kind as ResourceKind, Resource};
 use crate::accounts::domains;
 use crate::cases::row::{Case, Reservation};
 use crate::cases::state::State;
-use crate::cases::{changes, history, locking};
-use crate::conversations::conversation::{self, Conversation, Ending, Stage};
-use crate::conversations::endings;
+use crate::cases::{changes, history};
+use crate::conversations::conversation::{Conversation, Stage};
 use crate::delivery::outbox::{self, Destination, Task};
-use crate::self_service::runs::{self, RunEvent};
-use crate::{ConversationId, Db, Error, Result, Tx};
+use crate::{Db, Error, Result, Tx};
 use channels::Channel;
 use flows::format::Assign;
 
@@ -163,31 +161,4 @@ pub(crate) async fn review_reservation(tx: &mut Tx, case: &mut Case, is_urgent: 
         case.inbox_at = Some(offline_since.unwrap_or(tx.now()) + away_ms);
     }
     Ok(())
-}
-
-/// Ends a live conversation of a locked case, which stays as it is. The caller saves the case.
-pub(crate) async fn detach(tx: &mut Tx, case: &mut Case, id: &ConversationId) -> Result {
-    let (mut thread, mut live) = conversation::lock(tx, id).await?;
-    endings::close_without_case(tx, &mut thread, &live).await?;
-    runs::note(tx, &mut thread, &mut live, RunEvent::Left).await?;
-    if case.reservation == Reservation::Moving {
-        case.reservation = Reservation::Assigned;
-    }
-    if live.stage == Stage::Flow {
-        return endings::end_unrouted(tx, &mut live, Ending::Automatic).await;
-    }
-    live.wake(tx);
-    outbox::push(tx, &live, Task::EndWithCase(State::Open)).await
-}
-
-/// Follows the cluster's refusal to move a conversation with its case, as after too many transfers. The case then waits
-/// without it, so that the move takes effect all the same.
-pub async fn follow_refused_move(tx: &mut Tx, id: &ConversationId) -> Result {
-    let mut case = locking::lock(tx, &conversation::get(tx, id).await?.case_id).await?;
-    let live = changes::live_conversation(tx, &case).await?;
-    if !case.is_waiting || !live.is_some_and(|live| live.id == *id && live.can_wait()) {
-        return Ok(());
-    }
-    detach(tx, &mut case, id).await?;
-    changes::refresh(tx, &mut case).await
 }

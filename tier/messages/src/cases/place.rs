@@ -1,6 +1,6 @@
 //! The one rule of cases, as a pure function: every unsolved case is in exactly one of four places.
 
-use crate::cases::lists::inbox;
+use crate::cases::inboxes;
 use crate::cases::row::{Case, Failure};
 use crate::cases::settings::CaseSettings;
 use crate::cases::state::State;
@@ -127,7 +127,7 @@ fn waiting(facts: Facts<'_>) -> Result<Place, Cause> {
     if !case.is_waiting {
         return if facts.has_live { Ok(Place::Desk) } else { Err(Cause::NotListed) };
     }
-    if *case.inboxes != inbox::of(case, live) {
+    if *case.inboxes != inboxes::of(case, live) {
         return Err(Cause::NotListed);
     }
     let is_on_its_way =

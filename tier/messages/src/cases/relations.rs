@@ -1,30 +1,19 @@
-//! Merges, splits and links cases. Conversations stay in their threads, so no customer ever sees another's messages.
+//! Merges and splits cases. Conversations stay in their threads, so no customer ever sees another's messages.
 
 use crate::base::ids::CaseId;
 use crate::base::limits;
-use crate::cases::row::{CONVERSATIONS_MAX, Case, Removal, Reservation};
+use crate::cases::row::{CONVERSATIONS_MAX, Case, Failure, Reservation};
 use crate::cases::state::State;
 use crate::cases::{
-    actions, changes, content, drafts, history, locking, notices, ownership, participants, tracking,
-    undelivered,
+    actions, changes, content, detaching, drafts, history, links, locking, notices, ownership, participants,
+    tracking, undelivered,
 };
 use crate::conversations::conversation::{self, Conversation, Stage};
 use crate::conversations::threads;
 use crate::customers::contacts;
 use crate::delivery::outbox::{self, Destination, Task};
 use crate::reporting::facts::legs;
-use crate::{ConversationId, Db, Error, Result, Tx, Write};
-use channels::Channel;
-
-const LINKS_MAX: usize = 50;
-
-async fn lock_two(tx: &Tx, one: &CaseId, other: &CaseId) -> Result<(Case, Case)> {
-    if one == other {
-        return Err(Error::invalid(wording!("same_case", "this is the same case: choose another")));
-    }
-    let (one, other) = locking::lock_pair(tx, one, other).await?;
-    if one.domain == other.domain { Ok((one, other)) } else { Err(Error::Unknown("case")) }
-}
+use crate::{ConversationId, Db, Error, Result, Tx};
 
 async fn move_conversation(tx: &Tx, id: &ConversationId, case: &CaseId) -> Result {
     let (thread, conversation) = conversation::lock(tx, id).await?;
@@ -35,7 +24,7 @@ async fn move_conversation(tx: &Tx, id: &ConversationId, case: &CaseId) -> Resul
 
 /// Moves all conversations of a case into another. The first one closes, and its number then leads to the other.
 pub async fn merge(tx: &mut Tx, id: &CaseId, into: &CaseId, by: &str) -> Result {
-    let (mut source, mut target) = lock_two(tx, id, into).await?;
+    let (mut source, mut target) = links::lock_two(tx, id, into).await?;
     actions::check_not_closed(tx, &source)?;
     actions::check_not_closed(tx, &target)?;
     target.conversation_count += source.conversation_count;
@@ -60,8 +49,12 @@ pub async fn merge(tx: &mut Tx, id: &CaseId, into: &CaseId, by: &str) -> Result 
     // The work continues in the conversation that an agent has, and otherwise in the target's own.
     let kept = theirs.iter().chain(&own).max_by_key(|live| !live.owner.is_empty());
     let is_theirs = kept.is_some_and(|kept| theirs.contains(kept));
-    if !theirs.is_empty() || own.is_empty() && target.state.is_finished() && !source.state.is_finished() {
+    let needs_more = source.state == State::Open || target.state.is_finished() && !source.state.is_finished();
+    if !theirs.is_empty() || own.is_empty() && needs_more {
         take_over_work(tx, &mut target, &source, kept.filter(|_| is_theirs)).await?;
+    }
+    if source.failure == Failure::New || target.failure == Failure::None {
+        target.failure = source.failure;
     }
     if let Some(kept) = kept {
         for other in theirs.iter().chain(&own).filter(|live| live.id != kept.id) {
@@ -83,7 +76,7 @@ pub async fn merge(tx: &mut Tx, id: &CaseId, into: &CaseId, by: &str) -> Result 
         earlier.merged_into = into.clone();
         changes::save(tx, &mut earlier).await?;
     }
-    Ok(())
+    undelivered::review(tx, into).await
 }
 
 /// Keeps a second live conversation of a merged case from reaching a second agent. One with the same customer at the same
@@ -95,13 +88,13 @@ async fn set_back(tx: &mut Tx, case: &mut Case, kept: &Conversation, other: &Con
     let (kept_thread, other_thread) =
         (threads::get(tx, &kept.thread).await?, threads::get(tx, &other.thread).await?);
     let (kept_details, other_details) = (kept_thread.details(tx)?, other_thread.details(tx)?);
-    let is_same_mailbox = kept.touchpoint == other.touchpoint && kept.channel == Channel::Email;
+    let is_same_mailbox = kept.touchpoint == other.touchpoint && kept.channel.has_letters();
     if is_same_mailbox && kept_details.reply_to == other_details.reply_to {
         participants::replace(tx, &kept.id, [kept_details.copies, other_details.copies].concat()).await?;
         if let Some(since) = other.waits_since {
             conversation::await_answer(tx, &kept.id, since).await?;
         }
-        return ownership::detach(tx, case, &other.id).await;
+        return detaching::detach(tx, case, &other.id).await;
     }
     let is_with_same_agent = !other.owner.is_empty() && other.owner == kept.owner;
     if other.stage == Stage::Inbox || is_with_same_agent || case.queue.is_empty() {
@@ -124,7 +117,7 @@ async fn take_over_work(
         latest.into_iter().for_each(|latest| target.point_at(latest));
         (target.is_waiting, target.uses_inbox) = (source.is_waiting, source.uses_inbox);
         (target.reservation, target.inbox_at) = (source.reservation, source.inbox_at);
-        (target.reminder_at, target.failure) = (source.reminder_at, source.failure);
+        target.reminder_at = source.reminder_at;
         target.is_owner_outside |= source.is_owner_outside;
         for (own, theirs) in [(&mut target.owner, &source.owner), (&mut target.queue, &source.queue)] {
             if !theirs.is_empty() {
@@ -221,46 +214,4 @@ async fn reserve_if_idle(tx: &Tx, case: &mut Case) -> Result {
         ownership::reserve(tx, case, Reservation::Assigned).await?;
     }
     Ok(())
-}
-
-/// Links a new case to the closed one of the conversation that it follows in its thread, if there is one.
-pub(crate) async fn link_follow_up(tx: &mut Tx, case: &Case, follows: &ConversationId) -> Result {
-    let Some(former) = conversation::find(tx, follows).await? else { return Ok(()) };
-    let former = locking::find(tx, &former.case_id).await?;
-    let Some(former) =
-        former.filter(|former| former.domain == case.domain && former.removal == Removal::None)
-    else {
-        return Ok(());
-    };
-    if linked(tx, &former.id).await?.len() < LINKS_MAX {
-        link(tx, &case.id, &former.id, true).await?;
-    }
-    history::add(tx, case, "case_follow_up", "", &former.number.to_string()).await
-}
-
-/// Links two related cases, or removes their link.
-pub async fn link(tx: &mut Tx, one: &CaseId, other: &CaseId, is_linked: bool) -> Result {
-    let (mut first, mut second) = lock_two(tx, one, other).await?;
-    for (case, other) in [(&mut first, other), (&mut second, one)] {
-        let row = values![case_id = case.id, other];
-        let write = if is_linked {
-            Write::insert("case_link", row).on_conflict_ignore()
-        } else {
-            Write::delete("case_link", row)
-        };
-        write.run(tx).await?;
-        let links = linked(tx, &case.id).await?.len();
-        limits::count("linked cases", links, LINKS_MAX)?;
-        case.has_links = links > 0;
-        changes::refresh(tx, case).await?;
-    }
-    Ok(())
-}
-
-/// The cases that one is linked to, by number.
-pub async fn linked(db: &Db, id: &CaseId) -> Result<Vec<Case>> {
-    let ids: Vec<CaseId> = db.all("SELECT other FROM case_link WHERE case_id = $1", args![id]).await?;
-    let mut cases = if ids.is_empty() { Vec::new() } else { locking::several(db, &ids).await? };
-    cases.sort_by_key(|case| case.number);
-    Ok(cases)
 }

@@ -1,19 +1,14 @@
 //! Spam and deleted cases. Both leave the lists at once, can be restored for 30 days, and are then erased. Spam also leaves
 //! the figures, and its sender is blocked.
 
-use crate::base::ids::CaseId;
-use crate::base::limits::PAGE;
 use crate::cases::row::{Case, Removal};
 use crate::cases::state::State;
-use crate::cases::{actions, changes, history, locking, ownership};
+use crate::cases::{changes, detaching, history, locking, reopening};
 use crate::content::message::{Draft, Kind};
 use crate::conversations::conversation::{Conversation, Stage};
 use crate::customers::blocks;
-use crate::maintenance::erasure;
 use crate::reporting::facts;
-use crate::{DAY_MS, Error, Result, Store, Tx};
-
-const KEPT_MS: i64 = 30 * DAY_MS;
+use crate::{Result, Tx};
 
 /// Removes a locked case, or restores it.
 pub(crate) async fn set(tx: &mut Tx, mut case: Case, removal: Removal, by: &str) -> Result {
@@ -25,15 +20,20 @@ pub(crate) async fn set(tx: &mut Tx, mut case: Case, removal: Removal, by: &str)
         return restore(tx, case, by).await;
     }
     let open = locking::open_conversations(tx, &case).await?;
-    actions::check_no_call(&open)?;
+    detaching::check_no_call(&open)?;
     for live in &open {
-        ownership::detach(tx, &mut case, &live.id).await?;
+        detaching::detach(tx, &mut case, &live.id).await?;
     }
     let now = tx.now();
     match case.state {
         State::Closed => {}
         State::Solved => case.closes_at = case.closes_at.min(Some(now)),
-        State::Open | State::Pending | State::OnHold => changes::enter(tx, &mut case, State::Closed).await?,
+        State::Open | State::Pending | State::OnHold => {
+            // If it is restored, its customer has been waiting all along.
+            let reply_clock = (case.sla.awaits_since, case.sla.reply);
+            changes::enter(tx, &mut case, State::Closed).await?;
+            (case.sla.0.awaits_since, case.sla.0.reply) = reply_clock;
+        }
     }
     case.removal = removal;
     case.removed_at.get_or_insert(now);
@@ -64,7 +64,7 @@ async fn restore(tx: &mut Tx, mut case: Case, by: &str) -> Result {
     (case.removal, case.removed_at) = (Removal::None, None);
     let line = Draft::event(Kind::Event, "case_restored", by, "");
     if was_unsolved {
-        return actions::resume(tx, case, line).await;
+        return reopening::resume(tx, case, line).await;
     }
     changes::refresh(tx, &mut case).await?;
     history::append(tx, &case, line).await
@@ -76,36 +76,6 @@ pub(crate) async fn forget_if_spam(tx: &Tx, conversation: &Conversation) -> Resu
     if case.is_some_and(|case| case.removal == Removal::Spam) {
         tx.require_locks("the facts of spam")?;
         facts::forget(tx, &conversation.id).await?;
-    }
-    Ok(())
-}
-
-/// Erases a page of a domain's cases that can no longer be restored. True if there may be more.
-pub async fn expire(store: &Store, domain: &str) -> Result<bool> {
-    let sql = format!(
-        "SELECT id FROM support_case WHERE domain = $1 AND removal <> '' AND removed_at < $2 LIMIT {PAGE}"
-    );
-    let expired: Vec<CaseId> = store.all(&sql, args![domain, store.now() - KEPT_MS]).await?;
-    for id in &expired {
-        let mut tx = store.begin().await?;
-        // One purge serves the whole page.
-        tx.purges = expired.last() == Some(id);
-        match erase(&mut tx, id).await {
-            Ok(()) => tx.commit().await?,
-            // Another instance is at the same work.
-            Err(Error::Unknown(_)) => return Ok(false),
-            Err(error) => return Err(error),
-        }
-    }
-    Ok(expired.len() == PAGE)
-}
-
-async fn erase(tx: &mut Tx, id: &CaseId) -> Result {
-    if locking::lock(tx, id).await?.removal == Removal::None {
-        return Ok(());
-    }
-    for conversation in locking::conversations(tx, id).await?.iter().rev() {
-        erasure::delete(tx, &conversation.id).await?;
     }
     Ok(())
 }

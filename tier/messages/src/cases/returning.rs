@@ -2,12 +2,12 @@
 
 use crate::accounts::cluster_config::{self, Resource};
 use crate::accounts::domains;
-use crate::cases::ownership;
 use crate::cases::row::{Case, Reservation};
+use crate::cases::{history, notices, ownership};
 use crate::delivery::routing_start::Start;
 use crate::staff::absences;
 use crate::touchpoints::touchpoint_configs::TouchpointConfig;
-use crate::{Db, Result};
+use crate::{Db, Result, Tx};
 use channels::Channel;
 use flows::format::{Accept, Assign};
 
@@ -26,6 +26,12 @@ pub(crate) async fn replace_absent_owner(db: &Db, case: &mut Case) -> Result<Opt
     let name = cluster_config::name(db, &case.owner).await?;
     ownership::set_owner(db, case, &deputy).await?;
     Ok(Some(name))
+}
+
+/// Tells that a case has passed from an absent owner, who has this name, to a deputy or to its queue.
+pub(crate) async fn announce_stand_in(tx: &mut Tx, case: &Case, absent: &str) -> Result {
+    notices::tell_owner(tx, case, "").await?;
+    history::add(tx, case, "case_owner_absent", absent, &cluster_config::name(tx, &case.owner).await?).await
 }
 
 /// Changes a plain start so that it leads to the case's owner and queue. Call it before the new conversation joins.

@@ -37,7 +37,7 @@ words! {
         None = "",
         /// Nobody has dealt with it.
         New = "new",
-        /// A person has paused or solved the case all the same.
+        /// It needs no further attention, as when a person has paused or solved the case all the same.
         Known = "known",
     }
 }

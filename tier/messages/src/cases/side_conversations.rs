@@ -6,7 +6,7 @@
 use crate::base::ids::CaseId;
 use crate::base::limits;
 use crate::cases::row::CONVERSATIONS_MAX;
-use crate::cases::{actions, changes, locking, tracking};
+use crate::cases::{actions, changes, locking, reopening, tracking};
 use crate::content::message::{self, Author, Draft, Mark, View};
 use crate::conversations::conversation::{self, Conversation, Ending, Origin};
 use crate::conversations::endings;
@@ -134,6 +134,6 @@ pub(crate) async fn receive(
         draft.body.marks.push(Mark::ThirdParty);
     }
     let number = append(tx, thread, side, draft.by(Author::Customer, "")).await?;
-    actions::resume(tx, case, Draft::event(message::Kind::Event, "side_reply", &sender, "")).await?;
+    reopening::resume(tx, case, Draft::event(message::Kind::Event, "side_reply", &sender, "")).await?;
     Ok(number)
 }

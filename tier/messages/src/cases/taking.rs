@@ -5,7 +5,7 @@ use crate::base::ids::CaseId;
 use crate::base::refusals;
 use crate::cases::actions::{self, Actor, Update};
 use crate::cases::row::Case;
-use crate::cases::{changes, history, locking, ownership, shared_threads};
+use crate::cases::{changes, detaching, history, locking, ownership, shared_threads};
 use crate::conversations::conversation::{self, Conversation, Stage};
 use crate::conversations::lifecycle;
 use crate::{Error, Result, Tx};
@@ -39,9 +39,15 @@ pub async fn begin(tx: &mut Tx, id: &CaseId, taker: Taker<'_>) -> Result<Step> {
     let mut case = locking::lock(tx, id).await?;
     actions::check_not_closed(tx, &case)?;
     let mut open = locking::open_conversations(tx, &case).await?;
-    if let Some(held) = open.iter().find(|live| !live.owner.is_empty() && live.owner != taker.agent) {
-        return Err(refusals::not_owner(cluster_config::name(tx, &held.owner).await?));
+    let is_of_colleague = |live: &Conversation| !live.owner.is_empty() && live.owner != taker.agent;
+    for held in open.iter().filter(|live| is_of_colleague(live)) {
+        // A merged case can wait with one conversation while another lies at the desk of a colleague who has signed out.
+        let has_other_work = case.is_waiting && held.id != case.conversation;
+        if !has_other_work || cluster_config::is_online(tx, &held.owner).await? {
+            return Err(refusals::not_owner(cluster_config::name(tx, &held.owner).await?));
+        }
     }
+    open.retain(|live| !is_of_colleague(live));
     if case.is_reserved() && case.owner != taker.agent {
         let name = cluster_config::name(tx, &case.owner).await?;
         let message = wording!(
@@ -79,7 +85,7 @@ pub async fn begin(tx: &mut Tx, id: &CaseId, taker: Taker<'_>) -> Result<Step> {
         }
         // The cluster hands a conversation only to the agents of its queues.
         Stage::Inbox | Stage::Queued | Stage::Offered if live.can_wait() => {
-            ownership::detach(tx, &mut case, &live.id).await?;
+            detaching::detach(tx, &mut case, &live.id).await?;
             changes::save(tx, &mut case).await?;
             start_conversation(tx, case, taker).await
         }

@@ -11,7 +11,7 @@ use crate::base::limits::PAGE;
 use crate::cases::metrics::{self, SlaEvent};
 use crate::cases::row::Case;
 use crate::cases::sla::{Alert, Clock, Deadline, Sla};
-use crate::cases::{actions, changes, history, locking, notices, ownership, policies};
+use crate::cases::{actions, changes, history, locking, notices, ownership, policies, reopening};
 use crate::content::message::{Draft, Kind};
 use crate::{Error, Result, Store, Tx};
 use futures::{StreamExt, stream};
@@ -69,7 +69,7 @@ async fn fire(tx: &mut Tx, id: &CaseId) -> Result {
         return Ok(());
     }
     let event = if is_reminded { "case_reminder" } else { "case_due_soon" };
-    actions::resume(tx, case, Draft::event(Kind::Event, event, "", "")).await
+    reopening::resume(tx, case, Draft::event(Kind::Event, event, "", "")).await
 }
 
 async fn announce(

@@ -11,7 +11,7 @@ use crate::base::number_blocks::{self, Counter};
 use crate::cases::metrics::{self, CaseEvent};
 use crate::cases::row::{Case, Failure, Reservation};
 use crate::cases::state::State;
-use crate::cases::{changes, locking, notices, ownership, quoted_numbers, relations};
+use crate::cases::{changes, links, locking, notices, ownership, quoted_numbers};
 use crate::conversations::conversation::{self, Conversation, Origin, Stage};
 use crate::conversations::tags;
 use crate::conversations::threads::Thread;
@@ -21,7 +21,6 @@ use crate::thread_cache::access as thread_cache;
 use crate::thread_cache::state::ConversationState;
 use crate::voice::call_record::{self, Outcome};
 use crate::{Result, Tx};
-use channels::Channel;
 
 /// The case of a thread's last conversation, if a new one may continue it.
 pub(crate) async fn continued(tx: &Tx, former: Option<&Conversation>) -> Result<Option<Case>> {
@@ -120,8 +119,8 @@ pub(crate) async fn begin(
     if !conversation.is_enquiry {
         announce(tx, &case).await?;
     }
-    if conversation.channel == Channel::Email && conversation.origin == Origin::Inbound {
-        relations::link_follow_up(tx, &case, &conversation.continues).await?;
+    if conversation.channel.has_letters() && conversation.origin == Origin::Inbound {
+        links::link_follow_up(tx, &case, &conversation.continues).await?;
     }
     Ok(())
 }
@@ -256,7 +255,9 @@ pub(crate) async fn await_reply(tx: &Tx, conversation: &Conversation) -> Result 
 /// Stops that clock, because a person has replied to the customer with the message of this number.
 pub(crate) async fn note_reply(tx: &Tx, conversation: &Conversation, number: i64) -> Result {
     let Some(mut case) = locking::lock_of(tx, conversation).await? else { return Ok(()) };
-    case.failure = Failure::None;
+    // In another thread of the case, the failed message may still be the last one.
+    let may_remain = case.has_several_threads && case.failure != Failure::None;
+    case.failure = if may_remain { Failure::Known } else { Failure::None };
     if case.sla.follows_messages {
         if let Some((target, is_met)) = case.sla.reply.result(tx.now()) {
             changes::record_result(tx, &case, target, is_met, tx.now()).await?;

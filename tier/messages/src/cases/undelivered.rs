@@ -4,7 +4,7 @@ use crate::automations::triggers;
 use crate::cases::policy::TargetKind;
 use crate::cases::row::{Case, Failure, Removal};
 use crate::cases::state::State;
-use crate::cases::{actions, changes, locking};
+use crate::cases::{changes, locking, reopening};
 use crate::content::message::{self, Draft, Kind, Mark, Message, View};
 use crate::conversations::conversation;
 use crate::conversations::threads::Thread;
@@ -25,7 +25,11 @@ pub(crate) async fn follow(tx: &mut Tx, thread: &Thread, number: i64, cause: &st
     }
     let mut case = locking::lock(tx, &sent_in.case_id).await?;
     if !needs_person(&case, &failed) {
-        return Ok(());
+        // An agent will look at it anyway, so this failure must not bring it back once that agent has paused it.
+        if case.state == State::Open && case.failure == Failure::None {
+            case.failure = Failure::Known;
+        }
+        return changes::save(tx, &mut case).await;
     }
     if !sent_in.is_side
         && let Some(answered) = case.sla.0.take_back(number)
@@ -46,11 +50,11 @@ pub(crate) async fn follow(tx: &mut Tx, thread: &Thread, number: i64, cause: &st
 /// Opens a locked case because a message to some recipients has failed.
 pub(crate) async fn open(tx: &mut Tx, mut case: Case, recipients: &str, cause: &str) -> Result {
     case.failure = Failure::New;
-    actions::resume(tx, case, Draft::event(Kind::Event, "case_undelivered", recipients, cause)).await
+    reopening::resume(tx, case, Draft::event(Kind::Event, "case_undelivered", recipients, cause)).await
 }
 
-/// Looks at one half of a split again. Its last message may have failed, and the reply that made up for it may now be in the
-/// other half.
+/// Looks at a case again after a split or a merge. Its last message may have failed, and the reply that made up for it may
+/// now be in another case.
 pub(crate) async fn review(tx: &mut Tx, id: &CaseId) -> Result {
     let mut case = locking::lock(tx, id).await?;
     let sql = "SELECT cause FROM delivery WHERE thread = $1 AND state = 'failed' AND number = (

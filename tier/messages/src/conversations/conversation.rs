@@ -4,7 +4,7 @@ pub use crate::conversations::conversation_row::{Author, Conversation, Ending, O
 
 use crate::accounts::domains;
 use crate::base::signals::Topic;
-use crate::cases::lists::inbox;
+use crate::cases::inboxes;
 use crate::conversations::activity;
 use crate::conversations::failed_starts;
 use crate::conversations::follow_ups;
@@ -35,7 +35,7 @@ impl Conversation {
         if self.owner.is_empty()
             && let Some(case) = thread_cache::case_in_hand(tx, &self.case_id)
         {
-            inbox::wake_row(tx, &case);
+            inboxes::wake_row(tx, &case);
         }
     }
 

@@ -4,7 +4,7 @@ use crate::automations::trigger_event::{Event, TriggerEvent};
 use crate::automations::triggers;
 use crate::cases::row::Case;
 use crate::cases::state::State;
-use crate::cases::{changes, check, locking, returning, tracking};
+use crate::cases::{changes, locking, returning, tracking};
 use crate::content::message::{Draft, Kind};
 use crate::conversations::conversation::{self, Conversation, Ending, Origin, Stage};
 use crate::conversations::endings::{end_contact_with, end_unrouted, end_unseen};
@@ -95,7 +95,7 @@ pub(crate) async fn return_to_owner(
     place.note_in(&mut case);
     changes::save(tx, &mut case).await?;
     if let Some(absent) = absent {
-        check::announce_stand_in(tx, &case, &absent).await?;
+        returning::announce_stand_in(tx, &case, &absent).await?;
     }
     fire_started(tx, &conversation, &start).await?;
     outbox::push_start(tx, &conversation, start).await?;

@@ -1,6 +1,7 @@
 //! Threads and conversations, from their start to their rating.
 
 pub(crate) mod activity;
+pub mod after_reply;
 pub mod agent_actions;
 pub(crate) mod closing_message;
 pub mod conversation;

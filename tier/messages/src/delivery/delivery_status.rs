@@ -5,7 +5,6 @@ pub use crate::delivery::delivery_state::State;
 
 use crate::base::error_texts;
 use crate::base::limits::PAGE;
-use crate::cases::undelivered;
 use crate::conversations::threads::{self, Thread};
 use crate::delivery::delivery_state::StoredDelivery;
 use crate::encryption;
@@ -62,14 +61,23 @@ pub(crate) enum Source {
     Provider,
 }
 
-/// Changes the state of a message in a locked thread, unless it is further already. True if it has changed.
+/// What a new state has changed.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Recorded {
+    Nothing,
+    Change,
+    /// The message has just failed, which the caller must tell its case.
+    Failure,
+}
+
+/// Changes the state of a message in a locked thread, unless it is further already.
 pub(crate) async fn record(
     tx: &mut Tx,
     thread: &Thread,
     number: i64,
     new: &Delivery,
     source: Source,
-) -> Result<bool> {
+) -> Result<Recorded> {
     let key = thread.key(tx)?;
     let stored = get(tx, thread, number).await?;
     let left_at = stored.as_ref().and_then(|stored| stored.left_at);
@@ -82,7 +90,7 @@ pub(crate) async fn record(
         Some(old) => old.state < new.state || new.state == State::Received,
     };
     if !is_news {
-        return Ok(false);
+        return Ok(Recorded::Nothing);
     }
     // A message that is queued as it is stored counts as a provider's from the start.
     let old_failure = old.as_ref().map(Delivery::failure).or((new.state == State::Queued).then_some(""));
@@ -94,10 +102,8 @@ pub(crate) async fn record(
     let stored =
         StoredDelivery { number, change, state: new.state, cause: new.cause.clone(), detail, left_at };
     save(tx, thread, stored).await?;
-    if new.state == State::Failed && old.is_none_or(|old| old.state != State::Failed) {
-        undelivered::follow(tx, thread, number, &new.cause).await?;
-    }
-    Ok(true)
+    let is_new_failure = new.state == State::Failed && old.is_none_or(|old| old.state != State::Failed);
+    Ok(if is_new_failure { Recorded::Failure } else { Recorded::Change })
 }
 
 /// A message's stored state.

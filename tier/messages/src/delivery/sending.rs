@@ -2,11 +2,12 @@
 
 use crate::base::jobs::JobError;
 use crate::base::refusals;
+use crate::cases::undelivered;
 use crate::content::message::{self, Mark, View};
 use crate::conversations::conversation;
 use crate::conversations::threads::{self, Thread};
 use crate::customers::opt_outs;
-use crate::delivery::delivery_status::{self, Delivery, Source, State};
+use crate::delivery::delivery_status::{self, Delivery, Recorded, Source, State};
 use crate::delivery::outbox::{self, Task};
 use crate::delivery::provider_ids::{self, ProviderId};
 use crate::delivery::{reply_window, watermarks};
@@ -16,6 +17,15 @@ use outside::{Cause, Fault};
 
 /// A status for an id that no send returns, such as one of another program's message, goes after this time.
 const EARLY_STATUS_KEPT_MS: i64 = 3_600_000;
+
+/// Records a state, and returns whether it is new. A failure also reaches the message's case.
+async fn record(tx: &mut Tx, thread: &Thread, number: i64, new: &Delivery, source: Source) -> Result<bool> {
+    let recorded = delivery_status::record(tx, thread, number, new, source).await?;
+    if recorded == Recorded::Failure {
+        undelivered::follow(tx, thread, number, &new.cause).await?;
+    }
+    Ok(recorded != Recorded::Nothing)
+}
 
 /// Records that an attempt starts. It fails after an opt-out that this instance's cache does not have yet.
 pub async fn record_attempt(tx: &mut Tx, thread: &Thread, number: i64) -> Result {
@@ -68,7 +78,7 @@ pub(crate) async fn report(tx: &mut Tx, thread: &Thread, number: i64, status: &D
     if status.state != State::Failed {
         return confirm(tx, thread, number, status).await;
     }
-    if !delivery_status::record(tx, thread, number, status, Source::Provider).await? {
+    if !record(tx, thread, number, status, Source::Provider).await? {
         return Ok(false);
     }
     let refused = message::get(tx, thread, View::All, number).await?;
@@ -87,9 +97,9 @@ pub(crate) async fn report(tx: &mut Tx, thread: &Thread, number: i64, status: &D
 /// Records a status which shows that the provider has the reply, and returns whether it is new.
 async fn confirm(tx: &mut Tx, thread: &Thread, number: i64, status: &Delivery) -> Result<bool> {
     let watermarks = watermarks::take_waiting(tx, thread, number).await?;
-    let is_news = delivery_status::record(tx, thread, number, status, Source::Provider).await?;
+    let is_news = record(tx, thread, number, status, Source::Provider).await?;
     for watermark in &watermarks {
-        delivery_status::record(tx, thread, number, watermark, Source::Provider).await?;
+        record(tx, thread, number, watermark, Source::Provider).await?;
     }
     Ok(is_news)
 }
@@ -99,7 +109,7 @@ pub async fn settle(tx: &mut Tx, thread: &Thread, number: i64, outcome: &Deliver
     let thread = threads::lock(tx, &thread.id).await?;
     // Retention may have deleted it meanwhile.
     message::get(tx, &thread, View::All, number).await?;
-    delivery_status::record(tx, &thread, number, outcome, Source::Job).await.map(drop)
+    record(tx, &thread, number, outcome, Source::Job).await.map(drop)
 }
 
 /// Deletes the statuses that have found no message, old ids, and the counts of old automatic replies.

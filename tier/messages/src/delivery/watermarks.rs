@@ -20,7 +20,7 @@ pub(crate) async fn apply(tx: &mut Tx, thread: &Thread, until: i64, status: &Del
     for reply in &replies {
         match unconfirmed_attempt(tx, thread, reply) {
             Some(attempt) => attempt.keep_early(tx, status).await?,
-            None => drop(delivery_status::record(tx, thread, reply.number, status, Source::Provider).await?),
+            None => _ = delivery_status::record(tx, thread, reply.number, status, Source::Provider).await?,
         }
     }
     Ok(!replies.is_empty())

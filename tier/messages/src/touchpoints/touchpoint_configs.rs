@@ -358,7 +358,7 @@ pub async fn renew_secrets(tx: &mut Tx, touchpoint: &str, overlap: bool) -> Resu
 pub(crate) async fn mailbox_addresses(db: &Db, account: &str) -> Result<Vec<String>> {
     let mut addresses = Vec::new();
     for domain in crate::accounts::domains::cached_list(db, account).await?.iter() {
-        for config in list(db, &domain.id).await?.iter().filter(|config| config.channel == Channel::Email) {
+        for config in list(db, &domain.id).await?.iter().filter(|config| config.channel.has_letters()) {
             addresses.extend(config.own_addresses().unwrap_or_default());
         }
     }

@@ -11,6 +11,7 @@ pub mod connections;
 pub mod contacts;
 pub mod desk;
 mod directory;
+mod download_text;
 mod feature;
 pub mod flows;
 pub mod history;

@@ -54,15 +54,21 @@ pub async fn reply_text(db: &Db, rule: &str, conversation: &Conversation, base_u
     Ok(Vec::from_iter(rule.actions.iter().filter_map(text)).join("\n\n"))
 }
 
-/// Runs the other actions of such a rule, after the agent has sent its reply.
+/// Runs the other actions of such a rule, after the agent has sent its reply. A state that the agent has chosen
+/// replaces the rule's.
 pub async fn run_after_reply(
     tx: &mut Tx,
     rule: &str,
     conversation: &Conversation,
     user: &str,
     base_url: &str,
+    has_chosen_state: bool,
 ) -> Result {
-    let is_wanted = |action: &Action| !matches!(action, Action::Reply(_));
+    let is_wanted: fn(&Action) -> bool = if has_chosen_state {
+        |action| !matches!(action, Action::Reply(_) | Action::State(_))
+    } else {
+        |action| !matches!(action, Action::Reply(_))
+    };
     if get_offered(tx, &conversation.domain, rule).await?.content.actions.iter().any(is_wanted) {
         run_those(tx, rule, &conversation.id, user, base_url, is_wanted).await?;
     }

@@ -3,7 +3,7 @@
 use crate::harness::Shop;
 use messages::accounts::cluster_config;
 use messages::base::jobs::{self, Limits};
-use messages::cases::ownership;
+use messages::cases::detaching;
 use messages::conversations::conversation::{self, Conversation, Ending, Stage};
 use messages::conversations::routing_events::{self, Arrival, Change, End, Wait};
 use messages::delivery::outbox::{Destination, Job, Lane, Start, Task};
@@ -66,7 +66,7 @@ impl Cluster {
                     }
                 };
                 if !self.transfer(shop, id, stage, queue).await {
-                    change!(shop, ownership::follow_refused_move(id)).unwrap();
+                    change!(shop, detaching::follow_refused_move(id)).unwrap();
                 }
             }
             Task::EndWithCase(state) => {

@@ -186,7 +186,7 @@ impl Office {
             match conversation::get(&self.shop.store, &taken.id).await?.stage {
                 Stage::Ended => continue,
                 Stage::Inbox => cluster::decide(&self.shop, &taken.id, Change::Assigned(agent.into())).await,
-                stage => assert_eq!(stage, Stage::Assigned),
+                stage => assert_eq!(stage, Stage::Assigned, "{taken:#?} of {:#?}", self.case(id).await),
             }
             return Ok(taken.id);
         }

@@ -25,8 +25,8 @@ use rand::{RngExt, SeedableRng};
 use rand_chacha::ChaCha8Rng;
 
 const HOUR_MS: i64 = 3_600_000;
-/// In these weeks, a split separates a failed message from the reply that followed it.
-const ONCE_FAILED: [u64; 2] = [14, 34];
+/// Rare turns: failed messages in split and merged cases, merged cases with two conversations, and two faults at once.
+const ONCE_FAILED: [u64; 7] = [14, 34, 344, 450, 548, 641, 737];
 const STEPS_PER_DAY: usize = 9;
 const UNSOLVED: &str = "state IN ('open', 'pending', 'on_hold')";
 /// This agent stays, with all queues, so that the work can always be done.
@@ -326,13 +326,10 @@ impl Week {
         self.office.settle().await;
         let mut misplaced = self.misplaced().await;
         let needs_check = |(_, cause): &(i64, Cause)| matches!(cause, Cause::OwnerLeft | Cause::QueueDeleted);
-        // A case can have both causes, and each check mends one.
-        for _ in 0..2 {
-            if !misplaced.is_empty() && misplaced.iter().all(needs_check) {
-                check::check_domain(&self.office.shop.store, DOMAIN).await.unwrap();
-                self.office.settle().await;
-                misplaced = self.misplaced().await;
-            }
+        if !misplaced.is_empty() && misplaced.iter().all(needs_check) {
+            check::check_domain(&self.office.shop.store, DOMAIN).await.unwrap();
+            self.office.settle().await;
+            misplaced = self.misplaced().await;
         }
         self.require(misplaced.is_empty(), &format!("in no place: {misplaced:?}")).await;
     }
@@ -370,6 +367,7 @@ impl Week {
 }
 
 async fn play_week(shop: Shop, seed: u64) {
+    println!("seed {seed}");
     let mut random = ChaCha8Rng::seed_from_u64(seed);
     let office = Office::open(shop, random.random_bool(0.5)).await;
     let mut week = Week { office, random, story: vec![format!("seed {seed}")] };

@@ -8,7 +8,7 @@ use messages::cases::actions::{self, Update};
 use messages::cases::import::{self, ImportedCase};
 use messages::cases::row::{Case, Removal};
 use messages::cases::side_conversations::{self, Question};
-use messages::cases::{notices, relations};
+use messages::cases::{links, notices, relations};
 use messages::organisation::rights::Right;
 use messages::touchpoints::touchpoint_configs::{self, TouchpointConfig};
 use messages::{CaseId, ConversationId, transact, wording};
@@ -134,7 +134,7 @@ pub(crate) async fn link(caller: &Caller, LinkCases { id, other, is_linked }: Li
     changeable(caller, &id).await?;
     super::find(caller, &other).await?;
     let mut tx = caller.store().begin().await?;
-    relations::link(&mut tx, &id, &other, is_linked).await?;
+    links::link(&mut tx, &id, &other, is_linked).await?;
     done(tx).await
 }
 

@@ -4,7 +4,7 @@ use super::lists::withhold;
 use messages::base::limits::PAGE;
 use messages::cases::lists::{self, CaseRow};
 use messages::cases::row::Case;
-use messages::cases::{locking, relations};
+use messages::cases::{links, locking, relations};
 use messages::content::message::{self, Message, View};
 use messages::conversations::conversation::Stage;
 use messages::conversations::threads::{self, Details};
@@ -81,7 +81,7 @@ pub async fn get(caller: &Caller, request: CaseRequest) -> Result<CaseDetail> {
     }
     conversations.sort_by_key(|summary| ids.iter().position(|id| *id == summary.conversation.id));
 
-    let mut linked = lists::describe(store, relations::linked(store, &case.id).await?).await?;
+    let mut linked = lists::describe(store, links::linked(store, &case.id).await?).await?;
     linked.iter_mut().for_each(|row| withhold(caller, &queues, row));
     let merged = relations::merged_into(store, &case.id).await?.iter().map(|merged| merged.number).collect();
     let may_change = caller.may_change_case(&case, &queues);

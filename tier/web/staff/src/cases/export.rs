@@ -1,7 +1,7 @@
 //! A list of cases as CSV, newest first.
 
 use super::lists::visibility;
-use crate::history::export::{contact_name, time, with_head};
+use crate::download_text::{contact_name, time, with_head};
 use axum::body::Body;
 use futures::{StreamExt, stream};
 use messages::Store;
@@ -41,8 +41,7 @@ pub(crate) async fn body(caller: &Caller, filter: CaseFilter) -> Result<Body> {
     let user = visibility(caller).await?;
     let fields = custom_fields::of(&store, &user.account, Entity::Case).await?;
     let head =
-        csv([COLUMNS.into_iter().map(str::to_owned).chain(fields.iter().map(|field| field.name.clone()))]
-            .into_iter());
+        csv([COLUMNS.into_iter().map(str::to_owned).chain(fields.iter().map(|field| field.name.clone()))]);
     let export = Export { store, user, area, filter, fields };
     // A filter that is refused must be so before the download starts.
     let first = export.page(None).await?;

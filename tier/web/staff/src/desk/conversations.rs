@@ -4,7 +4,7 @@ use super::provider_templates;
 use channels::templates::FilledTemplate;
 use messages::base::refusals;
 use messages::content::{redaction, translations};
-use messages::conversations::agent_actions::AfterReply;
+use messages::conversations::after_reply::{self, AfterReply};
 use messages::conversations::conversation::{self, Conversation, Origin};
 use messages::conversations::{agent_actions, mentions, threads};
 use messages::delivery::email_replies::{self, EmailReply};
@@ -231,7 +231,7 @@ pub async fn send(caller: &Caller, message: StaffMessage) -> Result<Sent> {
             let number = match &afterwards {
                 Some(afterwards) => {
                     let author = (caller.agent(), caller.case_actor());
-                    agent_actions::answer_then(tx, id, author, draft.clone(), afterwards, &caller.tier.url)
+                    after_reply::answer_then(tx, id, author, draft.clone(), afterwards, &caller.tier.url)
                         .await?
                 }
                 None => agent_actions::answer(tx, id, caller.agent(), draft.clone()).await?,

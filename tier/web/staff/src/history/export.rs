@@ -1,5 +1,6 @@
 //! Downloads: a message's file, a conversation's transcript, and CSV of the history, cases, people, contacts and templates.
 
+use crate::download_text::{contact_name, time, with_head};
 use crate::quality::access::readable_or_reviewed;
 use axum::body::Body;
 use axum::extract::Path;
@@ -96,10 +97,6 @@ fn filter<F: serde::de::DeserializeOwned>(request: &Request) -> Result<F> {
         .map_err(|error| Problem::invalid(format!("filter: {error}")))
 }
 
-pub(crate) fn time(unix_ms: i64) -> String {
-    jiff::Timestamp::from_millisecond(unix_ms).unwrap_or_default().strftime("%Y-%m-%d %H:%M:%S").to_string()
-}
-
 const COLUMNS: [&str; 11] = [
     "conversation",
     "started_utc",
@@ -113,14 +110,6 @@ const COLUMNS: [&str; 11] = [
     "ending",
     "disposition",
 ];
-
-pub(crate) fn contact_name(Summary { labels, unverified_name, .. }: &Summary) -> String {
-    match (labels.name.as_str(), unverified_name.as_str()) {
-        ("", "") => format!("Visitor #{}", labels.visitor),
-        ("", unverified) => format!("{unverified} (unverified)"),
-        (name, _) => name.to_owned(),
-    }
-}
 
 fn cells(summary: Summary) -> [String; COLUMNS.len()] {
     let contact = contact_name(&summary);
@@ -140,11 +129,6 @@ fn cells(summary: Summary) -> [String; COLUMNS.len()] {
         conversation.ending.word().to_owned(),
         conversation.disposition,
     ]
-}
-
-/// The byte order mark makes Windows programs read UTF-8.
-pub(crate) fn with_head(head: &str, pages: stream::BoxStream<'static, Result<Vec<u8>>>) -> Body {
-    Body::from_stream(stream::iter([Ok(format!("\u{feff}{head}").into_bytes())]).chain(pages))
 }
 
 fn history(store: Store, domain: String, filter: Filter) -> Body {

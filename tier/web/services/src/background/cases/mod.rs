@@ -5,7 +5,8 @@ mod notices;
 use futures::FutureExt;
 use messages::Store;
 use messages::accounts::domains::Domain;
-use messages::cases::{backfill, bulk, check, recalculation, removal, timers};
+use messages::cases::{backfill, bulk, check, recalculation, timers};
+use messages::maintenance::removed_cases;
 use messages::reporting::facts::backlog_hours;
 use std::sync::Arc;
 use std::time::Duration;
@@ -79,6 +80,6 @@ async fn count_backlog(tier: Arc<Tier>) -> Result {
 }
 
 async fn erase_removed(store: Store, domain: Domain) -> Result {
-    while removal::expire(&store, &domain.id).await? {}
+    while removed_cases::expire(&store, &domain.id).await? {}
     Ok(())
 }

@@ -6,7 +6,7 @@ use channels::Connector;
 use messages::Store;
 use messages::base::jobs;
 use messages::base::signals::Topic;
-use messages::cases::ownership;
+use messages::cases::detaching;
 use messages::conversations::conversation::{self, Conversation, Ending, Origin, Stage};
 use messages::conversations::routing_events::{self, Change, End};
 use messages::delivery::outbox::{Destination, Job, Start, Task};
@@ -279,7 +279,7 @@ async fn classify_refusal(
         }
         (_, Task::MoveQuietly(_) | Task::Transfer(Destination::Inbox(_) | Destination::Queue(_))) => {
             let mut tx = tier.store.begin().await?;
-            ownership::follow_refused_move(&mut tx, &conversation.id).await?;
+            detaching::follow_refused_move(&mut tx, &conversation.id).await?;
             tx.commit().await?;
             return Ok(None);
         }
