@@ -9,7 +9,13 @@ import { conversationStage } from "./conversation/stage.js";
 import { byWait } from "./lists/badges.js";
 import { lists } from "./lists/lists.js";
 
-const takeNext = async (isQuiet = false) => (await import("../cases/take.js")).takeNext(isQuiet);
+/** Once it is loaded, its request leaves before the desk is drawn again. @type {typeof import("../cases/take.js") | undefined} */
+let taking;
+
+async function takeNext(isQuiet = false) {
+  taking ??= await import("../cases/take.js");
+  await taking.takeNext(isQuiet);
+}
 
 /** @type {View} */
 export function view(element, [first = ""], signal) {
@@ -37,8 +43,8 @@ export function view(element, [first = ""], signal) {
   /** Work at the desk goes before the next waiting case, unless it awaits its customer. */
   function next(wantsCase = false) {
     const [other] = byWait(desk.work).filter(({ id, snoozed_until }) => id !== selected && !snoozed_until);
-    open(other?.id ?? "");
     if (wantsCase && !other?.waits_since) attempt(() => takeNext(true));
+    open(other?.id ?? "");
   }
 
   /** A case that was just taken opens without building the lists again. @param {Event} event */

@@ -34,7 +34,7 @@ export function h(tag, attributes = {}, ...children) {
     typeof attributes === "string" ? { class: attributes || null } : attributes,
   )) {
     if (value == null) continue;
-    if (name.startsWith("on") || name === "value" || name === "key") own[name] = value;
+    if (name.startsWith("on") || name === "value" || name === "key" || name === "keepsChildren") own[name] = value;
     else if (typeof value === "boolean" && !name.startsWith("aria-")) element.toggleAttribute(name, value);
     else element.setAttribute(name, String(value));
   }
@@ -45,7 +45,8 @@ export function h(tag, attributes = {}, ...children) {
 
 /**
  * Makes an element's children like these. Existing nodes of the same tag and `key` are updated in place, so focus,
- * selection and scrolling stay. If the focused element goes, the nearest focusable ancestor takes over.
+ * selection and scrolling stay. If the focused element goes, the nearest focusable ancestor takes over. One with
+ * `keepsChildren` gets only its new attributes.
  * @param {Element} parent @param {Child[]} children
  */
 export function patch(parent, ...children) {
@@ -75,9 +76,9 @@ function update(old, node) {
     for (const { name } of [...old.attributes])
       if (!node.hasAttribute(name) && name !== BUSY) old.removeAttribute(name);
     for (const { name, value } of node.attributes) if (old.getAttribute(name) !== value) old.setAttribute(name, value);
-    // A custom element makes its own children.
-    if (!old.localName.includes("-")) merge(old, [...node.childNodes]);
     const own = properties.get(node) ?? {};
+    // A custom element makes its own children.
+    if (!old.localName.includes("-") && !own.keepsChildren) merge(old, [...node.childNodes]);
     for (const name of Object.keys({ ...properties.get(old), ...own })) {
       if (Reflect.get(old, name) !== own[name]) Reflect.set(old, name, own[name] ?? null);
     }

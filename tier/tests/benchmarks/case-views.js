@@ -6,8 +6,9 @@ import { needsBrowser } from "../harness/browser/chromium.js";
 import { DAY_MS, simulatedMailbox } from "../harness/cases/company.js";
 import { company, setUp } from "../harness/company.js";
 import { allowEditing, body } from "../harness/mail/desk.js";
+import { LOOPBACK, mailServer, needsMail } from "../harness/mail/servers.js";
 import { addQueues } from "../harness/people.js";
-import { cleanUp, postgres, serve } from "../harness/processes.js";
+import { cleanUp, postgres, serve, until } from "../harness/processes.js";
 
 const CASES = Number(process.argv[2] ?? 1_000_000);
 const UNSOLVED = Number(process.argv[3] ?? 50_000);
@@ -30,10 +31,25 @@ async function copy(database, table, values) {
     JOIN (SELECT *, row_number() OVER () - 1 AS place FROM ${table}) original ON place = n % ${ORIGINALS}`);
 }
 
+/** These come first of all. Unlike imported cases, they wait with a conversation. */
+async function receiveUrgentMails(firm) {
+  const mail = await mailServer();
+  await mail.touchpoint(firm, { mode: { simplified: { queues: [firm.billing] } } });
+  await mail.send(...Array.from({ length: RUNS + 1 }, (_, at) => ({ from: `ana+${at}@customer.test` })));
+  const arrived = await until(async () => {
+    const { rows } = await firm.admin.call("cases", { filter: { states: ["open"] }, order: "newest" });
+    const mails = rows.filter(({ subject }) => subject === "Hello");
+    return mails.length > RUNS && mails;
+  });
+  for (const { id } of arrived) await firm.admin.call("cases/update", { id, update: { priority: 100 } });
+}
+
 async function fillCentre() {
   const database = await postgres();
-  const server = await serve({ args: ["--store", database.url, "--web-limits", "user_calls=1000000"] });
+  const server = await serve({ args: [...LOOPBACK, "--store", database.url, "--web-limits", "user_calls=1000000"] });
   const firm = await company(await setUp(server.web, await server.link()));
+  // Like a new queue, the mailbox's has nothing to fill in after a case.
+  await firm.admin.call("Admin/ChangeQueue", { queue: firm.support, settings: {}, mask: ["dispositions"] });
   const queues = [...(await addQueues(firm.admin, QUEUES - 2)).values()];
   const ana = await firm.agent("Ana", [...new Set([firm.billing, ...queues])].slice(0, 3));
   const field = { entity: "case", label: "Topic", kind: "choice", choices: ["Billing", "Repair"] };
@@ -83,9 +99,10 @@ async function fillCentre() {
     subject: `Urgent ${at}`,
     state: "open",
     queue: firm.billing,
-    priority: 100,
+    priority: 99,
   }));
   await firm.admin.call("cases/import", { touchpoint, cases: urgent });
+  if (!needsMail.skip) await receiveUrgentMails(firm);
   await database.sql("VACUUM ANALYZE");
   return { admin: firm.admin, ana, queue: queues[0] };
 }
@@ -172,7 +189,11 @@ async function measureNextCase(ana) {
     await page.keyboard.press("Control+Shift+Enter");
     return page.evaluate(() => window.nextCaseMs);
   }
-  console.log(`| in a browser: send, solve and open the next | ${await repeated(answer)} |`);
+  if (!needsMail.skip) {
+    console.log(`| in a browser: send, solve and open the next e-mail | ${await repeated(answer)} |`);
+    await answer();
+  }
+  console.log(`| in a browser: the same with imported cases | ${await repeated(answer)} |`);
 }
 
 try {

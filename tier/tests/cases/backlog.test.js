@@ -197,7 +197,7 @@ describe("the Cases screen", needsBrowser, () => {
     await firm.admin.call("Admin/ChangeQueue", {
       queue: firm.support,
       settings: { name: "Support" },
-      mask: ["wrap_up_max_ms", "dispositions"],
+      mask: ["dispositions"],
     });
     const ben = await firm.agent("Ben");
     const [offer, routine, ofBen, urgent, important] = await firm.addCases([
@@ -236,6 +236,7 @@ describe("the Cases screen", needsBrowser, () => {
       assert.equal((await settledCase(firm, id)).state, "solved");
     }
     await see(page, "Ready for the next one");
+    await see(page, "Nothing is assigned to you.");
     await pressKeys(page, "Alt+n");
     await see(page, "No case is waiting for you in “Waiting for an agent, with your filters”");
     assert.equal((await caseOf(firm, ofBen.id)).owner, ben.agent);

@@ -21,7 +21,7 @@ export { chooseTemplate } from "../editor/reply-templates.js";
 export { addAssistance } from "./assistance.js";
 export { endWithUndo } from "./end-with-undo.js";
 export { transfer } from "./transfer.js";
-export { isWrapUpEmpty, wrapUp } from "./wrap-up.js";
+export { completeUnseen, isWrapUpEmpty, wrapUp } from "./wrap-up.js";
 
 /** @param {Summary} one @param {import("../conversation/reader.js").Reader} reader */
 export async function callFrom(one, reader, wantsOther = false) {

@@ -5,7 +5,8 @@ import { ask, form } from "../../lib/dialog.js";
 import { h } from "../../lib/dom.js";
 import { field } from "../../lib/form.js";
 import { span, t } from "../../lib/text.js";
-import { call, directory, now, on } from "../../shell/session.js";
+import { attempt } from "../../lib/ui.js";
+import { call, command, desk, directory, now, on } from "../../shell/session.js";
 import { canWait } from "../case/can-wait.js";
 import { submitOnControlEnter } from "../case/submit-by-keys.js";
 import { sending } from "../editor/editor.js";
@@ -30,6 +31,19 @@ export function dispositionField(rows) {
 export function isWrapUpEmpty({ queue }) {
   const { dispositions = [], disposition_required } = directory.queues.find(({ id }) => id === queue) ?? {};
   return !dispositions.length && !disposition_required && !isOffered("summary", queue);
+}
+
+/** Finishes the empty wrap-up of a conversation that is about to end, while the agent moves on. @param {Summary} ending */
+export function completeUnseen({ id, routing }) {
+  const watching = new AbortController();
+  function look() {
+    const one = desk.work.find((other) => other.id === id);
+    if (one && one.stage !== "wrapping") return;
+    watching.abort();
+    if (one) attempt(() => command("Complete", { conversation: routing }));
+  }
+  on(["desk"], look, watching.signal);
+  look();
 }
 
 /** @param {Summary} one @param {string} disposition */

@@ -10,6 +10,7 @@ import { command, desk, directory, on, socket } from "../../shell/session.js";
 import { play } from "../../shell/sounds.js";
 import { canWait } from "../case/can-wait.js";
 import { editor } from "../editor/editor.js";
+import { isHalfFree } from "../lists/desk-load.js";
 import { inbox } from "../lists/lists.js";
 import { Reader } from "./reader.js";
 
@@ -100,10 +101,15 @@ export function conversationPanel(id, go, signal) {
 
   /** A reply has arrived at the server, which has changed the case's state with it. @param {Api.CaseState} state */
   function finish(state) {
-    const number = reader.news?.summary.case?.number ?? 0;
+    const one = reader.news?.summary;
     [leftBy, wantsNextCase] = [state, inBrowser.get("stays_after_reply") !== true];
-    acts?.announceState(number, state);
-    if (!signal.aborted) show();
+    acts?.announceState(one?.case?.number ?? 0, state);
+    if (signal.aborted) return;
+    // With room for both, the next case need not wait until the cluster has ended this one.
+    const mayGoOn = wantsNextCase && !go.showsFacts && !writing.isUnsent() && isHalfFree();
+    if (!mayGoOn || !one || !acts?.isWrapUpEmpty(one)) return show();
+    acts.completeUnseen(one);
+    go.next(true);
   }
 
   /** The case's own page stays, so that it can be restored there. */

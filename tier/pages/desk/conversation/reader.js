@@ -52,7 +52,7 @@ export class Reader {
   before = h("div", "before");
   title = h("div", "title");
   actions = h("div", "actions");
-  notice = h("div", { role: "status" });
+  notice = h("div", { class: "standing", role: "status" });
   foot = h("div", "foot");
   /** The place above the contact card. */
   aboveCard = h("div");

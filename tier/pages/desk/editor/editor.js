@@ -14,6 +14,7 @@ import { draftsOf, hasEmailDraft, keepDrafts, usesEmailEditor } from "../email/r
 import { replyWindow } from "./reply-window.js";
 
 const FLUSH_MS = 10_000;
+const FLUSH_AT_ONCE_MS = 200;
 const FLUSH_POLL_MS = 5;
 
 /** Only a desk with mail loads its editor. @type {typeof import("../email/editor.js") | undefined} */
@@ -294,6 +295,8 @@ export function editor(conversation, reader, panel, signal) {
   /** A last message must arrive before the conversation ends or moves. */
   async function flushed() {
     letter?.sendNow();
+    // The poll alone would be late, because the page first draws what the message has caused.
+    if (waiting().length) await Promise.race([sending.drained(), sleep(FLUSH_AT_ONCE_MS)]);
     for (const until = Date.now() + FLUSH_MS; waiting().length; await sleep(FLUSH_POLL_MS)) {
       if (Date.now() <= until) continue;
       throw new Problem({ reason: waiting().some(({ upload }) => upload?.share) ? "UPLOADING" : "OFFLINE" });
@@ -312,7 +315,7 @@ export function editor(conversation, reader, panel, signal) {
 
   /** @type {ReturnType<typeof import("../email/editor.js").emailEditor> | undefined} */
   let letter;
-  const element = h("div", { hidden: true, onkeydown: solveByKeys });
+  const element = h("div", { class: "writing", hidden: true, onkeydown: solveByKeys });
   const [macroNotice, finishing] = [h("div", { role: "status" }), h("div", "finishing")];
   const box = composer({
     text: t,

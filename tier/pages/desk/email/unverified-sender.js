@@ -14,7 +14,7 @@ import { forwardedSender } from "./forwarded-sender.js";
 
 /** Shows above the thread. @param {string} conversation @param {import("../conversation/reader.js").Reader} reader */
 export function unverifiedSenderNotice(conversation, reader) {
-  const element = h("div", { role: "status" });
+  const element = h("div", { class: "standing", role: "status" });
   let loadedFor = "";
   let isMine = false;
   /** @type {Api.Claim | null} */

@@ -5,10 +5,14 @@ import { coalesce } from "../../lib/net.js";
 import { t } from "../../lib/text.js";
 import { call, desk, on } from "../../shell/session.js";
 
+/** @type {Api.DeskLoad | undefined} */
+let known;
+
+/** Whether the desk could take as much work again as it has. */
+export const isHalfFree = () => Boolean(known && 2 * known.load <= known.capacity);
+
 /** Returns the function that draws it. An empty desk needs no request. @param {() => void} onchange @param {AbortSignal} signal */
 export function deskLoad(onchange, signal) {
-  /** @type {Api.DeskLoad | undefined} */
-  let known;
   let readFor = "";
 
   const read = coalesce(async () => {

@@ -78,6 +78,8 @@ export function lists(selected, open, signal) {
   let offset = 0;
   /** The rows of both lists, as they stand on the screen. @type {Summary[]} */
   let shown = [];
+  /** The inbox's rows that need no new content, each with whether it was drawn as new. @type {Map<Summary, boolean>} */
+  let drawn = new Map();
   let isPointedAt = false;
   /** @type {ReturnType<typeof import("./filters.js").filterFields> | undefined} */
   let filters;
@@ -140,12 +142,14 @@ export function lists(selected, open, signal) {
   function section(name, rows, count, keys, none) {
     const focused = document.activeElement?.getAttribute("data-item");
     const stop = rows.find(({ id }) => id === focused) ?? rows.find(({ id }) => id === selected()) ?? rows[0];
+    const isDrawn = (/** @type {Summary} */ one) => name === "inbox" && drawn.get(one) === arrivals.has(one.id);
     const item = (/** @type {Summary} */ one) =>
       h(
         "div",
         {
           role: "option",
           key: one.id,
+          keepsChildren: isDrawn(one),
           class: `item ${one.unread || arrivals.has(one.id) ? "unread" : ""} ${one.snoozed_until ? "snoozed" : ""}`,
           "data-item": one.id,
           "aria-selected": one.id === selected(),
@@ -156,7 +160,7 @@ export function lists(selected, open, signal) {
           onfocus: () => queueMicrotask(show),
           onkeydown: (event) => press(event, one.id, rows),
         },
-        describe(one),
+        !isDrawn(one) && describe(one),
       );
     return h(
       "section",
@@ -197,6 +201,7 @@ export function lists(selected, open, signal) {
         Boolean(inbox.next) && button(t("next_page"), () => turn(inbox.next ?? 0)),
       ),
     );
+    drawn = new Map(waiting.map((one) => [one, arrivals.has(one.id)]));
   }
 
   const load = coalesce(async () => {
@@ -227,6 +232,7 @@ export function lists(selected, open, signal) {
   }
 
   showDirectory();
+  on(["second", "directory"], () => drawn.clear(), signal);
   on(["directory"], showDirectory, signal);
   on(["inbox", "directory"], refresh, signal);
   on(["desk"], () => (isFiltered() || QUIET.includes(desk.status)) && refresh(), signal);

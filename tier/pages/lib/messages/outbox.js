@@ -56,11 +56,13 @@ export function outbox(key, on) {
       remove(message);
     }
   });
-  queueMicrotask(drain);
+  let draining = Promise.resolve().then(drain);
 
   return {
     waiting,
     remove,
+    /** Resolves when nothing waits any more, or at once if the last message has joined others. */
+    drained: () => draining,
     /** @param {Omit<Outgoing, "id">} content */
     add(content) {
       const message = {
@@ -70,7 +72,7 @@ export function outbox(key, on) {
       };
       waiting.push(message);
       save();
-      drain();
+      draining = drain();
       return message;
     },
   };
