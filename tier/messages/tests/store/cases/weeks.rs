@@ -180,7 +180,8 @@ impl Week {
                 change!(self.office.shop, cluster_config::set_online(AGENTS[at], online)).unwrap();
             }
             Step::Leave => {
-                let user = self.pick(&self.office.users[1..].to_vec())?;
+                let others = self.office.users[1..].to_vec();
+                let user = self.pick(&others)?;
                 let deputy = if self.random.random_bool(0.7) { self.pick_agent() } else { "" };
                 let absence = Absence {
                     absent_from: Some(now),
