@@ -49,7 +49,9 @@ pub async fn merge(tx: &mut Tx, id: &CaseId, into: &CaseId, by: &str) -> Result 
     // The work continues in the conversation that an agent has, and otherwise in the target's own.
     let kept = theirs.iter().chain(&own).max_by_key(|live| !live.owner.is_empty());
     let is_theirs = kept.is_some_and(|kept| theirs.contains(kept));
-    let needs_more = source.state == State::Open || target.state.is_finished() && !source.state.is_finished();
+    let needs_agent =
+        source.state == State::Open && (source.sla.awaits_since.is_some() || source.failure == Failure::New);
+    let needs_more = needs_agent || target.state.is_finished() && !source.state.is_finished();
     if !theirs.is_empty() || own.is_empty() && needs_more {
         take_over_work(tx, &mut target, &source, kept.filter(|_| is_theirs)).await?;
     }
