@@ -70,8 +70,8 @@ impl Ports {
 
     /// Each person has an address of its own, as behind a proxy.
     fn caller(&self, endpoints: &[Arc<Endpoint>], number: u64) -> Caller {
-        let endpoint = &endpoints[number as usize % endpoints.len()];
-        Caller::new(endpoint, &self.meter).with(HeaderName::from_static("x-forwarded-for"), &address(number))
+        Caller::new(endpoints, number as usize, &self.meter)
+            .with(HeaderName::from_static("x-forwarded-for"), &address(number))
     }
 }
 

@@ -1,7 +1,7 @@
 //! A customer's side of a conversation.
 
 use super::account::Ports;
-use super::channels::{Visit, app, chat, mail, sms, whatsapp};
+use super::channels::{Visit, app, chat, mail, sms, voice, whatsapp};
 use super::figures::Measure;
 use super::generators::Share;
 use super::http::Fault;
@@ -20,6 +20,7 @@ pub(super) enum ChannelClient {
     Sms(sms::ChannelClient),
     WhatsApp(whatsapp::ChannelClient),
     Mail(Box<mail::ChannelClient>),
+    Voice(voice::ChannelClient),
 }
 
 /// A touchpoint, and its arrivals.
@@ -37,6 +38,7 @@ impl TouchpointLoad {
             ChannelClient::Sms(client) => &client.touchpoint,
             ChannelClient::WhatsApp(client) => &client.touchpoint,
             ChannelClient::Mail(client) => &client.touchpoint,
+            ChannelClient::Voice(client) => &client.touchpoint,
         }
     }
 }
@@ -91,6 +93,12 @@ impl Conversation {
                 self.write(&**client, Cue::Bye, Some(Measure::Wait)).await?;
                 self.heard.recv().await;
                 Ok(())
+            }
+            ChannelClient::Voice(line) => {
+                let call = line.dial(share.number(self.customer)).await?;
+                self.shared.meter.record(Measure::CallAnswer, self.due);
+                call.talk_until(self.shared.after(self.shared.profile.conversations.talk, &mut self.random))
+                    .await
             }
         }
     }

@@ -1,24 +1,46 @@
 //! An agent's window, as the page runs it: it holds the desk, accepts offers, and watches its conversations.
 
+use super::cases_screen;
+use super::figures::Measure;
 use super::handling::{Agent, Handling};
-use super::http::{Fault, PAUSE};
+use super::http::Fault;
 use super::inbox::{Choice, Inbox, SentRows};
-use super::layout::Person;
+use super::layout::{Login, Person};
 use super::message_marker::{Marker, Side};
 use super::requests::{Command, Intent, Order};
-use super::responses::{Kind, News, Row};
+use super::responses::{Directory, Kind, News, Row};
 use super::shared::Shared;
 use super::socket::Socket;
-use rand::SeedableRng;
+use rand::{RngExt, SeedableRng};
 use rand_chacha::ChaCha8Rng;
+use serde_json::json;
 use std::collections::BTreeMap;
-use std::convert::Infallible;
 use std::sync::Arc;
+use std::time::Duration;
 use tokio::sync::{mpsc, oneshot, watch};
 use tokio::task::JoinSet;
+use tokio::time::{Instant, sleep, sleep_until};
 
 /// Further signs of typing are dropped.
 const TYPING_SIGNS_MAX: usize = 8;
+/// So are further changes of a desk that does not get to them.
+const CHANGES_MAX: usize = 8;
+/// As in the pages, the pause before a socket is opened again doubles between these.
+const REDIAL_MIN: Duration = Duration::from_millis(200);
+const REDIAL_MAX: Duration = Duration::from_secs(3);
+const AWAY: Intent = Intent::Unavailable { reason: "break" };
+
+/// Something that happens at a desk besides its conversations.
+#[derive(Clone, Copy)]
+pub(super) enum Change {
+    TakeBreak,
+    EndBreak,
+    /// The agent finishes her work and signs out, and the next shift signs in.
+    SignIn,
+    Reconnect,
+}
+
+pub(super) type DeskHandle = mpsc::Sender<Change>;
 
 /// A conversation at the desk.
 struct Watch {
@@ -27,6 +49,8 @@ struct Watch {
     after: i64,
     change: i64,
     last: watch::Sender<Option<Marker>>,
+    /// Whether it is a call whose wrap-up has started.
+    is_wrapping_up: bool,
 }
 
 impl Watch {
@@ -37,6 +61,18 @@ impl Watch {
 
 pub(super) struct Desk {
     agent: Arc<Agent>,
+    login: Login,
+    changes: mpsc::Receiver<Change>,
+    is_on_break: bool,
+    /// Whether the agent is to sign out once her desk is empty.
+    is_leaving: bool,
+    /// The start of a sign-in that is under way.
+    signing_in_since: Option<Instant>,
+    /// The time since which the window has been without its desk.
+    lost_at: Option<Instant>,
+    redial_pause: Duration,
+    /// The hash of the shared part of the directory that the browser has.
+    directory: String,
     /// The conversations in which the agent types.
     typing: mpsc::Receiver<String>,
     /// By tag.
@@ -54,11 +90,17 @@ pub(super) struct Desk {
 }
 
 impl Desk {
-    pub(super) fn new(shared: &Arc<Shared>, person: Person, seed: u64, ready: oneshot::Sender<()>) -> Self {
+    pub(super) fn new(
+        shared: &Arc<Shared>,
+        person: Person,
+        seed: u64,
+        ready: oneshot::Sender<()>,
+    ) -> (Self, DeskHandle) {
+        let (handle, changes) = mpsc::channel(CHANGES_MAX);
         let (sender, typing) = mpsc::channel(TYPING_SIGNS_MAX);
         let agent = Agent {
             shared: Arc::clone(shared),
-            caller: person.caller,
+            caller: watch::Sender::new(person.caller),
             epoch: watch::Sender::new(0),
             typing: sender,
             inboxes: person.inboxes,
@@ -67,6 +109,14 @@ impl Desk {
         random.set_stream(person.number);
         let mut desk = Self {
             agent: Arc::new(agent),
+            login: person.login,
+            changes,
+            is_on_break: false,
+            is_leaving: false,
+            signing_in_since: None,
+            lost_at: None,
+            redial_pause: REDIAL_MIN,
+            directory: String::new(),
             typing,
             watches: BTreeMap::new(),
             last_tag: 0,
@@ -85,19 +135,34 @@ impl Desk {
             random: ChaCha8Rng::from_rng(&mut desk.random),
         };
         desk.tasks.spawn(inbox.run());
-        desk
+        (desk, handle)
+    }
+
+    pub(super) fn open_cases_screen(&mut self) {
+        self.tasks.spawn(cases_screen::run(Arc::clone(&self.agent), ChaCha8Rng::from_rng(&mut self.random)));
     }
 
     pub(super) async fn run(mut self) {
         loop {
-            let Err(fault) = self.listen().await;
-            self.agent.shared.meter.note_retry(fault);
-            tokio::time::sleep(PAUSE).await;
+            if let Err(fault) = self.listen().await {
+                self.agent.shared.meter.note_retry(fault);
+            }
+            if self.may_sign_out() {
+                if let Err(fault) = self.sign_in_again().await {
+                    self.agent.shared.meter.note_failure(fault);
+                }
+                continue;
+            }
+            self.lost_at.get_or_insert_with(Instant::now);
+            sleep(self.redial_pause.mul_f64(self.random.random_range(0.5..1.5))).await;
+            self.redial_pause = (self.redial_pause * 2).min(REDIAL_MAX);
         }
     }
 
-    async fn listen(&mut self) -> Result<Infallible, Fault> {
-        let mut socket = Socket::open(&self.agent.caller, "/api/socket").await?;
+    /// Returns without an error if the window closes its socket by itself.
+    async fn listen(&mut self) -> Result<(), Fault> {
+        let mut socket = Socket::open(&self.agent.caller(), "/api/socket?directory=parts").await?;
+        socket.send(&Order::Awake);
         socket.send(&Order::Desk { window: "generator", force: true });
         socket.send(&Order::Inbox);
         for (tag, watch) in &self.watches {
@@ -108,14 +173,61 @@ impl Desk {
                 biased;
                 Some(conversation) = self.typing.recv() => socket.send(&Order::Typing { conversation: &conversation }),
                 news = socket.next() => self.hear(news?, &mut socket)?,
+                Some(change) = self.changes.recv() => match change {
+                    Change::TakeBreak => self.change_status(true),
+                    Change::EndBreak => self.change_status(false),
+                    Change::SignIn => self.end_shift().await,
+                    Change::Reconnect => return Ok(()),
+                },
             }
             while self.tasks.try_join_next().is_some() {}
+            if self.may_sign_out() {
+                return Ok(());
+            }
         }
     }
 
+    fn change_status(&mut self, is_on_break: bool) {
+        self.is_on_break = is_on_break;
+        if self.is_leaving {
+            return;
+        }
+        let (agent, began) = (Arc::clone(&self.agent), Instant::now());
+        self.tasks.spawn(async move {
+            if agent.set_status(if is_on_break { AWAY } else { Intent::Available {} }).await {
+                agent.shared.meter.record(Measure::Status, began);
+            }
+        });
+    }
+
+    async fn end_shift(&mut self) {
+        self.is_leaving = self.agent.set_status(AWAY).await;
+        self.has_room.send_replace(false);
+    }
+
+    fn may_sign_out(&self) -> bool {
+        self.is_leaving && self.watches.is_empty() && self.answered.is_empty()
+    }
+
+    async fn sign_in_again(&mut self) -> Result<(), Fault> {
+        let (began, former) = (Instant::now(), self.agent.caller());
+        self.is_leaving = false;
+        self.agent.caller.send_replace(self.login.sign_in().await?);
+        self.signing_in_since = Some(began);
+        self.agent.caller().load("/").await?;
+        // This comes last, so that no request under way loses its session.
+        former.post("/api/me/end-session", json!({})).await
+    }
+
     fn hear(&mut self, news: News, socket: &mut Socket) -> Result<(), Fault> {
+        if news.kind == Kind::Directory {
+            self.follow_directory(&news.directory);
+        }
         match news.kind {
-            Kind::Ping => socket.send(&Order::Awake),
+            Kind::Ping => {
+                socket.send(&Order::Awake);
+                self.redial_pause = REDIAL_MIN;
+            }
             Kind::Desk if news.status == "here" => self.follow_desk(news, socket),
             Kind::Desk if news.status != "connecting" => return Err(Fault::unreached("a desk", news.status)),
             Kind::Thread => {
@@ -134,17 +246,36 @@ impl Desk {
         Ok(())
     }
 
-    fn follow_desk(&mut self, News { epoch, offers, work, .. }: News, socket: &mut Socket) {
-        if self.agent.epoch.send_if_modified(|former| std::mem::replace(former, epoch) != epoch) {
-            self.become_available();
+    /// Fetches the shared part, unless the browser's cache has it.
+    fn follow_directory(&mut self, Directory { shared: hash }: &Directory) {
+        if hash.is_empty() || *hash == self.directory {
+            return;
         }
-        for offer in offers.iter().filter(|offer| !self.answered.contains(&offer.id)) {
+        self.directory.clone_from(hash);
+        let (caller, path) = (self.agent.caller(), format!("/api/directory/{hash}"));
+        self.tasks.spawn(async move {
+            if let Err(fault) = caller.load(&path).await {
+                caller.meter.note_failure(fault);
+            }
+        });
+    }
+
+    fn follow_desk(&mut self, News { epoch, presence, offers, work, .. }: News, socket: &mut Socket) {
+        if let Some(lost_at) = self.lost_at.take() {
+            self.agent.shared.meter.record(Measure::Reconnect, lost_at);
+        }
+        if self.agent.epoch.send_if_modified(|former| std::mem::replace(former, epoch) != epoch) {
+            self.start_work(&presence);
+        }
+        // The agent's phone answers calls.
+        for offer in offers.iter().filter(|offer| !offer.is_call && !self.answered.contains(&offer.id)) {
             let (agent, offer) = (Arc::clone(&self.agent), offer.id.clone());
             self.tasks.spawn(async move {
                 agent.attempt(Command::Accept { offer: &offer }).await;
             });
         }
-        let has_room = offers.len() + work.len() < self.agent.shared.profile.staff.conversations_each;
+        let has_room = !self.is_leaving
+            && offers.len() + work.len() < self.agent.shared.profile.staff.conversations_each;
         self.has_room.send_if_modified(|former| std::mem::replace(former, has_room) != has_room);
         self.answered = offers.into_iter().map(|offer| offer.id).collect();
 
@@ -153,31 +284,57 @@ impl Desk {
         gone.for_each(|(tag, _)| socket.send(&Order::Unwatch { tag }));
         for row in work {
             if self.watches.values().all(|watch| watch.conversation != row.id) {
-                self.open(row, socket);
+                self.open(&row, socket);
+            }
+            if row.call.is_some() && row.stage == "wrapping" {
+                self.wrap_up_call(row);
             }
         }
     }
 
-    fn become_available(&mut self) {
-        let (agent, ready) = (Arc::clone(&self.agent), self.ready.take());
+    /// Makes the agent available in a new session, unless she is meant to be away.
+    fn start_work(&mut self, presence: &str) {
+        let is_missing = presence != "available" && !self.is_on_break && !self.is_leaving;
+        let (agent, ready, sign_in) =
+            (Arc::clone(&self.agent), self.ready.take(), self.signing_in_since.take());
         self.tasks.spawn(async move {
-            match agent.command(Command::SetPresence { intent: Intent::Available {} }).await {
-                Ok(()) => drop(ready.map(|ready| ready.send(()))),
-                Err(fault) => agent.shared.meter.note_failure(fault),
+            if is_missing && !agent.set_status(Intent::Available {}).await {
+                return;
+            }
+            if let Some(began) = sign_in {
+                agent.shared.meter.record(Measure::SignIn, began);
+            }
+            if let Some(ready) = ready {
+                let _ = ready.send(());
             }
         });
     }
 
-    /// Starts to handle a conversation, and watches it.
-    fn open(&mut self, conversation: Row, socket: &mut Socket) {
+    /// Watches a conversation, and starts to answer it unless it is a call.
+    fn open(&mut self, row: &Row, socket: &mut Socket) {
         let last = watch::Sender::new(None);
-        let watch = Watch { conversation: conversation.id.clone(), after: 0, change: 0, last };
-        let random = ChaCha8Rng::from_rng(&mut self.random);
-        let handling =
-            Handling { agent: Arc::clone(&self.agent), conversation, last: watch.last.subscribe(), random };
-        self.tasks.spawn(handling.run());
+        let watch = Watch { conversation: row.id.clone(), after: 0, change: 0, last, is_wrapping_up: false };
+        if row.call.is_none() {
+            let (agent, random) = (Arc::clone(&self.agent), ChaCha8Rng::from_rng(&mut self.random));
+            self.tasks.spawn(
+                Handling { agent, conversation: row.clone(), last: watch.last.subscribe(), random }.run(),
+            );
+        }
         self.last_tag += 1;
         socket.send(&self.watches.entry(self.last_tag).or_insert(watch).order(self.last_tag));
+    }
+
+    fn wrap_up_call(&mut self, Row { id, routing, .. }: Row) {
+        let Some(watch) = self.watches.values_mut().find(|watch| watch.conversation == id) else { return };
+        if std::mem::replace(&mut watch.is_wrapping_up, true) {
+            return;
+        }
+        let agent = Arc::clone(&self.agent);
+        let end = agent.shared.after(agent.shared.profile.conversations.wrap_up, &mut self.random);
+        self.tasks.spawn(async move {
+            sleep_until(end).await;
+            agent.attempt(Command::Complete { conversation: &routing }).await;
+        });
     }
 
     /// Gives the order that marks the customer's new messages as seen.

@@ -3,7 +3,7 @@
 //! They need no way to each other: they meet by notes, which they leave among the domain's templates.
 
 use super::http::{Caller, PAUSE};
-use super::profile::Profile;
+use super::profile::{Arrivals, Changes, Profile};
 use anyhow::{Context, Result, ensure};
 use serde::Deserialize;
 use serde_json::json;
@@ -57,7 +57,9 @@ impl Share {
         let part = |count: usize| (count + self.count - 1 - self.index) / self.count;
         let mut own = whole.clone();
         let (arrivals, queues, staff) = (&mut own.arrivals, &mut own.queues, &mut own.staff);
-        for rate in [&mut arrivals.chat, &mut arrivals.app, &mut arrivals.sms, &mut arrivals.whatsapp] {
+        let Changes { statuses, sign_ins, reconnects } = &mut own.changes;
+        let Arrivals { chat, app, sms, whatsapp, call, .. } = arrivals;
+        for rate in [chat, app, sms, whatsapp, call, statuses, sign_ins, reconnects] {
             *rate /= self.count as f64;
         }
         if whole.mail.is_none() {
@@ -66,7 +68,9 @@ impl Share {
             arrivals.mail = 0.0;
         }
         let counts = [&mut queues.offers, &mut queues.inbox, &mut queues.flow, &mut queues.backlog];
-        for count in counts.into_iter().chain([&mut staff.agents, &mut staff.supervisors]) {
+        for count in
+            counts.into_iter().chain([&mut staff.agents, &mut staff.supervisors, &mut staff.cases_screens])
+        {
             *count = part(*count);
         }
         ensure!(

@@ -4,7 +4,7 @@ use super::figures::Measure;
 use super::http::{ATTEMPT_MAX, Caller, Fault};
 use super::ledger::{Received, Timing};
 use super::message_marker::{Cue, Marker, Side};
-use super::requests::{Command, InSession, Reply};
+use super::requests::{Command, InSession, Intent, Reply};
 use super::responses::Row;
 use super::shared::{Shared, type_until};
 use rand_chacha::ChaCha8Rng;
@@ -22,7 +22,8 @@ const WRAP_UPS_MAX: usize = 10;
 /// The parts of a desk that its tasks share.
 pub(super) struct Agent {
     pub(super) shared: Arc<Shared>,
-    pub(super) caller: Caller,
+    /// Another sign-in replaces it.
+    pub(super) caller: watch::Sender<Caller>,
     /// The epoch of the desk's session.
     pub(super) epoch: watch::Sender<u64>,
     /// Tells the desk's socket in which conversation the agent types.
@@ -32,12 +33,22 @@ pub(super) struct Agent {
 }
 
 impl Agent {
+    pub(super) fn caller(&self) -> Caller {
+        self.caller.borrow().clone()
+    }
+
+    /// False if that has failed.
+    pub(super) async fn set_status(&self, intent: Intent) -> bool {
+        let outcome = self.command(Command::SetPresence { intent }).await;
+        outcome.map_err(|fault| self.shared.meter.note_failure(fault)).is_ok()
+    }
+
     /// A command that a new session has overtaken is given again in that one.
     pub(super) async fn command(&self, command: Command<'_>) -> Result<(), Fault> {
         let (path, mut epoch) = (["/api/AgentDesk/", command.method()].concat(), self.epoch.subscribe());
         loop {
             let input = InSession { epoch: *epoch.borrow_and_update(), command };
-            let outcome = self.caller.post(&path, input).await;
+            let outcome = self.caller().post(&path, input).await;
             let is_stale = outcome.as_ref().is_err_and(|fault| fault.has_reason("STALE_EPOCH"));
             if !is_stale || timeout(ATTEMPT_MAX, epoch.changed()).await.is_err() {
                 return outcome;
@@ -106,13 +117,13 @@ impl Handling {
     /// False if that has failed.
     async fn set_pending(&self) -> bool {
         let request = json!({ "id": self.conversation.case_id, "update": { "state": "pending" } });
-        let outcome = self.agent.caller.post("/api/cases/update", request).await;
+        let outcome = self.agent.caller().post("/api/cases/update", request).await;
         outcome.map_err(|fault| self.agent.shared.meter.note_failure(fault)).is_ok()
     }
 
     /// True if the conversation is over with that.
     async fn answer(&mut self, question: Marker) -> bool {
-        let Agent { shared, caller, typing, .. } = &*self.agent;
+        let (Agent { shared, typing, .. }, caller) = (&*self.agent, self.agent.caller());
         let conversation = &self.conversation.id;
         let due = shared.after(shared.profile.conversations.agent_typing, &mut self.random);
         type_until(due, || drop(typing.try_send(conversation.clone()))).await;

@@ -93,7 +93,7 @@ impl Inbox {
     async fn read(&self, filter: Value) -> Result<Choice, Fault> {
         let began = Instant::now();
         let page: Page =
-            self.agent.caller.call("/api/conversations/inbox", json!({ "filter": filter })).await?;
+            self.agent.caller().call("/api/conversations/inbox", json!({ "filter": filter })).await?;
         self.agent.shared.meter.record(Measure::Inbox, began);
         Ok(Choice::among(page.rows.iter(), &self.agent.inboxes, page.next.is_some()))
     }

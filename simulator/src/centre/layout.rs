@@ -1,6 +1,7 @@
 //! The queues, flows and people of one generator.
 
 use super::account::{self, Account, Ports, create};
+use super::channels::voice;
 use super::generators::Share;
 use super::http::{Caller, Fault};
 use super::profile::Profile;
@@ -19,6 +20,8 @@ const CHANNELS: [&str; 5] =
 /// Signing in takes minutes for thousands of agents, since the tier hashes each password twice.
 const PROGRESS_EVERY_AGENTS: usize = 500;
 const POINTS: usize = 100;
+/// An agent has one call at most.
+const CALL_POINTS_MIN: usize = POINTS / 2 + 1;
 const WRAP_UP_MAX_MS: u64 = 3_600_000;
 
 /// How a queue's conversations reach an agent.
@@ -41,8 +44,23 @@ pub(super) struct Queue {
 pub(super) struct Person {
     pub(super) number: u64,
     pub(super) caller: Caller,
+    pub(super) login: Login,
     /// An agent's queues that have an inbox.
     pub(super) inboxes: Vec<String>,
+}
+
+/// What a user needs to sign in.
+pub(super) struct Login {
+    /// The user's browser without a session.
+    stranger: Caller,
+    email: String,
+    password: String,
+}
+
+impl Login {
+    pub(super) async fn sign_in(&self) -> Result<Caller, Fault> {
+        account::by_password(&self.stranger, &self.email, &self.password).await
+    }
 }
 
 #[derive(Deserialize)]
@@ -71,7 +89,8 @@ pub(super) async fn each<Item, Done, Error>(
 /// An agent has room for the profile's conversations, and stays available after a missed offer. Facts go after a day.
 pub(super) async fn configure_domain(account: &Account, profile: &Profile) -> Result<(), Fault> {
     let points = POINTS / profile.staff.conversations_each;
-    let weights = CHANNELS.map(|channel| json!({ "channel": channel, "points": points }));
+    let mut weights = CHANNELS.map(|channel| json!({ "channel": channel, "points": points })).to_vec();
+    weights.push(json!({ "channel": "CHANNEL_VOICE", "points": points.max(CALL_POINTS_MIN) }));
     let settings = json!({ "weights": weights, "overdraft": false, "miss_limit": 0 });
     let mask = ["weights", "overdraft", "miss_limit"];
     let change = json!({ "domain": account.domain, "settings": settings, "mask": mask });
@@ -146,12 +165,12 @@ impl<'a> Hiring<'a> {
         })
     }
 
-    /// Agents take their queues in turn. All have the backlog's.
+    /// Agents take their queues in turn. All have the `common` ones.
     pub(super) async fn agents(
         &self,
         profile: &Profile,
         queues: &[Queue],
-        backlog: Option<&Queue>,
+        common: &[Queue],
     ) -> Result<Vec<Person>> {
         let count = profile.staff.queues_each.min(queues.len());
         each(0..profile.staff.agents, async |index| {
@@ -160,13 +179,17 @@ impl<'a> Hiring<'a> {
             }
             let own: Vec<&Queue> =
                 (0..count).map(|place| &queues[(index * count + place) % queues.len()]).collect();
-            let ids: Vec<&str> = own.iter().copied().chain(backlog).map(|queue| queue.id.as_str()).collect();
+            let ids: Vec<&str> = own.iter().copied().chain(common).map(|queue| queue.id.as_str()).collect();
             let number = self.share.number(index as u64) + 1;
             let settings = json!({ "name": format!("agent {number}"), "queues": ids });
             let agent = create(&self.account.admin, "Agent", settings).await?;
             let inboxes =
                 own.iter().filter(|queue| queue.way == Assignment::Inbox).map(|queue| queue.id.clone());
-            Ok(Person { inboxes: inboxes.collect(), ..self.user("agent", number, &agent).await? })
+            let person = self.user("agent", number, &agent).await?;
+            if profile.arrivals.call > 0.0 {
+                person.caller.post("/api/phones/save", json!({ "phone": voice::extension(number) })).await?;
+            }
+            Ok(Person { inboxes: inboxes.collect(), ..person })
         })
         .await
     }
@@ -183,7 +206,8 @@ impl<'a> Hiring<'a> {
         let user = json!({ "id": id, "name": format!("{role} {number}"), "email": email, "role": role, "agent": agent });
         let new_password = if id.is_empty() { password.as_str() } else { "" };
         admin.post("/api/users/save", json!({ "user": user, "password": new_password })).await?;
-        let caller = account::by_password(&self.ports.of_staff(number), &email, password).await;
-        Ok(Person { number, caller: caller.context(email)?, inboxes: Vec::new() })
+        let login = Login { stranger: self.ports.of_staff(number), email, password: password.clone() };
+        let caller = login.sign_in().await.with_context(|| login.email.clone())?;
+        Ok(Person { number, caller, login, inboxes: Vec::new() })
     }
 }

@@ -5,6 +5,7 @@
 
 mod account;
 mod audit;
+mod cases_screen;
 mod channels;
 mod cleanup;
 mod customer;
@@ -32,6 +33,7 @@ mod session;
 mod set_up;
 mod shared;
 mod socket;
+mod staff_changes;
 mod stage;
 mod supervisor;
 mod table;

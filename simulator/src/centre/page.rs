@@ -7,10 +7,13 @@ use crate::report::CannotDraw;
 use crate::report::html::{self, Tile, escaped};
 use crate::report::plots::{self, Axis, BLUE, Curve, ORANGE, Style};
 
-const PLOTTED: [(Measure, &str); 4] = [
+const PLOTTED: [(Measure, &str); 7] = [
     (Measure::ToDesk, "Customer to desk"),
     (Measure::ToCustomer, "Agent to customer"),
     (Measure::Acknowledged, "Acknowledgement"),
+    (Measure::Wait, "A new conversation's wait"),
+    (Measure::CallAnswer, "A call's wait"),
+    (Measure::Reconnect, "A desk's return"),
     (Measure::Inbox, "Reading the inbox"),
 ];
 

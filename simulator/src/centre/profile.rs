@@ -5,10 +5,13 @@ use serde::{Deserialize, Deserializer};
 use std::path::Path;
 use std::time::Duration;
 
-const SHIPPED: [(&str, &str); 3] = [
-    ("huge-centre", include_str!("../../profiles/huge-centre.toml")),
-    ("large-centre", include_str!("../../profiles/large-centre.toml")),
+const SHIPPED: [(&str, &str); 6] = [
     ("small-centre", include_str!("../../profiles/small-centre.toml")),
+    ("large-centre", include_str!("../../profiles/large-centre.toml")),
+    ("huge-centre", include_str!("../../profiles/huge-centre.toml")),
+    ("outage", include_str!("../../profiles/outage.toml")),
+    ("shift-change", include_str!("../../profiles/shift-change.toml")),
+    ("rollout", include_str!("../../profiles/rollout.toml")),
 ];
 
 /// A centre and its load.
@@ -18,9 +21,12 @@ pub struct Profile {
     /// Time for which customers arrive.
     #[serde(deserialize_with = "duration")]
     pub duration: Duration,
+    #[serde(default)]
     pub(super) arrivals: Arrivals,
     #[serde(default)]
     pub(super) conversations: Conversations,
+    #[serde(default)]
+    pub(super) changes: Changes,
     pub(super) queues: Queues,
     pub(super) staff: Staff,
     pub(super) mail: Option<Mail>,
@@ -35,11 +41,27 @@ pub(super) struct Arrivals {
     pub(super) sms: f64,
     pub(super) whatsapp: f64,
     pub(super) mail: f64,
+    pub(super) call: f64,
 }
 
 impl Arrivals {
     pub(super) fn sum(&self) -> f64 {
-        self.chat + self.app + self.sms + self.whatsapp + self.mail
+        self.chat + self.app + self.sms + self.whatsapp + self.mail + self.call
+    }
+}
+
+/// What agents do besides their conversations, each second and in the whole centre.
+#[derive(Debug, Clone, Default, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+pub(super) struct Changes {
+    pub(super) statuses: f64,
+    pub(super) sign_ins: f64,
+    pub(super) reconnects: f64,
+}
+
+impl Changes {
+    fn sum(&self) -> f64 {
+        self.statuses + self.sign_ins + self.reconnects
     }
 }
 
@@ -61,6 +83,9 @@ pub(super) struct Conversations {
     pub(super) agent_typing: Duration,
     #[serde(deserialize_with = "duration")]
     pub(super) wrap_up: Duration,
+    /// The length of a call, from its answer.
+    #[serde(deserialize_with = "duration")]
+    pub(super) talk: Duration,
 }
 
 impl Default for Conversations {
@@ -74,6 +99,7 @@ impl Default for Conversations {
             customer_typing: typing,
             agent_typing: typing,
             wrap_up: typing,
+            talk: Duration::from_secs(60),
         }
     }
 }
@@ -102,11 +128,13 @@ pub(super) struct Staff {
     pub(super) queues_each: usize,
     pub(super) conversations_each: usize,
     pub(super) supervisors: usize,
+    /// The agents who keep the Cases screen open.
+    pub(super) cases_screens: usize,
 }
 
 impl Default for Staff {
     fn default() -> Self {
-        Self { agents: 0, queues_each: 3, conversations_each: 3, supervisors: 0 }
+        Self { agents: 0, queues_each: 3, conversations_each: 3, supervisors: 0, cases_screens: 0 }
     }
 }
 
@@ -143,8 +171,9 @@ impl Profile {
             return Self::parse(text);
         }
         let read = || {
+            let names = SHIPPED.map(|(name, _)| name).join(", ");
             let bytes =
-                std::fs::read(path).context("give a TOML file, small-centre, large-centre or huge-centre")?;
+                std::fs::read(path).with_context(|| format!("give a TOML file, or one of {names}"))?;
             Self::parse(str::from_utf8(&bytes).context("save the profile as UTF-8")?)
         };
         read().with_context(|| path.display().to_string())
@@ -173,7 +202,7 @@ impl Profile {
     }
 
     fn check(&self) -> Result<()> {
-        let Self { arrivals, conversations, queues, staff, .. } = self;
+        let Self { arrivals, conversations, changes, queues, staff, .. } = self;
         let seconds = |time: Duration| time.as_secs_f64();
         for (field, value, least, most) in [
             ("duration, in seconds,", seconds(self.duration), 1.0, 604_800.0),
@@ -182,7 +211,11 @@ impl Profile {
             ("arrivals.sms", arrivals.sms, 0.0, 10_000.0),
             ("arrivals.whatsapp", arrivals.whatsapp, 0.0, 10_000.0),
             ("arrivals.mail", arrivals.mail, 0.0, 10_000.0),
-            ("the sum of arrivals", arrivals.sum(), 0.001, 10_000.0),
+            ("arrivals.call", arrivals.call, 0.0, 1_000.0),
+            ("changes.statuses", changes.statuses, 0.0, 1_000.0),
+            ("changes.sign_ins", changes.sign_ins, 0.0, 1_000.0),
+            ("changes.reconnects", changes.reconnects, 0.0, 1_000.0),
+            ("the sum of arrivals and changes", arrivals.sum() + changes.sum(), 0.001, 10_000.0),
             ("conversations.turns", conversations.turns.into(), 1.0, 15.0),
             ("conversations.double_share", conversations.double_share, 0.0, 1.0),
             ("conversations.pending_share", conversations.pending_share, 0.0, 1.0),
@@ -200,12 +233,14 @@ impl Profile {
             ),
             ("conversations.agent_typing, in seconds,", seconds(conversations.agent_typing), 0.0, 300.0),
             ("conversations.wrap_up, in seconds,", seconds(conversations.wrap_up), 0.0, 300.0),
+            ("conversations.talk, in seconds,", seconds(conversations.talk), 0.0, 3_600.0),
             ("the sum of queues.offers, inbox and flow", queues.count() as f64, 1.0, 500.0),
             ("queues.backlog", queues.backlog as f64, 0.0, 100_000.0),
             ("staff.agents", staff.agents as f64, 1.0, 100_000.0),
             ("staff.queues_each", staff.queues_each as f64, 1.0, 60.0),
             ("staff.conversations_each", staff.conversations_each as f64, 1.0, 20.0),
             ("staff.supervisors", staff.supervisors as f64, 0.0, 2_000.0),
+            ("staff.cases_screens", staff.cases_screens as f64, 0.0, staff.agents as f64),
         ] {
             ensure!((least..=most).contains(&value), "{field} is {value}: it must be from {least} to {most}");
         }
@@ -236,7 +271,7 @@ mod tests {
             Profile::read(Path::new("huge-centre")).unwrap();
         let (turns, flow_share) = (f64::from(habits.turns), queues.flow as f64 / queues.count() as f64);
         let messages_each = turns * (2.0 + habits.double_share) + flow_share;
-        let messages = (arrivals.sum() - arrivals.mail) * messages_each + arrivals.mail * 2.0;
+        let messages = (arrivals.sum() - arrivals.mail - arrivals.call) * messages_each + arrivals.mail * 2.0;
         assert!((500.0..510.0).contains(&messages), "{messages}");
         let length = (habits.customer_typing + habits.agent_typing) * habits.turns + habits.wrap_up;
         assert!(
@@ -263,6 +298,12 @@ mod tests {
             ("app = 1", "", "the sum of arrivals"),
             ("app = 1", "fax = 1", "unknown field `fax`"),
             ("app = 1", "whatsapp = -1", "arrivals.whatsapp is -1"),
+            ("app = 1", "app = 1\n[changes]\nstatuses = -1", "changes.statuses is -1"),
+            (
+                "agents = 2",
+                "agents = 2\ncases_screens = 3",
+                "staff.cases_screens is 3: it must be from 0 to 2",
+            ),
             ("offers = 2", "offers = 7", "some queues have no agent"),
             ("agents = 2", "", "staff.agents is 0"),
         ] {

@@ -30,6 +30,7 @@ pub(super) enum Command<'a> {
 #[serde(rename_all = "lowercase")]
 pub(super) enum Intent {
     Available {},
+    Unavailable { reason: &'static str },
 }
 
 impl Command<'_> {

@@ -22,6 +22,23 @@ pub(super) struct Row {
     pub(super) case_id: String,
     pub(super) queue: String,
     pub(super) stage: String,
+    #[serde(default)]
+    pub(super) call: Option<Ignored>,
+}
+
+#[derive(Debug, Deserialize)]
+pub(super) struct Offer {
+    pub(super) id: String,
+    #[serde(default)]
+    pub(super) is_call: bool,
+}
+
+/// The part of the directory that names the rest.
+#[derive(Debug, Default, Deserialize)]
+#[serde(default)]
+pub(super) struct Directory {
+    /// The hash of the shared part. Releases up to 64c82415 send that part itself.
+    pub(super) shared: String,
 }
 
 #[derive(Debug, Clone, Deserialize)]
@@ -53,8 +70,11 @@ pub(super) struct News {
     /// Of a desk.
     pub(super) status: String,
     pub(super) epoch: u64,
-    pub(super) offers: Vec<Identified>,
+    pub(super) presence: String,
+    pub(super) offers: Vec<Offer>,
     pub(super) work: Vec<Row>,
+    /// Of a directory.
+    pub(super) directory: Directory,
     /// Of a thread.
     pub(super) tag: u64,
     pub(super) thread: String,

@@ -2,7 +2,7 @@
 
 use super::account::{Account, Ports};
 use super::customer::TouchpointLoad;
-use super::desk::Desk;
+use super::desk::{Desk, DeskHandle};
 use super::generators::State;
 use super::layout::{self, Assignment, Hiring, Person};
 use super::options::Options;
@@ -35,7 +35,7 @@ pub(super) struct SetUp<'a> {
 impl SetUp<'_> {
     /// A centre that is ready for its customers.
     pub(super) async fn traffic(mut self) -> Result<CustomerTraffic> {
-        let touchpoint_loads = self.touchpoint_loads().await?;
+        let (touchpoint_loads, desks) = self.build().await?;
         let Options { share, seed, .. } = self.options;
         Ok(CustomerTraffic {
             shared: Arc::clone(self.shared),
@@ -43,13 +43,14 @@ impl SetUp<'_> {
             share: Arc::new(share.clone()),
             touchpoint_loads: touchpoint_loads.into_iter().map(Arc::new).collect(),
             random: ChaCha8Rng::seed_from_u64(share.number(*seed)),
+            desks,
             customers: JoinSet::new(),
             arrivals: 0,
             began: Instant::now(),
         })
     }
 
-    async fn touchpoint_loads(&mut self) -> Result<Vec<TouchpointLoad>> {
+    async fn build(&mut self) -> Result<(Vec<TouchpointLoad>, Vec<DeskHandle>)> {
         let (Options { share, own_address, .. }, admin) = (self.options, &self.account.admin);
         let (shared, ports) = (self.shared, self.ports);
         let profile = &shared.profile;
@@ -60,28 +61,37 @@ impl SetUp<'_> {
         let tasks = &mut *self.tasks;
         let mut builder =
             touchpoints::Builder { shared, admin, ports, share, own_address: *own_address, tasks };
-        let touchpoint_loads = builder.touchpoint_loads(&queues).await?;
-        let mut backlog = None;
+        let mut touchpoint_loads = builder.touchpoint_loads(&queues).await?;
+        let mut common_queues = Vec::new();
+        if profile.arrivals.call > 0.0 {
+            let queue =
+                layout::add_queue(admin, format!("Calls {}", share.index + 1), Assignment::Offers).await?;
+            touchpoint_loads.push(builder.phone_line(&queue).await?);
+            common_queues.push(queue);
+        }
         if profile.queues.backlog > 0 {
             eprintln!("making a backlog of {}", profile.queues.backlog);
             let queue =
                 layout::add_queue(admin, format!("Backlog {}", share.index + 1), Assignment::Inbox).await?;
-            builder.backlog(backlog.insert(queue)).await?;
+            builder.backlog(&queue).await?;
+            common_queues.push(queue);
         }
 
         eprintln!("signing in {}", counted(profile.staff.agents + profile.staff.supervisors, "user"));
         let hiring = Hiring::new(self.account, ports, share).await?;
-        let agents = hiring.agents(profile, &queues, backlog.as_ref()).await?;
+        let agents = hiring.agents(profile, &queues, &common_queues).await?;
         let supervisors = hiring.supervisors(profile).await?;
         // Each change of the set-up would make every open desk read its settings again.
         self.meet("made").await?;
         eprintln!("opening the desks");
-        self.open_desks(agents).await?;
+        let screens: Vec<_> =
+            agents.iter().take(profile.staff.cases_screens).map(|agent| agent.number).collect();
+        let desks = self.open_desks(agents, &screens).await?;
         for person in supervisors {
             self.tasks.spawn(supervisor::run(person.caller));
         }
         self.meet("ready").await?;
-        Ok(touchpoint_loads)
+        Ok((touchpoint_loads, desks))
     }
 
     /// The first generator clears what an earlier run has left.
@@ -104,12 +114,23 @@ impl SetUp<'_> {
         Ok(())
     }
 
-    async fn open_desks(&mut self, mut agents: Vec<Person>) -> Result<()> {
+    async fn open_desks(
+        &mut self,
+        mut agents: Vec<Person>,
+        cases_screens: &[u64],
+    ) -> Result<Vec<DeskHandle>> {
+        let mut handles = Vec::new();
         while !agents.is_empty() {
             let mut signs = Vec::new();
             for person in agents.drain(agents.len().saturating_sub(DESKS_AT_ONCE)..) {
                 let (ready, sign) = oneshot::channel();
-                self.tasks.spawn(Desk::new(self.shared, person, self.options.seed, ready).run());
+                let shows_cases = cases_screens.contains(&person.number);
+                let (mut desk, handle) = Desk::new(self.shared, person, self.options.seed, ready);
+                if shows_cases {
+                    desk.open_cases_screen();
+                }
+                self.tasks.spawn(desk.run());
+                handles.push(handle);
                 signs.push(sign);
             }
             if !matches!(timeout(SIGN_ON_MAX, futures::future::try_join_all(signs)).await, Ok(Ok(_))) {
@@ -119,6 +140,6 @@ impl SetUp<'_> {
                 bail!("a desk could not sign on: {}", causes.join("; "));
             }
         }
-        Ok(())
+        Ok(handles)
     }
 }

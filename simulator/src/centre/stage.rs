@@ -2,9 +2,11 @@
 
 use super::account::Ports;
 use super::customer::{Conversation, TouchpointLoad};
+use super::desk::DeskHandle;
 use super::figures::{Measure, Sample, Stage};
 use super::generators::Share;
 use super::shared::{Pace, Shared};
+use super::staff_changes;
 use super::usage::{self, Process, Watcher};
 use rand::SeedableRng;
 use rand::distr::Distribution;
@@ -30,6 +32,7 @@ pub(super) struct CustomerTraffic {
     pub(super) ports: Arc<Ports>,
     pub(super) share: Arc<Share>,
     pub(super) touchpoint_loads: Vec<Arc<TouchpointLoad>>,
+    pub(super) desks: Vec<DeskHandle>,
     pub(super) random: ChaCha8Rng,
     pub(super) customers: JoinSet<()>,
     /// Arrivals of the stage under way.
@@ -70,8 +73,16 @@ impl CustomerTraffic {
         }
     }
 
-    /// A Poisson process. The schedule of arrivals does not depend on the answers.
+    /// Customers arrive and agents change, for the profile's duration.
     pub(super) async fn arrive(&mut self, speed: f64) {
+        let (shared, desks) = (Arc::clone(&self.shared), self.desks.clone());
+        let changes =
+            staff_changes::play(&shared.profile, &desks, speed, ChaCha8Rng::from_rng(&mut self.random));
+        tokio::join!(self.let_customers_arrive(speed), changes);
+    }
+
+    /// A Poisson process. The schedule of arrivals does not depend on the answers.
+    async fn let_customers_arrive(&mut self, speed: f64) {
         let rates =
             || self.touchpoint_loads.iter().map(|touchpoint_load| touchpoint_load.arrivals_per_s * speed);
         let end = Instant::now() + self.shared.profile.duration;
@@ -105,7 +116,9 @@ pub(super) async fn close(shared: &Shared) {
     shared.pace.send_modify(|pace| pace.is_closing = true);
     let speed = shared.pace.borrow().speed;
     let habits = &shared.profile.conversations;
-    let last_turn = (habits.customer_typing + habits.agent_typing * 2 + habits.wrap_up).mul_f64(1.5 / speed);
+    let talk = if shared.profile.arrivals.call > 0.0 { habits.talk } else { Duration::ZERO };
+    let last_turn =
+        (habits.customer_typing + habits.agent_typing * 2 + habits.wrap_up).max(talk).mul_f64(1.5 / speed);
     let (mut open, mut since) = (shared.ledger.open_count(), Instant::now());
     while open > 0 && since.elapsed() < last_turn + STALL_MAX {
         sleep(LOOK_EVERY).await;

@@ -4,7 +4,7 @@ use super::account::Ports;
 use super::channels::mail::{MailAccount, Mailboxes, imap, replies};
 use super::channels::phone_numbers::CustomerNumbers;
 use super::channels::webhooks::Webhooks;
-use super::channels::{app, chat, mail, sms, whatsapp};
+use super::channels::{app, chat, mail, sms, voice, whatsapp};
 use super::customer::{ChannelClient, TouchpointLoad};
 use super::generators::Share;
 use super::http::{Caller, Fault};
@@ -15,7 +15,7 @@ use serde::Deserialize;
 use serde_json::json;
 use std::net::IpAddr;
 use std::sync::Arc;
-use tokio::net::TcpListener;
+use tokio::net::{TcpListener, UdpSocket};
 use tokio::task::JoinSet;
 
 const MAIL_PASSWORD: &str = "CENTRALITA_MAIL_PASSWORD";
@@ -140,6 +140,17 @@ impl Builder<'_> {
         Ok(accounts)
     }
 
+    /// The one line of all calls, once it has registered at the generator's PBX.
+    pub(super) async fn phone_line(&mut self, queue: &Queue) -> Result<TouchpointLoad> {
+        let socket = UdpSocket::bind((self.own_address, 0)).await.with_context(|| self.wrong_address())?;
+        let pbx = Arc::new(voice::Pbx::new(socket)?);
+        self.tasks.spawn(Arc::clone(&pbx).serve());
+        let line =
+            voice::ChannelClient::add(self.admin, queue, pbx).await.with_context(|| self.remedy("calls"))?;
+        let arrivals_per_s = self.shared.profile.arrivals.call;
+        Ok(TouchpointLoad { client: ChannelClient::Voice(line), has_flow: false, arrivals_per_s })
+    }
+
     /// Fills an inbox with conversations that nobody takes.
     pub(super) async fn backlog(&self, queue: &Queue) -> Result<(), Fault> {
         let app =
@@ -149,10 +160,11 @@ impl Builder<'_> {
     }
 
     async fn listen(&self) -> Result<TcpListener> {
-        let listener = TcpListener::bind((self.own_address, 0)).await;
-        listener.with_context(|| {
-            format!("{} is no address of this machine: check --own-address", self.own_address)
-        })
+        TcpListener::bind((self.own_address, 0)).await.with_context(|| self.wrong_address())
+    }
+
+    fn wrong_address(&self) -> String {
+        format!("{} is no address of this machine: check --own-address", self.own_address)
     }
 
     /// A touchpoint that cannot reach its provider would show only as missing messages.

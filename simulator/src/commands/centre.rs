@@ -13,13 +13,13 @@ pub struct Args {
     /// The setup link of a new account, from `centralita store link`. It serves later runs too.
     #[arg(long, env = "CENTRALITA_LINK", hide_env_values = true, required_unless_present = "merge")]
     link: Option<SetupLink>,
-    /// A TOML file, or one of the shipped profiles: small-centre, large-centre, huge-centre.
+    /// A TOML file, or one of the shipped profiles: small-centre, large-centre, huge-centre, outage, shift-change, rollout.
     #[arg(long, value_name = "FILE|NAME", default_value = "small-centre")]
     profile: PathBuf,
     /// Time for which customers arrive, in place of the profile's.
     #[arg(long, value_parser = duration)]
     duration: Option<Duration>,
-    /// Multiplies the profile's arrivals, and divides its pauses.
+    /// Multiplies the profile's arrivals and changes, and divides its pauses.
     #[arg(long, default_value_t = 1.0, value_parser = speed)]
     speed: f64,
     /// A threshold, such as to_desk.p99=100ms. The exit code is 1 if one breaks. May be repeated.

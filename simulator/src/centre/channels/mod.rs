@@ -5,6 +5,7 @@ pub(super) mod chat;
 pub(super) mod mail;
 pub(super) mod phone_numbers;
 pub(super) mod sms;
+pub(super) mod voice;
 pub(super) mod webhooks;
 pub(super) mod whatsapp;
 

@@ -11,7 +11,9 @@ pub(in crate::centre) struct Webhooks(Vec<Caller>);
 impl Webhooks {
     /// The provider calls as the customers from this number on.
     pub(in crate::centre) fn new(ports: &Ports, number: u64) -> Self {
-        Self((number..).take(ports.customers.len()).map(|number| ports.of_customer(number)).collect())
+        Self(
+            (number..).take(ports.customers.len()).map(|number| ports.of_customer(number).pinned()).collect(),
+        )
     }
 
     /// Posts a body with a signature's header. Instances that have addresses of their own each know only that one.
@@ -30,7 +32,7 @@ impl Webhooks {
     /// An address that the run was not given, such as that of a proxy, is never called.
     fn caller_for(&self, address: &str) -> &Caller {
         let is_named = |caller: &&Caller| {
-            address.strip_prefix(&caller.endpoint.origin).is_some_and(|path| path.starts_with('/'))
+            address.strip_prefix(&caller.endpoint().origin).is_some_and(|path| path.starts_with('/'))
         };
         self.0.iter().find(is_named).unwrap_or(&self.0[0])
     }
@@ -49,7 +51,7 @@ mod tests {
         let customers = origins.map(|origin| Endpoint::new(origin, &Trust::System).unwrap()).into();
         let webhooks = Webhooks::new(&Ports { staff: Vec::new(), customers, meter: Arc::default() }, 0);
         for (address, place) in [("http://127.0.0.1:74/hooks/a", 1), ("https://proxy.invalid/hooks/a", 0)] {
-            assert_eq!(webhooks.caller_for(address).endpoint.origin, origins[place]);
+            assert_eq!(webhooks.caller_for(address).endpoint().origin, origins[place]);
         }
     }
 }

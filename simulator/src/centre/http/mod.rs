@@ -18,6 +18,7 @@ use serde::de::DeserializeOwned;
 use std::fmt::Display;
 use std::io::Write;
 use std::sync::Arc;
+use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::Duration;
 use tokio::time::{Instant, sleep, timeout};
 
@@ -32,7 +33,9 @@ pub(super) const PAUSE: Duration = Duration::from_millis(500);
 /// One person or program, with its headers.
 #[derive(Clone)]
 pub(super) struct Caller {
-    pub(super) endpoint: Arc<Endpoint>,
+    endpoints: Arc<[Arc<Endpoint>]>,
+    /// The place of the one that it uses. It moves on when that fails, as a load balancer would.
+    place: Arc<AtomicUsize>,
     /// Their lines, as they are sent.
     headers: Arc<str>,
     pub(super) meter: Arc<Meter>,
@@ -41,11 +44,34 @@ pub(super) struct Caller {
 }
 
 impl Caller {
-    pub(super) fn new(endpoint: &Arc<Endpoint>, meter: &Arc<Meter>) -> Self {
-        let (headers, meter) = (Arc::default(), Arc::clone(meter));
-        Self { endpoint: Arc::clone(endpoint), headers, meter, patience: PATIENCE, attempt_max: CALL_MAX }
-            .with(header::HOST, &endpoint.host)
-            .with(header::ORIGIN, &endpoint.origin)
+    pub(super) fn new(endpoints: &[Arc<Endpoint>], place: usize, meter: &Arc<Meter>) -> Self {
+        Self {
+            endpoints: endpoints.into(),
+            place: Arc::new(AtomicUsize::new(place % endpoints.len())),
+            headers: Arc::default(),
+            meter: Arc::clone(meter),
+            patience: PATIENCE,
+            attempt_max: CALL_MAX,
+        }
+    }
+
+    pub(super) fn endpoint(&self) -> &Arc<Endpoint> {
+        &self.endpoints[self.place.load(Ordering::Relaxed)]
+    }
+
+    pub(super) fn endpoint_count(&self) -> usize {
+        self.endpoints.len()
+    }
+
+    /// Takes the endpoint after one that has failed.
+    pub(super) fn leave(&self, failed: &Arc<Endpoint>) {
+        let place = self.endpoints.iter().position(|endpoint| Arc::ptr_eq(endpoint, failed));
+        self.place.store(place.map_or(0, |place| (place + 1) % self.endpoints.len()), Ordering::Relaxed);
+    }
+
+    /// For requests that no other instance would accept.
+    pub(super) fn pinned(self) -> Self {
+        Self { endpoints: [Arc::clone(self.endpoint())].into(), place: Arc::default(), ..self }
     }
 
     /// Adds a header. The tier refuses a request whose header could not be set.
@@ -84,12 +110,27 @@ impl Caller {
     }
 
     pub(super) async fn send(&self, path: &str, body: &[u8]) -> Result<Response, Fault> {
+        self.request("POST", path, body).await
+    }
+
+    /// Loads a page or one of its files. Its body may be compressed.
+    pub(super) async fn load(&self, path: &str) -> Result<Response, Fault> {
+        let browser =
+            self.clone().with(header::ACCEPT, "text/html,*/*").with(header::ACCEPT_ENCODING, "gzip");
+        browser.request("GET", path, &[]).await
+    }
+
+    async fn request(&self, method: &str, path: &str, body: &[u8]) -> Result<Response, Fault> {
         let began = Instant::now();
         loop {
-            let fault = match self.attempt(path, body).await {
+            let endpoint = self.endpoint();
+            let fault = match self.attempt(endpoint, method, path, body).await {
                 Ok(response) => return Ok(response),
                 Err(fault) => fault,
             };
+            if matches!(fault, Fault::Unreached(_)) {
+                self.leave(endpoint);
+            }
             let Some(pause) = fault.pause().filter(|pause| began.elapsed() + *pause < self.patience) else {
                 return Err(fault);
             };
@@ -98,12 +139,18 @@ impl Caller {
         }
     }
 
-    async fn attempt(&self, path: &str, body: &[u8]) -> Result<Response, Fault> {
+    async fn attempt(
+        &self,
+        endpoint: &Endpoint,
+        method: &str,
+        path: &str,
+        body: &[u8],
+    ) -> Result<Response, Fault> {
         let request = |output: &mut Vec<u8>| {
-            self.write_head(output, "POST", path, format_args!("content-length: {}", body.len()));
+            self.write_head(output, endpoint, method, path, format_args!("content-length: {}", body.len()));
             output.extend_from_slice(body);
         };
-        let response = timeout(self.attempt_max, self.endpoint.exchange(request)).await;
+        let response = timeout(self.attempt_max, endpoint.exchange(request)).await;
         let response = response.map_err(|_| Fault::unreached(&without_key(path), "no answer in time"))??;
         let status = response.status;
         if status.is_success() {
@@ -119,9 +166,20 @@ impl Caller {
     }
 
     /// Writes a request's head, with the caller's headers and one or more of the request's own.
-    pub(super) fn write_head(&self, output: &mut Vec<u8>, method: &str, path: &str, own: impl Display) {
-        write!(output, "{method} {path} HTTP/1.1\r\n{}{own}\r\n\r\n", self.headers)
-            .expect("a vector takes every byte");
+    pub(super) fn write_head(
+        &self,
+        output: &mut Vec<u8>,
+        endpoint: &Endpoint,
+        method: &str,
+        path: &str,
+        own: impl Display,
+    ) {
+        let (Endpoint { host, origin, .. }, headers) = (endpoint, &self.headers);
+        write!(
+            output,
+            "{method} {path} HTTP/1.1\r\nhost: {host}\r\norigin: {origin}\r\n{headers}{own}\r\n\r\n"
+        )
+        .expect("a vector takes every byte");
     }
 }
 
@@ -129,6 +187,7 @@ impl Caller {
 fn without_key(path: &str) -> String {
     match path.split('/').collect::<Vec<_>>()[..] {
         ["", "chat", _, call] => format!("/chat/KEY/{call}"),
+        ["", "api", "directory", _] => "/api/directory/HASH".to_owned(),
         ["", "hooks", _] => "/hooks/KEY".to_owned(),
         _ => path.to_owned(),
     }

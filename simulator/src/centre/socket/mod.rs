@@ -2,7 +2,7 @@
 
 mod frames;
 
-use super::http::{ATTEMPT_MAX, Caller, Fault, Response};
+use super::http::{ATTEMPT_MAX, Caller, Endpoint, Fault, Response};
 use super::responses::{Kind, News};
 use frames::Frames;
 use hyper::StatusCode;
@@ -28,14 +28,28 @@ fn broken(error: impl std::fmt::Display) -> Fault {
 }
 
 impl Socket {
+    /// Tries one instance after another, since a load balancer would choose one that is ready.
     pub(super) async fn open(caller: &Caller, path: &str) -> Result<Self, Fault> {
+        let mut untried = caller.endpoint_count();
+        loop {
+            let endpoint = caller.endpoint();
+            let outcome = Self::open_at(caller, endpoint, path).await;
+            untried -= 1;
+            if outcome.is_ok() || untried == 0 {
+                return outcome;
+            }
+            caller.leave(endpoint);
+        }
+    }
+
+    async fn open_at(caller: &Caller, endpoint: &Endpoint, path: &str) -> Result<Self, Fault> {
         let key = generate_key();
         let upgrade = format!(
             "connection: Upgrade\r\nupgrade: websocket\r\nsec-websocket-version: 13\r\nsec-websocket-key: {key}"
         );
         let open = async {
-            let mut wire = caller.endpoint.connect().await?;
-            caller.write_head(&mut wire.output, "GET", path, &upgrade);
+            let mut wire = endpoint.connect().await?;
+            caller.write_head(&mut wire.output, endpoint, "GET", path, &upgrade);
             let response = Response::read(&mut wire).await.map_err(broken)?;
             let is_accepted = response.status == StatusCode::SWITCHING_PROTOCOLS
                 && response.socket_accept == Some(derive_accept_key(key.as_bytes()));
