@@ -65,6 +65,12 @@ pub enum Error {
     /// The database failed; a retry may succeed.
     #[error("the message store failed: {0}")]
     Database(String),
+    /// Others use all that the request needs; a retry may succeed.
+    #[error("{0}")]
+    Busy(Wording),
+    /// The database has ended a statement at its time limit, or at an operator's request.
+    #[error("the message store has interrupted a statement")]
+    Interrupted,
     /// A planned transaction has met work that needs locks. [`transact!`](crate::transact) repeats it with those.
     #[error("this transaction needs locks")]
     NeedsLocks,

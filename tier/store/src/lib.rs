@@ -58,5 +58,5 @@ pub use keys::Keys;
 pub use location::Location;
 pub use store::Store;
 pub use transaction::batch::WriteLoad;
-pub use transaction::{Deferred, Patience, Tx};
+pub use transaction::{Attempt, Deferred, Patience, Tx};
 pub use write::Write;

@@ -1,8 +1,10 @@
 //! Numbered migrations. A released one is never edited.
 
 mod backfill;
+pub(crate) mod indexes;
 
 pub use backfill::Backfill;
+pub use indexes::Index;
 
 use crate::cache::Cached;
 use crate::sql::citus::{self, DistributedTable, Progress};
@@ -15,6 +17,8 @@ use futures::future::BoxFuture;
 pub struct Schema {
     /// The migrations. A store's version is the number that it has had.
     pub migrations: &'static [Migration],
+    /// Indexes that no migration builds, because their tables may be large.
+    pub indexes: &'static [Index],
     /// All values under a master key.
     pub wrapped: &'static [Wrapped],
     /// Tables whose rows take megabytes.
@@ -184,6 +188,9 @@ impl Schema {
             Write::insert("migration", values![number]).run_on(tx).await?;
             let row = values![number, oldest = migration.oldest_reader as i64];
             Write::insert("migration_reader", row).run_on(tx).await?;
+        }
+        if found < to && to >= self.latest() {
+            indexes::build_quick_ones(self.indexes, tx, dialect).await?;
         }
         Ok(())
     }

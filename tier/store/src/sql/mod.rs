@@ -76,6 +76,9 @@ pub enum Purpose {
     Read,
 }
 
+/// The time after which the database ends a query for a list.
+pub const LIST_TIME_MAX: std::time::Duration = std::time::Duration::from_secs(5);
+
 /// A driver.
 #[async_trait]
 pub trait Database: Connection {
@@ -90,6 +93,10 @@ pub trait Database: Connection {
     /// Runs a short statement that must not queue behind other work, such as the renewal of a lease.
     async fn query_urgently(&self, sql: &str, parameters: Vec<Value>) -> Result<Vec<Vec<Value>>> {
         self.query(sql, parameters).await
+    }
+    /// Runs queries that a user's filter may make slow. Each fails after [`LIST_TIME_MAX`].
+    async fn query_for_list(&self, queries: Vec<Statement>) -> Result<Vec<Vec<Vec<Value>>>> {
+        self.query_many(queries).await
     }
     /// Reads as of one moment, and holds up no writer.
     async fn snapshot(&self) -> Result<std::sync::Arc<dyn Connection>>;

@@ -1,5 +1,6 @@
 //! Opens a store, and starts its transactions and subscriptions.
 
+mod list_gate;
 mod recovery;
 
 use crate::cache::Doubt;
@@ -7,7 +8,7 @@ use crate::encryption::{self, Key};
 use crate::keys::Keys;
 use crate::master_key::{self, CHECK};
 use crate::online_status::OnlineRegistry;
-use crate::schema::Schema;
+use crate::schema::{Schema, indexes};
 use crate::signals::{DirectSignals, Signals, Subscription, Topic};
 use crate::sql::history::{History, Watcher};
 use crate::sql::last_commits;
@@ -33,6 +34,7 @@ pub struct Store {
     pub(crate) db: Db,
     shared: Arc<Shared>,
     recovery: Arc<Recovery>,
+    location: Arc<Location>,
     may_lock: bool,
     /// Set if this handle and its clones have a limit on their locking transactions.
     locking_turns: Option<Arc<Semaphore>>,
@@ -118,6 +120,7 @@ impl Store {
         recovery.signals().connect_cache(Arc::downgrade(&db.cache) as _);
         recovery.start(schema, db.dialect, Arc::downgrade(&db.cache));
         batch::start_counting();
+        std::sync::LazyLock::force(&list_gate::REFUSALS);
         let share = |database| {
             Arc::new(Shared {
                 signals: recovery.signals().clone(),
@@ -134,7 +137,17 @@ impl Store {
         }
         let (shared, chunk_turns) = (share(database), Arc::new(Semaphore::new(1)));
         let tickets = Arc::new(tickets);
-        Ok(Self { db, shared, recovery, may_lock: true, locking_turns: None, chunk_turns, schema, tickets })
+        Ok(Self {
+            db,
+            shared,
+            recovery,
+            location: Arc::new(location.clone()),
+            may_lock: true,
+            locking_turns: None,
+            chunk_turns,
+            schema,
+            tickets,
+        })
     }
 
     /// Sets the bucket for new files.
@@ -145,6 +158,18 @@ impl Store {
         }
         self.db.bucket = bucket.map(Arc::new);
         self
+    }
+
+    /// Builds the [indexes](crate::schema::Index) that are missing, while the store is in use. False if another instance
+    /// is at it.
+    pub async fn build_indexes(&self) -> Result<bool> {
+        indexes::build_missing(self.schema.indexes, self.shared.database.as_ref(), &self.location).await
+    }
+
+    /// Whether other instances have the store open.
+    #[must_use]
+    pub fn has_other_instances(&self) -> bool {
+        self.shared.database.has_listeners()
     }
 
     /// Starts a locking transaction. It must wait for nothing but the database: with SQLite all writers wait for it.

@@ -93,6 +93,8 @@ pub(super) fn count_repetition() {
 /// Why a transaction was not committed.
 #[derive(Clone)]
 pub(super) enum Failure {
+    /// One of its assumptions was wrong, so nothing was written.
+    Conflict,
     /// It has left nothing behind, and may be repeated.
     RolledBack(Error),
     /// It must not be repeated: its outcome is unknown, or the database is too busy.
@@ -101,8 +103,10 @@ pub(super) enum Failure {
 
 impl Failure {
     pub(super) fn into_error(self) -> Error {
-        let (Self::RolledBack(error) | Self::Final(error)) = self;
-        error
+        match self {
+            Self::Conflict => Error::Database("another transaction has changed its rows".to_owned()),
+            Self::RolledBack(error) | Self::Final(error) => error,
+        }
     }
 
     fn too_busy() -> Self {
@@ -319,8 +323,7 @@ async fn begin_verified(db: &Db, shared: &Arc<Shared>, batch: &mut Vec<Queued>) 
             }
         }
         for position in wrong.into_iter().rev() {
-            let changed = Error::Database("another transaction has changed its rows".to_owned());
-            reply_to(vec![batch.remove(position)], &Err(Failure::RolledBack(changed)));
+            reply_to(vec![batch.remove(position)], &Err(Failure::Conflict));
         }
         if !must_roll_back || batch.is_empty() {
             return Ok(tx);

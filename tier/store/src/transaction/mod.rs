@@ -7,7 +7,8 @@
 //!   a thread's version. A [batch] verifies the assumptions and commits many such transactions together.
 //!
 //! [`transact!`](crate::transact) tries the planned kind first. It repeats the work with locks if that fails in any way,
-//! so a cache that is out of date costs only time.
+//! so a cache that is out of date costs only time. A plan that has lost to another instance's change is first made once
+//! more.
 
 mod assumptions;
 pub(crate) mod batch;
@@ -38,8 +39,8 @@ use tokio::time::Instant;
 
 /// Evaluates an expression in a transaction, and commits: `transact!(store, |tx| answer(tx, draft.clone()).await).await`.
 ///
-/// The expression may run twice, first planned and then with locks. So it must have no effect outside the transaction.
-/// With `before_locking: future`, the second attempt awaits that first, and keeps its value until the commit.
+/// The expression may run three times, twice planned and then with locks. So it must have no effect outside the
+/// transaction. With `before_locking: future`, the last attempt awaits that first, and keeps its value until the commit.
 #[macro_export]
 macro_rules! transact {
     ($store:expr, |$tx:ident| $work:expr) => {
@@ -48,12 +49,17 @@ macro_rules! transact {
     ($store:expr, before_locking: $before:expr, |$tx:ident| $work:expr) => {
         async {
             let mut attempt = $store.plan();
-            let mut _kept = None;
+            let (mut _kept, mut may_plan_again) = (None, true);
             loop {
                 let $tx = &mut attempt;
                 let outcome = async { $work }.await;
-                if let Some(outcome) = attempt.conclude(outcome).await {
-                    break outcome;
+                match attempt.conclude(outcome, ::std::mem::take(&mut may_plan_again)).await {
+                    $crate::Attempt::Final(outcome) => break outcome,
+                    $crate::Attempt::PlanAgain => {
+                        attempt = $store.plan();
+                        continue;
+                    }
+                    $crate::Attempt::Lock => {}
                 }
                 _kept = match $before.await {
                     Ok(kept) => Some(kept),
@@ -67,6 +73,19 @@ macro_rules! transact {
         }
     };
 }
+
+/// How an attempt of [`transact!`](crate::transact) has ended.
+pub enum Attempt<T> {
+    /// It is committed, or has failed for good.
+    Final(T),
+    /// It started from rows that had changed, and the cache now has the present ones.
+    PlanAgain,
+    /// It must be repeated with locks.
+    Lock,
+}
+
+/// Replaces the cached rows that have made a plan lose. It returns false if there were none.
+pub type Refresh = Box<dyn FnOnce(Db) -> BoxFuture<'static, Result<bool>> + Send + Sync>;
 
 type LastWriteFunction = Box<dyn for<'a> FnOnce(&'a mut Tx) -> BoxFuture<'a, Result> + Send + Sync>;
 
@@ -130,6 +149,7 @@ struct Collected {
     effects: Vec<Box<dyn FnOnce() + Send + Sync>>,
     publications: Vec<Publication>,
     last_step: Option<LastStep>,
+    refresh: Option<Refresh>,
 }
 
 type LastStep = for<'a> fn(&'a Tx) -> BoxFuture<'a, Result>;
@@ -196,6 +216,11 @@ impl Tx {
     /// Sets a function that runs after the working set's last writes, to pass its rows on to the caches.
     pub fn before_commit(&self, last_step: LastStep) {
         self.collected().last_step = Some(last_step);
+    }
+
+    /// Sets a function that runs if a batch finds one of this plan's assumptions wrong.
+    pub fn after_conflict(&self, refresh: Refresh) {
+        self.collected().refresh = Some(refresh);
     }
 
     /// Fails in a planned transaction, which is then repeated with locks.
@@ -338,28 +363,57 @@ impl Tx {
         self.try_commit().boxed().await.map_err(Failure::into_error)
     }
 
-    /// Ends one attempt of [`transact!`](crate::transact). `None` if it must be repeated with locks.
+    /// Ends one attempt of [`transact!`](crate::transact).
     pub async fn conclude<T, E: From<Error>>(
         self,
         outcome: std::result::Result<T, E>,
-    ) -> Option<std::result::Result<T, E>> {
-        let is_planned = self.is_planned();
+        may_plan_again: bool,
+    ) -> Attempt<std::result::Result<T, E>> {
         match outcome {
-            Ok(value) => match self.try_commit().boxed().await {
-                Ok(()) => return Some(Ok(value)),
-                Err(Failure::RolledBack(_)) if is_planned => {}
-                Err(failure) => return Some(Err(failure.into_error().into())),
+            Ok(value) => match self.commit_attempt(may_plan_again).boxed().await {
+                Attempt::Final(committed) => Attempt::Final(committed.map(|()| value).map_err(E::from)),
+                Attempt::PlanAgain => Attempt::PlanAgain,
+                Attempt::Lock => Attempt::Lock,
             },
             // Even a refusal may be due to a cache that is out of date.
-            Err(_) if is_planned => {}
-            Err(error) => return Some(Err(error)),
+            Err(_) if self.is_planned() => {
+                batch::count_repetition();
+                Attempt::Lock
+            }
+            Err(error) => Attempt::Final(Err(error)),
+        }
+    }
+
+    async fn commit_attempt(mut self, may_plan_again: bool) -> Attempt<Result> {
+        let (is_planned, db) = (self.is_planned(), self.committed());
+        let prepared = self.prepare_commit().await.map_err(Failure::RolledBack);
+        let refresh = self.collected().refresh.take().filter(|_| may_plan_again);
+        match async {
+            prepared?;
+            self.commit_prepared().await
+        }
+        .await
+        {
+            Err(Failure::Conflict) => {
+                if let Some(refresh) = refresh
+                    && refresh(db).await == Ok(true)
+                {
+                    return Attempt::PlanAgain;
+                }
+            }
+            Err(Failure::RolledBack(_)) if is_planned => {}
+            outcome => return Attempt::Final(outcome.map_err(Failure::into_error)),
         }
         batch::count_repetition();
-        None
+        Attempt::Lock
     }
 
     async fn try_commit(mut self) -> std::result::Result<(), Failure> {
         self.prepare_commit().await.map_err(Failure::RolledBack)?;
+        self.commit_prepared().await
+    }
+
+    async fn commit_prepared(mut self) -> std::result::Result<(), Failure> {
         if self.is_planned() {
             return batch::commit(self).await;
         }

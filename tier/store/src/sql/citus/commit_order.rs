@@ -194,6 +194,14 @@ impl Database for Ordered<dyn Database> {
         self.noting_failure(self.inner.query_urgently(sql, parameters).await)
     }
 
+    /// Queries of distributed tables have no time limit.
+    async fn query_for_list(&self, queries: Vec<Statement>) -> Result<Vec<Vec<Vec<Value>>>> {
+        if self.must_any_wait(&queries) {
+            return self.query_many(queries).await;
+        }
+        self.inner.query_for_list(queries).await
+    }
+
     /// Each server takes its own snapshot, at its first query. No commit may come in between.
     async fn snapshot(&self) -> Result<Arc<dyn Connection>> {
         let tables = distributed_among(self.inner.as_ref(), self.citus.tables).await?;

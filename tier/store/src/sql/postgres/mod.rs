@@ -48,6 +48,11 @@ const MAINTAINING: Limits = Limits {
 const SNAPSHOT: &str = "BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY; \
     SET LOCAL idle_in_transaction_session_timeout = 0";
 
+/// A list's best plan depends on its values: a queue may have ten cases, or a million.
+const LIST: &str = "BEGIN ISOLATION LEVEL READ COMMITTED READ ONLY; SET LOCAL statement_timeout = '5s'; \
+    SET LOCAL plan_cache_mode = force_custom_plan; SET LOCAL jit = off";
+const _: () = assert!(super::LIST_TIME_MAX.as_secs() == 5);
+
 /// Makes the server drop a frozen instance that does not read its response, and so release its locks.
 const LIMIT_UNREAD_ANSWERS: &str = "SET tcp_user_timeout = '10s'";
 const LIMIT_IDLE_TRANSACTIONS: &str = "SET idle_in_transaction_session_timeout = '10s'";
@@ -171,6 +176,10 @@ impl Database for Postgres {
             Ok(reserved) = self.reserve_pool.acquire("") => reserved,
         };
         connection.query(sql, parameters).await
+    }
+
+    async fn query_for_list(&self, queries: Vec<Statement>) -> Result<Vec<Vec<Vec<Value>>>> {
+        self.transaction(&self.pool, LIST).await?.query_many(queries).await
     }
 
     async fn snapshot(&self) -> Result<Arc<dyn Connection>> {

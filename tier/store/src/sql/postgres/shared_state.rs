@@ -158,6 +158,7 @@ impl SharedState {
     fn failed(&self, generation: Generation, error: tokio_postgres::Error) -> Error {
         match error.code() {
             Some(&SqlState::READ_ONLY_SQL_TRANSACTION) => self.end(generation, Error::database(error)),
+            Some(&SqlState::QUERY_CANCELED) => Error::Interrupted,
             Some(&SqlState::INVALID_SQL_STATEMENT_NAME | &SqlState::DUPLICATE_PSTATEMENT) => {
                 Error::Database(format!("{}: {SESSION_MODE}", crate::error::with_cause(&error)))
             }

@@ -5,6 +5,7 @@ mod session;
 mod writer;
 
 use super::{Connection, Database, Dialect, Transaction, Value};
+use crate::sql::{LIST_TIME_MAX, Statement};
 use crate::{Error, Result};
 use async_trait::async_trait;
 use readers::Readers;
@@ -58,6 +59,14 @@ impl Database for Sqlite {
 
     async fn begin(&self) -> Result<Arc<dyn Transaction>> {
         Ok(Arc::new(self.writer.begin().await?))
+    }
+
+    async fn query_for_list(&self, queries: Vec<Statement>) -> Result<Vec<Vec<Vec<Value>>>> {
+        let mut results = Vec::new();
+        for Statement { sql, parameters } in queries {
+            results.push(self.readers.query_within(&sql, parameters, Some(LIST_TIME_MAX)).await?);
+        }
+        Ok(results)
     }
 
     async fn snapshot(&self) -> Result<Arc<dyn Connection>> {

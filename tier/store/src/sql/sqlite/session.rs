@@ -77,15 +77,25 @@ impl Session {
         if !(is_read || is_small_write) || !self.probations.is_quick(sql) {
             return None;
         }
-        let deadline = Instant::now() + QUICK_MAX;
-        let is_late = is_read.then_some(move || Instant::now() >= deadline);
-        self.connection.progress_handler(STEPS_PER_LOOK, is_late).ok()?;
-        let rows = self.run(sql, parameters);
-        let _ = self.connection.progress_handler(0, None::<fn() -> bool>);
-        match rows {
+        match self.run_within(sql, parameters, is_read.then_some(QUICK_MAX)) {
             Err(error) if error.sqlite_error_code() == Some(ErrorCode::OperationInterrupted) => None,
             rows => Some(rows.map_err(Error::database)),
         }
+    }
+
+    /// Interrupts a statement that takes too long.
+    pub(super) fn run_within(
+        &mut self,
+        sql: &str,
+        parameters: &[Value],
+        time_max: Option<Duration>,
+    ) -> rusqlite::Result<Vec<Vec<Value>>> {
+        let began = Instant::now();
+        let is_late = time_max.map(|time_max| move || began.elapsed() >= time_max);
+        self.connection.progress_handler(STEPS_PER_LOOK, is_late)?;
+        let rows = self.run(sql, parameters);
+        let _ = self.connection.progress_handler(0, None::<fn() -> bool>);
+        rows
     }
 
     fn run(&mut self, sql: &str, parameters: &[Value]) -> rusqlite::Result<Vec<Vec<Value>>> {
