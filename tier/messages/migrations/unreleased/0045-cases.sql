@@ -28,10 +28,6 @@ UPDATE support_case SET inboxes = COALESCE((
     END FROM conversation c WHERE c.id = support_case.conversation), '[]')
 WHERE state = 'open' AND is_waiting = 1;
 
-CREATE INDEX support_case_by_inbox ON support_case
-  (domain, inboxes, priority DESC, (COALESCE(due_at, 9223372036854775807)), created_at, number) WHERE inboxes <> '[]';
-CREATE INDEX support_case_removed ON support_case (domain, removed_at) WHERE removal <> '';
-
 -- Inboxes now list cases.
 DROP TABLE conversation_queue;
 DROP TABLE inbox_count;

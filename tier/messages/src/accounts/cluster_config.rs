@@ -3,13 +3,14 @@
 use super::channel_targets::{self, ChannelTargets};
 use crate::base::name_comparison::fold;
 use crate::base::signals::Topic;
-use crate::sql::Json;
+use crate::sql::{Json, Record};
 use crate::{Db, Result, Tx, Write};
 use std::collections::{BTreeMap, HashMap};
 use std::sync::Arc;
 
-/// The generation of the columns `online` and `presence`. They change too often to share that of their table.
-const STATUSES: &str = "resource-statuses";
+/// The SQL for the `status_version` of a resource of `$domain` that changes.
+pub(super) const NEXT_STATUS_VERSION: &str =
+    "(SELECT COALESCE(MAX(other.status_version), 0) + 1 FROM resource other WHERE other.domain = $domain)";
 
 words! {
     /// The kind of a resource.
@@ -86,10 +87,7 @@ pub async fn settings_of(db: &Db, id: &str) -> Result<Resource> {
 
 /// A resource's name; empty if it is not known.
 pub async fn name(db: &Db, id: &str) -> Result<String> {
-    if id.is_empty() {
-        return Ok(String::new());
-    }
-    Ok(db.cached().one("SELECT name FROM resource WHERE id = $1", args![id]).await?.unwrap_or_default())
+    Ok(settings_of(db, id).await?.name)
 }
 
 /// A domain's resources of one kind, deleted ones too, by name.
@@ -97,9 +95,9 @@ pub async fn list(db: &Db, domain: &str, kind: Kind) -> Result<Vec<Resource>> {
     db.all(&list_sql(), args![domain, kind]).await
 }
 
-/// As [`list`], from the cache. It is read again after each change of a status.
+/// As [`list`], from the cache. Agents' statuses may be out of date: [`agent_statuses`](super::agent_statuses) has those.
 pub async fn cached_list(db: &Db, domain: &str, kind: Kind) -> Result<Arc<Vec<Resource>>> {
-    db.cached().even_if_empty().depending_on(STATUSES).all(&list_sql(), args![domain, kind]).await
+    db.cached().even_if_empty().all(&list_sql(), args![domain, kind]).await
 }
 
 fn list_sql() -> String {
@@ -129,6 +127,7 @@ pub fn with_unique_names(mut resources: Vec<Resource>) -> Vec<Resource> {
 pub async fn save(tx: &mut Tx, resource: &Resource) -> Result {
     let Resource { id, domain, kind, .. } = resource;
     tx.wake(if *kind == Kind::Agent { Topic::Agent(id) } else { Topic::Directory(domain) });
+    tx.wake(Topic::Statuses(domain));
     let changed = [
         "name",
         "queues",
@@ -145,10 +144,12 @@ pub async fn save(tx: &mut Tx, resource: &Resource) -> Result {
         "capacity",
         "has_inbox",
     ];
+    let next_version = values![].computed("status_version", NEXT_STATUS_VERSION);
     let offline_since = (!resource.online).then(|| tx.now());
     let existing = Resource { deleted: false, offline_since, ..resource.clone() };
-    Write::insert_record(&existing)
+    Write::insert("resource", existing.values().and(next_version))
         .on_conflict_update("id", &changed)
+        .set("status_version = excluded.status_version")
         .set("offline_since = CASE WHEN excluded.online = 0 THEN COALESCE(resource.offline_since, excluded.offline_since) END")
         .run(tx)
         .await
@@ -203,44 +204,7 @@ pub async fn delete(tx: &mut Tx, domain: &str, id: &str) -> Result {
     tx.run("UPDATE resource SET deleted = 1, online = 0 WHERE id = $1", args![id]).await
 }
 
-/// Records whether an agent has a session, or a queue is within its hours.
-pub async fn set_online(tx: &Tx, id: &str, online: bool) -> Result {
-    tx.invalidate(STATUSES);
-    if online {
-        return tx
-            .run_uncached("UPDATE resource SET online = 1, offline_since = NULL WHERE id = $1", args![id])
-            .await;
-    }
-    let sql = "UPDATE resource SET online = 0, offline_since = COALESCE(offline_since, $2) WHERE id = $1";
-    tx.run_uncached(sql, args![id, tx.now()]).await
-}
-
-/// Records an agent's status.
-pub async fn set_presence(tx: &Tx, id: &str, presence: &str) -> Result {
-    tx.invalidate(STATUSES);
-    tx.run_uncached("UPDATE resource SET presence = $2 WHERE id = $1", args![id, presence]).await
-}
-
-/// Whether one of these queues is open and not paused. For offers it also needs an available agent; an inbox does not.
-/// Work for a dedicated agent, in no queue, counts as served.
-pub(crate) async fn are_served(db: &Db, domain: &str, queues: &[String], by_offers: bool) -> Result<bool> {
-    let open = "SELECT id FROM resource WHERE id = $1 AND online = 1 AND paused = 0";
-    let staffed = "SELECT id FROM resource
-        WHERE domain = $1 AND kind = 'agent' AND online = 1 AND presence = 'available'
-        AND queues LIKE '%\"' || $2 || '\"%' LIMIT 1";
-    let statuses = db.cached().even_if_empty().depending_on(STATUSES);
-    for queue in queues {
-        if statuses.any(open, args![queue]).await?
-            && (!by_offers || statuses.any(staffed, args![domain, queue]).await?)
-        {
-            return Ok(true);
-        }
-    }
-    Ok(queues.is_empty())
-}
-
-/// Whether an agent has a session.
-pub async fn is_online(db: &Db, agent: &str) -> Result<bool> {
-    let sql = "SELECT id FROM resource WHERE id = $1 AND online = 1";
-    db.cached().even_if_empty().depending_on(STATUSES).any(sql, args![agent]).await
+/// Records whether a queue is within its hours.
+pub async fn set_open(tx: &Tx, queue: &str, is_open: bool) -> Result {
+    Write::update("resource", values![id = queue], values![online = is_open]).run(tx).await
 }

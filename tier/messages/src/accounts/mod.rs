@@ -1,5 +1,6 @@
 //! Accounts and their domains: settings, the copy of the cluster's configuration, daily limits and the audit log.
 
+pub mod agent_statuses;
 pub mod audit;
 pub mod channel_targets;
 pub mod cluster_config;

@@ -5,6 +5,7 @@ pub mod due_work;
 pub(crate) mod error_texts;
 pub mod folding;
 pub(crate) mod ids;
+mod indexes;
 pub(crate) mod job_lanes;
 pub mod jobs;
 pub mod limits;

@@ -295,11 +295,13 @@ pub static SCHEMA: Schema = Schema {
                     Dialect::Postgres,
                     include_str!("../../migrations/unreleased/0045-cases.postgres.sql"),
                 ),
+                Script::Both(include_str!("../../migrations/unreleased/0045-statuses.sql")),
             ],
             backfills: crate::staff::request_texts::BACKFILLS,
             oldest_reader: 45,
         },
     ],
+    indexes: super::indexes::ALL,
     wrapped: &[
         Wrapped { table: "contact", id: "id", column: "wrapped_key" },
         Wrapped { table: "company", id: "id", column: "wrapped_key" },

@@ -20,6 +20,10 @@ pub enum Topic<'a> {
     InboxRow(&'a str),
     /// An agent's queues.
     Agent(&'a str),
+    /// The sessions and statuses of a domain's agents.
+    Statuses(&'a str),
+    /// The window that holds an agent's desk.
+    Desk(&'a str),
     /// A contact's name, or what it is merged with.
     Contact(&'a str),
     /// The conversations that continue a conversation.
@@ -34,7 +38,7 @@ pub enum Topic<'a> {
     FeedElsewhere(&'a str),
     /// A touchpoint's calls that no switchboard holds.
     Calls(&'a str),
-    /// A user's rights, sessions or desk window.
+    /// A user's rights, sessions or own settings.
     User(&'a str),
     /// The calls for which a user's browser rings, or in which it takes part.
     Phone(&'a str),
@@ -54,9 +58,11 @@ impl store::signals::Topic for Topic<'_> {
     fn audience(&self) -> Audience {
         match self {
             Self::FeedElsewhere(_) => Audience::CachesElsewhere,
-            Self::InboxCounts(_) | Self::InboxRow(_) | Self::Contact(_) | Self::FollowUps(_) => {
-                Audience::Caches
-            }
+            Self::InboxCounts(_)
+            | Self::InboxRow(_)
+            | Self::Contact(_)
+            | Self::FollowUps(_)
+            | Self::Statuses(_) => Audience::Caches,
             _ => Audience::Readers,
         }
     }
@@ -69,6 +75,8 @@ impl store::signals::Topic for Topic<'_> {
             Self::InboxCounts(id) => ("inbox-counts", id),
             Self::InboxRow(id) => ("inbox-row", id),
             Self::Agent(id) => ("agent", id),
+            Self::Statuses(id) => ("statuses", id),
+            Self::Desk(id) => ("desk", id),
             Self::Contact(id) => ("contact", id),
             Self::FollowUps(id) => ("follow-ups", id),
             Self::Directory(id) => ("directory", id),

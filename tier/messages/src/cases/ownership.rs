@@ -3,6 +3,7 @@
 //! A case keeps its owner until someone else takes it. One that was assigned is also reserved: it waits in its owner's inbox,
 //! rings nobody and takes no capacity. Its conversation then lies in the cluster's inbox of its queue.
 
+use crate::accounts::agent_statuses;
 use crate::accounts::cluster_config::{self, Kind as ResourceKind, Resource};
 use crate::accounts::domains;
 use crate::cases::row::{Case, Reservation};
@@ -82,7 +83,7 @@ pub(crate) async fn reassign(
             hold_for_owner(tx, case, live, is_transfer).await?;
             continue;
         }
-        let goes_to_owner = !owner.is_empty() && cluster_config::is_online(tx, owner).await?;
+        let goes_to_owner = !owner.is_empty() && agent_statuses::is_online(tx, owner).await?;
         if (has_new_queue || is_transfer && !goes_to_owner) && !queue.is_empty() {
             case.is_waiting |= can_wait;
             outbox::push(tx, live, Task::Transfer(usual_place(case))).await?;

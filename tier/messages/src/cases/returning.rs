@@ -1,5 +1,6 @@
 //! Where a case waits when it comes back: for its owner first, and then in its queue.
 
+use crate::accounts::agent_statuses;
 use crate::accounts::cluster_config::{self, Resource};
 use crate::accounts::domains;
 use crate::cases::row::{Case, Reservation};
@@ -63,7 +64,7 @@ pub(crate) async fn route(
         && touchpoint.dedicated_agent.is_empty()
         && is_usable(&owner)
         && !ownership::has_left_queue(case, &owner)
-        && cluster_config::is_online(db, &case.owner).await?;
+        && agent_statuses::is_online(db, &case.owner).await?;
 
     let queues = match start.route.queue.as_str() {
         "" => touchpoint.queues.0,

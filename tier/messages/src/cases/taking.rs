@@ -1,5 +1,6 @@
 //! How an agent takes a case to the desk. Callers have checked the agent's rights.
 
+use crate::accounts::agent_statuses;
 use crate::accounts::cluster_config;
 use crate::base::ids::CaseId;
 use crate::base::refusals;
@@ -43,7 +44,7 @@ pub async fn begin(tx: &mut Tx, id: &CaseId, taker: Taker<'_>) -> Result<Step> {
     for held in open.iter().filter(|live| is_of_colleague(live)) {
         // A merged case can wait with one conversation while another lies at the desk of a colleague who has signed out.
         let has_other_work = case.is_waiting && held.id != case.conversation;
-        if !has_other_work || cluster_config::is_online(tx, &held.owner).await? {
+        if !has_other_work || agent_statuses::is_online(tx, &held.owner).await? {
             return Err(refusals::not_owner(cluster_config::name(tx, &held.owner).await?));
         }
     }

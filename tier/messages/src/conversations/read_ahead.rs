@@ -29,13 +29,13 @@ pub struct Subjects {
 }
 
 /// Reads whatever the caches lack of these subjects.
-pub async fn fill_caches(store: &Store, domain: &str, subjects: &Subjects) -> Result {
+pub async fn fill_caches(store: &Store, subjects: &Subjects) -> Result {
     let db = &store.with_cached_rows();
     let mut reads: Vec<BoxFuture<'_, Result>> = Vec::new();
     reads.extend(subjects.arrivals.iter().map(|id| read_thread(db, Key::Conversation(id)).boxed()));
     reads.extend(subjects.routings.iter().map(|id| read_thread(db, Key::Routing(id)).boxed()));
     reads.extend(subjects.agents.iter().map(|id| read_agent(db, id).boxed()));
-    reads.extend(subjects.queues.iter().map(|id| read_queue(db, domain, id).boxed()));
+    reads.extend(subjects.queues.iter().map(|id| read_queue(db, id).boxed()));
     futures::stream::iter(reads).buffer_unordered(READS_AT_ONCE).try_collect().await
 }
 
@@ -49,8 +49,7 @@ async fn read_agent(db: &Db, id: &str) -> Result {
     cluster_config::name(db, id).await.map(drop)
 }
 
-async fn read_queue(db: &Db, domain: &str, id: &str) -> Result {
+async fn read_queue(db: &Db, id: &str) -> Result {
     cluster_config::settings_of(db, id).await?;
-    cluster_config::are_served(db, domain, &[id.to_owned()], true).await?;
     closed_hours::since(db, id, db.now()).await.map(drop)
 }

@@ -1,5 +1,6 @@
 //! Applies the cluster's routing events to conversations, segments and threads.
 
+use crate::accounts::agent_statuses;
 use crate::accounts::cluster_config;
 use crate::accounts::domains::Domain;
 use crate::automations::trigger_event::Event;
@@ -450,7 +451,7 @@ impl Locked<'_> {
             begins && !is_told && self.conversation.is_written() && self.thread.is_open_for(id);
         if expects_answer
             && !touchpoint_configs::connector(self.tx, touchpoint).await?.is_some_and(Connector::has_provider)
-            && !cluster_config::are_served(self.tx, domain, queues, stage == Stage::Queued).await?
+            && !agent_statuses::are_served(self.tx, domain, queues, stage == Stage::Queued).await?
         {
             self.add_event(Kind::Notice, "away", "", "").await?;
         }
@@ -654,7 +655,7 @@ pub async fn carried_at(db: &Db, domain: &str, touchpoint: &str) -> Result<Vec<C
 
 /// Takes in the deletion of a queue, agent or touchpoint. A touchpoint's conversations end: no reply would arrive.
 pub async fn delete_resource(tx: &mut Tx, domain: &str, id: &str, at: i64) -> Result {
-    presence::end(tx, domain, id, at).await?;
+    presence::end(tx, domain, id, at);
     closed_hours::set_open(tx, domain, id, true, at).await?;
     for carried in carried_at(tx, domain, id).await? {
         let (mut thread, conversation) = conversation::lock(tx, &carried).await?;

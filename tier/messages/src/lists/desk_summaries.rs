@@ -9,7 +9,6 @@ use crate::lists::conversation_lists::{self, Labels, Summary, WORK_MAX};
 use crate::thread_cache::access::{self as thread_cache, Key};
 use crate::thread_cache::state::{ConversationState, ThreadState};
 use crate::touchpoints::touchpoint_configs;
-use crate::voice::call_record;
 use crate::{ConversationId, Result, Store};
 use std::collections::BTreeSet;
 use std::time::Duration;
@@ -40,8 +39,8 @@ async fn summarise(store: &Store, thread: &ThreadState, state: &ConversationStat
         unread_notes: if row.owner.is_empty() { 0 } else { unread_notes },
     };
     let connector = touchpoint_configs::connector(store, &row.touchpoint).await?;
-    let call = call_record::of_all(store, vec![row]).await?.remove(&row.id);
-    let summary = Summary::of(store, row.clone(), row.details(store, &thread.thread)?, connector, call);
+    let summary =
+        Summary::of(store, row.clone(), row.details(store, &thread.thread)?, connector, state.call.clone());
     let case = thread.case(&row.case_id).map(|case| case.label(store.now()));
     Ok(Summary { labels, preview: state.totals.preview.clone(), tags: state.tags.clone(), case, ..summary })
 }

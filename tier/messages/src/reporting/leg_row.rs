@@ -36,12 +36,15 @@ record! {
         pub(crate) business_ms: Option<i64>,
         pub(crate) resolution_ms: Option<i64>,
         pub(crate) business_resolution_ms: Option<i64>,
+        /// These two are of calls.
+        pub(crate) talk_ms: Option<i64>,
+        pub(crate) hold_ms: Option<i64>,
     }
 }
 
 impl Leg {
     /// The columns that change in the cache.
-    pub(crate) const CHANGING: [&str; 21] = [
+    pub(crate) const CHANGING: [&str; 23] = [
         "requirements",
         "queue",
         "target_ms",
@@ -63,5 +66,7 @@ impl Leg {
         "business_ms",
         "resolution_ms",
         "business_resolution_ms",
+        "talk_ms",
+        "hold_ms",
     ];
 }

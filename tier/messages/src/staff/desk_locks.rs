@@ -1,32 +1,28 @@
 //! Ensures that an agent's desk is open in only one window, across all instances.
 
 use crate::base::signals::Topic;
-use crate::staff::users::User;
-use crate::{Db, Result, Store, Write};
+use crate::{Db, Patience, Result, Store, Write, transact};
 
 /// Time for a new holder's session to show in the store.
 const OPENING_MS: i64 = 10_000;
 
-/// Claims a user's desk for a window's socket. Without `force` it fails while another window is there.
-pub async fn claim(store: &Store, user: &User, window: &str, socket: &str, force: bool) -> Result<bool> {
-    let tx = store.begin().await?;
-    let row = values![agent = user.agent, window_id = window, socket, claimed_at = store.now()];
-    let upsert = Write::insert("desk", row)
-        .on_conflict_update("agent", &["window_id", "socket", "claimed_at"])
-        .only_if(
-            "$force = 1 OR desk.window_id = $window_id OR desk.socket = ''
-            OR desk.claimed_at < $claimed_at - $opening_ms
-                AND (SELECT online FROM resource
-            WHERE id = $agent) = 0",
-        )
-        .bind(values![force, opening_ms = OPENING_MS])
-        .returning("agent");
-    let claimed = upsert.any(&tx).await?;
-    if claimed {
-        tx.wake(Topic::User(&user.id));
+/// Claims an agent's desk for a window's socket. Without `force` it has no effect while another window is there, so ask
+/// for the [`holder`] afterwards.
+pub async fn claim(store: &Store, agent: &str, window: &str, socket: &str, force: bool) -> Result {
+    let row = values![agent, window_id = window, socket, claimed_at = store.now()];
+    let mut upsert =
+        Write::insert("desk", row).on_conflict_update("agent", &["window_id", "socket", "claimed_at"]);
+    if !force {
+        upsert = upsert.only_if(&format!(
+            "desk.window_id = $window_id OR desk.socket = '' OR desk.claimed_at < $claimed_at - {OPENING_MS}
+                AND (SELECT online FROM resource WHERE id = $agent) = 0"
+        ));
     }
-    tx.commit().await?;
-    Ok(claimed)
+    transact!(store, |tx| {
+        tx.wake(Topic::Desk(agent));
+        upsert.clone().run(tx).await
+    })
+    .await
 }
 
 /// The holder of a desk, as one socket of one window sees it.
@@ -51,8 +47,10 @@ pub async fn holder(db: &Db, agent: &str, window: &str, socket: &str) -> Result<
 }
 
 /// Frees the desk of a socket that has closed.
-pub async fn release(store: &Store, user: &User, socket: &str) -> Result {
-    store
-        .write("UPDATE desk SET socket = '' WHERE agent = $1 AND socket = $2", args![user.agent, socket])
-        .await
+pub async fn release(store: &Store, agent: &str, socket: &str) -> Result {
+    transact!(store, |tx| {
+        tx.patience = Patience::Short;
+        Write::update("desk", values![agent, socket], values![]).set("socket = ''").run(tx).await
+    })
+    .await
 }

@@ -2,13 +2,17 @@
 
 use crate::base::limits::NAME_MAX;
 use crate::base::signals::Topic;
+use crate::sql::Value;
 use crate::staff::users::User;
 use crate::{DAY_MS, Db, Error, Result, Store, Tx, Write, encryption};
+use std::sync::LazyLock;
 
 /// The life of a session.
 pub const SESSION_MS: i64 = 7 * DAY_MS;
 /// The most sessions of a user. A further one ends the oldest.
 const SESSIONS_MAX: i64 = 20;
+/// Each instance reads these rows once a second.
+const GENERATIONS: usize = 64;
 
 record! {
     /// A signed-in browser.
@@ -16,15 +20,27 @@ record! {
     pub struct Session { pub id: String, pub browser: String, pub created_at: i64 }
 }
 
+/// The generation that a cached session depends on. Its end drops only those that share it, and needs no signal.
+fn generation(id: &str) -> &'static str {
+    static NAMES: LazyLock<[String; GENERATIONS]> =
+        LazyLock::new(|| std::array::from_fn(|number| format!("session-{number}")));
+    &NAMES[id.bytes().map(usize::from).sum::<usize>() % GENERATIONS]
+}
+
+/// Runs a statement that deletes sessions. It must return their ids.
+async fn delete(tx: &Tx, sql: &str, parameters: Vec<Value>) -> Result {
+    for id in tx.all_uncached::<String>(sql, parameters).await? {
+        tx.invalidate(generation(&id));
+    }
+    Ok(())
+}
+
 /// Starts a session, and returns its secret.
 pub async fn begin(tx: &Tx, user: &str, browser: &str) -> Result<String> {
     let (secret, browser) = (encryption::token(), browser.chars().take(NAME_MAX).collect::<String>());
     let sql = "DELETE FROM session WHERE staff = $1 AND id NOT IN (SELECT id FROM session WHERE staff = $1
         ORDER BY created_at DESC LIMIT $2) RETURNING id";
-    // A sign-in that ends no session leaves the cached ones alone.
-    if !tx.all_uncached::<String>(sql, args![user, SESSIONS_MAX - 1]).await?.is_empty() {
-        tx.invalidate("session");
-    }
+    delete(tx, sql, args![user, SESSIONS_MAX - 1]).await?;
     let now = tx.now();
     let row = values![
         id = encryption::hash(&secret),
@@ -43,7 +59,7 @@ pub async fn user(db: &Db, id: &str) -> Result<Option<User>> {
     let sql = format!(
         "SELECT {columns}, s.expires_at FROM session s JOIN staff u ON u.id = s.staff WHERE s.id = $1 AND u.disabled = 0"
     );
-    let session: Option<(User, i64)> = db.cached().one(&sql, args![id]).await?;
+    let session: Option<(User, i64)> = db.cached().depending_on(generation(id)).one(&sql, args![id]).await?;
     Ok(session.filter(|(_, expires_at)| *expires_at > db.now()).map(|(user, _)| user))
 }
 
@@ -60,13 +76,13 @@ pub async fn list(db: &Db, user: &str) -> Result<Vec<Session>> {
 /// Ends one session of a user.
 pub async fn end(tx: &mut Tx, user: &str, id: &str) -> Result {
     tx.wake(Topic::User(user));
-    tx.run("DELETE FROM session WHERE staff = $1 AND id = $2", args![user, id]).await
+    delete(tx, "DELETE FROM session WHERE staff = $1 AND id = $2 RETURNING id", args![user, id]).await
 }
 
 /// Ends a user's sessions but one.
 pub async fn end_others(tx: &mut Tx, user: &str, kept: &str) -> Result {
     tx.wake(Topic::User(user));
-    tx.run("DELETE FROM session WHERE staff = $1 AND id <> $2", args![user, kept]).await
+    delete(tx, "DELETE FROM session WHERE staff = $1 AND id <> $2 RETURNING id", args![user, kept]).await
 }
 
 /// The secret of a link that is valid for a day. `subject` is the id of its [`Purpose`].

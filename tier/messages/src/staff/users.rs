@@ -290,11 +290,10 @@ pub async fn password_stamp(db: &Db, email: &str) -> Result<String> {
     Ok(encryption::hash(format!("{email} {hash}")))
 }
 
-/// The id of the user with these credentials. An unknown address takes as long as a wrong password.
+/// The id of the user with these credentials. The address is in its stored form. An unknown address takes as long as a wrong password.
 ///
 /// `asker` is as for [`hash_password`].
 pub async fn verify(db: &Db, asker: &str, email: &str, password: &str) -> Result<Option<String>> {
-    let email = backfill::stored_email(db, email).await?;
     let row =
         db.one("SELECT id, password_hash FROM staff WHERE email = $1 AND disabled = 0", args![email]).await?;
     let (id, hash): (String, String) = row.unwrap_or_default();

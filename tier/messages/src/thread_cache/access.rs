@@ -3,7 +3,7 @@
 pub(crate) use super::index::Key;
 
 use super::state::{ConversationState, Seen, ThreadState};
-use super::upkeep::{ThreadCache, prepare_commit, reload_outdated};
+use super::upkeep::{ThreadCache, prepare_commit, read_into_cache, reload_outdated};
 use super::working_set::{LockedThreads, Unsaved};
 use super::{load, locks};
 use crate::cases::row::Case;
@@ -14,9 +14,6 @@ use futures::FutureExt;
 use futures::future::try_join_all;
 use std::collections::BTreeSet;
 use std::sync::Arc;
-
-/// Readings of a thread that keeps changing meanwhile.
-const READINGS_MAX: usize = 4;
 
 fn cached(db: &Db, key: Key<'_>) -> Option<Arc<ThreadState>> {
     db.row_cache::<ThreadCache>().index().get(key)
@@ -103,29 +100,6 @@ pub(crate) async fn thread(db: &Db, key: Key<'_>) -> Result<Option<Thread>> {
         None if db.reads_cached_rows() => Ok(None),
         None => load::thread(db, key).await,
     }
-}
-
-async fn read_into_cache(db: &Db, key: Key<'_>) -> Result<Option<Arc<ThreadState>>> {
-    let (cache, db) = (db.row_cache::<ThreadCache>(), &db.committed());
-    for _ in 0..READINGS_MAX {
-        let resets = cache.index().resets;
-        let Some(thread) = load::thread(db, key).await? else { return Ok(None) };
-        // Its last change may have brought it here meanwhile, or the key is that of an earlier conversation.
-        if let Some(known) =
-            cached(db, Key::Id(&thread.id)).filter(|known| known.thread.version >= thread.version)
-        {
-            return Ok(Some(known));
-        }
-        let (state, is_consistent) = load::state(db, thread).await?;
-        if is_consistent {
-            let (state, mut index) = (Arc::new(state), cache.index());
-            if index.resets == resets {
-                index.insert(Arc::clone(&state));
-            }
-            return Ok(Some(state));
-        }
-    }
-    Err(Error::Database("the thread keeps changing while it is read".to_owned()))
 }
 
 /// The conversations that an agent owns, among the cached ones.

@@ -12,6 +12,7 @@ use crate::delivery::delivery_state::StoredDelivery;
 use crate::reporting::leg_row::Leg;
 use crate::self_service::run_row::Row as Run;
 use crate::sql::{FromRow, Statement, Value};
+use crate::voice::call_row::Call;
 use crate::{ConversationId, Db, Result, ThreadId};
 use std::sync::Arc;
 
@@ -177,6 +178,9 @@ fn conversation_queries(row: &Conversation) -> Vec<Statement> {
     if row.has_run {
         queries.push(by_id(&format!("SELECT {} FROM run WHERE conversation = $1", Run::columns("run"))));
     }
+    if row.is_call {
+        queries.push(by_id(&format!("SELECT {} FROM call WHERE conversation = $1", Call::columns("call"))));
+    }
     queries
 }
 
@@ -205,6 +209,9 @@ fn read_conversation(
     }
     if state.row.has_run {
         state.run = results.next()?.pop();
+    }
+    if state.row.is_call {
+        state.call = results.next()?.pop();
     }
     Ok(state)
 }

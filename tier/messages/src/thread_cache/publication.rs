@@ -38,6 +38,7 @@ pub(super) fn encode(encoder: &mut Encoder, base: Option<&ThreadState>, state: &
         encoder.list(&conversation.seen, |encoder, seen| encoder.record(seen));
         encoder.list(&conversation.tags, |encoder, tag| encoder.row(args![tag]));
         encoder.list(conversation.run.as_slice(), |encoder, run| encoder.record(run));
+        encoder.list(conversation.call.as_slice(), |encoder, call| encoder.record(call));
     });
     encoder.list(&state.cases, |encoder, case| encoder.record(case));
     let is_known = |message: &&Arc<StoredMessage>| {
@@ -67,6 +68,7 @@ pub(super) fn decode(decoder: &mut Decoder<'_>) -> Result<Change> {
             seen: decoder.list(Decoder::row)?,
             tags: decoder.list(Decoder::row)?,
             run: decoder.list(Decoder::row)?.pop(),
+            call: decoder.list(Decoder::row)?.pop(),
             ..ConversationState::default()
         })
     })?;

@@ -8,6 +8,7 @@ use crate::conversations::thread_row::Thread;
 use crate::delivery::delivery_state::StoredDelivery;
 use crate::reporting::leg_row::Leg;
 use crate::self_service::run_row::Row as Run;
+use crate::voice::call_row::Call;
 use crate::{CaseId, ConversationId, encryption};
 use std::sync::Arc;
 
@@ -71,6 +72,7 @@ pub(crate) struct ConversationState {
     /// In alphabetical order.
     pub(crate) tags: Vec<String>,
     pub(crate) run: Option<Run>,
+    pub(crate) call: Option<Call>,
     /// Counts the changes that may give it new words for the search. It is not stored.
     pub(crate) word_changes: u64,
     /// Whether a new conversation has a subject, which the search must index. It is not stored.

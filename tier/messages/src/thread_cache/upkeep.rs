@@ -7,13 +7,16 @@ use super::publication::{self, Change};
 use super::state::ThreadState;
 use super::working_set::{Locked, LockedThreads};
 use crate::base::signals::Topic;
-use crate::{Db, Result, Store, ThreadId, Tx};
+use crate::{Db, Error, Result, Store, ThreadId, Tx};
+use futures::FutureExt;
 use std::collections::HashMap;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use store::cache::{Decoder, RowCache, WorkingSet};
 
 const VERSIONS_PER_QUERY: usize = 1_000;
+/// Readings of a thread that keeps changing meanwhile.
+const READINGS_MAX: usize = 4;
 
 /// An instance's threads.
 #[derive(Default)]
@@ -97,11 +100,50 @@ pub(super) async fn reload_outdated(db: &Db) -> Result {
     Ok(())
 }
 
+/// Reads a thread's present state, and caches it.
+pub(super) async fn read_into_cache(db: &Db, key: Key<'_>) -> Result<Option<Arc<ThreadState>>> {
+    let (cache, db) = (db.row_cache::<ThreadCache>(), &db.committed());
+    for _ in 0..READINGS_MAX {
+        let resets = cache.index().resets;
+        let Some(thread) = load::thread(db, key).await? else { return Ok(None) };
+        // Its last change may have brought it here meanwhile, or the key is that of an earlier conversation.
+        let cached = cache.index().get(Key::Id(&thread.id));
+        if let Some(known) = cached.filter(|known| known.thread.version >= thread.version) {
+            return Ok(Some(known));
+        }
+        let (state, is_consistent) = load::state(db, thread).await?;
+        if is_consistent {
+            let (state, mut index) = (Arc::new(state), cache.index());
+            if index.resets == resets {
+                index.insert(Arc::clone(&state));
+            }
+            return Ok(Some(state));
+        }
+    }
+    Err(Error::Database("the thread keeps changing while it is read".to_owned()))
+}
+
+/// Replaces the states that a plan has started from, if the store has later ones. False if it has none.
+async fn replace_overtaken(db: &Db, mut assumed: Vec<(ThreadId, i64)>) -> Result<bool> {
+    let stored = load::versions(db, assumed.iter().map(|(id, _)| id)).await?;
+    assumed.retain(|version| !stored.contains(version));
+    for (id, version) in &assumed {
+        // Usually the winner's signal has replaced it already.
+        if db.row_cache::<ThreadCache>().index().remove_version(id, *version).is_some() {
+            read_into_cache(db, Key::Id(id)).await?;
+        }
+    }
+    Ok(!assumed.is_empty())
+}
+
 /// Arranges for a transaction's states to enter the cache, and to be published, after its commit.
 pub(super) async fn prepare_commit(tx: &Tx) -> Result {
     reload_outdated(tx).await?;
     let LockedThreads { threads, cases, deleted, locks } =
         tx.with_working_set(std::mem::take).unwrap_or_default();
+    let bases = threads.iter().filter_map(|locked| locked.base.as_ref());
+    let assumed: Vec<_> = bases.map(|base| (base.thread.id.clone(), base.thread.version)).collect();
+    tx.after_conflict(Box::new(|db| async move { replace_overtaken(&db, assumed).await }.boxed()));
     let mut states = Vec::new();
     for Locked { base, saved, mut present, .. } in threads {
         drop(saved);
@@ -135,6 +177,7 @@ impl RowCache for ThreadCache {
             "seen",
             "tag",
             "run",
+            "call",
             "support_case",
         ]
     }

@@ -11,6 +11,7 @@ use crate::conversations::thread_row::Thread;
 use crate::reporting::leg_row::Leg;
 use crate::self_service::run_row::Row as Run;
 use crate::sql::Record;
+use crate::voice::call_row::Call;
 use crate::{CaseId, ThreadId, Write};
 use std::sync::Arc;
 use store::cache::WorkingSet;
@@ -142,6 +143,12 @@ fn add_writes(writes: &mut Vec<Write>, saved_thread: Option<&ThreadState>, prese
         writes.extend(
             conversation.run.as_ref().and_then(|run| run_write(saved.and_then(|own| own.run.as_ref()), run)),
         );
+        writes.extend(
+            conversation
+                .call
+                .as_ref()
+                .and_then(|call| call_write(saved.and_then(|own| own.call.as_ref()), call)),
+        );
     }
 }
 
@@ -204,5 +211,14 @@ fn run_write(saved: Option<&Run>, run: &Run) -> Option<Write> {
     match saved {
         None => Some(Write::insert_record(run).within("conversation")),
         Some(saved) => (saved != run).then(|| update(run, &["conversation"], Run::CHANGING.to_vec(), None)),
+    }
+}
+
+fn call_write(saved: Option<&Call>, call: &Call) -> Option<Write> {
+    match saved {
+        None => Some(Write::insert_record(call).within("conversation")),
+        Some(saved) => {
+            (saved != call).then(|| update(call, &["conversation"], Call::CHANGING.to_vec(), None))
+        }
     }
 }

@@ -1,113 +1,15 @@
 //! A call as it is stored: a voice conversation that the tier carries. [`crate::voice::calls`] has its lifecycle.
 
+pub use super::call_row::{Call, Direction, Outcome, RecordingStatus, Side, State};
+
 use crate::base::signals::Topic;
 use crate::content::message::{Draft, Kind};
 use crate::conversations::conversation::{self, Conversation};
 use crate::reporting::facts::legs;
-use crate::sql::{Json, Statement, marks};
-use crate::{ConversationId, Db, Error, Result, Tx, Write};
+use crate::sql::{Statement, marks};
+use crate::thread_cache::access::{self as thread_cache, Key};
+use crate::{ConversationId, Db, Error, Result, Tx};
 use std::collections::HashMap;
-
-words! {
-    /// The side that has dialled.
-    #[derive(ts_rs::TS)]
-    #[ts(rename = "CallDirection")]
-    pub enum Direction {
-        Inbound = "inbound",
-        Outbound = "outbound",
-        /// The customer has called, and is called back.
-        Callback = "callback",
-    }
-}
-
-words! {
-    /// The state of a call's phones.
-    #[derive(ts_rs::TS)]
-    #[ts(rename = "CallState")]
-    pub enum State {
-        Waiting = "waiting",
-        RingingAgent = "ringing_agent",
-        RingingCustomer = "ringing_customer",
-        Talking = "talking",
-        Held = "held",
-        Ended = "ended",
-    }
-}
-
-words! {
-    /// The way in which a call has ended.
-    #[derive(ts_rs::TS)]
-    #[ts(rename = "CallOutcome")]
-    pub enum Outcome {
-        /// It has not ended.
-        Live = "",
-        /// Customer and agent have talked.
-        Completed = "completed",
-        /// The caller hung up before an answer.
-        Abandoned = "abandoned",
-        /// The agent hung up before an answer.
-        Cancelled = "cancelled",
-        Busy = "busy",
-        NoAnswer = "no_answer",
-        WrongNumber = "wrong_number",
-        Failed = "failed",
-        /// The phone of the agent who started it did not answer.
-        AgentUnreached = "agent_unreached",
-        /// The cluster refused its start, or the dialer its number.
-        Refused = "refused",
-        /// A flow, a queue's rule or a supervisor ended it before an answer.
-        Closed = "closed",
-        /// A flow has sent the caller a link instead.
-        TextSent = "text_sent",
-        /// The caller has left a message.
-        Voicemail = "voicemail",
-        /// Its instance or its conversation was lost.
-        Interrupted = "interrupted",
-    }
-}
-
-words! {
-    /// The side that has ended a call.
-    #[derive(ts_rs::TS)]
-    #[ts(rename = "CallSide")]
-    pub enum Side { System = "system", Customer = "customer", Agent = "agent" }
-}
-
-words! {
-    /// Whether a call is being recorded. The owner's requests stay `Pausing` and `Resuming` until they take effect.
-    #[derive(ts_rs::TS)]
-    #[ts(rename = "CallRecordingStatus")]
-    pub enum RecordingStatus {
-        Off = "",
-        Announcing = "announcing",
-        Recording = "recording",
-        Pausing = "pausing",
-        Paused = "paused",
-        Resuming = "resuming",
-        /// The call has moved to a queue that is not recorded.
-        Stopped = "stopped",
-        /// The announcement could not be played.
-        NoAnnouncement = "no_announcement",
-        StorageFull = "storage_full",
-        TooLong = "too_long",
-    }
-}
-
-impl Outcome {
-    /// Whether it says more than the ending of its conversation, and so is the outcome of the last segment.
-    pub(crate) fn is_reported(self) -> bool {
-        !matches!(
-            self,
-            Self::Live
-                | Self::Completed
-                | Self::Abandoned
-                | Self::Refused
-                | Self::Closed
-                | Self::TextSent
-                | Self::Voicemail
-        )
-    }
-}
 
 /// The end of a call.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -128,50 +30,7 @@ impl End {
     }
 }
 
-record! {
-    /// A call.
-    #[derive(ts_rs::TS)]
-    pub struct Call in "call" {
-        #[serde(skip)]
-        pub conversation: ConversationId,
-        #[serde(skip)]
-        pub touchpoint: String,
-        /// The switchboard that has its parties; empty: none.
-        #[serde(skip)]
-        pub holder: String,
-        #[serde(skip)]
-        pub begun_by: String,
-        pub direction: Direction,
-        pub state: State,
-        #[serde(skip)]
-        pub(crate) offers: Json<Vec<String>>,
-        /// Whether its customer is to be called back, and has not been reached yet.
-        pub is_booked: bool,
-        pub attempts: i64,
-        /// Whether its owner wants the customer on hold.
-        pub is_held: bool,
-        /// Whether its audio passes through a media server.
-        pub has_audio: bool,
-        /// Increases with each change of its guests.
-        #[serde(skip)]
-        pub guest_changes: i64,
-        pub recording: RecordingStatus,
-        #[serde(skip)]
-        counted_until: Option<i64>,
-        pub answered_at: Option<i64>,
-        pub ended_at: Option<i64>,
-        pub outcome: Outcome,
-        pub ended_by: Side,
-    }
-}
-
 impl Call {
-    /// Whether it has ended.
-    #[must_use]
-    pub fn is_over(&self) -> bool {
-        self.state == State::Ended
-    }
-
     /// Changes its state at a time.
     pub(crate) async fn enter(&mut self, tx: &Tx, state: State, at: i64) -> Result {
         self.count_time(tx, at).await?;
@@ -199,21 +58,7 @@ impl Call {
         if self.holder.is_empty() {
             tx.wake(Topic::Calls(&self.touchpoint));
         }
-        let changed = [
-            "holder",
-            "direction",
-            "state",
-            "offers",
-            "is_booked",
-            "attempts",
-            "is_held",
-            "counted_until",
-            "answered_at",
-            "ended_at",
-            "outcome",
-            "ended_by",
-        ];
-        Write::update_record(self, &["conversation"], &changed).run(tx).await
+        change(tx, &self.conversation, |stored| *stored = self.clone()).await
     }
 
     /// The event of its end.
@@ -235,8 +80,27 @@ impl Call {
 
 /// A conversation's call.
 pub async fn get(db: &Db, id: &ConversationId) -> Result<Call> {
+    let state = thread_cache::at_hand(db, Key::Conversation(id)).await?;
+    if let Some(call) = state.as_ref().and_then(|state| state.conversation(id)?.call.as_ref()) {
+        return Ok(call.clone());
+    }
     let sql = format!("SELECT {} FROM call k WHERE conversation = $1", Call::columns("k"));
     db.one(&sql, args![id]).await?.ok_or(Error::Unknown("call"))
+}
+
+/// Locks a call's thread, and returns the call.
+pub async fn lock(tx: &Tx, id: &ConversationId) -> Result<Call> {
+    thread_cache::read_conversation(tx, id, |state| state.call.clone()).await?.ok_or(Error::Unknown("call"))
+}
+
+/// Changes a call. Its thread is locked if it is not yet.
+pub(crate) async fn change<T>(
+    tx: &Tx,
+    id: &ConversationId,
+    change: impl FnOnce(&mut Call) -> T,
+) -> Result<T> {
+    let changed = thread_cache::change_conversation(tx, id, |state| state.call.as_mut().map(change)).await?;
+    changed.ok_or(Error::Unknown("call"))
 }
 
 /// The calls among a page of conversations.
@@ -264,21 +128,27 @@ pub(crate) async fn insert(
     begun_by: &str,
 ) -> Result {
     conversation.is_call = true;
-    conversation::change(tx, &conversation.id, |row| row.is_call = true).await?;
-    let row = values![
-        conversation = conversation.id,
-        touchpoint = conversation.touchpoint,
-        holder = "",
+    let call = Call {
+        conversation: conversation.id.clone(),
+        touchpoint: conversation.touchpoint.clone(),
         direction,
-        begun_by
-    ];
-    Write::insert("call", row).within("conversation").run(tx).await
+        begun_by: begun_by.to_owned(),
+        ..Call::default()
+    };
+    conversation::change(tx, &conversation.id, |row| row.is_call = true).await?;
+    thread_cache::change_conversation(tx, &conversation.id, |state| state.call = Some(call)).await
 }
 
 /// Sets the outcome of a call that is about to end. The first outcome that is set stays.
 pub(crate) async fn conclude(tx: &Tx, id: &ConversationId, End { outcome, by, at }: End) -> Result {
-    let changes = values![outcome, ended_by = by, ended_at = at];
-    Write::update("call", values![conversation = id], changes).only_if("outcome = ''").run(tx).await
+    thread_cache::change_conversation(tx, id, |state| {
+        if let Some(call) = state.call.as_mut().filter(|call| call.outcome == Outcome::Live) {
+            call.outcome = outcome;
+            call.ended_by = by;
+            call.ended_at = Some(at);
+        }
+    })
+    .await
 }
 
 /// Ends a call with its contact.

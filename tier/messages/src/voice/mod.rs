@@ -2,6 +2,7 @@
 
 pub mod browser_phones;
 pub(crate) mod call_record;
+pub(crate) mod call_row;
 pub mod callback_guards;
 pub mod calls;
 pub mod conferences;

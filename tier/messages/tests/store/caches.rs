@@ -91,6 +91,45 @@ async fn a_locked_thread_holds_up_no_other_of_its_batch() {
     assert_eq!(tokio::join!(waiting, free), (((2, true), 1), ((2, false), 0)));
 }
 
+#[tokio::test]
+async fn a_plan_that_has_lost_to_another_instance_needs_no_locks() {
+    let shop = Shop::on_sqlite().await;
+    let other = shop.open_at(&shop.location).await.unwrap();
+    for (number, store) in (1..).zip([&shop.store, &other, &shop.store, &other]) {
+        assert_eq!(send(store, &shop, "customer", &format!("text {number}")).await.0, number);
+    }
+    assert_eq!(send(&shop.store, &shop, "customer", "last").await, (5, false));
+}
+
+#[tokio::test]
+async fn the_end_of_a_session_leaves_nearly_all_others_cached() {
+    let shop = Shop::on_sqlite().await;
+    let user = User {
+        account: shop.domain.account.clone(),
+        name: "Ana".into(),
+        email: "ana@example.com".into(),
+        role: Role::Administrator,
+        ..User::default()
+    };
+    let user = change!(shop, users::save(&user)).unwrap();
+    let mut ids = Vec::new();
+    for _ in 0..20 {
+        ids.push(encryption::hash(&change!(shop, sessions::begin(&user, "")).unwrap()));
+    }
+    let count_known = async || {
+        let known = join_all(ids.iter().map(|id| sessions::user(&shop.store, id))).await;
+        known.into_iter().flatten().flatten().count()
+    };
+    assert_eq!(count_known().await, 20);
+    // Only the cache still has them after this.
+    let tx = shop.store.begin().await.unwrap();
+    tx.run_uncached("DELETE FROM session WHERE id <> $1", messages::args![ids[0]]).await.unwrap();
+    tx.commit().await.unwrap();
+    change!(shop, sessions::end(&user, &ids[0])).unwrap();
+    assert_eq!(sessions::user(&shop.store, &ids[0]).await, Ok(None));
+    assert!(count_known().await >= 10);
+}
+
 /// Two instances on one SQLite file exchange no signals at all.
 #[tokio::test]
 async fn without_signals_a_setting_and_an_erased_key_leave_with_the_next_refresh() {
@@ -194,7 +233,7 @@ async fn events_that_were_read_ahead_find_their_thread_in_the_cache() {
     let routing = conversation::get(&shop.store, &thread.conversation).await.unwrap().routing;
     let other = shop.open_at(&shop.location).await.unwrap();
     let subjects = Subjects { routings: [routing, "unknown".to_owned()].into(), ..Subjects::default() };
-    read_ahead::fill_caches(&other, DOMAIN, &subjects).await.unwrap();
+    read_ahead::fill_caches(&other, &subjects).await.unwrap();
     shop.store.write("DELETE FROM thread", Vec::new()).await.unwrap();
     assert!(threads::find(&other.with_cached_rows(), "customer").await.unwrap().is_some());
 }

@@ -122,7 +122,7 @@ async fn compare_with_lists_of_cases(shop: &Shop) {
         assert!(at_desk.eq(page.rows.iter().map(|row| &row.case.id)), "{own:?}");
         assert_eq!(has_more, conversations.len() > PAGE);
         assert_eq!(
-            lists::count(&shop.store, &user, &CaseFilter::inbox()).await,
+            lists::counts(&shop.store, &user, &[CaseFilter::inbox()]).await.map(|counts| counts[0]),
             Ok(conversations.len() as i64)
         );
     }

@@ -54,7 +54,7 @@ pub async fn queue(store: &Store, domain: &str, selection: &Selection, base_url:
                 tx.commit().await?;
                 count += usize::from(is_queued);
             }
-            Err(error @ (Error::Database(_) | Error::Unusable(_))) => return Err(error),
+            Err(error @ (Error::Database(_) | Error::Interrupted | Error::Unusable(_))) => return Err(error),
             Err(error) => refusal = refusal.or(Some(error)),
         }
     }

@@ -3,6 +3,7 @@
 //! Unsolved cases are few enough to be sorted in any way. Finished ones have no bound, so a list that has any follows
 //! the order of an index.
 
+use super::selection::Selection;
 use crate::base::limits::{self, Fields};
 use crate::cases::lists::inbox::Reader;
 use crate::cases::row::Removal;
@@ -16,20 +17,9 @@ use crate::sql::{Json, Statement, Value};
 use crate::{ContactId, DAY_MS, Error, Result, Store};
 use channels::Channel;
 use serde::{Deserialize, Serialize};
-use std::collections::HashMap;
-use std::sync::{Mutex, PoisonError};
-use std::time::Duration;
-use store::cache::{Doubt, Memory};
-use tokio::time::Instant;
 
 /// The most queues or owners that a filter names.
 const NAMED_MAX: usize = 200;
-/// A list with finished cases is not counted further.
-const FINISHED_COUNT_MAX: i64 = 10_000;
-/// A count of at least this many cases is shared between users for a while, because it takes a scan.
-const SHARED_COUNT_MIN: i64 = 1_000;
-const SHARED_COUNT_LIFE: Duration = Duration::from_secs(10);
-const SHARED_COUNTS_MAX: usize = 10_000;
 
 words! {
     /// The order of a list.
@@ -120,6 +110,11 @@ pub struct Visibility {
 }
 
 impl Visibility {
+    /// The handle through which the user's lists are read.
+    pub(super) fn gate(&self, store: &Store) -> Store {
+        store.for_lists(&self.account, &self.user)
+    }
+
     /// The user's inbox.
     #[must_use]
     pub fn inbox(&self) -> Reader<'_> {
@@ -148,7 +143,7 @@ impl CaseFilter {
         limits::fields(&self.fields)
     }
 
-    fn has_finished(&self) -> bool {
+    pub(super) fn has_finished(&self) -> bool {
         self.removal != Removal::None || self.states.iter().any(|state| state.is_finished())
     }
 
@@ -157,10 +152,13 @@ impl CaseFilter {
             && (self.states.is_empty() || self.states.iter().any(|state| !state.is_finished()))
     }
 
+    /// Whether it names few cases by itself.
+    fn is_narrow(&self) -> bool {
+        !(self.contact.is_empty() && self.company.is_empty() && self.search.trim().is_empty())
+    }
+
     /// The clause that sorts its cases.
     pub(super) fn order_by(&self, order: CaseOrder) -> String {
-        let is_narrow =
-            !(self.contact.is_empty() && self.company.is_empty() && self.search.trim().is_empty());
         let due = format!("COALESCE(k.due_at, {})", i64::MAX);
         let columns = match order {
             _ if self.removal != Removal::None => "k.removed_at DESC, k.id".to_owned(),
@@ -170,7 +168,7 @@ impl CaseFilter {
                     "CASE WHEN k.reservation = '' THEN 1 ELSE 0 END, k.priority DESC, {due}, k.created_at, k.number"
                 )
             }
-            _ if is_narrow && self.has_finished() => {
+            _ if self.is_narrow() && self.has_finished() => {
                 format!("CASE WHEN k.{FINISHED} THEN 1 ELSE 0 END, k.number + 0 DESC")
             }
             _ if self.has_finished() && self.has_unsolved() => "k.number DESC".to_owned(),
@@ -186,23 +184,18 @@ impl CaseFilter {
     }
 }
 
-/// The query for some columns of the cases `k` that match, without an order.
-pub(super) async fn select(
-    store: &Store,
-    columns: &str,
-    user: &Visibility,
-    filter: &CaseFilter,
-) -> Result<Statement> {
+/// The cases that match.
+pub(super) async fn select(store: &Store, user: &Visibility, filter: &CaseFilter) -> Result<Selection> {
     filter.check()?;
     let (is_in, now) = (store.dialect.is_in("?"), store.now());
     let mut select = Statement::default();
-    select.push(&format!("SELECT {columns} FROM support_case k WHERE k.domain = ?"), args![user.domain]);
+    select.push("k.domain = ?", args![user.domain]);
     select.push("AND k.merged_into = ''", args![]);
     match filter.removal {
         Removal::None => select.push("AND k.removal = ''", args![]),
         removal => select.push("AND k.removal <> '' AND k.removal = ?", args![removal]),
     }
-    push_states(&mut select, user, filter, now);
+    push_states(&mut select, filter, now);
     push_times(&mut select, filter, now);
     if filter.is_in_inbox {
         let values = user.inbox().values(store).await?.into_iter().map(Json);
@@ -210,9 +203,6 @@ pub(super) async fn select(
     }
     if filter.is_followed {
         select.push("AND k.followers LIKE ?", args![format!("%\"{}\"%", user.user)]);
-    }
-    if !user.supervised.is_whole && !filter.is_in_inbox {
-        push_visibility(&mut select, user, &is_in);
     }
     let channels: Vec<String> = filter.channels.iter().map(|channel| channel.word().to_owned()).collect();
     let listed = [
@@ -254,15 +244,10 @@ pub(super) async fn select(
         select.push("AND k.choices LIKE ? ESCAPE '!'", args![format!("%{pattern}%")]);
     }
     push_search(store, &mut select, user, filter.search.trim()).await?;
-    Ok(select)
+    Ok(divide(Selection::new(select), user, filter, &is_in))
 }
 
-fn push_states(select: &mut Statement, user: &Visibility, filter: &CaseFilter, now: i64) {
-    match (filter.has_unsolved(), filter.has_finished()) {
-        (true, true) => select.push("AND k.account = ?", args![user.account]),
-        (true, false) => select.push(&format!("AND k.{UNSOLVED}"), args![]),
-        (false, _) => select.push(&format!("AND k.{FINISHED}"), args![]),
-    }
+fn push_states(select: &mut Statement, filter: &CaseFilter, now: i64) {
     if filter.states == [State::Solved] {
         select.push("AND k.state_since > ?", args![now - i64::from(REOPEN_DAYS_MAX) * DAY_MS]);
     }
@@ -310,23 +295,45 @@ fn push_times(select: &mut Statement, filter: &CaseFilter, now: i64) {
     select.push(")", args![]);
 }
 
-fn push_visibility(select: &mut Statement, user: &Visibility, is_in: &str) {
-    select.push(&format!("AND (k.queue {is_in}"), vec![Value::array(&user.supervised.queues)]);
-    if !user.supervised.agents.is_empty() {
-        select.push(&format!("OR k.owner {is_in}"), vec![Value::array(&user.supervised.agents)]);
+/// Divides a list into parts that each have an index: unsolved and finished cases, each by queue and by owner. With `OR`
+/// in place of that, the database would read all cases of the domain.
+fn divide(mut selection: Selection, user: &Visibility, filter: &CaseFilter, is_in: &str) -> Selection {
+    let sees_all = user.supervised.is_whole || filter.is_in_inbox;
+    let names_place =
+        filter.is_mine || !(filter.queues.is_empty() && filter.owners.is_empty() && filter.teams.is_empty());
+    if sees_all && !names_place && filter.has_unsolved() && filter.has_finished() {
+        selection.add_part("k.account = ?", args![user.account]);
+        return selection;
     }
     // An agent can take back a wrong click on Spam.
-    let states = if user.has_queue_history {
-        "TRUE".to_owned()
-    } else {
-        format!("(k.{UNSOLVED} OR k.removal = 'spam')")
-    };
-    select.push(&format!("OR {states} AND k.queue {is_in}"), vec![Value::array(&user.own_queues)]);
-    if !user.agent.is_empty() {
-        let states = if user.has_history { String::new() } else { format!("AND k.{UNSOLVED}") };
-        select.push(&format!("OR k.owner = ? {states}"), args![user.agent]);
+    let has_queue_history = user.has_queue_history || filter.removal == Removal::Spam;
+    for (is_wanted, states, with_own_queues, with_own_cases) in [
+        (filter.has_unsolved(), UNSOLVED, true, true),
+        (filter.has_finished(), FINISHED, has_queue_history, user.has_history),
+    ] {
+        if !is_wanted {
+            continue;
+        }
+        if sees_all {
+            selection.add_part(&format!("k.{states}"), args![]);
+            continue;
+        }
+        let own_queues = user.own_queues.iter().filter(|_| with_own_queues);
+        let queues = Vec::from_iter(user.supervised.queues.iter().chain(own_queues));
+        let own_agent = Some(&user.agent).filter(|agent| with_own_cases && !agent.is_empty());
+        let owners = Vec::from_iter(user.supervised.agents.iter().chain(own_agent));
+        if !queues.is_empty() {
+            selection.add_part(&format!("k.{states} AND k.queue {is_in}"), vec![Value::array(&queues)]);
+        }
+        if !owners.is_empty() {
+            let values = vec![Value::array(&owners), Value::array(&queues)];
+            selection.add_part(&format!("k.{states} AND k.owner {is_in} AND NOT k.queue {is_in}"), values);
+        }
     }
-    select.push(")", args![]);
+    if filter.is_narrow() {
+        selection.join_parts();
+    }
+    selection
 }
 
 async fn push_search(store: &Store, select: &mut Statement, user: &Visibility, text: &str) -> Result {
@@ -348,45 +355,4 @@ async fn push_search(store: &Store, select: &mut Statement, user: &Visibility, t
     }
     select.push(")", args![]);
     Ok(())
-}
-
-/// A statement with its parameters.
-type CountQuery = (String, Vec<Value>);
-
-/// Large counts by their queries, each with the time at which it was read.
-#[derive(Default)]
-struct SharedCounts(Mutex<HashMap<CountQuery, (i64, Instant)>>);
-
-impl Memory for SharedCounts {
-    const FORGOTTEN_AFTER: Option<Doubt> = Some(Doubt::UnknownCommit);
-}
-
-/// The length of a list. A long one may be some seconds old, and one with finished cases stops at 10,000.
-pub async fn count(store: &Store, user: &Visibility, filter: &CaseFilter) -> Result<i64> {
-    if *filter == CaseFilter::inbox() {
-        return user.inbox().count(store).await;
-    }
-    let select = select(store, "1", user, filter).await?;
-    let limit = if filter.has_finished() { format!("LIMIT {FINISHED_COUNT_MAX}") } else { String::new() };
-    let sql = format!("SELECT COUNT(*) FROM ({} {limit}) found", select.sql);
-
-    // The parameters that are times differ with each call, and the filter says all that they do.
-    let texts = select.parameters.iter().filter(|value| !matches!(value, Value::Int(_))).cloned().collect();
-    let key = (format!("{sql} {filter:?}"), texts);
-    let shared = store.memory::<SharedCounts>();
-    let counts = || shared.0.lock().unwrap_or_else(PoisonError::into_inner);
-    let known =
-        counts().get(&key).filter(|(_, at)| at.elapsed() < SHARED_COUNT_LIFE).map(|(count, _)| *count);
-    if let Some(count) = known {
-        return Ok(count);
-    }
-    let count = store.one(&sql, select.parameters).await?.unwrap_or(0);
-    if count >= SHARED_COUNT_MIN {
-        let mut counts = counts();
-        counts.retain(|_, (_, at)| at.elapsed() < SHARED_COUNT_LIFE);
-        if counts.len() < SHARED_COUNTS_MAX {
-            counts.insert(key, (count, Instant::now()));
-        }
-    }
-    Ok(count)
 }

@@ -55,16 +55,10 @@ pub async fn page(
     offset: usize,
 ) -> Result<CasePage> {
     limits::count("rows", offset, OFFSET_MAX)?;
-    // Sorting ids alone keeps the wide columns out of the sort.
-    let select = filter::select(store, "k.id", user, filter).await?;
-    let order = filter.order_by(order);
-    let sql = format!(
-        "SELECT {} FROM support_case k WHERE id IN ({} {order} LIMIT {} OFFSET {offset}) {order}",
-        Case::columns("k"),
-        select.sql,
-        ROWS_PER_PAGE + 1
-    );
-    let mut cases: Vec<Case> = store.all(&sql, select.parameters).await?;
+    let gate = user.gate(store);
+    let selection = filter::select(&gate, user, filter).await?;
+    let query = selection.page(&Case::columns("k"), &filter.order_by(order), ROWS_PER_PAGE + 1, offset);
+    let mut cases: Vec<Case> = gate.all(&query.sql, query.parameters).await?;
     let next = Some(offset + ROWS_PER_PAGE).filter(|next| cases.len() > ROWS_PER_PAGE && *next <= OFFSET_MAX);
     cases.truncate(ROWS_PER_PAGE);
     Ok(CasePage { rows: describe(store, cases).await?, next })
@@ -78,14 +72,10 @@ pub async fn by_number(
     below: Option<i64>,
     limit: usize,
 ) -> Result<Vec<Case>> {
-    let mut select = filter::select(store, "k.id", user, filter).await?;
-    select.push("AND k.account = ? AND k.number < ?", args![user.account, below.unwrap_or(i64::MAX)]);
-    let sql = format!(
-        "SELECT {} FROM support_case k WHERE id IN ({} ORDER BY k.number DESC LIMIT {limit}) ORDER BY k.number DESC",
-        Case::columns("k"),
-        select.sql
-    );
-    store.all(&sql, select.parameters).await
+    let mut selection = filter::select(store, user, filter).await?;
+    selection.require("k.account = ? AND k.number < ?", args![user.account, below.unwrap_or(i64::MAX)]);
+    let query = selection.page(&Case::columns("k"), "ORDER BY k.number DESC", limit, 0);
+    store.all(&query.sql, query.parameters).await
 }
 
 /// The rows of some cases. One that is erased meanwhile is left out.
@@ -147,20 +137,20 @@ pub async fn next_to_take(
         return Ok(entries.into_iter().map(|entry| entry.case).collect());
     }
     let is_in = store.dialect.is_in("?");
-    let mut ids = Vec::new();
+    let (gate, mut ids) = (user.gate(store), Vec::new());
     for is_own in [true, false] {
-        let mut select = filter::select(store, "k.id", user, filter).await?;
-        select.push("AND k.is_waiting = 1", args![]);
+        let mut selection = filter::select(&gate, user, filter).await?;
+        selection.require("k.is_waiting = 1", args![]);
         if is_own {
-            select.push("AND k.reservation <> '' AND k.owner = ?", args![user.agent]);
+            selection.require("k.reservation <> '' AND k.owner = ?", args![user.agent]);
         } else {
-            select.push(
-                &format!("AND k.reservation = '' AND (k.inboxes <> '[]' OR k.channel {is_in})"),
+            selection.require(
+                &format!("k.reservation = '' AND (k.inboxes <> '[]' OR k.channel {is_in})"),
                 vec![Value::array(Channel::WITH_INBOX)],
             );
         }
-        let sql = format!("{} {} LIMIT {ROWS_PER_PAGE}", select.sql, filter.order_by(order));
-        ids.extend(store.all::<CaseId>(&sql, select.parameters).await?);
+        let query = selection.page("k.id", &filter.order_by(order), ROWS_PER_PAGE, 0);
+        ids.extend(gate.all::<CaseId>(&query.sql, query.parameters).await?);
     }
     Ok(ids)
 }

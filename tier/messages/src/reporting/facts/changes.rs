@@ -86,6 +86,8 @@ record! {
 }
 
 impl Deferred for Change {
+    const IS_LAST: bool = true;
+
     /// Aggregates are recomputed by the minute, so changes that start in the same one share a row. On PostgreSQL all
     /// rows are written by one statement.
     async fn write_all(changes: Vec<Self>, tx: &mut Tx) -> Result {

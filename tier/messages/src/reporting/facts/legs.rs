@@ -202,9 +202,13 @@ pub(crate) async fn note_new_case(tx: &Tx, conversation: &ConversationId) -> Res
 
 /// Adds to the time for which a call's agent has talked to the customer, and had the customer on hold.
 pub(crate) async fn add_talk(tx: &Tx, conversation: &ConversationId, talk_ms: i64, hold_ms: i64) -> Result {
-    let sql = "UPDATE leg SET talk_ms = COALESCE(talk_ms, 0) + $2, hold_ms = COALESCE(hold_ms, 0) + $3
-        WHERE conversation = $1 AND ended_at IS NULL";
-    tx.run_uncached(sql, args![conversation, talk_ms, hold_ms]).await
+    let add = |state: &mut ConversationState| {
+        if let Some(leg) = state.open_leg() {
+            *leg.talk_ms.get_or_insert(0) += talk_ms;
+            *leg.hold_ms.get_or_insert(0) += hold_ms;
+        }
+    };
+    thread_cache::change_conversation(tx, conversation, add).await
 }
 
 /// Records the end of the contact with the customer. The rest of the segment is wrap-up.

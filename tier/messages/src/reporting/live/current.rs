@@ -83,13 +83,7 @@ pub async fn load(db: &Db, domain: &str) -> Result<Vec<Load>> {
     db.all(&sql, args![domain]).await
 }
 
-/// The time since which each agent has had its session and status.
-pub async fn presences(db: &Db, domain: &str) -> Result<HashMap<String, i64>> {
-    let sql = "SELECT agent, began_at FROM presence WHERE domain = $1 AND ended_at IS NULL";
-    Ok(db.all::<(String, i64)>(sql, args![domain]).await?.into_iter().collect())
-}
-
-/// The same of one agent.
+/// The time since which an agent has had its session and status.
 pub async fn presence_since(db: &Db, agent: &str) -> Result<Option<i64>> {
     db.one("SELECT began_at FROM presence WHERE agent = $1 ORDER BY number DESC LIMIT 1", args![agent]).await
 }

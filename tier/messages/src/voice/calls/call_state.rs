@@ -1,11 +1,10 @@
 //! A call as its switchboard reads it.
 
-use crate::conversations::activity;
 use crate::conversations::conversation::{Conversation, Stage};
-use crate::conversations::threads;
-use crate::customers::contacts;
+use crate::customers::contacts::labels;
+use crate::thread_cache::access::{self as thread_cache, Key};
 use crate::voice::call_record::Call;
-use crate::{ConversationId, Db, Error, Result, ThreadId};
+use crate::{ConversationId, Error, Result, Store, ThreadId};
 
 /// The customer of a call.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
@@ -41,17 +40,17 @@ pub struct CallState {
     pub queue: String,
 }
 
-/// Reads a call's state. Call and conversation are of one moment.
-pub async fn call_state(db: &Db, id: &ConversationId) -> Result<CallState> {
-    let sql = format!(
-        "SELECT {}, {} FROM call k JOIN conversation c ON c.id = k.conversation WHERE k.conversation = $1",
-        Call::columns("k"),
-        activity::conversation_columns()
-    );
-    let (call, conversation): (Call, Conversation) =
-        db.one(&sql, args![id]).await?.ok_or(Error::Unknown("call"))?;
-    let details = threads::get(db, &conversation.thread).await?.details(db)?;
-    let name = contacts::whole(db, &conversation.contact).await?.name;
+/// Reads a call's state. Call and conversation are of one moment. It needs no query if the store's handle reads cached rows.
+pub async fn call_state(store: &Store, id: &ConversationId) -> Result<CallState> {
+    let state = match thread_cache::at_hand(store, Key::Conversation(id)).await? {
+        Some(cached) => Some(cached),
+        None => thread_cache::get_current(store, Key::Conversation(id)).await?,
+    };
+    let thread = state.ok_or(Error::Unknown("call"))?;
+    let own = thread.conversation(id).ok_or(Error::Unknown("call"))?;
+    let (call, conversation) = (own.call.clone().ok_or(Error::Unknown("call"))?, own.row.clone());
+    let details = thread.thread.details(store)?;
+    let name = labels::of(store, &conversation.contact).await?.name;
     let is_nameless = name.is_empty() || name == details.reply_to;
     let name = if is_nameless { details.unverified_name() } else { name };
     let Conversation { thread, stage, owner, routing, domain, queues, queue, .. } = conversation;

@@ -2,7 +2,8 @@
 
 use crate::base::limits::PAGE;
 use crate::conversations::{conversation, threads};
-use crate::{ConversationId, Db, Result, Tx};
+use crate::voice::call_record;
+use crate::{ConversationId, Db, Result, Tx, Write};
 
 /// The dialogs of a call whose switchboard is gone.
 #[derive(Debug, Clone)]
@@ -19,9 +20,15 @@ pub async fn save(tx: &Tx, id: &ConversationId, dialogs: &[String]) -> Result {
         Vec::new()
     } else {
         let (thread, _) = conversation::lock(tx, id).await?;
+        call_record::change(tx, id, |call| call.has_audio = false).await?;
         thread.key(tx)?.encrypt_json(&place(id), &dialogs)
     };
-    tx.run("UPDATE call SET dialogs = $2, has_audio = 0 WHERE conversation = $1", args![id, encrypted]).await
+    write(id, encrypted).run(tx).await
+}
+
+/// The state of the call's thread does not keep this column.
+pub(super) fn write(id: &ConversationId, dialogs: Vec<u8>) -> Write {
+    Write::update("call", values![conversation = id], values![dialogs]).uncached()
 }
 
 /// A page of a touchpoint's calls whose dialogs another switchboard than `holder` has left.

@@ -24,10 +24,14 @@ pub async fn unheld(db: &Db, touchpoint: &str) -> Result<Vec<ConversationId>> {
 
 /// Gives a live call without a holder to a switchboard. False if it has ended, or has one.
 pub async fn claim(tx: &mut Tx, id: &ConversationId, holder: &str) -> Result<bool> {
-    conversation::lock(tx, id).await?;
-    let sql = "UPDATE call SET holder = $2 WHERE conversation = $1 AND holder = '' AND ended_at IS NULL
-        RETURNING conversation";
-    tx.any(sql, args![id, holder]).await
+    call_record::change(tx, id, |call| {
+        let is_free = call.holder.is_empty() && call.ended_at.is_none();
+        if is_free {
+            holder.clone_into(&mut call.holder);
+        }
+        is_free
+    })
+    .await
 }
 
 /// Releases a booked callback without parties, which then outlives the instance. False if it is no longer booked.

@@ -12,7 +12,7 @@ pub mod rooms;
 mod routing_events;
 mod start;
 
-pub use crate::voice::call_record::{Call, Direction, End, Outcome, Side, State, get};
+pub use crate::voice::call_record::{Call, Direction, End, Outcome, Side, State, get, lock};
 pub use call_state::{CallState, Customer, call_state};
 pub use instance_ownership::{
     claim, interrupt_orphans, interrupt_roomless_orphans, interrupt_unowned, release, unheld,

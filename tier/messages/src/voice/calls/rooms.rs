@@ -2,8 +2,10 @@
 //!
 //! It takes the place of the call's [`dialogs`](super::dialogs), and is encrypted with the contact's key like them.
 
+use super::dialogs;
 use crate::base::limits::PAGE;
 use crate::conversations::conversation;
+use crate::voice::call_record;
 use crate::{ConversationId, Db, Result, ThreadId, Tx};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
@@ -20,15 +22,16 @@ pub struct Adopted<T> {
 /// Replaces the state, unless another switchboard has the call by now.
 pub async fn save(tx: &Tx, id: &ConversationId, holder: &str, state: &(impl Serialize + Sync)) -> Result {
     let (thread, _) = conversation::lock(tx, id).await?;
-    let encrypted = thread.key(tx)?.encrypt_json(&place(id), state);
-    let sql = "UPDATE call SET dialogs = $3, has_audio = 1 WHERE conversation = $1 AND holder = $2";
-    tx.run(sql, args![id, holder, encrypted]).await
+    if call_record::get(tx, id).await?.holder != holder {
+        return Ok(());
+    }
+    call_record::change(tx, id, |call| call.has_audio = true).await?;
+    dialogs::write(id, thread.key(tx)?.encrypt_json(&place(id), state)).run(tx).await
 }
 
 /// Removes the state of a call whose parties have been hung up, unless another switchboard has the call by now.
 pub async fn clear(tx: &Tx, id: &ConversationId, holder: &str) -> Result {
-    let sql = "UPDATE call SET dialogs = $3 WHERE conversation = $1 AND holder IN ($2, '')";
-    tx.run(sql, args![id, holder, Vec::<u8>::new()]).await
+    dialogs::write(id, Vec::new()).only_if("holder IN ($holder, '')").bind(values![holder]).run(tx).await
 }
 
 /// A page of the calls that previous switchboards have left at a touchpoint. Calls that have ended since then are
@@ -48,8 +51,9 @@ pub async fn adopt<T: DeserializeOwned>(
     holder: &str,
 ) -> Result<Option<Adopted<T>>> {
     let (thread, conversation) = conversation::lock(tx, id).await?;
-    let sql = "UPDATE call SET holder = $2 WHERE conversation = $1 AND LENGTH(dialogs) > 0 RETURNING dialogs";
-    let Some(encrypted) = tx.one::<Vec<u8>>(sql, args![id, holder]).await? else { return Ok(None) };
+    let sql = "SELECT dialogs FROM call WHERE conversation = $1 AND LENGTH(dialogs) > 0";
+    let Some(encrypted) = tx.one::<Vec<u8>>(sql, args![id]).await? else { return Ok(None) };
+    call_record::change(tx, id, |call| holder.clone_into(&mut call.holder)).await?;
     let state = thread.key(tx).and_then(|key| key.decrypt_json(&place(id), encrypted)).ok();
     Ok(Some(Adopted { thread: conversation.thread, state }))
 }

@@ -12,7 +12,7 @@ use crate::customers::blocks;
 use crate::customers::contacts::{self, Identity, trusted_identity};
 use crate::touchpoints::touchpoint_configs::TouchpointConfig;
 use crate::voice::call_record::{self, Call};
-use crate::{ContactId, ConversationId, Db, Error, Result, Tx, Write, new_id};
+use crate::{ContactId, ConversationId, Db, Error, Result, Tx, new_id};
 use channels::Channel;
 
 /// The field of the data that has the number which the caller has dialled.
@@ -96,8 +96,11 @@ pub async fn arrive(
     let mut thread = threads::create(tx, &handle, &config.touchpoint, &contact, &details).await?;
     contacts::note_address(tx, &thread.id, &config.account, &identity).await?;
     let conversation = lifecycle::begin(tx, config, &mut thread).await?;
-    let changes = values![holder, has_new_contact = !is_known];
-    Write::update("call", values![conversation = conversation.id], changes).run(tx).await?;
+    call_record::change(tx, &conversation.id, |call| {
+        holder.clone_into(&mut call.holder);
+        call.has_new_contact = !is_known;
+    })
+    .await?;
     Ok(conversation)
 }
 

@@ -49,8 +49,7 @@ impl LockedCall {
 
     /// Commits, and wakes the switchboard and the windows of everyone on the call.
     pub async fn commit(mut self) -> Result {
-        let sql = "UPDATE call SET guest_changes = guest_changes + 1 WHERE conversation = $1";
-        self.tx.run(sql, args![self.conversation.id]).await?;
+        self.call.guest_changes += 1;
         self.call.save(&mut self.tx, &self.conversation).await?;
 
         let sql = "SELECT id FROM staff WHERE agent = $1 AND agent <> ''";

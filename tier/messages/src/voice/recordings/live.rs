@@ -12,7 +12,7 @@ use crate::content::message::{self, Draft};
 use crate::conversations::conversation::{self, Conversation};
 use crate::conversations::{agent_actions, threads};
 use crate::voice::call_record;
-use crate::{ConversationId, Error, Result, Store, Tx, Write};
+use crate::{ConversationId, Error, Result, Store, Tx};
 use std::time::Duration;
 
 /// For this long after a call's end, its instance may still add the audio that it could not store earlier.
@@ -62,7 +62,7 @@ pub async fn report(tx: &mut Tx, id: &ConversationId, former: Status, status: St
 async fn set_status(tx: &Tx, conversation: &Conversation, status: Status) -> Result {
     conversation.wake(tx);
     tx.wake(Topic::Thread(&conversation.thread));
-    Write::update("call", values![conversation = conversation.id], values![recording = status]).run(tx).await
+    call_record::change(tx, &conversation.id, |call| call.recording = status).await
 }
 
 /// A place in the audio of a track. A call gets a new track at each media server that it moves to.

@@ -5,7 +5,8 @@
 use super::cluster;
 use super::office::{AGENTS, Office, QUEUES};
 use crate::harness::{DOMAIN, Shop};
-use messages::accounts::cluster_config::{self, Kind};
+use messages::accounts::agent_statuses;
+use messages::accounts::cluster_config::Kind;
 use messages::cases::actions::Update;
 use messages::cases::import::{self, ImportedCase, ImportedMessage};
 use messages::cases::lists::{self, CaseFilter, CaseOrder};
@@ -177,7 +178,7 @@ impl Week {
             Step::SignInOrOut => {
                 let at = self.random.random_range(0..AGENTS.len());
                 let online = !self.is_at_work(AGENTS[at]).await && !self.office.users[at].disabled;
-                change!(self.office.shop, cluster_config::set_online(AGENTS[at], online)).unwrap();
+                change!(self.office.shop, agent_statuses::set_online(AGENTS[at], online)).unwrap();
             }
             Step::Leave => {
                 let others = self.office.users[1..].to_vec();
@@ -189,13 +190,13 @@ impl Week {
                     deputy: deputy.into(),
                 };
                 unless_refused(change!(self.office.shop, absences::save(&user, absence)))?;
-                change!(self.office.shop, cluster_config::set_online(&user.agent, false)).unwrap();
+                change!(self.office.shop, agent_statuses::set_online(&user.agent, false)).unwrap();
             }
             Step::Disable => {
                 let user = &mut self.office.users[self.random.random_range(1..AGENTS.len())];
                 user.disabled = true;
                 change!(self.office.shop, users::save(user)).unwrap();
-                change!(self.office.shop, cluster_config::set_online(&user.agent, false)).unwrap();
+                change!(self.office.shop, agent_statuses::set_online(&user.agent, false)).unwrap();
             }
             Step::LeaveQueue => {
                 let (agent, queue) = (self.pick(&AGENTS[1..])?, self.pick(&QUEUES)?);
@@ -350,7 +351,7 @@ impl Week {
     /// been away long enough.
     async fn require_all_work_reachable(&mut self) {
         for agent in AGENTS {
-            change!(self.office.shop, cluster_config::set_online(agent, agent == KEEPER)).unwrap();
+            change!(self.office.shop, agent_statuses::set_online(agent, agent == KEEPER)).unwrap();
         }
         for _ in 0..2 {
             self.office.shop.clock.advance(25 * HOUR_MS);

@@ -2,7 +2,9 @@
 
 mod citus;
 mod files;
+mod indexes;
 mod jobs;
+mod list_gate;
 mod migration;
 mod pictures;
 mod throttle;

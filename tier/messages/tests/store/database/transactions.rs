@@ -71,7 +71,8 @@ async fn no_commit_succeeds_after_a_query_that_was_dropped_with_writes_aboard() 
 async fn a_backlog_is_of_one_domain_and_lapses() {
     for shop in shops().await {
         change!(shop, follower_lag::note(DOMAIN)).unwrap();
-        let exists = async |domain| follower_lag::exists(&shop.store, domain).await.unwrap();
+        let exists =
+            async |domain| follower_lag::read(&shop.store, domain).await.map(|lag| lag.is_behind).unwrap();
         assert!(exists(DOMAIN).await && !exists("dom_2").await);
         shop.clock.advance(2_001);
         assert!(!exists(DOMAIN).await);

@@ -23,7 +23,7 @@ use tokio::time::{Instant, sleep, sleep_until};
 
 /// The time with faults. Then all is healed, and the instances must agree within the second time.
 pub const FAULTY: Duration = Duration::from_secs(8);
-const HEALED: Duration = Duration::from_secs(35);
+pub const HEALED: Duration = Duration::from_secs(35);
 
 pub async fn run_all(world: &World) {
     let faults_end = Instant::now() + FAULTY;
@@ -42,7 +42,7 @@ pub async fn run_all(world: &World) {
     join5(writers, readers, app(world, faults_end + HEALED), live_views, upkeep).await;
 }
 
-fn is_failure<T>(outcome: &Result<T>) -> bool {
+pub fn is_failure<T>(outcome: &Result<T>) -> bool {
     matches!(outcome, Err(Error::Database(_)))
 }
 
@@ -261,7 +261,7 @@ async fn live_view(world: &World, instance: usize, until: Instant) {
     world.history.lock().unwrap().loads.push(load);
 }
 
-async fn upkeep(world: &World, instance: usize, until: Instant) {
+pub async fn upkeep(world: &World, instance: usize, until: Instant) {
     while Instant::now() < until {
         let _ = messages::refresh_caches(&world.instance(instance)).await;
         sleep(Duration::from_secs(1)).await;

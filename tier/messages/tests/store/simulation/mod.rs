@@ -1,4 +1,5 @@
-//! A seeded simulation of the write path: several instances work on one thread, on simulated time.
+//! A seeded simulation of the write path: several instances work on one thread, on calls, or on agents' statuses, on
+//! simulated time.
 //!
 //! The instances run the product's own code. Their database delays statements, loses and delays signals, and loses the
 //! responses to commits. Instances restart, and their clocks jump. [`model`] checks the outcome.
@@ -6,9 +7,11 @@
 //! `WRITE_PATH_SEEDS=1000` runs that many seeds, and `WRITE_PATH_SEED=7` repeats one.
 
 mod actors;
+mod calls;
 mod database;
 mod model;
 mod new_cases;
+mod statuses;
 mod world;
 
 use std::panic::AssertUnwindSafe;
@@ -60,6 +63,22 @@ fn a_lost_commit_keeps_no_later_customer_from_getting_a_case() {
     let template = world::template();
     let trace: Vec<_> = seeds().flat_map(|seed| run(template.path(), seed, new_cases::run_all)).collect();
     assert!(trace.iter().any(|line| line.contains("response is lost")));
+}
+
+#[test]
+fn each_step_of_a_call_is_stored_once() {
+    let template = world::template();
+    for seed in seeds() {
+        run(template.path(), seed, calls::run_all);
+    }
+}
+
+#[test]
+fn every_instance_learns_each_status_and_its_span_is_stored_once() {
+    let template = world::template();
+    for seed in seeds() {
+        run(template.path(), seed, statuses::run_all);
+    }
 }
 
 #[test]

@@ -1,0 +1,23 @@
+//! The indexes of large tables that were added after 64c82415. They are built while the store is in use.
+
+use store::schema::Index;
+
+const fn of_cases(name: &'static str, definition: &'static str) -> Index {
+    Index { name, table: "support_case", definition }
+}
+
+pub(super) const ALL: &[Index] = &[
+    of_cases(
+        "support_case_by_inbox",
+        "(domain, inboxes, priority DESC, (COALESCE(due_at, 9223372036854775807)), created_at, number) \
+        WHERE inboxes <> '[]'",
+    ),
+    of_cases(
+        "support_case_unsolved_by_queue",
+        "(queue, state) WHERE state IN ('open', 'pending', 'on_hold')",
+    ),
+    of_cases("support_case_finished_by_owner", "(owner, state_since) WHERE state IN ('solved', 'closed')"),
+    of_cases("support_case_finished_by_queue", "(queue, state_since) WHERE state IN ('solved', 'closed')"),
+    of_cases("support_case_removed", "(domain, removed_at) WHERE removal <> ''"),
+    of_cases("support_case_removed_by_queue", "(queue, removal) WHERE removal <> ''"),
+];
